@@ -10,6 +10,7 @@ use std::collections::BTreeSet;
 
 use crate::checked::narrow;
 
+mod compare_and_set;
 pub mod durability;
 pub mod findings;
 mod history;

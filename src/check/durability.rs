@@ -73,7 +73,9 @@ impl<'a> PossibleWrite<'a> {
             Some(Outcome::Unavailable | Outcome::NotLeader) => None,
             None if sent.is_none() => None,
             Some(Outcome::Ok) => Some(Self { op, began, place, acknowledged: ended }),
-            Some(Outcome::Unknown) | None => Some(Self { op, began, place, acknowledged: None }),
+            Some(Outcome::Unknown | Outcome::Refused) | None => {
+                Some(Self { op, began, place, acknowledged: None })
+            }
         }
     }
 }

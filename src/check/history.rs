@@ -151,6 +151,8 @@ pub struct KeyHistory {
     operations: Vec<Operation>,
     /// What the reads of a store with siblings returned. `None` if only their values are known.
     returned: Option<BTreeMap<OperationId, Returned<OperationId>>>,
+    /// The value that each conditional write requires. `None` requires that there is none.
+    conditions: BTreeMap<OperationId, Option<ValueId>>,
 }
 
 impl KeyHistory {
@@ -184,11 +186,22 @@ impl KeyHistory {
                 }
             }
         }
-        Ok(Self { initial, operations, returned: None })
+        Ok(Self { initial, operations, returned: None, conditions: BTreeMap::new() })
     }
 
     pub(super) fn with_versions(self, of: BTreeMap<OperationId, Returned<OperationId>>) -> Self {
         Self { returned: Some(of), ..self }
+    }
+
+    /// Makes these writes compare-and-set operations: each takes effect only while the register holds the
+    /// given value, or nothing. A failed one belongs in the history as a read.
+    #[must_use]
+    pub fn with_conditions(self, conditions: BTreeMap<OperationId, Option<ValueId>>) -> Self {
+        Self { conditions, ..self }
+    }
+
+    pub(super) const fn conditions(&self) -> &BTreeMap<OperationId, Option<ValueId>> {
+        &self.conditions
     }
 
     pub(super) fn knows_versions(&self) -> bool {

@@ -54,23 +54,39 @@ pub fn try_judge(
         true => held.seeds,
         false => ledger.seeds(world.names().key(key.id)).collect(),
     };
-    let history = key_history(ledger, &ops, &seeds, initial)?;
+    let mut values = Values::default();
+    let history = numbered_history(ledger, (&ops, &seeds), initial, &mut values)?;
+    let conditions = ops.iter().filter(|op| op.is_write()).filter_map(|op| {
+        let expected = op.condition()?.expected();
+        Some((OperationId(op.op.0), expected.and_then(|value| values.number(value))))
+    });
+    let history = history.with_conditions(conditions.collect());
     let order = version_order(world);
     let has_converged = has_converged(world, key);
     Ok(check::verdict(&history, &Ending { surviving: held.writes, has_converged, order }))
 }
 
-/// Converts one key's requests into the checkers' input.
+/// Converts some of one key's requests into the checkers' input. It leaves out conditions, because the writes
+/// that met them may be missing.
 pub(super) fn key_history(
     ledger: &Ledger,
     ops: &[&OpRecord],
     seeds: &[Dot],
     initial: Option<&Value>,
 ) -> Result<KeyHistory, HistoryError> {
-    let mut values = Values::default();
+    numbered_history(ledger, (ops, seeds), initial, &mut Values::default())
+}
+
+fn numbered_history(
+    ledger: &Ledger,
+    (ops, seeds): (&[&OpRecord], &[Dot]),
+    initial: Option<&Value>,
+    values: &mut Values,
+) -> Result<KeyHistory, HistoryError> {
     let initial = initial.and_then(|value| values.number(value));
-    let asked = ops.iter().map(|op| operation(op, (ops, seeds), &mut values));
+    let asked = ops.iter().map(|op| operation(op, (ops, seeds), values));
     let mut operations: Vec<Operation> = asked.collect();
+    operations.extend(ops.iter().filter_map(|op| read_of_retry(op, values)));
     operations.extend(ops.iter().filter_map(|op| expiry(op)));
     operations.sort_by_key(|operation| operation.invoked.sequence);
     let reads = ops.iter().filter(|op| !op.is_write() && op.outcome == Some(Outcome::Ok));
@@ -130,6 +146,11 @@ impl Values {
         let next = ValueId(narrow(self.0.len()));
         Some(*self.0.entry(value.clone()).or_insert(next))
     }
+
+    fn read_by(&mut self, op: &OpRecord) -> OperationKind {
+        let read = op.record.iter().flat_map(|record| record.values());
+        OperationKind::Read { values: read.filter_map(|value| self.number(value)).collect() }
+    }
 }
 
 fn operation(
@@ -140,8 +161,7 @@ fn operation(
     let kind = if op.is_write() {
         OperationKind::Write { value: op.value.as_ref().and_then(|value| values.number(value)) }
     } else {
-        let read = op.record.iter().flat_map(|record| record.values());
-        OperationKind::Read { values: read.filter_map(|value| values.number(value)).collect() }
+        values.read_by(op)
     };
     let covered =
         all.iter().filter(|other| other.is_write() && !was_refused(other) && op.covers(other));
@@ -156,12 +176,28 @@ fn operation(
         completed: op.completed_at.zip(op.completed_event).map(moment),
         outcome: match op.outcome {
             None => check::OperationOutcome::Pending,
-            Some(Outcome::Ok) => check::OperationOutcome::Ok,
+            Some(Outcome::Refused) if op.is_write() => check::OperationOutcome::Unknown,
+            Some(Outcome::Ok | Outcome::Refused) => check::OperationOutcome::Ok,
             Some(Outcome::Unknown) => check::OperationOutcome::Unknown,
             Some(Outcome::Unavailable | Outcome::NotLeader) => check::OperationOutcome::Unavailable,
         },
         context: covered.map(|other| OperationId(other.op.0)).chain(initial).collect(),
     }
+}
+
+/// A condition that fails after a retry is two operations: the earlier attempt is a write with an unknown
+/// outcome, and this is the last attempt's read.
+fn read_of_retry(op: &OpRecord, values: &mut Values) -> Option<Operation> {
+    (op.has_failed_condition() && op.is_write()).then(|| Operation {
+        id: OperationId(op.op.with_attempt(1).0),
+        client: u32::from(op.client.0),
+        kind: values.read_by(op),
+        invoked: moment(op.began()),
+        made: moment(op.began()),
+        completed: op.completed_at.zip(op.completed_event).map(moment),
+        outcome: check::OperationOutcome::Ok,
+        context: Vec::new(),
+    })
 }
 
 /// Models a value's expiry as a delete that starts when the first replica expires it. The delete never

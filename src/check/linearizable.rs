@@ -52,6 +52,9 @@ pub fn linearizable(history: &KeyHistory) -> Linearizability {
 
 /// Checks a history, giving up after `step_limit` steps.
 pub fn linearizable_within(history: &KeyHistory, step_limit: u32) -> Linearizability {
+    if !history.conditions().is_empty() {
+        return super::compare_and_set::search(history, step_limit);
+    }
     let table = Table::new(history);
     let replies = Replies::new(&table);
     let (judgement, order, answered) = if replies.are_attributed() {

@@ -139,15 +139,18 @@ fn has_expired(write: &OpRecord, event: u32) -> bool {
     write.expired.is_some_and(|(_, expiry)| expiry < event)
 }
 
-/// Returns true if the client of `put` had read or written the item before.
+/// Returns true if the client of `put` had read or written the item before, or named it in its condition.
 fn had_seen(ledger: &Ledger, put: &OpRecord, item: &Rc<str>) -> bool {
     let earlier = ledger.before(put.op).rev();
-    earlier.filter(|op| (op.client, op.key) == (put.client, put.key)).any(|op| match &op.value {
-        Some(written) => written.items().contains(item),
-        None => {
-            let mut values = op.record.iter().flat_map(|copy| copy.values());
-            op.completed_event < Some(put.invoked_event)
-                && values.any(|value| value.items().contains(item))
-        }
-    })
+    let expected = put.condition().and_then(|condition| condition.expected());
+    let mut own = earlier.filter(|op| (op.client, op.key) == (put.client, put.key));
+    expected.is_some_and(|value| value.items().contains(item))
+        || own.any(|op| match op.value.as_ref().filter(|_| !op.has_failed_condition()) {
+            Some(written) => written.items().contains(item),
+            None => {
+                let mut values = op.record.iter().flat_map(|copy| copy.values());
+                op.completed_event < Some(put.invoked_event)
+                    && values.any(|value| value.items().contains(item))
+            }
+        })
 }

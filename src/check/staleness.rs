@@ -121,7 +121,7 @@ pub struct Missed {
 /// operation.
 pub fn missed_by(ledger: &Ledger, read: OpId, initial: Option<&Value>) -> Option<Missed> {
     let read = ledger.get(read)?;
-    let answered = read.completed_event.filter(|_| read.outcome == Some(Outcome::Ok))?;
+    let answered = read.completed_event.filter(|_| read.outcome.is_some_and(Outcome::is_answer))?;
     if read.is_write() || read.is_partial {
         return None;
     }

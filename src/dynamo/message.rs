@@ -15,6 +15,7 @@ pub use request::ClientRequest;
 use super::clock::VectorClock;
 use super::ids::{Endpoint, Key, KeyId, NodeId, OpId};
 use super::membership::RingVersion;
+use super::paxos::{Ballot, PaxosMessage};
 use super::quorum::plan::Replica;
 use super::store::HintLife;
 use super::term::Term;
@@ -88,6 +89,15 @@ pub enum Outcome {
     Unknown,
     /// Refused: this node is not the leader.
     NotLeader,
+    /// A put's condition didn't hold. The reply has the current value.
+    Refused,
+}
+
+impl Outcome {
+    /// Returns true if the cluster did what the request asked, which may be to write nothing.
+    pub(crate) const fn is_answer(self) -> bool {
+        matches!(self, Self::Ok | Self::Refused)
+    }
 }
 
 /// A coordinator's answer to its client.
@@ -121,6 +131,8 @@ pub enum Purpose {
     Transfer,
     /// A key's new leader brings a replica up to date.
     CatchUp,
+    /// Paxos has decided on this update.
+    Commit(Ballot),
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -155,6 +167,8 @@ pub enum Message {
         home: Option<Rc<Record>>,
         /// The latest promised term. A leader with an older term can't count this acknowledgement.
         term: Term,
+        /// Which of the client's attempts the copy includes, if its leader tells them apart. Otherwise 0.
+        attempt: u8,
     },
     /// Starts a term. Asks the replica for its copy and a promise to reject older terms.
     TakeOver {
@@ -266,6 +280,7 @@ pub enum Message {
     Gossip(Rc<GossipMessage>),
     /// A write on its way into another data center, or passed on inside it.
     Relay(Rc<RelayedWrite>),
+    Paxos(Rc<PaxosMessage>),
 }
 
 /// A write for the replicas in a remote data center (Cassandra's `FORWARD_TO` and `RESPOND_TO`).
@@ -288,7 +303,10 @@ impl Message {
     pub fn kind(&self) -> MessageKind {
         match self {
             Self::Gossip(news) => news.kind(),
-            Self::Relay(_) => MessageKind::Put,
+            Self::Paxos(message) => message.kind(),
+            Self::ReplicaPut { purpose: Purpose::Commit(_), .. } => MessageKind::Commit,
+            Self::ReplicaPutDone { purpose: Purpose::Commit(_), .. } => MessageKind::CommitAck,
+            Self::Relay(relayed) => relayed.put.kind(),
             Self::Request(_) => MessageKind::Request,
             Self::Reply(_) => MessageKind::Reply,
             Self::Reap { .. } => MessageKind::Reap,
@@ -348,6 +366,7 @@ impl Message {
             | Self::LeaderAnnounceAck { .. }
             | Self::FollowRequest { .. } => None,
             Self::Gossip(news) => news.op(),
+            Self::Paxos(message) => Some(message.op),
             Self::Relay(relayed) => relayed.put.op(),
         }
     }
@@ -373,6 +392,7 @@ impl Message {
             | Self::LeaderAnnounceAck { .. }
             | Self::FollowRequest { .. } => None,
             Self::Gossip(news) => news.key(),
+            Self::Paxos(message) => Some(message.key),
             Self::Relay(relayed) => relayed.put.key(),
         }
     }
@@ -383,6 +403,7 @@ impl Message {
             Self::ReplicaPut { record, .. } | Self::Reap { record, .. } => Some(record),
             Self::ReplicaGetDone { record, .. } | Self::Promise { record, .. } => record.as_ref(),
             Self::Compare { step, .. } => step.record(),
+            Self::Paxos(message) => message.record(),
             Self::Relay(relayed) => relayed.put.record(),
             Self::Request(_)
             | Self::ReplicaPutDone { .. }

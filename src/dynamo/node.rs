@@ -1,12 +1,14 @@
 //! The node state machine. Every node can act as coordinator, replica and stand-in (symmetry, section 3.3). A
 //! step takes one input, updates the state and returns effects without performing them.
 
+mod acceptor;
 mod acknowledge;
 mod actor;
 mod anti_entropy;
 mod backup;
 mod cleanup;
 mod compaction;
+mod condition;
 mod coordinate;
 mod coordinate_get;
 mod coordinate_put;
@@ -30,6 +32,7 @@ mod read_repair;
 mod replica;
 mod semi_sync;
 mod term;
+mod transaction;
 mod transfer;
 
 pub use anti_entropy::{AntiEntropy, Comparison, Progress};
@@ -51,6 +54,7 @@ use super::ids::{Endpoint, KeyId, NodeId, OpId};
 use super::membership::{MembershipView, RingVersion};
 use super::message::{Envelope, Message};
 use super::note::Note;
+use super::op_set::OpSet;
 use super::policy::{Policy, Versioning};
 use super::store::Store;
 use crate::checked::saturate;
@@ -100,6 +104,9 @@ pub struct Node {
     generation: u32,
     /// The wall clock's offset, in microseconds.
     skew_us: i64,
+    /// The write IDs of the requests with an intent that reached this node. This stands for TCP, which
+    /// delivers no duplicates, not even after a crash.
+    received: OpSet,
     volatile: Volatile,
 }
 
@@ -117,6 +124,7 @@ impl Node {
             anti_entropy: Rc::default(),
             generation: 0,
             skew_us: 0,
+            received: OpSet::default(),
             volatile: Volatile::default(),
         }
     }
@@ -157,7 +165,7 @@ impl Node {
         // A B-tree's nodes are about half full.
         let counted = self.counted.len() * size_of::<((KeyId, NodeId), ActorCounter)>();
         let passed_on = self.volatile.passed_on_under.len() * size_of::<(OpId, RingVersion)>();
-        2 * (counted + passed_on) + self.volatile.applied_requests.bytes()
+        2 * (counted + passed_on) + self.received.bytes() + self.volatile.applied_requests.bytes()
     }
 
     /// Returns the wall clock's offset, in microseconds.
@@ -179,7 +187,10 @@ impl Node {
                 .work
                 .get(&op)
                 .is_some_and(|work| !work.replied || work.awaits_replicas()),
-            Timer::Request(op) => self.volatile.work.contains_key(&op),
+            Timer::Request(op) => {
+                self.volatile.work.contains_key(&op) || self.undecided().any(|other| other == op)
+            }
+            Timer::BackOff(op) => self.transaction(op).is_some(),
             Timer::Handoff => self.volatile.handoff_rounds.is_some(),
             Timer::Forward(op) => self.volatile.forwarded.contains_key(&op),
             Timer::AntiEntropy => true,
@@ -213,6 +224,9 @@ impl Node {
             self.expire(env, effects);
         }
         self.take(env, input, effects);
+        if !self.volatile.queued.is_empty() {
+            self.release_queued(env, effects);
+        }
         if self.store.expires_at().is_some() {
             self.arm_expiry(env, effects);
         }
@@ -306,19 +320,22 @@ impl Node {
                 self.digest_done(env, *op, *replica, *digest, effects);
             }
             Message::Gossip(news) => self.on_gossip(env, envelope.from, news, effects),
+            Message::Paxos(message) => self.on_paxos_message(env, envelope.from, message, effects),
             Message::Reap { key, replica, record, .. } => {
                 self.serve_reap(env, *key, *replica, record, effects);
             }
-            Message::ReplicaPutDone { op, key, replica, purpose, home, term } => match (home, op) {
-                (Some(home), _) => {
-                    let stored = replica::Stored { key: *key, replica: *replica, home };
-                    self.on_copy_ack(env, &stored, *purpose, *term, effects);
+            Message::ReplicaPutDone { op, key, replica, purpose, home, term, attempt } => {
+                match (home, op) {
+                    (Some(home), _) => {
+                        let stored = replica::Stored { key: *key, replica: *replica, home };
+                        self.on_copy_ack(env, &stored, *purpose, *term, effects);
+                    }
+                    (None, Some(op)) => {
+                        self.put_done(env, (*op, *attempt), *key, *replica, *purpose, effects);
+                    }
+                    (None, None) => {}
                 }
-                (None, Some(op)) => {
-                    self.put_done(env, *op, *key, *replica, *purpose, effects);
-                }
-                (None, None) => {}
-            },
+            }
             Message::ReplicaGetDone { op, replica, record, part, .. } => {
                 self.get_done(env, *op, *part, *replica, record.clone(), effects);
             }
@@ -345,7 +362,12 @@ impl Node {
     fn fire(&mut self, env: Env<'_>, timer: Timer, effects: &mut Effects) {
         match timer {
             Timer::Replicas(op) => self.replicas_overdue(env, op, effects),
-            Timer::Request(op) => self.request_overdue(env, op, effects),
+            Timer::Request(op) => {
+                self.transaction_overdue(env, op, effects);
+                self.queued_overdue(env, op, effects);
+                self.request_overdue(env, op, effects);
+            }
+            Timer::BackOff(op) => self.back_off_ended(env, op, effects),
             Timer::Handoff => self.handoff_round(env, effects),
             Timer::Forward(op) => self.forward_overdue(env, op, effects),
             Timer::AntiEntropy => self.anti_entropy_round(env, effects),

@@ -1,6 +1,11 @@
 //! Events that a node reports to the trace. Notes don't affect the protocol. The log, the landmarks and the
 //! inspectors are built from them.
 
+mod decision;
+
+pub use decision::Decision;
+pub(crate) use decision::{DecisionStep, Restart};
+
 use super::ids::{KeyId, NodeId, OpId};
 use super::membership::RingVersion;
 use super::message::{ClientRequest, Outcome, Part};
@@ -362,4 +367,6 @@ pub enum Note {
     },
     Suspects(NodeId),
     Trusts(NodeId),
+    /// A step of a conditional put or a serial read.
+    Decides(OpId, Rc<Decision>),
 }

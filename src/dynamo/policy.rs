@@ -5,6 +5,7 @@
 mod counts;
 mod fields;
 mod knobs;
+mod offers;
 mod presets;
 mod text;
 
@@ -12,6 +13,7 @@ pub use super::quorum::centers::CenterCopies;
 pub use counts::QuorumCount;
 pub use fields::*;
 pub use knobs::{Knob, KnobValue};
+pub use offers::Offers;
 pub(crate) use presets::{KEYSPACE_PRESET, System};
 pub use presets::{PRESETS, Preset};
 

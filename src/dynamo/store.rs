@@ -9,6 +9,7 @@ pub use hints::{Hint, HintLife, Hints};
 pub use unacknowledged::{OpenWrite, Unacknowledged};
 
 use super::ids::{Key, KeyId, NodeId, OpId, Position};
+use super::paxos::Acceptor;
 use super::policy::Versioning;
 use super::quorum::plan::Replica;
 use super::reconcile;
@@ -36,6 +37,7 @@ pub struct Store {
     unacknowledged: Unacknowledged,
     /// The latest promised term for each key.
     promised: BTreeMap<KeyId, Term>,
+    acceptors: BTreeMap<KeyId, Acceptor>,
     /// A lower bound on the next expiry, by the wall clock. `None` if nothing expires.
     expires_at: Option<SimTime>,
     /// The highest log position ever stored. It outlasts a wipe, so that a leader never reuses a position.
@@ -207,6 +209,7 @@ impl Store {
         self.hints.wipe(key);
         self.unacknowledged.forget(key);
         self.promised.retain(|promised, _| key.is_some_and(|key| *promised != key));
+        self.acceptors.retain(|of, _| key.is_some_and(|key| *of != key));
     }
 
     /// Restores all copies and hints for `key`, or everything if `key` is `None`.
@@ -223,6 +226,8 @@ impl Store {
         self.unacknowledged.restore(&from.unacknowledged, is_meant);
         let promised = from.promised.iter().filter(|(of, _)| is_meant(**of));
         self.promised.extend(promised.map(|(of, term)| (*of, *term)));
+        let acceptors = from.acceptors.iter().filter(|(of, _)| is_meant(**of));
+        self.acceptors.extend(acceptors.map(|(of, acceptor)| (*of, acceptor.clone())));
     }
 
     /// Returns the node's own copies, sorted by key.
@@ -278,9 +283,24 @@ impl Store {
         self.promised.get(&key).copied().unwrap_or_default()
     }
 
-    /// Counts the keys that have a promised term.
+    /// Counts the keys that have a promised term or Paxos state.
     pub fn promises(&self) -> usize {
-        self.promised.len()
+        self.promised.len() + self.acceptors.len()
+    }
+
+    pub(crate) fn acceptor(&self, key: KeyId) -> Option<&Acceptor> {
+        self.acceptors.get(&key)
+    }
+
+    pub(super) fn acceptor_mut(&mut self, key: KeyId) -> &mut Acceptor {
+        self.acceptors.entry(key).or_default()
+    }
+
+    #[cfg(test)]
+    pub(super) fn crash_with_planted_fault(&mut self) {
+        if super::paxos::planted::Fault::ForgetsPromisesInCrash.is_planted() {
+            self.acceptors.values_mut().for_each(Acceptor::forget_promise);
+        }
     }
 
     /// Promises not to acknowledge writes from terms older than `term`.

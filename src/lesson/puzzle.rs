@@ -98,9 +98,9 @@ impl Lesson {
 pub(crate) fn move_of(command: &Command) -> Option<MoveWord> {
     Some(match command {
         Command::Invoke(invocation) => match &invocation.operation {
-            ClientOp::Get { .. } => MoveWord::Get,
+            ClientOp::Get { .. } | ClientOp::SerialGet { .. } => MoveWord::Get,
             ClientOp::Put { value: Value::Tombstone, .. } => MoveWord::Delete,
-            ClientOp::Put { .. } => MoveWord::Put,
+            ClientOp::Put { .. } | ClientOp::PutIf { .. } => MoveWord::Put,
             ClientOp::Merge(_) => MoveWord::Merge,
         },
         Command::Crash(_) => MoveWord::Crash,

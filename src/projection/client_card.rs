@@ -108,7 +108,9 @@ impl ClientCards<'_> {
             RequestOutcome::Ok | RequestOutcome::Pending => {
                 (ClientResult::Ended(kind, outcome), CardTone::Good)
             }
-            RequestOutcome::Unknown => (ClientResult::Ended(kind, outcome), CardTone::Warning),
+            RequestOutcome::Unknown | RequestOutcome::Refused => {
+                (ClientResult::Ended(kind, outcome), CardTone::Warning)
+            }
             _ => (ClientResult::Ended(kind, outcome), CardTone::Bad),
         };
         let what = cart.as_ref().map_or(self.world.names().key(ended.key), |cart| &cart.text);

@@ -98,7 +98,7 @@ fn why_kept(purpose: Purpose, is_stand_in: bool, from: &str, to: &str) -> Option
         Purpose::Handoff | Purpose::Replay(_) | Purpose::Entrust(_) => log::why_handoff(from, to),
         Purpose::Transfer => log::why_transfer(from, to),
         Purpose::CatchUp => log::why_catch_up(from, to),
-        Purpose::Write | Purpose::Repair => return None,
+        Purpose::Write | Purpose::Repair | Purpose::Commit(_) => return None,
     })
 }
 

@@ -47,7 +47,7 @@ impl StatusView<'_> {
                     let client = Rc::clone(self.world.names().client(one.client));
                     return Some(NodeStatus::Handles(client, one.gauge.clone()));
                 }
-                RequestOutcome::Ok => {}
+                RequestOutcome::Ok | RequestOutcome::Refused => {}
             }
         }
         if host.node.leadership().is_detached() {

@@ -2,6 +2,7 @@
 //! with their locations. Invalid values get placeholders, so the rest of the file is still checked.
 
 mod cluster;
+mod condition;
 mod count;
 mod data_centers;
 mod expect;

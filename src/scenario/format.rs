@@ -43,7 +43,7 @@ pub use manual::{
     MessageClass, OfMessage, OfOperation, Promote, Reply,
 };
 pub use network::{Conditions, Exponential, Latency, Manual, Network};
-pub use request::{Context, Get, Merge, MergeWord, Put, Seed};
+pub use request::{Condition, Context, Get, Merge, MergeWord, Put, Seed};
 pub use ring::{RingRange, Tokens};
 pub use step::{Action, Idle, RunUntil, Step, Until};
 pub use traffic::{Percent, Shop, Traffic};

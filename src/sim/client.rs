@@ -202,7 +202,7 @@ impl Client {
         if reply.outcome == Outcome::NotLeader {
             self.leader = reply.leader;
         }
-        if reply.outcome == Outcome::Ok {
+        if reply.outcome.is_answer() {
             self.hold(&request, reply.record.clone().unwrap_or_default());
         }
         self.ended = Some(Ended { op: reply.op, kind, key, outcome: reply.outcome });

@@ -12,6 +12,7 @@ use super::flight::{FlightId, Handling};
 use crate::dynamo::cell::{Row, Stamp};
 use crate::dynamo::clock::{Dot, VectorClock};
 use crate::dynamo::ids::{ClientId, Endpoint, NodeId, OpId};
+use crate::dynamo::intent::{Condition, Intent};
 use crate::dynamo::message::CellNames;
 use crate::dynamo::policy::{Policy, Versioning};
 use crate::dynamo::quorum::level::Needed;
@@ -59,6 +60,28 @@ pub enum ClientOp {
     },
     /// Merges the client's siblings and writes the result with their combined context.
     Merge(MergeRule),
+    /// A write that is only stored if the condition holds.
+    PutIf { value: Value, condition: Condition, ttl: Option<SimDuration> },
+    /// A read through Paxos.
+    SerialGet {
+        /// If set, read only these cells.
+        cells: Option<CellNames>,
+    },
+}
+
+impl ClientOp {
+    pub(crate) const fn is_read(&self) -> bool {
+        matches!(self, Self::Get { .. } | Self::SerialGet { .. })
+    }
+
+    /// Returns what the request asks for beyond a plain put or get.
+    pub(crate) fn intent(&self) -> Option<Intent> {
+        match self {
+            Self::Get { .. } | Self::Put { .. } | Self::Merge(_) => None,
+            Self::PutIf { condition, .. } => Some(Intent::If(condition.clone())),
+            Self::SerialGet { .. } => Some(Intent::Serial),
+        }
+    }
 }
 
 /// One client operation on one key.

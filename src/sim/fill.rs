@@ -1,7 +1,7 @@
 //! The carts that [`Command::Fill`] stores. Which carts those are follows from the earlier commands alone, so
 //! the world, the ledger and the checkers agree without asking each other.
 
-use super::command::{ClientOp, Command, Seed};
+use super::command::{Command, Seed};
 use crate::dynamo::clock::{Actor, Dot, VectorClock};
 use crate::dynamo::value::Value;
 use crate::limits::KEYS_MAX;
@@ -71,9 +71,7 @@ impl Filled {
         let written = match command {
             Command::Fill(count) => return self.count = self.count.max(*count),
             Command::Seed(seed) => number(&seed.key),
-            Command::Invoke(asked) if !matches!(asked.operation, ClientOp::Get { .. }) => {
-                number(&asked.key)
-            }
+            Command::Invoke(asked) if !asked.operation.is_read() => number(&asked.key),
             _ => None,
         };
         if let Some(cart) = written.filter(|cart| *cart > self.count && !self.taken.contains(cart))

@@ -1,6 +1,7 @@
 //! The ledger: one record per operation, built from the trace. Exports, expectations and checkers all read
 //! it, so they see the same history.
 
+mod decision;
 mod initial;
 mod resolution;
 
@@ -11,6 +12,7 @@ use super::command::Command;
 use super::trace::{TraceEvent, TraceKind, place};
 use crate::dynamo::clock::{Dot, VectorClock};
 use crate::dynamo::ids::{ClientId, KeyId, NodeId, OpId};
+use crate::dynamo::intent::Intent;
 use crate::dynamo::message::{ClientRequest, Message, Outcome, RequestBody};
 use crate::dynamo::note::{HintFate, Note};
 use crate::dynamo::quorum::plan::Replica;
@@ -90,6 +92,11 @@ pub struct OpRecord {
     pub(crate) stores: Vec<Store>,
     /// A request that is coordinated twice gets two dots.
     dots: Vec<Dot>,
+    pub(crate) intent: Option<Rc<Intent>>,
+    /// Whether the client or a forwarding node sent the request again after it got no answer.
+    pub(crate) is_repeated: bool,
+    /// The writes that met the condition. Under Paxos, this write follows them.
+    checked: Vec<OpId>,
 }
 
 /// A node storing a write.
@@ -107,10 +114,10 @@ impl OpRecord {
     }
 
     /// Returns true for a put or delete. A delete that found nothing counts as an empty read, but only once
-    /// it completes, since a retry could still find a value.
+    /// it completes, since a retry could still find a value. A failed condition is a read too.
     pub fn is_write(&self) -> bool {
         let has_ended = self.completed_event.is_some();
-        self.kind != OpKind::Get && !(self.found_nothing && has_ended)
+        self.kind != OpKind::Get && !(self.found_nothing && has_ended) && !self.only_read()
     }
 
     /// Returns the earliest time and trace event at which the operation could take effect. For a write, that
@@ -166,6 +173,7 @@ impl OpRecord {
         self.writes(copy);
         let taken = copy.taken.as_deref().map_or(&[][..], Vec::as_slice);
         let has_clock = copy.siblings.iter().any(|version| version.dot.is_some());
+        let taken: Vec<OpId> = taken.iter().map(|write| write.split_attempt().0).collect();
         let taken = taken.split_last().filter(|(last, _)| **last == self.op && !has_clock);
         let before = taken.map(|(_, before)| before);
         let is_made_anew = before.is_some_and(|before| before != self.follows);
@@ -288,6 +296,7 @@ impl Ledger {
             TraceKind::AsksAnother(request, node) => {
                 if let Some(record) = self.ops.get_mut(&request.op) {
                     record.asked.push(*node);
+                    record.is_repeated |= request.may_have_begun;
                 }
             }
             TraceKind::GaveUp(_, op, outcome) => self.complete(*op, number, event.at, *outcome),
@@ -376,6 +385,8 @@ impl Ledger {
                     record.told_by.clone_from(&record.answered);
                 }
             }
+            Note::Decides(op, step) => self.read_decision((node, *op), (at, event), &step.0),
+            Note::Unheard { op, .. } => self.note_repeat(*op),
             Note::Forwards { op, to } => {
                 if let Some(record) = self.ops.get_mut(op) {
                     record.path.push((node, *to));
@@ -386,7 +397,9 @@ impl Ledger {
             Note::Answered { op, replica, .. } | Note::HeardDigest { op, replica, .. } => {
                 if let Some(record) = self.ops.get_mut(op) {
                     record.heard.push((node, *replica));
-                    if record.coordinator == Some(node) {
+                    if record.coordinator == Some(node)
+                        && !(record.intent.is_some() && record.answered.contains(replica))
+                    {
                         record.answered.push(*replica);
                     }
                 }
@@ -475,5 +488,8 @@ fn begin(request: &ClientRequest, number: u32, at: SimTime) -> OpRecord {
         ttl: if let RequestBody::Put { ttl, .. } = request.ask { ttl } else { None },
         stores: Vec::new(),
         dots: Vec::new(),
+        intent: request.intent.clone(),
+        is_repeated: false,
+        checked: Vec::new(),
     }
 }

@@ -38,6 +38,10 @@ pub(crate) enum Misfit {
     Ttl,
     Cells,
     Contact,
+    Condition,
+    Serial {
+        has_leader: bool,
+    },
     NoMessage,
     NoRequest,
     NoHint,

@@ -28,6 +28,8 @@ pub enum StreamPurpose {
     Link(u32, u32),
     /// The times and carts of the shop's visits.
     Traffic,
+    /// A node's waits after Paxos rejections.
+    BackOff(u16),
 }
 
 impl StreamPurpose {
@@ -41,6 +43,7 @@ impl StreamPurpose {
             Self::Options(question) => (1 << 57) | u64::from(question),
             Self::Practice => 1 << 56,
             Self::Traffic => 1 << 55,
+            Self::BackOff(node) => (1 << 52) | u64::from(node),
             Self::Link(from, to) => (u64::from(from) << 24) | u64::from(to),
         }
     }

@@ -327,6 +327,7 @@ fn write_note(formatter: &mut fmt::Formatter<'_>, node: NodeId, note: &Note) -> 
         | Note::LearnsRing { .. } => write_members(formatter, node, note),
         Note::Suspects(peer) => write!(formatter, "{node} suspects {peer}"),
         Note::Trusts(peer) => write!(formatter, "{node} trusts {peer}"),
+        Note::Decides(op, decision) => write!(formatter, "{node} decides {op}: {decision}"),
     }
 }
 

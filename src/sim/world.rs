@@ -5,6 +5,7 @@ mod ahead;
 mod apply;
 mod arrive;
 mod ask;
+mod back_off;
 mod beginning;
 mod connections;
 mod copies;
@@ -67,6 +68,8 @@ pub struct Host {
     links: Rc<Links>,
     /// The random stream for gossip.
     gossip_stream: Stream,
+    /// The random stream for waits after a Paxos rejection.
+    back_off_stream: Stream,
 }
 
 /// One random stream per outgoing link, keyed by the destination's number.
@@ -398,6 +401,7 @@ impl World {
                     let event = Event::Timer { node, incarnation, timer, event: Some(cause) };
                     self.schedule(after, event);
                 }
+                Effect::BackOff(op) => self.back_off(node, op, cause),
                 Effect::Publish(view) => published.push(view),
                 Effect::Note(note) => {
                     self.record(Some(cause), TraceKind::Noted(node, note), trace);

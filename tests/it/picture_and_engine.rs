@@ -219,6 +219,7 @@ fn shown_outcome(outcome: message::Outcome) -> RequestOutcome {
         message::Outcome::Unavailable => RequestOutcome::Unavailable,
         message::Outcome::Unknown => RequestOutcome::Unknown,
         message::Outcome::NotLeader => RequestOutcome::NotLeader,
+        message::Outcome::Refused => RequestOutcome::Refused,
     }
 }
 

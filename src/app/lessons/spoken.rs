@@ -26,6 +26,7 @@ pub(super) fn spoken(answer: &Answer, prediction: &Prediction, world: &World) ->
         OutcomeWord::Unavailable => Some(Outcome::Unavailable),
         OutcomeWord::Unknown => Some(Outcome::Unknown),
         OutcomeWord::NotLeader => Some(Outcome::NotLeader),
+        OutcomeWord::Refused => Some(Outcome::Refused),
         OutcomeWord::Pending => None,
     };
     words::outcome(outcome, kind, world.names().client(client)).into()

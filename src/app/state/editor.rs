@@ -167,8 +167,9 @@ impl Editor {
             };
             let place = usize::from(client.0);
             let items = match operation {
-                ClientOp::Put { value: Value::Cart(items), .. } => Some(items.to_vec()),
-                ClientOp::Get { .. } => {
+                ClientOp::Put { value: Value::Cart(items), .. }
+                | ClientOp::PutIf { value: Value::Cart(items), .. } => Some(items.to_vec()),
+                ClientOp::Get { .. } | ClientOp::SerialGet { .. } => {
                     let held = world.clients().get(place).zip(world.names().find_key(key));
                     held.and_then(|(client, key)| one_cart(client, key.id))
                 }

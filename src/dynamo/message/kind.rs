@@ -105,6 +105,15 @@ message_kinds! {
     GossipSyn: Gossip, "gossip-syn", "gossip";
     GossipAck: Gossip, "gossip-ack", "gossip reply";
     GossipAck2: Gossip, "gossip-ack2", "gossip ack";
+    /// Asks a replica to promise a Paxos ballot.
+    Prepare: Request, "prepare", "prepare request", "prepare";
+    PrepareReply: Reply, "prepare-done", "answer to a prepare", "promise";
+    /// Asks a replica to accept an update under a ballot.
+    Propose: Request, "propose", "proposal", "propose";
+    ProposeReply: Reply, "propose-done", "answer to a proposal", "accepted";
+    /// An update that a majority has accepted.
+    Commit: Request, "commit", "commit";
+    CommitAck: Reply, "commit-done", "commit acknowledgement", "stored";
 }
 
 impl MessageKind {

@@ -23,6 +23,8 @@ pub enum RequestOutcome {
     Pending,
     /// The contacted node isn't the leader.
     NotLeader,
+    /// A put's condition didn't hold. Its `values` are the key's current ones.
+    Refused,
 }
 
 impl RequestOutcome {
@@ -33,6 +35,7 @@ impl RequestOutcome {
             Outcome::Unavailable => Self::Unavailable,
             Outcome::Unknown => Self::Unknown,
             Outcome::NotLeader => Self::NotLeader,
+            Outcome::Refused => Self::Refused,
         }
     }
 
@@ -44,6 +47,7 @@ impl RequestOutcome {
             Self::Unknown => ("unknown", "unknown"),
             Self::Pending => ("pending", "waiting"),
             Self::NotLeader => ("not-leader", "not the leader"),
+            Self::Refused => ("refused", "condition failed"),
         }
     }
 

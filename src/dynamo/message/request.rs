@@ -6,8 +6,10 @@
 
 use super::RequestBody;
 use crate::dynamo::ids::{ClientId, Key, OpId};
+use crate::dynamo::intent::{Condition, Intent};
 use crate::dynamo::policy::{Policy, Quorum};
 use crate::dynamo::quorum::level::{Level, Needed, Required};
+use std::rc::Rc;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ClientRequest {
@@ -24,9 +26,26 @@ pub struct ClientRequest {
     /// Whether a node that never answered may have started the request. If so, a refusal can't guarantee that
     /// nothing happened.
     pub may_have_begun: bool,
+    /// What the request asks for beyond a plain put or get.
+    pub intent: Option<Rc<Intent>>,
 }
 
 impl ClientRequest {
+    pub(crate) fn condition(&self) -> Option<&Condition> {
+        self.intent.as_ref()?.condition()
+    }
+
+    /// Returns true for a conditional put or a serial read. Without a leader, they need Paxos.
+    pub(crate) fn needs_agreement(&self) -> bool {
+        matches!(self.intent.as_deref(), Some(Intent::If(_) | Intent::Serial))
+    }
+
+    /// Returns the ID by which nodes recognize this request. A plain put's retry is the same request. With an
+    /// intent, a retry runs again, and only a duplicate in the network doesn't.
+    pub(crate) fn write_id(&self) -> OpId {
+        if self.intent.is_some() { self.op.with_attempt(self.attempt) } else { self.op }
+    }
+
     /// Returns the request's N, R and W. Until a node accepts it, they come from the policy.
     pub fn counts_by(&self, policy: &Policy) -> Quorum {
         self.quorum.unwrap_or(policy.quorum)

@@ -104,6 +104,9 @@ impl Node {
         if Self::has_terms(env) && request.is_for_leader(policy) {
             return self.take_as_leader(env, from, request, (&plan, tried), effects);
         }
+        if request.needs_agreement() && !policy.has_leaders() {
+            return self.begin_transaction(env, from, request, &plan, effects);
+        }
         let leader = self.leader_of(policy.topology, &plan);
         match &request.ask {
             RequestBody::Put { reads_first: ReadsFirst::Yes, .. }
@@ -114,11 +117,11 @@ impl Node {
             RequestBody::Put { .. } => match leader.filter(|leader| *leader != self.id) {
                 // Ignore duplicates, as a TCP connection would. Applying one could overwrite later writes.
                 None if policy.has_leaders()
-                    && !self.volatile.applied_requests.insert(request.op) =>
+                    && !self.volatile.applied_requests.insert(request.write_id()) =>
                 {
                     self.confirm_request(env, from, request, effects);
                 }
-                None => self.coordinate_put(env, from, request, plan, tried, effects),
+                None => self.put_as_leader(env, from, request, (plan, tried), effects),
                 Some(_) => {
                     let needed = request.required(policy).answers;
                     let why = (Outcome::NotLeader, needed, Shortfall::Answers);

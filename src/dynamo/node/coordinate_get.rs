@@ -208,6 +208,8 @@ impl Node {
         let request = Rc::clone(&work.request);
         work.replied = true;
         effects.note(Note::QuorumMet { op, filled: get.filled() });
-        self.reply(&request, Outcome::Ok, record, effects);
+        // A conditional put only reads to report that its condition failed.
+        let outcome = request.condition().map_or(Outcome::Ok, |_| Outcome::Refused);
+        self.reply(&request, outcome, record, effects);
     }
 }

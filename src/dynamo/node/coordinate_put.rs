@@ -9,12 +9,10 @@ use crate::checked::saturate;
 use crate::dynamo::clock::{Actor, VectorClock};
 use crate::dynamo::ids::{Endpoint, KeyId, NodeId, OpId};
 use crate::dynamo::membership::RingVersion;
-use crate::dynamo::message::{
-    ClientRequest, Message, Outcome, Part, Purpose, ReadsFirst, RequestBody,
-};
+use crate::dynamo::message::{ClientRequest, Message, Outcome, Part, ReadsFirst, RequestBody};
 use crate::dynamo::note::Note;
-use crate::dynamo::policy::{HintHolder, Topology, Versioning};
-use crate::dynamo::quorum::level::Shortfall;
+use crate::dynamo::policy::{HintHolder, Policy, Topology, Versioning};
+use crate::dynamo::quorum::level::{Required, Shortfall};
 use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::quorum::put::PutQuorum;
 use crate::dynamo::reconcile::{self, ClientWrite};
@@ -37,15 +35,12 @@ impl Node {
         env: Env<'_>,
         from: Endpoint,
         request: &Rc<ClientRequest>,
-        mut plan: Vec<Replica>,
+        plan: Vec<Replica>,
         tried: &[NodeId],
         effects: &mut Effects,
     ) {
         let policy = &env.cluster.policy;
-        let (n, mut required) =
-            (replicas_of_write(request, policy), self.required_now(request.required(policy)));
-        required.hint_is_enough &= policy.keeps_hints();
-        let counts = policy.hints_count || policy.hint_holder == HintHolder::Coordinator;
+        let (n, required, counts) = self.quorum_of_write(request, policy);
         let able = plan.iter().filter(|replica| counts || !replica.is_stand_in()).count();
         // During a membership change, also write to the nodes that gain or lose the key, and raise the quorum
         // to match.
@@ -80,6 +75,31 @@ impl Node {
         self.confirm_request(env, from, request, effects);
         let own = own.filter(|_| policy.stores_first());
         let record = self.new_record(env, request, own);
+        self.replicate(env, (request, &record), plan, own, effects);
+    }
+
+    /// Returns a write's N and quorum, and whether stand-ins count toward it.
+    #[inline]
+    fn quorum_of_write(&self, request: &ClientRequest, policy: &Policy) -> (u8, Required, bool) {
+        let mut required = self.required_now(request.required(policy));
+        required.hint_is_enough &= policy.keeps_hints();
+        let counts = policy.hints_count || policy.hint_holder == HintHolder::Coordinator;
+        (replicas_of_write(request, policy), required, counts)
+    }
+
+    /// Sends a record to the replicas and waits for W. If `own` is set, this node stores it first.
+    #[inline]
+    pub(super) fn replicate(
+        &mut self,
+        env: Env<'_>,
+        (request, record): (&Rc<ClientRequest>, &Rc<Record>),
+        mut plan: Vec<Replica>,
+        own: Option<Replica>,
+        effects: &mut Effects,
+    ) {
+        let (n, required, counts) = self.quorum_of_write(request, &env.cluster.policy);
+        let besides = self.view.besides(request.key, n);
+        let (by_center, more) = with_pending(env, request, &besides);
         let n = n.saturating_add(saturate::<u8>(besides.len()));
         let required = required.with_more(more);
         let needed = required.answers;
@@ -88,7 +108,7 @@ impl Node {
             .with_primaries(required.primaries)
             .or_any_hint(required.hint_is_enough);
         put.count_by_center(by_center);
-        let coordination = Coordination::Put { put, record: Rc::clone(&record) };
+        let coordination = Coordination::Put { put, record: Rc::clone(record) };
         let has_read =
             matches!(&request.ask, RequestBody::Put { reads_first: ReadsFirst::Done, .. });
         let part = if has_read { Part::Writes } else { Part::Request };
@@ -96,11 +116,11 @@ impl Node {
         self.keep_hints_for_absent(env, request, &plan, effects);
         self.answer_put_if_met(env, request.op, effects);
         if let Some(own) = own {
-            self.open_write(env, request, needed, &record);
-            self.store_first(env, request, own, &record, effects);
+            self.open_write(env, request, needed, record);
+            self.store_first(env, request, own, record, effects);
         }
         let others = plan.iter().copied().filter(|replica| Some(*replica) != own);
-        self.send_write(env, (request, &record), others, effects);
+        self.send_write(env, (request, record), others, effects);
         // If hints alone met the quorum, no replica will answer and finish the request.
         self.settle(env, request.op, effects);
     }
@@ -159,7 +179,7 @@ impl Node {
             key: request.key,
             replica,
             record: Rc::clone(record),
-            purpose: Purpose::Write,
+            purpose: self.purpose_of(env, request, record),
             version,
             leader_term: self.leadership.since(),
             after: self.write_before(env, replica.holder, request.key.id, record),
@@ -199,7 +219,7 @@ impl Node {
         };
         let (key, role) = (request.key.id, own.unwrap_or(Replica::own(self.id)));
         let local = own.and_then(|own| self.store.get(key, own)).cloned();
-        if let Some(local) = local.as_ref().filter(|local| local.has_taken(request.op)) {
+        if let Some(local) = local.as_ref().filter(|local| local.has_taken(request.write_id())) {
             return Rc::clone(local);
         }
         let local = local.as_deref();
@@ -234,7 +254,7 @@ impl Node {
         }
         record.term = self.leads_in(key).unwrap_or_default();
         if policy.has_leaders() {
-            record.take_besides(local, [request.op]);
+            record.take_besides(local, [request.write_id()]);
         }
         if policy.topology == Topology::SingleLeader {
             record.log_position = self.store.next_log_position();

@@ -2,7 +2,8 @@
 
 use super::delete::PendingReap;
 use super::net_tick::Outages;
-use super::{Forwarded, Gossip, Moves, Node, RequestInFlight, Seats, SemiSync};
+use super::transaction::Transaction;
+use super::{Forwarded, Gossip, Moves, Node, RequestInFlight, Seats, SemiSync, Waiting};
 use crate::dynamo::failure_detector::Beliefs;
 use crate::dynamo::ids::{KeyId, NodeId, OpId};
 use crate::dynamo::membership::RingVersion;
@@ -18,6 +19,9 @@ pub(super) struct Volatile {
     pub(super) failure_detector: Beliefs,
     pub(super) outages: Outages,
     pub(super) work: BTreeMap<OpId, RequestInFlight>,
+    pub(super) transactions: BTreeMap<OpId, Transaction>,
+    /// The conditional puts that a leader holds back, oldest first.
+    pub(super) queued: Vec<Waiting>,
     /// Hinted copies in flight to their primaries.
     pub(super) handing_off: BTreeSet<(NodeId, KeyId)>,
     /// The number of consecutive handoff rounds without progress. `None` if no round is scheduled.
@@ -60,6 +64,7 @@ impl Node {
             counted: _,
             generation: _,
             skew_us: _,
+            received: _,
             store,
             leadership,
             anti_entropy,
@@ -70,6 +75,8 @@ impl Node {
             store.unacknowledged_mut().forget(None);
         }
         store.hints_mut().send_again();
+        #[cfg(test)]
+        store.crash_with_planted_fault();
         leadership.crash();
         Rc::make_mut(anti_entropy).crash();
         *volatile = Volatile::default();

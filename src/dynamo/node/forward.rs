@@ -58,6 +58,12 @@ impl Node {
         request: &Rc<ClientRequest>,
         effects: &mut Effects,
     ) {
+        if request.intent.is_some() {
+            return match self.received.insert(request.write_id()) {
+                true => self.coordinate(env, from, request, &[], effects),
+                false => self.confirm_request(env, from, request, effects),
+            };
+        }
         let is_twice = matches!(from, Endpoint::Client(_))
             && self.volatile.forwarded.contains_key(&request.op);
         if !is_twice {

@@ -3,7 +3,7 @@
 use crate::dynamo::ids::{Endpoint, KeyId, NodeId, OpId};
 use crate::dynamo::membership::MembershipView;
 use crate::dynamo::message::{ClientRequest, Envelope, Message};
-use crate::dynamo::note::Note;
+use crate::dynamo::note::{Decision, DecisionStep, Note};
 use crate::time::SimDuration;
 use std::fmt;
 use std::rc::Rc;
@@ -34,6 +34,8 @@ pub enum Timer {
     SemiSync,
     /// The time-out for the peers that became unreachable in this outage.
     NetTick(u32),
+    /// The end of a transaction's wait after a rejection.
+    BackOff(OpId),
 }
 
 impl fmt::Display for Timer {
@@ -52,6 +54,7 @@ impl fmt::Display for Timer {
             Self::Expiry => formatter.write_str("expiry"),
             Self::SemiSync => formatter.write_str("semi-sync"),
             Self::NetTick(outage) => write!(formatter, "net tick {outage}"),
+            Self::BackOff(op) => write!(formatter, "back-off {op}"),
         }
     }
 }
@@ -109,6 +112,8 @@ pub enum Effect {
     /// [`Input::NoConnection`].
     HandOn(Rc<ClientRequest>, NodeId, SimDuration),
     SetTimer(Timer, SimDuration),
+    /// Sets [`Timer::BackOff`] to a random time.
+    BackOff(OpId),
     /// Gives every node this view immediately. Used when there is no gossip.
     Publish(Rc<MembershipView>),
     /// Adds an entry to the trace.
@@ -126,6 +131,10 @@ impl Effects {
 
     pub(super) fn timer(&mut self, timer: Timer, after: SimDuration) {
         self.0.push(Effect::SetTimer(timer, after));
+    }
+
+    pub(super) fn decides(&mut self, op: OpId, step: DecisionStep) {
+        self.note(Note::Decides(op, Rc::new(Decision(step))));
     }
 
     pub(super) fn note(&mut self, note: Note) {

@@ -108,7 +108,7 @@ impl Node {
     ) -> bool {
         let n = env.cluster.policy.quorum.n;
         match put.purpose {
-            Purpose::Write | Purpose::Repair | Purpose::CatchUp => {
+            Purpose::Write | Purpose::Repair | Purpose::CatchUp | Purpose::Commit(_) => {
                 let is_own = !put.replica.is_stand_in();
                 is_own && self.view.refuses_write(self.id, put.key, n, version)
             }
@@ -172,7 +172,8 @@ impl Node {
             }
             self.store_transferred_hint(env, (key, replica.primary, life), record, effects);
             let (home, term) = (Some(Rc::clone(record)), self.store.promised(key.id));
-            let message = Message::ReplicaPutDone { op, key, replica, purpose, home, term };
+            let message =
+                Message::ReplicaPutDone { op, key, replica, purpose, home, term, attempt: 0 };
             return effects.send(self.id, from, message);
         }
         // A handed-off or streamed copy is stored as a primary copy.
@@ -183,8 +184,12 @@ impl Node {
         let role = if is_home { Replica::own(self.id) } else { replica };
         let home = is_home.then(|| Rc::clone(record));
         self.keep(env, op, key, role, record, effects);
-        let term = self.store.promised(key.id);
-        let message = Message::ReplicaPutDone { op, key, replica, purpose, home, term };
+        if let Purpose::Commit(ballot) = purpose {
+            self.store.acceptor_mut(key.id).commit(ballot, record);
+        }
+        let (term, attempt) =
+            (self.store.promised(key.id), op.map_or(0, |op| record.attempt_of(op)));
+        let message = Message::ReplicaPutDone { op, key, replica, purpose, home, term, attempt };
         effects.send(self.id, from, message);
     }
 
@@ -217,7 +222,7 @@ impl Node {
     }
 
     /// Returns the visible copy as of the coordinator's clock, limited to the requested cells.
-    fn read(
+    pub(super) fn read(
         &self,
         env: Env<'_>,
         key: Key,
@@ -286,13 +291,16 @@ impl Node {
     pub(super) fn put_done(
         &mut self,
         env: Env<'_>,
-        op: OpId,
+        (op, attempt): (OpId, u8),
         key: Key,
         replica: Replica,
         purpose: Purpose,
         effects: &mut Effects,
     ) {
         match purpose {
+            Purpose::Commit(ballot) => self.commit_answered(env, (op, ballot), replica, effects),
+            // The answer to an earlier attempt says nothing about the write that has replaced it.
+            Purpose::Write if self.has_applied_retry(key.id, (op, attempt)) => {}
             Purpose::Write => {
                 self.record_write_ack(key.id, op, replica, effects);
                 self.put_answered(env, op, replica, effects);
@@ -304,6 +312,11 @@ impl Node {
             | Purpose::Transfer
             | Purpose::CatchUp => {}
         }
+    }
+
+    fn has_applied_retry(&self, key: KeyId, (op, attempt): (OpId, u8)) -> bool {
+        let own = || self.store.get(key, Replica::own(self.id));
+        self.received.has_any() && own().is_some_and(|own| own.attempt_of(op) > attempt)
     }
 
     /// Handles the acknowledgement of a copy sent outside a client request. It doesn't count toward a write
@@ -324,7 +337,11 @@ impl Node {
                 self.drop_delivered_hint(env, key.id, replica.primary, home, effects);
                 self.on_catch_up_ack(env, replica.primary, (key, term), home, effects);
             }
-            Purpose::Handoff | Purpose::Replay(_) | Purpose::Write | Purpose::Repair => {
+            Purpose::Handoff
+            | Purpose::Replay(_)
+            | Purpose::Write
+            | Purpose::Repair
+            | Purpose::Commit(_) => {
                 self.on_handoff_ack(env, key, replica, home, effects);
                 if term <= home.term {
                     self.record_copy_ack(key.id, home, replica.primary, effects);

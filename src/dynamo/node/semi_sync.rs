@@ -82,8 +82,9 @@ impl Node {
             return;
         }
         let replica = Replica::own(follower);
+        let requests = self.volatile.work.values().map(|work| &work.request);
         let ops: Vec<OpId> =
-            self.volatile.work.keys().copied().filter(|op| copy.has_taken(*op)).collect();
+            requests.filter(|it| copy.has_taken(it.write_id())).map(|it| it.op).collect();
         for op in ops {
             let Some(work) = self.volatile.work.get_mut(&op).filter(|work| !work.replied) else {
                 continue;

@@ -69,7 +69,7 @@ impl Node {
             return self.forward(env, from, request, leader, tried, effects);
         }
         // Ignore duplicates, as a TCP connection would. Applying one could overwrite later writes.
-        if is_put && !self.volatile.applied_requests.insert(request.op) {
+        if is_put && !self.volatile.applied_requests.insert(request.write_id()) {
             return self.confirm_request(env, from, request, effects);
         }
         let leads = self.leads_in(request.key.id).is_some();
@@ -89,7 +89,7 @@ impl Node {
             return self.wait_for_term(env, waiting, effects);
         }
         if is_put {
-            return self.coordinate_put(env, from, request, plan.to_vec(), tried, effects);
+            return self.put_as_leader(env, from, request, (plan.to_vec(), tried), effects);
         }
         self.confirm_request(env, from, request, effects);
         self.coordinate_get(env, from, request, vec![Replica::own(self.id)], effects);
@@ -100,7 +100,7 @@ impl Node {
     fn wait_for_term(&mut self, env: Env<'_>, waiting: Waiting, effects: &mut Effects) {
         let key = waiting.request.key;
         let seat = self.volatile.seats.of(key);
-        if seat.waiting.iter().all(|other| other.request.op != waiting.request.op) {
+        if seat.waiting.iter().all(|other| other.request.write_id() != waiting.request.write_id()) {
             seat.waiting.push(waiting);
         }
         let is_under_way = seat.ring == self.view.version
@@ -168,7 +168,7 @@ impl Node {
     pub(super) fn begin_waiting(&mut self, env: Env<'_>, key: Key, effects: &mut Effects) {
         let Some(seat) = self.volatile.seats.get_mut(key.id) else { return };
         for Waiting { request, until } in std::mem::take(&mut seat.waiting) {
-            self.volatile.applied_requests.remove(request.op);
+            self.volatile.applied_requests.remove(request.write_id());
             let client = Endpoint::Client(request.client);
             self.coordinate(env, client, &request, &[], effects);
             if let Some(work) = self.volatile.work.get_mut(&request.op) {
@@ -179,7 +179,12 @@ impl Node {
 
     /// Asks a majority to confirm the term before answering a strongly consistent read. This guarantees that
     /// any later leader will find the data that the read returns.
-    fn confirm_term(&mut self, env: Env<'_>, request: &ClientRequest, effects: &mut Effects) {
+    pub(super) fn confirm_term(
+        &mut self,
+        env: Env<'_>,
+        request: &ClientRequest,
+        effects: &mut Effects,
+    ) {
         let (op, key) = (request.op, request.key);
         let Some(term) = self.leads_in(key.id) else { return };
         let open: Vec<OpId> = self.volatile.work.keys().copied().collect();

@@ -2,7 +2,7 @@
 //! knobs and the scenario file serialization.
 
 use super::text::words;
-use super::{Placement, Quorum};
+use super::{Offers, Placement, Quorum};
 use crate::time::SimDuration;
 
 /// Passes the table of fields to the macro `$generate`. A row has these parts:
@@ -39,6 +39,8 @@ macro_rules! policy_fields {
                     knob(Topology = 2, word);
                 /// N, R and W.
                 quorum: Quorum = Quorum::of(3, 2, 2), trace(5);
+                /// The requests that the system offers besides plain puts and gets. Only a preset sets it.
+                offers: Offers = Offers::NONE, trace(50);
             }
             rules {
                 quorum_mode: QuorumMode = QuorumMode::Sloppy, trace(6),

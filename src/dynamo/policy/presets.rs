@@ -2,8 +2,8 @@
 
 use super::fields::DYNAMO;
 use super::{
-    ActorRule, Boundary, Detector, HintHolder, KeyHash, Placement, Policy, Quorum, QuorumMode,
-    ReadContacts, ReadRepair, Repeats, Topology, TreeShape, Versioning,
+    ActorRule, Boundary, Detector, HintHolder, KeyHash, Offers, Placement, Policy, Quorum,
+    QuorumMode, ReadContacts, ReadRepair, Repeats, Topology, TreeShape, Versioning,
 };
 use crate::time::SimDuration;
 
@@ -107,6 +107,7 @@ const CASSANDRA: Policy = Policy {
     keeps_moved_keys: true,
     joiner_timeout: Some(JOINER_TIMEOUT),
     streams_leaves: true,
+    offers: Offers { paxos: true },
     ..DYNAMO
 };
 

@@ -3,7 +3,7 @@
 
 use super::fields::{DYNAMO, policy_fields};
 use super::presets::{EXPIRY_DELAY, JOINER_TIMEOUT, MAX_SIBLINGS};
-use super::{Detector, Placement, Policy, Quorum};
+use super::{Detector, Offers, Placement, Policy, Quorum};
 use crate::dynamo::quorum::level::Level;
 use crate::time::SimDuration;
 use std::fmt::{self, Display};
@@ -33,7 +33,7 @@ impl Display for Policy {
         // of shared Riak runs in which no peer is ever lost.
         let detector =
             if self.detector == Detector::NetTick { Detector::Lazy } else { self.detector };
-        let mut policy = Self { detector, ..self.clone() };
+        let mut policy = Self { detector, offers: Offers::NONE, ..self.clone() };
         // The presets gained these rules after runs were shared, so only other values are named.
         (policy.keeps_moved_keys, policy.streams_leaves) = (false, false);
         policy.joiner_timeout.take_if(|timeout| *timeout == JOINER_TIMEOUT);
@@ -63,6 +63,7 @@ impl Plain for bool {}
 impl Plain for u16 {}
 impl Plain for SimDuration {}
 impl Plain for Quorum {}
+impl Plain for Offers {}
 
 /// An optional field value. `None` prints as `null`, as in scenario files.
 trait OrNull {

@@ -236,7 +236,8 @@ fn rule(world: &World, dice: &mut Dice) -> LinkRule {
         1 => LinkEffect::Drop,
         _ => LinkEffect::Hold,
     };
-    let kind = dice.percent(50).then(|| *dice.pick(&MessageKind::ALL));
+    let kind =
+        dice.percent(50).then(|| *dice.pick(&MessageKind::ALL[..MessageKind::Prepare as usize]));
     LinkRule { from: end(world, dice), to: end(world, dice), kind, effect }
 }
 

@@ -29,6 +29,7 @@ impl<'a> Headlines<'a> {
             }
             Outcome::Unknown => (None, self.cause_of_time_out(operation, pin.event)),
             Outcome::Unavailable => (self.too_few_up(operation), self.cause_of_refusal(operation)),
+            Outcome::Refused => return None,
             Outcome::NotLeader => (None, None),
         };
         let text = text.as_deref().unwrap_or(&pin.text);

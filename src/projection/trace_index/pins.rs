@@ -112,7 +112,7 @@ impl TraceIndex {
     pub(super) fn pin_result(&mut self, op: OpId, outcome: Outcome) {
         let tone = match outcome {
             Outcome::Ok => CardTone::Idle,
-            Outcome::Unknown => CardTone::Warning,
+            Outcome::Unknown | Outcome::Refused => CardTone::Warning,
             Outcome::Unavailable | Outcome::NotLeader => CardTone::Bad,
         };
         self.pin(Subject::Request(op), tone);

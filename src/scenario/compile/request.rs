@@ -1,5 +1,6 @@
 //! Compiles `put`, `delete`, `get`, `merge` and `seed`.
 
+use super::condition;
 use super::count;
 use super::scope::Scope;
 use super::step::within_a_run;
@@ -30,7 +31,10 @@ pub(super) fn delete(scope: &mut Scope<'_>, put: &Put, place: &Place<'_>) -> Tas
     if put.value.is_some() {
         scope.error(&place.field("value"), "a delete takes no value; remove it");
     }
-    write(scope, put, Value::Tombstone, place)
+    if put.condition.is_some() {
+        scope.error(&place.field("if"), "conditional deletes aren't simulated; remove \"if\"");
+    }
+    write(scope, &Put { condition: None, ..put.clone() }, Value::Tombstone, place)
 }
 
 fn given_value(
@@ -56,7 +60,10 @@ fn write(scope: &mut Scope<'_>, put: &Put, value: Value, place: &Place<'_>) -> T
     let (source, context) = context(scope, put.context.as_ref(), &place.field("context"));
     let ttl = ttl(scope, put, &value, &place.field("ttl"));
     timestamp::check(scope, put.timestamp, place);
-    let operation = ClientOp::Put { value, context, timestamp_us: put.timestamp, ttl };
+    let operation = match condition::of_put(scope, put, place) {
+        Some(condition) => ClientOp::PutIf { value, condition, ttl },
+        None => ClientOp::Put { value, context, timestamp_us: put.timestamp, ttl },
+    };
     let needed = count::of_write(scope, put.w, (put.pw, put.dw), place);
     scope.begin_op(put.id.as_deref(), place);
     let invocation = Box::new(Invocation { client, key, via, operation, needed });
@@ -92,7 +99,10 @@ pub(super) fn get(scope: &mut Scope<'_>, get: &Get, place: &Place<'_>) -> Task {
         contacts_suffice(scope, names, needed, &key, &place.field("contact"));
     }
     scope.begin_read(get.id.as_deref(), place);
-    let operation = ClientOp::Get { contact, cells };
+    let operation = match condition::is_serial(scope, get, place) {
+        true => ClientOp::SerialGet { cells },
+        false => ClientOp::Get { contact, cells },
+    };
     let invocation = Box::new(Invocation { client, key, via, operation, needed });
     Task::Invoke { invocation, context: ContextSource::Command }
 }

@@ -43,6 +43,21 @@ pub struct Put {
     /// The time to live, counted from the coordinator's clock. A read's coordinator decides by its own clock
     /// whether the value has expired. Last-write-wins only.
     pub ttl: Option<SimDuration>,
+    /// Stores the value only if the key is absent or has a given value. Otherwise the outcome is `refused`.
+    /// Needs a leader or Cassandra.
+    #[serde(rename = "if")]
+    pub condition: Option<Condition>,
+}
+
+/// What a key must hold for a put to be stored. Use exactly one field.
+#[serde_with::apply(Option => #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")])]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields, expecting = "{\"absent\": true} or {\"equals\": \"milk\"}")]
+pub struct Condition {
+    /// `true`: the key was never written, is deleted or has expired.
+    pub absent: Option<bool>,
+    /// The key's whole value. The order of a cart's items doesn't matter.
+    pub equals: Option<Value>,
 }
 
 /// A read.
@@ -69,6 +84,8 @@ pub struct Get {
     pub contact: Option<Vec<String>>,
     /// Reads only these cells of a row. Last-write-wins only.
     pub cells: Option<Vec<String>>,
+    /// Reads through Paxos, which finishes any conditional put in progress. Cassandra only.
+    pub serial: Option<bool>,
 }
 
 /// A merge of the siblings that the client holds.

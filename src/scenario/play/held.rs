@@ -2,7 +2,7 @@
 
 use super::Runner;
 use crate::dynamo::ids::{Endpoint, NodeId, OpId};
-use crate::dynamo::message::MessageKind;
+use crate::dynamo::message::{Envelope, Message, MessageKind, MessageRole};
 use crate::scenario::compiled::Traffic;
 use crate::scenario::expect::{Finding, OpIndex};
 use crate::sim::client::OpKind;
@@ -35,9 +35,13 @@ impl Runner<'_> {
                 return Some(Finding::failed(found));
             };
             let asked = self.held_message(id).map(|flight| flight.envelope.message.kind());
+            let first_new = self.history.world().next_flight();
             self.command(Command::Deliver(id));
             let answer = asked.filter(|_| with_reply).and_then(answer_to);
-            let came = answer.and_then(|kind| self.held_of_kind(number, *node, kind, true));
+            let came = match self.held_of_transaction(number, *node, true) {
+                Some(newest) => Some(newest).filter(|id| with_reply && *id >= first_new),
+                None => answer.and_then(|kind| self.held_of_kind(number, *node, kind, true)),
+            };
             if let Some(id) = came {
                 self.command(Command::Deliver(id));
             }
@@ -93,8 +97,24 @@ impl Runner<'_> {
             (Traffic::Repair, false) => [MessageKind::Repair; 2],
             (Traffic::Repair, true) => [MessageKind::RepairAck; 2],
         };
+        if let Some(newest) = self.held_of_transaction(op, node, answers) {
+            return Some(newest).filter(|_| traffic == Traffic::Request);
+        }
         // Try the write first: once a delete has finished reading, its leftover reads are obsolete.
         wanted.into_iter().find_map(|kind| self.held_of_kind(op, node, kind, answers))
+    }
+
+    /// Returns a transaction's newest message, because those left over from earlier phases are obsolete.
+    fn held_of_transaction(&self, op: OpId, node: NodeId, is_answer: bool) -> Option<FlightId> {
+        let role = if is_answer { MessageRole::Reply } else { MessageRole::Request };
+        let held = self.history.world().held().filter(|flight| {
+            let Envelope { from, to, message } = &flight.envelope;
+            let is_commit = matches!(message.kind(), MessageKind::Commit | MessageKind::CommitAck);
+            (is_commit || matches!(message, Message::Paxos(_)))
+                && *if is_answer { from } else { to } == Endpoint::Node(node)
+                && (message.op(), message.kind().role()) == (Some(op), role)
+        });
+        held.last().map(|flight| flight.id)
     }
 
     fn held_of_kind(

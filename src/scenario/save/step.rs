@@ -189,6 +189,7 @@ impl Writer<'_> {
                 pr: needed.primaries.map(AmongCount::of),
                 contact: contact.as_ref().map(|nodes| self.nodes(nodes)),
                 cells: cells.as_ref().map(|cells| texts(cells)),
+                serial: None,
             })),
             ClientOp::Put { value, context, timestamp_us, ttl } => {
                 let put = Box::new(Put {
@@ -211,9 +212,11 @@ impl Writer<'_> {
                     dw: needed.stored.map(AmongCount::of),
                     timestamp: *timestamp_us,
                     ttl: *ttl,
+                    condition: None,
                 });
                 if *value == Value::Tombstone { Action::Delete(put) } else { Action::Put(put) }
             }
+            ClientOp::PutIf { .. } | ClientOp::SerialGet { .. } => self.with_intent(invocation),
             ClientOp::Merge(rule) => {
                 let (rule, value) = match rule {
                     MergeRule::Union => (MergeWord::Union, None),
@@ -232,6 +235,29 @@ impl Writer<'_> {
                 }))
             }
         }
+    }
+
+    /// Writes the plain put or get, and adds its `if` or `serial`.
+    fn with_intent(self, invocation: &Invocation) -> Action {
+        let (operation, condition) = match invocation.operation.clone() {
+            ClientOp::PutIf { value, condition, ttl } => {
+                let (context, timestamp_us) = (WriteContext::Last, None);
+                (ClientOp::Put { value, context, timestamp_us, ttl }, Some(condition))
+            }
+            ClientOp::SerialGet { cells } => (ClientOp::Get { contact: None, cells }, None),
+            plain => (plain, None),
+        };
+        let mut action = self.invoke(&Invocation { operation, ..invocation.clone() });
+        match (&mut action, condition) {
+            (Action::Put(put), Some(condition)) => {
+                let equals = condition.expected().and_then(format::Value::of);
+                let absent = equals.is_none().then_some(true);
+                put.condition = Some(format::Condition { absent, equals });
+            }
+            (Action::Get(get), _) => get.serial = Some(true),
+            _ => {}
+        }
+        action
     }
 }
 

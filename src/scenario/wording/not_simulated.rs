@@ -3,8 +3,11 @@
 
 use serde_json::Value;
 
-const CONDITIONS: &str =
-    "there are no conditional writes or transactions; leave out the steps that depend on them";
+const CONDITIONS: &str = "a put's only conditions are \"if\": {\"absent\": true} and \"if\": \
+    {\"equals\": VALUE}, with a leader or in Cassandra";
+const TRANSACTIONS: &str = "no transaction spans several keys; for one key, give the put an \"if\"";
+const SERIAL: &str = "no level selects Paxos; write \"serial\": true in a get, or \"if\" in a put, \
+    which need a majority of all replicas";
 const COUNTERS: &str = "there are no counters or other CRDTs; leave out the steps that use them";
 const UPDATES: &str =
     "a put replaces the whole value, except that Cassandra keeps the cells that it doesn't name";
@@ -16,18 +19,18 @@ const NULL_CELL: &str = "null cells aren't simulated: every cell holds a string,
 type Features = &'static [(&'static [&'static str], &'static str)];
 
 /// Consistency levels and other keywords.
-const WORDS: Features =
-    &[(&["serial", "localserial"], CONDITIONS), (&["counter", "crdt"], COUNTERS)];
+const WORDS: Features = &[(&["serial", "localserial"], SERIAL), (&["counter", "crdt"], COUNTERS)];
 
 /// Fields of any object.
 const FIELDS: Features = &[(&["counter", "counters", "crdt", "datatype"], COUNTERS)];
 
 /// Actions, and fields of a request.
 const REQUEST_FIELDS: Features = &[
-    (&["if", "ifexists", "ifnotexists", "ifmatch", "ifnonematch", "ifnotmodified"], CONDITIONS),
+    (&["ifexists", "ifnotexists", "ifmatch", "ifnonematch", "ifnotmodified"], CONDITIONS),
     (&["condition", "conditionexpression", "conditionalput", "putifabsent"], CONDITIONS),
-    (&["cas", "compareandset", "compareandswap", "lwt", "serialconsistency"], CONDITIONS),
-    (&["transaction", "transactwriteitems", "batch"], CONDITIONS),
+    (&["cas", "compareandset", "compareandswap", "lwt"], CONDITIONS),
+    (&["serialconsistency"], SERIAL),
+    (&["transaction", "transactwriteitems", "batch"], TRANSACTIONS),
     (&["increment", "incr", "inc", "decrement", "decr"], COUNTERS),
     (&["update", "updateitem", "updateexpression"], UPDATES),
 ];

@@ -101,7 +101,7 @@ const WORDS: &[(&[&str], &str)] = &[
     (&["siblings", "allow_mult", "dvv"], "dotted-version-vector"),
     (&["success", "succeeded", "done", "acknowledged"], "ok"),
     (&["timeout", "timed_out", "failed", "failure", "error"], "unknown"),
-    (&["refused", "rejected"], "unavailable"),
+    (&["rejected"], "unavailable"),
     (&["scylla", "scylladb"], "cassandra"),
     (&["voldemort"], "dynamo"),
     (&["write"], "put"),

@@ -111,6 +111,14 @@ impl Display for ClientOp {
                 timestamp_us.iter().try_for_each(|us| write!(formatter, " timestamp={us}us"))?;
                 ttl.iter().try_for_each(|ttl| write!(formatter, " ttl={ttl}"))
             }
+            Self::PutIf { value, condition, ttl } => {
+                write!(formatter, "put {value} if {condition}")?;
+                ttl.iter().try_for_each(|ttl| write!(formatter, " ttl={ttl}"))
+            }
+            Self::SerialGet { cells } => {
+                formatter.write_str("get serial")?;
+                cells.iter().try_for_each(|only| write!(formatter, " cells={only:?}"))
+            }
             Self::Merge(MergeRule::Union) => formatter.write_str("merge union"),
             Self::Merge(MergeRule::Keep(value)) => write!(formatter, "merge keep {value}"),
         }

@@ -34,6 +34,7 @@ impl Port {
     ) -> Result<(), Misfit> {
         let world = other.world();
         let policy = &world.cluster().policy;
+        Self::intent(asked, policy, misfits);
         if let ClientOp::Merge(_) = asked.operation {
             // A client that got no siblings has nothing to decide, so it writes nothing.
             let held = |world| versions_held(asked, world).unwrap_or(0).min(2);
@@ -71,6 +72,10 @@ impl Port {
                     }
                 }
             }
+            ClientOp::PutIf { ttl, .. } => {
+                misfits.extend(ttl.take_if(|_| !has_cells).map(|_| Misfit::Ttl));
+            }
+            ClientOp::SerialGet { .. } => return Ok(()),
             ClientOp::Merge(_) => {}
         }
         // A client of a single leader knows where writes go.
@@ -80,10 +85,29 @@ impl Port {
         Ok(())
     }
 
+    /// Turns a conditional put or a serial read into the nearest request that the other system has.
+    fn intent(asked: &mut Invocation, policy: &Policy, misfits: &mut Vec<Misfit>) {
+        match asked.operation.clone() {
+            ClientOp::PutIf { value, ttl, .. } if !policy.checks_conditions() => {
+                let (context, timestamp_us) = (WriteContext::Last, None);
+                asked.operation = ClientOp::Put { value, context, timestamp_us, ttl };
+                misfits.push(Misfit::Condition);
+            }
+            ClientOp::SerialGet { cells } if !policy.runs_paxos() => {
+                asked.operation = ClientOp::Get { contact: None, cells };
+                asked.needed.answers = policy.has_leaders().then_some(Level::Leader);
+                misfits.push(Misfit::Serial { has_leader: policy.has_leaders() });
+            }
+            _ => {}
+        }
+    }
+
     /// Drops the request's own quorum sizes that the other system doesn't offer.
     fn levels(&self, asked: &mut Invocation, n: u8, misfits: &mut Vec<Misfit>) {
         let counts = match asked.operation {
-            ClientOp::Get { .. } => [QuorumCount::R, QuorumCount::Pr, QuorumCount::Dw],
+            ClientOp::Get { .. } | ClientOp::SerialGet { .. } => {
+                [QuorumCount::R, QuorumCount::Pr, QuorumCount::Dw]
+            }
             _ => [QuorumCount::W, QuorumCount::Pw, QuorumCount::Dw],
         };
         let needed = &mut asked.needed;

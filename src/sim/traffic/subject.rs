@@ -62,6 +62,7 @@ impl Subject {
             | Note::QuorumMet { op, .. }
             | Note::QuorumFailed { op, .. }
             | Note::NoTerm { op }
+            | Note::Decides(op, _)
             | Note::Repairs { op, .. }
             | Note::Mended { op, .. }
             | Note::HasRead { op, .. }

@@ -320,7 +320,7 @@ impl World {
     }
 
     fn at_coordinator(&mut self, op: OpId, input: Input<'_>, cause: u32, trace: &mut Trace) {
-        let found = self.hosts.iter().find(|host| host.node.work().contains_key(&op));
+        let found = self.hosts.iter().find(|host| host.node.awaits(Timer::Request(op)));
         if let Some(node) = found.map(|host| host.node.id()) {
             self.run_node(node, input, cause, trace);
         }
@@ -329,7 +329,10 @@ impl World {
     /// Times the request out at its coordinator. If there is no coordinator, or its reply never arrived, the
     /// client times out instead.
     fn time_out(&mut self, op: OpId, cause: u32, trace: &mut Trace) {
-        let works = |host: &Host| host.node.work().get(&op).is_some_and(|work| !work.replied);
+        let works = |host: &Host| {
+            host.node.work().get(&op).is_some_and(|work| !work.replied)
+                || host.node.undecided().any(|other| other == op)
+        };
         let is_told = self.hosts.iter().any(works);
         self.at_coordinator(op, Input::Fired(Timer::Request(op)), cause, trace);
         if is_told {

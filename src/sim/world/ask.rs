@@ -5,6 +5,7 @@
 use super::{Event, World};
 use crate::checked::narrow;
 use crate::dynamo::ids::{ClientId, Endpoint, Key, NodeId, OpId};
+use crate::dynamo::intent::Intent;
 use crate::dynamo::message::{ClientRequest, Envelope, Message, ReadsFirst, RequestBody};
 use crate::dynamo::node::{Input, Node, Timer};
 use crate::dynamo::policy::ClientRetry;
@@ -23,7 +24,8 @@ impl World {
         let Some(state) = self.clients.get(usize::from(client.0)) else { return };
         let (op, body) = (OpId(self.next_op), ask(operation, state, key, self.now));
         self.next_op += 1;
-        self.begin_request((op, *client, key, body), (*via, *needed), cause, trace);
+        let how = (*via, *needed, operation.intent().map(Rc::new));
+        self.begin_request((op, *client, key, body), how, cause, trace);
     }
 
     /// Returns a named client, or the client that all shoppers share.
@@ -44,7 +46,7 @@ impl World {
     pub(super) fn begin_request(
         &mut self,
         (op, client, key, mut ask): (OpId, ClientId, Key, RequestBody),
-        (via, needed): (Option<NodeId>, Needed),
+        (via, needed, intent): (Option<NodeId>, Needed, Option<Rc<Intent>>),
         cause: u32,
         trace: &mut Trace,
     ) {
@@ -62,7 +64,7 @@ impl World {
         let asked = via.or_else(|| self.pick(client, kind, &[])).unwrap_or_default();
         let (quorum, attempt, may_have_begun) = (None, 0, false);
         let request =
-            ClientRequest { op, client, key, ask, needed, quorum, attempt, may_have_begun };
+            ClientRequest { op, client, key, ask, needed, quorum, attempt, may_have_begun, intent };
         let request = Rc::new(request);
         let pending = Pending {
             kind,
@@ -300,6 +302,14 @@ fn ask(operation: &ClientOp, client: &Client, key: Key, now: SimTime) -> Request
             let (value, ttl) = (value.clone(), *ttl);
             RequestBody::Put { value, context, timestamp_us, ttl, reads_first }
         }
+        ClientOp::SerialGet { cells } => RequestBody::Get { contact: None, cells: cells.clone() },
+        ClientOp::PutIf { value, ttl, .. } => RequestBody::Put {
+            value: value.clone(),
+            context: client.context(key.id),
+            timestamp_us: client.stamp_us(now),
+            ttl: *ttl,
+            reads_first: ReadsFirst::No,
+        },
         ClientOp::Merge(rule) => {
             let value = match rule {
                 MergeRule::Keep(value) => value.clone(),

@@ -28,6 +28,7 @@ impl Host {
             backlog: Rc::default(),
             links: Rc::default(),
             gossip_stream: Stream::new(seed, StreamPurpose::Gossip(id.0)),
+            back_off_stream: Stream::new(seed, StreamPurpose::BackOff(id.0)),
         }
     }
 }

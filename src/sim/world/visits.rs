@@ -124,7 +124,7 @@ impl World {
         let is_far = self.shop().is_some_and(|shop| shop.reloads_far)
             && matches!(traffic::visit_of(op), Some((_, Phase::Reload)));
         let client = if is_far { FAR_CLIENT } else { client };
-        self.begin_request((op, client, key, body), (None, Needed::default()), cause, trace);
+        self.begin_request((op, client, key, body), (None, Needed::default(), None), cause, trace);
     }
 
     /// Ends a step by counting the saved items that went missing in it.

@@ -76,6 +76,8 @@ fn request(names: &Names, invocation: &Invocation) -> String {
         ClientOp::Get { .. } => "get",
         ClientOp::Put { value, .. } if value.is_tombstone() => "delete",
         ClientOp::Put { .. } => "put",
+        ClientOp::PutIf { .. } => "conditional put",
+        ClientOp::SerialGet { .. } => "serial get",
         ClientOp::Merge(_) => "merge",
     };
     format!("{}'s {verb}", names.client(invocation.client))

@@ -77,6 +77,7 @@ pub fn ended(ask: RequestSubject<'_>, outcome: RequestOutcome, tally: Tally) -> 
         (RequestOutcome::NotLeader, _) => {
             format!("Refused: that node isn't the leader. {of} changed nothing.")
         }
+        (RequestOutcome::Refused, _) => format!("Not saved: the condition of {of} failed."),
         (RequestOutcome::Pending, _) => format!("{of} is in progress."),
     }
 }

@@ -121,6 +121,7 @@ pub fn outcome(outcome: Option<Outcome>, kind: OpKind, client: &str) -> String {
         (Some(Outcome::Ok), OpKind::Put) => "Saved".to_owned(),
         (Some(Outcome::Ok), OpKind::Delete) => "Deleted".to_owned(),
         (Some(Outcome::Unavailable), _) => "Try again later".to_owned(),
+        (Some(Outcome::Refused), _) => "Not saved: condition failed".to_owned(),
         (Some(Outcome::NotLeader), _) => "Ask the leader".to_owned(),
         (Some(Outcome::Unknown), OpKind::Get) => "No answer".to_owned(),
         (Some(Outcome::Unknown), _) => format!("No confirmation: {client} can't tell"),

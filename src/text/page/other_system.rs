@@ -128,6 +128,11 @@ pub(crate) fn reason(preset: &str, misfit: Misfit) -> String {
         }
         (Misfit::NoSingleLeader, Topology::Masterless) => "has no leader. Skipped",
         (Misfit::NoSingleLeader, _) => "elects its leaders by itself. Skipped",
+        (Misfit::Condition, _) => "has no conditional puts, so this is a plain put",
+        (Misfit::Serial { has_leader: true }, _) => {
+            "has no serial reads, so the client reads from the leader"
+        }
+        (Misfit::Serial { .. }, _) => "has no serial reads, so this is a plain get",
         (Misfit::NotLeader, _) => "takes writes only at the leader, so the client asks the leader",
         (Misfit::NoSiblings, _) => "returned no siblings, so the client has nothing to merge",
         (Misfit::Context, _) => "has no contexts, so the write goes without one",

@@ -55,6 +55,7 @@ pub fn outcome_meaning(
     match (outcome, ending) {
         (_, RequestEnding::NoConnection) => "Couldn't connect, so nothing was sent or changed.",
         (RequestOutcome::Unavailable, _) => "Refused before anything was sent: nothing changed.",
+        (RequestOutcome::Refused, _) => "The key didn't hold what the client expected.",
         (RequestOutcome::NotLeader, _) => "This node isn't the key's leader.",
         (_, RequestEnding::NoLeader) => "No leader was elected in time, so nothing changed.",
         (_, RequestEnding::NotRead) => {

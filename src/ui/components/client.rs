@@ -90,7 +90,9 @@ fn activity_class(activity: Activity) -> &'static str {
     match activity {
         Activity::Idle => "tag-idle",
         Activity::Waiting(_) => "tag-active",
-        Activity::Stale | Activity::Ended(_, RequestOutcome::Unknown) => "tag-wait",
+        Activity::Stale | Activity::Ended(_, RequestOutcome::Unknown | RequestOutcome::Refused) => {
+            "tag-wait"
+        }
         Activity::Ended(_, RequestOutcome::Ok | RequestOutcome::Pending) => "tag-good",
         Activity::Ended(_, RequestOutcome::Unavailable | RequestOutcome::NotLeader) => "tag-bad",
     }

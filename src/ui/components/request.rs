@@ -69,7 +69,7 @@ fn head(panel: &RequestPanel) -> Html {
     let outcome = if panel.stale.is_some() { "stale".to_owned() } else { variant(panel.outcome) };
     let class = match panel.outcome {
         RequestOutcome::Pending => "tag tag-active",
-        RequestOutcome::Unknown => "tag tag-wait",
+        RequestOutcome::Unknown | RequestOutcome::Refused => "tag tag-wait",
         RequestOutcome::Ok if panel.stale.is_some() => "tag tag-wait",
         RequestOutcome::Ok => "tag tag-good",
         RequestOutcome::Unavailable | RequestOutcome::NotLeader => "tag tag-bad",

@@ -1,0 +1,82 @@
+//! What a node reports while it decides a conditional put or a serial read.
+
+use crate::dynamo::ids::{NodeId, OpId};
+use crate::dynamo::paxos::{Ballot, Phase};
+use crate::dynamo::version::Record;
+use std::fmt;
+use std::rc::Rc;
+
+/// One step toward a request's decision.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Decision(pub(crate) DecisionStep);
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum DecisionStep {
+    /// The leader holds the put back until the key's earlier write is acknowledged.
+    Queues {
+        behind: Option<OpId>,
+    },
+    /// The put's deadline passed in that queue.
+    LeavesQueue,
+    /// The node has the key's current value, from these replicas. `holds` is false for a serial read.
+    Checks {
+        found: Option<Rc<Record>>,
+        from: Rc<[NodeId]>,
+        holds: bool,
+    },
+    /// A round trip of Paxos begins. `update` is what it proposes or commits.
+    Begins {
+        phase: Phase,
+        ballot: Ballot,
+        asked: Rc<[NodeId]>,
+        needed: u8,
+        update: Option<Rc<Record>>,
+        /// Whether the update is an unfinished one that a promise reported.
+        is_inherited: bool,
+    },
+    /// A replica promised, sent its copy, accepted or stored an inherited commit.
+    Counts {
+        from: NodeId,
+        filled: u8,
+    },
+    /// A replica has promised another request's higher ballot.
+    Rejected {
+        from: NodeId,
+        rival: OpId,
+    },
+    /// This replica accepted a proposal. Plain reads don't see it.
+    Accepts {
+        update: Option<Rc<Record>>,
+    },
+    StartsOver(Restart),
+}
+
+/// Why a transaction goes back to its first phase.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Restart {
+    /// This request had a higher ballot.
+    Overtaken(OpId),
+    /// It has committed this put's unfinished proposal.
+    Finished(OpId),
+    /// These replicas lacked the last commit, and were sent it.
+    Lagging(Rc<[NodeId]>),
+}
+
+impl fmt::Display for Decision {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match &self.0 {
+            DecisionStep::Queues { .. } => formatter.write_str("queues"),
+            DecisionStep::LeavesQueue => formatter.write_str("leaves the queue"),
+            DecisionStep::Checks { holds, .. } => write!(formatter, "holds: {holds}"),
+            DecisionStep::Begins { phase, ballot, .. } => {
+                write!(formatter, "{} {ballot}", phase.name())
+            }
+            DecisionStep::Counts { from, filled } => write!(formatter, "hears {from}: {filled}"),
+            DecisionStep::Rejected { from, rival } => {
+                write!(formatter, "rejected by {from} for {rival}")
+            }
+            DecisionStep::Accepts { .. } => formatter.write_str("accepts"),
+            DecisionStep::StartsOver(_) => formatter.write_str("starts over"),
+        }
+    }
+}
