@@ -44,13 +44,13 @@ pub(crate) use lessons::catalog::merged_progress;
 pub use lessons::state::{LessonFile, Tab};
 pub use lessons::{Listed, Offer};
 pub use model::{Model, PageView, Playhead};
-pub(crate) use msg::InternalClusterMsg;
 pub use msg::ReplayMsg;
 pub use msg::{
     BranchMsg, BrowserFailure, ClientMsg, ClusterMsg, CompareMsg, FileMsg, FirstMinuteMsg,
     LessonMsg, MergeChoice, MessageMsg, Msg, PracticeMsg, RecordField, RecordMsg, ShopMsg, TimeMsg,
     ViewMsg, VisitMsg, WhyMsg, WindowMove,
 };
+pub(crate) use msg::{InternalClientMsg, InternalClusterMsg};
 #[cfg(target_arch = "wasm32")]
 pub(crate) use notes::SpeakerNotes;
 pub use own_ring::OwnRingCard;

@@ -9,6 +9,7 @@ mod badges;
 mod branches;
 mod cards;
 mod compare;
+pub(crate) mod conditions;
 mod css;
 mod drawing;
 mod first_minute;

@@ -1,6 +1,7 @@
 //! User actions on clients, nodes, messages, the network and the policy.
 
 mod commands;
+mod conditions;
 mod drafts;
 mod faults;
 pub(super) mod keys;

@@ -11,4 +11,7 @@ pub struct Draft {
     pub items: Vec<Rc<str>>,
     /// `None` lets the client pick a node.
     pub coordinator: Option<u16>,
+    /// Whether puts require the key to be as the client last saw it, where the system can check that.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) is_conditional: bool,
 }

@@ -123,6 +123,8 @@ const IN_ORDER: &[LectureScene] = &[
     scene("merkle", include_str!("../../runs/merkle.json"), words::MERKLE, &[100, 200])
         .making(words::MERKLE_POINTS),
     scene("regions", include_str!("../../runs/regions.json"), words::REGIONS, &[150, 175]),
+    scene("one-seat", include_str!("../../runs/one-seat.json"), words::ONE_SEAT, &[100, 300])
+        .making(words::ONE_SEAT_POINTS),
 ];
 
 const fn scene(

@@ -124,12 +124,23 @@ pub enum ClientMsg {
     PutOrAsk,
     /// Answers [`Model::put_choice`](super::Model::put_choice).
     AnswerPut(PutAnswer),
+    #[expect(private_interfaces, reason = "new messages are no promise")]
+    Internal(InternalClientMsg),
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum InternalClientMsg {
+    SetConditional(bool),
+    /// Repeats the change whose condition failed, on the value that the reply showed.
+    TryAgain,
+    SerialGet,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum InternalClusterMsg {
     /// Deletes the copies that the node no longer owns.
     CleanUp(u16),
+    CrashAt(crate::scene::conditions::CrashAt),
 }
 
 /// A change to the nodes, network or policy. Nodes are identified by ID.

@@ -1,5 +1,6 @@
 //! The single entry point for changing the model.
 
+use super::InternalClientMsg;
 use super::model::Model;
 use super::{
     BranchMsg, ClientMsg, ClusterMsg, CompareMsg, FileMsg, LessonMsg, Msg, Request, Snapshot,
@@ -188,6 +189,11 @@ fn act_as_client(model: &mut Model, client: u16, msg: ClientMsg) -> bool {
             return has_changed;
         }
         ClientMsg::ForgetContext => model.forget_context(client),
+        ClientMsg::Internal(InternalClientMsg::SetConditional(is_on)) => {
+            model.set_conditional(client, is_on)
+        }
+        ClientMsg::Internal(InternalClientMsg::TryAgain) => return model.put_again(client),
+        ClientMsg::Internal(InternalClientMsg::SerialGet) => return model.serial_get(client),
     }
     false
 }
@@ -208,6 +214,7 @@ fn change_cluster(model: &mut Model, msg: ClusterMsg) -> bool {
         ClusterMsg::Internal(super::InternalClusterMsg::CleanUp(node)) => {
             model.set_health(node, Command::Cleanup, |is| is == Health::Up)
         }
+        ClusterMsg::Internal(super::InternalClusterMsg::CrashAt(crash)) => model.crash_at(crash),
         ClusterMsg::Wipe(node) => model.wipe(node),
         ClusterMsg::Replace(node) => model.replace_node(node),
         ClusterMsg::Restore { node, text } => model.restore(node, &text),

@@ -24,6 +24,15 @@ pub struct VerdictLine {
     pub intervals: Vec<Interval>,
 }
 
+/// The lesson on how to prevent a lost update.
+pub(crate) const CURE_LESSON: &str = "last-seat";
+
+impl VerdictLine {
+    pub(crate) const fn has_cure(&self) -> bool {
+        matches!(self.question, Question::LostUpdate(_))
+    }
+}
+
 /// A request from start to reply. Positions are percentages that show order, not duration.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Interval {

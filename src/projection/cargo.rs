@@ -34,6 +34,7 @@ pub fn carried(
             step: ExchangeStep::Copy(key, record) | ExchangeStep::CopyDone(key, record),
             ..
         } => (key, record.as_ref()),
+        Message::Paxos(message) => (&message.key, message.record()),
         Message::Reply(reply) if is_read => (&reply.key, reply.record.as_ref()),
         _ => return Vec::new(),
     };

@@ -80,7 +80,13 @@ impl ClientCards<'_> {
         let content = self.content(client, activity);
         let name = self.world.names().client(client.id);
         let can_merge = client.held.values().any(|held| held.siblings.len() > 1);
-        (drawing::marks(self.layout, area, name, &content, client.skew_us, can_merge), content.tone)
+        // The width of the button beside the result, in unscaled CSS pixels.
+        let button = match activity {
+            Activity::Ended(_, RequestOutcome::Refused) => 72.0,
+            _ if can_merge => 54.0,
+            _ => 0.0,
+        };
+        (drawing::marks(self.layout, area, name, &content, client.skew_us, button), content.tone)
     }
 
     fn content(&self, client: &Client, activity: Activity) -> CardText {
@@ -102,15 +108,18 @@ impl ClientCards<'_> {
         if (kind, outcome) == (RequestKind::Get, RequestOutcome::Ok) {
             return self.found(client, ended);
         }
+        if outcome == RequestOutcome::Refused {
+            let current = client.held.get(&ended.key).and_then(|held| held.values().next());
+            let why = page::conditions::current(current);
+            return CardText { why, ..CardText::of(page::conditions::failed(), CardTone::Warning) };
+        }
         let cart = self.written(ended.op);
         let (result, tone) = match outcome {
             _ if self.lost.contains(&ended.op) => (ClientResult::Lost(kind), CardTone::Bad),
             RequestOutcome::Ok | RequestOutcome::Pending => {
                 (ClientResult::Ended(kind, outcome), CardTone::Good)
             }
-            RequestOutcome::Unknown | RequestOutcome::Refused => {
-                (ClientResult::Ended(kind, outcome), CardTone::Warning)
-            }
+            RequestOutcome::Unknown => (ClientResult::Ended(kind, outcome), CardTone::Warning),
             _ => (ClientResult::Ended(kind, outcome), CardTone::Bad),
         };
         let what = cart.as_ref().map_or(self.world.names().key(ended.key), |cart| &cart.text);
@@ -193,8 +202,15 @@ impl ClientCards<'_> {
         };
         let host = self.world.hosts().get(usize::from(node.0));
         let shortfall = self.index.operations.get(&ended.op).and_then(|it| it.shortfall);
+        let is_paxos = shortfall == Some(Shortfall::Majority)
+            && self.index.is_transaction(ended.op)
+            && gauge.outcome == outcome;
         match outcome {
             _ if matches!(shortfall, Some(Shortfall::Siblings { .. })) => page::too_many_siblings(),
+            RequestOutcome::Unavailable if is_paxos => {
+                page::conditions::needs_majority(gauge.needed)
+            }
+            RequestOutcome::Unknown if is_paxos => page::conditions::no_majority(),
             RequestOutcome::Unavailable => {
                 let key = self.world.names().key_or_unused(self.world.names().key(ended.key));
                 let cluster = self.world.cluster();

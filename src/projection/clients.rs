@@ -7,11 +7,14 @@ use super::stale::stale_read;
 use super::trace_index::TraceIndex;
 use super::view::Selection;
 use crate::dynamo::ids::KeyId;
+use crate::dynamo::intent::Condition;
+use crate::dynamo::message::Outcome;
 use crate::dynamo::policy::Replacing;
+use crate::scene::conditions::ConditionPanel;
 use crate::scene::{ClientPanel, Replaces};
 use crate::sim::client::Client;
 use crate::sim::world::World;
-use crate::text::log;
+use crate::text::{log, page};
 use std::rc::Rc;
 
 pub fn clients(index: &TraceIndex, world: &World, selection: &Selection) -> Vec<Rc<ClientPanel>> {
@@ -41,6 +44,11 @@ fn card(index: &TraceIndex, world: &World, selection: &Selection, client: &Clien
         offset_us: client.skew_us,
         clock_decides: world.cluster().policy.replacing() == Replacing::Older,
         stale: ended.and_then(|ended| stale_read(index, world, ended.op)),
+        condition: world.cluster().policy.checks_conditions().then(|| ConditionPanel {
+            meaning: page::conditions::switch_meaning(name, &Condition::of(held.map(Rc::as_ref))),
+            has_failed: ended.is_some_and(|ended| ended.outcome == Outcome::Refused),
+            has_serial_reads: world.cluster().policy.runs_paxos(),
+        }),
     }
 }
 

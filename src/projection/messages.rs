@@ -59,6 +59,9 @@ pub fn label(index: &TraceIndex, names: &Names, envelope: &Envelope) -> FlightLa
                 FlightLabel::ReplicaPut
             }
         }
+        Message::Paxos(message) if message.is_rejection() => {
+            FlightLabel::Other(Rc::from(page::conditions::REJECTED))
+        }
         Message::ReplicaPutDone { .. } => FlightLabel::Stored,
         Message::ReplicaGet { digest: false, .. } => FlightLabel::ReplicaGet,
         Message::ReplicaGetDone { record, .. } => {
@@ -119,6 +122,10 @@ pub fn why(index: &TraceIndex, names: &Names, envelope: &Envelope) -> Option<Str
                 MessageKind::Ring => log::why_ring(from, to),
                 _ => log::why_gossip(from, to),
             });
+        }
+        Message::Paxos(message) => return Some(log::conditions::why(&message.step, from, to)),
+        Message::ReplicaPut { purpose: Purpose::Commit(_), .. } => {
+            return Some(log::conditions::why_commit(from, to));
         }
         Message::ReplicaPutDone { .. } => return Some(log::why_stored(from, to)),
         Message::ReplicaGetDone { .. } => return Some(log::why_copy(from, to)),

@@ -1,6 +1,8 @@
 //! The request inspector. Reconstructs a request's path, replica responses and quorum progress from the trace
 //! up to the cursor.
 
+mod decisions;
+
 use super::messages::outcome;
 use super::path::RequestPath;
 use super::ring::color;
@@ -10,7 +12,9 @@ use crate::checked::{narrow, saturate};
 use crate::dynamo::ids::{ClientId, NodeId, OpId};
 use crate::dynamo::message::Part;
 use crate::dynamo::note::Note;
+use crate::dynamo::paxos::Phase;
 use crate::dynamo::quorum::plan::Replica;
+use crate::scene::conditions::Undecided;
 use crate::scene::{
     AskedPart, CoordinationPanel, Counted, Gauge, ReplicaAnswer, ReplicaProgress, RequestEnding,
     RequestKind, RequestOutcome, RequestPanel,
@@ -42,6 +46,9 @@ struct Coordinated {
     /// The outcome as the coordinator sees it.
     met: RequestOutcome,
     asked: Vec<AskedNode>,
+    phase: Option<Phase>,
+    /// Whether a put only reads, because its condition failed.
+    only_reads: bool,
 }
 
 /// A request's current or past coordinator.
@@ -72,6 +79,7 @@ pub struct RequestView<'a> {
     ended: RequestOutcome,
     gave_up: bool,
     found_no_leader: bool,
+    undecided: Option<Undecided>,
     completed: Option<SimTime>,
 }
 
@@ -89,11 +97,17 @@ impl<'a> RequestView<'a> {
             ended: RequestOutcome::Pending,
             gave_up: false,
             found_no_leader: false,
+            undecided: None,
             completed: None,
         };
         for event in &operation.events {
             let Some(event) = find(trace, *event) else { break };
             request_view.take(event);
+        }
+        if request_view.coordinations.last().is_some_and(|last| last.phase.is_some()) {
+            let is_outvoted = operation.is_outvoted(trace);
+            request_view.undecided =
+                Some(if is_outvoted { Undecided::Outvoted } else { Undecided::NoMajority });
         }
         Some(request_view)
     }
@@ -112,7 +126,8 @@ impl<'a> RequestView<'a> {
             if found.iter().any(|other| other.node == node) {
                 continue;
             }
-            let newest = host.node.work().keys().rfind(|op| index.operations.contains_key(op));
+            let open = host.node.work().keys().copied().chain(host.node.undecided());
+            let newest = open.filter(|op| index.operations.contains_key(op)).max();
             let request_view = newest.and_then(|op| RequestView::of(index, trace, Some(op.0)));
             let own = request_view.iter().flat_map(RequestView::coordinators);
             found.extend(own.filter(|other| other.node == node));
@@ -125,8 +140,8 @@ impl<'a> RequestView<'a> {
         let newest_first = self.coordinations.iter().rev();
         let coordinator = |one: &Coordinated| {
             let kind = one.kind(self.operation.kind());
-            let Coordinated { node, needed, filled, met, .. } = *one;
-            let gauge = Gauge { kind, needed, filled, outcome: met };
+            let Coordinated { node, needed, filled, met, phase, .. } = *one;
+            let gauge = Gauge { kind, needed, filled, outcome: met, phase };
             Coordinator { node, client: self.operation.request.client, gauge }
         };
         newest_first.map(coordinator).collect()
@@ -151,8 +166,11 @@ impl<'a> RequestView<'a> {
 
     fn take_note(&mut self, at: SimTime, node: NodeId, note: &Note) {
         match note {
-            Note::Coordinates { part, plan, primaries, needed, .. } => {
+            Note::Decides(_, decision) => self.take_decision(at, node, &decision.0),
+            Note::Coordinates { part, plan, primaries, needed, writes, .. } => {
+                self.coordinations.retain(|one| one.node != node || one.phase.is_none());
                 let mut begun = Coordinated::new(node, *part, *needed);
+                begun.only_reads = writes.is_none();
                 begun.primaries = Rc::clone(primaries);
                 begun.ask(plan, at);
                 self.coordinations.push(begun);
@@ -215,6 +233,9 @@ impl<'a> RequestView<'a> {
             (RequestOutcome::Unknown, true) if is_met => RequestEnding::AnswerMissed,
             (RequestOutcome::Unknown, true) => RequestEnding::NoAnswer,
             (RequestOutcome::Unknown, false) if self.found_no_leader => RequestEnding::NoLeader,
+            (RequestOutcome::Unknown, false) if self.undecided.is_some() => {
+                self.undecided.map_or(RequestEnding::TooFew, RequestEnding::Internal)
+            }
             (RequestOutcome::Unknown, false) => match last.map(|one| (one.part, one.counted)) {
                 Some((Part::ReadsFirst, _)) => RequestEnding::NotRead,
                 Some((_, Counted::Holders)) => RequestEnding::NotMended,
@@ -236,12 +257,14 @@ impl Coordinated {
             counted: Counted::Answers,
             met: RequestOutcome::Pending,
             asked: Vec::new(),
+            phase: None,
+            only_reads: false,
         }
     }
 
     /// Returns this phase's kind. The read phases of a delete count as gets.
     fn kind(&self, whole: RequestKind) -> RequestKind {
-        if self.part.is_read_of_delete() { RequestKind::Get } else { whole }
+        if self.part.is_read_of_delete() || self.only_reads { RequestKind::Get } else { whole }
     }
 
     fn ask(&mut self, replicas: &[Replica], at: SimTime) {
@@ -346,7 +369,9 @@ impl Coordinated {
         let now = world.cluster().view.ring.primaries(key, n);
         let row = |asked: &AskedNode| {
             let Replica { holder, primary } = asked.replica;
-            let part = match asked.place {
+            // A transaction's notes don't list the primaries.
+            let listed = asked.place.or_else(|| self.phase.and(place(&now, asked.replica)));
+            let part = match listed {
                 _ if holder != primary => AskedPart::StandsInFor(Rc::clone(names.node(primary))),
                 _ if holder == self.node => AskedPart::OwnCopy,
                 Some(place) => AskedPart::Replica {
@@ -368,7 +393,8 @@ impl Coordinated {
             }
         };
         let work = world.node(self.node).and_then(|node| node.work().get(&op));
-        let works = work.is_some_and(|work| work.part == self.part);
+        let decides = world.node(self.node).is_some_and(|node| node.transaction(op).is_some());
+        let works = decides || work.is_some_and(|work| work.part == self.part);
         CoordinationPanel {
             node: Rc::clone(names.node(self.node)),
             color: color(self.node),
@@ -380,6 +406,7 @@ impl Coordinated {
             outcome: self.met,
             forgotten: self.met == RequestOutcome::Pending && !works,
             replicas: self.asked.iter().map(row).collect(),
+            phase: self.phase,
         }
     }
 }

@@ -5,6 +5,7 @@ mod activity;
 mod answers;
 mod conflicts;
 mod data_centers;
+mod decisions;
 mod deletes;
 mod exchanges;
 mod faults;

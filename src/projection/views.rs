@@ -9,6 +9,7 @@ mod quorum;
 mod repair;
 mod ring;
 mod sketch;
+mod transaction;
 mod versions;
 
 use super::layout::Layout;
@@ -77,7 +78,10 @@ pub(super) fn draw(
             (leader::draw(moment, around_ring), Ground::Stage)
         }
         // Tinted sides look like bands, so this view draws its own dividers.
-        StageView::Quorum => (quorum::draw(moment, around_ring), Ground::None),
+        StageView::Quorum => match transaction::draw(moment, around_ring) {
+            Some(picture) => (picture, Ground::Cards),
+            None => (quorum::draw(moment, around_ring), Ground::None),
+        },
         StageView::Versions => (versions::draw(moment, around_ring), Ground::Cards),
         StageView::Gossip => return gossip::draw(moment, around_ring),
     };

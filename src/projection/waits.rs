@@ -36,7 +36,8 @@ pub fn of_request(world: &World, op: OpId) -> Vec<Wait> {
     let handing = world.hosts().iter().filter_map(|host| of_forwarder(world, ahead, host, op));
     let leading = world.hosts().iter().filter_map(|host| of_seat(world, host, op));
     let nodes = world.hosts().iter().filter_map(|host| of_coordinator(world, ahead, host, op));
-    clients.chain(handing).chain(leading).chain(nodes).collect()
+    let deciding = world.hosts().iter().filter_map(|host| of_transaction(world, host, op));
+    clients.chain(handing).chain(leading).chain(deciding).chain(nodes).collect()
 }
 
 fn of_client(world: &World, ahead: &Ahead, client: ClientId, op: OpId) -> Option<Wait> {
@@ -74,6 +75,17 @@ fn of_seat(world: &World, host: &Host, op: OpId) -> Option<Wait> {
         who: Rc::clone(world.names().node(host.node.id())),
         whom: whom.map(|node| named(world, node)).collect(),
         until: (!world.cluster().manual).then_some(waiting.until),
+        then: AfterWait::GivesUp,
+    })
+}
+
+/// Returns a `Wait` if the node needs answers in a phase of Paxos.
+fn of_transaction(world: &World, host: &Host, op: OpId) -> Option<Wait> {
+    let transaction = host.node.transaction(op).filter(|it| it.awaited().next().is_some())?;
+    Some(Wait {
+        who: Rc::clone(world.names().node(host.node.id())),
+        whom: transaction.awaited().map(|node| named(world, node)).collect(),
+        until: (!world.cluster().manual).then_some(transaction.deadline),
         then: AfterWait::GivesUp,
     })
 }

@@ -368,6 +368,8 @@ pub struct LessonEnd {
     pub is_solved: Option<bool>,
     /// The next lesson's name and title.
     pub next: Option<(Rc<str>, Rc<str>)>,
+    /// The name and title of the lesson that solves this one's problem.
+    pub(crate) cure: Option<(Rc<str>, Rc<str>)>,
 }
 
 /// The contents of a receipt.

@@ -36,6 +36,8 @@ pub struct ClientPanel {
     pub offset_us: i64,
     /// Whether timestamps decide which write wins.
     pub clock_decides: bool,
+    /// `None` if the system has no conditional puts.
+    pub(crate) condition: Option<super::conditions::ConditionPanel>,
 }
 
 /// The explanation of a stale read.
@@ -278,6 +280,8 @@ pub struct CoordinationPanel {
     pub forgotten: bool,
     /// The replicas contacted, in ring order.
     pub replicas: Vec<ReplicaProgress>,
+    /// Set while Paxos counts a majority instead of R or W.
+    pub(crate) phase: Option<crate::dynamo::paxos::Phase>,
 }
 
 /// What a coordinator counts toward its quorum.
@@ -307,6 +311,8 @@ pub enum RequestEnding {
     NoAnswer,
     /// The client couldn't connect to any node.
     NoConnection,
+    #[expect(private_interfaces, reason = "new endings are no promise")]
+    Internal(super::conditions::Undecided),
 }
 
 /// A client or node waiting for a response.
@@ -366,6 +372,8 @@ pub enum AskedPart {
 /// A replica's response. Each `u64` is the response time in microseconds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ReplicaAnswer {
+    #[expect(private_interfaces, reason = "new answers are no promise")]
+    Internal(super::conditions::Vote),
     Awaited,
     Stored(u64),
     /// It already had the same version or a newer one.

@@ -122,4 +122,6 @@ pub enum StageAction {
     SetKnob(Knob, KnobValue),
     AddNode,
     AtPlace(PlaceAction),
+    #[expect(private_interfaces, reason = "new actions are no promise")]
+    Internal(super::conditions::CrashAt),
 }

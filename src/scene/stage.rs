@@ -204,6 +204,8 @@ pub struct Gauge {
     /// Responses counted so far.
     pub filled: u8,
     pub outcome: RequestOutcome,
+    /// Set while Paxos counts a majority instead of R or W.
+    pub(crate) phase: Option<crate::dynamo::paxos::Phase>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -6,6 +6,7 @@ mod actions;
 mod answers;
 mod cells;
 mod comparison;
+pub(crate) mod conditions;
 mod conflicts;
 mod data_centers;
 mod deletes;

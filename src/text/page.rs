@@ -10,6 +10,7 @@ use std::rc::Rc;
 mod branches;
 pub(crate) mod carts;
 pub(crate) mod compare;
+pub(crate) mod conditions;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod embed;
 pub mod export;

@@ -3,6 +3,7 @@
 mod actions;
 mod changes;
 mod data_centers;
+mod decisions;
 mod leaders;
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) mod program;
@@ -141,6 +142,14 @@ impl<'a> Wording<'a> {
             }
             (Question::Reply(op), Answer::Outcome(Some(Outcome::Ok))) => {
                 format!("Why did {} succeed?", self.request(op))
+            }
+            (Question::Reply(op), Answer::Outcome(Some(Outcome::Refused))) => {
+                format!("Why did {}'s condition fail?", self.client(op))
+            }
+            (Question::Reply(op), Answer::Outcome(Some(Outcome::Unknown)))
+                if self.ledger.get(op).is_some_and(|it| it.condition().is_some()) =>
+            {
+                format!("Why is the outcome of {} unknown?", self.request(op))
             }
             (Question::Reply(op), Answer::Outcome(Some(Outcome::Unknown))) => {
                 format!("Why did {} time out?", self.request(op))

@@ -20,6 +20,7 @@ const TONES: [&[CardTone]; LECTURE.len()] = [
     &[Idle, Idle],
     &[Idle, Idle],
     &[Idle, Idle],
+    &[Bad, Idle],
 ];
 const FRAME: TimeMsg = TimeMsg::Frame(100_000);
 

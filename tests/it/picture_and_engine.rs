@@ -210,6 +210,7 @@ fn state(row: &ReplicaProgress) -> put::Asked {
         | ReplicaAnswer::Digest(_) => put::Asked::Answered,
         ReplicaAnswer::Silent => put::Asked::Silent,
         ReplicaAnswer::Refused => put::Asked::Refused,
+        _ => unreachable!("these runs have no transactions"),
     }
 }
 

@@ -118,6 +118,11 @@ fn lost_writes_name_their_cause() {
 }
 
 #[test]
+fn conditions_name_their_cause() {
+    check("conditions");
+}
+
+#[test]
 fn siblings_name_their_cause() {
     check("siblings");
 }

@@ -117,6 +117,9 @@ impl Model {
     }
 
     pub(in crate::app) fn write(&mut self, client: u16, value: Value) -> bool {
+        if let Some(condition) = self.condition(client).filter(|_| !value.is_tombstone()) {
+            return self.invoke(client, ClientOp::PutIf { value, condition, ttl: None });
+        }
         let is_blind = self.selection.blind_clients.contains(&client);
         let context =
             if is_blind { WriteContext::Given(VectorClock::new()) } else { WriteContext::Last };

@@ -179,6 +179,7 @@ impl Model {
                 .map(|_| open.solution.is_some()),
             predictions: narrow(said.clone().count()),
             as_predicted: narrow(said.filter(as_said).count()),
+            cure: self.lessons.catalog.cure_for(&open.name),
             next: next.map(|next| (Rc::clone(&next.name), Rc::clone(&next.title))),
         }
     }

@@ -25,6 +25,9 @@ pub struct Listed {
     /// The title of the chapter that begins with this lesson. It lasts until another begins.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub chapter: Option<Rc<str>>,
+    /// The name of the lesson that solves this one's problem.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    cure: Option<Rc<str>>,
 }
 
 /// The numbers that the list once showed. Links still use them, so this table never changes.
@@ -124,6 +127,14 @@ impl Catalog {
         let Self::There(listed) = self else { return None };
         let place = listed.iter().position(|one| *one.name == *name)?;
         listed.get(place + 1)
+    }
+
+    /// Returns the name and title of the lesson that solves this one's problem.
+    pub(super) fn cure_for(&self, name: &str) -> Option<(Rc<str>, Rc<str>)> {
+        let Self::There(listed) = self else { return None };
+        let cure = listed.iter().find(|one| *one.name == *name)?.cure.as_ref()?;
+        let cure = listed.iter().find(|one| one.name == *cure)?;
+        Some((Rc::clone(&cure.name), Rc::clone(&cure.title)))
     }
 
     /// Builds the list for display.

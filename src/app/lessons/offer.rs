@@ -18,6 +18,7 @@ pub struct Offer {
     pub has_sloppy_switch: bool,
     /// Whether the lesson has said what a strict or a sloppy quorum is.
     knows_mode: bool,
+    pub(crate) has_conditions: bool,
 }
 
 impl Default for Offer {
@@ -28,6 +29,7 @@ impl Default for Offer {
             has_context: true,
             has_sloppy_switch: true,
             knows_mode: true,
+            has_conditions: true,
         }
     }
 }
@@ -95,6 +97,7 @@ impl OpenLesson {
             has_context: knows("context"),
             has_sloppy_switch: knows("sloppy"),
             knows_mode: knows("sloppy") || knows("strict"),
+            has_conditions: knows("condition"),
         };
     }
 }

@@ -38,6 +38,7 @@ impl Model {
             as_predicted: count(|row| row.is_right == Some(true)),
             is_solved,
             next: None,
+            cure: None,
         };
         rows.extend(retired_puzzle);
         open.outdated = outdated;

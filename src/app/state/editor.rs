@@ -56,7 +56,7 @@ impl Editor {
         self.drafts = (0..clients)
             .map(|client| {
                 let items = vec![Rc::from(FIRST_ITEMS[client % FIRST_ITEMS.len()])];
-                Rc::new(Draft { key: Rc::clone(&key), items, coordinator: None })
+                Rc::new(Draft { key: Rc::clone(&key), items, ..Draft::default() })
             })
             .collect();
         self.readings = vec![None; clients];
@@ -178,7 +178,11 @@ impl Editor {
             if let Some(items) = items
                 && let Some(draft) = self.drafts.get_mut(place).filter(|draft| draft.key == *key)
             {
-                Rc::make_mut(draft).items = items;
+                let draft = Rc::make_mut(draft);
+                draft.items = items;
+                if !operation.is_read() {
+                    draft.is_conditional = matches!(operation, ClientOp::PutIf { .. });
+                }
             }
         }
     }
@@ -197,6 +201,9 @@ impl Editor {
             });
             let name = Rc::clone(world.names().key(key));
             let draft = Rc::make_mut(&mut self.drafts[place]);
+            if let Some(pending) = pending.filter(|_| written.is_some()) {
+                draft.is_conditional = pending.request.condition().is_some();
+            }
             if let Some(items) = written.or_else(|| one_cart(client, key)) {
                 draft.items = items;
             }

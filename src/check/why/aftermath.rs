@@ -79,7 +79,7 @@ impl Aftermath {
                     is_out && was_leader
                 }
                 Command::Follow(..) => successor.is_some(),
-                Command::Invoke(request) if !matches!(request.operation, ClientOp::Get { .. }) => {
+                Command::Invoke(request) if !request.operation.is_read() => {
                     let has_no_old_leader = was_leader && (is_out || successor.is_some());
                     self.detours.extend(has_no_old_leader.then_some((one.event, None)));
                     false

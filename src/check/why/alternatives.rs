@@ -227,6 +227,9 @@ impl Candidates<'_> {
     /// Returns the changes that make a request wait for one more answer, and for all. Where there are
     /// leaders, a read asks the leader instead.
     pub fn larger(&self, request: &OpRecord) -> Vec<Change> {
+        if self.ignores_quorum(request) {
+            return Vec::new();
+        }
         if !request.is_write() && self.policy.has_leaders() {
             let Some(Fact::FromFollower { leader }) = self.role_in_read(request) else {
                 return Vec::new();
@@ -254,6 +257,9 @@ impl Candidates<'_> {
 
     /// Returns the changes that make a request wait for one answer less, and for only one.
     pub fn smaller(&self, request: &OpRecord) -> Vec<Change> {
+        if self.ignores_quorum(request) {
+            return Vec::new();
+        }
         if let Some(levels) = self.other_levels(request, false) {
             return levels;
         }
@@ -273,6 +279,7 @@ impl Candidates<'_> {
     pub fn could_switch_on(&self, rule: Rule) -> bool {
         let (policy, changed) = (&self.policy, rule.applied_to(&self.policy));
         changed != *policy
+            && (changed.runs_paxos() || self.request().is_none_or(|it| it.intent.is_none()))
             && !policy.has_leaders()
             && !(policy.quorum.centers.has_any() && changed.conflict_with_data_centers().is_some())
             && match rule {

@@ -4,6 +4,8 @@ use super::action::Action;
 use super::{Answer, Fact, Question};
 use crate::dynamo::ids::{Endpoint, NodeId, OpId};
 use crate::dynamo::message::MessageKind;
+use crate::dynamo::paxos::Phase;
+use crate::dynamo::value::Value;
 use crate::time::SimDuration;
 use std::rc::Rc;
 
@@ -40,6 +42,36 @@ pub(crate) enum Finding {
     Truncated { write: OpId, other: OpId },
     /// The place answered a read with a write that this leader doesn't have.
     AheadOfLeader(NodeId),
+    /// The place was deciding a conditional put or a serial read.
+    Decided(Deciding),
+}
+
+/// What happened on the way to a condition's or a serial read's result.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Deciding {
+    Held,
+    /// The condition was false for this value.
+    Failed(Option<Value>),
+    /// The same, and the request's earlier attempt had written the value.
+    FailedOnItself,
+    /// A serial read found this value.
+    Read(Option<Value>),
+    /// The leader held the put back until an earlier write was acknowledged.
+    Queued,
+    LeftQueue,
+    RoundTrips(usize),
+    OvertakenBy(OpId),
+    /// The transaction first committed this put's proposal.
+    Finished(OpId),
+    /// The transaction ended in this phase, without enough answers.
+    Stopped {
+        phase: Phase,
+        needed: u8,
+    },
+    /// The places accepted the put's proposal.
+    Accepted,
+    /// This request committed the put's proposal.
+    FinishedBy(OpId),
 }
 
 /// How a fork ended.

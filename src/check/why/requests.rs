@@ -15,6 +15,7 @@ use std::rc::Rc;
 impl<'a> Candidates<'a> {
     pub fn explain_reply(&mut self, request: &OpRecord) {
         match (request.is_acknowledged(), request.is_write()) {
+            _ if request.intent.is_some() && self.explain_decision(request) => {}
             (true, false) => self.explain_read(request),
             (true, true) => self.explain_write(request),
             (false, _) => self.explain_failure(request),

@@ -107,6 +107,7 @@ impl Fact {
         match *self {
             // Stand-ins defeated quorums that overlap.
             Self::NoOverlap { r, w, n } => r.saturating_add(w) > n,
+            Self::Internal(Finding::Decided(ref step)) => step.is_result(),
             Self::Stored { .. }
             | Self::Confirmed { .. }
             | Self::TooFew { .. }
@@ -130,6 +131,7 @@ impl Fact {
 
     pub(super) fn is_wait(&self) -> bool {
         matches!(self, Self::Internal(Finding::Waited { .. } | Finding::ExtraRounds { .. }))
+            || matches!(self, Self::Internal(Finding::Decided(step)) if step.is_delay())
     }
 
     /// Returns true if the fact's sentence names this request.

@@ -12,7 +12,7 @@ pub(super) fn marks(
     name: &str,
     content: &CardText,
     skew_us: i64,
-    can_merge: bool,
+    button: f64,
 ) -> Vec<Mark> {
     let mut pen = Pen::new(layout, area);
     pen.ground(if area.height > layout.units(40.0) { 12.0 } else { 7.0 });
@@ -22,7 +22,7 @@ pub(super) fn marks(
             // result.
             let first = pen.line(17.0);
             pen.head(Line { width: first.width - layout.units(50.0), ..first }, name, skew_us);
-            let (line, button) = (pen.line(107.0), if can_merge { layout.units(54.0) } else { 0 });
+            let (line, button) = (pen.line(107.0), layout.units(button));
             pen.result(Line { width: line.width - button, ..line }, 13.0, content);
             pen.detail(pen.line(127.0), content);
         }

@@ -49,7 +49,7 @@ pub(in crate::projection) fn shoppers(cards: &ClientCards<'_>) -> Option<ClientG
         id: FIRST_SHOPPER.0,
         name: name.into(),
         area,
-        marks: drawing::marks(&layout, area, name, &content, 0, false),
+        marks: drawing::marks(&layout, area, name, &content, 0, 0.0),
         group: None,
         tone: content.tone,
         activity,

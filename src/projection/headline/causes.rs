@@ -25,6 +25,7 @@ impl<'a> Headlines<'a> {
             Outcome::Ok => {
                 return self
                     .saved_locally(operation)
+                    .filter(|_| !self.index.is_transaction(op))
                     .or_else(|| self.with_unreachable_holders(operation, pin));
             }
             Outcome::Unknown => (None, self.cause_of_time_out(operation, pin.event)),
@@ -99,7 +100,7 @@ impl<'a> Headlines<'a> {
         let is_sloppy = world.cluster().policy.uses_stand_ins();
         let is_the_reason =
             matches!(operation.shortfall, Some(Shortfall::Answers | Shortfall::Majority));
-        (is_the_reason && up < needed)
+        (is_the_reason && up < needed && !self.index.is_transaction(operation.request.op))
             .then(|| log::too_few_up(operation.ask(world.names()), needed, up, is_sloppy))
     }
 

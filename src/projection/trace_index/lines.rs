@@ -102,6 +102,13 @@ impl TraceIndex {
                 RequestBody::Get { cells: Some(cells), .. } => log::invoked(named.ask, node, cells),
                 _ => log::invoked::<&str>(named.ask, node, &[]),
             };
+            let text = match request.condition() {
+                Some(condition) => log::conditions::only_if(&text, condition),
+                None if request.needs_agreement() => {
+                    log::conditions::serial_invoked(named.ask, node)
+                }
+                None => text,
+            };
             self.push_line(context, Importance::Step, text);
         }
     }
@@ -165,6 +172,7 @@ impl TraceIndex {
                     self.on_read_of_delete(context, node, request.op, *part, (plan, *needed));
                 }
             },
+            Note::Decides(op, decision) => self.on_decision(context, (node, *op), &decision.0),
             Note::Forwards { op, to } => self.on_forwards(context, node, *op, *to),
             Note::Relays { op, relay, others } => self.on_relay(context, node, *op, *relay, others),
             Note::Unheard { op, peer } => self.on_unheard(context, node, *op, *peer),

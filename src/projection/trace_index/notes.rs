@@ -5,6 +5,7 @@ use super::{EventContext, TraceIndex};
 use crate::dynamo::ids::{Endpoint, KeyId, NodeId, OpId};
 use crate::dynamo::message::{self, ClientRequest, Part};
 use crate::dynamo::note::{HintFate, Note};
+use crate::dynamo::policy::Topology;
 use crate::dynamo::quorum::level::Shortfall;
 use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::version::Record;
@@ -37,6 +38,16 @@ impl TraceIndex {
             operation.counting = context.counting(request, &self.policy, node);
         }
         let Some(named) = self.attach_event(context, op) else { return };
+        if self.is_transaction(op) {
+            return;
+        }
+        if request.condition().is_some() && self.only_reports(context, op) {
+            if self.policy.topology == Topology::LeaderPerPartition {
+                let text = log::conditions::confirms_first(context.node(node), named.ask);
+                self.push_line(context, Importance::Step, text);
+            }
+            return;
+        }
         let is_write = named.ask.kind != RequestKind::Get;
         let stores_first = is_write
             && self.policy.stores_first()
@@ -128,7 +139,11 @@ impl TraceIndex {
             operation.met_tally.get_or_insert(operation.tally);
         }
         let Some(named) = self.attach_event(context, op) else { return };
-        let text = log::quorum_met(context.node(node), named.ask, named.tally);
+        let is_decided = self.operations.get(&op).is_some_and(|it| it.request.needs_agreement());
+        let text = match is_decided && self.only_reports(context, op) {
+            true => log::conditions::can_answer(context.node(node), named.ask),
+            false => log::quorum_met(context.node(node), named.ask, named.tally),
+        };
         self.push_landmark(context, Importance::Step, LandmarkKind::QuorumMet, text);
     }
 
@@ -155,6 +170,12 @@ impl TraceIndex {
         let text = match (how, shortfall) {
             (message::Outcome::Unknown, Shortfall::Answers) if self.lacks_confirmation(tally) => {
                 log::no_majority(by, named.ask)
+            }
+            (message::Outcome::Unavailable, Shortfall::Majority) if self.is_transaction(op) => {
+                log::conditions::no_majority_up(by, named.ask, needed)
+            }
+            (_, Shortfall::Majority) if self.is_transaction(op) => {
+                log::conditions::gives_up(by, named.ask)
             }
             (_, Shortfall::DataCenter { center, filled, needed }) => {
                 let is_refusal = how == message::Outcome::Unavailable;
@@ -242,6 +263,9 @@ impl TraceIndex {
         let node = context.node(replica.holder);
         let name = context.names.key(key);
         let kind = op.and_then(|op| self.operations.get(&op)).map(super::RequestRecord::kind);
+        // A serial read stores only commits.
+        let is_commit = op.is_some_and(|op| self.is_transaction(op));
+        let kind = if is_commit { Some(RequestKind::Put) } else { kind };
         match (kind, replica.is_stand_in()) {
             (Some(RequestKind::Get), _) => {
                 self.push_landmark(

@@ -32,10 +32,11 @@ impl TraceIndex {
             let tone = if is_problem { CardTone::Warning } else { CardTone::Idle };
             return self.pin(Subject::Request(reply.op), tone);
         }
-        let text = match self.ledger.get(reply.op).filter(|op| op.is_acknowledged()) {
+        let write = self.ledger.get(reply.op).filter(|op| op.is_acknowledged());
+        let text = self.decided(context, reply).unwrap_or_else(|| match write {
             Some(write) => self.saved(context, write, &named),
             None => self.failed(context, reply, &named),
-        };
+        });
         self.push_line(context, Importance::Outcome, text);
         self.pin_result(reply.op, reply.outcome);
         if reply.outcome == Outcome::Ok {

@@ -3,11 +3,11 @@
 //! A history is drawn as boxes with a comparison below them. Where boxes don't fit, it becomes one table. Last
 //! write wins gets two time axes instead.
 
-mod cards;
+pub(super) mod cards;
 mod graph;
 mod lanes;
 mod lineage;
-mod sheet;
+pub(super) mod sheet;
 mod table;
 mod times;
 mod verdict;

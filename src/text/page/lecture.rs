@@ -21,6 +21,8 @@ pub(crate) const MERKLE: SceneWords =
     ("Two trees find one cart", &["Alice adds eggs", "B is back: compare"]);
 pub(crate) const REGIONS: SceneWords =
     ("A region goes dark", &["Alice adds eggs", "Virginia dies, add tea"]);
+pub(crate) const ONE_SEAT: SceneWords =
+    ("Two people, one seat", &["Both book seat 11", "Seat 12, only if free"]);
 
 /// The headline at the end of each cue. `None` keeps the run's own, which already makes the point.
 pub(crate) type Points = &'static [Option<&'static str>];
@@ -32,6 +34,10 @@ pub(crate) const HANDOFF_POINTS: Points =
     &[Some("D keeps C's copy as a hint. C is down, so the next node stands in.")];
 pub(crate) const MERKLE_POINTS: Points =
     &[Some("One put changed every hash up to the root. B is down, so its hashes stay the same.")];
+pub(crate) const ONE_SEAT_POINTS: Points = &[
+    Some("Both heard “Saved”, but only Bob has the seat. A quorum doesn't check what it replaces."),
+    Some("Only Bob got the seat, and Alice knows it. That cost him four round trips."),
+];
 
 pub const SCENES: &str = "Scenes";
 pub const MENU_TITLE: &str = "A lecture, scene by scene";

@@ -249,7 +249,7 @@ pub(crate) fn status(
             let reason = match shortfall {
                 Shortfall::Answers if needed == 1 => "no replica seems to be up".to_owned(),
                 Shortfall::Answers => format!("fewer than {needed} replicas seem to be up"),
-                Shortfall::Majority => "too few replicas are up to have a leader".to_owned(),
+                Shortfall::Majority => "too few replicas are up for a majority".to_owned(),
                 Shortfall::Primaries { .. } => "too few primaries seem to be up".to_owned(),
                 Shortfall::DataCenter { center, .. } => {
                     let center = names.several_centers().map_or("?", |all| all.name(center));

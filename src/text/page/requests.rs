@@ -1,7 +1,8 @@
 //! Labels for requests, replies and messages in flight.
 
-use super::{milliseconds, ordinal, time};
+use super::{conditions, milliseconds, ordinal, time};
 use crate::dynamo::message::{MessageKind, Part};
+use crate::scene::conditions::{Undecided, Vote};
 use crate::scene::{
     Activity, AfterWait, AskedPart, CoordinationPanel, Counted, FlightLabel, FlightStatus, Hop,
     HopEnd, MessageEnd, NodeState, ReplicaAnswer, ReplicaProgress, RequestEnding, RequestKind,
@@ -72,6 +73,14 @@ pub fn outcome_meaning(
         (_, RequestEnding::NoAnswer) if is_get => "The client got no reply and timed out.",
         (_, RequestEnding::NoAnswer) => {
             "The client got no reply and timed out. Nodes that stored the write keep it."
+        }
+        (_, RequestEnding::Internal(Undecided::Outvoted)) if !is_get => {
+            "Only a minority accepted. The next transaction may still finish it."
+        }
+        (_, RequestEnding::Internal(Undecided::Outvoted)) => "Only a minority accepted.",
+        (_, RequestEnding::Internal(Undecided::NoMajority)) => "Timed out: no majority agreed.",
+        (_, RequestEnding::Internal(Undecided::Queued)) => {
+            "Timed out: the write before it was never acknowledged."
         }
         (_, RequestEnding::Plain) => "",
     }
@@ -155,6 +164,10 @@ pub fn replica_part(replica: &ReplicaProgress) -> String {
 
 pub fn answer(answer: ReplicaAnswer) -> Cow<'static, str> {
     match answer {
+        ReplicaAnswer::Internal(Vote::For(phase, us)) => {
+            Cow::Owned(format!("{}, {}", conditions::done(phase), milliseconds(us)))
+        }
+        ReplicaAnswer::Internal(Vote::Against) => Cow::Borrowed(conditions::REJECTED),
         ReplicaAnswer::Awaited => Cow::Borrowed("not yet"),
         ReplicaAnswer::Stored(us) => Cow::Owned(format!("stored, {}", milliseconds(us))),
         ReplicaAnswer::KeptItsOwn(us) => Cow::Owned(format!("kept its own, {}", milliseconds(us))),
@@ -232,9 +245,16 @@ pub fn says_who(one: &CoordinationPanel, is_one: bool) -> bool {
     !is_one || one.forgotten || one.counted == Counted::Holders || one.part.is_read_of_delete()
 }
 
+fn progress(one: &CoordinationPanel) -> String {
+    match one.phase {
+        Some(phase) => conditions::count(phase, one.filled, one.needed),
+        None => quorum_count(one.kind, one.filled, one.needed),
+    }
+}
+
 pub fn coordination(one: &CoordinationPanel) -> String {
     let name = &one.node;
-    let count = quorum_count(one.kind, one.filled, one.needed);
+    let count = progress(one);
     match one.outcome {
         _ if one.forgotten => format!("{name} abandoned this request"),
         _ if one.counted == Counted::Holders => {
@@ -255,7 +275,7 @@ pub fn request_outcome(request: &RequestPanel) -> Cow<'static, str> {
     match last.filter(|last| !last.forgotten) {
         _ if request.stale.is_some() => Cow::Borrowed(super::labels::STALE),
         _ if request.ending == RequestEnding::NoConnection => Cow::Borrowed("no connection"),
-        Some(last) => Cow::Owned(quorum_count(last.kind, last.filled, last.needed)),
+        Some(last) => Cow::Owned(progress(last)),
         None => Cow::Borrowed(outcome(request.outcome)),
     }
 }

@@ -91,11 +91,12 @@ fn suspected(by: &[Rc<str>]) -> Texts {
 }
 
 fn handles(client: &str, gauge: &Gauge) -> Texts {
-    let Gauge { kind, needed, filled, outcome } = *gauge;
+    let Gauge { kind, needed, filled, outcome, phase } = *gauge;
     let count = format!("{} of {needed}", filled.min(needed));
-    let done = match kind {
-        RequestKind::Get => "read",
-        RequestKind::Put | RequestKind::Delete => "saved",
+    let done = match (phase, kind) {
+        (Some(phase), _) => super::conditions::done(phase),
+        (_, RequestKind::Get) => "read",
+        (_, RequestKind::Put | RequestKind::Delete) => "saved",
     };
     match outcome {
         RequestOutcome::Unknown => {
@@ -305,6 +306,7 @@ mod tests {
     #[test]
     fn texts_become_shorter() {
         let gauge = Gauge {
+            phase: None,
             kind: RequestKind::Put,
             needed: 2,
             filled: 1,

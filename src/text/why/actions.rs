@@ -23,6 +23,7 @@ impl Wording<'_> {
     /// `who` names the step's places.
     pub(super) fn finding(self, who: &str, finding: &Finding) -> String {
         match finding {
+            Finding::Decided(step) => self.deciding(who, step),
             Finding::Action(action, Otherwise::Obvious) => {
                 format!("{}.", self.action(who, action))
             }

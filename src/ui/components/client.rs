@@ -12,6 +12,7 @@ use yew::prelude::*;
 
 mod ask;
 mod cart;
+mod condition;
 mod controls;
 mod siblings;
 mod target;
@@ -39,6 +40,7 @@ pub(crate) fn ClientCard(props: &ClientCardProps) -> Html {
     let sends =
         [MoveWord::Put, MoveWord::Get, MoveWord::Delete].iter().any(|word| link.offers(*word));
     let may_put = link.offers(MoveWord::Put);
+    let is_conditional = condition::is_on(panel, draft, &link);
     html! {
         <section class="card client-card" hidden={!props.is_shown} aria-labelledby={heading.clone()} data-testid={heading.clone()}>
             { head(panel, heading) }
@@ -49,7 +51,8 @@ pub(crate) fn ClientCard(props: &ClientCardProps) -> Html {
                     coordinators={props.coordinators.clone()} />
             </div>
             { for may_put.then(|| cart::cart(panel.id, &draft.items, has_buttons, &link)) }
-            <div class="row">{ for (has_buttons && sends).then(|| actions(panel.id)) }</div>
+            <div class="row">{ for (has_buttons && sends).then(|| actions(panel.id, is_conditional)) }</div>
+            <div class="client-condition">{ for condition::controls(panel, is_conditional, has_buttons, &link) }</div>
             { for (may_put && link.offer.has_context).then(|| context(panel, &link)) }
             <div class="client-clock">{ for clock_offset(panel).filter(|_| link.offers(MoveWord::Skew)) }</div>
             <div class="client-siblings">
@@ -98,10 +101,10 @@ fn activity_class(activity: Activity) -> &'static str {
     }
 }
 
-fn actions(client: u16) -> Html {
+fn actions(client: u16, is_conditional: bool) -> Html {
     html! {
         <>
-            { put_and_get(client) }
+            { put_and_get(client, is_conditional) }
             <span class="spring"></span>
             <AskButton {client} msg={ClientMsg::Delete} name="delete" title={labels::DELETE}
                 tip={labels::DELETE_TIP} class="button is-quiet" />
@@ -109,10 +112,11 @@ fn actions(client: u16) -> Html {
     }
 }
 
-fn put_and_get(client: u16) -> Html {
+fn put_and_get(client: u16, is_conditional: bool) -> Html {
+    let title = if is_conditional { page::conditions::PUT_IF } else { labels::PUT };
     html! {
         <>
-            <AskButton {client} msg={ClientMsg::PutOrAsk} name="put" title={labels::PUT} tip={labels::ASK_TIP}
+            <AskButton {client} msg={ClientMsg::PutOrAsk} name="put" {title} tip={labels::ASK_TIP}
                 class="button is-primary" />
             <AskButton {client} msg={ClientMsg::Get} name="get" title={labels::GET} tip={labels::ASK_TIP}
                 class="button" />

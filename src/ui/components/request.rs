@@ -6,7 +6,8 @@ use super::stale::stale_note;
 use super::why::why_button;
 use crate::scene::{
     AskedPart, CoordinationPanel, Hop, HopChain, HopEnd, ReplicaAnswer, ReplicaProgress,
-    RequestOutcome, RequestPanel, Wait,
+    RequestEnding, RequestOutcome, RequestPanel, Wait,
+    conditions::{Undecided, Vote},
 };
 use crate::text::page::{self, labels};
 use crate::ui::link::{AppLink, use_link};
@@ -40,7 +41,9 @@ fn nothing_yet() -> Html {
 
 fn request(panel: &RequestPanel, link: &AppLink) -> Html {
     let meaning = page::outcome_meaning(panel.outcome, panel.ending, panel.kind);
-    let times = page::request_times(panel.invoked, panel.completed, panel.outcome);
+    let is_in_time = panel.ending == RequestEnding::Internal(Undecided::Outvoted);
+    let how = if is_in_time { RequestOutcome::Ok } else { panel.outcome };
+    let times = page::request_times(panel.invoked, panel.completed, how);
     let is_one = panel.coordinations.len() == 1;
     let coordinations = panel.coordinations.iter().enumerate();
     let coordinations = coordinations.map(|(number, one)| coordination(number, one, is_one, link));
@@ -153,7 +156,9 @@ fn asked(number: usize, replica: &ReplicaProgress, link: &AppLink) -> Html {
             "tag tag-good"
         }
         ReplicaAnswer::Silent => "tag tag-wait",
-        ReplicaAnswer::Refused => "tag tag-bad",
+        ReplicaAnswer::Internal(Vote::For(..)) if replica.is_late => "tag tag-idle",
+        ReplicaAnswer::Internal(Vote::For(..)) => "tag tag-good",
+        ReplicaAnswer::Refused | ReplicaAnswer::Internal(Vote::Against) => "tag tag-bad",
     };
     html! {
         <li key={number} class="asked-row" data-place={place} data-former={is_former.then_some("")}

@@ -65,11 +65,11 @@ impl<'a> Bands<'a> {
         let Moment { index, history, selection, key, .. } = moment;
         let now = history.world().trace_length();
         let begun = || index.ledger.iter().filter(|it| it.key == key.id && it.invoked_event < now);
-        let reads = || begun().filter(|it| it.kind == OpKind::Get);
+        let reads = || begun().filter(|it| it.kind == OpKind::Get && !index.is_transaction(it.op));
         // A delete that found nothing wrote nothing, but that's unknown until it ends.
         let is_open = |it: &OpRecord| it.completed_event.is_none_or(|event| event >= now);
-        let writes =
-            || begun().filter(|it| it.kind != OpKind::Get && (it.is_write() || is_open(it)));
+        let wrote = |it: &OpRecord| it.is_write() && !it.has_failed_condition();
+        let writes = || begun().filter(|it| it.kind != OpKind::Get && (wrote(it) || is_open(it)));
         let chosen = selection.request.and_then(|op| begun().find(|it| it.op == OpId(op)));
         let missed_by = |read: &OpRecord| {
             let stale = index.stale.get(&read.op).filter(|stale| stale.event < now)?;
@@ -81,7 +81,7 @@ impl<'a> Bands<'a> {
                 let before = || writes().rfind(|write| write.invoked_event < end);
                 (missed_by(read).or_else(before).or_else(|| writes().next()), Some(read))
             }
-            Some(write) if write.is_write() => {
+            Some(write) if wrote(write) => {
                 let after = reads().find(|read| read.invoked_event > write.invoked_event);
                 (Some(write), after.or_else(|| reads().next_back()))
             }
@@ -168,6 +168,8 @@ fn take<'a>(attempts: &mut Vec<Attempt<'a>>, (node, event): (NodeId, u32), note:
         // A delete's own reads don't count toward W.
         (Note::Coordinates { part, .. } | Note::Answered { part, .. }, _)
             if part.is_read_of_delete() => {}
+        // Neither does the read of a put whose condition failed.
+        (Note::Coordinates { request, writes: None, .. }, _) if request.condition().is_some() => {}
         (Note::Coordinates { needed, .. }, _) => attempts.push(Attempt::new(node, *needed)),
         (_, Some(open)) => open.take(event, note),
         (Note::QuorumFailed { needed, .. }, None) => {

@@ -23,7 +23,10 @@ const FORMS: [(CardForm, f64, f64); 3] =
     [(CardForm::Card, 128.0, 190.0), (CardForm::Small, 86.0, 150.0), (CardForm::Count, 40.0, 60.0)];
 
 /// Returns the layout and the area left for the picture.
-pub(super) fn place(moment: Moment<'_>, around_ring: &Layout) -> (Layout, Area) {
+pub(in crate::projection::views) fn place(
+    moment: Moment<'_>,
+    around_ring: &Layout,
+) -> (Layout, Area) {
     let mut layout = Layout { radius: 0.0, ..around_ring.clone() };
     let has_controls = layout.client_form == ClientForm::Controls;
     if !has_controls {

@@ -7,7 +7,7 @@ use crate::scene::{Anchor, Area, Drawing, Hue, Mark, Point, Role, StageAction, S
 use crate::text::width::wrap;
 
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Slot {
+pub(in crate::projection::views) struct Slot {
     pub left: f64,
     pub top: f64,
     pub width: f64,
@@ -44,17 +44,17 @@ impl Slot {
 
 /// How a text is set.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Style {
+pub(in crate::projection::views) struct Style {
     pub size: f64,
     pub weight: u16,
     pub role: Role,
     pub hue: Hue,
 }
 
-pub(super) const NOTE: Style =
+pub(in crate::projection::views) const NOTE: Style =
     Style { size: 12.0, weight: 500, role: Role::Muted, hue: Hue::Neutral };
-pub(super) const NAME: Style = Style { weight: 650, role: Role::Ink, ..NOTE };
-pub(super) const VALUE: Style = Style { size: 13.0, ..NAME };
+pub(in crate::projection::views) const NAME: Style = Style { weight: 650, role: Role::Ink, ..NOTE };
+pub(in crate::projection::views) const VALUE: Style = Style { size: 13.0, ..NAME };
 
 impl Style {
     pub const fn hued(self, hue: Hue) -> Self {
@@ -62,7 +62,7 @@ impl Style {
     }
 }
 
-pub(super) struct Sheet<'a> {
+pub(in crate::projection::views) struct Sheet<'a> {
     layout: &'a Layout,
     room: Area,
     drawing: Drawing,
@@ -137,12 +137,32 @@ impl<'a> Sheet<'a> {
 
     /// Draws a line through at least two points, with an arrowhead at the last.
     pub fn arrow(&mut self, points: &[(f64, f64)], head: f64) {
+        self.hued_arrow(points, head, (Role::ThinLine, Hue::Neutral));
+    }
+
+    pub fn hued_arrow(&mut self, points: &[(f64, f64)], head: f64, (role, hue): (Role, Hue)) {
         let [.., from, tip] = *points else { return };
-        self.line(points, Role::ThinLine, Hue::Neutral);
+        self.line(points, role, hue);
         let [from, tip] = [from, tip].map(|at| PointF::from(self.point(at)));
         let scaled =
             Layout { scale: self.layout.scale * head / sketch::HEAD, ..self.layout.clone() };
-        self.push(Hue::Neutral, sketch::arrowhead(&scaled, from, tip));
+        self.push(hue, sketch::arrowhead(&scaled, from, tip));
+    }
+
+    /// Adds a button whose face is what `paint` draws, so that exports leave it out.
+    pub fn action(
+        &mut self,
+        slot: Slot,
+        label: String,
+        action: StageAction,
+        paint: impl FnOnce(&mut Self),
+    ) {
+        let picture = std::mem::take(&mut self.drawing.above);
+        paint(self);
+        let face = std::mem::replace(&mut self.drawing.above, picture);
+        let (area, label) = (self.area(slot), label.into());
+        let button = StageButton { area, label, face, is_pressed: None, is_enabled: true, action };
+        self.drawing.buttons.push(button);
     }
 
     /// Adds the button that picks a version.

@@ -1,8 +1,9 @@
 //! The verdicts card. It sits at the foot of the side column, so it moves nothing when it appears.
 
-use crate::app::verdicts::{Interval, VerdictLine};
+use crate::app::verdicts::{CURE_LESSON, Interval, VerdictLine};
 use crate::app::{Panel, WhyMsg};
 use crate::text::page::workbench as words;
+use crate::text::page::{conditions, lesson};
 use crate::text::why::WHY;
 use crate::ui::attributes::aria_bool;
 use crate::ui::link::use_link;
@@ -47,6 +48,9 @@ fn Line(LineProps { line }: &LineProps) -> Html {
     let expanded = (!line.intervals.is_empty()).then_some(*is_open);
     let drawing = (expanded == Some(true)).then(|| drawing(line, &ask));
     let onclick = expanded.map_or(ask, |was_open| Callback::from(move |_| is_open.set(!was_open)));
+    let cure = line.has_cure().then(|| html! {
+        <a class="text-button cure-link" href={lesson::address(CURE_LESSON)} data-testid="cure">{ conditions::CURE }</a>
+    });
     let id = format!("finding-{}", line.op);
     html! {
         <li class="finding" data-testid="finding" data-kind={line.kind}>
@@ -54,6 +58,7 @@ fn Line(LineProps { line }: &LineProps) -> Html {
             <button class="text-button why-link" aria-describedby={id} aria-expanded={expanded.map(aria_bool)}
                 data-testid="why-finding" {onclick}>{ WHY }</button>
             { for drawing }
+            { for cure }
         </li>
     }
 }

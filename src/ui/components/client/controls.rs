@@ -1,6 +1,6 @@
 //! A client's cart and buttons, at fixed positions over its card on the stage.
 
-use super::{cart, handle, put_and_get, siblings};
+use super::{cart, condition, handle, put_and_get, siblings};
 use crate::app::{ClientMsg, Draft, Msg};
 use crate::scene::{Activity, ClientPanel};
 use crate::text::page::{self, labels, workbench};
@@ -46,9 +46,9 @@ pub(crate) fn ClientControls(props: &ClientControlsProps) -> Html {
             // Close the node's panel to make room for the request's card.
             <div class="controls-ask" onclick={props.on_menu.as_ref().map(|on_menu| on_menu.reform(|_| None))}>
                 { cart::item_field(client, &link) }
-                { put_and_get(client) }
+                { put_and_get(client, condition::is_on(panel, &props.draft, &link)) }
             </div>
-            <div class="controls-merge">{ for can_merge.then(|| siblings::merge(client, workbench::MERGE, &link)) }</div>
+            <div class="controls-merge">{ for can_merge.then(|| siblings::merge(client, workbench::MERGE, &link)).or_else(|| condition::try_again(panel, &link)) }</div>
             <div class="controls-more">
                 <button class="icon-button controls-delete" aria-label={labels::DELETE} title={labels::DELETE_TIP}
                     data-testid={handle("delete", client)} onclick={link.sends(Msg::Client(client, ClientMsg::Delete))}>{ icon(Icon::Delete) }</button>

@@ -14,11 +14,19 @@ pub(super) fn ending(end: &LessonEnd, link: &AppLink) -> Html {
             </a>
         }
     };
+    let cure = |(name, title): &(std::rc::Rc<str>, std::rc::Rc<str>)| {
+        html! {
+            <a key="cure" class="button is-small" href={words::address(name)} data-testid="cure-lesson">
+                { crate::text::page::conditions::cure(title) }
+            </a>
+        }
+    };
     html! {
         <>
             <p data-testid="lesson-predicted">{ words::summary(end) }</p>
             <div class="row">
                 { for end.next.iter().map(next) }
+                { for end.cure.iter().map(cure) }
                 <button class="button is-small" title={words::RECEIPT_TIP} data-testid="receipt"
                     onclick={link.sends(LessonMsg::CopyReceipt)}>{ words::RECEIPT }</button>
             </div>

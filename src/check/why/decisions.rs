@@ -1,0 +1,127 @@
+//! The facts behind a conditional put or a serial read.
+
+use super::candidates::Candidates;
+use super::{Deciding, Fact, Finding};
+use crate::dynamo::ids::NodeId;
+use crate::dynamo::note::{DecisionStep, Note, Restart};
+use crate::dynamo::paxos::{Phase, writer_of};
+use crate::dynamo::version::Record;
+use crate::sim::ledger::OpRecord;
+
+impl Deciding {
+    pub(super) const fn is_delay(&self) -> bool {
+        matches!(
+            self,
+            Self::Queued | Self::RoundTrips(_) | Self::OvertakenBy(_) | Self::Finished(_)
+        )
+    }
+
+    pub(super) const fn is_result(&self) -> bool {
+        !self.is_delay() && !matches!(self, Self::Accepted)
+    }
+}
+
+impl<'a> Candidates<'a> {
+    /// Returns true if no R or W can change a request: only a commit counts W.
+    pub(super) fn ignores_quorum(&self, request: &OpRecord) -> bool {
+        request.intent.is_some() && request.made.is_none()
+    }
+
+    /// Returns false if the reply still needs the explanation of a plain request.
+    pub(super) fn explain_decision(&mut self, request: &OpRecord) -> bool {
+        let steps = self.steps_of(request);
+        for (event, node, step) in &steps {
+            let found = match step {
+                DecisionStep::Queues { .. } => Deciding::Queued,
+                DecisionStep::LeavesQueue => Deciding::LeftQueue,
+                DecisionStep::Rejected { rival, .. } if *rival != request.op => {
+                    Deciding::OvertakenBy(*rival)
+                }
+                DecisionStep::StartsOver(Restart::Finished(put)) => Deciding::Finished(*put),
+                _ => continue,
+            };
+            self.add_deciding(*event, *node, found);
+        }
+        let mut phases = steps.iter().filter_map(|(event, node, step)| match step {
+            DecisionStep::Begins { phase, needed, .. } => Some((*event, *node, *phase, *needed)),
+            _ => None,
+        });
+        let (round_trips, last) = (phases.clone().count(), phases.next_back());
+        if !request.is_acknowledged() && !request.has_failed_condition() {
+            self.explain_failure(request);
+            if let Some((event, node, phase, needed)) = last {
+                self.list.retain(|it| !matches!(it.step.fact, Fact::TooFew { .. }));
+                let event = event.max(self.decided_at(request));
+                self.add_deciding(event, node, Deciding::Stopped { phase, needed });
+                self.add_fate_of_proposal(request, &steps);
+            }
+            return true;
+        }
+        let check = steps.iter().rev().find_map(|(event, node, step)| match step {
+            DecisionStep::Checks { found, holds, .. } => Some((*event, *node, found, *holds)),
+            _ => None,
+        });
+        let Some((event, node, found, holds)) = check else { return false };
+        self.add_check(request, (event, node), found.as_deref(), holds);
+        if let Some((event, node, ..)) = last {
+            self.add_deciding(event, node, Deciding::RoundTrips(round_trips));
+        }
+        !holds
+    }
+
+    fn steps_of(&self, request: &OpRecord) -> Vec<(u32, NodeId, &'a DecisionStep)> {
+        let notes = self.notes(request.invoked_event..self.end);
+        let own = notes.filter_map(|(event, node, note)| match note {
+            Note::Decides(op, decision) if *op == request.op => Some((event, node, &decision.0)),
+            _ => None,
+        });
+        own.collect()
+    }
+
+    fn add_deciding(&mut self, event: u32, node: NodeId, step: Deciding) {
+        self.add(event, node, Finding::Decided(step).into(), []);
+    }
+
+    fn add_check(
+        &mut self,
+        request: &OpRecord,
+        (event, node): (u32, NodeId),
+        found: Option<&Record>,
+        holds: bool,
+    ) {
+        let found = found.filter(|copy| !copy.siblings.is_empty());
+        let value = found.and_then(|copy| copy.values().next().cloned());
+        let step = match request.condition() {
+            None => Deciding::Read(value),
+            Some(_) if holds => Deciding::Held,
+            Some(_) if found.and_then(writer_of) == Some(request.op) => Deciding::FailedOnItself,
+            Some(_) => Deciding::Failed(value),
+        };
+        if let Some(copy) = found.filter(|_| !holds) {
+            self.add_origins(copy);
+        }
+        self.add_deciding(event, node, step);
+    }
+
+    /// Adds why a put that timed out can still take effect, or already has.
+    fn add_fate_of_proposal(&mut self, put: &OpRecord, steps: &[(u32, NodeId, &DecisionStep)]) {
+        let is_own = |update: &Record| writer_of(update) == Some(put.op);
+        if put.made.is_none_or(|(_, event)| event >= self.end) {
+            for (event, node, step) in steps {
+                if matches!(step, DecisionStep::Accepts { update: Some(it) } if is_own(it)) {
+                    self.add_deciding(*event, *node, Deciding::Accepted);
+                }
+            }
+        }
+        for (event, node, note) in self.notes(put.invoked_event..self.end) {
+            if let Note::Decides(op, decision) = note
+                && let DecisionStep::Begins { phase: Phase::Commit, update: Some(it), .. } =
+                    &decision.0
+                && *op != put.op
+                && is_own(it)
+            {
+                return self.add_deciding(event, node, Deciding::FinishedBy(*op));
+            }
+        }
+    }
+}

@@ -1,0 +1,61 @@
+//! The Quorum view of a Paxos transaction: one lane for each client and node, and one column for each round
+//! trip. A rival gets its own row of columns below the lanes. The cards stay at the bottom, as in the Versions
+//! view.
+
+mod caption;
+mod paint;
+mod rounds;
+
+use super::Moment;
+use super::versions::cards;
+use super::versions::sheet::Sheet;
+use crate::projection::layout::Layout;
+use crate::scene::Drawing;
+use crate::sim::client::OpKind;
+use crate::sim::ledger::OpRecord;
+use rounds::Story;
+
+/// Returns `None` unless the inspected request, or else the key's last write or serial read, uses Paxos.
+pub(super) fn draw(moment: Moment<'_>, around_ring: &Layout) -> Option<(Layout, Drawing)> {
+    let stories = stories(moment)?;
+    let (layout, room) = cards::place(moment, around_ring);
+    let caption = caption::of(moment, &stories);
+    let mut sheet = Sheet::new(&layout, room);
+    paint::paint(&mut sheet, moment, &stories, &caption);
+    let drawing = sheet.finish(caption::description(moment, &stories, &caption));
+    Some((layout, drawing))
+}
+
+/// Picks the transaction to show and its rival, in the order they began.
+fn stories(moment: Moment<'_>) -> Option<Vec<Story<'_>>> {
+    let Moment { index, history, selection, .. } = moment;
+    if !history.beginning().cluster().policy.offers.paxos {
+        return None;
+    }
+    // The key may not be in use yet at the cursor.
+    let key = history.edge_world().names().find_key(&selection.key)?.id;
+    let now = history.world().trace_length();
+    let all = || index.ledger.iter().filter(|it| it.key == key);
+    let matters = |it: &&OpRecord| it.kind != OpKind::Get || index.is_transaction(it.op);
+    let begun = || all().filter(|it| it.invoked_event < now);
+    let chosen = selection.request.and_then(|op| begun().find(|it| it.op.0 == op));
+    let shown = chosen.or_else(|| begun().rfind(matters)).or_else(|| all().find(matters))?;
+    let story = Story::of(moment, Some(shown).filter(|it| index.is_transaction(it.op))?)?;
+    let overlaps = |it: &&OpRecord| {
+        let outlasts = |one: &OpRecord, other: &OpRecord| {
+            one.completed_event.is_none_or(|end| end > other.invoked_event)
+        };
+        it.op != shown.op
+            && index.is_transaction(it.op)
+            && outlasts(it, shown)
+            && outlasts(shown, it)
+    };
+    let met = story.rounds.iter().find_map(|round| round.inherited.or(round.rival(u32::MAX)));
+    let rival = met.filter(|op| *op != shown.op).and_then(|op| index.ledger.get(op));
+    let rival = rival.or_else(|| all().rfind(overlaps));
+    let mut stories = vec![story];
+    stories.extend(rival.and_then(|rival| Story::of(moment, rival)));
+    stories.sort_by_key(|story| story.record.op);
+    rounds::place(&mut stories);
+    Some(stories)
+}

@@ -1,0 +1,369 @@
+//! Draws the lanes, the columns and the messages of one or two transactions. Lengths are unscaled CSS pixels.
+
+use super::Moment;
+use super::caption::{client_of, result, unfinished_on};
+use super::rounds::{LEAD, Round, Story};
+use crate::checked::narrow;
+use crate::dynamo::ids::NodeId;
+use crate::dynamo::message::Outcome;
+use crate::dynamo::paxos::Phase;
+use crate::projection::ring::color;
+use crate::projection::trace_index::End;
+use crate::projection::views::versions::sheet::{NAME, NOTE, Sheet, Slot, Style, VALUE};
+use crate::scene::conditions::CrashAt;
+use crate::scene::{Anchor, Hue, Role, StageAction};
+use crate::sim::client::OpKind;
+use crate::sim::trace::{TraceKind, find};
+use crate::sim::world::Health;
+use crate::text::page::conditions::{self as words, Topic};
+use crate::time::SimTime;
+
+const LINE: f64 = 17.0;
+/// The least and the most space between two lanes.
+const PITCH: (f64, f64) = (19.0, 50.0);
+/// From this width on, a column on the right has the results.
+const WIDE: f64 = 560.0;
+const RESULTS: f64 = 124.0;
+const BUTTON: f64 = 26.0;
+const SLOT: f64 = 8.0;
+const HEAD: f64 = 7.5;
+
+/// Where everything goes.
+struct Grid {
+    whole: Slot,
+    nodes: Vec<NodeId>,
+    /// The left edge of the lanes, and the width of one column.
+    left: f64,
+    column: f64,
+    /// The right edge of the lanes.
+    right: f64,
+    top: f64,
+    /// The height of a column's heading. It has a second line if this allows it.
+    heading: f64,
+    pitch: f64,
+    /// The height of the row of buttons, or zero.
+    buttons: f64,
+}
+
+impl Grid {
+    fn x(&self, columns: f64) -> f64 {
+        self.left + self.column * columns
+    }
+
+    fn lane(&self, row: usize) -> f64 {
+        self.top + self.heading + self.pitch * (f64::from(narrow::<u32>(row)) + 0.3)
+    }
+
+    /// Returns a node's lane, or else the middle of all lanes.
+    fn node(&self, node: NodeId) -> f64 {
+        let middle = self.lane(0).midpoint(self.client(true));
+        self.nodes.iter().position(|it| *it == node).map_or(middle, |at| self.lane(at + 1))
+    }
+
+    fn client(&self, is_second: bool) -> f64 {
+        self.lane(if is_second { self.nodes.len() + 1 } else { 0 })
+    }
+}
+
+struct Painter<'a, 'b> {
+    sheet: &'a mut Sheet<'b>,
+    moment: Moment<'a>,
+    grid: Grid,
+    /// The number of trace events up to the cursor.
+    now: u32,
+    is_pair: bool,
+}
+
+/// Returns the nodes that need a lane: coordinators that aren't replicas, then the replicas.
+fn nodes(moment: Moment<'_>, stories: &[Story<'_>]) -> Vec<NodeId> {
+    let (cluster, names) = (moment.history.world().cluster(), moment.history.edge_world().names());
+    let key = names.key_or_unused(&moment.selection.key);
+    let mut nodes = cluster.view.ring.primaries(key, cluster.policy.quorum.n);
+    nodes.sort_unstable();
+    for (story, at) in stories.iter().zip(0..) {
+        for node in story.rounds.iter().map(|it| it.node).chain(story.record.asked.last().copied())
+        {
+            if !nodes.contains(&node) && moment.history.world().node(node).is_some() {
+                nodes.insert(if at == 0 { 0 } else { nodes.len() }, node);
+            }
+        }
+    }
+    nodes
+}
+
+pub(super) fn paint(
+    sheet: &mut Sheet<'_>,
+    moment: Moment<'_>,
+    stories: &[Story<'_>],
+    caption: &str,
+) {
+    let (whole, is_pair) = (sheet.whole(), stories.len() > 1);
+    let count = |items: usize| f64::from(narrow::<u32>(items));
+    let style = if whole.width < WIDE { NAME } else { Style { size: 14.5, ..NAME } };
+    let lines = sheet.wrapped(style, caption, whole.width);
+    let (nodes, sides) = (nodes(moment, stories), count(stories.len()));
+    let lanes = count(nodes.len()) + sides - 0.4;
+    let offers = moment.selection.offers_settings && !moment.selection.is_figure && !is_pair;
+    let under = LINE * if whole.width < 700.0 { 2.0 } else { 1.0 } + 10.0;
+    let choices =
+        [(42.0, BUTTON + 4.0, under), (42.0, 0.0, under), (22.0, 0.0, under), (22.0, 0.0, 0.0)];
+    let spare = |(heading, buttons, under): &(f64, f64, f64)| {
+        whole.height - heading * sides - buttons - under
+    };
+    let mut choices = choices.into_iter().skip(usize::from(!offers));
+    let fitting = choices.find(|choice| spare(choice) >= PITCH.0 * lanes);
+    // Without room for the nodes' lanes, the columns alone still count the answers.
+    let (nodes, lanes) = if fitting.is_some() { (nodes, lanes) } else { (Vec::new(), sides - 0.4) };
+    let choice @ (heading, buttons, under) = fitting.unwrap_or((22.0, 0.0, 0.0));
+    let pitch = (spare(&choice) / lanes).min(PITCH.1);
+    if pitch < PITCH.0 {
+        return;
+    }
+    let height = heading * sides + pitch * lanes + buttons + under;
+    let top = (whole.height - height) / 2.0;
+    let (left, results) = if whole.width < WIDE { (44.0, 0.0) } else { (60.0, RESULTS) };
+    let right = whole.width - results;
+    let column = (right - left) / (stories.iter().map(Story::width).fold(0.0, f64::max) + LEAD);
+    let grid = Grid { whole, nodes, left, column, right, top, heading, pitch, buttons };
+    let now = moment.history.world().trace_length();
+    let mut painter = Painter { sheet, moment, grid, now, is_pair };
+    let sided = || stories.iter().zip([false, true]);
+    sided().for_each(|(story, is_second)| painter.columns(story, is_second));
+    painter.lanes(stories);
+    sided().for_each(|(story, is_second)| painter.messages(story, is_second));
+    stories.iter().take(usize::from(buttons > 0.0)).for_each(|story| painter.buttons(story));
+    if count(lines.len()) * LINE <= under {
+        for (line, at) in lines.iter().zip(0..) {
+            let slot = whole.band(top + height - under + 10.0 + LINE * f64::from(at), LINE);
+            sheet.text(slot, Anchor::Middle, style, &[line]);
+        }
+    }
+}
+
+const fn hue_of(is_second: bool) -> Hue {
+    if is_second { Hue::Version(crate::scene::VersionLetter(1)) } else { Hue::Accent }
+}
+
+impl Painter<'_, '_> {
+    /// Returns a column's area. With a rival, it covers only its own client's side.
+    fn band(&self, (left, right): (f64, f64), is_second: bool) -> Slot {
+        let grid = &self.grid;
+        let (first, margin) = (grid.client(false), grid.pitch * 0.3);
+        let (top, bottom) = match (self.is_pair, is_second) {
+            (true, true) => (grid.client(true) - margin, grid.client(true) + margin + grid.heading),
+            (true, false) => (grid.top, first + margin),
+            (false, _) => (grid.top, grid.lane(grid.nodes.len()) + margin),
+        };
+        let (left, right) = (grid.x(left), grid.x(right));
+        Slot { left, top, width: right - left, height: bottom - top }.inset(2.0, 0.0)
+    }
+
+    fn columns(&mut self, story: &Story<'_>, is_second: bool) {
+        let begun = story.begun(self.now);
+        for round in begun {
+            let topic = match (round.rival(self.now), round.inherited) {
+                (Some(rival), _) => Topic::Overtaken(client_of(self.moment, rival)),
+                (_, Some(writer)) => Topic::Inherited(client_of(self.moment, writer)),
+                _ => Topic::Own(round.value),
+            };
+            let hue =
+                if matches!(topic, Topic::Overtaken(_)) { Hue::Warning } else { hue_of(is_second) };
+            let band = self.band((round.left, round.right), is_second);
+            self.sheet.boxed(band, 8.0, Role::Soft, hue);
+            self.heading(band, (round.phase, topic), hue, is_second);
+            self.slots(band, round, hue, is_second);
+        }
+        let last = begun.last();
+        let is_over = last.is_some_and(|it| it.rival(self.now).is_some() || it.inherited.is_some());
+        let first = story.rounds.first().map_or(LEAD, |first| first.left);
+        let (mut left, next) =
+            last.map_or((first, 0), |last| (last.right, last.phase as usize + 1));
+        let changes_nothing = story.record.kind == OpKind::Get
+            || last.is_some_and(|last| last.phase == Phase::Propose && last.value.is_none());
+        for phase in Phase::ALL.into_iter().skip(next).filter(|_| !is_over) {
+            let is_skipped = phase == Phase::Commit && changes_nothing;
+            let band = self.band((left, left + 1.0), is_second);
+            self.sheet.boxed(band, 8.0, Role::Ghost, Hue::Neutral);
+            let topic = if is_skipped { Topic::Skipped } else { Topic::Planned };
+            self.heading(band, (phase, topic), Hue::Neutral, is_second);
+            left += 1.0;
+        }
+    }
+
+    fn heading(
+        &mut self,
+        band: Slot,
+        (phase, topic): (Phase, Topic<'_>),
+        hue: Hue,
+        is_second: bool,
+    ) {
+        let down = if is_second { band.height - self.grid.heading } else { 3.0 };
+        let padding = (band.width / 14.0).min(10.0);
+        let line = band.inset(padding, 0.0).band(down, LINE);
+        let style =
+            if hue == Hue::Neutral { Style { weight: 650, ..NOTE } } else { VALUE.hued(hue) };
+        self.whole_text(line, style, &words::heading(phase));
+        if self.grid.heading > 2.0 * LINE {
+            self.whole_text(
+                line.band(LINE, LINE),
+                Style { role: Role::Ink, ..NOTE },
+                &words::gist(phase, topic),
+            );
+        }
+    }
+
+    /// Writes the first text that fits without being cut.
+    fn whole_text(&mut self, slot: Slot, style: Style, texts: &[String]) {
+        if let Some(text) = texts.iter().find(|text| self.sheet.width(style, text) <= slot.width) {
+            self.sheet.text(slot, Anchor::Start, style, &[text]);
+        }
+    }
+
+    /// Draws one slot for each answer that the round trip needs, on its client's lane.
+    fn slots(&mut self, band: Slot, round: &Round<'_>, hue: Hue, is_second: bool) {
+        let step = ((band.width - 8.0) / f64::from(round.needed.max(1))).min(SLOT + 5.0);
+        for at in 0..round.needed {
+            let x = band.right() - 4.0 - step * (f64::from(round.needed - at) - 0.5);
+            let size = SLOT.min(step - 1.0);
+            let slot = Slot::around((x, self.grid.client(is_second)), size, size);
+            let role = if at < round.filled(self.now) { Role::Solid } else { Role::Frame };
+            self.sheet.boxed(slot, size / 2.0, role, hue);
+        }
+    }
+
+    fn lanes(&mut self, stories: &[Story<'_>]) {
+        let (world, left, right) = (self.moment.history.world(), self.grid.left, self.grid.right);
+        let label = |y| Slot { left: 0.0, top: y - LINE / 2.0, width: left - 4.0, height: LINE };
+        let width = self.grid.whole.width - right - 8.0;
+        let note = |y| Slot { left: right + 8.0, width, ..label(y) };
+        for node in self.grid.nodes.clone() {
+            let (y, size) = (self.grid.node(node), (self.grid.pitch - 2.0).min(26.0));
+            let is_down = world.hosts()[usize::from(node.0)].health == Health::Down;
+            let line = if is_down { Role::DashedLine } else { Role::ThinLine };
+            self.sheet.line(&[(left, y), (right, y)], line, Hue::Neutral);
+            let name = world.names().node(node);
+            let wide = (self.sheet.width(NAME, name) + 8.0).clamp(size, left - 4.0);
+            let disc = Slot::around(label(y).middle(), wide, size);
+            let (role, text) =
+                if is_down { (Role::Ghost, Role::Muted) } else { (Role::Solid, Role::OnSolid) };
+            self.sheet.boxed(disc, size / 2.0, role, Hue::Node(color(node)));
+            self.sheet.text(disc, Anchor::Middle, Style { role: text, ..NAME }, &[&**name]);
+            if let Some(value) = unfinished_on(self.moment, node).and_then(|it| it.values().next())
+            {
+                self.whole_text(note(y), NOTE, &words::accepted(value));
+            }
+        }
+        for (story, is_second) in stories.iter().zip([false, true]) {
+            let y = self.grid.client(is_second);
+            let name = client_of(self.moment, story.record.op);
+            self.sheet.text(label(y), Anchor::Middle, VALUE.hued(hue_of(is_second)), &[name]);
+            if let Some((outcome, took)) = result(self.moment, story) {
+                let (word, hue) = ending(outcome, story.record.kind);
+                self.whole_text(note(y), VALUE.hued(hue), &words::result(word, took));
+            }
+        }
+    }
+
+    fn messages(&mut self, story: &Story<'_>, is_second: bool) {
+        if self.grid.nodes.is_empty() || story.record.invoked_event >= self.now {
+            return;
+        }
+        let (begun, client) = (story.begun(self.now), self.grid.client(is_second));
+        let asked = story.record.asked.first().copied().unwrap_or_default();
+        let (left, node) = story.rounds.first().map_or((LEAD, asked), |it| (it.left, it.node));
+        let request =
+            [(self.grid.x(left - LEAD * 0.9), client), (self.grid.x(left), self.grid.node(node))];
+        self.sheet.hued_arrow(&request, HEAD, (Role::Line, hue_of(is_second)));
+        for round in begun {
+            for to in round.asked.iter().filter(|to| **to != round.node) {
+                self.exchange(round, *to, hue_of(is_second));
+            }
+        }
+        let has_reply = got_reply(self.moment, story);
+        if let Some((outcome, _)) = result(self.moment, story).filter(|_| has_reply) {
+            let (left, node) = begun.last().map_or((left, node), |it| (it.right, it.node));
+            let reply = [
+                (self.grid.x(left), self.grid.node(node)),
+                (self.grid.x(left + LEAD * 0.9), client),
+            ];
+            self.sheet.hued_arrow(&reply, HEAD, (Role::Line, ending(outcome, story.record.kind).1));
+        }
+    }
+
+    /// Draws a round trip's message to one replica, and its answer if that mattered.
+    fn exchange(&mut self, round: &Round<'_>, to: NodeId, hue: Hue) {
+        if !self.grid.nodes.contains(&to) {
+            return;
+        }
+        let at = |part: f64| self.grid.x(round.left + (round.right - round.left) * part);
+        let (own, other) = (self.grid.node(round.node), self.grid.node(to));
+        let out = [(at(0.06), own), (at(0.48), other)];
+        let back = [(at(0.52), other), (at(0.94), own)];
+        if let Some(answer) = round.answers(self.now).find(|answer| answer.from == to) {
+            let answered = if answer.rival.is_some() { Hue::Warning } else { hue };
+            let role = if self.is_pair { Role::ThinLine } else { Role::Line };
+            self.sheet.hued_arrow(&out, HEAD, (role, hue));
+            return self.sheet.hued_arrow(&back, HEAD, (role, answered));
+        }
+        let message = round.message_to(to);
+        let end = message
+            .map(|it| it.end_event.filter(|end| *end < self.now).map_or(End::Open, |_| it.end));
+        let half = (out[0].0.midpoint(out[1].0), own.midpoint(other));
+        match end {
+            Some(End::Arrived) => self.sheet.hued_arrow(&out, HEAD, (Role::ThinLine, Hue::Neutral)),
+            Some(End::Lost) => {
+                let (x, y) = half;
+                self.sheet.line(&[out[0], half], Role::ThinLine, Hue::Neutral);
+                self.sheet.line(&[(x - 4.0, y - 4.0), (x + 4.0, y + 4.0)], Role::Line, Hue::Bad);
+                self.sheet.line(&[(x - 4.0, y + 4.0), (x + 4.0, y - 4.0)], Role::Line, Hue::Bad);
+            }
+            Some(End::Open) => self.sheet.line(&[out[0], half], Role::DashedLine, hue),
+            // A relay passes it on.
+            None => {}
+        }
+    }
+
+    /// Offers to kill the coordinator just before each phase that it has begun.
+    fn buttons(&mut self, story: &Story<'_>) {
+        let names = self.moment.history.world().names();
+        for pair in story.begun(self.now).windows(2) {
+            let (before, round) = (&pair[0], &pair[1]);
+            if before.node != round.node || before.began.1 >= round.began.1 {
+                continue;
+            }
+            let name = names.node(round.node);
+            let texts = words::kill(name);
+            let widths = texts.iter().map(|text| (text, self.sheet.width(NAME, text) + 16.0));
+            let Some((text, width)) = widths.into_iter().find(|it| it.1 < self.grid.column - 4.0)
+            else {
+                continue;
+            };
+            let band = self.band((round.left, round.right), false);
+            let y = band.top + band.height + self.grid.buttons - BUTTON / 2.0;
+            let slot = Slot::around((self.grid.x(round.left), y), width, BUTTON);
+            let crash = CrashAt { node: round.node.0, at: SimTime(round.began.1.as_us() - 1) };
+            let label = words::kill_before(name, round.phase);
+            self.sheet.action(slot, label, StageAction::Internal(crash), |sheet| {
+                sheet.boxed(slot, 7.0, Role::Panel, Hue::Neutral);
+                sheet.text(slot, Anchor::Middle, NAME, &[text]);
+            });
+        }
+    }
+}
+
+/// Returns false if the client gave up by itself.
+fn got_reply(moment: Moment<'_>, story: &Story<'_>) -> bool {
+    let end = story.record.completed_event.and_then(|end| find(moment.history.trace(), end));
+    end.is_some_and(|end| matches!(end.kind, TraceKind::Answered(..)))
+}
+
+fn ending(outcome: Outcome, kind: OpKind) -> (&'static str, Hue) {
+    match (outcome, kind) {
+        (Outcome::Ok, OpKind::Get) => (words::READ, Hue::Good),
+        (Outcome::Ok, _) => (words::SAVED, Hue::Good),
+        (Outcome::Refused, _) => (words::NOT_SAVED, Hue::Warning),
+        (Outcome::Unknown, OpKind::Get) => (words::NO_ANSWER, Hue::Warning),
+        (Outcome::Unknown, _) => (words::MAYBE_SAVED, Hue::Warning),
+        (Outcome::Unavailable | Outcome::NotLeader, _) => (words::REFUSED, Hue::Bad),
+    }
+}

@@ -1,0 +1,184 @@
+//! Reads a transaction's round trips from the whole branch, and gives each a column.
+
+use super::Moment;
+use crate::dynamo::ids::{Endpoint, NodeId, OpId};
+use crate::dynamo::note::{DecisionStep, Note};
+use crate::dynamo::paxos::{Phase, writer_of};
+use crate::dynamo::value::Value;
+use crate::projection::trace_index::Track;
+use crate::sim::ledger::OpRecord;
+use crate::sim::trace::{TraceEvent, TraceKind, find, place as place_of_event};
+use crate::time::SimTime;
+
+/// A longer transaction shows only this many round trips around the cursor.
+const ROUNDS_MAX: usize = 9;
+/// The room for a client's request, and between two moments, in columns.
+pub(super) const LEAD: f64 = 0.4;
+const APART: f64 = 0.2;
+
+pub(super) struct Story<'a> {
+    pub record: &'a OpRecord,
+    pub rounds: Vec<Round<'a>>,
+    /// The number of all its round trips, including those that aren't shown.
+    pub count: usize,
+    /// When the first of them began.
+    pub began: Option<SimTime>,
+}
+
+pub(super) struct Round<'a> {
+    pub node: NodeId,
+    pub phase: Phase,
+    pub needed: u8,
+    pub asked: &'a [NodeId],
+    pub value: Option<&'a Value>,
+    /// The put whose unfinished proposal it carries.
+    pub inherited: Option<OpId>,
+    /// The trace event and the time of its start.
+    pub began: (u32, SimTime),
+    /// The same for the last answer that it counted.
+    ended: (u32, SimTime),
+    pub answers: Vec<Answer>,
+    pub messages: Vec<&'a Track>,
+    /// Its edges, in columns from the picture's left.
+    pub left: f64,
+    pub right: f64,
+}
+
+#[derive(Clone, Copy)]
+pub(super) struct Answer {
+    pub event: u32,
+    pub from: NodeId,
+    /// Set for a rejection.
+    pub rival: Option<OpId>,
+}
+
+impl Round<'_> {
+    pub fn answers(&self, now: u32) -> impl Iterator<Item = &Answer> {
+        self.answers.iter().filter(move |answer| answer.event < now)
+    }
+
+    pub fn filled(&self, now: u32) -> u8 {
+        crate::checked::saturate(self.answers(now).filter(|it| it.rival.is_none()).count())
+    }
+
+    /// Returns the request that replicas preferred, unless the round trip succeeded anyway.
+    pub fn rival(&self, now: u32) -> Option<OpId> {
+        self.answers(now).find_map(|it| it.rival).filter(|_| self.filled(now) < self.needed)
+    }
+
+    pub fn message_to(&self, node: NodeId) -> Option<&Track> {
+        self.messages.iter().copied().find(|track| track.to == Endpoint::Node(node))
+    }
+}
+
+impl<'a> Story<'a> {
+    pub fn of(moment: Moment<'a>, record: &'a OpRecord) -> Option<Self> {
+        let trace = moment.history.whole_trace();
+        let (mut rounds, mut open): (Vec<Round<'a>>, Vec<NodeId>) = (Vec::new(), Vec::new());
+        let events = moment.index.operations.get(&record.op)?.events.iter();
+        for event in events.filter_map(|event| find(trace, *event)) {
+            let TraceKind::Noted(node, note) = &event.kind else { continue };
+            let (from, rival) = match note {
+                Note::Decides(_, decision) => match decision.0 {
+                    DecisionStep::Counts { from, .. } => (from, None),
+                    DecisionStep::Rejected { from, rival } => (from, Some(rival)),
+                    ref step => {
+                        rounds.extend(
+                            begun(moment, event, *node, step).inspect(|_| open.push(*node)),
+                        );
+                        continue;
+                    }
+                },
+                Note::Answered { replica, counts: true, .. } => (replica.holder, None),
+                Note::QuorumMet { .. } | Note::QuorumFailed { .. } => {
+                    open.retain(|other| other != node);
+                    continue;
+                }
+                _ => continue,
+            };
+            if let Some(round) =
+                rounds.iter_mut().rfind(|it| it.node == *node && open.contains(node))
+            {
+                round.answers.push(Answer { event: event.number, from, rival });
+                round.ended = (event.number, event.at);
+            }
+        }
+        let (count, began) = (rounds.len(), rounds.first().map(|first| first.began.1));
+        let now = moment.history.world().trace_length();
+        let past = rounds.partition_point(|round| round.began.0 < now);
+        rounds.drain(..past.saturating_sub(ROUNDS_MAX));
+        rounds.truncate(ROUNDS_MAX);
+        Some(Self { record, rounds, count, began })
+    }
+
+    pub fn begun(&self, now: u32) -> &[Round<'a>] {
+        &self.rounds[..self.rounds.partition_point(|round| round.began.0 < now)]
+    }
+
+    /// Returns the columns that it needs, with room for the phases that it hasn't reached.
+    pub fn width(&self) -> f64 {
+        let planned = |round: &Round<'_>| round.right + f64::from(3 - round.phase as u8);
+        self.rounds.iter().map(planned).fold(LEAD + 4.0, f64::max)
+    }
+}
+
+fn begun<'a>(
+    moment: Moment<'a>,
+    event: &TraceEvent,
+    node: NodeId,
+    step: &'a DecisionStep,
+) -> Option<Round<'a>> {
+    let DecisionStep::Begins { phase, asked, needed, update, is_inherited, .. } = step else {
+        return None;
+    };
+    let trace = moment.history.whole_trace();
+    let later = trace[place_of_event(trace, event.number + 1)..].iter();
+    let effects = later.take_while(|it| it.cause == event.cause);
+    let sent = effects.filter_map(|it| moment.index.track_of(it.flight()?.id.0));
+    Some(Round {
+        node,
+        phase: *phase,
+        needed: *needed,
+        asked,
+        value: update.as_ref().and_then(|update| update.values().next()),
+        inherited: update.as_deref().filter(|_| *is_inherited).and_then(writer_of),
+        began: (event.number, event.at),
+        ended: (event.number, event.at),
+        answers: Vec::new(),
+        messages: sent.collect(),
+        left: 0.0,
+        right: 0.0,
+    })
+}
+
+/// Gives every round trip at least one column, and keeps the order in which they began and ended.
+pub(super) fn place(stories: &mut [Story<'_>]) {
+    let mut edges = Vec::new();
+    for (story, of) in stories.iter().zip(0..) {
+        for (round, at) in story.rounds.iter().zip(0..) {
+            // One that nobody has answered stays open until its coordinator's next.
+            let next = story.rounds.get(at + 1).map(|next| (next.began.0 - 1, next.began.1));
+            let ended = next.map_or(round.ended, |next| next.min(round.ended)).max(round.began);
+            edges.extend([(round.began, false, of, at), (ended, true, of, at)]);
+        }
+    }
+    edges.sort_unstable();
+    let (mut x, mut last): (f64, _) = (LEAD, edges.first().map(|((_, time), ..)| *time));
+    let mut free = [LEAD; 2];
+    for ((_, time), is_end, of, at) in edges {
+        let round: &mut Round<'_> = &mut stories[of].rounds[at];
+        let is_later = last.replace(time) != Some(time);
+        x += if is_later { APART } else { 0.0 };
+        if !is_end {
+            x = x.max(free[of]);
+            round.left = x;
+            continue;
+        }
+        round.right = x.max(round.left + 1.0);
+        free[of] = round.right;
+        // The other request may begin while this one still waits for a majority.
+        if round.filled(u32::MAX) >= round.needed || round.rival(u32::MAX).is_some() {
+            x = round.right;
+        }
+    }
+}

@@ -1,0 +1,55 @@
+//! A client's controls for conditional puts.
+
+use super::{AskButton, handle};
+use crate::app::{ClientMsg, Draft, InternalClientMsg, MoveWord, Msg};
+use crate::scene::ClientPanel;
+use crate::scene::conditions::ConditionPanel;
+use crate::text::page::conditions as words;
+use crate::ui::attributes::aria_bool;
+use crate::ui::link::AppLink;
+use yew::prelude::*;
+
+fn offered<'a>(panel: &'a ClientPanel, link: &AppLink) -> Option<&'a ConditionPanel> {
+    panel.condition.as_ref().filter(|_| link.offer.has_conditions && link.offers(MoveWord::Put))
+}
+
+pub(super) fn is_on(panel: &ClientPanel, draft: &Draft, link: &AppLink) -> bool {
+    draft.is_conditional && offered(panel, link).is_some()
+}
+
+fn sends(panel: &ClientPanel, msg: InternalClientMsg, link: &AppLink) -> Callback<MouseEvent> {
+    link.sends(Msg::Client(panel.id, ClientMsg::Internal(msg)))
+}
+
+pub(super) fn controls(
+    panel: &ClientPanel,
+    is_on: bool,
+    has_buttons: bool,
+    link: &AppLink,
+) -> Option<Html> {
+    let condition = offered(panel, link)?;
+    let serial = (is_on && condition.has_serial_reads).then(|| html! {
+        <AskButton client={panel.id} msg={ClientMsg::Internal(InternalClientMsg::SerialGet)} name="serial-get"
+            title={words::SERIAL_GET} tip={words::SERIAL_GET_TIP} class="button is-small" />
+    });
+    Some(html! {
+        <div key="condition">
+            <button class="switch" role="switch" aria-checked={aria_bool(is_on)} data-testid={handle("conditional", panel.id)}
+                onclick={sends(panel, InternalClientMsg::SetConditional(!is_on), link)}>
+                <span class="switch-words">
+                    <b>{ words::SWITCH }</b>
+                    <span class="muted">{ condition.meaning.clone() }</span>
+                </span>
+                <span class="switch-track" aria-hidden="true"></span>
+            </button>
+            <div class="row">{ for serial.into_iter().chain(try_again(panel, link).filter(|_| has_buttons)) }</div>
+        </div>
+    })
+}
+
+pub(super) fn try_again(panel: &ClientPanel, link: &AppLink) -> Option<Html> {
+    offered(panel, link).filter(|it| it.has_failed).map(|_| html! {
+        <button class="button is-small" title={words::TRY_AGAIN_TIP} data-testid={handle("try-again", panel.id)}
+            onclick={sends(panel, InternalClientMsg::TryAgain, link)}>{ words::TRY_AGAIN }</button>
+    })
+}
