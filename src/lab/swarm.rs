@@ -12,6 +12,7 @@
 mod acknowledged;
 mod acts;
 mod cluster;
+mod conditions;
 mod data_centers;
 mod deletes;
 mod dice;
@@ -129,6 +130,9 @@ fn run_with(seed: u64, further: Option<Further>) -> Result<u64, Box<Failure>> {
 }
 
 fn play(seed: u64, further: Option<&Further>) -> (Scenario, Harness, CheckResult) {
+    if conditions::SEEDS.contains(&seed) {
+        return conditions::play(seed);
+    }
     let mut dice = Dice::new(seed);
     let drawn = cluster::draw(seed, further, &mut dice);
     play_drawn(seed, &drawn, further, dice)

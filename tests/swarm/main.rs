@@ -97,6 +97,11 @@ fn every_seed_with_data_centers_keeps_every_promise() {
     hold(start..start + how_many(end - start), swarm::run_further);
 }
 
+#[test]
+fn every_history_of_conditional_puts_is_linearizable() {
+    hold(3_000_000_000..3_000_000_000 + how_many(1_000), swarm::run);
+}
+
 /// Pins the first seeds, ten to a line, so that a seed that failed elsewhere can be replayed here.
 #[test]
 fn a_seed_is_the_same_run_everywhere() {

@@ -115,7 +115,8 @@ impl TraceIndex {
             Part::Request | Part::ReadsFirst | Part::ReadsBack => operation.begun_by,
         };
         let Some(other) = before else { return };
-        if operation.kind() != RequestKind::Get {
+        // A conditional put is checked anew each time.
+        if operation.kind() != RequestKind::Get && operation.request.condition().is_none() {
             let ask = operation.ask(context.names);
             let text = match node == other && self.policy.has_leaders() {
                 true => log::takes_up_again(context.node(node), ask),

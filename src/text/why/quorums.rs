@@ -202,7 +202,7 @@ pub(super) fn write_quorum(counted: Counted, needed: u8) -> String {
 
 pub(super) fn no_overlap(who: &str, r: u8, w: u8, n: u8) -> String {
     let sum = u16::from(r) + u16::from(w);
-    let why = match sum <= n.into() {
+    let why = match sum <= u16::from(n) {
         true => format!("R + W = {sum} isn't more than N = {n}, so a read can miss a write"),
         false => "R + W > N doesn't help, because stand-ins count too".to_owned(),
     };

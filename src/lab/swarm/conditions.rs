@@ -1,0 +1,163 @@
+//! Seeds in which clients fight over one key, with conditional puts and strongly consistent reads.
+//!
+//! Every history must be linearizable. Wipes, restores and changes of members are left out, because they
+//! break the real systems too.
+
+#[cfg(test)]
+mod tests;
+
+use super::dice::Dice;
+use super::{CheckResult, Harness, Violation};
+use crate::check::{Judgement, judge};
+use crate::dynamo::ids::{ClientId, Endpoint, NodeId};
+use crate::dynamo::intent::Condition;
+use crate::dynamo::quorum::level::{Level, Needed};
+use crate::dynamo::value::Value;
+use crate::scenario::{self, Scenario};
+use crate::sim::command::{ClientOp, Command, Invocation};
+use crate::sim::ledger::Ledger;
+use crate::sim::world::Health;
+use crate::time::{SimDuration, SimTime};
+use serde_json::json;
+use std::ops::Range;
+use std::rc::Rc;
+
+pub(super) const SEEDS: Range<u64> = 3_000_000_000..4_000_000_000;
+const FLAP: SimDuration = SimDuration::from_ms(15);
+const KEY: &str = "seat";
+const CLIENTS: [&str; 3] = ["Alice", "Bob", "Carol"];
+
+pub(super) fn play(seed: u64) -> (Scenario, Harness, CheckResult) {
+    let mut dice = Dice::new(seed);
+    let scenario = scenario::parse(&draw(seed, &mut dice)).expect("a valid scenario");
+    let mut harness = Harness::new(&scenario);
+    let (pace_ms, faults) = (*dice.pick(&[20, 60, 200, 600]), *dice.pick(&[10, 30, 60]));
+    // A forgotten promise only matters if its node is back before the next phase.
+    let flapping = dice.percent(25).then(|| harness.any_node(&mut dice));
+    let faults = if flapping.is_some() { 0 } else { faults };
+    let mut at = SimTime::ZERO;
+    for number in 0..dice.between(6, 40) {
+        let next = at + SimDuration::from_us(dice.below(pace_ms * 1_000));
+        while let Some(node) = flapping.filter(|_| at + FLAP < next) {
+            at += FLAP;
+            harness.act_unobserved(at, bounce(node));
+        }
+        at = next;
+        harness.run_unobserved(at);
+        let commands = match dice.percent(faults) {
+            true => harness.fault(&mut dice),
+            false => vec![harness.request(number, &mut dice)],
+        };
+        harness.act_unobserved(at, commands);
+    }
+    harness.run_unobserved(at + SimDuration::from_s(30));
+    let outcome = harness.check_decisions();
+    (scenario, harness, outcome)
+}
+
+fn bounce(node: NodeId) -> Vec<Command> {
+    vec![Command::Crash(vec![node]), Command::Restart(vec![node])]
+}
+
+fn draw(seed: u64, dice: &mut Dice) -> String {
+    let (nodes, n) = *dice.pick(&[(3, 3), (3, 3), (4, 3), (4, 4), (5, 5)]);
+    let has_paxos = dice.percent(65);
+    let mut cluster = json!({
+        "preset": if has_paxos { "cassandra" } else { "dynamodb" },
+        "nodes": &["A", "B", "C", "D", "E"][..nodes],
+        "request_timeout": *dice.pick(&["300ms", "1s"]),
+    });
+    if has_paxos {
+        cluster["quorum"] = json!({"n": n, "r": 1, "w": dice.between(1, n)});
+    }
+    if dice.percent(25) {
+        cluster["client_retry"] = "silent".into();
+    }
+    let network = json!({
+        "latency": {"uniform": ["1ms", *dice.pick(&["5ms", "40ms", "40ms"])]},
+        "loss": *dice.pick(&["0/100", "3/100", "15/100"]),
+        "duplicate": *dice.pick(&["0/100", "10/100"]),
+    });
+    json!({"version": 1, "seed": seed, "cluster": cluster, "network": network, "clients": CLIENTS, "script": []})
+        .to_string()
+}
+
+impl Harness {
+    /// The other checkers assume one round trip per request.
+    fn run_unobserved(&mut self, until: SimTime) {
+        while self.world.next_event_at().is_some_and(|next| next <= until) {
+            self.world.step(&mut self.trace);
+        }
+    }
+
+    fn act_unobserved(&mut self, at: SimTime, commands: Vec<Command>) {
+        self.run_unobserved(at);
+        for command in commands {
+            self.commands.push((at, command.clone()));
+            self.world.apply(at, &Rc::new(command), &mut self.trace);
+        }
+    }
+
+    fn any_node(&self, dice: &mut Dice) -> NodeId {
+        dice.pick(self.world.hosts()).node.id()
+    }
+
+    fn request(&self, number: u64, dice: &mut Dice) -> Command {
+        let client = dice.pick(self.world.clients());
+        // Another client's knowledge makes more conditions true.
+        let informed = dice.pick(self.world.clients());
+        let condition = Condition::of(informed.held.values().next().map(Rc::as_ref));
+        let value = Value::Text(format!("v{number}").into());
+        let (operation, needed) = match (dice.percent(65), self.world.cluster().policy.runs_paxos())
+        {
+            (true, _) => (ClientOp::PutIf { value, condition, ttl: None }, Needed::default()),
+            (false, true) => (ClientOp::SerialGet { cells: None }, Needed::default()),
+            (false, false) => {
+                (ClientOp::Get { contact: None, cells: None }, Needed::answers(Level::Leader))
+            }
+        };
+        let via = dice.percent(80).then(|| self.any_node(dice));
+        Command::Invoke(Invocation { client: client.id, key: KEY.into(), via, operation, needed })
+    }
+
+    fn fault(&self, dice: &mut Dice) -> Vec<Command> {
+        let node = self.any_node(dice);
+        let hosts = self.world.hosts().iter();
+        if self.world.hosts()[usize::from(node.0)].health == Health::Down {
+            return vec![Command::Restart(vec![node])];
+        }
+        let offset_us = *dice.pick(&[-5_000_000, -30_000, 30_000, 5_000_000]);
+        match dice.below(12) {
+            0..=5 => bounce(node),
+            6 => vec![Command::Crash(vec![node])],
+            7 => {
+                let all = hosts.map(|host| Endpoint::Node(host.node.id()));
+                let (near, far): (Vec<_>, Vec<_>) =
+                    all.partition(|it| *it == node.into() || dice.percent(20));
+                vec![Command::Cut(near.clone(), far.clone()), Command::Cut(far, near)]
+            }
+            8 | 9 => vec![Command::Heal],
+            10 => vec![Command::Skew(node.into(), offset_us)],
+            _ => vec![Command::Skew(Endpoint::Client(ClientId(0)), offset_us)],
+        }
+    }
+
+    fn check_decisions(&self) -> CheckResult {
+        let ledger = Ledger::of(self.trace.events());
+        for request in ledger.iter() {
+            if request.outcome.is_none() {
+                return Err(Violation::new("answered", format!("{} never ended", request.op)));
+            }
+            if request.has_failed_condition() && !request.is_repeated && !request.stores.is_empty()
+            {
+                return Err(Violation::new("refused", format!("{} was stored", request.op)));
+            }
+        }
+        let Some(key) = self.world.names().find_key(KEY) else { return Ok(()) };
+        let verdict = judge::judge(&ledger, &self.world, self.world.now(), key, None);
+        match verdict.map(|verdict| verdict.linearizability.judgement) {
+            Some(Judgement::Holds) => Ok(()),
+            other => Err(Violation::new("linearizable", format!("the verdict is {other:?}"))),
+        }
+    }
+}

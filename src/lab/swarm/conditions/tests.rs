@@ -1,0 +1,105 @@
+//! Checks the seeds with stateright's checker, and that the swarm finds planted faults.
+
+use super::{Condition, Ledger, SEEDS, Value, play, scenario};
+use crate::dynamo::message::Outcome;
+use crate::dynamo::paxos::planted::Fault;
+use crate::sim::ledger::OpRecord;
+use stateright::semantics::{ConsistencyTester, LinearizabilityTester, SequentialSpec};
+
+/// stateright tries every order.
+const REQUESTS_MAX: usize = 9;
+
+#[derive(Clone, Debug)]
+struct Seat(Option<Value>);
+
+impl SequentialSpec for Seat {
+    /// The expected and the new value, or `None` for a read.
+    type Op = Option<(Option<Value>, Value)>;
+    /// A read and a failed condition return the current value.
+    type Ret = Result<(), Option<Value>>;
+
+    fn invoke(&mut self, op: &Self::Op) -> Self::Ret {
+        match op {
+            Some((expected, new)) if *expected == self.0 => {
+                self.0 = Some(new.clone());
+                Ok(())
+            }
+            _ => Err(self.0.clone()),
+        }
+    }
+}
+
+/// Judges only what the clients saw. Returns `None` if the history is too long.
+fn second_opinion(ledger: &Ledger) -> Option<bool> {
+    let is_answered = |it: &OpRecord| matches!(it.outcome, Some(Outcome::Ok | Outcome::Refused));
+    let mut events = Vec::new();
+    let mut requests = 0;
+    for request in ledger.iter() {
+        let may_have_written = request.condition().is_some()
+            && (request.outcome == Some(Outcome::Unknown)
+                || request.is_repeated && request.outcome != Some(Outcome::Ok));
+        // An attempt without an answer is a thread that never returns.
+        if may_have_written {
+            events.push((request.invoked_event, (request.op, true), request, false));
+        }
+        if is_answered(request) {
+            events.push((request.invoked_event, (request.op, false), request, false));
+            events.push((request.completed_event?, (request.op, false), request, true));
+        }
+        requests += usize::from(may_have_written) + usize::from(is_answered(request));
+    }
+    events.sort_by_key(|(event, ..)| *event);
+    let mut tester = LinearizabilityTester::new(Seat(None));
+    for (_, thread, request, is_return) in events {
+        let expected = request.condition().map(Condition::expected);
+        let op = expected.map(Option::<&Value>::cloned).zip(request.value.clone());
+        let shown = request.record.as_ref().and_then(|copy| copy.values().next().cloned());
+        let has_written = op.is_some() && request.is_acknowledged();
+        let done = match is_return {
+            true => tester.on_return(thread, if has_written { Ok(()) } else { Err(shown) }),
+            false => tester.on_invoke(thread, op),
+        };
+        done.expect("a well-formed history");
+    }
+    (requests <= REQUESTS_MAX).then(|| tester.is_consistent())
+}
+
+/// Returns the swarm's verdict and stateright's.
+fn opinions(seed: u64) -> (bool, Option<bool>) {
+    let (_, harness, outcome) = play(seed);
+    (outcome.is_ok(), second_opinion(&Ledger::of(harness.trace.events())))
+}
+
+#[test]
+fn an_independent_checker_agrees_on_small_histories() {
+    let all: Vec<_> = SEEDS.take(1_000).map(|seed| (seed, opinions(seed))).collect();
+    let failed: Vec<_> = all.iter().filter(|(_, it)| !it.0 || it.1 == Some(false)).collect();
+    assert!(failed.is_empty(), "{failed:?}");
+    assert!(all.iter().filter(|(_, it)| it.1.is_some()).count() > 250);
+}
+
+/// Returns true if the swarm fails with a fault, and stateright doesn't contradict it.
+fn is_caught(fault: Fault) -> bool {
+    let is_found = |seed| play(seed).2.is_err() && opinions(seed).1 != Some(true);
+    fault.during(|| SEEDS.take(20_000).any(is_found))
+}
+
+#[test]
+fn the_swarm_catches_promises_forgotten_in_a_crash() {
+    assert!(is_caught(Fault::ForgetsPromisesInCrash));
+}
+
+#[test]
+fn the_swarm_catches_an_ignored_proposal() {
+    assert!(is_caught(Fault::IgnoresUnfinishedProposal));
+}
+
+#[test]
+fn a_minority_proposal_comes_back_without_the_empty_one() {
+    let text = include_str!(
+        "../../../../tests/scenarios/an-empty-proposal-buries-a-minority-proposal.json"
+    );
+    let holds = || scenario::play(&scenario::parse(text).expect("a valid scenario")).held();
+    assert!(holds());
+    assert!(!Fault::SkipsEmptyProposal.during(holds));
+}
