@@ -31,7 +31,12 @@ mod update;
 pub mod verdicts;
 mod visit;
 
+#[cfg(target_arch = "wasm32")]
+pub(crate) use crate::dynamo::crdt::DataType;
 pub use crate::scenario::format::MoveWord;
+pub(crate) use actions::updates::UpdateMsg;
+#[cfg(target_arch = "wasm32")]
+pub(crate) use actions::updates::usual_item;
 #[cfg(target_arch = "wasm32")]
 pub(crate) use compare::{ComparePanel, CompareState};
 pub use drafts::Draft;

@@ -19,6 +19,7 @@ mod linearizable;
 pub mod load;
 mod lost;
 pub(crate) mod lost_updates;
+pub(crate) mod merging;
 mod order;
 mod regular;
 mod returned;

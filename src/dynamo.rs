@@ -7,6 +7,7 @@
 
 pub mod cell;
 pub mod clock;
+pub mod crdt;
 pub(crate) mod data_centers;
 pub mod failure_detector;
 pub mod hash;

@@ -23,6 +23,7 @@ mod keys;
 mod predict;
 mod puzzle;
 mod run;
+mod table;
 mod text;
 mod traffic;
 mod views;
@@ -62,6 +63,7 @@ pub struct Lesson {
     steps: Vec<Step>,
     puzzle: Option<Puzzle>,
     point: Option<Text>,
+    pub(crate) table: Option<table::Table>,
     /// Whether the seed was overridden. If so, checks ignore the parts marked `fixed_seed`.
     is_reseeded: bool,
 }

@@ -33,6 +33,8 @@ pub const NAME_BYTES_MAX: u32 = 64;
 pub const VALUE_BYTES_MAX: u32 = 4_096;
 /// Items per cart, or cells per row.
 pub const ITEMS_MAX: u32 = 256;
+/// The most that one increment adds or subtracts. No run has enough of them to overflow a total.
+pub(crate) const INCREMENT_MAX: i64 = 1_000_000_000_000;
 /// Fields per object in a scenario file.
 pub const FIELDS_MAX: u32 = 4_096;
 /// Vector clock actors that are neither nodes nor clients.
@@ -75,6 +77,9 @@ pub(crate) const LESSON_HIGHLIGHTS_MAX: usize = 3;
 /// Characters and sentences per text of a lesson, so that each is quick to read.
 pub(crate) const LESSON_LETTERS_MAX: usize = 240;
 pub(crate) const LESSON_SENTENCES_MAX: usize = 2;
+/// Rows and columns of a lesson's table, headings included, and the characters in a cell.
+pub(crate) const LESSON_TABLE_MAX: usize = 6;
+pub(crate) const LESSON_CELL_LETTERS_MAX: usize = 80;
 /// The approximate memory budget for a run's traces and checkpoints, enough for several hundred thousand
 /// active steps. Idle steps are eventually pruned.
 pub const RUN_BYTES_MAX: u64 = 256 << 20;

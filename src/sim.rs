@@ -11,6 +11,7 @@ pub mod faults;
 pub(crate) mod fill;
 pub mod flight;
 pub mod history;
+pub(crate) mod key_types;
 pub mod latency;
 pub mod ledger;
 pub(crate) mod letters;

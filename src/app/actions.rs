@@ -12,4 +12,5 @@ mod places;
 mod put;
 mod repair;
 mod system;
+pub(super) mod updates;
 mod why;

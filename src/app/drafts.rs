@@ -1,5 +1,6 @@
 //! Client input that hasn't been submitted yet.
 
+use crate::dynamo::crdt::DataType;
 use serde::{Deserialize, Serialize};
 use std::rc::Rc;
 
@@ -14,4 +15,10 @@ pub struct Draft {
     /// Whether puts require the key to be as the client last saw it, where the system can check that.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) is_conditional: bool,
+    /// The type that the first write gives the key.
+    #[serde(skip)]
+    pub(crate) wanted: DataType,
+    /// The item that the next add sends.
+    #[serde(skip)]
+    pub(crate) item: Rc<str>,
 }

@@ -125,6 +125,8 @@ const IN_ORDER: &[LectureScene] = &[
     scene("regions", include_str!("../../runs/regions.json"), words::REGIONS, &[150, 175]),
     scene("one-seat", include_str!("../../runs/one-seat.json"), words::ONE_SEAT, &[100, 300])
         .making(words::ONE_SEAT_POINTS),
+    scene("merging", include_str!("../../runs/merging.json"), words::MERGING, &[100, 260])
+        .making(words::MERGING_POINTS),
 ];
 
 const fn scene(

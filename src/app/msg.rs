@@ -134,6 +134,7 @@ pub(crate) enum InternalClientMsg {
     /// Repeats the change whose condition failed, on the value that the reply showed.
     TryAgain,
     SerialGet,
+    Update(super::UpdateMsg),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

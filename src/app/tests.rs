@@ -6,6 +6,7 @@ mod branches;
 mod cassandra;
 mod claims;
 mod lecture;
+mod merging;
 mod messages;
 mod shop;
 mod strip;

@@ -194,6 +194,9 @@ fn act_as_client(model: &mut Model, client: u16, msg: ClientMsg) -> bool {
         }
         ClientMsg::Internal(InternalClientMsg::TryAgain) => return model.put_again(client),
         ClientMsg::Internal(InternalClientMsg::SerialGet) => return model.serial_get(client),
+        ClientMsg::Internal(InternalClientMsg::Update(msg)) => {
+            return model.change_merging(client, msg);
+        }
     }
     false
 }

@@ -74,6 +74,7 @@ pub(crate) fn lines(
 fn line(op: OpId, finding: &Finding, wording: Wording<'_>, world: &World) -> VerdictLine {
     let (title, text) = words::finding(op, finding, wording, world);
     let (question, intervals) = match finding {
+        Finding::Internal(fault) if fault.is_loss() => (Question::LostWrite(op), Vec::new()),
         Finding::LostWrite => (Question::LostWrite(op), Vec::new()),
         Finding::LostUpdate { write, .. } => (Question::LostUpdate(*write), Vec::new()),
         Finding::ImpossibleOrder(ops) => (Question::Reply(op), intervals(ops, op, wording, world)),

@@ -18,6 +18,9 @@ use std::collections::{BTreeMap, BTreeSet};
 /// Returns a key's acknowledged writes that are lost as of `at`, in send order. The ledger may extend past
 /// `world`.
 pub fn lost_writes(ledger: &Ledger, world: &World, at: SimTime, key: Key) -> Vec<OpId> {
+    if ledger.is_merging(key.id) {
+        return super::merging::lost(ledger, world, at, key.id);
+    }
     let until = world.trace_length();
     let is_asked = |op: &&OpRecord| op.key == key.id && !op.is_partial && op.invoked_event < until;
     let ops: Vec<&OpRecord> = ledger.iter().filter(is_asked).collect();

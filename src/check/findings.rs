@@ -7,6 +7,7 @@ mod excerpt;
 
 use super::judge::initial;
 use super::lost_updates::recent_lost_updates;
+use super::merging::{self, Fault};
 use super::why::returned_items;
 use crate::dynamo::ids::{KeyId, OpId};
 use crate::dynamo::message::Outcome;
@@ -42,6 +43,9 @@ pub enum Finding {
         write: OpId,
         items: Vec<Rc<str>>,
     },
+    #[expect(private_interfaces, reason = "new findings are no promise")]
+    #[strum(transparent)]
+    Internal(Fault),
 }
 
 /// The results for one run's recent replies.
@@ -64,6 +68,17 @@ impl Findings {
         lost: &[OpId],
     ) -> Vec<(OpId, Finding)> {
         self.catch_up(history, ledger, key);
+        let world = history.world();
+        let faults =
+            ledger.is_merging(key).then(|| merging::faults(ledger, world, world.now(), key));
+        let mut faults = faults.unwrap_or_default();
+        faults.sort_by_key(|(_, fault)| fault.is_loss());
+        let faulty: Vec<OpId> = faults.iter().map(|(op, _)| *op).collect();
+        let lost = if faults.is_empty() { lost } else { &faulty };
+        let loss = |op: OpId| {
+            let fault = faults.iter().rfind(|(of, _)| *of == op);
+            fault.map_or(Finding::LostWrite, |(_, fault)| Finding::Internal(fault.clone()))
+        };
         let updates = recent_lost_updates(ledger, key, 0..history.world().trace_length());
         let updates: Vec<_> = updates.take(FINDINGS_MAX).collect();
         // A lost update says more than the lost write that it causes.
@@ -79,7 +94,7 @@ impl Findings {
         found.sort_by_key(|(event, ..)| Reverse(*event));
         found.truncate(FINDINGS_MAX - lost.len().min(1));
         let lost = lost.iter().rev().take(FINDINGS_MAX).filter_map(|op| ledger.get(*op));
-        found.extend(lost.filter_map(|op| Some((success(op)?, op.op, Finding::LostWrite))));
+        found.extend(lost.map(|op| (success(op).unwrap_or(op.invoked_event), op.op, loss(op.op))));
         found.sort_by_key(|(event, ..)| Reverse(*event));
         found.into_iter().take(FINDINGS_MAX).map(|(_, op, finding)| (op, finding)).collect()
     }

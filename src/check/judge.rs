@@ -46,6 +46,9 @@ pub fn try_judge(
     key: Key,
     initial: Option<&Value>,
 ) -> Result<Verdict, HistoryError> {
+    if ledger.is_merging(key.id) {
+        return Ok(super::merging::verdict(ledger, world, at, key));
+    }
     let mut ops: Vec<&OpRecord> =
         ledger.iter().filter(|op| op.key == key.id && !op.is_partial && may_count(op)).collect();
     ops.sort_by_key(|op| op.began().1);

@@ -137,6 +137,9 @@ pub(crate) fn missed_in_history(
     answered: u32,
     initial: Option<&Value>,
 ) -> Option<OpId> {
+    if ledger.is_merging(read.key) {
+        return super::merging::missed_by(ledger, read);
+    }
     match returned(ledger, read) {
         Some(returned) => siblings::missed_write(ledger, read, &returned),
         None => missed_in_register(ledger, read, answered, initial),

@@ -1,5 +1,6 @@
 //! What a request asks for beyond a plain put or get.
 
+use super::crdt::Update;
 use super::ids::OpId;
 use super::value::Value;
 use super::version::Record;
@@ -13,9 +14,15 @@ pub enum Intent {
     If(Condition),
     /// A get that goes through Paxos (Cassandra's `SERIAL`).
     Serial,
+    /// A put that changes a set or a counter. Its value is only a label.
+    Update(Update),
 }
 
 impl Intent {
+    pub(crate) const fn update(&self) -> Option<&Update> {
+        if let Self::Update(update) = self { Some(update) } else { None }
+    }
+
     pub(crate) const fn condition(&self) -> Option<&Condition> {
         if let Self::If(condition) = self { Some(condition) } else { None }
     }

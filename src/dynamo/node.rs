@@ -34,6 +34,7 @@ mod semi_sync;
 mod term;
 mod transaction;
 mod transfer;
+mod update;
 
 pub use anti_entropy::{AntiEntropy, Comparison, Progress};
 pub use backup::Backup;

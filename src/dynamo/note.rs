@@ -6,6 +6,7 @@ mod decision;
 pub use decision::Decision;
 pub(crate) use decision::{DecisionStep, Restart};
 
+use super::crdt::Applied;
 use super::ids::{KeyId, NodeId, OpId};
 use super::membership::RingVersion;
 use super::message::{ClientRequest, Outcome, Part};
@@ -367,6 +368,12 @@ pub enum Note {
     },
     Suspects(NodeId),
     Trusts(NodeId),
+    /// The coordinator applied an add, a remove or an increment to its copy.
+    Applied(Rc<Applied>),
+    /// The coordinator refused a remove without a context, because its copy lacks the item.
+    NoItem {
+        op: OpId,
+    },
     /// A step of a conditional put or a serial read.
     Decides(OpId, Rc<Decision>),
 }

@@ -10,6 +10,7 @@ mod dotted_copies;
 
 use super::cell::{Row, Stamp};
 use super::clock::{Actor, Relation, VectorClock};
+use super::crdt;
 use super::ids::OpId;
 use super::policy::Versioning;
 use super::value::Value;
@@ -39,6 +40,9 @@ pub fn merge(versioning: Versioning, mine: &Record, theirs: &Record) -> Record {
         Ordering::Greater => return mine.clone(),
         Ordering::Equal => {}
     }
+    if let Some(merged) = crdt::merge(mine, theirs) {
+        return with_history_of(mine, theirs, merged);
+    }
     match versioning {
         Versioning::VectorClock => merge_by_clock(mine, theirs),
         Versioning::DottedVersionVector => {
@@ -61,6 +65,9 @@ pub fn of_answers<'a>(
     // Anything found only in an older term was never acknowledged.
     let last = copies.iter().map(|record| record.term).max();
     copies.retain(|record| Some(record.term) == last);
+    if copies.iter().any(|record| record.crdt.is_some()) {
+        return copies.into_iter().cloned().reduce(|sum, copy| absorb(versioning, &sum, &copy));
+    }
     let has_heir =
         |record: &Record| copies.iter().any(|other| other.clock.dominates(&record.clock));
     let by_clocks = matches!(versioning, Versioning::VectorClock | Versioning::DottedVersionVector);
@@ -94,7 +101,7 @@ pub fn of_answers<'a>(
 /// Merges two copies for a read. With last-arrival-wins, the order of replies is meaningless, so the later
 /// timestamp wins (Riak uses `X-Riak-Last-Modified`).
 pub fn of_readers(versioning: Versioning, mine: &Rc<Record>, theirs: &Rc<Record>) -> Rc<Record> {
-    if versioning != Versioning::LastArrivalWins {
+    if versioning != Versioning::LastArrivalWins || mine.crdt.is_some() {
         return absorb(versioning, mine, theirs);
     }
     let age = |record: &Record| {
@@ -112,6 +119,11 @@ pub fn absorb(versioning: Versioning, mine: &Rc<Record>, incoming: &Rc<Record>) 
         Ordering::Less => return Rc::clone(incoming),
         Ordering::Greater => return Rc::clone(mine),
         Ordering::Equal => {}
+    }
+    if mine.crdt.is_some() || incoming.crdt.is_some() {
+        let merged = merge(versioning, mine, incoming);
+        let whole = [mine, incoming].into_iter().find(|one| one.same_as(&merged));
+        return whole.map_or_else(|| Rc::new(merged), Rc::clone);
     }
     match versioning {
         Versioning::VectorClock | Versioning::DottedVersionVector

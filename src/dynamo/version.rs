@@ -7,6 +7,7 @@
 
 use super::cell::{Row, Stamp};
 use super::clock::{Actor, Dot, Relation, VectorClock};
+use super::crdt::Crdt;
 use super::ids::{KeyId, OpId};
 use super::policy::Versioning;
 use super::term::Term;
@@ -173,6 +174,8 @@ pub struct Record {
     pub taken: Option<Rc<Vec<OpId>>>,
     /// The position of the newest write in a single leader's log, counted from 1. Otherwise 0.
     pub log_position: u64,
+    /// The state of a set or a counter. The only sibling then shows its value.
+    pub crdt: Option<Rc<Crdt>>,
 }
 
 impl Record {
@@ -354,6 +357,7 @@ impl Record {
         self.siblings.len() == other.siblings.len()
             && self.clock.descends(&other.clock)
             && other.clock.descends(&self.clock)
+            && self.crdt == other.crdt
             && self.siblings.iter().all(|version| holds(other, version))
             && other.siblings.iter().all(|version| holds(self, version))
     }
@@ -370,6 +374,9 @@ impl Record {
 
 impl fmt::Display for Record {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        if let Some(state) = &self.crdt {
+            return state.fmt(formatter);
+        }
         write!(formatter, "{}", self.clock)?;
         self.siblings.iter().try_for_each(|version| match &version.row {
             Some(row) => row.fmt(formatter),

@@ -6,6 +6,7 @@
 //! heals all faults. The cluster must then go idle, deliver its hints and converge in bounded time.
 //!
 //! Seeds from 1,000,000,000 on have racks and data centers.
+//! Those from 4,000,000,000 to below 5,000,000,000 have sets and counters instead of puts.
 //!
 //! A failing seed can be replayed, opened in the page and saved as a scenario.
 
@@ -25,6 +26,7 @@ mod kept_writes;
 mod leaders;
 mod liveness;
 mod log_order;
+mod merging;
 mod observer;
 mod one_rule;
 mod past;
@@ -80,6 +82,8 @@ struct Harness {
     /// leader-per-partition clusters without anti-entropy.
     restored_nodes: BTreeSet<NodeId>,
     told_to_follow: ToldToFollow,
+    /// False if the keys are sets and counters, which the observers don't understand.
+    has_registers: bool,
 }
 
 /// Runs a seed and returns the number of steps.
@@ -132,6 +136,9 @@ fn run_with(seed: u64, further: Option<Further>) -> Result<u64, Box<Failure>> {
 fn play(seed: u64, further: Option<&Further>) -> (Scenario, Harness, CheckResult) {
     if conditions::SEEDS.contains(&seed) {
         return conditions::play(seed);
+    }
+    if merging::SEEDS.contains(&seed) {
+        return merging::play(seed, further);
     }
     let mut dice = Dice::new(seed);
     let drawn = cluster::draw(seed, further, &mut dice);
@@ -186,6 +193,7 @@ impl Harness {
             retired: BTreeSet::new(),
             restored_nodes: BTreeSet::new(),
             told_to_follow: ToldToFollow::default(),
+            has_registers: true,
         }
     }
 
@@ -286,6 +294,9 @@ impl Harness {
 
     /// Checks the trace events from index `before` on.
     fn observe(&mut self, before: usize) -> CheckResult {
+        if !self.has_registers {
+            return Ok(());
+        }
         self.observer.observe(&self.trace.events()[before..], &self.world)?;
         self.reached.observe(&self.trace.events()[before..], &self.world)?;
         self.one_rule.observe(&self.trace.events()[before..], &self.world)?;

@@ -4,6 +4,7 @@ mod measure;
 mod puzzle;
 
 use super::keys::StepKeys;
+use super::table;
 use super::text::Text;
 use super::{Act, Lesson, Look, Other, OtherSource, Puzzle, Question, Step, Task};
 use crate::checked::saturate;
@@ -32,8 +33,18 @@ pub fn parse(text: &str) -> Result<Lesson, Problem> {
 pub(super) fn read(text: &str) -> Result<(Option<Lesson>, Vec<Problem>), Problem> {
     let (scenario, lesson, problems) = scenario::read_lesson(text, compile)?;
     let lesson = lesson.flatten().map(|told| {
-        let LessonBody { question, minutes, needs, steps, puzzle, point } = told;
-        Lesson { scenario, question, minutes, needs, steps, puzzle, point, is_reseeded: false }
+        let LessonBody { question, minutes, needs, steps, puzzle, point, table } = told;
+        Lesson {
+            scenario,
+            question,
+            minutes,
+            needs,
+            steps,
+            puzzle,
+            point,
+            table,
+            is_reseeded: false,
+        }
     });
     Ok((lesson, problems))
 }
@@ -46,6 +57,7 @@ struct LessonBody {
     steps: Vec<Step>,
     puzzle: Option<Puzzle>,
     point: Option<Text>,
+    table: Option<table::Table>,
 }
 
 fn compile(scope: &mut Scope<'_>, parts: LessonParts<'_>) -> Option<LessonBody> {
@@ -65,6 +77,7 @@ fn compile(scope: &mut Scope<'_>, parts: LessonParts<'_>) -> Option<LessonBody> 
         }
     }
     let head = parts.head?;
+    let table = head.table.as_ref().map(|rows| table::compile(rows, scope, &place.field("table")));
     if parts.steps.is_empty() {
         scope.error(
             all,
@@ -83,6 +96,7 @@ fn compile(scope: &mut Scope<'_>, parts: LessonParts<'_>) -> Option<LessonBody> 
         steps,
         puzzle,
         point,
+        table,
     })
 }
 

@@ -2,6 +2,7 @@
 
 use super::run::LessonRun;
 use super::{Lesson, Puzzle};
+use crate::dynamo::crdt::Update;
 use crate::dynamo::value::Value;
 use crate::scenario::format::MoveWord;
 use crate::scenario::{Moment, Script};
@@ -102,6 +103,9 @@ pub(crate) fn move_of(command: &Command) -> Option<MoveWord> {
             ClientOp::Put { value: Value::Tombstone, .. } => MoveWord::Delete,
             ClientOp::Put { .. } | ClientOp::PutIf { .. } => MoveWord::Put,
             ClientOp::Merge(_) => MoveWord::Merge,
+            ClientOp::Update(Update::Add(_)) => MoveWord::Add,
+            ClientOp::Update(Update::Remove(_)) => MoveWord::Remove,
+            ClientOp::Update(Update::Increment(_)) => MoveWord::Increment,
         },
         Command::Crash(_) => MoveWord::Crash,
         Command::Restart(_) => MoveWord::Restart,

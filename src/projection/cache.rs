@@ -317,6 +317,15 @@ impl SceneCache {
         &self.index(history).ledger
     }
 
+    pub(crate) fn key_form(
+        &mut self,
+        history: &History,
+        client: u16,
+        key: &str,
+    ) -> crate::scene::KeyForm {
+        super::clients::key_form(self.index(history), history.world(), client, key)
+    }
+
     pub(crate) fn index(&mut self, history: &History) -> &TraceIndex {
         let index = self.take_index(history);
         self.index.insert(index)

@@ -6,10 +6,12 @@ use super::panels::siblings;
 use super::stale::stale_read;
 use super::trace_index::TraceIndex;
 use super::view::Selection;
+use crate::dynamo::crdt::DataType;
 use crate::dynamo::ids::KeyId;
 use crate::dynamo::intent::Condition;
 use crate::dynamo::message::Outcome;
 use crate::dynamo::policy::Replacing;
+use crate::scene::KeyForm;
 use crate::scene::conditions::ConditionPanel;
 use crate::scene::{ClientPanel, Replaces};
 use crate::sim::client::Client;
@@ -42,6 +44,7 @@ fn card(index: &TraceIndex, world: &World, selection: &Selection, client: &Clien
         replaces: replaces(world, client, key.id, context.is_empty()),
         context,
         offset_us: client.skew_us,
+        form: key_form(index, world, client.id.0, name),
         clock_decides: world.cluster().policy.replacing() == Replacing::Older,
         stale: ended.and_then(|ended| stale_read(index, world, ended.op)),
         condition: world.cluster().policy.checks_conditions().then(|| ConditionPanel {
@@ -66,5 +69,23 @@ fn replaces(world: &World, client: &Client, key: KeyId, is_blind: bool) -> Repla
         _ if is_blind => Replaces::Nothing,
         (Replacing::Seen, _) => Replaces::Seen(seen()),
         (Replacing::SeenIfNothingElse, _) => Replaces::SeenIfNothingElse(seen()),
+    }
+}
+
+pub(super) fn key_form(index: &TraceIndex, world: &World, client: u16, key: &str) -> KeyForm {
+    let (key, policy) = (world.names().key_or_unused(key).id, &world.cluster().policy);
+    let held = world.clients().get(usize::from(client)).and_then(|client| client.held.get(&key));
+    let state = held.and_then(|held| held.crdt.as_ref());
+    let all = [DataType::Plain, DataType::Set, DataType::Counter];
+    KeyForm {
+        offered: all.into_iter().filter(|it| policy.offers_type(*it)).collect(),
+        written: Some(index.ledger.data_type(key, world.trace_length()))
+            .filter(|it| *it != DataType::Plain),
+        items: state
+            .and_then(|it| it.set())
+            .into_iter()
+            .flat_map(|set| set.items().cloned())
+            .collect(),
+        total: state.and_then(|it| Some(it.counter()?.total())),
     }
 }

@@ -111,7 +111,9 @@ impl LiveVersions {
         let written = source.index.written(source.key, version).filter(|written| !written.mixed);
         let letter = self.letter(version);
         let is_sibling = has_company || letter.is_some();
-        let has_clock = (is_sibling || self.shows_clocks) && !self.hides_clocks;
+        let has_clock = (is_sibling || self.shows_clocks)
+            && !self.hides_clocks
+            && !source.index.ledger.is_merging(source.key);
         HeldValue {
             letter,
             color: written.map(|written| written.letter),
@@ -147,8 +149,8 @@ impl LiveVersions {
     /// Returns the items missing from a copy (possibly none), or `None` if the copy is up to date.
     pub fn missing(&self, copy: Option<&Record>) -> Option<Vec<Rc<str>>> {
         let whole = self.whole.as_ref().filter(|_| self.is_behind(copy))?;
-        // The other leader's cart may have items that this side removed on purpose.
-        if self.has_diverged {
+        // The other leader's cart may have items that this side removed on purpose. A total has none.
+        if self.has_diverged || whole.crdt.as_ref().is_some_and(|it| it.counter().is_some()) {
             return Some(Vec::new());
         }
         let all = |record: &Record| -> Vec<Rc<str>> {

@@ -15,6 +15,7 @@ use crate::dynamo::ids::{Endpoint, Key, NodeId};
 use crate::dynamo::policy::Topology;
 use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::value::Value;
+use crate::scene::UpdateKind;
 use crate::scene::{
     Activity, ClientGlyph, HeldValue, LeaderRole, MemberStatus, NodeGlyph, NodeName, NodeState,
     RequestKind, Size,
@@ -42,6 +43,9 @@ pub const fn request_kind(kind: OpKind) -> RequestKind {
         OpKind::Get => RequestKind::Get,
         OpKind::Put => RequestKind::Put,
         OpKind::Delete => RequestKind::Delete,
+        OpKind::Add => RequestKind::Internal(UpdateKind::Add),
+        OpKind::Remove => RequestKind::Internal(UpdateKind::Remove),
+        OpKind::Increment => RequestKind::Internal(UpdateKind::Increment),
     }
 }
 

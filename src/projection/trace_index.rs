@@ -21,6 +21,7 @@ mod pins;
 mod results;
 mod stale;
 mod tracks;
+mod updates;
 mod versions;
 
 pub use activity::Activity;
@@ -100,6 +101,8 @@ pub struct TraceIndex {
     activities: [Activity; 2],
     pub versions: BTreeMap<KeyId, Vec<WrittenVersion>>,
     letters: BTreeMap<KeyId, letters::Letters>,
+    /// The merges of each set and counter.
+    pub(super) merges: BTreeMap<KeyId, updates::Merges>,
     /// Indexed by node. Only a node's last outage can be ongoing.
     pub outages: Vec<Vec<Outage>>,
     /// Acknowledged writes that no replica has kept.
@@ -162,6 +165,7 @@ impl TraceIndex {
             activities: [false, true].map(Activity::new),
             versions: BTreeMap::new(),
             letters: BTreeMap::new(),
+            merges: BTreeMap::new(),
             outages: vec![Vec::new(); beginning.hosts().len()],
             unkept: BTreeSet::new(),
             made: BTreeMap::new(),

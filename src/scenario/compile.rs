@@ -19,6 +19,7 @@ mod scope;
 mod step;
 mod timestamp;
 mod traffic;
+mod update;
 mod value;
 
 pub use crate::sim::letters::letter_name;

@@ -18,6 +18,7 @@ mod request;
 mod ring;
 mod step;
 mod traffic;
+mod update;
 mod value;
 
 pub(super) use cluster::FileForm;
@@ -47,6 +48,7 @@ pub use request::{Condition, Context, Get, Merge, MergeWord, Put, Seed};
 pub use ring::{RingRange, Tokens};
 pub use step::{Action, Idle, RunUntil, Step, Until};
 pub use traffic::{Percent, Shop, Traffic};
+pub use update::{Increment, ItemUpdate};
 pub use value::{Clock, Value};
 
 use crate::stage_view::StageView;

@@ -11,7 +11,7 @@ use crate::dynamo::clock::VectorClock;
 use crate::dynamo::ids::{NodeId, OpId};
 use crate::dynamo::message::MessageKind;
 use crate::dynamo::version::Record;
-use crate::sim::client::OpKind;
+
 use crate::sim::ledger::{Ledger, OpRecord};
 use crate::sim::names::Names;
 use crate::sim::trace::name;
@@ -89,17 +89,19 @@ struct HintReport {
     key: String,
 }
 
+/// A set or a counter lacks the fields that only apply to a register.
+#[serde_with::apply(Option => #[serde(skip_serializing_if = "Option::is_none")])]
 #[derive(Debug, Serialize)]
 struct VerdictReport {
-    linearizable: bool,
-    regular: bool,
+    linearizable: Option<bool>,
+    regular: Option<bool>,
     stale_reads: u32,
     lost_acknowledged_writes: u32,
     lost_updates: usize,
-    read_your_writes: u32,
-    monotonic_reads: u32,
-    monotonic_writes: u32,
-    writes_follow_reads: u32,
+    read_your_writes: Option<u32>,
+    monotonic_reads: Option<u32>,
+    monotonic_writes: Option<u32>,
+    writes_follow_reads: Option<u32>,
     resurrected_deletes: u32,
     converged: bool,
 }
@@ -141,11 +143,7 @@ fn op_report(played: &Played, op: &OpRecord) -> OpReport {
     OpReport {
         id: op_name(played, op.op),
         client: names.client(op.client).to_string(),
-        kind: match op.kind {
-            OpKind::Get => "get",
-            OpKind::Put => "put",
-            OpKind::Delete => "delete",
-        },
+        kind: op.kind.name(),
         key: names.key(op.key).to_string(),
         asked: op.asked.iter().map(|node| name_of(*node)).collect(),
         path: op.path.iter().map(|(from, to)| [name_of(*from), name_of(*to)]).collect(),
@@ -237,17 +235,17 @@ fn verdicts(
                 continue;
             }
         };
-        let counts = verdict.counts();
+        let (counts, is_register) = (verdict.counts(), !ledger.is_merging(key.id));
         let report = VerdictReport {
-            linearizable: verdict.linearizability.holds(),
-            regular: verdict.regularity.holds(),
+            linearizable: is_register.then(|| verdict.linearizability.holds()),
+            regular: is_register.then(|| verdict.regularity.holds()),
             stale_reads: counts.stale_reads,
             lost_acknowledged_writes: counts.lost_acknowledged_writes,
             lost_updates: count_lost_updates(ledger, key.id, world.trace_length()),
-            read_your_writes: counts.read_your_writes,
-            monotonic_reads: counts.monotonic_reads,
-            monotonic_writes: counts.monotonic_writes,
-            writes_follow_reads: counts.writes_follow_reads,
+            read_your_writes: is_register.then_some(counts.read_your_writes),
+            monotonic_reads: is_register.then_some(counts.monotonic_reads),
+            monotonic_writes: is_register.then_some(counts.monotonic_writes),
+            writes_follow_reads: is_register.then_some(counts.writes_follow_reads),
             resurrected_deletes: counts.resurrected_deletes,
             converged: verdict.converged,
         };

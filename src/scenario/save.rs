@@ -4,6 +4,7 @@
 mod network;
 mod operations;
 mod step;
+mod update;
 
 use super::compiled::Scenario;
 use super::error::Problem;

@@ -7,6 +7,7 @@ use super::{
     Activity, LeaderRole, MemberStatus, NodeColor, NodeState, RequestKind, RequestOutcome,
     TreePanel,
 };
+use crate::dynamo::crdt::DataType;
 use crate::dynamo::message::Part;
 use crate::dynamo::policy::QuorumCount;
 use crate::dynamo::quorum::level::Level;
@@ -38,6 +39,20 @@ pub struct ClientPanel {
     pub clock_decides: bool,
     /// `None` if the system has no conditional puts.
     pub(crate) condition: Option<super::conditions::ConditionPanel>,
+    pub(crate) form: KeyForm,
+}
+
+/// What a client's controls need to know about the type of its key.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct KeyForm {
+    /// The types that the system has.
+    pub offered: Vec<DataType>,
+    /// Set once an update has made the key a set or a counter.
+    pub written: Option<DataType>,
+    /// A set's items in the client's last reply.
+    pub items: Vec<Rc<str>>,
+    /// A counter's total in that reply.
+    pub total: Option<i64>,
 }
 
 /// The explanation of a stale read.

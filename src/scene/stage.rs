@@ -214,4 +214,14 @@ pub enum RequestKind {
     Put,
     /// Writes a tombstone.
     Delete,
+    #[expect(private_interfaces, reason = "new kinds are no promise")]
+    Internal(UpdateKind),
+}
+
+/// A request that changes a set or a counter.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum UpdateKind {
+    Add,
+    Remove,
+    Increment,
 }

@@ -5,6 +5,7 @@
 use super::random::{Stream, StreamPurpose};
 use crate::checked::saturate;
 use crate::dynamo::clock::{Entry, VectorClock};
+use crate::dynamo::crdt::Update;
 use crate::dynamo::failure_detector::Beliefs;
 use crate::dynamo::ids::{ClientId, KeyId, NodeId, OpId};
 use crate::dynamo::message::{ClientReply, ClientRequest, Outcome, RequestBody};
@@ -21,6 +22,34 @@ pub enum OpKind {
     Put,
     /// A write of a tombstone.
     Delete,
+    Add,
+    Remove,
+    Increment,
+}
+
+impl OpKind {
+    pub(crate) fn of(ask: &RequestBody, update: Option<&Update>) -> Self {
+        match (ask, update) {
+            (_, Some(Update::Add(_))) => Self::Add,
+            (_, Some(Update::Remove(_))) => Self::Remove,
+            (_, Some(Update::Increment(_))) => Self::Increment,
+            (RequestBody::Get { .. }, _) => Self::Get,
+            (RequestBody::Put { value, .. }, _) if value.is_tombstone() => Self::Delete,
+            (RequestBody::Put { .. }, _) => Self::Put,
+        }
+    }
+
+    /// Returns the name of the script step.
+    pub(crate) const fn name(self) -> &'static str {
+        match self {
+            Self::Get => "get",
+            Self::Put => "put",
+            Self::Delete => "delete",
+            Self::Add => "add",
+            Self::Remove => "remove",
+            Self::Increment => "increment",
+        }
+    }
 }
 
 /// A request awaiting a reply.
@@ -221,7 +250,7 @@ impl Client {
         let is_trusted =
             |leader: &NodeId| self.failure_detector.trusts(*leader, now) && may_ask(*leader);
         let leader = self.leader.filter(is_trusted);
-        if let (OpKind::Put | OpKind::Delete, Some(leader)) = (kind, leader) {
+        if let Some(leader) = leader.filter(|_| kind != OpKind::Get) {
             return Some(leader);
         }
         let serving = (0..nodes).map(NodeId).filter(|node| may_ask(*node));

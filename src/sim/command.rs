@@ -11,6 +11,7 @@ use super::faults::LinkRule;
 use super::flight::{FlightId, Handling};
 use crate::dynamo::cell::{Row, Stamp};
 use crate::dynamo::clock::{Dot, VectorClock};
+use crate::dynamo::crdt::Update;
 use crate::dynamo::ids::{ClientId, Endpoint, NodeId, OpId};
 use crate::dynamo::intent::{Condition, Intent};
 use crate::dynamo::message::CellNames;
@@ -62,6 +63,8 @@ pub enum ClientOp {
     Merge(MergeRule),
     /// A write that is only stored if the condition holds.
     PutIf { value: Value, condition: Condition, ttl: Option<SimDuration> },
+    /// A change to a set or a counter.
+    Update(Update),
     /// A read through Paxos.
     SerialGet {
         /// If set, read only these cells.
@@ -80,6 +83,7 @@ impl ClientOp {
             Self::Get { .. } | Self::Put { .. } | Self::Merge(_) => None,
             Self::PutIf { condition, .. } => Some(Intent::If(condition.clone())),
             Self::SerialGet { .. } => Some(Intent::Serial),
+            Self::Update(update) => Some(Intent::Update(update.clone())),
         }
     }
 }

@@ -4,8 +4,10 @@
 mod decision;
 mod initial;
 mod resolution;
+mod updates;
 
 pub(crate) use resolution::Resolution;
+pub(crate) use updates::Run;
 
 use super::client::OpKind;
 use super::command::Command;
@@ -93,6 +95,7 @@ pub struct OpRecord {
     /// A request that is coordinated twice gets two dots.
     dots: Vec<Dot>,
     pub(crate) intent: Option<Rc<Intent>>,
+    updating: Option<Box<updates::UpdateRecord>>,
     /// Whether the client or a forwarding node sent the request again after it got no answer.
     pub(crate) is_repeated: bool,
     /// The writes that met the condition. Under Paxos, this write follows them.
@@ -220,6 +223,8 @@ impl OpRecord {
 pub struct Ledger {
     ops: BTreeMap<OpId, OpRecord>,
     initial: initial::InitialData,
+    /// The adds, removes and increments of each key.
+    updates: BTreeMap<KeyId, Vec<OpId>>,
     /// The key and trace event of each tombstone's removal from a node.
     purges: Vec<(KeyId, u32)>,
     /// The node and trace event of each wipe.
@@ -239,6 +244,7 @@ impl Ledger {
     pub fn catch_up(&mut self, events: &[TraceEvent]) {
         for event in &events[place(events, self.read)..] {
             self.read_event(event.number, event);
+            self.read_update(event);
             self.read = event.number + 1;
         }
     }
@@ -312,7 +318,9 @@ impl Ledger {
                 if let Note::Answered { record: Some(copy), .. } = note {
                     self.expire(copy.lapsed_writes(), (event.at, number));
                 }
-                if let Note::Stored { op, before, record, .. } = note {
+                if let Note::Stored { op, before, record, .. } = note
+                    && record.crdt.is_none()
+                {
                     self.read_store((*node, number), *op, before.as_deref(), record);
                 }
             }
@@ -446,12 +454,10 @@ impl Ledger {
 }
 
 fn begin(request: &ClientRequest, number: u32, at: SimTime) -> OpRecord {
-    let (kind, value, context) = match &request.ask {
-        RequestBody::Get { .. } => (OpKind::Get, None, VectorClock::new()),
-        RequestBody::Put { value, context, .. } => {
-            let kind = if value.is_tombstone() { OpKind::Delete } else { OpKind::Put };
-            (kind, Some(value.clone()), context.clone())
-        }
+    let kind = OpKind::of(&request.ask, request.update());
+    let (value, context) = match &request.ask {
+        RequestBody::Get { .. } => (None, VectorClock::new()),
+        RequestBody::Put { value, context, .. } => (Some(value.clone()), context.clone()),
     };
     OpRecord {
         op: request.op,
@@ -489,6 +495,7 @@ fn begin(request: &ClientRequest, number: u32, at: SimTime) -> OpRecord {
         stores: Vec::new(),
         dots: Vec::new(),
         intent: request.intent.clone(),
+        updating: None,
         is_repeated: false,
         checked: Vec::new(),
     }

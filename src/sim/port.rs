@@ -42,6 +42,8 @@ pub(crate) enum Misfit {
     Serial {
         has_leader: bool,
     },
+    NoSets,
+    NoCounters,
     NoMessage,
     NoRequest,
     NoHint,

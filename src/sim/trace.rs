@@ -102,7 +102,10 @@ impl TraceEvent {
         // Sixteen write IDs count as one part.
         let parts = record.map_or(0, |record| {
             let taken = record.taken_count().div_ceil(16);
-            record.siblings.len() + record.clock.entries().len() + taken
+            record.siblings.len()
+                + record.clock.entries().len()
+                + taken
+                + record.crdt.as_ref().map_or(0, |it| it.size())
         });
         let copies = match &self.kind {
             TraceKind::Commanded(command) => match command.as_ref() {
@@ -326,6 +329,8 @@ fn write_note(formatter: &mut fmt::Formatter<'_>, node: NodeId, note: &Note) -> 
         | Note::RingChanged { .. }
         | Note::LearnsRing { .. } => write_members(formatter, node, note),
         Note::Suspects(peer) => write!(formatter, "{node} suspects {peer}"),
+        Note::Applied(it) => write!(formatter, "{node} applies {}: {}", it.op, it.after),
+        Note::NoItem { op } => write!(formatter, "{node} has no item for {op}"),
         Note::Trusts(peer) => write!(formatter, "{node} trusts {peer}"),
         Note::Decides(op, decision) => write!(formatter, "{node} decides {op}: {decision}"),
     }

@@ -23,6 +23,7 @@ mod reasons;
 mod results;
 mod shop;
 mod shortfall;
+mod updates;
 
 pub use actions::*;
 // Alias kept for API compatibility.
@@ -46,11 +47,12 @@ pub use reasons::*;
 pub(crate) use results::*;
 pub(crate) use shop::*;
 pub use shortfall::*;
+pub(crate) use updates::*;
 
 use crate::dynamo::message::MessageKind;
 use crate::dynamo::quorum::level::Shortfall;
 use crate::dynamo::value::Value;
-use crate::scene::{RequestKind, RequestOutcome};
+use crate::scene::{RequestKind, RequestOutcome, UpdateKind};
 use crate::sim::flight::Loss;
 use crate::time::SimDuration;
 
@@ -93,7 +95,12 @@ impl Tally {
 impl RequestSubject<'_> {
     /// Names the request, as in "Alice's put of cart:42".
     pub fn of(self) -> String {
-        format!("{}'s {} of {}", self.client, verb(self.kind), self.key)
+        let preposition = match self.kind {
+            RequestKind::Internal(UpdateKind::Add) => "to",
+            RequestKind::Internal(UpdateKind::Remove) => "from",
+            _ => "of",
+        };
+        format!("{}'s {} {preposition} {}", self.client, verb(self.kind), self.key)
     }
 
     const fn letter(self, tally: Tally) -> char {
@@ -106,13 +113,16 @@ pub const fn verb(kind: RequestKind) -> &'static str {
         RequestKind::Get => "get",
         RequestKind::Put => "put",
         RequestKind::Delete => "delete",
+        RequestKind::Internal(UpdateKind::Add) => "add",
+        RequestKind::Internal(UpdateKind::Remove) => "remove",
+        RequestKind::Internal(UpdateKind::Increment) => "increment",
     }
 }
 
 const fn quorum_letter(kind: RequestKind) -> char {
     match kind {
         RequestKind::Get => 'R',
-        RequestKind::Put | RequestKind::Delete => 'W',
+        RequestKind::Put | RequestKind::Delete | RequestKind::Internal(_) => 'W',
     }
 }
 

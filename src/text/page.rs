@@ -25,6 +25,7 @@ pub mod lesson;
 pub mod lesson_list;
 pub mod link_code;
 mod members;
+pub(crate) mod merging;
 mod messages;
 mod network;
 pub(crate) mod notes;

@@ -5,6 +5,7 @@ mod changes;
 mod data_centers;
 mod decisions;
 mod leaders;
+mod merging;
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) mod program;
 mod quorums;
@@ -138,7 +139,9 @@ impl<'a> Wording<'a> {
                 format!("Why was {} stale?", self.request(op))
             }
             (Question::Reply(op), Answer::Values(all)) => {
-                format!("Why did {} get {}?", self.client(op), self.values(all))
+                self.about_surprise(op).unwrap_or_else(|| {
+                    format!("Why did {} get {}?", self.client(op), self.values(all))
+                })
             }
             (Question::Reply(op), Answer::Outcome(Some(Outcome::Ok))) => {
                 format!("Why did {} succeed?", self.request(op))
@@ -256,9 +259,7 @@ impl<'a> Wording<'a> {
     pub fn request(self, op: OpId) -> String {
         let verb = match self.ledger.get(op).map(|request| request.kind) {
             _ if matches!(visit_of(op), Some((_, Phase::Reload))) => "reload",
-            Some(OpKind::Get) => "get",
-            Some(OpKind::Put) => "put",
-            Some(OpKind::Delete) => "delete",
+            Some(kind) => kind.name(),
             None if visit_of(op).is_some() => "put",
             None => return "the initial value".to_owned(),
         };
@@ -267,12 +268,18 @@ impl<'a> Wording<'a> {
 
     /// Names a request with its value, as in "Alice's put of “milk”".
     pub fn detailed(self, op: OpId) -> String {
+        if let Some(update) = self.update(op) {
+            return update;
+        }
         let value = self.ledger.get(op).and_then(|write| write.value.as_ref()?.living());
         self.request(op) + &value.map(|value| format!(" of {}", quoted(value))).unwrap_or_default()
     }
 
     /// Names a put by its value, as in "Alice's “milk”", and any other request by its kind.
     pub fn written(self, op: OpId) -> String {
+        if let Some(update) = self.update(op) {
+            return update;
+        }
         let value = self.ledger.get(op).and_then(|write| write.value.as_ref()?.living());
         value.map_or_else(
             || self.request(op),

@@ -1,23 +1,27 @@
 //! The Yew context that components use to send messages to the application.
 
-use crate::app::{MoveWord, Msg, Offer};
+use crate::app::{DataType, MoveWord, Msg, Offer};
+use std::rc::Rc;
 use yew::prelude::*;
 
-/// A handle for sending messages. It only changes with a lesson's offer, so it rarely causes a re-render.
+/// A handle for sending messages. It only changes with a lesson's offer or a key's type, so it rarely causes
+/// a re-render.
 #[derive(Clone, PartialEq)]
 pub(crate) struct AppLink {
     send: Callback<Msg>,
     inspect: Callback<Msg>,
     pub offer: Offer,
+    /// The type of each client's key.
+    pub data_types: Rc<[DataType]>,
 }
 
 impl AppLink {
     pub(crate) fn new(send: Callback<Msg>, inspect: Callback<Msg>) -> Self {
-        Self { send, inspect, offer: Offer::default() }
+        Self { send, inspect, offer: Offer::default(), data_types: Rc::default() }
     }
 
-    pub(crate) fn offering(&self, offer: Offer) -> Self {
-        Self { offer, ..self.clone() }
+    pub(crate) fn offering(&self, offer: Offer, data_types: Rc<[DataType]>) -> Self {
+        Self { offer, data_types, ..self.clone() }
     }
 
     /// Returns false if a lesson forbids this kind of move, so its controls must not be shown.

@@ -21,6 +21,7 @@ const TONES: [&[CardTone]; LECTURE.len()] = [
     &[Idle, Idle],
     &[Idle, Idle],
     &[Bad, Idle],
+    &[Idle, Idle],
 ];
 const FRAME: TimeMsg = TimeMsg::Frame(100_000);
 

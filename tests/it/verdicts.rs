@@ -36,6 +36,8 @@ fn the_full_checkers_confirm_every_finding() {
             assert!(full.stale_reads.is_empty() || !found.is_empty(), "{}", path.display());
             for (op, finding) in found {
                 let is_confirmed = match finding {
+                    // The swarm checks the findings for sets and counters.
+                    Finding::Internal(..) => true,
                     Finding::StaleRead { .. } => {
                         full.stale_reads.iter().any(|it| it.read.0 == op.0)
                     }

@@ -102,6 +102,11 @@ fn every_history_of_conditional_puts_is_linearizable() {
     hold(3_000_000_000..3_000_000_000 + how_many(1_000), swarm::run);
 }
 
+#[test]
+fn every_seed_with_sets_and_counters_keeps_every_promise() {
+    hold(4_000_000_000..4_000_000_000 + how_many(600), swarm::run_further);
+}
+
 /// Pins the first seeds, ten to a line, so that a seed that failed elsewhere can be replayed here.
 #[test]
 fn a_seed_is_the_same_run_everywhere() {

@@ -21,7 +21,7 @@ impl Model {
     /// Applies a command at the playhead. In the past, this creates a branch named after the command. Returns
     /// false if a puzzle forbids the command or a limit was reached.
     pub(in crate::app) fn act(&mut self, command: Command) -> bool {
-        if !self.allows(&command) {
+        if !self.allows(&command) || !self.fits_types(&command) {
             return false;
         }
         if !self.history.world().has_keys_for(&command) {
@@ -107,6 +107,9 @@ impl Model {
     }
 
     pub(in crate::app) fn put(&mut self, client: u16) -> bool {
+        if let Some(is_sent) = self.put_update(client) {
+            return is_sent;
+        }
         let Some(draft) = self.editor.draft(client) else { return false };
         let value = Value::cart(draft.items.iter().map(AsRef::as_ref));
         self.write(client, value)

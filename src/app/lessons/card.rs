@@ -65,6 +65,12 @@ impl Model {
         }
     }
 
+    /// Returns the table that the open lesson ends with, if it's at its end.
+    pub(crate) fn lesson_table(&self) -> Option<Rc<[Vec<String>]>> {
+        let open = self.lessons.open.as_ref().filter(|open| open.review.is_none())?;
+        open.lesson.table.clone().filter(|_| matches!(open.part(), Part::End))
+    }
+
     pub(crate) fn has_lesson_note(&self) -> bool {
         self.lessons.open.as_ref().is_some_and(|open| open.speaker_note().is_some())
     }

@@ -64,7 +64,14 @@ fn controls_of_command(command: &Command, world: &World) -> Vec<LessonPanel> {
 fn controls(word: MoveWord, world: &World) -> Vec<LessonPanel> {
     use MoveWord as Move;
     match word {
-        Move::Put | Move::Get | Move::Delete | Move::Merge | Move::Skew => {
+        Move::Put
+        | Move::Get
+        | Move::Delete
+        | Move::Merge
+        | Move::Skew
+        | Move::Add
+        | Move::Remove
+        | Move::Increment => {
             world.clients().iter().map(|client| LessonPanel::Client(client.id.0)).collect()
         }
         Move::Set | Move::Join => vec![LessonPanel::Quorum],

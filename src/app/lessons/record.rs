@@ -229,6 +229,8 @@ impl Beat {
 fn asked(action: &mut Action, number: usize) -> Option<(RecordedQuestion, String)> {
     let (id, question) = match action {
         Action::Put(put) | Action::Delete(put) => (&mut put.id, RecordedQuestion::Outcome),
+        Action::Add(it) | Action::Remove(it) => (&mut it.id, RecordedQuestion::Outcome),
+        Action::Increment(it) => (&mut it.id, RecordedQuestion::Outcome),
         Action::Merge(merge) => (&mut merge.id, RecordedQuestion::Outcome),
         Action::Get(get) => (&mut get.id, RecordedQuestion::Values),
         _ => return None,

@@ -5,6 +5,7 @@
 
 mod actions;
 mod forks;
+mod merging;
 
 use crate::app::{Model, ViewMsg, update};
 use crate::dynamo::ids::NodeId;
@@ -34,6 +35,8 @@ enum Claim {
     NothingIsLost,
     NoFileWords,
     NoHintsInALog,
+    MergedItems,
+    MergedTotal,
 }
 
 #[derive(Default)]
@@ -189,7 +192,8 @@ fn what_the_page_claims_is_true() {
         _ => SAMPLE,
     };
     let mut claims = Claims::default();
-    seeds.chain(FOUND.into_iter().filter(|_| asked.is_none())).for_each(|seed| claims.play(seed));
+    seeds.clone().chain(FOUND.into_iter().filter(|_| asked.is_none())).for_each(|seed| claims.play(seed));
+    seeds.for_each(|seed| claims.play_merging(seed));
     println!("{:?}", claims.checked);
     assert!(claims.false_ones.is_empty(), "{}", claims.false_ones.join("\n"));
     let mut kinds = <Claim as strum::VariantArray>::VARIANTS.iter().filter(|_| asked.is_none());

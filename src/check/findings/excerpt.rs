@@ -29,7 +29,8 @@ pub(super) fn check_read(
 ) -> Option<Finding> {
     let stale =
         || missed_by(ledger, read.op, initial).map(|by| Finding::StaleRead { missed: by.write });
-    let Some(ops) = select(ledger, read) else { return stale() };
+    let ops = (!ledger.is_merging(read.key)).then(|| select(ledger, read));
+    let Some(ops) = ops.flatten() else { return stale() };
     let seeds = ledger.seeds(world.names().key(read.key)).collect();
     let excerpt = Excerpt { ledger, read: read.op, ops, seeds, initial };
     excerpt.regression(version_order(world)).or_else(stale).or_else(|| excerpt.impossible_order())

@@ -193,6 +193,7 @@ impl Candidates<'_> {
             | Fact::NoOverlap { .. }
             | Fact::Wrote(_)
             | Fact::Removed(_)
+            | Fact::Internal(Finding::Merging(_))
             | Fact::Received { .. }
             | Fact::Repaired(_)
             | Fact::Refilled { .. }

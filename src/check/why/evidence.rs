@@ -1,6 +1,7 @@
 //! What an inquiry remembers of the run at the moment of the question.
 
 use super::{Answer, Question};
+use crate::check::merging::Updates;
 use crate::dynamo::ids::{Key, KeyId, OpId};
 use crate::dynamo::message::Outcome;
 use crate::dynamo::value::Value;
@@ -26,7 +27,7 @@ pub(super) struct Evidence {
     pub answer: Answer,
     /// The answer after all events due at `now`. The cursor can stop between them, but a fork can't.
     final_answer: Answer,
-    /// The items that the merge in question brought back.
+    /// The items that the merge in question brought back, or that outlived a remove.
     restored: Vec<Rc<str>>,
 }
 
@@ -58,6 +59,7 @@ impl Evidence {
         };
         let question =
             question.op().filter(|_| !restored.is_empty()).map_or(question, Question::Merge);
+        let restored = surviving_item(&ledger, question).map_or(restored, |item| vec![item]);
         let answer = question.answer(&ledger, &world, now);
         if matches!(answer, Answer::Absent | Answer::Holds(false)) {
             return None;
@@ -105,6 +107,14 @@ impl Evidence {
     }
 }
 
+/// Returns the item that a read found in a set although a client had removed it.
+fn surviving_item(ledger: &Ledger, question: Question) -> Option<Rc<str>> {
+    let Question::Reply(op) = question else { return None };
+    let read = ledger.get(op).filter(|read| read.update().is_none())?;
+    let survivors = Updates::of_read(ledger, read).survivors(read.record.as_ref()?.crdt.as_ref()?);
+    survivors.first()?.0.update()?.item().cloned()
+}
+
 fn script(history: &History, ledger: &Ledger) -> Vec<Scripted> {
     let replies: BTreeMap<_, _> = ledger
         .iter()
@@ -135,6 +145,9 @@ pub(crate) fn key_of(world: &World, id: KeyId) -> Option<Key> {
 
 /// Returns true if a copy holds a write, or a later write that was entitled to replace it.
 pub(super) fn includes(ledger: &Ledger, copy: &Record, write: &OpRecord) -> bool {
+    if write.update().is_some() {
+        return write.is_in(copy);
+    }
     let replaces = |other: &OpRecord| {
         let is_later = write.completed_event.is_some_and(|end| end < other.invoked_event);
         other.covers(write) || (write.dot.is_none() && is_later)

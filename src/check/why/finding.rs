@@ -42,6 +42,8 @@ pub(crate) enum Finding {
     Truncated { write: OpId, other: OpId },
     /// The place answered a read with a write that this leader doesn't have.
     AheadOfLeader(NodeId),
+    #[strum(transparent)]
+    Merging(super::MergingFact),
     /// The place was deciding a conditional put or a serial read.
     Decided(Deciding),
 }

@@ -14,6 +14,9 @@ use std::rc::Rc;
 
 impl<'a> Candidates<'a> {
     pub fn explain_reply(&mut self, request: &OpRecord) {
+        if self.explain_empty_remove(request).is_some() {
+            return;
+        }
         match (request.is_acknowledged(), request.is_write()) {
             _ if request.intent.is_some() && self.explain_decision(request) => {}
             (true, false) => self.explain_read(request),
@@ -76,7 +79,10 @@ impl<'a> Candidates<'a> {
         for replica in &write.told_by {
             self.add(event, replica.holder, fact.clone(), tests.clone());
         }
-        self.add_overwrite(write, None);
+        match write.update() {
+            Some(_) => _ = self.add_effect(write),
+            None => self.add_overwrite(write, None),
+        }
         let stand_ins = write.told_by.iter().filter(|replica| replica.is_stand_in());
         let mut skipped: Vec<NodeId> = stand_ins.map(|replica| replica.primary).collect();
         let is_unreachable = |node: &NodeId| {
@@ -123,7 +129,7 @@ impl<'a> Candidates<'a> {
                     }
                 }
                 let source = read.told_by.iter().find(|it| !behind.contains(&it.holder));
-                if let (Some(source), [only]) = (source, &copy.siblings[..]) {
+                if let (Some(source), [only], None) = (source, &copy.siblings[..], &copy.crdt) {
                     self.add_detour(source.holder, only.origin, read.invoked_event);
                 }
                 if !behind.is_empty() {
@@ -158,7 +164,9 @@ impl<'a> Candidates<'a> {
         self.add_leftovers(read, write);
         let shown =
             read.record.iter().flat_map(|copy| &copy.siblings).map(|version| version.origin);
-        if let Some(later) = shown.max().filter(|later| *later > write.op) {
+        if let Some(later) =
+            shown.max().filter(|later| *later > write.op && write.update().is_none())
+        {
             self.add_write(later);
         }
         let has_answered = |node| read.told_by.iter().any(|replica| replica.holder == node);

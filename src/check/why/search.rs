@@ -11,7 +11,7 @@ use crate::dynamo::ids::{Endpoint, NodeId, by_number};
 use crate::dynamo::message::Outcome;
 use crate::dynamo::note::Note;
 use crate::dynamo::policy::{Knob, KnobValue, Policy, System};
-use crate::sim::command::Command;
+use crate::sim::command::{ClientOp, Command, Invocation};
 use crate::sim::ledger::OpRecord;
 use crate::sim::trace::place;
 use crate::time::{SimDuration, SimTime};
@@ -100,6 +100,8 @@ impl Candidates<'_> {
         one.event < self.end
             && match *one.command {
                 Command::Set(_) => false,
+                // It goes without saying that a total or a set depends on each of its updates.
+                Command::Invoke(Invocation { operation: ClientOp::Update(_), .. }) => false,
                 _ if is_about_ring => one.command.changes_members(),
                 // With manual delivery, these stand for the passing of time.
                 Command::Deliver(_) | Command::Finish(_) | Command::TimeOut(_) => {

@@ -150,6 +150,7 @@ impl Fact {
             | Self::Retried(op)
             | Self::Internal(Finding::ExpiredByClock(op))
             | Self::TtlRanOut { write: op, .. } => op == request,
+            Self::Internal(Finding::Merging(ref fact)) => fact.request() == Some(request),
             Self::Concurrent { write, other }
             | Self::Internal(Finding::Truncated { write, other })
             | Self::OlderTimestamp { write, winner: other }

@@ -83,7 +83,7 @@ impl<'a> Candidates<'a> {
             }
             (_, Some(copy)) => {
                 self.add_origins(copy);
-                if let [only] = &copy.siblings[..] {
+                if let ([only], None) = (&copy.siblings[..], &copy.crdt) {
                     self.add_detour(node, only.origin, self.end);
                 }
                 self.add_arrival(node, 0..self.end);
@@ -157,6 +157,10 @@ impl<'a> Candidates<'a> {
 
     /// Adds the writes that a copy consists of, and why they are what is left.
     pub fn add_origins(&mut self, copy: &Record) {
+        if let Some(state) = &copy.crdt {
+            self.add_updates(state);
+            return;
+        }
         match &copy.siblings[..] {
             [] => {}
             [only] => self.add_version(copy, only),

@@ -5,6 +5,7 @@
 //! a write that all replicas had acknowledged.
 
 use super::RequestBody;
+use crate::dynamo::crdt::Update;
 use crate::dynamo::ids::{ClientId, Key, OpId};
 use crate::dynamo::intent::{Condition, Intent};
 use crate::dynamo::policy::{Policy, Quorum};
@@ -31,6 +32,15 @@ pub struct ClientRequest {
 }
 
 impl ClientRequest {
+    pub(crate) fn update(&self) -> Option<&Update> {
+        self.intent.as_ref()?.update()
+    }
+
+    /// Returns true if the write's coordinator must be a replica, and store it first.
+    pub(crate) fn stores_first(&self, policy: &Policy) -> bool {
+        policy.stores_first() || self.update().is_some()
+    }
+
     pub(crate) fn condition(&self) -> Option<&Condition> {
         self.intent.as_ref()?.condition()
     }

@@ -65,14 +65,17 @@ impl Node {
             let why = (Outcome::Unavailable, required.with_more(more).answers, shortfall);
             return self.refuse(env, from, request, why, effects);
         }
-        if own.is_none() && policy.stores_first() {
+        if own.is_none() && request.stores_first(policy) {
             let why = (Outcome::Unavailable, required.answers, Shortfall::Answers);
-            return match plan.first() {
-                Some(first) => self.forward(env, from, request, first.holder, tried, effects),
+            return match self.nearest(env, &mut plan.iter().map(|replica| replica.holder)) {
+                Some(first) => self.forward(env, from, request, first, tried, effects),
                 None => self.refuse(env, from, request, why, effects),
             };
         }
         self.confirm_request(env, from, request, effects);
+        if let Some(own) = own.filter(|_| request.update().is_some()) {
+            return self.coordinate_update(env, request, (plan, own), effects);
+        }
         let own = own.filter(|_| policy.stores_first());
         let record = self.new_record(env, request, own);
         self.replicate(env, (request, &record), plan, own, effects);
@@ -134,7 +137,8 @@ impl Node {
         own: Replica,
     ) -> Option<Shortfall> {
         let policy = &env.cluster.policy;
-        let most = policy.max_siblings.filter(|_| !policy.has_leaders())?;
+        let most =
+            policy.max_siblings.filter(|_| !policy.has_leaders() && request.update().is_none())?;
         let local = self.store.get(request.key.id, own)?;
         let RequestBody::Put { value, context, .. } = &request.ask else { return None };
         if local.siblings.len() < usize::from(most) {

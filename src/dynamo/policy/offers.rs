@@ -1,6 +1,8 @@
 //! Which requests a system accepts besides plain puts, gets and deletes.
 
-use super::{Policy, Versioning};
+use super::{Policy, Topology, Versioning};
+use crate::dynamo::crdt::DataType;
+use crate::dynamo::crdt::counter::CounterRule;
 use std::fmt;
 
 /// A system's optional requests. Any leader can check a condition, so that needs no entry.
@@ -8,10 +10,13 @@ use std::fmt;
 pub struct Offers {
     /// Conditional puts and serial reads through Paxos (Cassandra's lightweight transactions).
     pub(crate) paxos: bool,
+    /// Add-wins sets.
+    pub(crate) sets: bool,
+    pub(crate) counters: Option<CounterRule>,
 }
 
 impl Offers {
-    pub(crate) const NONE: Self = Self { paxos: false };
+    pub(crate) const NONE: Self = Self { paxos: false, sets: false, counters: None };
 }
 
 /// Prints nothing, because what a system offers doesn't change the runs that don't ask for it.
@@ -22,6 +27,24 @@ impl fmt::Display for Offers {
 }
 
 impl Policy {
+    /// Returns how the cluster keeps counters, or `None` if it has none.
+    pub(crate) fn counter_rule(&self) -> Option<CounterRule> {
+        let rule = self.offers.counters?;
+        match self.topology {
+            Topology::Masterless => Some(rule).filter(|rule| *rule != CounterRule::Leader),
+            Topology::LeaderPerPartition => Some(CounterRule::Leader),
+            Topology::SingleLeader => None,
+        }
+    }
+
+    pub(crate) fn offers_type(&self, data_type: DataType) -> bool {
+        match data_type {
+            DataType::Plain => true,
+            DataType::Set => self.offers.sets && !self.has_leaders(),
+            DataType::Counter => self.counter_rule().is_some(),
+        }
+    }
+
     /// Returns true if conditional puts and serial reads go through Paxos. Its ballots become timestamps, and
     /// only a key's own replicas can vote.
     pub(crate) fn runs_paxos(&self) -> bool {

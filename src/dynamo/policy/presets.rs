@@ -5,6 +5,7 @@ use super::{
     ActorRule, Boundary, Detector, HintHolder, KeyHash, Offers, Placement, Policy, Quorum,
     QuorumMode, ReadContacts, ReadRepair, Repeats, Topology, TreeShape, Versioning,
 };
+use crate::dynamo::crdt::counter::CounterRule;
 use crate::time::SimDuration;
 
 /// A policy and its name in scenario files.
@@ -84,6 +85,7 @@ const RIAK: Policy = Policy {
     tombstone_grace: Some(SimDuration::from_s(3)),
     anti_entropy: Some(SimDuration::from_s(15)),
     max_siblings: Some(MAX_SIBLINGS),
+    offers: Offers { sets: true, counters: Some(CounterRule::Maximum), ..Offers::NONE },
     ..DYNAMO
 };
 
@@ -107,7 +109,7 @@ const CASSANDRA: Policy = Policy {
     keeps_moved_keys: true,
     joiner_timeout: Some(JOINER_TIMEOUT),
     streams_leaves: true,
-    offers: Offers { paxos: true },
+    offers: Offers { paxos: true, counters: Some(CounterRule::HigherVersion), ..Offers::NONE },
     ..DYNAMO
 };
 
@@ -119,6 +121,7 @@ const DYNAMODB: Policy = Policy {
     quorum_mode: QuorumMode::Strict,
     topology: Topology::LeaderPerPartition,
     expiry_delay: EXPIRY_DELAY,
+    offers: Offers { counters: Some(CounterRule::Leader), ..Offers::NONE },
     versioning: Versioning::LastWriteWins,
     read_repair: ReadRepair::None,
     read_contacts: ReadContacts::Needed,

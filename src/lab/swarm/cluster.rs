@@ -55,7 +55,7 @@ pub fn draw(seed: u64, further: Option<&Further>, dice: &mut Dice) -> Drawn {
 
 /// How a cluster orders versions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Family {
+pub(super) enum Family {
     /// Vector clocks, with no leader.
     Clocks,
     /// Timestamps, with hints at the coordinator.
@@ -93,7 +93,7 @@ fn draw_connections(family: Family, cluster: &mut Value, seed: u64) {
 }
 
 /// Generates a cluster that orders writes by timestamp, like Cassandra, or through leaders.
-fn timed_cluster(family: Family, reads_leader: bool, dice: &mut Dice) -> Value {
+pub(super) fn timed_cluster(family: Family, reads_leader: bool, dice: &mut Dice) -> Value {
     let nodes = dice.between(3, 6);
     let n = dice.between(2, nodes.min(4));
     let (preset, read_repair) = match family {
@@ -140,7 +140,7 @@ fn trees(dice: &mut Dice) -> Value {
     }
 }
 
-fn cluster(wipes: bool, restores: bool, dice: &mut Dice) -> Value {
+pub(super) fn cluster(wipes: bool, restores: bool, dice: &mut Dice) -> Value {
     let nodes = dice.between(3, 8);
     let n = if dice.percent(60) { 3 } else { dice.between(1, nodes.min(5)) };
     let (r, w) = if dice.percent(40) {
@@ -189,7 +189,7 @@ fn cluster(wipes: bool, restores: bool, dice: &mut Dice) -> Value {
     cluster
 }
 
-fn network(is_lossy: bool, dice: &mut Dice) -> Value {
+pub(super) fn network(is_lossy: bool, dice: &mut Dice) -> Value {
     let lost = if is_lossy { dice.between(1, 150) } else { 0 };
     let twice = if dice.percent(40) { dice.between(1, 100) } else { 0 };
     json!({

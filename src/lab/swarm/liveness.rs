@@ -69,7 +69,7 @@ impl Harness {
         }
     }
 
-    fn heal(&mut self) -> CheckResult {
+    pub(super) fn heal(&mut self) -> CheckResult {
         if let Some(network) = &self.network
             && self.world.network() != Some(network)
         {
@@ -107,7 +107,7 @@ impl Harness {
 
     /// Runs until all nodes agree on the ring and no change is in progress. A departed node needs the ring
     /// only if it holds hints.
-    fn settle(&mut self) -> CheckResult {
+    pub(super) fn settle(&mut self) -> CheckResult {
         let period = self.world.cluster().policy.gossip.unwrap_or_default();
         let until = self.world.now() + REST + SimDuration::from_us(period.as_us() * ROUNDS_MAX);
         while !self.is_settled() {
@@ -247,7 +247,7 @@ impl Harness {
         self.observer.check_whole(key.id, self.copy(key, primaries[0]).as_deref())
     }
 
-    fn agree(&self, key: Key, primaries: &[NodeId]) -> bool {
+    pub(super) fn agree(&self, key: Key, primaries: &[NodeId]) -> bool {
         let copies: Vec<_> = primaries.iter().map(|node| self.copy(key, *node)).collect();
         copies.windows(2).all(|pair| match (&pair[0], &pair[1]) {
             (Some(one), Some(other)) => one.same_as(other),
@@ -255,7 +255,7 @@ impl Harness {
         })
     }
 
-    fn copy(&self, key: Key, node: NodeId) -> Option<Rc<Record>> {
+    pub(super) fn copy(&self, key: Key, node: NodeId) -> Option<Rc<Record>> {
         let node = self.world.node(node)?;
         node.store().get(key.id, Replica::own(node.id())).cloned()
     }

@@ -95,11 +95,14 @@ impl TraceIndex {
         self.operations.insert(op, operation);
         if let Some(named) = self.attach_event(context, op) {
             let node = context.node(asked);
-            let text = match &request.ask {
-                RequestBody::Put { value, ttl, .. } if !value.is_tombstone() => {
+            let text = match (&request.ask, request.update()) {
+                (_, Some(update)) => log::update_invoked(named.ask, node, update),
+                (RequestBody::Put { value, ttl, .. }, _) if !value.is_tombstone() => {
                     log::put_invoked(named.ask, node, value, *ttl)
                 }
-                RequestBody::Get { cells: Some(cells), .. } => log::invoked(named.ask, node, cells),
+                (RequestBody::Get { cells: Some(cells), .. }, _) => {
+                    log::invoked(named.ask, node, cells)
+                }
                 _ => log::invoked::<&str>(named.ask, node, &[]),
             };
             let text = match request.condition() {
@@ -165,7 +168,7 @@ impl TraceIndex {
         match note {
             Note::Coordinates { request, part, plan, needed, writes, .. } => match part {
                 Part::Request | Part::Writes => {
-                    self.on_written(request.op, writes.as_deref());
+                    self.on_written(request.op, writes.as_deref().filter(|it| it.crdt.is_none()));
                     self.on_coordinates(context, node, (request, *part), plan, *needed);
                 }
                 Part::ReadsFirst | Part::ReadsBack => {
@@ -192,6 +195,8 @@ impl TraceIndex {
             Note::QuorumFailed { op, outcome, filled, needed, shortfall } => {
                 self.on_failed(context, node, *op, *outcome, (*filled, *needed), *shortfall);
             }
+            Note::Applied(applied) => _ = self.on_applied(context, node, applied),
+            Note::NoItem { op } => _ = self.on_no_item(context, node, *op),
             Note::NoTerm { op } => self.on_no_term(context, node, *op),
             Note::Stored { op, key, replica, before, record } => {
                 if let Some(op) = op {

@@ -50,7 +50,7 @@ impl TraceIndex {
         }
         let is_write = named.ask.kind != RequestKind::Get;
         let stores_first = is_write
-            && self.policy.stores_first()
+            && request.stores_first(&self.policy)
             && plan.iter().any(|replica| replica.holder == node);
         let but = stores_first.then_some(node);
         let asked = names(context, plan.iter().filter(|replica| Some(replica.holder) != but));
@@ -300,10 +300,16 @@ impl TraceIndex {
                 self.push_line(context, Importance::Detail, log::stored(node, name, &what));
             }
         }
-        self.compare(context, (op, key, replica.holder), before, record);
+        match &record.crdt {
+            Some(state) => _ = self.on_merged(context, (key, replica.holder), state),
+            None => self.compare(context, (op, key, replica.holder), before, record),
+        }
     }
 
     fn newest(&self, key: KeyId, record: &Record) -> Rc<str> {
+        if let Some(state) = &record.crdt {
+            return log::value(&state.value()).into();
+        }
         let newest = record.siblings.iter().max_by_key(|version| version.origin);
         let written = newest.and_then(|version| self.written(key, version));
         written.map_or_else(|| Rc::from(log::deleted()), |written| Rc::clone(&written.short))

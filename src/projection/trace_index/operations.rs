@@ -2,10 +2,12 @@
 
 use crate::checked::ExpectOrDefault;
 use crate::dynamo::ids::NodeId;
-use crate::dynamo::message::{ClientRequest, RequestBody};
+use crate::dynamo::message::ClientRequest;
 use crate::dynamo::quorum::counting::Counting;
 use crate::dynamo::quorum::level::Shortfall;
+use crate::projection::nodes::request_kind;
 use crate::scene::RequestKind;
+use crate::sim::client::OpKind;
 use crate::sim::names::Names;
 use crate::text::log;
 use crate::time::SimTime;
@@ -47,7 +49,7 @@ pub struct RequestRecord {
 
 impl RequestRecord {
     pub fn kind(&self) -> RequestKind {
-        kind_of(&self.request.ask)
+        request_kind(OpKind::of(&self.request.ask, self.request.update()))
     }
 
     pub fn asked_last(&self) -> NodeId {
@@ -73,13 +75,5 @@ impl RequestRecord {
         let client = names.client(self.request.client);
         let key = names.key(self.request.key.id);
         log::RequestSubject { client, kind: self.kind(), key }
-    }
-}
-
-fn kind_of(ask: &RequestBody) -> RequestKind {
-    match ask {
-        RequestBody::Get { .. } => RequestKind::Get,
-        RequestBody::Put { value, .. } if value.is_tombstone() => RequestKind::Delete,
-        RequestBody::Put { .. } => RequestKind::Put,
     }
 }

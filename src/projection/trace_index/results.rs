@@ -24,6 +24,9 @@ impl TraceIndex {
         if !awaited {
             return self.push_line(context, Importance::Detail, log::too_late(named.ask));
         }
+        if self.on_odd_update(context, reply.op).is_some() {
+            return;
+        }
         if named.ask.kind == RequestKind::Get && reply.outcome == Outcome::Ok {
             let record = reply.record.as_deref();
             self.on_read(context, reply.op, self.read(named.ask, record));

@@ -52,6 +52,9 @@ impl TraceIndex {
     pub fn missed(&self, names: &crate::sim::names::Names, missed: Missed) -> String {
         let Some(operation) = self.operations.get(&missed.write) else { return String::new() };
         let client = names.client(operation.request.client);
+        if let Some(update) = operation.request.update() {
+            return log::whose_update(client, update);
+        }
         let value = self.ledger.get(missed.write).and_then(|write| write.value.as_ref());
         match (operation.kind(), value) {
             (RequestKind::Put, Some(value)) => log::whose(client, &log::quoted(value)),

@@ -12,7 +12,7 @@ use crate::dynamo::message::RequestBody;
 use crate::dynamo::value::Value;
 use crate::dynamo::version::{Record, Version};
 use crate::scene::{CardTone, Importance, LandmarkKind, VersionLetter};
-use crate::sim::ledger::{OpRecord, Resolution};
+use crate::sim::ledger::Resolution;
 use crate::sim::names::Names;
 use crate::sim::traffic::shopper_behind;
 use crate::text::log;
@@ -51,7 +51,7 @@ impl TraceIndex {
     /// Lists an acknowledged write even if no replica kept it, which happens if it loses to a later timestamp
     /// or is mistaken for a duplicate. Skips deletes that found nothing.
     pub(super) fn on_acknowledged(&mut self, context: &EventContext<'_>, op: OpId) {
-        let is_write = self.ledger.get(op).is_some_and(OpRecord::is_write);
+        let is_write = self.ledger.get(op).is_some_and(|it| it.is_write() && it.update().is_none());
         if is_write
             && !self.written.contains(&op)
             && let Some(operation) = self.operations.get(&op)
@@ -93,7 +93,8 @@ impl TraceIndex {
         before: Option<&Rc<Record>>,
         record: &Rc<Record>,
     ) {
-        for version in &record.siblings {
+        // A set or a counter has no history of versions.
+        for version in record.siblings.iter().filter(|_| record.crdt.is_none()) {
             for writer in version.writers() {
                 self.unkept.remove(&writer);
             }

@@ -7,6 +7,7 @@ pub(super) mod cards;
 mod graph;
 mod lanes;
 mod lineage;
+mod merging;
 pub(super) mod sheet;
 mod table;
 mod times;
@@ -28,6 +29,9 @@ const TIMES_ZOOM_MAX: f64 = 1.3;
 
 pub(super) fn draw(moment: Moment<'_>, around_ring: &Layout) -> (Layout, Drawing) {
     let (layout, room) = cards::place(moment, around_ring);
+    if let Some(drawing) = merging::draw(moment, &layout, room) {
+        return (layout, drawing);
+    }
     let lineage = Lineage::of(moment);
     let comparison = match moment.selection.hides_verdict {
         true => Comparison::withheld(),

@@ -61,6 +61,8 @@ pub(super) fn is_serial(scope: &mut Scope<'_>, get: &Get, place: &Place<'_>) -> 
 fn instead_of_paxos(policy: &Policy) -> &'static str {
     if policy.offers.paxos {
         "Paxos needs \"versioning\": \"last-write-wins\" and no stand-ins"
+    } else if policy.offers.sets {
+        "Riak's conditional headers can pass for two writers, so use \"add\", \"remove\" or \"increment\", or siblings and \"merge\""
     } else if policy.has_clocks() {
         "it keeps concurrent puts as siblings, so get them and use \"merge\""
     } else {

@@ -14,6 +14,7 @@ use crate::scenario::format::{Action, Cluster, Shop, Step};
 use crate::scenario::place::Place;
 use crate::scenario::read::Unread;
 use crate::sim::fill;
+use crate::sim::key_types::KeyTypes;
 use crate::sim::names::{Names, composed};
 use crate::sim::setup::Network;
 use crate::sim::setup::Setup;
@@ -64,6 +65,7 @@ pub struct Scope<'a> {
     pub(super) latest_at: SimDuration,
     /// Keys that hold rows of cells.
     pub(super) rows: BTreeSet<Rc<str>>,
+    pub(super) types: KeyTypes,
     pub(super) setup: &'a Setup,
     /// The initial ring, computed on first use.
     pub(super) ring: Option<(Ring, Names)>,
@@ -81,6 +83,8 @@ fn key_of(action: &Action) -> Option<Option<&str>> {
         Action::Put(put) | Action::Delete(put) => Some(put.key.as_deref()),
         Action::Get(get) => Some(get.key.as_deref()),
         Action::Merge(merge) => Some(merge.key.as_deref()),
+        Action::Add(it) | Action::Remove(it) => Some(it.key.as_deref()),
+        Action::Increment(it) => Some(it.key.as_deref()),
         Action::Seed(seed) => Some(seed.key.as_deref()),
         _ => None,
     }
@@ -161,6 +165,7 @@ impl<'a> Scope<'a> {
             down: BTreeSet::new(),
             latest_at: SimDuration::ZERO,
             rows: BTreeSet::new(),
+            types: KeyTypes::default(),
             setup,
             ring: None,
             has_sound_setup,
@@ -181,7 +186,9 @@ impl<'a> Scope<'a> {
         let (left, down, rows) = (self.left.clone(), self.down.clone(), self.rows.clone());
         let (asked_for, is_shop_open) = (self.asked_for.clone(), self.is_shop_open);
         let (latest_at, has_first_ring) = (self.latest_at, self.has_first_ring);
+        let types = self.types.clone();
         let done = self.elsewhere((head, false), within);
+        self.types = types;
         (self.names.nodes, self.names.data_centers) = (nodes, centers);
         (self.policy, self.network) = (policy, network);
         self.ops = ops;

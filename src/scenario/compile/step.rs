@@ -3,8 +3,9 @@
 use super::cluster;
 use super::network;
 use super::scope::Scope;
-use super::{expect, fault, manual, message, request, traffic};
+use super::{expect, fault, manual, message, request, traffic, update};
 use crate::checked::saturate;
+use crate::dynamo::crdt::Update;
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::policy::Policy;
 use crate::limits::RUN_US_MAX;
@@ -22,6 +23,7 @@ pub(super) fn step(scope: &mut Scope<'_>, step: &Step, place: &Place<'_>) -> Opt
     let when = when(scope, step, place);
     let name: &'static str = (&step.action).into();
     let task = task(scope, &step.action, &place.field(name))?;
+    update::check_type(scope, &task, &place.field(name));
     Some(PlannedStep { when, task })
 }
 
@@ -67,6 +69,9 @@ fn task(scope: &mut Scope<'_>, action: &Action, place: &Place<'_>) -> Option<Tas
         Action::Delete(put) => return Some(request::delete(scope, put, place)),
         Action::Get(get) => return Some(request::get(scope, get, place)),
         Action::Merge(merge) => return request::merge(scope, merge, place),
+        Action::Add(add) => return Some(update::item(scope, (add, Update::Add), place)),
+        Action::Remove(it) => return Some(update::item(scope, (it, Update::Remove), place)),
+        Action::Increment(by) => return Some(update::increment(scope, by, place)),
         Action::Seed(seed) => request::seed(scope, seed, place),
         Action::Fill(count) => request::fill(scope, *count, place)?,
         Action::Traffic(shop) => traffic::traffic(scope, shop, place),

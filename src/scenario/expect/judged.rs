@@ -8,6 +8,9 @@ use crate::dynamo::ids::{ClientId, OpId};
 use crate::scenario::format::{Amount, Session};
 use crate::sim::ledger::OpRecord;
 
+pub(super) const NO_REGISTER: &str = "this only applies to plain values; for a set or a counter, check \
+    stale_reads and lost_acknowledged_writes in a verdict";
+
 pub(super) fn session(
     run: Observed<'_>,
     client: Option<ClientId>,
@@ -15,6 +18,9 @@ pub(super) fn session(
     expected: &Session,
     comparison: &mut FieldComparison,
 ) {
+    if run.has_merging(key) {
+        return comparison.fail(NO_REGISTER);
+    }
     let Some(verdicts) = verdicts(run, key, comparison) else { return };
     let is_meant = |op: &OpRecord| client.is_none_or(|client| op.client == client);
     // Collects the operations that violated a guarantee.

@@ -102,6 +102,9 @@ impl<'a> Observed<'a> {
     /// Returns the nodes that store this write, in id order. Includes stand-ins and nodes that are down.
     pub fn holders(self, op: &OpRecord) -> Vec<NodeId> {
         let holds = |record: &Record| {
+            if op.update().is_some() {
+                return op.is_in(record);
+            }
             record.siblings.iter().any(|version| {
                 let written = op.written.as_ref();
                 version.standing().contains(&op.op)
@@ -170,6 +173,13 @@ impl<'a> Observed<'a> {
             return None;
         }
         judge::judge(self.ledger, world, self.at, key, initial)
+    }
+
+    /// Returns true if the key, or without one any key, is a set or a counter.
+    pub(super) fn has_merging(self, key: Option<&str>) -> bool {
+        let mut keys =
+            self.world().names().keys().filter(|(name, _)| key.is_none_or(|key| *key == ***name));
+        keys.any(|(_, key)| self.ledger.is_merging(key.id))
     }
 
     /// Returns true if shoppers use the key. The run doesn't keep their requests.

@@ -7,7 +7,7 @@ use crate::dynamo::ids::NodeId;
 use crate::dynamo::message::Outcome;
 use crate::scenario::duration::write_us;
 use crate::scenario::format::{Clock, KindWord, OutcomeWord};
-use crate::sim::client::OpKind;
+
 use crate::sim::ledger::OpRecord;
 
 impl OperationFilter {
@@ -28,11 +28,7 @@ impl OperationFilter {
 
 /// Describes an operation without its id, as in "Alice's put at 5ms".
 pub(super) fn described(run: Observed<'_>, op: &OpRecord) -> String {
-    let kind = match op.kind {
-        OpKind::Get => "get",
-        OpKind::Put => "put",
-        OpKind::Delete => "delete",
-    };
+    let kind = op.kind.name();
     let client = run.world().names().client(op.client);
     format!("{client}'s {kind} at {}", write_us(op.invoked_at.as_us()))
 }

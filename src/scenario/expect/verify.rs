@@ -175,6 +175,9 @@ fn verdict(run: Observed<'_>, key: &str, claim: &VerdictClaim, comparison: &mut 
     let Some(verdict) = verdict else {
         return comparison.fail(judged::why_no_verdict(run, key));
     };
+    if claim.linearizable.or(claim.regular).is_some() && run.has_merging(Some(key)) {
+        return comparison.fail(judged::NO_REGISTER);
+    }
     let counts = verdict.counts();
     let linearizable = verdict.linearizability.holds();
     comparison.of("linearizable", &linearizable, claim.linearizable.as_ref());

@@ -44,6 +44,8 @@ pub struct Lesson<S = Vec<LessonStep>, P = Puzzle> {
     pub puzzle: Option<P>,
     /// What to remember, shown on the last screen.
     pub point: Option<String>,
+    /// A table that takes the stage's place on the last screen. The first row and column are headings.
+    pub table: Option<Vec<Vec<String>>>,
 }
 
 /// A lesson step. It needs `say`, `ask` or `you`.

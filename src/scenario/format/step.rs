@@ -12,6 +12,7 @@ use super::manual::{
 use super::network::Conditions;
 use super::request::{Get, Merge, Put, Seed};
 use super::traffic::Shop;
+use super::update::{Increment, ItemUpdate};
 use crate::checked::ExpectOrDefault;
 use crate::limits::KEYS_MAX;
 use crate::scenario::kinds::{self, FromJson};
@@ -140,6 +141,12 @@ pub enum Action {
     Fill(#[schemars(range(min = 1, max = KEYS_MAX))] u32),
     /// Opens the shop, which starts a steady stream of visits, or closes it (`false`).
     Traffic(Shop),
+    /// Adds an item to a set that merges itself (Riak).
+    Add(Box<ItemUpdate>),
+    /// Removes the adds of an item that the client's last reply had seen (Riak).
+    Remove(Box<ItemUpdate>),
+    /// Adds an amount to a counter (Riak, Cassandra and DynamoDB).
+    Increment(Box<Increment>),
 }
 
 /// When to stop running.

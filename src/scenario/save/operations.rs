@@ -31,6 +31,8 @@ impl Operations {
         let name = self.meant.contains(&op).then(|| name_of(op));
         match action {
             Action::Put(put) | Action::Delete(put) => put.id = name,
+            Action::Add(update) | Action::Remove(update) => update.id = name,
+            Action::Increment(increment) => increment.id = name,
             Action::Get(get) => get.id = name,
             Action::Merge(merge) => merge.id = name,
             _ => {}

@@ -217,6 +217,7 @@ impl Writer<'_> {
                 if *value == Value::Tombstone { Action::Delete(put) } else { Action::Put(put) }
             }
             ClientOp::PutIf { .. } | ClientOp::SerialGet { .. } => self.with_intent(invocation),
+            ClientOp::Update(update) => super::update::action(update, [client, key, via], *needed),
             ClientOp::Merge(rule) => {
                 let (rule, value) = match rule {
                     MergeRule::Union => (MergeWord::Union, None),

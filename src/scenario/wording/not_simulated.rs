@@ -8,7 +8,8 @@ const CONDITIONS: &str = "a put's only conditions are \"if\": {\"absent\": true}
 const TRANSACTIONS: &str = "no transaction spans several keys; for one key, give the put an \"if\"";
 const SERIAL: &str = "no level selects Paxos; write \"serial\": true in a get, or \"if\" in a put, \
     which need a majority of all replicas";
-const COUNTERS: &str = "there are no counters or other CRDTs; leave out the steps that use them";
+const COUNTERS: &str = "a key's first step decides its type: \"increment\" with \"by\" makes a \
+    counter, and \"add\" with \"item\" a set; there are no other CRDTs";
 const UPDATES: &str =
     "a put replaces the whole value, except that Cassandra keeps the cells that it doesn't name";
 

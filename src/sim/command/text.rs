@@ -119,6 +119,7 @@ impl Display for ClientOp {
                 formatter.write_str("get serial")?;
                 cells.iter().try_for_each(|only| write!(formatter, " cells={only:?}"))
             }
+            Self::Update(update) => update.fmt(formatter),
             Self::Merge(MergeRule::Union) => formatter.write_str("merge union"),
             Self::Merge(MergeRule::Keep(value)) => write!(formatter, "merge keep {value}"),
         }

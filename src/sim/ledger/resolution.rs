@@ -1,5 +1,6 @@
 //! How a store decides between two writes to one key.
 
+use crate::dynamo::crdt::counter::CounterRule;
 use crate::dynamo::policy::{Policy, Versioning};
 use crate::dynamo::version::{Record, Version};
 
@@ -26,8 +27,14 @@ impl Resolution {
 
     /// Reads the rule off the copy that a coordinator created, because the policy can change during a run.
     pub(super) fn of_write(copy: &Record, version: &Version) -> Self {
+        let counter = copy.crdt.as_ref().and_then(|state| state.counter());
         match version {
             _ if copy.taken.is_some() => Self::Leader,
+            // Nothing conflicts in a set or a counter, but each system keeps its own terms.
+            _ if counter.is_some_and(|it| it.rule() == CounterRule::HigherVersion) => {
+                Self::Timestamp
+            }
+            _ if copy.crdt.is_some() => Self::Siblings,
             Version { dot: Some(_), .. } => Self::Siblings,
             Version { row: Some(_), .. } => Self::Timestamp,
             _ => Self::Arrival,

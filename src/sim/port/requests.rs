@@ -76,7 +76,14 @@ impl Port {
                 misfits.extend(ttl.take_if(|_| !has_cells).map(|_| Misfit::Ttl));
             }
             ClientOp::SerialGet { .. } => return Ok(()),
-            ClientOp::Merge(_) => {}
+            ClientOp::Update(update) if !policy.offers_type(update.data_type()) => {
+                return Err(if update.item().is_some() {
+                    Misfit::NoSets
+                } else {
+                    Misfit::NoCounters
+                });
+            }
+            ClientOp::Merge(_) | ClientOp::Update(_) => {}
         }
         // A client of a single leader knows where writes go.
         let leader = world.newest_leader().filter(|_| self.policy.topology != policy.topology);

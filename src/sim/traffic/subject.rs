@@ -48,6 +48,7 @@ impl Subject {
     fn of_note(note: &Note) -> Self {
         match *note {
             Note::Coordinates { ref request, .. } => Self::Request(request.op),
+            Note::Applied(ref applied) => Self::Request(applied.op),
             Note::Forwards { op, .. }
             | Note::Relays { op, .. }
             | Note::Unheard { op, .. }
@@ -62,6 +63,7 @@ impl Subject {
             | Note::QuorumMet { op, .. }
             | Note::QuorumFailed { op, .. }
             | Note::NoTerm { op }
+            | Note::NoItem { op }
             | Note::Decides(op, _)
             | Note::Repairs { op, .. }
             | Note::Mended { op, .. }

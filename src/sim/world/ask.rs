@@ -4,6 +4,7 @@
 
 use super::{Event, World};
 use crate::checked::narrow;
+use crate::dynamo::clock::VectorClock;
 use crate::dynamo::ids::{ClientId, Endpoint, Key, NodeId, OpId};
 use crate::dynamo::intent::Intent;
 use crate::dynamo::message::{ClientRequest, Envelope, Message, ReadsFirst, RequestBody};
@@ -51,11 +52,7 @@ impl World {
         trace: &mut Trace,
     ) {
         let now = self.now;
-        let kind = match &ask {
-            RequestBody::Get { .. } => OpKind::Get,
-            RequestBody::Put { value, .. } if value.is_tombstone() => OpKind::Delete,
-            RequestBody::Put { .. } => OpKind::Put,
-        };
+        let kind = OpKind::of(&ask, intent.as_ref().and_then(|intent| intent.update()));
         let retries = self.cluster.policy.client_retry == ClientRetry::Silent;
         if let (RequestBody::Put { timestamp_us, .. }, true, None) = (&mut ask, retries, via) {
             // Otherwise two coordinators could give the same write different timestamps.
@@ -302,6 +299,14 @@ fn ask(operation: &ClientOp, client: &Client, key: Key, now: SimTime) -> Request
             let (value, ttl) = (value.clone(), *ttl);
             RequestBody::Put { value, context, timestamp_us, ttl, reads_first }
         }
+        ClientOp::Update(update) => RequestBody::Put {
+            value: update.label(),
+            // A counter has no context.
+            context: update.item().map_or_else(VectorClock::new, |_| client.whole_context(key.id)),
+            timestamp_us: None,
+            ttl: None,
+            reads_first: ReadsFirst::No,
+        },
         ClientOp::SerialGet { cells } => RequestBody::Get { contact: None, cells: cells.clone() },
         ClientOp::PutIf { value, ttl, .. } => RequestBody::Put {
             value: value.clone(),

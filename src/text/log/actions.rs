@@ -79,6 +79,9 @@ fn request(names: &Names, invocation: &Invocation) -> String {
         ClientOp::PutIf { .. } => "conditional put",
         ClientOp::SerialGet { .. } => "serial get",
         ClientOp::Merge(_) => "merge",
+        ClientOp::Update(update) => {
+            return super::whose_update(names.client(invocation.client), update);
+        }
     };
     format!("{}'s {verb}", names.client(invocation.client))
 }

@@ -97,7 +97,7 @@ pub fn gave_up(ask: RequestSubject<'_>, node: &str, after: SimDuration) -> Strin
     let start = format!("Timed out: no answer from {node} in {}", length(after));
     match ask.kind {
         RequestKind::Get => format!("{start}. {} failed.", ask.of()),
-        RequestKind::Put | RequestKind::Delete => {
+        RequestKind::Put | RequestKind::Delete | RequestKind::Internal(_) => {
             format!("{start}. {} may or may not be saved.", ask.of())
         }
     }

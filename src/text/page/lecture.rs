@@ -24,6 +24,8 @@ pub(crate) const REGIONS: SceneWords =
 pub(crate) const ONE_SEAT: SceneWords =
     ("Two people, one seat", &["Both book seat 11", "Seat 12, only if free"]);
 
+pub(crate) const MERGING: SceneWords = ("The cart merges itself", &["Split, both edit", "Heal"]);
+
 /// The headline at the end of each cue. `None` keeps the run's own, which already makes the point.
 pub(crate) type Points = &'static [Option<&'static str>];
 
@@ -38,6 +40,9 @@ pub(crate) const ONE_SEAT_POINTS: Points = &[
     Some("Both heard “Saved”, but only Bob has the seat. A quorum doesn't check what it replaces."),
     Some("Only Bob got the seat, and Alice knows it. That cost him four round trips."),
 ];
+
+pub(crate) const MERGING_POINTS: Points =
+    &[Some("Both sides saved an edit. Alice removed the eggs, and Bob added jam.")];
 
 pub const SCENES: &str = "Scenes";
 pub const MENU_TITLE: &str = "A lecture, scene by scene";

@@ -38,6 +38,8 @@ const NUDGE_ACT: &str = "Try it yourself first. Or press again to see how.";
 pub const SAID: &str = "your guess";
 pub const WAS: &str = "what happened";
 pub const GUESSED: &str = "you guessed it";
+#[cfg(target_arch = "wasm32")]
+pub(crate) const TABLE: &str = "Summary";
 pub const TIMELINE: &str = "Timeline";
 pub const WATCH: &str = "Watch…";
 pub const WHY: &str = "Why?";
@@ -118,8 +120,8 @@ pub fn outcome(outcome: Option<Outcome>, kind: OpKind, client: &str) -> String {
     match (outcome, kind) {
         (None, _) => "Still waiting".to_owned(),
         (Some(Outcome::Ok), OpKind::Get) => "An answer".to_owned(),
-        (Some(Outcome::Ok), OpKind::Put) => "Saved".to_owned(),
         (Some(Outcome::Ok), OpKind::Delete) => "Deleted".to_owned(),
+        (Some(Outcome::Ok), _) => "Saved".to_owned(),
         (Some(Outcome::Unavailable), _) => "Try again later".to_owned(),
         (Some(Outcome::Refused), _) => "Not saved: condition failed".to_owned(),
         (Some(Outcome::NotLeader), _) => "Ask the leader".to_owned(),
@@ -286,6 +288,7 @@ fn move_name(step: &str) -> String {
         "heal" => "heal the network".to_owned(),
         "network" => "change the network".to_owned(),
         "join" => "add a node".to_owned(),
+        "add" | "remove" => format!("{step} an item"),
         "skew" => "set a clock".to_owned(),
         "follow" => "rebuild a node".to_owned(),
         "link" => "change a link".to_owned(),
@@ -305,8 +308,9 @@ pub fn allowed<'a>(moves: impl Iterator<Item = &'a str>) -> String {
     let mut moves: Vec<String> = moves.map(move_name).collect();
     // Neighbors share their object, as in "kill or restart a node".
     moves.dedup_by(|next, before| {
-        let object =
-            [" a node", " a message", " the network"].into_iter().find(|it| next.ends_with(it));
+        let object = [" a node", " an item", " a message", " the network"]
+            .into_iter()
+            .find(|it| next.ends_with(it));
         let Some(verbs) = object.and_then(|object| before.strip_suffix(object)) else {
             return false;
         };

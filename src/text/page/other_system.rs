@@ -146,6 +146,8 @@ pub(crate) fn reason(preset: &str, misfit: Misfit) -> String {
         (Misfit::Contact, _) => {
             "can't answer from just those nodes, so it picks the replicas itself"
         }
+        (Misfit::NoSets, _) => "has no self-merging carts here. Skipped",
+        (Misfit::NoCounters, _) => "has no counters here. Skipped",
         (Misfit::NoMessage, _) => "has no such message on its way then. Skipped",
         (Misfit::NoRequest, _) => "never got that request. Skipped",
         (Misfit::NoHint, _) => "keeps nothing on that node to hand off. Skipped",

@@ -24,7 +24,7 @@ impl Request<'_> {
     const fn noun(self) -> &'static str {
         match self.kind {
             OpKind::Get => "read",
-            OpKind::Put => "write",
+            OpKind::Put | OpKind::Add | OpKind::Remove | OpKind::Increment => "write",
             OpKind::Delete => "delete",
         }
     }

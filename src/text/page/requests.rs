@@ -2,6 +2,7 @@
 
 use super::{conditions, milliseconds, ordinal, time};
 use crate::dynamo::message::{MessageKind, Part};
+use crate::scene::UpdateKind;
 use crate::scene::conditions::{Undecided, Vote};
 use crate::scene::{
     Activity, AfterWait, AskedPart, CoordinationPanel, Counted, FlightLabel, FlightStatus, Hop,
@@ -18,6 +19,9 @@ pub fn request_kind(kind: RequestKind) -> &'static str {
         RequestKind::Get => "Get",
         RequestKind::Put => "Put",
         RequestKind::Delete => "Delete",
+        RequestKind::Internal(UpdateKind::Add) => "Add",
+        RequestKind::Internal(UpdateKind::Remove) => "Remove",
+        RequestKind::Internal(UpdateKind::Increment) => "Increment",
     }
 }
 
@@ -27,6 +31,7 @@ pub fn activity(activity: Activity) -> Cow<'static, str> {
         Activity::Stale => Cow::Borrowed("Get: stale"),
         Activity::Waiting(RequestKind::Get) => Cow::Borrowed("getting…"),
         Activity::Waiting(RequestKind::Put) => Cow::Borrowed("putting…"),
+        Activity::Waiting(RequestKind::Internal(_)) => Cow::Borrowed("saving…"),
         Activity::Waiting(RequestKind::Delete) => Cow::Borrowed("deleting…"),
         Activity::Ended(kind, how) => {
             Cow::Owned(format!("{}: {}", request_kind(kind), outcome(how)))
@@ -56,6 +61,9 @@ pub fn outcome_meaning(
     match (outcome, ending) {
         (_, RequestEnding::NoConnection) => "Couldn't connect, so nothing was sent or changed.",
         (RequestOutcome::Unavailable, _) => "Refused before anything was sent: nothing changed.",
+        (RequestOutcome::Refused, _) if matches!(kind, RequestKind::Internal(_)) => {
+            "The remove had no context, and the coordinator didn't have the item."
+        }
         (RequestOutcome::Refused, _) => "The key didn't hold what the client expected.",
         (RequestOutcome::NotLeader, _) => "This node isn't the key's leader.",
         (_, RequestEnding::NoLeader) => "No leader was elected in time, so nothing changed.",
@@ -130,7 +138,7 @@ pub fn waits(waits: &[Wait]) -> String {
 pub fn quorum_letter(kind: RequestKind) -> &'static str {
     match kind {
         RequestKind::Get => "R",
-        RequestKind::Put | RequestKind::Delete => "W",
+        RequestKind::Put | RequestKind::Delete | RequestKind::Internal(_) => "W",
     }
 }
 
@@ -184,6 +192,10 @@ pub fn answer(answer: ReplicaAnswer) -> Cow<'static, str> {
 
 pub fn flight(label: &FlightLabel) -> Cow<'static, str> {
     match label {
+        FlightLabel::Client(kind @ RequestKind::Internal(_)) => Cow::Borrowed(log::verb(*kind)),
+        FlightLabel::Forward(kind @ RequestKind::Internal(_)) => {
+            Cow::Owned(format!("forward {}", log::verb(*kind)))
+        }
         FlightLabel::Client(RequestKind::Get) => Cow::Borrowed("get"),
         FlightLabel::Client(RequestKind::Put) => Cow::Borrowed("put"),
         FlightLabel::Client(RequestKind::Delete) => Cow::Borrowed("delete"),

@@ -96,7 +96,7 @@ fn handles(client: &str, gauge: &Gauge) -> Texts {
     let done = match (phase, kind) {
         (Some(phase), _) => super::conditions::done(phase),
         (_, RequestKind::Get) => "read",
-        (_, RequestKind::Put | RequestKind::Delete) => "saved",
+        (_, RequestKind::Put | RequestKind::Delete | RequestKind::Internal(_)) => "saved",
     };
     match outcome {
         RequestOutcome::Unknown => {
@@ -177,7 +177,9 @@ pub fn client_result(result: &ClientResult, what: &str) -> Texts {
     let with = |said: &str, short: &str| texts([format!("{said} via {what}"), short.to_owned()]);
     match result {
         ClientResult::Idle => texts(["idle"]),
-        ClientResult::Waiting(RequestKind::Put) => with("saving", "saving…"),
+        ClientResult::Waiting(RequestKind::Put | RequestKind::Internal(_)) => {
+            with("saving", "saving…")
+        }
         ClientResult::Waiting(RequestKind::Get) => with("reading", "reading…"),
         ClientResult::Waiting(RequestKind::Delete) => with("deleting", "deleting…"),
         ClientResult::Stale => {
@@ -203,9 +205,11 @@ pub(crate) fn result_with_value(result: &str, value: &str) -> String {
 fn ended(kind: RequestKind, outcome: RequestOutcome, what: &str) -> Texts {
     let with = |said: &str| texts([format!("{said}: {what}"), said.to_owned()]);
     match (kind, outcome) {
-        (RequestKind::Put, RequestOutcome::Ok) => texts(["saved"]),
-        (RequestKind::Put, RequestOutcome::Unknown) => with("maybe saved"),
-        (RequestKind::Put, _) => with("not saved"),
+        (RequestKind::Put | RequestKind::Internal(_), RequestOutcome::Ok) => texts(["saved"]),
+        (RequestKind::Put | RequestKind::Internal(_), RequestOutcome::Unknown) => {
+            with("maybe saved")
+        }
+        (RequestKind::Put | RequestKind::Internal(_), _) => with("not saved"),
         (RequestKind::Delete, RequestOutcome::Ok) => with("deleted"),
         (RequestKind::Delete, RequestOutcome::Unknown) => with("maybe deleted"),
         (RequestKind::Delete, _) => with("not deleted"),
@@ -233,7 +237,7 @@ pub(crate) fn too_many_siblings() -> Texts {
 pub fn too_few(kind: RequestKind, filled: u8, needed: u8) -> Texts {
     let who = match kind {
         RequestKind::Get => "answered",
-        RequestKind::Put | RequestKind::Delete => "confirmed",
+        RequestKind::Put | RequestKind::Delete | RequestKind::Internal(_) => "confirmed",
     };
     // Enough nodes answered, but they weren't primaries, or the leader couldn't confirm its term.
     if filled >= needed {

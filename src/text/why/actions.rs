@@ -51,6 +51,7 @@ impl Wording<'_> {
                 let parts = [(*digests_differed, again), (!repaired.is_empty(), &repair)];
                 Vec::from_iter(parts.iter().filter(|it| it.0).map(|it| it.1)).join(" ")
             }
+            Finding::Merging(fact) => self.merging(who, fact),
             Finding::Leftover => format!(
                 "The key's range came back to {who}. No cleanup had removed the old copy there."
             ),

@@ -13,6 +13,9 @@ use std::rc::Rc;
 impl Wording<'_> {
     /// Says what a write did, without a full stop.
     pub(super) fn did(self, write: &OpRecord) -> String {
+        if let Some(did) = self.updated(write) {
+            return did;
+        }
         let client = self.client(write.op);
         let ttl = write.ttl.map(|ttl| format!(" with a TTL of {}", log::length(ttl)));
         match write.value.as_ref().and_then(|value| value.living()) {

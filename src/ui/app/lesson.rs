@@ -32,13 +32,13 @@ impl App {
                 </div>
                 <LessonNav card={lesson.card.clone()}>{ self.speaker_tool(&lesson.card) }</LessonNav>
                 <main class="lesson-stage" aria-label={labels::STAGE}>
-                    <div class="lesson-strip">
+                    <div class="lesson-strip" hidden={self.model.lesson_table().is_some()}>
                         <p key="quorum" class="lesson-quorum" data-testid="lesson-quorum">{ with_mode(counts, self.model.lesson_mode()) }</p>
                         { for scene.stage.partition_tag.as_ref().filter(|_| may_heal).map(|_| self.heal_all()) }
                         <HoldAllBar key="hand" flights={scene.stage.flights.clone()} holds_all={scene.network.is_yours} />
                         { for self.presents.then(|| self.presenter_buttons()) }
                     </div>
-                    { self.page_view(scene, Some(lesson)) }
+                    { self.model.lesson_table().map_or_else(|| self.page_view(scene, Some(lesson)), |rows| table(&rows)) }
                     <Notices notices={self.model.notices().to_vec()} />
                 </main>
                 <section class="lesson-time" aria-label={labels::TIME}>
@@ -119,6 +119,26 @@ impl App {
             LessonPanel::Network => self.network(scene),
             LessonPanel::Key | LessonPanel::Versions | LessonPanel::Diagram => Html::default(),
         }
+    }
+}
+
+/// Renders a lesson's closing table. The first row and the first column are headings.
+fn table(rows: &[Vec<String>]) -> Html {
+    let Some((headings, rows)) = rows.split_first() else { return Html::default() };
+    let row = |cells: &Vec<String>| {
+        let cell = |(at, text): (usize, &String)| match at {
+            0 => html! { <th scope="row">{ text.clone() }</th> },
+            _ => html! { <td>{ text.clone() }</td> },
+        };
+        html! { <tr>{ for cells.iter().enumerate().map(cell) }</tr> }
+    };
+    html! {
+        <div class="lesson-table" role="region" tabindex="0" aria-label={words::TABLE} data-testid="lesson-table">
+            <table>
+                <thead><tr>{ for headings.iter().map(|text| html! { <th scope="col">{ text.clone() }</th> }) }</tr></thead>
+                <tbody>{ for rows.iter().map(row) }</tbody>
+            </table>
+        </div>
     }
 }
 

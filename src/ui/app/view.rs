@@ -33,7 +33,7 @@ impl App {
             self.workbench()
         };
         html! {
-            <ContextProvider<AppLink> context={self.callbacks.link.offering(self.model.offer())}>
+            <ContextProvider<AppLink> context={self.callbacks.link.offering(self.model.offer(), self.model.data_types())}>
                 <div class="pages">{ page }</div>
                 <LiveRegion text={self.announcement.clone()} />
                 { self.help() }

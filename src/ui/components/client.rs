@@ -3,7 +3,7 @@
 use super::clock::clock;
 use super::clock_offset::ClockOffset;
 use super::data::variant;
-use crate::app::{ClientMsg, Draft, MoveWord, Msg};
+use crate::app::{ClientMsg, DataType, Draft, MoveWord, Msg};
 use crate::scene::{Activity, ClientPanel, End, NodeName, Replaces, RequestOutcome};
 use crate::text::page::{self, labels};
 use crate::ui::link::{AppLink, use_link};
@@ -14,6 +14,7 @@ mod ask;
 mod cart;
 mod condition;
 mod controls;
+mod merging;
 mod siblings;
 mod target;
 
@@ -37,10 +38,19 @@ pub(crate) fn ClientCard(props: &ClientCardProps) -> Html {
     let (panel, draft) = (&props.panel, &props.draft);
     let heading = format!("client-{}", panel.id);
     let has_buttons = !props.is_on_stage;
-    let sends =
-        [MoveWord::Put, MoveWord::Get, MoveWord::Delete].iter().any(|word| link.offers(*word));
-    let may_put = link.offers(MoveWord::Put);
     let is_conditional = condition::is_on(panel, draft, &link);
+    let data_type = draft.data_type(&panel.form);
+    let is_plain = data_type == DataType::Plain;
+    let sends = !is_plain
+        || [MoveWord::Put, MoveWord::Get, MoveWord::Delete].iter().any(|word| link.offers(*word));
+    let may_put = is_plain && link.offers(MoveWord::Put);
+    let buttons = || {
+        if is_plain {
+            actions(panel.id, is_conditional)
+        } else {
+            merging::requests(panel.id, draft, data_type, &link)
+        }
+    };
     html! {
         <section class="card client-card" hidden={!props.is_shown} aria-labelledby={heading.clone()} data-testid={heading.clone()}>
             { head(panel, heading) }
@@ -49,10 +59,12 @@ pub(crate) fn ClientCard(props: &ClientCardProps) -> Html {
                 { target::key_field(panel.id, &draft.key, &link) }
                 <CoordinatorChoice client={panel.id} chosen={draft.coordinator}
                     coordinators={props.coordinators.clone()} />
+                { for merging::type_choice(panel, draft, &link) }
             </div>
+            { for (!is_plain).then(|| merging::last_reply(panel, &link)) }
             { for may_put.then(|| cart::cart(panel.id, &draft.items, has_buttons, &link)) }
-            <div class="row">{ for (has_buttons && sends).then(|| actions(panel.id, is_conditional)) }</div>
-            <div class="client-condition">{ for condition::controls(panel, is_conditional, has_buttons, &link) }</div>
+            <div class="row">{ for (has_buttons && sends).then(buttons) }</div>
+            <div class="client-condition">{ for condition::controls(panel, is_conditional, has_buttons, &link).filter(|_| is_plain) }</div>
             { for (may_put && link.offer.has_context).then(|| context(panel, &link)) }
             <div class="client-clock">{ for clock_offset(panel).filter(|_| link.offers(MoveWord::Skew)) }</div>
             <div class="client-siblings">

@@ -3,7 +3,7 @@
 use super::clock_offset::ClockOffset;
 use super::disk_restore::DiskRestore;
 use super::icons::{Icon, icon};
-use crate::app::{ClientMsg, ClusterMsg, InternalClusterMsg, MoveWord, Msg};
+use crate::app::{ClientMsg, ClusterMsg, DataType, InternalClusterMsg, MoveWord, Msg};
 use crate::scene::{End, LeaderRole, MemberStatus, NodeState};
 use crate::text::page::{self, labels, lesson};
 use crate::ui::link::AppLink;
@@ -52,8 +52,10 @@ pub(crate) fn node_actions(target: &Target<'_>, is_partitioned: bool, link: &App
     let actions: Vec<NodeAction> = actions.filter(|action| link.offers(action.word)).collect();
     let has_clock = link.offers(MoveWord::Skew);
     let can_restore = is_down && link.offers(MoveWord::Restore);
-    let can_ask =
-        !target.clients.is_empty() && (link.offers(MoveWord::Put) || link.offers(MoveWord::Get));
+    let can_ask = !target.clients.is_empty()
+        && [MoveWord::Put, MoveWord::Get, MoveWord::Add, MoveWord::Increment]
+            .into_iter()
+            .any(|word| link.offers(word));
     let can_compare = target.state == NodeState::Up
         && !target.peers.is_empty()
         && link.offers(MoveWord::AntiEntropy);
@@ -238,10 +240,15 @@ fn asked_by(target: &Target<'_>, link: &AppLink) -> Html {
         }
     };
     let row = |(client, name): &(u16, Rc<str>)| {
+        let (word, title) = match link.data_types.get(usize::from(*client)) {
+            Some(DataType::Set) => (MoveWord::Add, page::merging::ADD),
+            Some(DataType::Counter) => (MoveWord::Increment, page::merging::PLUS_ONE),
+            _ => (MoveWord::Put, labels::PUT),
+        };
         html! {
             <div key={*client} class="asker">
                 <span class="asker-name" translate="no" title={name.clone()}>{ name.clone() }</span>
-                { for link.offers(MoveWord::Put).then(|| ask(*client, name, labels::PUT, "put", ClientMsg::PutOrAsk)) }
+                { for link.offers(word).then(|| ask(*client, name, title, "put", ClientMsg::PutOrAsk)) }
                 { for link.offers(MoveWord::Get).then(|| ask(*client, name, labels::GET, "get", ClientMsg::Get)) }
             </div>
         }

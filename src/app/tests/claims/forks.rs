@@ -60,6 +60,24 @@ impl Fork {
         })
     }
 
+    /// Heals the network, runs anti-entropy, and returns what the key's first replica then holds.
+    pub fn repaired(mut self, key: &str) -> Option<Value> {
+        let (key, cluster) = (self.0.names().key_or_unused(key), self.0.cluster());
+        let first = cluster.view.ring.primaries(key, cluster.policy.quorum.n)[0];
+        let peers = self.running().filter(|peer| *peer != first);
+        let repairs: Vec<_> = peers.map(|peer| Command::AntiEntropy(first, peer)).collect();
+        for (command, seconds) in
+            [(Command::Heal, 15)].into_iter().chain(repairs.into_iter().map(|it| (it, 1)))
+        {
+            self.apply(&command);
+            let until = self.0.now() + SimDuration::from_s(seconds);
+            while self.0.next_event_at().is_some_and(|at| at < until) {
+                self.0.step(&mut Trace::new());
+            }
+        }
+        Some(self.0.copy_in_use(self.0.node(first)?, key.id)?.siblings.first()?.value.clone())
+    }
+
     fn running(&self) -> impl Iterator<Item = NodeId> {
         self.0.hosts().iter().filter(|host| host.health == Health::Up).map(|host| host.node.id())
     }

@@ -128,7 +128,7 @@ impl<'a> Band<'a> {
         let quorum = request.counts_by(&world.cluster().policy);
         let level = match record.kind {
             OpKind::Get => Required::of_read(request.needed, quorum).answers,
-            OpKind::Put | OpKind::Delete => Required::of_write(request.needed, quorum).answers,
+            _ => Required::of_write(request.needed, quorum).answers,
         };
         let met = attempts.iter().position(|attempt| attempt.progress == Progress::Met);
         attempts.truncate(met.map_or(attempts.len(), |at| at + 1));

@@ -128,7 +128,9 @@ fn write_alone(moment: Moment<'_>, write: &Band<'_>) -> (Hue, Vec<String>) {
 fn shows(copy: Option<&Record>, write: &OpRecord) -> bool {
     let is_gone = write.kind == OpKind::Delete && copy.is_none_or(Record::is_deleted);
     let mut siblings = copy.into_iter().flat_map(|record| &record.siblings);
-    is_gone || siblings.any(|version| version.standing().contains(&write.op))
+    is_gone
+        || copy.is_some_and(|copy| write.is_in(copy))
+        || siblings.any(|version| version.standing().contains(&write.op))
 }
 
 /// A write, and a read that hasn't failed and didn't end before the write began.
@@ -228,11 +230,15 @@ impl Pair<'_> {
     /// Returns the client of the last read that returned the write before this read began.
     fn earlier_witness(&self, moment: Moment<'_>) -> Option<&str> {
         let (write, read) = (self.write.record, self.read.record);
+        let has_it = |copy: &Record| match copy.crdt {
+            Some(_) => write.is_in(copy),
+            None => copy.siblings.iter().any(|version| version.standing().contains(&write.op)),
+        };
         let saw_it = |it: &&OpRecord| {
             (it.kind, it.key, it.outcome) == (OpKind::Get, read.key, Some(Outcome::Ok))
                 && it.completed_event.is_some_and(|end| end < read.invoked_event)
                 // Finding nothing doesn't prove that a read saw a delete.
-                && it.record.iter().flat_map(|copy| &copy.siblings).any(|version| version.standing().contains(&write.op))
+                && it.record.iter().any(|copy| has_it(copy))
         };
         Some(self.names.client(moment.index.ledger.iter().rfind(saw_it)?.client))
     }

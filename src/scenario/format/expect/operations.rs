@@ -15,6 +15,12 @@ pub enum KindWord {
     Put,
     /// A delete, which writes a tombstone.
     Delete,
+    /// An add to a set.
+    Add,
+    /// A remove from a set.
+    Remove,
+    /// A change to a counter.
+    Increment,
 }
 
 impl From<OpKind> for KindWord {
@@ -23,6 +29,9 @@ impl From<OpKind> for KindWord {
             OpKind::Get => Self::Get,
             OpKind::Put => Self::Put,
             OpKind::Delete => Self::Delete,
+            OpKind::Add => Self::Add,
+            OpKind::Remove => Self::Remove,
+            OpKind::Increment => Self::Increment,
         }
     }
 }

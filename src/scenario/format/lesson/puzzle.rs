@@ -100,6 +100,9 @@ pub enum MoveWord {
     Follow,
     AntiEntropy,
     Compact,
+    Add,
+    Remove,
+    Increment,
 }
 
 fn lists(generator: &mut SchemaGenerator) -> Schema {

@@ -23,6 +23,9 @@ pub(super) struct AskButtonProps {
     pub title: &'static str,
     pub tip: &'static str,
     pub class: &'static str,
+    /// The move that a lesson has to offer, if the message doesn't tell.
+    #[prop_or_default]
+    pub word: Option<MoveWord>,
 }
 
 /// A drag's start and current position.
@@ -38,7 +41,7 @@ pub(super) fn AskButton(props: &AskButtonProps) -> Html {
     let is_offered = link.offers(match props.msg {
         ClientMsg::Get | ClientMsg::Internal(InternalClientMsg::SerialGet) => MoveWord::Get,
         ClientMsg::Delete => MoveWord::Delete,
-        _ => MoveWord::Put,
+        _ => props.word.unwrap_or(MoveWord::Put),
     });
     let drag = use_state_eq(Drag::default);
     let was_dragged = use_mut_ref(|| false);

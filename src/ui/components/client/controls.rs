@@ -1,7 +1,7 @@
 //! A client's cart and buttons, at fixed positions over its card on the stage.
 
-use super::{cart, condition, handle, put_and_get, siblings};
-use crate::app::{ClientMsg, Draft, Msg};
+use super::{cart, condition, handle, merging, put_and_get, siblings};
+use crate::app::{ClientMsg, DataType, Draft, Msg};
 use crate::scene::{Activity, ClientPanel};
 use crate::text::page::{self, labels, workbench};
 use crate::ui::components::icons::{Icon, icon};
@@ -30,7 +30,10 @@ pub(crate) struct ClientControlsProps {
 #[component]
 pub(crate) fn ClientControls(props: &ClientControlsProps) -> Html {
     let link = use_link();
-    let (panel, items) = (&props.panel, &props.draft.items);
+    let (panel, data_type) = (&props.panel, props.draft.data_type(&props.panel.form));
+    let is_plain = data_type == DataType::Plain;
+    let items = if is_plain { &props.draft.items } else { &panel.form.items };
+    let chip = if is_plain { cart::chip } else { merging::chip };
     let client = panel.id;
     let left_out = items.len() - fitting(items);
     let show = props.on_show.reform(move |_| Shown::Client(client));
@@ -41,16 +44,20 @@ pub(crate) fn ClientControls(props: &ClientControlsProps) -> Html {
             aria-description={page::activity(panel.activity).to_string()} data-testid={handle("controls", client)}>
             <div class="controls-cart" role="group" aria-label={labels::CART}>
                 <button class="chip" hidden={left_out == 0} aria-label={workbench::more_items(left_out)} onclick={&show}>{ page::carts::REST }</button>
-                { for items[left_out..].iter().map(|item| cart::chip(client, item, &link)) }
+                { for items[left_out..].iter().map(|item| chip(client, item, &link)).chain(merging::last_seen(panel).filter(|_| !is_plain)) }
             </div>
             // Close the node's panel to make room for the request's card.
             <div class="controls-ask" onclick={props.on_menu.as_ref().map(|on_menu| on_menu.reform(|_| None))}>
-                { cart::item_field(client, &link) }
-                { put_and_get(client, condition::is_on(panel, &props.draft, &link)) }
+                if is_plain {
+                    { cart::item_field(client, &link) }
+                    { put_and_get(client, condition::is_on(panel, &props.draft, &link)) }
+                } else {
+                    { merging::requests(client, &props.draft, data_type, &link) }
+                }
             </div>
             <div class="controls-merge">{ for can_merge.then(|| siblings::merge(client, workbench::MERGE, &link)).or_else(|| condition::try_again(panel, &link)) }</div>
             <div class="controls-more">
-                <button class="icon-button controls-delete" aria-label={labels::DELETE} title={labels::DELETE_TIP}
+                <button class="icon-button controls-delete" hidden={!is_plain} aria-label={labels::DELETE} title={labels::DELETE_TIP}
                     data-testid={handle("delete", client)} onclick={link.sends(Msg::Client(client, ClientMsg::Delete))}>{ icon(Icon::Delete) }</button>
                 <button id={handle("open-client", client)} class="icon-button" aria-label={more.clone()} title={more}
                     data-testid={handle("open-client", client)} onclick={show}>{ icon(Icon::More) }</button>

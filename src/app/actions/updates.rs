@@ -1,0 +1,132 @@
+//! A client's sets and counters: choosing a key's type, and sending adds, removes and increments.
+
+use crate::app::model::Model;
+use crate::app::msg::InternalClientMsg;
+use crate::app::{ClientMsg, Draft, Tone};
+use crate::checked::narrow;
+use crate::dynamo::crdt::{DataType, Update};
+use crate::limits::NAME_BYTES_MAX;
+use crate::scene::KeyForm;
+use crate::sim::command::{ClientOp, Command, Invocation};
+use crate::sim::key_types::KeyTypes;
+use crate::text::log;
+use crate::text::page::merging::{ITEMS, key_name};
+use std::rc::Rc;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum UpdateMsg {
+    ChooseType(DataType),
+    /// Sets the item that the next add sends.
+    TypeItem(String),
+    Remove(Rc<str>),
+    Decrement,
+}
+
+impl From<UpdateMsg> for ClientMsg {
+    fn from(msg: UpdateMsg) -> ClientMsg {
+        ClientMsg::Internal(InternalClientMsg::Update(msg))
+    }
+}
+
+impl Draft {
+    /// Returns the type that the client's controls are for. A key that was written has its own.
+    pub(crate) fn data_type(&self, form: &KeyForm) -> DataType {
+        let wanted = Some(self.wanted).filter(|wanted| form.offered.contains(wanted));
+        form.written.or(wanted).unwrap_or_default()
+    }
+}
+
+/// Returns the item that a client adds if its field is empty.
+pub(crate) fn usual_item(client: u16) -> &'static str {
+    ITEMS[usize::from(client) % ITEMS.len()]
+}
+
+fn is_update(command: &Command) -> bool {
+    matches!(command, Command::Invoke(Invocation { operation: ClientOp::Update(_), .. }))
+}
+
+impl Model {
+    /// Returns true if the run changed.
+    pub(in crate::app) fn change_merging(&mut self, client: u16, msg: UpdateMsg) -> bool {
+        let update = match msg {
+            UpdateMsg::Remove(item) => Update::Remove(item),
+            UpdateMsg::Decrement => Update::Increment(-1),
+            UpdateMsg::ChooseType(wanted) => {
+                self.choose_type(client, wanted);
+                return false;
+            }
+            UpdateMsg::TypeItem(text) => {
+                self.editor
+                    .draft_mut(client)
+                    .into_iter()
+                    .for_each(|it| it.item = text.as_str().into());
+                return false;
+            }
+        };
+        self.invoke(client, ClientOp::Update(update))
+    }
+
+    /// Sends the add or the increment that stands for a put. Returns `None` for a plain key.
+    pub(in crate::app) fn put_update(&mut self, client: u16) -> Option<bool> {
+        let draft = Rc::clone(self.editor.draft(client)?);
+        let form = self.cache.borrow_mut().key_form(&self.history, client, &draft.key);
+        let update = match (draft.data_type(&form), draft.item.trim()) {
+            (DataType::Plain, _) => return None,
+            (DataType::Counter, _) => Update::Increment(1),
+            (DataType::Set, "") => Update::Add(usual_item(client).into()),
+            (DataType::Set, item) if item.len() > NAME_BYTES_MAX as usize => {
+                self.notify(Tone::Warning, log::too_long(NAME_BYTES_MAX));
+                return Some(false);
+            }
+            (DataType::Set, item) => Update::Add(item.into()),
+        };
+        let is_sent = self.invoke(client, ClientOp::Update(update));
+        if is_sent {
+            self.editor.draft_mut(client)?.item = Rc::default();
+        }
+        Some(is_sent)
+    }
+
+    /// Switches every client of this client's key. A key keeps its type, so they may move to another key.
+    fn choose_type(&mut self, client: u16, wanted: DataType) -> Option<()> {
+        let (old, types) = (Rc::clone(&self.editor.draft(client)?.key), self.key_types());
+        let fits = |key: &Rc<str>| types.of_key(key).is_none_or(|is| is == wanted);
+        // A counter named "cart" would confuse, and so would a cart named "likes".
+        let misfit = key_name(
+            if wanted == DataType::Counter { DataType::Plain } else { DataType::Counter },
+            0,
+        );
+        let own = Some(Rc::clone(&old)).filter(|old| !old.starts_with(&*misfit));
+        let key = own.into_iter().chain((0..).map(|count| key_name(wanted, count))).find(fits)?;
+        for client in 0..narrow::<u16>(self.editor.drafts().len()) {
+            if self.editor.draft(client)?.key == old {
+                self.type_key(client, &key);
+                self.editor.draft_mut(client)?.wanted = wanted;
+            }
+        }
+        Some(())
+    }
+
+    /// Returns the type that each client's controls are for.
+    #[cfg(any(target_arch = "wasm32", test))]
+    pub(crate) fn data_types(&self) -> Rc<[DataType]> {
+        let form = |client, key| self.cache.borrow_mut().key_form(&self.history, client, key);
+        let drafts = (0..).zip(self.editor.drafts());
+        drafts.map(|(client, draft)| draft.data_type(&form(client, &draft.key))).collect()
+    }
+
+    fn key_types(&self) -> KeyTypes {
+        KeyTypes::of(self.history.done().iter().map(|logged| &*logged.command))
+    }
+
+    /// Returns false, with a notice, if a command would mix types on a key.
+    pub(in crate::app) fn fits_types(&mut self, command: &Command) -> bool {
+        let done = self.history.done().iter().map(|logged| &*logged.command);
+        if !done.chain([command]).any(is_update) {
+            return true;
+        }
+        let Err(error) = self.key_types().follow(command) else { return true };
+        self.notify(Tone::Warning, log::type_error(&error));
+        false
+    }
+}

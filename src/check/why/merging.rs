@@ -1,0 +1,179 @@
+//! The facts behind a set's items and a counter's total.
+
+use super::candidates::Candidates;
+use super::versions::WRITERS_MAX;
+use super::{Change, Fact, Finding};
+use crate::check::merging::{Updates, saw};
+use crate::dynamo::clock::Dot;
+use crate::dynamo::crdt::{Crdt, Update};
+use crate::dynamo::ids::{Endpoint, NodeId, OpId};
+use crate::sim::ledger::{OpRecord, Run};
+use std::rc::Rc;
+
+#[derive(Clone, Debug, PartialEq, Eq, strum::IntoStaticStr)]
+#[strum(serialize_all = "kebab-case")]
+pub(crate) enum MergingFact {
+    Tagged {
+        add: OpId,
+        tag: Dot,
+    },
+    /// The remove had seen these tags of its item, but not `unseen`.
+    RemoveMissedTag {
+        remove: OpId,
+        seen: Vec<Dot>,
+        unseen: Dot,
+    },
+    RemoveSawTags {
+        remove: OpId,
+        seen: Vec<Dot>,
+    },
+    /// The place had no tag of the item, and the remove had no context.
+    NothingToRemove(OpId),
+    /// These nodes each applied the update, in this order.
+    RanAgain {
+        update: OpId,
+        nodes: Vec<NodeId>,
+        is_by_client: bool,
+    },
+    /// The total is the sum of this counter's columns.
+    Sum(Rc<Crdt>),
+}
+
+impl MergingFact {
+    pub(crate) const fn request(&self) -> Option<OpId> {
+        match *self {
+            Self::Tagged { add: op, .. }
+            | Self::RemoveMissedTag { remove: op, .. }
+            | Self::RemoveSawTags { remove: op, .. }
+            | Self::NothingToRemove(op)
+            | Self::RanAgain { update: op, .. } => Some(op),
+            Self::Sum(_) => None,
+        }
+    }
+}
+
+impl From<MergingFact> for Fact {
+    fn from(fact: MergingFact) -> Self {
+        Finding::Merging(fact).into()
+    }
+}
+
+impl<'a> Candidates<'a> {
+    fn updates(&self) -> Option<Updates<'a>> {
+        Some(Updates { ledger: self.ledger, key: self.run.key?.id, until: self.end })
+    }
+
+    /// Adds the updates that a set or a counter consists of, the surprising ones first.
+    pub fn add_updates(&mut self, state: &Rc<Crdt>) -> Option<()> {
+        let updates = self.updates()?;
+        let included =
+            || updates.all().rev().filter(|op| op.runs_in(state, updates.until).next().is_some());
+        let before = self.list.len();
+        for op in included().filter(|op| updates.repeat(op, state).is_some()).take(WRITERS_MAX) {
+            self.add_repeat(op);
+        }
+        if state.counter().is_some() {
+            let has_timed_out = |op: &&OpRecord| {
+                !op.is_acknowledged() && op.completed_event.is_some_and(|it| it < updates.until)
+            };
+            included().filter(has_timed_out).take(WRITERS_MAX).for_each(|op| self.add_write(op.op));
+            let last = included().next()?.runs_in(state, self.end).next_back()?;
+            if self.list.len() == before {
+                included().take(2).for_each(|op| self.add_write(op.op));
+            }
+            let place = self.request().and_then(|read| read.coordinator).unwrap_or(last.node);
+            self.add(self.end - 1, place, MergingFact::Sum(Rc::clone(state)).into(), []);
+            return Some(());
+        }
+        if let Some((remove, tag)) = updates.survivors(state).first() {
+            return self.add_survivor(remove, *tag);
+        }
+        let is_gone = |item: &str| state.set().is_some_and(|set| set.tags(item).is_empty());
+        let is_effective =
+            |op: &&OpRecord| matches!(op.update(), Some(Update::Remove(item)) if is_gone(item));
+        included().filter(is_effective).take(2).for_each(|remove| _ = self.add_remove(remove));
+        let is_live =
+            |op: &&OpRecord| matches!(op.update(), Some(Update::Add(item)) if !is_gone(item));
+        for add in included().filter(is_live).take(2) {
+            self.add_tag(add, add.runs_in(state, self.end).next_back()?);
+        }
+        Some(())
+    }
+
+    /// Adds what an acknowledged update did.
+    pub fn add_effect(&mut self, op: &OpRecord) -> Option<()> {
+        let run = op.runs(self.end).next_back()?;
+        if op.runs(self.end).nth(1).is_some() {
+            self.add_repeat(op);
+        }
+        match op.update()? {
+            Update::Add(_) => self.add_tag(op, run),
+            Update::Remove(_) => self.add_remove(op)?,
+            Update::Increment(_) => {}
+        }
+        Some(())
+    }
+
+    fn add_repeat(&mut self, op: &OpRecord) {
+        let runs: Vec<&Run> = op.runs(self.end).collect();
+        let [first, .., last] = runs[..] else { return };
+        let fact = MergingFact::RanAgain {
+            update: op.op,
+            nodes: runs.iter().map(|run| run.node).collect(),
+            is_by_client: first.applied.attempt != last.applied.attempt,
+        };
+        self.remove_write(op.op);
+        self.add(last.event, last.node, fact.into(), []);
+    }
+
+    fn add_tag(&mut self, add: &OpRecord, run: &Run) {
+        let Some(tag) = run.applied.effect.dot() else { return };
+        let test = self.run.command_of(add.op).map(|one| Change::Skip(vec![one.event]));
+        self.remove_write(add.op);
+        self.add(run.event, run.node, MergingFact::Tagged { add: add.op, tag }.into(), test);
+    }
+
+    /// Returns the last tags of its item that a remove had seen.
+    fn seen_by(&self, remove: &OpRecord) -> Option<Vec<Dot>> {
+        let (item, run) = (remove.update()?.item()?, remove.runs(self.end).next_back()?);
+        let seen = self.updates()?.adds(item).filter(|(_, add)| saw(run, add));
+        let mut tags: Vec<Dot> = seen.filter_map(|(_, add)| add.applied.effect.dot()).collect();
+        Some(tags.split_off(tags.len().saturating_sub(WRITERS_MAX)))
+    }
+
+    fn add_remove(&mut self, remove: &OpRecord) -> Option<()> {
+        let fact = MergingFact::RemoveSawTags { remove: remove.op, seen: self.seen_by(remove)? };
+        let test = self.run.command_of(remove.op).map(|one| Change::Skip(vec![one.event]));
+        self.remove_write(remove.op);
+        self.add(remove.invoked_event, Endpoint::Client(remove.client), fact.into(), test);
+        Some(())
+    }
+
+    /// Adds the add that won over a remove, and what kept the two apart.
+    fn add_survivor(&mut self, remove: &OpRecord, unseen: Dot) -> Option<()> {
+        let (add, run) = self.updates()?.add_of(remove.update()?.item()?, unseen)?;
+        self.add_tag(add, run);
+        let seen = self.seen_by(remove)?;
+        let fact = MergingFact::RemoveMissedTag { remove: remove.op, seen, unseen };
+        self.add(remove.invoked_event, Endpoint::Client(remove.client), fact.into(), []);
+        self.add_separation(remove, add);
+        Some(())
+    }
+
+    /// Explains a remove that found nothing to remove. Returns `None` for any other request.
+    pub fn explain_empty_remove(&mut self, remove: &OpRecord) -> Option<()> {
+        let node = remove.coordinator.filter(|_| remove.found_no_item())?;
+        let item = remove.update()?.item()?;
+        if let Some((add, run)) = self.updates()?.adds(item).next_back() {
+            match self.updates()?.remove_of(item, run) {
+                Some(earlier) => _ = self.add_remove(earlier),
+                None => {
+                    self.add_write(add.op);
+                    self.explain_absence(node, add, self.end);
+                }
+            }
+        }
+        self.add(self.end - 1, node, MergingFact::NothingToRemove(remove.op).into(), []);
+        Some(())
+    }
+}

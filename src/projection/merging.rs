@@ -1,0 +1,80 @@
+//! What a merge of sets or counters decides, for the log and the Versions view.
+
+use crate::check::merging::Updates;
+use crate::dynamo::clock::Dot;
+use crate::dynamo::crdt::Crdt;
+use crate::dynamo::crdt::set::AddWinsSet;
+use crate::dynamo::ids::{ClientId, NodeId};
+use crate::text::page::merging as words;
+use std::rc::Rc;
+
+/// One copy that goes into a merge.
+#[derive(Clone, Debug)]
+pub(super) struct Side {
+    pub state: Rc<Crdt>,
+    /// Its holders. Empty if it's the merge of copies that have no room of their own.
+    pub nodes: Vec<NodeId>,
+    /// The client of its last update.
+    pub client: Option<ClientId>,
+}
+
+/// What happens to a tag that only some sides hold. The most telling is first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Fate {
+    /// This client's remove of the item hadn't seen the tag.
+    AddWins(ClientId),
+    /// This client's remove had seen it, and the item is gone.
+    Removed(ClientId),
+    /// Nobody has tried to remove it.
+    New,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct Decision {
+    pub fate: Fate,
+    pub item: Rc<str>,
+    pub tag: Dot,
+}
+
+/// Lists one decision for each item that only some sides have, the most telling first.
+pub(super) fn decisions(updates: Updates<'_>, sides: &[Side], merged: &Crdt) -> Vec<Decision> {
+    let sets: Vec<&AddWinsSet> = sides.iter().filter_map(|side| side.state.set()).collect();
+    let survivors = updates.survivors(merged);
+    let decide = |set: &AddWinsSet, item: &Rc<str>| {
+        sets.iter().find(|other| other.tags(item).is_empty())?;
+        let kept = merged.set()?.tags(item).last();
+        let tag = *kept.or(set.tags(item).last())?;
+        let beaten =
+            survivors.iter().find(|(op, _)| op.update().and_then(|it| it.item()) == Some(item));
+        let fate = match (kept, beaten) {
+            (Some(_), Some((remove, _))) => Fate::AddWins(remove.client),
+            (Some(_), None) => Fate::New,
+            (None, _) => {
+                Fate::Removed(updates.remove_of(item, updates.add_of(item, tag)?.1)?.client)
+            }
+        };
+        Some(Decision { fate, item: Rc::clone(item), tag })
+    };
+    let mut all: Vec<Decision> = Vec::new();
+    for set in &sets {
+        for item in set.items() {
+            if all.iter().all(|known| known.item != *item) {
+                all.extend(decide(set, item));
+            }
+        }
+    }
+    all.sort_unstable();
+    all
+}
+
+/// Returns the sentence that sums up a merge of concurrent copies.
+pub(super) fn point(decisions: &[Decision], merged: &Crdt) -> Option<String> {
+    let Some(Decision { fate, item, .. }) = decisions.first() else {
+        return merged.counter().map(|_| words::BOTH_COUNT.to_owned());
+    };
+    Some(match fate {
+        Fate::AddWins(_) => words::add_wins(item),
+        Fate::Removed(_) => words::stays_removed(item),
+        Fate::New => words::NO_ADD_LOST.to_owned(),
+    })
+}

@@ -1,0 +1,204 @@
+//! The Versions view of a set or a counter: the copies that differ, and what merging them gives.
+//!
+//! Once the copies have merged, the picture keeps showing that merge until the next update.
+
+mod columns;
+mod tags;
+
+use super::Moment;
+use super::sheet::{NOTE, Sheet, Slot, Style, VALUE};
+use crate::check::merging::{Updates, surviving};
+use crate::dynamo::crdt::{Crdt, DataType};
+use crate::dynamo::ids::NodeId;
+use crate::projection::layout::Layout;
+use crate::projection::merging::Side;
+use crate::scene::{Anchor, Area, Drawing, Hue, Role};
+use crate::sim::names::Names;
+use crate::sim::world::Health;
+use crate::text::page::merging as words;
+use std::rc::Rc;
+
+/// The picture grows on a sheet larger than this. Like all sizes here, it's in unscaled CSS pixels.
+const ORDINARY: (f64, f64) = (520.0, 300.0);
+const ZOOM_MAX: f64 = 1.4;
+const WIDTH_MAX: f64 = 600.0;
+const LINE: f64 = 17.0;
+const TITLE: Style = Style { size: 17.0, weight: 700, ..VALUE };
+const REASON: Style = Style { weight: 600, ..VALUE };
+const CONTRAST: Style = REASON.hued(Hue::Warning);
+
+/// The copies to show.
+struct Copies<'a> {
+    names: &'a Names,
+    updates: Updates<'a>,
+    /// One side if the copies agree, and never none.
+    sides: Vec<Side>,
+    merged: Rc<Crdt>,
+    /// Whether some node holds `merged`.
+    has_merged: bool,
+    /// Whether no side includes all the others.
+    is_concurrent: bool,
+    /// Whether a lesson is about to ask for the result.
+    is_withheld: bool,
+}
+
+/// Draws the key if it's a set or a counter.
+pub(super) fn draw(moment: Moment<'_>, layout: &Layout, room: Area) -> Option<Drawing> {
+    let until = moment.history.world().trace_length();
+    let data_type = moment.index.ledger.data_type(moment.key.id, until);
+    if data_type == DataType::Plain {
+        return None;
+    }
+    let Slot { width, height, .. } = Sheet::new(layout, room).whole();
+    let zoom = (width / ORDINARY.0).min(height / ORDINARY.1).clamp(1.0, ZOOM_MAX);
+    let zoomed = Layout { scale: layout.scale * zoom, ..layout.clone() };
+    let mut sheet = Sheet::new(&zoomed, room);
+    let whole = sheet.whole();
+    let whole =
+        Slot::around(whole.middle(), whole.width.min(WIDTH_MAX), whole.height).inset(2.0, 1.0);
+    let description = match (Copies::of(moment, data_type), data_type) {
+        (Some(copies), DataType::Set) => tags::draw(&mut sheet, whole, &copies),
+        (Some(copies), _) => columns::draw(&mut sheet, whole, &copies, moment),
+        (None, _) => {
+            paragraph(
+                &mut sheet,
+                whole.band(whole.height / 2.0 - LINE, 2.0 * LINE),
+                Anchor::Middle,
+                &[(NOTE, words::NO_COPY.to_owned())],
+            );
+            words::NO_COPY.to_owned()
+        }
+    };
+    Some(sheet.finish(description))
+}
+
+/// Returns the key's different copies, each with its holders.
+fn held(moment: Moment<'_>) -> Vec<Side> {
+    let (world, key) = (moment.history.world(), moment.key.id);
+    let mut sides: Vec<Side> = Vec::new();
+    for host in world.hosts() {
+        let node = host.node.id();
+        if host.health == Health::Down && !world.cluster().view.members.contains(&node) {
+            continue;
+        }
+        let hinted = host.node.store().hinted().filter(|(_, of, _)| *of == key);
+        for copy in world.copy_in_use(&host.node, key).into_iter().chain(hinted.map(|it| it.2)) {
+            let Some(state) = &copy.crdt else { continue };
+            let last = copy.siblings.last().and_then(|it| moment.index.ledger.get(it.origin));
+            match sides.iter_mut().find(|side| side.state == *state) {
+                Some(side) if side.nodes.contains(&node) => {}
+                Some(side) => side.nodes.push(node),
+                None => {
+                    let (state, client) = (Rc::clone(state), last.map(|op| op.client));
+                    sides.push(Side { state, nodes: vec![node], client });
+                }
+            }
+        }
+    }
+    sides
+}
+
+fn merge_of(sides: &[Side]) -> Option<Rc<Crdt>> {
+    sides.iter().map(|side| Rc::clone(&side.state)).reduce(|sum, one| Rc::new(sum.merged(&one)))
+}
+
+impl<'a> Copies<'a> {
+    fn of(moment: Moment<'a>, data_type: DataType) -> Option<Self> {
+        let (world, key) = (moment.history.world(), moment.key.id);
+        let updates = Updates { ledger: &moment.index.ledger, key, until: world.trace_length() };
+        let all = held(moment);
+        let merged = match world.cluster().policy.has_leaders() {
+            true => surviving(world, world.now(), key)?.crdt.clone()?,
+            false => merge_of(&all)?,
+        };
+        let has_merged = all.iter().any(|side| side.state == merged);
+        let meetings = moment.index.merges.get(&key).map_or(&[][..], |it| &it.meetings);
+        let meeting = meetings.iter().rfind(|it| it.event < updates.until);
+        let is_behind = |one: &Side| {
+            all.iter().any(|it| it.state != one.state && it.state.includes(&one.state))
+        };
+        let (behind, mut sides): (Vec<Side>, Vec<Side>) = all.iter().cloned().partition(is_behind);
+        if let Some(meeting) = meeting.filter(|it| has_merged && it.merged == merged) {
+            sides.clone_from(&meeting.sides);
+        }
+        let is_concurrent = sides.len() > 1;
+        sides.sort_by_key(|side| side.client);
+        sides.extend(behind.into_iter().next().filter(|_| !is_concurrent));
+        let most = if data_type == DataType::Set { 2 } else { 3 };
+        if sides.len() > most {
+            let state = merge_of(&sides.split_off(most - 1))?;
+            sides.push(Side { state, nodes: Vec::new(), client: None });
+        }
+        let is_withheld = moment.selection.hides_verdict;
+        Some(Self {
+            names: world.names(),
+            updates,
+            sides,
+            merged,
+            has_merged,
+            is_concurrent,
+            is_withheld,
+        })
+    }
+
+    fn is_merge(&self) -> bool {
+        self.sides.len() > 1
+    }
+
+    /// Names a side by its last writer, or by its holders if that doesn't tell it from the others.
+    fn label(&self, side: &Side) -> String {
+        let is_own = self.sides.iter().filter(|other| other.client == side.client).count() == 1;
+        let name = |node: &NodeId| self.names.node(*node);
+        match side.client.filter(|_| is_own && self.is_concurrent) {
+            Some(client) => words::side_of(self.names.client(client)),
+            None if side.nodes.is_empty() => words::OTHER_COPIES.to_owned(),
+            None => words::copy_on(&side.nodes.iter().map(name).collect::<Vec<_>>()),
+        }
+    }
+
+    /// Returns the labels of the merged copy, and its outline, which is dashed until the merge happens.
+    fn result(&self) -> (&'static [&'static str], Role) {
+        match self.has_merged && self.is_concurrent {
+            true => (&[words::MERGED], Role::Frame),
+            false => (&words::ONCE_MERGED, Role::Ghost),
+        }
+    }
+}
+
+/// Writes the title and the rule if more than `needed` is left below them. Returns the rest of the room.
+fn heading(
+    sheet: &mut Sheet<'_>,
+    room: Slot,
+    needed: f64,
+    title: Option<&str>,
+    rule: &[&str],
+) -> Slot {
+    const HEIGHTS: [f64; 2] = [24.0, 22.0];
+    let spare = room.height - needed;
+    let has_title = spare >= HEIGHTS[0] + HEIGHTS[1];
+    let mut down = 0.0;
+    if has_title {
+        sheet.text(room.band(0.0, HEIGHTS[0]), Anchor::Start, TITLE, title.as_slice());
+        down += HEIGHTS[0];
+    }
+    if spare >= HEIGHTS[1] {
+        sheet.text(room.band(down, 16.0), Anchor::Start, Style { size: 13.0, ..NOTE }, rule);
+        down += HEIGHTS[1];
+    }
+    room.band(down, room.height - down)
+}
+
+/// Writes as many whole sentences as fit.
+fn paragraph(sheet: &mut Sheet<'_>, room: Slot, anchor: Anchor, sentences: &[(Style, String)]) {
+    let mut down = 0.0;
+    for (style, sentence) in sentences {
+        let lines = sheet.wrapped(*style, sentence, room.width);
+        if down + LINE * lines.len() as f64 > room.height + 0.5 {
+            return;
+        }
+        for line in lines {
+            sheet.text(room.band(down, LINE), anchor, *style, &[line]);
+            down += LINE;
+        }
+    }
+}
