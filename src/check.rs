@@ -23,6 +23,7 @@ pub(crate) mod merging;
 mod order;
 mod regular;
 mod returned;
+pub(crate) mod scale;
 mod search;
 mod session;
 pub mod staleness;

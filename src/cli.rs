@@ -7,6 +7,7 @@ mod export;
 mod link;
 mod needs;
 mod run;
+mod scale;
 mod serve;
 mod source;
 mod why;
@@ -51,6 +52,8 @@ enum CliCommand {
     Why(why::Options),
     #[command(about = text::page::compare::program::ABOUT)]
     Compare(compare::Options),
+    #[command(about = text::page::scale::program::ABOUT)]
+    Scale(scale::Options),
     #[command(about = program::CHECK)]
     Check {
         #[arg(required = true, value_name = "FILE|LINK", help = program::FILES)]
@@ -100,6 +103,7 @@ pub fn main() -> ExitCode {
         CliCommand::Check { files, json, strict, seed } => check::check(&files, json, strict, seed),
         CliCommand::Why(options) => why::why(&options),
         CliCommand::Compare(options) => compare::compare(&options),
+        CliCommand::Scale(options) => scale::scale(&options),
         CliCommand::Export(options) => export::export(&options),
         CliCommand::Link { file, at, base } => link::link(&file, at, base.as_deref()),
         CliCommand::Schema => CommandOutput {

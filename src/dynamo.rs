@@ -5,6 +5,7 @@
 //! Section numbers in these modules refer to DeCandia et al., "Dynamo: Amazon's Highly Available Key-value
 //! Store", SOSP 2007.
 
+pub(crate) mod capacity;
 pub mod cell;
 pub mod clock;
 pub mod crdt;

@@ -50,6 +50,8 @@ pub(crate) const KEYS_NAMED_MAX: usize = 8;
 /// Visits to the shop per run: over an hour at 50 a second.
 pub(crate) const VISITS_MAX: u32 = 200_000;
 pub(crate) const VISITS_PER_SECOND_MAX: u16 = 1_000;
+/// Jobs a second per node: one in each microsecond.
+pub(crate) const CAPACITY_MAX: u32 = 1_000_000;
 /// Visits under way at once.
 pub(crate) const SHOPPERS_MAX: u16 = 2_000;
 /// The seconds in which a visit may begin: four hours. Each has its own totals.

@@ -34,6 +34,7 @@ mod ranges;
 mod request;
 mod ring;
 mod route;
+pub(crate) mod scale;
 pub(crate) mod shop;
 mod stale;
 mod system;

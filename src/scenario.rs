@@ -23,6 +23,7 @@ mod read;
 mod report;
 mod save;
 #[cfg(not(target_arch = "wasm32"))]
+pub(crate) mod scale;
 mod schema;
 mod setting;
 mod wording;

@@ -12,6 +12,7 @@ pub(crate) mod fill;
 pub mod flight;
 pub mod history;
 pub(crate) mod key_types;
+pub mod job;
 pub mod latency;
 pub mod ledger;
 pub(crate) mod letters;
@@ -25,6 +26,7 @@ pub mod summary;
 pub mod thin;
 pub mod trace;
 pub mod traffic;
+pub(crate) mod usage;
 pub mod world;
 
 // Re-exported for backward compatibility.

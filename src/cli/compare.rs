@@ -177,7 +177,7 @@ fn levels(sweep: &Sweep, table: SettingsTable) -> String {
     format!("{finding}\n\n{}\n{intro}\n{notes}\n{}\n", aligned(&rows), words::program::LEVEL_LEGEND)
 }
 
-fn aligned<const COLUMNS: usize>(rows: &[[String; COLUMNS]]) -> String {
+pub(super) fn aligned<const COLUMNS: usize>(rows: &[[String; COLUMNS]]) -> String {
     let width = |column: usize| rows.iter().map(|row| row[column].chars().count()).max();
     let line = |row: &[String; COLUMNS]| {
         let cells = row.iter().enumerate();

@@ -28,6 +28,7 @@ mod leader;
 mod log_order;
 mod membership;
 mod net_tick;
+mod own_write;
 mod read_repair;
 mod replica;
 mod semi_sync;
@@ -44,6 +45,7 @@ pub use in_flight::{Coordination, RequestInFlight};
 pub use input::{Effect, Effects, Input, Timer};
 pub use leader::{Following, Leadership};
 pub(crate) use net_tick::NET_TICK_TIMEOUT;
+pub use own_write::OwnWrite;
 pub use semi_sync::SemiSync;
 pub use term::{Seat, Seats, TermPhase, Waiting};
 pub(crate) use transfer::KEYS_AT_ONCE;
@@ -77,6 +79,8 @@ pub struct Cluster {
     /// would otherwise resend everything that a dead node has missed.
     pub paces_hints: bool,
     pub(crate) data_centers: Option<Rc<DataCenters>>,
+    /// The jobs a second of the nodes that don't have the policy's capacity.
+    pub(crate) capacities: BTreeMap<NodeId, u32>,
 }
 
 /// The read-only context of a step.
@@ -253,6 +257,7 @@ impl Node {
                 self.spread(env, effects);
             }
             Input::Delivered(envelope) => self.receive(env, envelope, effects),
+            Input::Served(write) => self.store_own_write(env, write, effects),
             Input::Fired(timer) => self.fire(env, timer, effects),
             Input::NoConnection(op, to) => self.not_connected(env, op, to, effects),
             Input::Unreachable(peers) => self.set_unreachable(env, peers, effects),

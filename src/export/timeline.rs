@@ -171,6 +171,12 @@ impl Drawing<'_> {
         self.labels.push((label(&name, at(-100, y), Anchor::End, 150), hue));
         self.out
             .line(&[at(0, y), at(timeline.size.width, y)], Paint::line(colors.tint(hue, 55), 15));
+        for &(left, right) in lane.waits.iter().filter(|(left, _)| *left < end) {
+            self.out.line(
+                &[at(left.max(0), y), at(right.min(end), y)],
+                Paint::line(colors.warn_line, 60),
+            );
+        }
         for &(left, right, state) in lane.outages.iter().filter(|(left, ..)| *left < end) {
             let (left, right) = (left.max(0), right.min(end));
             let area = Area::around(at(left.midpoint(right), y), (right - left).max(10), 180);

@@ -5,13 +5,14 @@
 //! writes, vector clocks must not go backward, and every message must be accounted for. The liveness phase
 //! heals all faults. The cluster must then go idle, deliver its hints and converge in bounded time.
 //!
-//! Seeds from 1,000,000,000 on have racks and data centers.
-//! Those from 4,000,000,000 to below 5,000,000,000 have sets and counters instead of puts.
+//! Seeds from 1,000,000,000 on have racks and data centers. Each further billion has something else:
+//! capacities (a fifth of them with data centers), conditional puts, and then sets and counters.
 //!
 //! A failing seed can be replayed, opened in the page and saved as a scenario.
 
 mod acknowledged;
 mod acts;
+mod capacity;
 mod cluster;
 mod conditions;
 mod data_centers;
@@ -68,6 +69,8 @@ struct Harness {
     reached: Reached,
     one_rule: OneRule,
     log_order: LogOrder,
+    /// Set only in runs with capacities.
+    queues: Option<capacity::Queues>,
     /// Set only in runs with extra faults or data centers.
     acknowledged: Option<Acknowledgements>,
     commands: Vec<(SimTime, Command)>,
@@ -156,7 +159,7 @@ fn play_drawn(
     });
     let mut harness = Harness::new(&scenario);
     harness.acknowledged =
-        (further.is_some() || seed >= data_centers::FIRST_SEED).then(Acknowledgements::default);
+        (further.is_some() || data_centers::has_them(seed)).then(Acknowledgements::default);
     let workload = Workload::draw(drawn, &mut dice);
     let checks_silence = dice.percent(25);
     let mut outcome = harness.run_safety_phase(&workload, further, &mut dice);
@@ -186,6 +189,7 @@ impl Harness {
             reached: Reached::new(duplicates, scenario.setup().policy.quorum.n),
             one_rule: OneRule::default(),
             log_order: LogOrder::default(),
+            queues: scenario.setup().policy.capacity.map(|_| capacity::Queues::default()),
             acknowledged: None,
             commands: Vec::new(),
             network: network.cloned(),
@@ -218,6 +222,7 @@ impl Harness {
             self.run_to(at)?;
             let mut commands = self.next_act(workload, further, dice);
             data_centers::adapt(&mut commands, &self.world, dice);
+            commands.extend(self.queues.as_ref().and_then(|_| capacity::act(&self.world, dice)));
             for command in commands {
                 self.act(at, command)?;
             }
@@ -303,6 +308,9 @@ impl Harness {
         self.log_order.observe(&self.trace.events()[before..], &self.world)?;
         if let Some(acknowledged) = &mut self.acknowledged {
             acknowledged.observe(&self.trace.events()[before..], &self.world)?;
+        }
+        if let Some(queues) = &mut self.queues {
+            queues.observe(&self.trace.events()[before..], &self.world)?;
         }
         self.check_hint_expiry(before)?;
         if self.world.steps().is_multiple_of(STEPS_BETWEEN_COUNTS) {

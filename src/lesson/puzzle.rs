@@ -124,6 +124,7 @@ pub(crate) fn move_of(command: &Command) -> Option<MoveWord> {
         Command::Leave(_) => MoveWord::Leave,
         Command::Replace(..) => MoveWord::Replace,
         Command::Set(_) => MoveWord::Set,
+        Command::Capacity(..) => MoveWord::Capacity,
         Command::Deliver(_) => MoveWord::Deliver,
         Command::Drop(_) => MoveWord::Drop,
         Command::HoldAll => MoveWord::Hold,

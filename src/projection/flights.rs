@@ -89,6 +89,7 @@ impl Preparing<'_> {
             .chain(
                 world
                     .stalled()
+                    .chain(world.queued())
                     .filter(is_shown)
                     .map(|flight| self.one(flight, FlightStatus::Waiting)),
             )

@@ -22,7 +22,7 @@ fn message_end(
 ) -> MessageEnd {
     let world = history.world();
     let is_it = |other: &Rc<Flight>| other.id == flight.id;
-    if world.stalled().any(is_it) {
+    if world.stalled().chain(world.queued()).any(is_it) {
         return MessageEnd::Waits;
     }
     if world.flights().chain(world.held()).any(is_it) {
@@ -97,6 +97,7 @@ fn cause(history: &History, sent: &TraceEvent) -> Option<MessageCause> {
         TraceKind::Invoked(request, _) | TraceKind::AsksAnother(request, _) => {
             log::wish_of(names.client(request.client))
         }
+        TraceKind::Job(job, _) => log::turn_of(names.node(job.node)),
         TraceKind::Fired(node, _) => log::timer_of(names.node(*node)),
         TraceKind::Commanded(command) => log::command_name(names, command, None),
         TraceKind::Handled(flight, _) => message(flight),

@@ -143,7 +143,7 @@ impl<'a> TimelineDrawing<'a> {
 
     /// Returns a message's stroke, or `None` if it's held and has no arrival time.
     fn stroke(&self, viewport: &Viewport<'_>, lanes: &[Lane], track: &Track) -> Option<Stroke> {
-        let ended = track.ended?;
+        let ended = track.queued.or(track.ended)?;
         let places = (lanes::place(self.history, track.from), lanes::place(self.history, track.to));
         let (from, to) = (lanes.get(places.0)?.y, lanes.get(places.1)?.y);
         let y = from + (to - from) * i32::from(track.gone) / 1_000;

@@ -18,6 +18,7 @@ mod notes;
 mod operations;
 mod path;
 mod pins;
+mod queues;
 mod results;
 mod stale;
 mod tracks;
@@ -105,6 +106,8 @@ pub struct TraceIndex {
     pub(super) merges: BTreeMap<KeyId, updates::Merges>,
     /// Indexed by node. Only a node's last outage can be ongoing.
     pub outages: Vec<Vec<Outage>>,
+    /// The jobs that each node has queued.
+    pub(crate) stays: BTreeMap<NodeId, Vec<queues::Stay>>,
     /// Acknowledged writes that no replica has kept.
     unkept: BTreeSet<OpId>,
     /// The version that the coordinator created for each write.
@@ -167,6 +170,7 @@ impl TraceIndex {
             letters: BTreeMap::new(),
             merges: BTreeMap::new(),
             outages: vec![Vec::new(); beginning.hosts().len()],
+            stays: BTreeMap::new(),
             unkept: BTreeSet::new(),
             made: BTreeMap::new(),
             places: BTreeMap::new(),

@@ -1,6 +1,7 @@
 //! Compiles a parsed file into a runnable scenario: resolves names, fills in defaults and reports problems
 //! with their locations. Invalid values get placeholders, so the rest of the file is still checked.
 
+mod capacity;
 mod cluster;
 mod condition;
 mod count;

@@ -4,6 +4,7 @@
 //! [`File`] and [`Lesson`] are generic so that each part can be read separately. That way an error in one
 //! part doesn't hide errors in the others.
 
+mod capacity;
 mod cluster;
 mod count;
 mod data_centers;
@@ -21,6 +22,7 @@ mod traffic;
 mod update;
 mod value;
 
+pub use capacity::{JobRate, NodeCapacity};
 pub(super) use cluster::FileForm;
 pub use cluster::{Cluster, Every, Nodes, PlacementWord, Quorum};
 pub use count::{AmongCount, Count, CountWords, ReadCount, WriteCount};

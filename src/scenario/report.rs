@@ -127,7 +127,7 @@ pub fn report(played: &Played) -> Report {
         ops: ledger.iter().map(|op| op_report(played, op)).collect(),
         nodes: nodes(played),
         verdicts: verdicts(played, &ledger, &mut warnings),
-        traffic: history.edge_world().shop().map(TrafficReport::of),
+        traffic: TrafficReport::of(history.edge_world()),
         expectations: expectations(played),
         warnings,
         messages,

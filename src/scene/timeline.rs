@@ -77,6 +77,8 @@ pub struct Lane {
     pub outages: Vec<(i32, i32, NodeState)>,
     /// A histogram of its traffic, used when there are too many messages to draw.
     pub bars: Vec<Bar>,
+    /// Periods when a shown job waited in its queue or was served, as (left, right).
+    pub(crate) waits: Vec<(i32, i32)>,
 }
 
 /// A notable event, merged with any that are too close to click separately.

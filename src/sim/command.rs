@@ -223,6 +223,8 @@ pub enum Command {
     Fill(u16),
     /// Opens the shop or changes its settings. `None` closes it, and visits under way finish.
     Traffic(Option<Traffic>),
+    /// Gives one node its own capacity, in jobs a second. `None` restores the cluster's.
+    Capacity(NodeId, Option<u32>),
 }
 
 impl Command {

@@ -19,6 +19,8 @@ pub enum Loss {
     Down,
     /// A command or link rule dropped it.
     Dropped,
+    /// The receiver's queue had no room.
+    Overload,
 }
 
 impl fmt::Display for Loss {
@@ -28,6 +30,7 @@ impl fmt::Display for Loss {
             Self::Partition => "partition",
             Self::Down => "down",
             Self::Dropped => "dropped",
+            Self::Overload => "overload",
         })
     }
 }

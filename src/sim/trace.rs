@@ -5,6 +5,7 @@ mod routing;
 
 use super::command::{Command, List};
 use super::flight::{Flight, Handling, Loss};
+use super::job::{Job, JobStep};
 pub use super::summary::{Summary, fingerprint};
 use super::traffic::Watch;
 use crate::dynamo::ids::{ClientId, Endpoint, NodeId, OpId};
@@ -52,6 +53,8 @@ pub enum TraceKind {
     NoConnection(Connection),
     /// A client stopped waiting. The outcome is unknown, or unavailable if nothing was sent.
     GaveUp(ClientId, OpId, Outcome),
+    /// A job entered a node's queue, left it, or found no room.
+    Job(Job, JobStep),
 }
 
 /// One thing that happened in a run, with its time and cause.
@@ -228,6 +231,7 @@ impl fmt::Display for TraceKind {
                 write!(formatter, "{handling} m{}", flight.id.0)?;
                 write_end(formatter, flight.ends_at)
             }
+            Self::Job(job, step) => write!(formatter, "{} {job}", <&str>::from(step)),
             Self::Fired(node, timer) => write!(formatter, "fire {node} {timer}"),
             Self::Noted(node, note) => write_note(formatter, *node, note),
             Self::Answered(client, reply, awaited) => {

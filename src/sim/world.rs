@@ -13,6 +13,7 @@ mod dropped;
 mod handle;
 mod handovers;
 mod initial;
+mod jobs;
 mod manual;
 mod membership;
 mod placement;
@@ -30,12 +31,15 @@ use super::client::Client;
 use super::faults::Faults;
 use super::fill::Filled;
 use super::flight::{Flight, FlightId};
+use super::job::{JobQueue, Work};
 use super::names::Names;
 use super::random::Stream;
 use super::setup::{Network, Setup};
 use super::trace::{Connection, Trace, TraceEvent, TraceKind};
 use super::traffic::Shop;
+use super::usage::Usage;
 use crate::checked::narrow;
+use crate::dynamo::capacity::JobKind;
 use crate::dynamo::ids::{ClientId, Endpoint, NodeId, OpId};
 use crate::dynamo::membership::{ChangeRequest, MembershipView};
 use crate::dynamo::node::{Cluster, Effect, Input, Node, Timer};
@@ -70,6 +74,7 @@ pub struct Host {
     gossip_stream: Stream,
     /// The random stream for waits after a Paxos rejection.
     back_off_stream: Stream,
+    pub(crate) jobs: JobQueue,
 }
 
 /// One random stream per outgoing link, keyed by the destination's number.
@@ -91,6 +96,8 @@ enum Event {
     Visit { opening: u32 },
     /// A shopper's pause ends.
     Reload { visit: u32, event: u32 },
+    /// A node has served the first job in its queue.
+    JobDone(NodeId),
 }
 
 /// The complete simulation state at one moment.
@@ -121,6 +128,7 @@ pub struct World {
     dropped: Vec<ChangeRequest>,
     filled: Filled,
     shop: Option<Box<Shop>>,
+    usage: Usage,
 }
 
 impl World {
@@ -134,7 +142,9 @@ impl World {
         let host = |node| Host::new(NodeId(node), setup.seed, &view, leader);
         let hosts = (0..nodes).map(host).collect();
         let (manual, data_centers) = (setup.network.is_none(), names.data_centers.clone());
-        let cluster = Cluster { policy, view, manual, paces_hints: false, data_centers };
+        let capacities = BTreeMap::new();
+        let cluster =
+            Cluster { policy, view, manual, paces_hints: false, data_centers, capacities };
         let clients = narrow::<u16>(names.clients.len());
         let mut world = Self {
             now: SimTime::ZERO,
@@ -161,6 +171,7 @@ impl World {
             dropped: Vec::new(),
             filled: Filled::default(),
             shop: None,
+            usage: Usage::default(),
         };
         world.schedule_anti_entropy(None);
         world.begin_gossip(None);
@@ -262,9 +273,9 @@ impl World {
         self.held.values()
     }
 
-    /// Returns all outstanding messages: in flight, held, or unread at a paused node.
+    /// Returns all outstanding messages: in flight, held, unread at a paused node, or in a queue.
     pub fn messages(&self) -> impl Iterator<Item = &Rc<Flight>> {
-        self.flights().chain(self.held()).chain(self.stalled())
+        self.flights().chain(self.held()).chain(self.stalled()).chain(self.queued())
     }
 
     /// Returns the queued membership changes.
@@ -319,7 +330,7 @@ impl World {
     /// Returns true if `event` is a timer or time-out that is no longer needed.
     fn is_canceled(&self, event: &Event) -> bool {
         match event {
-            Event::Flight(_) | Event::Reload { .. } => false,
+            Event::Flight(_) | Event::Reload { .. } | Event::JobDone(_) => false,
             Event::Visit { opening } => self.shop().and_then(Shop::opening) != Some(*opening),
             Event::Timer { node, incarnation, timer, .. } => {
                 self.hosts.get(usize::from(node.0)).is_none_or(|host| {
@@ -352,6 +363,7 @@ impl World {
             Event::Flight(flight) => self.arrive(&flight, trace),
             Event::Visit { opening } => self.begin_visit(opening, trace),
             Event::Reload { visit, event } => self.reload(visit, event, trace),
+            Event::JobDone(node) => self.end_job(node, trace),
             Event::Timer { node, event: cause, timer, .. } => {
                 let at = usize::from(node.0);
                 if self.hosts[at].health == Health::Paused {
@@ -402,6 +414,9 @@ impl World {
                     self.schedule(after, event);
                 }
                 Effect::BackOff(op) => self.back_off(node, op, cause),
+                Effect::Queue(write) => {
+                    self.enqueue(node, (Work::Own(write), JobKind::Write), cause, trace);
+                }
                 Effect::Publish(view) => published.push(view),
                 Effect::Note(note) => {
                     self.record(Some(cause), TraceKind::Noted(node, note), trace);

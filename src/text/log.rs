@@ -19,6 +19,7 @@ mod members;
 mod network;
 mod notices;
 mod path;
+mod queues;
 mod reasons;
 mod results;
 mod shop;
@@ -43,6 +44,7 @@ pub use members::*;
 pub use network::*;
 pub use notices::*;
 pub use path::*;
+pub(crate) use queues::*;
 pub use reasons::*;
 pub(crate) use results::*;
 pub(crate) use shop::*;
@@ -417,6 +419,7 @@ pub(crate) fn lost_named(what: &str, from: &str, to: &str, loss: Loss) -> String
         Loss::Chance => format!("The network drops the {what} from {from} to {to}."),
         Loss::Partition => format!("The partition blocks the {what} from {from} to {to}."),
         Loss::Down => format!("The {what} from {from} to {to} is dropped: one of them is down."),
+        Loss::Overload => format!("{to}'s queue has no room for the {what} from {from}."),
         Loss::Dropped => format!("The {what} from {from} to {to} is dropped."),
     }
 }

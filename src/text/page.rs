@@ -42,6 +42,7 @@ pub mod recording;
 pub(crate) mod repair;
 mod requests;
 pub(crate) mod ring;
+pub(crate) mod scale;
 pub(crate) mod shop;
 mod stage;
 pub mod timeline;

@@ -8,6 +8,7 @@ mod leaders;
 mod merging;
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) mod program;
+mod queues;
 mod quorums;
 mod steps;
 mod versions;

@@ -61,6 +61,9 @@ impl Model {
     /// Resets every knob that can change at run time to the preset's value.
     pub(in crate::app) fn reset_knobs(&mut self) -> bool {
         let mut usual = Policy::of_new_cluster(self.header.preset);
+        if self.history.world().cluster().policy.capacity.is_some() {
+            usual.allow_for_queues();
+        }
         usual.adopt_distance(&self.header.setup.policy);
         let nodes = saturate::<u8>(self.history.world().hosts().len());
         self.set_policy(|policy| {

@@ -93,6 +93,7 @@ impl Action {
             | Command::ClearLink(..)
             | Command::ReleaseAll
             | Command::Trust(..)
+            | Command::Capacity(_, None)
             | Command::Deliver(_) => Role::Recovery,
             Command::Crash(_)
             | Command::Pause(_)
@@ -106,6 +107,7 @@ impl Action {
             | Command::Suspect(..)
             | Command::Skew(..)
             | Command::Drop(_)
+            | Command::Capacity(_, Some(_))
             | Command::Handle(..) => Role::Fault,
             _ => Role::Operation,
         }
@@ -241,6 +243,7 @@ pub(super) fn places(scripted: &Scripted) -> Vec<Endpoint> {
         | Command::Trust(node, _)
         | Command::Replace(node, _)
         | Command::HandOff(node, _)
+        | Command::Capacity(node, _)
         | Command::Promote(node, _)
         | Command::Follow(node, _)
         | Command::AntiEntropy(node, _) => ends(&[*node]),

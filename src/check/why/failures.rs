@@ -50,6 +50,7 @@ impl Candidates<'_> {
                 .for_each(|node| _ = self.add(until - 1, node, Fact::FewerThanN(n), []));
         }
         let contacted = self.add_undelivered_messages(request, until);
+        self.add_unstored(request, until);
         let last = decision.map(|(_, node, _)| node).or(request.coordinator);
         if let Some(node) = last.or(request.asked.last().copied().filter(|_| self.list.len() == 1))
         {

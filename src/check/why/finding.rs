@@ -46,6 +46,8 @@ pub(crate) enum Finding {
     Merging(super::MergingFact),
     /// The place was deciding a conditional put or a serial read.
     Decided(Deciding),
+    /// A job of this kind found this many others waiting at the place.
+    Queue { waiting: u32, kind: MessageKind, effect: QueueEffect },
 }
 
 /// What happened on the way to a condition's or a serial read's result.
@@ -74,6 +76,16 @@ pub(crate) enum Deciding {
     Accepted,
     /// This request committed the put's proposal.
     FinishedBy(OpId),
+}
+
+/// What a queue did to a job.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum QueueEffect {
+    Dropped,
+    /// It was still in the queue when the answer was decided.
+    Unserved,
+    /// It was served, this long after it arrived.
+    Took(SimDuration),
 }
 
 /// How a fork ended.

@@ -83,7 +83,9 @@ impl Absentees {
             Command::Link(rule) => self.keeps_end(&mut rule.from) && self.keeps_end(&mut rule.to),
             Command::ClearLink(from, to) => self.keeps_end(from) && self.keeps_end(to),
             Command::Skew(end, _) => self.keeps_end(end),
-            Command::Replace(node, _) | Command::Promote(node, _) => self.keeps(node),
+            Command::Replace(node, _) | Command::Promote(node, _) | Command::Capacity(node, _) => {
+                self.keeps(node)
+            }
             Command::Suspect(a, b)
             | Command::Trust(a, b)
             | Command::HandOff(a, b)

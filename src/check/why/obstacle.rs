@@ -88,6 +88,9 @@ impl<'a> Candidates<'a> {
             self.fault(peer, place, cargo, flight.event)
                 .or_else(|| self.fault(peer, place, cargo, end))
         };
+        if let Some((event, node, finding)) = self.queue_of(flight, until) {
+            return Some(Blockage { event, place: node.into(), fact: finding.into(), test: None });
+        }
         let obstacle = match &last.kind {
             TraceKind::Delivered(_) => return None,
             TraceKind::Lost(_, Loss::Chance | Loss::Dropped) => Obstacle::Lost,

@@ -13,6 +13,7 @@ pub(crate) enum Parameter {
     N,
     Count(QuorumCount),
     Knob(Knob),
+    Capacity,
 }
 
 /// Where a setting's value came from.
@@ -41,12 +42,17 @@ impl Parameter {
     pub(super) fn changed<'a>(a: &'a Policy, b: &'a Policy) -> impl Iterator<Item = Self> + 'a {
         let counts = QuorumCount::ALL.into_iter().map(Self::Count);
         let knobs = Knob::ALL.iter().copied().map(Self::Knob);
-        [Self::N].into_iter().chain(counts).chain(knobs).filter(|it| it.differs(a, b))
+        [Self::N, Self::Capacity]
+            .into_iter()
+            .chain(counts)
+            .chain(knobs)
+            .filter(|it| it.differs(a, b))
     }
 
     pub(super) fn differs(self, a: &Policy, b: &Policy) -> bool {
         match self {
             Self::N => a.quorum.n != b.quorum.n,
+            Self::Capacity => a.capacity != b.capacity,
             Self::Count(count) => count.level(a.quorum) != count.level(b.quorum),
             Self::Knob(knob) => knob.value(a) != knob.value(b),
         }
@@ -64,6 +70,7 @@ impl Adjustment {
         let n = policy.quorum.n;
         match self.parameter {
             Parameter::N => policy.quorum.n = self.before.quorum.n,
+            Parameter::Capacity => policy.capacity = self.before.capacity,
             Parameter::Count(it) => it.set(&mut policy.quorum, it.level(self.before.quorum)),
             Parameter::Knob(knob) => knob.set(policy, knob.value(&self.before)),
         }
@@ -118,6 +125,9 @@ pub(super) fn nearest_preset(start: &Policy, members: usize) -> (System, Policy)
     usual.quorum.n = n;
     usual.topology = start.topology;
     usual.count_replicas(members);
+    if start.capacity.is_some() {
+        usual.allow_for_queues();
+    }
     usual.adopt_distance(start);
     (System::named(name).unwrap_or_default(), usual)
 }

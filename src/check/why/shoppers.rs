@@ -94,7 +94,8 @@ impl Candidates<'_> {
     /// Returns true if other shoppers' draws could change the answer in a fork.
     pub fn depends_on_luck(&self) -> bool {
         self.run.visit().is_some()
-            || self.run.world.shop().is_some() && self.has_obstacle(is_chance)
+            || self.run.world.shop().is_some()
+                && (self.has_obstacle(is_chance) || self.has(is_queue))
     }
 
     fn has_obstacle(&self, fits: fn(Obstacle) -> bool) -> bool {
@@ -126,4 +127,8 @@ impl Candidates<'_> {
 
 fn is_chance(obstacle: Obstacle) -> bool {
     matches!(obstacle, Obstacle::Late | Obstacle::Lost)
+}
+
+fn is_queue(fact: &Fact) -> bool {
+    matches!(fact, Fact::Internal(super::Finding::Queue { .. }))
 }

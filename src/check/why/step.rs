@@ -130,8 +130,12 @@ impl Fact {
     }
 
     pub(super) fn is_wait(&self) -> bool {
-        matches!(self, Self::Internal(Finding::Waited { .. } | Finding::ExtraRounds { .. }))
-            || matches!(self, Self::Internal(Finding::Decided(step)) if step.is_delay())
+        match self {
+            Self::Internal(Finding::Waited { .. } | Finding::ExtraRounds { .. }) => true,
+            Self::Internal(Finding::Queue { effect, .. }) => matches!(effect, super::QueueEffect::Took(_)),
+            Self::Internal(Finding::Decided(step)) => step.is_delay(),
+            _ => false,
+        }
     }
 
     /// Returns true if the fact's sentence names this request.

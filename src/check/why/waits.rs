@@ -20,6 +20,10 @@ impl<'a> Candidates<'a> {
     pub fn add_longest_wait(&mut self, request: &OpRecord) -> Option<()> {
         let path = self.critical_path(request);
         let &(event, length) = path.iter().max_by_key(|(_, length)| *length)?;
+        if let Some((event, node, finding)) = self.queue_behind(event, length, self.is_long(length))
+        {
+            return self.has_room_for_wait().then(|| _ = self.add(event, node, finding.into(), []));
+        }
         let (place, wait) = match &event.kind {
             TraceKind::Delivered(flight) if self.is_slow(flight, length) => {
                 let envelope = &flight.envelope;
@@ -34,16 +38,23 @@ impl<'a> Candidates<'a> {
             TraceKind::Fired(node, _) => ((*node).into(), Wait::TimeOut(self.silent_at(event))),
             _ => return None,
         };
-        // A stale read or a long story is more pressing than a duration.
-        let told = self
-            .list
-            .iter()
-            .filter(|it| it.relevance == Relevance::Shown && !it.step.is_background())
-            .count();
-        if self.missed.is_none() && told <= OTHER_CAUSES_MAX && length > SimDuration::ZERO {
+        if self.has_room_for_wait() && length > SimDuration::ZERO {
             self.add(event.number, place, Finding::Waited { wait, length }.into(), []);
         }
         Some(())
+    }
+
+    /// Returns false for a stale read or a long story, which are more pressing than a duration.
+    fn has_room_for_wait(&self) -> bool {
+        let all = self.list.iter();
+        let told = all.filter(|it| it.relevance == Relevance::Shown && !it.step.is_background());
+        self.missed.is_none() && told.count() <= OTHER_CAUSES_MAX
+    }
+
+    /// Returns true if a message between nodes that took this long would be slow.
+    fn is_long(&self, took: SimDuration) -> bool {
+        let usual = self.history.beginning().network().map(|network| network.latency.mean());
+        usual.is_some_and(|usual| took.as_us() > usual.as_us().saturating_mul(SLOW))
     }
 
     /// Returns the events that led to a reply, the last first, each with the request's wait for it.

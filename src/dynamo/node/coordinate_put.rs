@@ -77,6 +77,9 @@ impl Node {
             return self.coordinate_update(env, request, (plan, own), effects);
         }
         let own = own.filter(|_| policy.stores_first());
+        if own.is_some() && self.queue_own_write(env, (from, request), tried, effects) {
+            return;
+        }
         let record = self.new_record(env, request, own);
         self.replicate(env, (request, &record), plan, own, effects);
     }

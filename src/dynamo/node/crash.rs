@@ -35,6 +35,8 @@ pub(super) struct Volatile {
     pub(super) passed_on_under: BTreeMap<OpId, RingVersion>,
     /// The writes that this node has accepted as leader.
     pub(super) applied_requests: OpSet,
+    /// The put that has just left the node's queue. Set only during that step.
+    pub(super) storing: Option<OpId>,
     /// Per-key leadership state, if each partition has a leader.
     pub(super) seats: Seats,
     /// Tombstones that a read found on every primary and that are scheduled for removal.

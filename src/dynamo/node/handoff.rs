@@ -53,7 +53,7 @@ impl Node {
         // A paced node tries one copy while rounds get no answer. The rest follow once that's acknowledged.
         let count = if env.cluster.paces_hints && rounds > 0 { 1 } else { usize::MAX };
         for primary in primaries {
-            self.hand_off_copies(primary, count, effects);
+            self.hand_off_copies(env, primary, count, effects);
         }
         self.resend_leader_messages(effects);
         self.replay_all_hints(env, effects);
@@ -66,7 +66,7 @@ impl Node {
 
     /// Sends the hints for one primary, except those already in flight.
     pub(super) fn hand_off_to(&mut self, env: Env<'_>, primary: NodeId, effects: &mut Effects) {
-        self.hand_off_copies(primary, usize::MAX, effects);
+        self.hand_off_copies(env, primary, usize::MAX, effects);
         self.replay_hints(env, primary, effects);
     }
 
@@ -141,7 +141,17 @@ impl Node {
         self.store.hints_mut().send_again();
     }
 
-    fn hand_off_copies(&mut self, primary: NodeId, count: usize, effects: &mut Effects) {
+    fn hand_off_copies(
+        &mut self,
+        env: Env<'_>,
+        primary: NodeId,
+        count: usize,
+        effects: &mut Effects,
+    ) {
+        let count = env.cluster.hint_throttle(primary).map_or(count, |most| {
+            let sent = self.volatile.handing_off.iter().filter(|(to, _)| *to == primary);
+            count.min(most.saturating_sub(sent.count()))
+        });
         let due: Vec<_> = self
             .store
             .hinted_for(primary)

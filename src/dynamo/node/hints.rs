@@ -18,8 +18,12 @@ use std::rc::Rc;
 const PACED_HINTS: usize = 64;
 
 /// Returns how many of a target's oldest hints may be in flight.
-fn hints_at_once(env: Env<'_>) -> usize {
-    if env.cluster.paces_hints { PACED_HINTS } else { usize::MAX }
+fn hints_at_once(env: Env<'_>, target: NodeId) -> usize {
+    match env.cluster.hint_throttle(target) {
+        Some(most) => most.min(PACED_HINTS),
+        None if env.cluster.paces_hints => PACED_HINTS,
+        None => usize::MAX,
+    }
 }
 
 impl Node {
@@ -125,7 +129,7 @@ impl Node {
             return;
         }
         let replica = Replica { holder: self.id, primary: target };
-        for hint in self.store.hints_mut().send_first(hints_at_once(env), target) {
+        for hint in self.store.hints_mut().send_first(hints_at_once(env, target), target) {
             let Hint { key, record, life, .. } = hint;
             let after = self.write_before(env, target, key.id, &record);
             let message =
@@ -202,10 +206,11 @@ impl Node {
         home: &Record,
         effects: &mut Effects,
     ) {
-        if self.store.hints_mut().delivered_of_first(hints_at_once(env), target, key, home) {
+        let at_once = hints_at_once(env, target);
+        if self.store.hints_mut().delivered_of_first(at_once, target, key, home) {
             let fate = HintFate::Delivered;
             effects.note(Note::Hint { op: None, key, target, fate });
-            if env.cluster.paces_hints {
+            if at_once < usize::MAX {
                 self.replay_hints(env, target, effects);
             }
         }

@@ -1,5 +1,6 @@
 //! A node's whole interface to the simulator: inputs, timers and effects.
 
+use super::OwnWrite;
 use crate::dynamo::ids::{Endpoint, KeyId, NodeId, OpId};
 use crate::dynamo::membership::MembershipView;
 use crate::dynamo::message::{ClientRequest, Envelope, Message};
@@ -102,6 +103,8 @@ pub enum Input<'a> {
     StepDown(NodeId),
     /// Makes the node follow this peer and replace its data with the peer's.
     Follow(NodeId),
+    /// The node's queue has reached a write from [`Effect::Queue`].
+    Served(&'a OwnWrite),
 }
 
 /// An action that a node asks the simulator to perform.
@@ -118,6 +121,8 @@ pub enum Effect {
     Publish(Rc<MembershipView>),
     /// Adds an entry to the trace.
     Note(Note),
+    /// Queues a write to the node's own store, and reports [`Input::Served`] unless the queue drops it.
+    Queue(Rc<OwnWrite>),
 }
 
 /// The effects of one step, in order.

@@ -41,6 +41,8 @@ macro_rules! policy_fields {
                 quorum: Quorum = Quorum::of(3, 2, 2), trace(5);
                 /// The requests that the system offers besides plain puts and gets. Only a preset sets it.
                 offers: Offers = Offers::NONE, trace(50);
+                /// The stored reads and writes that each node serves a second. `None` means no limit.
+                capacity: Option<u32> = None, trace(51);
             }
             rules {
                 quorum_mode: QuorumMode = QuorumMode::Sloppy, trace(6),

@@ -61,6 +61,7 @@ trait Plain: Display + Sized {
 impl<T: Words + Display> Plain for T {}
 impl Plain for bool {}
 impl Plain for u16 {}
+impl Plain for u32 {}
 impl Plain for SimDuration {}
 impl Plain for Quorum {}
 impl Plain for Offers {}

@@ -24,7 +24,7 @@ pub struct Drawn {
 
 pub fn draw(seed: u64, further: Option<&Further>, dice: &mut Dice) -> Drawn {
     let is_lossy = dice.percent(10);
-    let has_centers = seed >= data_centers::FIRST_SEED;
+    let has_centers = data_centers::has_them(seed);
     let family = if has_centers { Family::Timestamps } else { *dice.pick(&Family::DRAWN) };
     let wipes = family == Family::Clocks && dice.percent(5);
     let restores = family == Family::Clocks && !wipes && dice.percent(8);
@@ -49,6 +49,9 @@ pub fn draw(seed: u64, further: Option<&Further>, dice: &mut Dice) -> Drawn {
     });
     if has_centers {
         data_centers::add_to(&mut scenario, dice);
+    }
+    if super::capacity::SEEDS.contains(&seed) {
+        super::capacity::add_to(&mut scenario, dice);
     }
     Drawn { scenario: scenario.to_string(), is_lossy, wipes, restores, reads_leader }
 }

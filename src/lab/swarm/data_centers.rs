@@ -9,8 +9,15 @@ use crate::sim::letters::letter_name;
 use crate::sim::world::World;
 use serde_json::{Value, json};
 
-/// This seed and all larger ones have data centers.
+/// This seed and most larger ones have data centers.
 pub const FIRST_SEED: u64 = 1_000_000_000;
+
+pub fn has_them(seed: u64) -> bool {
+    match super::capacity::SEEDS.contains(&seed) {
+        true => super::capacity::has_data_centers(seed),
+        false => seed >= FIRST_SEED,
+    }
+}
 
 /// Gives a Cassandra scenario up to three data centers. Some have fewer nodes than replicas.
 pub fn add_to(scenario: &mut Value, dice: &mut Dice) {

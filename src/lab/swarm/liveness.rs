@@ -76,7 +76,9 @@ impl Harness {
             let network = Box::new(network.clone());
             self.act(self.world.now(), Command::Network(network))?;
         }
-        for command in acts::healing(&self.world) {
+        for command in
+            super::capacity::healing(&self.world).into_iter().chain(acts::healing(&self.world))
+        {
             self.act(self.world.now(), command)?;
         }
         Ok(())

@@ -145,12 +145,7 @@ impl Observer {
             TraceKind::Answered(client, reply, true) if reply.outcome == Outcome::Ok => {
                 return self.answered(*client, reply, policy);
             }
-            TraceKind::Answered(..)
-            | TraceKind::Fired(..)
-            | TraceKind::AsksAnother(..)
-            | TraceKind::Connects(_)
-            | TraceKind::NoConnection(_)
-            | TraceKind::GaveUp(..) => {}
+            _ => {}
         }
         Ok(())
     }
@@ -409,7 +404,7 @@ impl Observer {
     /// Checks that every outstanding message is in the network or queued at a paused node.
     pub fn check_messages(&self, world: &World) -> CheckResult {
         let mut there: BTreeSet<FlightId> = BTreeSet::new();
-        for flight in world.flights().chain(world.held()) {
+        for flight in world.flights().chain(world.held()).chain(world.queued()) {
             let is_open = self.open.contains_key(&flight.id);
             if !there.insert(flight.id) || !is_open {
                 let detail =

@@ -51,7 +51,9 @@ pub fn lanes(
     });
     let lanes = clients.chain(shoppers).chain(nodes).enumerate();
     let lanes = lanes.map(|(at, (end, name, color, outages))| {
-        (end, Lane { name, color, y: height(size, count, at), outages, bars: Vec::new() })
+        let (y, waits) =
+            (height(size, count, at), if is_crowded { Vec::new() } else { waits(viewport, end) });
+        (end, Lane { name, color, y, outages, bars: Vec::new(), waits })
     });
     let mut lanes: Vec<(Endpoint, Lane)> = lanes.collect();
     if is_crowded {
@@ -95,6 +97,25 @@ fn outages(viewport: &Viewport<'_>, node: NodeId) -> Vec<(i32, i32, NodeState)> 
         let next = viewport.time_at(right + OUTAGE_ROOM);
         let is_near = |other: &Outage| other.to.is_some_and(|to| to < next);
         rest = &rest[rest.partition_point(is_near).max(1)..];
+    }
+    seen
+}
+
+/// Returns the visible periods in which a job was at this node, as (left, right).
+fn waits(viewport: &Viewport<'_>, end: Endpoint) -> Vec<(i32, i32)> {
+    let Endpoint::Node(node) = end else { return Vec::new() };
+    let stays = viewport.index.stays.get(&node).map_or(&[][..], Vec::as_slice);
+    let (from, to) = viewport.edges();
+    let first = stays.partition_point(|stay| stay.to.is_some_and(|to| to < from));
+    let mut seen: Vec<(i32, i32)> = Vec::new();
+    for stay in stays[first..].iter().take_while(|stay| stay.from <= to) {
+        let left = viewport.x_of(stay.from).max(-100);
+        let right =
+            stay.to.map_or(viewport.width, |to| viewport.x_of(to)).min(viewport.width + 100);
+        match seen.last_mut() {
+            Some(last) if left <= last.1 => last.1 = right,
+            _ => seen.push((left, right)),
+        }
     }
     seen
 }

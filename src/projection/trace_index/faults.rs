@@ -38,6 +38,12 @@ impl TraceIndex {
             Command::Seed(seed) => return self.on_seed(context, seed),
             Command::Fill(count) => return self.on_fill(context, *count),
             Command::Traffic(traffic) => (log::traffic_set(*traffic), None),
+            Command::Capacity(node, jobs @ Some(_)) => {
+                fault(log::own_capacity_set(context.node(*node), *jobs))
+            }
+            Command::Capacity(node, None) => {
+                healed(log::own_capacity_set(context.node(*node), None))
+            }
             Command::Set(policy) => return self.on_policy(context, policy),
             Command::Join(_) | Command::Leave(_) | Command::Replace(..) => {
                 return self.on_change(context, command);
@@ -150,6 +156,7 @@ impl TraceIndex {
             | Command::Seed(_)
             | Command::Fill(_)
             | Command::Traffic(_)
+            | Command::Capacity(..)
             | Command::Set(_)
             | Command::Join(_)
             | Command::Leave(_)
@@ -225,7 +232,11 @@ impl TraceIndex {
             .map(|knob| log::rule(*knob, knob.value(policy)))
             .collect();
         let counts = |policy: &Policy| (policy.quorum, policy.uses_stand_ins());
-        if rules.is_empty() || counts(&before) != counts(policy) {
+        let has_new_capacity = before.capacity != policy.capacity;
+        if has_new_capacity {
+            self.push_line(context, Importance::Outcome, log::capacity_set(policy.capacity));
+        }
+        if (rules.is_empty() && !has_new_capacity) || counts(&before) != counts(policy) {
             let text = log::policy_set(policy.quorum, policy.uses_stand_ins());
             self.push_line(context, Importance::Outcome, text);
         }

@@ -47,6 +47,7 @@ impl TraceIndex {
             TraceKind::Connects(connection) => self.on_connects(context, connection),
             TraceKind::NoConnection(connection) => self.on_no_connection(context, connection),
             TraceKind::GaveUp(_, op, outcome) => self.on_gave_up(context, *op, *outcome),
+            TraceKind::Job(job, step) => self.on_job(context, job, *step),
             TraceKind::Fired(..) => {}
         }
     }
@@ -126,6 +127,10 @@ impl TraceIndex {
     fn on_lost(&mut self, context: &EventContext<'_>, flight: &Flight, loss: Loss) {
         self.follow_request(context, flight);
         self.end_track(context, flight, End::Lost);
+        if loss == Loss::Overload {
+            // The job's own event has logged it.
+            return;
+        }
         let from = context.names.endpoint(flight.envelope.from);
         let to = context.names.endpoint(flight.envelope.to);
         let text = log::lost_named(

@@ -30,6 +30,8 @@ pub struct Track {
     /// Actual or scheduled end time. `None` while held.
     pub ended: Option<SimTime>,
     pub end: End,
+    /// When it entered its receiver's queue. It ends when it leaves the queue.
+    pub queued: Option<SimTime>,
     pub end_event: Option<u32>,
     /// How far the message gets, in thousandths of its route.
     pub gone: u16,
@@ -47,6 +49,7 @@ impl TraceIndex {
             sent: flight.sent_at,
             ended: flight.ends_at,
             end: End::Open,
+            queued: None,
             end_event: None,
             gone: flight.way(),
         });
@@ -67,6 +70,12 @@ impl TraceIndex {
         let track = &mut self.tracks[place];
         track.ended = flight.ends_at;
         track.gone = flight.way();
+    }
+
+    pub(super) fn queue_track(&mut self, flight: &Flight, at: SimTime) {
+        if let Some(place) = self.place_of_track(flight.id.0) {
+            self.tracks[place].queued = Some(at);
+        }
     }
 
     pub(super) fn end_track(&mut self, context: &EventContext<'_>, flight: &Flight, end: End) {

@@ -1,5 +1,6 @@
 //! Compiles the initial setup: names, a preset and its overrides.
 
+use super::capacity;
 use super::count::quorum;
 use super::data_centers::{self, data_centers, is_keyspace};
 use super::network::network;
@@ -54,6 +55,12 @@ pub(super) fn setup(file: &File, problems: &mut Problems) -> Setup {
     // The network's problems are reported after the cluster's.
     let mut of_network = Problems::default();
     let network = network(file.network.as_ref(), &names, &mut of_network);
+    if capacity::is_limited(cluster) {
+        policy.allow_for_queues();
+        if network.is_none() {
+            problems.error(&CLUSTER.field("capacity"), capacity::NEEDS_NETWORK);
+        }
+    }
     if let Some(remote) = network.as_ref().and_then(|network| network.remote_latency.as_ref()) {
         data_centers::allow_for_distance(&mut policy, remote);
     }
@@ -241,6 +248,7 @@ pub(super) fn rules(
         quorum(given, policy, (nodes, may_exceed), &place.field("quorum"), problems);
     }
     set(&mut policy.repeats, cluster.repeats);
+    set(&mut policy.capacity, cluster.capacity.map(|given| given.per_second()));
     set_rules(cluster, policy);
     for (check, name, length) in (0..=u8::MAX).filter_map(|position| check_at(position, cluster)) {
         check(length, &place.field(name), problems);

@@ -3,7 +3,7 @@
 use super::cluster;
 use super::network;
 use super::scope::Scope;
-use super::{expect, fault, manual, message, request, traffic, update};
+use super::{capacity, expect, fault, manual, message, request, traffic, update};
 use crate::checked::saturate;
 use crate::dynamo::crdt::Update;
 use crate::dynamo::ids::NodeId;
@@ -75,6 +75,7 @@ fn task(scope: &mut Scope<'_>, action: &Action, place: &Place<'_>) -> Option<Tas
         Action::Seed(seed) => request::seed(scope, seed, place),
         Action::Fill(count) => request::fill(scope, *count, place)?,
         Action::Traffic(shop) => traffic::traffic(scope, shop, place),
+        Action::Capacity(given) => capacity::of_node(scope, given, place),
         Action::Crash(nodes) => Command::Crash(crashed(scope, nodes, place)),
         Action::Restart(nodes) => Command::Restart(restarted(scope, nodes, place)),
         Action::Pause(nodes) => Command::Pause(named(scope, nodes, place)),
@@ -178,6 +179,9 @@ fn set(scope: &mut Scope<'_>, cluster: &Cluster, place: &Place<'_>) -> Task {
             _ => "this can't change during a run; set it in \"cluster\"",
         };
         scope.error(&place.field(field), sentence);
+    }
+    if scope.is_manual && capacity::is_limited(cluster) {
+        scope.cluster_error(&place.field("capacity"), capacity::NEEDS_NETWORK);
     }
     let nodes = saturate::<u16>(scope.members());
     let n = scope.policy.quorum.n;

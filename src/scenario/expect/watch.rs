@@ -82,6 +82,7 @@ fn can_change_what_is_held(event: &TraceEvent) -> bool {
         | TraceKind::Lost(..)
         | TraceKind::Handled(..)
         | TraceKind::Fired(..)
+        | TraceKind::Job(..)
         | TraceKind::Connects(_)
         | TraceKind::NoConnection(_) => false,
         TraceKind::Commanded(_)

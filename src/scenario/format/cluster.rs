@@ -1,5 +1,6 @@
 //! Cluster settings: a preset and overrides.
 
+use super::capacity::JobRate;
 use super::count::{AmongCount, ReadCount, WriteCount};
 use super::data_centers::{DataCenter, InOrder};
 use super::given::{Nullable, given};
@@ -66,6 +67,8 @@ macro_rules! cluster {
             pub leader: Option<String>,
             /// The replication factor N and the default quorum sizes R and W.
             pub quorum: Option<Quorum>,
+            /// The stored reads and writes that each node serves a second; null for no limit (default).
+            pub capacity: Option<Nullable<JobRate>>,
             $(#[doc = $help] pub $field: Option<$written>,)+
         }
 
@@ -75,6 +78,7 @@ macro_rules! cluster {
                 Self {
                     repeats: Some(policy.repeats),
                     quorum: Some(Quorum::of(policy.quorum)),
+                    capacity: Some(policy.capacity.into()),
                     $($field: Some(FileForm::from_policy(policy.$field)),)+
                     ..Self::default()
                 }
@@ -92,6 +96,12 @@ macro_rules! cluster {
                 self.topology = changed(new.topology, usual.topology);
                 self.quorum = changed(new.quorum, usual.quorum);
                 $(self.$field = changed(new.$field, usual.$field);)+
+                self.capacity = changed(new.capacity, usual.capacity);
+                if policy.capacity.is_some() {
+                    // A capacity changes their defaults.
+                    self.replica_timeout = new.replica_timeout;
+                    self.request_timeout = new.request_timeout;
+                }
             }
         }
     };

@@ -1,5 +1,6 @@
 //! Script steps, each with one action and an optional time.
 
+use super::capacity::NodeCapacity;
 use super::cluster::Cluster;
 use super::expect::Expect;
 use super::fault::{Belief, Heal, Link, Partition, Replace, Restore, Skew, Wipe};
@@ -147,6 +148,8 @@ pub enum Action {
     Remove(Box<ItemUpdate>),
     /// Adds an amount to a counter (Riak, Cassandra and DynamoDB).
     Increment(Box<Increment>),
+    /// Changes how many jobs one node serves a second.
+    Capacity(NodeCapacity),
 }
 
 /// When to stop running.

@@ -68,6 +68,10 @@ impl Runner<'_> {
                 "message {number} already reached \"{to}\", which will read it after resuming"
             );
         }
+        if let Some(flight) = world.queued().find(|flight| flight.id == id) {
+            let to = name(flight.envelope.to);
+            return format!("message {number} already reached \"{to}\", and waits in its queue");
+        }
         for event in run.history.trace().iter().rev() {
             let at = write_us(event.at.as_us());
             match &event.kind {

@@ -1,7 +1,9 @@
 //! The report's totals of the shop's visits.
 
-use crate::sim::traffic::{Percentiles, Shop, Totals};
+use crate::sim::traffic::{Percentiles, Second, Shop, Totals};
+use crate::sim::world::World;
 use serde::Serialize;
+use std::collections::BTreeMap;
 
 /// Up to this second, the list has an entry for every second, so that it can be indexed.
 const LISTED_SECONDS_MAX: u64 = 86_400;
@@ -10,6 +12,8 @@ const LISTED_SECONDS_MAX: u64 = 86_400;
 pub(super) struct TrafficReport {
     #[serde(flatten)]
     totals: TotalsReport,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    busy: Option<Busy>,
     closed_at_limit: Option<LimitReport>,
     seconds: Vec<SecondReport>,
 }
@@ -25,6 +29,34 @@ struct SecondReport {
     second: u64,
     #[serde(flatten)]
     totals: TotalsReport,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    busy: Option<Busy>,
+}
+
+/// Each node's share of the time that it spent serving jobs, by name.
+type Busy = BTreeMap<String, f64>;
+
+/// Returns how busy the nodes were in these seconds, unless no node ever had a capacity.
+fn busy(world: &World, seconds: impl Iterator<Item = u64>) -> Option<Busy> {
+    if world.usage().is_empty() && !world.cluster().has_capacity() {
+        return None;
+    }
+    let (length, now) = (Second::LENGTH.as_us(), world.now().as_us());
+    let (mut served, mut elapsed_us) = (BTreeMap::new(), 0);
+    for second in seconds {
+        let passed = now.saturating_sub(second * length).min(length);
+        elapsed_us += passed;
+        let used = match passed < length {
+            true => world.usage_so_far(second..second + 1),
+            false => world.usage().during(second..second + 1, world.hosts().len()),
+        };
+        // A replacement may have the name of the node that it replaced.
+        for (name, used) in world.names().nodes.iter().zip(used) {
+            *served.entry(name).or_insert(0) += used.busy_us();
+        }
+    }
+    let share = |us: u64| (us.min(elapsed_us) * 1_000 / elapsed_us.max(1)) as f64 / 1_000.0;
+    Some(served.into_iter().map(|(name, us)| (name.to_string(), share(us))).collect())
 }
 
 #[derive(Debug, Serialize)]
@@ -62,22 +94,25 @@ impl TotalsReport {
 }
 
 impl TrafficReport {
-    pub(super) fn of(shop: &Shop) -> Self {
-        let mut seconds: Vec<SecondReport> = Vec::new();
+    /// Returns `None` if the shop never opened.
+    pub(super) fn of(world: &World) -> Option<Self> {
+        let (shop, mut seconds): (&Shop, Vec<SecondReport>) = (world.shop()?, Vec::new());
+        let report = |second: u64, totals: &Totals| SecondReport {
+            second,
+            totals: TotalsReport::of(totals),
+            busy: busy(world, std::iter::once(second)),
+        };
         for second in shop.seconds() {
             if second.number <= LISTED_SECONDS_MAX {
-                let empty =
-                    |second| SecondReport { second, totals: TotalsReport::of(&Totals::default()) };
+                let empty = |second| report(second, &Totals::default());
                 seconds.extend((seconds.len() as u64..second.number).map(empty));
             }
-            seconds.push(SecondReport {
-                second: second.number,
-                totals: TotalsReport::of(&second.totals),
-            });
+            seconds.push(report(second.number, &second.totals));
         }
         let limit = shop.closed_at_limit();
         let closed_at_limit =
             limit.map(|(at, why)| LimitReport { at_us: at.as_us(), limit: why.into() });
-        Self { totals: TotalsReport::of(&shop.totals()), closed_at_limit, seconds }
+        let busy = busy(world, shop.seconds().iter().map(|second| second.number));
+        Some(Self { totals: TotalsReport::of(&shop.totals()), busy, closed_at_limit, seconds })
     }
 }

@@ -28,6 +28,7 @@ pub(super) fn action(names: &Names, command: &Command) -> Action {
         Command::Traffic(traffic) => {
             Action::Traffic(traffic.map_or(format::Shop::Switch(false), shop))
         }
+        Command::Capacity(node, jobs) => Action::Capacity(write.capacity(*node, *jobs)),
         Command::Crash(nodes) => Action::Crash(write.nodes(nodes)),
         Command::Restart(nodes) => Action::Restart(write.nodes(nodes)),
         Command::Pause(nodes) => Action::Pause(write.nodes(nodes)),
@@ -111,6 +112,10 @@ impl Writer<'_> {
 
     fn nodes(self, nodes: &[NodeId]) -> Vec<String> {
         nodes.iter().map(|node| self.node(*node)).collect()
+    }
+
+    fn capacity(self, node: NodeId, per_second: Option<u32>) -> format::NodeCapacity {
+        format::NodeCapacity { node: self.node(node), per_second: per_second.into() }
     }
 
     fn promotion(self, node: NodeId, fence: bool) -> Promote {

@@ -92,6 +92,8 @@ const FIELDS: &[OtherFields] = &[
     (&["rate", "visits", "rps", "qps", "requests_per_second"], "visits_per_second", "50"),
     (&["carts"], "keys", "300"),
     (&["hot", "hot_cart", "hot_key", "hot_share"], "hot_percent", "20"),
+    (&["jobs_per_second", "throughput", "service_rate"], "capacity", "100"),
+    (&["jobs_per_second", "capacity", "rate", "jobs"], "per_second", "20"),
 ];
 
 /// Other systems' keywords and our equivalent.

@@ -17,6 +17,8 @@ impl Display for Command {
             Self::Fill(count) => write!(formatter, "fill {count}"),
             Self::Traffic(None) => formatter.write_str("traffic off"),
             Self::Traffic(Some(traffic)) => traffic.fmt(formatter),
+            Self::Capacity(node, None) => write!(formatter, "capacity {node} null"),
+            Self::Capacity(node, Some(jobs)) => write!(formatter, "capacity {node} {jobs}/s"),
             Self::Crash(nodes) => write!(formatter, "crash {}", List(nodes)),
             Self::Restart(nodes) => write!(formatter, "restart {}", List(nodes)),
             Self::Wipe(nodes, key) => {

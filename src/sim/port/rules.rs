@@ -53,6 +53,7 @@ impl Rules {
         (mut policy, nodes): (Policy, usize),
         misfits: &mut Vec<Misfit>,
     ) -> Policy {
+        policy.capacity = after.capacity;
         for &knob in Knob::ALL {
             let value = knob.value(after);
             if value == knob.value(before) || value == knob.value(&policy) {

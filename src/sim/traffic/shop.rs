@@ -170,6 +170,12 @@ impl Shop {
         self.carts.iter().take(self.traffic.keys.into()).map(|cart| cart.key)
     }
 
+    /// Returns the cart that gets a fixed share of the visits, or all of them.
+    pub(crate) fn hot_cart(&self) -> Option<Key> {
+        let is_hot = self.traffic.hot_percent > 0 || self.traffic.keys == 1;
+        self.carts().next().filter(|_| is_hot)
+    }
+
     /// Returns true if shoppers use this key, or did.
     pub(crate) fn has_key(&self, key: KeyId) -> bool {
         self.place_of(key).is_some()

@@ -23,6 +23,9 @@ impl Subject {
             | TraceKind::Delivered(flight)
             | TraceKind::Lost(flight, _)
             | TraceKind::Handled(flight, _) => Self::of_message(&flight.envelope.message),
+            TraceKind::Job(job, _) => {
+                job.op().map(Self::Request).or(job.key().map(Self::Key)).unwrap_or(Self::Cluster)
+            }
             TraceKind::Noted(_, note) => Self::of_note(note),
             TraceKind::Invoked(request, _) | TraceKind::AsksAnother(request, _) => {
                 Self::Request(request.op)

@@ -47,7 +47,10 @@ impl World {
         let mut ahead = Ahead::default();
         for due in self.queue.iter() {
             match &due.event {
-                Event::Flight(_) | Event::Visit { .. } | Event::Reload { .. } => {}
+                Event::Flight(_)
+                | Event::Visit { .. }
+                | Event::Reload { .. }
+                | Event::JobDone(_) => {}
                 event if self.is_canceled(event) => {}
                 Event::Timer { node, timer, .. } => ahead.timers.push((due.at, *node, *timer)),
                 Event::ClientTimeout { client, op, .. } => {

@@ -34,6 +34,7 @@ impl World {
             Command::Seed(seed) => self.seed(seed),
             Command::Fill(_) => self.fill(&carts),
             Command::Traffic(traffic) => self.set_traffic(*traffic, cause),
+            Command::Capacity(node, per_second) => self.set_capacity(*node, *per_second),
             Command::Crash(nodes) => self.for_each(nodes, cause, trace, Self::crash),
             Command::Restart(nodes) => self.for_each(nodes, cause, trace, Self::restart),
             Command::Pause(nodes) => self.for_each(nodes, cause, trace, Self::pause),
@@ -153,6 +154,7 @@ impl World {
     }
 
     fn crash(&mut self, node: NodeId, cause: u32, trace: &mut Trace) {
+        self.stop_job(node);
         let host = &mut self.hosts[usize::from(node.0)];
         if host.health == Health::Down {
             return;
@@ -163,6 +165,7 @@ impl World {
         host.incarnation += 1;
         let backlog = std::mem::take(&mut host.backlog);
         self.lose_flights_of(node, &backlog, trace);
+        self.wipe_jobs(node, trace);
         self.notify_peers(node, Input::Suspect(node), cause, trace);
         let first = self.next_flight;
         self.unblock_change(cause, trace);
@@ -186,6 +189,7 @@ impl World {
     }
 
     fn pause(&mut self, node: NodeId, _cause: u32, _trace: &mut Trace) {
+        self.stop_job(node);
         let host = &mut self.hosts[usize::from(node.0)];
         if host.health == Health::Up {
             host.health = Health::Paused;
@@ -200,8 +204,9 @@ impl World {
             return;
         }
         host.health = Health::Up;
-        host.since = self.now;
+        let paused_at = std::mem::replace(&mut host.since, self.now);
         let backlog = std::mem::take(&mut host.backlog);
+        self.resume_job(node, paused_at);
         for event in backlog.iter().cloned() {
             self.queue.insert(self.now, event);
         }

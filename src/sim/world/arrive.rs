@@ -1,10 +1,12 @@
-//! Message arrival: a message is delivered, queued at a paused node, or lost.
+//! Message arrival: a message is delivered, queued as a job, kept at a paused node, or lost.
 
 use super::{Event, Health, World};
+use crate::dynamo::capacity::JobKind;
 use crate::dynamo::ids::{ClientId, Endpoint, NodeId};
 use crate::dynamo::message::{ClientReply, Message};
 use crate::dynamo::node::Input;
 use crate::sim::flight::{Flight, Loss};
+use crate::sim::job::Work;
 use crate::sim::trace::{Trace, TraceKind};
 use crate::sim::traffic::is_shopper;
 use std::rc::Rc;
@@ -32,11 +34,23 @@ impl World {
                 Rc::make_mut(&mut host.backlog).push(Event::Flight(Rc::clone(flight)));
             }
             Health::Up => {
-                let kind = TraceKind::Delivered(Rc::clone(flight));
-                let cause = self.record(Some(flight.event), kind, trace);
-                self.run_node(node, Input::Delivered(&flight.envelope), cause, trace);
+                // A queue that outlasts its capacity keeps its order.
+                if (self.cluster.capacity_of(node).is_some() || !host.jobs.is_empty())
+                    && let Some(kind) = JobKind::of(&flight.envelope.message)
+                {
+                    let work = Work::Message(Rc::clone(flight));
+                    return self.enqueue(node, (work, kind), flight.event, trace);
+                }
+                self.deliver(node, flight, trace);
             }
         }
+    }
+
+    #[inline]
+    pub(super) fn deliver(&mut self, node: NodeId, flight: &Rc<Flight>, trace: &mut Trace) {
+        let kind = TraceKind::Delivered(Rc::clone(flight));
+        let cause = self.record(Some(flight.event), kind, trace);
+        self.run_node(node, Input::Delivered(&flight.envelope), cause, trace);
     }
 
     fn arrive_at_client(&mut self, client: ClientId, flight: &Rc<Flight>, trace: &mut Trace) {

@@ -4,6 +4,7 @@ use super::{Health, Host};
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::membership::MembershipView;
 use crate::dynamo::node::Node;
+use crate::sim::job::JobQueue;
 use crate::sim::random::{Stream, StreamPurpose};
 use crate::time::SimTime;
 use std::rc::Rc;
@@ -27,6 +28,7 @@ impl Host {
             incarnation: 0,
             backlog: Rc::default(),
             links: Rc::default(),
+            jobs: JobQueue::default(),
             gossip_stream: Stream::new(seed, StreamPurpose::Gossip(id.0)),
             back_off_stream: Stream::new(seed, StreamPurpose::BackOff(id.0)),
         }

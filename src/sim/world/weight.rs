@@ -23,6 +23,7 @@ impl World {
     /// Estimates the bytes this world doesn't share with `other`.
     pub fn bytes_beside(&self, other: &Self) -> u64 {
         let mut entries = self.hosts.len() + self.held.len() + self.queue.iter().count();
+        entries += self.hosts.iter().map(|host| host.jobs.waiting()).sum::<usize>();
         if !Rc::ptr_eq(&self.names, &other.names) {
             entries += self.names.keys().count() + self.names.nodes.len();
         }
@@ -42,7 +43,8 @@ impl World {
                 here.pending.len() + here.held.len() + here.failure_detector.suspicions()
             })
             .sum::<usize>();
-        entries as u64 * ENTRY_BYTES + self.traffic_bytes_beside(other) as u64
+        let usage = self.usage.bytes_beside(&other.usage);
+        entries as u64 * ENTRY_BYTES + usage + self.traffic_bytes_beside(other) as u64
     }
 
     /// Estimates the bytes of the shop, and of the data that no trace accounts for.

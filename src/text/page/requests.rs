@@ -298,6 +298,7 @@ pub fn drop_reason(loss: Loss, to: &str) -> String {
         Loss::Partition => "never: a partition blocks it".to_owned(),
         Loss::Down => format!("never: {to} is down"),
         Loss::Dropped => "never: this link drops it".to_owned(),
+        Loss::Overload => format!("never: {to}'s queue is full"),
     }
 }
 
@@ -308,7 +309,7 @@ pub fn message_end(end: MessageEnd, to: &str) -> (&'static str, String) {
         MessageEnd::Arrives(at) => (arrives, time(at)),
         MessageEnd::Arrived(at) => ("arrived", time(at)),
         MessageEnd::Held => (arrives, "when released".to_owned()),
-        MessageEnd::Waits => (arrives, format!("{to} is paused and hasn't read it")),
+        MessageEnd::Waits => (arrives, format!("it waits at {to}, not read yet")),
         MessageEnd::Doomed(loss) => (arrives, drop_reason(loss, to)),
         MessageEnd::Lost(loss) => (arrives, lost(loss).to_owned()),
     }
@@ -320,6 +321,7 @@ fn lost(loss: Loss) -> &'static str {
         Loss::Partition => "blocked by a partition, never arrives",
         Loss::Down => "dropped in a crash, never arrives",
         Loss::Dropped => "dropped, never arrives",
+        Loss::Overload => "dropped: the queue had no room",
     }
 }
 

@@ -311,6 +311,11 @@ pub(crate) fn mark(names: &Names, command: &Command, before: &Policy) -> Option<
         Command::Leave(nodes) => does(nodes, "leave"),
         Command::Promote(node, _) => does(&[*node], "lead"),
         Command::Follow(node, _) => does(&[*node], "follow"),
+        Command::Capacity(node, Some(jobs)) if before.capacity.is_none_or(|all| *jobs < all) => {
+            does(&[*node], "slow")
+        }
+        Command::Capacity(..) => "capacity".to_owned(),
+        Command::Set(policy) if policy.capacity != before.capacity => "capacity".to_owned(),
         Command::Set(policy) => setting(before, policy),
         Command::Network(network) => NetworkPreset::of(network)
             .map_or("network", |it| super::network_preset(it).0)

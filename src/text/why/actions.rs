@@ -44,6 +44,9 @@ impl Wording<'_> {
                 "These overlapped: {}. Undoing just one wouldn't have been enough.",
                 self.actions(all)
             ),
+            Finding::Queue { waiting, kind, effect } => {
+                super::queues::queue(who, *waiting, self.terms().message(*kind), *effect)
+            }
             Finding::Waited { wait, length } => self.waited(who, wait, *length),
             Finding::ExtraRounds { digests_differed, repaired } => {
                 let again = "The digests differed, so the read took another round trip.";
@@ -246,6 +249,10 @@ impl Wording<'_> {
             }
             Command::Cleanup(nodes) => format!("ran cleanup on {}", self.nodes(nodes)),
             Command::Compact(nodes) => format!("ran compaction on {}", self.nodes(nodes)),
+            Command::Capacity(of, Some(jobs)) => {
+                format!("limited {} to {}", node(of), log::jobs_a_second(*jobs))
+            }
+            Command::Capacity(of, None) => format!("gave {} its usual capacity", node(of)),
             Command::Fill(_) => "stored the carts".to_owned(),
             Command::Traffic(Some(_)) => "opened the shop".to_owned(),
             Command::Traffic(None) => "closed the shop".to_owned(),
@@ -385,6 +392,7 @@ fn setting(parameter: Parameter, policy: &Policy) -> String {
 fn name(parameter: Parameter) -> String {
     match parameter {
         Parameter::N => "N".to_owned(),
+        Parameter::Capacity => "capacity".to_owned(),
         Parameter::Count(count) => page::quorum_count_name(count).0.to_owned(),
         // Its label has quotation marks of its own.
         Parameter::Knob(Knob::NotfoundOk) => Knob::NotfoundOk.name().to_owned(),
@@ -395,6 +403,9 @@ fn name(parameter: Parameter) -> String {
 fn value(parameter: Parameter, policy: &Policy) -> String {
     match parameter {
         Parameter::N => policy.quorum.n.to_string(),
+        Parameter::Capacity => {
+            policy.capacity.map_or_else(|| "unlimited".to_owned(), log::jobs_a_second)
+        }
         Parameter::Count(count) => {
             count.level(policy.quorum).map_or("0".to_owned(), log::level_name)
         }
@@ -413,6 +424,6 @@ fn number(parameter: Parameter, policy: &Policy) -> Option<u8> {
             Some(Level::Count(count)) => Some(count),
             _ => None,
         },
-        Parameter::Knob(_) => None,
+        Parameter::Knob(_) | Parameter::Capacity => None,
     }
 }

@@ -55,6 +55,7 @@ fn one_lane(lane: &Lane, width: i32, room: i32) -> Html {
         <g key={lane.name.clone()} class={classes!("lane", lane.color.map(color_class))}>
             <path class="lane-line" d={across(0, width, lane.y)} />
             <g>{ for outages }</g>
+            <path class="lane-waits" d={lane.waits.iter().map(|(left, right)| across(*left, *right, lane.y)).collect::<String>()} />
             <path class="lane-bars" d={bars(lane, room)} />
         </g>
     }

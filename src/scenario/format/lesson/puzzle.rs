@@ -103,6 +103,7 @@ pub enum MoveWord {
     Add,
     Remove,
     Increment,
+    Capacity,
 }
 
 fn lists(generator: &mut SchemaGenerator) -> Schema {

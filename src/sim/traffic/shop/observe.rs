@@ -125,7 +125,7 @@ impl Shop {
                     self.observed.count_load(node, event.at);
                 }
             }
-            TraceKind::Fired(..) | TraceKind::NoConnection(_) => {
+            TraceKind::Fired(..) | TraceKind::NoConnection(_) | TraceKind::Job(..) => {
                 self.observed.trigger = Some(event.number);
             }
             _ => {}

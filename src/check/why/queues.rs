@@ -1,0 +1,78 @@
+//! Finds what a node's queue did to a request: made it wait, or dropped one of its jobs.
+
+use super::candidates::Candidates;
+use super::finding::{Finding, QueueEffect};
+use crate::dynamo::ids::NodeId;
+use crate::sim::flight::Flight;
+use crate::sim::job::{Job, JobStep};
+use crate::sim::ledger::OpRecord;
+use crate::sim::trace::{TraceEvent, TraceKind, find};
+use crate::time::SimDuration;
+
+/// An event, the node with the queue, and what the queue did.
+pub(super) type Delay = (u32, NodeId, Finding);
+
+fn delay(job: &Job, effect: QueueEffect) -> Delay {
+    (job.event, job.node, Finding::Queue { waiting: job.waiting, kind: job.message_kind(), effect })
+}
+
+/// Returns what a job's last event says, unless the job was served or its node crashed.
+fn unserved(job: &Job, step: JobStep) -> Option<Delay> {
+    match step {
+        JobStep::Queued => Some(delay(job, QueueEffect::Unserved)),
+        JobStep::Dropped => Some(delay(job, QueueEffect::Dropped)),
+        JobStep::Served | JobStep::Wiped => None,
+    }
+}
+
+impl Candidates<'_> {
+    /// Returns the last event about a matching job, from event `since` to `until`.
+    fn last_job(
+        &self,
+        since: u32,
+        until: u32,
+        fits: impl Fn(&Job) -> bool,
+    ) -> Option<(&Job, JobStep)> {
+        self.events(since..until).iter().rev().find_map(|event| match &event.kind {
+            TraceKind::Job(job, step) if fits(job) => Some((job, *step)),
+            _ => None,
+        })
+    }
+
+    /// Returns the queue that dropped a message, or still had it at `until`.
+    pub fn queue_of(&self, flight: &Flight, until: u32) -> Option<Delay> {
+        let is_its = |job: &Job| job.flight().is_some_and(|it| it.id == flight.id);
+        let (job, step) = self.last_job(flight.event, until, is_its)?;
+        let is_paused =
+            step == JobStep::Queued && self.outage(job.node.into(), until - 1).is_some();
+        unserved(job, step).filter(|_| !is_paused)
+    }
+
+    /// Adds the queue that kept a coordinator from storing a put before `until`.
+    pub fn add_unstored(&mut self, request: &OpRecord, until: u32) {
+        let is_its = |job: &Job| job.flight().is_none() && job.op() == Some(request.op);
+        let last = self.last_job(request.invoked_event, until, is_its);
+        if let Some((event, node, finding)) = last.and_then(|(job, step)| unserved(job, step)) {
+            self.add(event, node, finding.into(), []);
+        }
+    }
+
+    /// Returns the queue behind a wait of `length` that ended in `event`, if it caused most of that wait.
+    /// A job that found no others waiting counts only if it `was_slow`.
+    pub fn queue_behind(
+        &self,
+        event: &TraceEvent,
+        length: SimDuration,
+        was_slow: bool,
+    ) -> Option<Delay> {
+        let served = match event.kind {
+            // A message is delivered right after its job is served.
+            TraceKind::Delivered(_) => find(self.history.trace(), event.number.checked_sub(1)?)?,
+            _ => event,
+        };
+        let TraceKind::Job(job, JobStep::Served) = &served.kind else { return None };
+        let took = served.at.since(job.arrived);
+        let is_cause = took + took >= length && (job.waiting > 0 || was_slow);
+        is_cause.then(|| delay(job, QueueEffect::Took(took)))
+    }
+}

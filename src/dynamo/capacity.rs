@@ -1,0 +1,84 @@
+//! How much work a node can do. A *job* is one stored read or write. Everything else is free, including
+//! coordinating, gossip, elections and transfers.
+
+use super::ids::NodeId;
+use super::message::{Message, MessageKind};
+use super::node::Cluster;
+use super::policy::{Policy, ReadContacts};
+use super::quorum::level::Level;
+use crate::time::SimDuration;
+
+/// The capacity that the page offers. A job takes 10 ms, which is about as long as a message.
+pub(crate) const WATCHABLE: u32 = 100;
+/// A queue holds a quarter of a second's jobs.
+const QUEUES_A_SECOND: u32 = 4;
+/// The default time-outs with a capacity. A replica's must outlast a full queue.
+const REPLICA_TIMEOUT: SimDuration = SimDuration::from_ms(400);
+const REQUEST_TIMEOUT: SimDuration = SimDuration::from_s(1);
+/// One sender's hints in flight may fill a sixth of their target's queue.
+const HINTS_IN_A_QUEUE: usize = 6;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum JobKind {
+    Read,
+    Write,
+    /// A write that its sender will send again. It enters only a queue that is less than half full.
+    Handoff,
+}
+
+impl JobKind {
+    /// Returns the job that a message asks of its receiver, if any.
+    pub(crate) fn of(message: &Message) -> Option<Self> {
+        match message.kind() {
+            MessageKind::Get | MessageKind::Digest => Some(Self::Read),
+            MessageKind::Put | MessageKind::Repair => Some(Self::Write),
+            MessageKind::Handoff => Some(Self::Handoff),
+            _ => None,
+        }
+    }
+}
+
+/// Returns how many jobs can wait at a node, besides the one that it's serving.
+pub(crate) fn queue_limit(per_second: u32) -> usize {
+    (per_second / QUEUES_A_SECOND).max(1) as usize
+}
+
+impl Cluster {
+    /// Returns a node's jobs a second, or `None` if it's infinitely fast.
+    #[inline]
+    pub(crate) fn capacity_of(&self, node: NodeId) -> Option<u32> {
+        let own = self.capacities.get(&node).copied();
+        own.or(self.policy.capacity).filter(|per_second| *per_second > 0 && !self.manual)
+    }
+
+    /// Returns true if any node has a capacity.
+    pub(crate) fn has_capacity(&self) -> bool {
+        (self.policy.capacity.is_some() || !self.capacities.is_empty()) && !self.manual
+    }
+
+    /// Returns how many hints a node keeps in flight to a target that has a capacity (like Cassandra's
+    /// `hinted_handoff_throttle`). The target would drop most of a larger burst, and a follower can't apply
+    /// a log with gaps.
+    pub(crate) fn hint_throttle(&self, target: NodeId) -> Option<usize> {
+        self.capacity_of(target).map(|it| (queue_limit(it) / HINTS_IN_A_QUEUE).max(1))
+    }
+}
+
+impl Policy {
+    /// Lengthens the time-outs, so that a node with a queue isn't taken for dead.
+    pub(crate) fn allow_for_queues(&mut self) {
+        self.replica_timeout = self.replica_timeout.max(REPLICA_TIMEOUT);
+        self.request_timeout = self.request_timeout.max(REQUEST_TIMEOUT);
+    }
+
+    /// Returns the jobs of a shopper's read, put and reload, if nothing is retried or repaired.
+    pub(crate) fn jobs_per_visit(&self) -> u32 {
+        let quorum = self.quorum;
+        let asked = match self.read_contacts {
+            _ if quorum.r == Level::Leader => 1,
+            ReadContacts::Needed => quorum.reads(),
+            ReadContacts::All => quorum.n,
+        };
+        2 * u32::from(asked) + u32::from(quorum.n)
+    }
+}

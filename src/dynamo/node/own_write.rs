@@ -1,0 +1,49 @@
+//! A coordinator's write to its own store. No message carries it, but it's a job like any other write. On a
+//! node with a capacity, the request therefore waits in the queue before it gets a version. Otherwise a
+//! single leader would write for free.
+
+use super::{Effect, Effects, Env, Node};
+use crate::dynamo::ids::{Endpoint, NodeId};
+use crate::dynamo::message::ClientRequest;
+use std::rc::Rc;
+
+/// A put that waits for its coordinator's store.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct OwnWrite {
+    pub(crate) request: Rc<ClientRequest>,
+    /// The nodes that failed to take the request before.
+    tried: Vec<NodeId>,
+}
+
+impl Node {
+    /// Queues a put that this node is about to store. Returns false if the put needn't wait.
+    pub(super) fn queue_own_write(
+        &mut self,
+        env: Env<'_>,
+        (from, request): (Endpoint, &Rc<ClientRequest>),
+        tried: &[NodeId],
+        effects: &mut Effects,
+    ) -> bool {
+        if env.cluster.capacity_of(self.id).is_none() || self.volatile.storing == Some(request.op) {
+            return false;
+        }
+        // The queue may drop the write, so it isn't applied yet.
+        self.volatile.applied_requests.remove(request.op);
+        let write = OwnWrite { request: Self::accepted(from, request), tried: tried.to_vec() };
+        effects.0.push(Effect::Queue(Rc::new(write)));
+        true
+    }
+
+    /// Coordinates a put whose turn has come. It starts over, because the ring or the leader may have changed.
+    pub(super) fn store_own_write(
+        &mut self,
+        env: Env<'_>,
+        write: &OwnWrite,
+        effects: &mut Effects,
+    ) {
+        let OwnWrite { request, tried } = write;
+        self.volatile.storing = Some(request.op);
+        self.coordinate(env, Endpoint::Client(request.client), request, tried, effects);
+        self.volatile.storing = None;
+    }
+}
