@@ -13,6 +13,7 @@ pub mod drafts;
 pub mod examples;
 mod forms;
 mod lessons;
+mod load;
 mod model;
 mod msg;
 mod notes;
@@ -49,6 +50,7 @@ pub(crate) use lessons::catalog::merged_progress;
 pub use lessons::state::{LessonFile, Tab};
 pub use lessons::{Listed, Offer};
 pub use model::{Model, PageView, Playhead};
+pub(crate) use msg::LoadMsg;
 pub use msg::ReplayMsg;
 pub use msg::{
     BranchMsg, BrowserFailure, ClientMsg, ClusterMsg, CompareMsg, FileMsg, FirstMinuteMsg,
@@ -127,4 +129,4 @@ pub enum Tone {
 }
 
 #[cfg(target_arch = "wasm32")]
-pub(crate) use {actions::keys::KeysPanel, shop::ShopPanel};
+pub(crate) use {actions::keys::KeysPanel, load::LoadPanel, shop::ShopPanel};

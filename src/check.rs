@@ -29,6 +29,7 @@ mod session;
 pub mod staleness;
 pub(crate) mod sweep;
 mod table;
+pub(crate) mod twin;
 pub mod why;
 mod zones;
 

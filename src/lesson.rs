@@ -64,6 +64,8 @@ pub struct Lesson {
     puzzle: Option<Puzzle>,
     point: Option<Text>,
     pub(crate) table: Option<table::Table>,
+    /// Whether the Load view shows the run's twin with one leader.
+    has_twin: bool,
     /// Whether the seed was overridden. If so, checks ignore the parts marked `fixed_seed`.
     is_reseeded: bool,
 }

@@ -18,6 +18,7 @@ mod labels;
 mod layout;
 mod links;
 mod live_versions;
+pub(crate) mod load;
 mod merging;
 mod message_panel;
 mod messages;

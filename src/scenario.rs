@@ -22,8 +22,8 @@ mod play;
 mod read;
 mod report;
 mod save;
-#[cfg(not(target_arch = "wasm32"))]
 pub(crate) mod scale;
+#[cfg(not(target_arch = "wasm32"))]
 mod schema;
 mod setting;
 mod wording;

@@ -44,7 +44,7 @@ pub use first_minute::{Beat, FirstMinuteScene};
 pub use flights::*;
 pub use headline::{Headline, LectureCard};
 pub use lesson::*;
-pub(crate) use load::{ScaleLine, ScalePlot, ScalePoint};
+pub(crate) use load::{Bottleneck, Load, LoadExtras, NodeLoad, ScaleLine, ScalePlot, ScalePoint};
 pub use network::{Chance, LinkChange, LinkFate, LinkMark, LinkRow, NetworkPanel, Route, RouteRow};
 pub use panels::*;
 pub use partition::*;
@@ -52,6 +52,7 @@ pub use places::{Place, PlaceAction, PlaceButton, Places};
 pub use practice::{PracticeCard, PracticeKind, Withheld};
 pub use repair::{RepairChoice, ShownTrees, TreePlace};
 pub(crate) use role::Role;
+pub(crate) use shapes::InternalAction;
 pub use shapes::{
     Drawing, Hue, KeyDot, LoadBar, Shape, Spot, SpotTarget, StageAction, StageButton,
 };

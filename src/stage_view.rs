@@ -33,12 +33,21 @@ pub enum StageView {
     Repair,
     /// Who knows about a change of members, and who suspects a silent node.
     Gossip,
+    /// Which node is full, and whether more nodes would help.
+    Load,
 }
 
 impl StageView {
     /// In the order of the page's switch.
-    pub(crate) const ALL: &[Self] =
-        &[Self::Ring, Self::Quorum, Self::Versions, Self::Keys, Self::Repair, Self::Gossip];
+    pub(crate) const ALL: &[Self] = &[
+        Self::Ring,
+        Self::Quorum,
+        Self::Versions,
+        Self::Keys,
+        Self::Repair,
+        Self::Gossip,
+        Self::Load,
+    ];
 
     /// Returns the name used in links and files.
     pub(crate) fn name(self) -> &'static str {

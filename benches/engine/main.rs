@@ -132,18 +132,18 @@ fn compare(latency_ms: u64) {
 }
 
 /// Alternates between quorum writes and traffic, and prints their median rates and the median ratio.
-fn compare_traffic(latency_ms: u64) {
-    let messages = traffic::messages(latency_ms) as f64;
+fn compare_traffic(shop: &traffic::Shop, latency_ms: u64) {
+    let (name, messages) = (shop.name, shop.messages() as f64);
     let mut rows = Vec::new();
     for _ in 0..ROUNDS {
         let mut engine = Engine::new(5, latency_ms);
         let writes = rate(timed(&mut || engine.run(u64::from(PUTS))));
-        let mut world = traffic::world(latency_ms);
+        let mut world = shop.world();
         let visits = messages / timed(&mut || traffic::run(&mut world)).as_secs_f64();
         rows.push((visits, writes, visits / writes));
     }
     println!(
-        "traffic, {latency_ms} ms per message, medians of {ROUNDS}: \
+        "{name}, {latency_ms} ms per message, medians of {ROUNDS}: \
          traffic {:.0} messages/s, quorum writes {:.0} messages/s, ratio {:.2}",
         median(rows.iter().map(|row| row.0)),
         median(rows.iter().map(|row| row.1)),
@@ -176,6 +176,8 @@ fn main() {
     let has = |wanted: &str| arguments.iter().any(|argument| argument == wanted);
     if has("--bench") && !has("--list") && !has("--test") {
         LATENCIES_MS.into_iter().for_each(compare);
-        compare_traffic(LATENCIES_MS[0]);
+        for shop in [traffic::Shop::usual, traffic::Shop::overloaded] {
+            compare_traffic(&shop(LATENCIES_MS[0]), LATENCIES_MS[0]);
+        }
     }
 }

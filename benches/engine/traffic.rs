@@ -1,38 +1,62 @@
-//! The shop's default traffic, on the cluster and network of the quorum writes.
+//! The shop's traffic, on the network of the quorum writes.
 
 use std::rc::Rc;
 
 use crate::puts;
 use quorumscope::sim::command::Command;
 use quorumscope::sim::history::History;
+use quorumscope::sim::setup::Setup;
 use quorumscope::sim::trace::Trace;
 use quorumscope::sim::traffic::Traffic;
 use quorumscope::sim::world::World;
-use quorumscope::time::SimTime;
+use quorumscope::time::{SimDuration, SimTime};
 
-/// A thousand visits.
 const END: SimTime = SimTime(20_000_000);
 
-fn open() -> Command {
-    Command::Traffic(Some(Traffic::default()))
+/// A cluster and its visits.
+pub struct Shop {
+    pub name: &'static str,
+    setup: Setup,
+    traffic: Traffic,
 }
 
-/// Returns a world whose shop has just opened.
-pub fn world(latency_ms: u64) -> World {
-    let mut world = World::new(&puts::setup(5, latency_ms));
-    world.apply(SimTime::ZERO, &Rc::new(open()), &mut Trace::new());
-    world
+impl Shop {
+    /// A thousand visits to five nodes that are infinitely fast.
+    pub fn usual(latency_ms: u64) -> Self {
+        Self { name: "traffic", setup: puts::setup(5, latency_ms), traffic: Traffic::default() }
+    }
+
+    /// 150 visits a second to twelve nodes, whose queues overflow.
+    pub fn overloaded(latency_ms: u64) -> Self {
+        let mut setup = puts::setup(12, latency_ms);
+        setup.policy.capacity = Some(100);
+        setup.policy.replica_timeout = SimDuration::from_ms(400);
+        setup.policy.request_timeout = SimDuration::from_s(1);
+        let traffic = Traffic { visits_per_second: 150, keys: 1_000, ..Traffic::default() };
+        Self { name: "overload", setup, traffic }
+    }
+
+    /// Returns a world whose shop has just opened.
+    pub fn world(&self) -> World {
+        let mut world = World::new(&self.setup);
+        world.apply(
+            SimTime::ZERO,
+            &Rc::new(Command::Traffic(Some(self.traffic))),
+            &mut Trace::new(),
+        );
+        world
+    }
+
+    /// Counts the messages that [`run`] sends.
+    pub fn messages(&self) -> u64 {
+        let mut history = History::new(&self.setup);
+        history.act(SimTime::ZERO, Command::Traffic(Some(self.traffic)));
+        while history.world().now() < END && history.step() {}
+        history.summary().sent().values().sum()
+    }
 }
 
 pub fn run(world: &mut World) {
     let mut trace = Trace::new();
     while world.now() < END && world.step(&mut trace).is_some() {}
-}
-
-/// Counts the messages that [`run`] sends.
-pub fn messages(latency_ms: u64) -> u64 {
-    let mut history = History::new(&puts::setup(5, latency_ms));
-    history.act(SimTime::ZERO, open());
-    while history.world().now() < END && history.step() {}
-    history.summary().sent().values().sum()
 }

@@ -127,6 +127,7 @@ const IN_ORDER: &[LectureScene] = &[
         .making(words::ONE_SEAT_POINTS),
     scene("merging", include_str!("../../runs/merging.json"), words::MERGING, &[100, 260])
         .making(words::MERGING_POINTS),
+    scene("grow", include_str!("../../runs/grow.json"), words::GROW, &[3_000, 9_000]),
 ];
 
 const fn scene(

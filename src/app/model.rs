@@ -8,6 +8,7 @@ use crate::app::state::editor::Editor;
 use crate::app::state::first_minute::FirstMinute;
 use crate::app::state::header::Header;
 use crate::app::state::lecture::{Bookmark, Lecture};
+use crate::app::state::load::LoadTools;
 use crate::app::state::notices::Notices;
 use crate::app::state::other_system::OtherSystem;
 use crate::app::state::panel::Panel;
@@ -39,6 +40,7 @@ pub struct Model {
     pub(super) panel: Panel,
     pub(super) ring_form: RingForm,
     pub(super) compare: Option<Box<Compare>>,
+    pub(super) load: LoadTools,
     pub(super) why: Option<Box<Why>>,
     pub(super) visit: Option<Box<Visit>>,
     pub(super) other_system: Option<Box<OtherSystem>>,
@@ -96,6 +98,7 @@ impl Model {
             panel: Panel::default(),
             ring_form: RingForm::default(),
             compare: None,
+            load: LoadTools::default(),
             lecture: None,
             bookmark: None,
             why: None,
@@ -126,6 +129,7 @@ impl Model {
         Rc::clone(drawn.get_or_insert_with(|| {
             let (history, selection) = (&self.history, &self.selection);
             let view = View { history, time: self.time, selection };
+            self.cache.borrow_mut().show(self.load_extras());
             let mut scene = self.cache.borrow_mut().scene(&view);
             if let Some((headline, point)) = scene.headline.as_mut().zip(self.scene_point()) {
                 headline.text = point.into();
@@ -165,7 +169,7 @@ impl Model {
     pub(super) fn show_view(&mut self, view: PageView) {
         self.selection.view = view;
         // These views have their controls among the cards.
-        if matches!(view, PageView::Keys | PageView::Repair)
+        if matches!(view, PageView::Keys | PageView::Repair | PageView::Load)
             && matches!(self.panel, Panel::Client(_))
         {
             self.panel = Panel::Home;
@@ -232,6 +236,7 @@ impl Model {
     /// Clears the caches after switching runs.
     pub(super) fn clear_caches(&mut self) {
         self.compare = None;
+        self.load = LoadTools::default();
         self.clear_trace_caches();
     }
 

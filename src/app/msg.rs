@@ -10,6 +10,7 @@ mod why;
 
 pub use compare::CompareMsg;
 pub use replay::ReplayMsg;
+pub(crate) use shop::LoadMsg;
 pub use shop::ShopMsg;
 pub use view::{ViewMsg, WindowMove};
 pub use visit::VisitMsg;

@@ -28,7 +28,7 @@ impl Model {
         }
     }
 
-    fn is_shop_open(&self) -> bool {
+    pub(in crate::app) fn is_shop_open(&self) -> bool {
         self.history.world().shop().is_some_and(Shop::is_open)
     }
 
@@ -36,11 +36,12 @@ impl Model {
     pub(in crate::app) fn run_shop(&mut self, msg: ShopMsg) -> bool {
         match msg {
             ShopMsg::Open(traffic) => self.open_shop(traffic),
+            ShopMsg::Internal(msg) => self.update_load(msg),
             ShopMsg::Close => self.is_shop_open() && self.act(Command::Traffic(None)),
         }
     }
 
-    fn open_shop(&mut self, traffic: Traffic) -> bool {
+    pub(in crate::app) fn open_shop(&mut self, traffic: Traffic) -> bool {
         let (world, was_open) = (self.history.world(), self.is_shop_open());
         if world.is_manual() || world.faults().holds_all {
             self.notify(Tone::Warning, words::NEEDS_NETWORK);

@@ -5,6 +5,7 @@ pub(super) mod export;
 pub(super) mod first_minute;
 pub(super) mod header;
 pub(super) mod lecture;
+pub(super) mod load;
 pub(super) mod notices;
 pub(super) mod other_system;
 pub(super) mod panel;

@@ -6,6 +6,7 @@ mod branches;
 mod cassandra;
 mod claims;
 mod lecture;
+mod load;
 mod merging;
 mod messages;
 mod shop;

@@ -28,6 +28,7 @@ fn take(model: &mut Model, msg: Msg) -> Vec<Request> {
     // Fast path: a slice of the replays changes nothing else, so the scene stays cached.
     if matches!(msg, Msg::Compare(CompareMsg::Work)) {
         model.update_compare(CompareMsg::Work);
+        model.work_on_plot();
         return Vec::new();
     }
     if let (Msg::Time(msg), true) = (&msg, model.shares_clock()) {

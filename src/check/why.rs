@@ -47,7 +47,7 @@ pub use fork::Trial;
 pub(crate) use merging::MergingFact;
 pub use question::{Answer, Question};
 pub use setting::Setting;
-pub(crate) use settings::{Adjustment, Origin, Parameter};
+pub(crate) use settings::{Adjustment, Origin, Parameter, nearest_preset};
 pub(crate) use step::Counted;
 pub use step::{Cargo, Fact, Obstacle, Step};
 

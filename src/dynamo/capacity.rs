@@ -48,12 +48,12 @@ impl Cluster {
     #[inline]
     pub(crate) fn capacity_of(&self, node: NodeId) -> Option<u32> {
         let own = self.capacities.get(&node).copied();
-        own.or(self.policy.capacity).filter(|per_second| *per_second > 0 && !self.manual)
+        own.or(self.policy.capacity).filter(|per_second| *per_second > 0)
     }
 
     /// Returns true if any node has a capacity.
     pub(crate) fn has_capacity(&self) -> bool {
-        (self.policy.capacity.is_some() || !self.capacities.is_empty()) && !self.manual
+        self.policy.capacity.is_some() || !self.capacities.is_empty()
     }
 
     /// Returns how many hints a node keeps in flight to a target that has a capacity (like Cassandra's

@@ -1,5 +1,6 @@
 //! Tests the shop's traffic against the ring's geometry, the checkers and the PBS model.
 
+mod capacity;
 mod fates;
 mod levels;
 mod limits;

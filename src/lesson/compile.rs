@@ -33,7 +33,7 @@ pub fn parse(text: &str) -> Result<Lesson, Problem> {
 pub(super) fn read(text: &str) -> Result<(Option<Lesson>, Vec<Problem>), Problem> {
     let (scenario, lesson, problems) = scenario::read_lesson(text, compile)?;
     let lesson = lesson.flatten().map(|told| {
-        let LessonBody { question, minutes, needs, steps, puzzle, point, table } = told;
+        let LessonBody { question, minutes, needs, steps, puzzle, point, table, has_twin } = told;
         Lesson {
             scenario,
             question,
@@ -43,6 +43,7 @@ pub(super) fn read(text: &str) -> Result<(Option<Lesson>, Vec<Problem>), Problem
             puzzle,
             point,
             table,
+            has_twin,
             is_reseeded: false,
         }
     });
@@ -58,6 +59,7 @@ struct LessonBody {
     puzzle: Option<Puzzle>,
     point: Option<Text>,
     table: Option<table::Table>,
+    has_twin: bool,
 }
 
 fn compile(scope: &mut Scope<'_>, parts: LessonParts<'_>) -> Option<LessonBody> {
@@ -93,6 +95,7 @@ fn compile(scope: &mut Scope<'_>, parts: LessonParts<'_>) -> Option<LessonBody> 
         question: head.question,
         minutes: head.minutes,
         needs: head.needs.unwrap_or_default(),
+        has_twin: head.beside_one_leader == Some(true),
         steps,
         puzzle,
         point,

@@ -184,6 +184,10 @@ fn part(name: &str, scope: &Scope<'_>) -> Result<Part, String> {
         _ if of == "keys" => {
             KeysFact::named(what).map(|fact| Part::Keys(fact, KeysChoice::default()))
         }
+        _ if of == "traffic.before" && what == "leader_saved" => {
+            Err("{traffic.leader_saved} counts only the latest opening; remove \".before\""
+                .to_owned())
+        }
         _ if of == "traffic" || of == "traffic.before" => {
             TrafficFact::named(what).map(|fact| Part::Traffic(fact, usize::from(of != "traffic")))
         }

@@ -6,6 +6,7 @@ use super::keys::{share_literal, times_literal};
 use crate::scenario::Observed;
 use crate::scenario::format::TrafficWord;
 use crate::sim::traffic::{Percentiles, Totals};
+use crate::time::SimDuration;
 use serde_json::Value;
 
 /// Shares are rounded to tenths. A few hundred visits can't support a finer guess.
@@ -14,16 +15,21 @@ const PARTS: usize = 10;
 pub(super) fn answer(run: Observed<'_>, word: TrafficWord) -> Answer {
     let totals = run.visits_of_opening(0);
     let share = |count: u32, all: u32| Estimate::share(count as usize, all as usize, PARTS);
-    let slowdown = |of: fn(&Totals) -> Option<Percentiles>| {
-        let typical_us = |totals: &Totals| of(totals).map_or(0, |it| it.typical.as_us());
-        Estimate::as_long(typical_us(&totals), typical_us(&run.visits_of_opening(1)))
+    let slowdown = |of: fn(&Totals) -> Option<SimDuration>| {
+        let us = |totals: &Totals| of(totals).map_or(0, SimDuration::as_us);
+        Estimate::as_long(us(&totals), us(&run.visits_of_opening(1)))
     };
     Answer::Estimate(match word {
         TrafficWord::Stale => share(totals.stale, totals.reloads),
         TrafficWord::NotSaved => share(totals.not_saved, totals.saved + totals.not_saved),
         TrafficWord::Lost => share(totals.lost, totals.saved),
-        TrafficWord::PutSlowdown => slowdown(Totals::put_latency),
-        TrafficWord::GetSlowdown => slowdown(Totals::get_latency),
+        TrafficWord::PutSlowdown => slowdown(|it| Some(it.put_latency()?.typical)),
+        TrafficWord::GetSlowdown => slowdown(|it| Some(it.get_latency()?.typical)),
+        TrafficWord::PutP99Slowdown => slowdown(|it| Some(it.put_latency()?.p99)),
+        TrafficWord::LeaderNotSaved => {
+            let Totals { saved, not_saved, .. } = run.visits_with_one_leader();
+            share(not_saved, saved + not_saved)
+        }
     })
 }
 
@@ -33,7 +39,7 @@ pub(super) fn lack(run: Observed<'_>, word: TrafficWord) -> Option<&'static str>
         of(&run.visits_of_opening(0)).and(of(&run.visits_of_opening(1))).is_some()
     };
     let has_both = match word {
-        TrafficWord::PutSlowdown => both(Totals::put_latency),
+        TrafficWord::PutSlowdown | TrafficWord::PutP99Slowdown => both(Totals::put_latency),
         TrafficWord::GetSlowdown => both(Totals::get_latency),
         _ => true,
     };
@@ -46,7 +52,7 @@ pub(super) fn lack(run: Observed<'_>, word: TrafficWord) -> Option<&'static str>
 /// Parses a wrong answer. Also returns what a valid one looks like.
 pub(super) fn literal(word: TrafficWord, given: &Value) -> (Option<Answer>, &'static str) {
     let (estimate, expected) = match word {
-        TrafficWord::PutSlowdown | TrafficWord::GetSlowdown => {
+        TrafficWord::PutSlowdown | TrafficWord::GetSlowdown | TrafficWord::PutP99Slowdown => {
             (times_literal(given).map(Estimate::AsLong), "a factor, such as 2 for twice as long")
         }
         _ => (
@@ -72,6 +78,9 @@ pub(super) enum TrafficFact {
     Lost,
     Put,
     Get,
+    PutP99,
+    /// The visits that the same run saves on a cluster with one leader.
+    LeaderSaved,
 }
 
 impl TrafficFact {
@@ -85,13 +94,16 @@ impl TrafficFact {
     /// Describes the latest opening of the shop, or the one `back` openings before it.
     pub(super) fn said(self, run: Observed<'_>, back: usize) -> String {
         let totals = run.visits_of_opening(back);
-        let typical = |latency: Option<Percentiles>| match latency {
-            Some(it) => format!("{} ms", (it.typical.as_us() + 500) / 1_000),
+        let in_ms = |latency: Option<SimDuration>| match latency {
+            Some(it) => format!("{} ms", (it.as_us() + 500) / 1_000),
             None => "...".to_owned(),
         };
         let count = match self {
-            Self::Put => return typical(totals.put_latency()),
-            Self::Get => return typical(totals.get_latency()),
+            Self::Put => return in_ms(totals.put_latency().map(|it| it.typical)),
+            Self::Get => return in_ms(totals.get_latency().map(|it| it.typical)),
+            Self::PutP99 => return in_ms(totals.put_latency().map(|it| it.p99)),
+
+            Self::LeaderSaved => run.visits_with_one_leader().saved,
             Self::Visits => totals.visits,
             Self::Saved => totals.saved,
             Self::NotSaved => totals.not_saved,

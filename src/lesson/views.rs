@@ -24,6 +24,11 @@ impl Lesson {
         view.unwrap_or_default()
     }
 
+    /// Returns true if the part at this index shows the run's twin with one leader.
+    pub(crate) fn shows_twin(&self, part: usize) -> bool {
+        self.has_twin && part < self.steps.len() && self.view(part) == StageView::Load
+    }
+
     /// Returns true if the step at index `part` asks for the order of two versions that are already drawn.
     pub(crate) fn asks_order(&self, part: usize) -> bool {
         matches!(self.steps.get(part), Some(Step { act: Act::Ask(question), .. })

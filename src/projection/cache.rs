@@ -25,8 +25,8 @@ use super::{
 use crate::check::durability::lost_writes;
 use crate::dynamo::ids::OpId;
 use crate::scene::{
-    ClientForm, ClientGlyph, FlightGlyph, Headline, LogLine, NodeGlyph, Point, RequestPanel, Scene,
-    Size, Stage, StageNeeds, StageView, Timeline,
+    ClientForm, ClientGlyph, FlightGlyph, Headline, LoadExtras, LogLine, NodeGlyph, Point,
+    RequestPanel, Scene, Size, Stage, StageNeeds, StageView, Timeline,
 };
 use crate::sim::history::{BranchId, Cursor, History};
 use crate::sim::ledger::Ledger;
@@ -48,6 +48,7 @@ pub struct SceneCache {
     layout: Option<(LayoutKey, Rc<Layout>)>,
     ring: RingCache,
     strip: StripCache,
+    extras: LoadExtras,
     timeline: Option<(TimelineKey, Rc<Timeline>)>,
     step: Option<StepPicture>,
     /// The last whole scene. Its panels are current if `step` says so.
@@ -133,6 +134,13 @@ impl SceneCache {
         scene
     }
 
+    /// Sets what the Load view shows besides the run.
+    pub(crate) fn show(&mut self, extras: LoadExtras) {
+        if self.extras != extras {
+            (self.extras, self.step) = (extras, None);
+        }
+    }
+
     /// Adds the strip, and the traffic's headline unless the stage is about something else.
     fn add_traffic(&mut self, mut scene: Scene, view: &View<'_>, before: Option<&Scene>) -> Scene {
         if view.history.edge_world().shop().is_some() {
@@ -209,7 +217,8 @@ impl SceneCache {
             .hiding_clocks(selection.key_alias.is_some());
         let lost_ops = lost_writes(&index.ledger, world, world.now(), key);
         let (live, lost) = (&versions, &lost_ops[..]);
-        let moment = Moment { index: &index, history, selection, key, live, lost, now };
+        let extras = &self.extras;
+        let moment = Moment { index: &index, history, selection, key, live, lost, now, extras };
         let arranged = views::draw(moment, &layout, &mut self.ring);
         let (layout, groups) = (&*arranged.layout, Groups::of(world));
         let labels = Labels::of(world, &arranged, &groups);
@@ -393,7 +402,7 @@ impl StepPicture {
 type Cards = (Rc<[Rc<NodeGlyph>]>, Rc<[Rc<ClientGlyph>]>);
 
 fn cards(
-    Moment { index, history, selection, key, live, lost, now }: Moment<'_>,
+    Moment { index, history, selection, key, live, lost, now, .. }: Moment<'_>,
     (layout, groups): (&Layout, &Groups),
     request_view: Option<&RequestView<'_>>,
 ) -> Cards {
@@ -402,7 +411,8 @@ fn cards(
     let shows_load = selection.view == StageView::Ring && shop::on_stage(history).is_some();
     let shows_all_keys =
         matches!(selection.view, StageView::Keys | StageView::Repair) && has_ring(world);
-    let shows_no_key = shows_all_keys || selection.view == StageView::Gossip;
+    let shows_no_key =
+        shows_all_keys || matches!(selection.view, StageView::Gossip | StageView::Load);
     let (is_blank, no_versions) =
         (selection.withheld.is_some() || shows_load, LiveVersions::default());
     let live = if is_blank { &no_versions } else { live };

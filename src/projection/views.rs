@@ -4,6 +4,7 @@
 mod gossip;
 mod keys;
 mod leader;
+mod load;
 mod places;
 mod quorum;
 mod repair;
@@ -19,7 +20,7 @@ use super::ring::has_ring;
 use super::trace_index::TraceIndex;
 use super::view::Selection;
 use crate::dynamo::ids::{Key, OpId};
-use crate::scene::{Drawing, Headline, StageView};
+use crate::scene::{Drawing, Headline, LoadExtras, StageView};
 use crate::sim::history::History;
 use crate::time::SimTime;
 pub(super) use gossip::next_change;
@@ -40,6 +41,7 @@ pub(super) struct Moment<'a> {
     pub lost: &'a [OpId],
     /// The playhead. A view that reads it must say when its picture expires, as [`next_change`] does.
     pub now: SimTime,
+    pub extras: &'a LoadExtras,
 }
 
 /// A view's result.
@@ -84,6 +86,7 @@ pub(super) fn draw(
         },
         StageView::Versions => (versions::draw(moment, around_ring), Ground::Cards),
         StageView::Gossip => return gossip::draw(moment, around_ring),
+        StageView::Load => return load::draw(moment, around_ring),
     };
     Arranged {
         ring: RingParts::none(&layout),

@@ -156,7 +156,10 @@ impl<'a> Setting<'a> {
 }
 
 fn names() -> impl Iterator<Item = &'static str> {
-    BASICS.into_iter().chain(["virtual_nodes"]).chain(Knob::ALL.iter().map(|knob| knob.name()))
+    BASICS
+        .into_iter()
+        .chain(["virtual_nodes", "capacity"])
+        .chain(Knob::ALL.iter().map(|knob| knob.name()))
 }
 
 fn truth(value: &str) -> Option<bool> {

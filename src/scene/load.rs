@@ -1,4 +1,101 @@
-//! The measured plot of visits against nodes.
+//! What the Load view shows: how busy the nodes are, and the measured plot of visits against nodes.
+
+use crate::dynamo::ids::NodeId;
+use std::ops::Range;
+use std::rc::Rc;
+
+/// A cluster's work in its last few seconds of traffic.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Load {
+    /// By node ID.
+    pub nodes: Vec<NodeLoad>,
+    /// The jobs a second of a node that has no capacity of its own.
+    pub capacity: Option<u32>,
+    pub has_leader: bool,
+    /// N.
+    pub copies: u8,
+    pub visits_per_second: u16,
+    pub seconds: Range<u64>,
+    /// Whether the shop has closed since.
+    pub is_over: bool,
+    /// The visits that began in these seconds, those saved so far, and those that failed.
+    pub visits: [u32; 3],
+    /// `None` without visits or capacities, and right after a change.
+    pub bottleneck: Option<Bottleneck>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct NodeLoad {
+    pub name: Rc<str>,
+    /// In thousandths of its time.
+    pub reads: u32,
+    pub writes: u32,
+    /// The jobs in its queue now. After closing time, as many as a job typically found there.
+    pub waiting: usize,
+    pub queue_limit: usize,
+    pub dropped: u32,
+    pub capacity: Option<u32>,
+    pub is_member: bool,
+    /// Whether it's a member, and neither down nor paused.
+    pub is_working: bool,
+    pub is_full: bool,
+    /// Whether much of its work is for the hot cart.
+    pub is_hot: bool,
+    pub leads: bool,
+}
+
+/// Which nodes are full, and why.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Bottleneck {
+    None {
+        busiest: NodeId,
+    },
+    /// These are slower than all that have room.
+    Slow(Vec<NodeId>),
+    HotCart(Vec<NodeId>),
+    /// The visits alone would fit, but each causes more jobs than usual.
+    Retries {
+        each: u32,
+        usual: u32,
+    },
+    /// The same, but the extra jobs are mostly hints, and nothing suffers.
+    CatchingUp,
+    /// Most nodes, or all.
+    Cluster {
+        is_all: bool,
+    },
+    Leader(NodeId),
+    Nodes(Vec<NodeId>),
+}
+
+impl Load {
+    pub(crate) fn members(&self) -> usize {
+        self.nodes.iter().filter(|node| node.is_member).count()
+    }
+
+    pub(crate) fn has_capacity(&self) -> bool {
+        self.nodes.iter().any(|node| node.capacity.is_some())
+    }
+
+    pub(crate) fn is_overloaded(&self) -> bool {
+        self.bottleneck.as_ref().is_some_and(|it| !matches!(it, Bottleneck::None { .. }))
+    }
+}
+
+impl NodeLoad {
+    /// In thousandths of its time.
+    pub(crate) fn busy(&self) -> u32 {
+        self.reads + self.writes
+    }
+}
+
+/// What the Load view shows besides the run's own bars.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct LoadExtras {
+    pub plot: Option<Rc<ScalePlot>>,
+    /// The run's preset, and the same run's load on a cluster with one leader.
+    pub twin: Option<(&'static str, Rc<Load>)>,
+}
 
 /// The most visits a second that two systems save, in each cluster size.
 #[derive(Clone, Debug, PartialEq, Eq)]

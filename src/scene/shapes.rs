@@ -123,5 +123,12 @@ pub enum StageAction {
     AddNode,
     AtPlace(PlaceAction),
     #[expect(private_interfaces, reason = "new actions are no promise")]
-    Internal(super::conditions::CrashAt),
+    Internal(InternalAction),
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum InternalAction {
+    Crash(super::conditions::CrashAt),
+    /// Runs this point of the plot of visits against nodes.
+    RunPoint(usize),
 }

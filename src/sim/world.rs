@@ -183,6 +183,10 @@ impl World {
         self.now
     }
 
+    pub(crate) fn random_seed(&self) -> u64 {
+        self.seed
+    }
+
     /// Returns the number of events and commands processed.
     pub fn steps(&self) -> u64 {
         self.steps

@@ -24,6 +24,7 @@ pub mod lecture;
 pub mod lesson;
 pub mod lesson_list;
 pub mod link_code;
+pub(crate) mod load;
 mod members;
 pub(crate) mod merging;
 mod messages;

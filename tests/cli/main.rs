@@ -5,6 +5,7 @@ mod export;
 mod files;
 mod mistakes;
 mod output;
+mod scale;
 #[path = "../shared/scenarios.rs"]
 mod scenarios;
 #[path = "../shared/snapshot.rs"]

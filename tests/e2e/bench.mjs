@@ -79,6 +79,7 @@ const STEPS = 20;
 const FRAME_BUDGET_MS = 8;
 const COMPARE_BUDGET_MS = 3_000;
 const COMPARE_RUNS = 3;
+const SCALE_BUDGET_MS = 5_000;
 const TRAFFIC_SECONDS = [10, 300, 600];
 const WATCHED_MS = 10_000;
 // Fewer frames mean that the page wasn't playing during the measurement.
@@ -386,10 +387,46 @@ async function measureTraffic(browser) {
   return measured;
 }
 
+/** Times the frames of the Load view with twelve nodes at 150 visits a second, once their queues are full. */
+async function measureLoad(browser) {
+  const cluster = { nodes: 12, ring: { from: 0, to: 359 }, capacity: 100 };
+  const run = { version: 1, view: 'load', cluster, script: [{ traffic: { visits_per_second: 150, keys: 1_000 } }, { advance: '10s' }] };
+  const page = await browser.newPage({ viewport: VIEWPORTS.desk });
+  await page.goto(`${pageAddress()}#at=10000000&run=${encodeURIComponent(JSON.stringify(run))}`);
+  await page.getByTestId('load-rate').waitFor();
+  await page.getByTestId('play').click();
+  const frames = framesOf(await traced(browser, page));
+  await page.close();
+  if (frames.length < FRAMES_LEAST) throw new Error(`the Load view drew only ${frames.length} frames`);
+  const row = byMedian('script a frame, ms (12 nodes, 150 visits a second)', 0, frames, FRAME_BUDGET_MS);
+  return [{ ...row, judged: percentile(frames, 95), by: 'p95' }];
+}
+
+/** Times "How far does it scale?" from the click to the last point, while the shop keeps playing. */
+async function measureScale(browser) {
+  const measure = async () => {
+    const page = await browser.newPage({ viewport: VIEWPORTS.desk });
+    await page.goto(`${pageAddress()}#workbench&view=load`);
+    await page.getByTestId('load-begin').click();
+    const time = await page.getByTestId('scale-switch').evaluate(async (button) => {
+      const frame = () => new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
+      const begin = performance.now();
+      button.click();
+      do await frame(); while (!document.querySelector('[data-testid=scale][data-state=done]'));
+      return performance.now() - begin;
+    });
+    await page.close();
+    return time;
+  };
+  const times = [];
+  while (times.length < COMPARE_RUNS) times.push(await measure());
+  return [byMedian('the plot of 16 points, ms', 0, times, SCALE_BUDGET_MS)];
+}
+
 const browser = await chromium.launch(launchOptions());
 let failed = false;
 const rows = [];
-for (const measure of [measureVisits, measureSixNodes, measureFrames, measureLongRun, measureKeys, measureWhy, measureCompare, measureTraffic]) {
+for (const measure of [measureVisits, measureSixNodes, measureFrames, measureLongRun, measureKeys, measureWhy, measureCompare, measureTraffic, measureLoad, measureScale]) {
   try {
     rows.push(...(await measure(browser)));
   } catch (error) {

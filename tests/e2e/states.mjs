@@ -166,6 +166,13 @@ export const MOMENTS = {
   'sixty-four': opened(crowd(64), 2_000_000),
 };
 
+/** Twelve nodes with a slow one, a hot cart and full queues. */
+const OVERLOADED = {
+  view: 'load',
+  cluster: { nodes: 12, ring: { from: 0, to: 359 }, capacity: 100 },
+  script: [{ capacity: { node: 'B', per_second: 20 } }, { traffic: { visits_per_second: 100, keys: 1_000, hot_percent: 25 } }, { advance: '3s' }],
+};
+
 /** Each state has a name, setup steps and an optional link. */
 export const STATES = [
   { name: 'idle', steps: async () => {} },
@@ -188,6 +195,7 @@ export const STATES = [
   { name: 'clock-menu', fragment: opened(IN_THREE, 1_106_000), steps: (page) => page.getByTestId('node-0').click() },
   { name: 'three-puts', steps: (page) => runs.threePuts(page, [0, 1, 2]) },
   { name: 'sixty-operations', fragment: opened(OPERATIONS, 1_200_000), steps: async () => {} },
+  { name: 'overloaded', fragment: opened(OVERLOADED, 3_000_000), steps: async () => {} },
   { name: 'error', fragment: 'at=0&run={', steps: async () => {} },
   { name: 'node-menu', steps: runs.openNodeMenu },
   { name: 'more-menu', steps: (page) => runs.openMenu(page, 'more') },

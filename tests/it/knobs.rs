@@ -57,8 +57,9 @@ fn rules() -> Vec<(&'static str, Value, &'static str, bool)> {
     ]
 }
 
-/// Cluster fields that aren't rules: names, and parameters of other fields.
-const NO_RULES: [&str; 9] = [
+/// Cluster fields that aren't rules: names, sizes, and parameters of other fields.
+const NO_RULES: [&str; 10] = [
+    "capacity",
     "data_centers",
     "preset",
     "nodes",

@@ -22,6 +22,7 @@ const TONES: [&[CardTone]; LECTURE.len()] = [
     &[Idle, Idle],
     &[Bad, Idle],
     &[Idle, Idle],
+    &[Warning, Idle],
 ];
 const FRAME: TimeMsg = TimeMsg::Frame(100_000);
 

@@ -43,7 +43,7 @@ fn play(lesson: &str, recipe: &Recipe) -> (Model, BTreeSet<(String, String)>) {
     let [width, height] = recipe.stage.unwrap_or([900, 600]).map(|pixels| pixels * 10);
     update(&mut model, ViewMsg::ResizeStage(Size { width, height }));
     // The recipes place cards of the ring view's shape.
-    if !["keys", "gossip", "trees"].iter().any(|view| recipe.parts.contains_key(*view)) {
+    if !["keys", "gossip", "trees", "load"].iter().any(|view| recipe.parts.contains_key(*view)) {
         update(&mut model, ViewMsg::ShowView(StageView::Ring));
     }
     let mut requests = BTreeSet::new();
@@ -206,6 +206,43 @@ impl Recipes {
         (Area { left: 0, top: 0, width: stage.size.width, height: stage.size.height }, out)
     }
 
+    /// Draws the Load view's bars and queues. Its texts would be too small to read.
+    fn load(&self, stage: &Stage) -> (Area, String) {
+        let (mut out, mut boxes) = (String::new(), Vec::new());
+        for shape in &stage.drawing.below {
+            let color = match shape.hue {
+                Hue::Accent => "var(--accent)",
+                Hue::Warning => "var(--warn)",
+                _ => "var(--line-3)",
+            };
+            let mut marks = shape.marks.clone();
+            marks.retain_mut(|mark| match mark {
+                Mark::Text(_) => false,
+                Mark::Path { path, .. } => !path.is_empty(),
+                Mark::Box { area, role, .. } => {
+                    boxes.push(*area);
+                    *role = if *role == "panel-box" { "faint" } else { role };
+                    area.height > 0
+                }
+            });
+            if !marks.is_empty() {
+                out += &self.card(&format!("color='{color}'"), &marks);
+            }
+        }
+        let edge = |of: fn(Area) -> i32| boxes.iter().map(|area| of(*area)).max().expect("a bar");
+        // The clients' row is left out.
+        let (top, margin) = (500, 80);
+        (
+            Area {
+                left: 0,
+                top,
+                width: edge(Area::right) + 2 * margin,
+                height: edge(Area::bottom) - top + margin,
+            },
+            out,
+        )
+    }
+
     /// Draws the Gossip view's news, without its heading and its small texts.
     fn gossip(&self, stage: &Stage) -> (Area, String) {
         let news = stage.drawing.below.iter().filter(|shape| shape.hue == Hue::Accent);
@@ -303,6 +340,7 @@ impl Recipes {
             (_, Some(client)) => (client.area, self.card("color='var(--line-3)'", &client.marks)),
             ("ring", _) => self.ring(stage),
             ("keys", _) => self.keys(stage),
+            ("load", _) => self.load(stage),
             ("trees", _) => self.trees(stage),
             ("gossip", _) => self.gossip(stage),
             ("versions", _) => self.versions(&scene.versions),

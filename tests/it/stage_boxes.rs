@@ -18,13 +18,14 @@ use std::rc::Rc;
 use std::sync::LazyLock;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
-pub const VIEWS: [StageView; 6] = [
+pub const VIEWS: [StageView; 7] = [
     StageView::Ring,
     StageView::Quorum,
     StageView::Versions,
     StageView::Keys,
     StageView::Repair,
     StageView::Gossip,
+    StageView::Load,
 ];
 
 /// The stage sizes that `stage_sizes.spec.mjs` measures in a browser: desktop, small projector, phone in both

@@ -28,6 +28,9 @@ const FURTHER_SEEDS: u64 = 2_000;
 /// The seeds with racks and data centers.
 const DATA_CENTER_SEEDS: Range<u64> = 1_000_000_000..1_000_000_300;
 
+/// The seeds with capacities.
+const CAPACITY_SEEDS: Range<u64> = 2_000_000_000..2_000_000_600;
+
 /// Regression seeds for cases that occur a few times per million seeds.
 #[rustfmt::skip]
 const ONCE_BROKEN: [u64; 15] = [
@@ -89,6 +92,12 @@ fn every_seed_keeps_every_promise() {
 fn every_seed_with_further_trouble_keeps_every_promise() {
     let seeds = how_many(FURTHER_SEEDS);
     hold(SEEDS..SEEDS + seeds, swarm::run_further);
+}
+
+#[test]
+fn every_seed_with_capacities_keeps_every_promise() {
+    let Range { start, end } = CAPACITY_SEEDS;
+    hold(start..start + how_many(end - start), swarm::run_further);
 }
 
 #[test]

@@ -214,9 +214,10 @@ impl Model {
         }
         let command = command(vec![NodeId(node)]);
         let is_fault = !matches!(command, Command::Restart(_) | Command::Resume(_));
-        let shows_one_key =
-            !matches!(self.selection.view, StageView::Keys | StageView::Repair | StageView::Gossip)
-                && self.traffic_pace().is_none();
+        let shows_one_key = !matches!(
+            self.selection.view,
+            StageView::Keys | StageView::Repair | StageView::Gossip | StageView::Load
+        ) && self.traffic_pace().is_none();
         if is_fault
             && shows_one_key
             && let Some(key) = self.lacks_shown_key(NodeId(node))

@@ -62,6 +62,12 @@ impl Model {
         self.system().mode.filter(|_| knows_mode && (has_r || has_w))
     }
 
+    /// Returns true if the lesson shows the run's twin with one leader.
+    pub(in crate::app) fn shows_twin(&self) -> bool {
+        let open = self.lessons.open.as_ref().filter(|_| self.is_in_lesson());
+        open.is_some_and(|open| open.lesson.shows_twin(open.at))
+    }
+
     /// Returns true if a view's verdict could give away this step's answer, or the next step's.
     pub(in crate::app) fn hides_verdict(&self) -> bool {
         self.lessons.open.as_ref().filter(|_| self.is_in_lesson()).is_some_and(|open| {

@@ -8,6 +8,29 @@ pub enum ShopMsg {
     /// Opens the shop, or changes its settings.
     Open(Traffic),
     Close,
+    #[expect(private_interfaces, reason = "new messages are no promise")]
+    Internal(LoadMsg),
+}
+
+/// A control of the Load view.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum LoadMsg {
+    /// Gives the nodes a capacity if they have none, and opens the shop at a rate that they can take.
+    Begin,
+    SetCapacity(Option<u32>),
+    /// Slows a node down, or gives it the cluster's capacity again.
+    ToggleSlow(u16),
+    /// Starts measuring how far the system scales.
+    Measure,
+    ClosePlot,
+    /// Starts a new run at the plot's point with this index.
+    RunPoint(usize),
+}
+
+impl From<LoadMsg> for Msg {
+    fn from(msg: LoadMsg) -> Self {
+        Self::Shop(ShopMsg::Internal(msg))
+    }
 }
 
 impl From<ShopMsg> for Msg {

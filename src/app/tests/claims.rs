@@ -5,6 +5,7 @@
 
 mod actions;
 mod forks;
+mod load;
 mod merging;
 
 use crate::app::{Model, ViewMsg, update};
@@ -37,6 +38,11 @@ enum Claim {
     NoHintsInALog,
     MergedItems,
     MergedTotal,
+    BarsShowBusyTime,
+    NodesAreFull,
+    SlownessIsTheCause,
+    HotCartIsTheCause,
+    EveryNodeTakesEveryWrite,
 }
 
 #[derive(Default)]
@@ -192,8 +198,15 @@ fn what_the_page_claims_is_true() {
         _ => SAMPLE,
     };
     let mut claims = Claims::default();
-    seeds.clone().chain(FOUND.into_iter().filter(|_| asked.is_none())).for_each(|seed| claims.play(seed));
-    seeds.for_each(|seed| claims.play_merging(seed));
+    FOUND.into_iter().filter(|_| asked.is_none()).for_each(|seed| claims.play(seed));
+    for seed in seeds {
+        claims.play(seed);
+        claims.play_merging(seed);
+        // Queues need more visits, so fewer seeds get them.
+        if seed % 4 == 0 {
+            claims.play_load(seed);
+        }
+    }
     println!("{:?}", claims.checked);
     assert!(claims.false_ones.is_empty(), "{}", claims.false_ones.join("\n"));
     let mut kinds = <Claim as strum::VariantArray>::VARIANTS.iter().filter(|_| asked.is_none());

@@ -113,7 +113,7 @@ impl Adjustment {
 
 /// Returns the preset that a run started from, fitted to its cluster. A run doesn't record that, so this
 /// takes the nearest one, as a file has it or as the page creates it.
-pub(super) fn nearest_preset(start: &Policy, members: usize) -> (System, Policy) {
+pub(crate) fn nearest_preset(start: &Policy, members: usize) -> (System, Policy) {
     let both = |name| [Policy::named(name).unwrap_or_default(), Policy::of_new_cluster(name)];
     let all = PRESETS.iter().flat_map(|it| both(it.name).map(|policy| (it.name, policy)));
     let distance = |policy: &Policy| {

@@ -132,7 +132,9 @@ impl Fact {
     pub(super) fn is_wait(&self) -> bool {
         match self {
             Self::Internal(Finding::Waited { .. } | Finding::ExtraRounds { .. }) => true,
-            Self::Internal(Finding::Queue { effect, .. }) => matches!(effect, super::QueueEffect::Took(_)),
+            Self::Internal(Finding::Queue { effect, .. }) => {
+                matches!(effect, super::QueueEffect::Took(_))
+            }
             Self::Internal(Finding::Decided(step)) => step.is_delay(),
             _ => false,
         }

@@ -106,6 +106,9 @@ impl Node {
         let (n, required, counts) = self.quorum_of_write(request, &env.cluster.policy);
         let besides = self.view.besides(request.key, n);
         let (by_center, more) = with_pending(env, request, &besides);
+        if env.cluster.has_capacity() {
+            plan.retain(|replica| !self.is_catching_up(env, replica.holder));
+        }
         let n = n.saturating_add(saturate::<u8>(besides.len()));
         let required = required.with_more(more);
         let needed = required.answers;

@@ -46,7 +46,10 @@ impl Node {
         if !self.has_pending_sends() {
             return;
         }
-        self.mark_hints_unsent();
+        // A queue delays acknowledgements, and each resent hint is a job. So wait for a round without any.
+        if rounds > 0 || !env.cluster.has_capacity() {
+            self.mark_hints_unsent();
+        }
         let mut primaries: Vec<NodeId> =
             self.store.hinted().map(|(primary, _, _)| primary).collect();
         primaries.dedup();

@@ -129,7 +129,12 @@ impl Node {
             return;
         }
         let replica = Replica { holder: self.id, primary: target };
-        for hint in self.store.hints_mut().send_first(hints_at_once(env, target), target) {
+        let (hints, at_once) = (self.store.hints_mut(), hints_at_once(env, target));
+        let due = match env.cluster.hint_throttle(target) {
+            Some(_) => hints.send_at_most(at_once, target),
+            None => hints.send_first(at_once, target),
+        };
+        for hint in due {
             let Hint { key, record, life, .. } = hint;
             let after = self.write_before(env, target, key.id, &record);
             let message =

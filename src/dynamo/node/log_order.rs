@@ -61,6 +61,15 @@ impl Node {
         in_flight.max().max(kept).map(|(_, write)| write)
     }
 
+    /// Returns true if `follower` has a capacity and is still being sent earlier writes. It then gets a new
+    /// write from the log too. Sent at once, the write would cost it a job, time out, and cost another.
+    pub(super) fn is_catching_up(&self, env: Env<'_>, follower: NodeId) -> bool {
+        env.cluster.policy.topology == Topology::SingleLeader
+            && env.cluster.capacity_of(follower).is_some()
+            && follower != self.id
+            && self.store.hints().of(follower).next().is_some()
+    }
+
     /// Applies a write from the leader's log and any that were waiting for it, or keeps it if it's early.
     pub(super) fn apply_in_order(
         &mut self,

@@ -187,6 +187,13 @@ impl Hints {
         self.place_of(target).map(|place| self.queues[place].send(count)).unwrap_or_default()
     }
 
+    /// Works like [`Self::send_first`], for a target that would drop more than `count` at once.
+    pub(crate) fn send_at_most(&mut self, count: usize, target: NodeId) -> Vec<Hint> {
+        self.place_of(target)
+            .map(|place| self.queues[place].send_at_most(count))
+            .unwrap_or_default()
+    }
+
     /// Marks all hints as unsent, because the messages may have been lost.
     pub fn send_again(&mut self) {
         self.queues.iter_mut().for_each(Queue::send_again);

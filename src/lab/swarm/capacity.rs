@@ -104,3 +104,22 @@ impl Line {
         }
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// The invariants would hold trivially if no queue ever filled.
+    #[test]
+    fn the_seeds_take_jobs_through_every_step() {
+        let mut seen: BTreeMap<&str, u32> = BTreeMap::new();
+        for seed in SEEDS.take(60) {
+            for event in crate::lab::swarm::trace_of(seed, true).events() {
+                if let TraceKind::Job(_, step) = &event.kind {
+                    *seen.entry(step.into()).or_default() += 1;
+                }
+            }
+        }
+        assert!(seen.len() == 4 && seen.values().all(|count| *count >= 10), "{seen:?}");
+    }
+}

@@ -20,6 +20,7 @@ use crate::dynamo::quorum::plan::Replica;
 use crate::sim::command::Command;
 use crate::sim::faults::{LinkEffect, LinkRule};
 use crate::sim::flight::Handling;
+use crate::sim::job::{Job, JobStep};
 use crate::sim::trace::{TraceEvent, TraceKind};
 use crate::sim::world::{Health, World};
 use crate::time::{SimDuration, SimTime};
@@ -45,6 +46,8 @@ struct Open {
     is_refused: bool,
     /// Whether a replica timed out during a read phase.
     has_read_slowly: bool,
+    /// Whether a coordinator's queue dropped or delayed its own write.
+    is_stored_late: bool,
     /// Each coordinator's plan.
     plans: BTreeMap<NodeId, Plan>,
     /// The nodes that accepted the forwarded request. They may still be waiting for a term.
@@ -151,6 +154,7 @@ impl Reached {
             TraceKind::Lost(flight, _) | TraceKind::Handled(flight, _) => {
                 self.trouble(&flight.envelope);
             }
+            TraceKind::Job(job, step) => self.read_job(job, *step == JobStep::Dropped, world),
             TraceKind::Noted(node, note) => return self.read_note(*node, note),
             TraceKind::Answered(client, reply, true) => {
                 return self.ended(*client, reply.op, reply.outcome, event.at, world);
@@ -182,6 +186,17 @@ impl Reached {
             _ => {}
         }
         Ok(())
+    }
+
+    /// Counts the time in a queue toward a message's latency.
+    fn read_job(&mut self, job: &Job, is_dropped: bool, world: &World) {
+        let sent_at = job.flight().map_or(job.arrived, |flight| flight.sent_at);
+        if is_dropped || world.now().since(sent_at) > quick(&world.cluster().policy) {
+            match (job.flight(), job.op().and_then(|op| self.open.get_mut(&op))) {
+                (Some(flight), _) => self.trouble(&flight.envelope),
+                (None, open) => open.into_iter().for_each(|it| it.is_stored_late = true),
+            }
+        }
     }
 
     /// Records a lost or late message against its request. Leadership messages count against all requests for
@@ -265,6 +280,8 @@ impl Reached {
         at: SimTime,
         world: &World,
     ) -> CheckResult {
+        let waiting = world.hosts().iter().flat_map(|host| host.jobs.iter());
+        waiting.for_each(|job| self.read_job(job, false, world));
         let Some(open) = self.open.remove(&op) else { return Ok(()) };
         let policy = &world.cluster().policy;
         match outcome {
@@ -292,6 +309,7 @@ impl Open {
             is_named,
             is_refused: false,
             has_read_slowly: false,
+            is_stored_late: false,
             plans: BTreeMap::new(),
             takers: BTreeSet::new(),
             forwards: 0,
@@ -366,7 +384,7 @@ impl Open {
     ) -> Option<String> {
         // Skip single-leader clusters: there may be no leader, and followers may ignore writes.
         let has_one_leader = policy.topology == Topology::SingleLeader;
-        if has_one_leader || self.is_refused || self.asked.len() > 1 {
+        if has_one_leader || self.is_refused || self.is_stored_late || self.asked.len() > 1 {
             return None;
         }
         let entry = self.asked[0];

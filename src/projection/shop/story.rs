@@ -7,6 +7,7 @@ use crate::check::sweep::Setting;
 use crate::dynamo::ids::{Endpoint, NodeId};
 use crate::dynamo::policy::Topology;
 use crate::dynamo::quorum::level::Level;
+use crate::projection::load::load;
 use crate::projection::nodes::member_status;
 use crate::scene::{CardTone, Headline, MemberStatus};
 use crate::sim::command::Command;
@@ -16,6 +17,7 @@ use crate::sim::setup::{Network, Probability};
 use crate::sim::traffic::{Closing, Shop, Totals};
 use crate::sim::world::{Health, World};
 use crate::text::log;
+use crate::text::page::load as load_words;
 use crate::text::page::shop::{self as words, Effect, Reason, State};
 
 pub(super) struct Story<'a> {
@@ -29,6 +31,8 @@ pub(super) struct Story<'a> {
     pub seconds: (u64, u64),
     /// Whether the user may act on the nodes.
     pub invites: bool,
+    /// Whether the stage shows the Load view.
+    pub shows_load: bool,
 }
 
 impl Story<'_> {
@@ -43,13 +47,31 @@ impl Story<'_> {
             (Some((_, Closing::Command)), Some(totals)) => (words::closed(totals), CardTone::Idle),
             (Some((_, Closing::Command)), None) => (log::traffic_set(None), CardTone::Idle),
             (Some((_, limit)), _) => (log::shop_closed(limit), CardTone::Warning),
-            (None, _) => {
+            (None, _) => self.bottleneck(effect, tone).unwrap_or_else(|| {
                 let reason = self.reason(effect);
                 let state = Some(self.state(reason)).filter(|it| self.explains(it, effect, reason));
                 (words::headline(state.as_ref(), effect, reason), tone)
-            }
+            }),
         };
         Headline { text: text.into(), tone, question: None }
+    }
+
+    /// Names the bottleneck, and then the effect. Outside the Load view, it does so only if visits suffer from it.
+    fn bottleneck(&self, effect: Effect, tone: CardTone) -> Option<(String, CardTone)> {
+        self.totals.filter(|_| self.world().cluster().has_capacity())?;
+        let load = load(self.history);
+        let suffers = !matches!(effect, Effect::Unknown | Effect::AllSaved);
+        let fails = matches!(effect, Effect::Fail { .. } | Effect::Waiting);
+        let has_other_cause = !load.is_overloaded() || fails && self.why_failing().is_some();
+        let is_told = if suffers { !has_other_cause } else { self.shows_load };
+        if !is_told {
+            return None;
+        }
+        let mut text = load_words::bottleneck(&load, load.bottleneck.as_ref()?);
+        if effect != Effect::Unknown {
+            text = format!("{text} {}", words::headline(None, effect, None));
+        }
+        Some((text, if load.is_overloaded() && !suffers { CardTone::Warning } else { tone }))
     }
 
     fn world(&self) -> &World {

@@ -5,7 +5,7 @@ use super::marks::{changes, marks};
 use super::story::Story;
 use crate::checked::saturate;
 use crate::projection::view::Selection;
-use crate::scene::{Figure, Figures, Headline, SecondBar, Strip};
+use crate::scene::{Figure, Figures, Headline, SecondBar, StageView, Strip};
 use crate::sim::history::History;
 use crate::sim::traffic::{Fate, Percentiles, Second, Shop, Totals};
 use crate::text::page::shop as words;
@@ -40,7 +40,7 @@ struct SummaryKey {
     seconds: Vec<Rc<Second>>,
     second: u64,
     commands: usize,
-    flags: [bool; 3],
+    flags: [bool; 4],
 }
 
 #[derive(Debug, Default)]
@@ -82,7 +82,12 @@ impl StripCache {
             seconds: within(all, &shown).to_vec(),
             second: last,
             commands,
-            flags: [is_closed, selection.hides_verdict, selection.offers_settings],
+            flags: [
+                is_closed,
+                selection.hides_verdict,
+                selection.offers_settings,
+                selection.view == StageView::Load,
+            ],
         };
         let summary =
             self.summary.take().filter(|(known, ..)| *known == key).unwrap_or_else(|| {
@@ -96,6 +101,7 @@ impl StripCache {
                             .filter(|_| !counted.is_empty() && !selection.hides_verdict),
                         seconds: (counted.start, counted.end),
                         invites: selection.offers_settings,
+                        shows_load: selection.view == StageView::Load,
                     }
                     .headline()
                 });

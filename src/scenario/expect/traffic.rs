@@ -3,6 +3,7 @@
 use super::comparison::FieldComparison;
 use super::{Observed, ring};
 use crate::check::load::Part;
+use crate::check::twin::LeaderTwin;
 use crate::scenario::format::VisitCounts;
 use crate::sim::command::Command;
 use crate::sim::traffic::{Second, Totals};
@@ -60,14 +61,24 @@ impl Observed<'_> {
     /// Totals the visits between two commands that open the shop or change its settings, by whole seconds.
     /// `back` is 0 for the latest such command, 1 for the one before, and so on.
     pub(crate) fn visits_of_opening(self, back: usize) -> Totals {
+        self.seconds_of_opening(back).map(|seconds| self.visits_in(seconds)).unwrap_or_default()
+    }
+
+    /// Totals the visits since the latest opening, in the same run on a cluster with one leader.
+    pub(crate) fn visits_with_one_leader(self) -> Totals {
+        let Some(seconds) = self.seconds_of_opening(0) else { return Totals::default() };
+        let mut twin = LeaderTwin::new(self.history);
+        Observed { history: twin.follow(self.history, self.at), ..self }.visits_in(seconds)
+    }
+
+    fn seconds_of_opening(self, back: usize) -> Option<Range<u64>> {
         let mut seconds = u64::MAX..u64::MAX;
         let mut openings = (self.history.done().iter().rev())
             .filter(|logged| matches!(*logged.command, Command::Traffic(Some(_))));
         for _ in 0..=back {
-            let Some(opening) = openings.next() else { return Totals::default() };
-            seconds = Second::number_at(opening.at)..seconds.start;
+            seconds = Second::number_at(openings.next()?.at)..seconds.start;
         }
-        self.visits_in(seconds)
+        Some(seconds)
     }
 
     fn visits_in(self, seconds: Range<u64>) -> Totals {

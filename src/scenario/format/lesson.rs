@@ -38,6 +38,8 @@ pub struct Lesson<S = Vec<LessonStep>, P = Puzzle> {
     pub minutes: u8,
     /// Prerequisite lessons, by file name without `.json`.
     pub needs: Option<Vec<String>>,
+    /// Whether the Load view also shows the same run on a cluster with one leader. The puzzle doesn't.
+    pub beside_one_leader: Option<bool>,
     /// The lesson's steps, in order.
     pub steps: S,
     /// A puzzle to solve after the last step.

@@ -24,8 +24,10 @@ impl World {
             let compares = host.node.anti_entropy().last().is_some_and(Comparison::is_under_way);
             let node = &host.node;
             let waits = node.forwarded_under().next().is_some() || node.seats().have_waiting();
-            let works =
-                !node.work().is_empty() || waits || node.undecided().next().is_some() || !host.jobs.is_empty();
+            let works = !node.work().is_empty()
+                || waits
+                || node.undecided().next().is_some()
+                || !host.jobs.is_empty();
             let busy = (compares || works) && !self.is_manual();
             !busy && !self.can_hand_off(&host.node) && !self.can_transfer(&host.node)
         })

@@ -25,6 +25,8 @@ pub(crate) const ONE_SEAT: SceneWords =
     ("Two people, one seat", &["Both book seat 11", "Seat 12, only if free"]);
 
 pub(crate) const MERGING: SceneWords = ("The cart merges itself", &["Split, both edit", "Heal"]);
+pub(crate) const GROW: SceneWords =
+    ("The shop fills up", &["Double the visits", "Three nodes join"]);
 
 /// The headline at the end of each cue. `None` keeps the run's own, which already makes the point.
 pub(crate) type Points = &'static [Option<&'static str>];

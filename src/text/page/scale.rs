@@ -47,6 +47,13 @@ pub(crate) fn line(line: &ScaleLine) -> String {
     format!("{}{}", super::preset(line.preset).0, if line.is_hot { ", hot cart" } else { "" })
 }
 
+/// Labels a line's last point, longest first.
+pub(crate) fn end(of: &ScaleLine, visits: u16) -> [String; 3] {
+    let (name, rate) = (super::preset(of.preset).0, rate(visits));
+    let short = if of.is_hot { "hot cart" } else { name };
+    [format!("{} {rate}", line(of)), format!("{short} {rate}"), rate]
+}
+
 /// Marks the shop's highest rate with a plus, because the cluster may take more.
 pub(crate) fn rate(visits: u16) -> String {
     format!("{}{}", number(visits.into()), if visits == VISITS_PER_SECOND_MAX { "+" } else { "" })

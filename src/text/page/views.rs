@@ -25,5 +25,6 @@ pub(crate) const fn name(view: StageView, picture: Picture) -> (&'static str, &'
         StageView::Keys => ("Keys", "How are many carts spread, and what moves?"),
         StageView::Repair => ("Repair", "How do replicas catch up?"),
         StageView::Gossip => ("Gossip", "How does news travel?"),
+        StageView::Load => ("Load", "Which node is full, and will more nodes help?"),
     }
 }

@@ -12,7 +12,7 @@ use crate::text::why;
 use crate::ui::components::{BackToLesson, ReplayOn};
 use crate::ui::components::{
     Caption, ClientCard, ClientName, ClusterCard, CompareButton, CompareCard, FoldButtons,
-    HoldAllBar, KeysCard, MessageInspector, NodeInspector, Notices, OwnRing, PanelSwitch,
+    HoldAllBar, KeysCard, LoadCard, MessageInspector, NodeInspector, Notices, OwnRing, PanelSwitch,
     PlacesCard, QuorumCard, RepairCard, ReplicasCard, RequestCard, SceneCard, SceneMenu, ShopCard,
     Side, SystemCard, Transport, VersionList, ViewMenu, ViewSwitch, ViewSwitchProps, WHY_BUTTON,
     WaitingList, WatchButton, WhyCard, WorkbenchBar, panel_button,
@@ -93,6 +93,10 @@ impl App {
         (has_keys || scene.stage.drawing.trees.is_some()) && !self.is_timeline_main()
     }
 
+    fn shows_load(&self, scene: &Scene) -> bool {
+        scene.stage.view == StageView::Load && !self.is_timeline_main()
+    }
+
     fn view_card(&self, scene: &Scene) -> Html {
         let panel = self.model.keys_panel();
         let Some(trees) = scene.stage.drawing.trees.clone() else {
@@ -111,6 +115,7 @@ impl App {
         let has_other_way_to_act = scene.stage.has_controls
             || self.model.lecture().is_some()
             || self.shows_keys(scene)
+            || self.shows_load(scene)
             || scene.strip.is_some();
         match self.model.panel() {
             Panel::Home if has_other_way_to_act || scene.clients.is_empty() => Panel::Cards,
@@ -141,7 +146,11 @@ impl App {
             quorum if quorum.n_by_center.is_empty() => Picture::Ring,
             _ => Picture::Places,
         };
-        ViewSwitchProps { shown: self.model.page_view(), picture }
+        ViewSwitchProps {
+            shown: self.model.page_view(),
+            picture,
+            has_load: self.model.offers_load(),
+        }
     }
 
     fn presenter_bar(&self) -> Html {
@@ -187,7 +196,7 @@ impl App {
             <>
                 <Side {panel} can_close={is_on_stage && panel != Panel::Cards && scene.node.is_none() && scene.message.is_none()}
                     step={(scene.request.clone(), scene.versions.clone(), scene.clients.clone())}
-                    is_empty={self.is_blank() && panel == Panel::Cards && !self.shows_keys(scene)} on_panel={&self.callbacks.on_panel}>
+                    is_empty={self.is_blank() && panel == Panel::Cards && !self.shows_keys(scene) && !self.shows_load(scene)} on_panel={&self.callbacks.on_panel}>
                     <NodeInspector panel={scene.node.clone()}
                         prompts={scene.node.as_ref().map(|node| self.model.prompts(node.id)).unwrap_or_default()}
                         is_partitioned={scene.stage.partition_tag.is_some()}
@@ -257,6 +266,14 @@ impl App {
     }
 
     fn shop_card(&self, scene: &Scene) -> Option<Html> {
+        if self.shows_load(scene) {
+            return Some(html! {
+                <LoadCard panel={self.model.load_panel()}>
+                    <ReplayOn presets={self.model.other_systems()} in_shop=true />
+                    { for scene.strip.as_ref().map(|strip| html! { <WatchButton worst={strip.worst} /> }) }
+                </LoadCard>
+            });
+        }
         let worst = scene.strip.as_ref()?.worst;
         Some(html! {
             <ShopCard panel={self.model.shop_panel()}>

@@ -14,15 +14,20 @@ const MENU: &str = "view-menu";
 pub(crate) struct ViewSwitchProps {
     pub shown: StageView,
     pub picture: Picture,
+    /// Whether the run has traffic or a capacity. The Load view has nothing to show without either.
+    pub has_load: bool,
 }
 
 impl ViewSwitchProps {
     /// A single leader stores every key on every node, so it has no spread to show and no trees to compare.
     fn offered(&self) -> impl Iterator<Item = &'static StageView> {
         StageView::ALL.iter().filter(|view| {
-            !matches!(view, StageView::Keys | StageView::Repair)
-                || self.picture != Picture::Leader
-                || **view == self.shown
+            **view == self.shown
+                || match view {
+                    StageView::Keys | StageView::Repair => self.picture != Picture::Leader,
+                    StageView::Load => self.has_load,
+                    _ => true,
+                }
         })
     }
 }

@@ -3,8 +3,10 @@
 use super::marks::marks;
 use super::node_button::over;
 use super::press::{TO_DOTS, TO_KEY, to_hash, to_node};
-use crate::app::{ClusterMsg, InternalClusterMsg, Msg, ViewMsg};
-use crate::scene::{Drawing, Hue, Shape, Spot, SpotTarget, StageAction, StageButton, px};
+use crate::app::{ClusterMsg, InternalClusterMsg, LoadMsg, Msg, ViewMsg};
+use crate::scene::{
+    Drawing, Hue, InternalAction, Shape, Spot, SpotTarget, StageAction, StageButton, px,
+};
 use crate::ui::attributes::{aria_bool, color_class, version_class};
 use crate::ui::link::use_link;
 use std::rc::Rc;
@@ -85,10 +87,13 @@ pub(super) fn StageButtons(props: &StageButtonsProps) -> Html {
             StageAction::SetQuorum { n, r, w } => ClusterMsg::SetQuorum { n, r, w }.into(),
             StageAction::AtPlace(action) => ClusterMsg::AtPlace(action).into(),
             StageAction::SetLevel(count, level) => ClusterMsg::SetCount(count, Some(level)).into(),
-            StageAction::Internal(crash) => {
+            StageAction::Internal(InternalAction::Crash(crash)) => {
                 ClusterMsg::Internal(InternalClusterMsg::CrashAt(crash)).into()
             }
             StageAction::AddNode => ClusterMsg::AddNode.into(),
+            StageAction::Internal(InternalAction::RunPoint(index)) => {
+                LoadMsg::RunPoint(index).into()
+            }
             StageAction::SetKnob(knob, value) => ClusterMsg::SetKnob(knob, value).into(),
             StageAction::CompareVersion(version) => ViewMsg::CompareVersion(version).into(),
         };

@@ -95,8 +95,29 @@ impl Queue {
     /// Marks the first `count` hints as sent, and returns those that weren't. That includes any that come
     /// earlier in a single leader's log, because the follower would wait for them.
     pub fn send(&mut self, count: usize) -> Vec<Hint> {
-        let positions = self.iter().take(count).map(|(_, hint)| hint.record.log_position);
-        let (highest, mut due, mut first) = (positions.max().unwrap_or(0), Vec::new(), 0);
+        self.send_before(count, self.highest_of_first(count))
+    }
+
+    /// Works like [`Self::send`], but never has more than `count` hints out. Of a log, those are the oldest.
+    pub fn send_at_most(&mut self, count: usize) -> Vec<Hint> {
+        let highest = self.highest_of_first(count);
+        if highest == 0 {
+            return self.send_before(count, 0);
+        }
+        let pages = self.pages.iter().filter(|page| page.lowest <= highest);
+        let mut oldest: Vec<u64> =
+            pages.flat_map(|page| &*page.hints).map(|(_, hint)| hint.record.log_position).collect();
+        oldest.sort_unstable();
+        self.send_before(0, oldest.get(count - 1).map_or(highest, |last| *last) + 1)
+    }
+
+    fn highest_of_first(&self, count: usize) -> u64 {
+        self.iter().take(count).map(|(_, hint)| hint.record.log_position).max().unwrap_or(0)
+    }
+
+    /// Sends the first `count` hints, and those below the log position `highest`.
+    fn send_before(&mut self, count: usize, highest: u64) -> Vec<Hint> {
+        let (mut due, mut first) = (Vec::new(), 0);
         for page in &mut self.pages {
             let is_due = |place: usize, hint: &Hint| {
                 !hint.is_sent && (first + place < count || hint.record.log_position < highest)

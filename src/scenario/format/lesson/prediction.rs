@@ -193,6 +193,10 @@ pub enum TrafficWord {
     PutSlowdown,
     /// The same for gets.
     GetSlowdown,
+    /// The same for the puts' 99th percentile.
+    PutP99Slowdown,
+    /// The share of the visits that fail in the same run on a cluster with one leader.
+    LeaderNotSaved,
 }
 
 /// Two writes to compare.

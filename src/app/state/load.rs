@@ -1,0 +1,57 @@
+//! What the Load view computes besides the run: the plot of visits against nodes, and a lesson's twin.
+
+use crate::check::scale::Scaling;
+use crate::check::twin::LeaderTwin;
+use crate::dynamo::policy::Policy;
+use crate::projection::{load::load, scale::plot};
+use crate::scenario::scale::ScalePlan;
+use crate::scene::{Load, ScalePlot};
+use crate::sim::history::History;
+use crate::time::SimTime;
+use std::cell::RefCell;
+use std::rc::Rc;
+
+/// About 15 ms in a browser.
+const STEPS_IN_A_FRAME: u32 = 5_000;
+
+#[derive(Debug, Default)]
+pub(in crate::app) struct LoadTools {
+    pub measurement: Option<Box<Measurement>>,
+    twin: RefCell<Option<Box<LeaderTwin>>>,
+}
+
+impl LoadTools {
+    /// Returns the load of `run` at time `at`, had it run with one leader.
+    pub fn twin(&self, run: &History, at: SimTime) -> Load {
+        let mut twin = self.twin.borrow_mut();
+        load(twin.get_or_insert_with(|| Box::new(LeaderTwin::new(run))).follow(run, at))
+    }
+}
+
+/// "How far does it scale?", under way or done.
+#[derive(Debug)]
+pub(in crate::app) struct Measurement {
+    pub plan: ScalePlan,
+    pub scaling: Scaling,
+    pub plot: Rc<ScalePlot>,
+    /// The settings of the run that the plot belongs to.
+    pub policy: Policy,
+}
+
+impl Measurement {
+    pub fn new(plan: ScalePlan, policy: Policy) -> Self {
+        let scaling = plan.scaling();
+        Self { plot: Rc::new(plot(&scaling, plan.presets, plan.capacity)), plan, scaling, policy }
+    }
+
+    /// Runs one slice. Returns true if the plot has a new point.
+    pub fn work(&mut self) -> bool {
+        let known = self.scaling.rates.len();
+        self.scaling.advance(STEPS_IN_A_FRAME);
+        let has_grown = self.scaling.rates.len() > known;
+        if has_grown {
+            self.plot = Rc::new(plot(&self.scaling, self.plan.presets, self.plan.capacity));
+        }
+        has_grown
+    }
+}

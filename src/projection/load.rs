@@ -1,0 +1,149 @@
+//! How busy each node is, and what the bottleneck is. Both come from the jobs that the engine has counted.
+
+use super::nodes::member_status;
+use crate::checked::narrow;
+use crate::dynamo::capacity::queue_limit;
+use crate::dynamo::ids::NodeId;
+use crate::dynamo::policy::Topology;
+use crate::scene::{Bottleneck, Load, MemberStatus, NodeLoad};
+use crate::sim::command::Command;
+use crate::sim::history::History;
+use crate::sim::traffic::{Second, Shop, Totals};
+use crate::sim::usage::NodeUsage;
+use crate::sim::world::{Health, Host, World};
+use std::ops::Range;
+
+/// The bars average at most this many whole seconds.
+const SECONDS: u64 = 3;
+/// A node is full from this many thousandths of its time on, or from the second number if it drops jobs.
+const FULL: u32 = 970;
+const FULL_IF_DROPPING: u32 = 800;
+/// The hot cart fills a node if it brings at least a quarter of its jobs.
+const HOT_PART: u32 = 4;
+/// Extra jobs are the cause only if the visits alone would leave a tenth of the capacity free.
+const NEEDED_PERCENT_MAX: u64 = 90;
+
+pub(crate) fn load(history: &History) -> Load {
+    let world = history.world();
+    let (cluster, shop) = (world.cluster(), world.shop());
+    let (seconds, is_settled) = period(history);
+    let is_over = shop.is_some_and(|shop| !shop.is_open());
+    let used = world.usage().during(seconds.clone(), world.hosts().len());
+    let length = seconds.end - seconds.start;
+    let nodes = world
+        .hosts()
+        .iter()
+        .zip(&used)
+        .map(|(host, used)| node(world, host, *used, (length, is_over)));
+    let all = shop.map_or(&[][..], Shop::seconds).iter().rev();
+    let all =
+        all.skip_while(|it| it.number >= seconds.end).take_while(|it| it.number >= seconds.start);
+    let Totals { visits, saved, not_saved, .. } = Totals::of(all);
+    let mut load = Load {
+        nodes: nodes.collect(),
+        capacity: cluster.policy.capacity,
+        has_leader: cluster.policy.topology == Topology::SingleLeader,
+        copies: cluster.policy.quorum.n,
+        visits_per_second: shop.map_or(0, |shop| shop.traffic().visits_per_second),
+        seconds,
+        is_over,
+        visits: [visits, saved, not_saved],
+        bottleneck: None,
+    };
+    if is_settled && visits > 0 {
+        load.bottleneck = bottleneck(&load, &used, cluster.policy.jobs_per_visit());
+    }
+    load
+}
+
+/// Returns the last whole seconds of traffic, and whether nothing was changed during or after them.
+fn period(history: &History) -> (Range<u64>, bool) {
+    let world = history.world();
+    let until = world.shop().and_then(Shop::closed).map_or(world.now(), |(at, _)| at);
+    let changes =
+        history.done().iter().rev().filter(|logged| {
+            !matches!(*logged.command, Command::Invoke(_) | Command::Traffic(None))
+        });
+    let is_open = world.shop().is_none_or(Shop::is_open);
+    let changed = changes.clone().find(|it| is_open || it.at < until).map_or(0, |it| it.at.as_us());
+    let end = Second::number_at(until);
+    let start = changed.div_ceil(Second::LENGTH.as_us()).max(end.saturating_sub(SECONDS));
+    let is_latest = changes.take(1).all(|it| is_open || it.at < until);
+    if start < end { (start..end, is_latest) } else { (end.saturating_sub(1)..end, false) }
+}
+
+fn node(world: &World, host: &Host, used: NodeUsage, (seconds, is_over): (u64, bool)) -> NodeLoad {
+    let id = host.node.id();
+    let capacity = world.cluster().capacity_of(id);
+    let share = |us: u64| narrow::<u32>((us / 1_000).checked_div(seconds).unwrap_or(0).min(1_000));
+    let (reads, writes) = (share(used.reads_us), share(used.writes_us));
+    let typical = (used.met_waiting + u64::from(used.jobs / 2)).checked_div(used.jobs.into());
+    let is_member = member_status(world, id) != MemberStatus::Left;
+    let is_working = host.health == Health::Up && is_member;
+    NodeLoad {
+        name: world.names().node(id).clone(),
+        reads,
+        writes,
+        waiting: if is_over { narrow(typical.unwrap_or(0)) } else { host.jobs.waiting() },
+        queue_limit: capacity.map_or(1, queue_limit),
+        dropped: used.dropped,
+        capacity,
+        is_member,
+        is_working,
+        is_full: is_working
+            && reads + writes >= if used.dropped > 0 { FULL_IF_DROPPING } else { FULL },
+        is_hot: used.hot > 0 && used.hot * HOT_PART >= used.jobs,
+        leads: host.node.leads(),
+    }
+}
+
+fn bottleneck(load: &Load, used: &[NodeUsage], usual: u32) -> Option<Bottleneck> {
+    let working = || (0..).map(NodeId).zip(&load.nodes).filter(|(_, it)| it.is_working);
+    let full = || working().filter(|(_, it)| it.is_full);
+    let ids: Vec<NodeId> = full().map(|(id, _)| id).collect();
+    let Some((_, first)) = full().next() else {
+        let limited = working().filter(|(_, it)| it.capacity.is_some());
+        return Some(Bottleneck::None { busiest: limited.max_by_key(|(_, it)| it.busy())?.0 });
+    };
+    let speed = |it: &NodeLoad| it.capacity.unwrap_or(u32::MAX);
+    let fastest_full = full().map(|(_, it)| speed(it)).max();
+    let mut others = working().filter(|(_, it)| !it.is_full).peekable();
+    let is_most = 2 * ids.len() > working().count();
+    Some(if others.peek().is_some() && others.all(|(_, it)| Some(speed(it)) > fastest_full) {
+        Bottleneck::Slow(ids)
+    } else if !load.has_leader
+        && load.members() > load.copies.into()
+        && full().all(|(_, it)| it.is_hot)
+    {
+        Bottleneck::HotCart(ids)
+    } else if let Some(extra) = extra_jobs(load, used, usual).filter(|_| is_most) {
+        extra
+    } else if is_most {
+        Bottleneck::Cluster { is_all: ids.len() == working().count() }
+    } else if ids.len() == 1 && first.leads {
+        Bottleneck::Leader(ids[0])
+    } else {
+        Bottleneck::Nodes(ids)
+    })
+}
+
+/// Returns what keeps the nodes full although each could serve its share of the visits.
+fn extra_jobs(load: &Load, used: &[NodeUsage], usual: u32) -> Option<Bottleneck> {
+    let [visits, _, failed] = load.visits.map(u64::from);
+    let mut members = load.nodes.iter().filter(|it| it.is_member);
+    // Stand-ins and hot carts concentrate the work, so then the total proves nothing.
+    if members.any(|it| !it.is_working || it.is_hot && !load.has_leader) {
+        return None;
+    }
+    let slowest = load.nodes.iter().filter(|it| it.is_member).filter_map(|it| it.capacity).min()?;
+    let room = u64::from(slowest) * load.members() as u64 * (load.seconds.end - load.seconds.start);
+    let needed = visits * u64::from(usual);
+    let sum = |of: fn(&NodeUsage) -> u32| used.iter().map(|it| u64::from(of(it))).sum::<u64>();
+    let (jobs, hints) = (sum(|it| it.jobs), sum(|it| it.handoffs));
+    let each = narrow::<u32>((jobs + visits / 2) / visits);
+    if needed * 100 > room * NEEDED_PERCENT_MAX || each <= usual {
+        return None;
+    }
+    let is_catching_up = failed == 0 && sum(|it| it.dropped) == 0 && 2 * hints > jobs - needed;
+    Some(if is_catching_up { Bottleneck::CatchingUp } else { Bottleneck::Retries { each, usual } })
+}

@@ -1,0 +1,163 @@
+//! Draws one cluster's bars, queues and dropped jobs.
+
+use super::columns::{Columns, DOTS_IN_A_ROW};
+use super::{LETTERS, paint, text};
+use crate::checked::narrow;
+use crate::projection::layout::Layout;
+use crate::scene::{Anchor, Area, Drawing, Hue, Load, Mark, NodeLoad, Point, Role, point_attr, px};
+use crate::text::page::load as words;
+use std::fmt::Write;
+
+pub(super) struct Chart<'a> {
+    pub load: &'a Load,
+    pub layout: &'a Layout,
+    pub columns: &'a Columns,
+}
+
+impl Chart<'_> {
+    /// `reason` lists a sentence's lengths, longest first.
+    pub fn draw(&self, title: Option<String>, reason: Option<Vec<String>>, drawing: &mut Drawing) {
+        let (font, rows) = (|weight| self.layout.font(15.0, weight), &self.columns.headings);
+        let heading = |weight, texts: &[String], row: Option<&Area>, role| {
+            let smaller = self.layout.font(LETTERS + 1.0, weight);
+            [font(weight), smaller]
+                .into_iter()
+                .find_map(|it| text(it, texts, *row?, Anchor::Start, role))
+        };
+        paint(drawing, Hue::Neutral, heading(700, title.as_slice(), rows.first(), Role::Ink));
+        let tone = match &self.load.bottleneck {
+            None => Hue::Neutral,
+            Some(_) if self.load.is_overloaded() => Hue::Warning,
+            Some(_) => Hue::Good,
+        };
+        let reason = if self.load.has_capacity() { reason } else { Some(words::unlimited()) };
+        paint(drawing, tone, heading(650, &reason.unwrap_or_default(), rows.last(), Role::Hued));
+        self.draw_bars(drawing);
+        self.draw_queues(drawing);
+        self.draw_names(drawing);
+        self.draw_key(drawing);
+    }
+
+    fn nodes(&self) -> impl Iterator<Item = (i32, &NodeLoad)> {
+        (0..).zip(&self.load.nodes)
+    }
+
+    /// Returns the bottom of a bar, up to this many thousandths.
+    fn filled(&self, column: i32, thousandths: u32) -> Area {
+        let bar = self.columns.bar(column);
+        let height = bar.height * narrow::<i32>(thousandths.min(1_000)) / 1_000;
+        Area { top: bar.bottom() - height, height, ..bar }
+    }
+
+    fn draw_bars(&self, drawing: &mut Drawing) {
+        let corner = self.layout.units(3.0).min(self.columns.bar_width / 4);
+        let track = |(at, node): (i32, &NodeLoad)| {
+            if node.is_working { Role::Panel } else { Role::Ghost }
+                .boxed(self.columns.bar(at), corner)
+        };
+        paint(drawing, Hue::Neutral, self.nodes().map(track));
+        let parts = self.nodes().flat_map(|(at, node)| {
+            let parts = [(Role::Faint, node.busy()), (Role::Solid, node.writes)];
+            parts.map(|(role, share)| role.boxed(self.filled(at, share), corner))
+        });
+        paint(drawing, Hue::Accent, parts);
+    }
+
+    /// Draws a dot for each waiting job, or for each 25th of a larger queue, and a cross for dropped jobs.
+    fn draw_queues(&self, drawing: &mut Drawing) {
+        let Columns { queue, dropped, .. } = *self.columns;
+        let (pitch, most) = (queue.height / DOTS_IN_A_ROW, narrow::<usize>(DOTS_IN_A_ROW.pow(2)));
+        let (mut short, mut long, mut crosses) = (String::new(), String::new(), String::new());
+        let (radius, diameter) = (px(pitch * 2 / 5), px(2 * (pitch * 2 / 5)));
+        for (at, node) in self.nodes() {
+            let dots = (node.waiting * most).div_ceil(node.queue_limit.max(most)).min(most);
+            let middle = self.columns.bar(at).middle().x;
+            let path = if node.is_full { &mut long } else { &mut short };
+            for dot in 0..narrow::<i32>(dots) {
+                let x = middle + (dot % DOTS_IN_A_ROW - DOTS_IN_A_ROW / 2) * pitch - pitch * 2 / 5;
+                let y = queue.bottom() - dot / DOTS_IN_A_ROW * pitch - pitch / 2;
+                let (start, arc) =
+                    (point_attr(Point { x, y }), format!("a{radius} {radius} 0 1 0"));
+                let _ = write!(path, "M{start}{arc} {diameter} 0{arc} -{diameter} 0");
+            }
+            let arm = (dropped.height / 4).min(self.columns.bar_width / 3);
+            if node.dropped > 0 && arm > 0 {
+                let corner = point_attr(Point { x: middle - arm, y: dropped.middle().y - arm });
+                let _ = write!(crosses, "M{corner}l{0} {0}m0 -{0}l-{0} {0}", px(2 * arm));
+            }
+        }
+        paint(drawing, Hue::Neutral, [Role::Solid.path(short)]);
+        paint(drawing, Hue::Warning, [Role::Solid.path(long), Role::Line.path(crosses)]);
+    }
+
+    /// Writes what is special about a node below it, and its name unless it has a card.
+    fn draw_names(&self, drawing: &mut Drawing) {
+        let (columns, mut marks, mut free_from) = (self.columns, Vec::new(), i32::MIN);
+        for (at, node) in self.nodes() {
+            let (font, name) = (self.layout.font(LETTERS + 1.0, 700), columns.name(at));
+            if !columns.has_cards {
+                marks.extend(text(
+                    font,
+                    &[&node.name],
+                    columns.cell(Area { left: columns.bars.left, ..name }, at),
+                    Anchor::Middle,
+                    Role::Ink,
+                ));
+            }
+            // A tag may be wider than its column, as long as it meets no other.
+            let cell = columns.cell(columns.tags, at);
+            let room = cell.width.max(self.layout.units(48.0));
+            let left =
+                (cell.middle().x - room / 2).clamp(0, (self.layout.size.width - room).max(0));
+            let (font, area) = (self.layout.font(LETTERS, 600), Area { left, width: room, ..cell });
+            let tag = words::tag(self.load, node);
+            if let Some(Mark::Text(label)) =
+                text(font, tag.as_slice(), area, Anchor::Middle, Role::Muted)
+                && label.area.left > free_from
+            {
+                free_from = label.area.right() + self.layout.units(2.0);
+                marks.push(Mark::Text(label));
+            }
+        }
+        paint(drawing, Hue::Neutral, marks);
+    }
+
+    /// Names the parts beside the last bar. Without room there, the footer does.
+    fn draw_key(&self, drawing: &mut Drawing) {
+        let (Columns { key, footer, dropped, queue, bars, .. }, font) =
+            (self.columns, self.layout.font(LETTERS, 650));
+        let texts = words::footer(self.load, key.is_some());
+        let plain = self.layout.font(LETTERS, 500);
+        paint(drawing, Hue::Neutral, text(plain, &texts, *footer, Anchor::Start, Role::Muted));
+        let Some(width) = key.filter(|_| self.load.has_capacity()) else { return };
+        let left = self.columns.cell(*bars, narrow(self.load.nodes.len())).left + width / 16;
+        let line = self.layout.units(LETTERS + 3.0);
+        let beside = |word: &str, y: i32| {
+            let area = Area { left, top: y - line / 2, width, height: line };
+            text(font, &[word], area, Anchor::Start, Role::Hued)
+        };
+        let working = || self.load.nodes.iter().filter(|node| node.busy() > 0);
+        let mean = |of: fn(&NodeLoad) -> u32| {
+            let sum = working().map(of).sum::<u32>();
+            self.filled(0, sum / narrow::<u32>(working().count().max(1))).top
+        };
+        let (middle, top) = (mean(|node| node.writes), mean(NodeLoad::busy));
+        let writes = middle
+            .midpoint(bars.bottom())
+            .min(bars.bottom() - line / 2)
+            .max(bars.top + line * 3 / 2);
+        let reads = top.midpoint(middle).min(writes - line).max(bars.top + line / 2);
+        let parts = [beside(words::READS, reads), beside(words::WRITES, writes)];
+        paint(
+            drawing,
+            Hue::Accent,
+            parts.into_iter().flatten().filter(|_| bars.height >= 2 * line),
+        );
+        let hue =
+            if self.load.nodes.iter().any(|it| it.is_full) { Hue::Warning } else { Hue::Neutral };
+        let has_drops = self.load.nodes.iter().any(|node| node.dropped > 0) && dropped.height > 0;
+        let waiting = beside(words::WAITING, queue.middle().y).filter(|_| queue.height >= line);
+        let dropped = beside(words::DROPPED, dropped.middle().y).filter(|_| has_drops);
+        paint(drawing, hue, waiting.into_iter().chain(dropped));
+    }
+}
