@@ -90,6 +90,18 @@ struct Env<'a> {
     cluster: &'a Cluster,
 }
 
+impl Env<'_> {
+    /// Returns true if a timer that fires now ends the wait. With manual delivery, only the script fires timers.
+    fn is_due(self, deadline: SimTime) -> bool {
+        self.cluster.manual || deadline <= self.now
+    }
+
+    /// Returns true if replies and silence tell a node which peers are up, not heartbeats or the script.
+    fn judges_by_replies(self) -> bool {
+        !self.cluster.policy.judges_by_heartbeats() && !self.cluster.manual
+    }
+}
+
 /// One server. Its own fields survive a crash, and `volatile` holds what a crash loses.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Node {
@@ -392,8 +404,7 @@ impl Node {
     /// Treats a message as proof that the sender is up, and hands off its hints. The accrual detector only
     /// accepts heartbeats as proof, and a lost connection must work in both directions again.
     fn hear_from(&mut self, env: Env<'_>, peer: NodeId, effects: &mut Effects) {
-        let is_proof = !gossip::uses_phi(env) && !self.is_disconnected_from(peer);
-        if !env.cluster.manual && peer != self.id && is_proof {
+        if env.judges_by_replies() && peer != self.id && !self.is_disconnected_from(peer) {
             self.sign_of_life(env, peer, effects);
         }
     }

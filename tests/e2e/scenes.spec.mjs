@@ -134,6 +134,17 @@ test('after a what-if, the clicker leads back to the scene', async ({ page }) =>
   }
 });
 
+test("the clicker's Back key undoes one step, then opens the scene before", async ({ page }) => {
+  await open(page, { fragment: 'example=partition&present=1', viewport: 'hall', calm: true });
+  const cue = await page.getByTestId('cue').textContent();
+  for (let presses = 0; presses < 2; presses += 1) await page.keyboard.press('PageDown');
+  await expect(page.getByTestId('cue')).not.toHaveText(cue);
+  await page.keyboard.press('PageUp');
+  await expect(page.getByTestId('cue')).toHaveText(cue);
+  await page.keyboard.press('PageUp');
+  await expect(page.getByTestId('scene')).toHaveAttribute('data-scene', 'join');
+});
+
 test('a phone shows every scene without scrolling, upright or sideways', async ({ browser }) => {
   const context = await browser.newContext({ hasTouch: true });
   const page = await context.newPage();

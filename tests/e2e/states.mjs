@@ -173,6 +173,20 @@ const OVERLOADED = {
   script: [{ capacity: { node: 'B', per_second: 20 } }, { traffic: { visits_per_second: 100, keys: 1_000, hot_percent: 25 } }, { advance: '3s' }],
 };
 
+const book = (at, client, via) => ({ at, put: { client, key: 'seat', value: [client], via, if: { absent: true } } });
+/** Bob's transaction overtakes Alice's. */
+const CONTENDED = { view: 'quorum', ...onSix([book('0ms', 'Alice', 'A'), book('25ms', 'Bob', 'C')], { preset: 'cassandra', nodes: 3 }) };
+
+const change = (at, kind, client, via, fields) => ({ at, [kind]: { client, key: 'cart:42', via, ...fields } });
+const merging = (script) => ({ view: 'versions', ...onSix(script, { preset: 'riak', nodes: 3 }) });
+/** Alice removes the eggs while Bob adds them again. */
+const ADD_WINS = merging([
+  change('0ms', 'add', 'Alice', 'A', { item: 'eggs' }),
+  change('100ms', 'remove', 'Alice', 'A', { item: 'eggs' }),
+  change('100ms', 'add', 'Bob', 'C', { item: 'eggs' }),
+]);
+const COUNTED = merging([change('0ms', 'increment', 'Alice', 'A', { by: 3 }), change('0ms', 'increment', 'Bob', 'C', { by: -1 })]);
+
 /** Each state has a name, setup steps and an optional link. */
 export const STATES = [
   { name: 'idle', steps: async () => {} },
@@ -196,6 +210,9 @@ export const STATES = [
   { name: 'three-puts', steps: (page) => runs.threePuts(page, [0, 1, 2]) },
   { name: 'sixty-operations', fragment: opened(OPERATIONS, 1_200_000), steps: async () => {} },
   { name: 'overloaded', fragment: opened(OVERLOADED, 3_000_000), steps: async () => {} },
+  { name: 'contended', fragment: opened(CONTENDED, 400_000), steps: async () => {} },
+  { name: 'add-wins', fragment: opened(ADD_WINS, 200_000), steps: async () => {} },
+  { name: 'counted', fragment: opened(COUNTED, 100_000), steps: async () => {} },
   { name: 'error', fragment: 'at=0&run={', steps: async () => {} },
   { name: 'node-menu', steps: runs.openNodeMenu },
   { name: 'more-menu', steps: (page) => runs.openMenu(page, 'more') },

@@ -20,7 +20,7 @@ use std::ops::Range;
 
 const SAMPLE: Range<u64> = 0..40;
 /// Seeds beyond the sample that have found a false claim.
-const FOUND: [u64; 1] = [494];
+const FOUND: [u64; 4] = [494, 875, 1130, 1272];
 const ACTIONS: u32 = 9;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, strum::VariantArray)]

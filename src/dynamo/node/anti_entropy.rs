@@ -278,7 +278,7 @@ impl Node {
         let state = &self.anti_entropy;
         let Some(one) = state.last.as_ref().filter(|one| one.is_under_way()) else { return };
         let left = one.deadline.since(env.now);
-        if env.now < one.deadline && !env.cluster.manual {
+        if !env.is_due(one.deadline) {
             return effects.timer(Timer::Exchange(state.begun), left);
         }
         let peer = one.peer;

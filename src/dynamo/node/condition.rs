@@ -108,8 +108,7 @@ impl Node {
 
     /// Ends a queued put whose deadline has passed.
     pub(super) fn queued_overdue(&mut self, env: Env<'_>, op: OpId, effects: &mut Effects) {
-        let is_over =
-            |it: &mut Waiting| it.request.op == op && (env.cluster.manual || it.until <= env.now);
+        let is_over = |it: &mut Waiting| it.request.op == op && env.is_due(it.until);
         let over: Vec<Waiting> = self.volatile.queued.extract_if(.., is_over).collect();
         for Waiting { request, .. } in over {
             effects.decides(op, DecisionStep::LeavesQueue);

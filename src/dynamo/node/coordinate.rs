@@ -305,8 +305,7 @@ impl Node {
 
     /// Ends a request that has timed out.
     pub(super) fn request_overdue(&mut self, env: Env<'_>, op: OpId, effects: &mut Effects) {
-        let manual = env.cluster.manual;
-        if !manual && self.volatile.work.get(&op).is_some_and(|work| env.now < work.deadline) {
+        if self.volatile.work.get(&op).is_some_and(|work| !env.is_due(work.deadline)) {
             return;
         }
         self.keep_hints_for_silent(env, op, effects);

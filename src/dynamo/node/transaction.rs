@@ -354,7 +354,7 @@ impl Node {
         let Some(it) = self.volatile.transactions.remove(&op) else { return };
         self.give_up_transaction(&it, effects);
         let is_late = env.now.since(it.asked_at) >= env.cluster.policy.replica_timeout;
-        if is_late && !super::gossip::uses_phi(env) && !env.cluster.manual {
+        if is_late && env.judges_by_replies() {
             let own = self.id;
             it.awaited()
                 .filter(|node| *node != own)

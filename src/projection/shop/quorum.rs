@@ -1,13 +1,14 @@
 //! Finds the keys whose visits must fail because nodes are down or paused.
 
 use crate::dynamo::data_centers::DataCenters;
-use crate::dynamo::ids::{Key, NodeId};
+use crate::dynamo::ids::{Key, KeyId, NodeId};
 use crate::dynamo::policy::{HintHolder, Policy, Topology};
 use crate::dynamo::quorum::centers::CenterQuorum;
 use crate::dynamo::quorum::level::{Level, Needed, Required};
 use crate::dynamo::quorum::plan::plan;
 use crate::dynamo::ring::Ring;
 use crate::sim::world::{Health, World};
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 /// The nodes that don't answer, and the rules that decide what that means.
@@ -16,6 +17,20 @@ pub(crate) struct Outage {
     policy: Policy,
     silent: Vec<NodeId>,
     centers: Option<Rc<DataCenters>>,
+    /// The keys that need no election, each with its leader.
+    led: BTreeSet<(KeyId, NodeId)>,
+}
+
+/// Returns the running leaders, if visits need no majority besides one to elect them.
+fn sitting_leaders(world: &World) -> BTreeSet<(KeyId, NodeId)> {
+    let quorum = world.cluster().policy.quorum;
+    let needs_majority = quorum.r == Level::Leader || quorum.writes() > quorum.n / 2;
+    let running = world.hosts().iter().filter(|host| !needs_majority && host.health == Health::Up);
+    let led = running.flat_map(|host| {
+        let keys = host.node.seats().keys().filter(|key| host.node.leads_in(*key).is_some());
+        keys.map(|key| (key, host.node.id()))
+    });
+    led.collect()
 }
 
 impl Outage {
@@ -26,6 +41,7 @@ impl Outage {
             policy: world.cluster().policy.clone(),
             silent,
             centers: world.cluster().data_centers.clone(),
+            led: sitting_leaders(world),
         }
     }
 
@@ -62,7 +78,8 @@ impl Outage {
                 self.centers.as_ref().and_then(|it| CenterQuorum::of(it, policy.quorum, level));
             each.is_some_and(|each| each.shortfall(&mut asked.iter().map(|it| it.holder)).is_some())
         };
-        own < usize::from(self.voters())
+        let is_led = asked.first().is_some_and(|first| self.led.contains(&(key.id, first.holder)));
+        own < usize::from(self.voters()) && !is_led
             || is_short(policy.quorum.r)
             || is_short(policy.quorum.w)
             || read.refusal(n, asked.len(), own).is_some()

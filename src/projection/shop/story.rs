@@ -147,6 +147,12 @@ impl Story<'_> {
             (_, None | Some(Reason::AskVisit | Reason::SloppyMiss | Reason::PausedNode)) => {
                 is_fault && self.is_network_sound()
             }
+            // Heavy loss fails as many visits as the fault does.
+            (_, Some(Reason::NoQuorum { .. } | Reason::TooFewNodes { .. }))
+                if self.world().network().is_some_and(|it| it.loss != Probability::NONE) =>
+            {
+                false
+            }
             // Where R + W isn't above N, reloads are stale without the partition too.
             (_, Some(Reason::OtherSide)) => self.world().cluster().policy.quorum.overlap() > 0,
             _ => is_fault || is_setting,

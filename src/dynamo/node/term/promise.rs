@@ -85,6 +85,10 @@ impl Seats {
         self.0.get(&key)
     }
 
+    pub(crate) fn keys(&self) -> impl Iterator<Item = KeyId> {
+        self.0.keys().copied()
+    }
+
     /// Finds an operation's queued request and the leadership state for its key.
     pub fn waiting(&self, op: OpId) -> Option<(&Seat, &Waiting)> {
         self.0.values().find_map(|seat| {

@@ -1,0 +1,46 @@
+// The cures for a lost update: conditional puts, self-merging carts and counters.
+
+import { expect, test } from '@playwright/test';
+import { clientIs } from './checks.mjs';
+import { open } from './helpers.mjs';
+import { finish, press } from './runs.mjs';
+
+/** Presses each button, and then plays until the requests have ended. */
+async function send(page, ...buttons) {
+  for (const button of buttons) await press(page, button);
+  await finish(page);
+}
+
+for (const preset of ['cassandra', 'dynamodb', 'mysql']) {
+  test(`with ${preset}, a failed condition offers to try again from the current value`, async ({ page }) => {
+    await open(page, { fragment: `preset=${preset}` });
+    await press(page, 'conditional-0');
+    await send(page, 'put-0');
+    await clientIs(page, 0, 'ok');
+    await press(page, 'conditional-1');
+    await send(page, 'put-1');
+    await clientIs(page, 1, 'refused');
+    await send(page, 'try-again-1');
+    await clientIs(page, 1, 'ok');
+  });
+}
+
+test("two clients' increments at the same moment both count", async ({ page }) => {
+  await open(page, { fragment: 'preset=riak' });
+  for (const client of [0, 1]) await page.getByTestId(`key-type-${client}`).selectOption('counter');
+  await send(page, 'increment-0', 'increment-1');
+  await send(page, 'get-0');
+  await expect(page.getByTestId('last-seen-0')).toContainText('2');
+});
+
+test('an item leaves a self-merging cart by its own button', async ({ page }) => {
+  await open(page, { fragment: 'preset=riak' });
+  await page.getByTestId('key-type-0').selectOption('set');
+  await page.getByTestId('item-0').fill('tea');
+  await send(page, 'add-0');
+  await send(page, 'get-1');
+  await page.getByTestId('client-1').getByRole('button', { name: /tea/ }).click();
+  await finish(page);
+  await send(page, 'get-0');
+  await expect(page.getByTestId('client-0').locator('.chip-text')).toHaveCount(0);
+});
