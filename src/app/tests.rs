@@ -9,6 +9,7 @@ mod lecture;
 mod load;
 mod merging;
 mod messages;
+mod puzzles;
 mod shop;
 mod strip;
 mod titles;

@@ -447,8 +447,9 @@ fn a_lesson_shows_its_key_before_the_first_put() {
             continue;
         }
         checked += 1;
-        assert_eq!(&*model.scene().versions.key, "cart", "{}", path.display());
-        assert!(model.drafts().iter().all(|draft| &*draft.key == "cart"), "{}", path.display());
+        let key = model.scene().versions.key.clone();
+        assert!(read(&path).contains(&format!(r#""key": "{key}""#)), "{}: {key}", path.display());
+        assert!(model.drafts().iter().all(|draft| draft.key == key), "{}", path.display());
     }
     assert!(checked > 0, "every lesson was skipped");
 }

@@ -49,8 +49,8 @@ fn each_cue_ends_on_its_point_whether_it_is_played_stepped_or_skipped() {
             assert!(model.lecture().expect("a scene").watch.is_some() && !model.is_moving());
             for tone in tones {
                 update(&mut model, TimeMsg::Cue);
-                // At most 15 seconds of frames.
-                for _ in 0..150 {
+                // At most 30 seconds of frames, as for a lesson's step.
+                for _ in 0..300 {
                     if model.is_moving() {
                         update(&mut model, onward);
                     }
@@ -112,7 +112,7 @@ fn acting_where_a_scene_stopped_starts_playback() {
         vec![Msg::Client(1, ClientMsg::Get)],
         vec![ClusterMsg::Crash(1).into(), put()],
     ];
-    let kill_a_live_node = vec![ClusterMsg::Crash(4).into()];
+    let kill_a_live_node = vec![ClusterMsg::Crash(0).into()];
     for (number, tones) in TONES.into_iter().enumerate() {
         for (cues, act) in
             (0..=tones.len()).flat_map(|cues| acts.iter().map(move |act| (cues, act)))

@@ -62,7 +62,6 @@ mod places;
 mod playing;
 mod practice;
 mod put_choice;
-mod puzzles_by_hand;
 mod quorum_view;
 mod receipts;
 mod remarks_of_runs;

@@ -112,6 +112,10 @@ fn compare_request(history: &History, ledger: &Ledger, request: &RequestPanel, p
     let ended = record.outcome.map_or(RequestOutcome::Pending, shown_outcome);
     assert_eq!(request.outcome, ended, "{place}");
     assert_eq!(request.completed, record.completed_at, "{place}");
+    let is_decided = history
+        .trace()
+        .iter()
+        .any(|event| matches!(&event.kind, TraceKind::Noted(_, Note::Decides(of, _)) if *of == op));
 
     for host in world.hosts() {
         let name = world.names().node(host.node.id());
@@ -127,6 +131,12 @@ fn compare_request(history: &History, ledger: &Ledger, request: &RequestPanel, p
                 });
                 assert!(led_here, "{place}: {:?}", request.path);
             }
+            // Paxos keeps its own state, which only a crash loses.
+            (None, Some(shown)) if is_decided && !world.cluster().policy.has_leaders() => {
+                let is_lost =
+                    shown.outcome == RequestOutcome::Pending && host.since > request.invoked;
+                assert_eq!(shown.forgotten, is_lost, "{place}");
+            }
             (None, Some(shown)) => {
                 assert_eq!(shown.forgotten, shown.outcome == RequestOutcome::Pending, "{place}");
             }
@@ -134,7 +144,10 @@ fn compare_request(history: &History, ledger: &Ledger, request: &RequestPanel, p
         }
         compare_wait_of(world, host, request, &place);
     }
-    if let Some(coordinator) = record.coordinator {
+    // A conditional put asks nobody while it waits in its leader's queue.
+    if let Some(coordinator) =
+        record.coordinator.filter(|_| !is_decided || !request.coordinations.is_empty())
+    {
         // With several coordinators, use the one that reached a quorum, or else the last.
         let name = world.names().node(coordinator);
         let all = &request.coordinations;
@@ -210,7 +223,7 @@ fn state(row: &ReplicaProgress) -> put::Asked {
         | ReplicaAnswer::Digest(_) => put::Asked::Answered,
         ReplicaAnswer::Silent => put::Asked::Silent,
         ReplicaAnswer::Refused => put::Asked::Refused,
-        _ => unreachable!("these runs have no transactions"),
+        _ => unreachable!("only Paxos has votes"),
     }
 }
 

@@ -92,6 +92,8 @@ fn reported(trace: &[TraceEvent], record: &OpRecord) -> Option<usize> {
             {
                 count = usize::from(*filled);
             }
+            // A transaction is drawn as phases, without bands.
+            Note::Decides(..) => return None,
             Note::DigestsDiffer { op } if *op == record.op => count = 0,
             Note::Repairs { op, current: Some(_), .. } if *op == record.op => return None,
             Note::QuorumMet { op, .. } if *op == record.op => break,

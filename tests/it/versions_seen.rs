@@ -142,6 +142,13 @@ fn whole(world: &World, key: Key) -> Option<Rc<Record>> {
 impl Moment<'_> {
     fn check(&self, seen: &mut BTreeSet<&'static str>) {
         let panel = &self.scene.versions;
+        if self.copies().iter().any(|copy| copy.crdt.is_some()) {
+            return assert!(
+                panel.versions.is_empty(),
+                "{}: a set or a counter has no versions",
+                self.what
+            );
+        }
         self.check_live(panel, seen);
         self.check_arrows(panel);
         self.check_clocks(panel, seen);

@@ -45,7 +45,11 @@ fn in_stored_order(mut value: Value, world: &World) -> Value {
             });
         places.max().unwrap_or(usize::MAX)
     };
-    if let Value::Cart(items) = &mut value {
+    // A set is always shown sorted.
+    let mut copies = world.hosts().iter().flat_map(|host| host.node.store().own());
+    if let Value::Cart(items) = &mut value
+        && copies.all(|(_, copy)| copy.crdt.is_none())
+    {
         items.sort_by_cached_key(place);
     }
     value

@@ -8,22 +8,23 @@ use crate::checked::narrow;
 use crate::dynamo::clock::Actor;
 use crate::dynamo::ids::{NodeId, OpId};
 use crate::dynamo::merkle::object_hash;
-use crate::sim::random::{Stream, StreamPurpose};
 use crate::time::SimTime;
 use crdts::{CmRDT, CvRDT, Orswot, PNCounter};
+use rand_core::RngCore;
+use rand_pcg::Pcg32;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 const STEPS: u32 = 30;
 const ITEMS: [&str; 3] = ["eggs", "jam", "milk"];
 
-fn seeds() -> impl Iterator<Item = (u64, Stream)> {
+fn seeds() -> impl Iterator<Item = (u64, Pcg32)> {
     let count = std::env::var("CRDT_SEEDS").map_or(200, |it| it.parse().expect("a count"));
-    (0..count).map(|seed| (seed, Stream::new(seed, StreamPurpose::Practice)))
+    (0..count).map(|seed| (seed, Pcg32::new(seed, 0)))
 }
 
-fn below(dice: &mut Stream, bound: usize) -> usize {
-    narrow(dice.below(bound as u64))
+fn below(dice: &mut Pcg32, bound: usize) -> usize {
+    narrow::<usize>(dice.next_u32()) % bound
 }
 
 fn actor(place: usize) -> Actor {
@@ -51,12 +52,12 @@ struct Sets {
 }
 
 /// Returns every state of a history. Merges and contexts come from any earlier state, as late messages do.
-fn set_history(dice: &mut Stream) -> Vec<Sets> {
+fn set_history(dice: &mut Pcg32) -> Vec<Sets> {
     let (mut copies, mut past) = (vec![Sets::default(); 3], vec![Sets::default()]);
     for step in 0..STEPS {
         let (place, item) = (below(dice, 3), ITEMS[below(dice, 3)]);
         let (copy, other) = (&mut copies[place], past[below(dice, past.len())].clone());
-        match dice.below(3) {
+        match below(dice, 3) {
             0 => {
                 copy.ours.add(&Rc::from(item), actor(place));
                 copy.model.adds.insert(step, item);
@@ -64,7 +65,7 @@ fn set_history(dice: &mut Stream) -> Vec<Sets> {
                 copy.theirs.apply(add);
             }
             1 => {
-                let seen = if dice.below(3) == 0 { copy.clone() } else { other };
+                let seen = if below(dice, 3) == 0 { copy.clone() } else { other };
                 copy.ours.remove(&Rc::from(item), seen.ours.clock());
                 let adds = seen.model.adds.iter().filter(|(_, added)| **added == item);
                 copy.model.removed.extend(adds.map(|(add, _)| *add));
@@ -91,15 +92,15 @@ struct Counters {
     theirs: PNCounter<usize>,
 }
 
-fn counter_history(dice: &mut Stream) -> Vec<Counters> {
+fn counter_history(dice: &mut Pcg32) -> Vec<Counters> {
     let rule = [CounterRule::Maximum, CounterRule::HigherVersion][below(dice, 2)];
     let empty =
         Counters { ours: Counter::new(rule), model: BTreeMap::new(), theirs: PNCounter::new() };
     let (mut copies, mut past) = (vec![empty.clone(); 3], vec![empty]);
     for step in 0..STEPS {
-        let (place, by) = (below(dice, 3), narrow::<i64>(dice.below(11)) - 5);
+        let (place, by) = (below(dice, 3), narrow::<i64>(below(dice, 11)) - 5);
         let (copy, other) = (&mut copies[place], past[below(dice, past.len())].clone());
-        if dice.below(2) == 0 {
+        if below(dice, 2) == 0 {
             copy.ours.increment(actor(place), by);
             copy.model.insert(step, by);
             let change = if by < 0 { PNCounter::dec_many } else { PNCounter::inc_many };
@@ -116,7 +117,7 @@ fn counter_history(dice: &mut Stream) -> Vec<Counters> {
 }
 
 /// Returns the states of one history of each type.
-fn states(dice: &mut Stream) -> [Vec<Crdt>; 2] {
+fn states(dice: &mut Pcg32) -> [Vec<Crdt>; 2] {
     let sets = set_history(dice).into_iter().map(|it| Crdt(State::Set(it.ours))).collect();
     [sets, counter_history(dice).into_iter().map(|it| Crdt(State::Counter(it.ours))).collect()]
 }

@@ -164,15 +164,15 @@ mod tests {
     }
 
     #[test]
-    fn presets_differ_in_knobs_and_in_nothing_else() {
+    fn presets_differ_only_in_knobs_and_in_the_requests_that_they_offer() {
         for preset in &PRESETS {
             let mut policy = Policy { quorum: preset.policy.quorum, ..Policy::default() };
             policy.virtual_nodes = preset.policy.virtual_nodes;
             for knob in Knob::ALL {
                 knob.set(&mut policy, knob.value(&preset.policy));
             }
-            let placement = preset.policy.placement;
-            assert_eq!(Policy { placement, ..policy }, preset.policy, "{}", preset.name);
+            let Policy { placement, offers, .. } = preset.policy;
+            assert_eq!(Policy { placement, offers, ..policy }, preset.policy, "{}", preset.name);
         }
     }
 }

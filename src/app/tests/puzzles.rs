@@ -1,18 +1,33 @@
 //! Plays each puzzle through the page's controls, with right and wrong moves, and checks the card in every
 //! frame.
 
-use crate::app_lessons::{card, open, puzzle};
-use crate::scenarios::{files_of, read};
-use quorumscope::app::{
-    ClientMsg, ClusterMsg, MergeChoice, Model, Msg, PutAnswer, TimeMsg, update,
+use crate::app::msg::InternalClientMsg;
+use crate::app::{
+    ClientMsg, ClusterMsg, FileMsg, LessonFile, LessonMsg, MergeChoice, Model, Msg, PutAnswer,
+    TimeMsg, UpdateMsg, update,
 };
-use quorumscope::dynamo::policy::{Knob, KnobValue, QuorumCount};
-use quorumscope::dynamo::quorum::level::Level;
-use quorumscope::scene::{Activity, End, PuzzleCard};
-use quorumscope::time::SimDuration;
+use crate::dynamo::policy::{Knob, KnobValue, QuorumCount};
+use crate::dynamo::quorum::level::Level;
+use crate::scene::{Activity, End, LessonCard, LessonPart, PuzzleCard};
+use crate::time::SimDuration;
 use serde_json::{Value, json};
+use std::rc::Rc;
 
 const FRAME_US: u64 = 20_000;
+
+fn read(name: &str) -> String {
+    let path = format!("{}/lessons/{name}.json", env!("CARGO_MANIFEST_DIR"));
+    std::fs::read_to_string(path).expect("a lesson")
+}
+
+fn card(model: &Model) -> Rc<LessonCard> {
+    Rc::clone(&model.lesson().expect("a lesson on the stage").card)
+}
+
+fn puzzle(model: &Model) -> PuzzleCard {
+    let LessonPart::Puzzles(puzzle) = card(model).part.clone() else { panic!("a puzzle") };
+    puzzle
+}
 
 /// The status that the puzzle card shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -44,6 +59,9 @@ fn setting(set: &Value) -> ClusterMsg {
     if let Some(word) = ["async", "blocking"].into_iter().find(|word| set["read_repair"] == *word) {
         return ClusterMsg::SetKnob(Knob::ReadRepair, KnobValue::Word(word));
     }
+    if let Some(word) = ["all", "needed"].into_iter().find(|word| set["read_contacts"] == *word) {
+        return ClusterMsg::SetKnob(Knob::ReadContacts, KnobValue::Word(word));
+    }
     // Levels have one menu each, and both start at LOCAL_QUORUM.
     for (name, count) in [("w", QuorumCount::W), ("r", QuorumCount::R)] {
         if let Some(level) = set["quorum"][name].as_str().filter(|it| *it != "local_quorum") {
@@ -66,7 +84,8 @@ struct Learner {
 impl Learner {
     fn at(name: &str, step: usize) -> Self {
         let mut model = Model::new();
-        open(&mut model, &format!("lesson={name}&step={step}"));
+        update(&mut model, FileMsg::OpenText(format!("lesson={name}&step={step}")));
+        update(&mut model, LessonMsg::Fetched(LessonFile::Lesson(name.into()), Some(read(name))));
         Self { model, said: Vec::new(), place: name.to_owned() }
     }
 
@@ -121,8 +140,31 @@ impl Learner {
         }
     }
 
+    fn request(&mut self, what: &Value, msg: ClientMsg) {
+        let client = self.client(&what["client"]);
+        if let Some(key) = what["key"].as_str() {
+            update(&mut self.model, Msg::Client(client, ClientMsg::TypeKey(key.to_owned())));
+        }
+        let msg = match &what["via"] {
+            Value::Null => msg,
+            via => ClientMsg::AskOnce(self.node(via), Box::new(msg)),
+        };
+        self.act(Msg::Client(client, msg));
+    }
+
+    fn put(&mut self, what: &Value) {
+        let client = self.client(&what["client"]);
+        self.fill(client, &what["value"]);
+        if what["context"] == "none" {
+            update(&mut self.model, Msg::Client(client, ClientMsg::ForgetContext));
+        }
+        let switch = InternalClientMsg::SetConditional(!what["if"].is_null());
+        update(&mut self.model, Msg::Client(client, ClientMsg::Internal(switch)));
+        self.request(what, ClientMsg::PutOrAsk);
+    }
+
     /// Edits the client's cart to match `cart`.
-    fn put(&mut self, client: u16, cart: &Value) {
+    fn fill(&mut self, client: u16, cart: &Value) {
         let has = self.model.drafts()[usize::from(client)].items.clone();
         for item in has
             .iter()
@@ -141,31 +183,20 @@ impl Learner {
     /// Performs a script step through the page's controls.
     fn take(&mut self, step: &Value) {
         let (word, what) = step.as_object().and_then(|step| step.iter().next()).expect("a step");
-        let request = |learner: &mut Self, msg: ClientMsg| {
-            let client = learner.client(&what["client"]);
-            if let Some(key) = what["key"].as_str() {
-                update(&mut learner.model, Msg::Client(client, ClientMsg::TypeKey(key.to_owned())));
-            }
-            let msg = match &what["via"] {
-                Value::Null => msg,
-                via => ClientMsg::AskOnce(learner.node(via), Box::new(msg)),
-            };
-            learner.act(Msg::Client(client, msg));
-        };
         match word.as_str() {
-            "put" => {
-                let client = self.client(&what["client"]);
-                self.put(client, &what["value"]);
-                if what["context"] == "none" {
-                    update(&mut self.model, Msg::Client(client, ClientMsg::ForgetContext));
-                }
-                request(self, ClientMsg::PutOrAsk);
+            "put" => self.put(what),
+            "get" if what["serial"] == true => {
+                self.request(what, ClientMsg::Internal(InternalClientMsg::SerialGet))
             }
-            "get" => request(self, ClientMsg::Get),
-            "merge" => request(self, ClientMsg::Merge(MergeChoice::Union)),
+            "get" => self.request(what, ClientMsg::Get),
+            "remove" => self.request(
+                what,
+                UpdateMsg::Remove(what["item"].as_str().expect("an item").into()).into(),
+            ),
+            "merge" => self.request(what, ClientMsg::Merge(MergeChoice::Union)),
             "crash" => self.act(ClusterMsg::Crash(self.node(&what[0]))),
             "restart" => self.act(ClusterMsg::Restart(self.node(&what[0]))),
-            "delete" => request(self, ClientMsg::Delete),
+            "delete" => self.request(what, ClientMsg::Delete),
             "pause" => self.act(ClusterMsg::PauseNode(self.node(&what[0]))),
             "resume" => self.act(ClusterMsg::ResumeNode(self.node(&what[0]))),
             "leave" => self.act(ClusterMsg::Leave(self.node(&what[0]))),
@@ -229,18 +260,19 @@ impl Learner {
 #[test]
 fn a_solved_board_never_says_not_yet_and_a_missed_one_says_why() {
     let mut puzzles = 0;
-    for path in files_of("lessons") {
-        let name = path.file_stem().expect("a name").to_string_lossy().into_owned();
-        let file: Value = serde_json::from_str(&read(&path)).expect("JSON");
+    let listed: Vec<Value> =
+        serde_json::from_str(include_str!("../../../www/lessons.json")).expect("JSON");
+    for name in listed.iter().map(|lesson| lesson["name"].as_str().expect("a name")) {
+        let file: Value = serde_json::from_str(&read(name)).expect("JSON");
         let (lesson, puzzle) = (&file["lesson"], &file["lesson"]["puzzle"]);
         if puzzle.is_null() {
             continue;
         }
         puzzles += 1;
         let at = lesson["steps"].as_array().expect("steps").len() + 1;
-        assert!(Learner::at(&name, at).solves_by(&puzzle["solution"]), "{name}: the solution");
+        assert!(Learner::at(name, at).solves_by(&puzzle["solution"]), "{name}: the solution");
         for miss in puzzle["near_misses"].as_array().expect("near misses") {
-            assert!(!Learner::at(&name, at).solves_by(miss), "{name}: {miss}");
+            assert!(!Learner::at(name, at).solves_by(miss), "{name}: {miss}");
         }
     }
     assert!(puzzles > 0);
