@@ -2,14 +2,29 @@
 // content security policy doesn't need 'unsafe-inline'. It's separate from the wasm, which can't report
 // anything after a crash.
 
-/** Returns true if the program will certainly open the first minute, and has nothing to restore. */
-const isFirstVisit = () => {
+const hasStoredNothing = () => {
   try {
     const stored = [localStorage, sessionStorage].flatMap(Object.keys);
-    return !location.hash && !stored.some((name) => name.startsWith('quorumscope.'));
+    return !stored.some((name) => name.startsWith('quorumscope.'));
   } catch {
     return false;
   }
+};
+
+/** Returns true if the program will certainly open the first minute, and has nothing to restore. */
+const isFirstVisit = () => !location.hash && hasStoredNothing();
+
+/** What a link opens, by the part of its fragment that selects it. */
+const LINKED = {
+  lesson: 'the lesson',
+  lessons: 'the lessons',
+  example: 'the scene',
+  scene: 'the scene',
+  practice: 'the practice questions',
+  assignment: 'the assignment',
+  receipt: 'the receipt',
+  run: 'the shared run',
+  z: 'the shared run',
 };
 
 const isFramed = window !== parent;
@@ -104,6 +119,9 @@ const boot = () => {
     return;
   }
 
+  const linked = location.hash.slice(1).split('&').map((part) => part.split('=')[0]).find((name) => Object.hasOwn(LINKED, name));
+  if (linked) message.textContent = message.textContent.replace('Loading.', `Loading ${LINKED[linked]}.`);
+
   // Ignore errors from extensions and other scripts.
   const isOurs = (error, file) => error instanceof WebAssembly.RuntimeError || file === glue.href;
   addEventListener('error', (event) => {
@@ -145,7 +163,7 @@ const boot = () => {
   const canDraw = Promise.all([tabs(), font]);
   // Only a split build has `startInParts`, from www/split/loader.js.
   const start = (program) =>
-    program.startInParts?.({ response, canDraw, isFirstVisit }) ??
+    program.startInParts?.({ response, canDraw, isFirstVisit, hasStoredNothing }) ??
     canDraw.then(() => program.default({ module_or_path: response }));
   Promise.all([import(glue.href).then(start), response])
     .catch((error) => {

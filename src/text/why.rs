@@ -144,27 +144,8 @@ impl<'a> Wording<'a> {
                     format!("Why did {} get {}?", self.client(op), self.values(all))
                 })
             }
-            (Question::Reply(op), Answer::Outcome(Some(Outcome::Ok))) => {
-                format!("Why did {} succeed?", self.request(op))
-            }
-            (Question::Reply(op), Answer::Outcome(Some(Outcome::Refused))) => {
-                format!("Why did {}'s condition fail?", self.client(op))
-            }
-            (Question::Reply(op), Answer::Outcome(Some(Outcome::Unknown)))
-                if self.ledger.get(op).is_some_and(|it| it.condition().is_some()) =>
-            {
-                format!("Why is the outcome of {} unknown?", self.request(op))
-            }
-            (Question::Reply(op), Answer::Outcome(Some(Outcome::Unknown))) => {
-                format!("Why did {} time out?", self.request(op))
-            }
-            (Question::Reply(op), Answer::Outcome(Some(_)))
-                if self.ledger.get(op).is_some_and(|it| it.sent.is_none()) =>
-            {
-                format!("Why did {} fail?", self.request(op))
-            }
-            (Question::Reply(op), Answer::Outcome(Some(_))) => {
-                format!("Why was {} refused?", self.request(op))
+            (Question::Reply(op), Answer::Outcome(Some(outcome))) => {
+                self.about_outcome(op, *outcome)
             }
             (Question::Reply(op), _) => format!("Why is {} still waiting?", self.client(op)),
             (Question::Clock(op), _) => format!(
@@ -209,6 +190,20 @@ impl<'a> Wording<'a> {
             (Question::Suspicion { node: of, peer }, _) => {
                 format!("Why does {} suspect {}?", node(of), node(peer))
             }
+        }
+    }
+
+    fn about_outcome(self, op: OpId, outcome: Outcome) -> String {
+        let (record, request) = (self.ledger.get(op), self.request(op));
+        match outcome {
+            Outcome::Ok => format!("Why did {request} succeed?"),
+            Outcome::Refused => format!("Why did {}'s condition fail?", self.client(op)),
+            Outcome::Unknown if record.is_some_and(|it| it.condition().is_some()) => {
+                format!("Why is the outcome of {request} unknown?")
+            }
+            Outcome::Unknown => format!("Why did {request} time out?"),
+            _ if record.is_some_and(|it| it.sent.is_none()) => format!("Why did {request} fail?"),
+            _ => format!("Why was {request} refused?"),
         }
     }
 

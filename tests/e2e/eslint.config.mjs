@@ -11,6 +11,8 @@ export default [
   js.configs.recommended,
   { rules: { eqeqeq: 'error', 'no-var': 'error', 'prefer-const': 'error', 'no-shadow': 'error' } },
   { files: ['www/**'], languageOptions: { globals: globals.browser } },
+  // These are joined into one module, so each declares its functions for the others.
+  { files: ['www/split/**'], languageOptions: { sourceType: 'script' } },
   // Tests run in Node, and pass functions to the browser.
   { ignores: ['www/**'], languageOptions: { globals: { ...globals.node, ...globals.browser } } },
 ];

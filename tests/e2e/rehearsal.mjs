@@ -1,11 +1,11 @@
 // A step of `cargo xtask dist`: presses the buttons inside `data-early` on an instrumented build, and writes
 // a profile of the functions that ran in each visit. See docs/first-load.md.
 
-import { existsSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { chromium } from '@playwright/test';
-import { launchOptions, pageAddress, SCREENS } from './browser.mjs';
+import { pageAddress, SCREENS } from './browser.mjs';
 import { firstPictures } from './first_pictures.mjs';
+import { rehearsalPage } from './rehearsal_page.mjs';
 
 const CLICKS_MOST = 30;
 
@@ -18,33 +18,6 @@ const MANNERS = [
 ];
 
 const ODD_SIZES = [[200, 300], [320, 480], [480, 240], [768, 1024], [2560, 1440]].map(([width, height]) => ({ width, height }));
-
-/** Replaces the page's clock, so that the profile doesn't depend on this machine's speed. */
-function installClock() {
-  const timers = new Map();
-  let [now, lastId] = [0, 0];
-  const schedule = (callback, delay = 0, repeats = false) => {
-    timers.set(++lastId, { callback, due: now + delay, delay, repeats });
-    return lastId;
-  };
-  const frame = requestAnimationFrame.bind(window);
-  window.requestAnimationFrame = window.setTimeout = (callback, delay) => schedule(callback, delay);
-  window.setInterval = (callback, delay) => schedule(callback, delay, true);
-  window.cancelAnimationFrame = window.clearTimeout = window.clearInterval = (id) => timers.delete(id);
-  window.advance = async (ticks) => {
-    // Resize observers report between two real frames.
-    await new Promise((resolve) => frame(() => frame(resolve)));
-    for (let tick = 0; tick < ticks; tick += 1) {
-      now += 100;
-      for (const [id, timer] of [...timers]) {
-        if (timer.due > now || !timers.has(id)) continue;
-        if (timer.repeats) timer.due += timer.delay;
-        else timers.delete(id);
-        await timer.callback(now);
-      }
-    }
-  };
-}
 
 /** Clicks `data-early` buttons, starting at index `start`, until none remain. Returns the initial count. */
 async function clickThrough([start, ticks, most]) {
@@ -74,15 +47,7 @@ async function readProfile() {
 }
 
 const folder = process.argv[2];
-const options = launchOptions();
-const shell = `${options.executablePath}-headless-shell`;
-const browser = await chromium.launch(existsSync(shell) ? { ...options, executablePath: shell } : options);
-const page = await browser.newPage();
-page.on('pageerror', (error) => {
-  console.error(error);
-  process.exitCode = 1;
-});
-await page.addInitScript(installClock);
+const { browser, page } = await rehearsalPage();
 await page.addInitScript(() => sessionStorage.clear());
 for (const [index, { screen, ticks, reducedMotion = null }] of MANNERS.entries()) {
   for (let start = 0, choices = 1; start < choices; start += 1) {

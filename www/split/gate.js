@@ -12,13 +12,13 @@ function isBrowserKey({ key }, control) {
 }
 
 /** Starts holding input back. Returns a function that stops holding and replays the queued events in order. */
-function holdInput(onWait) {
+function holdInput(onWait, isRehearsed) {
   const queue = [];
   const intercept = (event) => {
     const { type, target } = event;
     if (!target.closest?.('#app') && !PAGE_EVENTS.includes(type)) return;
     const control = target.closest?.('button, a, input, label, summary');
-    if (type === 'click' && queue.length === 0 && control?.matches('[data-early] button')) return;
+    if (type === 'click' && queue.length === 0 && control && isRehearsed(control)) return;
     event.stopImmediatePropagation();
     if (!DEFERRED.includes(type) || isBrowserKey(event, control) || event.repeat) return;
     if (type === 'click' && !control) return;

@@ -5,8 +5,8 @@
 const RETRY_MS = 2_000;
 const secondAddress = new URL(SECOND_PART, import.meta.url);
 
-async function compileSecondPart() {
-  const response = await fetch(secondAddress);
+async function compilePart(address = secondAddress) {
+  const response = await fetch(address);
   if (!response.ok) throw new Error(`${response.status} for ${response.url}`);
   // Streaming needs the right type, which some hosts don't send.
   if (response.headers.get('Content-Type') === 'application/wasm') return WebAssembly.compileStreaming(response);
@@ -26,9 +26,10 @@ function compileSecondPartBlocking() {
 /** Instantiates the first part. Returns functions that start it, and that add the second part. */
 async function instantiateFirstPart(response) {
   let isLinked = false;
+  // A later part replaces the placeholders in the function table.
+  const add = (part) => new WebAssembly.Instance(part, { primary: instance.exports });
   const link = (second) => {
-    // The second part replaces the placeholders in the function table.
-    if (!isLinked) new WebAssembly.Instance(second, { primary: instance.exports });
+    if (!isLinked) add(second);
     isLinked = true;
   };
   const placeholderFor = (_, slot) => (...values) => {
@@ -38,13 +39,13 @@ async function instantiateFirstPart(response) {
   };
   const placeholder = new Proxy({}, { get: placeholderFor });
   const { instance, module } = await __wbg_load(await response, { ...__wbg_get_imports(), placeholder });
-  return { link, start: () => __wbg_finalize_init(instance, module) };
+  return { add, link, start: () => __wbg_finalize_init(instance, module) };
 }
 
 async function untilLoaded(onFailure) {
   for (;;) {
     try {
-      return await compileSecondPart();
+      return await compilePart();
     } catch (error) {
       console.warn(error);
       onFailure();
@@ -54,43 +55,73 @@ async function untilLoaded(onFailure) {
 }
 
 /** Starts the program once `canDraw` resolves. `response` is the promise of its first part. */
-export async function startInParts({ response, canDraw, isFirstVisit }) {
+export async function startInParts({ response, canDraw, isFirstVisit, hasStoredNothing }) {
   const loading = Promise.all([instantiateFirstPart(response), canDraw]).then(([first]) => first);
-  if (!isFirstVisit()) return startWhole(loading);
+  const lesson = hasStoredNothing() && linkedLesson();
+  if (!isFirstVisit() && !lesson) return startWhole(loading);
   const status = document.body.appendChild(document.createElement('p'));
   status.className = 'loading-status';
   status.setAttribute('role', 'status');
+  const onWait = () => {
+    status.textContent ||= 'Still loading. Your action will run in a moment.';
+  };
+  const onFailure = () => {
+    status.textContent = "Couldn't load the rest of the page. Check your connection, or reload.";
+  };
+  const tell = { onWait, onFailure, clear: () => status.replaceChildren() };
   try {
-    await startEarly(loading, status, isFirstVisit);
+    if (lesson) await startLesson(loading, tell, lesson, () => hasStoredNothing() && linkedLesson() === lesson);
+    else await startEarly(loading, tell, isFirstVisit);
   } finally {
     status.remove();
   }
 }
 
 async function startWhole(loading) {
-  const [first, second] = await Promise.all([loading, compileSecondPart()]);
+  const [first, second] = await Promise.all([loading, compilePart()]);
   first.link(second);
   first.start();
 }
 
 /** Shows the picture, then runs the first part alone, then adds the second. */
-async function startEarly(loading, status, isFirstVisit) {
-  const onWait = () => {
-    status.textContent ||= 'Still loading. Your action will run in a moment.';
-  };
+async function startEarly(loading, { onWait, onFailure, clear }, isFirstVisit) {
   const picture = showPicture(onWait);
   const first = await loading.finally(picture.remove);
-  status.textContent = '';
+  clear();
   // The address or the storage may have changed while the first part loaded.
   if (!isFirstVisit()) return startWhole(loading);
-  const releaseInput = holdInput(onWait);
+  const releaseInput = holdInput(onWait, (control) => control.matches('[data-early] button'));
   // Request it now so that it downloads during the first render.
-  const second = untilLoaded(() => {
-    status.textContent = "Couldn't load the rest of the page. Check your connection, or reload.";
-  });
+  const second = untilLoaded(onFailure);
   first.start();
   await picture.replay();
   first.link(await second);
+  performance.mark('quorumscope-loaded');
+  await releaseInput();
+}
+
+/** Shows the lesson's card, then plays its first step with the lesson's own part, then adds the second. */
+async function startLesson(loading, { onWait, onFailure, clear }, lesson, isStillLinked) {
+  const card = showLessonCard(lesson, onWait);
+  const parts = Promise.all([loading, compilePart(new URL(lesson.dataset.part, import.meta.url))]);
+  const [first, part] = await parts.catch(() => []);
+  clear();
+  if (!part || !isStillLinked()) {
+    card.remove();
+    return startWhole(loading);
+  }
+  let presses = 0;
+  const releaseInput = holdInput(onWait, (control) => control.id === 'lesson-onward' && ++presses === 1);
+  const stopWatching = reloadOnTrap();
+  const second = untilLoaded(onFailure);
+  first.add(part);
+  const handedOver = card.handOver();
+  first.start();
+  first.link(await second);
+  stopWatching();
+  // If the lesson's file didn't load, the page says so under the card.
+  await Promise.race([handedOver, new Promise((resolve) => setTimeout(resolve, RETRY_MS))]);
+  card.remove();
   performance.mark('quorumscope-loaded');
   await releaseInput();
 }

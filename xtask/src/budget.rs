@@ -10,6 +10,9 @@ use std::path::Path;
 /// connection, every 20,000 bytes add 0.1 s.
 const FIRST_PART: usize = 410_000;
 
+/// The same for the part that a lesson link loads besides. A visit loads at most one, so `TOTAL` leaves them out.
+const LESSON_PART: usize = 250_000;
+
 /// The limit for wasm, JavaScript, styles, HTML and the font combined. Opening a link or a saved run needs
 /// all of them.
 const TOTAL: usize = 1_530_000;
@@ -43,7 +46,20 @@ pub fn check(folder: &Path) -> Result<()> {
     }
     let first = first_part(&files);
     println!("{first:>21}  first part (budget {FIRST_PART})");
-    verdict("the first part", first, FIRST_PART)
+    verdict("the first part", first, FIRST_PART)?;
+    let lesson = largest_lesson_part(folder)?;
+    println!("{lesson:>21}  largest lesson part (budget {LESSON_PART})");
+    verdict("a lesson's part", lesson, LESSON_PART)
+}
+
+fn is_lesson_part(path: &Path) -> bool {
+    path.file_name().is_some_and(|name| name.to_string_lossy().starts_with(split::LESSON_PART))
+}
+
+fn largest_lesson_part(folder: &Path) -> Result<usize> {
+    let parts = fs::read_dir(folder)?.flatten().filter(|entry| is_lesson_part(&entry.path()));
+    let largest = parts.max_by_key(|entry| entry.metadata().map_or(0, |it| it.len()));
+    largest.map_or(Ok(0), |entry| Ok(compress(&fs::read(entry.path())?)?.len()))
 }
 
 fn first_part(files: &[Measured]) -> usize {
@@ -73,7 +89,7 @@ fn measure(folder: &Path) -> Result<Vec<Measured>> {
                 continue;
             }
             let ending = path.extension().unwrap_or_default();
-            if COUNTED.iter().any(|counted| ending == *counted) {
+            if COUNTED.iter().any(|counted| ending == *counted) && !is_lesson_part(&path) {
                 let content = fs::read(&path).with_context(cannot_read)?;
                 let name = path.strip_prefix(folder).unwrap_or(&path);
                 files.push(Measured {

@@ -148,9 +148,15 @@ impl Harness {
             if request.outcome.is_none() {
                 return Err(Violation::new("answered", format!("{} never ended", request.op)));
             }
-            if request.has_failed_condition() && !request.is_repeated && !request.stores.is_empty()
-            {
-                return Err(Violation::new("refused", format!("{} was stored", request.op)));
+            // A deposed leader may have stored the put, but the next term replaces that before anyone reads it.
+            let others = ledger.iter().filter(|other| other.op != request.op);
+            let mut read = others.flat_map(|other| &other.record).flat_map(|copy| copy.values());
+            let took_effect = match self.world.cluster().policy.has_leaders() {
+                true => read.any(|value| Some(value) == request.value.as_ref()),
+                false => !request.stores.is_empty(),
+            };
+            if request.has_failed_condition() && !request.is_repeated && took_effect {
+                return Err(Violation::new("refused", format!("{} took effect", request.op)));
             }
         }
         let Some(key) = self.world.names().find_key(KEY) else { return Ok(()) };

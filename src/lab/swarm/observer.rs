@@ -123,23 +123,23 @@ impl Observer {
     }
 
     fn read_event(&mut self, event: &TraceEvent, policy: &Policy) -> CheckResult {
+        let require = |holds: bool, flight: &Flight, otherwise: &str| match holds {
+            true => Ok(()),
+            false => Err(Violation::new("messages", format!("{flight:?} {otherwise}"))),
+        };
         match &event.kind {
             TraceKind::Commanded(command) => self.read_command(command),
             TraceKind::Invoked(request, _) => self.invoked(request),
             TraceKind::Sent(flight) => {
-                if self.open.insert(flight.id, Rc::clone(flight)).is_some() {
-                    return Err(Violation::new("messages", format!("{flight:?} was sent twice")));
-                }
+                let was_open = self.open.insert(flight.id, Rc::clone(flight)).is_some();
+                return require(!was_open, flight, "was sent twice");
             }
             TraceKind::Delivered(flight) | TraceKind::Lost(flight, _) => {
-                if self.open.remove(&flight.id).is_none() {
-                    return Err(Violation::new("messages", format!("{flight:?} ended twice")));
-                }
+                return require(self.open.remove(&flight.id).is_some(), flight, "ended twice");
             }
             TraceKind::Handled(flight, _) => {
-                if self.open.insert(flight.id, Rc::clone(flight)).is_none() {
-                    return Err(Violation::new("messages", format!("{flight:?} had ended")));
-                }
+                let was_open = self.open.insert(flight.id, Rc::clone(flight)).is_some();
+                return require(was_open, flight, "had ended");
             }
             TraceKind::Noted(node, note) => return self.read_note(*node, note, policy),
             TraceKind::Answered(client, reply, true) if reply.outcome == Outcome::Ok => {

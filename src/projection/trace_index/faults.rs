@@ -38,11 +38,9 @@ impl TraceIndex {
             Command::Seed(seed) => return self.on_seed(context, seed),
             Command::Fill(count) => return self.on_fill(context, *count),
             Command::Traffic(traffic) => (log::traffic_set(*traffic), None),
-            Command::Capacity(node, jobs @ Some(_)) => {
-                fault(log::own_capacity_set(context.node(*node), *jobs))
-            }
-            Command::Capacity(node, None) => {
-                healed(log::own_capacity_set(context.node(*node), None))
+            Command::Capacity(node, jobs) => {
+                let text = log::own_capacity_set(context.node(*node), *jobs);
+                if jobs.is_some() { fault(text) } else { healed(text) }
             }
             Command::Set(policy) => return self.on_policy(context, policy),
             Command::Join(_) | Command::Leave(_) | Command::Replace(..) => {

@@ -186,9 +186,7 @@ impl TraceIndex {
             Note::Unheard { op, peer } => self.on_unheard(context, node, *op, *peer),
             Note::AsksStandIn { op, .. } => self.on_one_more(context, *op),
             // The request's final log line gives the number of responses.
-            Note::WaitsNoMore { op, .. } => {
-                self.attach_event(context, *op);
-            }
+            Note::WaitsNoMore { op, .. } => _ = self.attach_event(context, *op),
             Note::Answered { .. }
             | Note::HeardDigest { .. }
             | Note::DigestsDiffer { .. }

@@ -3,7 +3,6 @@
 use crate::dynamo::crdt::Update;
 use crate::dynamo::quorum::level::Needed;
 use crate::scenario::format::{Action, AmongCount, Increment, ItemUpdate, WriteCount};
-use std::rc::Rc;
 
 pub(super) fn action(
     update: &Update,
@@ -12,13 +11,13 @@ pub(super) fn action(
 ) -> Action {
     let (id, w) = (None, needed.answers.map(WriteCount::of));
     let (pw, dw) = (needed.primaries.map(AmongCount::of), needed.stored.map(AmongCount::of));
-    let (step, item): (fn(Box<ItemUpdate>) -> Action, &Rc<str>) = match update {
-        Update::Add(item) => (Action::Add, item),
-        Update::Remove(item) => (Action::Remove, item),
+    let item = match update {
+        Update::Add(item) | Update::Remove(item) => item.to_string(),
         Update::Increment(by) => {
             let by = Some(*by);
             return Action::Increment(Box::new(Increment { id, client, key, by, via, w, pw, dw }));
         }
     };
-    step(Box::new(ItemUpdate { id, client, key, item: item.to_string(), via, w, pw, dw }))
+    let step = if matches!(update, Update::Add(_)) { Action::Add } else { Action::Remove };
+    step(Box::new(ItemUpdate { id, client, key, item, via, w, pw, dw }))
 }

@@ -61,6 +61,11 @@ pub(crate) fn heading(phase: Phase) -> [String; 3] {
     [format!("{number} {}", phase.name()), phase.name().to_owned(), number.to_string()]
 }
 
+/// Names the phases, for columns that have room only for their numbers.
+pub(crate) fn phases() -> String {
+    Phase::ALL.map(|phase| heading(phase)[0].clone()).join(" · ")
+}
+
 /// What one round trip is about.
 #[derive(Clone, Copy)]
 pub(crate) enum Topic<'a> {

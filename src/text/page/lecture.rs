@@ -43,8 +43,10 @@ pub(crate) const ONE_SEAT_POINTS: Points = &[
     Some("Only Bob got the seat, and Alice knows it. That cost him four round trips."),
 ];
 
-pub(crate) const MERGING_POINTS: Points =
-    &[Some("Both sides saved an edit. Alice removed the eggs, and Bob added jam.")];
+pub(crate) const MERGING_POINTS: Points = &[
+    Some("Both sides saved an edit. Alice removed the eggs, and Bob added jam."),
+    Some("The nodes merged both edits by themselves. No client had to choose."),
+];
 
 pub const SCENES: &str = "Scenes";
 pub const MENU_TITLE: &str = "A lecture, scene by scene";

@@ -228,15 +228,7 @@ impl Wording<'_> {
             Command::Trust(of, peer) => {
                 return format!("{} was told that {} is up", node(of), node(peer));
             }
-            Command::Skew(of, 0) => format!("corrected {}'s clock", end(*of)),
-            Command::Skew(of, us) => {
-                let by = log::length(SimDuration::from_us(us.unsigned_abs()));
-                format!(
-                    "set {}'s clock {by} {}",
-                    end(*of),
-                    if *us < 0 { "behind" } else { "ahead" }
-                )
-            }
+            Command::Skew(of, us) => skewed(end(*of), *us),
             Command::Join(names) => format!("added {} to the cluster", log::list(names)),
             Command::Leave(nodes) => format!("removed {} from the cluster", self.nodes(nodes)),
             Command::Replace(old, _) => format!("replaced {} with an empty node", node(old)),
@@ -343,6 +335,15 @@ fn network_changed(old: &Network, new: &Network) -> String {
     ];
     let parts: Vec<_> = parts.into_iter().flatten().collect();
     format!("You changed the network, which {}", log::list(&parts))
+}
+
+fn skewed(whose: &str, us: i64) -> String {
+    let by = log::length(SimDuration::from_us(us.unsigned_abs()));
+    match us {
+        0 => format!("corrected {whose}'s clock"),
+        ..0 => format!("set {whose}'s clock {by} behind"),
+        1.. => format!("set {whose}'s clock {by} ahead"),
+    }
 }
 
 const fn handled(handling: Handling) -> &'static str {

@@ -9,6 +9,7 @@ mod record;
 mod reveal;
 mod review;
 
+use super::data::variant;
 use super::icons::{Icon, icon};
 use crate::app::LessonMsg;
 use crate::scene::{LessonCard as Card, LessonPart, TaskCard};
@@ -119,7 +120,7 @@ pub(crate) fn LessonNav(props: &LessonNavProps) -> Html {
         <nav class="lesson-nav" aria-label={words::CARD}>
             <p class="lesson-nudge" hidden={!card.is_nudged} data-testid="lesson-nudge">{ nudge }</p>
             <button id={ONWARD} class={classes!("button", "lesson-onward", card.is_ready.then_some("is-primary"))}
-                data-testid="lesson-onward" onclick={link.sends(LessonMsg::Onward)}>
+                data-testid="lesson-onward" data-does={variant(card.onward)} onclick={link.sends(LessonMsg::Onward)}>
                 { onward }
             </button>
             <div class="lesson-tools">

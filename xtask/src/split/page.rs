@@ -19,16 +19,17 @@ pub fn wasm(folder: &Path) -> Result<PathBuf> {
     Ok(folder.join(find(folder, PROGRAM, ".wasm")?))
 }
 
-/// Writes both parts and their loader.
-pub fn install(folder: &Path, first: &[u8], second: &[u8]) -> Result<()> {
+/// Writes both parts and their loader. Returns the second part's path.
+pub fn install(folder: &Path, first: &[u8], second: &[u8]) -> Result<PathBuf> {
     let second = hashed::write(folder, SECOND_PART, ".wasm", second)?;
     let mut script = fs::read_to_string(folder.join(find(folder, PROGRAM, ".js")?))?;
     script += &format!("\nconst SECOND_PART = '{second}';\n");
-    for name in ["gate.js", "picture.js", "loader.js"] {
+    for name in ["gate.js", "picture.js", "lesson.js", "loader.js"] {
         script += &fs::read_to_string(workspace::root().join("www/split").join(name))?;
     }
     replace(folder, ".js", script.as_bytes())?;
-    replace(folder, "_bg.wasm", first)
+    replace(folder, "_bg.wasm", first)?;
+    Ok(folder.join(second))
 }
 
 /// Replaces a build artifact and renames it, because browsers cache hashed files forever.
@@ -58,5 +59,7 @@ fn find(folder: &Path, start: &str, ending: &str) -> Result<String> {
 pub fn names(folder: &Path, ending: &str) -> Result<Vec<String>> {
     let entries = fs::read_dir(folder)?.flatten();
     let names = entries.filter_map(|entry| entry.file_name().into_string().ok());
-    Ok(names.filter(|name| name.ends_with(ending)).collect())
+    let mut names: Vec<String> = names.filter(|name| name.ends_with(ending)).collect();
+    names.sort();
+    Ok(names)
 }

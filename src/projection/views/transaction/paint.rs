@@ -27,6 +27,8 @@ const RESULTS: f64 = 124.0;
 const BUTTON: f64 = 26.0;
 const SLOT: f64 = 8.0;
 const HEAD: f64 = 7.5;
+/// The form of [`words::heading`] that is only a number.
+const NUMBERS: usize = 2;
 
 /// Where everything goes.
 struct Grid {
@@ -43,6 +45,8 @@ struct Grid {
     pitch: f64,
     /// The height of the row of buttons, or zero.
     buttons: f64,
+    /// The form of [`words::heading`] in all columns.
+    naming: usize,
 }
 
 impl Grid {
@@ -100,11 +104,16 @@ pub(super) fn paint(
     let (whole, is_pair) = (sheet.whole(), stories.len() > 1);
     let count = |items: usize| f64::from(narrow::<u32>(items));
     let style = if whole.width < WIDE { NAME } else { Style { size: 14.5, ..NAME } };
-    let lines = sheet.wrapped(style, caption, whole.width);
+    let (left, results) = if whole.width < WIDE { (44.0, 0.0) } else { (60.0, RESULTS) };
+    let right = whole.width - results;
+    let column = (right - left) / (stories.iter().map(Story::width).fold(0.0, f64::max) + LEAD);
+    let (naming, mut lines) = (naming(sheet, column), sheet.wrapped(style, caption, whole.width));
+    let legend = (naming == NUMBERS).then(words::phases);
     let (nodes, sides) = (nodes(moment, stories), count(stories.len()));
     let lanes = count(nodes.len()) + sides - 0.4;
     let offers = moment.selection.offers_settings && !moment.selection.is_figure && !is_pair;
-    let under = LINE * if whole.width < 700.0 { 2.0 } else { 1.0 } + 10.0;
+    let under = LINE * if whole.width < 700.0 { 2.0 } else { 1.0 }
+        + legend.as_ref().map_or(10.0, |_| 10.0 + LINE);
     let choices =
         [(42.0, BUTTON + 4.0, under), (42.0, 0.0, under), (22.0, 0.0, under), (22.0, 0.0, 0.0)];
     let spare = |(heading, buttons, under): &(f64, f64, f64)| {
@@ -121,10 +130,7 @@ pub(super) fn paint(
     }
     let height = heading * sides + pitch * lanes + buttons + under;
     let top = (whole.height - height) / 2.0;
-    let (left, results) = if whole.width < WIDE { (44.0, 0.0) } else { (60.0, RESULTS) };
-    let right = whole.width - results;
-    let column = (right - left) / (stories.iter().map(Story::width).fold(0.0, f64::max) + LEAD);
-    let grid = Grid { whole, nodes, left, column, right, top, heading, pitch, buttons };
+    let grid = Grid { whole, nodes, left, column, right, top, heading, pitch, buttons, naming };
     let now = moment.history.world().trace_length();
     let mut painter = Painter { sheet, moment, grid, now, is_pair };
     let sided = || stories.iter().zip([false, true]);
@@ -132,12 +138,33 @@ pub(super) fn paint(
     painter.lanes(stories);
     sided().for_each(|(story, is_second)| painter.messages(story, is_second));
     stories.iter().take(usize::from(buttons > 0.0)).for_each(|story| painter.buttons(story));
-    if count(lines.len()) * LINE <= under {
-        for (line, at) in lines.iter().zip(0..) {
-            let slot = whole.band(top + height - under + 10.0 + LINE * f64::from(at), LINE);
-            sheet.text(slot, Anchor::Middle, style, &[line]);
-        }
+    if count(lines.len() + legend.iter().len()) * LINE > under {
+        lines.clear();
     }
+    let legend = legend.iter().filter(|_| under > 0.0).map(|text| (text, NOTE));
+    for ((line, style), at) in legend.chain(lines.iter().map(|line| (line, style))).zip(0..) {
+        let slot = whole.band(top + height - under + 10.0 + LINE * f64::from(at), LINE);
+        sheet.text(slot, Anchor::Middle, style, &[line]);
+    }
+}
+
+/// Returns the longest form of [`words::heading`] that fits every phase's column.
+fn naming(sheet: &Sheet<'_>, column: f64) -> usize {
+    let room = column - 4.0 - 2.0 * padding(column - 4.0);
+    let fits = |form: &usize| {
+        Phase::ALL
+            .iter()
+            .all(|it| sheet.width(heading_style(*form), &words::heading(*it)[*form]) <= room)
+    };
+    (0..NUMBERS).find(fits).unwrap_or(NUMBERS)
+}
+
+fn padding(width: f64) -> f64 {
+    (width / 14.0).min(10.0)
+}
+
+const fn heading_style(naming: usize) -> Style {
+    if naming == 1 { NAME } else { VALUE }
 }
 
 const fn hue_of(is_second: bool) -> Hue {
@@ -198,11 +225,13 @@ impl Painter<'_, '_> {
         is_second: bool,
     ) {
         let down = if is_second { band.height - self.grid.heading } else { 3.0 };
-        let padding = (band.width / 14.0).min(10.0);
-        let line = band.inset(padding, 0.0).band(down, LINE);
-        let style =
-            if hue == Hue::Neutral { Style { weight: 650, ..NOTE } } else { VALUE.hued(hue) };
-        self.whole_text(line, style, &words::heading(phase));
+        let line = band.inset(padding(band.width), 0.0).band(down, LINE);
+        let style = if hue == Hue::Neutral {
+            Style { weight: 650, ..NOTE }
+        } else {
+            heading_style(self.grid.naming).hued(hue)
+        };
+        self.whole_text(line, style, &words::heading(phase)[self.grid.naming..]);
         if self.grid.heading > 2.0 * LINE {
             self.whole_text(
                 line.band(LINE, LINE),
