@@ -18,6 +18,7 @@ mod model;
 mod msg;
 mod notes;
 mod other_system;
+pub(crate) mod own_clocks;
 mod own_ring;
 pub mod playback;
 mod runs;

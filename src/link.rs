@@ -8,6 +8,7 @@
 //! - `example=`: a built-in example.
 //! - `lesson=`: a built-in lesson, with an optional `step=`.
 //! - `practice=`: a kind of practice question, with an optional `seed=`.
+//! - `clocks=`: vector clocks to compare, as typed.
 //! - `receipt=`: a lesson receipt.
 //! - `lessons`: the list of lessons.
 //! - `workbench`: the workbench as it was left.
@@ -90,6 +91,8 @@ pub enum Opens {
         /// `None` asks for a fresh question.
         seed: Option<u32>,
     },
+    /// Vector clocks to compare, as typed.
+    Clocks(String),
     /// An encoded record of a learner's answers and actions.
     Receipt(String),
     /// The workbench as it was left.
@@ -196,9 +199,9 @@ pub fn read(text: &str) -> Result<PageLink, LinkFault> {
 }
 
 /// The names of the parts of a link.
-pub(crate) const PARTS: [&str; 17] = [
-    "run", "z", "example", "scene", "lesson", "lessons", "receipt", "step", "at", "theme",
-    "present", "fp", "view", "embed", "practice", "preview", WORKBENCH,
+pub(crate) const PARTS: [&str; 18] = [
+    "clocks", "run", "z", "example", "scene", "lesson", "lessons", "receipt", "step", "at",
+    "theme", "present", "fp", "view", "embed", "practice", "preview", WORKBENCH,
 ];
 
 /// Returns true if `text` is a URL fragment rather than a scenario.
@@ -359,6 +362,7 @@ impl PartReader {
                 self.opens = Some(Opens::Practice { kind: value.to_owned(), seed: None });
                 true
             }
+            "clocks" => set(&mut self.opens, Some(Opens::Clocks(value.to_owned()))),
             "seed" => set(&mut self.seed, Some(part.to_owned())),
             "receipt" if self.opens.is_none() => {
                 self.opens = Some(Opens::Receipt(value.to_owned()));

@@ -70,3 +70,4 @@ pub use timeline::{FoldedTime, Stretch, TimeWindow, Zoom};
 pub(crate) use tolerance::caveat;
 pub use view::{Selection, View};
 pub(crate) use views::nodes_at;
+pub(crate) use views::versions::lanes;

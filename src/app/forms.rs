@@ -1,5 +1,6 @@
 //! Form state that hasn't been submitted yet.
 
+pub(super) mod clocks;
 pub(super) mod cluster;
 pub(super) mod link;
 pub(super) mod partition;

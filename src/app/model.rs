@@ -3,6 +3,7 @@
 use super::{Draft, ExportChoice, Notice, Playback, Snapshot, Speed, Tone};
 use crate::app::compare::Compare;
 use crate::app::lessons::state::Lessons;
+use crate::app::own_clocks::ClocksForm;
 use crate::app::own_ring::RingForm;
 use crate::app::state::editor::Editor;
 use crate::app::state::first_minute::FirstMinute;
@@ -39,6 +40,7 @@ pub struct Model {
     pub(super) timeline: TimelineState,
     pub(super) panel: Panel,
     pub(super) ring_form: RingForm,
+    pub(super) clocks_form: ClocksForm,
     pub(super) compare: Option<Box<Compare>>,
     pub(super) load: LoadTools,
     pub(super) why: Option<Box<Why>>,
@@ -97,6 +99,7 @@ impl Model {
             timeline: TimelineState::default(),
             panel: Panel::default(),
             ring_form: RingForm::default(),
+            clocks_form: ClocksForm::default(),
             compare: None,
             load: LoadTools::default(),
             lecture: None,

@@ -300,6 +300,11 @@ pub enum FileMsg {
     TypeRing(String),
     /// Starts a new run with that ring.
     UseRing,
+    /// Sets the text of the form for your own clocks.
+    TypeClocks(String),
+    CompareClocks,
+    /// Copies a link to the compared clocks.
+    ShareClocks,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -9,7 +9,8 @@ use super::traffic;
 use crate::check::load::{self, Part};
 use crate::checked::saturate;
 use crate::dynamo::ids::{NodeId, OpId};
-use crate::dynamo::message::{MessageKind, Outcome};
+use crate::dynamo::merkle::{Shape, TreeQuestion};
+use crate::dynamo::message::{ExchangeStep, Message, MessageKind, Outcome};
 use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::version::Record;
 use crate::scenario::format::{
@@ -23,6 +24,7 @@ use crate::sim::preview::KeysChoice;
 use crate::sim::trace::{TraceKind, place};
 use crate::time::SimTime;
 use serde::{Deserialize, Serialize};
+use std::cmp::Reverse;
 use std::collections::BTreeSet;
 use std::fmt;
 use std::rc::Rc;
@@ -47,6 +49,10 @@ pub enum Answer {
     Is(bool),
     /// A rounded count or ratio.
     Estimate(Estimate),
+    /// Clients, by name.
+    Clients(BTreeSet<String>),
+    /// Hashes of a Merkle tree, level by level. Each is its first and last leaf, counted from 1.
+    Hashes(Vec<(u32, u32)>),
 }
 
 /// How the learner enters an answer.
@@ -82,6 +88,10 @@ pub(super) enum Measure {
     Traffic(TrafficWord),
     Holds(Claims),
     Quorum(QuorumWord),
+    /// The clients whose listed operations all succeed.
+    Served(Vec<OpIndex>),
+    /// The hashes that anti-entropy compares.
+    Compared,
 }
 
 /// The point where a question's steps started.
@@ -154,6 +164,8 @@ impl Measure {
             Self::Quorum(limit) => {
                 Answer::Number(limit.of(run.world().cluster().policy.quorum).into())
             }
+            Self::Served(ops) => served(run, ops),
+            Self::Compared => compared(run, began.event),
             Self::Siblings(key) => Answer::Number(run.live_versions(key)),
             Self::Holders(op) => {
                 Answer::Number(run.op(*op).map_or(0, |op| run.holders(op).len() as u64))
@@ -215,6 +227,37 @@ fn messages(run: Observed<'_>, op: Option<OpId>, kind: Option<MessageKind>, from
     sent.count() as u64
 }
 
+fn served(run: Observed<'_>, ops: &[OpIndex]) -> Answer {
+    let ops = || ops.iter().filter_map(|op| run.op(*op));
+    let is_served = |one: &&OpRecord| {
+        ops().all(|op| op.client != one.client || op.outcome == Some(Outcome::Ok))
+    };
+    let names = run.world().names();
+    Answer::Clients(ops().filter(is_served).map(|op| names.client(op.client).to_string()).collect())
+}
+
+/// Returns the hashes that were asked for since event `from`.
+fn compared(run: Observed<'_>, from: u32) -> Answer {
+    let (events, shape) = (run.history().trace(), run.world().cluster().policy.merkle_tree);
+    let shape = Shape::from(shape);
+    let asked = events[place(events, from)..].iter().filter_map(|event| {
+        let TraceKind::Sent(flight) = &event.kind else { return None };
+        let Message::Compare { step, .. } = &flight.envelope.message else { return None };
+        let ExchangeStep::Ask(TreeQuestion::Hash { level, index }) = step else { return None };
+        // The shape may have changed since.
+        let width = (shape.leaves() / shape.nodes_on(*level)).max(1);
+        Some((index * width + 1, (index + 1) * width))
+    });
+    hashes(asked.collect())
+}
+
+/// Sorts hashes level by level.
+pub(super) fn hashes(mut all: Vec<(u32, u32)>) -> Answer {
+    all.sort_by_key(|(first, last)| (Reverse(last.abs_diff(*first)), *first));
+    all.dedup();
+    Answer::Hashes(all)
+}
+
 fn verdict(run: Observed<'_>, key: &str, fact: FactWord) -> Answer {
     let Some(verdict) = run.verdict(key) else { return Answer::Outcome(OutcomeWord::Pending) };
     let counts = verdict.counts();
@@ -264,7 +307,18 @@ impl fmt::Display for Answer {
         match self {
             Self::Values(values) => formatter.write_str(&quoted(values)),
             Self::Outcome(outcome) => formatter.write_str(outcome.into()),
-            Self::Nodes(names) => formatter.write_str(&listed(names.iter().cloned())),
+            Self::Clients(names) if names.is_empty() => formatter.write_str("nobody"),
+            Self::Hashes(hashes) if hashes.is_empty() => formatter.write_str("none"),
+            Self::Hashes(hashes) => {
+                let name = |(first, last): &(u32, u32)| match first == last {
+                    true => first.to_string(),
+                    false => format!("{first}–{last}"),
+                };
+                formatter.write_str(&Vec::from_iter(hashes.iter().map(name)).join(", "))
+            }
+            Self::Nodes(names) | Self::Clients(names) => {
+                formatter.write_str(&listed(names.iter().cloned()))
+            }
             Self::Clock(clock) if clock.is_empty() => formatter.write_str("no clock"),
             Self::Clock(clock) => {
                 let entries = clock.iter().map(|(actor, counter)| format!("{actor}:{counter}"));

@@ -59,13 +59,15 @@ impl Prediction {
         &self.choices[self.right].answer
     }
 
-    /// Puts relations in the order before, after, concurrent. In a series of questions, they mustn't move.
+    /// Puts relations in the order before, after, concurrent, and clients by name. In a series of questions,
+    /// they mustn't move.
     pub(crate) fn unshuffle(&mut self) {
         let right = self.right().clone();
-        self.choices.sort_by_key(|choice| match choice.answer {
-            Answer::Relation(RelationWord::Before) => 0,
-            Answer::Relation(RelationWord::After) => 1,
-            _ => 2,
+        self.choices.sort_by_key(|choice| match &choice.answer {
+            Answer::Relation(RelationWord::Before) => (0, None),
+            Answer::Relation(RelationWord::After) => (1, None),
+            Answer::Clients(names) if !names.is_empty() => (names.len(), names.first().cloned()),
+            _ => (usize::MAX, None),
         });
         self.right = self.choices.iter().position(|it| it.answer == right).expect_or_default();
     }

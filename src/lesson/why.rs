@@ -14,7 +14,9 @@ impl Question {
     /// request sends. No request's chain of events explains it.
     pub(crate) fn has_why(&self) -> bool {
         match &self.measure {
-            Measure::Keys(..) | Measure::Traffic(_) => false,
+            Measure::Keys(..) | Measure::Traffic(_) | Measure::Served(_) | Measure::Compared => {
+                false
+            }
             Measure::Messages(None, Some(kind)) => !kind.is_background() && !kind.is_anti_entropy(),
             Measure::Holds(claims) => !claims.are_about_beliefs(),
             _ => true,
@@ -30,7 +32,9 @@ impl Question {
             Measure::Node(node, name, _) => {
                 return Some(why::Question::Copy { node: *node, key: key(name) });
             }
-            Measure::Keys(..) | Measure::Traffic(_) => return None,
+            Measure::Keys(..) | Measure::Traffic(_) | Measure::Served(_) | Measure::Compared => {
+                return None;
+            }
             Measure::PreferenceList(name) => return Some(why::Question::Replicas(key(name))),
             Measure::Relation(a, b) => {
                 return Some(why::Question::Clock(

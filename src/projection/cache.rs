@@ -413,8 +413,8 @@ fn cards(
         matches!(selection.view, StageView::Keys | StageView::Repair) && has_ring(world);
     let shows_no_key =
         shows_all_keys || matches!(selection.view, StageView::Gossip | StageView::Load);
-    let (is_blank, no_versions) =
-        (selection.withheld.is_some() || shows_load, LiveVersions::default());
+    let hides_copies = selection.withheld.is_some_and(|it| it != crate::scene::Withheld::Sides);
+    let (is_blank, no_versions) = (hides_copies || shows_load, LiveVersions::default());
     let live = if is_blank { &no_versions } else { live };
     let nodes =
         NodesDrawing { index, world, layout, key, live, now, selected, coordinators, shows_load };

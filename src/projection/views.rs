@@ -11,7 +11,7 @@ mod repair;
 mod ring;
 mod sketch;
 mod transaction;
-mod versions;
+pub(super) mod versions;
 
 use super::layout::Layout;
 use super::live_versions::LiveVersions;

@@ -10,10 +10,17 @@ pub enum PracticeKind {
     Clocks,
     /// What N, R and W allow.
     Quorum,
+    /// Which side of a partition can read or write.
+    Partition,
+    /// Which hashes two Merkle trees compare.
+    Merkle,
+    /// What a read returns under last write wins.
+    LastWrite,
 }
 
 impl PracticeKind {
-    pub(crate) const ALL: [Self; 3] = [Self::Ring, Self::Clocks, Self::Quorum];
+    pub(crate) const ALL: [Self; 6] =
+        [Self::Ring, Self::Clocks, Self::Quorum, Self::Partition, Self::Merkle, Self::LastWrite];
 
     /// Returns the name used in links.
     pub(crate) const fn name(self) -> &'static str {
@@ -21,6 +28,9 @@ impl PracticeKind {
             Self::Ring => "ring",
             Self::Clocks => "clocks",
             Self::Quorum => "quorum",
+            Self::Partition => "partition",
+            Self::Merkle => "merkle",
+            Self::LastWrite => "lww",
         }
     }
 
@@ -53,4 +63,10 @@ pub enum Withheld {
     W,
     /// How many replicas can be down.
     Failures,
+    /// Which sides of a partition have a quorum.
+    Sides,
+    /// The hashes that anti-entropy compares.
+    Hashes,
+    /// The value that a read returns.
+    Value,
 }

@@ -8,7 +8,8 @@ pub(crate) const ONE_TARGET: &str = "A link opens one example, lesson or run.";
 pub(crate) const SETTINGS_ALONE: &str =
     "Settings such as r=1 only work in a link without an example, lesson or run.";
 pub(crate) const VIEW_IN_LESSON: &str = "A lesson chooses its own views, so view= was ignored.";
-pub(crate) const PRACTICE_KINDS: &str = "Write practice=ring, practice=clocks or practice=quorum.";
+pub(crate) const PRACTICE_KINDS: &str =
+    "After practice=, write ring, clocks, quorum, partition, merkle or lww.";
 pub(crate) const PRACTICE_SEED: &str = "Write seed= once, with up to nine digits, such as seed=17.";
 pub(crate) const TOO_MANY: &str = "The link has too many parts.";
 pub(crate) const COPIED_LOCAL: &str = "Link copied, but it only works on this computer. \

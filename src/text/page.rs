@@ -31,6 +31,7 @@ mod messages;
 mod network;
 pub(crate) mod notes;
 pub(crate) mod other_system;
+pub(crate) mod own_clocks;
 pub(crate) mod own_ring;
 mod partition;
 pub(crate) mod places;

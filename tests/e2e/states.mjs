@@ -213,6 +213,7 @@ export const STATES = [
   { name: 'contended', fragment: opened(CONTENDED, 400_000), steps: async () => {} },
   { name: 'add-wins', fragment: opened(ADD_WINS, 200_000), steps: async () => {} },
   { name: 'counted', fragment: opened(COUNTED, 100_000), steps: async () => {} },
+  { name: 'own-clocks', fragment: 'clocks=a=(1,0,0);b=(2,0,0);c=(1,1,0);d=(2,1,0);e=(1,0,1)', steps: async () => {} },
   { name: 'error', fragment: 'at=0&run={', steps: async () => {} },
   { name: 'node-menu', steps: runs.openNodeMenu },
   { name: 'more-menu', steps: (page) => runs.openMenu(page, 'more') },

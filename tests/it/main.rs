@@ -61,6 +61,7 @@ mod picture_and_engine;
 mod places;
 mod playing;
 mod practice;
+mod practice_kinds;
 mod put_choice;
 mod quorum_view;
 mod receipts;

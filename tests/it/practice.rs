@@ -12,7 +12,7 @@ use quorumscope::scene::{
 use quorumscope::text::page::lesson as words;
 use std::collections::{BTreeMap, BTreeSet};
 
-pub const KINDS: [&str; 3] = ["ring", "clocks", "quorum"];
+pub const KINDS: [&str; 6] = ["ring", "clocks", "quorum", "partition", "merkle", "lww"];
 const QUESTIONS: u32 = 1_000;
 
 fn open(link: &str) -> Model {
@@ -22,19 +22,19 @@ fn open(link: &str) -> Model {
     model
 }
 
-fn question(kind: &str, seed: u32) -> Model {
+pub fn question(kind: &str, seed: u32) -> Model {
     open(&format!("practice={kind}&seed={seed}"))
 }
 
 /// Returns the question's setting and the question itself, with plain spaces and minus signs.
-fn text(model: &Model) -> (String, String) {
+pub fn text(model: &Model) -> (String, String) {
     let card = &model.lesson().expect("a lesson").card;
     let plain =
         |text: Option<&str>| text.expect("a text").replace('\u{2212}', "-").replace('\u{a0}', " ");
     (plain(card.say.as_deref()), plain(card.asks.as_deref()))
 }
 
-fn numbers(text: &str) -> Vec<i64> {
+pub fn numbers(text: &str) -> Vec<i64> {
     let words = text.split(|letter: char| !letter.is_ascii_digit() && letter != '-');
     words.filter_map(|word| word.parse().ok()).collect()
 }
@@ -102,7 +102,7 @@ fn solve_quorum(say: &str, ask: &str) -> (String, Vec<String>) {
 }
 
 /// Solves the questions, and asserts that there are `features` features, each in at least `least` of them.
-fn assert_agrees(kind: &str, solve: Solver, (features, least): (usize, u32), different: usize) {
+pub fn assert_agrees(kind: &str, solve: Solver, (features, least): (usize, u32), different: usize) {
     let (mut seen, mut counts) = (BTreeSet::new(), BTreeMap::<String, u32>::new());
     let mut model = question(kind, 0);
     for seed in 0..QUESTIONS {
@@ -333,7 +333,7 @@ fn links_are_read_leniently_and_bad_parts_get_one_notice() {
         ("practice=Clock", Clocks, 42, None),
         ("seed=7&practice=quorums", Quorum, 7, None),
         ("practice=ring&seed=4294967295.", Ring, u32::MAX, None),
-        ("practice=merkle&seed=7", Ring, 7, Some("practice=merkle")),
+        ("practice=gossip&seed=7", Ring, 7, Some("practice=gossip")),
         ("practice=clocks&seed=-1", Clocks, 42, Some("seed=-1")),
         ("practice=clocks&seed=5&step=2", Clocks, 5, Some("step=2")),
     ];

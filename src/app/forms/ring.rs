@@ -4,7 +4,7 @@
 mod entries;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
-mod tokens;
+pub(super) mod tokens;
 
 use crate::limits::{KEYS_MAX, NODES_MAX, REPLICAS_MAX, VIRTUAL_NODES_MAX};
 use crate::scenario::format::RingRange;

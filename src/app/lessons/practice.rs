@@ -5,6 +5,9 @@
 
 mod clocks;
 mod draw;
+mod last_write;
+mod merkle;
+mod partition;
 mod quorum;
 mod ring;
 
@@ -37,6 +40,9 @@ impl Exercise {
             PracticeKind::Ring => ring::question(&mut draw),
             PracticeKind::Clocks => clocks::question(&mut draw),
             PracticeKind::Quorum => quorum::question(&mut draw),
+            PracticeKind::Partition => partition::question(&mut draw),
+            PracticeKind::Merkle => merkle::question(&mut draw),
+            PracticeKind::LastWrite => last_write::question(&mut draw),
         };
         (Self { kind, seed, withheld: draft.withheld }, draft.file(&words::title(kind, seed), seed))
     }
@@ -49,10 +55,11 @@ impl Exercise {
     pub fn counts(self, is_answered: bool) -> [bool; 3] {
         match self.withheld {
             Withheld::Replicas => [true, false, false],
-            Withheld::Order => [false; 3],
+            Withheld::Order | Withheld::Hashes => [false; 3],
             Withheld::R => [true, is_answered, true],
             Withheld::W => [true, true, is_answered],
-            Withheld::Failures => [true; 3],
+            Withheld::Failures | Withheld::Sides => [true; 3],
+            Withheld::Value => [true, true, false],
         }
     }
 }

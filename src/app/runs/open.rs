@@ -5,7 +5,7 @@ use crate::app::examples::{QUORUM_LIMITS, meant_example};
 use crate::app::model::Model;
 use crate::app::state::header::Header;
 use crate::app::state::run::Opening;
-use crate::app::{BrowserFailure, Request, Snapshot, Tone};
+use crate::app::{BrowserFailure, Panel, Request, Snapshot, Tone};
 use crate::lesson;
 use crate::limits::{RUN_BYTES_MAX, RUN_STEPS_MAX};
 use crate::link::{self, Opens, PageLink};
@@ -20,8 +20,9 @@ const STEPS_AT_ONCE: u64 = 100_000;
 
 /// Returns true if opening this link leaves the workbench run unchanged.
 pub fn keeps_workbench(text: &str) -> bool {
-    read_link(text)
-        .is_ok_and(|read| read.link.opens == Opens::Nothing || is_lesson(&read.link.opens))
+    read_link(text).is_ok_and(|read| {
+        matches!(read.link.opens, Opens::Nothing | Opens::Clocks(_)) || is_lesson(&read.link.opens)
+    })
 }
 
 /// Returns true if a link opens a lesson, a practice question, a receipt or the list of lessons.
@@ -33,7 +34,7 @@ pub(super) fn is_lesson(opens: &Opens) -> bool {
     match opens {
         Opens::Run(run) => lesson::is_meant(run),
         Opens::Lessons | Opens::Lesson { .. } | Opens::Practice { .. } | Opens::Receipt(_) => true,
-        Opens::Example(_) | Opens::Nothing => false,
+        Opens::Example(_) | Opens::Clocks(_) | Opens::Nothing => false,
     }
 }
 
@@ -93,6 +94,12 @@ impl Model {
             Opens::Lesson { name, step } => self.open_lesson(name, *step),
             Opens::Practice { kind, seed } => self.open_practice_link(kind, *seed),
             Opens::Receipt(code) => self.open_receipt(code),
+            Opens::Clocks(text) => {
+                self.leave_lesson();
+                self.clocks_form.open(text);
+                self.close_panels();
+                self.panel = Panel::OwnClocks;
+            }
             Opens::Nothing => {
                 self.leave_lesson();
                 self.show_view(link.view.unwrap_or(self.selection.view));

@@ -16,4 +16,6 @@ pub enum Panel {
     OwnRing,
     /// The table that compares settings of R and W.
     Compare,
+    /// The form for typing vector clocks.
+    OwnClocks,
 }

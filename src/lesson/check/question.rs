@@ -151,12 +151,13 @@ fn written(answer: &Answer) -> String {
     match answer {
         Answer::Values(values) => json(values),
         Answer::Outcome(outcome) => json(outcome),
-        Answer::Nodes(names) => json(names),
+        Answer::Nodes(names) | Answer::Clients(names) => json(names),
         Answer::Clock(clock) => json(clock),
         Answer::Relation(relation) => json(relation),
         Answer::Number(number) => json(number),
         Answer::Part(part) => json(part),
         Answer::Is(is) => json(is),
         Answer::Estimate(estimate) => estimate.to_string(),
+        Answer::Hashes(hashes) => json(hashes),
     }
 }

@@ -2,7 +2,7 @@
 
 use crate::check::load::Part;
 use crate::dynamo::message::MessageKind;
-use crate::lesson::answer::{Answer, Measure, hundredths};
+use crate::lesson::answer::{Answer, Measure, hashes, hundredths};
 use crate::lesson::{keys, traffic};
 use crate::scenario::format::{
     self, Clock, CountedWord, FactWord, KeysWord, Millionths, OutcomeWord, RelationWord,
@@ -52,6 +52,15 @@ pub(super) fn measure(
             Measure::PreferenceList(scope.key(given.preference_list.as_deref(), place))
         }
         "quorum" => Measure::Quorum(given.quorum?),
+        "served" => {
+            let ids = given.served.as_ref()?;
+            if ids.is_empty() {
+                scope.error(field, "the list is empty; name an operation of each client");
+            }
+            let ops = ids.iter().enumerate().map(|(at, id)| scope.op(id, &field.item(at)));
+            Measure::Served(ops.collect())
+        }
+        "compared" => Measure::Compared,
         "relation" => {
             let two = given.relation.as_ref()?;
             if two.a == two.b {
@@ -204,6 +213,12 @@ pub(super) fn literal(
                 hundredths(Part { of: part.into(), whole: Millionths::ONE.into() })
             };
             (part.map(shown).map(Answer::Part), "a fraction such as 0.25")
+        }
+        Measure::Served(_) => {
+            (read(given).map(Answer::Clients), "a list of clients such as [\"Alice\"]")
+        }
+        Measure::Compared => {
+            (read(given).map(hashes), "each hash's first and last leaf, such as [[1, 4], [1, 2]]")
         }
         Measure::Keys(word, _) => keys::literal(*word, given),
         Measure::Traffic(word) => traffic::literal(*word, given),

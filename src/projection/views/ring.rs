@@ -93,7 +93,7 @@ impl Facts {
             key_number: world.names().number_at(key.position),
             numbered: world.names().numbered_ring().filter(|_| shop.is_none()).cloned(),
             n: world.cluster().policy.quorum.n,
-            hides_walk: selection.withheld.is_some(),
+            hides_walk: selection.withheld == Some(crate::scene::Withheld::Replicas),
             stand_ins: world.hosts().iter().filter(has_copy).map(|host| host.node.id()).collect(),
             down: down.map(|host| host.node.id()).collect(),
             shop,

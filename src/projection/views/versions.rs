@@ -5,7 +5,7 @@
 
 pub(super) mod cards;
 mod graph;
-mod lanes;
+pub(crate) mod lanes;
 mod lineage;
 mod merging;
 pub(super) mod sheet;

@@ -1,5 +1,9 @@
 //! The words of practice. A question's texts become part of a lesson file, so they can use its placeholders.
 
+pub(crate) mod last_write;
+pub(crate) mod merkle;
+pub(crate) mod partition;
+
 #[cfg(target_arch = "wasm32")]
 use crate::scene::Onward;
 use crate::scene::PracticeKind;
@@ -23,6 +27,9 @@ pub(crate) const fn kind(kind: PracticeKind) -> &'static str {
         PracticeKind::Ring => "Ring",
         PracticeKind::Clocks => "Clocks",
         PracticeKind::Quorum => "Quorums",
+        PracticeKind::Partition => "Partitions",
+        PracticeKind::Merkle => "Merkle trees",
+        PracticeKind::LastWrite => "Last write wins",
     }
 }
 
@@ -36,6 +43,9 @@ pub(crate) const fn about(kind: PracticeKind) -> &'static str {
         PracticeKind::Ring => "Which nodes store this key?",
         PracticeKind::Clocks => "Before, after or concurrent?",
         PracticeKind::Quorum => "Which R is safe, and how many replicas can fail?",
+        PracticeKind::Partition => "Which side can read and write?",
+        PracticeKind::Merkle => "Which hashes do two replicas compare?",
+        PracticeKind::LastWrite => "Which value does a read return?",
     }
 }
 
@@ -104,19 +114,23 @@ pub(crate) mod ring {
         }
     }
 
-    pub(crate) fn after(start: Start, (from, to): (i64, i64), n: usize) -> String {
+    /// Shows the working. `walk` has the tokens that the walk passes, each with its node.
+    pub(crate) fn after(start: Start, key: i64, walk: &[(i64, &str)], n: usize) -> String {
         let start = match start {
-            Start::BetweenTokens => "Walk clockwise from the key, to higher numbers.".to_owned(),
-            Start::OnToken => {
-                "The key is on a token, so the clockwise walk starts there.".to_owned()
-            }
+            Start::BetweenTokens => format!("Walk clockwise from {}", number(key)),
+            Start::OnToken => "Walk clockwise, starting on the key's own token".to_owned(),
             Start::PastLastToken => {
-                format!("Walk clockwise, and wrap around from {} to {}.", number(to), number(from))
+                format!("Walk clockwise from {}, and wrap around", number(key))
             }
         };
+        let stop = |(at, (token, node)): (usize, &(i64, &str))| {
+            let again = if walk[..at].iter().any(|it| it.1 == *node) { " again" } else { "" };
+            format!("{}\u{a0}({node}{again})", number(*token))
+        };
+        let stops = Vec::from_iter(walk.iter().enumerate().map(stop)).join(", ");
         match n {
-            1 => format!("{start} The first token belongs to {{cart.replicas}}."),
-            _ => format!("{start} The first {n} different nodes are {{cart.replicas}}."),
+            1 => format!("{start}: {stops}. That first token belongs to {{cart.replicas}}."),
+            _ => format!("{start}: {stops}. The first {n} different nodes are {{cart.replicas}}."),
         }
     }
 }
@@ -133,9 +147,9 @@ pub(crate) mod clocks {
     ];
 
     /// Shows the working. A node that a clock doesn't list has the counter 0.
-    pub(crate) fn after(alice: &[usize], bob: &[usize]) -> String {
+    pub(crate) fn after(nodes: &[&str], alice: &[usize], bob: &[usize]) -> String {
         let pairs = || alice.iter().zip(bob);
-        let sign = |(one, other): (&usize, &usize)| {
+        let sign = |((one, other), node): ((&usize, &usize), &&str)| {
             let sign = if one < other {
                 '<'
             } else if one > other {
@@ -143,14 +157,17 @@ pub(crate) mod clocks {
             } else {
                 '='
             };
-            format!("{one} {sign} {other}")
+            format!("{one} {sign} {other} at {node}").replace(' ', "\u{a0}")
         };
         let result = match (pairs().any(|it| it.0 > it.1), pairs().any(|it| it.0 < it.1)) {
             (true, true) => "Each is ahead somewhere, so neither came first",
             (true, false) => "Only Alice is ahead, so hers is after Bob's",
             (false, _) => "Only Bob is ahead, so Alice's is before his",
         };
-        format!("Alice against Bob: {}. {result}.", Vec::from_iter(pairs().map(sign)).join(", "))
+        format!(
+            "Alice against Bob: {}. {result}.",
+            Vec::from_iter(pairs().zip(nodes).map(sign)).join(", ")
+        )
     }
 }
 
@@ -163,8 +180,6 @@ pub(crate) mod quorum {
         Both,
     }
 
-    pub(crate) const AFTER_SMALLEST: &str = "R + W must be more than N, and {R} + {W} > {N}. \
-        The picture shows the worst case: just one replica is in both groups.";
     pub(crate) const COUNTS_NODES: &str = "Count only the key's N replicas, not all nodes.";
     pub(crate) const LIMIT_OF_READS: &str = "Your answer is the limit for reads, which wait for R.";
     pub(crate) const LIMIT_OF_WRITES: &str =
@@ -184,6 +199,14 @@ pub(crate) mod quorum {
     pub(crate) fn ask_smallest(letter: char) -> String {
         format!(
             "What's the smallest {letter} that makes every read overlap the last successful write?"
+        )
+    }
+
+    /// Shows the working for the `asked` letter, given the other one.
+    pub(crate) fn after_smallest([asked, given]: [char; 2]) -> String {
+        format!(
+            "R + W must be more than N, so {asked} = N − {given} + 1 = {{N}} − {{{given}}} + 1 = {{{asked}}}. \
+             In the worst case, just one replica is then in both groups."
         )
     }
 
@@ -208,13 +231,12 @@ pub(crate) mod quorum {
         format!("That leaves {up} up, which is too few.")
     }
 
-    pub(crate) fn after_spare(requests: Requests, spare: u8) -> String {
-        let needs = match requests {
-            Requests::Reads => "A read waits for R = {R}.",
-            Requests::Writes => "A write waits for W = {W}.",
-            Requests::Both => "The larger of R = {R} and W = {W} decides.",
+    pub(crate) fn after_spare(requests: Requests, larger: u8, spare: u8) -> String {
+        let (needs, count) = match requests {
+            Requests::Reads => ("A read waits for R = {R}.", "{R}".to_owned()),
+            Requests::Writes => ("A write waits for W = {W}.", "{W}".to_owned()),
+            Requests::Both => ("The larger of R = {R} and W = {W} decides.", larger.to_string()),
         };
-        let spare = if spare == 0 { "none".to_owned() } else { spare.to_string() };
-        format!("{needs} So {spare} of the {{N}} replicas can be down.")
+        format!("{needs} So {{N}} − {count} = {spare} of the {{N}} replicas can be down.")
     }
 }

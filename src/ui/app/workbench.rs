@@ -12,10 +12,10 @@ use crate::text::why;
 use crate::ui::components::{BackToLesson, ReplayOn};
 use crate::ui::components::{
     Caption, ClientCard, ClientName, ClusterCard, CompareButton, CompareCard, FoldButtons,
-    HoldAllBar, KeysCard, LoadCard, MessageInspector, NodeInspector, Notices, OwnRing, PanelSwitch,
-    PlacesCard, QuorumCard, RepairCard, ReplicasCard, RequestCard, SceneCard, SceneMenu, ShopCard,
-    Side, SystemCard, Transport, VersionList, ViewMenu, ViewSwitch, ViewSwitchProps, WHY_BUTTON,
-    WaitingList, WatchButton, WhyCard, WorkbenchBar, panel_button,
+    HoldAllBar, KeysCard, LoadCard, MessageInspector, NodeInspector, Notices, OwnClocks, OwnRing,
+    PanelSwitch, PlacesCard, QuorumCard, RepairCard, ReplicasCard, RequestCard, SceneCard,
+    SceneMenu, ShopCard, Side, SystemCard, Transport, VersionList, ViewMenu, ViewSwitch,
+    ViewSwitchProps, WHY_BUTTON, WaitingList, WatchButton, WhyCard, WorkbenchBar, panel_button,
 };
 use crate::ui::folds::Fold;
 use std::rc::Rc;
@@ -185,6 +185,9 @@ impl App {
             Panel::Compare => {
                 Some(html! { <CompareCard key="compare" panel={self.model.compare_panel()} /> })
             }
+            Panel::OwnClocks => Some(
+                html! { <OwnClocks key="own-clocks" form={self.model.own_clocks().clone()} /> },
+            ),
             Panel::OwnRing => {
                 Some(html! { <OwnRing key="own-ring" card={self.model.own_ring()} /> })
             }

@@ -22,6 +22,7 @@ impl Panel {
             Self::Home | Self::Cards => "cards",
             Self::Network => "network",
             Self::OwnRing => "own-ring",
+            Self::OwnClocks => "own-clocks",
             Self::Compare => "compare",
         }
     }

@@ -2,6 +2,7 @@
 
 use super::choice::{Choice, SelectOption};
 use super::cluster_form::ClusterForm;
+use super::own_clocks::own_clocks_button;
 use super::own_ring::own_ring_button;
 use super::places::choose_places;
 use super::quorum::add_node;
@@ -53,9 +54,8 @@ pub(crate) fn ClusterCard(props: &SystemCardProps) -> Html {
         <section class="card" aria-labelledby="cluster-title" data-testid="cluster">
             <div class="card-head">
                 <h2 id="cluster-title" class="card-title">{ page::workbench::CLUSTER }</h2>
-                <span class="spring"></span>
-                { own_ring_button(&link) }
             </div>
+            <div class="row">{ own_ring_button(&link) }{ own_clocks_button(&link) }</div>
             <ClusterForm nodes={panel.nodes.join(", ")} clients={panel.clients.join(", ")}
                 tokens={panel.virtual_nodes} seed={panel.seed} />
         </section>

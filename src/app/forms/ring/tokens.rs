@@ -18,7 +18,7 @@ pub(super) enum Token {
 }
 
 /// Replaces the look-alikes that word processors, PDFs and other keyboards produce.
-fn plain(letter: char) -> Option<char> {
+pub(in crate::app::forms) fn plain(letter: char) -> Option<char> {
     Some(match letter {
         '\u{feff}' | '\u{200b}'..='\u{200f}' | '\u{2060}' | '\u{ad}' | '\u{b0}' => return None,
         '\u{2010}'..='\u{2015}' | '\u{2212}' | '\u{fe63}' => '-',

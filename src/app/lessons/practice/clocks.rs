@@ -24,7 +24,7 @@ pub(super) fn question(draw: &mut Draw) -> Draft {
     let writes = writes(draw, names.len());
     let script = writes.iter().flat_map(|write| [put(write), until_idle()]);
     let alice = writes[0].client;
-    let after = words::after(&writes[alice].counters, &writes[1 - alice].counters);
+    let after = words::after(names, &writes[alice].counters, &writes[1 - alice].counters);
     let others = words::BECAUSE.map(|(relation, because)| mistake(relation, because));
     Draft {
         withheld: Withheld::Order,

@@ -101,7 +101,7 @@ fn smallest(limit: Limit, quorum: Quorum, nodes: u8) -> Asked {
         ask: words::ask_smallest(letters[0]),
         script,
         others: [by_nodes].into_iter().chain((1..=n).map(too_small_or_large)).collect(),
-        after: words::AFTER_SMALLEST.to_owned(),
+        after: words::after_smallest(letters),
     }
 }
 
@@ -134,7 +134,7 @@ fn spare(limit: Limit, requests: Requests, quorum: Quorum, nodes: u8) -> Asked {
         ask: words::ask_spare(requests),
         script,
         others,
-        after: words::after_spare(requests, most),
+        after: words::after_spare(requests, r.max(w), most),
     }
 }
 

@@ -32,6 +32,8 @@ pub(super) fn question(draw: &mut Draw) -> Draft {
         let nodes: Vec<&str> = nodes.into_iter().map(|node| names[node]).collect();
         mistake(nodes, words::because(kind))
     });
+    let walk = walk(&tokens, key, n).into_iter().map(|(at, node)| (number(at), names[node]));
+    let walk: Vec<(i64, &str)> = walk.collect();
     Draft {
         withheld: Withheld::Replicas,
         cluster: json!({
@@ -52,7 +54,7 @@ pub(super) fn question(draw: &mut Draw) -> Draft {
             "do": [{"put": {"key": KEY, "value": ["milk"]}}],
             "measure": {"preference_list": KEY},
             "others": others.collect::<Vec<Value>>(),
-            "after": words::after(start, range, n),
+            "after": words::after(start, number(key), &walk, n),
         }),
     }
 }
@@ -82,6 +84,15 @@ fn key(draw: &mut Draw, size: usize, tokens: &[Token]) -> (usize, Start) {
         false if key > last => (key, Start::PastLastToken),
         false => (key, Start::BetweenTokens),
     }
+}
+
+/// Returns the tokens from the key on, until they have `n` different nodes.
+fn walk(tokens: &[Token], key: usize, n: usize) -> Vec<Token> {
+    let mut walk = tokens.to_vec();
+    walk.rotate_left(tokens.partition_point(|(position, _)| *position < key));
+    let is_enough = |count: &usize| distinct(walk[..*count].iter().map(|it| it.1), n).len() == n;
+    walk.truncate((n..walk.len()).find(is_enough).unwrap_or(walk.len()));
+    walk
 }
 
 /// Returns the nodes that each common mistake leads to, likeliest mistake first.

@@ -4,10 +4,16 @@ use super::lineage::{Entry, Lineage};
 
 /// Returns, for each version, the indexes of those it directly follows. They all come before it.
 pub(super) fn parents(lineage: &Lineage<'_>, entries: &[Entry<'_>]) -> Vec<Vec<usize>> {
-    let before = |(at, new): (usize, &Entry<'_>)| -> Vec<usize> {
-        (0..at).filter(|old| lineage.precedes(&entries[*old], new)).collect()
-    };
-    let all: Vec<Vec<usize>> = entries.iter().enumerate().map(before).collect();
+    direct_parents(entries.len(), &|old, new| lineage.precedes(&entries[old], &entries[new]))
+}
+
+/// Does the same for `count` versions of any kind.
+pub(crate) fn direct_parents(
+    count: usize,
+    precedes: &dyn Fn(usize, usize) -> bool,
+) -> Vec<Vec<usize>> {
+    let before = |new: usize| (0..new).filter(|old| precedes(*old, new)).collect();
+    let all: Vec<Vec<usize>> = (0..count).map(before).collect();
     let direct = |own: &Vec<usize>| {
         let is_direct = |old: &usize| !own.iter().any(|between| all[*between].contains(old));
         own.iter().copied().filter(is_direct).collect()
@@ -31,7 +37,7 @@ pub(super) fn last_step(parents: &[Vec<usize>], steps: &[usize], of: usize) -> u
 }
 
 /// Returns each version's lane. `steps` gives their positions along the lanes.
-pub(super) fn assign(parents: &[Vec<usize>], steps: &[usize]) -> Vec<usize> {
+pub(crate) fn assign(parents: &[Vec<usize>], steps: &[usize]) -> Vec<usize> {
     let last: Vec<usize> = (0..steps.len()).map(|at| last_step(parents, steps, at)).collect();
     let mut lanes: Vec<usize> = Vec::new();
     for (at, own) in parents.iter().enumerate() {

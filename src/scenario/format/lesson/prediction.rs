@@ -43,6 +43,10 @@ pub struct Prediction {
     pub keys: Option<KeysWord>,
     /// Asks about the visits since the shop last opened.
     pub traffic: Option<TrafficWord>,
+    /// Asks which clients succeed with all of their operations in this list of ids.
+    pub served: Option<Vec<String>>,
+    /// Asks which `hashes` anti-entropy compares in this step.
+    pub compared: Option<ComparedWord>,
     /// Asks whether this expectation holds.
     #[schemars(schema_with = "form")]
     pub holds: Option<Box<Expect>>,
@@ -72,6 +76,8 @@ impl Prediction {
         form_of("traffic", &[], &[]),
         form_of("holds", &[], &[]),
         form_of("quorum", &[], &[]),
+        form_of("served", &[], &[]),
+        form_of("compared", &[], &[]),
         count_of(CountedWord::Messages, &[], &["op", "kind"]),
         count_of(CountedWord::Siblings, &[], &["key"]),
         count_of(CountedWord::Holders, &["op"], &[]),
@@ -133,6 +139,14 @@ pub enum FactWord {
     StaleReads,
     /// The number of acknowledged writes that were lost.
     LostAcknowledgedWrites,
+}
+
+/// What anti-entropy compares.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum ComparedWord {
+    /// The hashes of the Merkle trees, each named by its first and last leaf.
+    Hashes,
 }
 
 /// What to count.
