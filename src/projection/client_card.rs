@@ -77,7 +77,11 @@ impl ClientCards<'_> {
 
     /// Returns the drawing primitives and tone for a client's card.
     pub fn draw(&self, client: &Client, activity: Activity, area: Area) -> (Vec<Mark>, CardTone) {
-        let content = self.content(client, activity);
+        let mut content = self.content(client, activity);
+        let is_result = client.pending.is_empty() || self.shows_failure(client);
+        if let Some(ended) = client.ended.filter(|ended| is_result && ended.key != self.key) {
+            content.result = page::of_other_key(self.world.names().key(ended.key), content.result);
+        }
         let name = self.world.names().client(client.id);
         let can_merge = client.held.values().any(|held| held.siblings.len() > 1);
         // The width of the button beside the result, in unscaled CSS pixels.

@@ -4,7 +4,7 @@
 use super::flight::Flight;
 use crate::dynamo::capacity::{JobKind, queue_limit};
 use crate::dynamo::ids::{KeyId, NodeId, OpId};
-use crate::dynamo::message::MessageKind;
+use crate::dynamo::message::{Message, MessageKind};
 use crate::dynamo::node::OwnWrite;
 use crate::time::{SimDuration, SimTime};
 use std::collections::VecDeque;
@@ -103,6 +103,17 @@ impl JobQueue {
 
     pub(super) fn serving(&self) -> Option<&Job> {
         self.jobs.front()
+    }
+
+    /// Returns the job that a message becomes here. A rebuilt follower's copy waits behind queued log entries,
+    /// or they would bring back writes that the leader has lost.
+    pub(super) fn kind_of(&self, message: &Message) -> Option<JobKind> {
+        match message {
+            Message::LeaderAnnounce { asked: Some(_), .. } => {
+                self.jobs.iter().any(|job| job.kind != JobKind::Read).then_some(JobKind::Write)
+            }
+            _ => JobKind::of(message),
+        }
     }
 
     pub(super) fn has_room(&self, kind: JobKind, capacity: Option<u32>) -> bool {

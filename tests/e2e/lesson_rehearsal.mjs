@@ -6,16 +6,18 @@ import { join } from 'node:path';
 import { pageAddress, SCREENS } from './browser.mjs';
 import { rehearsalPage } from './rehearsal_page.mjs';
 
-/** `ticks` is the wait before the press, in tenths of a second. The window takes each size while the step plays. */
+/** `ticks` is the wait before the press, in tenths of a second. The window takes each size while the step plays.
+ * `frames` is how many frames a tick has: short moments need many. */
 const MANNERS = [
   { screens: ['phone', 'sideways', 'phone'], ticks: 0, reducedMotion: null },
   { screens: ['desk', 'projector'], ticks: 15, reducedMotion: null },
   { screens: ['phone'], ticks: 2, reducedMotion: 'reduce' },
+  { screens: ['hall'], ticks: 1, reducedMotion: null, frames: 5 },
 ];
 const TICKS_A_SIZE = 4;
 const TICKS_MOST = 300;
 /** Which frames a visit draws depends on timing, so every lesson also gets what this share of them called. */
-const COMMON = 1 / 3;
+const COMMON = 1 / 5;
 
 function prepare() {
   localStorage.clear();
@@ -51,9 +53,9 @@ function copyCard() {
   return copy.outerHTML.replaceAll('data-testid=', 'data-stands-for=');
 }
 
-async function playToTheEnd(most) {
+async function playToTheEnd([most, frames]) {
   const button = document.getElementById('lesson-onward');
-  for (let ticks = 0; button.dataset.does === 'skip-ahead' && ticks < most; ticks += 10) await window.advance(10);
+  for (let ticks = 0; button.dataset.does === 'skip-ahead' && ticks < most; ticks += 10) await window.advance(10, frames);
   // Long enough for the last animation and the announcements.
   await window.advance(20);
 }
@@ -64,7 +66,7 @@ await page.addInitScript(prepare);
 const calls = new Map();
 for (const { name } of JSON.parse(readFileSync(new URL('../../www/lessons.json', import.meta.url)))) {
   calls.set(name, new Set());
-  for (const [visit, { screens, ticks, reducedMotion }] of MANNERS.entries()) {
+  for (const [visit, { screens, ticks, reducedMotion, frames }] of MANNERS.entries()) {
     await page.setViewportSize(SCREENS[screens[0]]);
     await page.emulateMedia({ reducedMotion });
     // A new query makes the browser load the page again.
@@ -76,9 +78,9 @@ for (const { name } of JSON.parse(readFileSync(new URL('../../www/lessons.json',
     await button.evaluate((element) => element.click());
     for (const screen of screens) {
       await page.setViewportSize(SCREENS[screen]);
-      await page.evaluate((count) => window.advance(count), TICKS_A_SIZE);
+      await page.evaluate((count) => window.advance(...count), [TICKS_A_SIZE, frames]);
     }
-    await page.evaluate(playToTheEnd, TICKS_MOST);
+    await page.evaluate(playToTheEnd, [TICKS_MOST, frames]);
     for (const index of await page.evaluate(readCalls)) calls.get(name).add(index);
   }
 }

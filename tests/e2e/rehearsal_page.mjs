@@ -16,11 +16,11 @@ function installClock() {
   window.requestAnimationFrame = window.setTimeout = (callback, delay) => schedule(callback, delay);
   window.setInterval = (callback, delay) => schedule(callback, delay, true);
   window.cancelAnimationFrame = window.clearTimeout = window.clearInterval = (id) => timers.delete(id);
-  window.advance = async (ticks) => {
+  window.advance = async (ticks, frames = 1) => {
     // Resize observers report between two real frames.
     await new Promise((resolve) => frame(() => frame(resolve)));
-    for (let tick = 0; tick < ticks; tick += 1) {
-      now += 100;
+    for (let tick = 0; tick < ticks * frames; tick += 1) {
+      now += 100 / frames;
       for (const [id, timer] of [...timers]) {
         if (timer.due > now || !timers.has(id)) continue;
         if (timer.repeats) timer.due += timer.delay;

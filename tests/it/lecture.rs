@@ -20,7 +20,7 @@ const TONES: [&[CardTone]; LECTURE.len()] = [
     &[Idle, Idle],
     &[Idle, Idle],
     &[Idle, Idle],
-    &[Bad, Idle],
+    &[Bad, Warning],
     &[Idle, Idle],
     &[Warning, Idle],
 ];

@@ -142,7 +142,16 @@ fn compare_request(history: &History, ledger: &Ledger, request: &RequestPanel, p
             }
             (work, None) => assert!(work.is_none(), "{place}: {name} coordinates unseen"),
         }
-        compare_wait_of(world, host, request, &place);
+        if is_decided && !world.cluster().policy.has_leaders() {
+            let is_open =
+                shown.is_some_and(|it| it.outcome == RequestOutcome::Pending && !it.forgotten);
+            assert!(
+                is_open || request.waits.iter().all(|wait| wait.who != *name),
+                "{place}: {name}"
+            );
+        } else {
+            compare_wait_of(world, host, request, &place);
+        }
     }
     // A conditional put asks nobody while it waits in its leader's queue.
     if let Some(coordinator) =

@@ -120,7 +120,26 @@ fn bands_hold_the_nodes_that_the_engine_counted() {
             let ledger = Ledger::of(history.trace());
             let last =
                 |is_it: fn(&OpRecord) -> bool| ledger.iter().rfind(|it| it.key == key && is_it(it));
-            let requests = [last(OpRecord::is_write), last(|it| it.kind == OpKind::Get)];
+            let (write, read) = (last(OpRecord::is_write), last(|it| it.kind == OpKind::Get));
+            // A stale read is shown with the write that it missed, which needn't be the last one.
+            let missed =
+                read.filter(|read| write.is_some_and(|it| it.op < read.op)).and_then(|read| {
+                    let fits = |it: &OpRecord| {
+                        it.told_by.iter().map(|by| by.holder.0).collect::<BTreeSet<_>>()
+                            == bands(stage)[0]
+                    };
+                    let is_returned = |op| {
+                        read.record.iter().flat_map(|it| &it.siblings).any(|it| it.origin == op)
+                    };
+                    ledger.iter().rfind(|it| {
+                        it.key == key
+                            && it.is_write()
+                            && fits(it)
+                            && !is_returned(it.op)
+                            && !it.told_by.is_empty()
+                    })
+                });
+            let requests = [missed.or(write), read];
             for (band, record) in bands(stage).into_iter().zip(requests) {
                 let at = format!("{} at {:?}: {band:?}", path.display(), history.cursor());
                 let Some(record) = record else {

@@ -84,6 +84,13 @@ fn rare_seeds_with_data_centers_pass() {
 }
 
 #[test]
+fn a_queued_log_entry_does_not_outlive_a_rebuild() {
+    for seed in [2_000_001_441, 2_000_009_331, 2_000_019_409] {
+        hold(seed..seed + 1, swarm::run_further);
+    }
+}
+
+#[test]
 fn every_seed_keeps_every_promise() {
     hold(0..how_many(SEEDS), swarm::run);
 }

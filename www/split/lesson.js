@@ -1,6 +1,6 @@
 // Shows a lesson's first step while the program loads, and remembers presses on it.
 // tests/e2e/lesson_rehearsal.mjs writes the cards at build time. See docs/first-load.md.
-/* exported linkedLesson, showLessonCard, reloadOnTrap */
+/* exported linkedLesson, showLessonCard, watchForTraps */
 
 /**
  * Returns the data block of the built-in lesson that the address opens at its first step. A frame or a reload
@@ -74,20 +74,27 @@ function showLessonCard(block, onWait) {
 }
 
 /**
- * A lesson's part traps on a call that the rehearsal never made. Nothing is lost by reloading so early, and a
- * reload waits for the whole program.
- * @returns {() => void} Stops watching.
+ * A lesson's part traps on a call that the rehearsal never made. That isn't a crash: the page waits for the whole
+ * program, and starts again.
+ * @param {() => void} onTrap
+ * @returns {() => boolean} Returns true after a trap, and otherwise stops watching.
  */
-function reloadOnTrap() {
+function watchForTraps(onTrap) {
   const watching = new AbortController();
+  let hasTrapped = false;
   /** @type {(event: Event, error: unknown) => void} */
   const check = (event, error) => {
-    if (!(error instanceof WebAssembly.RuntimeError)) return;
+    hasTrapped ||= error instanceof WebAssembly.RuntimeError;
+    if (!hasTrapped) return;
     event.stopImmediatePropagation();
-    location.reload();
+    event.preventDefault();
+    onTrap();
   };
   const options = { capture: true, signal: watching.signal };
   addEventListener('error', (event) => check(event, event.error), options);
   addEventListener('unhandledrejection', (event) => check(event, event.reason), options);
-  return () => watching.abort();
+  return () => {
+    if (!hasTrapped) watching.abort();
+    return hasTrapped;
+  };
 }

@@ -112,13 +112,14 @@ async function startLesson(loading, { onWait, onFailure, clear }, lesson, isStil
   }
   let presses = 0;
   const releaseInput = holdInput(onWait, (control) => control.id === 'lesson-onward' && ++presses === 1);
-  const stopWatching = reloadOnTrap();
+  const hasTrapped = watchForTraps(onWait);
   const second = untilLoaded(onFailure);
   first.add(part);
   const handedOver = card.handOver();
   first.start();
-  first.link(await second);
-  stopWatching();
+  const whole = await second;
+  if (hasTrapped()) return location.reload();
+  first.link(whole);
   // If the lesson's file didn't load, the page says so under the card.
   await Promise.race([handedOver, new Promise((resolve) => setTimeout(resolve, RETRY_MS))]);
   card.remove();

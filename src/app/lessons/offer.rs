@@ -19,6 +19,8 @@ pub struct Offer {
     /// Whether the lesson has said what a strict or a sloppy quorum is.
     knows_mode: bool,
     pub(crate) has_conditions: bool,
+    /// Whether a serial get is in sight even while the client's puts have no condition.
+    pub(crate) features_serial_get: bool,
 }
 
 impl Default for Offer {
@@ -30,6 +32,7 @@ impl Default for Offer {
             has_sloppy_switch: true,
             knows_mode: true,
             has_conditions: true,
+            features_serial_get: false,
         }
     }
 }
@@ -104,6 +107,7 @@ impl OpenLesson {
             has_sloppy_switch: knows("sloppy"),
             knows_mode: knows("sloppy") || knows("strict"),
             has_conditions: knows("condition"),
+            features_serial_get: self.lesson.has_said("serial", self.at),
         };
     }
 }

@@ -240,6 +240,8 @@ impl Model {
         if let Some(board) = board {
             self.load_run(board);
             self.begin_moves();
+            self.follow_clients();
+            self.editor.gather_idle_clients(self.history.world(), &mut self.selection);
         }
         self.follow_clients();
         if let Some(open) = &mut self.lessons.open {

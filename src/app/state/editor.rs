@@ -187,6 +187,14 @@ impl Editor {
         }
     }
 
+    /// Gives the selected key to the clients that haven't sent anything.
+    pub fn gather_idle_clients(&mut self, world: &World, selection: &mut Selection) {
+        for idle in world.clients().iter().filter(|it| it.ended.is_none() && it.pending.is_empty())
+        {
+            self.set_key(idle.id.0, Rc::clone(&selection.key), selection);
+        }
+    }
+
     /// Syncs each draft with its client's key and cart during scripted playback.
     pub fn follow_clients(&mut self, world: &World, selection: &mut Selection) {
         for (place, client) in world.clients().iter().enumerate().take(self.drafts.len()) {
@@ -204,7 +212,9 @@ impl Editor {
             if let Some(pending) = pending.filter(|_| written.is_some()) {
                 draft.is_conditional = pending.request.condition().is_some();
             }
-            if let Some(items) = written.or_else(|| one_cart(client, key)) {
+            // A failed condition shows the client another's cart, which isn't what it wants to put.
+            let is_refused = client.ended.is_some_and(|it| it.outcome == Outcome::Refused);
+            if let Some(items) = written.or_else(|| one_cart(client, key).filter(|_| !is_refused)) {
                 draft.items = items;
             }
             draft.key = Rc::clone(&name);

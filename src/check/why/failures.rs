@@ -193,6 +193,14 @@ impl Candidates<'_> {
                     }
                 }
                 TraceKind::Connects(link) if link.op == request.op => {
+                    // The client found another coordinator, and this node's answer wouldn't have counted.
+                    if matches!(link.from, Endpoint::Client(_))
+                        && !self.policy.uses_stand_ins()
+                        && !self.replicas(until).contains(&link.to)
+                        && self.decision(request).is_some()
+                    {
+                        continue;
+                    }
                     contacted.push(link.to.into());
                     self.add_fault(link.from, link.to.into(), Cargo::Request, event.number);
                 }

@@ -61,7 +61,9 @@ impl TraceIndex {
         if !self.policy.has_leaders() {
             let apart = &mut self.merges.entry(request.key).or_default().apart;
             apart.retain(|side| !state.includes(&side.state));
-            if !apart.iter().any(|side| side.state.includes(state)) {
+            // A concurrent add includes the remove that it beats, but their meeting is worth showing.
+            let is_remove = matches!(request.update(), Some(Update::Remove(_)));
+            if is_remove || !apart.iter().any(|side| side.state.includes(state)) {
                 let (state, client) = (Rc::clone(state), Some(request.client));
                 apart.push(Side { state, nodes: vec![node], client });
             }
@@ -90,9 +92,14 @@ impl TraceIndex {
         merged: &Rc<Crdt>,
     ) -> Option<()> {
         let merges = self.merges.get_mut(&key)?;
-        merges.apart.iter().filter(|side| merged.includes(&side.state)).nth(1)?;
-        let sides: Vec<Side> =
-            merges.apart.extract_if(.., |it| merged.includes(&it.state)).collect();
+        // A side that another includes has met it only once its own holder stores the result.
+        let has_met = |side: &Side| {
+            let holders = merges.apart.iter().filter(|other| other.state.includes(&side.state));
+            merged.includes(&side.state) && (side.nodes.contains(&node) || holders.count() == 1)
+        };
+        let (sides, apart): (Vec<Side>, _) = merges.apart.iter().cloned().partition(has_met);
+        sides.get(1)?;
+        merges.apart = apart;
         merges.apart.push(Side { state: Rc::clone(merged), nodes: vec![node], client: None });
         let updates = Updates { ledger: &self.ledger, key, until: context.event };
         let point = point(&decisions(updates, &sides, merged), merged);

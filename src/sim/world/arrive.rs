@@ -1,7 +1,6 @@
 //! Message arrival: a message is delivered, queued as a job, kept at a paused node, or lost.
 
 use super::{Event, Health, World};
-use crate::dynamo::capacity::JobKind;
 use crate::dynamo::ids::{ClientId, Endpoint, NodeId};
 use crate::dynamo::message::{ClientReply, Message};
 use crate::dynamo::node::Input;
@@ -36,7 +35,7 @@ impl World {
             Health::Up => {
                 // A queue that outlasts its capacity keeps its order.
                 if (self.cluster.capacity_of(node).is_some() || !host.jobs.is_empty())
-                    && let Some(kind) = JobKind::of(&flight.envelope.message)
+                    && let Some(kind) = host.jobs.kind_of(&flight.envelope.message)
                 {
                     let work = Work::Message(Rc::clone(flight));
                     return self.enqueue(node, (work, kind), flight.event, trace);

@@ -136,7 +136,7 @@ pub(crate) const fn column_rule(rule: CounterRule, has_decrements: bool) -> [&'s
         (CounterRule::Maximum, true) => {
             ["take the larger plus and the larger minus in each column", "take the larger + and −"]
         }
-        (_, true) => ["take the higher version in each column", "take the higher version"],
+        (_, true) => ["take the higher version (v) in each column", "take the higher version"],
     }
 }
 

@@ -121,7 +121,7 @@ impl Wording<'_> {
                 format!("Each node counts in its own column. {} make {total}.", log::list(&columns))
             }
             (_, 1) => {
-                format!("Each node counts in its own column. The only one has {}.", columns[0])
+                format!("Each node counts in its own column. There is only one: {}.", columns[0])
             }
             _ => format!("Each node counts in its own column. Together they make {total}."),
         }

@@ -1,6 +1,11 @@
 //! Asks which hashes two replicas compare to find the carts that differ.
 
 use super::draw::{Draft, Draw, NODES, mistake};
+use crate::checked::narrow;
+use crate::dynamo::ids::{Key, KeyId};
+use crate::dynamo::merkle::Shape;
+use crate::dynamo::policy::{Boundary, KeyHash};
+use crate::dynamo::ring::{given::GivenRing, position_of};
 use crate::scene::Withheld;
 use crate::text::page::practice::merkle as words;
 use serde_json::{Map, Value, json};
@@ -16,9 +21,8 @@ pub(super) fn question(draw: &mut Draw) -> Draft {
     differing.truncate(if leaves == 4 { 1 } else { draw.between(1, 3) });
     differing.sort_unstable();
     let key = |cart: usize| format!("cart:{cart}");
-    // On the default ring, a key's leaf is its position modulo the number of leaves.
-    let positions: Map<String, Value> =
-        (1..=leaves).map(|cart| (key(cart), json!(cart - 1))).collect();
+    let place = |cart| (key(cart), json!(position_in_leaf(&key(cart), cart - 1, leaves)));
+    let positions: Map<String, Value> = (1..=leaves).map(place).collect();
     let stored = (1..=leaves).map(|cart| json!({"seed": {"key": key(cart), "value": ["milk"]}}));
     let newer = differing.iter().map(|cart| {
         json!({"seed": {"key": key(*cart), "value": ["eggs"], "on": [NODES[0]], "clock": {"seed": 2}}})
@@ -51,6 +55,19 @@ pub(super) fn question(draw: &mut Draw) -> Draft {
             "after": words::after(&those(&|hash| covers(hash) && !is_leaf(hash))),
         }),
     }
+}
+
+/// Returns a position on the default ring at which a key falls into this leaf. Neighboring numbers differ in
+/// the bits that choose it.
+fn position_in_leaf(key: &str, leaf: usize, leaves: usize) -> Option<i64> {
+    let shape = Shape::new(2, narrow(leaves.ilog2() + 1))?;
+    (0..).take(leaves).find(|number| {
+        let (tokens, positions) = (Vec::new(), vec![(key.into(), *number)]);
+        let ring =
+            GivenRing { from: i64::MIN, to: i64::MAX, boundary: Boundary::Next, tokens, positions };
+        let position = ring.key_position(key, position_of(KeyHash::Md5, key));
+        shape.index_above(Key { id: KeyId(0), position }, shape.levels() - 1) as usize == leaf
+    })
 }
 
 /// Returns all hashes of a binary tree, level by level.

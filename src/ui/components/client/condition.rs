@@ -28,7 +28,8 @@ pub(super) fn controls(
     link: &AppLink,
 ) -> Option<Html> {
     let condition = offered(panel, link)?;
-    let serial = (is_on && condition.has_serial_reads).then(|| html! {
+    let is_in_sight = is_on || link.offer.features_serial_get;
+    let serial = (is_in_sight && condition.has_serial_reads).then(|| html! {
         <AskButton client={panel.id} msg={ClientMsg::Internal(InternalClientMsg::SerialGet)} name="serial-get"
             title={words::SERIAL_GET} tip={words::SERIAL_GET_TIP} class="button is-small" />
     });
