@@ -14,7 +14,7 @@ use crate::sim::world::{Health, Host, World};
 use std::ops::Range;
 
 /// The bars average at most this many whole seconds.
-const SECONDS: u64 = 3;
+pub(super) const SECONDS: u64 = 3;
 /// A node is full from this many thousandths of its time on, or from the second number if it drops jobs.
 const FULL: u32 = 970;
 const FULL_IF_DROPPING: u32 = 800;

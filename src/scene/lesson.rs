@@ -78,8 +78,8 @@ pub enum LessonPath {
 }
 
 impl LessonPath {
-    /// Shortest first.
-    pub const ALL: [Self; 3] = [Self::FiveMinutes, Self::OneLecture, Self::Everything];
+    /// In the order that the page offers them.
+    pub const ALL: [Self; 3] = [Self::OneLecture, Self::FiveMinutes, Self::Everything];
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]

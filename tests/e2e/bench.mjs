@@ -19,6 +19,8 @@ const READY_BUDGET_MS = 3_000;
 // The workbench, links and lessons need the second part of the Wasm binary.
 const LOADED_BUDGET_MS = 7_000;
 const AGAIN_BUDGET_MS = 1_200;
+const LESSON_SHOWN_BUDGET_MS = 2_000;
+const LESSON_PLAYS_BUDGET_MS = 5_000;
 const READY_RUNS = 5;
 // Length of the first visit. Chromium caches compiled code only after some of it gets hot.
 const VISIT_MS = 8_000;
@@ -127,6 +129,38 @@ async function visits(address) {
   await second.close();
   rmSync(folder, { recursive: true });
   return { first: ready, loaded: loaded ?? ready, again: again.ready };
+}
+
+/** Presses the lesson's button as soon as it's there, and marks the first frames with the step and with a message. */
+function watchLesson() {
+  const frame = () => {
+    const button = document.querySelector('[data-stands-for=lesson-onward], [data-testid=lesson-onward]');
+    if (button && performance.getEntriesByName('shown').length === 0) {
+      performance.mark('shown');
+      button.click();
+    }
+    if (Number(document.querySelector('[data-testid=flights]')?.dataset.inFlight) > 0) performance.mark('plays');
+    else requestAnimationFrame(frame);
+  };
+  requestAnimationFrame(frame);
+}
+
+async function measureLessonLink(browser) {
+  const measure = async (address) => {
+    const context = await browser.newContext({ viewport: VIEWPORTS.phone });
+    await context.addInitScript(watchLesson);
+    const { page } = await visit(context, `${address}#lesson=quorum`);
+    const marked = (name) => page.waitForFunction((of) => performance.getEntriesByName(of)[0]?.startTime, name, { polling: 100 });
+    const times = { plays: await (await marked('plays')).jsonValue(), shown: await (await marked('shown')).jsonValue() };
+    await context.close();
+    return times;
+  };
+  // This fills the server's compression cache.
+  await inTurns(1, measure);
+  return (await inTurns(READY_RUNS, measure)).flatMap((measured, build) => [
+    byMedian(`a lesson link shows its first step, ms (${SLOWLY})`, build, measured.map((run) => run.shown), LESSON_SHOWN_BUDGET_MS),
+    byMedian('the step plays', build, measured.map((run) => run.plays), LESSON_PLAYS_BUDGET_MS),
+  ]);
 }
 
 async function measureVisits(browser) {
@@ -426,7 +460,7 @@ async function measureScale(browser) {
 const browser = await chromium.launch(launchOptions());
 let failed = false;
 const rows = [];
-for (const measure of [measureVisits, measureSixNodes, measureFrames, measureLongRun, measureKeys, measureWhy, measureCompare, measureTraffic, measureLoad, measureScale]) {
+for (const measure of [measureVisits, measureLessonLink, measureSixNodes, measureFrames, measureLongRun, measureKeys, measureWhy, measureCompare, measureTraffic, measureLoad, measureScale]) {
   try {
     rows.push(...(await measure(browser)));
   } catch (error) {

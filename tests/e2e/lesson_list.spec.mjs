@@ -61,7 +61,7 @@ test('the path starts at the first lesson, and moves on when that is done', asyn
   await expect(rows(page).nth(1)).toHaveAttribute('aria-current', 'step');
   await axe(page);
   // The shortest path contains only the tour, so it is already complete.
-  await page.locator('.path-bar .segment').first().click();
+  await page.locator('.path-bar .segment').nth(1).click();
   await expect(rows(page)).toHaveCount(1);
   await expect(page.getByTestId('chapter').getByRole('heading')).toHaveCount(0);
   await expect(page.getByTestId('path-next')).toBeHidden();

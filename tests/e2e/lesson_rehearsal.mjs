@@ -6,13 +6,15 @@ import { join } from 'node:path';
 import { pageAddress, SCREENS } from './browser.mjs';
 import { rehearsalPage } from './rehearsal_page.mjs';
 
+const SIZES = { ...SCREENS, small: { width: 360, height: 640 } };
+
 /** `ticks` is the wait before the press, in tenths of a second. The window takes each size while the step plays.
  * `frames` is how many frames a tick has: short moments need many. */
 const MANNERS = [
   { screens: ['phone', 'sideways', 'phone'], ticks: 0, reducedMotion: null },
   { screens: ['desk', 'projector'], ticks: 15, reducedMotion: null },
   { screens: ['phone'], ticks: 2, reducedMotion: 'reduce' },
-  { screens: ['hall'], ticks: 1, reducedMotion: null, frames: 5 },
+  { screens: ['hall', 'small'], ticks: 1, reducedMotion: null, frames: 5 },
 ];
 const TICKS_A_SIZE = 4;
 const TICKS_MOST = 300;
@@ -67,7 +69,7 @@ const calls = new Map();
 for (const { name } of JSON.parse(readFileSync(new URL('../../www/lessons.json', import.meta.url)))) {
   calls.set(name, new Set());
   for (const [visit, { screens, ticks, reducedMotion, frames }] of MANNERS.entries()) {
-    await page.setViewportSize(SCREENS[screens[0]]);
+    await page.setViewportSize(SIZES[screens[0]]);
     await page.emulateMedia({ reducedMotion });
     // A new query makes the browser load the page again.
     await page.goto(`${pageAddress()}?${name}-${visit}#lesson=${name}`);
@@ -77,7 +79,7 @@ for (const { name } of JSON.parse(readFileSync(new URL('../../www/lessons.json',
     if (ticks > 0) await page.evaluate((count) => window.advance(count), ticks);
     await button.evaluate((element) => element.click());
     for (const screen of screens) {
-      await page.setViewportSize(SCREENS[screen]);
+      await page.setViewportSize(SIZES[screen]);
       await page.evaluate((count) => window.advance(...count), [TICKS_A_SIZE, frames]);
     }
     await page.evaluate(playToTheEnd, [TICKS_MOST, frames]);

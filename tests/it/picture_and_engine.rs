@@ -51,7 +51,7 @@ fn compare_all(path: &Path) {
             let scene = picture(&mut cache, &history, &selection);
             let request = scene.request.as_ref().expect("it was asked");
             compare_request(&history, &ledger, request, &place);
-            compare_gauges(history.world(), &scene, request, &place);
+            compare_gauges(history, &scene, request, &place);
         }
         compare_messages(history.world(), &scene, &place);
         let happened = history.trace();
@@ -324,9 +324,19 @@ fn compare_path(history: &History, request: &RequestPanel, place: &str) {
     assert!(request.path.first().is_none_or(|way| way.from == request.client), "{place}");
 }
 
-fn compare_gauges(world: &World, scene: &Scene, request: &RequestPanel, place: &str) {
+fn compare_gauges(history: &History, scene: &Scene, request: &RequestPanel, place: &str) {
+    let world = history.world();
     for (host, glyph) in world.hosts().iter().zip(scene.stage.nodes.iter()) {
         let Some(gauge) = &glyph.gauge else { continue };
+        // The gauge may belong to another request's Paxos, which has no entry in `work`.
+        let runs_paxos = history.trace().iter().any(|event| {
+            matches!(&event.kind, TraceKind::Noted(node, Note::Decides(op, _))
+                if *node == host.node.id() && op.0 != request.op
+                    && world.clients().iter().any(|client| client.pending.contains_key(op)))
+        });
+        if runs_paxos {
+            continue;
+        }
         let progress = (gauge.needed, gauge.filled);
         let shown = request.coordinations.iter().filter(|one| one.node == glyph.name);
         let mut told = shown.map(|one| (one.needed, one.filled));

@@ -4,6 +4,7 @@
 use super::marks::{changes, marks};
 use super::story::Story;
 use crate::checked::saturate;
+use crate::projection::load;
 use crate::projection::view::Selection;
 use crate::scene::{Figure, Figures, Headline, SecondBar, StageView, Strip};
 use crate::sim::history::History;
@@ -68,9 +69,11 @@ impl StripCache {
         let changed_at = changes.last().map_or(opened_at, |it| it.at.max(opened_at));
         let since = changed_at.as_us().div_ceil(Second::LENGTH.as_us());
         let is_closed = shop.is_some_and(|shop| !shop.is_open());
+        // With a capacity, the figures cover the same seconds as the load that explains them.
+        let most = if world.cluster().has_capacity() { load::SECONDS } else { COUNTED_SECONDS };
         let counted = match is_closed {
             true => Second::number_at(opened_at)..last + 1,
-            false => since.max(last.saturating_sub(COUNTED_SECONDS)).max(start)..last,
+            false => since.max(last.saturating_sub(most)).max(start)..last,
         };
         let shown = match watched {
             Some(second) => second..second + 1,
