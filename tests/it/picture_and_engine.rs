@@ -51,7 +51,7 @@ fn compare_all(path: &Path) {
             let scene = picture(&mut cache, &history, &selection);
             let request = scene.request.as_ref().expect("it was asked");
             compare_request(&history, &ledger, request, &place);
-            compare_gauges(history, &scene, request, &place);
+            compare_gauges(&history, &scene, request, &place);
         }
         compare_messages(history.world(), &scene, &place);
         let happened = history.trace();

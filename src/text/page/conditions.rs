@@ -90,7 +90,7 @@ pub(crate) fn gist(phase: Phase, topic: Topic<'_>) -> Texts {
         (_, Topic::Inherited(writer)) => {
             all(&[&format!("{writer}'s unfinished put"), &format!("{writer}'s put"), writer])
         }
-        (Phase::Prepare, _) => all(&["“My turn?”"]),
+        (Phase::Prepare, _) => all(&["“My turn?”", "“Turn?”"]),
         (Phase::Read, _) => all(&["“What's there?”", "“Value?”"]),
         (Phase::Propose, Topic::Own(Some(value))) => {
             all(&[&format!("“Accept {}?”", log::value(value)), "“Accept?”"])
