@@ -18,6 +18,7 @@ const INPUTS: [&str; 8] =
 fn main() -> Result<()> {
     println!("cargo::rerun-if-changed=build/main.rs");
     let out = PathBuf::from(env::var("OUT_DIR")?);
+    list_lessons(&out)?;
     let page = out.join("quorumscope.html");
     if !wants_page() {
         fs::write(page, "")?;
@@ -25,6 +26,24 @@ fn main() -> Result<()> {
         println!("cargo::error={error}");
     }
     Ok(())
+}
+
+/// Writes the table of built-in lessons that `quorumscope marks` includes. The page fetches them instead.
+fn list_lessons(out: &Path) -> Result<()> {
+    if env::var("CARGO_CFG_TARGET_ARCH")? == "wasm32" {
+        return Ok(());
+    }
+    println!("cargo::rerun-if-changed=lessons");
+    let mut rows = Vec::new();
+    for entry in fs::read_dir(env::current_dir()?.join("lessons"))? {
+        let path = entry?.path();
+        let file = path.file_name().unwrap_or_default().to_string_lossy();
+        if let Some(name) = file.strip_suffix(".json") {
+            rows.push(format!("({name:?}, include_str!({:?}))", path.to_string_lossy()));
+        }
+    }
+    rows.sort();
+    Ok(fs::write(out.join("lessons.rs"), format!("&[{}]", rows.join(",")))?)
 }
 
 /// Returns true for `cargo install` and for the `page` feature. Cargo doesn't tell a script which command

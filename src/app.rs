@@ -48,6 +48,7 @@ pub use forms::link::LinkDraft;
 pub use forms::partition::PartitionDraft;
 #[cfg(target_arch = "wasm32")]
 pub(crate) use lessons::catalog::merged_progress;
+pub(crate) use lessons::homework;
 pub use lessons::state::{LessonFile, Tab};
 pub use lessons::{Listed, Offer};
 pub use model::{Model, PageView, Playhead};
@@ -109,6 +110,8 @@ pub enum Request {
     ShowAddress(String),
     /// Stores the learner's progress.
     KeepProgress(String),
+    #[expect(private_interfaces, reason = "new requests are no promise")]
+    Internal(homework::KeepHomework),
 }
 
 /// A dismissible message for the user.

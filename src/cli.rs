@@ -5,6 +5,7 @@ mod check;
 mod compare;
 mod export;
 mod link;
+mod marks;
 mod needs;
 mod run;
 mod scale;
@@ -76,6 +77,8 @@ enum CliCommand {
         #[arg(long, value_name = "URL", help = program::BASE)]
         base: Option<String>,
     },
+    #[command(about = text::page::marks::program::ABOUT, after_help = text::page::marks::program::AFTER_HELP)]
+    Marks(marks::Options),
     #[command(about = program::SCHEMA)]
     Schema,
 }
@@ -106,6 +109,7 @@ pub fn main() -> ExitCode {
         CliCommand::Scale(options) => scale::scale(&options),
         CliCommand::Export(options) => export::export(&options),
         CliCommand::Link { file, at, base } => link::link(&file, at, base.as_deref()),
+        CliCommand::Marks(options) => marks::marks(&options),
         CliCommand::Schema => CommandOutput {
             output: format!("{:#}\n", scenario::schema()),
             ..CommandOutput::default()

@@ -11,6 +11,7 @@ mod stage;
 mod svg;
 mod timeline;
 
+pub(crate) use csv::cell as csv_cell;
 pub use palette::{Color, Look};
 pub use picture::{Figure, Paint, Picture};
 pub use qr::{QrPicture, qr};

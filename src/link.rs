@@ -10,12 +10,17 @@
 //! - `practice=`: a kind of practice question, with an optional `seed=`.
 //! - `clocks=`: vector clocks to compare, as typed.
 //! - `receipt=`: a lesson receipt.
+//! - `homework`, `assignment=`, `handin=`, `marks`, `print=`, `revision`: the pages of homework.
 //! - `lessons`: the list of lessons.
 //! - `workbench`: the workbench as it was left.
 //!
 //! The options are `at=` (microseconds), `view=`, `preview=`, `theme=`, `present=1` (for a projector), `embed=1` (for a
 //! figure in another page) and `fp=` (the run's fingerprint). `app` reads the cluster settings of
 //! hand-written links, such as `preset=riak&r=1`.
+
+mod homework;
+
+pub(crate) use homework::{HomeworkLink, HomeworkPage};
 
 use crate::checked::ExpectOrDefault;
 use crate::limits::{LINK_PACKED_MAX, SCENARIO_BYTES_MAX};
@@ -97,6 +102,9 @@ pub enum Opens {
     Receipt(String),
     /// The workbench as it was left.
     Nothing,
+    /// A page of homework.
+    #[expect(private_interfaces, reason = "homework's links are no promise to libraries")]
+    Internal(HomeworkLink),
 }
 
 /// The page's color scheme.
@@ -209,6 +217,7 @@ pub fn is_meant(text: &str) -> bool {
     let text = text.trim().trim_start_matches('#');
     let name = text.split(['=', '&']).next().expect_or_default();
     PARTS.iter().any(|part| part.eq_ignore_ascii_case(name.trim()))
+        || name.trim().to_ascii_lowercase().parse::<HomeworkPage>().is_ok()
 }
 
 /// The link that opens the workbench, even on a first visit.
@@ -383,7 +392,14 @@ impl PartReader {
             "embed" => set(&mut self.embeds, (value == "1").then_some(())),
             "present" => set(&mut self.presents, (value == "1").then_some(())),
             "fp" => set(&mut self.fingerprint, u64::from_str_radix(value, 16).ok()),
-            _ => part.is_empty(),
+            other => match other.parse() {
+                Ok(page) => {
+                    // A link at the end of a sentence often takes the punctuation along.
+                    let code = value.trim_end_matches(['.', ',', ')']).to_owned();
+                    set(&mut self.opens, Some(Opens::Internal(HomeworkLink { page, code })))
+                }
+                Err(_) => part.is_empty(),
+            },
         };
         if !is_taken {
             self.leave_out(part);

@@ -2,12 +2,14 @@
 //! separate runs; the inactive one is shelved unchanged.
 
 mod answer;
+mod answer_key;
 mod board;
 mod card;
 pub(super) mod catalog;
 mod clock_fields;
 mod first_key;
 mod hand_in;
+pub(crate) mod homework;
 mod light;
 mod offer;
 mod open;
@@ -88,11 +90,18 @@ impl Model {
                 self.lessons.catalog = Catalog::read(text.as_deref());
                 self.correct_name();
             }
-            LessonMsg::Fetched(LessonFile::Lesson(name), text) => self.fetched(&name, text),
+            LessonMsg::Fetched(LessonFile::Lesson(name), text) => {
+                self.lessons.homework.library.fetched(&name, text.as_deref());
+                self.fetched(&name, text);
+            }
             LessonMsg::GoFreely => self.continue_in_workbench(),
             LessonMsg::Record(msg) => self.record(msg),
             LessonMsg::Practice(msg) => self.practice(msg),
+            LessonMsg::Internal(msg) => self.update_homework(msg),
             other => self.update_step(other),
+        }
+        if self.shows_list() {
+            self.fetch_for_homework();
         }
     }
 
@@ -111,17 +120,18 @@ impl Model {
         self.lessons.requests.push(Request::ShowAddress(String::new()));
     }
 
-    /// Returns from the workbench to the open lesson. Otherwise shows the list.
+    /// Returns from the workbench to the open lesson, or from there to its homework. Otherwise shows the list.
     pub(super) fn show_lessons(&mut self) {
         if self.has_shelved_lesson() {
             self.return_to_lesson();
-        } else {
+        } else if !self.return_to_homework() {
             self.show_list();
         }
     }
 
     /// Closes the open lesson and shows the list. Progress is kept.
     pub(super) fn show_list(&mut self) {
+        self.lessons.homework.page = None;
         self.close_lesson();
         self.lessons.requests.push(Request::ShowAddress(link::LESSONS.to_owned()));
         self.fetch_list();
@@ -162,7 +172,8 @@ impl Model {
 
     /// Opens a lesson at this step, fetching it first if necessary.
     pub(super) fn open_lesson(&mut self, name: &str, step: u32) {
-        if self.lessons.open.as_ref().is_some_and(|open| *open.name == *name) {
+        if self.lessons.open.as_ref().is_some_and(|open| *open.name == *name && open.task.is_none())
+        {
             if !self.is_in_lesson() {
                 self.return_to_lesson();
             }
@@ -240,6 +251,7 @@ impl Model {
         if step as usize > open.parts() + 1 {
             self.notify(Tone::Warning, text::link::past_the_end(step, open.parts()));
         }
+        self.lessons.homework.page.take_if(|_| open.task.is_none());
         self.lessons.open = Some(Box::new(open));
         self.lessons.shelf = Some(Box::new(run));
         self.exchange_shelf();

@@ -355,6 +355,8 @@ pub enum LessonMsg {
     CopyReceipt,
     Record(RecordMsg),
     Practice(PracticeMsg),
+    #[expect(private_interfaces, reason = "new messages are no promise")]
+    Internal(super::homework::HomeworkMsg),
 }
 
 /// An action in practice.

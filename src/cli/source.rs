@@ -105,6 +105,7 @@ impl Source {
             Opens::Lessons | Opens::Lesson { .. } | Opens::Practice { .. } | Opens::Receipt(_) => {
                 return Err(refuse(program::NO_RUN_BUT_A_LESSON.to_owned()));
             }
+            Opens::Internal(_) => return Err(refuse(program::NO_RUN_BUT_HOMEWORK.to_owned())),
             Opens::Clocks(_) | Opens::Nothing => return Err(refuse(LinkFault::NoRun.to_string())),
         };
         Ok(Self { name: name.to_owned(), text, link: Some(read) })

@@ -25,7 +25,7 @@ fn row(line: &LogLine) -> String {
 
 /// Doubles quotes, and puts an apostrophe before anything a spreadsheet could read as a formula. That includes
 /// text after a semicolon, which separates cells in many locales.
-fn cell(text: &str) -> String {
+pub(crate) fn cell(text: &str) -> String {
     let mut cell = String::new();
     for part in printable(text).split_inclusive(';') {
         if part.trim_start_matches([' ', '"']).starts_with(['=', '+', '-', '@']) {

@@ -17,6 +17,7 @@ mod event_log;
 mod flight_list;
 mod help;
 mod hold_all;
+pub(crate) mod homework;
 pub(crate) mod icons;
 mod inspector;
 mod keys;

@@ -1,13 +1,12 @@
 //! Creates and opens lesson receipts.
 
 use super::answer::AnswerDraft;
+use super::answer_key::SavedBoard;
 use super::open::Part;
 use super::receipt::Receipt;
 use super::{Awaited, OpenLesson, revisions};
 use crate::app::{Model, Request, Tone};
 use crate::lesson::LessonRun;
-use crate::limits::LESSON_STEPS_MAX;
-use crate::scenario;
 use crate::sim::world::World;
 use crate::text::page::lesson as words;
 
@@ -76,8 +75,9 @@ impl Model {
     pub(super) fn load_solution(&mut self, first_move: usize) {
         let Some(open) = &self.lessons.open else { return };
         let solution = open.receipt.as_ref().and_then(|receipt| receipt.solution.as_deref());
-        let Some(Ok(run)) = solution.map(scenario::parse) else { return };
-        let mut history = scenario::play_at_most(&run, LESSON_STEPS_MAX).history;
+        let Some((solution, puzzle)) = solution.zip(open.lesson.puzzle()) else { return };
+        let Some(played) = SavedBoard::of(&open.lesson, puzzle).replay(solution) else { return };
+        let mut history = played.history;
         let operations = open.operations.clone();
         let Some(first) = history.commands().get(first_move).cloned() else { return };
         history.seek(first.after);

@@ -2,6 +2,7 @@
 
 use super::answer::AnswerDraft;
 use super::board::Board;
+use super::homework::Task;
 use super::offer::Offer;
 use super::practice::Exercise;
 use super::receipt::Receipt;
@@ -24,6 +25,8 @@ pub(super) struct OpenLesson {
     pub lesson: Rc<Lesson>,
     /// Set if the lesson is a practice question.
     pub exercise: Option<Exercise>,
+    /// Set if it was opened from an assignment's checklist.
+    pub task: Option<Task>,
     /// The index of the current part. The steps come first, then the puzzle, then the ending.
     pub at: usize,
     /// The index of the part that a link opened.
@@ -106,6 +109,7 @@ impl OpenLesson {
             text: scenario::as_json(text)?.into(),
             lesson,
             exercise: None,
+            task: None,
             at: 0,
             came_by_link: 0,
             begun: BTreeMap::new(),

@@ -34,7 +34,7 @@ pub(super) struct Exercise {
 
 impl Exercise {
     /// Returns the question and its lesson file.
-    fn generate(kind: PracticeKind, seed: u32) -> (Self, String) {
+    pub(super) fn generate(kind: PracticeKind, seed: u32) -> (Self, String) {
         let mut draw = Draw::new(seed);
         let draft = match kind {
             PracticeKind::Ring => ring::question(&mut draw),
@@ -102,7 +102,7 @@ impl Model {
 
     /// Returns true, and says so, if a practice question is open. An action could change or reveal its answer.
     pub(super) fn must_answer_first(&mut self) -> bool {
-        let is_open = self.withheld().is_some();
+        let is_open = self.withheld().is_some() || self.awaits_first_answer();
         if is_open {
             self.notices.show_about(Topic::AnswerFirst, Tone::Warning, words::ANSWER_FIRST.into());
         }

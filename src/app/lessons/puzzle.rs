@@ -51,6 +51,7 @@ impl Model {
     pub(in crate::app) fn may_undo(&self) -> bool {
         let open = self.lessons.open.as_ref().filter(|_| self.is_in_lesson());
         open.is_none_or(|open| open.board.is_none() && open.exercise.is_none())
+            && !self.awaits_first_answer()
             || self.moves_made() > 0
     }
 
@@ -90,6 +91,7 @@ impl Model {
             if let Some(open) = &mut self.lessons.open {
                 open.solution = Some(solution);
             }
+            self.keep_attempt();
         }
     }
 }

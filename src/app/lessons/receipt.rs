@@ -14,6 +14,9 @@ pub(in crate::app) struct Receipt {
     pub lesson: String,
     /// The edition of the lesson that the step numbers refer to.
     pub edition: usize,
+    /// The edition that the learner saw.
+    #[serde(skip)]
+    pub written_edition: usize,
     /// The source of a custom lesson.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub text: Option<String>,
@@ -36,7 +39,12 @@ pub(in crate::app) struct Receipt {
 impl Receipt {
     /// Decodes a receipt, ignoring unknown fields written by other versions.
     pub(super) fn read(code: &str) -> Option<Self> {
-        let written: Map<String, Value> = serde_json::from_str(&link::unpack(code).ok()?).ok()?;
+        Some(Self { code: Some(code.to_owned()), ..Self::parse(&link::unpack(code).ok()?)? })
+    }
+
+    /// Reads a receipt's JSON.
+    pub(super) fn parse(text: &str) -> Option<Self> {
+        let written: Map<String, Value> = serde_json::from_str(text).ok()?;
         let text: Option<String> = part(written.get("text"));
         let lesson = part(written.get("lesson"));
         let answers: BTreeMap<String, Value> = part(written.get("answers")).unwrap_or_default();
@@ -47,7 +55,6 @@ impl Receipt {
             text,
             answers: answers.iter().filter_map(answer).collect(),
             solution: part(written.get("solution")),
-            code: Some(code.to_owned()),
             ..Self::default()
         };
         // A lesson embedded in its receipt can't have changed.
@@ -59,6 +66,7 @@ impl Receipt {
 
     /// Maps answers to their current step numbers and retires those whose question was removed.
     pub(super) fn migrate(&mut self) {
+        self.written_edition = self.edition;
         for (step, answer) in std::mem::take(&mut self.answers) {
             if let Some(step) = revisions::current_step(&self.lesson, self.edition, step) {
                 self.answers.insert(step, answer);

@@ -1,14 +1,8 @@
 //! Builds a receipt's summary: each question with its answer, and the puzzle solution.
 
-use super::answer::AnswerDraft;
-use super::open::OpenLesson;
-use super::receipt::Receipt;
-use super::spoken::spoken;
+use super::answer_key::AnswerKey;
 use crate::app::Model;
 use crate::checked::narrow;
-use crate::lesson::{Act, Lesson, Question, Step};
-use crate::limits::LESSON_STEPS_MAX;
-use crate::scenario;
 use crate::scene::{LessonEnd, LessonReview, ReviewRow};
 use crate::text::page::lesson_list as words;
 use std::rc::Rc;
@@ -18,8 +12,8 @@ impl Model {
     pub(super) fn show_review(&mut self) {
         let Some(open) = &self.lessons.open else { return };
         let Some(receipt) = &open.receipt else { return };
-        let mut rows: Vec<ReviewRow> = rows(open, receipt);
-        let is_solved = is_solved(&open.lesson, receipt);
+        let key = AnswerKey::of(Rc::clone(&open.lesson));
+        let (mut rows, is_solved) = (key.rows(receipt), key.is_solved(receipt));
         let is_asked = |step: usize| rows.iter().any(|row| row.step as usize == step);
         let others = receipt.answers.iter().filter(|(step, _)| !is_asked(**step));
         let outdated = others.map(|(_, answer)| answer).chain(&receipt.retired).cloned().collect();
@@ -49,33 +43,6 @@ impl Model {
     }
 }
 
-/// Returns one row per question, with the receipt's answer.
-fn rows(open: &OpenLesson, receipt: &Receipt) -> Vec<ReviewRow> {
-    let steps = open.lesson.steps().iter().enumerate();
-    let row = |(at, step): (usize, &Step)| match &step.act {
-        Act::Ask(question) => Some(row(&open.lesson, receipt, at, question)),
-        Act::Tell | Act::Do(_) | Act::You(_) => None,
-    };
-    steps.filter_map(row).collect()
-}
-
-fn row(lesson: &Lesson, receipt: &Receipt, at: usize, question: &Question) -> ReviewRow {
-    let stand = lesson.begin(at);
-    let moment = stand.moment(lesson);
-    let prediction = lesson.predict(question, &moment);
-    let world = stand.history.world();
-    let said = receipt.answers.get(&(at + 1));
-    let fits = said.and_then(|said| AnswerDraft::of(said, &prediction, world));
-    let fits = fits.and_then(|draft| draft.answer(prediction.form, world));
-    ReviewRow {
-        step: narrow(at + 1),
-        asks: question.text.fill(&moment).into(),
-        said: said.map(|said| spoken(said, &prediction, world)),
-        was: spoken(prediction.right(), &prediction, world),
-        is_right: fits.map(|said| said == *prediction.right()),
-    }
-}
-
 /// Returns the row for a solution to an older version of the puzzle.
 fn retired_puzzle(at: usize) -> ReviewRow {
     ReviewRow {
@@ -85,20 +52,4 @@ fn retired_puzzle(at: usize) -> ReviewRow {
         was: Rc::default(),
         is_right: None,
     }
-}
-
-/// Checks whether the receipt's moves solve the puzzle. Returns `None` if there is no puzzle or it has
-/// changed.
-fn is_solved(lesson: &Lesson, receipt: &Receipt) -> Option<bool> {
-    let puzzle = lesson.puzzle().filter(|_| !receipt.has_retired_solution)?;
-    let Some(Ok(run)) = receipt.solution.as_deref().map(scenario::parse) else {
-        return Some(false);
-    };
-    let board = lesson.board(puzzle);
-    let played = scenario::play_at_most(&run, LESSON_STEPS_MAX);
-    let moves = played.history.done().get(board.history.done().len()..).unwrap_or_default();
-    let are_legal = (1..=usize::from(puzzle.moves)).contains(&moves.len())
-        && moves.iter().all(|logged| puzzle.allows(&logged.command));
-    let moment = lesson.moment(&played.history, played.ended_at, &board.operations);
-    Some(are_legal && puzzle.foresee(lesson, &moment).is_solved)
 }

@@ -51,6 +51,12 @@ pub(super) fn current_step(lesson: &str, from: usize, step: usize) -> Option<usi
     revisions(lesson).skip(from).try_fold(step, follow).filter(|_| from <= edition(lesson))
 }
 
+/// Returns true if edition `from` already had the question that is now at `step`.
+pub(super) fn had_question(lesson: &str, from: usize, step: usize) -> bool {
+    let Some(next) = revisions(lesson).nth(from) else { return from == edition(lesson) };
+    next.kept.iter().any(|(before, _)| current_step(lesson, from, *before) == Some(step))
+}
+
 /// Returns true if the puzzle hasn't changed since edition `from`.
 pub(super) fn keeps_puzzle(lesson: &str, from: usize) -> bool {
     from <= edition(lesson) && revisions(lesson).skip(from).all(|revision| revision.keeps_puzzle)

@@ -1,6 +1,7 @@
 //! The model's lesson state.
 
 use super::catalog::{Catalog, Progress};
+use super::homework::Homework;
 use super::open::OpenLesson;
 use super::practice::Sitting;
 use super::receipt::Receipt;
@@ -36,6 +37,7 @@ pub(in crate::app) struct Lessons {
     pub(super) path: LessonPath,
     pub(super) progress: Progress,
     pub(super) sitting: Sitting,
+    pub(super) homework: Homework,
     /// The lesson being fetched.
     pub(super) awaited: Option<Awaited>,
     pub(super) open: Option<Box<OpenLesson>>,

@@ -13,7 +13,7 @@ use std::rc::Rc;
 impl Model {
     /// Handles a message for the current step.
     pub(super) fn update_step(&mut self, msg: LessonMsg) {
-        if !self.is_in_lesson() || self.update_practice(&msg) {
+        if !self.is_in_lesson() || self.update_task(&msg) || self.update_practice(&msg) {
             return;
         }
         match msg {
@@ -43,6 +43,9 @@ impl Model {
     /// Returns the link to the current step.
     pub(in crate::app) fn lesson_link(&self) -> Option<String> {
         let open = self.lessons.open.as_ref().filter(|_| self.is_in_lesson())?;
+        if let Some(link) = self.task_link() {
+            return Some(link);
+        }
         if let Some(exercise) = open.exercise {
             return Some(exercise.link());
         }
@@ -146,7 +149,11 @@ impl Model {
         }
         let at = open.at;
         let (lesson, operations) = (Rc::clone(&open.lesson), open.operations.clone());
-        if let Some(setup) = lesson.steps().get(at + 1).and_then(|step| step.setup.as_ref()) {
+        let next = lesson.steps().get(at + 1);
+        if open.task.is_some() && next.is_some_and(|step| matches!(step.act, Act::Ask(_))) {
+            // Marking plays the lesson's own scripts, so the student's earlier moves mustn't change the answer.
+            self.load_run(lesson.begin(at + 1));
+        } else if let Some(setup) = next.and_then(|step| step.setup.as_ref()) {
             let mut run = LessonRun { history: self.history.aside(), at: self.time, operations };
             run.play(&lesson, setup);
             self.load_run(run);
@@ -295,10 +302,11 @@ impl Model {
     }
 
     /// Starts the part's script at the live edge.
-    fn perform(&mut self) {
+    pub(super) fn perform(&mut self) {
         self.pause();
         self.return_to_step_end();
         self.predict();
+        self.keep_attempt();
         let Some(open) = &mut self.lessons.open else { return };
         let Some(script) = open.script() else { return };
         let (history, operations) = (&mut self.history, &open.operations);

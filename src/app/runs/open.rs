@@ -34,6 +34,7 @@ pub(super) fn is_lesson(opens: &Opens) -> bool {
     match opens {
         Opens::Run(run) => lesson::is_meant(run),
         Opens::Lessons | Opens::Lesson { .. } | Opens::Practice { .. } | Opens::Receipt(_) => true,
+        Opens::Internal(_) => true,
         Opens::Example(_) | Opens::Clocks(_) | Opens::Nothing => false,
     }
 }
@@ -100,6 +101,7 @@ impl Model {
                 self.close_panels();
                 self.panel = Panel::OwnClocks;
             }
+            Opens::Internal(homework) => self.open_homework(homework),
             Opens::Nothing => {
                 self.leave_lesson();
                 self.show_view(link.view.unwrap_or(self.selection.view));

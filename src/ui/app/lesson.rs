@@ -17,7 +17,7 @@ impl App {
     pub(super) fn lesson_page(&self, lesson: &LessonScene) -> Html {
         let scene = &*self.model.scene();
         let is_question = matches!(lesson.card.part, LessonPart::Asks(_) | LessonPart::Reveals(_));
-        let offer = self.model.offer();
+        let (offer, task) = (self.model.offer(), self.model.task_status());
         let counts = words::counts(self.model.system().quorum, offer.counts);
         let may_heal = !is_question && offer.has(MoveWord::Heal);
         html! {
@@ -26,11 +26,11 @@ impl App {
                 data-practice={lesson.card.practice.map(|practice| practice.kind.name())}>
                 { self.top_bar() }
                 <div class="lesson-side">
-                    <LessonCard card={lesson.card.clone()} note={self.note_on_page(&lesson.card)}>{ for self.anti_entropy(scene, lesson) }</LessonCard>
+                    <LessonCard card={lesson.card.clone()} {task} note={self.note_on_page(&lesson.card)}>{ for self.anti_entropy(scene, lesson) }</LessonCard>
                     <div class="lesson-why-slot">{ for self.model.why().map(|panel| html! { <WhyCard {panel} /> }) }</div>
                     { self.side_panel(scene, lesson) }
                 </div>
-                <LessonNav card={lesson.card.clone()}>{ self.speaker_tool(&lesson.card) }</LessonNav>
+                <LessonNav card={lesson.card.clone()} {task}>{ self.speaker_tool(&lesson.card) }</LessonNav>
                 <main class="lesson-stage" aria-label={labels::STAGE}>
                     <div class="lesson-strip" hidden={self.model.lesson_table().is_some()}>
                         <p key="quorum" class="lesson-quorum" data-testid="lesson-quorum">{ with_mode(counts, self.model.lesson_mode()) }</p>

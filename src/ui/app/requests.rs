@@ -1,6 +1,7 @@
 //! Performs the model's browser requests and reports the results.
 
 use super::{App, PageMsg, RUN};
+use crate::app::homework::{HomeworkMsg, KeepHomework};
 use crate::app::{self, BrowserFailure, FileMsg, LessonFile, LessonMsg, Request, Snapshot, Tab};
 use crate::ui::components::Shared;
 use crate::ui::settings::Settings;
@@ -42,6 +43,9 @@ pub(super) fn remembered_run() -> Option<String> {
 
 /// The storage key for lesson progress.
 pub(super) const PROGRESS: &str = "quorumscope.lessons";
+
+/// The storage key for students' answers to assignments.
+const HOMEWORK: &str = "quorumscope.homework";
 
 /// Fetches a lesson file relative to the page.
 fn fetch(file: LessonFile, context: &Context<App>) {
@@ -90,6 +94,13 @@ impl App {
                 // Another tab or frame may have stored more since this one started.
                 let stored = browser::stored(PROGRESS).unwrap_or_default();
                 browser::store(PROGRESS, &app::merged_progress(&stored, &text));
+            }
+            Request::Internal(KeepHomework) => {
+                let stored = browser::stored(HOMEWORK).unwrap_or_default();
+                app::update(&mut self.model, HomeworkMsg::Recall(stored));
+                if !browser::store(HOMEWORK, &self.model.stored_homework()) {
+                    app::update(&mut self.model, HomeworkMsg::NotStored);
+                }
             }
         }
     }

@@ -2,8 +2,9 @@
 
 use super::App;
 use crate::app::{ClusterMsg, FileMsg, Tab, WatchedVisit};
-use crate::scene::{LessonList, LessonScene, Scene};
+use crate::scene::{LessonScene, Scene};
 use crate::text::page::{labels, link_code, notes};
+use crate::ui::components::homework::homework;
 use crate::ui::components::icons::{Icon, icon};
 use crate::ui::components::{
     Blank, BlankScreen, ComparisonView, FlightList, Help, Lessons, LinkCode, LiveRegion,
@@ -22,8 +23,10 @@ impl App {
             self.first_minute_page(scene)
         } else if let Some(full_page) = &self.figure {
             self.figure_page(full_page)
+        } else if let Some(view) = self.model.homework() {
+            self.list_page(homework(&view, &self.callbacks.link))
         } else if let Some(list) = self.model.lesson_list() {
-            self.lesson_list(list)
+            self.list_page(html! { <Lessons {list} /> })
         } else if self.model.shares_clock() {
             let (comparison, replay) = (self.model.comparison(), self.model.system_replay());
             html! { <ComparisonView key="comparison" {comparison} {replay} presents={self.presents} /> }
@@ -50,11 +53,11 @@ impl App {
         }
     }
 
-    fn lesson_list(&self, list: LessonList) -> Html {
+    fn list_page(&self, content: Html) -> Html {
         html! {
             <div key="list" class="page">
                 { self.top_bar() }
-                <Lessons {list} />
+                { content }
                 <Notices notices={self.model.notices().to_vec()} />
             </div>
         }

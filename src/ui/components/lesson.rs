@@ -10,10 +10,12 @@ mod reveal;
 mod review;
 
 use super::data::variant;
+use super::homework::task_bar;
 use super::icons::{Icon, icon};
 use crate::app::LessonMsg;
+use crate::app::homework::TaskStatus;
 use crate::scene::{LessonCard as Card, LessonPart, TaskCard};
-use crate::text::page::{lesson as words, practice as practice_words};
+use crate::text::page::{homework, lesson as words, practice as practice_words};
 use crate::ui::attributes::aria_bool;
 use crate::ui::link::{AppLink, use_link};
 use answer::AnswerFields;
@@ -32,6 +34,8 @@ pub(crate) const ONWARD: &str = "lesson-onward";
 #[derive(Properties, PartialEq)]
 pub(crate) struct LessonCardProps {
     pub card: Rc<Card>,
+    /// Set if the lesson is part of an assignment.
+    pub task: Option<TaskStatus>,
     /// Buttons for moves that the stage doesn't show.
     #[prop_or_default]
     pub children: Html,
@@ -57,13 +61,18 @@ pub(crate) fn LessonCard(props: &LessonCardProps) -> Html {
     html! {
         <section ref={element} class="lesson-card" tabindex="0" aria-label={words::CARD} data-testid="lesson"
             data-part={part_name(&card.part)} data-step={card.step.to_string()} data-steps={card.steps.to_string()}>
-            { card.practice.map_or_else(|| progress(card), |it| practice::head(it, &card.title, &link)) }
+            { props.task.map(|status| task_bar(status, &link)) }
+            { match (card.practice, props.task) {
+                (None, _) => progress(card),
+                (Some(it), None) => practice::head(it, &card.title, &link),
+                (Some(_), Some(_)) => html! { <h2 class="lesson-step">{ card.title.clone() }</h2> },
+            } }
             <p class={classes!("lesson-say", card.asks.is_none().then_some("is-alone"))} hidden={card.say.is_none()}
                 data-testid="lesson-say">{ card.say.as_deref().map(words::unbroken) }</p>
             <p class="lesson-asks" hidden={card.asks.is_none()} data-testid="lesson-asks">{ card.asks.as_deref().map(words::unbroken) }</p>
             <p class="lesson-outdated" hidden={card.outdated.is_none()} data-testid="lesson-outdated">{ card.outdated.clone() }</p>
             <div class="lesson-moves">{ props.children.clone() }</div>
-            <div class="lesson-part">{ part(card, &link) }</div>
+            <div class="lesson-part">{ part(card, props.task.is_some(), &link) }</div>
             { for props.note.clone() }
         </section>
     }
@@ -93,6 +102,7 @@ pub(crate) fn LessonTool(props: &LessonToolProps) -> Html {
 #[derive(Properties, PartialEq)]
 pub(crate) struct LessonNavProps {
     pub card: Rc<Card>,
+    pub task: Option<TaskStatus>,
     /// The speaker's tool.
     pub children: Html,
 }
@@ -116,6 +126,8 @@ pub(crate) fn LessonNav(props: &LessonNavProps) -> Html {
         ),
         None => (words::onward(card.onward), words::nudge(card.onward), words::BACK_TIP),
     };
+    let is_last = props.task.is_some_and(|task| task.is_last);
+    let onward = if is_last { homework::TO_CHECKLIST } else { onward };
     html! {
         <nav class="lesson-nav" aria-label={words::CARD}>
             <p class="lesson-nudge" hidden={!card.is_nudged} data-testid="lesson-nudge">{ nudge }</p>
@@ -163,7 +175,7 @@ fn progress(card: &Card) -> Html {
 }
 
 /// Renders the interactive part of a step.
-fn part(card: &Card, link: &AppLink) -> Html {
+fn part(card: &Card, is_homework: bool, link: &AppLink) -> Html {
     match &card.part {
         LessonPart::Tells { after, is_over } => html! {
             <p class={classes!("lesson-after", (!is_over).then_some("is-to-come"))} hidden={after.is_none()}
@@ -175,6 +187,8 @@ fn part(card: &Card, link: &AppLink) -> Html {
         LessonPart::Reveals(told) => reveal(told, card.practice.is_some(), link),
         LessonPart::Acts(card) => task(card, link),
         LessonPart::Puzzles(card) => puzzle(card, link),
+        // Its checklist takes the place of the next lesson and the receipt.
+        LessonPart::Ends(_) if is_homework => Html::default(),
         LessonPart::Ends(end) => ending(end, link),
         LessonPart::Reviews(told) => review(told),
     }

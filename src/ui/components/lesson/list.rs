@@ -9,6 +9,7 @@ use crate::text::page::lesson_list as list_words;
 use crate::text::page::recording as recording_words;
 use crate::ui::attributes::aria_bool;
 use crate::ui::browser::address_of;
+use crate::ui::components::homework;
 use crate::ui::components::icons::{Icon, icon};
 use crate::ui::link::{AppLink, use_link};
 use yew::prelude::*;
@@ -50,6 +51,7 @@ fn content(list: &LessonList, link: &AppLink) -> Html {
             <>
                 <div class="path-bar">{ progress(rows) }{ paths(*path, link) }</div>
                 { practice::entry() }
+                { homework::entry() }
                 { for rows.chunk_by(|_, next| next.chapter.is_none()).map(|it| chapter(it, &rows[0])) }
                 { own_lesson(link) }
             </>

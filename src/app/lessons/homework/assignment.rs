@@ -1,0 +1,166 @@
+//! What a teacher sets: a title, lessons, and a number of practice questions of each kind.
+
+use super::inbox;
+use crate::app::Listed;
+use crate::dynamo::hash::md5;
+use crate::lesson;
+use crate::limits::{ASSIGNED_LESSONS_MAX, PRACTICE_QUESTIONS_MAX};
+use crate::link::{self, HomeworkPage, Opens};
+use crate::scenario::{self, json};
+use crate::scene::PracticeKind;
+use crate::text::page::homework as words;
+use serde::{Deserialize, Serialize};
+use serde_json::Value;
+use std::collections::BTreeMap;
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+pub(crate) struct Assignment {
+    pub title: String,
+    pub lessons: Vec<SetLesson>,
+    /// The number of questions, by the name of their kind.
+    practice: BTreeMap<String, u8>,
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct SetLesson {
+    /// A built-in lesson's name, or the digest of a teacher's own lesson.
+    pub key: String,
+    /// The title of a teacher's own lesson.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub own: Option<String>,
+    /// Its file. A hand-in leaves this out, because only the teacher's copy counts.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) text: Option<String>,
+}
+
+impl Assignment {
+    /// Decodes a link's code.
+    pub(super) fn read(code: &str) -> Option<Self> {
+        Self::parse(&link::unpack(code).ok()?)
+    }
+
+    fn parse(text: &str) -> Option<Self> {
+        serde_json::from_str(text).ok().filter(Self::is_valid)
+    }
+
+    /// Reads what a teacher gives as the assignment: text that contains its link, or one lesson's link or file.
+    pub(crate) fn meant(text: &str) -> Option<Self> {
+        use HomeworkPage::{Assignment, Homework, Marks, Print};
+        let pages = [Assignment, Homework, Marks, Print].into_iter();
+        let mut found = pages.flat_map(|page| inbox::unpacked(text, page.name()));
+        if let Some(assignment) = found.find_map(|text| Self::parse(&text?)) {
+            return Some(assignment);
+        }
+        let lesson = match link::read(text).map(|link| link.opens) {
+            Ok(Opens::Lesson { name, .. }) => SetLesson::built_in(&name.to_ascii_lowercase()),
+            Ok(Opens::Run(run)) => SetLesson::of_own(&run).ok()?,
+            _ => SetLesson::of_own(text).ok()?,
+        };
+        Some(Self::of_lessons(vec![lesson]))
+    }
+
+    pub(super) fn of_lessons(lessons: Vec<SetLesson>) -> Self {
+        Self { lessons, ..Self::default() }
+    }
+
+    /// Returns false if it exceeds a limit, names a path, or has a kind of question that this version lacks.
+    pub(super) fn is_valid(&self) -> bool {
+        let is_plain = |byte: u8| byte.is_ascii_alphanumeric() || byte == b'-';
+        self.lessons.len() <= ASSIGNED_LESSONS_MAX
+            && self.lessons.iter().all(|lesson| lesson.key.bytes().all(is_plain))
+            && self.practice().count() == self.practice.len()
+            && self.practice.values().all(|count| *count <= PRACTICE_QUESTIONS_MAX)
+    }
+
+    /// Returns the code for a link, which is empty until something is set.
+    pub(crate) fn code(&self) -> String {
+        match *self == Self::default() {
+            true => String::new(),
+            false => link::pack(&json::or_panic(json::compact(self))),
+        }
+    }
+
+    pub(crate) fn is_empty(&self) -> bool {
+        self.lessons.is_empty() && self.practice.is_empty()
+    }
+
+    /// Counts the lessons and questions, in words.
+    pub(crate) fn contents(&self) -> String {
+        words::contents(self.lessons.len(), self.practice().map(|(_, it)| usize::from(it)).sum())
+    }
+
+    /// Returns a copy without the files of the teacher's own lessons.
+    pub(super) fn outline(&self) -> Self {
+        let bare =
+            |it: &SetLesson| SetLesson { key: it.key.clone(), own: it.own.clone(), text: None };
+        let lessons = self.lessons.iter().map(bare).collect();
+        Self { title: self.title.clone(), lessons, practice: self.practice.clone() }
+    }
+
+    /// Returns a short text that tells assignments apart.
+    pub(super) fn id(&self) -> String {
+        digest(&json::or_panic(json::compact(&self.outline())))
+    }
+
+    pub(crate) fn built_in(&self) -> impl Iterator<Item = &str> {
+        self.lessons.iter().filter(|lesson| lesson.own.is_none()).map(|lesson| &*lesson.key)
+    }
+
+    /// Returns each kind that has questions, with their number.
+    pub(crate) fn practice(&self) -> impl Iterator<Item = (PracticeKind, u8)> {
+        let counted = PracticeKind::ALL.into_iter().map(|kind| (kind, self.count(kind)));
+        counted.filter(|(_, count)| *count > 0)
+    }
+
+    pub(crate) fn count(&self, kind: PracticeKind) -> u8 {
+        self.practice.get(kind.name()).copied().unwrap_or_default()
+    }
+
+    pub(super) fn set_practice(&mut self, kind: PracticeKind, count: u8) {
+        self.practice.insert(kind.name().to_owned(), count.min(PRACTICE_QUESTIONS_MAX));
+        self.practice.retain(|_, count| *count > 0);
+    }
+
+    /// Removes a lesson, or adds a built-in one. Lessons stay in teaching order, with the teacher's own last.
+    pub(super) fn toggle(&mut self, key: &str, listed: &[Listed]) {
+        match self.lessons.iter().position(|lesson| lesson.key == key) {
+            Some(at) => drop(self.lessons.remove(at)),
+            None => self.lessons.push(SetLesson::built_in(key)),
+        }
+        let place = |it: &SetLesson| listed.iter().take_while(|one| *one.name != it.key).count();
+        self.lessons.sort_by_key(place);
+    }
+
+    /// Adds a lesson from a file, or says what's wrong with it.
+    pub(super) fn add_own(&mut self, bytes: &[u8]) -> Result<(), String> {
+        let text = scenario::text_of(bytes).map_err(|problem| problem.to_string())?;
+        let lesson = SetLesson::of_own(&text).map_err(|problem| problem.to_string())?;
+        let mut longer = self.clone();
+        longer.lessons.retain(|other| other.key != lesson.key);
+        longer.lessons.push(lesson);
+        *self = Self::read(&longer.code()).ok_or(words::TOO_LONG_FOR_A_LINK)?;
+        Ok(())
+    }
+}
+
+impl SetLesson {
+    pub(super) fn built_in(name: &str) -> Self {
+        Self { key: name.to_owned(), ..Self::default() }
+    }
+
+    fn of_own(text: &str) -> Result<Self, scenario::Problem> {
+        let own = Some(lesson::parse(text)?.title().to_owned());
+        let text = scenario::as_json(text)?.into_owned();
+        Ok(Self { key: own_key(&text), own, text: Some(text) })
+    }
+}
+
+/// Returns the key of a teacher's own lesson. It doesn't depend on spaces or on the order of fields.
+pub(super) fn own_key(json: &str) -> String {
+    digest(&serde_json::from_str::<Value>(json).unwrap_or_default().to_string())
+}
+
+pub(super) fn digest(text: &str) -> String {
+    format!("{:032x}", u128::from_be_bytes(md5(text.as_bytes())))
+}

@@ -1,0 +1,83 @@
+//! The teacher's copies of the lessons.
+
+use super::Assignment;
+use crate::lesson::{self, Lesson};
+use serde_json::Value;
+use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
+
+#[derive(Debug, Default)]
+pub(crate) struct Library {
+    /// By key. `None` if the lesson failed to load.
+    lessons: BTreeMap<String, Option<LessonCopy>>,
+    /// The lessons being fetched.
+    awaited: BTreeSet<String>,
+}
+
+#[derive(Debug)]
+pub(super) struct LessonCopy {
+    pub text: String,
+    pub lesson: Rc<Lesson>,
+    /// What to remember. Empty if the lesson doesn't say, or says it with facts of its run.
+    pub point: String,
+}
+
+impl LessonCopy {
+    pub fn read(text: &str) -> Option<Self> {
+        let lesson = Rc::new(lesson::parse(text).ok()?);
+        let file: Value = serde_json::from_str(text).unwrap_or_default();
+        let point = file["lesson"]["point"].as_str().filter(|point| !point.contains('{'));
+        Some(Self { text: text.to_owned(), lesson, point: point.unwrap_or_default().to_owned() })
+    }
+}
+
+impl Library {
+    pub(super) fn get(&self, key: &str) -> Option<&LessonCopy> {
+        self.lessons.get(key)?.as_ref()
+    }
+
+    pub(super) fn has_failed(&self, key: &str) -> bool {
+        matches!(self.lessons.get(key), Some(None))
+    }
+
+    pub(crate) fn add(&mut self, key: &str, text: Option<&str>) {
+        self.lessons.insert(key.to_owned(), text.and_then(LessonCopy::read));
+    }
+
+    /// Adds the lessons that an assignment carries.
+    pub(super) fn add_own(&mut self, assignment: &Assignment) {
+        for lesson in assignment.lessons.iter().filter(|lesson| lesson.own.is_some()) {
+            let key = format!("{OWN}{}", lesson.key);
+            if self.get(&key).map(|copy| &copy.text) != lesson.text.as_ref() {
+                self.add(&key, lesson.text.as_deref());
+            }
+        }
+    }
+
+    /// Returns the copy of an assignment's lesson, after [`Self::add_own`].
+    pub(super) fn copy(&self, lesson: &super::assignment::SetLesson) -> Option<&LessonCopy> {
+        match lesson.own {
+            Some(_) => self.get(&format!("{OWN}{}", lesson.key)),
+            None => self.get(&lesson.key),
+        }
+    }
+
+    /// Returns true if the caller should fetch the lesson.
+    pub(super) fn ask_for(&mut self, name: &str) -> bool {
+        !self.lessons.contains_key(name) && self.awaited.insert(name.to_owned())
+    }
+
+    /// Takes the result of a fetch, if homework asked for it.
+    pub(in crate::app::lessons) fn fetched(&mut self, name: &str, text: Option<&str>) {
+        if self.awaited.remove(name) {
+            self.add(name, text);
+        }
+    }
+
+    pub(super) fn forget_failures(&mut self) {
+        self.lessons.retain(|_, copy| copy.is_some());
+    }
+}
+
+/// Keeps a link's own lesson from taking the place of a built-in one.
+const OWN: &str = "own/";

@@ -1,0 +1,257 @@
+//! Marks a pile of files, one at a time. The page and the program share it, so they write the same table.
+
+mod part;
+mod table;
+
+pub(crate) use part::MarkedPart;
+
+use super::assignment::{SetLesson, digest, own_key};
+use super::inbox::{Content, Submission};
+use super::work::{HandIn, same_name};
+use super::{Assignment, Library};
+use crate::app::lessons::answer_key::AnswerKey;
+use crate::app::lessons::receipt::Receipt;
+use crate::app::lessons::revisions;
+use crate::limits::ASSIGNED_LESSONS_MAX;
+use crate::text::page::marks::{self as words, notes};
+use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
+
+/// Moodle gives this name to the text of every student, each in a folder of their own.
+const MOODLE_TEXT: &str = "onlinetext";
+
+/// How the marking knows what was set.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) enum Origin {
+    /// The teacher said.
+    Given,
+    /// It's what most hand-ins name.
+    HandIns,
+    /// There are only receipts, and each counts for its own lesson.
+    #[default]
+    Receipts,
+}
+
+#[derive(Debug, Default)]
+pub(crate) struct Marking {
+    pub assignment: Assignment,
+    pub origin: Origin,
+    /// Sorted by path, so that the order of dropping doesn't matter.
+    files: Vec<Submission>,
+    /// One for each lesson so far, with its title. `None` if the teacher's copy is missing.
+    keys: Vec<Option<(String, AnswerKey)>>,
+    /// One for each file so far.
+    pub rows: Vec<MarkedRow>,
+    /// The first file of each student, and of each receipt.
+    seen: BTreeMap<String, String>,
+    /// The row whose work the page shows.
+    pub opened: Option<usize>,
+}
+
+#[derive(Debug, Default)]
+pub(crate) struct MarkedRow {
+    pub student: String,
+    pub file: String,
+    /// Lessons first, then practice. `None` for a part that isn't marked, and empty if none is.
+    pub parts: Vec<Option<MarkedPart>>,
+    pub notes: Vec<String>,
+}
+
+impl Marking {
+    pub(crate) fn new(mut files: Vec<Submission>, given: Option<Assignment>) -> Self {
+        files.sort_by_cached_key(|it| (it.content == Content::SystemFile, it.file.clone()));
+        let (assignment, origin) = given.map_or_else(|| guess(&files), |it| (it, Origin::Given));
+        Self { assignment, origin, files, ..Self::default() }
+    }
+
+    pub(crate) fn given(&self) -> Option<&Assignment> {
+        Some(&self.assignment).filter(|_| self.origin == Origin::Given)
+    }
+
+    pub(super) fn set(&mut self, given: Option<Assignment>) {
+        if self.given() != given.as_ref() {
+            *self = Self::new(std::mem::take(&mut self.files), given);
+        }
+    }
+
+    /// Adds the files that weren't dropped before, and starts again.
+    pub(super) fn add_new(&mut self, mut files: Vec<Submission>) {
+        files.retain(|file| !self.files.contains(file));
+        files.append(&mut self.files);
+        *self = Self::new(files, self.given().cloned());
+    }
+
+    /// Adds a hand-in that was opened as a link.
+    pub(super) fn add_link(&mut self, link: &str) {
+        self.add_new(Submission::read(words::LINK, link.as_bytes()));
+    }
+
+    pub(super) fn clear(&mut self) {
+        *self = Self::new(Vec::new(), self.given().cloned());
+    }
+
+    pub(crate) fn files(&self) -> usize {
+        self.files.len()
+    }
+
+    pub(crate) fn is_done(&self) -> bool {
+        self.rows.len() == self.files.len()
+    }
+
+    /// Solves one lesson, or marks one file once all are solved.
+    pub(crate) fn work(&mut self, library: &mut Library) {
+        let Some(submission) = self.files.get(self.rows.len()) else { return };
+        if let Some(lesson) = self.assignment.lessons.get(self.keys.len()) {
+            library.add_own(&self.assignment);
+            let key = library.copy(lesson).map(|copy| {
+                (copy.lesson.title().to_owned(), AnswerKey::of(Rc::clone(&copy.lesson)))
+            });
+            return self.keys.push(key);
+        }
+        let mut row = MarkedRow { file: submission.file.clone(), ..MarkedRow::default() };
+        let identity = match &submission.content {
+            Content::HandIns(hand_ins) => self.mark_hand_in(hand_ins, &mut row),
+            Content::Receipts(receipts) => {
+                row.student = self.student(submission);
+                self.mark_receipts(receipts, &mut row);
+                let work: Vec<String> = receipts.iter().filter_map(Receipt::link).collect();
+                Some((digest(&work.concat()), notes::same_work as fn(&str) -> String))
+            }
+            Content::Unread(note) => {
+                row.student = self.student(submission);
+                row.notes.push(note.clone());
+                None
+            }
+            Content::SystemFile => {
+                row.notes.push(notes::SYSTEM_FILE.to_owned());
+                None
+            }
+        };
+        if let Some((identity, note)) = identity {
+            match self.seen.get(&identity) {
+                Some(first) => row.notes.insert(0, note(first)),
+                None => drop(self.seen.insert(identity, row.file.clone())),
+            }
+        }
+        self.rows.push(row);
+    }
+
+    /// Names a student after the file. Where every folder has a file of that name, the folder tells them apart.
+    fn student(&self, submission: &Submission) -> String {
+        let stem = submission.stem();
+        let folder = |it: &Submission| it.file.rsplit('/').nth(1).map(str::to_owned);
+        let is_namesake = |other: &Submission| {
+            other.stem() == stem
+                && folder(other) != folder(submission)
+                && other.content != submission.content
+        };
+        match folder(submission) {
+            Some(folder) if stem == MOODLE_TEXT || self.files.iter().any(is_namesake) => {
+                format!("{folder}/{stem}")
+            }
+            _ => stem.to_owned(),
+        }
+    }
+
+    /// Marks a file's first hand-in. Returns what a duplicate would share with it, and the note for that.
+    fn mark_hand_in(&self, hand_ins: &[HandIn], row: &mut MarkedRow) -> Option<Duplicate> {
+        let outline = self.assignment.outline();
+        let ours = hand_ins.iter().find(|it| it.assignment == outline);
+        let HandIn { assignment, work } = ours.or(hand_ins.first())?;
+        row.student.clone_from(&work.student);
+        if ours.is_none() {
+            row.notes.push(notes::other_assignment(&assignment.title));
+            return None;
+        }
+        if hand_ins.len() > 1 {
+            row.notes.push(notes::SEVERAL.to_owned());
+        }
+        for (at, lesson) in self.assignment.lessons.iter().enumerate() {
+            let receipt = work.lessons.get(&lesson.key).map(|it| it.receipt(&lesson.key));
+            self.mark_lesson(at, receipt.as_ref(), row);
+        }
+        for (kind, count) in self.assignment.practice() {
+            let answers = work.practice.get(kind.name());
+            row.parts.push(Some(MarkedPart::of_practice(kind, count, &work.student, answers)));
+        }
+        Some((format!("student {}", same_name(&work.student)), notes::same_student))
+    }
+
+    fn mark_receipts(&self, receipts: &[Receipt], row: &mut MarkedRow) {
+        let keys: Vec<String> = receipts.iter().map(lesson_key).collect();
+        let is_set = |key: &String| self.assignment.lessons.iter().any(|it| it.key == *key);
+        for (at, (key, receipt)) in keys.iter().zip(receipts).enumerate() {
+            if keys[..at].contains(key) {
+                row.notes.push(notes::SEVERAL.to_owned());
+            } else if !is_set(key) {
+                row.notes.push(match (&receipt.text, self.origin) {
+                    (Some(_), Origin::Given) => notes::OTHER_COPY.to_owned(),
+                    (Some(_), _) => notes::NEEDS_COPY.to_owned(),
+                    (None, _) => notes::other_lesson(key),
+                });
+            }
+        }
+        if !keys.iter().any(is_set) {
+            return;
+        }
+        for (at, lesson) in self.assignment.lessons.iter().enumerate() {
+            match keys.iter().position(|key| *key == lesson.key) {
+                None if self.origin == Origin::Receipts => row.parts.push(None),
+                found => self.mark_lesson(at, found.map(|found| &receipts[found]), row),
+            }
+        }
+        let unanswered = |(kind, count)| Some(MarkedPart::of_practice(kind, count, "", None));
+        row.parts.extend(self.assignment.practice().map(unanswered));
+        if self.origin != Origin::Receipts && row.parts.len() > keys.len() {
+            row.notes.push(notes::ONLY_RECEIPTS.to_owned());
+        }
+    }
+
+    /// Adds a lesson's part to the row. Without a receipt, the student hasn't started it.
+    fn mark_lesson(&self, at: usize, receipt: Option<&Receipt>, row: &mut MarkedRow) {
+        let lesson = &self.assignment.lessons[at];
+        let Some((title, key)) = &self.keys[at] else {
+            row.notes.push(match lesson.own {
+                Some(_) => notes::NEEDS_COPY.to_owned(),
+                None => notes::unknown_lesson(&lesson.key),
+            });
+            return row.parts.push(None);
+        };
+        let edition = revisions::edition(&lesson.key);
+        let blank = Receipt { edition, written_edition: edition, ..Receipt::default() };
+        let receipt = receipt.unwrap_or(&blank);
+        row.parts.push(Some(MarkedPart::of_lesson(lesson, title, key, receipt, &mut row.notes)));
+    }
+}
+
+/// What two files share if one is a duplicate, and the note that names the first.
+type Duplicate = (String, fn(&str) -> String);
+
+/// A receipt that carries a lesson is for that lesson, whichever name it gives.
+fn lesson_key(receipt: &Receipt) -> String {
+    receipt.text.as_deref().map_or_else(|| receipt.lesson.clone(), own_key)
+}
+
+/// Returns the assignment that most hand-ins name, or else the built-in lessons of the receipts.
+fn guess(files: &[Submission]) -> (Assignment, Origin) {
+    let (mut votes, mut lessons) = (BTreeMap::new(), BTreeSet::new());
+    for file in files {
+        match &file.content {
+            Content::HandIns(hand_ins) => {
+                for HandIn { assignment, .. } in hand_ins.iter().take(1) {
+                    votes.entry(assignment.id()).or_insert((0_usize, assignment)).0 += 1;
+                }
+            }
+            Content::Receipts(receipts) => {
+                lessons
+                    .extend(receipts.iter().filter(|it| it.text.is_none()).map(|it| &*it.lesson));
+            }
+            Content::Unread(_) | Content::SystemFile => {}
+        }
+    }
+    if let Some((_, assignment)) = votes.into_values().max_by_key(|(count, _)| *count) {
+        return (assignment.clone(), Origin::HandIns);
+    }
+    let lessons = lessons.into_iter().take(ASSIGNED_LESSONS_MAX).map(SetLesson::built_in);
+    (Assignment::of_lessons(lessons.collect()), Origin::Receipts)
+}

@@ -1,0 +1,105 @@
+//! Marks one lesson, or the practice questions of one kind. Each question and each puzzle is worth one mark.
+
+use crate::app::lessons::answer_key::AnswerKey;
+use crate::app::lessons::homework::assignment::SetLesson;
+use crate::app::lessons::homework::exercise;
+use crate::app::lessons::homework::work::Answers;
+use crate::app::lessons::receipt::Receipt;
+use crate::app::lessons::revisions;
+use crate::lesson::{self, Answer};
+use crate::scene::{PracticeKind, ReviewRow};
+use crate::text::page::homework as words;
+use crate::text::page::marks::notes;
+use std::rc::Rc;
+
+#[derive(Debug)]
+pub(crate) struct MarkedPart {
+    pub title: String,
+    /// The questions that count.
+    pub questions: Vec<ReviewRow>,
+    /// `None` if no puzzle counts.
+    pub is_solved: Option<bool>,
+    /// `None` for practice.
+    receipt: Option<Receipt>,
+}
+
+impl MarkedPart {
+    pub(super) fn of_lesson(
+        lesson: &SetLesson,
+        title: &str,
+        key: &AnswerKey,
+        receipt: &Receipt,
+        notes: &mut Vec<String>,
+    ) -> Self {
+        let (name, edition) = (&*lesson.key, receipt.written_edition);
+        let mut questions = key.rows(receipt);
+        // The student never saw a question that was added or changed later.
+        questions.retain(|row| revisions::had_question(name, edition, row.step as usize));
+        let has_puzzle = key.has_puzzle();
+        let keeps_puzzle = revisions::keeps_puzzle(name, edition);
+        let is_puzzle_retired = receipt.has_retired_solution || has_puzzle && !keeps_puzzle;
+        if !receipt.retired.is_empty() || is_puzzle_retired {
+            notes.push(notes::retired(title, receipt.retired.len(), is_puzzle_retired));
+        }
+        for row in questions.iter_mut().filter(|row| row.said.is_some() && row.is_right.is_none()) {
+            row.is_right = Some(false);
+            notes.push(notes::misfit(title, row.step));
+        }
+        let is_solved = key.is_solved(receipt).filter(|_| keeps_puzzle);
+        let has_work = !receipt.answers.is_empty() || receipt.solution.is_some();
+        // The replay uses the teacher's copy too.
+        let lesson_name = if lesson.own.is_some() { String::new() } else { name.to_owned() };
+        let receipt = has_work.then(|| Receipt {
+            lesson: lesson_name,
+            text: lesson.text.clone(),
+            ..receipt.clone()
+        });
+        Self { title: title.to_owned(), questions, is_solved, receipt }
+    }
+
+    pub(super) fn of_practice(
+        kind: PracticeKind,
+        count: u8,
+        student: &str,
+        answers: Option<&Answers>,
+    ) -> Self {
+        let row = |number: u8| {
+            let said = answers.and_then(|answers| answers.get(&number.into())?.as_ref());
+            let row = said.and_then(|said| practice_row(kind, student, number, said));
+            ReviewRow {
+                step: number.into(),
+                ..row.unwrap_or_else(|| ReviewRow {
+                    step: 0,
+                    asks: words::question_title(kind, number).into(),
+                    said: None,
+                    was: Rc::default(),
+                    is_right: None,
+                })
+            }
+        };
+        let questions = (1..=count).map(row).collect();
+        Self { title: words::practice_title(kind), questions, is_solved: None, receipt: None }
+    }
+
+    pub(crate) fn marks(&self) -> usize {
+        let right = self.questions.iter().filter(|row| row.is_right == Some(true));
+        right.count() + usize::from(self.is_solved == Some(true))
+    }
+
+    pub(crate) fn out_of(&self) -> usize {
+        self.questions.len() + usize::from(self.is_solved.is_some())
+    }
+
+    /// Returns the link that replays the student's lesson.
+    pub(crate) fn link(&self) -> Option<String> {
+        self.receipt.as_ref()?.link()
+    }
+}
+
+fn practice_row(kind: PracticeKind, student: &str, number: u8, said: &Answer) -> Option<ReviewRow> {
+    let lesson = lesson::parse(&exercise(kind, student, number).1).ok()?;
+    let asked = AnswerKey::of(Rc::new(lesson)).questions.pop()?;
+    let row = asked.row(Some(said));
+    let is_right = row.is_right.or(Some(false));
+    Some(ReviewRow { asks: format!("{} {}", asked.says, row.asks).into(), is_right, ..row })
+}

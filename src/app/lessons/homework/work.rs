@@ -1,0 +1,190 @@
+//! A student's first answers and puzzle moves, as the browser stores them and as they're handed in. They never
+//! include a score.
+
+use super::Assignment;
+use crate::app::lessons::receipt::Receipt;
+use crate::app::lessons::revisions;
+use crate::dynamo::hash::md5;
+use crate::lesson::Answer;
+use crate::limits::STUDENT_LETTERS_MAX;
+use crate::link::{self, HomeworkPage};
+use crate::scenario::json;
+use crate::scene::PracticeKind;
+use serde::de::DeserializeOwned;
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
+
+/// First answers, by step or question number. `None` means that the student looked the answer up.
+pub(super) type Answers = BTreeMap<usize, Option<Answer>>;
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+pub(super) struct Work {
+    pub student: String,
+    /// By the lesson's key.
+    pub lessons: BTreeMap<String, LessonWork>,
+    /// By the name of the kind.
+    pub practice: BTreeMap<String, Answers>,
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+pub(super) struct LessonWork {
+    /// The edition of the lesson that the step numbers refer to.
+    pub edition: usize,
+    pub answers: Answers,
+    pub puzzle: Option<Attempt>,
+}
+
+/// How a student's first attempt at a puzzle ended.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub(super) enum Attempt {
+    /// The saved run.
+    Moves(String),
+    /// The student asked for the solution.
+    Shown,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct HandIn {
+    pub assignment: Assignment,
+    pub work: Work,
+}
+
+/// All work on this computer, which several students may share.
+#[derive(Debug, Default, Serialize, Deserialize)]
+#[serde(default)]
+pub(super) struct Binder {
+    /// Who is working on each assignment, by its id.
+    students: BTreeMap<String, String>,
+    /// By the assignment's id and the student.
+    works: BTreeMap<String, Work>,
+}
+
+/// Returns the form in which names are compared, without differences in letter case and spacing.
+pub(super) fn same_name(student: &str) -> String {
+    tidy(student).to_lowercase()
+}
+
+fn tidy(student: &str) -> String {
+    student.split_whitespace().collect::<Vec<_>>().join(" ")
+}
+
+/// Returns a practice question's seed. Hand-ins are marked with it, so it must never change.
+pub(super) fn seed(student: &str, kind: PracticeKind, number: u8) -> u32 {
+    let [a, b, c, d, ..] =
+        md5(format!("{}\n{}\n{number}", same_name(student), kind.name()).as_bytes());
+    u32::from_be_bytes([a, b, c, d])
+}
+
+/// Reads JSON by way of a `Value`, like a receipt's answers.
+fn parse<T: DeserializeOwned>(text: &str) -> Option<T> {
+    serde_json::from_value(serde_json::from_str(text).ok()?).ok()
+}
+
+impl LessonWork {
+    /// Returns the work as a receipt for the lesson's current edition.
+    pub fn receipt(&self, key: &str) -> Receipt {
+        let given = self.answers.iter().filter_map(|(step, said)| Some((*step, said.clone()?)));
+        let mut receipt = Receipt {
+            lesson: key.to_owned(),
+            edition: self.edition,
+            answers: given.collect(),
+            solution: match &self.puzzle {
+                Some(Attempt::Moves(run)) => Some(run.clone()),
+                Some(Attempt::Shown) | None => None,
+            },
+            ..Receipt::default()
+        };
+        receipt.migrate();
+        receipt
+    }
+
+    /// Follows the lesson's changes since the work was stored. The student can redo what has changed.
+    fn migrate(&mut self, key: &str) {
+        let moved = |(step, said)| Some((revisions::current_step(key, self.edition, step)?, said));
+        self.answers = std::mem::take(&mut self.answers).into_iter().filter_map(moved).collect();
+        self.puzzle.take_if(|_| !revisions::keeps_puzzle(key, self.edition));
+        self.edition = revisions::edition(key);
+    }
+}
+
+impl Work {
+    pub fn lesson(&mut self, key: &str) -> &mut LessonWork {
+        let new = || LessonWork { edition: revisions::edition(key), ..LessonWork::default() };
+        self.lessons.entry(key.to_owned()).or_insert_with(new)
+    }
+
+    /// Adds stored work. Its answers came first, so they win.
+    fn merge(&mut self, stored: Self) {
+        for (key, mut stored) in stored.lessons {
+            stored.migrate(&key);
+            let lesson = self.lesson(&key);
+            lesson.answers.extend(stored.answers);
+            lesson.puzzle = stored.puzzle.or(lesson.puzzle.take());
+        }
+        for (kind, answers) in stored.practice {
+            self.practice.entry(kind).or_default().extend(answers);
+        }
+        if self.student.is_empty() {
+            self.student = stored.student;
+        }
+    }
+}
+
+impl HandIn {
+    pub fn parse(text: &str) -> Option<Self> {
+        let hand_in = parse::<Self>(text).filter(|it| it.assignment.is_valid())?;
+        Some(Self { assignment: hand_in.assignment.outline(), ..hand_in })
+    }
+
+    pub fn link(&self) -> String {
+        HomeworkPage::HandIn.link(&link::pack(&json::or_panic(json::compact(self))))
+    }
+}
+
+impl Binder {
+    pub fn write(&self) -> String {
+        json::or_panic(json::compact(self))
+    }
+
+    pub fn merge(&mut self, stored: &str) {
+        let stored: Self = parse(stored).unwrap_or_default();
+        for (assignment, student) in stored.students {
+            self.students.entry(assignment).or_insert(student);
+        }
+        for (key, work) in stored.works {
+            self.works.entry(key).or_default().merge(work);
+        }
+    }
+
+    pub fn set_student(&mut self, assignment: &Assignment, name: &str) {
+        let name: String = tidy(name).chars().take(STUDENT_LETTERS_MAX).collect();
+        self.students.insert(assignment.id(), same_name(&name));
+        if let Some(key) = self.key(assignment) {
+            let work = self.works.entry(key).or_default();
+            work.student = name;
+            // An untouched lesson needs its edition too, to be marked out of the same total later.
+            for lesson in &assignment.lessons {
+                work.lesson(&lesson.key);
+            }
+        }
+    }
+
+    fn key(&self, assignment: &Assignment) -> Option<String> {
+        let id = assignment.id();
+        let student = self.students.get(&id).filter(|student| !student.is_empty())?;
+        Some(format!("{id} {student}"))
+    }
+
+    /// Returns the current student's work, or `None` until a name is typed.
+    pub fn work(&self, assignment: &Assignment) -> Option<&Work> {
+        self.works.get(&self.key(assignment)?)
+    }
+
+    pub fn work_mut(&mut self, assignment: &Assignment) -> Option<&mut Work> {
+        let key = self.key(assignment)?;
+        self.works.get_mut(&key)
+    }
+}

@@ -1,0 +1,146 @@
+//! The words of marking, on the page and in `quorumscope marks`.
+
+use super::homework::counted;
+
+pub(crate) const MARK: &str = "Mark hand-ins";
+pub(crate) const ABOUT: &str =
+    "Marks are recomputed from each student's answers and moves. Nothing leaves your browser.";
+pub(crate) const DROP: &str = "Drop files, a folder or a zip here";
+pub(crate) const CHOOSE_FILES: &str = "Choose files";
+pub(crate) const CHOOSE_FOLDER: &str = "Choose a folder";
+pub(crate) const CLEAR: &str = "Remove all";
+pub(crate) const ASSIGNMENT: &str = "The assignment's link";
+pub(crate) const ASSIGNMENT_HINT: &str = "Optional, unless you set your own lessons";
+pub(crate) const READING: &str = "Reading the files…";
+pub(crate) const SAVE: &str = "Save as CSV";
+pub(crate) const TABLE: &str = "Marks";
+pub(crate) const STUDENT: &str = "Student";
+pub(crate) const TOTAL: &str = "Total";
+pub(crate) const NOTE: &str = "Note";
+pub(crate) const MOST_MISSED: &str = "Most missed";
+pub(crate) const ALL_QUESTIONS: &str = "All questions of this kind";
+pub(crate) const PUZZLE: &str = "The puzzle";
+pub(crate) const TO_TABLE: &str = "Back to the marks";
+pub(crate) const REPLAY: &str = "Replay in a new tab";
+pub(crate) const ONLY_RECEIPTS: &str = "Each receipt is marked for its own lesson.";
+/// Stands for the file of a hand-in that was opened as a link.
+pub(crate) const LINK: &str = "link";
+pub(crate) const FILE_NAME: &str = "marks";
+
+pub(crate) fn assignment(title: &str, contents: &str, is_given: bool) -> String {
+    let source = if is_given { "" } else { " That's what most hand-ins name." };
+    format!("Marking \"{title}\": {contents}.{source}")
+}
+
+pub(crate) fn progress(done: usize, of: usize) -> String {
+    format!("Marked {done} of {}…", counted(of, "file"))
+}
+
+pub(crate) fn summary(files: usize, noted: usize) -> String {
+    match noted {
+        0 => counted(files, "file"),
+        _ => format!("{}, {noted} with a note", counted(files, "file")),
+    }
+}
+
+pub(crate) fn score(marks: usize, out_of: usize) -> String {
+    format!("{marks} of {out_of}")
+}
+
+pub(crate) fn missed(missed: usize, of: usize) -> String {
+    format!("{missed} of {of} missed")
+}
+
+pub(crate) const fn puzzle(is_solved: bool) -> &'static str {
+    if is_solved { "Solved." } else { "Not solved." }
+}
+
+/// The last column. Notes are ASCII, so that only names can make the CSV need a byte order mark.
+pub(crate) mod notes {
+    use super::counted;
+    use crate::limits::{ARCHIVE_BYTES_MAX, ARCHIVE_FILES_MAX, HAND_IN_BYTES_MAX};
+
+    pub(crate) const NO_LINK: &str = "Unreadable: no hand-in or receipt link in this file.";
+    pub(crate) const EMPTY: &str = "Unreadable: the file is empty.";
+    pub(crate) const DAMAGED: &str =
+        "Unreadable: the link is cut off, damaged or from a newer version. Ask for it again.";
+    pub(crate) const ASSIGNMENT_LINK: &str = "Unreadable: this is the assignment's link, without answers. Ask for the file under Hand in.";
+    pub(crate) const NOT_READ: &str = "Unreadable: couldn't open the file.";
+    pub(crate) const DAMAGED_ZIP: &str = "Unreadable: the zip is damaged. Download it again.";
+    pub(crate) const NOT_UNPACKED: &str =
+        "Unreadable: damaged, locked or packed in an unusual way. Unpack the zip yourself.";
+    pub(crate) const TOO_DEEP: &str =
+        "Unreadable: too many zips inside each other. Unpack this one yourself.";
+    pub(crate) const SYSTEM_FILE: &str = "Not a hand-in: the operating system added this file.";
+    pub(crate) const SEVERAL: &str = "The file has several attempts. Only the first is marked.";
+    pub(crate) const NEEDS_COPY: &str = "A lesson that isn't built in is marked only against your copy. Give the assignment's link.";
+    pub(crate) const OTHER_COPY: &str = "Not marked: the receipt's lesson differs from your copy.";
+    pub(crate) const ONLY_RECEIPTS: &str = "Receipts cover only part of the assignment.";
+
+    pub(crate) fn archive_too_large() -> String {
+        let megabytes = ARCHIVE_BYTES_MAX / 1_000_000;
+        format!(
+            "Refused: too large. The limit for a zip is {megabytes} MB unpacked and {ARCHIVE_FILES_MAX} files."
+        )
+    }
+
+    pub(crate) fn file_too_large() -> String {
+        format!(
+            "Refused: too large. The limit for a hand-in is {} MB.",
+            HAND_IN_BYTES_MAX / 1_000_000
+        )
+    }
+
+    pub(crate) fn same_student(file: &str) -> String {
+        format!("Duplicate: same student as {file}.")
+    }
+
+    pub(crate) fn same_work(file: &str) -> String {
+        format!("Duplicate: same receipt as {file}.")
+    }
+
+    pub(crate) fn other_assignment(title: &str) -> String {
+        format!(
+            "Another assignment, or another version of it: {}.",
+            super::super::homework::title(title)
+        )
+    }
+
+    pub(crate) fn other_lesson(name: &str) -> String {
+        format!("Another assignment: the lesson {name} wasn't set.")
+    }
+
+    pub(crate) fn unknown_lesson(name: &str) -> String {
+        format!("Not marked: this version has no lesson called {name}.")
+    }
+
+    pub(crate) fn retired(title: &str, questions: usize, has_puzzle: bool) -> String {
+        let what = match (questions, has_puzzle) {
+            (0, _) => "the puzzle".to_owned(),
+            (_, true) => format!("{} and the puzzle", counted(questions, "question")),
+            (_, false) => counted(questions, "question"),
+        };
+        format!("Retired and not counted: {what} of \"{title}\".")
+    }
+
+    pub(crate) fn misfit(title: &str, step: u32) -> String {
+        format!("Step {step} of \"{title}\" doesn't offer this answer, so it counts as wrong.")
+    }
+}
+
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) mod program {
+    pub(crate) const ABOUT: &str =
+        "Mark homework hand-ins and lesson receipts, and print the marks as CSV";
+    pub(crate) const AFTER_HELP: &str = "Every file gets a row. Names aren't verified, and the page can show any answer.\n\
+        A zip may hold 100 MB unpacked and 10000 files, and a hand-in 10 MB.";
+    pub(crate) const PATHS: &str = "Files, folders or zips";
+    pub(crate) const ASSIGNMENT: &str = "What was set: the assignment's link, or one lesson's link or file [default: what most hand-ins name]";
+    pub(crate) const NO_PATH: &str = "no such file or folder";
+    pub(crate) const NO_FILES: &str = "The folder has no files.";
+    pub(crate) const NO_ASSIGNMENT: &str = "this isn't an assignment or a lesson; pass the whole link that your students got, in quotes";
+
+    pub(crate) fn no_lesson(name: &str, suggestion: &str) -> String {
+        format!("there's no built-in lesson called {name}{suggestion}")
+    }
+}

@@ -1,0 +1,144 @@
+//! The pages of homework, which take the lesson list's place.
+
+mod checklist;
+mod files;
+mod marks;
+mod paper;
+mod set;
+
+use crate::app::homework::{HomeworkMsg, HomeworkPage, HomeworkView, TaskStatus};
+use crate::app::{BrowserFailure, FileMsg, LessonMsg, Msg, Tab};
+use crate::text::page::{self, homework as words};
+use crate::ui::browser;
+use crate::ui::hooks::use_frame;
+use crate::ui::link::{AppLink, use_link};
+use wasm_bindgen_futures::{JsFuture, spawn_local};
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+pub(crate) fn homework(view: &HomeworkView<'_>, link: &AppLink) -> Html {
+    let (name, content) = match view {
+        HomeworkView::Coming => {
+            ("coming", html! { <p class="empty" role="status">{ page::lesson::COMING }</p> })
+        }
+        HomeworkView::Failed(sentence) => ("failed", failed(sentence, link)),
+        HomeworkView::Set(assignment, listed) => ("set", set::form(assignment, listed, link)),
+        HomeworkView::Checklist(list) => ("checklist", checklist::checklist(list, link)),
+        HomeworkView::Marks(marking) => match marking.opened.and_then(|at| marking.rows.get(at)) {
+            Some(row) => ("work", marks::work(row, link)),
+            None => ("marks", marks::marks(marking, link)),
+        },
+        HomeworkView::Print(assignment, sheets) => {
+            ("print", paper::sheets(assignment, sheets, link))
+        }
+        HomeworkView::Revision(points) => ("revision", paper::revision(points)),
+    };
+    // The key resets the scroll position.
+    html! {
+        <main key={name} class="lessons homework" data-page={name} data-testid="homework">
+            <div class="homework-page">{ content }</div>
+        </main>
+    }
+}
+
+/// Renders the entry in the lesson list.
+pub(crate) fn entry() -> Html {
+    html! {
+        <section class="practice-entry" aria-label={words::HOMEWORK}>
+            <p><b>{ words::HOMEWORK }</b>{ " · " }{ words::ENTRY }</p>
+            <div class="practice-links homework-links">
+                { page_link(HomeworkPage::Homework, "", words::SET) }
+                { page_link(HomeworkPage::Marks, "", page::marks::MARK) }
+                { page_link(HomeworkPage::Revision, "", page::paper::REVISION) }
+            </div>
+        </section>
+    }
+}
+
+/// Renders the line above the card of an assignment's lesson or question.
+pub(crate) fn task_bar(status: TaskStatus, link: &AppLink) -> Html {
+    html! {
+        <div class="lesson-place task-bar">
+            <button class="button is-small" data-testid="to-checklist"
+                onclick={link.sends(LessonMsg::ShowTab(Tab::Lessons))}>{ words::CHECKLIST }</button>
+            <span data-testid="task-hint">{ status.hint }</span>
+        </div>
+    }
+}
+
+fn failed(sentence: &str, link: &AppLink) -> Html {
+    html! {
+        <div class="lessons-failed" role="alert">
+            <p>{ sentence }</p>
+            <button class="button is-primary" onclick={link.sends(HomeworkMsg::TryAgain)}>{ page::lesson::TRY_AGAIN }</button>
+        </div>
+    }
+}
+
+fn head(title: &str, about: &str) -> Html {
+    html! {
+        <div class="homework-head">
+            <h2 class="lessons-title">{ title }</h2>
+            <p class="lessons-about">{ about }</p>
+        </div>
+    }
+}
+
+fn page_link(page: HomeworkPage, code: &str, label: &str) -> Html {
+    html! {
+        <a class="button" href={format!("#{}", page.link(code))} data-testid={format!("to-{}", page.name())}>{ label }</a>
+    }
+}
+
+/// Renders a link in a field, with a button that copies it. The address bar keeps its own link.
+fn link_field(label: &'static str, address: String, is_primary: bool, link: &AppLink) -> Html {
+    let (link, copied) = (link.clone(), address.clone());
+    let onclick = move |_| {
+        let (link, promise) = (link.clone(), browser::copy(&copied));
+        spawn_local(async move {
+            let is_copied = match promise {
+                Some(promise) => JsFuture::from(promise).await.is_ok(),
+                None => false,
+            };
+            link.send(match is_copied {
+                true if browser::is_localhost() => FileMsg::LocalLinkCopied.into(),
+                true => FileMsg::LinkCopied.into(),
+                false => Msg::from(HomeworkMsg::NotCopied),
+            });
+        });
+    };
+    let onfocus = |event: FocusEvent| event.target_unchecked_into::<HtmlInputElement>().select();
+    html! {
+        <div class="homework-link">
+            <input class="field" readonly=true aria-label={label} value={address} data-testid="homework-link" {onfocus} />
+            <button class={classes!("button", is_primary.then_some("is-primary"))} {onclick}>{ words::COPY }</button>
+        </div>
+    }
+}
+
+fn save(name: &str, text: &str, link: &AppLink) {
+    if !browser::save_file(name, text) {
+        link.send(FileMsg::BrowserFailed(BrowserFailure::File));
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct WorkingProps {
+    text: AttrValue,
+    done: usize,
+    of: usize,
+}
+
+/// Shows progress, and gives the model a slice of work in each frame.
+#[component]
+fn Working(props: &WorkingProps) -> Html {
+    let link = use_link();
+    let on_frame = use_memo(link, |link| link.sends(HomeworkMsg::Work));
+    use_frame(true, Callback::clone(&on_frame));
+    html! {
+        <label class="homework-progress" data-testid="homework-progress">
+            { props.text.clone() }
+            <progress max={props.of.to_string()} value={props.done.to_string()} />
+        </label>
+    }
+}

@@ -1,0 +1,84 @@
+//! A student's checklist, and handing in.
+
+use super::{head, link_field, save};
+use crate::app::homework::{Checklist, ChecklistItem, HomeworkMsg};
+use crate::text::page::homework as words;
+use crate::ui::browser;
+use crate::ui::link::AppLink;
+use yew::prelude::*;
+
+pub(super) fn checklist(list: &Checklist<'_>, link: &AppLink) -> Html {
+    let next = list.items.iter().position(|item| item.done < item.of);
+    let item = |(at, one)| item(one, next == Some(at), link);
+    html! {
+        <>
+            { head(words::title(&list.assignment.title), &list.assignment.contents()) }
+            if list.student.is_empty() {
+                { name_form(link) }
+            } else {
+                <div class="homework-bar">
+                    <b data-testid="student">{ list.student }</b>
+                    <button class="button is-small" data-testid="change-student"
+                        onclick={link.sends(HomeworkMsg::SetStudent(String::new()))}>{ words::CHANGE_STUDENT }</button>
+                </div>
+                <p>{ words::RULES }</p>
+                <ol class="checklist">{ for list.items.iter().enumerate().map(item) }</ol>
+                { hand_in(list, link) }
+            }
+        </>
+    }
+}
+
+fn name_form(link: &AppLink) -> Html {
+    let onsubmit = link.reads(|event: SubmitEvent| {
+        event.prevent_default();
+        Some(HomeworkMsg::SetStudent(browser::taken_from_form(&event)?).into())
+    });
+    html! {
+        <form class="card" {onsubmit}>
+            <h3><label for="student-name">{ words::STUDENT }</label></h3>
+            <div class="homework-link">
+                <input id="student-name" class="field" required=true maxlength="100" autocomplete="off" data-testid="student-name" />
+                <button class="button is-primary">{ words::START }</button>
+            </div>
+            <p class="muted">{ words::STUDENT_ABOUT }</p>
+        </form>
+    }
+}
+
+fn item(item: &ChecklistItem, is_next: bool, link: &AppLink) -> Html {
+    let (tag, action) = match item.done {
+        0 => ("tag-idle", words::START),
+        done if done < item.of => ("tag-wait", words::CONTINUE),
+        _ => ("tag-good", words::AGAIN),
+    };
+    html! {
+        <li class="card" data-testid="task">
+            <p><b>{ &item.title }</b><span class="muted">{ &item.about }</span></p>
+            <span class={classes!("tag", tag)} data-done={item.done.to_string()}>{ words::progress(item.done, item.of) }</span>
+            <button class={classes!("button", is_next.then_some("is-primary"))} aria-label={format!("{action}: {}", item.title)}
+                onclick={link.sends(HomeworkMsg::OpenTask(item.task))}>{ action }</button>
+        </li>
+    }
+}
+
+fn hand_in(list: &Checklist<'_>, link: &AppLink) -> Html {
+    let (title, student) = (&list.assignment.title, list.student);
+    let address = browser::whole_link(&list.hand_in).unwrap_or_default();
+    let (name, text) =
+        (words::file_name(title, student, "txt"), words::hand_in_file(title, student, &address));
+    let unfinished = list.items.iter().filter(|item| item.done < item.of).count();
+    let sender = link.clone();
+    html! {
+        <section class="card">
+            <h3>{ words::HAND_IN }</h3>
+            <p>{ words::unfinished(unfinished) }{ " " }{ words::HAND_IN_ABOUT }</p>
+            <div class="row">
+                <button class={classes!("button", (unfinished == 0).then_some("is-primary"))} data-testid="hand-in"
+                    onclick={move |_| save(&name, &text, &sender)}>{ words::SAVE }</button>
+            </div>
+            { link_field(words::HAND_IN_LINK, address, false, link) }
+            <p class="muted">{ words::KEPT_HERE }</p>
+        </section>
+    }
+}

@@ -1,0 +1,160 @@
+//! Takes files and folders that are chosen or dropped. It calls the browser by name, because web-sys would need
+//! several more features for a few calls.
+
+use crate::app::homework::{ARCHIVE_BYTES_MAX, HomeworkMsg, Submission};
+use crate::text::page::marks as words;
+use crate::ui::link::use_link;
+use gloo_events::{EventListener, EventListenerOptions};
+use js_sys::{Array, Function, Promise, Reflect};
+use wasm_bindgen::prelude::*;
+use wasm_bindgen_futures::{JsFuture, spawn_local};
+use web_sys::{File, HtmlInputElement};
+use yew::prelude::*;
+
+#[derive(Properties, PartialEq)]
+pub(super) struct FileButtonProps {
+    pub name: &'static str,
+    pub label: &'static str,
+    #[prop_or_default]
+    pub is_for_folder: bool,
+    pub on_files: Callback<Vec<File>>,
+}
+
+#[component]
+pub(super) fn FileButton(props: &FileButtonProps) -> Html {
+    let field = use_node_ref();
+    let onchange = props.on_files.reform(|event: Event| {
+        let field: HtmlInputElement = event.target_unchecked_into();
+        let files = list(&get(&field, "files")).map(JsCast::unchecked_into).collect();
+        // Choosing the same file again must fire another event.
+        field.set_value("");
+        files
+    });
+    let opener = field.clone();
+    let onclick = move |_| opener.cast::<HtmlInputElement>().iter().for_each(|field| field.click());
+    html! {
+        <>
+            <button class="button" {onclick}>{ props.label }</button>
+            <input ref={field} type="file" hidden=true multiple=true webkitdirectory={props.is_for_folder.then_some("")}
+                data-testid={props.name} {onchange} />
+        </>
+    }
+}
+
+/// Takes hand-ins from its buttons, and from a drop anywhere on the page.
+#[component]
+pub(super) fn DropZone() -> Html {
+    let link = use_link();
+    let is_reading = use_state(|| false);
+    let on_sources = use_callback(
+        (link, is_reading.setter()),
+        |sources: Vec<JsValue>, (link, is_reading)| {
+            let (link, is_reading) = (link.clone(), is_reading.clone());
+            is_reading.set(true);
+            spawn_local(async move {
+                link.send(HomeworkMsg::AddFiles(read(sources).await));
+                is_reading.set(false);
+            });
+        },
+    );
+    use_effect_with(on_sources.clone(), |on_sources| {
+        let on_sources = on_sources.clone();
+        let listeners = crate::ui::browser::window().map(|window| {
+            ["dragover", "drop"].map(|name| {
+                let (on_sources, options) =
+                    (on_sources.clone(), EventListenerOptions::enable_prevent_default());
+                EventListener::new_with_options(&window, name, options, move |event| {
+                    event.prevent_default();
+                    if name == "drop" {
+                        on_sources.emit(dropped(event));
+                    }
+                })
+            })
+        });
+        move || drop(listeners)
+    });
+    let on_files =
+        on_sources.reform(|files: Vec<File>| files.into_iter().map(JsValue::from).collect());
+    html! {
+        <div class="drop-zone" data-testid="drop-zone">
+            <p role="status">{ if *is_reading { words::READING } else { words::DROP } }</p>
+            <div class="row">
+                <FileButton name="marks-files" label={words::CHOOSE_FILES} on_files={&on_files} />
+                <FileButton name="marks-folder" label={words::CHOOSE_FOLDER} is_for_folder=true {on_files} />
+            </div>
+        </div>
+    }
+}
+
+/// Returns the dropped files and folders. The browser forgets them after the event.
+fn dropped(event: &Event) -> Vec<JsValue> {
+    let items = list(&get(&get(event, "dataTransfer"), "items"));
+    let source = |item: JsValue| {
+        let entry = call(&item, "webkitGetAsEntry", &Array::new());
+        if entry.is_object() { entry } else { call(&item, "getAsFile", &Array::new()) }
+    };
+    items.map(source).filter(JsValue::is_object).collect()
+}
+
+/// Reads `File`s and `FileSystemEntry`s, with everything in their folders.
+async fn read(mut sources: Vec<JsValue>) -> Vec<Submission> {
+    let mut found = Vec::new();
+    while let Some(source) = sources.pop() {
+        if get(&source, "isDirectory").is_truthy() {
+            // A reader returns a folder's entries in batches.
+            let reader = call(&source, "createReader", &Array::new());
+            while let Some(batch) =
+                reply(&reader, "readEntries").await.filter(|it| get(it, "length").is_truthy())
+            {
+                sources.extend(list(&batch));
+            }
+            continue;
+        }
+        let paths =
+            ["fullPath", "webkitRelativePath", "name"].map(|name| get(&source, name).as_string());
+        let path = paths.into_iter().flatten().find(|path| !path.is_empty()).unwrap_or_default();
+        let path = path.trim_start_matches('/');
+        let file =
+            if source.has_type::<File>() { Some(source) } else { reply(&source, "file").await };
+        let file = file.map(JsCast::unchecked_into::<File>);
+        let size = file.clone().map_or(0, |file| gloo_file::File::from(file).size());
+        let bytes = match file {
+            Some(file) => bytes_of(file).await,
+            None => None,
+        };
+        match bytes {
+            Some(bytes) => found.extend(Submission::read(path, &bytes)),
+            None => found.push(
+                Submission::if_too_large(path, size).unwrap_or_else(|| Submission::failed(path)),
+            ),
+        }
+    }
+    found
+}
+
+/// Reads a file, unless it's larger than any that homework takes.
+pub(super) async fn bytes_of(file: File) -> Option<Vec<u8>> {
+    let file = Some(gloo_file::File::from(file)).filter(|file| file.size() <= ARCHIVE_BYTES_MAX)?;
+    gloo_file::futures::read_as_bytes(&file).await.ok()
+}
+
+fn get(object: &JsValue, name: &str) -> JsValue {
+    Reflect::get(object, &name.into()).unwrap_or_default()
+}
+
+fn call(object: &JsValue, name: &str, arguments: &Array) -> JsValue {
+    let method = get(object, name).dyn_into::<Function>();
+    method.and_then(|method| method.apply(object, arguments)).unwrap_or_default()
+}
+
+/// Calls a method that takes callbacks for its result and its error.
+async fn reply(object: &JsValue, name: &str) -> Option<JsValue> {
+    let promise = Promise::new(&mut |resolve, reject| {
+        drop(call(object, name, &Array::of2(&resolve, &reject)))
+    });
+    JsFuture::from(promise).await.ok()
+}
+
+fn list(items: &JsValue) -> impl Iterator<Item = JsValue> + use<> {
+    if items.is_object() { Array::from(items).to_vec() } else { Vec::new() }.into_iter()
+}

@@ -1,0 +1,147 @@
+//! The marking page: the table, the most-missed questions, and one student's work.
+
+use super::files::DropZone;
+use super::{Working, head, save};
+use crate::app::homework::{HomeworkMsg, HomeworkPage, MarkedPart, MarkedRow, Marking, Origin};
+use crate::scene::ReviewRow;
+use crate::text::page::{self, homework, marks as words};
+use crate::ui::browser;
+use crate::ui::link::AppLink;
+use yew::prelude::*;
+
+pub(super) fn marks(marking: &Marking, link: &AppLink) -> Html {
+    let given = marking
+        .given()
+        .and_then(|it| browser::whole_link(&HomeworkPage::Assignment.link(&it.code())));
+    let onchange = link.reads(|event: Event| {
+        let text = browser::value_of(&event);
+        Some(HomeworkMsg::TypeAssignment(browser::fragment_of(&text).unwrap_or(text)).into())
+    });
+    let assignment = &marking.assignment;
+    let what = match marking.origin {
+        Origin::Receipts if assignment.is_empty() => String::new(),
+        Origin::Receipts => words::ONLY_RECEIPTS.to_owned(),
+        origin => words::assignment(
+            homework::title(&assignment.title),
+            &assignment.contents(),
+            origin == Origin::Given,
+        ),
+    };
+    html! {
+        <>
+            { head(words::MARK, words::ABOUT) }
+            <div class="marks-input">
+                <DropZone />
+                <div class="card">
+                    <label class="recording-field">{ words::ASSIGNMENT }
+                        <input class="field" placeholder={words::ASSIGNMENT_HINT} data-testid="marks-assignment"
+                            value={given.unwrap_or_default()} {onchange} />
+                    </label>
+                    <p hidden={what.is_empty()} data-testid="marks-what">{ what.clone() }</p>
+                    <p class="homework-warning">{ homework::HONESTY }</p>
+                </div>
+            </div>
+            if !marking.is_done() {
+                <Working text={words::progress(marking.rows.len(), marking.files())} done={marking.rows.len()} of={marking.files()} />
+            } else if marking.files() > 0 {
+                { results(marking, link) }
+            }
+        </>
+    }
+}
+
+fn results(marking: &Marking, link: &AppLink) -> Html {
+    let columns = marking.columns();
+    let noted = marking.rows.iter().filter(|row| !row.notes.is_empty()).count();
+    let name = homework::file_name(&marking.assignment.title, words::FILE_NAME, "csv");
+    let (csv, sender) = (marking.csv(), link.clone());
+    let missed = marking.most_missed();
+    let missed = missed.iter().map(|it| {
+        html! { <li><b>{ words::missed(it.missed, it.of) }</b><span>{ &it.part }{ " · " }{ &it.asks }</span></li> }
+    });
+    let row = |(at, row): (usize, &MarkedRow)| {
+        let marks = (0..columns.len()).map(|part| html! { <td>{ row.marks(part) }</td> });
+        let total = row.total().map(|(marks, out_of)| words::score(marks, out_of));
+        html! {
+            <tr data-testid="marks-row">
+                <th scope="row">
+                    if total.is_some() {
+                        <button class="marks-student" onclick={link.sends(HomeworkMsg::OpenRow(Some(at)))}>{ &row.student }</button>
+                    } else {
+                        { &row.student }
+                    }
+                    <span class="muted">{ &row.file }</span>
+                </th>
+                <td><b>{ total.clone() }</b></td>
+                { for marks }
+                <td class="marks-note">{ row.note() }</td>
+            </tr>
+        }
+    };
+    html! {
+        <>
+            <div class="homework-bar">
+                <b role="status" data-testid="marks-summary">{ words::summary(marking.files(), noted) }</b>
+                <button class="button" onclick={link.sends(HomeworkMsg::ClearFiles)}>{ words::CLEAR }</button>
+                <button class="button is-primary" data-testid="marks-save" onclick={move |_| save(&name, &csv, &sender)}>{ words::SAVE }</button>
+            </div>
+            <section class="card" hidden={missed.len() == 0}>
+                <h3>{ words::MOST_MISSED }</h3>
+                <ol class="marks-missed" data-testid="marks-missed">{ for missed.clone() }</ol>
+            </section>
+            <div class="card marks-table" role="region" tabindex="0" aria-label={words::TABLE}>
+                <table>
+                    <thead><tr>
+                        <th scope="col">{ words::STUDENT }</th>
+                        <th scope="col">{ words::TOTAL }</th>
+                        { for columns.iter().map(|name| html! { <th scope="col">{ name }</th> }) }
+                        <th scope="col" class="marks-note">{ words::NOTE }</th>
+                    </tr></thead>
+                    <tbody>{ for marking.rows.iter().enumerate().map(row) }</tbody>
+                </table>
+            </div>
+        </>
+    }
+}
+
+/// Renders one student's answers.
+pub(super) fn work(row: &MarkedRow, link: &AppLink) -> Html {
+    let (marks, out_of) = row.total().unwrap_or_default();
+    html! {
+        <>
+            <div class="row">
+                <button class="button" data-testid="to-table" onclick={link.sends(HomeworkMsg::OpenRow(None))}>{ words::TO_TABLE }</button>
+            </div>
+            { head(&row.student, &format!("{} · {}", words::score(marks, out_of), row.file)) }
+            <p class="homework-warning" hidden={row.notes.is_empty()}>{ row.note() }</p>
+            { for row.parts.iter().flatten().map(part) }
+        </>
+    }
+}
+
+fn part(part: &MarkedPart) -> Html {
+    let line = |asks: &str, told: String, is_right: bool| {
+        html! {
+            <li class={classes!("review-row", is_right.then_some("is-right"))} data-testid="review-row">
+                { asks }{ " " }<b>{ told }</b>
+            </li>
+        }
+    };
+    let question =
+        |row: &ReviewRow| line(&row.asks, page::lesson::reviewed(row), row.is_right == Some(true));
+    let replay = part.link().map(|link| {
+        html! { <a class="button is-small" href={format!("#{link}")} target="_blank">{ words::REPLAY }</a> }
+    });
+    html! {
+        <section class="card">
+            <div class="homework-bar">
+                <h3>{ &part.title }{ " · " }{ words::score(part.marks(), part.out_of()) }</h3>
+                { replay }
+            </div>
+            <ol class="review-rows">
+                { for part.questions.iter().map(question) }
+                { for part.is_solved.map(|is_solved| line(words::PUZZLE, words::puzzle(is_solved).to_owned(), is_solved)) }
+            </ol>
+        </section>
+    }
+}

@@ -1,0 +1,140 @@
+//! The sheets to print: a worksheet, its key, and the revision sheet.
+
+use super::{Working, head};
+use crate::app::Listed;
+use crate::app::homework::{Assignment, HomeworkMsg, Paper, PaperQuestion, Sheet};
+use crate::text::page::{homework, lesson::unbroken, paper as words};
+use crate::ui::attributes::aria_bool;
+use crate::ui::browser;
+use crate::ui::link::AppLink;
+use yew::prelude::*;
+
+pub(super) fn sheets(assignment: &Assignment, paper: &Paper, link: &AppLink) -> Html {
+    let title = homework::title(&assignment.title);
+    let (done, of) = (paper.parts.len(), Paper::parts_of(assignment));
+    let [a, b] = words::VERSIONS;
+    let choices = [(Sheet::A, a), (Sheet::B, b), (Sheet::Key, words::KEY)].map(|(sheet, label)| {
+        html! {
+            <button class="segment" aria-pressed={aria_bool(sheet == paper.shown)} data-testid="sheet"
+                onclick={link.sends(HomeworkMsg::ShowSheet(sheet))}>{ label }</button>
+        }
+    });
+    html! {
+        <>
+            { head(words::PRINT, words::ABOUT) }
+            if done < of {
+                <Working text={words::DRAWING} {done} {of} />
+            } else {
+                <div class="homework-bar path-bar">
+                    <div class="segments" role="group" aria-label={words::SHEETS}>{ for choices }</div>
+                    { print_button() }
+                </div>
+                { match paper.shown {
+                    Sheet::A => sheet(title, paper, 0, false),
+                    Sheet::B => sheet(title, paper, 1, false),
+                    Sheet::Key => html! { <>{ sheet(title, paper, 0, true) }{ sheet(title, paper, 1, true) }</> },
+                } }
+            }
+        </>
+    }
+}
+
+fn print_button() -> Html {
+    // If the browser refuses, its own menu still prints.
+    let onclick = |_| drop(browser::window().map(|window| window.print()));
+    html! { <button class="button is-primary" data-testid="print" {onclick}>{ words::PRINT }</button> }
+}
+
+fn sheet(title: &str, paper: &Paper, version: usize, is_key: bool) -> Html {
+    let name = words::VERSIONS[version];
+    let mut numbers = 1..;
+    let parts = paper.parts.iter().filter(|part| !part.versions[version].is_empty()).map(|part| {
+        let questions = part.versions[version].iter().zip(&mut numbers);
+        let questions: Html = questions
+            .map(|(it, number)| if is_key { answer(it, number) } else { question(it, number) })
+            .collect();
+        html! { <><h4>{ &part.title }</h4>{ questions }</> }
+    });
+    let parts: Html = parts.collect();
+    html! {
+        <article class="paper" data-testid="paper">
+            <header><h3>{ title }</h3><b>{ if is_key { words::key_of(name) } else { name.to_owned() } }</b></header>
+            if !is_key {
+                <p class="paper-blank">{ words::NAME }</p>
+                <p>{ words::HOW }</p>
+            }
+            { parts }
+        </article>
+    }
+}
+
+fn question(question: &PaperQuestion, number: usize) -> Html {
+    let src = format!(
+        "data:image/svg+xml,{}",
+        String::from(js_sys::encode_uri_component(&question.picture))
+    );
+    let options = question
+        .options
+        .iter()
+        .enumerate()
+        .map(|(at, text)| html! { <p>{ words::option(at, text) }</p> });
+    html! {
+        <section class="paper-question" data-testid="paper-question">
+            <div>
+                <p><b>{ number }{ ". " }</b>{ unbroken(&question.story) }</p>
+                <p><b>{ unbroken(&question.asks) }</b></p>
+                { for options }
+                <p class="paper-blank" hidden={question.blank.is_empty()}>{ question.blank }</p>
+            </div>
+            <img {src} alt={words::PICTURE} />
+        </section>
+    }
+}
+
+fn answer(question: &PaperQuestion, number: usize) -> Html {
+    let place = question.options.iter().position(|option| *option == question.answer);
+    let answer =
+        place.map_or_else(|| question.answer.to_string(), |at| words::option(at, &question.answer));
+    html! {
+        <section class="paper-answer" data-testid="paper-answer">
+            <p>{ number }{ ". " }{ unbroken(&question.asks) }{ " " }<b>{ answer }</b></p>
+            <p>{ unbroken(&question.working) }</p>
+        </section>
+    }
+}
+
+pub(super) fn revision(points: &[(&Listed, &str)]) -> Html {
+    let chapter = |points: &[(&Listed, &str)]| {
+        let said = points.iter().filter(|(_, point)| !point.is_empty());
+        html! {
+            <section>
+                <b>{ points[0].0.chapter.clone() }</b>
+                <ul>{ for said.map(|(_, point)| html! { <li>{ unbroken(point) }</li> }) }</ul>
+            </section>
+        }
+    };
+    let term = |(term, meaning): (&str, &str)| html! { <p><b>{ term }</b>{ ": " }{ meaning }</p> };
+    let [systems, facts @ ..] = words::SYSTEMS;
+    let fact = |[name, cells @ ..]: [&str; 6]| {
+        html! { <tr><th scope="row">{ name }</th>{ for cells.map(|cell| html! { <td>{ cell }</td> }) }</tr> }
+    };
+    html! {
+        <>
+            <div class="homework-bar"><h2 class="lessons-title">{ words::REVISION }</h2>{ print_button() }</div>
+            <article class="paper is-dense" data-testid="paper">
+                <header><h3>{ words::REVISION_TITLE }</h3></header>
+                <h4>{ words::POINTS }</h4>
+                <div class="paper-columns">{ for points.chunk_by(|_, next| next.0.chapter.is_none()).map(chapter) }</div>
+                <h4>{ words::TERMS_TITLE }</h4>
+                <div class="paper-columns">{ for words::TERMS.map(term) }</div>
+                <h4>{ words::SYSTEMS_TITLE }</h4>
+                <div class="paper-table" role="region" tabindex="0" aria-label={words::SYSTEMS_TITLE}>
+                    <table>
+                        <thead><tr>{ for systems.map(|name| html! { <th scope="col">{ name }</th> }) }</tr></thead>
+                        <tbody>{ for facts.map(fact) }</tbody>
+                    </table>
+                </div>
+            </article>
+        </>
+    }
+}

@@ -1,0 +1,108 @@
+//! The form that sets an assignment.
+
+use super::files::{FileButton, bytes_of};
+use super::{head, link_field, page_link};
+use crate::app::Listed;
+use crate::app::homework::{Assignment, HomeworkMsg, HomeworkPage, PRACTICE_QUESTIONS_MAX};
+use crate::scene::PracticeKind;
+use crate::text::page::{self, homework as words, practice};
+use crate::ui::browser;
+use crate::ui::link::AppLink;
+use wasm_bindgen_futures::spawn_local;
+use web_sys::File;
+use yew::prelude::*;
+
+pub(super) fn form(assignment: &Assignment, listed: &[Listed], link: &AppLink) -> Html {
+    let oninput = link
+        .reads(|event: InputEvent| Some(HomeworkMsg::TypeTitle(browser::value_of(&event)).into()));
+    let tick = |key: &str, title: &str, about: &str| {
+        let checked = assignment.lessons.iter().any(|lesson| lesson.key == key);
+        html! {
+            <label class="check" title={about.to_owned()}>
+                <input type="checkbox" {checked} data-testid={format!("set-{key}")}
+                    onchange={link.sends(HomeworkMsg::ToggleLesson(key.to_owned()))} />
+                { title }
+            </label>
+        }
+    };
+    let chapter = |lessons: &[Listed]| {
+        html! {
+            <div class="set-chapter">
+                <b>{ lessons[0].chapter.clone() }</b>
+                { for lessons.iter().map(|one| tick(&one.name, &one.title, &one.question)) }
+            </div>
+        }
+    };
+    let own = assignment.lessons.iter().filter_map(|it| Some(tick(&it.key, it.own.as_ref()?, "")));
+    let sender = link.clone();
+    let on_files = Callback::from(move |files: Vec<File>| {
+        let link = sender.clone();
+        spawn_local(async move {
+            for file in files {
+                link.send(HomeworkMsg::AddOwnLesson(bytes_of(file).await.unwrap_or_default()));
+            }
+        });
+    });
+    html! {
+        <>
+            { head(words::SET, words::SET_ABOUT) }
+            <div class="set-parts">
+                <label class="recording-field">{ words::TITLE }
+                    <input class="field" maxlength="100" placeholder={words::TITLE_EXAMPLE} data-testid="set-title"
+                        value={assignment.title.clone()} {oninput} />
+                </label>
+                <section class="card">
+                    <h3>{ words::LESSONS }</h3>
+                    <div class="set-chapters">{ for listed.chunk_by(|_, next| next.chapter.is_none()).map(chapter) }</div>
+                    <div class="set-chapter">{ for own }</div>
+                    <div class="row"><FileButton name="set-own" label={words::ADD_OWN} {on_files} /></div>
+                </section>
+                <section class="card">
+                    <h3>{ words::PRACTICE }</h3>
+                    <p class="muted">{ words::PRACTICE_ABOUT }</p>
+                    { for PracticeKind::ALL.map(|kind| count(kind, assignment.count(kind), link)) }
+                </section>
+            </div>
+            { result(assignment, link) }
+        </>
+    }
+}
+
+fn count(kind: PracticeKind, count: u8, link: &AppLink) -> Html {
+    let oninput = link.reads(move |event: InputEvent| {
+        let count = browser::value_of(&event).parse::<u32>().unwrap_or_default();
+        Some(HomeworkMsg::SetPractice(kind, crate::checked::saturate(count)).into())
+    });
+    let value = if count == 0 { String::new() } else { count.to_string() };
+    html! {
+        <label class="set-count">
+            <input class="field" type="number" min="0" max={PRACTICE_QUESTIONS_MAX.to_string()} placeholder="0" {value}
+                data-testid={format!("set-count-{}", kind.name())} {oninput} />
+            <span><b>{ practice::kind(kind) }</b>{ " · " }{ practice::about(kind) }</span>
+        </label>
+    }
+}
+
+/// Renders the assignment's link, and what to do with it.
+fn result(assignment: &Assignment, link: &AppLink) -> Html {
+    let code = assignment.code();
+    let address = browser::whole_link(&HomeworkPage::Assignment.link(&code)).unwrap_or_default();
+    html! {
+        <section class="card set-result">
+            <h3>{ words::LINK }</h3>
+            if assignment.is_empty() {
+                <p class="muted">{ words::NOTHING_SET }</p>
+            } else {
+                <p>{ assignment.contents() }</p>
+                { link_field(words::LINK, address, true, link) }
+                <p class="muted">{ words::KEEP_LINK }</p>
+                <div class="row">
+                    { page_link(HomeworkPage::Assignment, &code, words::TRY) }
+                    { page_link(HomeworkPage::Print, &code, page::paper::PRINT) }
+                    { page_link(HomeworkPage::Marks, &code, page::marks::MARK) }
+                </div>
+            }
+            <p class="homework-warning">{ words::HONESTY }</p>
+        </section>
+    }
+}
