@@ -3,6 +3,7 @@
 mod compare;
 mod export;
 mod files;
+mod marks;
 mod mistakes;
 mod output;
 mod scale;

@@ -36,6 +36,9 @@ export const subPathAddress = () => required('QUORUMSCOPE_SUB_PATH_URL');
 /** Returns the path of the single-file page. */
 export const singleFile = () => required('QUORUMSCOPE_FILE');
 
+/** Returns the path of the command-line program. */
+export const programPath = () => required('QUORUMSCOPE_PROGRAM');
+
 /** Returns Playwright's launch options for the local browser. */
 export const launchOptions = () => ({
   executablePath: required('CHROMIUM_PATH'),

@@ -1,5 +1,6 @@
 // The page states used for checks and screenshots, and how to reach each.
 
+import { deflateRawSync } from 'node:zlib';
 import * as runs from './runs.mjs';
 
 /** Returns the URL fragment that opens a run at `at` microseconds. */
@@ -187,6 +188,17 @@ const ADD_WINS = merging([
 ]);
 const COUNTED = merging([change('0ms', 'increment', 'Alice', 'A', { by: 3 }), change('0ms', 'increment', 'Bob', 'C', { by: -1 })]);
 
+const packed = (json) => deflateRawSync(JSON.stringify(json)).toString('base64url');
+const assignment = { title: 'Week 3', lessons: [{ key: 'quorum' }], practice: { ring: 2 } };
+const ASSIGNMENT = packed(assignment);
+const HAND_IN = packed({ assignment, work: { student: 'Zoë', practice: { ring: { 1: { nodes: ['A'] } } } } });
+
+async function startHomework(page) {
+  await page.getByTestId('student-name').fill('Zoë');
+  await page.keyboard.press('Enter');
+  await page.getByTestId('hand-in').waitFor();
+}
+
 /** Each state has a name, setup steps and an optional link. */
 export const STATES = [
   { name: 'idle', steps: async () => {} },
@@ -220,6 +232,11 @@ export const STATES = [
   { name: 'system', steps: runs.openSystem },
   { name: 'network', steps: runs.openNetwork },
   { name: 'help', steps: runs.openHelp },
+  { name: 'homework-set', fragment: `homework=${ASSIGNMENT}`, steps: (page) => page.getByTestId('homework-link').waitFor() },
+  { name: 'homework-checklist', fragment: `assignment=${ASSIGNMENT}`, steps: startHomework },
+  { name: 'homework-marks', fragment: `handin=${HAND_IN}`, steps: (page) => page.getByTestId('marks-row').waitFor() },
+  { name: 'homework-paper', fragment: `print=${ASSIGNMENT}`, steps: (page) => page.getByTestId('paper').waitFor() },
+  { name: 'revision-sheet', fragment: 'revision', steps: (page) => page.getByTestId('paper').waitFor() },
   { name: 'panic', steps: runs.panic, fails: true },
 ];
 

@@ -2,7 +2,7 @@
 
 use crate::node::Node;
 use crate::server::{SUB_PATH, Server, Site};
-use crate::stages::FailedTests;
+use crate::stages::{self, FailedTests};
 use crate::{browser, dist, sources, split, workspace};
 use anyhow::Result;
 use clap::Args;
@@ -13,6 +13,9 @@ use std::fs;
 
 /// Playwright's CLI, relative to `tests/e2e`.
 pub const PLAYWRIGHT: &str = "node_modules/@playwright/test/cli.js";
+
+/// Tells a test where the command-line program is, to compare its output with the page's.
+const PROGRAM: &str = "QUORUMSCOPE_PROGRAM";
 
 #[derive(Args)]
 pub struct Options {
@@ -30,6 +33,7 @@ pub struct Options {
 /// Fails if a tool is missing or a test fails.
 pub fn run(options: &Options) -> Result<()> {
     let (playwright, _server) = playwright(options.arguments.clone())?;
+    let playwright = playwright.env(PROGRAM, stages::program()?);
     playwright.env("QUORUMSCOPE_SLOWDOWN", options.slowdown.to_string()).run()?;
     Ok(())
 }
@@ -45,6 +49,7 @@ pub fn run_stage(prepare: impl Fn(Expression) -> Expression, only: &[String]) ->
     let mut words = vec!["--last-failed-file".into(), record.clone().into()];
     words.extend((!only.is_empty()).then(|| "--last-failed".into()));
     let (playwright, _server) = playwright(words)?;
+    let playwright = playwright.env(PROGRAM, stages::program()?);
     let Err(error) = prepare(playwright).run() else { return Ok(()) };
     let mut record: Value = serde_json::from_slice(&fs::read(record)?)?;
     let failed: Vec<String> = serde_json::from_value(record["failedTests"].take())?;

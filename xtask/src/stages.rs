@@ -106,7 +106,7 @@ impl Stage {
             Self::PageSize => {
                 sources::require_fresh_dist().and_then(|()| budget::check(&workspace::dist()))
             }
-            Self::Schema => write_schema(effort),
+            Self::Schema => write_schema(),
             Self::EndToEnd => e2e::run_stage(with_effort, only),
             Self::WasmTests => wasm_tests(effort),
             Self::Installed => installed::run(&installed::Options::default()),
@@ -172,12 +172,18 @@ fn format() -> Result<()> {
     Ok(())
 }
 
-/// Takes the schema from the program that the integration tests use. `cargo run` would build it again.
-fn write_schema(effort: Effort) -> Result<()> {
+/// Builds the program that the integration tests use, and returns its path. `cargo run` would build it again.
+///
+/// # Errors
+/// Fails if the build does.
+pub fn program() -> Result<std::path::PathBuf> {
+    Stage::IntegrationTests.cargo_test(Effort::Quick, &["--no-run", "--quiet"]).run()?;
+    Ok(std::path::absolute(workspace::scratch()?.with_file_name("debug").join("quorumscope"))?)
+}
+
+fn write_schema() -> Result<()> {
     sources::require_fresh_dist()?;
-    Stage::IntegrationTests.cargo_test(effort, &["--no-run", "--quiet"]).run()?;
-    let program = workspace::scratch()?.with_file_name("debug").join("quorumscope");
-    dist::write_schema(&cmd!(program, "schema"))
+    dist::write_schema(&cmd!(program()?, "schema"))
 }
 
 /// Runs `tests/browser`. The runner is set here rather than in Cargo's config, so plain `cargo test` works

@@ -7,6 +7,8 @@ mod inbox;
 mod library;
 mod marking;
 mod paper;
+#[cfg(test)]
+mod tests;
 mod work;
 
 pub(crate) use crate::limits::{ARCHIVE_BYTES_MAX, PRACTICE_QUESTIONS_MAX};

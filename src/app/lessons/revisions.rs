@@ -1,7 +1,8 @@
 //! The revision history of the built-in lessons, used to migrate old receipts.
 //!
 //! A receipt stores answers by step number, along with the lesson's edition (its revision count at the time).
-//! Add a revision whenever you move a question, change its answers or change a puzzle.
+//! Add a revision whenever you add or move a question, change its answers or change a puzzle. An older receipt
+//! isn't marked on a question that was added later.
 
 /// One change to a lesson.
 struct Revision {
@@ -31,6 +32,19 @@ const REVISIONS: &[Revision] = &[
     Revision { lesson: "siblings", kept: &[(2, 2), (4, 4)], keeps_puzzle: true },
     Revision { lesson: "tour", kept: &[(2, 3), (5, 5)], keeps_puzzle: true },
     Revision { lesson: "regions", kept: &[(2, 2), (3, 3), (4, 4), (5, 5)], keeps_puzzle: true },
+    Revision { lesson: "one-leader", kept: &[(2, 2), (3, 3), (5, 5), (6, 6)], keeps_puzzle: true },
+    Revision {
+        lesson: "hinted-handoff",
+        kept: &[(2, 2), (3, 3), (5, 5), (6, 6)],
+        keeps_puzzle: true,
+    },
+    Revision { lesson: "siblings", kept: &[(2, 2), (4, 4), (5, 5)], keeps_puzzle: true },
+    Revision { lesson: "cap", kept: &[(1, 1), (2, 2), (3, 3), (4, 4), (5, 5)], keeps_puzzle: true },
+    Revision {
+        lesson: "repair",
+        kept: &[(1, 1), (2, 2), (3, 3), (4, 4), (5, 5)],
+        keeps_puzzle: true,
+    },
 ];
 
 fn revisions(lesson: &str) -> impl Iterator<Item = &'static Revision> {

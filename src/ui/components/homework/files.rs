@@ -46,17 +46,15 @@ pub(super) fn FileButton(props: &FileButtonProps) -> Html {
 pub(super) fn DropZone() -> Html {
     let link = use_link();
     let is_reading = use_state(|| false);
-    let on_sources = use_callback(
-        (link, is_reading.setter()),
-        |sources: Vec<JsValue>, (link, is_reading)| {
+    let on_sources =
+        use_callback((link, is_reading.setter()), |sources: Vec<JsValue>, (link, is_reading)| {
             let (link, is_reading) = (link.clone(), is_reading.clone());
             is_reading.set(true);
             spawn_local(async move {
                 link.send(HomeworkMsg::AddFiles(read(sources).await));
                 is_reading.set(false);
             });
-        },
-    );
+        });
     use_effect_with(on_sources.clone(), |on_sources| {
         let on_sources = on_sources.clone();
         let listeners = crate::ui::browser::window().map(|window| {
