@@ -35,7 +35,7 @@ pub(super) fn FileButton(props: &FileButtonProps) -> Html {
     html! {
         <>
             <button class="button" {onclick}>{ props.label }</button>
-            <input ref={field} type="file" hidden=true multiple=true webkitdirectory={props.is_for_folder.then_some("")}
+            <input ref={field} type="file" hidden=true multiple=true webkitdirectory={props.is_for_folder}
                 data-testid={props.name} {onchange} />
         </>
     }
