@@ -16,7 +16,6 @@ pub(crate) const SAVE: &str = "Save as CSV";
 pub(crate) const TABLE: &str = "Marks";
 pub(crate) const STUDENT: &str = "Student";
 pub(crate) const TOTAL: &str = "Total";
-pub(crate) const NOTE: &str = "Note";
 pub(crate) const MOST_MISSED: &str = "Most missed";
 pub(crate) const ALL_QUESTIONS: &str = "All questions of this kind";
 pub(crate) const PUZZLE: &str = "The puzzle";

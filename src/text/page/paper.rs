@@ -1,7 +1,7 @@
 //! The words of the worksheet, its key and the revision sheet.
 
 pub(crate) const PRINT: &str = "Print";
-pub(crate) const ABOUT: &str = "Version B has other practice questions, and the lessons' options in reverse. Puzzles need the page, so they're left out.";
+pub(crate) const ABOUT: &str = "Version B has other practice questions, and the lessons' options in reverse. Puzzles are left out. A lesson's later pictures can show earlier answers, so set practice questions for a test.";
 pub(crate) const SHEETS: &str = "Sheet";
 /// These also seed the practice questions.
 pub(crate) const VERSIONS: [&str; 2] = ["Version A", "Version B"];
@@ -9,7 +9,6 @@ pub(crate) const KEY: &str = "Key";
 pub(crate) const DRAWING: &str = "Drawing the pictures…";
 pub(crate) const NAME: &str = "Name";
 pub(crate) const HOW: &str = "Each picture shows the cluster just before its question. A lesson's questions continue one story.";
-pub(crate) const PICTURE: &str = "The cluster just before this question";
 pub(crate) const NODES: &str = "Nodes";
 pub(crate) const CLOCK: &str = "Clock";
 pub(crate) const NUMBER: &str = "Number";

@@ -86,6 +86,7 @@ fn questions(name: &str, text: &str, exercise: Option<Exercise>) -> Vec<PaperQue
     open.exercise = exercise;
     let lesson = Rc::clone(&open.lesson);
     let mut model = Model::new();
+    model.close_lesson();
     model.show_opened(open, run, 1);
     let (mut questions, mut story) = (Vec::new(), Vec::new());
     let last = lesson.steps().iter().rposition(|step| matches!(step.act, Act::Ask(_)));

@@ -5,6 +5,7 @@ use crate::app::{ClusterMsg, FileMsg, LessonFile, LessonMsg, Model, Msg, Request
 use crate::link;
 use crate::scene::{AnswerForm, LessonPart, PracticeKind};
 use crate::text::page::paper::{SYSTEMS, TERMS};
+use crate::text::page::version_view::WITHHELD;
 use serde_json::{Value, json};
 
 /// A teacher's own lesson. The right answer is 1.
@@ -235,7 +236,10 @@ fn paper_has_a_picture_an_answer_and_working_for_every_kind() {
     for question in paper.parts.iter().flat_map(|part| part.versions.iter().flatten()) {
         assert!(question.picture.contains("<svg") && !question.working.is_empty(), "{question:?}");
         assert!(question.options.contains(&question.answer) || !question.blank.is_empty());
+        assert!(!question.answer.is_empty() && !question.working.contains('…'), "{question:?}");
     }
+    let mut clocks = paper.parts[2].versions.iter().flatten();
+    assert!(clocks.all(|question| question.picture.contains(WITHHELD[0])), "it shows the answer");
     for [a, b] in paper.parts[1..].iter().map(|part| &part.versions) {
         assert!(a.iter().zip(b).any(|(a, b)| (&a.story, &a.asks) != (&b.story, &b.asks)));
     }

@@ -71,10 +71,10 @@ fn results(marking: &Marking, link: &AppLink) -> Html {
                         { &row.student }
                     }
                     <span class="muted">{ &row.file }</span>
+                    <span class="marks-note" hidden={row.notes.is_empty()}>{ row.note() }</span>
                 </th>
                 <td><b>{ total.clone() }</b></td>
                 { for marks }
-                <td class="marks-note">{ row.note() }</td>
             </tr>
         }
     };
@@ -95,7 +95,6 @@ fn results(marking: &Marking, link: &AppLink) -> Html {
                         <th scope="col">{ words::STUDENT }</th>
                         <th scope="col">{ words::TOTAL }</th>
                         { for columns.iter().map(|name| html! { <th scope="col">{ name }</th> }) }
-                        <th scope="col" class="marks-note">{ words::NOTE }</th>
                     </tr></thead>
                     <tbody>{ for marking.rows.iter().enumerate().map(row) }</tbody>
                 </table>

@@ -69,10 +69,10 @@ fn sheet(title: &str, paper: &Paper, version: usize, is_key: bool) -> Html {
 }
 
 fn question(question: &PaperQuestion, number: usize) -> Html {
-    let src = format!(
-        "data:image/svg+xml,{}",
-        String::from(js_sys::encode_uri_component(&question.picture))
-    );
+    // The export escapes all text. Inline, unlike in an `img`, the picture gets the page's font.
+    let picture = Html::from_html_unchecked(question.picture.clone().into());
+    let number = html! { <b>{ number }{ ". " }</b> };
+    let asks = html! { <b>{ unbroken(&question.asks) }</b> };
     let options = question
         .options
         .iter()
@@ -81,12 +81,16 @@ fn question(question: &PaperQuestion, number: usize) -> Html {
     html! {
         <section class="paper-question" data-testid="paper-question">
             <div>
-                <p><b>{ number }{ ". " }</b>{ unbroken(&question.story) }</p>
-                <p><b>{ unbroken(&question.asks) }</b></p>
+                if question.story.is_empty() {
+                    <p>{ number }{ asks }</p>
+                } else {
+                    <p>{ number }{ unbroken(&question.story) }</p>
+                    <p>{ asks }</p>
+                }
                 { for options }
                 <p class="paper-blank" hidden={question.blank.is_empty()}>{ question.blank }</p>
             </div>
-            <img {src} alt={words::PICTURE} />
+            { picture }
         </section>
     }
 }
