@@ -5,7 +5,6 @@ use crate::app::{ClusterMsg, FileMsg, LessonFile, LessonMsg, Model, Msg, Request
 use crate::link;
 use crate::scene::{AnswerForm, LessonPart, PracticeKind};
 use crate::text::page::paper::{SYSTEMS, TERMS};
-use crate::text::page::version_view::WITHHELD;
 use serde_json::{Value, json};
 
 /// A teacher's own lesson. The right answer is 1.
@@ -14,6 +13,11 @@ const OWN: &str = r#"{"version": 1, "title": "Mine", "clients": ["Alice"],
     "lesson": {"question": "How many?", "minutes": 1, "steps": [
         {"ask": "How many siblings?", "measure": {"count": "siblings", "key": "cart"},
          "others": [{"answer": 2, "because": "No."}]}]}}"#;
+
+const SECOND_SIBLING: &str = r#"["milk"]}},
+    {"put": {"client": "Alice", "key": "cart", "value": ["tea"], "context": "none"}}, {"run_until": "idle"}"#;
+const PUZZLE: &str = r#""puzzle": {"goal": "Stop a node.", "expect": [{"nodes_down": 1}], "moves": 1,
+    "allow": ["crash"], "hints": ["Click it."], "solution": [{"crash": ["A"]}]}, "steps""#;
 
 fn read(path: &str) -> String {
     std::fs::read_to_string(format!("{}/{path}", env!("CARGO_MANIFEST_DIR"))).expect(path)
@@ -189,6 +193,23 @@ fn only_the_first_answer_counts_even_after_a_reload() {
 }
 
 #[test]
+fn a_puzzle_counts_unless_its_solution_was_shown_first() {
+    let assignment = own_lesson(&OWN.replace(r#""steps""#, PUZZLE));
+    for looks_first in [false, true] {
+        let mut student = Browser::student(&assignment, "Ann");
+        if looks_first {
+            student.work_through(Task::Lesson(0));
+        }
+        student.send(HomeworkMsg::OpenTask(Task::Lesson(0)));
+        student.answer("2");
+        student.send(LessonMsg::Onward);
+        assert!(matches!(student.part(), LessonPart::Puzzles(_)));
+        student.send(ClusterMsg::Crash(1));
+        assert_eq!(marks(&assignment, &[&student.hand_in()]), [[usize::from(!looks_first)]]);
+    }
+}
+
+#[test]
 fn the_cluster_cannot_change_before_the_answer_that_counts() {
     let mut student = Browser::student(&own_lesson(OWN), "Ann");
     student.send(HomeworkMsg::OpenTask(Task::Lesson(0)));
@@ -202,10 +223,11 @@ fn the_cluster_cannot_change_before_the_answer_that_counts() {
 #[test]
 fn an_altered_lesson_and_an_edited_score_earn_nothing() {
     let assignment = own_lesson(OWN);
-    let altered = OWN.replace(r#""siblings", "key": "cart""#, r#""siblings", "key": "other""#);
+    let altered =
+        OWN.replace(r#"["milk"]}}"#, SECOND_SIBLING).replace(r#""answer": 2"#, r#""answer": 3"#);
     let mut student = Browser::student(&own_lesson(&altered), "Eve");
     student.send(HomeworkMsg::OpenTask(Task::Lesson(0)));
-    assert!(student.answer("0"));
+    assert!(student.answer("2"));
     let hand_in = student.hand_in();
     let real: Value =
         serde_json::from_str(&link::unpack(&assignment).expect("a code")).expect("JSON");
@@ -239,7 +261,7 @@ fn paper_has_a_picture_an_answer_and_working_for_every_kind() {
         assert!(!question.answer.is_empty() && !question.working.contains('…'), "{question:?}");
     }
     let mut clocks = paper.parts[2].versions.iter().flatten();
-    assert!(clocks.all(|question| question.picture.contains(WITHHELD[0])), "it shows the answer");
+    assert!(clocks.all(|question| !question.picture.contains("came first")), "it shows the answer");
     for [a, b] in paper.parts[1..].iter().map(|part| &part.versions) {
         assert!(a.iter().zip(b).any(|(a, b)| (&a.story, &a.asks) != (&b.story, &b.asks)));
     }
