@@ -22,6 +22,8 @@ const LINKED = {
   scene: 'the scene',
   practice: 'the practice questions',
   assignment: 'the assignment',
+  homework: 'the homework form',
+  marks: 'the marking page',
   receipt: 'the receipt',
   run: 'the shared run',
   z: 'the shared run',
