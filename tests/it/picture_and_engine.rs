@@ -153,16 +153,18 @@ fn compare_request(history: &History, ledger: &Ledger, request: &RequestPanel, p
             compare_wait_of(world, host, request, &place);
         }
     }
-    // A conditional put asks nobody while it waits in its leader's queue.
+    // A conditional put asks nobody while it waits in its leader's queue, nor does a remove that finds no item.
+    let asks_nobody = is_decided
+        || history.trace().iter().any(|event| matches!(&event.kind, TraceKind::Noted(_, Note::NoItem { op: of }) if *of == op));
     if let Some(coordinator) =
-        record.coordinator.filter(|_| !is_decided || !request.coordinations.is_empty())
+        record.coordinator.filter(|_| !asks_nobody || !request.coordinations.is_empty())
     {
         // With several coordinators, use the one that reached a quorum, or else the last.
         let name = world.names().node(coordinator);
         let all = &request.coordinations;
         let met =
             all.iter().filter(|one| one.outcome == RequestOutcome::Ok).any(|one| one.node == *name);
-        let last = all.last().expect("somebody coordinates");
+        let last = all.last().unwrap_or_else(|| panic!("{place}: nobody coordinates"));
         assert!(
             met || (last.node == *name && last.outcome != RequestOutcome::Ok),
             "{place}: {all:?}"
