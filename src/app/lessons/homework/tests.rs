@@ -262,6 +262,8 @@ fn paper_has_a_picture_an_answer_and_working_for_every_kind() {
     }
     let mut clocks = paper.parts[2].versions.iter().flatten();
     assert!(clocks.all(|question| !question.picture.contains("came first")), "it shows the answer");
+    let mut last_writes = paper.parts[6].versions.iter().flatten();
+    assert!(last_writes.all(|question| !question.picture.contains(">has ")), "it shows the copies");
     for [a, b] in paper.parts[1..].iter().map(|part| &part.versions) {
         assert!(a.iter().zip(b).any(|(a, b)| (&a.story, &a.asks) != (&b.story, &b.asks)));
     }

@@ -291,7 +291,8 @@ impl Painter<'_> {
             return Some((words::down(), Role::Muted));
         }
         let copy = host.node.store().get(self.moment.key.id, Replica::own(node))?;
-        Some((words::holds(&values(Some(copy))), Role::Muted))
+        let is_shown = self.moment.selection.withheld.is_none();
+        is_shown.then(|| (words::holds(&values(Some(copy))), Role::Muted))
     }
 
     fn verdict(&self, verdict: &Conclusion) -> Shape {
