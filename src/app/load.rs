@@ -34,6 +34,8 @@ pub(crate) struct LoadPanel {
     pub slowable: Option<(u16, Rc<str>, bool)>,
     pub plot: Option<Rc<crate::scene::ScalePlot>>,
     pub is_outdated: bool,
+    /// False with racks or data centers, which have no one way to add nodes.
+    pub can_grow: bool,
 }
 
 #[cfg(target_arch = "wasm32")]
@@ -65,6 +67,7 @@ impl Model {
             }),
             plot: measurement.map(|it| Rc::clone(&it.plot)),
             is_outdated,
+            can_grow: !cluster.policy.quorum.centers.has_any(),
         }
     }
 

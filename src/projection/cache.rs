@@ -248,7 +248,11 @@ impl SceneCache {
             links: Rc::new(labels.links),
             cuts: Rc::new(partition::cuts(world, layout, &groups)),
             groups: Rc::new(partition::areas(layout, &groups, arranged.ground)),
-            partition_tag: labels.partition.map(Rc::new),
+            // Among the bars, a tag would seem to stand between two of them.
+            partition_tag: labels
+                .partition
+                .filter(|_| selection.view != StageView::Load)
+                .map(Rc::new),
         };
         before.into_iter().for_each(|before| share_stage(&mut stage, before));
         drop(request_view);

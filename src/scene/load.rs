@@ -77,6 +77,10 @@ impl Load {
         self.nodes.iter().any(|node| node.capacity.is_some())
     }
 
+    pub(crate) fn has_outage(&self) -> bool {
+        self.nodes.iter().any(|node| node.is_member && !node.is_working)
+    }
+
     pub(crate) fn is_overloaded(&self) -> bool {
         self.bottleneck.as_ref().is_some_and(|it| !matches!(it, Bottleneck::None { .. }))
     }

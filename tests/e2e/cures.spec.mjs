@@ -3,7 +3,7 @@
 import { expect, test } from '@playwright/test';
 import { clientIs } from './checks.mjs';
 import { open } from './helpers.mjs';
-import { finish, press } from './runs.mjs';
+import { choose, finish, press } from './runs.mjs';
 
 /** Presses each button, and then plays until the requests have ended. */
 async function send(page, ...buttons) {
@@ -27,7 +27,7 @@ for (const preset of ['cassandra', 'dynamodb', 'mysql']) {
 
 test("two clients' increments at the same moment both count", async ({ page }) => {
   await open(page, { fragment: 'preset=riak' });
-  for (const client of [0, 1]) await page.getByTestId(`key-type-${client}`).selectOption('counter');
+  for (const client of [0, 1]) await choose(page, `key-type-${client}`, 'counter');
   await send(page, 'increment-0', 'increment-1');
   await send(page, 'get-0');
   await expect(page.getByTestId('last-seen-0')).toContainText('2');
@@ -35,7 +35,7 @@ test("two clients' increments at the same moment both count", async ({ page }) =
 
 test('an item leaves a self-merging cart by its own button', async ({ page }) => {
   await open(page, { fragment: 'preset=riak' });
-  await page.getByTestId('key-type-0').selectOption('set');
+  await choose(page, 'key-type-0', 'set');
   await page.getByTestId('item-0').fill('tea');
   await send(page, 'add-0');
   await send(page, 'get-1');

@@ -31,11 +31,12 @@ const isRight = (page) => expect(page.getByTestId('lesson-reveal')).toHaveClass(
 /** Measures the page in one call. `hidden` is the lesson text's overflow in pixels. */
 const measured = (page) =>
   card(page).evaluate((words) => {
-    const box = (selector) => document.querySelector(selector).getBoundingClientRect().toJSON();
+    const box = (selector) => document.querySelector(selector)?.getBoundingClientRect().toJSON();
     const hidden = Math.round(box('.lesson-part').bottom - box('.lesson-nav').top);
     // An answer about the traffic is in the strip.
     const [hasAnswer, hasHalo] = ['.told.is-over', '.halo, .strip'].map((one) => document.querySelector(one) !== null);
-    const { view } = document.querySelector('.stage').dataset;
+    // A closing table takes the stage's place.
+    const view = document.querySelector('.stage')?.dataset.view;
     return { ...words.dataset, view, stage: box('.stage'), onward: box('.lesson-onward'), hidden, hasAnswer, hasHalo };
   });
 

@@ -3,7 +3,7 @@
 const RULES = /^(sloppy|unfold-promises|add-node|stepper-|preset-|choose-|count|reset-knobs|node-names|client-names|build-cluster|tokens$|seed$|system$|quorum$)/;
 const NETWORK = /^(weather-|group-|partition-apply|one-way|link-(from|to|change|amount|apply)|wait-|hold-all-here|network$)/;
 const MORE = /^(help|open|start-over|replay|present|save-file)$/;
-const CLIENT = /^(?:put|get|delete|merge|add-item|key|coordinator|context|siblings|client|clock(?:-faster|-slower)?-client)-(\d+)$/;
+const CLIENT = /^(?:put|get|delete|merge|add-item|key|coordinator|context|siblings|client|conditional|key-type|clock(?:-faster|-slower)?-client)-(\d+)$/;
 const CARDS = /^(hold-all|request|versions|replicas|account|flights|waiting)$/;
 
 /** Returns the buttons that reveal a control. Each layout has at most one of them. */

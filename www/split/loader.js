@@ -116,7 +116,11 @@ async function startLesson(loading, { onWait, onFailure, clear }, lesson, isStil
   const second = untilLoaded(onFailure);
   first.add(part);
   const handedOver = card.handOver();
-  first.start();
+  try {
+    first.start();
+  } catch (error) {
+    reportError(error);
+  }
   const whole = await second;
   if (hasTrapped()) return location.reload();
   first.link(whole);

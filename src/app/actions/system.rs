@@ -35,7 +35,14 @@ impl Model {
     /// Returns what the quorum card says about the real system at the current W.
     #[cfg(any(target_arch = "wasm32", test))]
     pub(crate) fn quorum_caveat(&self) -> Option<&'static str> {
-        projection::caveat(self.header.preset, &self.history.world().cluster().policy)
+        let (world, policy) = (self.history.world(), &self.history.world().cluster().policy);
+        let up =
+            world.hosts().iter().filter(|it| it.health == crate::sim::world::Health::Up).count();
+        let may_repeat =
+            policy.repeats == crate::dynamo::policy::Repeats::Kept && policy.uses_stand_ins();
+        let repeats =
+            (may_repeat && up < policy.quorum.n.into()).then_some(page::workbench::STANDS_IN_TWICE);
+        repeats.or_else(|| projection::caveat(self.header.preset, policy))
     }
 
     /// Sets a policy knob, starting a new run if it can't change at run time. Returns true if the run
@@ -145,6 +152,10 @@ impl Model {
         if self.keeps_cluster() {
             return false;
         }
+        // A run that had only shoppers would leave nobody to put a cart.
+        let is_deserted = changes.clients.is_none() && self.history.world().clients().is_empty();
+        let usual = is_deserted.then(|| ["Alice", "Bob"].map(str::to_owned).into());
+        let changes = Changes { clients: changes.clients.or(usual), ..changes };
         match scenario::anew(self.header.scenario(), changes) {
             Err(problem) => {
                 self.notify(Tone::Error, log::not_begun(&problem.to_string()));

@@ -241,6 +241,9 @@ impl Model {
             HomeworkMsg::Recall(text) => homework.binder.merge(&text),
             HomeworkMsg::AddFiles(files) => homework.marking.add_new(files),
             HomeworkMsg::ClearFiles => homework.marking.clear(),
+            HomeworkMsg::TypeAssignment(text) if Submission::holds_work(&text) => {
+                homework.marking.add_link(&text)
+            }
             HomeworkMsg::TypeAssignment(text) => match Assignment::meant(&text) {
                 None if !text.trim().is_empty() => self.notify(Tone::Error, words::NO_ASSIGNMENT),
                 assignment => homework.marking.set(assignment),

@@ -106,7 +106,11 @@ impl Story<'_> {
         let (down, paused) = (self.members(Health::Down), self.members(Health::Paused));
         let quorum = self.world().cluster().policy.quorum;
         match self.change {
-            _ if self.is_split() && reason != Some(Reason::NoLeader) => State::Split,
+            _ if self.is_split()
+                && !matches!(reason, Some(Reason::NoLeader | Reason::HomeDown(_))) =>
+            {
+                State::Split
+            }
             _ if !down.is_empty() && !paused.is_empty() => {
                 State::DownOrPaused(self.named(&[down, paused].concat()))
             }

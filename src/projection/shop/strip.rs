@@ -9,6 +9,7 @@ use crate::projection::view::Selection;
 use crate::scene::{Figure, Figures, Headline, SecondBar, StageView, Strip};
 use crate::sim::history::History;
 use crate::sim::traffic::{Fate, Percentiles, Second, Shop, Totals};
+use crate::sim::world::World;
 use crate::text::page::shop as words;
 use crate::time::SimDuration;
 use std::ops::Range;
@@ -69,11 +70,9 @@ impl StripCache {
         let changed_at = changes.last().map_or(opened_at, |it| it.at.max(opened_at));
         let since = changed_at.as_us().div_ceil(Second::LENGTH.as_us());
         let is_closed = shop.is_some_and(|shop| !shop.is_open());
-        // With a capacity, the figures cover the same seconds as the load that explains them.
-        let most = if world.cluster().has_capacity() { load::SECONDS } else { COUNTED_SECONDS };
         let counted = match is_closed {
             true => Second::number_at(opened_at)..last + 1,
-            false => since.max(last.saturating_sub(most)).max(start)..last,
+            false => since.max(last.saturating_sub(counted_seconds(world))).max(start)..last,
         };
         let shown = match watched {
             Some(second) => second..second + 1,
@@ -166,6 +165,11 @@ fn slots(history: &History, selection: &Selection) -> u64 {
         _ if selection.stage.width >= WIDE => 60,
         _ => 30,
     }
+}
+
+/// With a capacity, the figures cover the same seconds as the load that explains them.
+fn counted_seconds(world: &World) -> u64 {
+    if world.cluster().has_capacity() { load::SECONDS } else { COUNTED_SECONDS }
 }
 
 fn within<'a>(seconds: &'a [Rc<Second>], numbers: &Range<u64>) -> &'a [Rc<Second>] {

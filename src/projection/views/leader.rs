@@ -57,9 +57,15 @@ pub(super) fn draw(moment: Moment<'_>, around_ring: &Layout) -> (Layout, Drawing
         let height = layout.units(LOG);
         let y = if id == leader { card.top - height } else { card.bottom() };
         drawing.above.extend(log(&layout, Area { top: y, height, ..*card }, id, (own, state)));
-        if Some(card.top) == first_row && !host.node.leads() {
-            let to = Point { y: card.top - layout.units(3.0), ..card.middle() };
-            let from = Point { x: (top.middle().x * 3 + to.x) / 4, y: top.bottom() };
+        let to = Point { y: card.top - layout.units(3.0), ..card.middle() };
+        let from = Point { x: (top.middle().x * 3 + to.x) / 4, y: top.bottom() };
+        // A follower in the second row gets its arrow if that passes straight between two cards.
+        let is_clear = from.x.abs_diff(to.x) <= 10
+            && layout.nodes.iter().all(|other| {
+                !(top.bottom()..card.top).contains(&other.top)
+                    || !(other.left..=other.right()).contains(&to.x)
+            });
+        if (Some(card.top) == first_row || is_clear) && id != leader && !host.node.leads() {
             let marks = arrow(&layout, top.nearest(from), to, Role::ThinLine).into();
             drawing.below.push(Shape { hue: Hue::Neutral, marks });
         }

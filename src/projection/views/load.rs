@@ -41,10 +41,12 @@ pub(super) fn draw(moment: Moment<'_>, around_ring: &Layout) -> Arranged {
     }
     // Nodes that join later have their columns from the start.
     let count = history.edge_world().hosts().len();
+    let is_split = !history.world().faults().cuts.is_empty();
     let story = |load: &Load| {
         let is_told = load.has_capacity() && !selection.hides_verdict;
         // The workbench's headline already says what becomes of the visits.
-        is_told.then(|| words::reason(load, !selection.offers_settings))
+        let reason = is_told.then(|| words::reason(load, !selection.offers_settings));
+        if is_split { Some(words::split()) } else { reason }
     };
     let mut title = None;
     if let Some((preset, twin)) = &extras.twin {
@@ -52,7 +54,7 @@ pub(super) fn draw(moment: Moment<'_>, around_ring: &Layout) -> Arranged {
         let [first, second] = split(&layout, room, is_wide, 47);
         let (columns, title_of_twin) =
             (Columns::new(&layout, first, count, 2, false), words::twin_title());
-        Chart { load: twin, layout: &layout, columns: &columns }.draw(
+        Chart { load: twin, layout: &layout, columns: &columns, is_split }.draw(
             Some(title_of_twin.clone()),
             story(twin),
             &mut drawing,
@@ -61,7 +63,11 @@ pub(super) fn draw(moment: Moment<'_>, around_ring: &Layout) -> Arranged {
         (room, title) = (second, Some(words::own_title(preset)));
     }
     let columns = Columns::new(&layout, room, count, 1 + i32::from(title.is_some()), true);
-    Chart { load: &own, layout: &layout, columns: &columns }.draw(title, story(&own), &mut drawing);
+    Chart { load: &own, layout: &layout, columns: &columns, is_split }.draw(
+        title,
+        story(&own),
+        &mut drawing,
+    );
     for (at, card) in (0..).zip(&mut layout.nodes) {
         *card = columns.name(at);
     }

@@ -99,6 +99,7 @@ pub(crate) fn reason(load: &Load, adds_result: bool) -> Vec<String> {
             format!("A visit now costs {each} jobs instead of {usual}.")
         }
         Some(Bottleneck::HotCart(_)) => format!("One cart has only {}.", many(copies, "replica")),
+        _ if load.has_outage() => "A node that is down or paused does no jobs.".to_owned(),
         _ if load.has_leader => "Every node applies every write.".to_owned(),
         _ if members <= copies => "Every node stores every cart.".to_owned(),
         _ => format!("Each write goes to {copies} of the {members} nodes."),
@@ -110,6 +111,12 @@ pub(crate) fn reason(load: &Load, adds_result: bool) -> Vec<String> {
         _ => None,
     };
     result.map(|result| format!("{reason} {result}")).into_iter().chain([reason]).collect()
+}
+
+pub(crate) fn split() -> Vec<String> {
+    ["The network is split. Boxes of one color are on one side.", "The network is split."]
+        .map(str::to_owned)
+        .into()
 }
 
 /// Says what is special about a node.

@@ -3,13 +3,12 @@
 use super::homework::counted;
 
 pub(crate) const MARK: &str = "Mark hand-ins";
-pub(crate) const ABOUT: &str =
-    "Marks are recomputed from each student's answers and moves. Nothing leaves your browser.";
+pub(crate) const ABOUT: &str = "Marks are recomputed from each student's answers and moves. Nothing leaves your browser. If a student sent a link, paste it below.";
 pub(crate) const DROP: &str = "Drop files, a folder or a zip here";
 pub(crate) const CHOOSE_FILES: &str = "Choose files";
 pub(crate) const CHOOSE_FOLDER: &str = "Choose a folder";
 pub(crate) const CLEAR: &str = "Remove all";
-pub(crate) const ASSIGNMENT: &str = "The assignment's link";
+pub(crate) const ASSIGNMENT: &str = "The assignment's link, or a student's";
 pub(crate) const ASSIGNMENT_HINT: &str = "Optional, unless you set your own lessons";
 pub(crate) const READING: &str = "Reading the files…";
 pub(crate) const SAVE: &str = "Save as CSV";
@@ -25,6 +24,10 @@ pub(crate) const ONLY_RECEIPTS: &str = "Each receipt is marked for its own lesso
 /// Stands for the file of a hand-in that was opened as a link.
 pub(crate) const LINK: &str = "link";
 pub(crate) const FILE_NAME: &str = "marks";
+
+pub(crate) fn column(title: &str, out_of: usize) -> String {
+    format!("{title} (of\u{a0}{out_of})")
+}
 
 pub(crate) fn assignment(title: &str, contents: &str, is_given: bool) -> String {
     let source = if is_given { "" } else { " That's what most hand-ins name." };

@@ -7,6 +7,7 @@ use crate::text::log::list;
 use std::fmt;
 
 pub(crate) const NO_WRITE: &str = "No write yet";
+pub(crate) const ALREADY_STORED: &str = "Stored earlier";
 pub(crate) const NO_READ: &str = "No read yet";
 /// Sentences count more nodes than this instead of naming them.
 const NAMED_MAX: usize = 4;

@@ -19,6 +19,8 @@ pub const CLUSTER: &str = "Cluster";
 pub const VERSIONS: &str = "Versions and clocks";
 /// The title of the section on quorum guarantees if there are no stand-ins.
 pub const READ_RULE: &str = "The R + W rule";
+#[cfg(any(target_arch = "wasm32", test))]
+pub(crate) const STANDS_IN_TWICE: &str = "So few nodes are up that one can count twice. A cart that is saved now survives fewer wiped disks.";
 pub(crate) const RIAK_LOWERS_DW: &str =
     "At W = 1, DW is 1 here too. Real Riak waits for a majority unless you lower DW.";
 pub(crate) const FOLLOWERS_CAN_LAG: &str =

@@ -55,7 +55,7 @@ pub(crate) fn LoadCard(LoadCardProps { panel, children }: &LoadCardProps) -> Htm
                 }) }
             </div>
             <div class="shop-actions">{ controls }</div>
-            <div class="shop-actions">{ measurement(panel, &link) }</div>
+            <div class="shop-actions">{ for panel.can_grow.then(|| measurement(panel, &link)) }</div>
             <div class="shop-actions">{ children.clone() }</div>
             <div class="shop-settings">{ for panel.has_capacity.then(|| capacity(panel.capacity, &link)) }</div>
             <p class="keys-note load-note">{ scale::SMALL_CAPACITIES }</p>
@@ -76,8 +76,10 @@ fn RateSlider(&RateSliderProps { traffic }: &RateSliderProps) -> Html {
     let (drag, release) = (dragged.setter(), dragged.setter());
     let oninput = move |event: InputEvent| drag.set(browser::value_of(&event).parse().ok());
     let onchange = link.reads(move |event: Event| {
+        // Releasing redraws the slider with its old value at once.
+        let chosen = browser::value_of(&event).parse().ok();
         release.set(None);
-        let visits_per_second = browser::value_of(&event).parse().ok()?;
+        let visits_per_second = chosen?;
         Some(ShopMsg::Open(Traffic { visits_per_second, ..traffic }).into())
     });
     let most = RATE_MAX.max(traffic.visits_per_second.next_multiple_of(step));

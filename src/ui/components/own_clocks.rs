@@ -100,8 +100,8 @@ fn graph(Comparison { nodes, rows, merged, .. }: &Comparison) -> Html {
     let width = rows.iter().map(|row| (row.lane + 1) * LANE).max().unwrap_or(LANE);
     let heads = [labels::VERSION].into_iter().chain(nodes.iter().map(String::as_str));
     html! {
-        <div class="clock-graph" role="group" aria-label={labels::GRAPH} tabindex="0" translate="no">
-            <svg viewBox={format!("0 0 {width} {}", rows.len() * ROW)} style={format!("--across:{width}")} aria-hidden="true">
+        <div class="clock-graph" ~style={format!("--across:{width}")} role="group" aria-label={labels::GRAPH} tabindex="0" translate="no">
+            <svg viewBox={format!("0 0 {width} {}", rows.len() * ROW)} aria-hidden="true">
                 <path d={arrows.collect::<String>()} />
                 { for rows.iter().enumerate().map(circle) }
             </svg>

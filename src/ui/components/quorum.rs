@@ -169,11 +169,11 @@ fn stepper(
     }
 }
 
-/// Renders the named levels and primary counts, expanded if any are in use.
+/// Renders the named levels and primary counts, expanded if any are in use. A single leader needs none.
 fn counts(panel: &QuorumPanel, link: &AppLink) -> Html {
     let is_open = panel.counts.iter().any(CountRow::is_special);
     html! {
-        <details class="counts" open={is_open} data-testid="counts">
+        <details class="counts" open={is_open} hidden={panel.is_n_fixed && !is_open} data-testid="counts">
             <summary>{ labels::COUNTS }</summary>
             <ul>{ for panel.counts.iter().map(|row| count(row, false, link)) }</ul>
         </details>

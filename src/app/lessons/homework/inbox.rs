@@ -47,6 +47,10 @@ impl Submission {
         (bytes > ARCHIVE_BYTES_MAX).then(|| Self::unread(file, notes::archive_too_large()))
     }
 
+    pub(super) fn holds_work(text: &str) -> bool {
+        matches!(content(text.as_bytes()), Content::HandIns(_) | Content::Receipts(_))
+    }
+
     pub(crate) fn failed(file: &str) -> Self {
         Self::unread(file, notes::NOT_READ.to_owned())
     }

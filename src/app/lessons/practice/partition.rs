@@ -29,7 +29,9 @@ pub(super) fn question(draw: &mut Draw) -> Draft {
         withheld: Withheld::Sides,
         cluster: json!({
             "nodes": names,
-            "preference": {KEY: names},
+            // The nodes are evenly spaced from 0, so the key's walk starts at A.
+            "ring": {"from": 0, "to": 359},
+            "positions": {KEY: 350},
             "quorum": {"n": n, "r": r, "w": w},
             "quorum_mode": "strict",
             "hinted_handoff": false,

@@ -12,6 +12,7 @@ pub(super) struct Chart<'a> {
     pub load: &'a Load,
     pub layout: &'a Layout,
     pub columns: &'a Columns,
+    pub is_split: bool,
 }
 
 impl Chart<'_> {
@@ -28,6 +29,7 @@ impl Chart<'_> {
         let tone = match &self.load.bottleneck {
             None => Hue::Neutral,
             Some(_) if self.load.is_overloaded() => Hue::Warning,
+            Some(_) if self.is_split || self.load.has_outage() => Hue::Neutral,
             Some(_) => Hue::Good,
         };
         let reason = if self.load.has_capacity() { reason } else { Some(words::unlimited()) };

@@ -135,10 +135,21 @@ impl Painter<'_> {
         is_next.then(|| arrow(layout, Point { x, y: from }, Point { x, y: to }, Role::Line))
     }
 
+    fn has_copies(&self) -> bool {
+        let (world, key) = (self.moment.history.world(), self.moment.key.id);
+        world
+            .hosts()
+            .iter()
+            .any(|it| it.node.store().get(key, Replica::own(it.node.id())).is_some())
+    }
+
     fn empty_bar(&self, side: Side, drawing: &mut Drawing) {
         let (layout, bar) = (&self.places.layout, self.bar(side));
         let quorum = self.moment.history.world().cluster().policy.quorum;
         let (text, letter, level) = match side {
+            Side::Write if self.has_copies() => {
+                (words::ALREADY_STORED, 'W', quorum.count(quorum.w))
+            }
             Side::Write => (words::NO_WRITE, 'W', quorum.count(quorum.w)),
             Side::Read => (words::NO_READ, 'R', quorum.reads()),
         };

@@ -59,6 +59,11 @@ fn results(marking: &Marking, link: &AppLink) -> Html {
     let missed = missed.iter().map(|it| {
         html! { <li><b>{ words::missed(it.missed, it.of) }</b><span>{ &it.part }{ " · " }{ &it.asks }</span></li> }
     });
+    let heading = |(at, name): (usize, &String)| {
+        let parts = marking.rows.iter().filter_map(|row| row.parts.get(at)?.as_ref());
+        let part = parts.max_by_key(|part| part.out_of());
+        html! { <th scope="col">{ part.map_or_else(|| name.clone(), |it| words::column(&it.title, it.out_of())) }</th> }
+    };
     let row = |(at, row): (usize, &MarkedRow)| {
         let marks = (0..columns.len()).map(|part| html! { <td>{ row.marks(part) }</td> });
         let total = row.total().map(|(marks, out_of)| words::score(marks, out_of));
@@ -94,7 +99,7 @@ fn results(marking: &Marking, link: &AppLink) -> Html {
                     <thead><tr>
                         <th scope="col">{ words::STUDENT }</th>
                         <th scope="col">{ words::TOTAL }</th>
-                        { for columns.iter().map(|name| html! { <th scope="col">{ name }</th> }) }
+                        { for columns.iter().enumerate().map(heading) }
                     </tr></thead>
                     <tbody>{ for marking.rows.iter().enumerate().map(row) }</tbody>
                 </table>

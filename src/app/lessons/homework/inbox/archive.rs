@@ -8,9 +8,10 @@ use rawzip::extra_fields::ExtraFieldId;
 use rawzip::{CompressionMethod, ZipArchive, ZipFileHeaderRecord};
 use std::borrow::Cow;
 
-/// Bytes 128 to 255 of code page 437, which a zip's names use unless they're UTF-8.
-const CP437: &str = "ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜ¢£¥₧ƒáíóúñÑªº¿⌐¬½¼¡«»░▒▓│┤╡╢╖╕╣║╗╝╜╛┐\
-    └┴┬├─┼╞╟╚╔╩╦╠═╬╧╨╤╥╙╘╒╓╫╪┘┌█▄▌▐▀αßΓπΣσµτΦΘΩδ∞φε∩≡±≥≤⌠⌡÷≈°∙·√ⁿ²■\u{a0}";
+/// The letters from byte 128 on in code page 437, which a zip's names use unless they're UTF-8. Apart from its
+/// sharp s, the rest are symbols.
+const CP437: &str = "ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜ¢£¥\u{20a7}\u{192}áíóúñÑ";
+const SHARP_S: u8 = 225;
 /// Info-ZIP's Unicode name follows a version byte and a checksum.
 const UNICODE_NAME_AT: usize = 5;
 
@@ -90,7 +91,8 @@ fn name(record: &ZipFileHeaderRecord<'_>) -> String {
     let bytes =
         unicode.and_then(|(_, field)| field.get(UNICODE_NAME_AT..)).unwrap_or(path.as_bytes());
     let letter = |byte: &u8| match byte.checked_sub(128) {
-        Some(at) => CP437.chars().nth(at.into()).unwrap_or_default(),
+        Some(_) if *byte == SHARP_S => 'ß',
+        Some(at) => CP437.chars().nth(at.into()).unwrap_or(char::REPLACEMENT_CHARACTER),
         None => char::from(*byte),
     };
     let name =

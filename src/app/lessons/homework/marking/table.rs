@@ -17,6 +17,8 @@ pub(crate) struct Missed {
     pub asks: String,
     pub missed: usize,
     pub of: usize,
+    /// Those of `missed` that were answered.
+    wrong: usize,
 }
 
 impl MarkedRow {
@@ -85,15 +87,21 @@ impl Marking {
             });
             let puzzle = part.is_solved.map(|is_solved| (None, words::PUZZLE, Some(is_solved)));
             for (step, asks, is_right) in questions.chain(puzzle) {
-                let new =
-                    || Missed { part: part.title.clone(), asks: asks.into(), missed: 0, of: 0 };
+                let new = || Missed {
+                    part: part.title.clone(),
+                    asks: asks.into(),
+                    missed: 0,
+                    of: 0,
+                    wrong: 0,
+                };
                 let count = counts.entry((at, step)).or_insert_with(new);
                 count.missed += usize::from(is_right != Some(true));
+                count.wrong += usize::from(is_right == Some(false) && asks != words::PUZZLE);
                 count.of += 1;
             }
         }
         let mut missed: Vec<Missed> = counts.into_values().filter(|it| it.missed > 0).collect();
-        missed.sort_by_key(|it| Reverse(it.missed * 1_000 / it.of));
+        missed.sort_by_key(|it| Reverse((it.missed * 1_000 / it.of, it.wrong)));
         missed.truncate(MOST_MISSED);
         missed
     }
