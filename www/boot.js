@@ -86,7 +86,7 @@ const boot = () => {
   // The app stores its last run and any panic message on `window`. A crash without a message is a wasm
   // trap, such as running out of memory.
   const stopped = (error) => {
-    if (document.getElementById('crash')) return;
+    if (document.getElementById('crash') || document.documentElement.hasAttribute('data-may-trap')) return;
     const main = add(document.body, 'main', 'crash', '');
     main.id = 'crash';
     main.dataset.testid = 'crash';

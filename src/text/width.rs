@@ -209,6 +209,9 @@ mod tests {
 
     /// Collects the characters under `path` that the font lacks, skipping test modules.
     fn collect_unknown(path: &Path, unknown: &mut Vec<(PathBuf, char)>) {
+        if path.ends_with("tests.rs") {
+            return;
+        }
         if path.is_dir() {
             for entry in fs::read_dir(path).expect("a readable folder") {
                 collect_unknown(&entry.expect("a readable entry").path(), unknown);

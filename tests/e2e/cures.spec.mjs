@@ -30,17 +30,17 @@ test("two clients' increments at the same moment both count", async ({ page }) =
   for (const client of [0, 1]) await choose(page, `key-type-${client}`, 'counter');
   await send(page, 'increment-0', 'increment-1');
   await send(page, 'get-0');
-  await expect(page.getByTestId('last-seen-0')).toContainText('2');
+  await expect(page.getByTestId('last-seen-0').first()).toContainText('2');
 });
 
 test('an item leaves a self-merging cart by its own button', async ({ page }) => {
   await open(page, { fragment: 'preset=riak' });
   await choose(page, 'key-type-0', 'set');
-  await page.getByTestId('item-0').fill('tea');
+  await page.getByTestId('item-0').first().fill('tea');
   await send(page, 'add-0');
   await send(page, 'get-1');
-  await page.getByTestId('client-1').getByRole('button', { name: /tea/ }).click();
+  await page.getByTestId('controls-1').getByRole('button', { name: /tea/ }).click();
   await finish(page);
   await send(page, 'get-0');
-  await expect(page.getByTestId('client-0').locator('.chip-text')).toHaveCount(0);
+  await expect(page.getByTestId('controls-0').locator('.chip-text')).toHaveCount(0);
 });

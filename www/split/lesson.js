@@ -86,15 +86,17 @@ function watchForTraps(onTrap) {
   const check = (event, error) => {
     hasTrapped ||= error instanceof WebAssembly.RuntimeError;
     if (!hasTrapped) return;
-    event.stopImmediatePropagation();
     event.preventDefault();
     onTrap();
   };
-  const options = { capture: true, signal: watching.signal };
+  // www/boot.js shows no crash while this is set.
+  document.documentElement.toggleAttribute('data-may-trap', true);
+  const options = { signal: watching.signal };
   addEventListener('error', (event) => check(event, event.error), options);
   addEventListener('unhandledrejection', (event) => check(event, event.reason), options);
   return () => {
-    if (!hasTrapped) watching.abort();
-    return hasTrapped;
+    if (hasTrapped) return true;
+    watching.abort();
+    return document.documentElement.toggleAttribute('data-may-trap', false);
   };
 }

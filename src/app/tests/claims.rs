@@ -81,7 +81,7 @@ impl Claims {
             self.check(Claim::CountsItsDots, numbers(claim).starts_with(&counts), said);
         }
         let fork = Fork::of(model);
-        if let Some(dot) = actions::pick(dice, &crossed).filter(|dot| !fork.is_electing(&dot.key)) {
+        if let Some(dot) = actions::pick(dice, &crossed) {
             self.check(Claim::NoQuorum, !fork.serves(&dot.key), &format!("{}: {said}", dot.key));
         }
         let (kind, is_promised) = match claim {

@@ -46,17 +46,6 @@ impl Fork {
         self.0.network().is_some_and(is_calm) && self.0.cluster().view.is_settled()
     }
 
-    /// Returns true if votes for the key may be on their way. Even a dead node's can still elect a leader.
-    pub fn is_electing(&self, key: &str) -> bool {
-        let key = self.0.names().key_or_unused(key);
-        self.0.flights().any(|it| it.envelope.message.key() == Some(key))
-            && self.0.hosts().iter().any(|host| {
-                host.health == Health::Up
-                    && host.node.seats().keys().any(|seat| seat == key.id)
-                    && host.node.leads_in(key.id).is_none()
-            })
-    }
-
     pub fn can_read(&self, key: &str) -> bool {
         self.running().any(|via| self.clone().succeeds(key, via, &GET))
     }

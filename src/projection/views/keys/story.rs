@@ -204,6 +204,13 @@ fn reaches(placed: &Placed<'_>) -> Vec<Reach> {
     let ring = if placed.choice.is_preview() { &placed.members.ring } else { &cluster.view.ring };
     let reach = |(at, key)| match placed.lacks_quorum(at) {
         true if cluster.policy.uses_stand_ins() && !outage.fails(ring, key) => Reach::StandIns,
+        // A partition's leader needs no majority while W is smaller, and nobody has to be elected.
+        true if cluster.policy.has_leaders()
+            && !placed.choice.is_preview()
+            && !outage.fails(ring, key) =>
+        {
+            Reach::Replicas
+        }
         true => Reach::NoQuorum,
         // PR and PW can ask for more replicas than R and W.
         false if !placed.choice.is_modulo && outage.fails(ring, key) => Reach::NoQuorum,
