@@ -59,7 +59,7 @@ pub use msg::{
     LessonMsg, MergeChoice, MessageMsg, Msg, PracticeMsg, RecordField, RecordMsg, ShopMsg, TimeMsg,
     ViewMsg, VisitMsg, WhyMsg, WindowMove,
 };
-pub(crate) use msg::{InternalClientMsg, InternalClusterMsg};
+pub(crate) use msg::{ClocksMsg, InternalClientMsg, InternalClusterMsg};
 #[cfg(target_arch = "wasm32")]
 pub(crate) use notes::SpeakerNotes;
 pub use own_ring::OwnRingCard;

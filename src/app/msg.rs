@@ -300,11 +300,23 @@ pub enum FileMsg {
     TypeRing(String),
     /// Starts a new run with that ring.
     UseRing,
-    /// Sets the text of the form for your own clocks.
-    TypeClocks(String),
-    CompareClocks,
+    #[expect(private_interfaces, reason = "new messages are no promise")]
+    Internal(ClocksMsg),
+}
+
+/// An action in the form for your own clocks.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum ClocksMsg {
+    Type(String),
+    Compare,
     /// Copies a link to the compared clocks.
-    ShareClocks,
+    Share,
+}
+
+impl From<ClocksMsg> for Msg {
+    fn from(msg: ClocksMsg) -> Self {
+        FileMsg::Internal(msg).into()
+    }
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -6,6 +6,7 @@ use super::{
     BranchMsg, ClientMsg, ClusterMsg, CompareMsg, FileMsg, LessonMsg, Msg, Request, Snapshot,
     TimeMsg, Tone, ViewMsg,
 };
+use crate::app::ClocksMsg;
 use crate::dynamo::ids::NodeId;
 use crate::sim::command::Command;
 use crate::sim::world::Health;
@@ -325,9 +326,11 @@ fn open_or_save(model: &mut Model, msg: FileMsg) -> Vec<Request> {
         FileMsg::ChoosePlaces(places) => remember_if(model, |model| model.choose_places(places)),
         FileMsg::TypeRing(text) => model.ring_form.type_text(text),
         FileMsg::UseRing => remember_if(model, Model::use_ring),
-        FileMsg::TypeClocks(text) => model.clocks_form.type_text(text),
-        FileMsg::CompareClocks => model.clocks_form.compare(),
-        FileMsg::ShareClocks => return vec![Request::CopyLink(model.clocks_form.link())],
+        FileMsg::Internal(ClocksMsg::Type(text)) => model.clocks_form.type_text(text),
+        FileMsg::Internal(ClocksMsg::Compare) => model.clocks_form.compare(),
+        FileMsg::Internal(ClocksMsg::Share) => {
+            return vec![Request::CopyLink(model.clocks_form.link())];
+        }
         FileMsg::StartOver if model.is_in_lesson() => model.learn(LessonMsg::Again),
         FileMsg::StartOver => remember_if(model, Model::start_over),
         FileMsg::Replay => remember_if(model, Model::replay),

@@ -51,7 +51,8 @@ pub(crate) fn load(history: &History) -> Load {
         bottleneck: None,
     };
     if is_settled && visits > 0 {
-        load.bottleneck = bottleneck(&load, &used, cluster.policy.jobs_per_visit());
+        load.bottleneck =
+            bottleneck(&load, &used, cluster.policy.jobs_per_visit(), has_only_heat(history));
     }
     load
 }
@@ -93,11 +94,41 @@ fn node(world: &World, host: &Host, used: NodeUsage, (seconds, is_over): (u64, b
         is_full: is_working
             && reads + writes >= if used.dropped > 0 { FULL_IF_DROPPING } else { FULL },
         is_hot: used.hot > 0 && used.hot * HOT_PART >= used.jobs,
+        keeps_hot_cart: world.shop().and_then(Shop::hot_cart).is_some_and(|cart| {
+            world.cluster().view.ring.primaries(cart, world.cluster().policy.quorum.n).contains(&id)
+        }),
         leads: host.node.leads(),
     }
 }
 
-fn bottleneck(load: &Load, used: &[NodeUsage], usual: u32) -> Option<Bottleneck> {
+/// Returns true if nothing but a hot cart can explain full nodes: none is slow, and the cluster dropped no jobs
+/// just before the cart got hot. Retries can keep an earlier overload going.
+fn has_only_heat(history: &History) -> bool {
+    let world = history.world();
+    let rates = history.done().iter().rev().filter_map(|logged| match *logged.command {
+        Command::Traffic(Some(traffic)) => Some((logged.at, traffic.hot_percent > 0)),
+        _ => None,
+    });
+    let heated =
+        rates.take_while(|(_, is_hot)| *is_hot).last().map_or(0, |(at, _)| Second::number_at(at));
+    let before = world.usage().during(heated.saturating_sub(1)..heated, world.hosts().len());
+    world.cluster().capacities.is_empty() && before.iter().all(|it| it.dropped == 0)
+}
+
+/// Returns true if the nodes would have room for the visits' usual jobs, spread evenly.
+fn has_room(load: &Load, usual: u32) -> bool {
+    let slowest = load.nodes.iter().filter(|it| it.is_member).filter_map(|it| it.capacity).min();
+    let seconds = load.seconds.end - load.seconds.start;
+    let room = u64::from(slowest.unwrap_or(0)) * load.members() as u64 * seconds;
+    u64::from(load.visits[0]) * u64::from(usual) * 100 <= room * NEEDED_PERCENT_MAX
+}
+
+fn bottleneck(
+    load: &Load,
+    used: &[NodeUsage],
+    usual: u32,
+    has_only_heat: bool,
+) -> Option<Bottleneck> {
     let working = || (0..).map(NodeId).zip(&load.nodes).filter(|(_, it)| it.is_working);
     let full = || working().filter(|(_, it)| it.is_full);
     let ids: Vec<NodeId> = full().map(|(id, _)| id).collect();
@@ -107,13 +138,18 @@ fn bottleneck(load: &Load, used: &[NodeUsage], usual: u32) -> Option<Bottleneck>
     };
     let speed = |it: &NodeLoad| it.capacity.unwrap_or(u32::MAX);
     let fastest_full = full().map(|(_, it)| speed(it)).max();
-    let mut others = working().filter(|(_, it)| !it.is_full).peekable();
+    // A hot cart may fill a slow node even at full speed.
+    let is_hot = full().any(|(_, it)| it.is_hot && !load.has_leader);
+    let mut others = working().filter(|(_, it)| !it.is_full && !is_hot).peekable();
     let is_most = 2 * ids.len() > working().count();
     Some(if others.peek().is_some() && others.all(|(_, it)| Some(speed(it)) > fastest_full) {
         Bottleneck::Slow(ids)
     } else if !load.has_leader
         && load.members() > load.copies.into()
         && full().all(|(_, it)| it.is_hot)
+        && has_only_heat
+        && !load.has_outage()
+        && has_room(load, usual)
     {
         Bottleneck::HotCart(ids)
     } else if let Some(extra) = extra_jobs(load, used, usual).filter(|_| is_most) {
@@ -135,13 +171,11 @@ fn extra_jobs(load: &Load, used: &[NodeUsage], usual: u32) -> Option<Bottleneck>
     if members.any(|it| !it.is_working || it.is_hot && !load.has_leader) {
         return None;
     }
-    let slowest = load.nodes.iter().filter(|it| it.is_member).filter_map(|it| it.capacity).min()?;
-    let room = u64::from(slowest) * load.members() as u64 * (load.seconds.end - load.seconds.start);
     let needed = visits * u64::from(usual);
     let sum = |of: fn(&NodeUsage) -> u32| used.iter().map(|it| u64::from(of(it))).sum::<u64>();
     let (jobs, hints) = (sum(|it| it.jobs), sum(|it| it.handoffs));
     let each = narrow::<u32>((jobs + visits / 2) / visits);
-    if needed * 100 > room * NEEDED_PERCENT_MAX || each <= usual {
+    if !has_room(load, usual) || each <= usual {
         return None;
     }
     let is_catching_up = failed == 0 && sum(|it| it.dropped) == 0 && 2 * hints > jobs - needed;

@@ -41,6 +41,8 @@ pub(crate) struct NodeLoad {
     pub is_full: bool,
     /// Whether much of its work is for the hot cart.
     pub is_hot: bool,
+    /// Whether it's one of that cart's replicas.
+    pub keeps_hot_cart: bool,
     pub leads: bool,
 }
 

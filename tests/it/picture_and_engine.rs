@@ -15,7 +15,7 @@ use quorumscope::scene::{
 };
 use quorumscope::sim::flight::FlightId;
 use quorumscope::sim::history::{Cursor, History};
-use quorumscope::sim::ledger::Ledger;
+use quorumscope::sim::ledger::{Ledger, OpRecord};
 use quorumscope::sim::trace::{TraceEvent, TraceKind};
 use quorumscope::sim::world::{Host, World};
 use quorumscope::text::log;
@@ -171,6 +171,11 @@ fn compare_request(history: &History, ledger: &Ledger, request: &RequestPanel, p
         );
     }
     compare_path(history, request, &place);
+    compare_wait_of_client(world, record, request, &place);
+}
+
+fn compare_wait_of_client(world: &World, record: &OpRecord, request: &RequestPanel, place: &str) {
+    let op = record.op;
     let client = &world.clients()[usize::from(record.client.0)];
     let wait = request.waits.iter().find(|wait| wait.who == *world.names().client(client.id));
     assert_eq!(wait.is_some(), client.pending.contains_key(&op), "{place}");

@@ -21,6 +21,7 @@ use std::ops::Range;
 const SAMPLE: Range<u64> = 0..40;
 /// Seeds beyond the sample that have found a false claim.
 const FOUND: [u64; 4] = [494, 875, 1130, 1272];
+const FOUND_UNDER_LOAD: [u64; 4] = [360, 400, 1372, 1908];
 const ACTIONS: u32 = 9;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, strum::VariantArray)]
@@ -199,6 +200,10 @@ fn what_the_page_claims_is_true() {
     };
     let mut claims = Claims::default();
     FOUND.into_iter().filter(|_| asked.is_none()).for_each(|seed| claims.play(seed));
+    FOUND_UNDER_LOAD
+        .into_iter()
+        .filter(|_| asked.is_none())
+        .for_each(|seed| claims.play_load(seed));
     for seed in seeds {
         claims.play(seed);
         claims.play_merging(seed);

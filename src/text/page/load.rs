@@ -126,7 +126,7 @@ pub(crate) fn tag(load: &Load, node: &NodeLoad) -> Option<String> {
         Some(own) if node.capacity != load.capacity => Some(format!("{}/s", number(own as usize))),
         _ if node.leads => Some("leader".to_owned()),
         _ => (node.is_hot && !load.has_leader && load.members() > load.copies.into())
-            .then(|| "hot".to_owned()),
+            .then(|| if node.keeps_hot_cart { "hot" } else { "stand-in" }.to_owned()),
     }
 }
 

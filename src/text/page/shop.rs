@@ -380,6 +380,12 @@ pub(crate) fn second(number: u64, totals: &Totals, puts: Option<Percentiles>) ->
 pub(crate) fn figure(fate: Fate, count: u32, totals: &Totals) -> String {
     let ended = totals.saved + totals.not_saved;
     match fate {
+        // Two halves that both round up would make 101%.
+        Fate::Saved
+            if ended > 0 && u64::from(count) * 200 % (2 * u64::from(ended)) == u64::from(ended) =>
+        {
+            format!("{}%", u64::from(count) * 100 / u64::from(ended))
+        }
         Fate::Saved | Fate::NotSaved => percent(count, ended),
         Fate::Stale => percent(count, totals.reloads),
         Fate::Lost if ended == 0 => NOTHING_YET.to_owned(),

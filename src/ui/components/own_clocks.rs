@@ -1,7 +1,8 @@
 //! The card for typing vector clocks from a book or an exam.
 
+use crate::app::ClocksMsg;
 use crate::app::own_clocks::{ClocksForm, Comparison, Row};
-use crate::app::{FileMsg, Panel, ViewMsg};
+use crate::app::{Panel, ViewMsg};
 use crate::text::page::own_clocks::labels;
 use crate::ui::attributes::aria_bool;
 use crate::ui::browser;
@@ -21,7 +22,7 @@ pub(super) fn own_clocks_button(link: &AppLink) -> Html {
     let link = link.clone();
     let onclick = move |_| {
         link.send(ViewMsg::SelectNode(None));
-        link.send(FileMsg::CompareClocks);
+        link.send(ClocksMsg::Compare);
         link.send(ViewMsg::OpenPanel(Panel::OwnClocks));
         Timeout::new(0, || browser::reveal_and_focus(TITLE_ID)).forget();
     };
@@ -37,12 +38,12 @@ pub(crate) struct OwnClocksProps {
 pub(crate) fn OwnClocks(OwnClocksProps { form }: &OwnClocksProps) -> Html {
     let link = use_link();
     let oninput = link.reads(|event: InputEvent| {
-        Some(FileMsg::TypeClocks(event.target_dyn_into::<HtmlTextAreaElement>()?.value()).into())
+        Some(ClocksMsg::Type(event.target_dyn_into::<HtmlTextAreaElement>()?.value()).into())
     });
     let onsubmit = link.reads(|event: SubmitEvent| {
         event.prevent_default();
         Timeout::new(0, || browser::reveal_end(RESULT_ID)).forget();
-        Some(FileMsg::CompareClocks.into())
+        Some(ClocksMsg::Compare.into())
     });
     let found = form.result.as_ref().and_then(|result| result.as_deref().ok());
     let problem = form.result.clone().and_then(Result::err);
@@ -69,7 +70,7 @@ pub(crate) fn OwnClocks(OwnClocksProps { form }: &OwnClocksProps) -> Html {
             </div>
             <ul>{ for relations.into_iter().flatten().map(|text| html! { <li>{ text.clone() }</li> }) }</ul>
             <button class="button is-small" hidden={found.is_none()} data-testid="share-clocks"
-                onclick={link.sends(FileMsg::ShareClocks)}>{ labels::SHARE }</button>
+                onclick={link.sends(ClocksMsg::Share)}>{ labels::SHARE }</button>
         </section>
     }
 }

@@ -1,4 +1,5 @@
 use super::{Mistake, TypedClocks};
+use crate::app::ClocksMsg;
 use crate::app::own_clocks::Comparison;
 use crate::app::{FileMsg, Model, Panel, Request, keeps_workbench, update};
 use crate::checked::narrow;
@@ -7,10 +8,10 @@ use std::rc::Rc;
 
 /// Compares typed clocks. If they're valid, their link must give the same result.
 fn compared(model: &mut Model, text: &str) -> Result<Rc<Comparison>, String> {
-    update(model, FileMsg::TypeClocks(text.to_owned()));
-    update(model, FileMsg::CompareClocks);
+    update(model, ClocksMsg::Type(text.to_owned()));
+    update(model, ClocksMsg::Compare);
     let found = model.own_clocks().result.clone().expect("a result")?;
-    let [Request::CopyLink(link)] = &update(model, FileMsg::ShareClocks)[..] else { panic!() };
+    let [Request::CopyLink(link)] = &update(model, ClocksMsg::Share)[..] else { panic!() };
     update(model, FileMsg::OpenText("clocks=(9)".to_owned()));
     update(model, FileMsg::OpenText(link.clone()));
     assert_eq!(model.own_clocks().result, Some(Ok(Rc::clone(&found))), "{link}");
