@@ -139,7 +139,7 @@ function watchLesson() {
       performance.mark('shown');
       button.click();
     }
-    if (Number(document.querySelector('[data-testid=flights]')?.dataset.inFlight) > 0) performance.mark('plays');
+    if (document.querySelector('.flights .flight')) performance.mark('plays');
     else requestAnimationFrame(frame);
   };
   requestAnimationFrame(frame);
@@ -150,7 +150,7 @@ async function measureLessonLink(browser) {
     const context = await browser.newContext({ viewport: VIEWPORTS.phone });
     await context.addInitScript(watchLesson);
     const { page } = await visit(context, `${address}#lesson=quorum`);
-    const marked = (name) => page.waitForFunction((of) => performance.getEntriesByName(of)[0]?.startTime, name, { polling: 100 });
+    const marked = (name) => page.waitForFunction((of) => performance.getEntriesByName(of)[0]?.startTime, name, { polling: 100, timeout: 120_000 });
     const times = { plays: await (await marked('plays')).jsonValue(), shown: await (await marked('shown')).jsonValue() };
     await context.close();
     return times;

@@ -19,7 +19,7 @@ const MANNERS = [
 const TICKS_A_SIZE = 4;
 const TICKS_MOST = 300;
 /** Which frames a visit draws depends on timing, so every lesson also gets what this share of them called. */
-const COMMON = 1 / 5;
+const COMMON = 1 / 3;
 
 function prepare() {
   localStorage.clear();

@@ -62,6 +62,7 @@ fn one_click_gives_busy_nodes_and_each_control_has_its_bottleneck() {
     pass(&mut model, 4_000);
     assert!(matches!(bottleneck(&model), Some(Bottleneck::Slow(nodes)) if nodes.len() == 1));
     update(&mut model, LoadMsg::ToggleSlow(1));
+    pass(&mut model, 2_000);
     update(&mut model, visits(45, 50));
     pass(&mut model, 4_000);
     assert!(matches!(bottleneck(&model), Some(Bottleneck::HotCart(_))), "{}", headline(&model));

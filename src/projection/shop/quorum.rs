@@ -87,6 +87,14 @@ impl Outage {
     }
 
     pub fn failing(&self, ring: &Ring, keys: impl Iterator<Item = Key>) -> usize {
+        let mut keys = keys.peekable();
+        // With all nodes up and no data centers, one key stands for all. This runs in every second of traffic.
+        if self.silent.is_empty()
+            && self.centers.is_none()
+            && keys.peek().is_some_and(|key| !self.fails(ring, *key))
+        {
+            return 0;
+        }
         keys.filter(|key| self.fails(ring, *key)).count()
     }
 }
