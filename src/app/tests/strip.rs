@@ -11,13 +11,17 @@ use serde_json::{Value, json};
 use std::collections::BTreeMap;
 
 /// Plays 50 visits a second on six equal arcs for five seconds, with these steps in between.
-fn shop(mut cluster: Value, steps: Value) -> History {
+fn shop(cluster: Value, steps: Value) -> History {
+    shop_until("5s", cluster, steps)
+}
+
+fn shop_until(end: &str, mut cluster: Value, steps: Value) -> History {
     cluster["nodes"] = json!(6);
     cluster["virtual_nodes"] = json!(1);
     cluster["ring"] = json!({"from": 0, "to": 359});
     let mut script = vec![json!({"traffic": {"keys": 60}})];
     script.extend(steps.as_array().expect("a list").iter().cloned());
-    script.push(json!({"run_until": {"time": "5s"}}));
+    script.push(json!({"run_until": {"time": end}}));
     let file = json!({"version": 1, "cluster": cluster, "clients": ["Alice"], "script": script});
     scenario::play(&scenario::parse(&file.to_string()).expect("a well-formed file")).history
 }
@@ -147,4 +151,29 @@ fn headlines_with_data_centers_blame_the_right_place() {
         println!("{text}");
         assert_eq!(named, names, "{level}, {fault}: {text}");
     }
+}
+
+#[test]
+fn the_figures_leave_out_seconds_whose_slow_visits_have_yet_to_fail() {
+    let steps = json!([{"at": "500ms", "pause": ["B"]}]);
+    let [history, whole] = ["6200ms", "12s"]
+        .map(|end| shop_until(end, json!({"quorum_mode": "strict"}), steps.clone()));
+    let figures = now(&history).strip.expect("a strip").figures.clone().expect("figures");
+    let [saved, failed, ..] = figures.counts.each_ref().map(|it| it.count);
+    let later = &whole.world().shop().expect("a shop").seconds()[1..];
+    let mut sums = later.iter().scan((0, 0), |sum, second| {
+        *sum = (sum.0 + second.totals.saved, sum.1 + second.totals.not_saved);
+        Some(*sum)
+    });
+    assert!(failed > 0 && sums.any(|sum| sum == (saved, failed)), "{}", figures.counted);
+}
+
+#[test]
+fn only_a_change_of_the_quorum_puts_r_and_w_in_the_headline() {
+    let names_r = |set: Value| {
+        let history = shop(json!({}), json!([{"at": "1s", "set": set}]));
+        now(&history).headline.expect("a headline").text.starts_with("R ")
+    };
+    assert!(names_r(json!({"quorum": {"n": 3, "r": 3, "w": 2}})));
+    assert!(!names_r(json!({"capacity": 500})));
 }

@@ -17,6 +17,8 @@ const MARK_LETTERS: f64 = 12.5;
 pub(super) struct Change<'a> {
     pub at: SimTime,
     pub command: &'a Command,
+    /// Whether it changes other rules than the quorum.
+    pub keeps_quorum: bool,
     text: String,
 }
 
@@ -31,7 +33,9 @@ pub(super) fn changes(history: &History, count: usize) -> (Vec<Change<'_>>, SimT
             opened_at = Some(logged.at);
         } else if opened_at.is_some() {
             let text = words::mark(names, command, policy);
-            changes.extend(text.map(|text| Change { at: logged.at, command, text }));
+            let keeps_quorum =
+                matches!(command, Command::Set(next) if next.quorum == policy.quorum);
+            changes.extend(text.map(|text| Change { at: logged.at, command, keeps_quorum, text }));
         }
         match command {
             Command::Set(next) => policy = next,

@@ -285,7 +285,7 @@ fn effect(totals: &Totals, seconds: (u64, u64)) -> Effect {
         _ if visits == 0 => Effect::Unknown,
         _ if 2 * ended < visits => Effect::Waiting,
         // More visits hang than a second's end leaves open, and they may still fail.
-        0 if 5 * ended < 4 * visits => Effect::Unknown,
+        _ if 5 * ended < 4 * visits => Effect::Unknown,
         0 => Effect::AllSaved,
         most if most == not_saved => Effect::Fail { count: not_saved, of: ended },
         most if most == lost => Effect::Lost { count: lost, seconds },

@@ -19,6 +19,8 @@ use std::rc::Rc;
 const WIDE: i32 = 6_000;
 /// The figures count at most this many seconds, so they follow slow changes too.
 const COUNTED_SECONDS: u64 = 30;
+/// The figures wait at most this many seconds for a second's visits to end.
+const LAG_SECONDS: u64 = 6;
 /// The least height of a part that isn't empty, in thousandths of the lane.
 const VISIBLE: u32 = 45;
 
@@ -70,16 +72,16 @@ impl StripCache {
         let changed_at = changes.last().map_or(opened_at, |it| it.at.max(opened_at));
         let since = changed_at.as_us().div_ceil(Second::LENGTH.as_us());
         let is_closed = shop.is_some_and(|shop| !shop.is_open());
+        let settled = settled_until(all, last);
+        let end = settled.filter(|end| *end > since).unwrap_or(last);
         let counted = match is_closed {
             true => Second::number_at(opened_at)..last + 1,
-            false => since.max(last.saturating_sub(counted_seconds(world))).max(start)..last,
+            false => since.max(end.saturating_sub(counted_seconds(world))).max(start)..end,
         };
-        let shown = match watched {
-            Some(second) => second..second + 1,
-            // Right after a change, the figures are those of the second before.
-            None if counted.is_empty() && !is_closed => last.saturating_sub(1)..last,
-            None => counted.clone(),
-        };
+        // Right after a change, the figures are those of a second before it.
+        let before = settled.unwrap_or(last).saturating_sub(1);
+        let only = watched.or((counted.is_empty() && !is_closed).then_some(before));
+        let shown = only.map_or(counted.clone(), |second| second..second + 1);
         let key = SummaryKey {
             seconds: within(all, &shown).to_vec(),
             second: last,
@@ -98,7 +100,7 @@ impl StripCache {
                     Story {
                         history,
                         shop,
-                        change: changes.last().map(|change| change.command),
+                        change: changes.last().filter(|it| !it.keeps_quorum).map(|it| it.command),
                         totals: Some(&totals)
                             .filter(|_| !counted.is_empty() && !selection.hides_verdict),
                         seconds: (counted.start, counted.end),
@@ -124,7 +126,7 @@ impl StripCache {
             figures: (!selection.hides_verdict).then(|| Rc::clone(figures)),
             slowest: words::scale(scale.latency).into(),
             watched,
-            is_news: is_closed || counted.end == since + 2,
+            is_news: is_closed || last == since + 2,
         };
         (strip, headline.clone())
     }
@@ -170,6 +172,14 @@ fn slots(history: &History, selection: &Selection) -> u64 {
 /// With a capacity, the figures cover the same seconds as the load that explains them.
 fn counted_seconds(world: &World) -> u64 {
     if world.cluster().has_capacity() { load::SECONDS } else { COUNTED_SECONDS }
+}
+
+/// Returns the end of the latest second before `last` whose visits have all ended. The slowest visits are the
+/// ones that fail, so later seconds look better than they will.
+fn settled_until(all: &[Rc<Second>], last: u64) -> Option<u64> {
+    let recent = within(all, &(last.saturating_sub(LAG_SECONDS)..last));
+    let is_settled = |it: &&Rc<Second>| it.totals.saved + it.totals.not_saved == it.totals.visits;
+    recent.iter().rfind(is_settled).map(|second| second.number + 1)
 }
 
 fn within<'a>(seconds: &'a [Rc<Second>], numbers: &Range<u64>) -> &'a [Rc<Second>] {
@@ -218,6 +228,6 @@ fn figures(totals: &Totals, seconds: &[Rc<Second>]) -> Figures {
     Figures {
         counts: counts.map(figure),
         latency: latency.unwrap_or([words::NOTHING_YET; 2].map(String::from)).map(Rc::from),
-        counted: period.map(|it| words::counted(totals.visits, &it)).unwrap_or_default().into(),
+        counted: period.map(|it| words::counted(totals, &it)).unwrap_or_default().into(),
     }
 }

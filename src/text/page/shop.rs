@@ -41,8 +41,9 @@ fn carts(count: usize) -> String {
     format!("{} {}", number(count), super::keys::carts(count))
 }
 
+/// Labels a node's share of the messages. The Load view counts jobs, which a coordinator doesn't do.
 pub(crate) fn load(percent: u32) -> [String; 3] {
-    [format!("{percent}% of the load"), format!("{percent}% load"), format!("{percent}%")]
+    [format!("{percent}% of messages"), format!("{percent}% share"), format!("{percent}%")]
 }
 
 pub(crate) fn keeps_for(nodes: &[Rc<str>]) -> [String; 4] {
@@ -355,8 +356,14 @@ pub(crate) fn scale(top: SimDuration) -> String {
     format!("latency from 0 to {}", latency(top))
 }
 
-pub(crate) fn counted(count: u32, seconds: &Range<u64>) -> String {
-    format!("{} {}, {}–{} s", amount(count), visits(count), seconds.start, seconds.end)
+/// Says which visits the figures count. Those that still wait aren't among them.
+pub(crate) fn counted(totals: &Totals, seconds: &Range<u64>) -> String {
+    let ended = totals.saved + totals.not_saved;
+    let waiting = match totals.visits - ended {
+        0 => String::new(),
+        count => format!(" ended, {} waiting", amount(count)),
+    };
+    format!("{} {}{waiting}, {}–{} s", amount(ended), visits(ended), seconds.start, seconds.end)
 }
 
 /// Gives all the numbers of one second.

@@ -156,8 +156,8 @@ fn Footer(props: &FooterProps) -> Html {
         let ([typical, p99], [long, short]) = (it.latency.clone(), words::P99);
         html! {
             <p class="strip-latency">
-                <span>{ words::PUT }{ " " }<b translate="no">{ typical }</b>{ " " }<i></i>{ words::TYPICAL }</span>{ " " }
-                <span><b translate="no">{ p99 }</b>{ " " }<i></i><span class="is-long">{ long }</span><span class="is-short">{ short }</span></span>
+                <span>{ words::PUT }{ " " }<i></i>{ words::TYPICAL }{ " " }<b translate="no">{ typical }</b></span>{ " " }
+                <span><i></i><span class="is-long">{ long }</span><span class="is-short">{ short }</span>{ " " }<b translate="no">{ p99 }</b></span>
             </p>
         }
     });
