@@ -31,6 +31,7 @@ use crate::scene::{
 use crate::sim::history::{BranchId, Cursor, History};
 use crate::sim::ledger::Ledger;
 use crate::sim::world::World;
+use crate::text::page;
 use crate::time::SimTime;
 use share::{share_panels, share_stage};
 use std::rc::Rc;
@@ -144,7 +145,11 @@ impl SceneCache {
     /// Adds the strip, and the traffic's headline unless the stage is about something else.
     fn add_traffic(&mut self, mut scene: Scene, view: &View<'_>, before: Option<&Scene>) -> Scene {
         if view.history.edge_world().shop().is_some() {
-            let (strip, headline) = self.strip.draw(view.history, view.selection);
+            let (mut strip, headline) = self.strip.draw(view.history, view.selection);
+            // Under two clusters, the figures must say whose they are.
+            if let Some(figures) = strip.figures.as_mut().filter(|_| self.extras.twin.is_some()) {
+                Rc::make_mut(figures).counted = page::load::of_ring(&figures.counted).into();
+            }
             let known = before.and_then(|it| it.strip.clone()).filter(|known| **known == strip);
             scene.strip = Some(known.unwrap_or_else(|| Rc::new(strip)));
             if shop::on_stage(view.history).is_some() && !view.selection.keys.is_preview() {

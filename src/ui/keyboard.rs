@@ -174,9 +174,11 @@ fn control_around(element: &Element) -> Option<Element> {
 /// Returns true if the element should receive this key as input. Closed dialogs don't count, although they
 /// keep focus until the next paint.
 fn takes_text(element: &Element, key: &str) -> bool {
-    // Single-line inputs don't use PageUp or PageDown.
+    // Single-line inputs don't use PageUp or PageDown. In front of a class, a clicker mustn't change a setting.
     let fields = match key {
-        "PageUp" | "PageDown" => "textarea, select, [contenteditable], dialog[open]",
+        "PageUp" | "PageDown" => {
+            "textarea, select:not([data-presents] *), [contenteditable], dialog[open]"
+        }
         _ => {
             "textarea, select, [contenteditable], dialog[open], input:not([type=checkbox], [type=radio], [type=range])"
         }

@@ -21,11 +21,11 @@ test('the keyboard answers each kind, and the address follows', async ({ page })
   await page.keyboard.press('Enter');
   await expect(page).toHaveURL(new RegExp(`#practice=quorum&seed=${seed + 1}$`));
 
-  await page.getByTestId('practice-clocks').press('Enter');
+  await page.getByTestId('practice-kind').selectOption('clocks');
   await page.getByTestId('answer').first().press('Enter');
   await expect(card).toHaveAttribute('data-part', 'reveals');
 
-  await page.getByTestId('practice-ring').press('Enter');
+  await page.getByTestId('practice-kind').selectOption('ring');
   const setting = await page.getByTestId('lesson-say').textContent();
   await reload(page);
   await expect(page.getByTestId('lesson-say')).toHaveText(setting);
@@ -36,4 +36,17 @@ test('the keyboard answers each kind, and the address follows', async ({ page })
   await page.goBack();
   await expect(page.getByTestId('path-done')).toHaveText(/^0\D/);
   expect(errors).toEqual([]);
+});
+
+for (const kind of ['ring', 'clocks', 'quorum', 'partition', 'merkle', 'lww']) {
+  test(`on a phone, every answer about ${kind} is in sight`, async ({ page }) => {
+    await open(page, { viewport: 'phone', fragment: `practice=${kind}&seed=2672` });
+    await expect(page.locator('.answers')).toBeInViewport({ ratio: 0.99 });
+  });
+}
+
+test('on a desk, a button switches the kind', async ({ page }) => {
+  await open(page, { fragment: 'practice=ring' });
+  await page.getByTestId('practice-clocks').press('Enter');
+  await expect(page).toHaveURL(/#practice=clocks/);
 });

@@ -120,6 +120,15 @@ test('a clicker alone gives the lecture, and a reload stays in the scene', async
   }
 });
 
+test('the clicker goes back to the scene from a list that has the focus', async ({ page }) => {
+  await open(page, { fragment: 'example=partition&present=1', viewport: 'hall', calm: true });
+  await page.locator('#open-rules').click();
+  await page.getByTestId('rules').getByRole('combobox').first().press('ArrowDown');
+  await expect(page.getByTestId('scene')).toHaveAttribute('data-state', 'left');
+  await page.keyboard.press('PageDown');
+  await expect(page.getByTestId('scene')).not.toHaveAttribute('data-state', 'left');
+});
+
 test('after a what-if, the clicker leads back to the scene', async ({ page }) => {
   await open(page, { fragment: 'example=partition&present=1', viewport: 'hall', calm: true });
   const scene = page.getByTestId('scene');

@@ -37,7 +37,8 @@ fn solve_merkle(say: &str, _: &str) -> (String, Vec<String>) {
         }
         next += 1;
     }
-    let name = |(a, b): &(i64, i64)| if a == b { a.to_string() } else { format!("{a}–{b}") };
+    let name =
+        |(a, b): &(i64, i64)| if a == b { a.to_string() } else { format!("{a}–\u{2060}{b}") };
     (Vec::from_iter(compared.iter().map(name)).join(", "), vec![compared.len().to_string()])
 }
 

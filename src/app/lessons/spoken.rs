@@ -19,6 +19,7 @@ pub(super) fn spoken(answer: &Answer, prediction: &Prediction, world: &World) ->
             let values = values.iter().map(|value| in_stored_order(value.clone(), world));
             return Answer::Values(values.collect()).to_string().into();
         }
+        (Answer::Hashes(_), _) => return words::whole_ranges(&answer.to_string()).into(),
         _ => return answer.to_string().into(),
     };
     let outcome = match outcome {

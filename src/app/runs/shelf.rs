@@ -4,6 +4,7 @@
 use crate::app::Tone;
 use crate::app::model::Model;
 use crate::app::state::header::Header;
+use crate::app::state::notices::Topic;
 use crate::app::state::run::{ReplacedRun, Shelved};
 use crate::sim::command::Command;
 use crate::text::log;
@@ -27,6 +28,7 @@ impl Model {
         (self.selection.versions, self.selection.is_large) = (left.versions, left.is_large);
         self.selection.needs = left.needs;
         self.selection.show_background = left.show_background;
+        self.notices.withdraw(Topic::Branches);
         self.playback.reset();
         self.name_first_branch();
         self.clear_caches();

@@ -123,7 +123,7 @@ pub fn branched(branch: &str, parent: Option<&str>) -> String {
 }
 
 pub fn undone(action: &str, at: &str, branch: &str) -> String {
-    format!("Undone: {action} at {at}. The branch “{branch}” still has it.")
+    format!("Undone: {action} at {at}. The branch “{branch}” keeps the run as it was.")
 }
 
 pub fn redone(action: &str) -> String {

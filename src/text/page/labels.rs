@@ -195,6 +195,8 @@ pub const PRESET_TIP: &str =
     "Starts a new run with this system's rules and the same nodes and clients";
 pub const PRESETS: &str = "System presets";
 pub const SYSTEMS_LINK: &str = "What each system models";
+/// Precedes a preset's description once the rules differ from it.
+pub(crate) const UNCHANGED: &str = "Without changes: ";
 pub const RESET_KNOBS: &str = "Reset to preset";
 pub const RESET_KNOBS_TIP: &str = "Resets every rule to this system's default";
 pub const NODE_NAMES: &str = "Nodes";

@@ -187,6 +187,11 @@ pub fn unbroken(text: &str) -> String {
     ['=', '+', '>', '<'].into_iter().fold(clocks.collect(), glue)
 }
 
+/// Keeps each range, such as "3–4", on one line. U+2060 is the word joiner.
+pub(crate) fn whole_ranges(text: &str) -> String {
+    text.replace('–', "–\u{2060}")
+}
+
 pub fn quorum((n, r, w): (u8, Level, Level)) -> String {
     counts((n, r, w), [true; 3])
 }

@@ -39,6 +39,10 @@ pub(crate) fn own_title(preset: &str) -> String {
     format!("A ring ({})", super::preset(preset).0)
 }
 
+pub(crate) fn of_ring(counted: &str) -> String {
+    format!("The ring's {counted}")
+}
+
 pub(crate) fn unlimited() -> Vec<String> {
     let sentences = [
         "These nodes are infinitely fast, so they're never busy.",

@@ -252,6 +252,16 @@ pub fn hop(hop: &Hop) -> &'static str {
     }
 }
 
+/// Explains an outcome. A failed condition ends with a proposal too, which could pass for a success.
+#[cfg(target_arch = "wasm32")]
+pub(crate) fn request_meaning(panel: &RequestPanel) -> &'static str {
+    let phase = panel.coordinations.last().and_then(|one| one.phase);
+    match (panel.outcome, phase) {
+        (RequestOutcome::Refused, Some(_)) => "The replicas only agreed to change nothing.",
+        _ => outcome_meaning(panel.outcome, panel.ending, panel.kind),
+    }
+}
+
 /// Returns true if a coordinator needs a status line: it's one of several, or it's in an unusual phase.
 pub fn says_who(one: &CoordinationPanel, is_one: bool) -> bool {
     !is_one || one.forgotten || one.counted == Counted::Holders || one.part.is_read_of_delete()

@@ -200,7 +200,7 @@ pub fn client_result(result: &ClientResult, what: &str) -> Texts {
 
 /// Names the key of a result that isn't about the key on the stage. The last choice stays, for narrow cards.
 pub(crate) fn of_other_key(key: &str, result: Texts) -> Texts {
-    let named = result.iter().map(|text| format!("{key}: {text}"));
+    let named = result.iter().map(|text| format!("{key} · {text}"));
     named.chain(result.last().cloned()).collect()
 }
 

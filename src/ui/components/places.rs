@@ -19,9 +19,12 @@ pub(super) fn choose_places(chosen: Option<Places>, link: &AppLink) -> Html {
         }
     };
     html! {
-        <div class="row system-places" role="group" aria-label={words::TITLE} title={words::NOTE}>
-            { for words::CHOICES.map(button) }
-        </div>
+        <>
+            <p class="system-new system-places-note">{ words::NOTE }</p>
+            <div class="row system-places" role="group" aria-label={words::TITLE}>
+                { for words::CHOICES.map(button) }
+            </div>
+        </>
     }
 }
 

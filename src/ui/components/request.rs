@@ -40,7 +40,7 @@ fn nothing_yet() -> Html {
 }
 
 fn request(panel: &RequestPanel, link: &AppLink) -> Html {
-    let meaning = page::outcome_meaning(panel.outcome, panel.ending, panel.kind);
+    let meaning = page::request_meaning(panel);
     let is_in_time = panel.ending == RequestEnding::Internal(Undecided::Outvoted);
     let how = if is_in_time { RequestOutcome::Ok } else { panel.outcome };
     let times = page::request_times(panel.invoked, panel.completed, how);

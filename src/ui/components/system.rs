@@ -75,7 +75,7 @@ pub(crate) fn RulesCard(props: &SystemCardProps) -> Html {
                 <span class="spring"></span>
                 { for (panel.changes > 0).then(|| reset(&link)) }
             </div>
-            <p class="system-about" data-testid="preset-about">{ page::preset(panel.preset).1 }</p>
+            <p class="system-about" data-testid="preset-about">{ (panel.changes > 0).then_some(labels::UNCHANGED) }{ page::preset(panel.preset).1 }</p>
             <ul class="knobs">
                 { for panel.knobs.iter().map(|row| html! {
                     <KnobLine key={row.knob.name()} row={row.clone()} preset={panel.preset} />

@@ -6,6 +6,7 @@ use crate::checked::narrow;
 use crate::projection::layout::Layout;
 use crate::scene::{Anchor, Area, Drawing, Hue, Load, Mark, NodeLoad, Point, Role, point_attr, px};
 use crate::text::page::load as words;
+use std::cmp::Reverse;
 use std::fmt::Write;
 
 pub(super) struct Chart<'a> {
@@ -94,8 +95,11 @@ impl Chart<'_> {
 
     /// Writes what is special about a node below it, and its name unless it has a card.
     fn draw_names(&self, drawing: &mut Drawing) {
-        let (columns, mut marks, mut free_from) = (self.columns, Vec::new(), i32::MIN);
-        for (at, node) in self.nodes() {
+        let (columns, mut marks, mut taken) = (self.columns, Vec::new(), Vec::<Area>::new());
+        // Where tags compete for room, the busier node keeps its own.
+        let mut nodes: Vec<_> = self.nodes().collect();
+        nodes.sort_by_key(|(_, node)| Reverse((node.leads, node.keeps_hot_cart, node.busy())));
+        for (at, node) in nodes {
             let (font, name) = (self.layout.font(LETTERS + 1.0, 700), columns.name(at));
             if !columns.has_cards {
                 marks.extend(text(
@@ -115,9 +119,9 @@ impl Chart<'_> {
             let tag = words::tag(self.load, node);
             if let Some(Mark::Text(label)) =
                 text(font, tag.as_slice(), area, Anchor::Middle, Role::Muted)
-                && label.area.left > free_from
+                && taken.iter().all(|other| !other.meets(label.area))
             {
-                free_from = label.area.right() + self.layout.units(2.0);
+                taken.push(label.area.grown(self.layout.units(2.0)));
                 marks.push(Mark::Text(label));
             }
         }

@@ -265,6 +265,10 @@ impl Painter<'_, '_> {
         let label = |y| Slot { left: 0.0, top: y - LINE / 2.0, width: left - 4.0, height: LINE };
         let width = self.grid.whole.width - right - 8.0;
         let note = |y| Slot { left: right + 8.0, width, ..label(y) };
+        // A narrow stage has no column for notes, so they go where no phase has begun yet.
+        let ends = stories.iter().filter_map(|story| story.begun(self.now).last());
+        let free = ends.map(|round| self.grid.x(round.right)).fold(left, f64::max) + 6.0;
+        let above = |y| Slot { left: free, top: y - LINE, width: right - free, height: LINE };
         for node in self.grid.nodes.clone() {
             let (y, size) = (self.grid.node(node), (self.grid.pitch - 2.0).min(26.0));
             let is_down = world.hosts()[usize::from(node.0)].health == Health::Down;
@@ -279,7 +283,8 @@ impl Painter<'_, '_> {
             self.sheet.text(disc, Anchor::Middle, Style { role: text, ..NAME }, &[&**name]);
             if let Some(value) = unfinished_on(self.moment, node).and_then(|it| it.values().next())
             {
-                self.whole_text(note(y), NOTE, &words::accepted(value));
+                let slot = if width > 0.0 { note(y) } else { above(y) };
+                self.whole_text(slot, NOTE, &words::accepted(value));
             }
         }
         for (story, is_second) in stories.iter().zip([false, true]) {

@@ -4,6 +4,7 @@ use crate::app::{LessonMsg, PracticeMsg};
 use crate::scene::{PracticeCard, PracticeKind};
 use crate::text::page::practice as words;
 use crate::ui::attributes::aria_bool;
+use crate::ui::components::choice::{Choice, SelectOption};
 use crate::ui::link::AppLink;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -32,10 +33,22 @@ pub(super) fn head(card: PracticeCard, title: &Rc<str>, link: &AppLink) -> Html 
                 onclick={link.sends(LessonMsg::Practice(PracticeMsg::Switch(kind)))}>{ words::kind(kind) }</button>
         }
     };
+    let options = PracticeKind::ALL
+        .map(|kind| SelectOption { value: kind.name().into(), text: words::kind(kind).into() });
+    let sender = link.clone();
+    let on_choose = move |name: String| {
+        if let Some(kind) = PracticeKind::meant(&name) {
+            sender.send(LessonMsg::Practice(PracticeMsg::Switch(kind)));
+        }
+    };
     html! {
         <div class="lesson-place">
             <h2 class="visually-hidden">{ title.clone() }</h2>
             <div class="segments practice-kinds" role="group" aria-label={words::KINDS}>{ for PracticeKind::ALL.map(switch) }</div>
+            // A phone has no room for two rows of buttons.
+            <div class="practice-kind">
+                <Choice label={words::KINDS} name="practice-kind" chosen={card.kind.name()} options={Vec::from(options)} {on_choose} />
+            </div>
             <span class="lesson-step" data-testid="practice-tally">{ words::tally(card.right, card.answered) }</span>
         </div>
     }
