@@ -7,6 +7,7 @@ mod board;
 mod card;
 pub(super) mod catalog;
 mod clock_fields;
+mod detour;
 mod first_key;
 mod hand_in;
 pub(crate) mod homework;

@@ -68,6 +68,7 @@ impl Model {
             return false;
         }
         self.undone.clear();
+        self.note_lesson_move();
         self.time = self.time.max(self.history.world().now());
         self.playback
             .continue_in(if stays { Playback::Paused } else { Playback::Following }, false);

@@ -88,7 +88,7 @@ impl Model {
         match open.part() {
             Part::Step(step) => match &step.act {
                 Act::Tell | Act::Do(_) => LessonPart::Tells {
-                    after: step.after.as_ref().map(|after| after.fill(moment).into()),
+                    after: explanation(open, step, moment),
                     is_over: open.is_over(),
                 },
                 Act::Ask(_) => self.question_part(open, step, moment),
@@ -161,8 +161,8 @@ impl Model {
             said: given.as_ref().map(|said| spoken(said, prediction, world)),
             was: was.map(|was| spoken(was, prediction, world)),
             is_same: was.is_some() && given.as_ref() == was,
-            because: because.map(fill),
-            after: step.after.as_ref().map(fill),
+            because: because.filter(|_| !open.is_off_script()).map(fill),
+            after: explanation(open, step, moment),
             has_why: matches!(&step.act, Act::Ask(question) if question.has_why()),
             is_asking_why: self.why.is_some(),
             hands: counted.map(hands_row).collect(),
@@ -188,6 +188,14 @@ impl Model {
             cure: self.lessons.catalog.cure_for(&open.name),
             next: next.map(|next| (Rc::clone(&next.name), Rc::clone(&next.title))),
         }
+    }
+}
+
+/// Returns the text that follows a step's script.
+fn explanation(open: &OpenLesson, step: &Step, moment: &Moment<'_>) -> Option<Rc<str>> {
+    match open.is_off_script() {
+        true => Some(words::OFF_SCRIPT.into()),
+        false => step.after.as_ref().map(|after| after.fill(moment).into()),
     }
 }
 

@@ -2,6 +2,7 @@
 
 use super::answer::AnswerDraft;
 use super::board::Board;
+use super::detour::Detour;
 use super::homework::Task;
 use super::offer::Offer;
 use super::practice::Exercise;
@@ -38,6 +39,7 @@ pub(super) struct OpenLesson {
     /// Maps the file's named operations to their IDs in the run.
     pub operations: Vec<OpId>,
     pub script_state: ScriptState,
+    pub detour: Option<Detour>,
     pub draft: AnswerDraft,
     pub prediction: Option<Prediction>,
     /// Whether `prediction` comes from `described`. Then moving in time needs no new one.
@@ -117,6 +119,7 @@ impl OpenLesson {
             has_missed: false,
             operations,
             script_state: ScriptState::Ready,
+            detour: None,
             draft: AnswerDraft::default(),
             prediction: None,
             is_predicted_as_described: false,
@@ -248,6 +251,7 @@ impl OpenLesson {
     /// Resets all per-part state.
     pub(super) fn forget_part(&mut self) {
         self.script_state = ScriptState::Ready;
+        self.detour.iter_mut().for_each(|detour| detour.changes_result = false);
         self.draft = AnswerDraft::default();
         self.prediction = None;
         self.board = None;

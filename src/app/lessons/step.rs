@@ -34,6 +34,7 @@ impl Model {
         let Some(open) = &mut self.lessons.open else { return };
         let at = saturate::<usize>(step.saturating_sub(1)).min(open.parts());
         open.begun.clear();
+        open.detour = None;
         open.came_by_link = at;
         let run = open.lesson.begin(at);
         self.load_run(run);
@@ -136,6 +137,7 @@ impl Model {
 
     fn begin_part(&mut self, at: usize) {
         let Some(open) = &mut self.lessons.open else { return };
+        open.end_detour();
         let run = open.begun.remove(&at).unwrap_or_else(|| open.lesson.begin(at));
         self.load_run(run);
         self.enter(at);
@@ -364,7 +366,6 @@ impl Model {
     fn end_performance(&mut self) {
         self.playback.mode = Playback::Paused;
         let Some(open) = &mut self.lessons.open else { return };
-        open.script_state = ScriptState::Over;
         self.selection.keys = open.lesson.keys(open.at, true);
         let (history, operations) = (self.history.aside(), open.operations.clone());
         open.described = Some(LessonRun { history, at: self.time, operations });
@@ -377,6 +378,8 @@ impl Model {
             let was = question.outcome(prediction, &moment);
             open.answers.insert(open.at, Answered { said, was });
         }
+        open.judge_detour();
+        open.script_state = ScriptState::Over;
         self.lesson_changed();
     }
 

@@ -60,6 +60,8 @@ pub const HINT: &str = "Hint";
 pub const MISSED: &str = "Not done yet. Keep going, or restart this step (R).";
 pub const DONE: &str = "Well done.";
 pub const TASK_SHOWN: &str = "That's how it's done.";
+pub(crate) const OFF_SCRIPT: &str =
+    "Your own moves changed the result. Press Again to see this step without them.";
 pub const UNDO: &str = "Undo";
 pub const BOARD_AGAIN: &str = "Start over";
 /// Shown while messages in flight could still change the result.

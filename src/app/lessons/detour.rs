@@ -1,0 +1,57 @@
+//! Moves that no step asked for. They can change a step's result, which its text then no longer explains.
+
+use super::open::{OpenLesson, Part, ScriptState};
+use crate::app::Model;
+use crate::lesson::{Act, Step};
+
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Detour {
+    /// The index of the step with the first such move.
+    began_in: usize,
+    /// Whether the current step ended otherwise than its text says.
+    pub changes_result: bool,
+}
+
+impl Model {
+    /// Notes that the learner made a move.
+    pub(in crate::app) fn note_lesson_move(&mut self) {
+        if self.is_in_lesson()
+            && let Some(open) = &mut self.lessons.open
+            && matches!(open.part(), Part::Step(step) if !matches!(step.act, Act::You(_)))
+        {
+            open.detour.get_or_insert(Detour { began_in: open.at, changes_result: false });
+        }
+    }
+}
+
+impl OpenLesson {
+    /// Compares the script that has just been played with the lesson's own run.
+    pub(super) fn judge_detour(&mut self) {
+        let (Some(detour), ScriptState::Plays(performance, _)) = (self.detour, &self.script_state)
+        else {
+            return;
+        };
+        let has_other_answer = || {
+            let Part::Step(Step { act: Act::Ask(question), .. }) = self.part() else {
+                return false;
+            };
+            let own = self.lesson.begin(self.at);
+            let own = self.lesson.predict(question, &own.moment(&self.lesson));
+            self.answers.get(&self.at).is_some_and(|answered| answered.was != *own.right())
+        };
+        let changes_result =
+            !performance.checked().iter().all(|it| it.finding.held) || has_other_answer();
+        self.detour = Some(Detour { changes_result, ..detour });
+    }
+
+    /// Forgets the snapshots that include the detour, so that a restarted step is the lesson's own.
+    pub(super) fn end_detour(&mut self) {
+        if let Some(detour) = self.detour.take() {
+            self.begun.retain(|at, _| *at <= detour.began_in);
+        }
+    }
+
+    pub(super) fn is_off_script(&self) -> bool {
+        self.detour.is_some_and(|detour| detour.changes_result)
+    }
+}
