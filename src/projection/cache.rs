@@ -253,6 +253,7 @@ impl SceneCache {
             links: Rc::new(labels.links),
             cuts: Rc::new(partition::cuts(world, layout, &groups)),
             groups: Rc::new(partition::areas(layout, &groups, arranged.ground)),
+            is_partitioned: labels.partition.is_some(),
             // Among the bars, a tag would seem to stand between two of them.
             partition_tag: labels
                 .partition

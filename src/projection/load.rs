@@ -50,6 +50,12 @@ pub(crate) fn load(history: &History) -> Load {
         visits: [visits, saved, not_saved],
         bottleneck: None,
     };
+    // The bars may be from before the hot cart moved to other replicas.
+    let from = load.seconds.start * Second::LENGTH.as_us();
+    let mut since = history.done().iter().rev().take_while(|it| it.at.as_us() > from);
+    if since.any(|it| it.command.changes_members()) {
+        load.nodes.iter_mut().for_each(|node| node.is_hot = false);
+    }
     if is_settled && visits > 0 {
         load.bottleneck =
             bottleneck(&load, &used, cluster.policy.jobs_per_visit(), has_only_heat(history));

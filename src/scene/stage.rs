@@ -48,6 +48,8 @@ pub struct Stage {
     /// Partition groups. Empty if there is no partition.
     pub groups: Rc<Vec<GroupArea>>,
     pub partition_tag: Option<Rc<PartitionTag>>,
+    /// Whether there is a partition, even in a view without its tag.
+    pub is_partitioned: bool,
 }
 
 impl Stage {

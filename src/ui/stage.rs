@@ -257,7 +257,7 @@ fn open_menu(props: &StageProps) -> Option<Html> {
     let panel = props.inspected.as_ref().filter(|panel| panel.id == glyph.id);
     Some(html! {
         <NodeMenu key={glyph.id} glyph={glyph.clone()} panel={panel.cloned()}
-            stage_width={stage.size.width} is_partitioned={stage.partition_tag.is_some()}
+            stage_width={stage.size.width} is_partitioned={stage.is_partitioned}
             on_menu={props.on_menu.clone()} />
     })
 }

@@ -11,7 +11,7 @@ use std::path::Path;
 const FIRST_PART: usize = 435_000;
 
 /// The same for the part that a lesson link loads besides. A visit loads at most one, so `TOTAL` leaves them out.
-const LESSON_PART: usize = 275_000;
+const LESSON_PART: usize = 250_000;
 
 /// The limit for wasm, JavaScript, styles, HTML and the font combined. Opening a link or a saved run needs
 /// all of them.

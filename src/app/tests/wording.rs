@@ -4,8 +4,9 @@ use crate::app::{ClusterMsg, FileMsg, LessonFile, LessonMsg, Model, TimeMsg, Vie
 use crate::dynamo::policy::QuorumMode::{Sloppy, Strict};
 use crate::dynamo::policy::{Knob, KnobValue};
 use crate::dynamo::value::Value;
-use crate::scene::{Mark, Size};
-use crate::text::page::{conditions, load};
+use crate::scene::{LessonPart, Mark, Size, StageView};
+use crate::sim::world::Health;
+use crate::text::page::{conditions, lesson, load};
 
 fn in_lesson(name: &str, text: &str, step: usize) -> Model {
     let mut model = Model::new();
@@ -61,4 +62,54 @@ fn an_accepted_proposal_is_marked_on_a_phone_too() {
         model.scene().stage.drawing.marks().filter(is_note).count()
     });
     assert!(marked[0] > 0 && marked[0] == marked[1], "{marked:?}");
+}
+
+#[test]
+fn a_lesson_explains_only_its_own_result() {
+    let answer = |model: &mut Model| {
+        update(model, LessonMsg::Choose(0));
+        update(model, LessonMsg::Onward);
+        update(model, LessonMsg::Onward);
+        let LessonPart::Reveals(told) = &model.lesson().expect("a lesson").card.part else {
+            panic!("no result");
+        };
+        (told.was.clone(), told.after.as_deref() == Some(lesson::OFF_SCRIPT))
+    };
+    let cap = || in_lesson("cap", include_str!("../../../lessons/cap.json"), 1);
+    let own = answer(&mut cap());
+    // B is one of Alice's two replicas, and E has no copy.
+    for (node, changes_result) in [(1, true), (4, false)] {
+        let mut model = cap();
+        update(&mut model, ClusterMsg::Crash(node));
+        let (was, is_off_script) = answer(&mut model);
+        assert_eq!((was != own.0, is_off_script), (changes_result, changes_result));
+        update(&mut model, LessonMsg::Again);
+        assert_eq!(answer(&mut model), own);
+    }
+
+    let mut model = cap();
+    update(&mut model, ClusterMsg::Crash(1));
+    answer(&mut model);
+    update(&mut model, LessonMsg::Onward);
+    update(&mut model, LessonMsg::Again);
+    assert!(model.history.world().hosts().iter().all(|host| host.health == Health::Up));
+}
+
+#[test]
+fn every_view_knows_of_a_partition() {
+    let mut model = Model::new();
+    update(&mut model, ClusterMsg::CutOff(vec![0]));
+    for view in [StageView::Ring, StageView::Quorum, StageView::Keys, StageView::Load] {
+        model.show_view(view);
+        model.changed();
+        assert!(model.scene().stage.is_partitioned, "{view:?}");
+    }
+}
+
+#[test]
+fn no_node_is_called_a_stand_in_for_work_from_before_a_join() {
+    let model = in_lesson("hot-cart", include_str!("../../../lessons/hot-cart.json"), 3);
+    let load = crate::projection::load::load(&model.history);
+    assert!(load.nodes.iter().any(|node| node.is_full));
+    assert!(load.nodes.iter().all(|node| !node.is_hot));
 }

@@ -73,10 +73,11 @@ pub(crate) fn side_of(client: &str) -> String {
     format!("{client}'s side")
 }
 
-pub(crate) fn copy_on<T: AsRef<str>>(nodes: &[T]) -> String {
+pub(crate) fn copy_on<T: AsRef<str>>(nodes: &[T], is_earlier: bool) -> String {
+    let on = if is_earlier { "Earlier on" } else { "On" };
     match nodes {
-        [first, _, _, _, ..] => format!("On {} and {} more", first.as_ref(), nodes.len() - 1),
-        _ => format!("On {}", log::list(nodes)),
+        [first, _, _, _, ..] => format!("{on} {} and {} more", first.as_ref(), nodes.len() - 1),
+        _ => format!("{on} {}", log::list(nodes)),
     }
 }
 

@@ -34,7 +34,7 @@ impl App {
                 <main class="lesson-stage" aria-label={labels::STAGE}>
                     <div class="lesson-strip" hidden={self.model.lesson_table().is_some()}>
                         <p key="quorum" class="lesson-quorum" data-testid="lesson-quorum">{ with_mode(counts, self.model.lesson_mode()) }</p>
-                        { for scene.stage.partition_tag.as_ref().filter(|_| may_heal).map(|_| self.heal_all()) }
+                        { for (scene.stage.is_partitioned && may_heal).then(|| self.heal_all()) }
                         <HoldAllBar key="hand" flights={scene.stage.flights.clone()} holds_all={scene.network.is_yours} />
                         { for self.presents.then(|| self.presenter_buttons()) }
                     </div>

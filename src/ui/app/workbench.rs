@@ -46,7 +46,7 @@ impl App {
                     <div class="caption-row">
                         <Caption key="caption" headline={scene.headline.clone()} {watch} {in_past} />
                         { self.why_button(scene) }
-                        { for scene.stage.partition_tag.as_ref().map(|_| self.heal_all()) }
+                        { for scene.stage.is_partitioned.then(|| self.heal_all()) }
                         <HoldAllBar key="hand" flights={scene.stage.flights.clone()} holds_all={scene.network.is_yours} />
                     </div>
                     { self.page_view(scene, None) }
@@ -129,7 +129,7 @@ impl App {
         WorkbenchBar {
             system: self.model.system(),
             network: scene.network.clone(),
-            is_partitioned: scene.stage.partition_tag.is_some(),
+            is_partitioned: scene.stage.is_partitioned,
             views: self.views(),
             branches: Rc::new(self.model.branches()),
             panel: self.model.panel(),
@@ -202,7 +202,7 @@ impl App {
                     is_empty={self.is_blank() && panel == Panel::Cards && !self.shows_keys(scene) && !self.shows_load(scene)} on_panel={&self.callbacks.on_panel}>
                     <NodeInspector panel={scene.node.clone()}
                         prompts={scene.node.as_ref().map(|node| self.model.prompts(node.id)).unwrap_or_default()}
-                        is_partitioned={scene.stage.partition_tag.is_some()}
+                        is_partitioned={scene.stage.is_partitioned}
                         on_menu={&self.callbacks.on_menu} />
                     <MessageInspector panel={scene.message.clone()} />
                     <div class="cards">{ for scene.clients.iter().zip(self.model.drafts()).map(client) }</div>

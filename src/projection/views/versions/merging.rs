@@ -152,7 +152,12 @@ impl<'a> Copies<'a> {
         match side.client.filter(|_| is_own && self.is_concurrent) {
             Some(client) => words::side_of(self.names.client(client)),
             None if side.nodes.is_empty() => words::OTHER_COPIES.to_owned(),
-            None => words::copy_on(&side.nodes.iter().map(name).collect::<Vec<_>>()),
+            None => {
+                // A node that lost its disk has held two sides, one after the other.
+                let later = self.sides.iter().skip_while(|other| !std::ptr::eq(*other, side));
+                let is_earlier = later.skip(1).any(|other| other.nodes == side.nodes);
+                words::copy_on(&side.nodes.iter().map(name).collect::<Vec<_>>(), is_earlier)
+            }
         }
     }
 
