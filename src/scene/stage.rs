@@ -49,7 +49,7 @@ pub struct Stage {
     pub groups: Rc<Vec<GroupArea>>,
     pub partition_tag: Option<Rc<PartitionTag>>,
     /// Whether there is a partition, even in a view without its tag.
-    pub is_partitioned: bool,
+    pub(crate) is_partitioned: bool,
 }
 
 impl Stage {
