@@ -46,13 +46,15 @@ test.describe('@split', () => {
     expect(errors).toEqual([]);
   });
 
-  for (const name of sample(NAMES, 'quorum')) {
+  for (const name of sample(NAMES, 'quorum', 'cap')) {
     test(`${name} starts its first step without the second part`, async ({ page }) => {
       await page.addInitScript(recordButton);
       const release = holdBack(page, '**/second-part-*.wasm');
       await page.goto(`#lesson=${name}`);
       await onward(page).click();
-      await expect.poll(() => page.evaluate(() => window.offered.length)).toBeGreaterThan(1);
+      // A step that begins with a question asks for a guess first.
+      const hasReacted = async () => (await page.evaluate(() => window.offered.length)) > 1 || page.getByTestId('lesson-nudge').isVisible();
+      await expect.poll(hasReacted).toBe(true);
       expect(await page.evaluate(blockedCalls)).toEqual([]);
       await release();
       await expect(status(page)).toHaveCount(0);
