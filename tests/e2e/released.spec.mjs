@@ -7,7 +7,7 @@ import { errorsOf, open, reload } from './helpers.mjs';
 import { press } from './runs.mjs';
 
 const FIXTURES = new URL('../released/', import.meta.url);
-const FILES = ['storage/', '479f356a/storage/'].flatMap((folder) => readdirSync(new URL(folder, FIXTURES)).map((file) => folder + file));
+const FILES = ['storage/', '479f356a/storage/', '7db9626f/storage/'].flatMap((folder) => readdirSync(new URL(folder, FIXTURES)).map((file) => folder + file));
 
 /** Returns the action names in a run's script. */
 function actions(run) {

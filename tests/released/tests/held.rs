@@ -5,8 +5,8 @@ use serde_json::Value;
 /// Fields whose values may change: sentences, and numbers that depend on the engine version.
 const ONLY_THERE: [&str; 5] = ["events", "fingerprint", "found", "sentence", "warnings"];
 
-/// Commands, links, receipts, lessons and stored runs whose released results were wrong. A row has the end of
-/// the label and the places that no longer hold, as the failure prints them: `("modulo", &[".right[1]"])`.
+/// Commands, links, receipts, marks, lessons and stored runs whose released results were wrong. A row has the
+/// end of the label and the places that no longer hold, as the failure prints them: `("modulo", &[".right[1]"])`.
 /// A place covers everything inside it. Give each row's reason in a comment.
 const CORRECTED: &[(&str, &[&str])] = &[
     // The first question's answer depended on equal latencies, so it's retired and no longer graded.

@@ -24,6 +24,7 @@ fn answers(lesson: &Lesson) -> Value {
 fn a_lesson_has_no_fault_and_asks_for_the_same_answers() {
     check_lessons("");
     check_lessons("479f356a/");
+    check_lessons("7db9626f/");
 }
 
 fn check_lessons(release: &str) {

@@ -2,14 +2,19 @@
 
 use crate::held::hold;
 use crate::{read, read_json};
+use quorumscope::check::{KeyHistory, OperationId, ValueId};
+use quorumscope::dynamo::crdt::Update;
 use quorumscope::dynamo::ids::{Endpoint, NodeId};
+use quorumscope::dynamo::intent::Condition;
 use quorumscope::link::{self, LinkFault, Opens, PageLink, Theme};
 use quorumscope::scenario::{self, Played, Problem, ProblemKind, Scenario};
 use quorumscope::sim::client::{Client, OpKind};
-use quorumscope::sim::command::Command;
+use quorumscope::sim::command::{ClientOp, Command};
 use quorumscope::sim::history::{BranchId, Cursor, History};
+use quorumscope::sim::job::JobStep;
 use quorumscope::sim::trace::{TraceEvent, TraceKind};
 use quorumscope::time::{SimDuration, SimTime};
+use std::collections::BTreeMap;
 use std::error::Error;
 
 const CARTS: &str = "scenarios/two-carts-at-a-fixed-pace.json";
@@ -116,6 +121,35 @@ fn a_client_picks_the_leader_that_refusals_named() -> Result<(), Box<dyn Error>>
 }
 
 #[test]
+fn conditions_updates_and_capacities_are_commands() -> Result<(), Box<dyn Error>> {
+    let mut history = scenario::play(&parsed(&read("7db9626f/scenarios/busy-seats.json"))?).history;
+    let operations: Vec<&ClientOp> = (history.commands().iter())
+        .filter_map(|logged| match &*logged.command {
+            Command::Invoke(invocation) => Some(&invocation.operation),
+            _ => None,
+        })
+        .collect();
+    assert!(matches!(
+        operations[..],
+        [
+            ClientOp::PutIf { condition: Condition::Absent, ttl: None, .. },
+            ClientOp::PutIf { condition: Condition::Equals(_), .. },
+            ClientOp::SerialGet { cells: None, .. },
+            ClientOp::Update(Update::Increment(-2)),
+            ClientOp::Get { .. },
+        ]
+    ));
+    assert!(history.trace().iter().any(|it| matches!(it.kind, TraceKind::Job(_, JobStep::Served))));
+    let now = history.world().now();
+    assert!(history.act(now, Command::Capacity(NodeId(0), Some(20))));
+    assert!(history.act(now, Command::Cleanup(vec![NodeId(0)])));
+
+    let _: fn(KeyHistory, BTreeMap<OperationId, Option<ValueId>>) -> KeyHistory =
+        KeyHistory::with_conditions;
+    Ok(())
+}
+
+#[test]
 fn a_problem_names_its_place() {
     let text =
         "{\"version\": 1,\n \"script\": [{\"put\": {\"client\": \"Alcie\", \"value\": \"v\"}}]}";
@@ -140,5 +174,6 @@ fn a_link_is_written_and_read() {
     }
     assert_eq!(link::unpack(&link::pack(&run)), Ok(run));
     assert_eq!(link::read("z=AAAA"), Err(LinkFault::Damaged));
+    assert_eq!(link::read("clocks=(1,0)").map(|it| it.opens), Ok(Opens::Clocks("(1,0)".into())));
     assert_eq!(link::to_lesson("siblings", 3), "lesson=siblings&step=3");
 }

@@ -1,5 +1,5 @@
-//! Tests compatibility with the releases, commits 6fadd13, 006572b and 479f356a: their scenario files,
-//! lessons, links, receipts, stored runs, CLI and library API.
+//! Tests compatibility with the releases, commits 6fadd13, 006572b, 479f356a and 7db9626f: their scenario files,
+//! lessons, links, receipts, marks, stored runs, CLI and library API.
 //!
 //! The fixtures in this package were written by or for those commits and must not change. Those of the later
 //! releases have the commit in their path. Later versions may add fields and reword sentences, but must keep
@@ -17,6 +17,8 @@ mod held;
 mod lessons;
 mod library;
 mod links;
+mod marks;
+mod practice;
 mod program;
 mod receipts;
 mod shape;
@@ -41,7 +43,8 @@ fn read_json(name: &str) -> Value {
 
 /// Returns the entries in every release's version of a list.
 fn entries_of(name: &str) -> Vec<Value> {
-    ["", "006572b/", "479f356a/"].iter().flat_map(|at| entries(&format!("{at}{name}"))).collect()
+    let releases = ["", "006572b/", "479f356a/", "7db9626f/"];
+    releases.iter().flat_map(|at| entries(&format!("{at}{name}"))).collect()
 }
 
 fn entries(name: &str) -> Vec<Value> {

@@ -23,9 +23,8 @@ fn review(link: &str) -> Value {
 
 #[test]
 fn a_receipt_keeps_its_answers_and_its_grade() {
-    for recorded in
-        ["006572b/receipts.json", "479f356a/receipts.json"].into_iter().flat_map(entries)
-    {
+    let lists = ["006572b/receipts.json", "479f356a/receipts.json", "7db9626f/receipts.json"];
+    for recorded in lists.into_iter().flat_map(entries) {
         let now = review(recorded["link"].as_str().expect("a link"));
         hold(recorded["lesson"].as_str().expect("a name"), &recorded["shows"], &now);
     }

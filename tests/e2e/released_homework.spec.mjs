@@ -1,0 +1,44 @@
+// Homework from the releases still opens. The library doesn't expose these pages, so `tests/released` can't see them.
+
+import { execFileSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import { expect, test } from '@playwright/test';
+import { programPath } from './browser.mjs';
+import { errorsOf, open } from './helpers.mjs';
+
+const pathOf = (name) => fileURLToPath(new URL(`../released/7db9626f/${name}`, import.meta.url));
+const read = (name) => readFileSync(pathOf(name), 'utf8').trim();
+
+/** Returns each hand-in's student and marks. It omits the maximum, because resumed work gains a lesson's new questions. */
+function marksOf(files) {
+  const [columns, ...rows] = execFileSync(programPath(), ['marks', ...files], { encoding: 'utf8' }).trim().split('\r\n').map((line) => line.split(','));
+  return rows.map((cells) => [cells[0], ...cells.slice(2, columns.indexOf('out_of'))]);
+}
+
+test('stored homework resumes for both students, and earns the marks of their hand-ins', async ({ page }, info) => {
+  const errors = errorsOf(page);
+  await page.addInitScript((stored) => (localStorage['quorumscope.homework'] ??= stored), read('homework/stored.json'));
+  await open(page, { fragment: read('homework/assignment.txt').split('#')[1] });
+  const handIn = async (name) => {
+    const [download] = await Promise.all([page.waitForEvent('download'), page.getByTestId('hand-in').click()]);
+    await download.saveAs(info.outputPath(name));
+  };
+  await expect(page.getByTestId('student')).toHaveText('Bo Li');
+  await handIn('mixed.txt');
+  await page.getByTestId('change-student').click();
+  await page.getByTestId('student-name').fill(' Zoë  Ünal');
+  await page.keyboard.press('Enter');
+  await handIn('right.txt');
+  const names = ['mixed.txt', 'right.txt'];
+  expect(marksOf(names.map((name) => info.outputPath(name)))).toEqual(marksOf(names.map((name) => pathOf(`homework/hand-ins/${name}`))));
+  expect(errors).toEqual([]);
+});
+
+for (const [at, { link, elements }] of JSON.parse(read('links.json')).filter((row) => row.elements).entries()) {
+  test(`link ${at + 1} opens its page: ${link.split('=')[0]}`, async ({ page }) => {
+    await open(page, { fragment: link });
+    for (const [id, count] of Object.entries(elements)) await expect(page.getByTestId(id)).toHaveCount(count);
+    await expect(page.locator('.notice')).toHaveCount(0);
+  });
+}

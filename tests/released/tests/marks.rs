@@ -1,0 +1,43 @@
+//! Released hand-ins keep their marks. They hold only answers, so their marks also pin each student's practice
+//! seeds and every generator of questions.
+
+use crate::held::hold;
+use crate::program::quorumscope;
+use crate::read;
+use serde_json::{Value, json};
+use std::collections::BTreeMap;
+
+/// Returns the column names, and each row under its file's stem. `CORRECTED` can then name a cell: `.mixed.paxos`.
+fn table(text: &str) -> Value {
+    let mut reader = csv::Reader::from_reader(text.as_bytes());
+    let columns: Value = reader.headers().expect("a header").iter().collect();
+    let mut table = json!({"columns": columns, "byte_order_mark": text.starts_with('\u{feff}')});
+    for row in reader.deserialize::<BTreeMap<String, String>>() {
+        let row = row.expect("a row");
+        let name = row["file"].rsplit('/').next().expect("a name").trim_end_matches(".txt");
+        table[name] = json!(row);
+        // A note may be reworded.
+        table[name]["note"] = json!(!row["note"].is_empty());
+    }
+    table
+}
+
+fn hold_marks(folder: &str, options: &[&str]) {
+    let ended = quorumscope(&[&["marks", &format!("{folder}/hand-ins")], options].concat(), "");
+    assert_eq!(ended.code, 0, "{folder}: {}", ended.complaints);
+    let name = format!("{folder}/marks.csv");
+    hold(&name, &table(&read(&name)), &table(&ended.output));
+}
+
+#[test]
+fn every_lesson_and_kind_of_question_keeps_its_marks() {
+    hold_marks("7db9626f/homework", &[]);
+}
+
+#[test]
+fn a_teachers_own_lesson_keeps_its_marks() {
+    let assignment = "7db9626f/own-lesson/assignment.txt";
+    for given in [assignment, read(assignment).trim_end()] {
+        hold_marks("7db9626f/own-lesson", &["--assignment", given]);
+    }
+}

@@ -1,0 +1,43 @@
+//! Each seed keeps its practice question. A changed chance in a generator affects only a few seeds, so the
+//! hand-ins of two students can miss it.
+
+use crate::held::hold;
+use crate::links::open;
+use crate::read_json;
+use quorumscope::app::{LessonMsg, Model, update};
+use quorumscope::dynamo::hash::md5;
+use serde_json::{Value, json};
+
+const SEEDS: u32 = 200;
+
+/// What the generators draw. Wording, times and fields that a later version adds don't count.
+const CLUSTER: &str = "/nodes /ring/from /ring/to /tokens /positions /quorum/n /quorum/r /quorum/w";
+const STEP: &str = "/seed/key /seed/value /seed/on /seed/clock /seed/timestamp /partition /crash \
+    /put/client /put/via /put/context /put/w /get/client /get/via /get/contact /get/r";
+
+fn fields<'a>(object: &'a Value, pointers: &'a str) -> impl Iterator<Item = String> {
+    pointers.split(' ').filter_map(|at| Some(format!("{at}={}\n", object.pointer(at)?)))
+}
+
+fn drawn(kind: &str, seed: u32) -> String {
+    let mut model = Model::new();
+    open(&mut model, &format!("practice={kind}&seed={seed}"));
+    // The second press looks the answer up, which adds the question's own requests to the run.
+    update(&mut model, LessonMsg::Onward);
+    update(&mut model, LessonMsg::Onward);
+    let file: Value = serde_json::from_str(&model.saved_run()).expect("JSON");
+    let steps = file["script"].as_array().expect("a script").iter();
+    fields(&file["cluster"], CLUSTER).chain(steps.flat_map(|step| fields(step, STEP))).collect()
+}
+
+#[test]
+fn every_generator_draws_the_same_questions() {
+    let name = "7db9626f/results/practice.json";
+    let recorded = read_json(name);
+    let mut now = json!({});
+    for kind in recorded.as_object().expect("a digest for each kind").keys() {
+        let questions: String = (0..SEEDS).map(|seed| drawn(kind, seed)).collect();
+        now[kind] = format!("{:032x}", u128::from_be_bytes(md5(questions.as_bytes()))).into();
+    }
+    hold(name, &recorded, &now);
+}
