@@ -140,7 +140,7 @@ test('faults can be injected by keyboard', async ({ page }) => {
   await page.keyboard.press('Enter');
   const field = page.getByTestId('node-menu').getByTestId('clock-node-2');
   await tabTo(page, field);
-  await page.keyboard.press('Control+a');
+  await page.keyboard.press('ControlOrMeta+a');
   await page.keyboard.type('5 s');
   await page.keyboard.press('Enter');
   await expect(page.locator('.nodes .status')).toHaveText([/\+5 s/]);

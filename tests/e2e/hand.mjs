@@ -95,7 +95,7 @@ export function handOf(page, way) {
     async type(target, text, within) {
       const field = await bring(target, within);
       await touch(field);
-      await page.keyboard.press('Control+a');
+      await page.keyboard.press('ControlOrMeta+a');
       await page.keyboard.type(text);
       await page.keyboard.press('Enter');
     },

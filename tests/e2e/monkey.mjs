@@ -94,7 +94,7 @@ export class Monkey {
     const end = this.chance() < 0.7 ? 'Enter' : 'Tab';
     this.note(`type ${JSON.stringify(text.slice(0, 40))} into ${target.name}, ${end}`);
     await this.page.mouse.click(target.x, target.y);
-    await this.page.keyboard.press('Control+a');
+    await this.page.keyboard.press('ControlOrMeta+a');
     await this.page.keyboard.insertText(text);
     await this.page.keyboard.press(end);
   }
