@@ -97,6 +97,7 @@ async function codeEvents(context, awaited) {
     const ended = new Promise((resolve) => protocol.once('Tracing.tracingComplete', resolve));
     await protocol.send('Tracing.start', { traceConfig, transferMode: 'ReportEvents' });
     await page.goto(pageAddress());
+    await started(page);
     await page.waitForTimeout(2_000);
     await protocol.send('Tracing.end');
     await ended;

@@ -11,15 +11,15 @@ export const PRIMARIES = '.replica-row:not([data-stands-in-for])';
 export const LINK_CHANGE = { drop: '1', delay: '2' };
 export const LAW = { fixed: '0' };
 
-export const isPaused = (page, options) => expect(page.locator(PAUSED)).toBeAttached(options);
+export const isPaused = (page) => expect(page.locator(PAUSED)).toBeAttached();
 export const isPlaying = (page) => expect(page.getByTestId('play').locator('[data-icon=pause]')).toBeAttached();
 
 /** Asserts that a node is up, down or paused. */
 export const nodeIs = (page, node, state) => expect(page.locator('.nodes .node').nth(node)).toContainClass(`state-${state}`);
 
 /** Asserts that the selected request is pending, ok, stale, unknown, unavailable or not-leader. */
-export const outcomeIs = (page, outcome, options) =>
-  expect(page.getByTestId('request-outcome')).toHaveAttribute('data-outcome', outcome, options);
+export const outcomeIs = (page, outcome) =>
+  expect(page.getByTestId('request-outcome')).toHaveAttribute('data-outcome', outcome);
 
 /** Asserts that the selected request is a put, a get or a delete. */
 export const requestIs = (page, kind) => expect(page.getByTestId('request-outcome')).toHaveAttribute('data-kind', kind);

@@ -12,7 +12,7 @@ test('settings are compared and chosen by keyboard, with reduced motion', async 
   await showSystem(page);
   await page.getByTestId('compare-settings').first().press('Enter');
   await expect(card.getByRole('heading')).toBeFocused();
-  await expect(card).toHaveAttribute('data-state', 'done', { timeout: 30_000 });
+  await expect(card).toHaveAttribute('data-state', 'done');
   await expect(page.getByTestId('compare-table').getByRole('button')).toHaveCount(4);
   await expect(cell(2, 2)).toHaveAttribute('aria-pressed', 'true');
   await expect(cell(2, 2)).toContainText('1,000');
@@ -37,7 +37,7 @@ test('two regions are compared level by level on a phone', async ({ page }) => {
   await page.getByTestId('places-two-regions').click();
   await showSystem(page);
   await page.getByTestId('compare-settings').filter({ visible: true }).first().click();
-  await expect(page.getByTestId('compare')).toHaveAttribute('data-state', 'done', { timeout: 30_000 });
+  await expect(page.getByTestId('compare')).toHaveAttribute('data-state', 'done');
   await expect(page.getByTestId('compare-finding')).toContainText('Virginia');
   await expect(row('local_quorum')).toHaveAttribute('aria-pressed', 'true');
   await row('quorum').click();

@@ -3,7 +3,7 @@
 import { expect, test } from '@playwright/test';
 import { pageAddress } from './browser.mjs';
 import { share } from './effort.mjs';
-import { axe, errorsOf, open, reload, started, targets } from './helpers.mjs';
+import { axe, errorsOf, open, ownClock, reload, started, targets } from './helpers.mjs';
 import { finish, press } from './runs.mjs';
 
 const SCENES = ['quorum', 'stale-read', 'write-all', 'vector-clocks', 'fast-clock', 'failover', 'join', 'partition', 'shop', 'handoff', 'merkle', 'regions'];
@@ -22,6 +22,12 @@ async function openArticle(page, link) {
   const figure = page.frameLocator('iframe');
   await expect(button(figure)).toBeVisible();
   return figure;
+}
+
+/** Advances the fake clock until `isThere` holds, for at most 20 seconds. */
+async function playUntil(page, isThere) {
+  for (let turn = 0; turn < 40 && !(await isThere()); turn += 1) await page.clock.runFor(500);
+  expect(await isThere()).toBe(true);
 }
 
 /** Returns the parts that are cut or make the page scroll. */
@@ -63,13 +69,15 @@ for (const size of share(SIZES, 0, SIZES.length)) {
 }
 
 test('a figure pauses out of view, and leaves the focus and the keys to its host', async ({ page }) => {
+  await ownClock(page);
   const figure = await openArticle(page, 'example=two-carts');
+  await page.clock.runFor(500);
   await expect(page.locator('#notes')).toBeFocused();
   await page.keyboard.press('Tab');
   await expect(button(figure)).toBeFocused();
   await page.keyboard.press('v');
   await page.keyboard.press('Space');
-  await expect.poll(() => nowOf(figure)).toBeGreaterThan(0);
+  await playUntil(page, async () => (await nowOf(figure)) > 0);
   await expect(button(figure)).toHaveAttribute('data-action', 'pause');
   await page.keyboard.press('Tab');
   await page.keyboard.press('Tab');
@@ -80,11 +88,12 @@ test('a figure pauses out of view, and leaves the focus and the keys to its host
 
 test('an empty cluster offers a put, then replays it', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await ownClock(page);
   const figure = await openArticle(page, 'preset=cassandra&nodes=5&r=1&w=3');
   await expect(figure.getByTestId('figure-system')).toHaveText(/Cassandra.*3.*1.*3/);
   await expect(button(figure)).toHaveAttribute('data-action', 'put');
   await button(figure).click();
-  await expect(button(figure)).toHaveAttribute('data-action', 'replay', { timeout: 20_000 });
+  await playUntil(page, async () => (await button(figure).getAttribute('data-action')) === 'replay');
   const end = await nowOf(figure);
   await button(figure).click();
   await button(figure).click();

@@ -78,14 +78,14 @@ storyEveryWay('all messages are held, and a put succeeds as they are delivered o
   await hand.show('inspect');
   const waiting = (kind) => page.getByTestId('waiting').locator(`[data-kind=${kind}]`).getByTestId(/^deliver-/);
   const copies = waiting('replica-put');
-  await expect(copies).toHaveCount(2, { timeout: 20_000 });
+  await expect(copies).toHaveCount(2);
   await outcomeIs(page, 'pending');
   await axe(page);
   await targets(page, leastTarget(hand));
   await hand.press(copies.first());
   await expect(copies).toHaveCount(1);
   await hand.press(waiting('stored'));
-  await outcomeIs(page, 'ok', { timeout: 20_000 });
+  await outcomeIs(page, 'ok');
   await expect(copies, 'the other copy waits still').toHaveCount(1);
 });
 

@@ -52,7 +52,18 @@ export async function unfold(page, lanes = true) {
 export async function started(page) {
   await expect(page.locator('[data-boot]'), 'the program should replace the loading text').toHaveCount(0);
   // The client buttons' positions depend on the stage size, which is measured in the first frame.
-  await page.evaluate(() => new Promise((done) => new ResizeObserver(() => done()).observe(document.body)));
+  await nextFrame(page);
+}
+
+/** Waits for the browser's next layout, even under a fake clock. */
+export async function nextFrame(page) {
+  await page.evaluate(() => new Promise((done) => new ResizeObserver((_, observer) => done(observer.disconnect())).observe(document.body)));
+}
+
+/** Holds CSS animations and transitions at their start. A fake clock doesn't control them. */
+export async function holdAnimations(page) {
+  const protocol = await page.context().newCDPSession(page);
+  await protocol.send('Animation.setPlaybackRate', { playbackRate: 0 });
 }
 
 /** Reloads the page and waits for the app to start. */
@@ -67,14 +78,17 @@ async function holdTime(page) {
     const ask = window.requestAnimationFrame.bind(window);
     window.requestAnimationFrame = (callback) => ask(() => callback(0));
     window.setInterval = () => 0;
+    // A notice leaves after six seconds or more. It must stay until the test has looked.
+    const wait = window.setTimeout.bind(window);
+    window.setTimeout = (callback, delay, ...rest) => (delay >= 6_000 ? 0 : wait(callback, delay, ...rest));
   });
 }
 
 /** Installs a fake clock that the test advances. Call it before opening the page. */
 export async function ownClock(page) {
   clocked.add(page);
-  await page.clock.install({ time: 0 });
-  await page.clock.pauseAt(1_000);
+  // The clock runs until it's paused and can't go back, so the moment must be out of any machine's reach.
+  await page.clock.pauseAt('2100-01-01T00:00:00Z');
   // The fake clock's timer ids don't fit in 32 bits, unlike a browser's.
   await page.addInitScript(() => {
     for (const [set, clear] of [

@@ -40,7 +40,7 @@ test.describe('@split', () => {
     await standIn(page).dblclick();
     await expect(status(page)).not.toBeEmpty();
     await release();
-    await expect(onward(page)).toHaveAttribute('data-does', 'next', { timeout: 30_000 });
+    await expect(onward(page)).toHaveAttribute('data-does', 'next');
     expect(await page.evaluate(() => window.offered)).toEqual(['play', 'skip-ahead', 'next']);
     expect((await onward(page).boundingBox()).y).toBeCloseTo(before.y, -1);
     expect(errors).toEqual([]);

@@ -16,7 +16,7 @@ test('the open shop offers the Load view, and the keyboard fills its nodes', asy
   await expect(page.getByTestId('load-rate')).toBeFocused();
   await page.keyboard.press('End');
   await expect(page.getByTestId('load-rate')).toHaveValue('200');
-  await expect(captionText(page)).toContainText('full', { timeout: 30_000 });
+  await expect(captionText(page)).toContainText('full');
   await page.getByTestId('load-add').click();
   await expect(page.getByTestId('node-6')).toBeVisible();
 });
@@ -24,7 +24,7 @@ test('the open shop offers the Load view, and the keyboard fills its nodes', asy
 test('the plot is measured, and a point starts its run', async ({ page }) => {
   await open(page, { fragment: 'capacity=20&view=load' });
   await page.getByTestId('scale-switch').click();
-  await expect(page.getByTestId('scale')).toHaveAttribute('data-state', 'done', { timeout: 60_000 });
+  await expect(page.getByTestId('scale')).toHaveAttribute('data-state', 'done');
   await axe(page);
   await page.getByTestId('scale-point-3').click();
   await expect(page.getByTestId('node-11')).toBeVisible();

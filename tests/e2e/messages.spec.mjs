@@ -82,7 +82,7 @@ test('you are the network: nothing arrives before you deliver it', async ({ page
   await expect(page.getByTestId('deliver-next')).toBeVisible();
   await page.getByTestId('close-panel').click();
   await press(page, 'put-0');
-  await expect(waiting(page)).not.toHaveCount(0, { timeout: 20_000 });
+  await expect(waiting(page)).not.toHaveCount(0);
   // The run pauses and waits for the user.
   await isPaused(page);
   await axe(page);
@@ -101,12 +101,12 @@ test('manual delivery works by keyboard', async ({ page }) => {
   await page.keyboard.press('n');
   await expect(page.getByTestId('deliver-next')).toBeVisible();
   await page.keyboard.press('u');
-  await expect(waiting(page)).not.toHaveCount(0, { timeout: 20_000 });
+  await expect(waiting(page)).not.toHaveCount(0);
   await isPaused(page);
   for (let count = 0; count < 12; count += 1) {
     if ((await page.getByTestId('request-outcome').getAttribute('data-outcome')) === 'ok') break;
     await page.keyboard.press('d');
-    await isPaused(page, { timeout: 20_000 });
+    await isPaused(page);
   }
   await outcomeIs(page, 'ok');
   // Toggling manual delivery can be undone like any other action.
@@ -124,7 +124,7 @@ test('on a phone the messages that wait are a list in reach', async ({ browser }
   await page.getByTestId('hold-all').tap();
   await page.getByTestId('panel-client-0').tap();
   await page.getByTestId('put-0').tap();
-  await isPaused(page, { timeout: 20_000 });
+  await isPaused(page);
   await page.getByTestId('panel-cards').tap();
   await expect(waiting(page)).not.toHaveCount(0);
   await targets(page, 44);

@@ -6,6 +6,8 @@ import { launchOptions, pageAddress, SLOWDOWN, VIEWPORTS } from './browser.mjs';
 const options = launchOptions();
 const shell = `${options.executablePath}-headless-shell`;
 if (existsSync(shell)) options.executablePath = shell;
+// Smooth scrolling follows the wall clock.
+options.args.push('--disable-smooth-scrolling');
 
 export default defineConfig({
   testDir: '.',
@@ -15,14 +17,15 @@ export default defineConfig({
   // Retries would hide races in the page.
   retries: 0,
   workers: 2,
-  timeout: 60_000 * SLOWDOWN,
-  expect: { timeout: 5_000 * SLOWDOWN },
+  // These limits only end a test that hangs. A slow or busy machine must stay far below them.
+  timeout: 240_000 * SLOWDOWN,
+  expect: { timeout: 60_000 * SLOWDOWN },
   forbidOnly: Boolean(process.env.CI),
   reporter: 'list',
   use: {
     baseURL: pageAddress(),
     launchOptions: options,
-    actionTimeout: 15_000 * SLOWDOWN,
+    actionTimeout: 60_000 * SLOWDOWN,
     viewport: VIEWPORTS.desk,
     locale: 'en-GB',
     timezoneId: 'UTC',

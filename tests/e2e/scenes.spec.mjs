@@ -92,7 +92,7 @@ for (const [view, viewport, fragment] of sample([['workbench', 'projector', 'wor
       for (const [cue, point] of points.entries()) {
         await press(page, 'cue');
         const state = cue + 1 < points.length ? 'waiting' : 'over';
-        await expect(page.getByTestId('scene')).toHaveAttribute('data-state', state, { timeout: 30_000 });
+        await expect(page.getByTestId('scene')).toHaveAttribute('data-state', state);
         await point(page);
         await says(page.locator('.caption-text'), `scenes: ${name}, cue ${cue + 1}`);
         if (!['join', 'shop'].includes(name)) await expect(page.locator('.version-row').last()).toBeInViewport({ ratio: 1 });

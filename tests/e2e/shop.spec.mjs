@@ -28,7 +28,7 @@ test('the keyboard opens the shop, changes a setting and closes it', async ({ pa
   await expect(page.getByTestId('strip-mark')).toHaveCount(1);
   await page.getByTestId('shop-switch').focus();
   await page.keyboard.press('Enter');
-  await isPaused(page, { timeout: 15_000 });
+  await isPaused(page);
   await expect(page.getByTestId('shop-rate')).toHaveCount(0);
 });
 

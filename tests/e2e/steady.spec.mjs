@@ -5,7 +5,7 @@ import { expect, test } from '@playwright/test';
 import { slowDown } from './browser.mjs';
 import { captionText } from './checks.mjs';
 import { story } from './hand.mjs';
-import { open } from './helpers.mjs';
+import { holdAnimations, open } from './helpers.mjs';
 import { finish, press, showNetwork, showSystem } from './runs.mjs';
 import { says } from './sentences.mjs';
 
@@ -28,6 +28,7 @@ test('a typed text outlives a look at another tab, a blank screen and a code', a
 
 test('the second press of a double click on a node does nothing to it', async ({ page }) => {
   await open(page);
+  await holdAnimations(page);
   for (const node of [0, 3, 5]) {
     await page.getByTestId(`node-${node}`).dblclick();
     await expect(page.getByTestId('caption')).toContainClass('is-prompt');
@@ -116,6 +117,5 @@ test('a chosen lesson gets focus, even on a slow machine', async ({ page }) => {
   await page.getByTestId('tab-lessons').click();
   await slowDown(page, 20);
   await page.getByTestId('lesson-row').locator('a[href="#lesson=siblings"]').click();
-  // The time-out is generous because this tests focus, not loading speed.
-  await expect(page.getByTestId('lesson-onward')).toBeFocused({ timeout: 50_000 });
+  await expect(page.getByTestId('lesson-onward')).toBeFocused();
 });

@@ -48,7 +48,7 @@ async function followsTheRun(browser, fragment, actions) {
       const expected = await textsOf(plain);
       expect(expected, `${name} should change a text`).not.toBe(before);
       expect(await textsOf(translated), name).toBe(expected);
-    }).toPass({ timeout: 15_000 });
+    }).toPass();
   }
   expect(await translated.locator('font > font').count()).toBeGreaterThan(20);
   expect(errors).toEqual([]);

@@ -17,7 +17,7 @@ test('a bad second leads to a failed visit and its causes, and Escape leads back
   const now = await page.getByTestId('now').textContent();
   await page.getByTestId('second-3').click();
   await expect(page.getByTestId('back-to-shop')).toBeVisible();
-  await isPaused(page, { timeout: 20_000 });
+  await isPaused(page);
   await outcomeIs(page, 'unavailable');
   await page.getByTestId('ask-why').click();
   await expect(page.getByTestId('why')).toHaveAttribute('data-question', 'reply');
