@@ -154,7 +154,7 @@ const boot = () => {
       const { held } = await navigator.locks.query();
       const isOther = held.some((lock) => lock.name === 'quorumscope.tab');
       document.documentElement.toggleAttribute('data-other-tabs', isOther);
-      navigator.locks.request('quorumscope.tab', { mode: 'shared' }, () => new Promise(() => {}));
+      navigator.locks.request('quorumscope.tab', { mode: 'shared' }, () => new Promise(() => {})).catch(console.warn);
     } catch {
       // Locks are unavailable on insecure origins and in sandboxed frames. Assume this is the only tab.
     }

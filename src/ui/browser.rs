@@ -5,9 +5,9 @@ use crate::checked::truncate;
 use crate::export::media_type;
 use crate::scene::Point;
 use gloo_timers::callback::Timeout;
-use js_sys::{Array, Promise};
+use js_sys::{Array, Function, Promise, Reflect};
 use wasm_bindgen::prelude::*;
-use wasm_bindgen_futures::JsFuture;
+use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{
     Blob, BlobPropertyBag, Document, Element, Event, EventTarget, File, FocusOptions, History,
     HtmlAnchorElement, HtmlDialogElement, HtmlElement, HtmlInputElement, MediaQueryList,
@@ -356,13 +356,31 @@ pub(crate) fn reveal_and_focus(id: &str) {
     focus(id);
 }
 
-/// Enters or exits full screen. Entering requires a user gesture, and some browsers don't support it.
+/// Reads a property by name. Returns `undefined` if that throws.
+pub(crate) fn get(object: &JsValue, name: &str) -> JsValue {
+    Reflect::get(object, &name.into()).unwrap_or_default()
+}
+
+/// Calls a method by name. Returns `undefined` if it's missing or throws.
+pub(crate) fn call(object: &JsValue, name: &str, arguments: &Array) -> JsValue {
+    let method = get(object, name).dyn_into::<Function>();
+    method.and_then(|method| method.apply(object, arguments)).unwrap_or_default()
+}
+
+/// Enters or exits full screen, unless the browser refuses. Entering requires a user gesture.
 pub(crate) fn set_fullscreen(is_whole: bool) {
     let Some(document) = document() else { return };
-    match document.document_element() {
-        Some(page) if is_whole => drop(page.request_fullscreen()),
-        _ if document.fullscreen_element().is_some() => document.exit_fullscreen(),
-        _ => {}
+    // web-sys discards the promises of these methods, which turns a refusal into an uncaught error.
+    let reply = match document.document_element() {
+        Some(page) if is_whole => call(&page, "requestFullscreen", &Array::new()),
+        _ if document.fullscreen_element().is_some() => {
+            call(&document, "exitFullscreen", &Array::new())
+        }
+        _ => return,
+    };
+    if let Ok(promise) = reply.dyn_into::<Promise>() {
+        let settled = JsFuture::from(promise);
+        spawn_local(async { drop(settled.await) });
     }
 }
 

@@ -3,9 +3,10 @@
 
 use crate::app::homework::{ARCHIVE_BYTES_MAX, HomeworkMsg, Submission};
 use crate::text::page::marks as words;
+use crate::ui::browser::{call, get};
 use crate::ui::link::use_link;
 use gloo_events::{EventListener, EventListenerOptions};
-use js_sys::{Array, Function, Promise, Reflect};
+use js_sys::{Array, Promise};
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{File, HtmlInputElement};
@@ -134,15 +135,6 @@ async fn read(mut sources: Vec<JsValue>) -> Vec<Submission> {
 pub(super) async fn bytes_of(file: File) -> Option<Vec<u8>> {
     let file = Some(gloo_file::File::from(file)).filter(|file| file.size() <= ARCHIVE_BYTES_MAX)?;
     gloo_file::futures::read_as_bytes(&file).await.ok()
-}
-
-fn get(object: &JsValue, name: &str) -> JsValue {
-    Reflect::get(object, &name.into()).unwrap_or_default()
-}
-
-fn call(object: &JsValue, name: &str, arguments: &Array) -> JsValue {
-    let method = get(object, name).dyn_into::<Function>();
-    method.and_then(|method| method.apply(object, arguments)).unwrap_or_default()
 }
 
 /// Calls a method that takes callbacks for its result and its error.
