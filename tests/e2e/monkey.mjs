@@ -2,6 +2,7 @@
 // controls, and time passes only between actions, so a seed always gives the same sequence.
 
 import { VIEWPORTS } from './browser.mjs';
+import { holdAnimations, nextFrame, open, ownClock } from './helpers.mjs';
 
 /** Returns a seeded generator of numbers in [0, 1) (mulberry32). */
 function chanceOf(seed) {
@@ -26,12 +27,53 @@ const TEXTS = [
 /** Possible waits after an action. */
 const WAITS_MS = [0, 0, 16, 100, 400, 1_500, 6_000];
 
+/** Fixes the page's only source of chance, and lists the browser calls that it waits for. Runs in the page. */
+function watchBrowser(chance) {
+  Math.random = () => chance;
+  window.pendingCalls = new Set();
+  for (const [owner, name] of [
+    [window, 'fetch'],
+    [Response.prototype, 'text'],
+    [navigator.clipboard ?? {}, 'writeText'],
+    [Element.prototype, 'requestFullscreen'],
+    [document, 'exitFullscreen'],
+  ]) {
+    const call = owner[name];
+    owner[name] = function watched(...parts) {
+      const reply = call.apply(this, parts);
+      window.pendingCalls.add(reply);
+      // This is a new promise, so a refusal that the page ignores is still an error.
+      return reply.finally(() => window.pendingCalls.delete(reply));
+    };
+  }
+}
+
 export class Monkey {
   constructor(page, seed) {
     this.page = page;
     this.chance = chanceOf(seed);
     /** Descriptions of the actions so far. */
     this.done = [];
+  }
+
+  async start() {
+    await this.page.addInitScript(watchBrowser, this.chance());
+    await ownClock(this.page);
+    await open(this.page);
+    await holdAnimations(this.page);
+  }
+
+  /** Waits for all that the fake clock doesn't control, so that a slow machine shows the same controls. */
+  async settle() {
+    for (let wasBusy = true; wasBusy; ) {
+      await nextFrame(this.page);
+      wasBusy = await this.page.evaluate(async () => {
+        const [calls, animations] = [[...window.pendingCalls], document.getAnimations()];
+        for (const animation of animations) animation.finish();
+        await Promise.allSettled(calls);
+        return calls.length + animations.length > 0;
+      });
+    }
   }
 
   draw(list) {
@@ -53,7 +95,9 @@ export class Monkey {
     ];
     let left = this.chance() * acts.reduce((sum, [weight]) => sum + weight, 0);
     const [, act] = acts.find(([weight]) => (left -= weight) < 0);
+    await this.settle();
     await act();
+    await this.settle();
     const wait = this.draw(WAITS_MS);
     if (wait > 0) await page.clock.runFor(wait);
   }
@@ -134,13 +178,18 @@ export class Monkey {
     await this.page.mouse.move(...at);
     if (isZoom) await this.page.keyboard.down('Control');
     await this.page.mouse.wheel(0, by);
+    // The compositor scrolls, and tells the page a frame later.
+    await nextFrame(this.page);
     if (isZoom) await this.page.keyboard.up('Control');
   }
 
   async press() {
     const [key, times] = [this.draw(KEYS), this.draw([1, 1, 1, 5])];
     this.note(`press ${key}${times > 1 ? `, ${times} times` : ''}`);
-    for (let count = 0; count < times; count += 1) await this.page.keyboard.press(key);
+    for (let count = 0; count < times; count += 1) {
+      if (count > 0) await this.settle();
+      await this.page.keyboard.press(key);
+    }
   }
 
   async resize() {
@@ -155,6 +204,10 @@ export class Monkey {
   async goBack() {
     const by = this.draw([-1, 1]);
     this.note(by < 0 ? 'the page before' : 'the page after');
-    await this.page.evaluate((way) => window.navigation.entries()[window.navigation.currentEntry.index + way] && window.history.go(way), by);
+    await this.page.evaluate(async (way) => {
+      if (!window.navigation.entries()[window.navigation.currentEntry.index + way]) return;
+      window.history.go(way);
+      await new Promise((done) => addEventListener('popstate', done, { once: true }));
+    }, by);
   }
 }

@@ -12,6 +12,9 @@ pub struct Options {
     /// How long to run
     #[arg(long, default_value_t = 10)]
     minutes: u32,
+    /// Stop after this many actions, however long they take
+    #[arg(long, conflicts_with = "minutes")]
+    actions: Option<u32>,
 }
 
 /// Runs the monkey test against the existing `dist/`.
@@ -20,9 +23,13 @@ pub struct Options {
 /// Fails if a tool is missing or the test finds a problem.
 pub fn run(options: &Options) -> Result<()> {
     let (playwright, _server) = e2e::playwright(vec!["monkey".into()])?;
+    let (limit, amount) = match options.actions {
+        Some(actions) => ("QUORUMSCOPE_MONKEY_ACTIONS", actions),
+        None => ("QUORUMSCOPE_MONKEY_MINUTES", options.minutes),
+    };
     playwright
         .env("QUORUMSCOPE_MONKEY_SEED", options.seed.to_string())
-        .env("QUORUMSCOPE_MONKEY_MINUTES", options.minutes.to_string())
+        .env(limit, amount.to_string())
         .run()?;
     Ok(())
 }
