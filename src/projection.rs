@@ -49,6 +49,7 @@ mod typeset;
 mod version_graph;
 mod view;
 mod views;
+mod voters;
 mod waits;
 pub(crate) mod why;
 

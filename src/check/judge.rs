@@ -10,6 +10,7 @@ use crate::checked::narrow;
 use crate::dynamo::clock::Dot;
 use crate::dynamo::ids::{Key, OpId};
 use crate::dynamo::message::Outcome;
+use crate::dynamo::paxos::writer_of;
 use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::reconcile;
 use crate::dynamo::value::Value;
@@ -256,7 +257,17 @@ pub(super) fn held(world: &World, at: SimTime, key: Key, ops: &[&OpRecord]) -> H
         if written.contains(&origin) { OperationId(origin.0) } else { OperationId::INITIAL }
     };
     let mut held = Held { writes: BTreeSet::new(), seeds: Vec::new() };
-    for version in world.surviving_copies(key.id, at).flat_map(|copy| &copy.siblings) {
+    // At ANY, a put is acknowledged before any replica has its commit. The next transaction would finish it.
+    let is_chosen = |update: &&Rc<Record>| {
+        ops.iter().any(|op| {
+            Some(op.op) == writer_of(update)
+                && op.is_acknowledged()
+                && op.stores_before(world.trace_length()).next().is_none()
+        })
+    };
+    let chosen = world.surviving_proposals(key.id).filter(is_chosen);
+    for version in world.surviving_copies(key.id, at).chain(chosen).flat_map(|copy| &copy.siblings)
+    {
         held.writes.extend(version.standing().into_iter().map(name));
         let is_seed = !written.contains(&version.origin);
         held.seeds.extend(version.dot.filter(|_| is_seed));

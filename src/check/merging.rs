@@ -162,7 +162,7 @@ impl<'a> Updates<'a> {
         let (total, bounds) =
             (state.and_then(Crdt::counter).map_or(0, |it| it.total()), self.bounds());
         if !bounds.contains(&total) {
-            // If a restored node reuses a version of its column, no increment looks missing.
+            // If a restored Riak node reuses a version of its column, no increment looks missing.
             let last = self.all().rfind(|op| is_acknowledged(op, self.until)).map(|op| op.op);
             let blamed = faults.pop().map(|(op, _)| op).or(last);
             faults.extend(blamed.map(|op| (op, Fault::OutOfBounds { total, bounds })));
@@ -256,7 +256,7 @@ pub(super) fn lost(ledger: &Ledger, world: &World, at: SimTime, key: KeyId) -> V
 
 /// Returns the newest update that was acknowledged before a read began, and that the read missed.
 pub(super) fn missed_by(ledger: &Ledger, read: &OpRecord) -> Option<OpId> {
-    // A refused remove reports one node's copy, and promises nothing about it.
+    // A refused remove returns no copy.
     if read.update().is_some() {
         return None;
     }

@@ -31,7 +31,12 @@ impl JobKind {
     pub(crate) fn of(message: &Message) -> Option<Self> {
         match message.kind() {
             MessageKind::Get | MessageKind::Digest => Some(Self::Read),
-            MessageKind::Put | MessageKind::Repair => Some(Self::Write),
+            // Paxos keeps its promises and proposals on disk too.
+            MessageKind::Put
+            | MessageKind::Repair
+            | MessageKind::Prepare
+            | MessageKind::Propose
+            | MessageKind::Commit => Some(Self::Write),
             MessageKind::Handoff => Some(Self::Handoff),
             _ => None,
         }

@@ -80,6 +80,16 @@ pub(crate) enum DataType {
     Counter,
 }
 
+/// Who applies an update, and when.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Writer {
+    pub actor: Actor,
+    /// The request's write ID.
+    pub write: OpId,
+    /// The node's wall clock, in microseconds.
+    pub clock_us: i64,
+}
+
 /// One run of an update on a coordinator's copy. A retried update has several.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Applied {
@@ -109,7 +119,8 @@ impl Effect {
     }
 }
 
-/// The state of a set or a counter. `Display` writes all of it, so equal texts mean equal states.
+/// The state of a set or a counter. With `{:#}`, equal texts mean equal states. The trace uses `{}`, which
+/// leaves out the columns' clocks.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Crdt(State);
 
@@ -124,12 +135,12 @@ impl Crdt {
     pub(crate) fn updated(
         before: Option<&Self>,
         (update, context): (&Update, &VectorClock),
-        actor: Actor,
+        writer: Writer,
         rule: CounterRule,
     ) -> Option<(Self, Effect)> {
         let mut set = before.and_then(Self::set).cloned().unwrap_or_default();
         let effect = match update {
-            Update::Add(item) => Effect::Made(set.add(item, actor)),
+            Update::Add(item) => Effect::Made(set.add(item, writer.actor)),
             Update::Remove(item) => {
                 let is_possible = !context.is_empty() || !set.tags(item).is_empty();
                 let seen = if context.is_empty() { set.clock() } else { context }.clone();
@@ -139,7 +150,7 @@ impl Crdt {
             Update::Increment(by) => {
                 let counter = before.and_then(Self::counter).cloned();
                 let mut counter = counter.unwrap_or_else(|| Counter::new(rule));
-                let dot = counter.increment(actor, *by);
+                let dot = counter.increment(writer, *by);
                 return Some((Self(State::Counter(counter)), Effect::Made(dot)));
             }
         };
@@ -159,6 +170,11 @@ impl Crdt {
         Some(Self(State::Counter(self.counter()?.only(actor))))
     }
 
+    /// Returns a leader's counter without the increments after `write`, if there are any.
+    pub(crate) fn rewound_to(&self, write: OpId) -> Option<Self> {
+        Some(Self(State::Counter(self.counter()?.rewound_to(write)?)))
+    }
+
     /// Merges two copies. Files and the page never mix types; if a library user does, the set wins.
     #[must_use]
     pub(crate) fn merged(&self, other: &Self) -> Self {
@@ -175,12 +191,12 @@ impl Crdt {
     }
 
     /// Returns true if an update has reached this copy, even if a later one has undone it.
-    pub(crate) fn reflects(&self, effect: &Effect) -> bool {
-        match (&self.0, effect) {
+    pub(crate) fn has_run(&self, run: &Applied) -> bool {
+        match (&self.0, &run.effect) {
             (State::Set(set), Effect::Made(tag)) => set.clock().contains(*tag),
             (State::Set(set), Effect::Removed(item, seen)) => set.has_removed(item, seen),
             (State::Counter(counter), Effect::Made(dot)) => {
-                counter.column(dot.actor).version >= dot.counter
+                counter.includes(*dot, run.op.with_attempt(run.attempt))
             }
             (State::Counter(_), Effect::Removed(..)) => false,
         }
@@ -194,11 +210,11 @@ impl Crdt {
         }
     }
 
-    /// Counts the items or columns, as a measure of memory use.
+    /// Counts the entries, as a measure of memory use.
     pub(crate) fn size(&self) -> usize {
         match &self.0 {
             State::Set(set) => set.items().count() + set.waiting().count(),
-            State::Counter(counter) => counter.columns().count(),
+            State::Counter(counter) => counter.size(),
         }
     }
 
@@ -231,7 +247,11 @@ impl fmt::Display for Crdt {
             State::Counter(counter) => {
                 formatter.write_str("counter")?;
                 counter.columns().try_for_each(|(actor, it)| {
-                    write!(formatter, " {actor}:{}=+{}-{}", it.version, it.up, it.down)
+                    write!(formatter, " {actor}:{}=+{}-{}", it.version, it.up, it.down)?;
+                    if formatter.alternate() && counter.rule() == CounterRule::HigherVersion {
+                        write!(formatter, "@{}", it.clock_us)?;
+                    }
+                    Ok(())
                 })
             }
         }

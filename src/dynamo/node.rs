@@ -31,6 +31,7 @@ mod net_tick;
 mod own_write;
 mod read_repair;
 mod replica;
+mod row_lock;
 mod semi_sync;
 mod term;
 mod transaction;
@@ -205,7 +206,9 @@ impl Node {
                 .get(&op)
                 .is_some_and(|work| !work.replied || work.awaits_replicas()),
             Timer::Request(op) => {
-                self.volatile.work.contains_key(&op) || self.undecided().any(|other| other == op)
+                self.volatile.work.contains_key(&op)
+                    || self.transaction(op).is_some()
+                    || self.volatile.lock_queue.owes_answer(op)
             }
             Timer::BackOff(op) => self.transaction(op).is_some(),
             Timer::Handoff => self.volatile.handoff_rounds.is_some(),
@@ -241,8 +244,8 @@ impl Node {
             self.expire(env, effects);
         }
         self.take(env, input, effects);
-        if !self.volatile.queued.is_empty() {
-            self.release_queued(env, effects);
+        if !self.volatile.lock_queue.is_empty() {
+            self.release_unlocked(env, effects);
         }
         if self.store.expires_at().is_some() {
             self.arm_expiry(env, effects);
@@ -262,6 +265,7 @@ impl Node {
                 }
                 self.reconsider(env, effects);
             }
+            Input::Reconfigured => self.adopt_w(env, effects),
             Input::Gossip(draw) => self.gossip_round(env, draw, effects),
             Input::Learn(view) => self.learn(env, view, effects),
             Input::Begin(view) => {
@@ -382,7 +386,7 @@ impl Node {
             Timer::Replicas(op) => self.replicas_overdue(env, op, effects),
             Timer::Request(op) => {
                 self.transaction_overdue(env, op, effects);
-                self.queued_overdue(env, op, effects);
+                self.lock_wait_overdue(env, op, effects);
                 self.request_overdue(env, op, effects);
             }
             Timer::BackOff(op) => self.back_off_ended(env, op, effects),

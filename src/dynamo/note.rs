@@ -247,7 +247,7 @@ pub enum Note {
     SemiSync {
         is_on: bool,
     },
-    /// The quorum of an in-flight write was lowered.
+    /// The quorum of an in-flight write changed, because semi-sync timed out or an operator set W.
     SettlesFor {
         op: OpId,
         needed: u8,

@@ -211,6 +211,8 @@ impl ClientCards<'_> {
             && gauge.outcome == outcome;
         match outcome {
             _ if matches!(shortfall, Some(Shortfall::Siblings { .. })) => page::too_many_siblings(),
+            _ if shortfall == Some(Shortfall::PendingReplicas) => page::conditions::replicas_move(),
+            _ if shortfall == Some(Shortfall::Commit) => page::conditions::uncommitted(),
             RequestOutcome::Unavailable if is_paxos => {
                 page::conditions::needs_majority(gauge.needed)
             }

@@ -6,13 +6,14 @@ use super::panels::siblings;
 use super::stale::stale_read;
 use super::trace_index::TraceIndex;
 use super::view::Selection;
+use super::voters::next_voters;
 use crate::dynamo::crdt::DataType;
-use crate::dynamo::ids::KeyId;
+use crate::dynamo::ids::{Endpoint, KeyId};
 use crate::dynamo::intent::Condition;
 use crate::dynamo::message::Outcome;
-use crate::dynamo::policy::Replacing;
+use crate::dynamo::policy::{KnobValue, Replacing, SerialConsistency};
 use crate::scene::KeyForm;
-use crate::scene::conditions::ConditionPanel;
+use crate::scene::conditions::{ConditionPanel, VotersSwitch};
 use crate::scene::{ClientPanel, Replaces};
 use crate::sim::client::Client;
 use crate::sim::world::World;
@@ -51,6 +52,16 @@ fn card(index: &TraceIndex, world: &World, selection: &Selection, client: &Clien
             meaning: page::conditions::switch_meaning(name, &Condition::of(held.map(Rc::as_ref))),
             has_failed: ended.is_some_and(|ended| ended.outcome == Outcome::Refused),
             has_serial_reads: world.cluster().policy.runs_paxos(),
+            voters: next_voters(world, Endpoint::Client(client.id)).map(|meaning| {
+                let is_local =
+                    world.cluster().policy.serial_consistency == SerialConsistency::LocalSerial;
+                let other = if is_local {
+                    SerialConsistency::Serial
+                } else {
+                    SerialConsistency::LocalSerial
+                };
+                VotersSwitch { meaning, is_local, other: KnobValue::Word(other.into()) }
+            }),
         }),
     }
 }

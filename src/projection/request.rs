@@ -13,6 +13,7 @@ use crate::dynamo::ids::{ClientId, NodeId, OpId};
 use crate::dynamo::message::Part;
 use crate::dynamo::note::Note;
 use crate::dynamo::paxos::Phase;
+use crate::dynamo::quorum::level::Shortfall;
 use crate::dynamo::quorum::plan::Replica;
 use crate::scene::conditions::Undecided;
 use crate::scene::{
@@ -106,8 +107,11 @@ impl<'a> RequestView<'a> {
         }
         if request_view.coordinations.last().is_some_and(|last| last.phase.is_some()) {
             let is_outvoted = operation.is_outvoted(trace);
-            request_view.undecided =
-                Some(if is_outvoted { Undecided::Outvoted } else { Undecided::NoMajority });
+            request_view.undecided = Some(match operation.shortfall {
+                Some(Shortfall::Commit) => Undecided::Uncommitted,
+                _ if is_outvoted => Undecided::Outvoted,
+                _ => Undecided::NoMajority,
+            });
         }
         Some(request_view)
     }
@@ -175,12 +179,15 @@ impl<'a> RequestView<'a> {
                 begun.ask(plan, at);
                 self.coordinations.push(begun);
             }
-            Note::QuorumFailed { outcome: how, filled, needed, .. } => {
+            Note::QuorumFailed { outcome: how, filled, needed, shortfall, .. } => {
                 if self.by(node).is_none_or(|one| one.met != RequestOutcome::Pending) {
                     self.coordinations.push(Coordinated::new(node, Part::Request, *needed));
                 }
                 if let Some(one) = self.by(node) {
                     (one.met, one.filled, one.needed) = (outcome(*how), *filled, *needed);
+                    if *shortfall == Shortfall::Commit {
+                        one.phase = Some(Phase::Commit);
+                    }
                 }
             }
             Note::NoTerm { .. } => self.found_no_leader = true,

@@ -63,7 +63,11 @@ fn of_forwarder(world: &World, ahead: &Ahead, host: &Host, op: OpId) -> Option<W
         who: Rc::clone(world.names().node(id)),
         whom: vec![named(world, forwarded.to())],
         until: tried.map(|one| one.until).or_else(|| ahead.fires_at(id, Timer::Forward(op))),
-        then: AfterWait::TriesAnother,
+        then: match tried.is_none() && forwarded.request.is_forwarded_once(&world.cluster().policy)
+        {
+            true => AfterWait::GivesUp,
+            false => AfterWait::TriesAnother,
+        },
     })
 }
 

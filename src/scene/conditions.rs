@@ -1,6 +1,7 @@
 //! What the panels show about conditional puts and Paxos.
 
 use crate::dynamo::paxos::Phase;
+use crate::dynamo::policy::KnobValue;
 use crate::time::SimTime;
 
 /// A client's choice to put only if the key is unchanged.
@@ -11,6 +12,17 @@ pub(crate) struct ConditionPanel {
     /// Whether the client's last request for its key ended with a failed condition.
     pub has_failed: bool,
     pub has_serial_reads: bool,
+    /// `None` without several data centers.
+    pub voters: Option<VotersSwitch>,
+}
+
+/// The cluster's choice between SERIAL and LOCAL_SERIAL.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct VotersSwitch {
+    pub meaning: String,
+    pub is_local: bool,
+    /// The setting that a press chooses.
+    pub other: KnobValue,
 }
 
 /// A replica's answer in a phase of Paxos.
@@ -27,6 +39,8 @@ pub(crate) enum Undecided {
     Outvoted,
     NoMajority,
     Queued,
+    /// Too few replicas were up for the commit.
+    Uncommitted,
 }
 
 /// Goes back to a time, and crashes a transaction's coordinator.

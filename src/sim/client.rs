@@ -231,7 +231,9 @@ impl Client {
         if reply.outcome == Outcome::NotLeader {
             self.leader = reply.leader;
         }
-        if reply.outcome.is_answer() {
+        // Riak answers a refused remove with only an error, so the client learns no context.
+        let is_error = kind == OpKind::Remove && reply.outcome == Outcome::Refused;
+        if reply.outcome.is_answer() && !is_error {
             self.hold(&request, reply.record.clone().unwrap_or_default());
         }
         self.ended = Some(Ended { op: reply.op, kind, key, outcome: reply.outcome });

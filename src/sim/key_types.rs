@@ -11,8 +11,14 @@ use std::rc::Rc;
 /// Why a command doesn't fit what earlier commands wrote.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum TypeError {
-    Mixed { key: Rc<str>, is: DataType, wanted: DataType },
+    Mixed {
+        key: Rc<str>,
+        is: DataType,
+        wanted: DataType,
+    },
     TooManyItems(Rc<str>),
+    /// A delete of a set or a counter, which isn't simulated.
+    Delete(Rc<str>),
 }
 
 /// The types of the keys that a list of commands has written.
@@ -65,6 +71,9 @@ impl KeyTypes {
             // Only a row has cells.
             ClientOp::Get { cells: Some(_), .. } => self.check(key, DataType::Plain),
             operation if operation.is_read() => Ok(()),
+            ClientOp::Put { value, .. } if value.is_tombstone() => {
+                self.write(key, DataType::Plain).map_err(|_| TypeError::Delete(Rc::clone(key)))
+            }
             _ => self.write(key, DataType::Plain),
         }
     }

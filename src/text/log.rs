@@ -345,6 +345,10 @@ pub fn quorum_failed(
         (_, Shortfall::Siblings { most }) => {
             format!("{node} refuses {}: it would leave more than {most} siblings.", ask.of())
         }
+        (_, Shortfall::PendingReplicas) => {
+            format!("{node} refuses {}: {}.", ask.of(), conditions::TOO_MANY_PENDING)
+        }
+        (_, Shortfall::Commit) => conditions::sends_no_commit(node, ask),
         (_, Shortfall::Majority) => {
             format!("{node} refuses {}: it sees too few replicas up to elect a leader.", ask.of())
         }

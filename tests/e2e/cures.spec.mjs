@@ -1,5 +1,6 @@
 // The cures for a lost update: conditional puts, self-merging carts and counters.
 
+import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { clientIs } from './checks.mjs';
 import { open } from './helpers.mjs';
@@ -24,6 +25,20 @@ for (const preset of ['cassandra', 'dynamodb', 'mysql']) {
     await clientIs(page, 1, 'ok');
   });
 }
+
+test('a condition needs the other region, until LOCAL_SERIAL is chosen', async ({ page }) => {
+  const run = JSON.parse(readFileSync(new URL('../scenarios/local-serial-sells-a-seat-in-each-region.json', import.meta.url), 'utf8'));
+  const [partition] = run.script;
+  await open(page, { fragment: `run=${encodeURIComponent(JSON.stringify({ ...run, script: [partition] }))}` });
+  await finish(page);
+  await press(page, 'conditional-0');
+  await expect(page.getByTestId('local-serial-0')).not.toBeChecked();
+  await send(page, 'put-0');
+  await clientIs(page, 0, 'unknown');
+  await press(page, 'local-serial-0');
+  await send(page, 'put-0');
+  await clientIs(page, 0, 'ok');
+});
 
 test("two clients' increments at the same moment both count", async ({ page }) => {
   await open(page, { fragment: 'preset=riak' });

@@ -54,6 +54,7 @@ fn rules() -> Vec<(&'static str, Value, &'static str, bool)> {
         ("streams_leaves", json!(true), "", true),
         ("max_siblings", json!(5), "max_siblings=5", true),
         ("expiry_delay", json!("1s"), "expiry_delay=1000000us", true),
+        ("serial_consistency", json!("local_serial"), "serial_consistency=local_serial", true),
     ]
 }
 

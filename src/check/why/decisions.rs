@@ -5,6 +5,7 @@ use super::{Deciding, Fact, Finding};
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::note::{DecisionStep, Note, Restart};
 use crate::dynamo::paxos::{Phase, writer_of};
+use crate::dynamo::quorum::level::Shortfall;
 use crate::dynamo::version::Record;
 use crate::sim::ledger::OpRecord;
 
@@ -24,7 +25,10 @@ impl Deciding {
 impl<'a> Candidates<'a> {
     /// Returns true if no R or W can change a request: only a commit counts W.
     pub(super) fn ignores_quorum(&self, request: &OpRecord) -> bool {
-        request.intent.is_some() && request.made.is_none()
+        let lacks_commit = |note: &Note| matches!(note, Note::QuorumFailed { op, shortfall: Shortfall::Commit, .. } if *op == request.op);
+        request.intent.is_some()
+            && request.made.is_none()
+            && !self.notes(request.invoked_event..self.end).any(|(.., note)| lacks_commit(note))
     }
 
     /// Returns false if the reply still needs the explanation of a plain request.
@@ -43,16 +47,25 @@ impl<'a> Candidates<'a> {
             self.add_deciding(*event, *node, found);
         }
         let mut phases = steps.iter().filter_map(|(event, node, step)| match step {
-            DecisionStep::Begins { phase, needed, .. } => Some((*event, *node, *phase, *needed)),
+            DecisionStep::Begins { phase, needed: needed @ 1.., .. } => {
+                Some((*event, *node, *phase, *needed))
+            }
             _ => None,
         });
         let (round_trips, last) = (phases.clone().count(), phases.next_back());
         if !request.is_acknowledged() && !request.has_failed_condition() {
             self.explain_failure(request);
+            if matches!(steps.last(), Some((.., DecisionStep::LeavesQueue))) {
+                self.list.retain(|it| !matches!(it.step.fact, Fact::NoReply(_)));
+            }
             if let Some((event, node, phase, needed)) = last {
-                self.list.retain(|it| !matches!(it.step.fact, Fact::TooFew { .. }));
-                let event = event.max(self.decided_at(request));
-                self.add_deciding(event, node, Deciding::Stopped { phase, needed });
+                let lacks_commit =
+                    |fact: &Fact| matches!(fact, Fact::TooFew { shortfall: Shortfall::Commit, .. });
+                if !self.list.iter().any(|it| lacks_commit(&it.step.fact)) {
+                    self.list.retain(|it| !matches!(it.step.fact, Fact::TooFew { .. }));
+                    let event = event.max(self.decided_at(request));
+                    self.add_deciding(event, node, Deciding::Stopped { phase, needed });
+                }
                 self.add_fate_of_proposal(request, &steps);
             }
             return true;

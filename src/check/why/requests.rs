@@ -18,7 +18,7 @@ impl<'a> Candidates<'a> {
             return;
         }
         match (request.is_acknowledged(), request.is_write()) {
-            _ if request.intent.is_some() && self.explain_decision(request) => {}
+            _ if self.explain_decision(request) => {}
             (true, false) => self.explain_read(request),
             (true, true) => self.explain_write(request),
             (false, _) => self.explain_failure(request),

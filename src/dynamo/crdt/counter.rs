@@ -5,10 +5,14 @@
 //! that one, and the total is the sum of the columns. Merging twice therefore never counts twice. Incrementing
 //! twice does, because the counter can't tell a retry from a new increment.
 
+use super::Writer;
 use crate::checked::saturate;
 use crate::dynamo::clock::{Actor, Dot, Entry, VectorClock};
+use crate::dynamo::ids::OpId;
+use crate::dynamo::version::TAKEN_MAX;
 use crate::time::SimTime;
 use std::collections::BTreeMap;
+use std::rc::Rc;
 
 /// How a system keeps a counter.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -22,10 +26,13 @@ pub(crate) enum CounterRule {
     Leader,
 }
 
-/// What one actor has counted. The derived order compares versions first.
+/// What one actor has counted. In the derived order, the newer copy is greater.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Column {
-    /// The number of increments.
+    /// Cassandra's real version: the node's clock at its last increment, or one more than before if that's
+    /// higher (`CounterMutation.updateWithCurrentValue`). Zero in other systems.
+    pub clock_us: i64,
+    /// The number of increments, which pictures show. It orders copies as the clock does, until a restore.
     pub version: u64,
     pub up: u64,
     pub down: u64,
@@ -37,35 +44,102 @@ impl Column {
     }
 }
 
-#[derive(Clone, Debug, PartialEq, Eq)]
+/// One of a column's last increments.
+#[derive(Clone, Copy, Debug)]
+struct Increment {
+    write: OpId,
+    /// The increments in all columns before it. With a leader, that's its position in the log.
+    position: u64,
+    before: Column,
+}
+
+#[derive(Clone, Debug)]
 pub(crate) struct Counter {
     rule: CounterRule,
     columns: BTreeMap<Actor, Column>,
+    /// Each column's last increments, oldest first. They stand for a leader's log, and let verdicts tell two
+    /// increments with one version apart. Riak has none, because its merge can mix two histories of a column.
+    recent: BTreeMap<Actor, Rc<[Increment]>>,
 }
+
+/// Compares only what a real replica stores.
+impl PartialEq for Counter {
+    fn eq(&self, other: &Self) -> bool {
+        self.rule == other.rule && self.columns == other.columns
+    }
+}
+
+impl Eq for Counter {}
 
 impl Counter {
     pub const fn new(rule: CounterRule) -> Self {
-        Self { rule, columns: BTreeMap::new() }
+        Self { rule, columns: BTreeMap::new(), recent: BTreeMap::new() }
     }
 
-    /// Adds to the actor's own column, and returns that column's new version.
-    pub fn increment(&mut self, actor: Actor, by: i64) -> Dot {
+    /// Adds to the writer's own column, and returns that column's new version.
+    pub fn increment(&mut self, Writer { actor, write, clock_us }: Writer, by: i64) -> Dot {
+        if self.rule != CounterRule::Maximum {
+            let position = self.columns.values().map(|column| column.version).sum();
+            let new = Increment { write, position, before: self.column(actor) };
+            let old = self.recent(actor);
+            let kept = &old[old.len().saturating_sub(TAKEN_MAX - 1)..];
+            let recent = kept.iter().copied().chain([new]).collect();
+            self.recent.insert(actor, recent);
+        }
         let column = self.columns.entry(actor).or_default();
         let total = if by < 0 { &mut column.down } else { &mut column.up };
         *total = total.saturating_add(by.unsigned_abs());
         column.version += 1;
+        if self.rule == CounterRule::HigherVersion {
+            column.clock_us = clock_us.max(column.clock_us.saturating_add(1));
+        }
         Dot { actor, counter: column.version }
+    }
+
+    fn recent(&self, actor: Actor) -> &[Increment] {
+        self.recent.get(&actor).map_or(&[], |recent| recent)
+    }
+
+    /// Returns true if the total includes the increment `write`, which made the version `dot`.
+    pub fn includes(&self, dot: Dot, write: OpId) -> bool {
+        let Some(later) = self.column(dot.actor).version.checked_sub(dot.counter) else {
+            return false;
+        };
+        self.recent(dot.actor).iter().nth_back(saturate(later)).is_none_or(|it| it.write == write)
+    }
+
+    /// Undoes the increments that a leader applied after `write`. Returns `None` if it knows of none.
+    pub fn rewound_to(&self, write: OpId) -> Option<Self> {
+        let own = self.recent.values().flat_map(|all| all.iter()).find(|it| it.write == write)?;
+        let mut earlier = self.clone();
+        for (actor, recent) in &self.recent {
+            if let Some(first) = recent.iter().position(|it| it.position > own.position) {
+                earlier.columns.insert(*actor, recent[first].before);
+                earlier.recent.insert(*actor, recent[..first].into());
+            }
+        }
+        earlier.columns.retain(|_, column| column.version > 0);
+        (earlier != *self).then_some(earlier)
+    }
+
+    /// Counts the columns, and the increments of one: a copy shares the others with its predecessor.
+    pub fn size(&self) -> usize {
+        self.columns.len() + self.recent.values().map(|it| it.len()).max().unwrap_or(0)
     }
 
     /// Keeps the newer copy of each column. The rules differ only if an actor has forgotten its column,
     /// as after a restore from a backup.
     #[must_use]
     pub fn merged(&self, other: &Self) -> Self {
-        let mut merged = Self { rule: self.rule.max(other.rule), columns: self.columns.clone() };
+        let mut merged = Self { rule: self.rule.max(other.rule), ..self.clone() };
         for (actor, theirs) in other.columns() {
             let mine = merged.columns.entry(actor).or_default();
+            if theirs > *mine {
+                merged.recent.extend(other.recent.get(&actor).map(|it| (actor, Rc::clone(it))));
+            }
             *mine = match merged.rule {
                 CounterRule::Maximum => Column {
+                    clock_us: 0,
                     version: mine.version.max(theirs.version),
                     up: mine.up.max(theirs.up),
                     down: mine.down.max(theirs.down),
@@ -95,7 +169,10 @@ impl Counter {
 
     #[must_use]
     pub fn only(&self, actor: Actor) -> Self {
-        Self { rule: self.rule, columns: BTreeMap::from([(actor, self.column(actor))]) }
+        let mut only = self.clone();
+        only.columns.retain(|other, _| *other == actor);
+        only.recent.retain(|other, _| *other == actor);
+        only
     }
 
     pub fn versions(&self) -> VectorClock {

@@ -92,6 +92,11 @@ struct Counters {
     theirs: PNCounter<usize>,
 }
 
+/// Returns the writer of a run's `step`th request, one a second.
+fn writer(place: usize, step: u32) -> super::Writer {
+    super::Writer { actor: actor(place), write: OpId(step), clock_us: i64::from(step) * 1_000_000 }
+}
+
 fn counter_history(dice: &mut Pcg32) -> Vec<Counters> {
     let rule = [CounterRule::Maximum, CounterRule::HigherVersion][below(dice, 2)];
     let empty =
@@ -101,7 +106,7 @@ fn counter_history(dice: &mut Pcg32) -> Vec<Counters> {
         let (place, by) = (below(dice, 3), narrow::<i64>(below(dice, 11)) - 5);
         let (copy, other) = (&mut copies[place], past[below(dice, past.len())].clone());
         if below(dice, 2) == 0 {
-            copy.ours.increment(actor(place), by);
+            copy.ours.increment(writer(place, narrow(step)), by);
             copy.model.insert(step, by);
             let change = if by < 0 { PNCounter::dec_many } else { PNCounter::inc_many };
             let change = change(&copy.theirs, place, by.unsigned_abs());
@@ -176,13 +181,23 @@ fn records_compare_and_hash_by_their_whole_state() {
 }
 
 #[test]
-fn a_reused_version_loses_in_cassandra_and_merges_by_maximum_in_riak() {
+fn after_a_restore_cassandra_keeps_the_newer_subtotal_and_riak_the_larger() {
     let merged = |rule| {
         let (mut before, mut restored) = (Counter::new(rule), Counter::new(rule));
-        before.increment(actor(0), 1);
-        before.increment(actor(0), 1);
-        restored.increment(actor(0), 10);
+        before.increment(writer(0, 1), 7);
+        before.increment(writer(0, 2), 7);
+        restored.increment(writer(0, 3), 3);
         before.merged(&restored).total()
     };
-    assert_eq!([CounterRule::HigherVersion, CounterRule::Maximum].map(merged), [2, 10]);
+    assert_eq!([CounterRule::HigherVersion, CounterRule::Maximum].map(merged), [3, 14]);
+}
+
+#[test]
+fn a_leader_finds_the_total_after_each_increment_of_earlier_leaders() {
+    let mut counter = Counter::new(CounterRule::Leader);
+    for (step, (leader, by)) in (0..).zip([(0, 1), (0, 10), (1, -100), (0, 1_000)]) {
+        counter.increment(writer(leader, step), by);
+    }
+    let totals = [0, 1, 2, 3].map(|step| counter.rewound_to(OpId(step)).map(|it| it.total()));
+    assert_eq!(totals, [Some(1), Some(11), Some(-89), None]);
 }

@@ -14,7 +14,7 @@ use std::fmt::Write;
 
 pub fn object_hash(record: &Record) -> u64 {
     if let Some(state) = &record.crdt {
-        return cut(state.to_string().as_bytes());
+        return cut(format!("{state:#}").as_bytes());
     }
     let mut text = String::new();
     // Writing to a `String` can't fail. Increment times don't affect clock equality, so skip them.

@@ -6,6 +6,7 @@
 
 use super::RequestBody;
 use crate::dynamo::crdt::Update;
+use crate::dynamo::crdt::counter::CounterRule;
 use crate::dynamo::ids::{ClientId, Key, OpId};
 use crate::dynamo::intent::{Condition, Intent};
 use crate::dynamo::policy::{Policy, Quorum};
@@ -48,6 +49,17 @@ impl ClientRequest {
     /// Returns true for a conditional put or a serial read. Without a leader, they need Paxos.
     pub(crate) fn needs_agreement(&self) -> bool {
         matches!(self.intent.as_deref(), Some(Intent::If(_) | Intent::Serial))
+    }
+
+    /// Returns true for a Paxos put at ANY. It succeeds once a majority has accepted (`commitPaxos`).
+    pub(crate) fn skips_commit_wait(&self, policy: &Policy) -> bool {
+        self.condition().is_some() && !policy.has_leaders() && self.required(policy).hint_is_enough
+    }
+
+    /// Returns true if a forwarding node tries no second replica after silence. Cassandra never repeats an
+    /// increment (`StorageProxy.mutateCounter`), since both replicas might count it.
+    pub(crate) fn is_forwarded_once(&self, policy: &Policy) -> bool {
+        self.update().is_some() && policy.counter_rule() == Some(CounterRule::HigherVersion)
     }
 
     /// Returns the ID by which nodes recognize this request. A plain put's retry is the same request. With an

@@ -6,6 +6,7 @@ use super::{Coordination, Effects, Env, Node};
 use crate::dynamo::ids::{KeyId, NodeId, OpId};
 use crate::dynamo::message::ClientRequest;
 use crate::dynamo::note::Note;
+use crate::dynamo::quorum::level::Needed;
 use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::store::OpenWrite;
 use crate::dynamo::version::Record;
@@ -30,7 +31,9 @@ impl Node {
         }
         let before = self.store.get(key, Replica::own(self.id)).cloned();
         let (holders, since) = (vec![self.id], env.now);
-        let write = OpenWrite { op, record: Rc::clone(record), needed, holders, since };
+        let uses_cluster_w = request.needed == Needed::default();
+        let write =
+            OpenWrite { op, record: Rc::clone(record), needed, holders, since, uses_cluster_w };
         self.store.unacknowledged_mut().begin(key, before, write);
     }
 
@@ -61,7 +64,7 @@ impl Node {
     }
 
     /// Logs that a write became visible. Skips writes still in flight, which log their quorum instead.
-    fn note_visible(&self, key: KeyId, shown: Option<OpId>, effects: &mut Effects) {
+    pub(super) fn note_visible(&self, key: KeyId, shown: Option<OpId>, effects: &mut Effects) {
         let Some(op) = shown else { return };
         let waits = self.volatile.work.get(&op).is_some_and(|work| {
             !work.replied && matches!(work.coordination, Coordination::Put { .. })

@@ -2,53 +2,50 @@
 //! orders all writes to the key, so it checks and writes in one step.
 //!
 //! While a write is open, the leader has two copies. Checking the visible one would let two puts win, and
-//! answering from the newest one would reveal a write that may still be lost. So the put waits, as it would
-//! for a row lock.
+//! answering from the newest one would reveal a write that may still be lost. So the put waits for the
+//! [row's lock](super::row_lock).
 
-use super::{Coordination, Effects, Env, Node, Timer, Waiting};
-use crate::dynamo::ids::{Endpoint, NodeId, OpId};
-use crate::dynamo::message::{ClientRequest, Outcome, Part};
+use super::{Coordination, Effects, Env, Node};
+use crate::dynamo::ids::Endpoint;
+use crate::dynamo::message::{ClientRequest, Part};
 use crate::dynamo::note::DecisionStep;
+use crate::dynamo::policy::Topology;
 use crate::dynamo::quorum::get::GetQuorum;
 use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::version::Record;
 use std::rc::Rc;
 
 impl Node {
-    /// Executes a put as the key's leader, if it has no condition or the condition holds.
-    pub(super) fn put_as_leader(
+    /// Returns true if this node may store a put now. Otherwise the put waits for its row's lock, or its
+    /// client hears that the condition failed.
+    pub(super) fn admit_put(
         &mut self,
         env: Env<'_>,
         from: Endpoint,
         request: &Rc<ClientRequest>,
-        (plan, tried): (Vec<Replica>, &[NodeId]),
         effects: &mut Effects,
-    ) {
-        let Some(condition) = request.condition() else {
-            return self.coordinate_put(env, from, request, plan, tried, effects);
-        };
+    ) -> bool {
+        if request.condition().is_none() && env.cluster.policy.topology != Topology::SingleLeader {
+            return true;
+        }
         let found = self.store.get(request.key.id, Replica::own(self.id)).cloned();
         // An earlier term has applied this very attempt.
         if found.as_ref().is_some_and(|copy| copy.has_taken(request.write_id())) {
-            return self.coordinate_put(env, from, request, plan, tried, effects);
+            return true;
         }
         if self.is_locked(request) {
-            return self.queue(env, from, request, effects);
+            self.wait_for_lock(env, from, request, effects);
+            return false;
         }
+        let Some(condition) = request.condition() else { return true };
         let holds = condition.holds_for(found.as_deref());
         let step = DecisionStep::Checks { found: found.clone(), from: [self.id].into(), holds };
         effects.decides(request.op, step);
-        if holds {
-            return self.coordinate_put(env, from, request, plan, tried, effects);
+        if !holds {
+            self.confirm_request(env, from, request, effects);
+            self.report_failed_condition(env, request, found, effects);
         }
-        self.confirm_request(env, from, request, effects);
-        self.report_failed_condition(env, request, found, effects);
-    }
-
-    /// Returns true if the key has an open write, or the client's earlier attempt is still in progress.
-    fn is_locked(&self, request: &ClientRequest) -> bool {
-        self.store.unacknowledged().withholds(request.key.id)
-            || self.volatile.work.contains_key(&request.op)
+        holds
     }
 
     /// Answers with the current value. That makes it a read, so a leader with a term must confirm it first.
@@ -65,54 +62,5 @@ impl Node {
         self.begin(env, request, Part::Request, &[own], coordination, effects);
         self.confirm_term(env, request, effects);
         self.get_done(env, request.op, Part::Request, own, found, effects);
-    }
-
-    fn queue(
-        &mut self,
-        env: Env<'_>,
-        from: Endpoint,
-        request: &Rc<ClientRequest>,
-        effects: &mut Effects,
-    ) {
-        self.confirm_request(env, from, request, effects);
-        let behind = self.store.unacknowledged().writes(request.key.id).last().map(|it| it.op);
-        effects.decides(request.op, DecisionStep::Queues { behind });
-        let timeout = env.cluster.policy.request_timeout;
-        let request = Self::accepted(from, request);
-        effects.timer(Timer::Request(request.op), timeout);
-        self.volatile.queued.push(Waiting { request, until: env.now + timeout });
-    }
-
-    /// Returns the conditional puts that wait for an earlier write, oldest first.
-    pub(crate) fn queued(&self) -> &[Waiting] {
-        &self.volatile.queued
-    }
-
-    /// Dispatches the queued puts whose key is free, or has another leader.
-    #[cold]
-    pub(super) fn release_queued(&mut self, env: Env<'_>, effects: &mut Effects) {
-        let may_go = |node: &Self, request: &ClientRequest| {
-            let leads = node.leads() || node.leads_in(request.key.id).is_some();
-            !leads || !node.is_locked(request)
-        };
-        // Each turn removes one, and only a leader with a locked key adds one.
-        while let Some(at) = self.queued().iter().position(|it| may_go(self, &it.request)) {
-            let Waiting { request, until } = self.volatile.queued.remove(at);
-            self.volatile.applied_requests.remove(request.write_id());
-            self.coordinate(env, Endpoint::Client(request.client), &request, &[], effects);
-            if let Some(work) = self.volatile.work.get_mut(&request.op) {
-                work.deadline = work.deadline.min(until);
-            }
-        }
-    }
-
-    /// Ends a queued put whose deadline has passed.
-    pub(super) fn queued_overdue(&mut self, env: Env<'_>, op: OpId, effects: &mut Effects) {
-        let is_over = |it: &mut Waiting| it.request.op == op && env.is_due(it.until);
-        let over: Vec<Waiting> = self.volatile.queued.extract_if(.., is_over).collect();
-        for Waiting { request, .. } in over {
-            effects.decides(op, DecisionStep::LeavesQueue);
-            self.reply(&request, Outcome::Unknown, None, effects);
-        }
     }
 }

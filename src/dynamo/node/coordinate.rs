@@ -17,13 +17,14 @@ use crate::time::SimTime;
 use std::rc::Rc;
 
 /// Pins the current N, R and W on a request, unless a forwarding node already did. Local levels refer to
-/// this node's data center.
+/// this node's data center. A single leader's put that has waited takes them anew, because W is a setting of
+/// that server.
 fn pin_quorum(
     request: &Rc<ClientRequest>,
     cluster: &super::Cluster,
     node: NodeId,
 ) -> Rc<ClientRequest> {
-    if request.quorum.is_some() {
+    if request.quorum.is_some() && cluster.policy.topology != Topology::SingleLeader {
         return Rc::clone(request);
     }
     let local = cluster.data_centers.as_ref().map_or(0, |centers| centers.center_of(node));
@@ -121,7 +122,7 @@ impl Node {
                 {
                     self.confirm_request(env, from, request, effects);
                 }
-                None => self.put_as_leader(env, from, request, (plan, tried), effects),
+                None => self.coordinate_put(env, from, request, plan, tried, effects),
                 Some(_) => {
                     let needed = request.required(policy).answers;
                     let why = (Outcome::NotLeader, needed, Shortfall::Answers);

@@ -4,6 +4,7 @@
 
 use super::data_centers::with_pending;
 use super::semi_sync::replicas_of_write;
+use super::update::total_after;
 use super::{ActorCounter, Coordination, Effects, Env, Node};
 use crate::checked::saturate;
 use crate::dynamo::clock::{Actor, VectorClock};
@@ -40,6 +41,43 @@ impl Node {
         effects: &mut Effects,
     ) {
         let policy = &env.cluster.policy;
+        let own = plan.iter().copied().find(|replica| replica.holder == self.id);
+        let (needed, refusal) = self.refusal_of_write(env, request, &plan);
+        if let Some(shortfall) = refusal.or_else(|| self.too_many_siblings(env, request, own?)) {
+            let why = (Outcome::Unavailable, needed, shortfall);
+            return self.refuse(env, from, request, why, effects);
+        }
+        if own.is_none() && request.stores_first(policy) {
+            let why = (Outcome::Unavailable, request.required(policy).answers, Shortfall::Answers);
+            return match self.nearest(env, &mut plan.iter().map(|replica| replica.holder)) {
+                Some(first) => self.forward(env, from, request, first, tried, effects),
+                None => self.refuse(env, from, request, why, effects),
+            };
+        }
+        let own = own.filter(|_| request.stores_first(policy));
+        if own.is_some()
+            && (self.queue_own_write(env, (from, request), tried, effects)
+                || !self.admit_put(env, from, request, effects))
+        {
+            return;
+        }
+        self.confirm_request(env, from, request, effects);
+        if let Some(own) = own.filter(|_| request.update().is_some()) {
+            return self.coordinate_update(env, request, (plan, own), effects);
+        }
+        let record = self.new_record(env, request, own);
+        self.replicate(env, (request, &record), plan, own, effects);
+    }
+
+    /// Returns the acknowledgements that a write needs, and why this plan can't supply them, if it can't.
+    #[inline]
+    pub(super) fn refusal_of_write(
+        &self,
+        env: Env<'_>,
+        request: &ClientRequest,
+        plan: &[Replica],
+    ) -> (u8, Option<Shortfall>) {
+        let policy = &env.cluster.policy;
         let (n, required, counts) = self.quorum_of_write(request, policy);
         let able = plan.iter().filter(|replica| counts || !replica.is_stand_in()).count();
         // During a membership change, also write to the nodes that gain or lose the key, and raise the quorum
@@ -57,38 +95,16 @@ impl Node {
                 let pending = besides.iter().filter(|peer| !is_down(peer)).copied();
                 each.shortfall(&mut plan.iter().map(|replica| replica.holder).chain(pending))
             }
-            None => self.refusal(n, required, &plan, able),
+            None => self.refusal(n, required, plan, able),
         };
-        let own = plan.iter().copied().find(|replica| replica.holder == self.id);
-        let refusal = refusal.filter(|shortfall| !may_wait(shortfall));
-        if let Some(shortfall) = refusal.or_else(|| self.too_many_siblings(env, request, own?)) {
-            let why = (Outcome::Unavailable, required.with_more(more).answers, shortfall);
-            return self.refuse(env, from, request, why, effects);
-        }
-        if own.is_none() && request.stores_first(policy) {
-            let why = (Outcome::Unavailable, required.answers, Shortfall::Answers);
-            return match self.nearest(env, &mut plan.iter().map(|replica| replica.holder)) {
-                Some(first) => self.forward(env, from, request, first, tried, effects),
-                None => self.refuse(env, from, request, why, effects),
-            };
-        }
-        self.confirm_request(env, from, request, effects);
-        if let Some(own) = own.filter(|_| request.update().is_some()) {
-            return self.coordinate_update(env, request, (plan, own), effects);
-        }
-        let own = own.filter(|_| policy.stores_first());
-        if own.is_some() && self.queue_own_write(env, (from, request), tried, effects) {
-            return;
-        }
-        let record = self.new_record(env, request, own);
-        self.replicate(env, (request, &record), plan, own, effects);
+        (required.with_more(more).answers, refusal.filter(|shortfall| !may_wait(shortfall)))
     }
 
     /// Returns a write's N and quorum, and whether stand-ins count toward it.
     #[inline]
     fn quorum_of_write(&self, request: &ClientRequest, policy: &Policy) -> (u8, Required, bool) {
         let mut required = self.required_now(request.required(policy));
-        required.hint_is_enough &= policy.keeps_hints();
+        required.hint_is_enough &= policy.keeps_hints() || request.skips_commit_wait(policy);
         let counts = policy.hints_count || policy.hint_holder == HintHolder::Coordinator;
         (replicas_of_write(request, policy), required, counts)
     }
@@ -111,7 +127,8 @@ impl Node {
         }
         let n = n.saturating_add(saturate::<u8>(besides.len()));
         let required = required.with_more(more);
-        let needed = required.answers;
+        let needed =
+            if request.skips_commit_wait(&env.cluster.policy) { 0 } else { required.answers };
         plan.extend(besides.into_iter().map(Replica::own));
         let mut put = PutQuorum::new(n, needed, counts, &plan, env.now)
             .with_primaries(required.primaries)
@@ -308,7 +325,10 @@ impl Node {
             effects.note(Note::QuorumMet { op, filled: put.filled() });
             let (request, record) = (Rc::clone(&work.request), Rc::clone(record));
             self.store.unacknowledged_mut().show(request.key.id, op);
-            let record = self.copy_after(env, request.key.id, record);
+            let record = match request.update() {
+                Some(_) if env.cluster.policy.has_leaders() => total_after(&request, record),
+                _ => self.copy_after(env, request.key.id, record),
+            };
             self.reply(&request, Outcome::Ok, Some(record), effects);
         } else if put.is_hopeless() {
             self.give_up(op, effects);

@@ -2,8 +2,9 @@
 
 use super::delete::PendingReap;
 use super::net_tick::Outages;
+use super::row_lock::LockQueue;
 use super::transaction::Transaction;
-use super::{Forwarded, Gossip, Moves, Node, RequestInFlight, Seats, SemiSync, Waiting};
+use super::{Forwarded, Gossip, Moves, Node, RequestInFlight, Seats, SemiSync};
 use crate::dynamo::failure_detector::Beliefs;
 use crate::dynamo::ids::{KeyId, NodeId, OpId};
 use crate::dynamo::membership::RingVersion;
@@ -20,8 +21,7 @@ pub(super) struct Volatile {
     pub(super) outages: Outages,
     pub(super) work: BTreeMap<OpId, RequestInFlight>,
     pub(super) transactions: BTreeMap<OpId, Transaction>,
-    /// The conditional puts that a leader holds back, oldest first.
-    pub(super) queued: Vec<Waiting>,
+    pub(super) lock_queue: LockQueue,
     /// Hinted copies in flight to their primaries.
     pub(super) handing_off: BTreeSet<(NodeId, KeyId)>,
     /// The number of consecutive handoff rounds without progress. `None` if no round is scheduled.

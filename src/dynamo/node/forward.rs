@@ -4,7 +4,8 @@
 //! would swallow every forwarded write.
 //!
 //! If the connection fails, nothing was sent and a retry is safe. A node that accepted the request but hasn't
-//! answered may still execute it, so it can run twice.
+//! answered may still execute it, so it can run twice. Cassandra therefore waits for an increment's one
+//! target until the request times out.
 
 use super::{Effect, Effects, Env, Node};
 use crate::dynamo::ids::{Endpoint, NodeId, OpId};
@@ -18,7 +19,7 @@ use std::rc::Rc;
 /// A forwarded request that hasn't been acknowledged yet.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Forwarded {
-    request: Rc<ClientRequest>,
+    pub(crate) request: Rc<ClientRequest>,
     /// The current target.
     to: NodeId,
     /// Earlier targets that failed.
@@ -97,7 +98,11 @@ impl Node {
             let message = Message::Request(Rc::clone(request));
             return effects.send(self.id, Endpoint::Node(to), message);
         }
-        let timeout = env.cluster.policy.replica_timeout;
+        let policy = &env.cluster.policy;
+        let timeout = match request.is_forwarded_once(policy) {
+            true => policy.request_timeout,
+            false => policy.replica_timeout,
+        };
         let (until, tried) = (env.now + timeout, tried.to_vec());
         let forwarded = Forwarded { request: Self::accepted(from, request), to, tried, until };
         self.volatile.forwarded.insert(op, forwarded);
@@ -151,13 +156,22 @@ impl Node {
         }
     }
 
-    /// Tries another node after the target accepted the connection but timed out.
+    /// Tries another node, or gives up, after the target accepted the connection but timed out.
     pub(super) fn forward_overdue(&mut self, env: Env<'_>, op: OpId, effects: &mut Effects) {
         // Ignore timers from earlier attempts.
         if self.volatile.forwarded.get(&op).is_none_or(|known| env.now < known.until) {
             return;
         }
         let Some(mut known) = self.volatile.forwarded.remove(&op) else { return };
+        if known.request.is_forwarded_once(&env.cluster.policy) {
+            let (outcome, shortfall) = (Outcome::Unknown, Shortfall::Answers);
+            let needed = known.request.required(&env.cluster.policy).answers;
+            effects.note(Note::QuorumFailed { op, outcome, filled: 0, needed, shortfall });
+            if env.judges_by_replies() {
+                self.suspect(env, known.to, effects);
+            }
+            return self.reply(&known.request, outcome, None, effects);
+        }
         effects.note(Note::Unheard { op, peer: known.to });
         Rc::make_mut(&mut known.request).may_have_begun = true;
         self.choose_again(env, known, effects);

@@ -105,6 +105,8 @@ pub enum Input<'a> {
     Follow(NodeId),
     /// The node's queue has reached a write from [`Effect::Queue`].
     Served(&'a OwnWrite),
+    /// The cluster's policy may have changed since the node last ran.
+    Reconfigured,
 }
 
 /// An action that a node asks the simulator to perform.

@@ -158,7 +158,10 @@ impl Node {
                 let (by_center, more) = with_pending(env, &work.request, &besides);
                 let pending = saturate::<u8>(besides.len());
                 let primaries: Vec<NodeId> = first.iter().chain(&besides).copied().collect();
-                let required = self.required_now(required).with_more(more);
+                let mut required = self.required_now(required).with_more(more);
+                if work.request.skips_commit_wait(policy) {
+                    required.answers = 0;
+                }
                 let needed = required.answers;
                 let replicas = replicas_of_write(&work.request, policy);
                 put.go_on(replicas.saturating_add(pending), required, &primaries);

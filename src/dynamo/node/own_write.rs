@@ -12,11 +12,11 @@ use std::rc::Rc;
 pub struct OwnWrite {
     pub(crate) request: Rc<ClientRequest>,
     /// The nodes that failed to take the request before.
-    tried: Vec<NodeId>,
+    pub(super) tried: Vec<NodeId>,
 }
 
 impl Node {
-    /// Queues a put that this node is about to store. Returns false if the put needn't wait.
+    /// Queues any write that this node is about to check or store. Returns false if it needn't wait.
     pub(super) fn queue_own_write(
         &mut self,
         env: Env<'_>,
@@ -27,8 +27,9 @@ impl Node {
         if env.cluster.capacity_of(self.id).is_none() || self.volatile.storing == Some(request.op) {
             return false;
         }
+        self.confirm_request(env, from, request, effects);
         // The queue may drop the write, so it isn't applied yet.
-        self.volatile.applied_requests.remove(request.op);
+        self.volatile.applied_requests.remove(request.write_id());
         let write = OwnWrite { request: Self::accepted(from, request), tried: tried.to_vec() };
         effects.0.push(Effect::Queue(Rc::new(write)));
         true

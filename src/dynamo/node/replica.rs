@@ -305,6 +305,9 @@ impl Node {
                 self.record_write_ack(key.id, op, replica, effects);
                 self.put_answered(env, op, replica, effects);
             }
+            Purpose::Repair if self.transaction(op).is_some() => {
+                self.transaction_repaired(env, op, replica, effects)
+            }
             Purpose::Repair => self.repair_answered(env, op, replica, effects),
             Purpose::Handoff
             | Purpose::Replay(_)

@@ -9,7 +9,7 @@ use crate::dynamo::ids::{NodeId, OpId};
 use crate::dynamo::message::ClientRequest;
 use crate::dynamo::note::Note;
 use crate::dynamo::policy::{Policy, Topology};
-use crate::dynamo::quorum::level::Required;
+use crate::dynamo::quorum::level::{Needed, Required};
 use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::quorum::put::Asked;
 use crate::dynamo::store::{Hint, HintLife};
@@ -156,6 +156,32 @@ impl Node {
                 self.answer_put_if_met(env, op, effects);
                 self.settle(env, op, effects);
             }
+        }
+    }
+
+    /// Applies the cluster's W to the writes that already wait. It's a setting of the server
+    /// (`rpl_semi_sync_source_wait_for_replica_count`), not of a request.
+    pub(super) fn adopt_w(&mut self, env: Env<'_>, effects: &mut Effects) {
+        let (quorum, mut changed) = (env.cluster.policy.quorum, Vec::new());
+        let needed = quorum.writes();
+        for (key, op) in self.store.unacknowledged_mut().set_cluster_w(needed) {
+            self.note_visible(key, Some(op), effects);
+        }
+        for (op, work) in &mut self.volatile.work {
+            if let Coordination::Put { put, .. } = &mut work.coordination
+                && !work.replied
+                && work.request.needed == Needed::default()
+                && work.request.counts_by(&env.cluster.policy).writes() != needed
+            {
+                put.wait_for(needed);
+                Rc::make_mut(&mut work.request).quorum = Some(quorum);
+                changed.push(*op);
+            }
+        }
+        for op in changed {
+            effects.note(Note::SettlesFor { op, needed });
+            self.answer_put_if_met(env, op, effects);
+            self.settle(env, op, effects);
         }
     }
 

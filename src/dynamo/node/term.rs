@@ -89,7 +89,7 @@ impl Node {
             return self.wait_for_term(env, waiting, effects);
         }
         if is_put {
-            return self.put_as_leader(env, from, request, (plan.to_vec(), tried), effects);
+            return self.coordinate_put(env, from, request, plan.to_vec(), tried, effects);
         }
         self.confirm_request(env, from, request, effects);
         self.coordinate_get(env, from, request, vec![Replica::own(self.id)], effects);

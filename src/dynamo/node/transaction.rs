@@ -5,6 +5,8 @@
 //! accepted could be finished later, although the client was told that it isn't there (CASSANDRA-12126).
 
 mod commit;
+mod repair;
+mod voters;
 
 use super::{Effect, Effects, Env, Node, Timer};
 use crate::checked::saturate;
@@ -22,16 +24,14 @@ use crate::dynamo::reconcile::{self, ClientWrite};
 use crate::dynamo::version::Record;
 use crate::time::SimTime;
 use std::rc::Rc;
+use voters::Voters;
 
 /// A coordinator's state for one request, until it commits its own update.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Transaction {
     request: Rc<ClientRequest>,
     pub deadline: SimTime,
-    /// The replicas that seemed to be up at the start.
-    replicas: Rc<[NodeId]>,
-    /// The nodes that gain or lose the key. Each raises the majority by one, and none is read.
-    pending: Rc<[NodeId]>,
+    voters: Voters,
     ballot: Ballot,
     /// The highest timestamp in any ballot that it has used or heard of, in microseconds.
     highest_us: i64,
@@ -43,6 +43,10 @@ pub(crate) struct Transaction {
     agreed: Vec<NodeId>,
     rejected: Vec<(NodeId, OpId)>,
     pasts: Vec<Past>,
+    /// The answers of the read phase, up to a majority.
+    copies: Vec<(NodeId, Option<Rc<Record>>)>,
+    /// The replicas that were sent a blocking repair in this phase. They count once they acknowledge it.
+    repairing: Vec<NodeId>,
     /// The merged copies of the read phase.
     found: Option<Rc<Record>>,
     update: Option<Rc<Record>>,
@@ -65,24 +69,21 @@ impl Transaction {
 
     /// Starts a round trip, and leaves the sending to the caller.
     fn begin(&mut self, env: Env<'_>, phase: Phase, effects: &mut Effects) {
-        let pending = if phase == Phase::Read { &[][..] } else { &self.pending };
-        self.asked = self.replicas.iter().chain(pending).copied().collect();
-        self.needed = majority(env, &self.request).saturating_add(saturate(pending.len()));
+        (self.asked, self.needed) = self.voters.of_phase(phase);
         (self.phase, self.asked_at) = (Some(phase), env.now);
         self.agreed.clear();
         self.rejected.clear();
+        self.repairing.clear();
         let Self { ballot, needed, is_inherited, .. } = *self;
         let (asked, update) = (Rc::clone(&self.asked), self.update.clone());
-        let step = DecisionStep::Begins { phase, ballot, asked, needed, update, is_inherited };
+        let center = self.voters.center;
+        let step =
+            DecisionStep::Begins { phase, ballot, asked, needed, center, update, is_inherited };
         effects.decides(self.request.op, step);
     }
 }
 
-fn majority(env: Env<'_>, request: &ClientRequest) -> u8 {
-    request.counts_by(&env.cluster.policy).n / 2 + 1
-}
-
-/// What becomes of a transaction after a step.
+/// A transaction after a step, or `None` if it has ended.
 type Next = Option<Transaction>;
 
 impl Node {
@@ -92,8 +93,7 @@ impl Node {
 
     /// Returns the requests that this node has queued or runs Paxos for.
     pub(crate) fn undecided(&self) -> impl Iterator<Item = OpId> {
-        let queued = self.queued().iter().map(|waiting| waiting.request.op);
-        self.volatile.transactions.keys().copied().chain(queued)
+        self.volatile.transactions.keys().copied().chain(self.volatile.lock_queue.unanswered())
     }
 
     #[cold]
@@ -106,13 +106,12 @@ impl Node {
         effects: &mut Effects,
     ) {
         let policy = &env.cluster.policy;
-        let (n, needed) = (request.counts_by(policy).n, majority(env, request));
-        let pending = self.view.besides(request.key, n);
-        let is_up = |node: &&NodeId| self.volatile.failure_detector.trusts(**node, env.now);
-        let down = pending.len() - pending.iter().filter(is_up).count();
-        let is_short = plan.len() < usize::from(needed) + down || !policy.runs_paxos();
+        let (n, voters) = (request.counts_by(policy).n, self.voters(env, request, plan));
+        let (_, needed) = voters.of_phase(Phase::Prepare);
+        let short =
+            if policy.runs_paxos() { voters.shortfall() } else { Some(Shortfall::Majority) };
         let exceeds = request.condition().and_then(|_| request.required(policy).exceeds(n));
-        if let Some(shortfall) = exceeds.or(is_short.then_some(Shortfall::Majority)) {
+        if let Some(shortfall) = exceeds.or(short) {
             let why = (Outcome::Unavailable, needed, shortfall);
             return self.refuse(env, from, request, why, effects);
         }
@@ -120,8 +119,7 @@ impl Node {
         let transaction = Transaction {
             request: Rc::clone(request),
             deadline: env.now + policy.request_timeout,
-            replicas: plan.iter().map(|replica| replica.holder).collect(),
-            pending: pending.into(),
+            voters,
             ballot: Ballot { timestamp_us: i64::MIN, node: self.id },
             highest_us: i64::MIN,
             phase: None,
@@ -131,6 +129,8 @@ impl Node {
             agreed: Vec::new(),
             rejected: Vec::new(),
             pasts: Vec::new(),
+            copies: Vec::new(),
+            repairing: Vec::new(),
             found: None,
             update: None,
             is_inherited: false,
@@ -165,6 +165,7 @@ impl Node {
         it.ballot.timestamp_us = it.highest_us;
         (it.found, it.update, it.is_inherited) = (None, None, false);
         it.pasts.clear();
+        it.copies.clear();
         self.ask(env, it, (Phase::Prepare, Step::Prepare), effects)
     }
 
@@ -214,10 +215,11 @@ impl Node {
                 return self.keep_transaction(next);
             }
             Step::Prepared(Ok(past)) => it.pasts.push(past.clone()),
-            Step::Copy(copy) => {
-                it.found =
-                    reconcile::of_answers(Versioning::LastWriteWins, it.found.iter().chain(copy));
+            Step::Copy(copy) if !it.repairing.is_empty() => {
+                let next = self.on_late_copy(env, it, (from, copy.as_ref()), effects);
+                return self.keep_transaction(next);
             }
+            Step::Copy(copy) => it.copies.push((from, copy.clone())),
             _ => {}
         }
         let next = self.count(env, it, from, effects);
@@ -246,6 +248,7 @@ impl Node {
         }
         match it.phase? {
             Phase::Prepare => Some(self.on_promised(env, it, effects)),
+            Phase::Read if it.repairing.is_empty() => self.on_copies(env, it, effects),
             Phase::Read => self.on_read(env, it, effects),
             Phase::Propose => self.on_accepted(env, it, effects),
             Phase::Commit => {
@@ -316,7 +319,8 @@ impl Node {
     fn on_read(&self, env: Env<'_>, mut it: Transaction, effects: &mut Effects) -> Next {
         let (op, found) = (it.request.op, it.found.clone());
         let holds = it.request.condition().is_some_and(|it| it.holds_for(found.as_deref()));
-        effects.decides(op, DecisionStep::Checks { found, from: it.agreed[..].into(), holds });
+        let from = it.copies.iter().map(|(node, _)| *node).collect();
+        effects.decides(op, DecisionStep::Checks { found, from, holds });
         if let (true, RequestBody::Put { value, ttl, .. }) = (holds, &it.request.ask) {
             // The client's own timestamp would break the order that the ballots give.
             let (context, timestamp_us) = (&VectorClock::new(), it.ballot.timestamp_us);

@@ -5,13 +5,21 @@
 use super::{ActorCounter, Effects, Env, Node};
 use crate::dynamo::clock::{Actor, Dot};
 use crate::dynamo::crdt::counter::CounterRule;
-use crate::dynamo::crdt::{Applied, Crdt};
+use crate::dynamo::crdt::{Applied, Crdt, Writer};
 use crate::dynamo::message::{ClientRequest, Outcome, RequestBody};
 use crate::dynamo::note::Note;
 use crate::dynamo::policy::{ActorRule, Versioning};
 use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::version::Record;
 use std::rc::Rc;
+
+/// Returns a leader's copy as it was right after this increment. After a change of leader, `copy` may include
+/// later ones, and two clients must not get the same total.
+pub(super) fn total_after(increment: &ClientRequest, copy: Rc<Record>) -> Rc<Record> {
+    let earlier = copy.crdt.as_ref().and_then(|state| state.rewound_to(increment.write_id()));
+    let Some((state, newest)) = earlier.zip(copy.siblings.first()) else { return copy };
+    Rc::new(Record { term: copy.term, ..state.into_record(increment.op, newest.written_at) })
+}
 
 impl Node {
     /// Applies the request's update to this node's copy in the role `own`, and replicates the result.
@@ -33,7 +41,7 @@ impl Node {
             Some(record) => self.replicate(env, (request, &record), plan, Some(own), effects),
             None => {
                 effects.note(Note::NoItem { op: request.op });
-                self.reply(request, Outcome::Refused, local, effects);
+                self.reply(request, Outcome::Refused, None, effects);
             }
         }
     }
@@ -52,7 +60,9 @@ impl Node {
         let actor = self.actor(ActorRule::NodeEpoch, request, own, local);
         let rule = policy.counter_rule().unwrap_or(CounterRule::Maximum);
         let before = local.and_then(|copy| copy.crdt.as_deref());
-        let (state, effect) = Crdt::updated(before, (request.update()?, context), actor, rule)?;
+        let writer =
+            Writer { actor, write: request.write_id(), clock_us: self.wall_clock_us(env.now) };
+        let (state, effect) = Crdt::updated(before, (request.update()?, context), writer, rule)?;
         if let Some(Dot { actor: Actor::Node(_, epoch), counter }) = effect.dot() {
             self.counted.insert((key, own.primary), ActorCounter { epoch, counter });
         }

@@ -1,5 +1,6 @@
-//! What a node reports while it decides a conditional put or a serial read.
+//! What a node reports while it decides a conditional put or a serial read, or waits for a row lock.
 
+use crate::dynamo::data_centers::CenterId;
 use crate::dynamo::ids::{NodeId, OpId};
 use crate::dynamo::paxos::{Ballot, Phase};
 use crate::dynamo::version::Record;
@@ -16,7 +17,7 @@ pub(crate) enum DecisionStep {
     Queues {
         behind: Option<OpId>,
     },
-    /// The put's deadline passed in that queue.
+    /// The put's deadline passed in that queue. A plain put stays there, without its client.
     LeavesQueue,
     /// The node has the key's current value, from these replicas. `holds` is false for a serial read.
     Checks {
@@ -29,7 +30,10 @@ pub(crate) enum DecisionStep {
         phase: Phase,
         ballot: Ballot,
         asked: Rc<[NodeId]>,
+        /// Zero for a commit that nobody waits for.
         needed: u8,
+        /// The only data center that votes, at LOCAL_SERIAL.
+        center: Option<CenterId>,
         update: Option<Rc<Record>>,
         /// Whether the update is an unfinished one that a promise reported.
         is_inherited: bool,

@@ -202,6 +202,12 @@ macro_rules! policy_fields {
                 expiry_delay: SimDuration = SimDuration::from_ms(0), trace(40),
                     knob(ExpiryDelay = 38, length 0 60_000 172_800_000),
                     file(SimDuration, "How long a value is still served after its `ttl` has passed.");
+                /// Which replicas vote in Paxos. It matters only with several data centers.
+                serial_consistency: SerialConsistency = SerialConsistency::Serial, trace(41),
+                    knob(SerialConsistency = 39, word),
+                    file(SerialConsistency,
+                        "Whether Paxos needs a majority of all replicas (`serial`), or of those in the \
+                         coordinator's data center (`local_serial`).");
             }
         }
     };
@@ -341,6 +347,16 @@ words! {
         #[serde(rename = "binary-million")]
         #[strum(serialize = "binary-million")]
         BinaryMillion,
+    }
+
+    /// The replicas that vote on a conditional put or a serial read (Cassandra).
+    pub enum SerialConsistency {
+        /// All of the key's replicas.
+        Serial,
+        /// Those in the coordinator's data center. Two data centers can each find the same condition true.
+        #[serde(rename = "local_serial")]
+        #[strum(serialize = "local_serial")]
+        LocalSerial,
     }
 
     /// How many replicas a read asks.

@@ -180,7 +180,7 @@ impl Required {
 pub enum Shortfall {
     /// Too few answers.
     Answers,
-    /// Too few replicas are up for the key to have a leader.
+    /// Too few replicas are up for the key to have a leader, or for Paxos.
     Majority,
     /// Too few primaries.
     Primaries {
@@ -199,4 +199,8 @@ pub enum Shortfall {
         filled: u8,
         needed: u8,
     },
+    /// More than one node is gaining or losing the key, so two majorities of Paxos might not overlap.
+    PendingReplicas,
+    /// A majority accepted a proposal, but too few replicas are up to commit it at W.
+    Commit,
 }

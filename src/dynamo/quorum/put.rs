@@ -123,6 +123,11 @@ impl PutQuorum {
         self.primaries_needed = self.primaries_needed.min(needed);
     }
 
+    /// Raises or lowers the quorum.
+    pub(crate) fn wait_for(&mut self, needed: u8) {
+        (self.n, self.needed) = (self.n.max(needed), needed);
+    }
+
     /// Records that another replica was contacted.
     pub fn ask(&mut self, replica: Replica, now: SimTime) {
         self.asked.push(AskedReplica::new(replica, now));

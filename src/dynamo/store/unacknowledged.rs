@@ -23,6 +23,8 @@ pub struct OpenWrite {
     /// The distinct nodes that hold the write.
     pub holders: Vec<NodeId>,
     pub since: SimTime,
+    /// False if the request chose its own W.
+    pub(crate) uses_cluster_w: bool,
 }
 
 impl OpenWrite {
@@ -66,6 +68,26 @@ impl Unacknowledged {
     /// Counts the open writes.
     pub fn count(&self) -> usize {
         self.0.values().map(|open| open.writes.len()).sum()
+    }
+
+    /// Counts the keys that have open writes.
+    pub(crate) fn keys(&self) -> usize {
+        self.0.len()
+    }
+
+    /// Changes the cluster's W for the open writes. Returns those that became visible.
+    pub(crate) fn set_cluster_w(&mut self, needed: u8) -> Vec<(KeyId, OpId)> {
+        let mut changed = Vec::new();
+        for (key, open) in &mut self.0 {
+            for write in open.writes.iter_mut().filter(|write| write.uses_cluster_w) {
+                write.needed = needed;
+                changed.push((*key, write.op));
+            }
+        }
+        changed
+            .into_iter()
+            .filter_map(|(key, op)| Some((key, self.show_if_met(key, op)?)))
+            .collect()
     }
 
     /// Opens a write on top of `before`. If it needs no followers, it's visible immediately.
@@ -142,7 +164,14 @@ mod tests {
 
     fn write(number: u32, needed: u8) -> OpenWrite {
         let holders = vec![NodeId(0)];
-        OpenWrite { op: OpId(number), record: copy(number), needed, holders, since: SimTime::ZERO }
+        OpenWrite {
+            op: OpId(number),
+            record: copy(number),
+            needed,
+            holders,
+            since: SimTime::ZERO,
+            uses_cluster_w: true,
+        }
     }
 
     /// Returns the number of the write that readers see after `begun` writes.

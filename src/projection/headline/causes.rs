@@ -63,6 +63,12 @@ impl<'a> Headlines<'a> {
                 replicas.retain(|node| all.center_of(*node) == center);
                 (replicas, needed)
             }
+            (Some(Shortfall::Majority), Some(all)) if operation.votes_locally => {
+                replicas.retain(|node| {
+                    operation.coordinator.is_none_or(|by| !all.are_apart(by, *node))
+                });
+                (replicas, operation.tally.needed)
+            }
             _ => (replicas, operation.tally.needed),
         }
     }
@@ -106,7 +112,14 @@ impl<'a> Headlines<'a> {
 
     fn cause_of_refusal(self, operation: &RequestRecord) -> Option<String> {
         let (from, needed) = match (operation.shortfall, operation.coordinator) {
-            (Some(Shortfall::MoreThanN { .. } | Shortfall::Siblings { .. }), _) => return None,
+            (
+                Some(
+                    Shortfall::MoreThanN { .. }
+                    | Shortfall::Siblings { .. }
+                    | Shortfall::PendingReplicas,
+                ),
+                _,
+            ) => return None,
             (Some(_), Some(node)) => (Endpoint::Node(node), self.short_among(operation).0),
             _ => (Endpoint::Client(operation.request.client), operation.asked.clone()),
         };

@@ -4,9 +4,10 @@ use super::{EventContext, RequestRecord, TraceIndex};
 use crate::dynamo::ids::{NodeId, OpId};
 use crate::dynamo::message::{ClientReply, Outcome};
 use crate::dynamo::note::{DecisionStep, Note, Restart};
-use crate::dynamo::paxos::writer_of;
+use crate::dynamo::paxos::{Phase, writer_of};
 use crate::dynamo::quorum::level::Shortfall;
 use crate::dynamo::version::Record;
+use crate::projection::voters::voters;
 use crate::scene::Importance;
 use crate::sim::trace::{TraceEvent, TraceKind, find};
 use crate::text::log::conditions::{self as words, Earlier};
@@ -61,8 +62,10 @@ impl TraceIndex {
     ) {
         let Some(named) = self.attach_event(context, op) else { return };
         let Some(operation) = self.operations.get_mut(&op) else { return };
-        if let DecisionStep::Begins { needed, .. } = step {
+        if let DecisionStep::Begins { needed, center, .. } = step {
+            operation.votes_locally = center.is_some();
             (operation.coordinator, operation.tally.needed) = (Some(by), *needed);
+            operation.tally.mends = false;
         }
         let has_condition = operation.request.condition().is_some();
         let (node, ask) = (context.node(by), named.ask);
@@ -72,12 +75,16 @@ impl TraceIndex {
             DecisionStep::Checks { found, holds, .. } => {
                 words::checks(node, ask, found.as_deref(), has_condition.then_some(*holds))
             }
-            DecisionStep::Begins { phase, needed, update, is_inherited, .. } => {
+            DecisionStep::Begins { phase, needed, update, is_inherited, center, .. } => {
                 if let Some(writer) = update.as_deref().and_then(writer_of) {
                     self.on_written(writer, update.as_deref());
                 }
                 let update = update.as_ref().and_then(|it| self.update(context, it, *is_inherited));
-                words::begins(node, ask, *phase, (update.as_deref(), *needed))
+                let text = words::begins(node, ask, *phase, (update.as_deref(), *needed));
+                match voters(context.names, *center).filter(|_| *phase == Phase::Prepare) {
+                    Some(voters) => format!("{text} {voters}"),
+                    None => text,
+                }
             }
             DecisionStep::Counts { from, filled } => {
                 words::counts(node, context.node(*from), ask, (*filled, named.tally.needed))
@@ -119,20 +126,26 @@ impl TraceIndex {
         holds == Some(false)
     }
 
-    /// Describes a conditional put's or serial read's reply, unless the plain wording fits.
+    /// Describes the reply after a condition, a serial read or a wait for a lock, unless the plain wording fits.
     pub(super) fn decided(
         &self,
         context: &EventContext<'_>,
         reply: &ClientReply,
     ) -> Option<String> {
-        let operation = self.operations.get(&reply.op).filter(|it| it.request.needs_agreement())?;
+        let operation = self.operations.get(&reply.op)?;
         let (ask, found) = (operation.ask(context.names), reply.record.as_deref());
         let lacks_majority =
             self.is_transaction(reply.op) && operation.shortfall == Some(Shortfall::Majority);
         let steps = || operation.decisions(context.read);
+        let has_left_queue = || steps().next_back() == Some(&DecisionStep::LeavesQueue);
+        if !operation.request.needs_agreement() {
+            return (reply.outcome == Outcome::Unknown && has_left_queue())
+                .then(|| words::still_locked(ask));
+        }
         Some(match reply.outcome {
             Outcome::Ok => {
-                let rounds = steps().filter(|it| matches!(it, DecisionStep::Begins { .. }));
+                let rounds =
+                    steps().filter(|it| matches!(it, DecisionStep::Begins { needed: 1.., .. }));
                 words::saved(ask, rounds.count())
             }
             Outcome::Refused => {
@@ -143,15 +156,18 @@ impl TraceIndex {
                 };
                 words::failed(ask, found, earlier)
             }
+            Outcome::Unavailable if operation.shortfall == Some(Shortfall::PendingReplicas) => {
+                words::refused_while_moving(ask)
+            }
+            Outcome::Unknown if operation.shortfall == Some(Shortfall::Commit) => {
+                words::uncommitted(ask)
+            }
             Outcome::Unavailable if lacks_majority => words::refused(ask),
             Outcome::Unknown if lacks_majority => {
                 let is_put = operation.request.condition().is_some();
                 words::unknown(ask, is_put, operation.is_outvoted(context.read))
             }
-            Outcome::Unknown
-                if steps().next_back() == Some(&DecisionStep::LeavesQueue)
-                    || self.only_reports(context, reply.op) =>
-            {
+            Outcome::Unknown if has_left_queue() || self.only_reports(context, reply.op) => {
                 words::unchecked(ask)
             }
             _ => return None,

@@ -83,6 +83,7 @@ impl TraceIndex {
             begun_by: None,
             written_by: None,
             found_no_leader: false,
+            votes_locally: false,
             shortfall: None,
             coordinator: None,
             planned: 0,

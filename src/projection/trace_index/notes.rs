@@ -5,7 +5,7 @@ use super::{EventContext, TraceIndex};
 use crate::dynamo::ids::{Endpoint, KeyId, NodeId, OpId};
 use crate::dynamo::message::{self, ClientRequest, Part};
 use crate::dynamo::note::{HintFate, Note};
-use crate::dynamo::policy::Topology;
+use crate::dynamo::policy::{SerialConsistency, Topology};
 use crate::dynamo::quorum::level::Shortfall;
 use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::version::Record;
@@ -142,6 +142,9 @@ impl TraceIndex {
         let is_decided = self.operations.get(&op).is_some_and(|it| it.request.needs_agreement());
         let text = match is_decided && self.only_reports(context, op) {
             true => log::conditions::can_answer(context.node(node), named.ask),
+            false if is_decided && named.tally.needed == 0 => {
+                log::conditions::skips_commit_wait(context.node(node), named.ask)
+            }
             false => log::quorum_met(context.node(node), named.ask, named.tally),
         };
         self.push_landmark(context, Importance::Step, LandmarkKind::QuorumMet, text);
@@ -160,6 +163,10 @@ impl TraceIndex {
             operation.coordinator = Some(node);
             operation.tally = log::Tally { filled, needed, ..operation.tally };
             operation.shortfall = Some(shortfall);
+            if how == message::Outcome::Unavailable {
+                operation.votes_locally =
+                    self.policy.serial_consistency == SerialConsistency::LocalSerial;
+            }
             if operation.begun_by != Some(node) {
                 operation.counting = context.counting(&operation.request, &self.policy, node);
             }

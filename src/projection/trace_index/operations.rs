@@ -35,6 +35,8 @@ pub struct RequestRecord {
     pub tally: log::Tally,
     /// Whether it timed out waiting for a leader.
     pub found_no_leader: bool,
+    /// Whether its Paxos counts only the coordinator's data center.
+    pub(crate) votes_locally: bool,
     /// Why the coordinator gave up or refused.
     pub shortfall: Option<Shortfall>,
     /// The tally when the coordinator reported the outcome.

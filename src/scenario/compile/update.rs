@@ -98,6 +98,9 @@ pub(super) fn check_type(scope: &mut Scope<'_>, task: &Task, place: &Place<'_>) 
         Err(TypeError::TooManyItems(key)) => format!(
             "the set \"{key}\" has had {ITEMS_MAX} different items, which is the limit; use another key"
         ),
+        Err(TypeError::Delete(key)) => format!(
+            "deleting a set or a counter isn't simulated; empty \"{key}\" with \"remove\" or a negative \"increment\", or use another key"
+        ),
         Err(TypeError::Mixed { key, is, .. }) => {
             let (noun, steps) = match is {
                 DataType::Plain => ("holds a plain value", "\"put\""),

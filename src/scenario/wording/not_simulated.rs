@@ -7,7 +7,7 @@ const CONDITIONS: &str = "a put's only conditions are \"if\": {\"absent\": true}
     {\"equals\": VALUE}, with a leader or in Cassandra";
 const TRANSACTIONS: &str = "no transaction spans several keys; for one key, give the put an \"if\"";
 const SERIAL: &str = "no level selects Paxos; write \"serial\": true in a get, or \"if\" in a put, \
-    which need a majority of all replicas";
+    and choose who votes with the cluster's \"serial_consistency\"";
 const COUNTERS: &str = "a key's first step decides its type: \"increment\" with \"by\" makes a \
     counter, and \"add\" with \"item\" a set; there are no other CRDTs";
 const UPDATES: &str =
@@ -68,5 +68,6 @@ pub(super) fn of_cell(cell: &Value) -> Option<String> {
 fn find(features: Features, written: &str) -> Option<String> {
     let name = written.to_lowercase().replace(['-', '_', ' '], "");
     let (_, reason) = features.iter().find(|(names, _)| names.contains(&&*name))?;
-    Some(format!("\"{written}\" isn't simulated: {reason}"))
+    let place = if *reason == SERIAL { " in this place" } else { "" };
+    Some(format!("\"{written}\" isn't simulated{place}: {reason}"))
 }

@@ -41,7 +41,7 @@ impl OpRecord {
         state: &'a Crdt,
         until: u32,
     ) -> impl DoubleEndedIterator<Item = &'a Run> {
-        self.runs(until).filter(|run| state.reflects(&run.applied.effect))
+        self.runs(until).filter(|run| state.has_run(&run.applied))
     }
 
     /// Returns true for a remove that was refused, because its coordinator didn't have the item.

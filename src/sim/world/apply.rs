@@ -71,7 +71,10 @@ impl World {
             }
             Command::Trust(node, peer) => self.run_node(*node, Input::Trust(*peer), cause, trace),
             Command::Skew(of, offset_us) => self.skew(*of, *offset_us, cause, trace),
-            Command::Set(policy) => self.set(policy, cause),
+            Command::Set(policy) => {
+                self.set(policy, cause);
+                self.reconfigure_leaders(cause, trace);
+            }
             Command::Join(names) => self.join(names, cause, trace),
             Command::Leave(nodes) => self.leave(nodes, cause, trace),
             Command::Replace(node, name) => self.replace(*node, name, cause, trace),
@@ -132,6 +135,13 @@ impl World {
             Rc::make_mut(&mut host.backlog).retain(is_none);
         }
         self.schedule_anti_entropy(Some(cause));
+    }
+
+    fn reconfigure_leaders(&mut self, cause: u32, trace: &mut Trace) {
+        let leaders = self.hosts.iter().filter(|it| it.health == Health::Up && it.node.leads());
+        for leader in Vec::from_iter(leaders.map(|host| host.node.id())) {
+            self.run_node(leader, Input::Reconfigured, cause, trace);
+        }
     }
 
     fn for_each(
@@ -213,6 +223,7 @@ impl World {
         if self.cluster.view.version != RingVersion::default() {
             self.run_node(node, Input::Resumed, cause, trace);
         }
+        self.reconfigure_leaders(cause, trace);
         self.resume_changes(cause, trace);
     }
 

@@ -24,6 +24,12 @@ impl World {
         own.chain(hinted).chain(hints.filter(move |it| it.key.id == key).map(|it| &it.record))
     }
 
+    /// Returns the proposals that such nodes have accepted, but not seen committed.
+    pub(crate) fn surviving_proposals(&self, key: KeyId) -> impl Iterator<Item = &Rc<Record>> {
+        let hosts = self.hosts.iter().filter(|host| !self.is_gone(host));
+        hosts.filter_map(move |host| host.node.store().acceptor(key)?.unfinished())
+    }
+
     /// Returns the node's own copy, unless it's a leftover that no request reaches.
     pub(crate) fn copy_in_use<'a>(&self, node: &'a Node, key: KeyId) -> Option<&'a Rc<Record>> {
         let copy = node.store().get(key, Replica::own(node.id()))?;

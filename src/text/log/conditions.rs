@@ -29,7 +29,39 @@ pub(crate) fn queues(node: &str, ask: RequestSubject<'_>) -> String {
 }
 
 pub(crate) fn leaves_queue(node: &str, ask: RequestSubject<'_>) -> String {
-    format!("{node} gives up on {}: the write before it is still unacknowledged.", ask.of())
+    format!("{} times out at {node}: the write before it is still unacknowledged.", ask.of())
+}
+
+pub(crate) fn still_locked(ask: RequestSubject<'_>) -> String {
+    format!("Timed out: an earlier write still locks {}. {} may run later.", ask.key, ask.of())
+}
+
+pub(crate) const TOO_MANY_PENDING: &str =
+    "Paxos allows only one of a key's replicas to move at a time";
+
+pub(crate) fn refused_while_moving(ask: RequestSubject<'_>) -> String {
+    format!("Refused: {TOO_MANY_PENDING}. {} changed nothing.", ask.of())
+}
+
+pub(crate) fn sends_no_commit(node: &str, ask: RequestSubject<'_>) -> String {
+    format!("{node} sends no commit for {}: it sees too few replicas up for W.", ask.of())
+}
+
+pub(crate) fn uncommitted(ask: RequestSubject<'_>) -> String {
+    format!("Unknown: too few replicas seem up to commit. {} may or may not be saved.", ask.of())
+}
+
+pub(crate) fn skips_commit_wait(node: &str, ask: RequestSubject<'_>) -> String {
+    format!("At level ANY, nobody waits for the commit: {node} can answer {}.", ask.client)
+}
+
+/// Says which of several regions vote. `local` names the only one, at LOCAL_SERIAL.
+pub(crate) fn voters(regions: usize, local: Option<&str>) -> String {
+    match (local, regions) {
+        (Some(region), _) => format!("LOCAL_SERIAL counts only {region}."),
+        (None, 2) => "SERIAL counts both regions.".to_owned(),
+        (None, _) => format!("SERIAL counts all {regions} regions."),
+    }
 }
 
 /// `holds` is `None` for a serial read.

@@ -80,11 +80,14 @@ pub(crate) fn type_error(error: &TypeError) -> String {
                 DataType::Counter => "a counter",
             };
             let advice = match wanted {
-                DataType::Plain => "Puts and deletes need another key.",
+                DataType::Plain => "A put needs another key.",
                 DataType::Set | DataType::Counter => "A key keeps its type, so use another key.",
             };
             format!("{key} is {is}. {advice}")
         }
+        TypeError::Delete(key) => format!(
+            "Can't delete {key}. Deleting a self-merging cart or a counter isn't simulated."
+        ),
         TypeError::TooManyItems(key) => {
             format!("{key} has had {ITEMS_MAX} different items. Use another key.")
         }

@@ -8,6 +8,7 @@ use crate::text::log::{self, conditions::state};
 use crate::time::SimDuration;
 
 pub(crate) const SWITCH: &str = "Put only if unchanged";
+pub(crate) const LOCAL_SWITCH: &str = "Check in one region only";
 pub(crate) const PUT_IF: &str = "Put if";
 pub(crate) const TRY_AGAIN: &str = "Try again";
 pub(crate) const TRY_AGAIN_TIP: &str = "Make the same change to the current value, and put that";
@@ -36,6 +37,14 @@ pub(crate) fn current(value: Option<&Value>) -> Texts {
 
 pub(crate) fn needs_majority(needed: u8) -> Texts {
     vec![format!("Paxos needs {needed} replicas up"), format!("needs {needed} up")]
+}
+
+pub(crate) fn replicas_move() -> Texts {
+    vec!["several replicas are moving".to_owned(), "replicas moving".to_owned()]
+}
+
+pub(crate) fn uncommitted() -> Texts {
+    vec!["too few up to commit".to_owned(), "no commit".to_owned()]
 }
 
 pub(crate) fn no_majority() -> Texts {
@@ -126,6 +135,7 @@ pub(crate) fn kill_before(node: &str, phase: Phase) -> String {
 
 pub(crate) const RULE: &str = "No leader decides, so a majority has to agree first.";
 pub(crate) const NO_MAJORITY: &str = "Paxos needs a majority of the replicas up, whatever W is.";
+pub(crate) const COMMIT_AT_ANY: &str = "At level ANY, nobody waits for the commit.";
 pub(crate) const NO_COMMIT: &str = "Nothing changes, so there's nothing to commit.";
 
 /// `plain` is the time of the commit and of the client's own messages.

@@ -155,6 +155,10 @@ pub const fn knob(knob: Knob) -> (&'static str, &'static str) {
         Knob::MaxSiblings => {
             ("Most siblings", "A put that would leave more siblings is refused (Riak: 100).")
         }
+        Knob::SerialConsistency => (
+            "Conditions count",
+            "Paxos counts every region (SERIAL), or only the coordinator's (LOCAL_SERIAL).",
+        ),
         Knob::ExpiryDelay => (
             "Expired values last",
             "How long reads still return a value after its TTL (DynamoDB: a few days).",
@@ -198,6 +202,8 @@ fn choice(knob: Knob, word: &str) -> Option<&'static str> {
         (Knob::Actor, "client") => "by client",
         (Knob::ClientRetry, "none") => "give up",
         (Knob::ClientRetry, "silent") => "ask another node",
+        (Knob::SerialConsistency, "serial") => "all regions",
+        (Knob::SerialConsistency, "local_serial") => "the local region",
         (Knob::Boundary, "next") => "goes to the next",
         (Knob::Boundary, "own") => "stays on it",
         (Knob::Repeats, "skipped") => "is skipped",

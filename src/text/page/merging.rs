@@ -141,6 +141,9 @@ pub(crate) const fn column_rule(rule: CounterRule, has_decrements: bool) -> [&'s
     }
 }
 
+pub(crate) const NEWER_SUBTOTAL: [&str; 2] =
+    ["take the newer number in each column, by its node's clock", "take the newer"];
+
 /// Formats a column with all that a merge compares, then without it.
 pub(crate) fn column(column: Column, rule: CounterRule, has_decrements: bool) -> [String; 2] {
     let subtotal = number(column.subtotal());

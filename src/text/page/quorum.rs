@@ -256,6 +256,10 @@ pub(crate) fn status(
                     let center = names.several_centers().map_or("?", |all| all.name(center));
                     format!("too few replicas seem to be up in {center}")
                 }
+                Shortfall::PendingReplicas => {
+                    crate::text::log::conditions::TOO_MANY_PENDING.to_owned()
+                }
+                Shortfall::Commit => "too few replicas seem to be up for the commit".to_owned(),
                 Shortfall::Siblings { most } => format!("the limit is {most} siblings"),
                 Shortfall::MoreThanN { n, asked } => {
                     format!("it needs {asked} replicas, but N = {n}")

@@ -90,6 +90,9 @@ pub fn outcome_meaning(
         (_, RequestEnding::Internal(Undecided::Queued)) => {
             "Timed out: the write before it was never acknowledged."
         }
+        (_, RequestEnding::Internal(Undecided::Uncommitted)) => {
+            "Too few replicas seemed up to commit. The next transaction may finish the proposal."
+        }
         (_, RequestEnding::Plain) => "",
     }
 }

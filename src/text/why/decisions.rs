@@ -25,7 +25,7 @@ impl Wording<'_> {
                 )
             }
             Deciding::LeftQueue => {
-                format!("{who} ran out of time before it could check the condition.")
+                format!("The put timed out at {who}, still waiting for that write.")
             }
             Deciding::RoundTrips(count) => {
                 format!("{who} needed {count} round trips for Paxos. A plain request needs one.")

@@ -153,6 +153,13 @@ impl Wording<'_> {
             Shortfall::MoreThanN { n, asked } => {
                 format!("The request needed {asked} replicas, but N is only {n}.")
             }
+            Shortfall::PendingReplicas => format!(
+                "{who} refused, because {}.",
+                crate::text::log::conditions::TOO_MANY_PENDING
+            ),
+            Shortfall::Commit => {
+                format!("{who} thought that too few replicas were up for W, so it sent no commit.")
+            }
             Shortfall::Majority => {
                 format!(
                     "{who} couldn't reach a majority of the replicas, so it couldn't act as leader."

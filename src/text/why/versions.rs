@@ -118,6 +118,9 @@ impl Wording<'_> {
         let (loser, kept) = (self.written(write), self.written(winner));
         let is_delete = self.ledger.get(winner).is_some_and(OpRecord::is_delete);
         match (self.timestamp(winner), self.timestamp(write)) {
+            _ if self.ledger.get(write).is_some_and(|it| it.update().is_some()) => {
+                format!("On {who}, a subtotal without {loser} won, because its version was higher.")
+            }
             (Some(high), Some(low)) if high > low => format!(
                 "On {who}, {kept} won over {loser}. Its timestamp is later: {} against {}.",
                 time_stamp(high),

@@ -4,9 +4,10 @@
 use super::super::{Coordination, Effects, Env, Node};
 use super::{Next, Transaction};
 use crate::dynamo::ids::{Endpoint, NodeId, OpId};
-use crate::dynamo::message::{ClientRequest, Purpose};
-use crate::dynamo::note::DecisionStep;
+use crate::dynamo::message::{ClientRequest, Outcome, Purpose};
+use crate::dynamo::note::{DecisionStep, Note};
 use crate::dynamo::paxos::{self, Ballot, Phase, Proposal};
+use crate::dynamo::quorum::level::Shortfall;
 use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::version::Record;
 use std::rc::Rc;
@@ -23,18 +24,32 @@ impl Node {
             self.answer_from_read(&it, effects);
             return None;
         };
+        let (request, policy) = (&Rc::clone(&it.request), &env.cluster.policy);
+        let plan = self.plan_of(env, request);
+        let (needed, refusal) = self.refusal_of_write(env, request, &plan);
+        if refusal.is_some() && request.condition().is_some() {
+            // Cassandra says "unavailable" (`commitPaxos`), but here that promises that nothing changed.
+            let (op, outcome, shortfall) = (request.op, Outcome::Unknown, Shortfall::Commit);
+            effects.note(Note::QuorumFailed { op, outcome, filled: 0, needed, shortfall });
+            self.reply(request, outcome, None, effects);
+            return None;
+        }
+        let pending = self.view.besides(request.key, request.counts_by(policy).n);
+        let asked = plan.iter().map(|replica| replica.holder).chain(pending);
         if it.is_inherited {
             it.begin(env, Phase::Commit, effects);
-            self.send_commit(&it, &it.asked, (it.ballot, &update), effects);
+            // The data centers that don't vote need the value too.
+            let others = asked.filter(|node| !it.asked.contains(node));
+            let all: Vec<NodeId> = it.asked.iter().copied().chain(others).collect();
+            self.send_commit(&it, &all, (it.ballot, &update), effects);
             return Some(it);
         }
-        let (request, plan) = (&it.request, self.plan_of(env, &it.request));
-        let asked = plan.iter().map(|replica| replica.holder).chain(it.pending.iter().copied());
         let step = DecisionStep::Begins {
             phase: Phase::Commit,
             ballot: it.ballot,
             asked: asked.collect(),
-            needed: request.required(&env.cluster.policy).answers,
+            needed: if request.skips_commit_wait(policy) { 0 } else { needed },
+            center: it.voters.center,
             update: Some(Rc::clone(&update)),
             is_inherited: false,
         };

@@ -6,6 +6,7 @@ use crate::dynamo::ids::{NodeId, OpId};
 use crate::dynamo::message::Outcome;
 use crate::dynamo::paxos::{Phase, writer_of};
 use crate::dynamo::version::Record;
+use crate::projection::voters::voters;
 use crate::text::page::conditions as words;
 use crate::time::SimDuration;
 
@@ -35,7 +36,18 @@ pub(super) fn of(moment: Moment<'_>, stories: &[Story<'_>]) -> String {
         stuck.or(of_rival).or_else(of_own)
     };
     let point = (!moment.selection.hides_verdict).then(point).flatten();
-    point.unwrap_or_else(|| words::RULE.to_owned())
+    let point = point.unwrap_or_else(|| words::RULE.to_owned());
+    match stories.last().and_then(|story| voters_of(moment, story)) {
+        Some(voters) => format!("{point} {voters}"),
+        None => point,
+    }
+}
+
+fn voters_of(moment: Moment<'_>, story: &Story<'_>) -> Option<String> {
+    let names = moment.history.edge_world().names();
+    let operation = moment.index.operations.get(&story.record.op)?;
+    let center = names.several_centers()?.center_of(operation.coordinator?);
+    voters(names, operation.votes_locally.then_some(center))
 }
 
 /// Says that a proposal is left over, if its coordinator has dropped it and nobody has committed it.
@@ -63,6 +75,7 @@ fn ending(moment: Moment<'_>, story: &Story<'_>) -> Option<String> {
     let (outcome, took) = result(moment, story)?;
     let commit = story.rounds.last().filter(|last| last.phase == Phase::Commit);
     match (outcome, commit) {
+        (Outcome::Ok, Some(commit)) if commit.needed == 0 => Some(words::COMMIT_AT_ANY.to_owned()),
         (Outcome::Ok, Some(commit)) if story.record.asked.len() == 1 => {
             let agreeing = commit.began.1.since(story.began?);
             let plain = SimDuration::from_us(took.as_us().saturating_sub(agreeing.as_us()));

@@ -1,9 +1,9 @@
 //! A client's controls for conditional puts.
 
 use super::{AskButton, handle};
-use crate::app::{ClientMsg, Draft, InternalClientMsg, MoveWord, Msg};
-use crate::scene::ClientPanel;
+use crate::app::{ClientMsg, ClusterMsg, Draft, InternalClientMsg, MoveWord, Msg};
 use crate::scene::conditions::ConditionPanel;
+use crate::scene::{ClientPanel, Knob};
 use crate::text::page::conditions as words;
 use crate::ui::attributes::aria_bool;
 use crate::ui::link::AppLink;
@@ -33,19 +33,43 @@ pub(super) fn controls(
         <AskButton client={panel.id} msg={ClientMsg::Internal(InternalClientMsg::SerialGet)} name="serial-get"
             title={words::SERIAL_GET} tip={words::SERIAL_GET_TIP} class="button is-small" />
     });
+    let toggle = sends(panel, InternalClientMsg::SetConditional(!is_on), link);
+    let conditional =
+        switch(handle("conditional", panel.id), (words::SWITCH, &condition.meaning), is_on, toggle);
+    let local = condition.voters.as_ref().filter(|_| is_on).map(|voters| {
+        let toggle = link.sends(ClusterMsg::SetKnob(Knob::SerialConsistency, voters.other));
+        switch(
+            handle("local-serial", panel.id),
+            (words::LOCAL_SWITCH, &voters.meaning),
+            voters.is_local,
+            toggle,
+        )
+    });
     Some(html! {
         <div key="condition">
-            <button class="switch" role="switch" aria-checked={aria_bool(is_on)} data-testid={handle("conditional", panel.id)}
-                onclick={sends(panel, InternalClientMsg::SetConditional(!is_on), link)}>
-                <span class="switch-words">
-                    <b>{ words::SWITCH }</b>
-                    <span class="muted">{ condition.meaning.clone() }</span>
-                </span>
-                <span class="switch-track" aria-hidden="true"></span>
-            </button>
+            { conditional }
+            <div>{ for local }</div>
             <div class="row">{ for serial.into_iter().chain(try_again(panel, link).filter(|_| has_buttons)) }</div>
         </div>
     })
+}
+
+fn switch(
+    id: impl Into<AttrValue>,
+    (title, meaning): (&'static str, &str),
+    is_on: bool,
+    onclick: Callback<MouseEvent>,
+) -> Html {
+    let id: AttrValue = id.into();
+    html! {
+        <button class="switch" role="switch" aria-checked={aria_bool(is_on)} data-testid={id} {onclick}>
+            <span class="switch-words">
+                <b>{ title }</b>
+                <span class="muted">{ meaning }</span>
+            </span>
+            <span class="switch-track" aria-hidden="true"></span>
+        </button>
+    }
 }
 
 pub(super) fn try_again(panel: &ClientPanel, link: &AppLink) -> Option<Html> {

@@ -152,6 +152,15 @@ fn column_table(copies: &Copies<'_>, merged: &Counter, actors: &[Actor], most: u
     if copies.is_merge() {
         let ((labels, role), rule) =
             (copies.result(), words::column_rule(merged.rule(), has_decrements));
+        // After a restore, the newer subtotal can be smaller and have fewer increments.
+        let mut columns =
+            copies.sides.iter().filter_map(|it| it.state.counter()).flat_map(Counter::columns);
+        let is_restored = columns.any(|(actor, column)| {
+            let kept = merged.column(actor);
+            column.clock_us < kept.clock_us
+                && (column.version >= kept.version || column.up > kept.up)
+        });
+        let rule = if is_restored { words::NEWER_SUBTOTAL } else { rule };
         let labels = labels.iter().map(ToString::to_string).collect();
         let mut last = row(labels, merged, (role, Hue::Good), Some(rule));
         if copies.is_withheld {
