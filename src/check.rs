@@ -23,6 +23,7 @@ pub(crate) mod merging;
 mod order;
 mod regular;
 mod returned;
+mod rows;
 pub(crate) mod scale;
 mod search;
 mod session;
@@ -78,7 +79,7 @@ pub struct Verdict {
 
 /// Runs all checkers on one key.
 pub fn verdict(history: &KeyHistory, ending: &Ending) -> Verdict {
-    Verdict {
+    let mut verdict = Verdict {
         linearizability: linearizable(history),
         regularity: regular(history),
         stale_reads: staleness::siblings::stale_reads(history, ending.order),
@@ -90,7 +91,11 @@ pub fn verdict(history: &KeyHistory, ending: &Ending) -> Verdict {
         ),
         resurrected_deletes: resurrected_deletes(history, ending.order),
         converged: ending.has_converged,
+    };
+    if let Some(rows) = history.rows() {
+        rows.judge_cells(history, &mut verdict);
     }
+    verdict
 }
 
 /// Returns true if all copies are equal according to `same`, or if there are none.

@@ -1,4 +1,5 @@
-//! Checks linearizability of a register that also has compare-and-set.
+//! Checks linearizability of a register whose writes depend on its value: compare-and-set, or a put of
+//! single cells.
 //!
 //! Like `search`, it takes the replies in order and keeps every configuration that they allow (Lowe, "Testing
 //! for linearizability", 2017). That module's shortcuts assume that a write fits anywhere, which a conditional
@@ -33,6 +34,9 @@ struct Access {
 /// The register's value, and the running operations that have taken effect.
 type State = (Content, BTreeSet<usize>);
 
+/// Returns the value after a write, from the old value and the written one. `None` if writes replace it.
+type Overlay<'a> = Option<&'a mut dyn FnMut(ValueId, ValueId) -> ValueId>;
+
 fn accesses(history: &KeyHistory) -> Vec<Access> {
     let mut all = Vec::new();
     for operation in history.operations() {
@@ -53,15 +57,19 @@ fn accesses(history: &KeyHistory) -> Vec<Access> {
         let (id, invoked) = (operation.id, operation.invoked.sequence);
         all.push(Access { id, invoked, completed, needs, writes });
     }
+    all
+}
+
+fn drop_unused_writes(all: &mut Vec<Access>) {
     let needed: BTreeSet<Content> = all
         .iter()
         .filter_map(|it| if let Needs::Exactly(content) = it.needs { Some(content) } else { None })
         .collect();
     all.retain(|it| it.completed.is_some() || it.writes.is_some_and(|it| needed.contains(&it)));
-    all
 }
 
-struct Search {
+struct Search<'a> {
+    overlay: Overlay<'a>,
     accesses: Vec<Access>,
     running: Vec<usize>,
     /// Placements as (previous link, operation), so that orders share their beginnings.
@@ -70,12 +78,19 @@ struct Search {
     states: BTreeMap<State, Option<usize>>,
 }
 
-pub(super) fn search(history: &KeyHistory, step_limit: u32) -> Linearizability {
-    let accesses = accesses(history);
+pub(super) fn search(
+    history: &KeyHistory,
+    step_limit: u32,
+    overlay: Overlay<'_>,
+) -> Linearizability {
+    let mut accesses = accesses(history);
+    if overlay.is_none() {
+        drop_unused_writes(&mut accesses);
+    }
     let ends = accesses.iter().enumerate().filter_map(|(at, it)| Some((it.completed?, at)));
     let replies: BTreeSet<(u64, usize)> = ends.collect();
     let states = BTreeMap::from([((history.initial(), BTreeSet::new()), None)]);
-    let mut search = Search { accesses, running: Vec::new(), links: Vec::new(), states };
+    let mut search = Search { overlay, accesses, running: Vec::new(), links: Vec::new(), states };
     let mut begun = 0;
     for (end, replied) in replies {
         // On a tie, requests come before replies.
@@ -94,7 +109,7 @@ pub(super) fn search(history: &KeyHistory, step_limit: u32) -> Linearizability {
     search.result(Judgement::Holds, None)
 }
 
-impl Search {
+impl Search<'_> {
     /// Returns the states in which `replied` has taken effect, or `None` if the steps run out.
     fn place(&mut self, replied: usize, limit: u32) -> Option<BTreeMap<State, Option<usize>>> {
         let (mut next, mut seen) = (BTreeMap::new(), BTreeSet::new());
@@ -116,6 +131,10 @@ impl Search {
             }
             for write in fitting {
                 let Some(written) = self.accesses[write].writes else { continue };
+                let written = match (&mut self.overlay, content, written) {
+                    (Some(overlay), Some(old), Some(new)) => Some(overlay(old, new)),
+                    _ => written,
+                };
                 let state = (written, placed.iter().copied().chain([write]).collect());
                 if seen.insert(State::clone(&state)) {
                     self.links.push((link, write));

@@ -12,6 +12,7 @@ use std::error::Error;
 use std::fmt;
 
 use super::returned::Returned;
+use super::rows::Rows;
 use crate::time::SimTime;
 
 /// An operation's ID, unique within its history.
@@ -153,6 +154,8 @@ pub struct KeyHistory {
     returned: Option<BTreeMap<OperationId, Returned<OperationId>>>,
     /// The value that each conditional write requires. `None` requires that there is none.
     conditions: BTreeMap<OperationId, Option<ValueId>>,
+    /// Set if the values are rows that merge cell by cell.
+    rows: Option<Rows>,
 }
 
 impl KeyHistory {
@@ -186,7 +189,15 @@ impl KeyHistory {
                 }
             }
         }
-        Ok(Self { initial, operations, returned: None, conditions: BTreeMap::new() })
+        Ok(Self { initial, operations, returned: None, conditions: BTreeMap::new(), rows: None })
+    }
+
+    pub(super) fn with_rows(self, rows: Option<Rows>) -> Self {
+        Self { rows, ..self }
+    }
+
+    pub(super) const fn rows(&self) -> Option<&Rows> {
+        self.rows.as_ref()
     }
 
     pub(super) fn with_versions(self, of: BTreeMap<OperationId, Returned<OperationId>>) -> Self {

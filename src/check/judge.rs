@@ -2,6 +2,7 @@
 //! world.
 
 use super::returned::returned;
+use super::rows::{Rows, cell_names, row};
 use crate::check::{
     self, Ending, HistoryError, KeyHistory, Moment, Operation, OperationId, OperationKind, ValueId,
     Verdict, VersionOrder,
@@ -64,7 +65,8 @@ pub fn try_judge(
         let expected = op.condition()?.expected();
         Some((OperationId(op.op.0), expected.and_then(|value| values.number(value))))
     });
-    let history = history.with_conditions(conditions.collect());
+    let history =
+        history.with_conditions(conditions.collect()).with_rows(values.rows(&ops, initial));
     let order = version_order(world);
     let has_converged = has_converged(world, key);
     Ok(check::verdict(&history, &Ending { surviving: held.writes, has_converged, order }))
@@ -78,7 +80,9 @@ pub(super) fn key_history(
     seeds: &[Dot],
     initial: Option<&Value>,
 ) -> Result<KeyHistory, HistoryError> {
-    numbered_history(ledger, (ops, seeds), initial, &mut Values::default())
+    let mut values = Values::default();
+    let history = numbered_history(ledger, (ops, seeds), initial, &mut values)?;
+    Ok(history.with_rows(values.rows(ops, initial)))
 }
 
 fn numbered_history(
@@ -149,6 +153,15 @@ impl Values {
         let value = value.living()?;
         let next = ValueId(narrow(self.0.len()));
         Some(*self.0.entry(value.clone()).or_insert(next))
+    }
+
+    fn rows(&self, ops: &[&OpRecord], initial: Option<&Value>) -> Option<Rows> {
+        let names = cell_names(&mut ops.iter().copied().filter(|op| op.is_write()), initial)?;
+        let mut values = vec![Rc::default(); self.0.len()];
+        for (value, id) in &self.0 {
+            values[id.0 as usize] = Rc::clone(row(value)?);
+        }
+        Some(Rows { names, values })
     }
 
     fn read_by(&mut self, op: &OpRecord) -> OperationKind {

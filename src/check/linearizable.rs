@@ -52,8 +52,11 @@ pub fn linearizable(history: &KeyHistory) -> Linearizability {
 
 /// Checks a history, giving up after `step_limit` steps.
 pub fn linearizable_within(history: &KeyHistory, step_limit: u32) -> Linearizability {
+    if let Some(rows) = history.rows().filter(|rows| rows.are_partial()) {
+        return rows.linearizable(history, step_limit);
+    }
     if !history.conditions().is_empty() {
-        return super::compare_and_set::search(history, step_limit);
+        return super::compare_and_set::search(history, step_limit, None);
     }
     let table = Table::new(history);
     let replies = Replies::new(&table);

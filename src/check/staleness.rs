@@ -13,6 +13,7 @@ pub(super) mod siblings;
 use super::history::{KeyHistory, OperationId};
 use super::judge::was_refused;
 use super::returned::returned;
+use super::rows::{cell_names, row};
 use super::table::{NEVER, Read, Table, position};
 use crate::dynamo::ids::OpId;
 use crate::dynamo::message::Outcome;
@@ -21,6 +22,7 @@ use crate::sim::ledger::{Ledger, OpRecord};
 use crate::sim::traffic::missed_own_put;
 use crate::time::SimDuration;
 use std::collections::BTreeMap;
+use std::rc::Rc;
 
 /// A write's interval in the run. Writes are ordered by start time.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -140,23 +142,40 @@ pub(crate) fn missed_in_history(
     if ledger.is_merging(read.key) {
         return super::merging::missed_by(ledger, read);
     }
-    match returned(ledger, read) {
-        Some(returned) => siblings::missed_write(ledger, read, &returned),
-        None => missed_in_register(ledger, read, answered, initial),
+    if let Some(returned) = returned(ledger, read) {
+        return siblings::missed_write(ledger, read, &returned);
+    }
+    let missed = |cell: Option<&str>| missed_in_register(ledger, (read, cell), answered, initial);
+    let mut writes = ledger.iter().rev().filter(|op| op.key == read.key && op.is_write());
+    match cell_names(&mut writes, initial) {
+        Some(names) => names.iter().find_map(|name| missed(Some(name))),
+        None => missed(None),
     }
 }
 
+fn text_of<'a>(value: Option<&'a Value>, cell: &str) -> Option<&'a Rc<str>> {
+    row(value?)?.get(cell)
+}
+
+/// Judges the whole value that a read returned, or one cell of it.
 fn missed_in_register(
     ledger: &Ledger,
-    read: &OpRecord,
+    (read, cell): (&OpRecord, Option<&str>),
     answered: u32,
     initial: Option<&Value>,
 ) -> Option<OpId> {
-    let writes = || ledger.iter().rev().filter(|op| op.key == read.key && op.is_write());
+    let touches = |op: &OpRecord| {
+        cell.is_none_or(|cell| op.is_delete() || text_of(op.value.as_ref(), cell).is_some())
+    };
+    let writes =
+        || ledger.iter().rev().filter(|op| op.key == read.key && op.is_write() && touches(op));
     let known = || writes().filter(|op| interval(op).ended < position(read.invoked_event.into()));
     let newest = known().map(interval).max()?;
     let shown = shown(read);
-    let shows = |value: Option<&Value>| shown.contains(&value.and_then(Value::living));
+    let shows = |value: Option<&Value>| match cell {
+        Some(cell) => shown.iter().any(|row| text_of(*row, cell) == text_of(value, cell)),
+        None => shown.contains(&value.and_then(Value::living)),
+    };
     let in_time = |moment: Option<(_, u32)>| moment.is_some_and(|(_, event)| event <= answered);
     let written =
         writes().filter(|op| in_time(op.sent) && !was_refused(op) && shows(op.value.as_ref()));

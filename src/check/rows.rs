@@ -1,0 +1,131 @@
+//! Judges a key whose puts change single cells, as in Cassandra. A read can then return a row that no one put
+//! wrote, so the row isn't a register. Each of its cells is one, and a delete writes to all of them.
+
+use super::history::{KeyHistory, Operation, OperationKind, OperationOutcome, ValueId};
+use super::linearizable::{Judgement, Linearizability};
+use super::{Verdict, VersionOrder, compare_and_set, regular, session_guarantees, stale_reads};
+use crate::checked::narrow;
+use crate::dynamo::value::Value;
+use crate::sim::ledger::{OpRecord, Resolution};
+use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
+
+/// A row's texts by cell name.
+pub(super) type Row = Rc<BTreeMap<Rc<str>, Rc<str>>>;
+
+pub(super) const fn row(value: &Value) -> Option<&Row> {
+    if let Value::Row(row) = value { Some(row) } else { None }
+}
+
+/// Returns the names of a key's cells, or `None` unless it holds rows that merge cell by cell.
+pub(super) fn cell_names<'a>(
+    writes: &mut dyn Iterator<Item = &'a OpRecord>,
+    initial: Option<&'a Value>,
+) -> Option<BTreeSet<Rc<str>>> {
+    let mut names = BTreeSet::new();
+    for (value, rule) in
+        writes.map(|it| (it.value.as_ref(), it.resolution)).chain([(initial, None)])
+    {
+        if rule.is_some_and(|rule| rule != Resolution::Timestamp) {
+            return None;
+        }
+        if let Some(value) = value.and_then(Value::living) {
+            names.extend(row(value)?.keys().cloned());
+        }
+    }
+    (!names.is_empty()).then_some(names)
+}
+
+/// The cells behind a history's values.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Rows {
+    pub names: BTreeSet<Rc<str>>,
+    /// By [`ValueId`].
+    pub values: Vec<Row>,
+}
+
+impl Rows {
+    /// Returns true if some row lacks a cell. Otherwise each put should replace the whole row, and a mix of
+    /// two is an anomaly.
+    pub fn are_partial(&self) -> bool {
+        self.values.iter().any(|row| row.len() < self.names.len())
+    }
+
+    /// Returns one cell's history. A text has the ID of the first row that holds it.
+    fn of_cell(&self, history: &KeyHistory, name: &str) -> Option<KeyHistory> {
+        let cell = |value: &ValueId| {
+            let text = self.values.get(value.0 as usize)?.get(name)?;
+            let first = self.values.iter().position(|row| row.get(name) == Some(text))?;
+            Some(ValueId(narrow(first)))
+        };
+        let projected = history.operations().iter().filter_map(|operation| {
+            let kind = match &operation.kind {
+                OperationKind::Write { value: None } => OperationKind::Write { value: None },
+                OperationKind::Write { value: Some(row) } => {
+                    OperationKind::Write { value: Some(cell(row)?) }
+                }
+                OperationKind::Read { values } => {
+                    OperationKind::Read { values: values.iter().filter_map(cell).collect() }
+                }
+            };
+            Some(Operation { kind, ..operation.clone() })
+        });
+        let mut operations: Vec<Operation> = projected.collect();
+        let kept: BTreeSet<_> = operations.iter().map(|operation| operation.id).collect();
+        operations.retain_mut(|operation| {
+            operation.context.retain(|write| kept.contains(write));
+            // An expiry deletes only the cells of its own put.
+            operation.outcome != OperationOutcome::ByItself || !operation.context.is_empty()
+        });
+        KeyHistory::new(history.initial().as_ref().and_then(cell), operations).ok()
+    }
+
+    /// Replaces the verdicts on single reads with those of the cells.
+    pub fn judge_cells(&self, history: &KeyHistory, verdict: &mut Verdict) {
+        let (mut irregular, sessions) = (Vec::new(), &mut verdict.sessions);
+        *sessions = super::SessionGuarantees::default();
+        verdict.stale_reads.clear();
+        for cell in self.names.iter().filter_map(|name| self.of_cell(history, name)) {
+            let found = session_guarantees(&cell, VersionOrder::LastWriteWins);
+            add(&mut sessions.read_your_writes, found.read_your_writes, |it| it.read);
+            add(&mut sessions.monotonic_reads, found.monotonic_reads, |it| it.later);
+            add(&mut sessions.monotonic_writes, found.monotonic_writes, |it| it.write);
+            add(&mut sessions.writes_follow_reads, found.writes_follow_reads, |it| it.write);
+            add(&mut verdict.stale_reads, stale_reads(&cell), |it| it.read);
+            add(&mut irregular, regular(&cell).irregular_reads, |it| it.read);
+        }
+        if self.are_partial() {
+            verdict.regularity.irregular_reads = irregular;
+        }
+    }
+
+    /// Searches for one order of all requests. An order for each cell wouldn't show that puts are atomic.
+    pub fn linearizable(&self, history: &KeyHistory, step_limit: u32) -> Linearizability {
+        let mut rows = self.values.clone();
+        let mut ids: BTreeMap<Row, ValueId> =
+            rows.iter().cloned().zip((0..).map(ValueId)).collect();
+        let mut overlay = |old: ValueId, new: ValueId| {
+            let mut row = Rc::clone(&rows[old.0 as usize]);
+            Rc::make_mut(&mut row).extend(BTreeMap::clone(&rows[new.0 as usize]));
+            *ids.entry(Rc::clone(&row)).or_insert_with(|| {
+                rows.push(row);
+                ValueId(narrow(rows.len() - 1))
+            })
+        };
+        let found = compare_and_set::search(history, step_limit, Some(&mut overlay));
+        // The search would let an expiry delete the whole row.
+        match history.operations().iter().any(|it| it.outcome == OperationOutcome::ByItself) {
+            true => Linearizability { judgement: Judgement::Undecided, cannot_fit: None, ..found },
+            false => found,
+        }
+    }
+}
+
+/// Keeps the first finding about each operation, in the order of their IDs.
+fn add<T>(all: &mut Vec<T>, found: Vec<T>, about: fn(&T) -> super::OperationId) {
+    for finding in found {
+        if let Err(at) = all.binary_search_by_key(&about(&finding), about) {
+            all.insert(at, finding);
+        }
+    }
+}
