@@ -21,6 +21,8 @@ pub mod node;
 pub mod note;
 pub(crate) mod op_set;
 pub mod paxos;
+#[cfg(test)]
+pub(crate) mod planted;
 pub mod policy;
 pub mod precedence;
 pub mod quorum;

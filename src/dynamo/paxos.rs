@@ -2,9 +2,6 @@
 //! Simple", 2001). This file has the messages and a replica's rules. The coordinator is in
 //! `node/transaction.rs`.
 
-#[cfg(test)]
-pub(crate) mod planted;
-
 use super::ids::{Key, NodeId, OpId};
 use super::membership::RingVersion;
 use super::message::{CellNames, MessageKind};
@@ -160,6 +157,12 @@ impl Acceptor {
         self.accepted_from.insert(ballot.node, ballot);
         self.past.accepted = Some(proposal);
         Some(Ok(()))
+    }
+
+    /// Forgets the promise, and keeps what it accepted and committed.
+    #[cfg(test)]
+    pub(crate) fn forget_promise(&mut self) {
+        self.promised = None;
     }
 
     pub(crate) fn commit(&mut self, ballot: Ballot, update: &Rc<Record>) {

@@ -298,7 +298,7 @@ impl Store {
 
     #[cfg(test)]
     pub(super) fn crash_with_planted_fault(&mut self) {
-        if super::paxos::planted::Fault::ForgetsPromisesInCrash.is_planted() {
+        if super::planted::Fault::ForgetsPromisesInCrash.is_planted() {
             self.acceptors.values_mut().for_each(Acceptor::forget_promise);
         }
     }

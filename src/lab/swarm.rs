@@ -6,7 +6,8 @@
 //! heals all faults. The cluster must then go idle, deliver its hints and converge in bounded time.
 //!
 //! Seeds from 1,000,000,000 on have racks and data centers. Each further billion has something else:
-//! capacities (a fifth of them with data centers), conditional puts, and then sets and counters.
+//! capacities (a fifth of them with data centers), conditional puts, sets and counters, and then all of
+//! these together.
 //!
 //! A failing seed can be replayed, opened in the page and saved as a scenario.
 
@@ -28,6 +29,7 @@ mod leaders;
 mod liveness;
 mod log_order;
 mod merging;
+mod mixed;
 mod observer;
 mod one_rule;
 mod past;
@@ -71,7 +73,7 @@ struct Harness {
     log_order: LogOrder,
     /// Set only in runs with capacities.
     queues: Option<capacity::Queues>,
-    /// Set only in runs with extra faults or data centers.
+    /// `None` in the plainest runs, which have no extra faults and no feature of a later seed range.
     acknowledged: Option<Acknowledgements>,
     commands: Vec<(SimTime, Command)>,
     /// The original network conditions, restored for the liveness phase.
@@ -85,8 +87,8 @@ struct Harness {
     /// leader-per-partition clusters without anti-entropy.
     restored_nodes: BTreeSet<NodeId>,
     told_to_follow: ToldToFollow,
-    /// False if the keys are sets and counters, which the observers don't understand.
-    has_registers: bool,
+    /// Set only in runs that mix features.
+    mix: Option<mixed::Mix>,
 }
 
 /// Runs a seed and returns the number of steps.
@@ -158,8 +160,10 @@ fn play_drawn(
         panic!("seed {seed} generated an invalid scenario: {error}\n{}", drawn.scenario)
     });
     let mut harness = Harness::new(&scenario);
-    harness.acknowledged =
-        (further.is_some() || data_centers::has_them(seed)).then(Acknowledgements::default);
+    harness.mix = mixed::SEEDS.contains(&seed).then(|| mixed::Mix::draw(&mut dice));
+    if further.is_none() && !data_centers::has_them(seed) && harness.mix.is_none() {
+        harness.acknowledged = None;
+    }
     let workload = Workload::draw(drawn, &mut dice);
     let checks_silence = dice.percent(25);
     let mut outcome = harness.run_safety_phase(&workload, further, &mut dice);
@@ -175,6 +179,7 @@ fn play_drawn(
     if outcome.is_ok() {
         outcome = harness.check_staleness();
     }
+    let outcome = outcome.and_then(|()| harness.check_mix(drawn));
     (scenario, harness, outcome)
 }
 
@@ -190,14 +195,14 @@ impl Harness {
             one_rule: OneRule::default(),
             log_order: LogOrder::default(),
             queues: scenario.setup().policy.capacity.map(|_| capacity::Queues::default()),
-            acknowledged: None,
+            acknowledged: Some(Acknowledgements::default()),
             commands: Vec::new(),
             network: network.cloned(),
             earlier: Vec::new(),
             retired: BTreeSet::new(),
             restored_nodes: BTreeSet::new(),
             told_to_follow: ToldToFollow::default(),
-            has_registers: true,
+            mix: None,
         }
     }
 
@@ -223,6 +228,9 @@ impl Harness {
             let mut commands = self.next_act(workload, further, dice);
             data_centers::adapt(&mut commands, &self.world, dice);
             commands.extend(self.queues.as_ref().and_then(|_| capacity::act(&self.world, dice)));
+            if let Some(mix) = &self.mix {
+                mix.adapt(&mut commands, workload, &self.world, dice);
+            }
             for command in commands {
                 self.act(at, command)?;
             }
@@ -299,9 +307,6 @@ impl Harness {
 
     /// Checks the trace events from index `before` on.
     fn observe(&mut self, before: usize) -> CheckResult {
-        if !self.has_registers {
-            return Ok(());
-        }
         self.observer.observe(&self.trace.events()[before..], &self.world)?;
         self.reached.observe(&self.trace.events()[before..], &self.world)?;
         self.one_rule.observe(&self.trace.events()[before..], &self.world)?;

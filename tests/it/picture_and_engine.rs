@@ -335,23 +335,12 @@ fn compare_gauges(history: &History, scene: &Scene, request: &RequestPanel, plac
     let world = history.world();
     for (host, glyph) in world.hosts().iter().zip(scene.stage.nodes.iter()) {
         let Some(gauge) = &glyph.gauge else { continue };
-        // The gauge may belong to another request's Paxos, which has no entry in `work`.
-        let runs_paxos = history.trace().iter().any(|event| {
-            matches!(&event.kind, TraceKind::Noted(node, Note::Decides(op, _))
-                if *node == host.node.id() && op.0 != request.op
-                    && world.clients().iter().any(|client| client.pending.contains_key(op)))
-        });
-        if runs_paxos {
-            continue;
-        }
         let progress = (gauge.needed, gauge.filled);
         let shown = request.coordinations.iter().filter(|one| one.node == glyph.name);
-        let mut told = shown.map(|one| (one.needed, one.filled));
+        let told = shown.map(|one| (one.needed, one.filled));
         let works = host.node.work().values().map(RequestInFlight::progress);
-        assert!(
-            told.any(|one| one == progress) || works.into_iter().any(|one| one == progress),
-            "{place}"
-        );
+        let mut all = told.chain(works).chain(host.node.paxos_progress());
+        assert!(all.any(|one| one == progress), "{place}");
     }
 }
 

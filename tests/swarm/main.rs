@@ -91,6 +91,15 @@ fn a_queued_log_entry_does_not_outlive_a_rebuild() {
 }
 
 #[test]
+fn rare_seeds_with_paxos_pass() {
+    // A proposal arrives after a higher one from the same coordinator. A commit at ANY meets a new ring. A
+    // retried condition fails on a stale value. Dozens of rivals overtake each other.
+    for seed in [3_000_000_385, 5_000_000_412, 5_000_001_489, 5_000_004_314] {
+        hold(seed..seed + 1, swarm::run_further);
+    }
+}
+
+#[test]
 fn every_seed_keeps_every_promise() {
     hold(0..how_many(SEEDS), swarm::run);
 }
@@ -121,6 +130,11 @@ fn every_history_of_conditional_puts_is_linearizable() {
 #[test]
 fn every_seed_with_sets_and_counters_keeps_every_promise() {
     hold(4_000_000_000..4_000_000_000 + how_many(600), swarm::run_further);
+}
+
+#[test]
+fn every_seed_that_mixes_features_keeps_every_promise() {
+    hold(5_000_000_000..5_000_000_000 + how_many(2_000), swarm::run_further);
 }
 
 /// Pins the first seeds, ten to a line, so that a seed that failed elsewhere can be replayed here.

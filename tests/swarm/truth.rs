@@ -40,6 +40,9 @@ impl Claims {
     /// Headlines are read by their wording, so a rewording must not turn a check off unnoticed.
     pub fn assert_all_are_true(&self) {
         assert!(self.false_ones.is_empty(), "{}", self.false_ones.join("\n"));
+    }
+
+    pub fn assert_every_kind_was_met(&self) {
         let unchecked = |kind: &&&str| !self.checked.contains_key(**kind);
         assert_eq!(headlines::KINDS.iter().find(unchecked), None, "{:?}", self.checked);
     }

@@ -99,6 +99,7 @@ fn check(name: &str, history: &History, tally: &mut Tally) {
 /// Background steps are allowed, but must not be the way that explanations pass.
 fn assert_mostly_confirmed(tally: &Tally) {
     tally.claims.assert_all_are_true();
+    tally.claims.assert_every_kind_was_met();
     println!("{tally:?}");
     assert!(5 * tally.without_cause < tally.questions, "{tally:?}");
 }
@@ -127,5 +128,7 @@ fn every_answer_of_every_seed_is_explained() {
 
 #[test]
 fn a_fork_repeats_commands_on_messages_that_were_pruned_from_the_trace() {
-    check("seed 771", &swarm::history_of(771), &mut Tally::default());
+    let mut tally = Tally::default();
+    check("seed 771", &swarm::history_of(771), &mut tally);
+    tally.claims.assert_all_are_true();
 }

@@ -14,9 +14,9 @@ use crate::dynamo::clock::{Actor, VectorClock};
 use crate::dynamo::ids::{Endpoint, NodeId, OpId};
 use crate::dynamo::message::{ClientRequest, Message, Outcome, RequestBody};
 use crate::dynamo::note::{DecisionStep, Note, Restart};
-#[cfg(test)]
-use crate::dynamo::paxos::planted::Fault;
 use crate::dynamo::paxos::{self, Ballot, Claim, Past, PaxosMessage, Phase, Step};
+#[cfg(test)]
+use crate::dynamo::planted::Fault;
 use crate::dynamo::policy::Versioning;
 use crate::dynamo::quorum::level::Shortfall;
 use crate::dynamo::quorum::plan::Replica;
@@ -89,6 +89,12 @@ type Next = Option<Transaction>;
 impl Node {
     pub(crate) fn transaction(&self, op: OpId) -> Option<&Transaction> {
         self.volatile.transactions.get(&op)
+    }
+
+    /// Returns the answers needed and counted in the current phase of each transaction that this node runs.
+    /// They aren't in [`Self::work`] until their commit.
+    pub fn paxos_progress(&self) -> impl Iterator<Item = (u8, u8)> {
+        self.volatile.transactions.values().map(|it| (it.needed, it.filled()))
     }
 
     /// Returns the requests that this node has queued or runs Paxos for.

@@ -135,6 +135,10 @@ impl Acknowledgements {
                     read.answers = read.answers.min(*needed);
                 }
             }
+            // A single leader's waiting writes follow the cluster's W.
+            Note::SettlesFor { op, .. } => {
+                self.written.entry((*op, node)).and_modify(|written| written.ask(policy.quorum));
+            }
             Note::Coordinates { request, needed, .. } => {
                 let invoked = self.invoked[&request.op];
                 let (answers, n) = (*needed, request.counts_by(policy).n);

@@ -20,7 +20,7 @@ use crate::sim::world::{Health, Host, World};
 use crate::time::SimDuration;
 use std::rc::Rc;
 
-const KEYS: [&str; 4] = ["cart", "wish", "note", "page"];
+pub(super) const KEYS: [&str; 4] = ["cart", "wish", "note", "page"];
 
 /// One run's mix of operations and faults.
 pub struct Workload {

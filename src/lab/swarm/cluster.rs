@@ -25,7 +25,9 @@ pub struct Drawn {
 pub fn draw(seed: u64, further: Option<&Further>, dice: &mut Dice) -> Drawn {
     let is_lossy = dice.percent(10);
     let has_centers = data_centers::has_them(seed);
-    let family = if has_centers { Family::Timestamps } else { *dice.pick(&Family::DRAWN) };
+    let is_mixed = super::mixed::SEEDS.contains(&seed);
+    let families = if is_mixed { &Family::MIXED[..] } else { &Family::DRAWN };
+    let family = if has_centers { Family::Timestamps } else { *dice.pick(families) };
     let wipes = family == Family::Clocks && dice.percent(5);
     let restores = family == Family::Clocks && !wipes && dice.percent(8);
     let has_leaders = matches!(family, Family::OneLeader | Family::LeaderPerPartition);
@@ -50,7 +52,7 @@ pub fn draw(seed: u64, further: Option<&Further>, dice: &mut Dice) -> Drawn {
     if has_centers {
         data_centers::add_to(&mut scenario, dice);
     }
-    if super::capacity::SEEDS.contains(&seed) {
+    if super::capacity::SEEDS.contains(&seed) || is_mixed && dice.percent(60) {
         super::capacity::add_to(&mut scenario, dice);
     }
     Drawn { scenario: scenario.to_string(), is_lossy, wipes, restores, reads_leader }
@@ -80,6 +82,9 @@ impl Family {
         Self::OneLeader,
         Self::LeaderPerPartition,
     ];
+    /// The same for runs that mix features. Dynamo has few, and shares its family with Riak.
+    const MIXED: [Self; 5] =
+        [Self::Clocks, Self::Clocks, Self::Timestamps, Self::OneLeader, Self::LeaderPerPartition];
 }
 
 /// Picks the connection and retry settings, using a separate generator so that the seed's other choices don't

@@ -16,7 +16,7 @@ use crate::dynamo::value::Value;
 use crate::scenario::{self, Scenario};
 use crate::sim::command::{ClientOp, Command, Invocation};
 use crate::sim::ledger::Ledger;
-use crate::sim::world::Health;
+use crate::sim::world::{Health, World};
 use crate::time::{SimDuration, SimTime};
 use serde_json::json;
 use std::ops::Range;
@@ -31,28 +31,23 @@ pub(super) fn play(seed: u64) -> (Scenario, Harness, CheckResult) {
     let mut dice = Dice::new(seed);
     let scenario = scenario::parse(&draw(seed, &mut dice)).expect("a valid scenario");
     let mut harness = Harness::new(&scenario);
-    let (pace_ms, faults) = (*dice.pick(&[20, 60, 200, 600]), *dice.pick(&[10, 30, 60]));
-    // A forgotten promise only matters if its node is back before the next phase.
-    let flapping = dice.percent(25).then(|| harness.any_node(&mut dice));
-    let faults = if flapping.is_some() { 0 } else { faults };
-    let mut at = SimTime::ZERO;
-    for number in 0..dice.between(6, 40) {
-        let next = at + SimDuration::from_us(dice.below(pace_ms * 1_000));
-        while let Some(node) = flapping.filter(|_| at + FLAP < next) {
-            at += FLAP;
-            harness.act_unobserved(at, bounce(node));
-        }
-        at = next;
-        harness.run_unobserved(at);
-        let commands = match dice.percent(faults) {
-            true => harness.fault(&mut dice),
-            false => vec![harness.request(number, &mut dice)],
-        };
-        harness.act_unobserved(at, commands);
-    }
-    harness.run_unobserved(at + SimDuration::from_s(30));
-    let outcome = harness.check_decisions();
+    let outcome = harness.run_contention(&mut dice).and_then(|()| harness.check_decisions(KEY));
     (scenario, harness, outcome)
+}
+
+/// Returns a put of a new value, on a condition that some client believes. Another client's knowledge makes
+/// more conditions true.
+pub(super) fn put_if(world: &World, key: &str, number: u64, dice: &mut Dice) -> ClientOp {
+    let held = dice.pick(world.clients()).held.get(&world.names().key_or_unused(key).id);
+    let condition = Condition::of(held.map(Rc::as_ref));
+    ClientOp::PutIf { value: Value::Text(format!("v{number}").into()), condition, ttl: None }
+}
+
+pub(super) fn strong_read(world: &World) -> (ClientOp, Needed) {
+    match world.cluster().policy.runs_paxos() {
+        true => (ClientOp::SerialGet { cells: None }, Needed::default()),
+        false => (ClientOp::Get { contact: None, cells: None }, Needed::answers(Level::Leader)),
+    }
 }
 
 fn bounce(node: NodeId) -> Vec<Command> {
@@ -83,19 +78,28 @@ fn draw(seed: u64, dice: &mut Dice) -> String {
 }
 
 impl Harness {
-    /// The other checkers assume one round trip per request.
-    fn run_unobserved(&mut self, until: SimTime) {
-        while self.world.next_event_at().is_some_and(|next| next <= until) {
-            self.world.step(&mut self.trace);
+    fn run_contention(&mut self, dice: &mut Dice) -> CheckResult {
+        let (pace_ms, faults) = (*dice.pick(&[20, 60, 200, 600]), *dice.pick(&[10, 30, 60]));
+        // A forgotten promise only matters if its node is back before the next phase.
+        let flapping = dice.percent(25).then(|| self.any_node(dice));
+        let faults = if flapping.is_some() { 0 } else { faults };
+        let mut at = SimTime::ZERO;
+        for number in 0..dice.between(6, 40) {
+            let next = at + SimDuration::from_us(dice.below(pace_ms * 1_000));
+            while let Some(node) = flapping.filter(|_| at + FLAP < next) {
+                at += FLAP;
+                bounce(node).into_iter().try_for_each(|command| self.act(at, command))?;
+            }
+            at = next;
+            self.run_to(at)?;
+            let commands = match dice.percent(faults) {
+                true => self.fault(dice),
+                false => vec![self.request(number, dice)],
+            };
+            commands.into_iter().try_for_each(|command| self.act(at, command))?;
         }
-    }
-
-    fn act_unobserved(&mut self, at: SimTime, commands: Vec<Command>) {
-        self.run_unobserved(at);
-        for command in commands {
-            self.commands.push((at, command.clone()));
-            self.world.apply(at, &Rc::new(command), &mut self.trace);
-        }
+        self.run_to(at + SimDuration::from_s(30))?;
+        self.observer.check_messages(&self.world)
     }
 
     fn any_node(&self, dice: &mut Dice) -> NodeId {
@@ -104,18 +108,9 @@ impl Harness {
 
     fn request(&self, number: u64, dice: &mut Dice) -> Command {
         let client = dice.pick(self.world.clients());
-        // Another client's knowledge makes more conditions true.
-        let informed = dice.pick(self.world.clients());
-        let condition = Condition::of(informed.held.values().next().map(Rc::as_ref));
-        let value = Value::Text(format!("v{number}").into());
-        let (operation, needed) = match (dice.percent(65), self.world.cluster().policy.runs_paxos())
-        {
-            (true, _) => (ClientOp::PutIf { value, condition, ttl: None }, Needed::default()),
-            (false, true) => (ClientOp::SerialGet { cells: None }, Needed::default()),
-            (false, false) => {
-                (ClientOp::Get { contact: None, cells: None }, Needed::answers(Level::Leader))
-            }
-        };
+        let put = put_if(&self.world, KEY, number, dice);
+        let (operation, needed) =
+            if dice.percent(65) { (put, Needed::default()) } else { strong_read(&self.world) };
         let via = dice.percent(80).then(|| self.any_node(dice));
         Command::Invoke(Invocation { client: client.id, key: KEY.into(), via, operation, needed })
     }
@@ -142,9 +137,10 @@ impl Harness {
         }
     }
 
-    fn check_decisions(&self) -> CheckResult {
+    pub(super) fn check_decisions(&self, key: &str) -> CheckResult {
+        let Some(key) = self.world.names().find_key(key) else { return Ok(()) };
         let ledger = Ledger::of(self.trace.events());
-        for request in ledger.iter() {
+        for request in ledger.iter().filter(|request| request.key == key.id) {
             if request.outcome.is_none() {
                 return Err(Violation::new("answered", format!("{} never ended", request.op)));
             }
@@ -159,7 +155,6 @@ impl Harness {
                 return Err(Violation::new("refused", format!("{} took effect", request.op)));
             }
         }
-        let Some(key) = self.world.names().find_key(KEY) else { return Ok(()) };
         let verdict = judge::judge(&ledger, &self.world, self.world.now(), key, None);
         match verdict.map(|verdict| verdict.linearizability.judgement) {
             Some(Judgement::Holds) => Ok(()),

@@ -13,6 +13,9 @@ use serde_json::{Value, json};
 pub const FIRST_SEED: u64 = 1_000_000_000;
 
 pub fn has_them(seed: u64) -> bool {
+    if super::mixed::SEEDS.contains(&seed) {
+        return seed.is_multiple_of(4);
+    }
     match super::capacity::SEEDS.contains(&seed) {
         true => super::capacity::has_data_centers(seed),
         false => seed >= FIRST_SEED,

@@ -12,6 +12,7 @@ use crate::dynamo::value::Value;
 use crate::dynamo::version::Version;
 use crate::sim::command::{ClientOp, Command, Invocation, WriteContext};
 use crate::sim::flight::Flight;
+use crate::sim::ledger::Ledger;
 use crate::sim::trace::{TraceEvent, TraceKind};
 use crate::time::SimDuration;
 use std::collections::BTreeSet;
@@ -35,7 +36,9 @@ impl Harness {
         }
         let keys: Vec<(Rc<str>, Key)> =
             self.world.names().keys().map(|(name, key)| (Rc::clone(name), key)).collect();
-        for (name, key) in keys {
+        // Sets and counters can't be deleted.
+        let ledger = Ledger::of(self.trace.events());
+        for (name, key) in keys.into_iter().filter(|(_, key)| !ledger.is_merging(key.id)) {
             self.check_delete(&name, key)?;
         }
         Ok(())

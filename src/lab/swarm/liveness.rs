@@ -23,6 +23,9 @@ const REST: SimDuration = SimDuration::from_s(30);
 const ROUNDS_MAX: u64 = 200;
 /// The number of steps allowed for a healed cluster to go idle.
 const REST_STEPS: u64 = 20_000;
+/// The further steps allowed for each request that may run Paxos. Rivals can overtake each other until they
+/// time out.
+const TRANSACTION_STEPS: u64 = 2_000;
 /// Long enough for every suspicion to expire.
 const SUSPICION: SimDuration = SimDuration::from_s(1);
 /// The reads allowed for a key to converge. A read repairs only the replicas that answer in time, so slow
@@ -182,7 +185,10 @@ impl Harness {
 
     /// Runs until the cluster is idle.
     pub(super) fn rest(&mut self) -> CheckResult {
-        let (until, steps) = (self.world.now() + REST, self.world.steps() + REST_STEPS);
+        let pending = self.world.clients().iter().flat_map(|client| client.pending.values());
+        let transactions = pending.filter(|it| it.request.needs_agreement()).count() as u64;
+        let steps = self.world.steps() + REST_STEPS + transactions * TRANSACTION_STEPS;
+        let until = self.world.now() + REST;
         while !self.world.is_quiet() || self.is_reaping() {
             let in_time = self.world.next_event_at().is_some_and(|next| next <= until);
             if !in_time || self.world.steps() > steps {

@@ -32,7 +32,7 @@ impl LogOrder {
         if world.cluster().policy.topology != Topology::SingleLeader || self.has_gaps {
             return Ok(());
         }
-        for event in events {
+        for (at, event) in events.iter().enumerate() {
             match &event.kind {
                 TraceKind::Commanded(command) => match command.as_ref() {
                     Command::Wipe(nodes, _) => self.damaged.extend(nodes),
@@ -41,7 +41,7 @@ impl LogOrder {
                 },
                 TraceKind::Noted(id, note) => {
                     if let Some(node) = world.node(*id) {
-                        self.observe_note(node, note)?;
+                        self.observe_note(node, note, &events[at..])?;
                     }
                 }
                 _ => {}
@@ -52,11 +52,13 @@ impl LogOrder {
         Ok(())
     }
 
-    fn observe_note(&mut self, node: &Node, note: &Note) -> CheckResult {
+    fn observe_note(&mut self, node: &Node, note: &Note, later: &[TraceEvent]) -> CheckResult {
         match note {
             Note::Coordinates { request, writes: Some(record), .. } => {
                 let copies = node.store().own();
-                let last = copies.filter_map(|(key, copy)| Some((key, copy.last_taken()?)));
+                let last = copies.filter_map(|(key, copy)| {
+                    Some((key, copy_before(later, (node.id(), key), copy)?.last_taken()?))
+                });
                 let written = (Rc::clone(record), last.collect());
                 self.written.entry(request.op).or_default().push(written);
             }
@@ -87,4 +89,19 @@ impl LogOrder {
             None => Ok(()),
         }
     }
+}
+
+/// Returns a node's copy before these events. One step can free several row locks, and so make several writes.
+fn copy_before<'a>(
+    events: &'a [TraceEvent],
+    place: (NodeId, KeyId),
+    now: &'a Record,
+) -> Option<&'a Record> {
+    let first = events.iter().find_map(|event| match &event.kind {
+        TraceKind::Noted(node, Note::Stored { key, before, .. }) if (*node, *key) == place => {
+            Some(before.as_deref())
+        }
+        _ => None,
+    });
+    first.unwrap_or(Some(now))
 }

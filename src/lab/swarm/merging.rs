@@ -1,5 +1,4 @@
-//! Runs with sets and counters. They have their own range of seeds, and their own invariants, because the
-//! others assume that a write replaces what was there.
+//! Runs with sets and counters. They have their own range of seeds, and these checks besides the general ones.
 //!
 //! After healing and repair, the replicas must agree. Unless a disk was lost, the verdicts must find no loss,
 //! and the result must also follow from what the clients sent and were told, without a look at tags or columns.
@@ -12,11 +11,13 @@ use super::observer::{CheckResult, Violation};
 use super::{Harness, data_centers};
 use crate::check::{judge, merging};
 use crate::checked::narrow;
+use crate::dynamo::crdt::counter::CounterRule;
 use crate::dynamo::crdt::{DataType, Update};
 use crate::dynamo::ids::{Key, NodeId};
 use crate::dynamo::message::Outcome;
 use crate::dynamo::quorum::level::Level;
 use crate::dynamo::value::Value;
+use crate::dynamo::version::Record;
 use crate::scenario::{self, Scenario};
 use crate::sim::command::{ClientOp, Command, Invocation};
 use crate::sim::ledger::{Ledger, OpRecord};
@@ -67,18 +68,18 @@ pub(super) fn play(seed: u64, further: Option<&Further>) -> (Scenario, Harness, 
     let drawn = draw(seed, &mut dice);
     let scenario = scenario::parse(&drawn.scenario)
         .unwrap_or_else(|error| panic!("seed {seed} generated an invalid scenario: {error}"));
-    let mut harness = Harness { has_registers: false, ..Harness::new(&scenario) };
+    let mut harness = Harness::new(&scenario);
     let workload = Workload::draw(&drawn, &mut dice);
     let outcome = harness
         .run_updates(&workload, further, &mut dice)
         .and_then(|()| harness.repair_all())
+        .and_then(|()| harness.check_increments())
         .and_then(|()| harness.check_updates());
     (scenario, harness, outcome)
 }
 
 /// Turns a write into an update. Half of the adds share three items, so that they meet removes.
-fn adapt(invocation: &mut Invocation, world: &World, dice: &mut Dice) {
-    let is_set = world.cluster().policy.offers_type(DataType::Set) && &*invocation.key != "wish";
+pub(super) fn adapt(invocation: &mut Invocation, kind: DataType, world: &World, dice: &mut Dice) {
     if matches!(invocation.operation, ClientOp::Get { .. }) {
         return;
     }
@@ -89,7 +90,9 @@ fn adapt(invocation: &mut Invocation, world: &World, dice: &mut Dice) {
     let seen: Vec<_> = set.into_iter().flat_map(|set| set.items().cloned()).collect();
     let shared = Rc::from(*dice.pick(&["eggs", "jam", "milk"]));
     invocation.operation = ClientOp::Update(match dice.below(6) {
-        _ if !is_set => Update::Increment(*dice.pick(&[1, 1, 1, -1, 7, -100, 1_000])),
+        _ if kind == DataType::Counter => {
+            Update::Increment(*dice.pick(&[1, 1, 1, -1, 7, -100, 1_000]))
+        }
         0 | 1 => Update::Add(shared),
         2 | 3 => Update::Add(format!("i{}", world.next_op().0).into()),
         4 if !seen.is_empty() => Update::Remove(Rc::clone(dice.pick(&seen))),
@@ -120,7 +123,14 @@ impl Harness {
             data_centers::adapt(&mut commands, &self.world, dice);
             for mut command in commands {
                 if let Command::Invoke(invocation) = &mut command {
-                    adapt(invocation, &self.world, dice);
+                    let is_set = self.world.cluster().policy.offers_type(DataType::Set)
+                        && &*invocation.key != "wish";
+                    adapt(
+                        invocation,
+                        if is_set { DataType::Set } else { DataType::Counter },
+                        &self.world,
+                        dice,
+                    );
                 }
                 self.act(at, command)?;
             }
@@ -129,7 +139,7 @@ impl Harness {
     }
 
     /// Heals every fault, and runs anti-entropy until each key's replicas agree.
-    fn repair_all(&mut self) -> CheckResult {
+    pub(super) fn repair_all(&mut self) -> CheckResult {
         self.heal()?;
         self.rest()?;
         self.heal()?;
@@ -155,11 +165,18 @@ impl Harness {
         Ok(())
     }
 
+    /// Returns the sets and counters.
     fn keys(&self) -> Vec<Key> {
-        self.world.names().keys().map(|(_, key)| key).collect()
+        let ledger = Ledger::of(self.trace.events());
+        self.world
+            .names()
+            .keys()
+            .map(|(_, key)| key)
+            .filter(|key| ledger.is_merging(key.id))
+            .collect()
     }
 
-    fn has_lost_a_disk(&self) -> bool {
+    pub(super) fn has_lost_a_disk(&self) -> bool {
         let mut n = self.reached.first_n();
         self.commands.iter().any(|(_, command)| match command {
             Command::Wipe(..) | Command::Restore(_) | Command::Replace(..) => true,
@@ -169,7 +186,31 @@ impl Harness {
         })
     }
 
-    fn check_updates(&self) -> CheckResult {
+    /// Checks that Cassandra counts once for each of a client's attempts, and that a leader answers with the
+    /// total that the increment itself made.
+    pub(super) fn check_increments(&self) -> CheckResult {
+        let ledger = Ledger::of(self.trace.events());
+        for op in ledger.iter().filter(|op| op.update().is_some()) {
+            let is_told = |made: &Record| {
+                op.record.as_ref().is_some_and(|told| told.values().eq(made.values()))
+            };
+            let (holds, property) = match self.world.cluster().policy.counter_rule() {
+                Some(CounterRule::HigherVersion) => {
+                    (op.runs(u32::MAX).count() <= op.asked.len(), "counted once")
+                }
+                Some(CounterRule::Leader) if op.is_acknowledged() => {
+                    (op.runs(u32::MAX).any(|run| is_told(&run.applied.after)), "own total")
+                }
+                _ => continue,
+            };
+            if !holds {
+                return Err(Violation::new(property, format!("the increment {}", op.op)));
+            }
+        }
+        Ok(())
+    }
+
+    pub(super) fn check_updates(&self) -> CheckResult {
         self.check_staleness()?;
         if self.has_lost_a_disk() {
             return Ok(());
@@ -244,8 +285,23 @@ fn check_items(ops: &[&OpRecord], items: &[Rc<str>]) -> Result<(), String> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::dynamo::planted::Fault;
     use crate::lab::swarm::history_of;
     use std::collections::BTreeSet;
+
+    #[test]
+    fn a_message_that_vanishes_fails_a_run_with_sets() {
+        let is_caught = |seed| {
+            let (_, harness, outcome) = Fault::HidesLostMessages.during(|| play(seed, None));
+            let has_set = Ledger::of(harness.trace.events())
+                .iter()
+                .any(|op| op.update().and_then(Update::item).is_some());
+            has_set
+                && outcome.is_err_and(|it| it.property == "messages")
+                && play(seed, None).2.is_ok()
+        };
+        assert!(SEEDS.take(30).any(is_caught));
+    }
 
     #[test]
     fn the_seeds_meet_every_fault_and_save_without_loss() {

@@ -142,9 +142,11 @@ impl OneRule {
             let counts =
                 |it: &&NodeId| !(is_local && world.names().are_apart(node.into(), (**it).into()));
             let more = besides.iter().filter(counts).count();
+            let is_unawaited = asking.request.condition().is_some()
+                && Required::of_write(asking.request.needed, *rule).hint_is_enough;
             let is_explained = *asking.primaries == *view.ring.primaries(key, rule.n)
                 // Each extra target that counts adds one required answer.
-                && usize::from(needed) == usize::from(asking.required(*rule)) + more;
+                && usize::from(needed) == if is_unawaited { 0 } else { usize::from(asking.required(*rule)) + more };
             is_explained.then_some((*rule, besides))
         });
         let (rules, besides): (Vec<Quorum>, Vec<Vec<NodeId>>) = explained.unzip();

@@ -3,69 +3,29 @@
 //! - *reached*: a request doesn't end as unknown under good conditions. That means its entry node and
 //!   coordinators stay up, W (or R) planned replicas stay reachable, no message between them is lost or late,
 //!   membership is stable, and the client waits out all time-outs. A request for a leader also needs a
-//!   reachable majority and no competing term.
+//!   reachable majority and no competing term. Paxos needs a reachable majority in each phase, and no rival.
 //! - *refused*: a request reported as unavailable is never stored.
 //! - *connected*: a client that picks its own coordinator tries every node before giving up with nothing
 //!   sent. For a write in a single-leader cluster, it tries every leader.
 
+mod open;
+
 use super::observer::{CheckResult, Violation};
 use crate::dynamo::ids::{ClientId, Endpoint, NodeId, OpId};
-use crate::dynamo::message::{
-    ClientRequest, Envelope, Message, MessageKind, Outcome, Part, RequestBody,
-};
+use crate::dynamo::message::{Envelope, Message, MessageKind, Outcome, Part, RequestBody};
 use crate::dynamo::note::Note;
-use crate::dynamo::policy::{HintHolder, Policy, ReadContacts, ReadRepair, Topology};
-use crate::dynamo::quorum::level::{Needed, Required};
-use crate::dynamo::quorum::plan::Replica;
+use crate::dynamo::policy::Policy;
+use crate::dynamo::quorum::level::Shortfall;
 use crate::sim::command::Command;
 use crate::sim::faults::{LinkEffect, LinkRule};
 use crate::sim::flight::Handling;
 use crate::sim::job::{Job, JobStep};
 use crate::sim::trace::{TraceEvent, TraceKind};
-use crate::sim::world::{Health, World};
+use crate::sim::world::World;
 use crate::time::{SimDuration, SimTime};
+use open::{Open, Plan};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
-
-/// A coordinator's target replicas, its required reply count, and whether it is still in the read phase.
-#[derive(Clone, Debug)]
-struct Plan {
-    replicas: Vec<Replica>,
-    needed: u8,
-    reads: bool,
-}
-
-/// A request awaiting a reply.
-#[derive(Clone, Debug)]
-struct Open {
-    request: Rc<ClientRequest>,
-    asked: Vec<NodeId>,
-    /// Whether the command named the coordinator.
-    is_named: bool,
-    /// Whether a node refused the request because too many replicas were suspected.
-    is_refused: bool,
-    /// Whether a replica timed out during a read phase.
-    has_read_slowly: bool,
-    /// Whether a coordinator's queue dropped or delayed its own write.
-    is_stored_late: bool,
-    /// Each coordinator's plan.
-    plans: BTreeMap<NodeId, Plan>,
-    /// The nodes that accepted the forwarded request. They may still be waiting for a term.
-    takers: BTreeSet<NodeId>,
-    /// How many times the request was forwarded.
-    forwards: u64,
-    /// Each relay, with a replica that gets the write only through it.
-    relays: Vec<(NodeId, NodeId)>,
-    /// The nodes that were down or paused at any point during the request.
-    failed: BTreeSet<NodeId>,
-    /// Endpoint pairs that were partitioned at any point, in either direction.
-    cut: BTreeSet<(Endpoint, Endpoint)>,
-    /// Endpoint pairs where one of the request's messages was lost, held or slow.
-    troubled: BTreeSet<(Endpoint, Endpoint)>,
-    /// The number of terms started for its key during the request.
-    terms: u32,
-    is_deposed: bool,
-}
 
 /// The checker's state.
 #[derive(Clone, Debug, Default)]
@@ -132,6 +92,12 @@ impl Reached {
                     Command::Join(_) | Command::Leave(_) | Command::Replace(..)
                 );
                 self.changed |= world.cluster().policy.quorum.n != self.n;
+                // A leader's term is on its disk.
+                if let Command::Wipe(nodes, _) = &**command {
+                    for open in self.open.values_mut() {
+                        open.is_deposed |= nodes.iter().any(|node| open.plans.contains_key(node));
+                    }
+                }
             }
             TraceKind::AsksAnother(request, node) => {
                 if let Some(open) = self.open.get_mut(&request.op) {
@@ -154,7 +120,9 @@ impl Reached {
             TraceKind::Lost(flight, _) | TraceKind::Handled(flight, _) => {
                 self.trouble(&flight.envelope);
             }
-            TraceKind::Job(job, step) => self.read_job(job, *step == JobStep::Dropped, world),
+            TraceKind::Job(job, step) => {
+                self.read_job(job, matches!(step, JobStep::Dropped | JobStep::Wiped), world)
+            }
             TraceKind::Noted(node, note) => return self.read_note(*node, note),
             TraceKind::Answered(client, reply, true) => {
                 return self.ended(*client, reply.op, reply.outcome, event.at, world);
@@ -244,10 +212,27 @@ impl Reached {
                     open.relays.extend(others.iter().map(|other| (*relay, *other)));
                 }
             }
+            // This node answers by itself.
+            Note::NoItem { op } => {
+                if let Some(open) = self.open.get_mut(op) {
+                    open.plans.insert(node, Plan { replicas: Vec::new(), needed: 0, reads: false });
+                }
+            }
             Note::Forwards { op, .. } => {
                 if let Some(open) = self.open.get_mut(op) {
                     open.forwards += 1;
                 }
+            }
+            Note::Decides(op, decision) => {
+                self.open.entry(*op).and_modify(|open| open.decide(node, &decision.0));
+            }
+            Note::Repairs { op, current: Some(_), .. } => {
+                self.open
+                    .entry(*op)
+                    .and_modify(|open| open.is_contended |= !open.phases.is_empty());
+            }
+            Note::QuorumFailed { op, shortfall: Shortfall::Commit, .. } => {
+                self.open.entry(*op).and_modify(|open| open.is_refused = true);
             }
             Note::QuorumFailed { op, .. } | Note::NoTerm { op } => {
                 if let Some(open) = self.open.get_mut(op) {
@@ -301,166 +286,6 @@ impl Reached {
     }
 }
 
-impl Open {
-    fn new(request: &Rc<ClientRequest>, asked: NodeId, is_named: bool) -> Self {
-        Self {
-            request: Rc::clone(request),
-            asked: vec![asked],
-            is_named,
-            is_refused: false,
-            has_read_slowly: false,
-            is_stored_late: false,
-            plans: BTreeMap::new(),
-            takers: BTreeSet::new(),
-            forwards: 0,
-            relays: Vec::new(),
-            failed: BTreeSet::new(),
-            cut: BTreeSet::new(),
-            troubled: BTreeSet::new(),
-            terms: 0,
-            is_deposed: false,
-        }
-    }
-
-    fn trouble(&mut self, from: Endpoint, to: Endpoint) {
-        self.troubled.insert((from.min(to), from.max(to)));
-    }
-
-    /// Returns true if a coordinator has started the operation. A delete that was forwarded after its initial
-    /// read hasn't started yet.
-    fn is_begun(&self) -> bool {
-        let only_reads = self.plans.values().all(|plan| plan.reads);
-        let is_between = self.writes() && self.forwards > 0 && only_reads;
-        !self.plans.is_empty() && !is_between
-    }
-
-    fn writes(&self) -> bool {
-        matches!(self.request.ask, RequestBody::Put { .. })
-    }
-
-    fn look_at(&mut self, world: &World) {
-        let down = world.hosts().iter().filter(|host| host.health != Health::Up);
-        self.failed.extend(down.map(|host| host.node.id()));
-        for cut in &world.faults().cuts {
-            let pairs = cut.from.iter().flat_map(|from| cut.to.iter().map(move |to| (*from, *to)));
-            self.cut.extend(pairs.map(|(from, to)| (from.min(to), from.max(to))));
-        }
-    }
-
-    /// Returns true if both endpoints stayed up and connected, and their messages arrived on time.
-    fn is_good(&self, one: Endpoint, other: Endpoint) -> bool {
-        let is_up = |end: Endpoint| match end {
-            Endpoint::Node(node) => !self.failed.contains(&node),
-            Endpoint::Client(_) => true,
-        };
-        let pair = (one.min(other), one.max(other));
-        is_up(one) && is_up(other) && !self.cut.contains(&pair) && !self.troubled.contains(&pair)
-    }
-
-    /// Returns true if a coordinator and a replica could talk, and any relay between them worked.
-    fn reaches(&self, by: Endpoint, replica: NodeId) -> bool {
-        let mut relays = self.relays.iter().filter(|(_, to)| *to == replica);
-        self.is_good(by, replica.into())
-            && relays.all(|(relay, _)| {
-                self.is_good(by, (*relay).into()) && self.is_good((*relay).into(), replica.into())
-            })
-    }
-
-    /// Returns false if a digest read can't get its full copy. Once it has asked all replicas, none is left to
-    /// replace the one that should send it.
-    fn gets_copy(&self, by: Endpoint, plan: &Plan, policy: &Policy) -> bool {
-        let needs_first =
-            plan.reads && policy.digest_reads && policy.read_contacts == ReadContacts::All;
-        !needs_first || plan.replicas.first().is_some_and(|first| self.reaches(by, first.holder))
-    }
-
-    /// Returns an explanation if the request should have succeeded.
-    fn could_be_done(
-        &self,
-        client: ClientId,
-        at: SimTime,
-        world: &World,
-        policy: &Policy,
-    ) -> Option<String> {
-        // Skip single-leader clusters: there may be no leader, and followers may ignore writes.
-        let has_one_leader = policy.topology == Topology::SingleLeader;
-        if has_one_leader || self.is_refused || self.is_stored_late || self.asked.len() > 1 {
-            return None;
-        }
-        let entry = self.asked[0];
-        let (client, entry_end) = (Endpoint::Client(client), Endpoint::Node(entry));
-        if !self.is_good(client, entry_end) || !outwaits(policy, self.forwards) {
-            return None;
-        }
-        let is_get = !self.writes();
-        // A time-out in a delete's read phase uses up time that its write needs.
-        let leaves_time = policy.request_timeout.as_us() >= 2 * policy.replica_timeout.as_us();
-        if !is_get && self.has_read_slowly && !leaves_time {
-            return None;
-        }
-        let n = policy.quorum.n;
-        let required = self.request.required(policy);
-        // A delete's initial read uses the cluster's R, regardless of the request's level.
-        let reading = if is_get { required } else { Required::of_read(Needed::default(), policy) };
-        let primaries = world.cluster().view.ring.primaries(self.request.key, n);
-        let is_led =
-            policy.topology == Topology::LeaderPerPartition && self.request.is_for_leader(policy);
-        // If the request needs a leader, this node must reach a majority.
-        let is_backed = |by: Endpoint| {
-            let good = |node: &&NodeId| self.is_good(by, Endpoint::Node(**node));
-            !is_led || primaries.iter().filter(good).count() > primaries.len() / 2
-        };
-        // A node waiting for its term owns the request even before it coordinates.
-        let is_lost = self.takers.iter().any(|taker| self.failed.contains(taker));
-        if is_led && (is_lost || self.is_deposed || self.terms > 1) {
-            return None;
-        }
-        let reads = is_get || self.plans.values().any(|plan| plan.reads);
-        if reads && !policy.notfound_ok {
-            // "Not found" doesn't count as an answer under this policy.
-            return None;
-        }
-        if self.plans.is_empty() {
-            // No node coordinated it. That is a violation if enough primaries were reachable.
-            let good =
-                primaries.iter().filter(|node| self.is_good(entry_end, Endpoint::Node(**node)));
-            let all_talk = primaries.iter().all(|one| {
-                let others = primaries.iter().filter(|other| *other != one);
-                others.clone().all(|other| {
-                    let bad = self.failed.contains(one) || self.failed.contains(other);
-                    bad || self.is_good(Endpoint::Node(*one), Endpoint::Node(*other))
-                })
-            });
-            let least = required.answers.max(required.primaries).max(reading.primaries);
-            let enough = good.count() >= usize::from(least) && is_backed(entry_end);
-            return (enough && all_talk)
-                .then(|| format!("timed out at {at:?}: sent to {entry} but never coordinated"));
-        }
-        let needs_all = is_get && policy.read_repair == ReadRepair::Blocking
-            || self.request.level(policy).names_data_centers();
-        let counts = |plan: &Plan, replica: &Replica| {
-            plan.reads
-                || policy.hints_count
-                || policy.hint_holder == HintHolder::Coordinator
-                || !replica.is_stand_in()
-        };
-        let all_could = self.plans.iter().all(|(node, plan)| {
-            let by = Endpoint::Node(*node);
-            let is_good = |replica: &&Replica| self.reaches(by, replica.holder);
-            let replicas = &plan.replicas;
-            let good = replicas.iter().filter(|it| counts(plan, it)).filter(is_good).count();
-            let whole = !needs_all || replicas.iter().filter(is_good).count() == replicas.len();
-            let told = self.is_good(client, by) && self.is_good(entry_end, by);
-            let primaries = replicas.iter().filter(|replica| !replica.is_stand_in());
-            let least_primaries = if plan.reads { reading } else { required }.primaries;
-            let has_primaries = primaries.filter(is_good).count() >= usize::from(least_primaries);
-            let has_enough = good >= usize::from(plan.needed) && self.gets_copy(by, plan, policy);
-            told && whole && has_primaries && has_enough && is_backed(by)
-        });
-        all_could.then(|| format!("timed out at {at:?} despite a viable plan: {:?}", self.plans))
-    }
-}
-
 /// Returns true if the command can cause duplicate messages.
 fn doubles(command: &Command) -> bool {
     match command {
@@ -478,10 +303,4 @@ fn doubles(command: &Command) -> bool {
 fn quick(policy: &Policy) -> SimDuration {
     let request = policy.request_timeout.as_us() / 8;
     SimDuration::from_us(request.min(policy.replica_timeout.as_us() / 2))
-}
-
-/// Returns true if the forwarding hops fit within the client time-out, which is twice the request time-out.
-fn outwaits(policy: &Policy, forwards: u64) -> bool {
-    let each = policy.connect_timeout().max(policy.replica_timeout).as_us();
-    forwards * each <= policy.request_timeout.as_us() / 2
 }

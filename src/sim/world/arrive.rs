@@ -71,6 +71,10 @@ impl World {
     }
 
     pub(super) fn lose(&mut self, flight: &Rc<Flight>, loss: Loss, trace: &mut Trace) {
+        #[cfg(test)]
+        if crate::dynamo::planted::Fault::HidesLostMessages.is_planted() {
+            return;
+        }
         self.record(Some(flight.event), TraceKind::Lost(Rc::clone(flight), loss), trace);
     }
 }

@@ -2,7 +2,7 @@
 
 use super::{Condition, Ledger, SEEDS, Value, play, scenario};
 use crate::dynamo::message::Outcome;
-use crate::dynamo::paxos::planted::Fault;
+use crate::dynamo::planted::Fault;
 use crate::sim::ledger::OpRecord;
 use stateright::semantics::{ConsistencyTester, LinearizabilityTester, SequentialSpec};
 

@@ -1,4 +1,4 @@
-//! Faults that tests plant in Paxos, to show that the checks would find them.
+//! Faults that tests plant in the engine, to show that the checks would find them.
 
 use std::cell::Cell;
 
@@ -7,6 +7,7 @@ pub(crate) enum Fault {
     ForgetsPromisesInCrash,
     IgnoresUnfinishedProposal,
     SkipsEmptyProposal,
+    HidesLostMessages,
 }
 
 thread_local! {
@@ -23,12 +24,5 @@ impl Fault {
         let result = run();
         PLANTED.set(None);
         result
-    }
-}
-
-impl super::Acceptor {
-    /// Forgets the promise, and keeps what it accepted and committed.
-    pub(crate) fn forget_promise(&mut self) {
-        self.promised = None;
     }
 }
