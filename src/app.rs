@@ -59,7 +59,7 @@ pub use msg::{
     LessonMsg, MergeChoice, MessageMsg, Msg, PracticeMsg, RecordField, RecordMsg, ShopMsg, TimeMsg,
     ViewMsg, VisitMsg, WhyMsg, WindowMove,
 };
-pub(crate) use msg::{ClocksMsg, InternalClientMsg, InternalClusterMsg};
+pub(crate) use msg::{ClocksMsg, IntentMsg, NodeMsg};
 #[cfg(target_arch = "wasm32")]
 pub(crate) use notes::SpeakerNotes;
 pub use own_ring::OwnRingCard;
@@ -110,8 +110,13 @@ pub enum Request {
     ShowAddress(String),
     /// Stores the learner's progress.
     KeepProgress(String),
+    /// Stores the student's homework.
     #[expect(private_interfaces, reason = "new requests are no promise")]
     Internal(homework::KeepHomework),
+}
+
+impl Request {
+    pub(crate) const KEEP_HOMEWORK: Self = Self::Internal(homework::KeepHomework);
 }
 
 /// A dismissible message for the user.

@@ -107,6 +107,12 @@ pub enum Opens {
     Internal(HomeworkLink),
 }
 
+impl Opens {
+    pub(crate) const fn homework(link: HomeworkLink) -> Self {
+        Self::Internal(link)
+    }
+}
+
 /// The page's color scheme.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Theme {
@@ -396,7 +402,7 @@ impl PartReader {
                 Ok(page) => {
                     // A link at the end of a sentence often takes the punctuation along.
                     let code = value.trim_end_matches(['.', ',', ')']).to_owned();
-                    set(&mut self.opens, Some(Opens::Internal(HomeworkLink { page, code })))
+                    set(&mut self.opens, Some(Opens::homework(HomeworkLink { page, code })))
                 }
                 Err(_) => part.is_empty(),
             },

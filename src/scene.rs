@@ -52,7 +52,7 @@ pub use places::{Place, PlaceAction, PlaceButton, Places};
 pub use practice::{PracticeCard, PracticeKind, Withheld};
 pub use repair::{RepairChoice, ShownTrees, TreePlace};
 pub(crate) use role::Role;
-pub(crate) use shapes::InternalAction;
+pub(crate) use shapes::RerunAction;
 pub use shapes::{
     Drawing, Hue, KeyDot, LoadBar, Shape, Spot, SpotTarget, StageAction, StageButton,
 };

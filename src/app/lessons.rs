@@ -98,7 +98,7 @@ impl Model {
             LessonMsg::GoFreely => self.continue_in_workbench(),
             LessonMsg::Record(msg) => self.record(msg),
             LessonMsg::Practice(msg) => self.practice(msg),
-            LessonMsg::Internal(msg) => self.update_homework(msg),
+            LessonMsg::Internal(homework) => self.update_homework(homework),
             other => self.update_step(other),
         }
         if self.shows_list() {

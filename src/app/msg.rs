@@ -4,6 +4,7 @@
 mod compare;
 mod replay;
 mod shop;
+mod topics;
 mod view;
 mod visit;
 mod why;
@@ -125,12 +126,13 @@ pub enum ClientMsg {
     PutOrAsk,
     /// Answers [`Model::put_choice`](super::Model::put_choice).
     AnswerPut(PutAnswer),
+    /// A condition, a serial read, or an update of a set or a counter.
     #[expect(private_interfaces, reason = "new messages are no promise")]
-    Internal(InternalClientMsg),
+    Internal(IntentMsg),
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum InternalClientMsg {
+pub(crate) enum IntentMsg {
     SetConditional(bool),
     /// Repeats the change whose condition failed, on the value that the reply showed.
     TryAgain,
@@ -139,7 +141,7 @@ pub(crate) enum InternalClientMsg {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum InternalClusterMsg {
+pub(crate) enum NodeMsg {
     /// Deletes the copies that the node no longer owns.
     CleanUp(u16),
     CrashAt(crate::scene::conditions::CrashAt),
@@ -148,8 +150,9 @@ pub(crate) enum InternalClusterMsg {
 /// A change to the nodes, network or policy. Nodes are identified by ID.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ClusterMsg {
+    /// A cleanup, or a crash in the past.
     #[expect(private_interfaces, reason = "new messages are no promise")]
-    Internal(InternalClusterMsg),
+    Internal(NodeMsg),
     /// Crashes the node: memory and timers are lost, stored data stays.
     Crash(u16),
     Restart(u16),
@@ -300,6 +303,7 @@ pub enum FileMsg {
     TypeRing(String),
     /// Starts a new run with that ring.
     UseRing,
+    /// An action in the form for typed clocks.
     #[expect(private_interfaces, reason = "new messages are no promise")]
     Internal(ClocksMsg),
 }
@@ -315,7 +319,7 @@ pub(crate) enum ClocksMsg {
 
 impl From<ClocksMsg> for Msg {
     fn from(msg: ClocksMsg) -> Self {
-        FileMsg::Internal(msg).into()
+        FileMsg::clocks(msg).into()
     }
 }
 
@@ -367,6 +371,7 @@ pub enum LessonMsg {
     CopyReceipt,
     Record(RecordMsg),
     Practice(PracticeMsg),
+    /// An action of homework.
     #[expect(private_interfaces, reason = "new messages are no promise")]
     Internal(super::homework::HomeworkMsg),
 }

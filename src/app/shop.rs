@@ -36,7 +36,7 @@ impl Model {
     pub(in crate::app) fn run_shop(&mut self, msg: ShopMsg) -> bool {
         match msg {
             ShopMsg::Open(traffic) => self.open_shop(traffic),
-            ShopMsg::Internal(msg) => self.update_load(msg),
+            ShopMsg::Internal(load) => self.update_load(load),
             ShopMsg::Close => self.is_shop_open() && self.act(Command::Traffic(None)),
         }
     }

@@ -1,6 +1,6 @@
 //! The single entry point for changing the model.
 
-use super::InternalClientMsg;
+use super::IntentMsg;
 use super::model::Model;
 use super::{
     BranchMsg, ClientMsg, ClusterMsg, CompareMsg, FileMsg, LessonMsg, Msg, Request, Snapshot,
@@ -191,12 +191,12 @@ fn act_as_client(model: &mut Model, client: u16, msg: ClientMsg) -> bool {
             return has_changed;
         }
         ClientMsg::ForgetContext => model.forget_context(client),
-        ClientMsg::Internal(InternalClientMsg::SetConditional(is_on)) => {
+        ClientMsg::Internal(IntentMsg::SetConditional(is_on)) => {
             model.set_conditional(client, is_on)
         }
-        ClientMsg::Internal(InternalClientMsg::TryAgain) => return model.put_again(client),
-        ClientMsg::Internal(InternalClientMsg::SerialGet) => return model.serial_get(client),
-        ClientMsg::Internal(InternalClientMsg::Update(msg)) => {
+        ClientMsg::TRY_AGAIN => return model.put_again(client),
+        ClientMsg::SERIAL_GET => return model.serial_get(client),
+        ClientMsg::Internal(IntentMsg::Update(msg)) => {
             return model.change_merging(client, msg);
         }
     }
@@ -216,10 +216,10 @@ fn change_cluster(model: &mut Model, msg: ClusterMsg) -> bool {
         ClusterMsg::ResumeNode(node) => {
             model.set_health(node, Command::Resume, |is| is == Health::Paused)
         }
-        ClusterMsg::Internal(super::InternalClusterMsg::CleanUp(node)) => {
+        ClusterMsg::Internal(super::NodeMsg::CleanUp(node)) => {
             model.set_health(node, Command::Cleanup, |is| is == Health::Up)
         }
-        ClusterMsg::Internal(super::InternalClusterMsg::CrashAt(crash)) => model.crash_at(crash),
+        ClusterMsg::Internal(super::NodeMsg::CrashAt(crash)) => model.crash_at(crash),
         ClusterMsg::Wipe(node) => model.wipe(node),
         ClusterMsg::Replace(node) => model.replace_node(node),
         ClusterMsg::Restore { node, text } => model.restore(node, &text),

@@ -43,9 +43,16 @@ pub enum Finding {
         write: OpId,
         items: Vec<Rc<str>>,
     },
+    /// A fault in a set or a counter.
     #[expect(private_interfaces, reason = "new findings are no promise")]
     #[strum(transparent)]
     Internal(Fault),
+}
+
+impl Finding {
+    pub(crate) const fn of_merging(fault: Fault) -> Self {
+        Self::Internal(fault)
+    }
 }
 
 /// The results for one run's recent replies.
@@ -77,7 +84,7 @@ impl Findings {
         let lost = if faults.is_empty() { lost } else { &faulty };
         let loss = |op: OpId| {
             let fault = faults.iter().rfind(|(of, _)| *of == op);
-            fault.map_or(Finding::LostWrite, |(_, fault)| Finding::Internal(fault.clone()))
+            fault.map_or(Finding::LostWrite, |(_, fault)| Finding::of_merging(fault.clone()))
         };
         let updates = recent_lost_updates(ledger, key, 0..history.world().trace_length());
         let updates: Vec<_> = updates.take(FINDINGS_MAX).collect();

@@ -43,9 +43,9 @@ pub const fn request_kind(kind: OpKind) -> RequestKind {
         OpKind::Get => RequestKind::Get,
         OpKind::Put => RequestKind::Put,
         OpKind::Delete => RequestKind::Delete,
-        OpKind::Add => RequestKind::Internal(UpdateKind::Add),
-        OpKind::Remove => RequestKind::Internal(UpdateKind::Remove),
-        OpKind::Increment => RequestKind::Internal(UpdateKind::Increment),
+        OpKind::Add => RequestKind::ADD,
+        OpKind::Remove => RequestKind::REMOVE,
+        OpKind::Increment => RequestKind::INCREMENT,
     }
 }
 

@@ -1,5 +1,6 @@
 //! What the panels show about conditional puts and Paxos.
 
+use super::{ReplicaAnswer, RequestEnding};
 use crate::dynamo::paxos::Phase;
 use crate::dynamo::policy::KnobValue;
 use crate::time::SimTime;
@@ -48,4 +49,23 @@ pub(crate) enum Undecided {
 pub(crate) struct CrashAt {
     pub node: u16,
     pub at: SimTime,
+}
+
+impl RequestEnding {
+    pub(crate) const OUTVOTED: Self = Self::Internal(Undecided::Outvoted);
+    pub(crate) const NO_MAJORITY: Self = Self::Internal(Undecided::NoMajority);
+    pub(crate) const LOCKED: Self = Self::Internal(Undecided::Queued);
+    pub(crate) const UNCOMMITTED: Self = Self::Internal(Undecided::Uncommitted);
+
+    pub(crate) const fn undecided(why: Undecided) -> Self {
+        Self::Internal(why)
+    }
+}
+
+impl ReplicaAnswer {
+    pub(crate) const REJECTED: Self = Self::Internal(Vote::Against);
+
+    pub(crate) const fn vote_for(phase: Phase, after_us: u64) -> Self {
+        Self::Internal(Vote::For(phase, after_us))
+    }
 }

@@ -326,6 +326,7 @@ pub enum RequestEnding {
     NoAnswer,
     /// The client couldn't connect to any node.
     NoConnection,
+    /// Paxos or a row lock left the outcome open.
     #[expect(private_interfaces, reason = "new endings are no promise")]
     Internal(super::conditions::Undecided),
 }
@@ -387,6 +388,7 @@ pub enum AskedPart {
 /// A replica's response. Each `u64` is the response time in microseconds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ReplicaAnswer {
+    /// A vote in Paxos.
     #[expect(private_interfaces, reason = "new answers are no promise")]
     Internal(super::conditions::Vote),
     Awaited,

@@ -122,12 +122,23 @@ pub enum StageAction {
     SetKnob(Knob, KnobValue),
     AddNode,
     AtPlace(PlaceAction),
+    /// Plays the run again with a change.
     #[expect(private_interfaces, reason = "new actions are no promise")]
-    Internal(InternalAction),
+    Internal(RerunAction),
+}
+
+impl StageAction {
+    pub(crate) const fn crash_at(crash: super::conditions::CrashAt) -> Self {
+        Self::Internal(RerunAction::Crash(crash))
+    }
+
+    pub(crate) const fn run_point(index: usize) -> Self {
+        Self::Internal(RerunAction::RunPoint(index))
+    }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum InternalAction {
+pub(crate) enum RerunAction {
     Crash(super::conditions::CrashAt),
     /// Runs this point of the plot of visits against nodes.
     RunPoint(usize),

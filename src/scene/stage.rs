@@ -216,8 +216,19 @@ pub enum RequestKind {
     Put,
     /// Writes a tombstone.
     Delete,
+    /// An update of a set or a counter.
     #[expect(private_interfaces, reason = "new kinds are no promise")]
     Internal(UpdateKind),
+}
+
+impl RequestKind {
+    pub(crate) const ADD: Self = Self::Internal(UpdateKind::Add);
+    pub(crate) const REMOVE: Self = Self::Internal(UpdateKind::Remove);
+    pub(crate) const INCREMENT: Self = Self::Internal(UpdateKind::Increment);
+
+    pub(crate) const fn is_update(self) -> bool {
+        matches!(self, Self::Internal(_))
+    }
 }
 
 /// A request that changes a set or a counter.

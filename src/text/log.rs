@@ -54,6 +54,7 @@ pub(crate) use updates::*;
 use crate::dynamo::message::MessageKind;
 use crate::dynamo::quorum::level::Shortfall;
 use crate::dynamo::value::Value;
+use crate::scene::RequestKind::Internal as Update;
 use crate::scene::{RequestKind, RequestOutcome, UpdateKind};
 use crate::sim::flight::Loss;
 use crate::time::SimDuration;
@@ -98,8 +99,8 @@ impl RequestSubject<'_> {
     /// Names the request, as in "Alice's put of cart:42".
     pub fn of(self) -> String {
         let preposition = match self.kind {
-            RequestKind::Internal(UpdateKind::Add) => "to",
-            RequestKind::Internal(UpdateKind::Remove) => "from",
+            RequestKind::ADD => "to",
+            RequestKind::REMOVE => "from",
             _ => "of",
         };
         format!("{}'s {} {preposition} {}", self.client, verb(self.kind), self.key)
@@ -115,16 +116,16 @@ pub const fn verb(kind: RequestKind) -> &'static str {
         RequestKind::Get => "get",
         RequestKind::Put => "put",
         RequestKind::Delete => "delete",
-        RequestKind::Internal(UpdateKind::Add) => "add",
-        RequestKind::Internal(UpdateKind::Remove) => "remove",
-        RequestKind::Internal(UpdateKind::Increment) => "increment",
+        RequestKind::ADD => "add",
+        RequestKind::REMOVE => "remove",
+        RequestKind::INCREMENT => "increment",
     }
 }
 
 const fn quorum_letter(kind: RequestKind) -> char {
     match kind {
         RequestKind::Get => 'R',
-        RequestKind::Put | RequestKind::Delete | RequestKind::Internal(_) => 'W',
+        RequestKind::Put | RequestKind::Delete | Update(_) => 'W',
     }
 }
 

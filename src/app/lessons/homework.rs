@@ -60,7 +60,7 @@ pub(crate) enum HomeworkMsg {
 
 impl From<HomeworkMsg> for Msg {
     fn from(msg: HomeworkMsg) -> Self {
-        LessonMsg::Internal(msg).into()
+        LessonMsg::homework(msg).into()
     }
 }
 
@@ -192,7 +192,7 @@ impl Model {
         self.fetch_list();
         self.show_homework_address();
         if self.lessons.homework.page == Some(Page::Assignment) {
-            self.lessons.requests.push(Request::Internal(KeepHomework));
+            self.lessons.requests.push(Request::KEEP_HOMEWORK);
         }
         self.fetch_for_homework();
     }
@@ -235,7 +235,7 @@ impl Model {
             HomeworkMsg::SetPractice(kind, count) => homework.assignment.set_practice(kind, count),
             HomeworkMsg::SetStudent(name) => {
                 homework.binder.set_student(&homework.assignment, &name);
-                self.lessons.requests.push(Request::Internal(KeepHomework));
+                self.lessons.requests.push(Request::KEEP_HOMEWORK);
             }
             HomeworkMsg::OpenTask(task) => self.open_task(task),
             HomeworkMsg::Recall(text) => homework.binder.merge(&text),

@@ -8,8 +8,15 @@ pub enum ShopMsg {
     /// Opens the shop, or changes its settings.
     Open(Traffic),
     Close,
+    /// An action of the Load view.
     #[expect(private_interfaces, reason = "new messages are no promise")]
     Internal(LoadMsg),
+}
+
+impl ShopMsg {
+    pub(crate) const fn load(msg: LoadMsg) -> Self {
+        Self::Internal(msg)
+    }
 }
 
 /// A control of the Load view.
@@ -29,7 +36,7 @@ pub(crate) enum LoadMsg {
 
 impl From<LoadMsg> for Msg {
     fn from(msg: LoadMsg) -> Self {
-        Self::Shop(ShopMsg::Internal(msg))
+        Self::Shop(ShopMsg::load(msg))
     }
 }
 

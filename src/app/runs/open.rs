@@ -8,6 +8,7 @@ use crate::app::state::run::Opening;
 use crate::app::{BrowserFailure, Panel, Request, Snapshot, Tone};
 use crate::lesson;
 use crate::limits::{RUN_BYTES_MAX, RUN_STEPS_MAX};
+use crate::link::HomeworkLink;
 use crate::link::{self, Opens, PageLink};
 use crate::scenario::{self, CommandLog, Player, Scenario};
 use crate::scene::{KeysChoice, StageView};
@@ -34,7 +35,7 @@ pub(super) fn is_lesson(opens: &Opens) -> bool {
     match opens {
         Opens::Run(run) => lesson::is_meant(run),
         Opens::Lessons | Opens::Lesson { .. } | Opens::Practice { .. } | Opens::Receipt(_) => true,
-        Opens::Internal(_) => true,
+        Opens::Internal(HomeworkLink { .. }) => true,
         Opens::Example(_) | Opens::Clocks(_) | Opens::Nothing => false,
     }
 }

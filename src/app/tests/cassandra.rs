@@ -1,6 +1,6 @@
 //! What only a Cassandra cluster does in the page.
 
-use crate::app::{ClusterMsg, FileMsg, InternalClusterMsg, Model, TimeMsg, ViewMsg, update};
+use crate::app::{ClusterMsg, FileMsg, Model, NodeMsg, TimeMsg, ViewMsg, update};
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::policy::Placement;
 use crate::scenario;
@@ -50,7 +50,7 @@ fn leftovers_stay_until_a_cleanup_and_the_saved_run_repeats_it() {
     assert!(format!("{:?}", model.scene()).contains(&format!("{moved} leftover copies")));
 
     for node in (0..).take(nodes) {
-        update(&mut model, ClusterMsg::Internal(InternalClusterMsg::CleanUp(node)));
+        update(&mut model, ClusterMsg::clean_up(node));
     }
     assert_eq!(leftovers(&model), 0);
     let saved = scenario::parse(&model.saved_run()).expect("a saved run");

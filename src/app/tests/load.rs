@@ -122,7 +122,7 @@ fn a_short_time_out_keeps_the_cluster_full_and_the_page_blames_retries() {
 
 fn names_a_queue(inquiry: &Inquiry) -> bool {
     let mut steps = inquiry.steps().expect("steps").iter();
-    steps.any(|step| matches!(step.fact, Fact::Internal(Finding::Queue { waiting: 5.., .. })))
+    steps.any(|step| matches!(step.fact.finding(), Some(Finding::Queue { waiting: 5.., .. })))
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! Plays each puzzle through the page's controls, with right and wrong moves, and checks the card in every
 //! frame.
 
-use crate::app::msg::InternalClientMsg;
+use crate::app::msg::IntentMsg;
 use crate::app::{
     ClientMsg, ClusterMsg, FileMsg, LessonFile, LessonMsg, MergeChoice, Model, Msg, PutAnswer,
     TimeMsg, UpdateMsg, update,
@@ -158,8 +158,8 @@ impl Learner {
         if what["context"] == "none" {
             update(&mut self.model, Msg::Client(client, ClientMsg::ForgetContext));
         }
-        let switch = InternalClientMsg::SetConditional(!what["if"].is_null());
-        update(&mut self.model, Msg::Client(client, ClientMsg::Internal(switch)));
+        let switch = IntentMsg::SetConditional(!what["if"].is_null());
+        update(&mut self.model, Msg::Client(client, ClientMsg::intent(switch)));
         self.request(what, ClientMsg::PutOrAsk);
     }
 
@@ -185,9 +185,7 @@ impl Learner {
         let (word, what) = step.as_object().and_then(|step| step.iter().next()).expect("a step");
         match word.as_str() {
             "put" => self.put(what),
-            "get" if what["serial"] == true => {
-                self.request(what, ClientMsg::Internal(InternalClientMsg::SerialGet))
-            }
+            "get" if what["serial"] == true => self.request(what, ClientMsg::SERIAL_GET),
             "get" => self.request(what, ClientMsg::Get),
             "remove" => self.request(
                 what,

@@ -40,11 +40,11 @@ pub(crate) struct Undo {
 
 impl Undo {
     pub fn test(actions: &[Rc<Action>]) -> Change {
-        Change::Internal(Self { actions: actions.to_vec(), keeps_draws: true })
+        Change::undoing(Self { actions: actions.to_vec(), keeps_draws: true })
     }
 
     pub fn what_if(actions: &[Rc<Action>]) -> Change {
-        Change::Internal(Self { actions: actions.to_vec(), keeps_draws: false })
+        Change::undoing(Self { actions: actions.to_vec(), keeps_draws: false })
     }
 
     pub fn commands(&self) -> impl Iterator<Item = &Scripted> {

@@ -71,7 +71,7 @@ pub(super) fn listed<'a>(suggestions: &[Suggestion], trials: &'a [Trial]) -> Vec
             matches!(other.change, Change::Rule(Rule::Strict | Rule::Sloppy))
                 && other.answer == trial.answer
         };
-        matches!(&trial.change, Change::Internal(undo) if undo.is_only(Knob::QuorumMode))
+        trial.change.undo().is_some_and(|undo| undo.is_only(Knob::QuorumMode))
             && all.iter().any(is_mode)
     };
     let mut shown = all.clone();

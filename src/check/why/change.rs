@@ -45,6 +45,7 @@ pub enum Change {
     PromoteInstead(u32, NodeId),
     /// One request has this consistency level. Commands that came after its reply still wait for it.
     Level(OpId, Level),
+    /// Takes back some of the user's actions or settings.
     #[expect(private_interfaces, reason = "new changes are no promise")]
     Internal(Undo),
 }
@@ -118,6 +119,10 @@ impl Change {
     pub(super) fn spares(&self, event: u32, node: NodeId) -> bool {
         matches!(self, Self::KeepUp(spared) if spared.contains(&(event, node)))
             || *self == Self::NoFaults
+    }
+
+    pub(super) const fn undoing(undo: Undo) -> Self {
+        Self::Internal(undo)
     }
 
     pub(super) fn undo(&self) -> Option<&Undo> {

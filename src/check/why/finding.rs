@@ -110,6 +110,12 @@ pub(crate) enum Wait {
     TimeOut(Vec<NodeId>),
 }
 
+impl Fact {
+    pub(crate) const fn finding(&self) -> Option<&Finding> {
+        if let Self::Internal(finding) = self { Some(finding) } else { None }
+    }
+}
+
 impl From<Finding> for Fact {
     fn from(finding: Finding) -> Self {
         Self::Internal(finding)

@@ -130,5 +130,5 @@ fn is_chance(obstacle: Obstacle) -> bool {
 }
 
 fn is_queue(fact: &Fact) -> bool {
-    matches!(fact, Fact::Internal(super::Finding::Queue { .. }))
+    matches!(fact.finding(), Some(super::Finding::Queue { .. }))
 }

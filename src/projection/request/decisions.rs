@@ -25,15 +25,13 @@ impl RequestView<'_> {
                 {
                     one.filled = *filled;
                     one.answer(Replica::own(*from), true, |asked| {
-                        ReplicaAnswer::Internal(Vote::For(phase, at.since(asked).as_us()))
+                        ReplicaAnswer::vote_for(phase, at.since(asked).as_us())
                     });
                 }
             }
             DecisionStep::Rejected { from, .. } => {
                 if let Some(one) = self.by(node) {
-                    one.answer(Replica::own(*from), true, |_| {
-                        ReplicaAnswer::Internal(Vote::Against)
-                    });
+                    one.answer(Replica::own(*from), true, |_| ReplicaAnswer::REJECTED);
                 }
             }
             DecisionStep::LeavesQueue => self.undecided = Some(Undecided::Queued),

@@ -2,6 +2,7 @@
 
 use super::{conditions, milliseconds, ordinal, time};
 use crate::dynamo::message::{MessageKind, Part};
+use crate::scene::RequestKind::Internal as Update;
 use crate::scene::UpdateKind;
 use crate::scene::conditions::{Undecided, Vote};
 use crate::scene::{
@@ -19,9 +20,9 @@ pub fn request_kind(kind: RequestKind) -> &'static str {
         RequestKind::Get => "Get",
         RequestKind::Put => "Put",
         RequestKind::Delete => "Delete",
-        RequestKind::Internal(UpdateKind::Add) => "Add",
-        RequestKind::Internal(UpdateKind::Remove) => "Remove",
-        RequestKind::Internal(UpdateKind::Increment) => "Increment",
+        RequestKind::ADD => "Add",
+        RequestKind::REMOVE => "Remove",
+        RequestKind::INCREMENT => "Increment",
     }
 }
 
@@ -31,7 +32,7 @@ pub fn activity(activity: Activity) -> Cow<'static, str> {
         Activity::Stale => Cow::Borrowed("Get: stale"),
         Activity::Waiting(RequestKind::Get) => Cow::Borrowed("getting…"),
         Activity::Waiting(RequestKind::Put) => Cow::Borrowed("putting…"),
-        Activity::Waiting(RequestKind::Internal(_)) => Cow::Borrowed("saving…"),
+        Activity::Waiting(Update(_)) => Cow::Borrowed("saving…"),
         Activity::Waiting(RequestKind::Delete) => Cow::Borrowed("deleting…"),
         Activity::Ended(kind, how) => {
             Cow::Owned(format!("{}: {}", request_kind(kind), outcome(how)))
@@ -61,7 +62,7 @@ pub fn outcome_meaning(
     match (outcome, ending) {
         (_, RequestEnding::NoConnection) => "Couldn't connect, so nothing was sent or changed.",
         (RequestOutcome::Unavailable, _) => "Refused before anything was sent: nothing changed.",
-        (RequestOutcome::Refused, _) if matches!(kind, RequestKind::Internal(_)) => {
+        (RequestOutcome::Refused, _) if kind.is_update() => {
             "The remove had no context, and the coordinator didn't have the item."
         }
         (RequestOutcome::Refused, _) => "The key didn't hold what the client expected.",
@@ -82,15 +83,13 @@ pub fn outcome_meaning(
         (_, RequestEnding::NoAnswer) => {
             "The client got no reply and timed out. Nodes that stored the write keep it."
         }
-        (_, RequestEnding::Internal(Undecided::Outvoted)) if !is_get => {
+        (_, RequestEnding::OUTVOTED) if !is_get => {
             "Only a minority accepted. The next transaction may still finish it."
         }
-        (_, RequestEnding::Internal(Undecided::Outvoted)) => "Only a minority accepted.",
-        (_, RequestEnding::Internal(Undecided::NoMajority)) => "Timed out: no majority agreed.",
-        (_, RequestEnding::Internal(Undecided::Queued)) => {
-            "Timed out: the write before it was never acknowledged."
-        }
-        (_, RequestEnding::Internal(Undecided::Uncommitted)) => {
+        (_, RequestEnding::OUTVOTED) => "Only a minority accepted.",
+        (_, RequestEnding::NO_MAJORITY) => "Timed out: no majority agreed.",
+        (_, RequestEnding::LOCKED) => "Timed out: the write before it was never acknowledged.",
+        (_, RequestEnding::UNCOMMITTED) => {
             "Too few replicas seemed up to commit. The next transaction may finish the proposal."
         }
         (_, RequestEnding::Plain) => "",
@@ -141,7 +140,7 @@ pub fn waits(waits: &[Wait]) -> String {
 pub fn quorum_letter(kind: RequestKind) -> &'static str {
     match kind {
         RequestKind::Get => "R",
-        RequestKind::Put | RequestKind::Delete | RequestKind::Internal(_) => "W",
+        RequestKind::Put | RequestKind::Delete | Update(_) => "W",
     }
 }
 
@@ -178,7 +177,7 @@ pub fn answer(answer: ReplicaAnswer) -> Cow<'static, str> {
         ReplicaAnswer::Internal(Vote::For(phase, us)) => {
             Cow::Owned(format!("{}, {}", conditions::done(phase), milliseconds(us)))
         }
-        ReplicaAnswer::Internal(Vote::Against) => Cow::Borrowed(conditions::REJECTED),
+        ReplicaAnswer::REJECTED => Cow::Borrowed(conditions::REJECTED),
         ReplicaAnswer::Awaited => Cow::Borrowed("not yet"),
         ReplicaAnswer::Stored(us) => Cow::Owned(format!("stored, {}", milliseconds(us))),
         ReplicaAnswer::KeptItsOwn(us) => Cow::Owned(format!("kept its own, {}", milliseconds(us))),
@@ -195,8 +194,8 @@ pub fn answer(answer: ReplicaAnswer) -> Cow<'static, str> {
 
 pub fn flight(label: &FlightLabel) -> Cow<'static, str> {
     match label {
-        FlightLabel::Client(kind @ RequestKind::Internal(_)) => Cow::Borrowed(log::verb(*kind)),
-        FlightLabel::Forward(kind @ RequestKind::Internal(_)) => {
+        FlightLabel::Client(kind @ Update(_)) => Cow::Borrowed(log::verb(*kind)),
+        FlightLabel::Forward(kind @ Update(_)) => {
             Cow::Owned(format!("forward {}", log::verb(*kind)))
         }
         FlightLabel::Client(RequestKind::Get) => Cow::Borrowed("get"),

@@ -2,6 +2,7 @@
 
 use super::labels::SUSPECTED;
 use super::{OLD_RING, clock_badge, member_status, node_state, node_state_unread, suspected_by};
+use crate::scene::RequestKind::Internal as Update;
 use crate::scene::{
     FlightLabel, FlightStatus, Gauge, MemberStatus, NodeGlyph, NodeState, NodeStatus, RequestKind,
     RequestOutcome,
@@ -96,7 +97,7 @@ fn handles(client: &str, gauge: &Gauge) -> Texts {
     let done = match (phase, kind) {
         (Some(phase), _) => super::conditions::done(phase),
         (_, RequestKind::Get) => "read",
-        (_, RequestKind::Put | RequestKind::Delete | RequestKind::Internal(_)) => "saved",
+        (_, RequestKind::Put | RequestKind::Delete | Update(_)) => "saved",
     };
     match outcome {
         RequestOutcome::Unknown => {
@@ -177,9 +178,7 @@ pub fn client_result(result: &ClientResult, what: &str) -> Texts {
     let with = |said: &str, short: &str| texts([format!("{said} via {what}"), short.to_owned()]);
     match result {
         ClientResult::Idle => texts(["idle"]),
-        ClientResult::Waiting(RequestKind::Put | RequestKind::Internal(_)) => {
-            with("saving", "saving…")
-        }
+        ClientResult::Waiting(RequestKind::Put | Update(_)) => with("saving", "saving…"),
         ClientResult::Waiting(RequestKind::Get) => with("reading", "reading…"),
         ClientResult::Waiting(RequestKind::Delete) => with("deleting", "deleting…"),
         ClientResult::Stale => {
@@ -211,11 +210,9 @@ pub(crate) fn result_with_value(result: &str, value: &str) -> String {
 fn ended(kind: RequestKind, outcome: RequestOutcome, what: &str) -> Texts {
     let with = |said: &str| texts([format!("{said}: {what}"), said.to_owned()]);
     match (kind, outcome) {
-        (RequestKind::Put | RequestKind::Internal(_), RequestOutcome::Ok) => texts(["saved"]),
-        (RequestKind::Put | RequestKind::Internal(_), RequestOutcome::Unknown) => {
-            with("maybe saved")
-        }
-        (RequestKind::Put | RequestKind::Internal(_), _) => with("not saved"),
+        (RequestKind::Put | Update(_), RequestOutcome::Ok) => texts(["saved"]),
+        (RequestKind::Put | Update(_), RequestOutcome::Unknown) => with("maybe saved"),
+        (RequestKind::Put | Update(_), _) => with("not saved"),
         (RequestKind::Delete, RequestOutcome::Ok) => with("deleted"),
         (RequestKind::Delete, RequestOutcome::Unknown) => with("maybe deleted"),
         (RequestKind::Delete, _) => with("not deleted"),
@@ -243,7 +240,7 @@ pub(crate) fn too_many_siblings() -> Texts {
 pub fn too_few(kind: RequestKind, filled: u8, needed: u8) -> Texts {
     let who = match kind {
         RequestKind::Get => "answered",
-        RequestKind::Put | RequestKind::Delete | RequestKind::Internal(_) => "confirmed",
+        RequestKind::Put | RequestKind::Delete | Update(_) => "confirmed",
     };
     // Enough nodes answered, but they weren't primaries, or the leader couldn't confirm its term.
     if filled >= needed {

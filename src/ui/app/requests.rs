@@ -95,7 +95,7 @@ impl App {
                 let stored = browser::stored(PROGRESS).unwrap_or_default();
                 browser::store(PROGRESS, &app::merged_progress(&stored, &text));
             }
-            Request::Internal(KeepHomework) => {
+            Request::KEEP_HOMEWORK => {
                 let stored = browser::stored(HOMEWORK).unwrap_or_default();
                 app::update(&mut self.model, HomeworkMsg::Recall(stored));
                 if !browser::store(HOMEWORK, &self.model.stored_homework()) {

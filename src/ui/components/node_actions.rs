@@ -3,7 +3,7 @@
 use super::clock_offset::ClockOffset;
 use super::disk_restore::DiskRestore;
 use super::icons::{Icon, icon};
-use crate::app::{ClientMsg, ClusterMsg, DataType, InternalClusterMsg, MoveWord, Msg};
+use crate::app::{ClientMsg, ClusterMsg, DataType, MoveWord, Msg, NodeMsg};
 use crate::scene::{End, LeaderRole, MemberStatus, NodeState};
 use crate::text::page::{self, labels, lesson};
 use crate::ui::link::AppLink;
@@ -153,7 +153,7 @@ fn clean_up(id: u16) -> NodeAction {
         tip: labels::CLEANUP_TIP,
         picture: Icon::Delete,
         word: MoveWord::Compact,
-        msg: ClusterMsg::Internal(InternalClusterMsg::CleanUp(id)),
+        msg: ClusterMsg::clean_up(id),
     }
 }
 

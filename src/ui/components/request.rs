@@ -41,7 +41,7 @@ fn nothing_yet() -> Html {
 
 fn request(panel: &RequestPanel, link: &AppLink) -> Html {
     let meaning = page::request_meaning(panel);
-    let is_in_time = panel.ending == RequestEnding::Internal(Undecided::Outvoted);
+    let is_in_time = matches!(panel.ending, RequestEnding::OUTVOTED | RequestEnding::UNCOMMITTED);
     let how = if is_in_time { RequestOutcome::Ok } else { panel.outcome };
     let times = page::request_times(panel.invoked, panel.completed, how);
     let is_one = panel.coordinations.len() == 1;
@@ -158,7 +158,7 @@ fn asked(number: usize, replica: &ReplicaProgress, link: &AppLink) -> Html {
         ReplicaAnswer::Silent => "tag tag-wait",
         ReplicaAnswer::Internal(Vote::For(..)) if replica.is_late => "tag tag-idle",
         ReplicaAnswer::Internal(Vote::For(..)) => "tag tag-good",
-        ReplicaAnswer::Refused | ReplicaAnswer::Internal(Vote::Against) => "tag tag-bad",
+        ReplicaAnswer::Refused | ReplicaAnswer::REJECTED => "tag tag-bad",
     };
     html! {
         <li key={number} class="asked-row" data-place={place} data-former={is_former.then_some("")}

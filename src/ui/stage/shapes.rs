@@ -3,9 +3,9 @@
 use super::marks::marks;
 use super::node_button::over;
 use super::press::{TO_DOTS, TO_KEY, to_hash, to_node};
-use crate::app::{ClusterMsg, InternalClusterMsg, LoadMsg, Msg, ViewMsg};
+use crate::app::{ClusterMsg, LoadMsg, Msg, NodeMsg, ViewMsg};
 use crate::scene::{
-    Drawing, Hue, InternalAction, Shape, Spot, SpotTarget, StageAction, StageButton, px,
+    Drawing, Hue, RerunAction, Shape, Spot, SpotTarget, StageAction, StageButton, px,
 };
 use crate::ui::attributes::{aria_bool, color_class, version_class};
 use crate::ui::link::use_link;
@@ -87,13 +87,9 @@ pub(super) fn StageButtons(props: &StageButtonsProps) -> Html {
             StageAction::SetQuorum { n, r, w } => ClusterMsg::SetQuorum { n, r, w }.into(),
             StageAction::AtPlace(action) => ClusterMsg::AtPlace(action).into(),
             StageAction::SetLevel(count, level) => ClusterMsg::SetCount(count, Some(level)).into(),
-            StageAction::Internal(InternalAction::Crash(crash)) => {
-                ClusterMsg::Internal(InternalClusterMsg::CrashAt(crash)).into()
-            }
+            StageAction::Internal(RerunAction::Crash(crash)) => ClusterMsg::crash_at(crash).into(),
             StageAction::AddNode => ClusterMsg::AddNode.into(),
-            StageAction::Internal(InternalAction::RunPoint(index)) => {
-                LoadMsg::RunPoint(index).into()
-            }
+            StageAction::Internal(RerunAction::RunPoint(index)) => LoadMsg::RunPoint(index).into(),
             StageAction::SetKnob(knob, value) => ClusterMsg::SetKnob(knob, value).into(),
             StageAction::CompareVersion(version) => ViewMsg::CompareVersion(version).into(),
         };

@@ -8,9 +8,6 @@ use super::Public;
 use anyhow::{Context, Result};
 use serde_json::Value;
 
-/// The name of the variant that lets a public enum grow in private (docs/extending.md).
-const OPAQUE_VARIANT: &str = "Internal";
-
 /// Returns the paths of a crate that was documented without its private items.
 pub fn of(library: &Value) -> Result<Public> {
     let mut walk = Walk { library, paths: Public::default(), ancestors: Vec::new() };
@@ -48,10 +45,10 @@ impl<'a> Walk<'a> {
     }
 
     /// Returns true for a variant that wraps one private type. Other crates can neither build nor read it,
-    /// so it promises nothing.
+    /// so it promises only its name (docs/extending.md).
     fn is_opaque_variant(&self, item: &Value) -> bool {
         let fields = item["inner"]["variant"]["kind"]["tuple"].as_array().map(Vec::as_slice);
-        let Some([field]) = fields.filter(|_| item["name"] == OPAQUE_VARIANT) else { return false };
+        let Some([field]) = fields else { return false };
         let Some(field) = self.item(field) else { return false };
         let id = &field["inner"]["struct_field"]["resolved_path"]["id"];
         // The library itself is crate 0.
@@ -196,7 +193,7 @@ mod tests {
     fn a_variant_is_opaque_only_if_its_type_is_private() {
         let source = "
             mod private { pub(crate) enum Closed { One } pub enum Leaks { One } }
-            pub enum A { Internal(private::Closed) }
+            pub enum A { Internal(private::Closed), Queue(private::Closed) }
             pub enum B { Internal(private::Leaks) }
             pub enum C { Internal(String) }
             pub enum D { Internal(u8) }

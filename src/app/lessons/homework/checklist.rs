@@ -233,6 +233,6 @@ impl Model {
         if let Some(said) = said {
             answers.entry(number).or_insert(said);
         }
-        self.lessons.requests.push(Request::Internal(KeepHomework));
+        self.lessons.requests.push(Request::KEEP_HOMEWORK);
     }
 }

@@ -52,7 +52,7 @@ impl Browser {
                     });
                     self.send(LessonMsg::Fetched(file, Some(text)));
                 }
-                Request::Internal(KeepHomework) => {
+                Request::KEEP_HOMEWORK => {
                     self.send(HomeworkMsg::Recall(self.stored.clone()));
                     self.stored = self.model.stored_homework();
                 }

@@ -6,8 +6,8 @@ use crate::checked::narrow;
 use crate::projection::layout::Layout;
 use crate::projection::views::sketch::polyline;
 use crate::scene::{
-    Anchor, Area, Drawing, Hue, InternalAction, Mark, Point, Role, ScaleLine, ScalePlot,
-    ScalePoint, StageAction, StageButton,
+    Anchor, Area, Drawing, Hue, Mark, Point, RerunAction, Role, ScaleLine, ScalePlot, ScalePoint,
+    StageAction, StageButton,
 };
 use crate::text::page::{keys::number, scale as words};
 
@@ -153,7 +153,7 @@ impl Axes<'_> {
                     face: Vec::new(),
                     is_pressed: None,
                     is_enabled: true,
-                    action: StageAction::Internal(InternalAction::RunPoint(point.index)),
+                    action: StageAction::run_point(point.index),
                 });
             }
         }

@@ -11,7 +11,7 @@ use crate::projection::ring::color;
 use crate::projection::trace_index::End;
 use crate::projection::views::versions::sheet::{NAME, NOTE, Sheet, Slot, Style, VALUE};
 use crate::scene::conditions::CrashAt;
-use crate::scene::{Anchor, Hue, InternalAction, Role, StageAction};
+use crate::scene::{Anchor, Hue, RerunAction, Role, StageAction};
 use crate::sim::client::OpKind;
 use crate::sim::trace::{TraceKind, find};
 use crate::sim::world::Health;
@@ -377,15 +377,10 @@ impl Painter<'_, '_> {
             let slot = Slot::around((self.grid.x(round.left), y), width, BUTTON);
             let crash = CrashAt { node: round.node.0, at: SimTime(round.began.1.as_us() - 1) };
             let label = words::kill_before(name, round.phase);
-            self.sheet.action(
-                slot,
-                label,
-                StageAction::Internal(InternalAction::Crash(crash)),
-                |sheet| {
-                    sheet.boxed(slot, 7.0, Role::Panel, Hue::Neutral);
-                    sheet.text(slot, Anchor::Middle, NAME, &[text]);
-                },
-            );
+            self.sheet.action(slot, label, StageAction::crash_at(crash), |sheet| {
+                sheet.boxed(slot, 7.0, Role::Panel, Hue::Neutral);
+                sheet.text(slot, Anchor::Middle, NAME, &[text]);
+            });
         }
     }
 }

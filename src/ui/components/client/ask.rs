@@ -2,7 +2,7 @@
 //! sends that one request through the node, as the node's menu does.
 
 use super::handle;
-use crate::app::{ClientMsg, InternalClientMsg, MoveWord, Msg};
+use crate::app::{ClientMsg, IntentMsg, MoveWord, Msg};
 use crate::text::page::labels;
 use crate::ui::browser;
 use crate::ui::hooks::use_escape;
@@ -39,7 +39,7 @@ struct Drag {
 pub(super) fn AskButton(props: &AskButtonProps) -> Html {
     let link = use_link();
     let is_offered = link.offers(match props.msg {
-        ClientMsg::Get | ClientMsg::Internal(InternalClientMsg::SerialGet) => MoveWord::Get,
+        ClientMsg::Get | ClientMsg::SERIAL_GET => MoveWord::Get,
         ClientMsg::Delete => MoveWord::Delete,
         _ => props.word.unwrap_or(MoveWord::Put),
     });

@@ -1,7 +1,7 @@
 //! A client's controls for conditional puts.
 
 use super::{AskButton, handle};
-use crate::app::{ClientMsg, ClusterMsg, Draft, InternalClientMsg, MoveWord, Msg};
+use crate::app::{ClientMsg, ClusterMsg, Draft, IntentMsg, MoveWord, Msg};
 use crate::scene::conditions::ConditionPanel;
 use crate::scene::{ClientPanel, Knob};
 use crate::text::page::conditions as words;
@@ -17,8 +17,8 @@ pub(super) fn is_on(panel: &ClientPanel, draft: &Draft, link: &AppLink) -> bool 
     draft.is_conditional && offered(panel, link).is_some()
 }
 
-fn sends(panel: &ClientPanel, msg: InternalClientMsg, link: &AppLink) -> Callback<MouseEvent> {
-    link.sends(Msg::Client(panel.id, ClientMsg::Internal(msg)))
+fn sends(panel: &ClientPanel, msg: IntentMsg, link: &AppLink) -> Callback<MouseEvent> {
+    link.sends(Msg::Client(panel.id, ClientMsg::intent(msg)))
 }
 
 pub(super) fn controls(
@@ -29,11 +29,13 @@ pub(super) fn controls(
 ) -> Option<Html> {
     let condition = offered(panel, link)?;
     let is_in_sight = is_on || link.offer.features_serial_get;
-    let serial = (is_in_sight && condition.has_serial_reads).then(|| html! {
-        <AskButton client={panel.id} msg={ClientMsg::Internal(InternalClientMsg::SerialGet)} name="serial-get"
-            title={words::SERIAL_GET} tip={words::SERIAL_GET_TIP} class="button is-small" />
+    let serial = (is_in_sight && condition.has_serial_reads).then(|| {
+        html! {
+            <AskButton client={panel.id} msg={ClientMsg::SERIAL_GET} name="serial-get"
+                title={words::SERIAL_GET} tip={words::SERIAL_GET_TIP} class="button is-small" />
+        }
     });
-    let toggle = sends(panel, InternalClientMsg::SetConditional(!is_on), link);
+    let toggle = sends(panel, IntentMsg::SetConditional(!is_on), link);
     let conditional =
         switch(handle("conditional", panel.id), (words::SWITCH, &condition.meaning), is_on, toggle);
     let local = condition.voters.as_ref().filter(|_| is_on).map(|voters| {
@@ -75,6 +77,6 @@ fn switch(
 pub(super) fn try_again(panel: &ClientPanel, link: &AppLink) -> Option<Html> {
     offered(panel, link).filter(|it| it.has_failed).map(|_| html! {
         <button class="button is-small" title={words::TRY_AGAIN_TIP} data-testid={handle("try-again", panel.id)}
-            onclick={sends(panel, InternalClientMsg::TryAgain, link)}>{ words::TRY_AGAIN }</button>
+            onclick={sends(panel, IntentMsg::TryAgain, link)}>{ words::TRY_AGAIN }</button>
     })
 }

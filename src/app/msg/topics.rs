@@ -1,0 +1,36 @@
+//! Builds the messages whose released variants are all called `Internal`, under the names of their topics.
+
+use super::{ClientMsg, ClocksMsg, ClusterMsg, FileMsg, IntentMsg, LessonMsg, NodeMsg};
+use crate::app::homework::HomeworkMsg;
+use crate::scene::conditions::CrashAt;
+
+impl ClientMsg {
+    pub(crate) const SERIAL_GET: Self = Self::Internal(IntentMsg::SerialGet);
+    pub(crate) const TRY_AGAIN: Self = Self::Internal(IntentMsg::TryAgain);
+
+    pub(crate) const fn intent(msg: IntentMsg) -> Self {
+        Self::Internal(msg)
+    }
+}
+
+impl ClusterMsg {
+    pub(crate) const fn clean_up(node: u16) -> Self {
+        Self::Internal(NodeMsg::CleanUp(node))
+    }
+
+    pub(crate) const fn crash_at(crash: CrashAt) -> Self {
+        Self::Internal(NodeMsg::CrashAt(crash))
+    }
+}
+
+impl FileMsg {
+    pub(crate) const fn clocks(msg: ClocksMsg) -> Self {
+        Self::Internal(msg)
+    }
+}
+
+impl LessonMsg {
+    pub(crate) const fn homework(msg: HomeworkMsg) -> Self {
+        Self::Internal(msg)
+    }
+}
