@@ -6,7 +6,6 @@ use super::ids::{Key, NodeId, OpId};
 use super::membership::RingVersion;
 use super::message::{CellNames, MessageKind};
 use super::version::Record;
-use std::collections::BTreeMap;
 use std::fmt;
 use std::rc::Rc;
 
@@ -117,13 +116,16 @@ impl PaxosMessage {
     }
 }
 
+/// Enough for a duplicate that arrives within a request's time-out. Older proposals get no answer.
+const REMEMBERED_BALLOTS: usize = 32;
+
 /// A replica's Paxos state for one key. It's on disk, so it survives a crash.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Acceptor {
     promised: Option<Claim>,
     past: Past,
-    /// The last ballot accepted from each coordinator, to recognize a message that the network duplicated.
-    accepted_from: BTreeMap<NodeId, Ballot>,
+    /// The last ballots that it accepted, lowest first, to recognize a message that the network duplicated.
+    accepted: Vec<Ballot>,
 }
 
 impl Acceptor {
@@ -147,14 +149,16 @@ impl Acceptor {
     /// same message earlier: a rejection would tell the coordinator that nobody can finish its proposal.
     pub(crate) fn propose(&mut self, op: OpId, proposal: Proposal) -> Option<Result<(), Claim>> {
         let ballot = proposal.ballot;
-        if self.accepted_from.get(&ballot.node).is_some_and(|last| *last >= ballot) {
+        let is_full = self.accepted.len() == REMEMBERED_BALLOTS;
+        if self.accepted.contains(&ballot) || is_full && ballot < self.accepted[0] {
             return None;
         }
         if let Some(promised) = self.promised.filter(|it| it.ballot > ballot) {
             return Some(Err(promised));
         }
         self.promised = Some(Claim { ballot, op });
-        self.accepted_from.insert(ballot.node, ballot);
+        self.accepted.drain(..usize::from(is_full));
+        self.accepted.push(ballot);
         self.past.accepted = Some(proposal);
         Some(Ok(()))
     }
