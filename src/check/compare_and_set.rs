@@ -4,7 +4,7 @@
 //! Like `search`, it takes the replies in order and keeps every configuration that they allow (Lowe, "Testing
 //! for linearizability", 2017). That module's shortcuts assume that a write fits anywhere, which a conditional
 //! one doesn't. Two remain: a read is placed as soon as the register holds its value, and an unacknowledged
-//! write is left out if nothing reads or requires its value.
+//! write is placed only for a running operation that reads or requires its value.
 
 use super::history::{KeyHistory, OperationId, OperationKind, OperationOutcome, ValueId};
 use super::linearizable::{Judgement, Linearizability};
@@ -31,8 +31,12 @@ struct Access {
     writes: Option<Content>,
 }
 
-/// The register's value, and the running operations that have taken effect.
-type State = (Content, BTreeSet<usize>);
+/// The register's value, and the running operations that have taken effect, in ascending order.
+type State = (Content, Vec<usize>);
+
+fn insert(placed: &mut Vec<usize>, access: usize) {
+    placed.insert(placed.partition_point(|other| *other < access), access);
+}
 
 /// Returns the value after a write, from the old value and the written one. `None` if writes replace it.
 type Overlay<'a> = Option<&'a mut dyn FnMut(ValueId, ValueId) -> ValueId>;
@@ -89,7 +93,7 @@ pub(super) fn search(
     }
     let ends = accesses.iter().enumerate().filter_map(|(at, it)| Some((it.completed?, at)));
     let replies: BTreeSet<(u64, usize)> = ends.collect();
-    let states = BTreeMap::from([((history.initial(), BTreeSet::new()), None)]);
+    let states = BTreeMap::from([((history.initial(), Vec::new()), None)]);
     let mut search = Search { overlay, accesses, running: Vec::new(), links: Vec::new(), states };
     let mut begun = 0;
     for (end, replied) in replies {
@@ -123,19 +127,24 @@ impl Search<'_> {
             for &read in fitting.iter().filter(|at| self.accesses[**at].writes.is_none()) {
                 self.links.push((link, read));
                 link = Some(self.links.len() - 1);
-                placed.insert(read);
+                insert(&mut placed, read);
             }
-            if placed.remove(&replied) {
+            if let Ok(at) = placed.binary_search(&replied) {
+                placed.remove(at);
                 next.entry((content, placed)).or_insert(link);
                 continue;
             }
             for write in fitting {
                 let Some(written) = self.accesses[write].writes else { continue };
+                if self.can_wait(write, &placed) {
+                    continue;
+                }
                 let written = match (&mut self.overlay, content, written) {
                     (Some(overlay), Some(old), Some(new)) => Some(overlay(old, new)),
                     _ => written,
                 };
-                let state = (written, placed.iter().copied().chain([write]).collect());
+                let mut state = (written, placed.clone());
+                insert(&mut state.1, write);
                 if seen.insert(State::clone(&state)) {
                     self.links.push((link, write));
                     open.push((state, Some(self.links.len() - 1)));
@@ -148,11 +157,101 @@ impl Search<'_> {
         Some(next)
     }
 
+    /// Returns true if no order needs this write next. Either an equal write must take effect no later, or it's
+    /// unacknowledged and nothing that is running needs its value.
+    fn can_wait(&self, write: usize, placed: &[usize]) -> bool {
+        let own = &self.accesses[write];
+        let mut others = self.running.iter().filter(|at| **at != write && !placed.contains(at));
+        let due = |at: usize| (self.accesses[at].completed.unwrap_or(u64::MAX), at);
+        let goes_first = |at: &usize| {
+            let other = &self.accesses[*at];
+            (other.needs, other.writes) == (own.needs, own.writes) && due(*at) < due(write)
+        };
+        let needs_it =
+            |at: &usize| Some(self.accesses[*at].needs) == own.writes.map(Needs::Exactly);
+        others.clone().any(goes_first)
+            || own.completed.is_none() && self.overlay.is_none() && !others.any(needs_it)
+    }
+
     fn result(&self, judgement: Judgement, misfit: Option<usize>) -> Linearizability {
         let last = self.states.values().next().copied().flatten();
         let links = std::iter::successors(last, |link| self.links[*link].0);
         let mut order: Vec<_> = links.map(|link| self.accesses[self.links[link].1].id).collect();
         order.reverse();
         Linearizability { judgement, order, cannot_fit: misfit.map(|at| self.accesses[at].id) }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::check::{Moment, Operation};
+    use crate::time::SimTime;
+    use rand_core::RngCore;
+    use rand_pcg::Pcg32;
+
+    /// Returns up to seven overlapping operations with few values, so that many are alike.
+    fn history(seed: u64) -> KeyHistory {
+        let mut dice = Pcg32::new(seed, 0);
+        let mut below = |bound| dice.next_u32() % bound;
+        let moment = |sequence: u32| Moment { at: SimTime::ZERO, sequence: sequence.into() };
+        let (mut operations, mut conditions) = (Vec::new(), BTreeMap::new());
+        for number in 0..3 + below(5) {
+            let [value, expected] = [below(4), below(4)].map(|it| (it > 0).then_some(ValueId(it)));
+            let (id, invoked) = (OperationId(number), moment(number));
+            conditions.extend((below(3) == 0).then_some((id, expected)));
+            let kind = match below(3) {
+                0 => OperationKind::Read { values: value.into_iter().collect() },
+                _ => OperationKind::Write { value },
+            };
+            let outcome =
+                if below(3) == 0 { OperationOutcome::Unknown } else { OperationOutcome::Ok };
+            let (completed, context) = (Some(moment(number + below(4))), Vec::new());
+            operations.push(Operation {
+                id,
+                client: number,
+                kind,
+                invoked,
+                made: invoked,
+                completed,
+                outcome,
+                context,
+            });
+        }
+        KeyHistory::new(None, operations).expect("a valid history").with_conditions(conditions)
+    }
+
+    /// Tries every order.
+    fn has_order(
+        left: &[&Access],
+        content: Content,
+        after: fn(ValueId, ValueId) -> ValueId,
+    ) -> bool {
+        let Some(due) = left.iter().filter_map(|it| it.completed).min() else { return true };
+        left.iter().any(|next| {
+            let rest = Vec::from_iter(left.iter().copied().filter(|it| it.id != next.id));
+            let write = |new: Content| content.zip(new).map(|(old, new)| after(old, new)).or(new);
+            next.invoked <= due
+                && [Needs::Anything, Needs::Exactly(content)].contains(&next.needs)
+                && has_order(&rest, next.writes.map_or(content, write), after)
+        })
+    }
+
+    #[test]
+    fn the_shortcuts_agree_with_trying_every_order() {
+        // Each bit of a value stands for a cell.
+        let mut cells = |old: ValueId, new: ValueId| ValueId(old.0 | new.0);
+        let mut holding = 0;
+        for seed in 0..5_000 {
+            let history = history(seed);
+            let all = accesses(&history);
+            let all = Vec::from_iter(&all);
+            let expected = [has_order(&all, None, |_, new| new), has_order(&all, None, cells)];
+            let found =
+                [search(&history, u32::MAX, None), search(&history, u32::MAX, Some(&mut cells))];
+            assert_eq!(found.map(|it| it.holds()), expected, "seed {seed}");
+            holding += u32::from(expected[0]);
+        }
+        assert!((1_000..4_000).contains(&holding), "{holding}");
     }
 }
