@@ -69,7 +69,13 @@ pub fn try_judge(
         history.with_conditions(conditions.collect()).with_rows(values.rows(&ops, initial));
     let order = version_order(world);
     let has_converged = has_converged(world, key);
-    Ok(check::verdict(&history, &Ending { surviving: held.writes, has_converged, order }))
+    let mut verdict =
+        check::verdict(&history, &Ending { surviving: held.writes, has_converged, order });
+    // Name a retry's read by its request.
+    for stale in &mut verdict.stale_reads {
+        stale.read = OperationId(OpId(stale.read.0).split_attempt().0.0);
+    }
+    Ok(verdict)
 }
 
 /// Converts some of one key's requests into the checkers' input. It leaves out conditions, because the writes
@@ -209,7 +215,7 @@ fn read_of_retry(op: &OpRecord, values: &mut Values) -> Option<Operation> {
         id: OperationId(op.op.with_attempt(1).0),
         client: u32::from(op.client.0),
         kind: values.read_by(op),
-        invoked: moment(op.began()),
+        invoked: moment((op.invoked_at, op.invoked_event)),
         made: moment(op.began()),
         completed: op.completed_at.zip(op.completed_event).map(moment),
         outcome: check::OperationOutcome::Ok,

@@ -124,7 +124,8 @@ pub struct Missed {
 pub fn missed_by(ledger: &Ledger, read: OpId, initial: Option<&Value>) -> Option<Missed> {
     let read = ledger.get(read)?;
     let answered = read.completed_event.filter(|_| read.outcome.is_some_and(Outcome::is_answer))?;
-    if read.is_write() || read.is_partial {
+    // A failed condition has read, even if its earlier attempt may have written.
+    if read.is_write() && !read.has_failed_condition() || read.is_partial {
         return None;
     }
     let write = missed_own_put(ledger, read)
