@@ -15,7 +15,6 @@ use crate::dynamo::ids::{Endpoint, Key, NodeId};
 use crate::dynamo::policy::Topology;
 use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::value::Value;
-use crate::scene::UpdateKind;
 use crate::scene::{
     Activity, ClientGlyph, HeldValue, LeaderRole, MemberStatus, NodeGlyph, NodeName, NodeState,
     RequestKind, Size,

@@ -55,7 +55,7 @@ use crate::dynamo::message::MessageKind;
 use crate::dynamo::quorum::level::Shortfall;
 use crate::dynamo::value::Value;
 use crate::scene::RequestKind::Internal as Update;
-use crate::scene::{RequestKind, RequestOutcome, UpdateKind};
+use crate::scene::{RequestKind, RequestOutcome};
 use crate::sim::flight::Loss;
 use crate::time::SimDuration;
 
@@ -83,7 +83,9 @@ impl Tally {
     /// Formats the tally as "1 of 2 (W = 2)", or "3 so far (W = 2)" once it exceeds the quorum.
     fn of(self, letter: char) -> String {
         let Self { filled, needed, .. } = self;
-        if filled > needed {
+        if needed == 0 {
+            format!("{filled} so far")
+        } else if filled > needed {
             format!("{filled} so far ({letter} = {needed})")
         } else {
             format!("{filled} of {needed} ({letter} = {needed})")

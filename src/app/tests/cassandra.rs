@@ -1,6 +1,6 @@
 //! What only a Cassandra cluster does in the page.
 
-use crate::app::{ClusterMsg, FileMsg, Model, NodeMsg, TimeMsg, ViewMsg, update};
+use crate::app::{ClusterMsg, FileMsg, Model, TimeMsg, ViewMsg, update};
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::policy::Placement;
 use crate::scenario;

@@ -6,7 +6,7 @@ use crate::dynamo::message::Part;
 use crate::dynamo::note::DecisionStep;
 use crate::dynamo::quorum::plan::Replica;
 use crate::scene::ReplicaAnswer;
-use crate::scene::conditions::{Undecided, Vote};
+use crate::scene::conditions::Undecided;
 use crate::time::SimTime;
 
 impl RequestView<'_> {

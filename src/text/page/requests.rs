@@ -3,8 +3,7 @@
 use super::{conditions, milliseconds, ordinal, time};
 use crate::dynamo::message::{MessageKind, Part};
 use crate::scene::RequestKind::Internal as Update;
-use crate::scene::UpdateKind;
-use crate::scene::conditions::{Undecided, Vote};
+use crate::scene::conditions::Vote;
 use crate::scene::{
     Activity, AfterWait, AskedPart, CoordinationPanel, Counted, FlightLabel, FlightStatus, Hop,
     HopEnd, MessageEnd, NodeState, ReplicaAnswer, ReplicaProgress, RequestEnding, RequestKind,
@@ -146,6 +145,9 @@ pub fn quorum_letter(kind: RequestKind) -> &'static str {
 
 /// Formats quorum progress, capping `filled` at `needed`.
 pub fn quorum_count(kind: RequestKind, filled: u8, needed: u8) -> String {
+    if needed == 0 {
+        return "no answer needed".to_owned();
+    }
     format!("{} {} of {needed}", quorum_letter(kind), filled.min(needed))
 }
 

@@ -103,6 +103,8 @@ fn handles(client: &str, gauge: &Gauge) -> Texts {
         RequestOutcome::Unknown => {
             texts([format!("gave up: {count} answered"), format!("{count} answered"), count])
         }
+        // Nobody waits for a commit at ANY.
+        _ if needed == 0 => texts([format!("{client}: {done}"), done.to_owned()]),
         _ => texts([format!("{client}: {count} {done}"), format!("{count} {done}"), count]),
     }
 }

@@ -1,7 +1,7 @@
 //! Performs the model's browser requests and reports the results.
 
 use super::{App, PageMsg, RUN};
-use crate::app::homework::{HomeworkMsg, KeepHomework};
+use crate::app::homework::HomeworkMsg;
 use crate::app::{self, BrowserFailure, FileMsg, LessonFile, LessonMsg, Request, Snapshot, Tab};
 use crate::ui::components::Shared;
 use crate::ui::settings::Settings;

@@ -6,8 +6,7 @@ use super::stale::stale_note;
 use super::why::why_button;
 use crate::scene::{
     AskedPart, CoordinationPanel, Hop, HopChain, HopEnd, ReplicaAnswer, ReplicaProgress,
-    RequestEnding, RequestOutcome, RequestPanel, Wait,
-    conditions::{Undecided, Vote},
+    RequestEnding, RequestOutcome, RequestPanel, Wait, conditions::Vote,
 };
 use crate::text::page::{self, labels};
 use crate::ui::link::{AppLink, use_link};

@@ -3,7 +3,7 @@
 use super::marks::marks;
 use super::node_button::over;
 use super::press::{TO_DOTS, TO_KEY, to_hash, to_node};
-use crate::app::{ClusterMsg, LoadMsg, Msg, NodeMsg, ViewMsg};
+use crate::app::{ClusterMsg, LoadMsg, Msg, ViewMsg};
 use crate::scene::{
     Drawing, Hue, RerunAction, Shape, Spot, SpotTarget, StageAction, StageButton, px,
 };

@@ -18,6 +18,7 @@ mod lessons;
 mod library;
 mod links;
 mod marks;
+mod opaque;
 mod practice;
 mod program;
 mod receipts;

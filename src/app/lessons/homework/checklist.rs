@@ -1,7 +1,7 @@
 //! A student's side of homework: the checklist, and keeping first answers in its lessons and questions.
 
 use super::work::{Answers, Attempt, HandIn, Work};
-use super::{Assignment, Homework, KeepHomework, exercise};
+use super::{Assignment, Homework, exercise};
 use crate::app::lessons::open::{OpenLesson, Part, ScriptState};
 use crate::app::{LessonMsg, Model, Request, Tone};
 use crate::checked::narrow;

@@ -1,6 +1,6 @@
 //! Sets, does, marks and prints homework through the model. `tests/cli/marks.rs` covers files and receipts.
 
-use super::{HomeworkMsg, HomeworkPage, HomeworkView, KeepHomework, Submission, Task};
+use super::{HomeworkMsg, HomeworkPage, HomeworkView, Submission, Task};
 use crate::app::{ClusterMsg, FileMsg, LessonFile, LessonMsg, Model, Msg, Request, Tab, update};
 use crate::link;
 use crate::scene::{AnswerForm, LessonPart, PracticeKind};

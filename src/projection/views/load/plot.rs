@@ -6,8 +6,8 @@ use crate::checked::narrow;
 use crate::projection::layout::Layout;
 use crate::projection::views::sketch::polyline;
 use crate::scene::{
-    Anchor, Area, Drawing, Hue, Mark, Point, RerunAction, Role, ScaleLine, ScalePlot, ScalePoint,
-    StageAction, StageButton,
+    Anchor, Area, Drawing, Hue, Mark, Point, Role, ScaleLine, ScalePlot, ScalePoint, StageAction,
+    StageButton,
 };
 use crate::text::page::{keys::number, scale as words};
 

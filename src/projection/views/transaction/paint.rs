@@ -11,7 +11,7 @@ use crate::projection::ring::color;
 use crate::projection::trace_index::End;
 use crate::projection::views::versions::sheet::{NAME, NOTE, Sheet, Slot, Style, VALUE};
 use crate::scene::conditions::CrashAt;
-use crate::scene::{Anchor, Hue, RerunAction, Role, StageAction};
+use crate::scene::{Anchor, Hue, Role, StageAction};
 use crate::sim::client::OpKind;
 use crate::sim::trace::{TraceKind, find};
 use crate::sim::world::Health;
@@ -112,7 +112,10 @@ pub(super) fn paint(
     let (nodes, sides) = (nodes(moment, stories), count(stories.len()));
     let lanes = count(nodes.len()) + sides - 0.4;
     let offers = moment.selection.offers_settings && !moment.selection.is_figure && !is_pair;
+    // With several regions, the caption also says which of them vote.
+    let voters = moment.history.world().names().several_centers().map_or(0.0, |_| LINE);
     let under = LINE * if whole.width < 700.0 { 2.0 } else { 1.0 }
+        + voters
         + legend.as_ref().map_or(10.0, |_| 10.0 + LINE);
     let choices =
         [(42.0, BUTTON + 4.0, under), (42.0, 0.0, under), (22.0, 0.0, under), (22.0, 0.0, 0.0)];

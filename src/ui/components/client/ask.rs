@@ -2,7 +2,7 @@
 //! sends that one request through the node, as the node's menu does.
 
 use super::handle;
-use crate::app::{ClientMsg, IntentMsg, MoveWord, Msg};
+use crate::app::{ClientMsg, MoveWord, Msg};
 use crate::text::page::labels;
 use crate::ui::browser;
 use crate::ui::hooks::use_escape;
