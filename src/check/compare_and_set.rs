@@ -39,7 +39,7 @@ fn insert(placed: &mut Vec<usize>, access: usize) {
 }
 
 /// Returns the value after a write, from the old value and the written one. `None` if writes replace it.
-type Overlay<'a> = Option<&'a mut dyn FnMut(ValueId, ValueId) -> ValueId>;
+type Overlay<'a> = Option<&'a mut dyn FnMut(Content, ValueId) -> Content>;
 
 fn accesses(history: &KeyHistory) -> Vec<Access> {
     let mut all = Vec::new();
@@ -139,8 +139,8 @@ impl Search<'_> {
                 if self.can_wait(write, &placed) {
                     continue;
                 }
-                let written = match (&mut self.overlay, content, written) {
-                    (Some(overlay), Some(old), Some(new)) => Some(overlay(old, new)),
+                let written = match (&mut self.overlay, written) {
+                    (Some(overlay), Some(new)) => overlay(content, new),
                     _ => written,
                 };
                 let mut state = (written, placed.clone());
@@ -225,12 +225,12 @@ mod tests {
     fn has_order(
         left: &[&Access],
         content: Content,
-        after: fn(ValueId, ValueId) -> ValueId,
+        after: fn(Content, ValueId) -> Content,
     ) -> bool {
         let Some(due) = left.iter().filter_map(|it| it.completed).min() else { return true };
         left.iter().any(|next| {
             let rest = Vec::from_iter(left.iter().copied().filter(|it| it.id != next.id));
-            let write = |new: Content| content.zip(new).map(|(old, new)| after(old, new)).or(new);
+            let write = |new: Content| after(content, new?);
             next.invoked <= due
                 && [Needs::Anything, Needs::Exactly(content)].contains(&next.needs)
                 && has_order(&rest, next.writes.map_or(content, write), after)
@@ -240,13 +240,15 @@ mod tests {
     #[test]
     fn the_shortcuts_agree_with_trying_every_order() {
         // Each bit of a value stands for a cell.
-        let mut cells = |old: ValueId, new: ValueId| ValueId(old.0 | new.0);
+        let mut cells =
+            |old: Content, new: ValueId| Some(ValueId(old.map_or(0, |it| it.0) | new.0));
         let mut holding = 0;
         for seed in 0..5_000 {
             let history = history(seed);
             let all = accesses(&history);
             let all = Vec::from_iter(&all);
-            let expected = [has_order(&all, None, |_, new| new), has_order(&all, None, cells)];
+            let expected =
+                [has_order(&all, None, |_, new| Some(new)), has_order(&all, None, cells)];
             let found =
                 [search(&history, u32::MAX, None), search(&history, u32::MAX, Some(&mut cells))];
             assert_eq!(found.map(|it| it.holds()), expected, "seed {seed}");

@@ -2,7 +2,7 @@
 //! wrote, so the row isn't a register. Each of its cells is one, and a delete writes to all of them.
 
 use super::history::{KeyHistory, Operation, OperationKind, OperationOutcome, ValueId};
-use super::linearizable::{Judgement, Linearizability};
+use super::linearizable::Linearizability;
 use super::{Verdict, VersionOrder, compare_and_set, regular, session_guarantees, stale_reads};
 use crate::checked::narrow;
 use crate::dynamo::value::Value;
@@ -104,21 +104,41 @@ impl Rows {
         let mut rows = self.values.clone();
         let mut ids: BTreeMap<Row, ValueId> =
             rows.iter().cloned().zip((0..).map(ValueId)).collect();
-        let mut overlay = |old: ValueId, new: ValueId| {
-            let mut row = Rc::clone(&rows[old.0 as usize]);
-            Rc::make_mut(&mut row).extend(BTreeMap::clone(&rows[new.0 as usize]));
-            *ids.entry(Rc::clone(&row)).or_insert_with(|| {
+        let mut overlay = |old: Option<ValueId>, write: ValueId| {
+            let mut row = old.map(|old| BTreeMap::clone(&rows[old.0 as usize])).unwrap_or_default();
+            let written = &rows[(write.0 & !EXPIRY_BIT) as usize];
+            match write.0 & EXPIRY_BIT {
+                0 => row.extend(BTreeMap::clone(written)),
+                _ => row.retain(|name, text| written.get(name) != Some(&*text)),
+            }
+            let row = Some(Rc::new(row)).filter(|row| !row.is_empty())?;
+            Some(*ids.entry(Rc::clone(&row)).or_insert_with(|| {
                 rows.push(row);
                 ValueId(narrow(rows.len() - 1))
-            })
+            }))
         };
-        let found = compare_and_set::search(history, step_limit, Some(&mut overlay));
-        // The search would let an expiry delete the whole row.
-        match history.operations().iter().any(|it| it.outcome == OperationOutcome::ByItself) {
-            true => Linearizability { judgement: Judgement::Undecided, cannot_fit: None, ..found },
-            false => found,
+        let marked = with_marked_expiries(history);
+        compare_and_set::search(marked.as_ref().unwrap_or(history), step_limit, Some(&mut overlay))
+    }
+}
+
+/// Marks a row's ID as the removal of its cells.
+const EXPIRY_BIT: u32 = 1 << 31;
+
+/// Makes each expiry remove only the cells of its own put, instead of the whole row.
+fn with_marked_expiries(history: &KeyHistory) -> Option<KeyHistory> {
+    let mut operations = history.operations().to_vec();
+    for expiry in operations.iter_mut().filter(|it| it.outcome == OperationOutcome::ByItself) {
+        let put = history.operations().iter().find(|put| expiry.context.contains(&put.id))?;
+        if let OperationKind::Write { value: Some(row) } = put.kind {
+            expiry.kind = OperationKind::Write { value: Some(ValueId(row.0 | EXPIRY_BIT)) };
         }
     }
+    Some(
+        KeyHistory::new(history.initial(), operations)
+            .ok()?
+            .with_conditions(history.conditions().clone()),
+    )
 }
 
 /// Keeps the first finding about each operation, in the order of their IDs.

@@ -105,7 +105,11 @@ impl<'a> RequestView<'a> {
             let Some(event) = find(trace, *event) else { break };
             request_view.take(event);
         }
-        if request_view.coordinations.last().is_some_and(|last| last.phase.is_some()) {
+        if request_view
+            .coordinations
+            .last()
+            .is_some_and(|last| last.phase.is_some() && last.counted == Counted::Answers)
+        {
             let is_outvoted = operation.is_outvoted(trace);
             request_view.undecided = Some(match operation.shortfall {
                 Some(Shortfall::Commit) => Undecided::Uncommitted,

@@ -163,6 +163,7 @@ impl TraceIndex {
                 words::uncommitted(ask)
             }
             Outcome::Unavailable if lacks_majority => words::refused(ask),
+            Outcome::Unknown if lacks_majority && operation.tally.mends => words::unrepaired(ask),
             Outcome::Unknown if lacks_majority => {
                 let is_put = operation.request.condition().is_some();
                 words::unknown(ask, is_put, operation.is_outvoted(context.read))

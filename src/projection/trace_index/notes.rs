@@ -4,6 +4,7 @@ use super::pins::Subject;
 use super::{EventContext, TraceIndex};
 use crate::dynamo::ids::{Endpoint, KeyId, NodeId, OpId};
 use crate::dynamo::message::{self, ClientRequest, Part};
+use crate::dynamo::node::Timer;
 use crate::dynamo::note::{HintFate, Note};
 use crate::dynamo::policy::{SerialConsistency, Topology};
 use crate::dynamo::quorum::level::Shortfall;
@@ -174,7 +175,18 @@ impl TraceIndex {
         }
         let Some(named) = self.attach_event(context, op) else { return };
         let (by, tally) = (context.node(node), named.tally);
+        let only_forwarded = self.operations.get(&op).is_some_and(|it| {
+            it.request.is_forwarded_once(&self.policy)
+                && matches!(
+                    context.previous().map(|event| &event.kind),
+                    Some(TraceKind::Fired(_, Timer::Forward(_)))
+                )
+        });
         let text = match (how, shortfall) {
+            _ if only_forwarded => log::forwarded_in_vain(by, named.ask),
+            (message::Outcome::Unknown, Shortfall::Majority) if tally.mends => {
+                log::conditions::gives_up_repair(by, named.ask)
+            }
             (message::Outcome::Unknown, Shortfall::Answers) if self.lacks_confirmation(tally) => {
                 log::no_majority(by, named.ask)
             }

@@ -186,6 +186,14 @@ pub(crate) fn unknown(ask: RequestSubject<'_>, is_put: bool, is_outvoted: bool) 
     format!("{start}. {} {}.", ask.of(), if is_put { "may or may not be saved" } else { "failed" })
 }
 
+pub(crate) fn gives_up_repair(node: &str, ask: RequestSubject<'_>) -> String {
+    format!("{node} gives up on {}: too few replicas confirmed its read repair.", ask.of())
+}
+
+pub(crate) fn unrepaired(ask: RequestSubject<'_>) -> String {
+    format!("Timed out: too few replicas were repaired. {} stopped at its read.", ask.of())
+}
+
 pub(crate) fn unchecked(ask: RequestSubject<'_>) -> String {
     format!("Timed out: the leader couldn't settle the condition of {}.", ask.of())
 }

@@ -71,6 +71,13 @@ pub(crate) fn merged_itself(point: &str, node: &str, value: &Value) -> String {
     format!("{point} {node} merged the copies by itself, and has {}.", quoted(value))
 }
 
+pub(crate) fn forwarded_in_vain(node: &str, ask: super::RequestSubject<'_>) -> String {
+    format!(
+        "{node} got no receipt for {}. It tries no other replica, since both might count it.",
+        ask.of()
+    )
+}
+
 pub(crate) fn type_error(error: &TypeError) -> String {
     match error {
         TypeError::Mixed { key, is, wanted } => {
