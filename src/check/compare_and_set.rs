@@ -6,7 +6,9 @@
 //! one doesn't. Two remain: a read is placed as soon as the register holds its value, and an unacknowledged
 //! write is placed only for a running operation that reads or requires its value.
 
-use super::history::{KeyHistory, OperationId, OperationKind, OperationOutcome, ValueId};
+use super::history::{
+    KeyHistory, Operation, OperationId, OperationKind, OperationOutcome, ValueId,
+};
 use super::linearizable::{Judgement, Linearizability};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -41,9 +43,9 @@ fn insert(placed: &mut Vec<usize>, access: usize) {
 /// Returns the value after a write, from the old value and the written one. `None` if writes replace it.
 type Overlay<'a> = Option<&'a mut dyn FnMut(Content, ValueId) -> Content>;
 
-fn accesses(history: &KeyHistory) -> Vec<Access> {
+fn accesses(history: &KeyHistory, operations: &[Operation]) -> Vec<Access> {
     let mut all = Vec::new();
-    for operation in history.operations() {
+    for operation in operations {
         let is_ok = operation.outcome == OperationOutcome::Ok;
         let (needs, writes) = match &operation.kind {
             OperationKind::Write { .. } if operation.outcome == OperationOutcome::Unavailable => {
@@ -82,12 +84,18 @@ struct Search<'a> {
     states: BTreeMap<State, Option<usize>>,
 }
 
-pub(super) fn search(
+pub(super) fn search(history: &KeyHistory, step_limit: u32) -> Linearizability {
+    search_among(history, history.operations(), step_limit, None)
+}
+
+/// Orders `operations` instead of the history's own. The parts of one operation may share its ID.
+pub(super) fn search_among(
     history: &KeyHistory,
+    operations: &[Operation],
     step_limit: u32,
     overlay: Overlay<'_>,
 ) -> Linearizability {
-    let mut accesses = accesses(history);
+    let mut accesses = accesses(history, operations);
     if overlay.is_none() {
         drop_unused_writes(&mut accesses);
     }
@@ -143,6 +151,9 @@ impl Search<'_> {
                     (Some(overlay), Some(new)) => overlay(content, new),
                     _ => written,
                 };
+                if written == content && self.accesses[write].completed.is_none() {
+                    continue;
+                }
                 let mut state = (written, placed.clone());
                 insert(&mut state.1, write);
                 if seen.insert(State::clone(&state)) {
@@ -178,6 +189,8 @@ impl Search<'_> {
         let links = std::iter::successors(last, |link| self.links[*link].0);
         let mut order: Vec<_> = links.map(|link| self.accesses[self.links[link].1].id).collect();
         order.reverse();
+        let mut listed = BTreeSet::new();
+        order.retain(|id| listed.insert(*id));
         Linearizability { judgement, order, cannot_fit: misfit.map(|at| self.accesses[at].id) }
     }
 }
@@ -185,7 +198,7 @@ impl Search<'_> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check::{Moment, Operation};
+    use crate::check::Moment;
     use crate::time::SimTime;
     use rand_core::RngCore;
     use rand_pcg::Pcg32;
@@ -245,12 +258,14 @@ mod tests {
         let mut holding = 0;
         for seed in 0..5_000 {
             let history = history(seed);
-            let all = accesses(&history);
+            let all = accesses(&history, history.operations());
             let all = Vec::from_iter(&all);
             let expected =
                 [has_order(&all, None, |_, new| Some(new)), has_order(&all, None, cells)];
-            let found =
-                [search(&history, u32::MAX, None), search(&history, u32::MAX, Some(&mut cells))];
+            let found = [
+                search(&history, u32::MAX),
+                search_among(&history, history.operations(), u32::MAX, Some(&mut cells)),
+            ];
             assert_eq!(found.map(|it| it.holds()), expected, "seed {seed}");
             holding += u32::from(expected[0]);
         }

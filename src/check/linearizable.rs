@@ -56,7 +56,7 @@ pub fn linearizable_within(history: &KeyHistory, step_limit: u32) -> Linearizabi
         return rows.linearizable(history, step_limit);
     }
     if !history.conditions().is_empty() {
-        return super::compare_and_set::search(history, step_limit, None);
+        return super::compare_and_set::search(history, step_limit);
     }
     let table = Table::new(history);
     let replies = Replies::new(&table);

@@ -104,12 +104,13 @@ impl Rows {
         let mut rows = self.values.clone();
         let mut ids: BTreeMap<Row, ValueId> =
             rows.iter().cloned().zip((0..).map(ValueId)).collect();
+        let (marked, expiring) = self.with_marked_expiries(history);
         let mut overlay = |old: Option<ValueId>, write: ValueId| {
             let mut row = old.map(|old| BTreeMap::clone(&rows[old.0 as usize])).unwrap_or_default();
-            let written = &rows[(write.0 & !EXPIRY_BIT) as usize];
+            let at = (write.0 & !EXPIRY_BIT) as usize;
             match write.0 & EXPIRY_BIT {
-                0 => row.extend(BTreeMap::clone(written)),
-                _ => row.retain(|name, text| written.get(name) != Some(&*text)),
+                0 => row.extend(BTreeMap::clone(&rows[at])),
+                _ => row.retain(|name, text| expiring[at].get(name) != Some(&*text)),
             }
             let row = Some(Rc::new(row)).filter(|row| !row.is_empty())?;
             Some(*ids.entry(Rc::clone(&row)).or_insert_with(|| {
@@ -117,29 +118,46 @@ impl Rows {
                 ValueId(narrow(rows.len() - 1))
             }))
         };
-        let marked = with_marked_expiries(history);
-        compare_and_set::search(marked.as_ref().unwrap_or(history), step_limit, Some(&mut overlay))
+        compare_and_set::search_among(history, &marked, step_limit, Some(&mut overlay))
     }
-}
 
-/// Marks a row's ID as the removal of its cells.
-const EXPIRY_BIT: u32 = 1 << 31;
-
-/// Makes each expiry remove only the cells of its own put, instead of the whole row.
-fn with_marked_expiries(history: &KeyHistory) -> Option<KeyHistory> {
-    let mut operations = history.operations().to_vec();
-    for expiry in operations.iter_mut().filter(|it| it.outcome == OperationOutcome::ByItself) {
-        let put = history.operations().iter().find(|put| expiry.context.contains(&put.id))?;
-        if let OperationKind::Write { value: Some(row) } = put.kind {
-            expiry.kind = OperationKind::Write { value: Some(ValueId(row.0 | EXPIRY_BIT)) };
+    /// Turns each expiry into removals of its own put's cells, and returns those cells too. A cell that another
+    /// put set to the same text may be that put's by now, so it gets a removal of its own.
+    fn with_marked_expiries(&self, history: &KeyHistory) -> (Vec<Operation>, Vec<Row>) {
+        let puts = history.operations().iter().filter_map(|put| match put.kind {
+            OperationKind::Write { value } => Some((put.id, &self.values[value?.0 as usize])),
+            OperationKind::Read { .. } => None,
+        });
+        let (mut operations, mut expiring) = (Vec::new(), Vec::new());
+        for operation in history.operations() {
+            let is_expiry = operation.outcome == OperationOutcome::ByItself;
+            let own =
+                is_expiry.then(|| puts.clone().find(|(put, _)| operation.context.contains(put)));
+            let Some((own, row)) = own.flatten() else {
+                operations.push(operation.clone());
+                continue;
+            };
+            let (shared, alone): (BTreeMap<_, _>, _) =
+                BTreeMap::clone(row).into_iter().partition(|(name, text)| {
+                    puts.clone().any(|(put, other)| put != own && other.get(name) == Some(text))
+                });
+            for cells in shared.into_iter().map(|cell| BTreeMap::from([cell])).chain([alone]) {
+                let cells = Rc::new(cells);
+                let at = expiring.iter().position(|it| *it == cells).unwrap_or_else(|| {
+                    expiring.push(cells);
+                    expiring.len() - 1
+                });
+                let at: u32 = narrow(at);
+                let kind = OperationKind::Write { value: Some(ValueId(at | EXPIRY_BIT)) };
+                operations.push(Operation { kind, ..operation.clone() });
+            }
         }
+        (operations, expiring)
     }
-    Some(
-        KeyHistory::new(history.initial(), operations)
-            .ok()?
-            .with_conditions(history.conditions().clone()),
-    )
 }
+
+/// Marks a value as the index of some cells to remove.
+const EXPIRY_BIT: u32 = 1 << 31;
 
 /// Keeps the first finding about each operation, in the order of their IDs.
 fn add<T>(all: &mut Vec<T>, found: Vec<T>, about: fn(&T) -> super::OperationId) {
