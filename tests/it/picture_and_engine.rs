@@ -15,6 +15,7 @@ use quorumscope::scene::{
 };
 use quorumscope::sim::flight::FlightId;
 use quorumscope::sim::history::{Cursor, History};
+use quorumscope::sim::job::JobStep;
 use quorumscope::sim::ledger::{Ledger, OpRecord};
 use quorumscope::sim::trace::{TraceEvent, TraceKind};
 use quorumscope::sim::world::{Host, World};
@@ -53,7 +54,7 @@ fn compare_all(path: &Path) {
             compare_request(&history, &ledger, request, &place);
             compare_gauges(&history, &scene, request, &place);
         }
-        compare_messages(history.world(), &scene, &place);
+        compare_messages(&history, &scene, &place);
         let happened = history.trace();
         if let Some((before, length)) = before.replace((fates(&scene), happened.len())) {
             compare_fates(&before, &happened[length..], &place);
@@ -344,11 +345,29 @@ fn compare_gauges(history: &History, scene: &Scene, request: &RequestPanel, plac
     }
 }
 
-/// Checks the displayed status of every in-flight, stalled and held message.
-fn compare_messages(world: &World, scene: &Scene, place: &str) {
+/// Returns the messages that the trace has put into a node's queue, and not taken out again.
+fn queued(history: &History) -> BTreeSet<u64> {
+    let mut queued = BTreeSet::new();
+    for event in history.trace() {
+        let TraceKind::Job(job, step) = &event.kind else { continue };
+        // A job is opaque, but a message's job prints as "m12 at ...".
+        let text = job.to_string();
+        let id =
+            text.strip_prefix('m').and_then(|rest| rest.split(' ').next()?.parse::<u64>().ok());
+        match step {
+            JobStep::Queued => queued.extend(id),
+            _ => queued.retain(|other| Some(*other) != id),
+        }
+    }
+    queued
+}
+
+/// Checks the displayed status of every in-flight, stalled, queued and held message.
+fn compare_messages(history: &History, scene: &Scene, place: &str) {
+    let world = history.world();
     let under_way = world.flights().chain(world.held()).chain(world.stalled());
     let told = under_way.filter(|flight| !flight.envelope.message.kind().is_background());
-    let engine: BTreeSet<u64> = told.map(|flight| flight.id.0).collect();
+    let engine: BTreeSet<u64> = told.map(|flight| flight.id.0).chain(queued(history)).collect();
     let flights = scene.stage.flights.iter().filter(|flight| flight.status != FlightStatus::Lost);
     assert_eq!(flights.map(|flight| flight.id).collect::<BTreeSet<u64>>(), engine, "{place}");
     let arriving = world.flights().chain(world.held()).filter(|flight| {

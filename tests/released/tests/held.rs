@@ -11,6 +11,15 @@ const ONLY_THERE: [&str; 5] = ["events", "fingerprint", "found", "sentence", "wa
 const CORRECTED: &[(&str, &[&str])] = &[
     // The first question's answer depended on equal latencies, so it's retired and no longer graded.
     ("regions", &[".right"]),
+    // Paxos skipped the queues. Each of its phases is a job.
+    (
+        "busy-seats.json --json",
+        &[
+            ".prints.ops[0].completed_us",
+            ".prints.ops[1].completed_us",
+            ".prints.ops[2].completed_us",
+        ],
+    ),
 ];
 
 /// Asserts that `now` contains everything in `recorded`, except what `CORRECTED` lists for the label `what`.
