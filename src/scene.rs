@@ -56,7 +56,7 @@ pub(crate) use shapes::RerunAction;
 pub use shapes::{
     Drawing, Hue, KeyDot, LoadBar, Shape, Spot, SpotTarget, StageAction, StageButton,
 };
-pub(crate) use shop::{Figure, Figures, MarkSide, SecondBar, Strip, StripMark};
+pub(crate) use shop::{Figure, Figures, SecondBar, Strip, StripMark};
 pub use stage::*;
 pub use stroke::{Stroke, StrokePart, stroke_at};
 pub use system::{KnobRow, SystemPanel};

@@ -42,17 +42,8 @@ pub(crate) struct SecondBar {
 pub(crate) struct StripMark {
     /// In thousandths of the strip's width.
     pub place: u32,
-    pub text: Rc<str>,
-    pub side: MarkSide,
-}
-
-/// Where a mark's label has room.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr)]
-#[strum(serialize_all = "kebab-case")]
-pub(crate) enum MarkSide {
-    Before,
-    After,
-    Neither,
+    /// Its label, which stands to the right, over the seconds that it describes. Empty if they're too few.
+    pub lines: Vec<String>,
 }
 
 /// The totals since the last change.

@@ -3,11 +3,12 @@
 use crate::checked::narrow;
 use crate::projection::typeset::Font;
 use crate::projection::view::Selection;
-use crate::scene::{MarkSide, StripMark};
+use crate::scene::StripMark;
 use crate::sim::command::Command;
 use crate::sim::history::History;
 use crate::sim::traffic::Second;
 use crate::text::page::shop as words;
+use crate::text::width::wrap;
 use crate::time::SimTime;
 use std::ops::Range;
 
@@ -46,7 +47,7 @@ pub(super) fn changes(history: &History, count: usize) -> (Vec<Change<'_>>, SimT
     (changes, opened_at.unwrap_or_default())
 }
 
-/// Places the changes within these seconds. Later labels get room first.
+/// Places the changes within these seconds. A label ends before the next mark, on two lines if it must.
 pub(super) fn marks(
     changes: &[Change<'_>],
     seconds: Range<u64>,
@@ -61,16 +62,36 @@ pub(super) fn marks(
     let mut free_until = 1_000;
     let mark = |change: &Change<'_>| {
         // The strip is a little narrower than the stage, and labels need a gap.
-        let width = narrow::<u32>(font.width(&change.text) + 140) * 1_100
-            / narrow::<u32>(selection.stage.width.max(1));
-        let place = place(change.at);
-        let (side, start) = match place.checked_sub(width) {
-            _ if place + width <= free_until => (MarkSide::After, place),
-            Some(start) if place <= free_until => (MarkSide::Before, start),
-            _ => (MarkSide::Neither, place),
+        let width = |text: &str| {
+            narrow::<u32>(font.width(text) + 70) * 1_070
+                / narrow::<u32>(selection.stage.width.max(1))
         };
-        free_until = free_until.min(start);
-        StripMark { place, text: change.text.as_str().into(), side }
+        let place = place(change.at);
+        let fits = |line: &str| place + width(line) <= free_until;
+        let mut choices = [", ", " "].into_iter().map(|between| wrap(&change.text, between, &fits));
+        let lines = choices.find(|lines| lines.len() <= 2 && lines.iter().all(|line| fits(line)));
+        free_until = place;
+        StripMark { place, lines: lines.into_iter().flatten().map(str::to_owned).collect() }
     };
     shown.map(mark).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::scene::Size;
+
+    #[test]
+    fn a_label_wraps_or_goes_before_it_would_cover_other_seconds() {
+        let changes = [1, 14, 15].map(|second| Change {
+            at: SimTime(second * 1_000_000),
+            command: &Command::Heal,
+            keeps_quorum: false,
+            text: "N = 12, R = 1, W = 1".to_owned(),
+        });
+        let phone =
+            Selection { stage: Size { width: 3_900, height: 3_000 }, ..Selection::default() };
+        let shown = marks(&changes, 0..20, &phone).into_iter().map(|it| (it.place, it.lines.len()));
+        assert_eq!(Vec::from_iter(shown), [(750, 2), (700, 0), (50, 1)]);
+    }
 }

@@ -123,10 +123,9 @@ struct FrameProps {
 #[component]
 fn Frame(props: &FrameProps) -> Html {
     let mark = |mark: &StripMark| {
-        let side: &str = mark.side.into();
         html! {
-            <div class="strip-mark" data-side={side} data-testid="strip-mark" ~style={format!("--place:{}", mark.place)}>
-                <span>{ mark.text.clone() }</span>
+            <div class="strip-mark" data-lines={mark.lines.len().to_string()} data-testid="strip-mark" ~style={format!("--place:{}", mark.place)}>
+                <span>{ mark.lines.join("\n") }</span>
             </div>
         }
     };
