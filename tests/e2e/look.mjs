@@ -5,9 +5,10 @@ import { basename, join } from 'node:path';
 import { chromium } from '@playwright/test';
 import { launchOptions, SCREENS } from './browser.mjs';
 import { errorsOf, open } from './helpers.mjs';
+import { lessonMoments } from './lesson_moments.mjs';
 import { stateOf, STATES } from './states.mjs';
 
-/** @type {{link: string, file: ?string, state: ?string, sizes: string[], themes: string[], folder: string}} */
+/** @type {{link: string, file: ?string, state: ?string, steps: boolean, sizes: string[], themes: string[], folder: string}} */
 const wanted = JSON.parse(process.argv[2]);
 
 /**
@@ -46,6 +47,22 @@ function subject() {
   return { name, fragment, bare: !fragment, calm: true };
 }
 
+/**
+ * Replaces a lesson with the screenshots of its steps.
+ * @param {import('@playwright/test').Page} page
+ */
+async function showContactSheet(page) {
+  if (!(await page.getByTestId('lesson').count())) refuse('--steps needs a link to a lesson, such as lesson=quorum');
+  const pictures = [];
+  for await (const { step } of lessonMoments(page)) {
+    const picture = await page.screenshot({ animations: 'disabled' });
+    pictures.push(`<img alt="Step ${step}" src="data:image/png;base64,${picture.toString('base64')}">`);
+  }
+  await page.goto('about:blank');
+  await page.setViewportSize({ width: 2_800, height: 100 });
+  await page.setContent(`<body style="display: flex; flex-wrap: wrap; gap: 8px; background: gray">${pictures.join('')}`);
+}
+
 const { name, steps, fragment, bare, calm } = subject();
 const screens = wanted.sizes.map(screenOf);
 mkdirSync(wanted.folder, { recursive: true });
@@ -58,7 +75,8 @@ for (const viewport of screens) {
     await page.waitForLoadState('networkidle');
     await steps?.(page);
     const file = join(wanted.folder, `${name}-${viewport}-${theme}.png`);
-    await page.screenshot({ path: file, animations: 'disabled' });
+    if (wanted.steps) await showContactSheet(page);
+await page.screenshot({ path: file, fullPage: wanted.steps, animations: 'disabled' });
     for (const error of errors) console.error(`The page reported an error: ${error}`);
     console.log(file);
     await page.close();

@@ -14,6 +14,9 @@ pub struct Options {
     /// A state from tests/e2e/states.mjs, such as `node-menu`
     #[arg(long, conflicts_with = "link")]
     state: Option<String>,
+    /// Put every step of the linked lesson on one sheet, before and after it plays
+    #[arg(long, requires = "link")]
+    steps: bool,
     /// Sizes, with commas: desk, projector, phone, sideways, hall, classroom, or like 800x600
     #[arg(long, value_delimiter = ',', default_value = "desk")]
     size: Vec<String>,
@@ -44,7 +47,8 @@ pub fn run(options: &Options) -> Result<()> {
         "link": link,
         "file": file,
         "state": options.state,
-        "sizes": options.size,
+        "steps": options.steps,
+    "sizes": options.size,
         "themes": options.theme,
         "folder": folder,
     });
