@@ -4,6 +4,7 @@
 //! `trace_index` reads each trace event once. The other modules combine that index with the selection and the
 //! world at the cursor. `cache` reuses unchanged parts between frames.
 
+mod block;
 mod cache;
 mod cargo;
 mod chip;

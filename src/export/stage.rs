@@ -17,8 +17,8 @@ use roles::Card;
 
 /// Draws the stage and its caption at 16:9 and without controls, whatever the size of the window.
 pub(super) fn for_slide(view: &View<'_>, look: Look) -> Picture {
-    let unit = if view.history.world().hosts().len() <= 8 { 600 } else { 900 };
-    let selection = Selection {
+    let mut unit = if view.history.world().hosts().len() <= 8 { 600 } else { 900 };
+    let selection = |unit| Selection {
         stage: Size { width: 16 * unit, height: 9 * unit - caption::height(unit) },
         is_large: false,
         needs: StageNeeds::default(),
@@ -27,7 +27,14 @@ pub(super) fn for_slide(view: &View<'_>, look: Look) -> Picture {
         message: None,
         ..view.selection.clone()
     };
-    let scene = projection::scene(&View { selection: &selection, ..*view });
+    // A slide can't scroll, so it grows until it holds the stage.
+    let scene = loop {
+        let scene = projection::scene(&View { selection: &selection(unit), ..*view });
+        if scene.stage.overflow == 0 {
+            break scene;
+        }
+        unit += 300;
+    };
     let policy = &view.history.world().cluster().policy;
     let mut picture = draw_on(Size { width: 16 * unit, height: 9 * unit }, &scene, look);
     caption::draw(&mut picture, &scene, policy, unit, look.palette());

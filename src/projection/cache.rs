@@ -7,7 +7,7 @@ use super::client_card::ClientCards;
 use super::flights::{Prepared, Preparing, covers_ring_words, is_crowd, make_room, pill_font};
 use super::headline::Headlines;
 use super::labels::Labels;
-use super::layout::{Layout, tenths};
+use super::layout::{Contents, Layout, tenths};
 use super::live_versions::LiveVersions;
 use super::nodes::{self, NodesDrawing};
 use super::partition::Groups;
@@ -58,8 +58,9 @@ pub struct SceneCache {
     flights: Option<Rc<[FlightGlyph]>>,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq)]
+#[derive(Debug, PartialEq)]
 struct LayoutKey {
+    contents: Rc<Contents>,
     size: Size,
     nodes: usize,
     clients: usize,
@@ -69,8 +70,9 @@ struct LayoutKey {
 }
 
 impl LayoutKey {
-    fn of(history: &History, selection: &Selection) -> Self {
+    fn of(index: &TraceIndex, history: &History, selection: &Selection) -> Self {
         Self {
+            contents: Contents::of(index, history.edge_world(), &selection.key).into(),
             size: selection.stage,
             nodes: history.world().hosts().len(),
             clients: history.world().clients().len(),
@@ -80,12 +82,13 @@ impl LayoutKey {
         }
     }
 
-    fn lay_out(self) -> Layout {
+    fn lay_out(&self) -> Layout {
         if self.has_shoppers && self.clients == 0 && self.size.width < NARROW && !self.is_large {
-            return Layout::under_shoppers(self.size, self.nodes, self.needs);
+            return Layout::under_shoppers(self.size, self.nodes, self.needs, &self.contents);
         }
         let clients = self.clients + usize::from(self.has_shoppers);
-        let layout = Layout::new(self.size, self.nodes, clients, self.is_large, self.needs);
+        let layout =
+            Layout::new(self.size, self.nodes, clients, self.is_large, self.needs, &self.contents);
         if self.has_shoppers { layout.with_shoppers() } else { layout }
     }
 }
@@ -214,7 +217,7 @@ impl SceneCache {
         let View { history, time: now, selection } = *view;
         let (world, trace) = (history.world(), history.trace());
         let index = self.take_index(history);
-        let layout = self.layout(LayoutKey::of(history, selection));
+        let layout = self.layout(LayoutKey::of(&index, history, selection));
         let key = world.names().key_or_unused(&selection.key);
         let request_view = RequestView::of(&index, trace, selection.request);
         let versions = LiveVersions::of(&index, world, key)
@@ -235,6 +238,7 @@ impl SceneCache {
         let (nodes, clients) = cards(moment, (layout, &groups), request_view.as_ref());
         let mut stage = Stage {
             size: layout.size,
+            overflow: (layout.size.height - selection.stage.height).max(0),
             has_controls: layout.client_form == ClientForm::Controls,
             view: selection.view,
             drawing: arranged.drawing,

@@ -9,6 +9,9 @@ use crate::text::page::{self, carts};
 /// The font size of a writer or a clock, and the gap beside it, in unscaled CSS pixels.
 const NOTE: f64 = 11.0;
 const GAP: f64 = 4.0;
+/// The least padding beside the lines of a cart that wraps, in the same unit.
+pub const WRAPPED_PADDING: f64 = 3.0;
+pub const CART_LINES_MAX: usize = 3;
 
 /// Returns the roles of a version's chip and of its writer's name.
 pub fn roles(value: &HeldValue) -> (Role, Role) {
@@ -35,31 +38,75 @@ impl Pen<'_> {
         self.font(NOTE, 600)
     }
 
-    /// Draws a chip at the left of `at`. The writer and the clock only get the room that the value's gist leaves.
-    pub fn chip(&mut self, value: &HeldValue, at: Area, letters: f64) {
-        let (font, note_font) = (self.font(letters, 600), self.note_font());
+    /// Wraps a value for a chip. Where it's too long, a sibling lists how it differs, and a cart begins with
+    /// the items that tell it from other copies.
+    pub fn value_lines(&self, value: &HeldValue, width: i32, most: usize) -> Vec<String> {
+        let (font, room) = (self.font(12.0, 600), width - 2 * self.units(WRAPPED_PADDING));
+        let (whole, most) = (page::held(value), most.min(CART_LINES_MAX));
+        let lines = font.cart_lines(&Vec::from_iter(whole.split(", ")), room, most);
+        let is_whole = lines.last().is_some_and(|last| whole.ends_with(last));
+        match is_whole || value.items.is_empty() {
+            true => lines,
+            false => font.cart_lines(value.telling_items(), room, most),
+        }
+    }
+
+    /// Draws a chip of one or more lines at the left of `at`.
+    pub fn wrapped_chip(&mut self, value: &HeldValue, lines: &[String], at: Area) {
+        if lines.len() <= 1 {
+            return self.chip(value, at, 12.0);
+        }
+        let (font, count) = (self.font(12.0, 600), narrow::<i32>(lines.len()));
+        let widest = lines.iter().map(|line| font.width(line)).max().unwrap_or(0);
+        let padding = self.units(6.0).min((at.width - widest) / 2);
+        let pitch = self.units(15.0).min(at.height / count);
+        self.marks.push(
+            roles(value).0.boxed(Area { width: widest + 2 * padding, ..at }, self.units(5.5)),
+        );
+        for (line, row) in lines.iter().zip(0..) {
+            let y = at.middle().y + pitch * (2 * row + 1 - count) / 2;
+            self.text(font, line, Point { x: at.left + padding, y }, Anchor::Start, Role::Value);
+        }
+    }
+
+    /// Returns a chip's padding, and the width that its value needs.
+    fn chip_needs(&self, value: &HeldValue, width: i32, letters: f64) -> (i32, i32) {
+        let font = self.font(letters, 600);
+        // Siblings may be cut to their difference, since the rest is the same in all of them.
+        let least = match value.difference.is_empty() {
+            true => font.width(&page::held(value)),
+            false => font.width(&value.difference.join(", ")),
+        };
         // Use less padding for siblings, to show more of how they differ.
         let padding = self.units(if value.writer.is_some() { 3.0 } else { 6.0 });
-        let padding = padding.min((at.width - font.width(&gist(value))) / 2).max(self.units(2.0));
-        // Only siblings may be cut to their gist, since the rest is the same in all of them.
-        let least =
-            if value.writer.is_some() { gist(value) } else { page::held(value).to_string() };
-        let (gap, least) = (self.units(GAP), font.width(&least));
-        let mut room = at.width - 2 * padding;
+        (padding.min((width - least) / 2).max(self.units(2.0)), least)
+    }
+
+    /// Returns the widths of a chip's writer and clock. They only get the room that the value leaves.
+    pub fn note_widths(&self, value: &HeldValue, width: i32, letters: f64) -> (i32, i32) {
+        let (padding, least) = self.chip_needs(value, width, letters);
+        let (note_font, gap, mut room) = (self.note_font(), self.units(GAP), width - 2 * padding);
         let mut reserve = |note: Option<&str>| {
             let width = note.map(|note| note_font.width(note) + gap);
             let width = width.filter(|width| room - width >= least).unwrap_or(0);
             room -= width;
             width
         };
-        let (before, after) = match value.clock_matters {
+        match value.clock_matters {
             true => {
                 let after = reserve(value.clock.as_deref());
                 (reserve(value.writer.as_deref()), after)
             }
             false => (reserve(value.writer.as_deref()), reserve(value.clock.as_deref())),
-        };
-        let text = font.fitted_version(value, room);
+        }
+    }
+
+    /// Draws a chip at the left of `at`.
+    pub fn chip(&mut self, value: &HeldValue, at: Area, letters: f64) {
+        let (font, note_font) = (self.font(letters, 600), self.note_font());
+        let (padding, _) = self.chip_needs(value, at.width, letters);
+        let (before, after) = self.note_widths(value, at.width, letters);
+        let text = font.fitted_version(value, at.width - 2 * padding - before - after);
         let width = (before + font.width(&text) + 2 * padding).min(at.width);
         let (chip, name) = roles(value);
         self.marks.push(chip.boxed(Area { width, ..at }, self.units(5.5)));

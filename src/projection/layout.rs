@@ -1,8 +1,9 @@
 //! Stage layout: the hash ring in the middle, node cards around it, and clients in a strip beside them. Uses
-//! the largest cards that fit, reserving space for two versions and a status so nothing moves later. Floats
+//! the largest cards that fit, reserving space for the branch's values and a status so nothing moves later. Floats
 //! are rounded before they reach the scene.
 
 pub(super) mod clients;
+mod contents;
 pub(super) mod nodes;
 mod sides;
 
@@ -10,8 +11,10 @@ use super::typeset::Font;
 use crate::checked::truncate;
 use crate::scene::{Area, CardForm, ClientForm, Point, Size, StageNeeds};
 use clients::Strip;
+pub use contents::Contents;
 use nodes::{CardSize, Placed};
 use std::f64::consts::TAU;
+use std::rc::Rc;
 
 /// A point in CSS pixels.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
@@ -23,7 +26,9 @@ pub struct PointF {
 /// The positions and sizes of everything on the stage.
 #[derive(Clone, Debug)]
 pub struct Layout {
+    /// Taller than the page's room if the view's data needs that.
     pub size: Size,
+    pub contents: Rc<Contents>,
     /// Scale factor for cards and their text.
     pub scale: f64,
     /// Minimum font size, in CSS pixels.
@@ -45,6 +50,8 @@ pub struct Layout {
 
 /// Margin around the stage, in unscaled CSS pixels.
 pub(super) const MARGIN: f64 = 8.0;
+/// The smallest readable font size, in CSS pixels.
+pub(super) const LETTERS_LEAST: f64 = 11.0;
 /// Minimum stage width and height, in tenths of a CSS pixel.
 const STAGE_MIN: i32 = 1_600;
 /// Stage sizes at which the scale is 1, in CSS pixels. Text grows on larger stages.
@@ -64,16 +71,26 @@ impl Layout {
         clients: usize,
         is_large: bool,
         needs: StageNeeds,
+        contents: &Rc<Contents>,
     ) -> Self {
         let least_letters = f64::from(needs.least_letters) / 10.0;
-        let plain =
-            || Self::fit(size, (nodes, clients), is_large, StageNeeds { controls: false, ..needs });
-        let mut layout = Self::fit(size, (nodes, clients), is_large, needs);
+        let fit = |needs| {
+            let with =
+                |contents: &Contents| Self::fit(size, (nodes, clients), is_large, needs, contents);
+            let whole = with(contents);
+            // A part of each value says more than a count does.
+            if matches!(whole.form, CardForm::Card | CardForm::Small) {
+                whole
+            } else {
+                with(&Contents::default())
+            }
+        };
+        let mut layout = fit(needs);
         // The audience needs to see what the nodes store, so move the buttons to the side panel.
         if is_large && needs.controls && layout.form != CardForm::Card {
-            layout = plain();
+            layout = fit(StageNeeds { controls: false, ..needs });
         }
-        Self { least_letters, ..layout }
+        Self { least_letters, contents: Rc::clone(contents), ..layout }
     }
 
     fn fit(
@@ -81,6 +98,7 @@ impl Layout {
         (nodes, clients): (usize, usize),
         is_large: bool,
         needs: StageNeeds,
+        contents: &Contents,
     ) -> Self {
         let size = Size { width: size.width.max(STAGE_MIN), height: size.height.max(STAGE_MIN) };
         let (width, height) = match (is_large, needs.controls) {
@@ -102,6 +120,7 @@ impl Layout {
         let has_controls = controls.is_some();
         let fitting = |card: &CardSize, scale: f64| {
             let card = CardSize { scale: scale * if is_large { 1.0 } else { card.scale }, ..*card };
+            let card = card.holding(contents);
             let [left, above] =
                 [clients::left, clients::above].map(|at| at(stage, clients, card.scale));
             // On a wide stage, the cards shrink a little before the clients move above them.
@@ -158,11 +177,22 @@ impl Layout {
     }
 
     /// Lays out a stage whose only client card is the shoppers', as one line above the nodes.
-    pub(super) fn under_shoppers(size: Size, nodes: usize, needs: StageNeeds) -> Self {
+    pub(super) fn under_shoppers(
+        size: Size,
+        nodes: usize,
+        needs: StageNeeds,
+        contents: &Rc<Contents>,
+    ) -> Self {
         let (margin, (width, height)) = (tenths(MARGIN), clients::ROW);
         let taken = tenths(height) + margin;
-        let mut layout =
-            Self::new(Size { height: size.height - taken, ..size }, nodes, 0, false, needs);
+        let mut layout = Self::new(
+            Size { height: size.height - taken, ..size },
+            nodes,
+            0,
+            false,
+            needs,
+            contents,
+        );
         layout.size.height += taken;
         layout.center.y += f64::from(taken) / 10.0;
         layout.nodes.iter_mut().chain([&mut layout.region]).for_each(|area| area.top += taken);
@@ -176,10 +206,20 @@ impl Layout {
         let is_cramped =
             self.form == CardForm::Card && self.radius < least && self.least_letters == 0.0;
         let small = nodes::ALL.iter().filter(|card| is_cramped && card.form == CardForm::Small);
-        let placed = small
-            .filter_map(|card| Some((card, nodes::around(self.region, self.nodes.len(), *card)?)));
-        let mut larger =
-            placed.filter(|(card, it)| card.scale == self.scale && it.radius > self.radius * 1.2);
+        let placed = small.filter_map(|card| {
+            Some((
+                card,
+                nodes::around(
+                    self.region,
+                    self.nodes.len(),
+                    CardSize {
+                        ring: 1.2 * self.radius / card.scale,
+                        ..card.holding(&self.contents)
+                    },
+                )?,
+            ))
+        });
+        let mut larger = placed.filter(|(card, _)| card.scale == self.scale);
         larger.next().map_or_else(|| self.clone(), |(card, placed)| self.with_nodes(*card, placed))
     }
 
@@ -220,9 +260,12 @@ impl Layout {
         let width = self.nodes.first().map_or(0, |card| card.width);
         // Enlarged text keeps its size.
         let keeps_scale = self.scale > 1.0 || self.least_letters > 0.0;
-        let cards = nodes::ALL.into_iter().map(move |card| CardSize {
-            scale: if keeps_scale { self.scale } else { self.scale.min(card.scale) },
-            ..card
+        let cards = nodes::ALL.into_iter().map(move |card| {
+            CardSize {
+                scale: if keeps_scale { self.scale } else { self.scale.min(card.scale) },
+                ..card
+            }
+            .holding(&self.contents)
         });
         cards.filter(move |card| {
             (card.form == CardForm::Small || card.form == self.form && self.form == CardForm::Card)
@@ -234,7 +277,7 @@ impl Layout {
         let strip =
             Strip { form: self.client_form, clients: self.clients.clone(), rest: self.region };
         let layout = Self::of(self.size, (card.form, card.scale), strip, placed);
-        Self { least_letters: self.least_letters, ..layout }
+        Self { least_letters: self.least_letters, contents: Rc::clone(&self.contents), ..layout }
     }
 
     fn of(size: Size, (form, scale): (CardForm, f64), strip: Strip, placed: Placed) -> Self {
@@ -243,6 +286,7 @@ impl Layout {
             size,
             scale,
             least_letters: 0.0,
+            contents: Rc::default(),
             form,
             nodes: cards,
             client_form: strip.form,
@@ -270,7 +314,12 @@ impl Layout {
 
     /// Returns a font scaled to the stage, no smaller than the layout's minimum.
     pub fn font(&self, size: f64, weight: u16) -> Font {
-        Font { size: (size * self.scale).max(self.least_letters), weight }
+        Font { size: (size * self.scale).max(self.least_letters).max(LETTERS_LEAST), weight }
+    }
+
+    /// Returns the height at which a node's card of this width holds its values.
+    pub fn card_height(&self, form: CardForm, width: i32) -> i32 {
+        self.contents.card_height(form, width, self.scale)
     }
 
     /// Scales a length in CSS pixels and converts it to tenths.

@@ -1,8 +1,9 @@
 //! Draws a node's card: its name, its copy of the key, a status line and its position in the preference list.
 //! Nothing extends outside the card.
 
-use super::chip;
-use super::layout::Layout;
+mod values;
+
+use super::layout::{LETTERS_LEAST, Layout};
 use super::pen::Pen;
 use super::typeset::Font;
 use crate::checked::narrow;
@@ -12,6 +13,7 @@ use crate::scene::{
 };
 use crate::text::page;
 use std::rc::Rc;
+pub use values::Metrics;
 
 pub struct CardContent<'a> {
     pub name: &'a str,
@@ -63,12 +65,17 @@ pub fn marks(layout: &Layout, area: Area, content: &CardContent<'_>) -> Vec<Mark
 }
 
 impl Pen<'_> {
+    fn metrics(&self) -> Metrics {
+        Metrics::of(self.layout.form, self.area.width, self.layout.scale).unwrap_or(Metrics::SMALL)
+    }
+
     /// Draws the name badge and returns the x coordinate where free space starts.
     fn name(&mut self, name: &str, y: i32, (size, letters): (f64, f64), leads: bool) -> i32 {
         let (font, height) = (self.font(letters, 700), self.units(size));
         // The name may take more of a card that shows only a count beside it.
         let (percent, margins) = match self.layout.form {
             CardForm::Count => (56, self.units(6.0)),
+            _ if self.metrics().is_upright => (54, self.units(10.0)),
             _ => (38, self.units(10.0)),
         };
         let name = font.fitted_name(name, self.area.width * percent / 100 - margins);
@@ -91,41 +98,17 @@ impl Pen<'_> {
         crown.right() + self.units(6.0)
     }
 
-    /// Draws a card's only version. Its clock goes below it, and otherwise it may wrap onto two lines.
-    fn only_version(&mut self, value: &HeldValue, y: i32, room: Area) {
-        let (whole, padding) = (page::held(value), self.units(6.0));
-        let (large, font) = (self.font(13.5, 600), self.font(12.0, 600));
-        let note_font = self.note_font();
-        let fits = |clock: &&Rc<str>| note_font.width(clock) <= room.width - self.units(3.0);
-        if let Some(clock) = value.clock.as_ref().filter(fits) {
-            let at = Area { top: y - self.units(18.0), height: self.units(19.0), ..room };
-            self.chip(&HeldValue { clock: None, ..value.clone() }, at, 12.0);
-            let below = Point { x: room.left + self.units(3.0), y: y + self.units(10.0) };
-            return self.text(note_font, clock, below, Anchor::Start, Role::Muted);
-        }
-        let width = room.width - 2 * padding;
-        let Some(lines) = font.wrapped(&whole, width).filter(|_| value.writer.is_none()) else {
-            let height = self.units(24.0);
-            let is_large = value.writer.is_none() && large.width(&whole) <= width;
-            let at = Area { top: y - height / 2, height, ..room };
-            return self.chip(value, at, if is_large { 13.5 } else { 12.0 });
-        };
-        let width = font.width(lines[0]).max(font.width(lines[1])) + 2 * padding;
-        let height = self.units(34.0);
-        let area = Area { top: y - height / 2, height, width, ..room };
-        self.marks.push(chip::roles(value).0.boxed(area, self.units(5.5)));
-        for (line, offset) in lines.into_iter().zip([-7.5, 7.0]) {
-            let at = Point { x: room.left + padding, y: y + self.units(offset) };
-            self.text(font, line, at, Anchor::Start, Role::Value);
-        }
-    }
-
     fn card(&mut self, content: &CardContent<'_>) {
         self.ground(11.0);
         let area = self.area;
         let y = area.top + self.units(23.0);
-        let left = self.name(content.name, y, (27.0, 14.5), content.leads);
-        let room = Area { left, top: 0, width: area.right() - self.units(8.0) - left, height: 0 };
+        let left = self.name(content.name, y, Metrics::CARD.name, content.leads);
+        let room = Area {
+            left,
+            top: 0,
+            width: area.right() - self.units(Metrics::CARD.right) - left,
+            height: 0,
+        };
         if let Some(percent) = content.load {
             self.load(percent, Point { x: left, y: y - self.units(5.0) }, room.right());
             let track = Area { top: y + self.units(6.0), height: self.units(5.0), ..room };
@@ -134,37 +117,14 @@ impl Pen<'_> {
             self.marks.push(Role::Chip.boxed(track, track.height / 2));
             self.marks.push(Role::PlaceBack.boxed(Area { width, ..track }, track.height / 2));
         }
-        match content.holds {
-            [] if content.status.is_some() => {
-                self.key_count(content, Point { x: left, y }, room.right())
-            }
-            [] => {}
-            [only] if content.more == 0 => self.only_version(only, y, room),
-            several => {
-                let height = self.units(17.0);
-                for (value, row) in several.iter().take(2).zip(0..) {
-                    let top = area.top + self.units(5.0) + row * self.units(19.5);
-                    let at = Area { top, height, ..room };
-                    if row == 1 && content.more > 0 {
-                        let font = self.font(12.0, 600);
-                        let text = font.fitted(
-                            &page::more_rows(content.more + 1, value.writer.is_some()),
-                            at.width,
-                        );
-                        self.text(
-                            font,
-                            &text,
-                            Point { x: left, ..at.middle() },
-                            Anchor::Start,
-                            Role::Value,
-                        );
-                    } else {
-                        self.chip(value, at, 12.0);
-                    }
-                }
-            }
+        if content.holds.is_empty() && content.status.is_some() {
+            self.key_count(content, Point { x: left, y }, room.right());
         }
-        let y = area.top + self.units(52.5);
+        self.values(content, &Metrics::CARD, left);
+        let y = area.bottom() - self.units(11.5);
+        if self.clock_instead_of_badge(content, Point { x: area.left + self.units(9.0), y }) {
+            return;
+        }
         let mut right = area.right() - self.units(5.0);
         // Drop the leader badge if the status needs the space. The crown is still shown.
         let is_busy = content.leads
@@ -180,7 +140,7 @@ impl Pen<'_> {
         if let Some(text) = content.place.as_ref().filter(|_| !is_busy) {
             let font = self.font(12.0, 600);
             let text = &self.place(content, text);
-            let (width, height) = (font.width(text) + self.units(8.0), self.units(15.0));
+            let (width, height) = (font.width(text) + self.units(12.0), self.units(15.0));
             let badge = Area { left: right - width, top: y - height / 2, width, height };
             self.marks.push(Role::PlaceBack.boxed(badge, height / 2));
             self.text(font, text, badge.middle(), Anchor::Middle, Role::PlaceOnBadge);
@@ -202,7 +162,7 @@ impl Pen<'_> {
             None => content.key_count.into_iter().flat_map(page::carts::key_counts).next(),
         };
         let width = font.width(&long) + font.width(&beside.unwrap_or_default());
-        let fits = content.is_ranked && width + self.units(28.0) <= self.area.width;
+        let fits = content.is_ranked && width + self.units(32.0) <= self.area.width;
         if fits { long } else { short.to_owned() }
     }
 
@@ -239,28 +199,13 @@ impl Pen<'_> {
         }
     }
 
-    /// Draws several versions or cells in one line: side by side if they fit, or else their number.
-    fn several(&mut self, content: &CardContent<'_>, at: Area) {
-        let font = self.font(12.0, 600);
-        let fits = |value| 2 * (font.width(&chip::gist(value)) + self.units(6.0)) <= at.width;
-        if content.more == 0 && content.holds.iter().all(fits) {
-            return self.chips_in_row(content.holds, at);
-        }
-        let count = content.holds.len() + narrow::<usize>(content.more);
-        let text = match content.holds {
-            [cell, ..] if cell.writer.is_none() => {
-                font.fitted(&[format!("{}{}", cell.text, page::carts::REST)], at.width)
-            }
-            _ => font.fitted(&page::carts::version_count(count), at.width),
-        };
-        self.text(font, &text, Point { x: at.left, ..at.middle() }, Anchor::Start, Role::Value);
-    }
-
     fn small(&mut self, content: &CardContent<'_>) {
         self.ground(9.0);
         let area = self.area;
-        let left = self.name(content.name, area.middle().y, (22.0, 12.5), content.leads);
-        let right = area.right() - self.units(4.0);
+        let metrics = self.metrics();
+        let y = area.top + self.units(if metrics.is_upright { 14.5 } else { 19.0 });
+        let left = self.name(content.name, y, metrics.name, content.leads);
+        let right = area.right() - self.units(metrics.right);
         if let Some(percent) = content.load {
             let y = if content.status.is_some() {
                 area.top + self.units(12.0)
@@ -269,24 +214,27 @@ impl Pen<'_> {
             };
             self.load(percent, Point { x: left + self.units(1.0), y }, right);
         }
-        if let Some(first) = content.holds.first() {
-            let height = self.units(16.5);
-            let top = area.top + self.units(3.5);
-            let at = Area { left, top, width: right - left, height };
-            if content.holds.len() == 1 {
-                self.chip(first, at, 12.0);
-            } else {
-                self.several(content, at);
-            }
+        self.values(content, &metrics, left);
+        let (font, y) = (self.font(11.0, 600), area.bottom() - self.units(9.5));
+        // On a taller card, the last line passes below the name.
+        let is_tall = metrics.is_upright || self.rows(&metrics) > 1;
+        let at = Point {
+            x: if is_tall { area.left + self.units(7.0) } else { left + self.units(1.0) },
+            y,
+        };
+        if self.clock_instead_of_badge(content, at) {
+            return;
         }
-        let (font, y) = (self.font(11.0, 600), area.top + self.units(28.5));
-        let at = Point { x: left + self.units(1.0), y };
         let status = content.status.filter(|status| !matches!(status, NodeStatus::Answered(_)));
         match (status, &content.place) {
             (Some(_), _) => {
                 self.status(content, font, at, right);
                 if content.holds.is_empty() {
-                    self.key_count(content, Point { y: area.top + self.units(12.0), ..at }, right);
+                    self.key_count(
+                        content,
+                        Point { x: left + self.units(1.0), y: area.top + self.units(12.0) },
+                        right,
+                    );
                 }
             }
             (None, Some(place)) => {
@@ -333,8 +281,8 @@ impl Pen<'_> {
         let area = self.area;
         self.marks.push(Role::DotCard.boxed(area, area.width / 2));
         let letters = (f64::from(area.width) / 10.0 * 0.46).min(12.0 * self.layout.scale);
-        let font = Font { size: letters, weight: 700 };
-        if letters >= 9.0 && font.width(content.name) <= area.width * 80 / 100 {
+        let font = Font { size: letters.max(LETTERS_LEAST), weight: 700 };
+        if letters >= 8.0 && font.width(content.name) <= area.width * 80 / 100 {
             self.text(font, content.name, area.middle(), Anchor::Middle, Role::Name);
         }
     }

@@ -36,6 +36,7 @@ pub use versions::WrittenVersion;
 use crate::dynamo::clock::Dot;
 use crate::dynamo::ids::{KeyId, NodeId, OpId};
 use crate::dynamo::policy::Policy;
+use crate::dynamo::value::Value;
 use crate::dynamo::version::Version;
 use crate::scene::{Importance, LandmarkKind, LogLine, NodeState};
 use crate::sim::command::{Command, Seed};
@@ -101,6 +102,8 @@ pub struct TraceIndex {
     /// Message activity without and with background traffic.
     activities: [Activity; 2],
     pub versions: BTreeMap<KeyId, Vec<WrittenVersion>>,
+    /// The values of each key's newest copies that aren't one version: siblings, a set or a counter.
+    pub merged_copies: BTreeMap<KeyId, Vec<Vec<Value>>>,
     letters: BTreeMap<KeyId, letters::Letters>,
     /// The merges of each set and counter.
     pub(super) merges: BTreeMap<KeyId, updates::Merges>,
@@ -167,6 +170,7 @@ impl TraceIndex {
             by_gravity: Default::default(),
             activities: [false, true].map(Activity::new),
             versions: BTreeMap::new(),
+            merged_copies: BTreeMap::new(),
             letters: BTreeMap::new(),
             merges: BTreeMap::new(),
             outages: vec![Vec::new(); beginning.hosts().len()],

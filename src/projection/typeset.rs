@@ -51,14 +51,31 @@ impl Font {
         wrap(text, " ", &|line| self.width(line) <= room)
     }
 
-    /// Splits a list into two lines at a comma. Returns `None` if it fits on one line or needs more than two.
-    pub fn wrapped(self, text: &str, room: i32) -> Option<[&str; 2]> {
-        let fits = |line: &str| self.width(line) <= room;
-        if fits(text) {
-            return None;
+    /// Wraps a cart onto at most `most` lines. If they don't hold it, the last says how many items are hidden.
+    pub fn cart_lines<T: AsRef<str>>(self, items: &[T], room: i32, most: usize) -> Vec<String> {
+        let (mut lines, mut rest) = (Vec::new(), items);
+        while !rest.is_empty() && lines.len() + 1 < most {
+            let mut lists = (1..=rest.len()).map(|kept| (kept, page::carts::line(rest, kept)));
+            let first = lists.next().unwrap_or_default();
+            let longer = lists.take_while(|(_, text)| self.width(text) <= room);
+            let (kept, line) = longer.last().unwrap_or(first);
+            lines.push(self.fitted(&[&line, rest[0].as_ref()], room));
+            rest = &rest[kept..];
         }
-        let lines: [&str; 2] = wrap(text, ", ", &fits).try_into().ok()?;
-        lines.into_iter().all(fits).then_some(lines)
+        if !rest.is_empty() {
+            lines.push(self.last_line(rest, room, lines.is_empty()));
+        }
+        lines
+    }
+
+    /// Lists as many items as fit, and counts the others. A cart's only line names at least one.
+    fn last_line<T: AsRef<str>>(self, items: &[T], room: i32, is_only: bool) -> String {
+        // A cart can have far more items than any card has room for.
+        let counts = (usize::from(is_only || items.len() == 1)..=items.len())
+            .take_while(|kept| self.width(&page::carts::line(items, *kept)) <= room);
+        let lists = counts.map(|kept| page::carts::counted_items(items, kept));
+        let fitting = lists.filter(|text| self.width(text) <= room).last();
+        fitting.unwrap_or_else(|| self.shortened(&page::carts::some_items(items, 1), room))
     }
 
     /// Elides the middle of a long name, since similar names usually differ at the end. Returns an empty
@@ -71,19 +88,11 @@ impl Font {
 
     /// Returns the whole value if it fits, and otherwise its distinguishing items.
     pub fn fitted_version(self, value: &HeldValue, room: i32) -> String {
-        let items: Vec<&str> = value.telling_items().iter().map(AsRef::as_ref).collect();
+        let items = value.telling_items();
         match items.is_empty() || self.width(&page::held(value)) <= room {
             true => self.shortened(&page::held(value), room),
-            false => self.fitted_items(&items, room),
+            false => self.last_line(items, room, true),
         }
-    }
-
-    /// Lists as many items as fit, followed by an ellipsis. A count could be read as a quantity.
-    pub fn fitted_items(self, items: &[&str], room: i32) -> String {
-        // A cart can have far more items than any card has room for.
-        let lists = (1..=items.len()).map(|kept| page::carts::some_items(items, kept));
-        let fitting = lists.take_while(|text| self.width(text) <= room).last();
-        fitting.unwrap_or_else(|| self.shortened(&items.join(", "), room))
     }
 
     /// Creates a label anchored at `at` and centered vertically on it.
@@ -115,13 +124,14 @@ mod tests {
     const FONT: Font = Font { size: 10.0, weight: 600 };
 
     #[test]
-    fn a_cart_lists_as_many_items_as_fit() {
-        let items = ["milk", "eggs", "bread"];
-        let room = |text: &str| FONT.width(text);
-        assert_eq!(FONT.fitted_items(&items, 1_000), "milk, eggs, bread");
-        assert_eq!(FONT.fitted_items(&items, room("milk, eggs, bread") - 1), "milk, eggs…");
-        assert_eq!(FONT.fitted_items(&items, room("milk…")), "milk…");
-        assert_eq!(FONT.fitted_items(&items, room("mi…") + 1), "mi…");
+    fn a_cart_wraps_and_counts_the_items_that_it_hides() {
+        let items = ["milk", "eggs", "bread", "marmalade"];
+        let lines = |widest: &str, most| FONT.cart_lines(&items, FONT.width(widest), most);
+        assert_eq!(lines("milk, eggs, bread, marmalade", 3), [items.join(", ")]);
+        assert_eq!(lines("milk, eggs, bread,", 3), ["milk, eggs, bread,", "marmalade"]);
+        assert_eq!(lines("milk, eggs,", 2), ["milk, eggs,", "2 more"]);
+        assert_eq!(lines("milk, eggs, 2 more", 1), ["milk, eggs, 2 more"]);
+        assert_eq!(lines("milk…", 1), ["milk…"]);
     }
 
     #[test]

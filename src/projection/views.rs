@@ -20,7 +20,7 @@ use super::ring::has_ring;
 use super::trace_index::TraceIndex;
 use super::view::Selection;
 use crate::dynamo::ids::{Key, OpId};
-use crate::scene::{Drawing, Headline, LoadExtras, StageView};
+use crate::scene::{ClientForm, Drawing, Headline, LoadExtras, StageView};
 use crate::sim::history::History;
 use crate::time::SimTime;
 pub(super) use gossip::next_change;
@@ -62,6 +62,9 @@ pub(super) fn draw(
     around_ring: &Rc<Layout>,
     cache: &mut RingCache,
 ) -> Arranged {
+    // Cards with buttons stand beside the picture.
+    let foot =
+        if around_ring.client_form == ClientForm::Controls { Ground::Cards } else { Ground::Foot };
     let ((layout, drawing), ground) = match moment.selection.view {
         StageView::Keys if has_ring(moment.history.world()) => {
             return keys::draw(moment, around_ring);
@@ -81,10 +84,10 @@ pub(super) fn draw(
         }
         // Tinted sides look like bands, so this view draws its own dividers.
         StageView::Quorum => match transaction::draw(moment, around_ring) {
-            Some(picture) => (picture, Ground::Cards),
+            Some(picture) => (picture, foot),
             None => (quorum::draw(moment, around_ring), Ground::None),
         },
-        StageView::Versions => (versions::draw(moment, around_ring), Ground::Cards),
+        StageView::Versions => (versions::draw(moment, around_ring), foot),
         StageView::Gossip => return gossip::draw(moment, around_ring),
         StageView::Load => return load::draw(moment, around_ring),
     };

@@ -13,8 +13,10 @@ pub use crate::dynamo::message::RequestOutcome;
 /// One frame of the stage. Static parts are shared between frames, so they can be compared by pointer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Stage {
-    /// The stage size used for layout.
+    /// The stage size used for layout. It's taller than the selected size if the view's data needs that.
     pub size: Size,
+    /// By how much it's taller, in tenths of a CSS pixel.
+    pub(crate) overflow: i32,
     /// Whether the clients' cards leave room for their carts and buttons.
     pub has_controls: bool,
     pub view: StageView,

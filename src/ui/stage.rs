@@ -106,9 +106,10 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
             press::follow(&event, link, on_show, on_node, &drawing.dots);
         },
     );
-    let cut = use_cut_drawing(&room, &props.stage);
-    html! {
-        <div ref={room} class="stage" data-testid="stage" data-view={props.stage.view.name()} onpointerdown={cut.on_down}
+    let drawn = use_node_ref();
+    let cut = use_cut_drawing(&drawn, &props.stage);
+    let stage = html! {
+        <div ref={drawn} class="stage" ~style={overflow_style(&props.stage)} data-testid="stage" data-view={props.stage.view.name()} onpointerdown={cut.on_down}
             onpointermove={cut.on_move} onpointerup={cut.on_up} onpointercancel={cut.on_cancel} {onpointerover} {onpointerleave}>
             { picture(&props.stage, &props.light, Some(on_press)) }
             <span id={LEAST_LETTERS}></span>
@@ -124,7 +125,14 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
             <div class="node-menu-slot">{ for open_menu(props).filter(|_| !is_workbench) }</div>
             <p class="stage-passing" hidden={props.passing.is_none()} data-testid="lesson-passing">{ props.passing.clone() }</p>
         </div>
-    }
+    };
+    // The room is measured instead of the stage, which may outgrow it.
+    html! { <div ref={room} class={classes!("stage-room", (props.stage.overflow >= 5).then_some("is-outgrown"))}>{ stage }</div> }
+}
+
+/// Tells the styles how much taller than its room a stage is. Whole pixels keep the room's size exact.
+pub(crate) fn overflow_style(stage: &scene::Stage) -> String {
+    format!("--overflow:{}px", (stage.overflow + 5) / 10)
 }
 
 #[derive(Properties, PartialEq)]

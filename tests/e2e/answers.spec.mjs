@@ -100,7 +100,7 @@ for (const [way, hand, viewport, lessons] of WAYS) {
       const errors = errorsOf(page);
       await open(page, { viewport, fragment: `lesson=${lesson}` });
       for (let press = 0; press < PRESSES_MAX && (await part(page)) !== 'ends'; press += 1) {
-        const { width } = await page.locator('.transport').boundingBox();
+        const { width } = await page.locator('.lesson-time').boundingBox();
         expect(width, `${await step(page)} leaves time its room`).toBeGreaterThan(350);
         if ((await part(page)) === 'asks') {
           await see(page, hand);

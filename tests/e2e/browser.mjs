@@ -4,13 +4,13 @@
 export const VIEWPORTS = {
   desk: { width: 1440, height: 900 },
   projector: { width: 1024, height: 618 },
-  phone: { width: 390, height: 844 },
+  phone: { width: 390, height: 664 },
 };
 
 /** Adds a phone in landscape and the two projectors of the presenter view. */
 export const SCREENS = {
   ...VIEWPORTS,
-  sideways: { width: 844, height: 390 },
+  sideways: { width: 750, height: 342 },
   hall: { width: 1280, height: 720 },
   classroom: { width: 1024, height: 768 },
 };

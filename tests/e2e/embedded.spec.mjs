@@ -134,6 +134,7 @@ test.describe('on a phone', () => {
   for (const part of sample(['stage', 'seek', 'lesson-onward'], 'stage', 'seek')) {
     test(`a swipe up from the ${part} scrolls the host and changes nothing`, async ({ page }) => {
       const { lesson } = await openCourse(page, { lesson: 'lesson=hinted-handoff&step=8' });
+      await lesson.getByTestId('lesson-more').tap();
       await page.locator('#lesson').evaluate((frame) => frame.scrollIntoView());
       const { scrolled } = await placeOf(page);
       const { x, y, width, height } = await lesson.getByTestId(part).boundingBox();

@@ -11,6 +11,8 @@ import { reveal } from './places.mjs';
 const LESSONS = readdirSync(new URL('../../lessons', import.meta.url)).flatMap((file) => file.match(/^(.*)\.json$/)?.[1] ?? []);
 /** Enough presses to finish any lesson. */
 const PRESSES_MAX = 80;
+/** On a phone, two clusters and their strip leave no room for an explanation's last line, so the page scrolls to it. */
+const SCROLLS = 'more-nodes';
 
 let errors;
 test.beforeEach(async ({ page }) => {
@@ -31,13 +33,15 @@ const isRight = (page) => expect(page.getByTestId('lesson-reveal')).toHaveClass(
 /** Measures the page in one call. `hidden` is the lesson text's overflow in pixels. */
 const measured = (page) =>
   card(page).evaluate((words) => {
-    const box = (selector) => document.querySelector(selector)?.getBoundingClientRect().toJSON();
+    window.scrollTo(0, 0);
+    const below = document.querySelector('.lesson-page').offsetHeight - window.innerHeight;
+const box = (selector) => document.querySelector(selector)?.getBoundingClientRect().toJSON();
     const hidden = Math.round(box('.lesson-part').bottom - box('.lesson-nav').top);
     // An answer about the traffic is in the strip.
     const [hasAnswer, hasHalo] = ['.told.is-over', '.halo, .strip'].map((one) => document.querySelector(one) !== null);
     // A closing table takes the stage's place.
     const view = document.querySelector('.stage')?.dataset.view;
-    return { ...words.dataset, view, stage: box('.stage'), onward: box('.lesson-onward'), hidden, hasAnswer, hasHalo };
+    return { ...words.dataset, view, below, stage: box('.stage-room'), onward: box('.lesson-onward'), hidden, hasAnswer, hasHalo };
   });
 
 /** Skips to a question's result without answering. */
@@ -82,14 +86,14 @@ for (const [turn, [viewport, way]] of SEATS.entries()) {
       for (const lesson of share(LESSONS, turn, SEATS.length)) {
         await page.evaluate((name) => window.location.replace(`#lesson=${name}`), lesson);
         await expect(card(page)).toHaveAttribute('data-step', '1');
-        await expect(page.getByTestId('stage')).toBeInViewport({ ratio: 0.99 });
+        await expect(page.locator('.stage-room')).toBeInViewport({ ratio: 0.99 });
         let before = await measured(page);
         for (let press = 0; press < PRESSES_MAX && before.part !== 'ends'; press += 1) {
           await WAYS[way](page, before.part === 'asks');
           const now = await measured(page);
           const here = `${lesson}, step ${now.step}, ${now.part}`;
           expect.soft(now.onward, here).toEqual(before.onward);
-          expect.soft(now.hidden, here).toBeLessThanOrEqual(0);
+          expect.soft(now.hidden, here).toBeLessThanOrEqual(lesson === SCROLLS ? now.below : 0);
           if (now.step === before.step) expect.soft(now.stage, here).toEqual(before.stage);
           if (now.hasAnswer) expect.soft(now.hasHalo, here).toBe(true);
           // axe is slow, so check each kind of step once per screen size (for the keyboard, once per view).

@@ -12,11 +12,17 @@ const TASK = {
   until: [{ some: { kind: 'put' } }],
   show: [{ put: { client: 'Alice', key: 'cart', value: ['milk'] } }],
 };
+const QUESTION = {
+  ask: 'What will Alice hear?',
+  do: [{ put: { id: 'p', client: 'Alice', key: 'cart', value: ['tea'] } }],
+  measure: { op: 'p', of: 'outcome' },
+  others: [{ answer: 'unavailable', because: 'All nodes are up.' }],
+};
 const LESSON = {
   title: 'Sizes',
   clients: ['Alice'],
   script: [],
-  lesson: { question: 'How large?', minutes: 1, steps: [{ say: 'No panel.' }, TASK] },
+  lesson: { question: 'How large?', minutes: 1, steps: [QUESTION, TASK] },
 };
 
 for (const { window, stage, above_strip: aboveStrip, lesson, presents } of share(STAGES, 0, 2)) {
@@ -36,10 +42,11 @@ for (const { window, stage, above_strip: aboveStrip, lesson, presents } of share
     await hasSize(aboveStrip);
     await page.evaluate((fragment) => location.assign(`#${fragment}`), opened(LESSON, 0));
     await expect(page.getByTestId('lesson')).toBeVisible();
-    for (const size of lesson) {
-      await hasSize(size);
-      await page.keyboard.press('PageDown');
-    }
+    await hasSize(lesson[0]);
+    // The presses prompt for an answer, start playback, skip to its end and go on.
+    for (let press = 0; press < 4; press += 1) await page.keyboard.press('PageDown');
+    await expect(page.getByTestId('lesson')).toHaveAttribute('data-part', 'acts');
+    await hasSize(lesson[1]);
   });
 }
 

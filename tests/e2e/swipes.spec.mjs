@@ -10,6 +10,7 @@ test.use({ hasTouch: true, isMobile: true });
 async function openPuzzle(page) {
   await open(page, { viewport: 'phone', calm: true, fragment: 'lesson=hinted-handoff&step=8' });
   await expect(page.getByTestId('lesson')).toHaveAttribute('data-part', 'puzzles');
+  await page.getByTestId('lesson-more').tap();
   await expect(page.getByTestId('seek')).toHaveValue('100');
   return { stage: await page.getByTestId('stage').boundingBox(), slider: await page.getByTestId('seek').boundingBox() };
 }

@@ -173,3 +173,13 @@ fn an_exported_timeline_shows_values_on_its_arrows() {
     update(&mut model, TimeMsg::JumpToEnd);
     assert!(exported(&mut model, "timeline.svg").1.contains(&"milk".to_owned()));
 }
+
+#[test]
+fn a_slide_grows_to_hold_a_large_cluster() {
+    let mut model = opened("nodes=1000&view=versions");
+    let (picture, _) = exported(&mut model, "stage.svg");
+    assert_eq!(picture.size.width * 9, picture.size.height * 16);
+    for figure in &picture.figures {
+        assert!(!matches!(figure, Figure::Text(it, _) if it.area.bottom() > picture.size.height));
+    }
+}

@@ -81,6 +81,7 @@ mod siblings;
 mod snapshot;
 mod stage_boxes;
 mod stage_cards;
+mod stage_data;
 mod stage_room;
 mod stale;
 mod system;

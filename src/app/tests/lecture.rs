@@ -91,14 +91,19 @@ fn a_scene_makes_its_point_only_while_it_is_as_written() {
 #[test]
 fn siblings_without_room_show_what_differs() {
     let mut model = after_cues(scene_named("vector-clocks"), 1);
-    let needs = StageNeeds { controls: true, least_letters: 189 };
-    update(&mut model, ViewMsg::Enlarge(true));
-    update(&mut model, ViewMsg::FitStage(Size { width: 9_600, height: 5_320 }, needs));
-    for node in model.scene().stage.nodes.iter() {
-        let shows = |text: &str| {
-            node.marks.iter().any(|mark| matches!(mark, Mark::Text(it) if &*it.text == text))
-        };
-        assert!(shows("+eggs") && shows("+jam"), "{:?}", node.marks);
+    let projector = StageNeeds { controls: true, least_letters: 189 };
+    for (width, needs, expected) in [
+        (9_600, projector, ["milk, tea, eggs", "milk, tea, jam"]),
+        (3_600, StageNeeds::default(), ["+eggs", "+jam"]),
+    ] {
+        update(&mut model, ViewMsg::Enlarge(needs == projector));
+        update(&mut model, ViewMsg::FitStage(Size { width, height: 5_320 }, needs));
+        for node in model.scene().stage.nodes.iter() {
+            let shows = |text: &str| {
+                node.marks.iter().any(|mark| matches!(mark, Mark::Text(it) if &*it.text == text))
+            };
+            assert!(expected.into_iter().all(shows), "{:?}", node.marks);
+        }
     }
 }
 

@@ -209,7 +209,7 @@ fn the_plot_fits_every_stage_and_a_point_starts_its_run() {
         for label in texts {
             let is_inside = label.area.left >= 0
                 && label.area.right() <= width * 10
-                && label.area.bottom() <= height * 10;
+                && label.area.bottom() <= stage.size.height;
             assert!(
                 is_inside && taken.iter().all(|it| !it.meets(label.area)),
                 "{width}: {label:?}"

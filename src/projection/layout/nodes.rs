@@ -1,6 +1,6 @@
 //! Places nodes around the hash ring, either as cards in ring order along a rectangle or as dots on circles.
 
-use super::{PointF, tenths, units};
+use super::{Contents, PointF, tenths, units};
 use crate::scene::{Area, CardForm, Point};
 use std::f64::consts::TAU;
 
@@ -11,20 +11,27 @@ pub struct CardSize {
     pub scale: f64,
     /// In unscaled CSS pixels.
     pub width: f64,
-    /// Minimum ring radius, in the same unit.
+    /// In tenths of a CSS pixel. `None` for the lowest card of its form.
+    pub height: Option<i32>,
+    /// Minimum ring radius, in unscaled CSS pixels.
     pub ring: f64,
     /// Minimum gap between cards, in the same unit.
     pub gap: f64,
 }
 
 impl CardSize {
+    /// Makes the card tall enough for these contents.
+    pub fn holding(self, contents: &Contents) -> Self {
+        let width = units(self.width, self.scale);
+        Self { height: Some(contents.card_height(self.form, width, self.scale)), ..self }
+    }
     pub fn is_airy(self) -> bool {
         self.gap > GAP
     }
 }
 
 const fn card(form: CardForm, scale: f64, width: f64, ring: f64) -> CardSize {
-    CardSize { form, scale, width, ring, gap: GAP }
+    CardSize { form, scale, width, height: None, ring, gap: GAP }
 }
 
 /// Returns a full card with room for messages between neighbors.
@@ -53,7 +60,7 @@ pub const ALL: [CardSize; 14] = [
     card(CardForm::Count, 1.0, 48.0, 34.0),
 ];
 
-/// Returns a card's height in unscaled CSS pixels.
+/// Returns a card's least height in unscaled CSS pixels.
 pub const fn height(form: CardForm) -> f64 {
     match form {
         CardForm::Card => 64.0,
@@ -97,7 +104,10 @@ pub(super) fn around_where(
     suits: &dyn Fn(&Placed) -> bool,
 ) -> Option<Placed> {
     let region = bounded(region);
-    let (width, height) = (units(size.width, size.scale), units(height(size.form), size.scale));
+    let (width, height) = (
+        units(size.width, size.scale),
+        size.height.unwrap_or_else(|| units(height(size.form), size.scale)),
+    );
     let gap = units(size.gap, size.scale);
     let nodes = i32::try_from(nodes).ok()?;
     let in_row = ((region.width + gap) / (width + gap)).min(nodes);

@@ -27,6 +27,8 @@ const SMALL_TAG: i32 = 240;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Ground {
     Stage,
+    /// The stage below the view's picture, where all cards are.
+    Foot,
     /// A margin around the cards.
     Cards,
     None,
@@ -132,9 +134,15 @@ pub fn areas(layout: &Layout, groups: &Groups, ground: Ground) -> Vec<GroupArea>
     if ground == Ground::None {
         return Vec::new();
     }
-    let fills_stage = ground == Ground::Stage;
+    let fills_stage = ground != Ground::Cards;
     let cards = cards(layout, groups);
-    let whole = layout.stage().grown(-layout.units(3.0));
+    let mut whole = layout.stage().grown(-layout.units(3.0));
+    if let Some(top) =
+        cards.iter().map(|card| card.area.top).min().filter(|_| ground == Ground::Foot)
+    {
+        let top = top - layout.units(REACH);
+        whole = Area { top, height: whole.bottom() - top, ..whole };
+    }
     let borders = Borders::of(&cards, groups.groups.len());
     let ground = |(card, id): (&Card, u32)| {
         let number = card.group?;

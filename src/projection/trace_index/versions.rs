@@ -38,6 +38,7 @@ pub struct WrittenVersion {
 
 /// How many earlier versions are searched for ancestors.
 const ANCESTORS_MAX: usize = 64;
+const MERGED_COPIES_MAX: usize = 8;
 
 impl TraceIndex {
     /// Records the version that a coordinator created for a write.
@@ -93,6 +94,14 @@ impl TraceIndex {
         before: Option<&Rc<Record>>,
         record: &Rc<Record>,
     ) {
+        if record.siblings.len() > 1 || record.crdt.is_some() {
+            let values = record.siblings.iter().map(|it| it.value.clone()).collect();
+            let known = self.merged_copies.entry(key).or_default();
+            if !known.contains(&values) {
+                known.insert(0, values);
+                known.truncate(MERGED_COPIES_MAX);
+            }
+        }
         // A set or a counter has no history of versions.
         for version in record.siblings.iter().filter(|_| record.crdt.is_none()) {
             for writer in version.writers() {

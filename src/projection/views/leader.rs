@@ -5,7 +5,7 @@ use super::sketch::arrow;
 use crate::checked::saturate;
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::store::Store;
-use crate::projection::layout::{Layout, nodes};
+use crate::projection::layout::Layout;
 use crate::projection::ring::color;
 use crate::scene::{Anchor, Area, CardForm, Drawing, Hue, Mark, Point, Role, Shape};
 use crate::text::page::ring::{self as words, LogState};
@@ -86,7 +86,7 @@ fn arrange(around_ring: &Layout, [first, leader]: [usize; 2]) -> Option<Layout> 
     let units = |length| around_ring.units(length);
     let (gap, log) = (units(GAP), units(LOG));
     CARDS.into_iter().find_map(|(form, width)| {
-        let (width, height) = (units(width), units(nodes::height(form)));
+        let (width, height) = (units(width), around_ring.card_height(form, units(width)));
         let in_row = ((region.width + gap) / (width + gap)).min(followers.max(1));
         let rows = (followers + in_row - 1).checked_div(in_row)?;
         let cards = (rows + 1) * (height + log) + (rows - 1).max(0) * gap;

@@ -32,7 +32,14 @@ pub(super) fn draw(moment: Moment<'_>, around_ring: &Layout) -> (Layout, Drawing
     let (nodes, clients) = (edge.hosts().len(), around_ring.clients.len());
     let ring = match nodes == around_ring.nodes.len() {
         true => around_ring.clone(),
-        false => Layout::new(selection.stage, nodes, clients, selection.is_large, selection.needs),
+        false => Layout::new(
+            selection.stage,
+            nodes,
+            clients,
+            selection.is_large,
+            selection.needs,
+            &around_ring.contents,
+        ),
     };
     let own = replicas(world, edge.names().key_or_unused(&selection.key));
     let others = words::others(&selection.key, row.iter().any(|node| !own.contains(node)));

@@ -18,7 +18,8 @@ use rounds::Story;
 /// Returns `None` unless the inspected request, or else the key's last write or serial read, uses Paxos.
 pub(super) fn draw(moment: Moment<'_>, around_ring: &Layout) -> Option<(Layout, Drawing)> {
     let stories = stories(moment)?;
-    let (layout, room) = cards::place(moment, around_ring);
+    let (layout, room) =
+        cards::place(moment, around_ring, &|_| paint::least_height(moment, &stories));
     let caption = caption::of(moment, &stories);
     let mut sheet = Sheet::new(&layout, room);
     paint::paint(&mut sheet, moment, &stories, &caption);

@@ -21,14 +21,15 @@ use lineage::Lineage;
 use sheet::{NOTE, Sheet, Slot};
 use verdict::Comparison;
 
-/// The least height for a picture above the verdict, in unscaled CSS pixels. A lower sheet shows only the verdict.
+/// The least height for a picture above the verdict, in unscaled CSS pixels.
 const HEIGHT_LEAST: f64 = 104.0;
 /// The time axes have few parts, so they grow on a sheet larger than this, in the same unit.
 const TIMES_ORDINARY: (f64, f64) = (520.0, 270.0);
 const TIMES_ZOOM_MAX: f64 = 1.3;
 
 pub(super) fn draw(moment: Moment<'_>, around_ring: &Layout) -> (Layout, Drawing) {
-    let (layout, room) = cards::place(moment, around_ring);
+    let least = HEIGHT_LEAST.max(table::least_height(around_ring.contents.most_siblings()));
+    let (layout, room) = cards::place(moment, around_ring, &|width| least + verdict::height(width));
     if let Some(drawing) = merging::draw(moment, &layout, room) {
         return (layout, drawing);
     }
@@ -51,8 +52,6 @@ pub(super) fn draw(moment: Moment<'_>, around_ring: &Layout) -> (Layout, Drawing
     if lineage.written == 0 {
         let slot = whole.band(whole.height / 2.0 - 8.0, 16.0);
         sheet.text(slot, Anchor::Middle, NOTE, &[labels::VERSIONS_EMPTY, words::EMPTY]);
-    } else if whole.height < HEIGHT_LEAST + verdict::height(whole.width) {
-        comparison.draw(&mut sheet, whole);
     } else if lineage.order == Order::Time {
         times::draw(&mut sheet, &lineage, &comparison);
     } else if let Some(graph) = graph::Graph::fit(&sheet, &lineage) {

@@ -1,6 +1,6 @@
 //! Text for the carts on cards and messages.
 
-use super::{clock_event, time_stamp, unseen};
+use super::{clock_entry, clock_event, time_stamp, unseen};
 use crate::scene::{FlightLabel, HeldValue, KeyCount, VersionClock};
 use crate::text::log;
 use crate::text::terms::LOG_ENTRY;
@@ -12,14 +12,29 @@ pub(crate) const BETWEEN_SIBLINGS: &str = " | ";
 
 /// Lists the first `kept` items, and marks that there are more.
 pub(crate) fn some_items<T: AsRef<str>>(items: &[T], kept: usize) -> String {
-    let shown: Vec<&str> = items.iter().take(kept).map(AsRef::as_ref).collect();
-    shown.join(", ") + if kept < items.len() { REST } else { "" }
+    first_items(items, kept, REST)
 }
 
-/// Formats a clock for a card, as in "Sx2 Sy1".
+/// Lists the first `kept` items as a line of a cart that wraps.
+pub(crate) fn line<T: AsRef<str>>(items: &[T], kept: usize) -> String {
+    first_items(items, kept, ",")
+}
+
+/// Lists the first `kept` items, and counts the others. "+2" could be read as a quantity.
+pub(crate) fn counted_items<T: AsRef<str>>(items: &[T], kept: usize) -> String {
+    let comma = if kept > 0 { ", " } else { "" };
+    first_items(items, kept, &format!("{comma}{} more", items.len() - kept))
+}
+
+fn first_items<T: AsRef<str>>(items: &[T], kept: usize, rest: &str) -> String {
+    let shown: Vec<&str> = items.iter().take(kept).map(AsRef::as_ref).collect();
+    shown.join(", ") + if kept < items.len() { rest } else { "" }
+}
+
+/// Formats a clock for a card, as in "Sx:2 Sy:1". A dot names one write, so it has no colon.
 pub(crate) fn short_clock(clock: &VersionClock) -> String {
-    let counters = clock.entries.iter().chain(&clock.event);
-    let counters: Vec<String> = counters.map(|one| clock_event(&one.actor, one.counter)).collect();
+    let dot = clock.event.iter().map(|dot| clock_event(&dot.actor, dot.counter));
+    let counters: Vec<String> = clock.entries.iter().map(clock_entry).chain(dot).collect();
     match clock.event.as_ref().zip(clock.unseen) {
         Some((event, gap)) => format!("{}, not {}", counters.join(" "), unseen(&event.actor, gap)),
         None => counters.join(" "),

@@ -10,6 +10,7 @@ use crate::ui::components::{
     ClientCard, HoldAllBar, LessonCard, LessonNav, MessageInspector, Notices, QuorumCard,
     ReplicasCard, RequestCard, ThinTransport, WaitingList, WhyCard, part_name,
 };
+use crate::ui::stage::overflow_style;
 
 use yew::prelude::*;
 
@@ -19,9 +20,13 @@ impl App {
         let is_question = matches!(lesson.card.part, LessonPart::Asks(_) | LessonPart::Reveals(_));
         let (offer, task) = (self.model.offer(), self.model.task_status());
         let counts = words::counts(self.model.system().quorum, offer.counts);
+        let overflow = match self.model.lesson_table() {
+            None => overflow_style(&scene.stage),
+            Some(_) => String::new(),
+        };
         let may_heal = !is_question && offer.has(MoveWord::Heal);
         html! {
-            <div key="lesson" class="page lesson-page" data-lesson={part_name(&lesson.card.part)}
+            <div key="lesson" class="page lesson-page" ~style={overflow} data-lesson={part_name(&lesson.card.part)}
                 data-presents={self.presents.then_some("")} data-has-panel={lesson.panel.map(|_| "")}
                 data-practice={lesson.card.practice.map(|practice| practice.kind.name())}>
                 { self.top_bar() }

@@ -126,10 +126,15 @@ pub(crate) fn LessonNav(props: &LessonNavProps) -> Html {
         ),
         None => (words::onward(card.onward), words::nudge(card.onward), words::BACK_TIP),
     };
+    let has_more = use_state(|| false);
+    let on_more = Callback::from({
+        let has_more = has_more.clone();
+        move |_| has_more.set(!*has_more)
+    });
     let is_last = props.task.is_some_and(|task| task.is_last);
     let onward = if is_last { homework::TO_CHECKLIST } else { onward };
     html! {
-        <nav class="lesson-nav" aria-label={words::CARD}>
+        <nav class={classes!("lesson-nav", has_more.then_some("has-more"))} aria-label={words::CARD}>
             <p class="lesson-nudge" hidden={!card.is_nudged} data-testid="lesson-nudge">{ nudge }</p>
             <button id={ONWARD} class={classes!("button", "lesson-onward", card.is_ready.then_some("is-primary"))}
                 data-testid="lesson-onward" data-does={variant(card.onward)} onclick={link.sends(LessonMsg::Onward)}>
@@ -138,6 +143,8 @@ pub(crate) fn LessonNav(props: &LessonNavProps) -> Html {
             <div class="lesson-tools">
                 { tool("lesson-back", Icon::Back, words::BACK, back_tip, LessonMsg::Back) }
                 { tool("lesson-again", Icon::Restart, words::AGAIN, words::AGAIN_TIP, LessonMsg::Again) }
+                <LessonTool name="lesson-more" picture={Icon::More} label={words::MORE} tip={words::MORE_TIP}
+                    is_pressed={*has_more} onclick={on_more} />
                 { props.children.clone() }
                 { tool("lesson-free", Icon::Fork, words::GO_FREELY, words::GO_FREELY_TIP, LessonMsg::GoFreely) }
             </div>

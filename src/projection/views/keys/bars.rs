@@ -5,7 +5,7 @@ use super::story::Story;
 use crate::checked::{ExpectOrDefault, truncate};
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::ring::spread::Spread;
-use crate::projection::layout::Layout;
+use crate::projection::layout::{LETTERS_LEAST, Layout};
 use crate::projection::ring::color;
 use crate::projection::typeset::Font;
 use crate::projection::views::sketch::line;
@@ -152,9 +152,9 @@ impl<'a> Columns<'a> {
         if usize::from(node.0) >= layout.nodes.len() {
             let (disc, name) = (self.chart.disc(row), story.name(node));
             let size = (f64::from(disc.width) * 0.046).min(LETTERS * layout.scale);
-            let font = Font { size, weight: 700 };
+            let font = Font { size: size.max(LETTERS_LEAST), weight: 700 };
             let mut marks = vec![Role::Solid.boxed(disc, disc.width / 2)];
-            if size >= 9.0 && font.width(name) <= disc.width * 4 / 5 {
+            if size >= 8.0 && font.width(name) <= disc.width * 4 / 5 {
                 marks.push(Mark::Text(font.label(
                     name,
                     disc.middle(),

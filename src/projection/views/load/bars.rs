@@ -19,14 +19,14 @@ pub(super) struct Chart<'a> {
 impl Chart<'_> {
     /// `reason` lists a sentence's lengths, longest first.
     pub fn draw(&self, title: Option<String>, reason: Option<Vec<String>>, drawing: &mut Drawing) {
-        let (font, rows) = (|weight| self.layout.font(15.0, weight), &self.columns.headings);
-        let heading = |weight, texts: &[String], row: Option<&Area>, role| {
+        let (font, rows) = (|weight| self.layout.font(15.0, weight), self.columns);
+        let heading = |weight, texts: &[String], row: Area, role| {
             let smaller = self.layout.font(LETTERS + 1.0, weight);
             [font(weight), smaller]
                 .into_iter()
-                .find_map(|it| text(it, texts, *row?, Anchor::Start, role))
+                .find_map(|it| text(it, texts, row, Anchor::Start, role))
         };
-        paint(drawing, Hue::Neutral, heading(700, title.as_slice(), rows.first(), Role::Ink));
+        paint(drawing, Hue::Neutral, heading(700, title.as_slice(), rows.title, Role::Ink));
         let tone = match &self.load.bottleneck {
             None => Hue::Neutral,
             Some(_) if self.load.is_overloaded() => Hue::Warning,
@@ -34,7 +34,7 @@ impl Chart<'_> {
             Some(_) => Hue::Good,
         };
         let reason = if self.load.has_capacity() { reason } else { Some(words::unlimited()) };
-        paint(drawing, tone, heading(650, &reason.unwrap_or_default(), rows.last(), Role::Hued));
+        paint(drawing, tone, heading(650, &reason.unwrap_or_default(), rows.reason, Role::Hued));
         self.draw_bars(drawing);
         self.draw_queues(drawing);
         self.draw_names(drawing);
@@ -69,7 +69,10 @@ impl Chart<'_> {
     /// Draws a dot for each waiting job, or for each 25th of a larger queue, and a cross for dropped jobs.
     fn draw_queues(&self, drawing: &mut Drawing) {
         let Columns { queue, dropped, .. } = *self.columns;
-        let (pitch, most) = (queue.height / DOTS_IN_A_ROW, narrow::<usize>(DOTS_IN_A_ROW.pow(2)));
+        let (pitch, most) = (
+            queue.height.min(self.columns.bar_width) / DOTS_IN_A_ROW,
+            narrow::<usize>(DOTS_IN_A_ROW.pow(2)),
+        );
         let (mut short, mut long, mut crosses) = (String::new(), String::new(), String::new());
         let (radius, diameter) = (px(pitch * 2 / 5), px(2 * (pitch * 2 / 5)));
         for (at, node) in self.nodes() {
@@ -154,15 +157,11 @@ impl Chart<'_> {
             .max(bars.top + line * 3 / 2);
         let reads = top.midpoint(middle).min(writes - line).max(bars.top + line / 2);
         let parts = [beside(words::READS, reads), beside(words::WRITES, writes)];
-        paint(
-            drawing,
-            Hue::Accent,
-            parts.into_iter().flatten().filter(|_| bars.height >= 2 * line),
-        );
+        paint(drawing, Hue::Accent, parts.into_iter().flatten());
         let hue =
             if self.load.nodes.iter().any(|it| it.is_full) { Hue::Warning } else { Hue::Neutral };
-        let has_drops = self.load.nodes.iter().any(|node| node.dropped > 0) && dropped.height > 0;
-        let waiting = beside(words::WAITING, queue.middle().y).filter(|_| queue.height >= line);
+        let has_drops = self.load.nodes.iter().any(|node| node.dropped > 0);
+        let waiting = beside(words::WAITING, queue.middle().y);
         let dropped = beside(words::DROPPED, dropped.middle().y).filter(|_| has_drops);
         paint(drawing, hue, waiting.into_iter().chain(dropped));
     }

@@ -1,25 +1,28 @@
-//! Divides a chart's room into rows and columns. Rows of text give way first if the room is low.
+//! The rows of one cluster's chart, and each node's column in them.
 
-use super::{LINE, take_bottom, take_top};
+use super::{Detail, LINE};
 use crate::checked::narrow;
+use crate::projection::block::{ALL, Block};
 use crate::projection::layout::Layout;
-use crate::scene::{Area, Point};
+use crate::scene::Area;
 
 /// A full queue is a square with this many dots on each side.
 pub(super) const DOTS_IN_A_ROW: i32 = 5;
-const PITCH_MAX: f64 = 120.0;
-const BAR_MAX: f64 = 76.0;
-const DOT_PITCH_MAX: f64 = 9.0;
-const DISC_MAX: f64 = 28.0;
-/// The smallest disc that is large enough to press, in tenths of a CSS pixel.
-const DISC_LEAST: i32 = 240;
+const BAR_MAX: f64 = 96.0;
+/// Least and preferred heights. The smallest disc is still large enough to press.
+const DROPPED: (f64, f64) = (13.0, 17.0);
+const QUEUE: (f64, f64) = (15.0, 45.0);
+const DISC: (f64, f64) = (24.0, 28.0);
+const TAG: f64 = 15.0;
 /// The width of the words beside the bars, and the least pitch that leaves room for them.
 const KEY: f64 = 62.0;
 const PITCH_WITH_KEY: f64 = 30.0;
 
-/// Each row spans all columns. A row without room has no height.
+/// Each row spans all columns. A caption that is left out has no height.
+#[derive(Default)]
 pub(super) struct Columns {
-    pub headings: Vec<Area>,
+    pub title: Area,
+    pub reason: Area,
     pub dropped: Area,
     pub queue: Area,
     pub bars: Area,
@@ -35,48 +38,35 @@ pub(super) struct Columns {
 }
 
 impl Columns {
-    pub fn new(
-        layout: &Layout,
-        mut room: Area,
-        count: usize,
-        headings: i32,
-        has_cards: bool,
-    ) -> Self {
-        let (count, line, whole) = (narrow::<i32>(count).max(1), layout.units(LINE), room.height);
-        let given =
-            |height: i32, least_lines: i32| if whole >= least_lines * line { height } else { 0 };
-        let heading = |at: i32| take_top(&mut room, given(line * 9 / 8, 4 + 3 * at));
-        let headings = (0..headings).map(heading).collect();
-        let footer = take_bottom(&mut room, if has_cards { given(line, 10) } else { 0 });
-        let has_key = room.width - layout.units(KEY) >= count * layout.units(PITCH_WITH_KEY)
-            && whole >= 7 * line;
-        let key_width = if has_key { layout.units(KEY) } else { 0 };
-        let pitch = ((room.width - key_width) / count).clamp(1, layout.units(PITCH_MAX));
-        let key = has_key.then_some(key_width);
-        room.width = pitch * count;
-        let tags = take_bottom(&mut room, given(line * 7 / 8, 7));
-        let disc = layout.units(DISC_MAX).min(whole / 9).max(DISC_LEAST).min(pitch - pitch / 14);
-        let names = take_bottom(&mut room, if has_cards { disc } else { line }.min(whole / 2));
-        take_bottom(&mut room, layout.units(4.0).min(whole / 20));
-        let bar_width = (pitch * 3 / 4).clamp(1, layout.units(BAR_MAX));
-        let dropped = take_top(&mut room, given(line * 7 / 8, 6));
-        let square =
-            bar_width.min(DOTS_IN_A_ROW * layout.units(DOT_PITCH_MAX)).min(room.height * 2 / 7);
-        let queue = take_top(&mut room, square);
-        take_top(&mut room, square / 16);
-        Self {
-            headings,
-            dropped,
-            queue,
-            bars: room,
-            names,
-            tags,
-            footer,
-            key,
-            has_cards,
-            pitch,
-            bar_width,
-        }
+    pub fn with_cards() -> Self {
+        Self { has_cards: true, ..Self::default() }
+    }
+
+    pub fn block(&mut self, layout: &Layout, detail: Detail, has_title: bool) -> Block<'_> {
+        let row = |(least, most)| Block::leaf(0..=ALL, layout.units(least)..=layout.units(most));
+        let caption = |is_shown| row(if is_shown { (LINE - 2.0, LINE + 3.0) } else { (0.0, 0.0) });
+        let rows = vec![
+            caption(has_title).at(&mut self.title),
+            caption(detail.has_reason).at(&mut self.reason),
+            row(DROPPED).at(&mut self.dropped),
+            row(QUEUE).at(&mut self.queue),
+            row((1.0, 3.0)),
+            Block::leaf(0..=ALL, layout.units(detail.bars)..=ALL).at(&mut self.bars),
+            row((2.0, 4.0)),
+            row(if self.has_cards { DISC } else { (TAG, LINE) }).at(&mut self.names),
+            row((TAG, LINE)).at(&mut self.tags),
+            caption(detail.has_footer && self.has_cards).at(&mut self.footer),
+        ];
+        Block::column(0, rows)
+    }
+
+    /// Divides the placed rows among this many nodes.
+    pub fn divide(&mut self, layout: &Layout, count: usize) {
+        let (count, width) = (narrow::<i32>(count).max(1), self.bars.width);
+        self.key = Some(layout.units(KEY))
+            .filter(|key| width - key >= count * layout.units(PITCH_WITH_KEY));
+        self.pitch = ((width - self.key.unwrap_or(0)) / count).max(1);
+        self.bar_width = (self.pitch * 3 / 4).clamp(1, layout.units(BAR_MAX));
     }
 
     /// Returns a column's part of a row.
@@ -91,8 +81,7 @@ impl Columns {
 
     /// Returns the square below a bar, for its node's card or name.
     pub fn name(&self, column: i32) -> Area {
-        let middle: Point = self.cell(self.names, column).middle();
-        let side = self.names.height.min(self.pitch);
-        Area::around(middle, side, side)
+        let side = self.names.height.min(self.pitch - self.pitch / 14);
+        Area::around(self.cell(self.names, column).middle(), side, side)
     }
 }

@@ -4,7 +4,7 @@
 use crate::checked::narrow;
 use crate::dynamo::data_centers::{CenterId, DataCenters};
 use crate::dynamo::ids::{ClientId, Endpoint, NodeId};
-use crate::projection::layout::{Layout, MARGIN, clients, nodes};
+use crate::projection::layout::{Layout, MARGIN, clients};
 use crate::scene::{Area, CardForm, ClientForm, Point};
 
 /// Card forms and their widths in unscaled CSS pixels, largest first.
@@ -102,7 +102,7 @@ impl Grid<'_> {
         let (title, label) =
             (pick(TITLE, has_buttons || self.is_in_title), pick(LABEL, has_buttons));
         let (gap, link) = (pick(GAP, self.is_roomy), pick(LINK, self.is_roomy));
-        let (edge, height) = (layout.units(GAP.0), layout.units(nodes::height(layout.form)));
+        let (edge, height) = (layout.units(GAP.0), layout.card_height(layout.form, self.width));
         let mut counts = vec![0; all.racks.len()];
         let ids = || (0..).map(NodeId).take(layout.nodes.len());
         ids().for_each(|node| counts[all.rack_of(node)] += 1);

@@ -2,7 +2,8 @@
 
 use crate::checked::narrow;
 use crate::dynamo::ids::NodeId;
-use crate::projection::layout::{Layout, MARGIN, clients, nodes};
+use crate::projection::block::{ALL, Block};
+use crate::projection::layout::{Layout, MARGIN, clients, tenths};
 use crate::scene::{Area, CardForm, ClientForm, Point};
 
 /// What the stage has to hold.
@@ -62,10 +63,11 @@ const ROOMY: Spacing = Spacing {
 const SNUG: Spacing =
     Spacing { bar: 24.0, lane: 26.0, gap: 5.0, stepper: 26.0, letters: 13.0, ..ROOMY };
 const TIGHT: Spacing = Spacing { bar: 21.0, gap: 3.0, note_lines: 1, letters: 12.0, ..SNUG };
-const BARE: Spacing = Spacing { note_lines: 0, ..TIGHT };
 
 /// Lengths in unscaled CSS pixels.
 pub(super) const NOTE_LINE: f64 = 15.0;
+const SMALL_LEAST: f64 = 50.0;
+const SMALL_GAP: f64 = 6.0;
 /// The least and the most.
 const CARD_WIDTHS: (f64, f64) = (104.0, 184.0);
 const GAPS: (f64, f64) = (10.0, 28.0);
@@ -81,7 +83,8 @@ const PHONE: f64 = 500.0;
 /// Below this width, the verdict gets a third line.
 const NARROW: f64 = 320.0;
 
-/// Returns the most detailed arrangement that fits, or `None` on a stage too small for any.
+/// Returns the most detailed arrangement that fits. If none does, the clients shrink to one line, and then the
+/// stage grows. Replicas become discs only if their row is too narrow. Returns `None` if even that is.
 pub(super) fn arrange(ring: &Layout, wanted: Wanted<'_>) -> Option<Places> {
     let least = match ring.client_form {
         // The page lays its controls over these cards, so they keep their scale.
@@ -91,32 +94,33 @@ pub(super) fn arrange(ring: &Layout, wanted: Wanted<'_>) -> Option<Places> {
     let scales = (0..).map(|step| ring.scale - 0.1 * f64::from(step));
     let scales = scales.take_while(|scale| *scale > least).chain([least]);
     let frames: Vec<Frame> = scales.flat_map(|scale| frames(ring, scale)).collect();
-    let detailed = [
+    let lowest = match ring.client_form {
+        ClientForm::Controls => frames.last()?.clone(),
+        _ => {
+            let scaled = Layout { scale: least, ..ring.clone() };
+            let stage = ring.stage().grown(-scaled.units(MARGIN));
+            Frame::beside(&scaled, clients::in_rows(stage, ring.clients.len(), least)?)
+        }
+    };
+    let cards = [
         (CardForm::Card, ROOMY),
         (CardForm::Card, SNUG),
         (CardForm::Card, TIGHT),
         (CardForm::Small, SNUG),
         (CardForm::Small, TIGHT),
-        (CardForm::Dot, ROOMY),
-        (CardForm::Dot, SNUG),
-        (CardForm::Dot, TIGHT),
     ];
-    let detailed = detailed.map(|(form, spacing)| (form, spacing, OTHER_DISC));
-    let crowded = [OTHER_DISC, 20.0, 14.0, 9.0, 5.0].map(|disc| (CardForm::Dot, BARE, disc));
-    detailed.into_iter().chain(crowded).find_map(|(form, spacing, disc)| {
-        let fit = |frame: &Frame, spacing| frame.fit(wanted, form, spacing, disc);
-        let names_clients = |frame: &&Frame| frame.layout.client_form != ClientForm::Dot;
-        frames.iter().filter(|frame| names_clients(frame) || spacing.note_lines == 0).find_map(
-            |frame| {
-                let is_phone = f64::from(ring.size.width) <= PHONE * 10.0 && wanted.has_steppers;
-                let for_touch = Spacing { stepper: TOUCH / frame.layout.scale, ..spacing };
-                fit(frame, if is_phone { for_touch } else { spacing })
-            },
-        )
+    let discs = [ROOMY, SNUG, TIGHT].map(|spacing| (CardForm::Dot, spacing));
+    [&cards[..], &discs].into_iter().find_map(|details| {
+        let fitting = details.iter().find_map(|detail| {
+            let mut named = frames.iter().filter(|it| it.layout.client_form != ClientForm::Dot);
+            named.find_map(|frame| frame.fit(wanted, *detail, false))
+        });
+        fitting.or_else(|| lowest.fit(wanted, *details.last()?, true))
     })
 }
 
 /// A choice of scale and of places for the clients.
+#[derive(Clone)]
 struct Frame {
     layout: Layout,
     /// Whether the first client goes above the bands and the others below, as in a textbook.
@@ -138,22 +142,25 @@ fn frames(ring: &Layout, scale: f64) -> Vec<Frame> {
         is_split: true,
     });
     let strips = [clients::above, clients::left].into_iter().flat_map(|at| at(stage, count, scale));
-    let beside = strips.map(|clients::Strip { form, clients, rest }| Frame {
-        layout: Layout { client_form: form, clients, region: rest, ..scaled.clone() },
-        is_split: false,
-    });
+    let beside = strips.map(|strip| Frame::beside(&scaled, strip));
     // Clients on the left mustn't squeeze the row.
     let least = stage.width.min(scaled.units(BAR_LEAST));
     split.into_iter().chain(beside.filter(|frame| frame.layout.region.width >= least)).collect()
 }
 
 impl Frame {
+    fn beside(layout: &Layout, clients::Strip { form, clients, rest }: clients::Strip) -> Self {
+        Self {
+            layout: Layout { client_form: form, clients, region: rest, ..layout.clone() },
+            is_split: false,
+        }
+    }
+
     fn fit(
         &self,
         wanted: Wanted<'_>,
-        form: CardForm,
-        spacing: Spacing,
-        disc: f64,
+        (form, spacing): (CardForm, Spacing),
+        may_grow: bool,
     ) -> Option<Places> {
         let (region, units) = (self.layout.region, |length| self.layout.units(length));
         let count = i32::try_from(wanted.row.len()).ok()?.max(1);
@@ -163,46 +170,48 @@ impl Frame {
         let heading = units(spacing.bar);
         let bar = spacing.bar + if wanted.has_centers { NOTE_LINE + 1.0 } else { 0.0 };
         let spacing = Spacing { bar, verdict_lines, ..spacing };
-        let mut layout = Layout { form, radius: 0.0, thickness: 0.0, ..self.layout.clone() };
-        let footer = footer(&mut layout, wanted, spacing, disc)?;
-        let client = |least: usize| match self.is_split && layout.clients.len() >= least {
-            true => units(CLIENT.1 + ARROW),
-            false => 0,
-        };
-        // Each part's top, relative to the first.
-        let write_bar = client(1);
-        let cards = write_bar + units(spacing.bar + spacing.lane);
-        let notes = cards + height + units(6.0);
-        let read_bar = notes + units(NOTE_LINE) * spacing.note_lines + units(spacing.gap / 2.0);
-        let verdict = read_bar + units(spacing.bar) + client(2) + units(spacing.gap);
-        let end = verdict + units(spacing.letters * 1.3) * verdict_lines;
-        let spare = footer.top - footer.ceiling - end;
-        if spare < 0 {
+        let [mut write_bar, mut row, mut read_bar, mut verdict] = [Area::default(); 4];
+        let wide = (column * count).max(units(BAR_LEAST).min(region.width));
+        let clients = if self.is_split { self.layout.clients.len() } else { 0 };
+        let client = |nth: usize| if nth <= clients { units(CLIENT.1 + ARROW) } else { 0 };
+        // Spare height gives links a lane of their own, so messages don't pile up on their labels.
+        let lane = spacing.lane + if wanted.has_links { LINK_LANE } else { 0.0 };
+        let bands = vec![
+            Block::line(client(1)),
+            Block::fixed(wide, units(bar)).at(&mut write_bar),
+            Block::leaf(0..=ALL, units(spacing.lane)..=units(lane)),
+            Block::fixed(column * count, height).at(&mut row),
+            Block::line(units(6.0 + spacing.gap / 2.0) + units(NOTE_LINE) * spacing.note_lines),
+            Block::fixed(wide, units(bar)).at(&mut read_bar),
+            Block::line(client(2) + units(spacing.gap)),
+            Block::line(units(spacing.letters * 1.3) * verdict_lines).at(&mut verdict),
+        ];
+        let mut footer = Footer::default();
+        let all =
+            footer.around(Block::column(0, bands).filling(), &self.layout, wanted, spacing)?;
+        if all.least_width() > region.width || !may_grow && all.overflow(region) > 0 {
             return None;
         }
-        // Spare height gives links a lane of their own, so messages don't pile up on their labels.
-        let lane = if wanted.has_links { spare.min(units(LINK_LANE)) } else { 0 };
-        let (top, middle) = (footer.ceiling + (spare + lane) / 2, region.middle().x);
-        for (node, at) in wanted.row.iter().zip(0..) {
-            let left = middle - column * count / 2 + column * at + (column - width) / 2;
-            *layout.nodes.get_mut(usize::from(node.0))? =
-                Area { left, top: top + cards, width, height };
+        let mut layout = Layout { form, radius: 0.0, thickness: 0.0, ..self.layout.clone() };
+        layout.size.height += all.arrange(region);
+        let mut discs = footer.discs.iter().copied();
+        for (card, node) in layout.nodes.iter_mut().zip((0..).map(NodeId)) {
+            *card = match wanted.row.iter().position(|it| *it == node).map(narrow::<i32>) {
+                Some(at) => {
+                    Area { left: row.left + column * at + (column - width) / 2, width, ..row }
+                }
+                None => discs.next()?,
+            };
         }
-        let wide = (column * count).max(units(BAR_LEAST).min(region.width));
-        let bar = |at: i32| Area {
-            left: middle - wide / 2,
-            top: top + at,
-            width: wide,
-            height: units(spacing.bar),
-        };
-        let (write_bar, read_bar) = (bar(write_bar - lane), bar(read_bar));
         layout.center =
-            Point { x: middle, y: top + cards - lane - units(spacing.lane / 2.0) }.into();
+            Point { y: write_bar.bottom() + units(spacing.lane / 2.0), ..region.middle() }.into();
         if self.is_split {
             split_clients(&mut layout, write_bar, read_bar);
         }
-        let verdict = Area { top: top + verdict, height: end - verdict, ..region };
-        let (Footer { others, steppers, .. }, notes) = (footer, top + notes);
+        let others =
+            footer.text.map(|text| (text, Point { x: footer.label.left, ..footer.label.middle() }));
+        let (steppers, notes) =
+            (wanted.has_steppers.then_some(footer.steppers), row.bottom() + units(6.0));
         Some(Places {
             layout,
             spacing,
@@ -227,8 +236,10 @@ fn card_size(layout: &Layout, form: CardForm, column: i32) -> Option<(i32, i32, 
         let size = (column - gap).min(layout.units(DISC));
         return (size >= 10).then_some((size, size, gap));
     }
-    let gap = (column / 7).min(column - least).clamp(layout.units(GAPS.0), widest_gap);
-    (column - gap >= least).then(|| (column - gap, layout.units(nodes::height(form)), gap))
+    let narrowest_gap = layout.units(if column < least { SMALL_GAP } else { GAPS.0 });
+    let gap = (column / 7).min(column - least).clamp(narrowest_gap, widest_gap);
+    let least = if form == CardForm::Small { layout.units(SMALL_LEAST) } else { least };
+    (column - gap >= least).then(|| (column - gap, layout.card_height(form, column - gap), gap))
 }
 
 fn split_clients(layout: &mut Layout, write_bar: Area, read_bar: Area) {
@@ -245,69 +256,53 @@ fn split_clients(layout: &mut Layout, write_bar: Area, read_bar: Area) {
     }
 }
 
+/// The nodes outside the row with their label, and the steppers.
+#[derive(Default)]
 struct Footer {
-    top: i32,
-    /// The top of the room that it leaves.
-    ceiling: i32,
-    others: Option<(&'static str, Point)>,
-    steppers: Option<Area>,
+    text: Option<&'static str>,
+    label: Area,
+    discs: Vec<Area>,
+    steppers: Area,
 }
 
-/// Places the nodes outside the row and the steppers along the bottom, on one line if they fit. With
-/// data centers those nodes often coordinate, so they go to the top, where their messages miss the verdict.
-fn footer(layout: &mut Layout, wanted: Wanted<'_>, spacing: Spacing, disc: f64) -> Option<Footer> {
-    let region = layout.region;
-    let is_other = |node: &usize| wanted.row.iter().all(|it| usize::from(it.0) != *node);
-    let nodes: Vec<usize> = (0..layout.nodes.len()).filter(is_other).collect();
-    let count = i32::try_from(nodes.len()).ok()?;
-    let (size, gap) = (layout.units(disc), layout.units(spacing.gap));
-    let pitch = size + size / 6;
-    let steppers = wanted.has_steppers.then(|| {
-        let height = layout.units(spacing.stepper);
-        let width = match wanted.has_centers {
-            true => super::steppers::levels_width(layout),
-            false => super::steppers::width(layout, height),
+impl Footer {
+    /// Adds these below the bands, on one line if they fit. With data centers the other nodes often coordinate,
+    /// so they go to the top, where their messages miss the verdict.
+    fn around<'a>(
+        &'a mut self,
+        bands: Block<'a>,
+        layout: &Layout,
+        wanted: Wanted<'_>,
+        spacing: Spacing,
+    ) -> Option<Block<'a>> {
+        let (room, disc, gap) =
+            (layout.region.width, layout.units(OTHER_DISC), layout.units(spacing.gap));
+        let is_phone = layout.size.width <= tenths(PHONE);
+        let height = if is_phone { tenths(TOUCH) } else { layout.units(spacing.stepper) };
+        let steppers = match (wanted.has_steppers, wanted.has_centers) {
+            (false, _) => Block::fixed(0, 0),
+            (true, true) => Block::fixed(super::steppers::levels_width(layout), height),
+            (true, false) => Block::fixed(super::steppers::width(layout, height), height),
         };
-        Area { left: region.right() - width, top: region.bottom() - height, width, height }
-    });
-    if steppers.is_some_and(|area| area.left < region.left) {
-        return None;
+        let steppers = Block::row(0, vec![Block::line(0), steppers.at(&mut self.steppers)]);
+        self.discs = vec![Area::default(); layout.nodes.len().checked_sub(wanted.row.len())?];
+        if self.discs.is_empty() {
+            return Some(Block::column(gap, vec![bands, steppers]));
+        }
+        let discs = (disc + disc / 6) * narrow::<i32>(self.discs.len());
+        let indent = |label: &str| layout.font(12.5, 500).width(label) + layout.units(MARGIN);
+        let fitting = |room: i32| wanted.others.iter().find(|it| indent(it) + discs <= room);
+        let beside = fitting(room - steppers.least_width() - gap);
+        let text = *beside.or_else(|| fitting(room)).or(wanted.others.last())?;
+        self.text = Some(text);
+        let label = Block::fixed(indent(text), disc).at(&mut self.label).at_top();
+        let discs = Block::grid(disc / 6, room - indent(text), (disc, disc), &mut self.discs);
+        let others = Block::row(0, vec![label, discs, Block::line(0)]);
+        let mut parts = match beside {
+            Some(_) => vec![Block::row(gap, vec![others, steppers])],
+            None => vec![others, steppers],
+        };
+        parts.insert(usize::from(wanted.has_centers), bands);
+        Some(Block::column(gap, parts))
     }
-    let font = layout.font(12.5, 500);
-    let margin = layout.units(MARGIN);
-    let indent = |label: &str| font.width(label) + margin;
-    let fitting = |room: i32| wanted.others.iter().find(|it| indent(it) + pitch * count <= room);
-    let beside = steppers.and_then(|area| Some((fitting(area.left - region.left - gap)?, area)));
-    let (label, bottom) = match (beside, steppers) {
-        (Some((label, area)), _) => (label, area.middle().y + size / 2),
-        (None, _) => (
-            fitting(region.width).or(wanted.others.last())?,
-            steppers.map_or(region.bottom(), |area| area.top - gap),
-        ),
-    };
-    let floor = steppers.map_or(region.bottom(), |area| area.top - gap);
-    if count == 0 {
-        return Some(Footer { top: floor, ceiling: region.top, others: None, steppers });
-    }
-    let in_line = Some((region.width - indent(label)) / pitch).filter(|discs| *discs > 0)?;
-    let line = layout.units(NOTE_LINE);
-    let height = (((count - 1) / in_line) * pitch + size).max(line);
-    let top = if wanted.has_centers { region.top } else { bottom - height };
-    for (node, at) in nodes.into_iter().zip(0..) {
-        let left = region.left + indent(label) + at % in_line * pitch;
-        layout.nodes[node] =
-            Area { left, top: top + at / in_line * pitch, width: size, height: size };
-    }
-    let others = Some((*label, Point { x: region.left, y: top + size.max(line) / 2 }));
-    Some(match (wanted.has_centers, beside) {
-        // Steppers that share the discs' line move with them.
-        (true, Some((_, area))) => Footer {
-            top: region.bottom(),
-            ceiling: top + height.max(area.height) + gap,
-            others,
-            steppers: Some(Area { top, ..area }),
-        },
-        (true, None) => Footer { top: floor, ceiling: top + height + gap, others, steppers },
-        (false, _) => Footer { top: floor.min(top - gap), ceiling: region.top, others, steppers },
-    })
 }

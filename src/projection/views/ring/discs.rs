@@ -19,7 +19,7 @@ const TOKENS_MAX: usize = 12;
 /// The same limit for a ring that shows numbers, where every token is part of the exercise.
 const NUMBERED_TOKENS_MAX: usize = 32;
 /// The smallest readable letters, in CSS pixels.
-const LETTERS_MIN: f64 = 10.5;
+const LETTERS_MIN: f64 = 11.0;
 
 pub(super) struct Disc {
     /// The token's index on the ring.

@@ -95,6 +95,11 @@ fn nodes(moment: Moment<'_>, stories: &[Story<'_>]) -> Vec<NodeId> {
     nodes
 }
 
+/// Returns the height of every lane, and of headings with one line.
+pub(super) fn least_height(moment: Moment<'_>, stories: &[Story<'_>]) -> f64 {
+    (22.0 + PITCH.0) * stories.len() as f64 + PITCH.0 * nodes(moment, stories).len() as f64
+}
+
 pub(super) fn paint(
     sheet: &mut Sheet<'_>,
     moment: Moment<'_>,
@@ -124,13 +129,8 @@ pub(super) fn paint(
     };
     let mut choices = choices.into_iter().skip(usize::from(!offers));
     let fitting = choices.find(|choice| spare(choice) >= PITCH.0 * lanes);
-    // Without room for the nodes' lanes, the columns alone still count the answers.
-    let (nodes, lanes) = if fitting.is_some() { (nodes, lanes) } else { (Vec::new(), sides - 0.4) };
     let choice @ (heading, buttons, under) = fitting.unwrap_or((22.0, 0.0, 0.0));
     let pitch = (spare(&choice) / lanes).min(PITCH.1);
-    if pitch < PITCH.0 {
-        return;
-    }
     let height = heading * sides + pitch * lanes + buttons + under;
     let top = (whole.height - height) / 2.0;
     let grid = Grid { whole, nodes, left, column, right, top, heading, pitch, buttons, naming };

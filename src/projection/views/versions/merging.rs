@@ -122,8 +122,8 @@ impl<'a> Copies<'a> {
             sides.clone_from(&meeting.sides);
         }
         let is_concurrent = sides.len() > 1;
-        sides.sort_by_key(|side| side.client);
         sides.extend(behind.into_iter().next().filter(|_| !is_concurrent));
+        sides.sort_by_key(|side| side.client);
         let most = if data_type == DataType::Set { 2 } else { 3 };
         if sides.len() > most {
             let state = merge_of(&sides.split_off(most - 1))?;

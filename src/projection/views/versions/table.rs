@@ -94,6 +94,11 @@ pub(super) fn draw_unjudged(sheet: &mut Sheet<'_>, mut lineage: Lineage<'_>) -> 
     sentences.join(" ")
 }
 
+/// Returns the height at which the history keeps this many versions in view.
+pub(super) fn least_height(versions: usize) -> f64 {
+    2.0 * RIM + 3.0 + ROW_LEAST * versions.min(SHOWN_MAX) as f64
+}
+
 /// Draws the history as one table, with its arrows in the left margin.
 pub(super) fn draw_history(sheet: &mut Sheet<'_>, lineage: &Lineage<'_>, comparison: &Comparison) {
     let whole = sheet.whole();
