@@ -10,7 +10,7 @@ use taffy::{
 };
 
 /// The preferred length of a part that takes all the room it gets.
-pub const ALL: i32 = 100_000;
+pub(crate) const ALL: i32 = 100_000;
 /// Spare room is shared by how much each part still wants, counting at most this much.
 const WANT_MAX: i32 = 2_000;
 
@@ -21,7 +21,7 @@ enum Axis {
 }
 
 /// A leaf, a row or a column. Children are centered in the room that they leave.
-pub struct Block<'a> {
+pub(crate) struct Block<'a> {
     /// Indexed by [`Axis`].
     least: [i32; 2],
     preferred: [i32; 2],
@@ -34,7 +34,7 @@ pub struct Block<'a> {
 
 impl<'a> Block<'a> {
     /// Each range goes from the least to the preferred length.
-    pub fn leaf(width: RangeInclusive<i32>, height: RangeInclusive<i32>) -> Self {
+    pub(crate) fn leaf(width: RangeInclusive<i32>, height: RangeInclusive<i32>) -> Self {
         let least = [*width.start(), *height.start()];
         let preferred = [least[0].max(*width.end()), least[1].max(*height.end())];
         Self {
@@ -48,25 +48,30 @@ impl<'a> Block<'a> {
         }
     }
 
-    pub fn fixed(width: i32, height: i32) -> Self {
+    pub(crate) fn fixed(width: i32, height: i32) -> Self {
         Self::leaf(width..=width, height..=height)
     }
 
     /// A leaf as wide as it can be.
-    pub fn line(height: i32) -> Self {
+    pub(crate) fn line(height: i32) -> Self {
         Self::leaf(0..=ALL, height..=height)
     }
 
-    pub fn row(gap: i32, children: Vec<Self>) -> Self {
+    pub(crate) fn row(gap: i32, children: Vec<Self>) -> Self {
         Self::along(Axis::Across, gap, children)
     }
 
-    pub fn column(gap: i32, children: Vec<Self>) -> Self {
+    pub(crate) fn column(gap: i32, children: Vec<Self>) -> Self {
         Self::along(Axis::Down, gap, children)
     }
 
     /// Rows of equal cells, with as many in each as fit into `room`.
-    pub fn grid(gap: i32, room: i32, (width, height): (i32, i32), cells: &'a mut [Area]) -> Self {
+    pub(crate) fn grid(
+        gap: i32,
+        room: i32,
+        (width, height): (i32, i32),
+        cells: &'a mut [Area],
+    ) -> Self {
         let in_row = narrow(((room + gap) / (width + gap)).max(1));
         let cell = |area| Self::fixed(width, height).at(area);
         let rows =
@@ -90,31 +95,31 @@ impl<'a> Block<'a> {
     }
 
     /// Says where [`Self::arrange`] writes this block's place.
-    pub fn at(self, area: &'a mut Area) -> Self {
+    pub(crate) fn at(self, area: &'a mut Area) -> Self {
         Self { area: Some(area), ..self }
     }
 
     /// Aligns the block with the top of its row.
-    pub fn at_top(self) -> Self {
+    pub(crate) fn at_top(self) -> Self {
         Self { is_at_top: true, ..self }
     }
 
     /// Lets the block take all spare room.
-    pub fn filling(self) -> Self {
+    pub(crate) fn filling(self) -> Self {
         Self { preferred: [ALL, ALL], ..self }
     }
 
-    pub const fn least_width(&self) -> i32 {
+    pub(crate) const fn least_width(&self) -> i32 {
         self.least[Axis::Across as usize]
     }
 
     /// Returns how much taller than `room` the block must be.
-    pub fn overflow(&self, room: Area) -> i32 {
+    pub(crate) fn overflow(&self, room: Area) -> i32 {
         (self.least[Axis::Down as usize] - room.height).max(0)
     }
 
     /// Places every block, and returns the [`Self::overflow`], by which they reach below `room`.
-    pub fn arrange(self, room: Area) -> i32 {
+    pub(crate) fn arrange(self, room: Area) -> i32 {
         let overflow = self.overflow(room);
         let size = [room.width, room.height + overflow];
         let (root, mut tree) = (Self { least: size, preferred: size, ..self }, TaffyTree::new());

@@ -10,8 +10,8 @@ use crate::text::page::{self, carts};
 const NOTE: f64 = 11.0;
 const GAP: f64 = 4.0;
 /// The least padding beside the lines of a cart that wraps, in the same unit.
-pub const WRAPPED_PADDING: f64 = 3.0;
-pub const CART_LINES_MAX: usize = 3;
+pub(crate) const WRAPPED_PADDING: f64 = 3.0;
+pub(crate) const CART_LINES_MAX: usize = 3;
 
 /// Returns the roles of a version's chip and of its writer's name.
 pub fn roles(value: &HeldValue) -> (Role, Role) {
@@ -40,7 +40,7 @@ impl Pen<'_> {
 
     /// Wraps a value for a chip. Where it's too long, a sibling lists how it differs, and a cart begins with
     /// the items that tell it from other copies.
-    pub fn value_lines(&self, value: &HeldValue, width: i32, most: usize) -> Vec<String> {
+    pub(crate) fn value_lines(&self, value: &HeldValue, width: i32, most: usize) -> Vec<String> {
         let (font, room) = (self.font(12.0, 600), width - 2 * self.units(WRAPPED_PADDING));
         let (whole, most) = (page::held(value), most.min(CART_LINES_MAX));
         let lines = font.cart_lines(&Vec::from_iter(whole.split(", ")), room, most);
@@ -52,7 +52,7 @@ impl Pen<'_> {
     }
 
     /// Draws a chip of one or more lines at the left of `at`.
-    pub fn wrapped_chip(&mut self, value: &HeldValue, lines: &[String], at: Area) {
+    pub(crate) fn wrapped_chip(&mut self, value: &HeldValue, lines: &[String], at: Area) {
         if lines.len() <= 1 {
             return self.chip(value, at, 12.0);
         }
@@ -83,7 +83,7 @@ impl Pen<'_> {
     }
 
     /// Returns the widths of a chip's writer and clock. They only get the room that the value leaves.
-    pub fn note_widths(&self, value: &HeldValue, width: i32, letters: f64) -> (i32, i32) {
+    pub(crate) fn note_widths(&self, value: &HeldValue, width: i32, letters: f64) -> (i32, i32) {
         let (padding, least) = self.chip_needs(value, width, letters);
         let (note_font, gap, mut room) = (self.note_font(), self.units(GAP), width - 2 * padding);
         let mut reserve = |note: Option<&str>| {
@@ -102,7 +102,7 @@ impl Pen<'_> {
     }
 
     /// Draws a chip at the left of `at`.
-    pub fn chip(&mut self, value: &HeldValue, at: Area, letters: f64) {
+    pub(crate) fn chip(&mut self, value: &HeldValue, at: Area, letters: f64) {
         let (font, note_font) = (self.font(letters, 600), self.note_font());
         let (padding, _) = self.chip_needs(value, at.width, letters);
         let (before, after) = self.note_widths(value, at.width, letters);

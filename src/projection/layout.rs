@@ -11,7 +11,7 @@ use super::typeset::Font;
 use crate::checked::truncate;
 use crate::scene::{Area, CardForm, ClientForm, Point, Size, StageNeeds};
 use clients::Strip;
-pub use contents::Contents;
+pub(crate) use contents::Contents;
 use nodes::{CardSize, Placed};
 use std::f64::consts::TAU;
 use std::rc::Rc;
@@ -318,7 +318,7 @@ impl Layout {
     }
 
     /// Returns the height at which a node's card of this width holds its values.
-    pub fn card_height(&self, form: CardForm, width: i32) -> i32 {
+    pub(crate) fn card_height(&self, form: CardForm, width: i32) -> i32 {
         self.contents.card_height(form, width, self.scale)
     }
 

@@ -13,7 +13,7 @@ use crate::scene::{
 };
 use crate::text::page;
 use std::rc::Rc;
-pub use values::Metrics;
+pub(crate) use values::Metrics;
 
 pub struct CardContent<'a> {
     pub name: &'a str,

@@ -52,7 +52,12 @@ impl Font {
     }
 
     /// Wraps a cart onto at most `most` lines. If they don't hold it, the last says how many items are hidden.
-    pub fn cart_lines<T: AsRef<str>>(self, items: &[T], room: i32, most: usize) -> Vec<String> {
+    pub(crate) fn cart_lines<T: AsRef<str>>(
+        self,
+        items: &[T],
+        room: i32,
+        most: usize,
+    ) -> Vec<String> {
         let (mut lines, mut rest) = (Vec::new(), items);
         while !rest.is_empty() && lines.len() + 1 < most {
             let mut lists = (1..=rest.len()).map(|kept| (kept, page::carts::line(rest, kept)));

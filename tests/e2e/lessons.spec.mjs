@@ -35,7 +35,7 @@ const measured = (page) =>
   card(page).evaluate((words) => {
     window.scrollTo(0, 0);
     const below = document.querySelector('.lesson-page').offsetHeight - window.innerHeight;
-const box = (selector) => document.querySelector(selector)?.getBoundingClientRect().toJSON();
+    const box = (selector) => document.querySelector(selector)?.getBoundingClientRect().toJSON();
     const hidden = Math.round(box('.lesson-part').bottom - box('.lesson-nav').top);
     // An answer about the traffic is in the strip.
     const [hasAnswer, hasHalo] = ['.told.is-over', '.halo, .strip'].map((one) => document.querySelector(one) !== null);

@@ -19,7 +19,7 @@ pub(super) const NARROW: (f64, f64) = (148.0, 74.0);
 const ABOVE: (f64, f64) = (236.0, 62.0);
 const SHORT: (f64, f64) = (236.0, 44.0);
 pub const ROW: (f64, f64) = (176.0, 26.0);
-pub const NAME: (f64, f64) = (72.0, 22.0);
+pub(crate) const NAME: (f64, f64) = (72.0, 22.0);
 /// The size of a card with a cart and buttons, and the minimum stage width for using it. `www/workbench.css`
 /// positions the controls within the card.
 const CONTROLS: (f64, f64) = (188.0, 140.0);

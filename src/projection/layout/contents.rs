@@ -19,7 +19,7 @@ const VERSIONS_MAX: usize = 12;
 const COMPARED_MAX: usize = 16;
 
 #[derive(Debug, Default, PartialEq)]
-pub struct Contents {
+pub(crate) struct Contents {
     /// The values of each copy.
     copies: Vec<Vec<Value>>,
     longest_name: Rc<str>,
@@ -27,7 +27,7 @@ pub struct Contents {
 }
 
 impl Contents {
-    pub fn of(index: &TraceIndex, edge: &World, key: &str) -> Self {
+    pub(crate) fn of(index: &TraceIndex, edge: &World, key: &str) -> Self {
         let Some(key) = edge.names().find_key(key) else { return Self::default() };
         let versions = index.versions.get(&key.id).into_iter().flatten().rev().take(VERSIONS_MAX);
         let mut copies = index.merged_copies.get(&key.id).cloned().unwrap_or_default();
@@ -45,12 +45,12 @@ impl Contents {
         }
     }
 
-    pub fn most_siblings(&self) -> usize {
+    pub(crate) fn most_siblings(&self) -> usize {
         self.copies.iter().map(Vec::len).max().unwrap_or(0)
     }
 
     /// Returns the height of a card of this width. Both are in tenths of a CSS pixel.
-    pub fn card_height(&self, form: CardForm, width: i32, scale: f64) -> i32 {
+    pub(crate) fn card_height(&self, form: CardForm, width: i32, scale: f64) -> i32 {
         let Some(metrics) = Metrics::of(form, width, scale) else {
             return units(nodes::height(form), scale);
         };

@@ -21,7 +21,7 @@ pub struct CardSize {
 
 impl CardSize {
     /// Makes the card tall enough for these contents.
-    pub fn holding(self, contents: &Contents) -> Self {
+    pub(crate) fn holding(self, contents: &Contents) -> Self {
         let width = units(self.width, self.scale);
         Self { height: Some(contents.card_height(self.form, width, self.scale)), ..self }
     }

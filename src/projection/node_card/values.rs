@@ -10,7 +10,7 @@ use crate::text::page;
 use std::rc::Rc;
 
 /// The lengths of a card that shows values, in unscaled CSS pixels.
-pub struct Metrics {
+pub(crate) struct Metrics {
     /// The height of the lowest card.
     pub height: f64,
     /// Whether the rows are below the name instead of beside it.
@@ -60,7 +60,7 @@ impl Metrics {
         Self { height: 62.0, is_upright: true, right: 3.0, top: 27.5, ..Self::SMALL };
 
     /// `width` is in tenths of a CSS pixel.
-    pub fn of(form: CardForm, width: i32, scale: f64) -> Option<Self> {
+    pub(crate) fn of(form: CardForm, width: i32, scale: f64) -> Option<Self> {
         match form {
             CardForm::Small if width < tenths(BESIDE_LEAST * scale) => Some(Self::UPRIGHT),
             CardForm::Card => Some(Self::CARD),
@@ -70,7 +70,7 @@ impl Metrics {
     }
 
     /// Returns the width of the rows on a card of this width, both in tenths of a CSS pixel.
-    pub fn value_width(&self, card: i32, scale: f64, name: &str, leads: bool) -> i32 {
+    pub(crate) fn value_width(&self, card: i32, scale: f64, name: &str, leads: bool) -> i32 {
         if self.is_upright {
             return card - 2 * tenths(self.right * scale);
         }

@@ -38,11 +38,11 @@ pub(super) struct Columns {
 }
 
 impl Columns {
-    pub fn with_cards() -> Self {
+    pub(crate) fn with_cards() -> Self {
         Self { has_cards: true, ..Self::default() }
     }
 
-    pub fn block(&mut self, layout: &Layout, detail: Detail, has_title: bool) -> Block<'_> {
+    pub(crate) fn block(&mut self, layout: &Layout, detail: Detail, has_title: bool) -> Block<'_> {
         let row = |(least, most)| Block::leaf(0..=ALL, layout.units(least)..=layout.units(most));
         let caption = |is_shown| row(if is_shown { (LINE - 2.0, LINE + 3.0) } else { (0.0, 0.0) });
         let rows = vec![
@@ -61,7 +61,7 @@ impl Columns {
     }
 
     /// Divides the placed rows among this many nodes.
-    pub fn divide(&mut self, layout: &Layout, count: usize) {
+    pub(crate) fn divide(&mut self, layout: &Layout, count: usize) {
         let (count, width) = (narrow::<i32>(count).max(1), self.bars.width);
         self.key = Some(layout.units(KEY))
             .filter(|key| width - key >= count * layout.units(PITCH_WITH_KEY));

@@ -5,7 +5,7 @@ use super::band::along;
 use super::seats::lowest_tokens;
 use super::walk::{Walk, turn};
 use crate::dynamo::ids::NodeId;
-use crate::projection::layout::{Layout, PointF, tenths};
+use crate::projection::layout::{LETTERS_LEAST, Layout, PointF, tenths};
 use crate::projection::ring::color;
 use crate::projection::typeset::Font;
 use crate::projection::views::sketch::{HEAD, arrowhead, line};
@@ -18,8 +18,6 @@ use std::f64::consts::TAU;
 const TOKENS_MAX: usize = 12;
 /// The same limit for a ring that shows numbers, where every token is part of the exercise.
 const NUMBERED_TOKENS_MAX: usize = 32;
-/// The smallest readable letters, in CSS pixels.
-const LETTERS_MIN: f64 = 11.0;
 
 pub(super) struct Disc {
     /// The token's index on the ring.
@@ -47,7 +45,7 @@ impl Discs {
     /// Gives discs to as many tokens as fit: all, those of the walk, or only its replicas and stand-ins.
     pub fn place(facts: &Facts, layout: &Layout, walk: &Walk) -> Self {
         let size = (layout.radius * 0.17).min(14.0 * layout.scale);
-        let font = Font { size: size.max(LETTERS_MIN).max(layout.least_letters), weight: 700 };
+        let font = Font { size: size.max(LETTERS_LEAST).max(layout.least_letters), weight: 700 };
         let (radius, tokens) = (font.size * 0.86, facts.ring.tokens());
         let key_size = tenths(radius * 1.15);
         let arrow_radius = layout.radius - radius - (radius * 0.7).min(layout.radius * 0.1);
