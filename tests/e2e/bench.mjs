@@ -22,6 +22,7 @@ const AGAIN_BUDGET_MS = 1_200;
 const LESSON_SHOWN_BUDGET_MS = 2_000;
 const LESSON_PLAYS_BUDGET_MS = 5_000;
 const READY_RUNS = 5;
+const FRAME_RUNS = 3;
 // Length of the first visit. Chromium caches compiled code only after some of it gets hot.
 const VISIT_MS = 8_000;
 
@@ -223,16 +224,24 @@ async function traced(browser, page, categories = []) {
 /** Returns the page's count of messages in flight. */
 const inFlight = async (page) => Number(await page.getByTestId('flights').getAttribute('data-in-flight'));
 
-async function measureFrames(browser) {
+/** Makes a measurement of one address alternate between the builds. Each row is that of its median run. */
+const ofEachBuild = (measure, runs = FRAME_RUNS) => async (browser) =>
+  (await inTurns(runs, (address) => measure(browser, address))).flatMap((results, build) =>
+    results[0].map((_, place) => {
+      const rows = results.map((result) => result[place]).sort((one, other) => one.judged - other.judged);
+      return { ...rows[Math.floor(runs / 2)], build };
+    }));
+
+async function measureFrames(browser, address) {
   const rows = [];
   for (const run of BUSY_RUNS) {
-    rows.push(await framesIn(browser, run));
+    rows.push(await framesIn(browser, address, run));
   }
   return rows;
 }
 
-async function framesIn(browser, run) {
-  const page = await playing(browser, pageAddress(), run);
+async function framesIn(browser, address, run) {
+  const page = await playing(browser, address, run);
   const before = await inFlight(page);
   const events = await traced(browser, page);
   const after = await inFlight(page);
@@ -311,10 +320,10 @@ async function measureLongRun(browser) {
 }
 
 /** Times the frames while the slider for tokens per node is dragged. Every frame reaches another stop. */
-async function measureKeys(browser) {
+async function measureKeys(browser, address) {
   const { fragment } = busy('', 0, 1, { cluster: { nodes: 12 }, clients: clients(2), script: [{ fill: 1_000 }] });
   const page = await browser.newPage({ viewport: VIEWPORTS.desk });
-  await page.goto(`${pageAddress()}#view=keys&${fragment}`);
+  await page.goto(`${address}#view=keys&${fragment}`);
   const slider = page.getByTestId('keys-tokens');
   const [box, last] = [await slider.boundingBox(), Number(await slider.getAttribute('max'))];
   // Half the thumb's width.
@@ -401,9 +410,9 @@ async function measureCompare(browser) {
 }
 
 /** Times the frames of the open shop early and late, with a node down. */
-async function measureTraffic(browser) {
+async function measureTraffic(browser, address) {
   const page = await browser.newPage({ viewport: VIEWPORTS.desk });
-  await page.goto(`${pageAddress()}#workbench`);
+  await page.goto(`${address}#workbench`);
   await page.getByTestId('shop-switch').click();
   await page.getByTestId('node-1').click();
   await page.getByTestId('kill-1').click();
@@ -422,11 +431,11 @@ async function measureTraffic(browser) {
 }
 
 /** Times the frames of the Load view with twelve nodes at 150 visits a second, once their queues are full. */
-async function measureLoad(browser) {
+async function measureLoad(browser, address) {
   const cluster = { nodes: 12, ring: { from: 0, to: 359 }, capacity: 100 };
   const run = { version: 1, view: 'load', cluster, script: [{ traffic: { visits_per_second: 150, keys: 1_000 } }, { advance: '10s' }] };
   const page = await browser.newPage({ viewport: VIEWPORTS.desk });
-  await page.goto(`${pageAddress()}#at=10000000&run=${encodeURIComponent(JSON.stringify(run))}`);
+  await page.goto(`${address}#at=10000000&run=${encodeURIComponent(JSON.stringify(run))}`);
   await page.getByTestId('load-rate').waitFor();
   await page.getByTestId('play').click();
   const frames = framesOf(await traced(browser, page));
@@ -460,7 +469,8 @@ async function measureScale(browser) {
 const browser = await chromium.launch(launchOptions());
 let failed = false;
 const rows = [];
-for (const measure of [measureVisits, measureLessonLink, measureSixNodes, measureFrames, measureLongRun, measureKeys, measureWhy, measureCompare, measureTraffic, measureLoad, measureScale]) {
+const frames = [ofEachBuild(measureFrames), ofEachBuild(measureKeys), ofEachBuild(measureTraffic, 1), ofEachBuild(measureLoad)];
+for (const measure of [measureVisits, measureLessonLink, measureSixNodes, ...frames, measureLongRun, measureWhy, measureCompare, measureScale]) {
   try {
     rows.push(...(await measure(browser)));
   } catch (error) {
