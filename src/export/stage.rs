@@ -90,11 +90,10 @@ impl Drawing<'_> {
         let Self { out, stage, colors } = self;
         let hues = [colors.repair, colors.warn_line, colors.node(NodeColor(6))];
         let hue = |group: &GroupArea| hues[usize::from(group.number % 3)];
-        // The fills hide the inner edges of grounds that overlap.
-        stage.groups.iter().for_each(|group| out.path(&group.path, Paint::line(hue(group), 25)));
         for group in stage.groups.iter() {
             out.path(&group.path, Paint::solid(colors.tint(hue(group), 12)));
         }
+        stage.cuts.iter().for_each(|cut| out.path(&cut.path, Paint::line(colors.warn_line, 20)));
         stage.cuts.iter().for_each(|cut| out.path(&cut.arrows, Paint::line(colors.warn, 30)));
     }
 

@@ -1,7 +1,7 @@
 //! Measured rows and columns. A view says how small and how large each part may be, and flexbox places them, so
 //! siblings never overlap. Lengths are tenths of a CSS pixel.
 
-use crate::checked::{narrow, truncate};
+use crate::checked::truncate;
 use crate::scene::Area;
 use std::ops::RangeInclusive;
 use taffy::style_helpers::{TaffyMaxContent, length, percent};
@@ -63,20 +63,6 @@ impl<'a> Block<'a> {
 
     pub(crate) fn column(gap: i32, children: Vec<Self>) -> Self {
         Self::along(Axis::Down, gap, children)
-    }
-
-    /// Rows of equal cells, with as many in each as fit into `room`.
-    pub(crate) fn grid(
-        gap: i32,
-        room: i32,
-        (width, height): (i32, i32),
-        cells: &'a mut [Area],
-    ) -> Self {
-        let in_row = narrow(((room + gap) / (width + gap)).max(1));
-        let cell = |area| Self::fixed(width, height).at(area);
-        let rows =
-            cells.chunks_mut(in_row).map(|row| Self::row(gap, row.iter_mut().map(cell).collect()));
-        Self::column(gap, rows.collect())
     }
 
     fn along(axis: Axis, gap: i32, mut children: Vec<Self>) -> Self {
@@ -183,6 +169,7 @@ impl<'a> Block<'a> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::checked::narrow;
     use rand_core::RngCore;
 
     #[test]

@@ -7,7 +7,7 @@ use super::client_card::ClientCards;
 use super::flights::{Prepared, Preparing, covers_ring_words, is_crowd, make_room, pill_font};
 use super::headline::Headlines;
 use super::labels::Labels;
-use super::layout::{Contents, Layout, tenths};
+use super::layout::{Contents, Layout, Sides, tenths};
 use super::live_versions::LiveVersions;
 use super::nodes::{self, NodesDrawing};
 use super::partition::Groups;
@@ -18,15 +18,15 @@ use super::stale::stale_read;
 use super::timeline::{FoldedTime, TimelineDrawing, TimelineKey, times_of};
 use super::trace_index::TraceIndex;
 use super::view::{Selection, View};
-use super::views::{self, Moment, RingCache};
+use super::views::{self, Moment, ViewCache};
 use super::{
     client_card, clients, message_panel, network, panels, partition, version_graph, waits,
 };
 use crate::check::durability::lost_writes;
 use crate::dynamo::ids::OpId;
 use crate::scene::{
-    ClientForm, ClientGlyph, FlightGlyph, Headline, LoadExtras, LogLine, NodeGlyph, Point,
-    RequestPanel, Scene, Size, Stage, StageNeeds, StageView, Timeline,
+    ClientGlyph, FlightGlyph, Headline, LoadExtras, LogLine, NodeGlyph, Point, RequestPanel, Scene,
+    Stage, StageView, Timeline,
 };
 use crate::sim::history::{BranchId, Cursor, History};
 use crate::sim::ledger::Ledger;
@@ -39,15 +39,11 @@ use std::rc::Rc;
 /// Maximum number of log lines in a scene.
 const LINES_MAX: usize = 300;
 
-/// A stage narrower than this, in tenths of a CSS pixel, has no room for the shoppers beside the ring.
-const NARROW: i32 = 4_500;
-
 /// Cached scene parts for one run.
 #[derive(Debug, Default)]
 pub struct SceneCache {
     index: Option<TraceIndex>,
-    layout: Option<(LayoutKey, Rc<Layout>)>,
-    ring: RingCache,
+    views: ViewCache,
     strip: StripCache,
     extras: LoadExtras,
     timeline: Option<(TimelineKey, Rc<Timeline>)>,
@@ -56,41 +52,6 @@ pub struct SceneCache {
     scene: Option<Scene>,
     /// The previous scene's messages, reused while only their positions change.
     flights: Option<Rc<[FlightGlyph]>>,
-}
-
-#[derive(Debug, PartialEq)]
-struct LayoutKey {
-    contents: Rc<Contents>,
-    size: Size,
-    nodes: usize,
-    clients: usize,
-    has_shoppers: bool,
-    is_large: bool,
-    needs: StageNeeds,
-}
-
-impl LayoutKey {
-    fn of(index: &TraceIndex, history: &History, selection: &Selection) -> Self {
-        Self {
-            contents: Contents::of(index, history.edge_world(), &selection.key).into(),
-            size: selection.stage,
-            nodes: history.world().hosts().len(),
-            clients: history.world().clients().len(),
-            has_shoppers: history.edge_world().shop().is_some(),
-            is_large: selection.is_large,
-            needs: selection.needs,
-        }
-    }
-
-    fn lay_out(&self) -> Layout {
-        if self.has_shoppers && self.clients == 0 && self.size.width < NARROW && !self.is_large {
-            return Layout::under_shoppers(self.size, self.nodes, self.needs, &self.contents);
-        }
-        let clients = self.clients + usize::from(self.has_shoppers);
-        let layout =
-            Layout::new(self.size, self.nodes, clients, self.is_large, self.needs, &self.contents);
-        if self.has_shoppers { layout.with_shoppers() } else { layout }
-    }
 }
 
 /// The parts that stay valid until the next step or a change of selection.
@@ -217,7 +178,8 @@ impl SceneCache {
         let View { history, time: now, selection } = *view;
         let (world, trace) = (history.world(), history.trace());
         let index = self.take_index(history);
-        let layout = self.layout(LayoutKey::of(&index, history, selection));
+        let (groups, contents) = (Groups::of(world), Contents::of(&index, history, selection));
+        let blank = Layout::blank(selection, contents, Sides::of(history, &groups));
         let key = world.names().key_or_unused(&selection.key);
         let request_view = RequestView::of(&index, trace, selection.request);
         let versions = LiveVersions::of(&index, world, key)
@@ -227,8 +189,8 @@ impl SceneCache {
         let (live, lost) = (&versions, &lost_ops[..]);
         let extras = &self.extras;
         let moment = Moment { index: &index, history, selection, key, live, lost, now, extras };
-        let arranged = views::draw(moment, &layout, &mut self.ring);
-        let (layout, groups) = (&*arranged.layout, Groups::of(world));
+        let arranged = views::draw(moment, &blank, &mut self.views);
+        let layout = &*arranged.layout;
         let labels = Labels::of(world, &arranged, &groups);
         let (names, obstacles) = (world.names(), &labels.obstacles[..]);
         let prepared =
@@ -239,7 +201,7 @@ impl SceneCache {
         let mut stage = Stage {
             size: layout.size,
             overflow: (layout.size.height - selection.stage.height).max(0),
-            has_controls: layout.client_form == ClientForm::Controls,
+            has_controls: layout.has_controls(),
             view: selection.view,
             drawing: arranged.drawing,
             band: Rc::clone(&arranged.ring.band),
@@ -255,9 +217,9 @@ impl SceneCache {
             places: Rc::from([]),
             trips: Rc::from([]),
             links: Rc::new(labels.links),
-            cuts: Rc::new(partition::cuts(world, layout, &groups)),
-            groups: Rc::new(partition::areas(layout, &groups, arranged.ground)),
-            is_partitioned: labels.partition.is_some(),
+            cuts: Rc::new(labels.cuts),
+            groups: Rc::new(labels.grounds),
+            is_partitioned: !groups.all().is_empty(),
             // Among the bars, a tag would seem to stand between two of them.
             partition_tag: labels
                 .partition
@@ -296,17 +258,6 @@ impl SceneCache {
         };
         index.extend(history);
         index
-    }
-
-    fn layout(&mut self, key: LayoutKey) -> Rc<Layout> {
-        match &self.layout {
-            Some((made_for, layout)) if *made_for == key => Rc::clone(layout),
-            _ => {
-                let layout = Rc::new(key.lay_out());
-                self.layout = Some((key, Rc::clone(&layout)));
-                layout
-            }
-        }
     }
 
     /// Returns the timeline. It's cached separately because it also depends on the playhead and the zoom.

@@ -25,11 +25,12 @@ pub fn roles(value: &HeldValue) -> (Role, Role) {
     value.color.map_or((Role::Chip, Role::Muted), roles)
 }
 
-/// Returns the shortest text that still tells a version from its siblings.
+/// Returns the shortest text that still tells a version from its siblings. A short cart stays whole.
 pub fn gist(value: &HeldValue) -> String {
-    match value.items.is_empty() {
-        true => page::held(value).into_owned(),
-        false => carts::some_items(value.telling_items(), 1),
+    match value.telling_items() {
+        items if items.len() > CART_LINES_MAX => carts::counted_items(items, 1),
+        _ if value.difference.is_empty() => page::held(value).into_owned(),
+        items => items.join(", "),
     }
 }
 
@@ -42,7 +43,7 @@ impl Pen<'_> {
     /// the items that tell it from other copies.
     pub(crate) fn value_lines(&self, value: &HeldValue, width: i32, most: usize) -> Vec<String> {
         let (font, room) = (self.font(12.0, 600), width - 2 * self.units(WRAPPED_PADDING));
-        let (whole, most) = (page::held(value), most.min(CART_LINES_MAX));
+        let whole = page::held(value);
         let lines = font.cart_lines(&Vec::from_iter(whole.split(", ")), room, most);
         let is_whole = lines.last().is_some_and(|last| whole.ends_with(last));
         match is_whole || value.items.is_empty() {
@@ -120,11 +121,23 @@ impl Pen<'_> {
         }
     }
 
+    /// Keeps siblings whole if all of them fit, even where that leaves no room for their writers.
+    pub(crate) fn whole_if_possible(&self, values: &[HeldValue], width: i32) -> Vec<HeldValue> {
+        let (mut values, room) = (values.to_vec(), width - 2 * self.units(WRAPPED_PADDING));
+        if values
+            .iter()
+            .all(|it| !it.clock_matters && self.font(12.0, 600).width(&page::held(it)) <= room)
+        {
+            values.iter_mut().for_each(|it| it.difference.clear());
+        }
+        values
+    }
+
     /// Draws chips side by side, each in an equal share of `at`.
     pub fn chips_in_row(&mut self, values: &[HeldValue], at: Area) {
         let gap = self.units(3.0);
         let each = (at.width + gap) / narrow::<i32>(values.len()).max(1);
-        for (value, column) in values.iter().zip(0..) {
+        for (value, column) in self.whole_if_possible(values, each - gap).iter().zip(0..) {
             self.chip(value, Area { left: at.left + column * each, width: each - gap, ..at }, 12.0);
         }
     }

@@ -1,9 +1,9 @@
 //! Places the labels of partitions and links where they cover nothing.
 
 use super::links;
-use super::partition::{self, Groups};
+use super::partition::{Groups, Split};
 use super::views::Arranged;
-use crate::scene::{Area, Drawing, Label, LinkMark, Mark, PartitionTag};
+use crate::scene::{Area, CutLine, Drawing, GroupArea, Label, LinkMark, Mark, PartitionTag};
 use crate::sim::world::World;
 use std::rc::Rc;
 
@@ -11,6 +11,8 @@ pub(super) struct Labels {
     /// The words in the middle of the ring.
     pub middle: Rc<Vec<Label>>,
     pub partition: Option<PartitionTag>,
+    pub grounds: Vec<GroupArea>,
+    pub cuts: Vec<CutLine>,
     pub links: Vec<LinkMark>,
     /// Areas that message labels must not cover.
     pub obstacles: Vec<Area>,
@@ -22,7 +24,8 @@ impl Labels {
         let Arranged { layout, drawing, ring, .. } = arranged;
         let cards = layout.nodes.iter().chain(&layout.clients).copied();
         let mut obstacles: Vec<Area> = cards.chain(solid_parts(drawing)).collect();
-        let partition = partition::tag(layout, groups, &obstacles);
+        let split = Split::of(layout, groups, arranged.ground);
+        let (partition, cuts) = (split.tag(&obstacles), split.cuts(world, &obstacles));
         obstacles.extend(partition.as_ref().map(|tag| tag.area));
         let middle = if partition.is_none() { Rc::clone(&ring.middle) } else { Rc::default() };
         let words = obstacles.len()..obstacles.len() + middle.len();
@@ -30,7 +33,7 @@ impl Labels {
         let links = links::marks(world, layout, &mut obstacles);
         // The words in the middle are hidden while a message passes.
         obstacles.drain(words);
-        Self { middle, partition, links, obstacles }
+        Self { middle, partition, grounds: split.grounds, cuts, links, obstacles }
     }
 }
 

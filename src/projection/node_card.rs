@@ -3,7 +3,7 @@
 
 mod values;
 
-use super::layout::{LETTERS_LEAST, Layout};
+use super::layout::{LETTERS_LEAST, Layout, nodes};
 use super::pen::Pen;
 use super::typeset::Font;
 use crate::checked::narrow;
@@ -54,8 +54,7 @@ fn status_role(status: &NodeStatus) -> Role {
 
 pub fn marks(layout: &Layout, area: Area, content: &CardContent<'_>) -> Vec<Mark> {
     let mut pen = Pen::new(layout, area);
-    // A view may shrink some cards to discs.
-    match if area.width == area.height { CardForm::Dot } else { layout.form } {
+    match pen.form() {
         CardForm::Card => pen.card(content),
         CardForm::Small => pen.small(content),
         CardForm::Count => pen.count(content),
@@ -65,22 +64,31 @@ pub fn marks(layout: &Layout, area: Area, content: &CardContent<'_>) -> Vec<Mark
 }
 
 impl Pen<'_> {
+    /// A view may shrink some cards to discs or names.
+    fn form(&self) -> CardForm {
+        match self.area.height {
+            height if height == self.area.width => CardForm::Dot,
+            height if height == self.units(nodes::height(CardForm::Count)) => CardForm::Count,
+            _ => self.layout.form,
+        }
+    }
+
     fn metrics(&self) -> Metrics {
-        Metrics::of(self.layout.form, self.area.width, self.layout.scale).unwrap_or(Metrics::SMALL)
+        self.layout.metrics(self.layout.form, self.area.width).unwrap_or(Metrics::SMALL)
     }
 
     /// Draws the name badge and returns the x coordinate where free space starts.
     fn name(&mut self, name: &str, y: i32, (size, letters): (f64, f64), leads: bool) -> i32 {
         let (font, height) = (self.font(letters, 700), self.units(size));
         // The name may take more of a card that shows only a count beside it.
-        let (percent, margins) = match self.layout.form {
+        let (percent, margins) = match self.form() {
             CardForm::Count => (56, self.units(6.0)),
             _ if self.metrics().is_upright => (54, self.units(10.0)),
             _ => (38, self.units(10.0)),
         };
         let name = font.fitted_name(name, self.area.width * percent / 100 - margins);
         let width = (font.width(&name) + margins).max(height);
-        let padding = self.units(if self.layout.form == CardForm::Card { 7.0 } else { 3.5 });
+        let padding = self.units(if self.form() == CardForm::Card { 7.0 } else { 3.5 });
         let left = self.area.left + padding + self.units(1.0);
         let back = Area { left, top: y - height / 2, width, height };
         self.marks.push(Role::NameBack.boxed(back, height / 2));
@@ -122,7 +130,7 @@ impl Pen<'_> {
         }
         self.values(content, &Metrics::CARD, left);
         let y = area.bottom() - self.units(11.5);
-        if self.clock_instead_of_badge(content, Point { x: area.left + self.units(9.0), y }) {
+        if self.data_instead_of_badge(content, Point { x: area.left + self.units(9.0), y }) {
             return;
         }
         let mut right = area.right() - self.units(5.0);
@@ -137,8 +145,10 @@ impl Pen<'_> {
                         | NodeStatus::LogsFor(_)
                 )
             });
-        if let Some(text) = content.place.as_ref().filter(|_| !is_busy) {
-            let font = self.font(12.0, 600);
+        let font = self.font(12.0, 600);
+        let shortest = content.status.and_then(|it| page::node_status(it).pop());
+        let room = area.width - self.units(29.5) - font.width(&shortest.unwrap_or_default());
+        if let Some(text) = content.place.as_ref().filter(|it| !is_busy && font.width(it) <= room) {
             let text = &self.place(content, text);
             let (width, height) = (font.width(text) + self.units(12.0), self.units(15.0));
             let badge = Area { left: right - width, top: y - height / 2, width, height };
@@ -146,12 +156,7 @@ impl Pen<'_> {
             self.text(font, text, badge.middle(), Anchor::Middle, Role::PlaceOnBadge);
             right = badge.left - self.units(3.0);
         }
-        self.status(
-            content,
-            self.font(12.0, 600),
-            Point { x: area.left + self.units(9.0), y },
-            right,
-        );
+        self.status(content, font, Point { x: area.left + self.units(9.0), y }, right);
     }
 
     /// Says what a position counts, if that takes no room from the rest of the line.
@@ -175,7 +180,10 @@ impl Pen<'_> {
             _ => page::status_of(content.name, status),
         };
         let text = font.fitted(&texts, right - at.x);
-        self.text(font, &text, at, Anchor::Start, status_role(status));
+        // A suspicion is another node's, so a card with no room for it leaves it to the inspector.
+        if texts.contains(&text) || !matches!(status, NodeStatus::Suspected(_)) {
+            self.text(font, &text, at, Anchor::Start, status_role(status));
+        }
     }
 
     fn load(&mut self, percent: u32, at: Point, right: i32) {
@@ -222,7 +230,7 @@ impl Pen<'_> {
             x: if is_tall { area.left + self.units(7.0) } else { left + self.units(1.0) },
             y,
         };
-        if self.clock_instead_of_badge(content, at) {
+        if self.data_instead_of_badge(content, at) {
             return;
         }
         let status = content.status.filter(|status| !matches!(status, NodeStatus::Answered(_)));

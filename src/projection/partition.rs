@@ -1,6 +1,8 @@
 //! Computes the groups that network partitions create, for the panel and the stage.
 
 mod areas;
+mod cut;
+mod steps;
 
 use super::nodes::coordinators;
 use crate::checked::narrow;
@@ -11,8 +13,7 @@ use crate::sim::world::World;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-pub(super) use areas::widest_gap;
-pub use areas::{Ground, areas, cuts, tag};
+pub(super) use areas::{Ground, Split, has_cut_across_ring, has_straight_cut};
 
 /// Groups of endpoints with identical connectivity. Endpoints unaffected by any cut have no group.
 #[derive(Debug, Default)]
@@ -45,6 +46,10 @@ impl Groups {
         }
         found.groups.iter_mut().for_each(|group| group.sort_unstable());
         found
+    }
+
+    pub(crate) fn all(&self) -> &[Vec<Endpoint>] {
+        &self.groups
     }
 
     pub fn number(&self, end: Endpoint) -> Option<u16> {

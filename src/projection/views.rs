@@ -20,12 +20,12 @@ use super::ring::has_ring;
 use super::trace_index::TraceIndex;
 use super::view::Selection;
 use crate::dynamo::ids::{Key, OpId};
-use crate::scene::{ClientForm, Drawing, Headline, LoadExtras, StageView};
+use crate::scene::{Drawing, Headline, LoadExtras, StageView};
 use crate::sim::history::History;
 use crate::time::SimTime;
 pub(super) use gossip::next_change;
 pub(crate) use places::nodes_at;
-pub(super) use ring::{RingCache, RingParts};
+use ring::{RingCache, RingParts};
 use std::rc::Rc;
 
 /// One step of a run, as a view sees it.
@@ -56,46 +56,55 @@ pub(super) struct Arranged {
     pub headline: Option<Headline>,
 }
 
-/// Draws the selected view. `around_ring` has the cards around a ring; a view moves them as it needs.
-pub(super) fn draw(
-    moment: Moment<'_>,
-    around_ring: &Rc<Layout>,
-    cache: &mut RingCache,
-) -> Arranged {
-    // Cards with buttons stand beside the picture.
-    let foot =
-        if around_ring.client_form == ClientForm::Controls { Ground::Cards } else { Ground::Foot };
-    let ((layout, drawing), ground) = match moment.selection.view {
-        StageView::Keys if has_ring(moment.history.world()) => {
-            return keys::draw(moment, around_ring);
-        }
-        StageView::Repair if has_ring(moment.history.world()) => {
-            return repair::draw(moment, around_ring)
-                .unwrap_or_else(|| cache.draw(moment, around_ring));
-        }
-        StageView::Ring if moment.history.world().names().data_centers.is_some() => {
-            return places::draw(moment, around_ring, cache);
-        }
-        StageView::Ring if has_ring(moment.history.world()) => {
-            return cache.draw(moment, around_ring);
-        }
-        StageView::Ring | StageView::Keys | StageView::Repair => {
-            (leader::draw(moment, around_ring), Ground::Stage)
-        }
-        // Tinted sides look like bands, so this view draws its own dividers.
-        StageView::Quorum => match transaction::draw(moment, around_ring) {
-            Some(picture) => (picture, foot),
-            None => (quorum::draw(moment, around_ring), Ground::None),
-        },
-        StageView::Versions => (versions::draw(moment, around_ring), foot),
-        StageView::Gossip => return gossip::draw(moment, around_ring),
-        StageView::Load => return load::draw(moment, around_ring),
-    };
-    Arranged {
-        ring: RingParts::none(&layout),
-        layout: layout.into(),
-        drawing: drawing.into(),
-        ground,
-        headline: None,
+impl Arranged {
+    fn new(layout: Layout, drawing: Drawing, ground: Ground) -> Self {
+        let ring = RingParts::none(&layout);
+        Self { ring, layout: layout.into(), drawing: drawing.into(), ground, headline: None }
     }
+}
+
+/// The last result of a function, and its input.
+#[derive(Debug)]
+struct Memo<K, V>(Option<(K, V)>);
+
+impl<K, V> Default for Memo<K, V> {
+    fn default() -> Self {
+        Self(None)
+    }
+}
+
+impl<K: PartialEq, V: Clone> Memo<K, V> {
+    fn get(&mut self, key: K, make: impl FnOnce(&K) -> V) -> V {
+        let known = self.0.take().filter(|(known, _)| *known == key);
+        let value = known.map_or_else(|| make(&key), |(_, value)| value);
+        self.0.insert((key, value)).1.clone()
+    }
+}
+
+/// The views that run under traffic, where every frame is a new step.
+#[derive(Debug, Default)]
+pub(super) struct ViewCache {
+    ring: RingCache,
+    load: load::LoadCache,
+}
+
+/// Draws the selected view on a blank stage, or the ring if the view can't show this cluster.
+pub(super) fn draw(moment: Moment<'_>, stage: &Layout, cache: &mut ViewCache) -> Arranged {
+    let world = moment.history.world();
+    let drawn = match moment.selection.view {
+        StageView::Keys if has_ring(world) => keys::draw(moment, stage),
+        StageView::Repair if has_ring(world) => repair::draw(moment, stage),
+        StageView::Ring if world.names().data_centers.is_some() => {
+            places::draw(moment, stage, &mut cache.ring)
+        }
+        StageView::Ring if has_ring(world) => None,
+        StageView::Ring | StageView::Keys | StageView::Repair => leader::draw(moment, stage),
+        StageView::Quorum => {
+            transaction::draw(moment, stage).or_else(|| quorum::draw(moment, stage))
+        }
+        StageView::Versions => versions::draw(moment, stage),
+        StageView::Gossip => gossip::draw(moment, stage),
+        StageView::Load => load::draw(moment, stage, &mut cache.load),
+    };
+    drawn.unwrap_or_else(|| cache.ring.draw(moment, stage))
 }

@@ -87,7 +87,7 @@ pub struct PartitionTag {
     pub is_short: bool,
 }
 
-/// The gap between two groups, where they are closest.
+/// The cut between two groups.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct CutLine {
     pub id: u32,

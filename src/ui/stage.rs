@@ -126,8 +126,13 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
             <p class="stage-passing" hidden={props.passing.is_none()} data-testid="lesson-passing">{ props.passing.clone() }</p>
         </div>
     };
-    // The room is measured instead of the stage, which may outgrow it.
-    html! { <div ref={room} class={classes!("stage-room", (props.stage.overflow >= 5).then_some("is-outgrown"))}>{ stage }</div> }
+    in_room(room, &props.stage, stage)
+}
+
+/// Wraps a stage in the element that is measured. A stage that outgrows it scrolls, by keyboard too.
+fn in_room(room: NodeRef, stage: &scene::Stage, drawn: Html) -> Html {
+    let is_outgrown = stage.overflow >= 5;
+    html! { <div ref={room} class={classes!("stage-room", is_outgrown.then_some("is-outgrown"))} tabindex={is_outgrown.then_some("0")}>{ drawn }</div> }
 }
 
 /// Tells the styles how much taller than its room a stage is. Whole pixels keep the room's size exact.
@@ -147,12 +152,13 @@ pub(crate) struct PlainStageProps {
 #[component]
 pub(crate) fn PlainStage(props: &PlainStageProps) -> Html {
     let room = use_room(false, false, false);
-    html! {
-        <div ref={room} class="stage is-plain" data-testid="stage" data-view={props.stage.view.name()}>
+    let drawn = html! {
+        <div class="stage is-plain" ~style={overflow_style(&props.stage)} data-testid="stage" data-view={props.stage.view.name()}>
             { picture(&props.stage, &props.light, None) }
             <div>{ for props.on_node.iter().map(|on_node| node_button::plain_buttons(&props.stage.nodes, on_node)) }</div>
         </div>
-    }
+    };
+    in_room(room, &props.stage, drawn)
 }
 
 /// Returns a ref for the stage element and reports the element's size to the model.
@@ -186,7 +192,8 @@ pub(crate) struct ForkStageProps {
 #[component]
 pub(crate) fn ForkStage(props: &ForkStageProps) -> Html {
     let room = use_room(false, false, true);
-    html! { <div ref={room} class="stage">{ picture(&props.stage, &props.light, None) }</div> }
+    let drawn = html! { <div class="stage" ~style={overflow_style(&props.stage)}>{ picture(&props.stage, &props.light, None) }</div> };
+    in_room(room, &props.stage, drawn)
 }
 
 fn picture(stage: &scene::Stage, light: &Spotlight, onclick: Option<Callback<MouseEvent>>) -> Html {
@@ -218,9 +225,9 @@ fn picture(stage: &scene::Stage, light: &Spotlight, onclick: Option<Callback<Mou
                 </g>
                 <g>{ for has_causes.then(|| causes::arrows(stage, light)) }</g>
                 <g>{ for has_buttons.then(|| shapes(Depth::Buttons)) }</g>
-                <TagLayer tag={stage.partition_tag.clone()} />
                 <g>{ for stage.is_crowded.then(|| html! { <DotLayer flights={stage.flights.clone()} places={stage.places.clone()} /> }) }</g>
                 <FlightLayer letters={stage.letters} flights={stage.flights.clone()} places={stage.places.clone()} />
+                <TagLayer tag={stage.partition_tag.clone()} />
                 <LinkWords links={stage.links.clone()} />
                 <NodeLayer size={stage.size} nodes={stage.nodes.clone()} />
                 <ClientLayer size={stage.size} clients={stage.clients.clone()} />

@@ -10,7 +10,9 @@ async function fits(page, target) {
   await targets(page, target);
   const beyond = await page.evaluate(() => {
     const { scrollWidth, clientWidth, scrollHeight, clientHeight } = document.documentElement;
-    return [scrollWidth - clientWidth, scrollHeight - clientHeight];
+    // A phone's page scrolls where the picture would leave the panel no room.
+    const scrolls = getComputedStyle(document.body).overflowY === 'auto' && document.querySelector('.is-outgrown, .scene-card, .strip');
+    return [scrollWidth - clientWidth, scrolls ? 0 : scrollHeight - clientHeight];
   });
   expect(beyond, 'nothing runs out of the screen').toEqual([0, 0]);
 }

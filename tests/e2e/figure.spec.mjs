@@ -43,22 +43,22 @@ for (const size of share(SIZES, 0, SIZES.length)) {
     const errors = errorsOf(page);
     await open(page, { fragment: 'embed=1&example=quorum' });
     await page.setViewportSize(size);
-    const stage = await page.getByTestId('stage').boundingBox();
+    const stage = await page.locator('.stage-room').boundingBox();
     expect(stage.width).toBe(size.width);
     expect(stage.height).toBeGreaterThanOrEqual(270);
     for (const name of SCENES) {
       await page.goto(`#embed=1&scene=${name}&at=0`);
       await page.goto(`#embed=1&scene=${name}`);
       await expect(button(page)).toHaveAttribute('data-action', 'cue');
-      const atStart = await page.getByTestId('stage').boundingBox();
+      const atStart = await page.locator('.stage-room').boundingBox();
       while ((await button(page).getAttribute('data-action')) !== 'reset-scene') {
         expect(await overflowing(page)).toEqual([]);
         await button(page).click();
       }
       expect(await overflowing(page)).toEqual([]);
-      expect(await page.getByTestId('stage').boundingBox()).toEqual(atStart);
+      expect(await page.locator('.stage-room').boundingBox()).toEqual(atStart);
       // With traffic, the stage shares its room with the strip.
-      expect(await page.locator('.with-strip, [data-testid=stage]').first().boundingBox()).toEqual(stage);
+      expect(await page.locator('.with-strip, .stage-room').first().boundingBox()).toEqual(stage);
     }
     await axe(page);
     await targets(page, 44);

@@ -3,7 +3,7 @@
 import { pageAddress, VIEWPORTS, SCREENS } from './browser.mjs';
 
 /** The stage layout depends on the viewport, so each common size gets its own placeholder. */
-const WINDOWS = [...Object.values(VIEWPORTS), SCREENS.sideways, { width: 390, height: 664 }, { width: 820, height: 1100 }];
+const WINDOWS = [...Object.values(VIEWPORTS), SCREENS.sideways, { width: 390, height: 844 }, { width: 820, height: 1100 }];
 
 async function copyPage() {
   await document.fonts.ready;
@@ -15,8 +15,8 @@ async function copyPage() {
     button.dataset.area = ['--x', '--y', '--width', '--height'].map((name) => parseFloat(button.style.getPropertyValue(name)));
     button.removeAttribute('style');
   }
-  // Cards that aren't gliding have an empty one.
-  for (const card of copy.querySelectorAll('[style=""]')) card.removeAttribute('style');
+  // Cards that aren't gliding have an empty one, and this stage fits its room.
+  for (const card of copy.querySelectorAll('[style=""], .stage')) card.removeAttribute('style');
   if (copy.querySelector('[style]')) throw new Error('the first picture has a style attribute');
   const html = copy.outerHTML.replaceAll('data-testid=', 'data-stands-for=');
   // Unlike a template, a data block is parsed only if it is used.

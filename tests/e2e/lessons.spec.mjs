@@ -11,8 +11,6 @@ import { reveal } from './places.mjs';
 const LESSONS = readdirSync(new URL('../../lessons', import.meta.url)).flatMap((file) => file.match(/^(.*)\.json$/)?.[1] ?? []);
 /** Enough presses to finish any lesson. */
 const PRESSES_MAX = 80;
-/** On a phone, two clusters and their strip leave no room for an explanation's last line, so the page scrolls to it. */
-const SCROLLS = 'more-nodes';
 
 let errors;
 test.beforeEach(async ({ page }) => {
@@ -34,14 +32,13 @@ const isRight = (page) => expect(page.getByTestId('lesson-reveal')).toHaveClass(
 const measured = (page) =>
   card(page).evaluate((words) => {
     window.scrollTo(0, 0);
-    const below = document.querySelector('.lesson-page').offsetHeight - window.innerHeight;
     const box = (selector) => document.querySelector(selector)?.getBoundingClientRect().toJSON();
     const hidden = Math.round(box('.lesson-part').bottom - box('.lesson-nav').top);
     // An answer about the traffic is in the strip.
     const [hasAnswer, hasHalo] = ['.told.is-over', '.halo, .strip'].map((one) => document.querySelector(one) !== null);
     // A closing table takes the stage's place.
     const view = document.querySelector('.stage')?.dataset.view;
-    return { ...words.dataset, view, below, stage: box('.stage-room'), onward: box('.lesson-onward'), hidden, hasAnswer, hasHalo };
+    return { ...words.dataset, view, stage: box('.stage-room'), onward: box('.lesson-onward'), hidden, hasAnswer, hasHalo };
   });
 
 /** Skips to a question's result without answering. */
@@ -93,7 +90,7 @@ for (const [turn, [viewport, way]] of SEATS.entries()) {
           const now = await measured(page);
           const here = `${lesson}, step ${now.step}, ${now.part}`;
           expect.soft(now.onward, here).toEqual(before.onward);
-          expect.soft(now.hidden, here).toBeLessThanOrEqual(lesson === SCROLLS ? now.below : 0);
+          expect.soft(now.hidden, here).toBeLessThanOrEqual(0);
           if (now.step === before.step) expect.soft(now.stage, here).toEqual(before.stage);
           if (now.hasAnswer) expect.soft(now.hasHalo, here).toBe(true);
           // axe is slow, so check each kind of step once per screen size (for the keyboard, once per view).

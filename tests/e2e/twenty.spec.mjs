@@ -309,6 +309,8 @@ for (const viewport of sample(['projector', 'phone'], 'phone')) {
     await open(page, { viewport });
     await hintForDown(page);
     await expect(hintedCopies(page)).toHaveCount(1);
+    // The stand-in's card glides out of its token.
+    await page.evaluate(() => document.getAnimations().forEach((animation) => animation.cancel()));
     expect(await overlaps(page)).toEqual([]);
   });
 }

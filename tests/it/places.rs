@@ -132,7 +132,12 @@ fn cards_are_grouped_by_place_and_every_action_is_offered_at_every_size() {
             }
         }
         assert!(
-            model.scene().stage.nodes.iter().all(|node| node.area.height >= 340),
+            model
+                .scene()
+                .stage
+                .nodes
+                .iter()
+                .all(|node| node.replica.is_none() || node.area.height >= 340),
             "values show on {size:?}"
         );
         let places = (0..6).map(Rack).chain([DataCenter(0), DataCenter(1)]);

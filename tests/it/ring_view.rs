@@ -1,6 +1,7 @@
 //! The Ring view shows the engine's walk, the leader's picture its logs, and a partition a gap.
 
 use crate::scenarios::{files, read};
+use crate::stage_data::is_inside;
 use quorumscope::projection::{self, Selection, View};
 use quorumscope::scenario;
 use quorumscope::scene::{Area, Mark, Point, SpotTarget, Stage};
@@ -123,16 +124,6 @@ fn a_leader_is_above_its_followers_and_each_log_shows_what_the_node_applied() {
         near.collect::<Vec<u64>>()
     };
     assert_eq!(cards.iter().map(entries).collect::<Vec<_>>(), [vec![1, 2], vec![1, 2], vec![1]]);
-}
-
-/// Returns true if a point is inside a convex polygon, given as an SVG path.
-fn is_inside(path: &str, point: Point) -> bool {
-    let numbers = path.split(['M', 'L', 'z', ' ']).filter_map(|number| number.parse().ok());
-    let numbers: Vec<f64> = numbers.collect();
-    let corners: Vec<&[f64]> = numbers.chunks(2).collect();
-    let (x, y) = (f64::from(point.x) / 10.0, f64::from(point.y) / 10.0);
-    let mut edges = corners.iter().zip(corners.iter().cycle().skip(1));
-    edges.all(|(a, b)| (b[0] - a[0]) * (y - a[1]) >= (b[1] - a[1]) * (x - a[0]))
 }
 
 #[test]

@@ -432,7 +432,7 @@ fn every_number_of_nodes_and_clients_has_room() {
 }
 
 #[test]
-fn desktops_have_full_cards_for_eighteen_nodes_and_phones_small_ones_for_twelve() {
+fn desktops_have_full_cards_for_eighteen_nodes_and_phones_small_ones_for_the_replicas_of_twelve() {
     let holds = |node: &quorumscope::scene::NodeGlyph, least: i32| node.area.height >= least;
     for ((stage, _, needs), nodes, least) in [(STAGES[0], 18, 600), (STAGES[2], 12, 340)] {
         let mut model = Model::new();
@@ -440,7 +440,12 @@ fn desktops_have_full_cards_for_eighteen_nodes_and_phones_small_ones_for_twelve(
         update(&mut model, ViewMsg::FitStage(stage, needs));
         let scene = model.scene();
         assert!(
-            scene.stage.nodes.iter().all(|node| holds(node, least)),
+            scene
+                .stage
+                .nodes
+                .iter()
+                .filter(|it| needs.controls || it.replica.is_some())
+                .all(|node| holds(node, least)),
             "{nodes} nodes on {stage:?}"
         );
     }

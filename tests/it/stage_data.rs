@@ -1,71 +1,238 @@
-//! The data goes last. On small and odd stages, every lesson keeps readable text, and its replicas keep their carts.
+//! The data goes last. On small and odd stages, every lesson and scene keeps readable text, and what it's about.
 
 use crate::scenarios::{files_of, read};
-use crate::stage_boxes::{faults, texts};
-use quorumscope::app::{ClientMsg, FileMsg, LessonMsg, Model, Msg, TimeMsg, ViewMsg, update};
-use quorumscope::scene::{LessonPart, NodeGlyph, Size, Stage, StageView};
+use crate::stage_boxes::{STAGES, VIEWS, faults, stages, texts};
+use quorumscope::app::examples::LECTURE;
+use quorumscope::app::{
+    ClientMsg, ClusterMsg, FileMsg, LessonMsg, Model, Msg, TimeMsg, ViewMsg, update,
+};
+use quorumscope::scene::{
+    End, LessonPart, Mark, NodeGlyph, Point, Scene, Size, Stage, StageNeeds, StageView,
+};
 use rand_core::RngCore;
+use rand_pcg::Pcg32;
 use std::collections::BTreeMap;
 
-/// A lesson's stage in windows of 360 x 560, 390 x 664 and 750 x 342.
-const PHONES: [(u32, u32); 3] = [(360, 213), (390, 300), (390, 275)];
+type Room = (Size, bool, StageNeeds);
 
-fn resize(model: &mut Model, (width, height): (u32, u32)) {
+fn plain(width: u32, height: u32) -> Room {
     let [width, height] = [width, height].map(|it| i32::try_from(it * 10).expect("a small number"));
-    update(model, ViewMsg::ResizeStage(Size { width, height }));
+    (Size { width, height }, false, StageNeeds::default())
+}
+
+/// Adds a lesson's stage in a window of 360 x 560, and random larger ones.
+fn with_odd(mut rooms: Vec<Room>, dice: &mut Pcg32) -> Vec<Room> {
+    rooms.push(plain(360, 213));
+    let odd = |_| plain(360 + dice.next_u32() % 800, 213 + dice.next_u32() % 500);
+    rooms.extend((0..10 / crate::effort::stride()).map(odd));
+    rooms
+}
+
+fn resize(model: &mut Model, (size, is_large, needs): Room) {
+    update(model, ViewMsg::FitStage(size, needs));
+    update(model, ViewMsg::Enlarge(is_large));
 }
 
 fn value_lines(node: &NodeGlyph) -> Vec<&str> {
     texts(&node.marks).filter(|it| it.role == "value").map(|it| &*it.text).collect()
 }
 
-/// Returns true unless a card cuts its only value, which has at most three items. A sibling may list how it differs.
+/// Returns true unless a card cuts a value of at most three items. A sibling may list how it differs.
 fn is_whole(node: &NodeGlyph) -> bool {
     let shown = value_lines(node).join(" ");
-    match &node.holds[..] {
-        [only] if only.writer.is_some() && shown.starts_with(['+', '−']) => !shown.contains('…'),
-        [only] if only.items.len() <= 3 => only.items.iter().all(|item| shown.contains(&**item)),
-        _ => true,
+    let mut named = node.holds.iter().take(if node.more > 0 { 1 } else { 2 });
+    named.all(|value| {
+        let differs = value.writer.is_some() && shown.contains(['+', '−']);
+        value.items.len() > 3 || differs || value.items.iter().all(|item| shown.contains(&**item))
+    })
+}
+
+/// Returns the texts that the view's picture must have, from the scene's panels and counts.
+fn expected(scene: &Scene) -> Vec<String> {
+    let stage = &scene.stage;
+    match stage.view {
+        StageView::Keys => stage
+            .drawing
+            .bars
+            .iter()
+            .filter(|bar| bar.keys > 0)
+            .map(|bar| bar.keys.to_string())
+            .collect(),
+        StageView::Versions => {
+            let live = scene.versions.versions.iter().filter(|it| it.live && !it.mixed);
+            live.flat_map(|it| {
+                it.clock
+                    .entries
+                    .iter()
+                    .flat_map(|entry| [entry.actor.to_string(), entry.counter.to_string()])
+            })
+            .collect()
+        }
+        // `gossip_view.rs` checks the description against the engine.
+        StageView::Gossip => {
+            let words: Vec<&str> = stage.drawing.description.split(' ').collect();
+            let count = words.windows(3).find(|it| it[1] == "of" && it[0].parse::<u16>().is_ok());
+            Vec::from_iter(count.map(|it| it.join(" ")))
+        }
+        _ => Vec::new(),
     }
 }
 
-fn losses(stage: &Stage) -> Vec<String> {
+/// Returns true if a point is inside a polygon, given as an SVG path.
+pub fn is_inside(path: &str, point: Point) -> bool {
+    let numbers: Vec<f64> =
+        path.split(['M', 'L', 'z', ' ']).filter_map(|it| it.parse().ok()).collect();
+    let (x, y) = (f64::from(point.x) / 10.0, f64::from(point.y) / 10.0);
+    let edges = numbers.chunks(2).zip(numbers.chunks(2).cycle().skip(1));
+    let crossed = edges.filter(|(a, b)| {
+        (a[1] > y) != (b[1] > y) && x < a[0] + (y - a[1]) / (b[1] - a[1]) * (b[0] - a[0])
+    });
+    crossed.count() % 2 == 1
+}
+
+/// Returns true if every card of a side stands on that side's ground, and on no other.
+fn has_grounds(stage: &Stage) -> bool {
+    let nodes = stage.nodes.iter().map(|it| (it.group, it.area));
+    nodes.chain(stage.clients.iter().map(|it| (it.group, it.area))).all(|(side, card)| {
+        let mut under =
+            stage.groups.iter().filter(|it| is_inside(&it.path, card.middle())).peekable();
+        side.is_none() || under.peek().is_some() && under.all(|it| Some(it.number) == side)
+    })
+}
+
+fn losses(scene: &Scene) -> Vec<String> {
+    let (stage, mut found) = (&scene.stage, faults(&scene.stage));
+    let shapes = stage.drawing.below.iter().chain(&stage.drawing.above);
+    let picture: Vec<_> =
+        shapes.flat_map(|it| texts(&it.marks)).chain(stage.ring_words()).collect();
     let cards =
         stage.nodes.iter().map(|it| &it.marks).chain(stage.clients.iter().map(|it| &it.marks));
-    let shapes = stage.drawing.below.iter().chain(&stage.drawing.above).map(|it| &it.marks);
-    let labels =
-        cards.chain(shapes.clone()).flat_map(|marks| texts(marks)).chain(stage.ring_words());
-    let mut found: Vec<String> =
-        labels.filter(|it| it.size < 110).map(|it| format!("a {} is too small", it.role)).collect();
-    // These views measure their contents, so they hold on any stage.
-    if matches!(stage.view, StageView::Quorum | StageView::Versions | StageView::Load) {
-        found.extend(faults(stage));
+    for label in cards.flat_map(|marks| texts(marks)).chain(picture.iter().copied()) {
+        found.extend((label.size < 110).then(|| format!("a {} is too small", label.role)));
         found.extend(
-            (shapes.flat_map(|marks| texts(marks)).count() == 0).then(|| "no picture".to_owned()),
-        );
-        let cut = stage.nodes.iter().filter(|node| node.replica.is_some() && !is_whole(node));
-        found.extend(
-            cut.map(|node| format!("{} reads {:?}", node.holds[0].text, value_lines(node))),
+            label.text.ends_with('…').then(|| format!("the {} {} is cut", label.role, label.text)),
         );
     }
+    let has_picture = match stage.view {
+        // A track, its reads and its writes.
+        StageView::Load => {
+            stage.drawing.marks().filter(|it| matches!(it, Mark::Box { .. })).count()
+                >= 3 * stage.nodes.len()
+        }
+        _ => !picture.is_empty(),
+    };
+    found.extend((!has_picture).then(|| "no picture".to_owned()));
+    found.extend((!has_grounds(stage)).then(|| "a card is off its ground".to_owned()));
+    let lacking = expected(scene).into_iter().filter(|text| {
+        picture.iter().all(|it| !(it.text.replace(',', "") + " ").starts_with(&format!("{text} ")))
+    });
+    found.extend(lacking.map(|text| format!("{text} is missing")));
+    let holders =
+        stage.nodes.iter().filter(|node| node.replica.is_some() || stage.view == StageView::Ring);
+    found.extend(
+        holders
+            .filter(|node| !is_whole(node))
+            .map(|node| format!("{} reads {:?}", node.holds[0].text, value_lines(node))),
+    );
     found
+}
+
+/// Adds each loss on these stages, with a place that shows it.
+fn check(model: &mut Model, rooms: Vec<Room>, name: &str, found: &mut BTreeMap<String, String>) {
+    for room in rooms {
+        resize(model, room);
+        let scene = model.scene();
+        let place =
+            format!("{name} on {} x {}, {:?}", room.0.width, room.0.height, scene.stage.view);
+        found.extend(losses(&scene).into_iter().map(|loss| (loss, place.clone())));
+    }
 }
 
 #[test]
 fn every_step_of_every_lesson_keeps_its_data() {
-    let (mut dice, mut found) = (rand_pcg::Pcg32::new(69, 1), BTreeMap::new());
+    let (mut dice, mut found) = (Pcg32::new(69, 1), BTreeMap::new());
+    let mut rooms = stages(|row| vec![row.lesson[0]]);
+    rooms.iter_mut().for_each(|room| room.2 = StageNeeds::default());
     for path in files_of("lessons") {
         let mut model = Model::new();
         update(&mut model, FileMsg::OpenText(read(&path)));
         while !matches!(model.lesson().expect("a lesson").card.part, LessonPart::Ends(_)) {
-            let odd = (360 + dice.next_u32() % 800, 213 + dice.next_u32() % 500);
-            for size in PHONES.into_iter().chain([odd]) {
-                resize(&mut model, size);
-                let stage = &model.scene().stage;
-                let place = format!("{:?} on {size:?}, {:?}", path.file_stem(), stage.view);
-                found.extend(losses(stage).into_iter().map(|loss| (loss, place.clone())));
-            }
+            check(
+                &mut model,
+                with_odd(rooms.clone(), &mut dice),
+                &format!("{:?}", path.file_stem()),
+                &mut found,
+            );
             update(&mut model, LessonMsg::Onward);
+        }
+    }
+    assert!(found.is_empty(), "{found:#?}");
+}
+
+#[test]
+fn every_cue_of_every_scene_keeps_its_data_in_every_view() {
+    let (mut dice, mut found) = (Pcg32::new(69, 2), BTreeMap::new());
+    for name in LECTURE.iter().map(|scene| scene.example.name) {
+        let mut model = crate::playing::opened(&format!("example={name}"));
+        loop {
+            let (own, has_strip) = (model.scene().stage.view, model.scene().strip.is_some());
+            let rooms =
+                if has_strip { stages(|row| vec![row.above_strip]) } else { STAGES.clone() };
+            for view in VIEWS.into_iter().filter(|view| *view != own).chain([own]) {
+                update(&mut model, ViewMsg::ShowView(view));
+                check(&mut model, with_odd(rooms.clone(), &mut dice), name, &mut found);
+            }
+            for room in rooms.into_iter().filter(|room| room.1) {
+                resize(&mut model, room);
+                found.extend(
+                    (model.scene().stage.size != room.0)
+                        .then(|| (format!("{name} scrolls"), format!("{room:?}"))),
+                );
+            }
+            if model.lecture().expect("a scene").cue.is_none() {
+                break;
+            }
+            update(&mut model, TimeMsg::Cue);
+            if model.is_moving() {
+                update(&mut model, TimeMsg::Cue);
+            }
+        }
+    }
+    assert!(found.is_empty(), "{found:#?}");
+}
+
+#[test]
+fn replicas_keep_their_carts_in_any_system_of_any_size() {
+    let (mut dice, mut found) = (Pcg32::new(69, 3), BTreeMap::new());
+    for (preset, nodes) in [
+        ("dynamo", 3),
+        ("dynamo", 12),
+        ("cassandra", 20),
+        ("riak", 5),
+        ("dynamodb", 9),
+        ("mysql", 4),
+        ("dynamo", 64),
+    ] {
+        let mut model = crate::playing::opened(&format!("preset={preset}&nodes={nodes}"));
+        for message in [
+            ClientMsg::AddItem("marmalade".into()),
+            ClientMsg::AddItem("tea".into()),
+            ClientMsg::Put,
+        ] {
+            update(&mut model, Msg::Client(0, message));
+        }
+        update(&mut model, TimeMsg::JumpToEnd);
+        assert!(
+            model.scene().stage.nodes.iter().flat_map(|it| &it.holds).any(|it| it.items.len() == 3)
+        );
+        for view in [StageView::Ring, StageView::Quorum, StageView::Versions] {
+            update(&mut model, ViewMsg::ShowView(view));
+            check(
+                &mut model,
+                with_odd(STAGES.clone(), &mut dice),
+                &format!("{nodes} of {preset}"),
+                &mut found,
+            );
         }
     }
     assert!(found.is_empty(), "{found:#?}");
@@ -75,7 +242,7 @@ fn every_step_of_every_lesson_keeps_its_data() {
 fn on_a_phone_a_cart_wraps_and_a_long_one_counts_the_rest() {
     for view in [StageView::Ring, StageView::Quorum, StageView::Versions] {
         let mut model = Model::new();
-        resize(&mut model, PHONES[1]);
+        resize(&mut model, plain(390, 300));
         update(&mut model, ViewMsg::ShowView(view));
         // The cart begins with milk.
         for (item, count) in
@@ -98,19 +265,74 @@ fn on_a_phone_a_cart_wraps_and_a_long_one_counts_the_rest() {
 }
 
 #[test]
-fn the_versions_view_keeps_each_side_of_a_partition_together() {
-    for lesson in ["counting-likes&step=2", "merging-cart&step=3", "merging-cart&step=4"] {
-        let mut model = Model::new();
-        crate::app_lessons::open(&mut model, &format!("lesson={lesson}"));
-        for size in PHONES {
-            resize(&mut model, size);
-            let stage = &model.scene().stage;
-            let nodes = stage.nodes.iter().map(|it| (it.group, it.area));
-            let cards = nodes.chain(stage.clients.iter().map(|it| (it.group, it.area)));
-            let (left, right): (Vec<_>, Vec<_>) =
-                cards.partition(|it| it.0 == stage.clients[0].group);
-            let cut = right.iter().map(|it| it.1.left).min().expect("another side");
-            assert!(left.iter().all(|it| it.1.right() < cut), "{lesson} on {size:?}");
+fn on_a_phone_the_ring_is_large_and_its_cards_keep_their_columns_through_a_partition() {
+    let mut model = crate::playing::opened("example=partition");
+    resize(&mut model, STAGES[2]);
+    let columns = |model: &Model| {
+        let stage = &model.scene().stage;
+        assert!(stage.nodes.iter().all(|it| 2 * stage.band.radius > it.area.width * 5 / 4));
+        Vec::from_iter(stage.nodes.iter().map(|it| it.area.left > stage.band.center.x))
+    };
+    let before = columns(&model);
+    update(&mut model, TimeMsg::Cue);
+    update(&mut model, TimeMsg::Cue);
+    assert!(model.scene().stage.partition_tag.is_some());
+    assert_eq!(columns(&model), before);
+}
+
+#[test]
+fn a_card_that_reaches_both_sides_stands_on_neither() {
+    let mut model = Model::new();
+    update(
+        &mut model,
+        ClusterMsg::Partition {
+            groups: vec![vec![End::Node(1)], vec![End::Node(3)]],
+            one_way: true,
+        },
+    );
+    for view in VIEWS {
+        update(&mut model, ViewMsg::ShowView(view));
+        let stage = &model.scene().stage;
+        assert!(has_grounds(stage), "{view:?}");
+        for card in [stage.nodes[2].area, stage.clients[1].area] {
+            assert!(stage.groups.iter().all(|it| !is_inside(&it.path, card.middle())), "{view:?}");
         }
     }
+}
+
+#[test]
+fn every_view_shows_any_two_sides_with_one_cut() {
+    let (mut dice, mut found) = (Pcg32::new(69, 4), Vec::new());
+    // Each bit says on which side one of the six nodes is.
+    for bits in (1..63).step_by(crate::effort::stride()) {
+        let mut model = Model::new();
+        let side = |side| {
+            (0..6)
+                .filter(|node| bits >> node & 1 == side)
+                .map(End::Node)
+                .chain([End::Client(side)])
+                .collect()
+        };
+        update(
+            &mut model,
+            ClusterMsg::Partition { groups: vec![side(0), side(1)], one_way: false },
+        );
+        for (view, room) in with_odd(STAGES.clone(), &mut dice)
+            .into_iter()
+            .flat_map(|room| VIEWS.map(|view| (view, room)))
+        {
+            update(&mut model, ViewMsg::ShowView(view));
+            resize(&mut model, room);
+            let stage = &model.scene().stage;
+            let is_one_cut = stage.groups.len() == 2 || crate::stage_room::has_clean_cut(stage);
+            if !is_one_cut || !has_grounds(stage) || !faults(stage).is_empty() {
+                found.push(format!(
+                    "{bits:06b}, {view:?} on {:?}: {is_one_cut}, {:?}",
+                    room.0,
+                    faults(stage)
+                ));
+            }
+        }
+    }
+    assert!(found.is_empty(), "{found:#?}");
 }

@@ -1,7 +1,7 @@
 //! Lays out a client's card in one to three lines.
 
 use super::CardText;
-use crate::projection::layout::Layout;
+use crate::projection::layout::{Layout, clients};
 use crate::projection::pen::Pen;
 use crate::scene::{Anchor, Area, CardTone, ClientForm, Mark, Point, Role};
 use crate::text::page;
@@ -16,7 +16,8 @@ pub(super) fn marks(
 ) -> Vec<Mark> {
     let mut pen = Pen::new(layout, area);
     pen.ground(if area.height > layout.units(40.0) { 12.0 } else { 7.0 });
-    match layout.client_form {
+    let is_shrunk = area.height == layout.units(clients::NAME.1);
+    match if is_shrunk { ClientForm::Name } else { layout.client_form } {
         ClientForm::Controls => {
             // The first line ends with two icon buttons. The cart and its buttons go between the name and the
             // result.

@@ -1,167 +1,145 @@
-//! Places clients to the left of the cluster or above it. With more than three, cards shrink to rows.
+//! Lines the clients up along an edge of the stage. Sizes are in unscaled CSS pixels.
 
-use super::units;
+use super::{Layout, client_end};
 use crate::checked::narrow;
-use crate::scene::{Area, ClientForm};
+use crate::scene::{Area, ClientForm, Point};
 
-pub struct Strip {
-    pub form: ClientForm,
-    pub clients: Vec<Area>,
-    /// The space left for the cluster.
-    pub rest: Area,
+/// Where the clients go and how much they say. Cards with buttons always go left.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Strip {
+    Left,
+    NarrowLeft,
+    /// This and the rest are at the top.
+    Cards,
+    Short,
+    /// Takes any number of clients.
+    Line,
 }
 
-/// Maximum number of clients drawn as full cards.
+/// With more clients than this, each gets one line.
 const CARDS_MAX: usize = 3;
-/// Width and height of each client form, in CSS pixels.
-pub const CARD: (f64, f64) = (176.0, 74.0);
-pub(super) const NARROW: (f64, f64) = (148.0, 74.0);
-const ABOVE: (f64, f64) = (236.0, 62.0);
-const SHORT: (f64, f64) = (236.0, 44.0);
-pub const ROW: (f64, f64) = (176.0, 26.0);
+const CARD: (f64, f64) = (176.0, 74.0);
+pub(crate) const ROW: (f64, f64) = (176.0, 26.0);
 pub(crate) const NAME: (f64, f64) = (72.0, 22.0);
-/// The size of a card with a cart and buttons, and the minimum stage width for using it. `www/workbench.css`
-/// positions the controls within the card.
+/// A card with a cart and buttons, and the least width of its stage. `www/workbench.css` places the buttons.
 const CONTROLS: (f64, f64) = (188.0, 140.0);
-const CONTROLS_STAGE: f64 = 560.0;
-/// Minimum width of a card above the cluster.
-const ABOVE_LEAST: f64 = 118.0;
-/// Spacing between clients, and between the strip and the cluster.
+pub(crate) const CONTROLS_STAGE: f64 = 560.0;
+/// The least width of a card that says more than its name.
+const WIDTH_LEAST: f64 = 108.0;
 const GAP: f64 = 8.0;
-pub(super) const APART: f64 = 18.0;
-/// Maximum height of a top strip, as a percentage of the stage.
-const SHARE: i32 = 42;
+/// The space between a column of clients and the cluster.
+const APART: f64 = 18.0;
 
-/// Returns the left-hand strips that fit, widest first.
-pub fn left(stage: Area, count: usize, scale: f64) -> Vec<Strip> {
-    let forms = match count {
-        0 => return vec![Strip { form: ClientForm::Card, clients: Vec::new(), rest: stage }],
-        1..=CARDS_MAX => [(ClientForm::Card, CARD), (ClientForm::Card, NARROW)],
-        _ => [(ClientForm::Row, ROW), (ClientForm::Name, NAME)],
-    };
-    forms.into_iter().filter_map(|(form, size)| column(stage, count, form, size, scale)).collect()
-}
-
-/// Returns cards with room for carts and buttons, if they fit.
-pub fn with_controls(stage: Area, count: usize, scale: f64) -> Option<Strip> {
-    let fits = (1..=CARDS_MAX).contains(&count) && stage.width >= units(CONTROLS_STAGE, scale);
-    let mut strip = fits.then(|| column(stage, count, ClientForm::Controls, CONTROLS, scale))??;
-    // Use spare width to widen the gap, so requests to the nearest node are readable.
-    let padding =
-        ((stage.width - units(CONTROLS_STAGE + 60.0, scale)) / 4).clamp(0, units(56.0, scale));
-    strip.rest =
-        Area { left: strip.rest.left + padding, width: strip.rest.width - padding, ..strip.rest };
-    Some(strip)
-}
-
-fn column(
-    stage: Area,
-    count: usize,
-    form: ClientForm,
-    (width, height): (f64, f64),
-    scale: f64,
-) -> Option<Strip> {
-    let (width, height, gap) = (units(width, scale), units(height, scale), units(GAP, scale));
-    let clients = i32::try_from(count).ok()?;
-    let apart = (stage.height / clients).min(height + units(44.0, scale));
-    if apart < height + gap {
-        return None;
+impl Layout {
+    /// Seats the clients and takes their room from the region. With `crosses`, those beyond a partition go to
+    /// the opposite edge.
+    pub(crate) fn seat_clients(&mut self, strip: Strip, crosses: bool) -> Option<()> {
+        let (count, room) = (self.clients.len(), self.region);
+        let is_few = (1..=CARDS_MAX).contains(&count);
+        let holds = |(width, height): (f64, f64)| {
+            let cells =
+                room.width / self.units(width + GAP) * (room.height / 3 / self.units(height + GAP));
+            narrow::<i32>(count) <= cells
+        };
+        let is_left = self.is_left(strip);
+        let (form, size) = match strip {
+            _ if self.has_controls() => (is_few && room.width >= self.units(CONTROLS_STAGE))
+                .then_some((ClientForm::Controls, CONTROLS))?,
+            Strip::Left if is_few => (ClientForm::Card, CARD),
+            Strip::NarrowLeft if is_few => (ClientForm::Card, (148.0, CARD.1)),
+            Strip::Cards if is_few => (ClientForm::Card, (236.0, 62.0)),
+            Strip::Short if is_few => (ClientForm::Short, (236.0, 44.0)),
+            Strip::Line if is_few => (ClientForm::Row, (210.0, ROW.1)),
+            Strip::Left => (ClientForm::Row, ROW),
+            Strip::Cards => holds(ROW).then_some((ClientForm::Row, ROW))?,
+            Strip::Line if !holds(NAME) => (ClientForm::Dot, (11.0, 11.0)),
+            Strip::Short => holds(NAME).then_some((ClientForm::Name, NAME))?,
+            Strip::NarrowLeft | Strip::Line => (ClientForm::Name, NAME),
+        };
+        self.client_form = form;
+        let stays = |id: &usize| !crosses || self.sides.side(client_end(*id)).unwrap_or(0) == 0;
+        let (near, far): (Vec<_>, Vec<_>) =
+            self.sides.order(count, client_end).into_iter().partition(stays);
+        for (ids, is_far) in [(near, false), (far, true)] {
+            match is_left {
+                _ if ids.is_empty() => {}
+                true => self.seat_in_column(ids, size, is_far)?,
+                false => self.seat_in_rows(&ids, size, is_far),
+            }
+        }
+        (self.region.width > 0).then_some(())
     }
-    let apart = if count <= CARDS_MAX { apart } else { height + gap };
-    let top = stage.top + (stage.height - apart * clients + apart - height) / 2;
-    let taken = width + units(APART, scale);
-    Some(Strip {
-        form,
-        clients: (0..clients)
-            .map(|client| Area { left: stage.left, top: top + apart * client, width, height })
-            .collect(),
-        rest: Area { left: stage.left + taken, width: stage.width - taken, ..stage },
-    })
-}
 
-/// Returns the top strips that fit, most detailed first. Never empty.
-pub fn above(stage: Area, count: usize, scale: f64) -> Vec<Strip> {
-    if count == 0 {
-        return left(stage, count, scale);
+    /// Seats the clients for a view whose sides of a partition are left and right.
+    pub(crate) fn seat_clients_by_side(&mut self, strip: Strip) -> Option<()> {
+        self.seat_clients(strip, self.is_left(strip))
     }
-    let forms = match count {
-        1..=CARDS_MAX => [(ClientForm::Card, ABOVE), (ClientForm::Short, SHORT)],
-        _ => [(ClientForm::Row, ROW), (ClientForm::Name, NAME)],
-    };
-    let strips = forms.into_iter().filter_map(|(form, size)| {
-        let least = if count <= CARDS_MAX { ABOVE_LEAST } else { size.0 };
-        let in_row = if count <= CARDS_MAX { Some(count) } else { None };
-        grid(
-            stage,
-            count,
-            (form, units(least, scale), units(size.0, scale), units(size.1, scale)),
-            in_row,
-            scale,
-        )
-    });
-    let mut strips: Vec<Strip> = strips.collect();
-    if strips.is_empty() {
-        strips.push(dots(stage, count));
+
+    fn is_left(&self, strip: Strip) -> bool {
+        self.has_controls() || matches!(strip, Strip::Left | Strip::NarrowLeft)
     }
-    strips
-}
 
-/// Returns the lowest top strip that still shows each client's status, or else the lowest that fits.
-pub fn in_rows(stage: Area, count: usize, scale: f64) -> Option<Strip> {
-    let size =
-        (ClientForm::Row, units(ABOVE_LEAST, scale), units(ROW.0, scale), units(ROW.1, scale));
-    let one_row = (count > 0).then(|| grid(stage, count, size, Some(count), scale)).flatten();
-    one_row.or_else(|| above(stage, count, scale).pop())
-}
-
-/// Returns rows of clients above the cluster.
-fn grid(
-    stage: Area,
-    count: usize,
-    (form, least, most, height): (ClientForm, i32, i32, i32),
-    in_row: Option<usize>,
-    scale: f64,
-) -> Option<Strip> {
-    let gap = units(GAP, scale) * 3 / 4;
-    let clients = i32::try_from(count).ok()?;
-    let fitting = ((stage.width + gap) / (least + gap)).max(1);
-    let in_row = in_row.and_then(|count| i32::try_from(count).ok()).unwrap_or(fitting.min(clients));
-    let rows = clients.div_euclid(in_row) + i32::from(clients % in_row > 0);
-    let width = ((stage.width + gap) / in_row - gap).min(most);
-    let taken = rows * (height + gap) + units(APART, scale) / 2;
-    if in_row > fitting || taken > stage.height * SHARE / 100 {
-        return None;
+    /// Returns the strips in which clients show their values, best first.
+    pub(crate) fn full_strips(&self) -> &'static [Strip] {
+        match self.size.width * 10 > self.size.height * 12 && self.size.width >= self.units(450.0) {
+            _ if self.has_controls() => &[Strip::Left],
+            true => &[Strip::Left, Strip::NarrowLeft, Strip::Cards, Strip::Short],
+            false => &[Strip::Cards, Strip::Short],
+        }
     }
-    let left = stage.left + (stage.width - in_row * (width + gap) + gap) / 2;
-    Some(Strip {
-        form,
-        clients: (0..clients)
-            .map(|client| Area {
-                left: left + client % in_row * (width + gap),
-                top: stage.top + client / in_row * (height + gap),
-                width,
-                height,
-            })
-            .collect(),
-        rest: Area { top: stage.top + taken, height: stage.height - taken, ..stage },
-    })
-}
 
-/// Lays out clients as dots, as a last resort.
-fn dots(stage: Area, count: usize) -> Strip {
-    let clients = narrow::<i32>(count);
-    let size = (stage.width / clients).clamp(20, 120);
-    let in_row = (stage.width / size).max(1);
-    let taken = (clients / in_row + 1) * size;
-    let dot = |client: i32| Area {
-        left: stage.left + client % in_row * size,
-        top: stage.top + client / in_row * size,
-        width: size - 10,
-        height: size - 10,
-    };
-    Strip {
-        form: ClientForm::Dot,
-        clients: (0..clients).map(dot).collect(),
-        rest: Area { top: stage.top + taken, height: (stage.height - taken).max(0), ..stage },
+    fn seat_in_column(
+        &mut self,
+        mut ids: Vec<usize>,
+        size: (f64, f64),
+        is_right: bool,
+    ) -> Option<()> {
+        let [width, height, gap] = [size.0, size.1, GAP].map(|it| self.units(it));
+        let (room, count, shoppers) = (self.region, ids.len(), self.contents.is_idle.len());
+        let most = height + if count <= CARDS_MAX { self.units(44.0) } else { gap };
+        let pitch = Some((room.height / narrow::<i32>(count)).min(most))
+            .filter(|it| *it >= height + gap)?;
+        // The shoppers talk to every node, so they go in the middle. They have no buttons.
+        if ids.last() == Some(&shoppers) {
+            ids[count / 2..].rotate_right(1);
+        }
+        let x = if is_right { room.right() - width / 2 } else { room.left + width / 2 };
+        for (id, at) in ids.into_iter().zip(0..) {
+            let y = room.middle().y + pitch * (2 * at + 1 - narrow::<i32>(count)) / 2;
+            let height = if id == shoppers { height.min(self.units(CARD.1)) } else { height };
+            self.clients[id] = Area::around(Point { x, y }, width, height);
+        }
+        let taken = width + self.units(APART);
+        self.region.left += if is_right { 0 } else { taken };
+        self.region.width -= taken;
+        Some(())
+    }
+
+    fn seat_in_rows(&mut self, ids: &[usize], size: (f64, f64), is_below: bool) {
+        let [most, height, gap, name] = [size.0, size.1, GAP, NAME.0].map(|it| self.units(it));
+        let (room, is_few) = (self.region.width + gap, self.clients.len() <= CARDS_MAX);
+        let least = if is_few { self.units(WIDTH_LEAST) } else { most };
+        for row in ids.chunks(narrow((room / (least + gap)).max(1))) {
+            let (count, contents) = (narrow::<i32>(row.len()), self.contents.clone());
+            // In a tight row, idle clients keep only their names.
+            let is_tight = is_few && room / count < self.units(ROW.0);
+            let shrinks = |id: usize| is_tight && contents.is_idle.get(id) == Some(&true);
+            let idle = narrow::<i32>(row.iter().filter(|id| shrinks(**id)).count());
+            let width = ((room - idle * (name + gap)) / (count - idle).max(1) - gap).min(most);
+            let spare = room - idle * name - (count - idle) * width - count * gap;
+            // Spread out, they leave more ways for a cut between them.
+            let more = if self.sides.is_split() && count > 1 { spare / (count - 1) } else { 0 };
+            let mut left = self.region.left + (spare - more * (count - 1)) / 2;
+            let top = if is_below { self.region.bottom() - height } else { self.region.top };
+            for id in row {
+                let (width, own) =
+                    if shrinks(*id) { (name, self.units(NAME.1)) } else { (width, height) };
+                self.clients[*id] =
+                    Area { left, top: top + (height - own) / 2, width, height: own };
+                left += width + gap + more;
+            }
+            self.region.top += if is_below { 0 } else { height + gap };
+            self.region.height -= height + gap;
+        }
     }
 }

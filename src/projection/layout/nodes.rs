@@ -1,64 +1,8 @@
 //! Places nodes around the hash ring, either as cards in ring order along a rectangle or as dots on circles.
 
-use super::{Contents, PointF, tenths, units};
+use super::{PointF, tenths};
 use crate::scene::{Area, CardForm, Point};
 use std::f64::consts::TAU;
-
-/// A candidate card size and the space it requires.
-#[derive(Clone, Copy, Debug)]
-pub struct CardSize {
-    pub form: CardForm,
-    pub scale: f64,
-    /// In unscaled CSS pixels.
-    pub width: f64,
-    /// In tenths of a CSS pixel. `None` for the lowest card of its form.
-    pub height: Option<i32>,
-    /// Minimum ring radius, in unscaled CSS pixels.
-    pub ring: f64,
-    /// Minimum gap between cards, in the same unit.
-    pub gap: f64,
-}
-
-impl CardSize {
-    /// Makes the card tall enough for these contents.
-    pub(crate) fn holding(self, contents: &Contents) -> Self {
-        let width = units(self.width, self.scale);
-        Self { height: Some(contents.card_height(self.form, width, self.scale)), ..self }
-    }
-    pub fn is_airy(self) -> bool {
-        self.gap > GAP
-    }
-}
-
-const fn card(form: CardForm, scale: f64, width: f64, ring: f64) -> CardSize {
-    CardSize { form, scale, width, height: None, ring, gap: GAP }
-}
-
-/// Returns a full card with room for messages between neighbors.
-const fn airy(width: f64, ring: f64) -> CardSize {
-    CardSize { gap: 24.0, ..card(CardForm::Card, 1.0, width, ring) }
-}
-
-/// The card that is scaled up on large stages.
-pub const ROOMY: CardSize = airy(164.0, 78.0);
-
-/// Fallback sizes, largest first.
-pub const ALL: [CardSize; 14] = [
-    airy(178.0, 84.0),
-    airy(156.0, 66.0),
-    card(CardForm::Card, 1.0, 164.0, 72.0),
-    card(CardForm::Card, 1.0, 150.0, 60.0),
-    card(CardForm::Card, 1.0, 138.0, 50.0),
-    card(CardForm::Card, 0.95, 176.0, 44.0),
-    card(CardForm::Card, 0.95, 128.0, 44.0),
-    card(CardForm::Card, 0.95, 118.0, 40.0),
-    card(CardForm::Small, 1.0, 116.0, 48.0),
-    card(CardForm::Small, 1.0, 104.0, 42.0),
-    card(CardForm::Small, 0.95, 94.0, 38.0),
-    card(CardForm::Small, 0.95, 86.0, 34.0),
-    card(CardForm::Count, 1.0, 56.0, 44.0),
-    card(CardForm::Count, 1.0, 48.0, 34.0),
-];
 
 /// Returns a card's least height in unscaled CSS pixels.
 pub const fn height(form: CardForm) -> f64 {
@@ -69,16 +13,18 @@ pub const fn height(form: CardForm) -> f64 {
     }
 }
 
-const GAP: f64 = 7.0;
 /// The rectangle's maximum width-to-height and height-to-width ratios, in percent.
 const WIDEST: i32 = 200;
 const HIGHEST: i32 = 150;
+/// A region up to this wide is used whole, in tenths of a CSS pixel.
+const PHONE: i32 = 4_200;
 
 /// The positions of the node cards and the ring.
 #[derive(Clone, Debug)]
 pub struct Placed {
     pub cards: Vec<Area>,
     pub center: PointF,
+    /// Of the largest circle that is clear of the cards, in CSS pixels.
     pub radius: f64,
 }
 
@@ -91,24 +37,14 @@ struct Split {
     left: i32,
 }
 
-/// Spaces cards as evenly as possible around the ring, starting at the top. Returns `None` if they don't fit.
-pub fn around(region: Area, nodes: usize, size: CardSize) -> Option<Placed> {
-    around_where(region, nodes, size, &|_| true)
-}
-
-/// Works like [`around`], but picks only among the arrangements that `suits` accepts.
-pub(super) fn around_where(
+/// Spaces cards as evenly as `suits` allows around the ring, starting at the top. Returns `None` if they don't fit.
+pub(crate) fn around(
     region: Area,
     nodes: usize,
-    size: CardSize,
+    (width, height, gap): (i32, i32, i32),
     suits: &dyn Fn(&Placed) -> bool,
 ) -> Option<Placed> {
-    let region = bounded(region);
-    let (width, height) = (
-        units(size.width, size.scale),
-        size.height.unwrap_or_else(|| units(height(size.form), size.scale)),
-    );
-    let gap = units(size.gap, size.scale);
+    let region = bounded(Some(region).filter(|it| it.width > width && it.height > height)?);
     let nodes = i32::try_from(nodes).ok()?;
     let in_row = ((region.width + gap) / (width + gap)).min(nodes);
     let in_column = (region.height + gap) / (height + gap);
@@ -123,7 +59,7 @@ pub(super) fn around_where(
         })
     });
     let placed = splits.filter_map(|split| {
-        let placed = place(region, split, (width, height, gap), size).filter(suits)?;
+        let placed = place(region, split, (width, height, gap)).filter(suits)?;
         Some((unevenness(&placed), placed))
     });
     placed.min_by(|(one, _), (other, _)| one.total_cmp(other)).map(|(_, placed)| placed)
@@ -131,17 +67,12 @@ pub(super) fn around_where(
 
 /// Limits a region's aspect ratio, so cards don't end up too far apart.
 fn bounded(region: Area) -> Area {
-    let width = region.width.min(region.height * WIDEST / 100);
+    let width = region.width.min(PHONE.max(region.height * WIDEST / 100));
     let height = region.height.min(region.width * HIGHEST / 100);
     Area::around(region.middle(), width, height)
 }
 
-fn place(
-    region: Area,
-    split: Split,
-    (width, height, gap): (i32, i32, i32),
-    size: CardSize,
-) -> Option<Placed> {
+fn place(region: Area, split: Split, (width, height, gap): (i32, i32, i32)) -> Option<Placed> {
     let Split { top, right, bottom, left } = split;
     // Center each card in an equal share of the row.
     let at = |from: i32, whole: i32, count: i32, place: i32| {
@@ -187,19 +118,14 @@ fn place(
     let at_left = column(left, region.left + width / 2).rev();
     let cards: Vec<Area> =
         above.into_iter().chain(at_right).chain(below.into_iter().rev()).chain(at_left).collect();
-    let radius = radius_among(&cards, inner.middle(), region, size.scale);
+    let radius = radius_among(&cards, inner.middle(), region);
     let mut neighbors = cards.iter().zip(cards.iter().cycle().skip(1)).filter(|_| cards.len() > 1);
     let is_apart =
         inner.width.min(inner.height) >= gap && !neighbors.any(|(one, next)| one.meets(*next));
-    let has_room = is_apart && radius >= size.ring * size.scale;
-    has_room.then(|| Placed { cards, center: inner.middle().into(), radius })
+    is_apart.then(|| Placed { cards, center: inner.middle().into(), radius })
 }
 
-/// Maximum ring radius, in unscaled CSS pixels.
-const RADIUS_MAX: f64 = 125.0;
-
-/// Returns the largest radius that keeps the ring and its walk arrow inside `region` and clear of the cards.
-fn radius_among(cards: &[Area], center: Point, region: Area, scale: f64) -> f64 {
+fn radius_among(cards: &[Area], center: Point, region: Area) -> f64 {
     let edges = [
         center.x - region.left,
         region.right() - center.x,
@@ -208,8 +134,7 @@ fn radius_among(cards: &[Area], center: Point, region: Area, scale: f64) -> f64 
     ];
     let edges = edges.into_iter().map(|distance| f64::from(distance) / 10.0);
     let cards = cards.iter().map(|card| PointF::from(card.nearest(center)).distance(center.into()));
-    let free = edges.chain(cards).fold(f64::MAX, f64::min);
-    (free * 0.88 - 17.0 * scale).min(RADIUS_MAX * scale)
+    edges.chain(cards).fold(f64::MAX, f64::min)
 }
 
 /// Scores how far the cards deviate from equal angles. Rotation away from the top adds a small penalty, so
@@ -228,25 +153,28 @@ fn unevenness(placed: &Placed) -> f64 {
         + aside.iter().map(|one| (one - mean) * (one - mean)).sum::<f64>() / count.max(1.0)
 }
 
-/// Maximum and minimum dot size in unscaled CSS pixels, and the maximum number of circles.
-const DOT: f64 = 25.0;
-const DOT_LEAST: f64 = 9.0;
-const CIRCLES_MAX: usize = 6;
+/// Discs smaller than this many CSS pixels get another circle.
+const DISC_LEAST: f64 = 6.0;
+const CIRCLES_MAX: usize = 5;
 
-/// Lays out nodes as dots around the ring. Large clusters alternate between concentric circles.
-pub fn dots(region: Area, nodes: usize, scale: f64) -> Placed {
-    let center = PointF::from(region.middle());
-    let half = f64::from(region.width.min(region.height)).max(400.0) / 20.0;
-    let count = nodes.max(1) as f64;
-    let apart = |circles: usize| TAU * half * 0.9 / count * circles as f64;
+/// Places discs of up to `most` CSS pixels clockwise from the top. Large clusters alternate between circles.
+pub(crate) fn discs(room: Area, count: usize, most: f64) -> Placed {
+    let center = PointF::from(room.middle());
+    let half = f64::from(room.width.min(room.height).max(1)) / 20.0;
+    // The innermost circle limits the size: its discs take 80% of its length.
+    let size = |circles: usize| {
+        let share = 0.8 * TAU / count.div_ceil(circles).max(3) as f64;
+        share * half / (1.0 + share * (1.15 * circles as f64 - 0.65))
+    };
     let circles =
-        (1..CIRCLES_MAX).find(|circles| apart(*circles) >= DOT_LEAST).unwrap_or(CIRCLES_MAX);
-    let size = (apart(circles) * 0.86).clamp(1.0, DOT * scale);
-    let cards = (0..nodes).map(|node| {
+        (1..CIRCLES_MAX).find(|circles| size(*circles) >= DISC_LEAST).unwrap_or(CIRCLES_MAX);
+    let (size, slots) = (size(circles).min(most), count.next_multiple_of(circles));
+    // A disc at the very left or right would have no room for a caption.
+    let first = if count.is_multiple_of(4) { 0.5 } else { 0.0 };
+    let cards = (0..count).map(|node| {
         let distance = half - size * (0.5 + 1.15 * (node % circles) as f64);
-        let place = center.at_turn(node as f64 / count, distance);
+        let place = center.at_turn((first + node as f64) / slots as f64, distance);
         Area::around(place.point(), tenths(size), tenths(size))
     });
-    let inner = half - size * 1.15 * circles as f64;
-    Placed { cards: cards.collect(), center, radius: (inner * 0.86 - 16.0 * scale).max(12.0) }
+    Placed { cards: cards.collect(), center, radius: half - size * 1.15 * circles as f64 }
 }

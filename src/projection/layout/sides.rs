@@ -1,99 +1,73 @@
-//! Moves the clients to their sides of a partition, so that one straight cut can show it.
+//! Orders cards by their side of a partition, so that one cut can show it.
 
-use super::clients::{self, APART, Strip};
-use super::{Layout, MARGIN, nodes};
 use crate::checked::narrow;
-use crate::scene::{Area, ClientForm};
+use crate::dynamo::ids::{ClientId, Endpoint, NodeId};
+use crate::projection::partition::Groups;
+use crate::sim::command::Command;
+use crate::sim::history::History;
+use std::collections::BTreeMap;
 
-/// One way to seat the clients.
-struct Seating {
-    strip: Strip,
-    /// Which clients cross to the opposite edge: those on the first one's side, or the others.
-    crosses: Option<bool>,
+/// Each endpoint's side, counted from the left. The first client's is 0.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct Sides(BTreeMap<Endpoint, u16>);
+
+pub(crate) fn node_end(id: usize) -> Endpoint {
+    Endpoint::Node(NodeId(narrow(id)))
 }
 
-impl Layout {
-    /// Returns the layout with the largest cards that `is_clean` accepts. `is_with_first` says which clients
-    /// are on the first one's side.
-    pub(in crate::projection) fn parted(
-        &self,
-        is_with_first: &[bool],
-        is_clean: &dyn Fn(&Self) -> bool,
-    ) -> Option<Self> {
-        let seated = |layout: &Self, seating: &Seating| {
-            let orders = [false, true].into_iter();
-            orders.map(|swaps| layout.seated(seating, is_with_first, swaps)).find(is_clean)
-        };
-        let strip =
-            Strip { form: self.client_form, clients: self.clients.clone(), rest: self.region };
-        let mut seatings = Vec::from(self.seatings(strip));
-        if let Some(layout) = seated(self, &seatings[0]) {
-            return Some(layout);
-        }
-        let own = seatings.len();
-        for strip in self.in_top_corners() {
-            seatings.extend(self.seatings(strip));
-        }
-        let best = |seatings: &[Seating]| {
-            self.smaller_cards().find_map(|card| {
-                seatings.iter().find_map(|seating| {
-                    let with =
-                        |it: &nodes::Placed| seated(&self.with_nodes(card, it.clone()), seating);
-                    let (room, suits) =
-                        (seating.strip.rest, |it: &nodes::Placed| with(it).is_some());
-                    with(&nodes::around_where(room, self.nodes.len(), card, &suits)?)
-                })
-            })
-        };
-        // Cards at the top have no buttons, so clients that have some go there only as a last resort.
-        let with_buttons = if self.client_form == ClientForm::Controls { own } else { 0 };
-        best(&seatings[..with_buttons]).or_else(|| best(&seatings[with_buttons..]))
-    }
+pub(crate) fn client_end(id: usize) -> Endpoint {
+    Endpoint::Client(ClientId(narrow(id)))
+}
 
-    fn seated(&self, Seating { strip, crosses }: &Seating, sides: &[bool], swaps: bool) -> Self {
-        let mut clients = strip.clients.clone();
-        if swaps {
-            clients[..sides.len()].reverse();
-        }
-        for (card, _) in clients.iter_mut().zip(sides).filter(|(_, side)| *crosses == Some(**side))
-        {
-            match card.right() <= strip.rest.left {
-                true => card.left = self.size.width - card.right(),
-                false => card.top = self.size.height - card.bottom(),
-            }
-        }
-        Self { clients, client_form: strip.form, region: strip.rest, ..self.clone() }
-    }
-
-    /// Returns a strip as it is, and then with either side's clients on the opposite edge.
-    fn seatings(&self, strip: Strip) -> [Seating; 3] {
-        let (rest, right) = (strip.rest, strip.clients.iter().map(|it| it.right()).max());
-        let between = match right.filter(|right| *right <= rest.left) {
-            Some(right) => {
-                let left = right + self.units(APART);
-                Area { left, width: (self.size.width - 2 * left).max(0), ..rest }
-            }
-            None => Area { height: (self.size.height - 2 * rest.top).max(0), ..rest },
-        };
-        let [others, first] = [false, true].map(|side| Seating {
-            strip: Strip { form: strip.form, clients: strip.clients.clone(), rest: between },
-            crosses: Some(side),
+impl Sides {
+    /// Reads the current partition, or else the last or the next, so that cards don't move when it begins or heals.
+    pub(crate) fn of(history: &History, groups: &Groups) -> Self {
+        let mut all = history.commands().iter().filter_map(|logged| match &*logged.command {
+            Command::Partition(groups) => Some((logged.after, groups.clone())),
+            Command::Cut(from, to) => Some((logged.after, vec![from.clone(), to.clone()])),
+            _ => None,
         });
-        [Seating { strip, crosses: None }, others, first]
-    }
-
-    /// Returns the top strips of cards, spread out so that a cut fits between them.
-    fn in_top_corners(&self) -> Vec<Strip> {
-        let stage = self.stage().grown(-self.units(MARGIN));
-        let gaps = (narrow::<i32>(self.clients.len()) - 1).max(1);
-        let mut strips = clients::above(stage, self.clients.len(), self.scale);
-        strips.retain(|strip| matches!(strip.form, ClientForm::Card | ClientForm::Short));
-        for strip in &mut strips {
-            for (card, at) in strip.clients.iter_mut().zip(0..) {
-                card.width -= self.units(MARGIN);
-                card.left = stage.left + (stage.width - card.width) * at / gaps;
+        let last = all.clone().rfind(|(after, _)| *after < history.cursor());
+        let Some((_, nearest)) = last.or_else(|| all.next()) else { return Self::default() };
+        let groups = if groups.all().is_empty() { &nearest } else { groups.all() };
+        let (world, mut sides, mut count) = (history.edge_world(), BTreeMap::new(), 0);
+        for end in
+            (0..world.clients().len()).map(client_end).chain((0..world.hosts().len()).map(node_end))
+        {
+            if !sides.contains_key(&end)
+                && let Some(group) = groups.iter().find(|it| it.contains(&end))
+            {
+                sides.extend(group.iter().map(|end| (*end, count)));
+                count += 1;
             }
         }
-        strips
+        Self(sides)
+    }
+
+    pub(crate) fn is_split(&self) -> bool {
+        !self.0.is_empty()
+    }
+
+    pub(crate) fn side(&self, end: Endpoint) -> Option<u16> {
+        self.0.get(&end).copied()
+    }
+
+    pub(crate) fn last(&self) -> Option<u16> {
+        self.0.values().copied().max()
+    }
+
+    pub(crate) fn reversed(&self) -> Self {
+        let (last, mut reversed) = (self.last().unwrap_or(0), self.clone());
+        reversed.0.values_mut().for_each(|side| *side = last - *side);
+        reversed
+    }
+
+    /// Returns the IDs below `count` by side. Those without a side come last.
+    pub(crate) fn order(&self, count: usize, end: fn(usize) -> Endpoint) -> Vec<usize> {
+        let (side, mut order) = (|id| self.side(end(id)).unwrap_or(u16::MAX), Vec::new());
+        for id in 0..count {
+            order.insert(order.partition_point(|it| side(*it) <= side(id)), id);
+        }
+        order
     }
 }

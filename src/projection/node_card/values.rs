@@ -2,6 +2,7 @@
 
 use super::CardContent;
 use crate::checked::{narrow, saturate};
+use crate::projection::chip::CART_LINES_MAX;
 use crate::projection::layout::{nodes, tenths};
 use crate::projection::pen::Pen;
 use crate::projection::typeset::Font;
@@ -56,7 +57,7 @@ impl Metrics {
         gap: 1.0,
     };
 
-    const UPRIGHT: Self =
+    pub(crate) const UPRIGHT: Self =
         Self { height: 62.0, is_upright: true, right: 3.0, top: 27.5, ..Self::SMALL };
 
     /// `width` is in tenths of a CSS pixel.
@@ -119,7 +120,7 @@ impl Pen<'_> {
             }
             [first, second, ..] => {
                 let [first, second] = self.shortened_alike([first, second], width, rows);
-                let below = self.value_lines(&second, width, rows - 1);
+                let below = self.value_lines(&second, width, CART_LINES_MAX.min(rows - 1));
                 let above = self.value_lines(&first, width, rows - below.len().max(1));
                 self.wrapped_chip(&first, &above, span(0, above.len()));
                 self.wrapped_chip(&second, &below, span(above.len().max(1), below.len()));
@@ -127,20 +128,35 @@ impl Pen<'_> {
         }
     }
 
-    /// Gives the card's last line to a clock that matters and found no other room. Returns true if it did.
-    pub(super) fn clock_instead_of_badge(&mut self, content: &CardContent<'_>, at: Point) -> bool {
-        let [HeldValue { clock: Some(clock), clock_matters: true, .. }] = content.holds else {
-            return false;
+    /// Gives the card's last line to a clock that matters, or to what two siblings share, if that found no other
+    /// room. Returns true if it did.
+    pub(super) fn data_instead_of_badge(&mut self, content: &CardContent<'_>, at: Point) -> bool {
+        let is_drawn = |text: &str| {
+            self.marks.iter().any(|it| matches!(it, Mark::Text(label) if label.text.contains(text)))
         };
-        let is_drawn =
-            self.marks.iter().any(|it| matches!(it, Mark::Text(label) if label.text == *clock));
-        let is_free = matches!(content.status, None | Some(NodeStatus::Answered(_)));
-        let fits = at.x + self.note_font().width(clock) + self.units(4.0) <= self.area.right();
-        let draws = !is_drawn && is_free && fits;
-        if draws {
-            self.text(self.note_font(), clock, at, Anchor::Start, Role::Muted);
-        }
-        draws
+        let texts = match (content.holds, content.status) {
+            (
+                [HeldValue { clock: Some(clock), clock_matters: true, .. }],
+                None | Some(NodeStatus::Answered(_)),
+            ) if !is_drawn(clock) => vec![clock.to_string()],
+            ([one, other], None | Some(NodeStatus::Answered(_) | NodeStatus::Suspected(_)))
+                if content.more == 0 && !one.difference.is_empty() =>
+            {
+                let shared = Vec::from_iter(
+                    one.items.iter().filter(|it| other.items.contains(it)).map(|it| &**it),
+                );
+                if shared.iter().all(|it| is_drawn(it)) {
+                    Vec::new()
+                } else {
+                    page::carts::in_both(&shared).into()
+                }
+            }
+            _ => Vec::new(),
+        };
+        let (font, room) = (self.note_font(), self.area.right() - self.units(4.0) - at.x);
+        let Some(text) = texts.iter().find(|it| font.width(it) <= room) else { return false };
+        self.text(font, text, at, Anchor::Start, Role::Muted);
+        true
     }
 
     /// Leaves the same parts out of two siblings. Otherwise one would seem to lack their common items.
@@ -168,6 +184,7 @@ impl Pen<'_> {
         let (width, indent) = (span(0, 1).width, self.units(3.0));
         let (lines, font) = (self.value_lines(value, width, rows), self.note_font());
         let used = lines.len().max(1);
+        let value = &self.whole_if_possible(std::slice::from_ref(value), width)[0];
         if let Some(clock) =
             value.clock.as_ref().filter(|it| used < rows && font.width(it) + indent <= width)
         {

@@ -22,7 +22,9 @@ pub(in crate::projection) fn trips(
     has_ring: bool,
     now: SimTime,
 ) -> Rc<[Shape]> {
-    let Some(door) = layout.clients.last() else { return Rc::default() };
+    // Without a card, the shoppers come from above.
+    let above = Area::around(Point { y: 0, ..layout.center.point() }, 400, 400);
+    let door = layout.clients.last().unwrap_or(&above);
     let radius = layout.units(RADIUS);
     let (dot, ring, cross) = (circle(radius), circle(radius * 3 / 2), cross(radius * 3 / 2));
     let mut paths: [String; 3] = Default::default();

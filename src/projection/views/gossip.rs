@@ -7,12 +7,12 @@ mod place;
 mod sheet;
 mod switches;
 
-use super::{Arranged, Moment, RingParts};
+use super::{Arranged, Moment};
 use crate::projection::layout::Layout;
 use crate::projection::news::{Silence, Spread, Topic, period};
 use crate::projection::partition::Ground;
 use crate::projection::view::Selection;
-use crate::scene::{Role, StageView};
+use crate::scene::{Hue, Role, StageView};
 use crate::text::page::gossip as words;
 use crate::time::SimTime;
 use sheet::Sheet;
@@ -26,18 +26,20 @@ pub(in crate::projection) fn next_change(selection: &Selection, now: SimTime) ->
     (selection.view == StageView::Gossip).then(next)
 }
 
-pub(super) fn draw(moment: Moment<'_>, around_ring: &Layout) -> Arranged {
+pub(super) fn draw(moment: Moment<'_>, stage: &Layout) -> Option<Arranged> {
     let Moment { history, selection, now, .. } = moment;
     let world = history.world();
     // The picture mustn't depend on the frame in which it was drawn.
     let now = world.now().max(SimTime(now.as_us() / REDRAW_US * REDRAW_US));
-    let (layout, places) = place::place(around_ring, history.edge_world().hosts().len());
+    let (layout, places) = place::place(stage, history.edge_world().hosts().len())?;
     let mut sheet = Sheet::new(&layout, places, world, selection.hides_verdict);
+    // The panel lists both sides of a partition, so it stands on neither's ground.
+    let (panel, margin) = (sheet.places.panel, layout.units(5.0));
+    sheet.add(Hue::Neutral, Role::Backing.boxed(panel.grown(margin), margin));
     let topic = Topic::of(history);
     if selection.offers_settings {
         switches::draw(&mut sheet, topic, !selection.needs.controls);
     }
-    sheet.sides();
     sheet.calls(history.trace(), now);
     match topic {
         Topic::Nothing => idle(&mut sheet, selection.offers_settings),
@@ -47,13 +49,7 @@ pub(super) fn draw(moment: Moment<'_>, around_ring: &Layout) -> Arranged {
         Topic::Failure(node) => failure::draw(&mut sheet, &Silence::of(world, node, now)),
     }
     let drawing = sheet.finish();
-    Arranged {
-        ring: RingParts::none(&layout),
-        layout: layout.into(),
-        drawing: drawing.into(),
-        ground: Ground::None,
-        headline: None,
-    }
+    Some(Arranged::new(layout, drawing, Ground::Columns(0)))
 }
 
 fn idle(sheet: &mut Sheet<'_>, can_act: bool) {

@@ -9,14 +9,15 @@ mod middle;
 mod place;
 mod story;
 
-use super::{Arranged, Moment, RingParts};
+use super::sketch::island;
+use super::{Arranged, Moment};
 use crate::projection::layout::Layout;
 use crate::projection::partition::Ground;
 use crate::scene::Drawing;
 use crate::sim::preview::Placed;
 use story::Story;
 
-pub(super) fn draw(moment: Moment<'_>, around_ring: &Layout) -> Arranged {
+pub(super) fn draw(moment: Moment<'_>, stage: &Layout) -> Option<Arranged> {
     let Moment { history, selection, .. } = moment;
     let mut placed = Placed::of(history, selection.keys);
     placed.change.take_if(|_| selection.hides_verdict || placed.keys.is_empty());
@@ -24,22 +25,25 @@ pub(super) fn draw(moment: Moment<'_>, around_ring: &Layout) -> Arranged {
     // One spare row keeps the bars in place when a node is added.
     let rows = history.edge_world().hosts().len().max(history.beginning().hosts().len() + 1);
     let rows = rows.max(placed.names.len());
-    let (layout, chart, line) = place::place(around_ring, rows);
+    // The workbench's headline repeats the note.
+    let needs_note =
+        !selection.offers_settings && (story.by_modulo.is_some() || story.with_one_token.is_some());
+    let (layout, chart) = place::place(stage, rows, needs_note)?;
     let mut drawing = Drawing::default();
+    drawing.below.extend(
+        history.world().faults().cuts.first().map(|_| island(&layout, place::RIM * layout.scale)),
+    );
     // Lessons are about all keys, so they don't single one out.
     let current = placed.keys.iter().position(|key| key.id == moment.key.id);
     let current = current.filter(|_| selection.offers_settings);
     band::draw(&story, &layout, &mut drawing);
     let looks = dots::draw(&story, &layout, current, &mut drawing);
-    legend::draw(&story, &looks, (&layout, line), &mut drawing);
+    legend::draw(&story, &looks, (&layout, chart.legend), &mut drawing);
     middle::draw(&story, &layout, current, &mut drawing);
     bars::draw(&story, &layout, &chart, &mut drawing);
     drawing.description = story.description().into();
-    Arranged {
-        ring: RingParts::none(&layout),
-        layout: layout.into(),
-        drawing: drawing.into(),
-        ground: Ground::Cards,
+    Some(Arranged {
         headline: story.headline(moment),
-    }
+        ..Arranged::new(layout, drawing, Ground::Rows)
+    })
 }

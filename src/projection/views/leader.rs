@@ -1,11 +1,13 @@
 //! The picture of a single leader, which hashes nothing: the leader above its followers, each with its log.
 
-use super::Moment;
 use super::sketch::arrow;
+use super::{Arranged, Moment};
 use crate::checked::saturate;
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::store::Store;
-use crate::projection::layout::Layout;
+use crate::projection::block::{ALL, Block};
+use crate::projection::layout::{Layout, Lineup, Strip, node_end};
+use crate::projection::partition::Ground;
 use crate::projection::ring::color;
 use crate::scene::{Anchor, Area, CardForm, Drawing, Hue, Mark, Point, Role, Shape};
 use crate::text::page::ring::{self as words, LogState};
@@ -17,26 +19,34 @@ const CARDS: [(CardForm, f64); 7] = [
     (CardForm::Card, 120.0),
     (CardForm::Small, 116.0),
     (CardForm::Small, 88.0),
-    (CardForm::Count, 64.0),
-    (CardForm::Count, 50.0),
+    (CardForm::Small, 64.0),
+    (CardForm::Count, 56.0),
 ];
+/// In a larger cluster, the logs alone may show who is behind.
+const NODES_MAX: usize = 12;
 /// The height of a log, the space between cards, and the least and most space for messages, in the same unit.
 const LOG: f64 = 24.0;
 const GAP: f64 = 8.0;
 const BETWEEN: (f64, f64) = (34.0, 130.0);
 
-pub(super) fn draw(moment: Moment<'_>, around_ring: &Layout) -> (Layout, Drawing) {
+pub(super) fn draw(moment: Moment<'_>, stage: &Layout) -> Option<Arranged> {
     let world = moment.history.world();
     let leader = world.newest_leader().unwrap_or(NodeId(0));
     let first = world.cluster().view.ring.walk(moment.key).next().unwrap_or(leader);
-    let arranged = arrange(around_ring, [first, leader].map(|node| usize::from(node.0)));
-    let has_logs = arranged.is_some();
-    let layout = arranged.unwrap_or_else(|| around_ring.clone());
+    // A promoted node trades places with the first leader, and the others stay.
+    let mut order = Vec::from_iter(0..stage.nodes.len());
+    order.swap(first.0.into(), leader.0.into());
+    order[..=first.0.into()].rotate_right(1);
+    let details = CARDS.map(|card| [(card, true), (card, false)]);
+    let (layout, ()) =
+        stage.fit(details.as_flattened(), 1, |layout, (card, has_full_clients)| {
+            let strips = if has_full_clients { layout.full_strips() } else { &[Strip::Line] };
+            *layout =
+                strips.iter().find_map(|strip| place(layout.clone(), &order, card, *strip))?;
+            Some(())
+        })?;
     let (mut drawing, mut sentences) = (Drawing::default(), Vec::new());
-    let (Some(leading), Some(top)) = (world.node(leader), layout.nodes.get(usize::from(leader.0)))
-    else {
-        return (layout, drawing);
-    };
+    let (leading, top) = (world.node(leader)?, layout.nodes[order[0]]);
     let (end, first_row) = (
         position(leading.store()),
         layout.nodes.iter().map(|card| card.top).filter(|y| *y > top.top).min(),
@@ -51,9 +61,6 @@ pub(super) fn draw(moment: Moment<'_>, around_ring: &Layout) -> (Layout, Drawing
             extra => LogState::Diverged(extra),
         };
         sentences.push(words::log_description(world.names().node(id), own, state));
-        if !has_logs {
-            continue;
-        }
         let height = layout.units(LOG);
         let y = if id == leader { card.top - height } else { card.bottom() };
         drawing.above.extend(log(&layout, Area { top: y, height, ..*card }, id, (own, state)));
@@ -71,7 +78,7 @@ pub(super) fn draw(moment: Moment<'_>, around_ring: &Layout) -> (Layout, Drawing
         }
     }
     drawing.description = sentences.join(" ").into();
-    (layout, drawing)
+    Some(Arranged::new(layout, drawing, Ground::Columns(0)))
 }
 
 /// Returns the position of the newest log entry that a node has applied.
@@ -79,41 +86,34 @@ fn position(store: &Store) -> u64 {
     store.own().map(|(_, record)| record.log_position).max().unwrap_or(0)
 }
 
-/// Puts the leader on top. A promoted node trades places with the first leader, and the others stay.
-fn arrange(around_ring: &Layout, [first, leader]: [usize; 2]) -> Option<Layout> {
-    let (region, count) = (around_ring.region, around_ring.nodes.len());
-    let followers = i32::try_from(count).ok()? - 1;
-    let units = |length| around_ring.units(length);
-    let (gap, log) = (units(GAP), units(LOG));
-    CARDS.into_iter().find_map(|(form, width)| {
-        let (width, height) = (units(width), around_ring.card_height(form, units(width)));
-        let in_row = ((region.width + gap) / (width + gap)).min(followers.max(1));
-        let rows = (followers + in_row - 1).checked_div(in_row)?;
-        let cards = (rows + 1) * (height + log) + (rows - 1).max(0) * gap;
-        let between = (region.height - cards).min(units(BETWEEN.1));
-        if between < units(BETWEEN.0)
-            || (rows > 1 && form == CardForm::Card && width > units(120.0))
-        {
-            return None;
-        }
-        let top = region.top + (region.height - cards - between) / 2 + log;
-        let step = ((region.width - width) / (in_row - 1).max(1)).min(width + units(70.0));
-        let at =
-            |x: i32, top: i32| Area { left: region.middle().x + x - width / 2, top, width, height };
-        let below = top + height + between;
-        let mut seats: Vec<Area> = (0..followers)
-            .map(|seat| {
-                let (row, column) = (seat / in_row, seat % in_row);
-                let beside = in_row.min(followers - row * in_row) - 1;
-                at(step * (2 * column - beside) / 2, below + row * (height + log + gap))
-            })
-            .collect();
-        let first = first.min(count - 1);
-        seats.insert(first, at(0, top));
-        seats.swap(first, leader.min(count - 1));
-        let center = Point { y: below - between / 2, ..region.middle() }.into();
-        Some(Layout { form, nodes: seats, center, ..around_ring.clone() })
-    })
+/// Puts the first node of `order` above the others.
+fn place(
+    mut layout: Layout,
+    order: &[usize],
+    (form, width): (CardForm, f64),
+    strip: Strip,
+) -> Option<Layout> {
+    layout.seat_clients_by_side(strip)?;
+    let [gap, log, least, most] = [GAP, LOG, BETWEEN.0, BETWEEN.1].map(|it| layout.units(it));
+    let (card, room, mut followers) =
+        (layout.card_size(form, width), layout.region.width, Lineup::default());
+    order[1..].iter().for_each(|node| followers.add(&layout, node_end(*node), card));
+    let needs_values = order.len() <= NODES_MAX && !layout.contents.has_shoppers;
+    if form == CardForm::Count && needs_values || width > 120.0 && followers.width(gap) > room {
+        return None;
+    }
+    let [mut top, mut between] = [Area::default(); 2];
+    let rows = vec![
+        Block::line(log),
+        Block::fixed(card.0, card.1).at(&mut top),
+        Block::leaf(0..=ALL, least..=most).at(&mut between),
+        followers.block(room, gap..=9 * gap, log + gap),
+        Block::line(log),
+    ];
+    layout.arrange(Block::column(0, rows))?;
+    followers.seat(&mut layout);
+    layout.nodes[order[0]] = top;
+    Some(Layout { form, center: between.middle().into(), ..layout })
 }
 
 /// Draws the newest entries of a node's log as numbered boxes, and how it compares with the leader's.

@@ -5,15 +5,13 @@ mod bars;
 mod columns;
 mod plot;
 
-use super::{Arranged, Moment, RingParts};
+use super::{Arranged, Memo, Moment};
 use crate::projection::block::{ALL, Block};
-use crate::projection::layout::{Layout, MARGIN, clients, tenths};
+use crate::projection::layout::{Layout, Strip, node_end};
 use crate::projection::load::load;
 use crate::projection::partition::Ground;
 use crate::projection::typeset::Font;
-use crate::scene::{
-    Anchor, Area, CardForm, Drawing, Hue, Load, LoadExtras, Mark, Point, Role, Shape,
-};
+use crate::scene::{Anchor, Area, Drawing, Hue, Load, Mark, Point, Role, Shape};
 use crate::text::page::{load as words, scale};
 use bars::Chart;
 use columns::Columns;
@@ -29,99 +27,79 @@ const PLOT: f64 = 130.0;
 
 #[derive(Clone, Copy)]
 struct Detail {
-    scale: f64,
+    /// Two systems' bars are easier to compare above each other.
+    is_stacked: bool,
     has_reason: bool,
     has_footer: bool,
     /// The bars' least height.
     bars: f64,
 }
 
-const FULL: Detail = Detail { scale: 1.0, has_reason: true, has_footer: true, bars: 60.0 };
-/// Tried in this order. Captions go before the bars get low.
-const DETAILS: [Detail; 4] = [
-    Detail { scale: 1.3, bars: 120.0, ..FULL },
-    Detail { scale: 1.15, bars: 120.0, ..FULL },
+const FULL: Detail = Detail { is_stacked: true, has_reason: true, has_footer: true, bars: 60.0 };
+const LOW: Detail = Detail { has_footer: false, bars: 40.0, ..FULL };
+/// Captions go before the bars get low.
+const DETAILS: [Detail; 6] = [
+    Detail { bars: 120.0, ..FULL },
     FULL,
-    Detail { has_footer: false, bars: 40.0, ..FULL },
+    LOW,
+    Detail { is_stacked: false, ..FULL },
+    Detail { is_stacked: false, ..LOW },
+    Detail { is_stacked: false, has_reason: false, bars: 30.0, ..LOW },
 ];
-/// If this doesn't fit either, the stage grows.
-const BARE: Detail = Detail { has_reason: false, has_footer: false, bars: 30.0, ..FULL };
 
+#[derive(Clone, Copy, Debug, PartialEq)]
+struct Wanted {
+    has_twin: bool,
+    has_plot: bool,
+    /// Whether other words already say how many shoppers come.
+    is_narrated: bool,
+}
+
+#[derive(Clone, Debug, Default)]
 struct Places {
-    layout: Layout,
     own: Columns,
     twin: Columns,
     plot: Area,
 }
 
-impl Places {
-    fn of(Moment { selection, extras, .. }: Moment<'_>, around_ring: &Layout) -> Self {
-        let mut layout = Layout { form: CardForm::Count, ..around_ring.clone() };
-        // The ring may have needed more height than the bars do.
-        layout.size.height = selection.stage.height;
-        let mut places = Self {
-            layout,
-            own: Columns::with_cards(),
-            twin: Columns::default(),
-            plot: Area::default(),
-        };
-        // Two systems' bars are easier to compare above each other.
-        let choices = DETAILS.map(|detail| (detail, false)).into_iter();
-        let mut choices = choices.chain(DETAILS[2..].iter().map(|detail| (*detail, true)));
-        let fitting = choices.find(|&(detail, is_low)| {
-            let (all, room) = places.block(extras, detail, is_low);
-            all.overflow(room) == 0
-                && (detail.scale <= 1.0 || room.width >= tenths(WIDE * detail.scale))
-        });
-        let (detail, is_low) = fitting.unwrap_or((BARE, true));
-        let (all, room) = places.block(extras, detail, is_low);
-        let overflow = all.arrange(room);
-        places.layout.size.height += overflow;
-        places
-    }
+#[derive(Debug, Default)]
+pub(super) struct LoadCache(Memo<(Layout, Wanted), Option<(Layout, Places)>>);
 
-    /// Lines the clients up at the top. Returns the rest of the picture, and its room.
-    fn block(&mut self, extras: &LoadExtras, detail: Detail, is_low: bool) -> (Block<'_>, Area) {
-        let layout = &mut self.layout;
-        let mut room = layout.stage().grown(-tenths(MARGIN));
-        layout.scale = detail.scale.max(layout.least_letters / LETTERS);
-        if let Some(strip) =
-            clients::in_rows(Area { height: ALL, ..room }, layout.clients.len(), layout.scale)
-        {
-            (layout.client_form, layout.clients) = (strip.form, strip.clients);
-            let (side, top) = (
-                room.width / 60,
-                layout.clients.last().map_or(room.top, |it| it.bottom() + tenths(4.0)),
-            );
-            room = Area {
-                left: room.left + side,
-                top,
-                width: room.width - 2 * side,
-                height: room.bottom() - top,
-            };
-        }
-        let pair = |may_be_row: bool, parts| match may_be_row && room.width >= layout.units(WIDE) {
-            true => Block::row(layout.units(24.0), parts),
-            false => Block::column(layout.units(4.0), parts),
-        };
-        let mut all = self.own.block(layout, detail, extras.twin.is_some());
-        if extras.twin.is_some() {
-            all = pair(is_low, vec![self.twin.block(layout, detail, true), all]);
-        }
-        if extras.plot.is_some() {
-            all = pair(
-                true,
-                vec![all, Block::leaf(0..=ALL, layout.units(PLOT)..=ALL).at(&mut self.plot)],
-            );
-        }
-        (all, room)
+fn place(layout: &mut Layout, wanted: Wanted, detail: Detail) -> Option<Places> {
+    if !layout.contents.has_senders && (wanted.is_narrated || !detail.has_footer) {
+        layout.clients.clear();
     }
+    layout.seat_clients(Strip::Line, false)?;
+    let mut places = Places { own: Columns::with_cards(), ..Places::default() };
+    let pair =
+        |is_stacked: bool, parts| match is_stacked || layout.region.width < layout.units(WIDE) {
+            true => Block::column(layout.units(4.0), parts),
+            false => Block::row(layout.units(24.0), parts),
+        };
+    let mut all = places.own.block(layout, detail, wanted.has_twin);
+    if wanted.has_twin {
+        all = pair(detail.is_stacked, vec![places.twin.block(layout, detail, true), all]);
+    }
+    if wanted.has_plot {
+        all = pair(
+            false,
+            vec![all, Block::leaf(0..=ALL, layout.units(PLOT)..=ALL).at(&mut places.plot)],
+        );
+    }
+    layout.arrange(all)?;
+    Some(places)
 }
 
-pub(super) fn draw(moment: Moment<'_>, around_ring: &Layout) -> Arranged {
+pub(super) fn draw(moment: Moment<'_>, stage: &Layout, cache: &mut LoadCache) -> Option<Arranged> {
     let Moment { history, selection, extras, .. } = moment;
-    let Places { mut layout, own: mut columns, twin: mut of_twin, plot: room } =
-        Places::of(moment, around_ring);
+    let is_narrated = !selection.offers_settings;
+    let wanted =
+        Wanted { has_twin: extras.twin.is_some(), has_plot: extras.plot.is_some(), is_narrated };
+    let fit = |(stage, _): &(Layout, Wanted)| {
+        stage.fit(&DETAILS, 1, |layout, detail| place(layout, wanted, detail))
+    };
+    let (mut layout, Places { own: mut columns, twin: mut of_twin, plot: room }) =
+        cache.0.get((stage.without_controls(), wanted), fit)?;
     let (own, mut drawing) = (load(history), Drawing::default());
     let mut description = words::description(&own);
     if let Some(plot) = &extras.plot {
@@ -153,19 +131,13 @@ pub(super) fn draw(moment: Moment<'_>, around_ring: &Layout) -> Arranged {
         story(&own),
         &mut drawing,
     );
-    for (at, card) in (0..).zip(&mut layout.nodes) {
-        *card = columns.name(at);
+    for (at, node) in (0..).zip(layout.sides.order(layout.nodes.len(), node_end)) {
+        layout.nodes[node] = columns.name(at);
     }
     // Messages between the discs pass in front of the bars.
     layout.center = columns.bars.middle().into();
     drawing.description = description.into();
-    Arranged {
-        ring: RingParts::none(&layout),
-        layout: layout.into(),
-        drawing: drawing.into(),
-        ground: Ground::Cards,
-        headline: None,
-    }
+    Some(Arranged::new(layout, drawing, Ground::Columns(0)))
 }
 
 /// Takes a strip off the top of an area.

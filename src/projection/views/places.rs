@@ -3,7 +3,7 @@
 
 mod seats;
 
-use super::{Arranged, Moment, RingCache, RingParts};
+use super::{Arranged, Moment, RingCache};
 use crate::checked::narrow;
 use crate::dynamo::data_centers::{CenterId, DataCenters};
 use crate::projection::layout::Layout;
@@ -11,12 +11,12 @@ use crate::projection::nodes::member_status;
 use crate::projection::partition::Ground;
 use crate::projection::typeset::Font;
 use crate::scene::{
-    Anchor, Area, ClientForm, Drawing, Hue, Mark, MemberStatus, Place, PlaceAction, PlaceButton,
-    Point, Role, Shape, StageAction, StageButton,
+    Anchor, Area, Drawing, Hue, Mark, MemberStatus, Place, PlaceAction, PlaceButton, Point, Role,
+    Shape, StageAction, StageButton,
 };
 use crate::sim::world::{Health, Host, World};
 use crate::text::page::places as words;
-use seats::{Band, Seats, Wanted};
+use seats::{Band, Seats};
 use std::rc::Rc;
 
 /// A button's height, and the space beside a text, in unscaled CSS pixels.
@@ -40,43 +40,24 @@ pub(crate) fn nodes_at<'a>(
 }
 
 /// Draws the places, or the ring if their cards don't fit.
-pub(super) fn draw(
-    moment: Moment<'_>,
-    around_ring: &Rc<Layout>,
-    cache: &mut RingCache,
-) -> Arranged {
+pub(super) fn draw(moment: Moment<'_>, stage: &Layout, cache: &mut RingCache) -> Option<Arranged> {
     let (world, selection) = (moment.history.world(), moment.selection);
-    let Some(all) = &world.names().data_centers else { return cache.draw(moment, around_ring) };
+    let all = world.names().data_centers.as_ref()?;
     let state = State { world, all };
     let buttons = if selection.offers_settings { state.buttons() } else { Vec::new() };
-    // Only a mouse can hit buttons as small as a rack's label.
-    let has_buttons = !buttons.is_empty() && around_ring.client_form == ClientForm::Controls;
-    let wanted =
-        Wanted { all, clients: world.clients().len(), has_buttons, is_large: selection.is_large };
-    let Some(seats) = seats::arrange(around_ring, &wanted) else {
-        let mut ring = cache.draw(moment, around_ring);
+    let Some(seats) = seats::arrange(stage, all, selection.offers_settings) else {
+        let mut ring = cache.draw(moment, stage);
         Rc::make_mut(&mut ring.drawing).place_buttons = buttons;
-        return ring;
+        return Some(ring);
     };
-    let mut painter = Painter {
-        state,
-        seats: &seats,
-        buttons: &buttons,
-        has_buttons,
-        drawing: Drawing::default(),
-    };
+    let mut painter =
+        Painter { state, seats: &seats, buttons: &buttons, drawing: Drawing::default() };
     painter.paint();
     let mut drawing = painter.drawing;
     if drawing.buttons.len() < buttons.len() {
         drawing.place_buttons = buttons;
     }
-    Arranged {
-        ring: RingParts::none(&seats.layout),
-        layout: seats.layout.into(),
-        drawing: drawing.into(),
-        ground: Ground::Stage,
-        headline: None,
-    }
+    Some(Arranged::new(seats.layout, drawing, Ground::Around))
 }
 
 #[derive(Clone, Copy)]
@@ -143,7 +124,6 @@ struct Painter<'a> {
     state: State<'a>,
     seats: &'a Seats,
     buttons: &'a [PlaceButton],
-    has_buttons: bool,
     drawing: Drawing,
 }
 
@@ -241,7 +221,8 @@ impl Painter<'_> {
         let text =
             if !name.is_empty() && font.width(&named) <= room.width / 3 { &named } else { verb };
         let width = font.width(text) + 2 * space;
-        let is_offered = self.has_buttons && room.width >= width + 3 * space;
+        // Only a mouse can hit buttons as small as a rack's label.
+        let is_offered = layout.has_controls() && room.width >= width + 3 * space;
         let Some(button) = self.buttons.iter().find(|it| is_offered && it.action == action) else {
             return;
         };

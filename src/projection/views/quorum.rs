@@ -9,10 +9,11 @@ mod place;
 mod steppers;
 mod verdict;
 
-use super::Moment;
+use super::{Arranged, Moment};
 use crate::dynamo::ids::{Key, NodeId};
 use crate::projection::layout::Layout;
-use crate::scene::Drawing;
+use crate::projection::partition::Ground;
+use crate::scene::{Area, Drawing};
 use crate::sim::command::Command;
 use crate::sim::world::World;
 use crate::text::page::quorum as words;
@@ -21,36 +22,23 @@ use paint::Painter;
 use place::Wanted;
 use verdict::Conclusion;
 
-pub(super) fn draw(moment: Moment<'_>, around_ring: &Layout) -> (Layout, Drawing) {
+pub(super) fn draw(moment: Moment<'_>, stage: &Layout) -> Option<Arranged> {
     let Moment { history, selection, .. } = moment;
     let (world, edge) = (history.world(), history.edge_world());
     let bands = Bands::of(moment);
     let verdict = Conclusion::of(moment, &bands);
-    let row = row(moment, &bands);
+    let row = row(moment, stage, &bands);
     let description = paint::description(moment, &bands, &verdict).into();
     // Leave room for the nodes that join later.
-    let (nodes, clients) = (edge.hosts().len(), around_ring.clients.len());
-    let ring = match nodes == around_ring.nodes.len() {
-        true => around_ring.clone(),
-        false => Layout::new(
-            selection.stage,
-            nodes,
-            clients,
-            selection.is_large,
-            selection.needs,
-            &around_ring.contents,
-        ),
-    };
+    let stage = Layout { nodes: vec![Area::default(); edge.hosts().len()], ..stage.clone() };
     let own = replicas(world, edge.names().key_or_unused(&selection.key));
     let others = words::others(&selection.key, row.iter().any(|node| !own.contains(node)));
     let has_centers = world.names().several_centers().is_some();
     let has_links = history.commands().iter().any(|it| matches!(*it.command, Command::Link(_)));
     let has_steppers = selection.offers_settings;
     let wanted = Wanted { row: &row, others: &others, has_steppers, has_centers, has_links };
-    let without_steppers = || place::arrange(&ring, Wanted { has_steppers: false, ..wanted });
-    let Some(mut places) = place::arrange(&ring, wanted).or_else(without_steppers) else {
-        return (around_ring.clone(), Drawing { description, ..Drawing::default() });
-    };
+    let without_steppers = || place::arrange(&stage, Wanted { has_steppers: false, ..wanted });
+    let mut places = place::arrange(&stage, wanted).or_else(without_steppers)?;
     places.layout.nodes.truncate(world.hosts().len());
     let mut drawing = Drawing { description, ..Drawing::default() };
     Painter { moment, places: &places, row: &row, bands: &bands }.paint(&verdict, &mut drawing);
@@ -58,7 +46,7 @@ pub(super) fn draw(moment: Moment<'_>, around_ring: &Layout) -> (Layout, Drawing
         let add = if has_centers { steppers::add_levels } else { steppers::add };
         add(&places.layout, area, world.cluster().policy.quorum, &mut drawing);
     }
-    (places.layout, drawing)
+    Some(Arranged::new(places.layout, drawing, Ground::Columns(0)))
 }
 
 /// Returns the key's replicas in preference order.
@@ -68,17 +56,20 @@ fn replicas(world: &World, key: Key) -> Vec<NodeId> {
 }
 
 /// Returns the nodes in the row: the replicas, then every other node that answers for the key anywhere on the
-/// branch. Looking ahead keeps the cards still between steps. Each data center's nodes stay together.
-fn row(moment: Moment<'_>, bands: &Bands<'_>) -> Vec<NodeId> {
+/// branch. Looking ahead keeps the cards still between steps. Each data center's nodes stay together, and
+/// each side's.
+fn row(moment: Moment<'_>, stage: &Layout, bands: &Bands<'_>) -> Vec<NodeId> {
     let Moment { index, history, selection, .. } = moment;
     // The key may not be in use yet at the cursor.
     let key = history.edge_world().names().key_or_unused(&selection.key);
     let centers = history.edge_world().names().several_centers();
-    let center = |node: NodeId| centers.map_or(0, |all| all.center_of(node));
+    let group = |node: NodeId| {
+        (centers.map(|all| all.center_of(node)), stage.sides.side(node.into()).unwrap_or(u16::MAX))
+    };
     let mut row = Vec::new();
     let mut add = |node| {
         if !row.contains(&node) {
-            row.insert(row.partition_point(|it| center(*it) <= center(node)), node);
+            row.insert(row.partition_point(|it| group(*it) <= group(node)), node);
         }
     };
     if selection.key.is_empty() {

@@ -8,7 +8,7 @@ mod story;
 mod trees;
 mod window;
 
-use super::{Arranged, Moment, RingParts};
+use super::{Arranged, Moment};
 use crate::dynamo::ids::Key;
 use crate::projection::layout::Layout;
 use crate::projection::partition::Ground;
@@ -18,13 +18,13 @@ use std::rc::Rc;
 use window::Window;
 
 /// Returns `None` if the cluster has only one node.
-pub(super) fn draw(moment: Moment<'_>, around_ring: &Layout) -> Option<Arranged> {
+pub(super) fn draw(moment: Moment<'_>, stage: &Layout) -> Option<Arranged> {
     let pair = Pair::of(moment)?;
     let (window, choice) = (Window::of(&pair), moment.selection.repair);
     let [pinned, pointed] =
         [choice.pinned, choice.pointed].map(|place| place.filter(|place| window.shows(*place)));
     let pointed = pointed.or(pinned);
-    let (layout, parts) = place::place(around_ring, pair.nodes);
+    let (layout, parts) = place::place(stage, pair.nodes, window.levels.len())?;
     let mut drawing = Drawing::default();
     trees::draw(&pair, &window, pointed, (&layout, &parts), &mut drawing);
     carts::draw(&pair, pointed, (&layout, &parts), &mut drawing);
@@ -38,13 +38,8 @@ pub(super) fn draw(moment: Moment<'_>, around_ring: &Layout) -> Option<Arranged>
         key: key.map(|key| Rc::clone(pair.key_name(key))),
         right_has_key: key.is_some_and(|key| pair.copy(1, key).is_some()),
     }));
-    Some(Arranged {
-        ring: RingParts::none(&layout),
-        layout: layout.into(),
-        drawing: drawing.into(),
-        ground: Ground::Cards,
-        headline: story::headline(&pair),
-    })
+    let ground = Ground::Columns(parts.trees[0].bottom());
+    Some(Arranged { headline: story::headline(&pair), ..Arranged::new(layout, drawing, ground) })
 }
 
 /// Returns the selected key if the hash covers it, and otherwise the first that it does cover.

@@ -4,22 +4,23 @@
 mod band;
 mod discs;
 mod numbers;
+mod place;
 mod seats;
 mod shop;
 mod walk;
 mod words;
 
-use super::{Arranged, Moment};
+use super::sketch::island;
+use super::{Arranged, Memo, Moment};
 use crate::dynamo::ids::{Key, NodeId};
 use crate::dynamo::ring::Ring;
 use crate::dynamo::ring::given::GivenRing;
 use crate::projection::layout::{Layout, tenths};
 use crate::projection::partition::Ground;
 use crate::projection::shop::on_stage;
-use crate::scene::{Band, Drawing, Hue, KeyMark, Label, Role, Shape};
+use crate::scene::{Band, Drawing, KeyMark, Label};
 use crate::sim::world::{Health, Host, World};
 use discs::Discs;
-use seats::Sides;
 use shop::ShopFacts;
 use std::rc::Rc;
 use walk::Walk;
@@ -50,8 +51,8 @@ impl RingParts {
 #[derive(Debug, PartialEq)]
 struct Facts {
     ring: Rc<Ring>,
-    /// The ring at the end of the branch, which has the tokens of nodes that are still joining.
-    last_ring: Rc<Ring>,
+    /// The rings at the branch's two ends, which have the tokens of nodes that have left or are still joining.
+    end_rings: [Rc<Ring>; 2],
     /// Indexed by node ID.
     names: Vec<Rc<str>>,
     key: Key,
@@ -69,11 +70,7 @@ struct Facts {
     down: Vec<NodeId>,
     /// Set if the ring shows the shop's carts instead of one key.
     shop: Option<ShopFacts>,
-    /// The number of clients, without the shoppers.
-    clients: usize,
     is_split: bool,
-    /// Set while a partition separates clients.
-    sides: Option<Sides>,
 }
 
 impl Facts {
@@ -86,7 +83,7 @@ impl Facts {
         let key_name = selection.key_alias.as_ref().unwrap_or(&selection.key);
         Self {
             ring: ring_of(world),
-            last_ring: ring_of(history.edge_world()),
+            end_rings: [ring_of(history.beginning()), ring_of(history.edge_world())],
             names: world.names().nodes.clone(),
             key,
             key_name: if shop.is_some() { Rc::default() } else { Rc::clone(key_name) },
@@ -97,15 +94,20 @@ impl Facts {
             stand_ins: world.hosts().iter().filter(has_copy).map(|host| host.node.id()).collect(),
             down: down.map(|host| host.node.id()).collect(),
             shop,
-            clients: world.clients().len(),
             is_split: !world.faults().cuts.is_empty(),
-            sides: Sides::of(world),
         }
     }
 
     /// Returns the number of the token with this index, if the ring shows numbers.
     fn token_number(&self, token: usize) -> Option<i64> {
         self.numbered.as_ref()?.whole_number_at(self.ring.tokens().get(token)?.position)
+    }
+
+    /// Returns true if some node has several tokens, so a walk can meet it twice.
+    fn has_virtual_nodes(&self) -> bool {
+        let mut is_seen = vec![false; self.names.len()];
+        let mut owners = self.ring.tokens().iter().map(|token| usize::from(token.owner.0));
+        owners.any(|owner| std::mem::replace(&mut is_seen[owner], true))
     }
 
     fn name(&self, node: NodeId) -> &Rc<str> {
@@ -115,53 +117,21 @@ impl Facts {
 
 /// The last picture. A ring can have thousands of arcs, and few steps change it.
 #[derive(Debug, Default)]
-pub(in crate::projection) struct RingCache(Option<(Rc<Layout>, Facts, Arranged)>);
+pub(super) struct RingCache(Memo<(Layout, Facts), Arranged>);
 
 impl RingCache {
-    pub(super) fn draw(&mut self, moment: Moment<'_>, around_ring: &Rc<Layout>) -> Arranged {
-        let facts = Facts::of(moment);
-        if let Some((layout, made_for, arranged)) = &self.0
-            && Rc::ptr_eq(layout, around_ring)
-            && *made_for == facts
-        {
-            return arranged.clone();
-        }
-        let arranged = draw(&facts, around_ring);
-        self.0 = Some((Rc::clone(around_ring), facts, arranged.clone()));
-        arranged
+    pub(super) fn draw(&mut self, moment: Moment<'_>, stage: &Layout) -> Arranged {
+        self.0.get((stage.clone(), Facts::of(moment)), |(stage, facts)| draw(facts, stage))
     }
 }
 
-/// The radius in CSS pixels below which a ring's numbers matter more than full cards.
-const NUMBERED_RADIUS: f64 = 70.0;
-
-/// Shrinks the cards where they would dwarf the ring.
-fn with_room(facts: &Facts, layout: &Layout) -> Layout {
-    // The shoppers have a card for the whole branch, so stepping doesn't change this.
-    let has_traffic = layout.clients.len() > facts.clients;
-    match has_traffic && facts.clients == 0 {
-        _ if facts.numbered.is_some() => layout.with_ring_of(NUMBERED_RADIUS),
-        true => layout.with_narrow_client().with_large_ring(true),
-        false => layout.with_large_ring(has_traffic),
-    }
-}
-
-/// Keeps a partition's grounds off the ring. Tokens lie where their hashes are, not on their nodes' sides.
-fn island(layout: &Layout, discs: &Discs) -> Shape {
-    let shore = band::along(layout, 'M', (0.0, 1.0), layout.radius + 1.3 * discs.radius);
-    Shape { hue: Hue::Neutral, marks: vec![Role::Backing.path(shore)] }
-}
-
-fn draw(facts: &Facts, around_ring: &Layout) -> Arranged {
-    let roomy = with_room(facts, around_ring);
-    let around_ring = &facts.sides.as_ref().and_then(|it| it.part(facts, &roomy)).unwrap_or(roomy);
-    let (nodes, radius) =
-        (seats::by_token(facts, around_ring), numbers::radius(facts, around_ring));
-    let layout = Layout { nodes, radius, ..around_ring.clone() };
+fn draw(facts: &Facts, stage: &Layout) -> Arranged {
+    let mut layout = place::place(facts, stage);
     let walk = Walk::of(facts);
     let discs = Discs::place(facts, &layout, &walk);
+    discs.seat(facts, &mut layout);
     let mut drawing = Drawing::default();
-    drawing.below.extend(facts.is_split.then(|| island(&layout, &discs)));
+    drawing.below.extend(facts.is_split.then(|| island(&layout, 1.3 * discs.radius)));
     drawing.below.extend(discs.stems(facts, &layout));
     drawing.below.extend(band::arcs(facts, &layout, &walk));
     drawing.below.extend(discs.arrow(&layout, &walk));
@@ -172,11 +142,5 @@ fn draw(facts: &Facts, around_ring: &Layout) -> Arranged {
         key: band::key_values(facts, &layout, &walk, &discs, key_labels).map(Rc::new),
         middle: Rc::new(middle),
     };
-    Arranged {
-        layout: layout.into(),
-        drawing: drawing.into(),
-        ring,
-        ground: Ground::Stage,
-        headline: None,
-    }
+    Arranged { ring, ..Arranged::new(layout, drawing, Ground::Around) }
 }

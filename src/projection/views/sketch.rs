@@ -1,8 +1,8 @@
 //! Small pieces that the views share.
 
-use crate::projection::layout::{Layout, PointF};
+use crate::projection::layout::{Layout, PointF, tenths};
 use crate::projection::route::Route;
-use crate::scene::{Anchor, Hue, Mark, Point, Role, Shape, point_attr};
+use crate::scene::{Anchor, Area, Hue, Mark, Point, Role, Shape, point_attr};
 
 /// Adds a mark on top of `shapes`. Consecutive marks of one hue share a shape.
 pub(super) fn add(shapes: &mut Vec<Shape>, hue: Hue, mark: Mark) {
@@ -10,6 +10,13 @@ pub(super) fn add(shapes: &mut Vec<Shape>, hue: Hue, mark: Mark) {
         Some(last) if last.hue == hue => last.marks.push(mark),
         _ => shapes.push(Shape { hue, marks: vec![mark] }),
     }
+}
+
+/// Keeps a partition's grounds `rim` CSS pixels off the ring, whose hashes belong to no side.
+pub(super) fn island(layout: &Layout, rim: f64) -> Shape {
+    let radius = tenths(layout.radius + rim);
+    let area = Area::around(layout.center.point(), 2 * radius, 2 * radius);
+    Shape { hue: Hue::Neutral, marks: vec![Role::Backing.boxed(area, radius)] }
 }
 
 /// Returns the x coordinate at which a text with this anchor goes.

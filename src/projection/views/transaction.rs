@@ -6,25 +6,24 @@ mod caption;
 mod paint;
 mod rounds;
 
-use super::Moment;
 use super::versions::cards;
 use super::versions::sheet::Sheet;
+use super::{Arranged, Moment};
 use crate::projection::layout::Layout;
-use crate::scene::Drawing;
 use crate::sim::client::OpKind;
 use crate::sim::ledger::OpRecord;
 use rounds::Story;
 
 /// Returns `None` unless the inspected request, or else the key's last write or serial read, uses Paxos.
-pub(super) fn draw(moment: Moment<'_>, around_ring: &Layout) -> Option<(Layout, Drawing)> {
+pub(super) fn draw(moment: Moment<'_>, stage: &Layout) -> Option<Arranged> {
     let stories = stories(moment)?;
-    let (layout, room) =
-        cards::place(moment, around_ring, &|_| paint::least_height(moment, &stories));
+    let (layout, room, ground) =
+        cards::place(moment, stage, &|_| paint::least_height(moment, &stories))?;
     let caption = caption::of(moment, &stories);
     let mut sheet = Sheet::new(&layout, room);
     paint::paint(&mut sheet, moment, &stories, &caption);
     let drawing = sheet.finish(caption::description(moment, &stories, &caption));
-    Some((layout, drawing))
+    Some(Arranged::new(layout, drawing, ground))
 }
 
 /// Picks the transaction to show and its rival, in the order they began.

@@ -13,9 +13,9 @@ mod table;
 mod times;
 mod verdict;
 
-use super::Moment;
+use super::{Arranged, Moment};
 use crate::projection::layout::Layout;
-use crate::scene::{Anchor, Drawing, Order};
+use crate::scene::{Anchor, Area, Drawing, Order};
 use crate::text::page::{labels, version_view as words};
 use lineage::Lineage;
 use sheet::{NOTE, Sheet, Slot};
@@ -23,31 +23,36 @@ use verdict::Comparison;
 
 /// The least height for a picture above the verdict, in unscaled CSS pixels.
 const HEIGHT_LEAST: f64 = 104.0;
-/// The time axes have few parts, so they grow on a sheet larger than this, in the same unit.
-const TIMES_ORDINARY: (f64, f64) = (520.0, 270.0);
-const TIMES_ZOOM_MAX: f64 = 1.3;
+/// The preferred size of a picture with few parts, in the same unit. On a larger sheet, its text grows.
+const SPARSE: (f64, f64) = (520.0, 300.0);
+const ZOOM_MAX: f64 = 1.4;
 
-pub(super) fn draw(moment: Moment<'_>, around_ring: &Layout) -> (Layout, Drawing) {
-    let least = HEIGHT_LEAST.max(table::least_height(around_ring.contents.most_siblings()));
-    let (layout, room) = cards::place(moment, around_ring, &|width| least + verdict::height(width));
-    if let Some(drawing) = merging::draw(moment, &layout, room) {
-        return (layout, drawing);
+pub(super) fn draw(moment: Moment<'_>, stage: &Layout) -> Option<Arranged> {
+    let least = HEIGHT_LEAST.max(table::least_height(stage.contents.most_siblings()));
+    let (layout, room, ground) =
+        cards::place(moment, stage, &|width| least + verdict::height(width))?;
+    let drawing = picture(moment, &layout, room);
+    Some(Arranged::new(layout, drawing, ground))
+}
+
+fn picture(moment: Moment<'_>, layout: &Layout, room: Area) -> Drawing {
+    let Slot { width, height, .. } = Sheet::new(layout, room).whole();
+    let zoom = (width / SPARSE.0).min(height / SPARSE.1).clamp(1.0, ZOOM_MAX);
+    let zoomed = Layout { scale: layout.scale * zoom, ..layout.clone() };
+    if let Some(drawing) = merging::draw(moment, Sheet::new(&zoomed, room)) {
+        return drawing;
     }
     let lineage = Lineage::of(moment);
     let comparison = match moment.selection.hides_verdict {
         true => Comparison::withheld(),
         false => Comparison::of(&lineage),
     };
-    let Slot { width, height, .. } = Sheet::new(&layout, room).whole();
-    let zoom = (width / TIMES_ORDINARY.0).min(height / TIMES_ORDINARY.1).clamp(1.0, TIMES_ZOOM_MAX);
     let is_sparse = lineage.order == Order::Time || moment.selection.withheld.is_some();
-    let zoom = if is_sparse { zoom } else { 1.0 };
-    let zoomed = Layout { scale: layout.scale * zoom, ..layout.clone() };
-    let mut sheet = Sheet::new(&zoomed, room);
+    let mut sheet = Sheet::new(if is_sparse { &zoomed } else { layout }, room);
     let whole = sheet.whole();
     if moment.selection.withheld.is_some() {
         let description = table::draw_unjudged(&mut sheet, lineage);
-        return (layout, sheet.finish(description));
+        return sheet.finish(description);
     }
     if lineage.written == 0 {
         let slot = whole.band(whole.height / 2.0 - 8.0, 16.0);
@@ -59,8 +64,7 @@ pub(super) fn draw(moment: Moment<'_>, around_ring: &Layout) -> (Layout, Drawing
     } else {
         table::draw_history(&mut sheet, &lineage, &comparison);
     }
-    let drawing = sheet.finish(describe(&lineage, &comparison));
-    (layout, drawing)
+    sheet.finish(describe(&lineage, &comparison))
 }
 
 /// How many versions the description lists.

@@ -26,6 +26,11 @@ pub(crate) fn counted_items<T: AsRef<str>>(items: &[T], kept: usize) -> String {
     first_items(items, kept, &format!("{comma}{} more", items.len() - kept))
 }
 
+/// Lists the items that two siblings share, where each shows only how it differs.
+pub(crate) fn in_both(items: &[&str]) -> [String; 2] {
+    [format!("both: {}", items.join(", ")), format!("{} shared", items.len())]
+}
+
 fn first_items<T: AsRef<str>>(items: &[T], kept: usize, rest: &str) -> String {
     let shown: Vec<&str> = items.iter().take(kept).map(AsRef::as_ref).collect();
     shown.join(", ") + if kept < items.len() { rest } else { "" }

@@ -52,7 +52,13 @@ pub(crate) fn counts(compared: usize, sent: usize) -> Vec<String> {
 }
 
 pub(crate) fn shared(left: &str, right: &str, count: usize) -> Vec<String> {
-    let carts = if count == 0 { NO_CARTS.to_owned() } else { carts(count) };
+    if count == 0 {
+        return vec![
+            format!("{left} and {right} have {NO_CARTS} to compare"),
+            format!("{NO_CARTS} to compare"),
+        ];
+    }
+    let carts = carts(count);
     vec![format!("{left} and {right} are both replicas of {carts}"), format!("{carts} to compare")]
 }
 

@@ -63,7 +63,10 @@ pub(crate) fn log_note(state: LogState) -> Vec<String> {
         LogState::Leads | LogState::UpToDate => Vec::new(),
         LogState::Behind(count) => vec![format!("{count} behind")],
         LogState::Diverged(count) => {
-            vec![format!("{count} not on the leader"), "diverged".to_owned()]
+            vec![
+                format!("{count} extra write{}", if count == 1 { "" } else { "s" }),
+                "diverged".to_owned(),
+            ]
         }
     }
 }

@@ -189,6 +189,11 @@ pub(crate) fn earlier(count: usize) -> Option<String> {
     }
 }
 
+/// Heads a list that leaves versions out. A bare count would seem to describe the listed ones.
+pub(crate) fn hidden(count: usize) -> Option<[String; 2]> {
+    Some([format!("{} hidden", earlier(count)?), format!("{count} older hidden")])
+}
+
 /// Returns the line above the graph.
 pub(crate) fn captions(order: Order, left_out: usize, has_pair: bool) -> [String; 2] {
     let arrows = match order {

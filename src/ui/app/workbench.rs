@@ -18,6 +18,7 @@ use crate::ui::components::{
     ViewSwitchProps, WHY_BUTTON, WaitingList, WatchButton, WhyCard, WorkbenchBar, panel_button,
 };
 use crate::ui::folds::Fold;
+use crate::ui::stage::overflow_style;
 use std::rc::Rc;
 use verdicts::VerdictsCard;
 use yew::prelude::*;
@@ -37,7 +38,7 @@ impl App {
         let (has_stage, way_back) = (!self.is_timeline_main(), self.way_back());
         let has_timeline = self.unfolded.has(Fold::Timeline) && !self.presents;
         html! {
-            <div key="workbench" class="page workbench" data-panel={panel.name()} data-presents={self.presents.then_some("")}
+            <div key="workbench" class="page workbench" ~style={overflow_style(&scene.stage)} data-panel={panel.name()} data-presents={self.presents.then_some("")}
                 data-in-scene={lecture.as_ref().map(|_| "")} data-tone={scene.headline.as_ref().map(|headline| headline.tone.class())}
                 data-explains={self.model.why().map(|_| "")}
                 data-blank={self.is_blank().then_some("")}>

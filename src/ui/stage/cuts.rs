@@ -11,7 +11,7 @@ pub(crate) struct GroupLayerProps {
     pub cuts: Rc<Vec<CutLine>>,
 }
 
-/// Draws the fills over the outlines, which hides the inner edges of grounds that overlap.
+/// The outlines show only in forced colors. The fills hide their inner edges.
 #[component]
 pub(crate) fn GroupLayer(props: &GroupLayerProps) -> Html {
     html! {
@@ -33,7 +33,7 @@ fn ground(area: &GroupArea, role: &'static str) -> Html {
 }
 
 fn cut(cut: &CutLine) -> Html {
-    html! { <path key={cut.id} class="cut-arrow" d={cut.arrows.clone()} /> }
+    html! { <g key={cut.id}><path class="cut-dashes" d={cut.path.clone()} /><path class="cut-arrow" d={cut.arrows.clone()} /></g> }
 }
 
 #[derive(Properties, PartialEq)]

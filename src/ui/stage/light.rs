@@ -23,9 +23,11 @@ pub(crate) fn LightLayer(props: &LightLayerProps) -> Html {
 }
 
 fn halo(of: String, card: Area) -> Html {
-    let Area { left, top, width, height } = card.grown(card.height / 11);
+    // Neighbors can be 7 px apart.
+    let Area { left, top, width, height } =
+        card.grown((card.width / 40).min(card.height / 14).max(35));
     html! {
         <rect key={of.clone()} class="halo" data-of={of} x={px(left)} y={px(top)} width={px(width)} height={px(height)}
-            rx={px(card.height / 4)} />
+            rx={px(if width == height { height / 2 } else { card.height / 5 })} />
     }
 }

@@ -10,7 +10,7 @@ use yew::prelude::*;
 const TARGET: i32 = 240;
 
 pub(super) fn is_needed(nodes: &[Rc<NodeGlyph>]) -> bool {
-    nodes.first().is_some_and(|node| node.area.height < TARGET)
+    nodes.iter().any(|node| node.area.height < TARGET)
 }
 
 #[derive(Properties, PartialEq)]

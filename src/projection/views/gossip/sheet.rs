@@ -2,18 +2,15 @@
 
 use super::place::{LETTERS, LINE, Places, TITLE, caption_font, take_top};
 use crate::checked::narrow;
-use crate::dynamo::ids::{ClientId, Endpoint, NodeId};
+use crate::dynamo::ids::{Endpoint, NodeId};
 use crate::dynamo::message::MessageKind;
 use crate::projection::layout::{Layout, PointF, tenths};
 use crate::projection::news::period;
 use crate::projection::nodes::{member_status, state};
-use crate::projection::partition::Groups;
 use crate::projection::route::{Route, area};
 use crate::projection::typeset::Font;
 use crate::projection::views::sketch;
-use crate::scene::{
-    Anchor, Area, Drawing, Hue, Mark, MemberStatus, Point, Role, VersionLetter, point_attr,
-};
+use crate::scene::{Anchor, Area, Drawing, Hue, Mark, MemberStatus, Point, Role, point_attr};
 use crate::sim::trace::{TraceEvent, TraceKind};
 use crate::sim::world::{Health, World};
 use crate::text::page::{self, gossip as words};
@@ -143,29 +140,6 @@ impl<'a> Sheet<'a> {
         let reach = f64::from(from.width / 2 + self.places.halo) / 10.0 + 1.0;
         let line = Route { from: PointF::from(from.middle()), to: to.middle().into() };
         Route { from: line.beside(line.from, reach, 0.0), to: line.beside(line.to, -reach, 0.0) }
-    }
-
-    /// Tints each side of a partition, and joins the neighbors that share one.
-    pub fn sides(&mut self) {
-        let (groups, layout) = (Groups::of(self.world), self.layout);
-        let hue = |end| Some(Hue::Version(VersionLetter((groups.number(end)? % 4) as u8)));
-        let count = narrow::<u16>(layout.nodes.len());
-        for node in 0..count {
-            let [one, next] = [node, (node + 1) % count].map(|id| Endpoint::Node(NodeId(id)));
-            let Some(side) = hue(one) else { continue };
-            let ground = area(layout, one).grown(2 * self.places.halo);
-            self.add(side, Role::Soft.boxed(ground, ground.width / 2));
-            if count > 1 && groups.number(one) == groups.number(next) {
-                let line =
-                    Route { from: ground.middle().into(), to: area(layout, next).middle().into() };
-                self.add(side, stroke(line, f64::from(ground.width) / 20.0, Role::Soft));
-            }
-        }
-        for (card, client) in layout.clients.iter().zip(0..) {
-            if let Some(side) = hue(Endpoint::Client(ClientId(client))) {
-                self.add(side, Role::Soft.boxed(card.grown(layout.units(3.0)), card.height / 3));
-            }
-        }
     }
 
     /// Draws a pale line for each gossip call within the last period.

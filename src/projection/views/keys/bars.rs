@@ -5,7 +5,7 @@ use super::story::Story;
 use crate::checked::{ExpectOrDefault, truncate};
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::ring::spread::Spread;
-use crate::projection::layout::{LETTERS_LEAST, Layout};
+use crate::projection::layout::{LETTERS_LEAST, Layout, node_end};
 use crate::projection::ring::color;
 use crate::projection::typeset::Font;
 use crate::projection::views::sketch::line;
@@ -168,7 +168,9 @@ impl<'a> Columns<'a> {
 
     /// Returns a dashed line through each column of bars, and one label.
     fn fair_share(&self, story: &Story<'_>) -> Vec<Mark> {
-        let (rows, fair) = (&self.chart.rows[..story.loads.len()], story.fair_share);
+        let order = self.layout.sides.order(story.loads.len(), node_end);
+        let (rows, fair) =
+            (Vec::from_iter(order.iter().map(|it| self.chart.rows[*it])), story.fair_share);
         let ends = rows.chunk_by(|one, next| one.left == next.left).map(|column| {
             let x = self.bar(column[0], fair).right();
             [Point { x, y: column[0].top }, Point { x, y: column[column.len() - 1].bottom() }]

@@ -1,4 +1,4 @@
-//! Explains the dots' looks in one line below the ring.
+//! Explains the dots' looks in one line above the ring.
 
 use super::dots::Look;
 use super::place::LETTERS;
@@ -35,9 +35,6 @@ pub(super) fn draw(
     let entries = marked.into_iter().filter(|(look, _)| look.is_some());
     let entries = entries.chain(repeats.as_deref().map(|text| (None, text)));
     let (font, gap) = (layout.font(LETTERS, 500), layout.units(12.0));
-    if font.size * 12.0 > f64::from(line.height) {
-        return;
-    }
     let width = |(look, text): &(Option<Look>, &str)| {
         font.width(text) + if look.is_some() { 2 * gap } else { gap }
     };

@@ -30,7 +30,10 @@ pub(super) fn draw(
     let (hue, number, caption) = content(story);
     let bold = Font { size: 10.0, weight: 700 };
     let filling = layout.radius * MIDDLE * 1.6 * 100.0 / f64::from(bold.width(&number));
-    let big = Font { size: filling.min(NUMBER * layout.scale).max(small.size), ..bold };
+    let big = Font {
+        size: filling.min(NUMBER * layout.scale).min(layout.radius / 4.0).max(small.size),
+        ..bold
+    };
     let (above, role) = (-big.size * 0.3, if hue == Hue::Neutral { Role::Ink } else { Role::Hued });
     write(hue, fitted(layout, big, above, &[number], role));
     let below = above + big.size * 0.55 + medium.size * 0.75;

@@ -3,7 +3,7 @@
 use super::columns::{Columns, DOTS_IN_A_ROW};
 use super::{LETTERS, paint, text};
 use crate::checked::narrow;
-use crate::projection::layout::Layout;
+use crate::projection::layout::{Layout, node_end};
 use crate::scene::{Anchor, Area, Drawing, Hue, Load, Mark, NodeLoad, Point, Role, point_attr, px};
 use crate::text::page::load as words;
 use std::cmp::Reverse;
@@ -42,7 +42,8 @@ impl Chart<'_> {
     }
 
     fn nodes(&self) -> impl Iterator<Item = (i32, &NodeLoad)> {
-        (0..).zip(&self.load.nodes)
+        let order = self.layout.sides.order(self.load.nodes.len(), node_end);
+        (0..).zip(order.into_iter().map(|node| &self.load.nodes[node]))
     }
 
     /// Returns the bottom of a bar, up to this many thousandths.

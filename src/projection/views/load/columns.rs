@@ -19,7 +19,7 @@ const KEY: f64 = 62.0;
 const PITCH_WITH_KEY: f64 = 30.0;
 
 /// Each row spans all columns. A caption that is left out has no height.
-#[derive(Default)]
+#[derive(Clone, Debug, Default)]
 pub(super) struct Columns {
     pub title: Area,
     pub reason: Area,

@@ -243,7 +243,12 @@ impl Painter<'_> {
         for node in self.row {
             let Some(card) = self.card(*node) else { continue };
             let fitting = |(texts, role): (Vec<String>, Role)| {
-                Some((texts.into_iter().find(|it| font.width(it) <= column - gap / 2)?, role))
+                Some((
+                    texts
+                        .into_iter()
+                        .find(|it| font.width(it) <= column - (gap / 2).max(line / 2))?,
+                    role,
+                ))
             };
             let notes =
                 self.notes_of(*node, replicas.contains(node)).into_iter().filter_map(fitting);
@@ -271,8 +276,12 @@ impl Painter<'_> {
             notes.push((words::counted_times(times), Role::Hued));
         }
         let mut members = bands.both().filter_map(|band| band.member(node));
-        if let Some(member) = members.find(|member| member.replica.is_stand_in()) {
-            notes.push((words::stand_in(world.names().node(member.replica.primary)), Role::Hued));
+        let counted = members.find(|it| it.replica.is_stand_in()).map(|it| it.replica.primary);
+        let kept = || {
+            world.node(node)?.store().hinted().find(|it| it.1 == self.moment.key.id).map(|it| it.0)
+        };
+        if let Some(primary) = counted.or_else(kept) {
+            notes.push((words::stand_in(world.names().node(primary)), Role::Hued));
         }
         // A repair may have changed the card since, so show what the read got from it.
         match bands.read.as_ref().filter(|_| is_current).and_then(|read| read.member(node)) {

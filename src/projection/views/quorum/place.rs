@@ -1,10 +1,10 @@
-//! Places the cards and reserves room for the bands and their texts. Nothing here depends on the cursor.
+//! Places the cards and reserves room for the bands and their texts.
 
 use crate::checked::narrow;
 use crate::dynamo::ids::NodeId;
 use crate::projection::block::{ALL, Block};
-use crate::projection::layout::{Layout, MARGIN, clients, tenths};
-use crate::scene::{Area, CardForm, ClientForm, Point};
+use crate::projection::layout::{Layout, Lineup, MARGIN, Strip, tenths};
+use crate::scene::{Area, CardForm, Point};
 
 /// What the stage has to hold.
 #[derive(Clone, Copy)]
@@ -85,23 +85,7 @@ const NARROW: f64 = 320.0;
 
 /// Returns the most detailed arrangement that fits. If none does, the clients shrink to one line, and then the
 /// stage grows. Replicas become discs only if their row is too narrow. Returns `None` if even that is.
-pub(super) fn arrange(ring: &Layout, wanted: Wanted<'_>) -> Option<Places> {
-    let least = match ring.client_form {
-        // The page lays its controls over these cards, so they keep their scale.
-        ClientForm::Controls => ring.scale,
-        _ => (ring.least_letters / 12.0).max(1.0),
-    };
-    let scales = (0..).map(|step| ring.scale - 0.1 * f64::from(step));
-    let scales = scales.take_while(|scale| *scale > least).chain([least]);
-    let frames: Vec<Frame> = scales.flat_map(|scale| frames(ring, scale)).collect();
-    let lowest = match ring.client_form {
-        ClientForm::Controls => frames.last()?.clone(),
-        _ => {
-            let scaled = Layout { scale: least, ..ring.clone() };
-            let stage = ring.stage().grown(-scaled.units(MARGIN));
-            Frame::beside(&scaled, clients::in_rows(stage, ring.clients.len(), least)?)
-        }
-    };
+pub(super) fn arrange(stage: &Layout, wanted: Wanted<'_>) -> Option<Places> {
     let cards = [
         (CardForm::Card, ROOMY),
         (CardForm::Card, SNUG),
@@ -110,127 +94,103 @@ pub(super) fn arrange(ring: &Layout, wanted: Wanted<'_>) -> Option<Places> {
         (CardForm::Small, TIGHT),
     ];
     let discs = [ROOMY, SNUG, TIGHT].map(|spacing| (CardForm::Dot, spacing));
-    [&cards[..], &discs].into_iter().find_map(|details| {
-        let fitting = details.iter().find_map(|detail| {
-            let mut named = frames.iter().filter(|it| it.layout.client_form != ClientForm::Dot);
-            named.find_map(|frame| frame.fit(wanted, *detail, false))
-        });
-        fitting.or_else(|| lowest.fit(wanted, *details.last()?, true))
+    let strips = [None, Some(Strip::Cards), Some(Strip::Short), Some(Strip::Left)];
+    let found = [&cards[..], &discs].into_iter().find_map(|forms| {
+        let full = forms.iter().flat_map(|form| strips.map(|strip| (*form, strip)));
+        let details =
+            Vec::from_iter(full.chain(forms.last().map(|form| (*form, Some(Strip::Line)))));
+        stage.fit(&details, strips.len(), |layout, (form, strip)| {
+            seat_clients(layout, strip)?;
+            place(layout, wanted, form, strip.is_none())
+        })
+    });
+    found.map(|(_, places)| places)
+}
+
+/// Without a strip, the first client will go above the bands and the others below, as in a textbook.
+fn seat_clients(layout: &mut Layout, strip: Option<Strip>) -> Option<()> {
+    let Some(strip) = strip else {
+        return ((1..=3).contains(&layout.clients.len())
+            && !layout.has_controls()
+            && !layout.sides.is_split())
+        .then_some(());
+    };
+    // Clients beside the row mustn't squeeze it.
+    let least = layout.region.width.min(layout.units(if layout.has_controls() {
+        NARROW
+    } else {
+        BAR_LEAST
+    }));
+    layout.seat_clients_by_side(strip).filter(|()| layout.region.width >= least)
+}
+
+fn place(
+    layout: &mut Layout,
+    wanted: Wanted<'_>,
+    (form, spacing): (CardForm, Spacing),
+    is_textbook: bool,
+) -> Option<Places> {
+    let (region, scale) = (layout.region, layout.scale);
+    let units = |length: f64| tenths(length * scale);
+    let count = i32::try_from(wanted.row.len()).ok()?.max(1);
+    let column = (region.width / count).min(units(CARD_WIDTHS.1 + GAPS.1));
+    let (width, height, gap) = card_size(layout, form, column)?;
+    let verdict_lines = spacing.verdict_lines + i32::from(region.width < units(NARROW));
+    let heading = units(spacing.bar);
+    let bar = spacing.bar + if wanted.has_centers { NOTE_LINE + 1.0 } else { 0.0 };
+    let spacing = Spacing { bar, verdict_lines, ..spacing };
+    let [mut write_bar, mut row, mut read_bar, mut verdict] = [Area::default(); 4];
+    let wide = (column * count).max(units(BAR_LEAST).min(region.width));
+    let clients = if is_textbook { layout.clients.len() } else { 0 };
+    let client = |nth: usize| if nth <= clients { units(CLIENT.1 + ARROW) } else { 0 };
+    // Spare height gives links a lane of their own, so messages don't pile up on their labels.
+    let lane = spacing.lane + if wanted.has_links { LINK_LANE } else { 0.0 };
+    let bands = vec![
+        Block::line(client(1)),
+        Block::fixed(wide, units(bar)).at(&mut write_bar),
+        Block::leaf(0..=ALL, units(spacing.lane)..=units(lane)),
+        Block::fixed(column * count, height).at(&mut row),
+        Block::line(units(6.0 + spacing.gap / 2.0) + units(NOTE_LINE) * spacing.note_lines),
+        Block::fixed(wide, units(bar)).at(&mut read_bar),
+        Block::line(client(2) + units(spacing.gap)),
+        Block::line(units(spacing.letters * 1.3) * verdict_lines).at(&mut verdict),
+    ];
+    let mut footer = Footer::default();
+    let all = footer.around(Block::column(0, bands).filling(), layout, wanted, spacing)?;
+    layout.arrange(all)?;
+    layout.form = form;
+    footer.discs.seat(layout);
+    for (node, at) in wanted.row.iter().zip(0..) {
+        layout.nodes[usize::from(node.0)] =
+            Area { left: row.left + column * at + (column - width) / 2, width, ..row };
+    }
+    layout.center =
+        Point { y: write_bar.bottom() + units(spacing.lane / 2.0), ..region.middle() }.into();
+    if is_textbook {
+        split_clients(layout, write_bar, read_bar);
+    }
+    let others =
+        footer.text.map(|text| (text, Point { x: footer.label.left, ..footer.label.middle() }));
+    let (steppers, notes) =
+        (wanted.has_steppers.then_some(footer.steppers), row.bottom() + units(6.0));
+    Some(Places {
+        layout: layout.clone(),
+        spacing,
+        column,
+        gap,
+        write_bar,
+        read_bar,
+        heading,
+        notes,
+        verdict,
+        others,
+        steppers,
     })
 }
-
-/// A choice of scale and of places for the clients.
-#[derive(Clone)]
-struct Frame {
-    layout: Layout,
-    /// Whether the first client goes above the bands and the others below, as in a textbook.
-    is_split: bool,
-}
-
-fn frames(ring: &Layout, scale: f64) -> Vec<Frame> {
-    if ring.client_form == ClientForm::Controls {
-        // The row needs the width that the ring leaves for messages.
-        let left = ring.clients.first().map_or(0, |card| card.right()) + ring.units(ARROW);
-        let left = left.min(ring.region.left);
-        let region = Area { left, width: ring.region.right() - left, ..ring.region };
-        return vec![Frame { layout: Layout { region, ..ring.clone() }, is_split: false }];
-    }
-    let scaled = Layout { scale, ..ring.clone() };
-    let (stage, count) = (ring.stage().grown(-scaled.units(MARGIN)), ring.clients.len());
-    let split = (1..=3).contains(&count).then(|| Frame {
-        layout: Layout { client_form: ClientForm::Card, region: stage, ..scaled.clone() },
-        is_split: true,
-    });
-    let strips = [clients::above, clients::left].into_iter().flat_map(|at| at(stage, count, scale));
-    let beside = strips.map(|strip| Frame::beside(&scaled, strip));
-    // Clients on the left mustn't squeeze the row.
-    let least = stage.width.min(scaled.units(BAR_LEAST));
-    split.into_iter().chain(beside.filter(|frame| frame.layout.region.width >= least)).collect()
-}
-
-impl Frame {
-    fn beside(layout: &Layout, clients::Strip { form, clients, rest }: clients::Strip) -> Self {
-        Self {
-            layout: Layout { client_form: form, clients, region: rest, ..layout.clone() },
-            is_split: false,
-        }
-    }
-
-    fn fit(
-        &self,
-        wanted: Wanted<'_>,
-        (form, spacing): (CardForm, Spacing),
-        may_grow: bool,
-    ) -> Option<Places> {
-        let (region, units) = (self.layout.region, |length| self.layout.units(length));
-        let count = i32::try_from(wanted.row.len()).ok()?.max(1);
-        let column = (region.width / count).min(units(CARD_WIDTHS.1 + GAPS.1));
-        let (width, height, gap) = card_size(&self.layout, form, column)?;
-        let verdict_lines = spacing.verdict_lines + i32::from(region.width < units(NARROW));
-        let heading = units(spacing.bar);
-        let bar = spacing.bar + if wanted.has_centers { NOTE_LINE + 1.0 } else { 0.0 };
-        let spacing = Spacing { bar, verdict_lines, ..spacing };
-        let [mut write_bar, mut row, mut read_bar, mut verdict] = [Area::default(); 4];
-        let wide = (column * count).max(units(BAR_LEAST).min(region.width));
-        let clients = if self.is_split { self.layout.clients.len() } else { 0 };
-        let client = |nth: usize| if nth <= clients { units(CLIENT.1 + ARROW) } else { 0 };
-        // Spare height gives links a lane of their own, so messages don't pile up on their labels.
-        let lane = spacing.lane + if wanted.has_links { LINK_LANE } else { 0.0 };
-        let bands = vec![
-            Block::line(client(1)),
-            Block::fixed(wide, units(bar)).at(&mut write_bar),
-            Block::leaf(0..=ALL, units(spacing.lane)..=units(lane)),
-            Block::fixed(column * count, height).at(&mut row),
-            Block::line(units(6.0 + spacing.gap / 2.0) + units(NOTE_LINE) * spacing.note_lines),
-            Block::fixed(wide, units(bar)).at(&mut read_bar),
-            Block::line(client(2) + units(spacing.gap)),
-            Block::line(units(spacing.letters * 1.3) * verdict_lines).at(&mut verdict),
-        ];
-        let mut footer = Footer::default();
-        let all =
-            footer.around(Block::column(0, bands).filling(), &self.layout, wanted, spacing)?;
-        if all.least_width() > region.width || !may_grow && all.overflow(region) > 0 {
-            return None;
-        }
-        let mut layout = Layout { form, radius: 0.0, thickness: 0.0, ..self.layout.clone() };
-        layout.size.height += all.arrange(region);
-        let mut discs = footer.discs.iter().copied();
-        for (card, node) in layout.nodes.iter_mut().zip((0..).map(NodeId)) {
-            *card = match wanted.row.iter().position(|it| *it == node).map(narrow::<i32>) {
-                Some(at) => {
-                    Area { left: row.left + column * at + (column - width) / 2, width, ..row }
-                }
-                None => discs.next()?,
-            };
-        }
-        layout.center =
-            Point { y: write_bar.bottom() + units(spacing.lane / 2.0), ..region.middle() }.into();
-        if self.is_split {
-            split_clients(&mut layout, write_bar, read_bar);
-        }
-        let others =
-            footer.text.map(|text| (text, Point { x: footer.label.left, ..footer.label.middle() }));
-        let (steppers, notes) =
-            (wanted.has_steppers.then_some(footer.steppers), row.bottom() + units(6.0));
-        Some(Places {
-            layout,
-            spacing,
-            column,
-            gap,
-            write_bar,
-            read_bar,
-            heading,
-            notes,
-            verdict,
-            others,
-            steppers,
-        })
-    }
-}
-
 /// Returns a card's width and height, and the gap between cards. Returns `None` if the column is too narrow.
 fn card_size(layout: &Layout, form: CardForm, column: i32) -> Option<(i32, i32, i32)> {
-    let (least, widest_gap) = (layout.units(CARD_WIDTHS.0), layout.units(GAPS.1));
+    let (least, widest_gap) =
+        (layout.card_size(CardForm::Card, CARD_WIDTHS.0).0, layout.units(GAPS.1));
     if form == CardForm::Dot {
         let gap = (column / 4).min(widest_gap);
         let size = (column - gap).min(layout.units(DISC));
@@ -261,7 +221,7 @@ fn split_clients(layout: &mut Layout, write_bar: Area, read_bar: Area) {
 struct Footer {
     text: Option<&'static str>,
     label: Area,
-    discs: Vec<Area>,
+    discs: Lineup,
     steppers: Area,
 }
 
@@ -285,18 +245,20 @@ impl Footer {
             (true, false) => Block::fixed(super::steppers::width(layout, height), height),
         };
         let steppers = Block::row(0, vec![Block::line(0), steppers.at(&mut self.steppers)]);
-        self.discs = vec![Area::default(); layout.nodes.len().checked_sub(wanted.row.len())?];
-        if self.discs.is_empty() {
+        let others =
+            (0..).map(NodeId).take(layout.nodes.len()).filter(|node| !wanted.row.contains(node));
+        others.for_each(|node| self.discs.add(layout, node.into(), (disc, disc)));
+        let (apart, discs) = (disc / 6, self.discs.width(disc / 6));
+        if discs <= 0 {
             return Some(Block::column(gap, vec![bands, steppers]));
         }
-        let discs = (disc + disc / 6) * narrow::<i32>(self.discs.len());
         let indent = |label: &str| layout.font(12.5, 500).width(label) + layout.units(MARGIN);
         let fitting = |room: i32| wanted.others.iter().find(|it| indent(it) + discs <= room);
         let beside = fitting(room - steppers.least_width() - gap);
         let text = *beside.or_else(|| fitting(room)).or(wanted.others.last())?;
         self.text = Some(text);
         let label = Block::fixed(indent(text), disc).at(&mut self.label).at_top();
-        let discs = Block::grid(disc / 6, room - indent(text), (disc, disc), &mut self.discs);
+        let discs = self.discs.block(room - indent(text), apart..=apart, apart);
         let others = Block::row(0, vec![label, discs, Block::line(0)]);
         let mut parts = match beside {
             Some(_) => vec![Block::row(gap, vec![others, steppers])],

@@ -36,25 +36,28 @@ pub(super) fn draw(
     }
 }
 
-/// Returns a line for each cart that fits. A single cart gets its items on a second line.
+/// Lists the carts that fit, and counts the others. A single or a long cart wraps below its name.
 fn lines(pair: &Pair<'_>, side: usize, keys: &[Key], layout: &Layout, area: Area) -> Vec<Mark> {
     let (line, padding) = (layout.units(LINE), layout.units(5.0));
     let (plain, bold) = (layout.font(LETTERS, 500), layout.font(LETTERS, 650));
     let (room, most) = (area.width - 2 * padding, narrow::<usize>(area.height / line));
     let items = |key: Key| words::items(pair.copy(side, key).map(AsRef::as_ref));
-    let mut rows: Vec<(String, String)> = match keys {
-        [] => vec![(words::NO_CARTS.to_owned(), String::new())],
-        [only] => {
-            vec![(pair.key_name(*only).to_string(), String::new()), (String::new(), items(*only))]
+    let mut rows =
+        Vec::from_iter(keys.is_empty().then(|| (words::NO_CARTS.to_owned(), String::new())));
+    for (key, left) in keys.iter().zip((0..keys.len()).rev()) {
+        let (name, items) = (pair.key_name(*key), items(*key));
+        let free = most - rows.len() - usize::from(left > 0);
+        let spaced = format!("{name} ");
+        if free > 0 && keys.len() > 1 && plain.width(&spaced) + bold.width(&items) <= room {
+            rows.push((spaced, items));
+        } else if free > 1 {
+            rows.push((name.to_string(), String::new()));
+            let lines = bold.cart_lines(&Vec::from_iter(items.split(", ")), room, free - 1);
+            rows.extend(lines.into_iter().map(|line| (String::new(), line)));
+        } else {
+            rows.push((words::more(left + 1), String::new()));
+            break;
         }
-        _ => {
-            let named = if keys.len() > most { most - 1 } else { keys.len() };
-            let row = |key: &Key| (format!("{} ", pair.key_name(*key)), items(*key));
-            keys[..named].iter().map(row).collect()
-        }
-    };
-    if keys.len() > most {
-        rows.push((words::more(keys.len() - rows.len()), String::new()));
     }
     let mut y = area.middle().y - line * (narrow::<i32>(rows.len()) - 1) / 2;
     let mut marks = Vec::new();

@@ -118,7 +118,14 @@ impl Tree<'_> {
     fn area(&self, place: TreePlace) -> Area {
         let cell = self.cell(place);
         let width = (cell.width - self.layout.units(2.5)).min(self.layout.units(BOX.0));
-        Area::around(cell.middle(), width, cell.height * 5 / 6)
+        // A sign needs the space up to the box above.
+        let level = (self.room.height - self.layout.units(LINE + SIGN / 2.0))
+            / narrow::<i32>(self.window.levels.len());
+        Area::around(
+            cell.middle(),
+            width,
+            (cell.height * 5 / 6).min(level - self.layout.units(SIGN * 0.75)),
+        )
     }
 
     fn has_room_for(&self, digits: &str, area: Area) -> bool {

@@ -7,6 +7,7 @@ use super::walk::{Walk, turn};
 use crate::dynamo::ids::NodeId;
 use crate::projection::layout::{LETTERS_LEAST, Layout, PointF, tenths};
 use crate::projection::ring::color;
+use crate::projection::route::Route;
 use crate::projection::typeset::Font;
 use crate::projection::views::sketch::{HEAD, arrowhead, line};
 use crate::scene::{
@@ -15,7 +16,7 @@ use crate::scene::{
 use std::f64::consts::TAU;
 
 /// With more tokens than this, only those of the walk get discs, unless each node has just one.
-const TOKENS_MAX: usize = 12;
+pub(super) const TOKENS_MAX: usize = 12;
 /// The same limit for a ring that shows numbers, where every token is part of the exercise.
 const NUMBERED_TOKENS_MAX: usize = 32;
 
@@ -28,6 +29,12 @@ pub(super) struct Disc {
     pub turn: f64,
     pub area: Area,
     pub text: String,
+}
+
+impl Disc {
+    fn is_node(&self, layout: &Layout) -> bool {
+        layout.nodes[usize::from(self.owner.0)].meets(self.area)
+    }
 }
 
 pub(super) struct Discs {
@@ -46,7 +53,10 @@ impl Discs {
     pub fn place(facts: &Facts, layout: &Layout, walk: &Walk) -> Self {
         let size = (layout.radius * 0.17).min(14.0 * layout.scale);
         let font = Font { size: size.max(LETTERS_LEAST).max(layout.least_letters), weight: 700 };
-        let (radius, tokens) = (font.size * 0.86, facts.ring.tokens());
+        // A token that stands for its node is a button.
+        let least = if layout.nodes.contains(&Area::default()) { layout.name_size().1 } else { 0 };
+        let (radius, tokens) =
+            ((font.size * 0.86).max(f64::from(least) / 20.0), facts.ring.tokens());
         let key_size = tenths(radius * 1.15);
         let arrow_radius = layout.radius - radius - (radius * 0.7).min(layout.radius * 0.1);
         // A key on its owner's token moves inward, so that the disc stays at its number.
@@ -84,6 +94,19 @@ impl Discs {
         Self { shown: shown.unwrap_or_default(), font, radius, arrow_radius, key }
     }
 
+    /// Puts each node that has no seat on its token.
+    pub fn seat(&self, facts: &Facts, layout: &mut Layout) {
+        let size = tenths(2.0 * self.radius);
+        for token in facts.ring.tokens() {
+            let node = usize::from(token.owner.0);
+            if layout.nodes[node] == Area::default() {
+                let disc = self.shown.iter().find(|disc| disc.owner == token.owner);
+                let at = layout.at(disc.map_or(turn(token.position), |it| it.turn), layout.radius);
+                layout.nodes[node] = Area::around(at.point(), size, size);
+            }
+        }
+    }
+
     /// Returns the angles at which the walk begins and ends, unless the file lists the replicas.
     pub fn walked(&self, walk: &Walk) -> Option<(f64, f64)> {
         let last = self.shown.iter().rfind(|disc| disc.part != ArcPart::Outside)?;
@@ -111,7 +134,11 @@ impl Discs {
         };
         let owned =
             |disc: &Disc| facts.ring.tokens().iter().filter(|it| it.owner == disc.owner).count();
-        self.shown.iter().filter(|disc| owned(disc) == 1).filter_map(stem).collect()
+        self.shown
+            .iter()
+            .filter(|disc| owned(disc) == 1 && !disc.is_node(layout))
+            .filter_map(stem)
+            .collect()
     }
 
     /// Returns a straight stem, or one that first follows the ring if it would cut across it.
@@ -120,14 +147,25 @@ impl Discs {
         let end = |from: PointF| card.grown(-card.height.min(card.width) / 4).nearest(from.point());
         let from = PointF::from(disc.area.middle());
         let to = PointF::from(end(from));
-        let outward = (from.x - layout.center.x) * (to.x - from.x)
-            + (from.y - layout.center.y) * (to.y - from.y);
-        if outward > 0.35 * layout.radius * from.distance(to) {
+        // The cosine of a straight stem's angle with the radius.
+        let outward = |from: PointF| {
+            let (to, center) = (PointF::from(end(from)), layout.center);
+            let along =
+                (from.x - center.x) * (to.x - from.x) + (from.y - center.y) * (to.y - from.y);
+            along / (from.distance(center) * from.distance(to))
+        };
+        let is_in_way = |other: &Disc| {
+            other.token != disc.token && Route { from, to }.part_within(other.area).is_some()
+        };
+        if outward(from) > -0.1 && !self.shown.iter().any(is_in_way) {
             return line(from.point(), to.point(), role);
         }
         let aside = layout.turn_of(card.middle().into()) - disc.turn;
-        let upto = disc.turn + aside - aside.round();
         let radius = layout.radius + self.radius + 2.0 + 3.0 * (disc.token % 3) as f64;
+        // It leaves the ring on a tangent, because a corner would seem to point at another token.
+        let turn = |step: u8| disc.turn + (aside - aside.round()) * f64::from(step) / 16.0;
+        let upto =
+            (1..16).map(turn).find(|it| outward(layout.at(*it, radius)) >= 0.0).unwrap_or(turn(16));
         let around = along(layout, 'L', (disc.turn, upto), radius);
         role.path(format!(
             "M{}{around}L{}",
@@ -146,7 +184,9 @@ impl Discs {
             };
             let label = self.font.label(&disc.text, disc.area.middle(), Anchor::Middle, ink);
             let marks = vec![back.boxed(disc.area, disc.area.height / 2), Mark::Text(label)];
-            drawing.above.push(Shape { hue: hue(facts, disc), marks });
+            drawing
+                .above
+                .extend((!disc.is_node(layout)).then_some(Shape { hue: hue(facts, disc), marks }));
             drawing.spots.push(Spot { area: disc.area, target: SpotTarget::Node(disc.owner.0) });
         }
         if let Some(key) = self.key {

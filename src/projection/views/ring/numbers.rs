@@ -6,26 +6,13 @@ use super::discs::{Disc, Discs};
 use super::seats::lowest_tokens;
 use super::walk::{Walk, turn};
 use crate::dynamo::ring::given::GivenRing;
-use crate::projection::layout::{Layout, PointF, sine_cosine};
+use crate::projection::layout::{Layout, sine_cosine};
 use crate::projection::typeset::Font;
 use crate::scene::{Anchor, Area, Drawing, Hue, Label, Mark, Role, Shape};
 use crate::text::page::ranges::short_number;
 
 /// The largest ring that shows every number.
 const TINY_MAX: u128 = 24;
-/// The room for a disc's outer half and a number of two digits, in unscaled CSS pixels.
-const ROOM: f64 = 33.0;
-
-/// Returns the ring's radius, a little smaller if the cards would leave no room for numbers.
-pub(super) fn radius(facts: &Facts, layout: &Layout) -> f64 {
-    if facts.numbered.is_none() {
-        return layout.radius;
-    }
-    let cards = layout.nodes.iter().chain(&layout.clients);
-    let nearest = cards.map(|card| PointF::from(card.nearest(layout.center.point())));
-    let free = nearest.map(|point| point.distance(layout.center)).fold(f64::MAX, f64::min);
-    (free - ROOM * layout.scale).clamp(layout.radius * 0.85, layout.radius)
-}
 
 /// One number on the stage.
 struct Written {

@@ -136,13 +136,6 @@ impl Rim<'_> {
     }
 }
 
-/// Returns true if some node has several tokens, so a walk can meet it twice.
-fn has_virtual_nodes(facts: &Facts) -> bool {
-    let mut is_seen = vec![false; facts.names.len()];
-    let mut owners = facts.ring.tokens().iter().map(|token| usize::from(token.owner.0));
-    owners.any(|owner| std::mem::replace(&mut is_seen[owner], true))
-}
-
 /// Returns the fullest statement of the rule that fits inside the arrow. It names the key if nothing else does.
 fn middle(
     facts: &Facts,
@@ -172,7 +165,7 @@ fn middle(
         None => facts.key_name.to_string(),
     };
     let captions = match replicas.len() {
-        count @ 2.. if !walk.is_fixed && has_virtual_nodes(facts) => {
+        count @ 2.. if !walk.is_fixed && facts.has_virtual_nodes() => {
             words::distinct_captions(&subject, count)
         }
         count => words::captions(&subject, count, walk.is_fixed),

@@ -95,9 +95,10 @@ fn nodes(moment: Moment<'_>, stories: &[Story<'_>]) -> Vec<NodeId> {
     nodes
 }
 
-/// Returns the height of every lane, and of headings with one line.
+/// Returns the height of every lane, of headings with one line, and of a race's legend.
 pub(super) fn least_height(moment: Moment<'_>, stories: &[Story<'_>]) -> f64 {
-    (22.0 + PITCH.0) * stories.len() as f64 + PITCH.0 * nodes(moment, stories).len() as f64
+    let legend = if stories.len() > 1 { 10.0 + LINE } else { 0.0 };
+    legend + (22.0 + PITCH.0) * stories.len() as f64 + PITCH.0 * nodes(moment, stories).len() as f64
 }
 
 pub(super) fn paint(
@@ -122,8 +123,12 @@ pub(super) fn paint(
     let under = LINE * if whole.width < 700.0 { 2.0 } else { 1.0 }
         + voters
         + legend.as_ref().map_or(10.0, |_| 10.0 + LINE);
-    let choices =
-        [(42.0, BUTTON + 4.0, under), (42.0, 0.0, under), (22.0, 0.0, under), (22.0, 0.0, 0.0)];
+    let choices = [
+        (42.0, BUTTON + 4.0, under),
+        (42.0, 0.0, under),
+        (22.0, 0.0, under),
+        (22.0, 0.0, 10.0 + LINE),
+    ];
     let spare = |(heading, buttons, under): &(f64, f64, f64)| {
         whole.height - heading * sides - buttons - under
     };

@@ -1,268 +1,146 @@
 //! Places the cards below the picture: the clients, a lane for messages, the key's replicas, and other nodes as
-//! discs. Each side of a partition has a column of its own.
+//! discs. Sizes are in unscaled CSS pixels.
 
 use super::Moment;
 use crate::checked::narrow;
-use crate::dynamo::ids::{ClientId, Endpoint, NodeId};
+use crate::dynamo::ids::NodeId;
 use crate::projection::block::{ALL, Block};
-use crate::projection::layout::{Layout, MARGIN, clients};
-use crate::scene::{Area, CardForm, ClientForm, Point};
-use crate::sim::command::Command;
+use crate::projection::layout::{Layout, Lineup, Strip, client_end, node_end};
+use crate::projection::partition::Ground;
+use crate::scene::{Area, CardForm};
 
-/// The stage size at which the scale is 1, in CSS pixels.
-const ORDINARY: (f64, f64) = (740.0, 530.0);
-const SCALE_MAX: f64 = 1.6;
-/// The view's smallest font size. Like all sizes below, it's in unscaled CSS pixels.
-const LETTERS: f64 = 12.0;
-const GAP: f64 = 5.0;
 /// Wide gaps leave room for the messages between neighbors.
-const GAP_MAX: f64 = 44.0;
-/// The space between two sides.
-const CUT: f64 = 18.0;
-const DISC: f64 = 26.0;
-/// The least and the preferred width of a client's card that says more than its name.
-const CLIENT: (f64, f64) = (108.0, 236.0);
+const GAPS: (f64, f64) = (6.0, 44.0);
+/// The least width of a picture between two columns of clients.
+const BETWEEN_LEAST: f64 = 480.0;
+const CLIENT_LEAST: f64 = 144.0;
 
 /// How much the cards say.
 #[derive(Clone, Copy)]
 struct Detail {
     /// A replica's form, with its least and its preferred width.
     node: (CardForm, f64, f64),
-    /// A client's form and height.
-    client: (ClientForm, f64),
+    strip: Strip,
     lane: f64,
-    /// The height that the picture must keep. Without one, the stage grows if it must.
-    picture: Option<f64>,
+    /// The height that the picture must keep.
+    picture: f64,
 }
 
 const FULL: Detail = Detail {
     node: (CardForm::Card, 128.0, 190.0),
-    client: (ClientForm::Card, 62.0),
+    strip: Strip::Cards,
     lane: 36.0,
-    picture: Some(410.0),
-};
-const SMALL: Detail = Detail {
-    node: (CardForm::Small, 86.0, 150.0),
-    client: (ClientForm::Row, 26.0),
-    lane: 26.0,
-    picture: None,
+    picture: 410.0,
 };
 const DETAILS: [Detail; 4] = [
     FULL,
-    Detail { client: (ClientForm::Short, 44.0), picture: Some(350.0), ..FULL },
-    Detail { client: SMALL.client, picture: Some(270.0), ..FULL },
-    SMALL,
+    Detail { strip: Strip::Short, picture: 350.0, ..FULL },
+    Detail { strip: Strip::Line, picture: 270.0, ..FULL },
+    Detail { node: (CardForm::Small, 86.0, 150.0), strip: Strip::Line, lane: 26.0, picture: 0.0 },
 ];
 
-/// Some cards' indexes in the layout, and their places.
-#[derive(Default)]
-struct Cards {
-    ids: Vec<usize>,
-    areas: Vec<Area>,
-}
-
-#[derive(Default)]
-struct Side {
-    clients: Cards,
-    replicas: Cards,
-    others: Cards,
-    lane: Area,
-}
-
-/// Returns the layout and the area left for the picture. `least` gives its least height for a width.
+/// Returns the layout, the area left for the picture, and the cards' ground. `least` gives the picture's least
+/// height for a width.
 pub(in crate::projection::views) fn place(
     moment: Moment<'_>,
-    around_ring: &Layout,
+    stage: &Layout,
     least: &dyn Fn(f64) -> f64,
-) -> (Layout, Area) {
-    let mut layout = Layout { radius: 0.0, ..around_ring.clone() };
-    let has_controls = layout.client_form == ClientForm::Controls;
-    if !has_controls {
-        let (width, height) = (f64::from(layout.size.width), f64::from(layout.size.height));
-        let grown = (width / ORDINARY.0).min(height / ORDINARY.1) / 10.0;
-        let most = if moment.selection.is_large { f64::MAX } else { SCALE_MAX };
-        layout.scale = grown.clamp(1.0, most).max(layout.least_letters / LETTERS);
-    }
-    let mut room = layout.stage().grown(-layout.units(MARGIN));
-    if has_controls {
-        let left = layout.clients[0].right() + layout.units(CUT);
-        room = Area { left, width: room.right() - left, ..room };
-        let lowest = layout.clients.iter().map(|card| card.bottom()).max().unwrap_or(0);
-        layout.clients.iter_mut().for_each(|card| card.top += room.bottom() - lowest);
-    }
-    let least = least(f64::from(room.width) / 10.0 / layout.scale);
-    let arranged = [partition(moment), &[]].into_iter().find_map(|groups| {
-        let mut sides = sides(moment, &layout, groups);
-        DETAILS.into_iter().find_map(|detail| arrange(&layout, room, &mut sides, detail, least))
-    });
-    arranged.unwrap_or((layout, room))
-}
-
-/// Returns the groups of the last partition, or else of the next one, so that cards don't move when it begins.
-fn partition(moment: Moment<'_>) -> &[Vec<Endpoint>] {
-    let mut all = moment.history.commands().iter().filter_map(|logged| match &*logged.command {
-        Command::Partition(groups) => Some((logged.after, &groups[..])),
-        _ => None,
-    });
-    let last = all.clone().rfind(|(after, _)| *after < moment.history.cursor());
-    last.or_else(|| all.next()).map_or(&[], |(_, groups)| groups)
-}
-
-/// Divides the cards by group. The first client's side is on the left, and cards without a group are one side.
-fn sides(moment: Moment<'_>, layout: &Layout, groups: &[Vec<Endpoint>]) -> Vec<Side> {
+) -> Option<(Layout, Area, Ground)> {
     let cluster = moment.history.world().cluster();
     let replicas = cluster.view.ring.primaries(moment.key, cluster.policy.quorum.n);
-    let clients = if layout.client_form == ClientForm::Controls { 0 } else { layout.clients.len() };
-    let clients = (0..clients).map(|id| (id, Endpoint::Client(ClientId(narrow(id)))));
-    let nodes = (0..layout.nodes.len()).map(|id| (id, Endpoint::Node(NodeId(narrow(id)))));
-    let (mut known, mut sides) = (Vec::new(), Vec::new());
-    for (id, end) in clients.chain(nodes) {
-        let group = groups.iter().position(|group| group.contains(&end));
-        let at = known.iter().position(|it| *it == group).unwrap_or_else(|| {
-            known.push(group);
-            sides.push(Side::default());
-            sides.len() - 1
-        });
-        let cards = match end {
-            Endpoint::Client(_) => &mut sides[at].clients,
-            Endpoint::Node(node) if replicas.contains(&node) => &mut sides[at].replicas,
-            Endpoint::Node(_) => &mut sides[at].others,
-        };
-        cards.ids.push(id);
-        cards.areas.push(Area::default());
-    }
-    sides
-}
-
-impl Cards {
-    fn count(&self) -> i32 {
-        narrow(self.ids.len())
-    }
-
-    /// Returns the width of one row of these cards, with a gap for each.
-    fn span(&self, layout: &Layout, each: f64) -> i32 {
-        self.count() * layout.units(each + GAP)
-    }
-
-    /// Divides a row among the cards. Returns a card's width and the gap beside it.
-    fn share(&self, layout: &Layout, room: i32, (least, most): (f64, f64)) -> (i32, i32) {
-        let [gap, gap_max, least, most] = [GAP, GAP_MAX, least, most].map(|it| layout.units(it));
-        let pitch = (room + gap) / self.count().max(1);
-        let width = (pitch - gap).min(most).max(least);
-        (width, (pitch - width - gap).clamp(gap, gap_max))
-    }
-
-    fn copy_to(&self, all: &mut [Area]) {
-        self.ids.iter().zip(&self.areas).for_each(|(id, area)| all[*id] = *area);
-    }
-}
-
-impl Side {
-    fn least_width(&self, layout: &Layout, detail: Detail) -> i32 {
-        let rows =
-            self.replicas.span(layout, detail.node.1).max(self.clients.span(layout, CLIENT.0));
-        // The discs may take two rows.
-        rows.max((self.others.count() + 1) / 2 * layout.units(DISC + GAP)) - layout.units(GAP)
-    }
-
-    /// Returns the width left for the replicas, if the discs fit beside them.
-    fn beside_discs(&self, layout: &Layout, detail: Detail, width: i32) -> Option<i32> {
-        let room = width - self.others.span(layout, DISC);
-        (self.replicas.span(layout, detail.node.1) <= room + layout.units(GAP)).then_some(room)
-    }
-
-    /// Describes a column of this width, whose rows wrap if it's narrow.
-    fn block(
-        &mut self,
-        layout: &Layout,
-        detail: Detail,
-        width: i32,
-        has_clients: bool,
-    ) -> Block<'_> {
-        let (gap, disc) = (layout.units(GAP), layout.units(DISC));
-        let beside = self.beside_discs(layout, detail, width);
-        let widths =
-            if detail.client.0 == ClientForm::Name { (clients::NAME.0, CLIENT.0) } else { CLIENT };
-        let ((client, apart), height) =
-            (self.clients.share(layout, width, widths), layout.units(detail.client.1));
-        let clients = match self.clients.count() {
-            0 if has_clients => Block::fixed(width, height),
-            _ => Block::grid(apart, width, (client, height), &mut self.clients.areas),
-        };
-        let ((form, least, most), room) = (detail.node, beside.unwrap_or(width));
-        let (card, apart) = self.replicas.share(layout, room, (least, most));
-        let nodes = vec![
-            Block::grid(
-                apart,
-                room,
-                (card, layout.card_height(form, card)),
-                &mut self.replicas.areas,
-            ),
-            Block::grid(gap, width, (disc, disc), &mut self.others.areas),
-        ];
-        let nodes =
-            if beside.is_some() { Block::row(gap, nodes) } else { Block::column(gap, nodes) };
-        let lane = Block::fixed(width, layout.units(detail.lane)).at(&mut self.lane);
-        Block::column(0, vec![clients, lane, nodes]).at_top()
-    }
+    let (layout, picture) =
+        stage.fit(&DETAILS, 3, |layout, detail| arrange(layout, &replicas, detail, least))?;
+    // The history belongs to no side. Only a column of clients reaches up beside it.
+    let top =
+        layout.clients.iter().map(|it| it.top + it.height / 3).fold(picture.bottom(), i32::min);
+    Some((layout, picture, Ground::Columns(top)))
 }
 
 fn arrange(
-    layout: &Layout,
-    room: Area,
-    sides: &mut [Side],
-    mut detail: Detail,
-    least: f64,
-) -> Option<(Layout, Area)> {
-    let width = room.width - layout.units(CUT) * (narrow::<i32>(sides.len()) - 1);
-    let widths: Vec<i32> = sides.iter().map(|side| side.least_width(layout, detail)).collect();
-    let needed: i32 = widths.iter().sum();
-    // Rows wrap only as a last resort.
-    let wraps = |side: &Side| side.replicas.span(layout, detail.node.1) > width + layout.units(GAP);
-    if sides.len() > 1 && needed > width || detail.picture.is_some() && sides.iter().any(wraps) {
-        return None;
-    }
-    if sides.iter().any(|side| side.clients.span(layout, CLIENT.0) > width + layout.units(GAP)) {
-        detail.client = (ClientForm::Name, clients::NAME.1);
-    }
-    let has_clients = sides.iter().any(|side| side.clients.count() > 0);
-    let widths = widths
-        .iter()
-        .map(|own| narrow::<i32>(i64::from(width) * i64::from(*own) / i64::from(needed)));
-    // The replicas are equally wide on all sides.
-    for (side, width) in
-        sides.iter().zip(widths.clone()).filter(|(side, _)| side.replicas.count() > 0)
-    {
-        let room = side.beside_discs(layout, detail, width).unwrap_or(width);
-        let (card, _) = side.replicas.share(layout, room, (detail.node.1, detail.node.2));
-        detail.node.2 = f64::from(card) / 10.0 / layout.scale;
-    }
-    let columns = sides
-        .iter_mut()
-        .zip(widths)
-        .map(|(side, width)| side.block(layout, detail, width, has_clients));
-    let (mut picture, least) = (room, layout.units(detail.picture.unwrap_or(0.0).max(least)));
-    let foot = Block::row(layout.units(CUT), columns.collect());
-    let all = Block::column(
-        layout.units(GAP),
-        vec![Block::leaf(0..=ALL, least..=ALL).at(&mut picture), foot],
+    layout: &mut Layout,
+    replicas: &[NodeId],
+    detail: Detail,
+    least: &dyn Fn(f64) -> f64,
+) -> Option<Area> {
+    let whole = layout.region;
+    layout.seat_clients_by_side(detail.strip)?;
+    layout.region = Area { top: whole.top, height: whole.height, ..layout.region };
+    let (room, lowest) = (
+        layout.region.width,
+        layout.clients.iter().map(|it| it.bottom()).max().unwrap_or(whole.top),
     );
-    if detail.picture.is_some() && all.overflow(room) > 0 {
+    if layout.region.right() < whole.right() && room < layout.units(BETWEEN_LEAST) {
         return None;
     }
-    let mut layout = Layout { form: detail.node.0, ..layout.clone() };
-    layout.size.height += all.arrange(room);
-    for side in &*sides {
-        side.clients.copy_to(&mut layout.clients);
-        side.replicas.copy_to(&mut layout.nodes);
-        side.others.copy_to(&mut layout.nodes);
+    let [mut first, mut second] = line_up(layout, replicas, detail)?;
+    // A partition's tag stands in the lane.
+    let lane = detail.lane.max(if layout.sides.is_split() { 32.0 } else { 0.0 });
+    let least = least(f64::from(room) / 10.0 / layout.scale).max(detail.picture);
+    let [gap, widest, lane, least] = [GAPS.0, GAPS.1, lane, least].map(|it| layout.units(it));
+    let [mut picture, mut between] = [Area::default(); 2];
+    let rows = vec![
+        Block::leaf(0..=ALL, least..=ALL).at(&mut picture),
+        Block::line(gap + if layout.has_controls() { 0 } else { lowest - whole.top }),
+        Block::line(lane).at(&mut between),
+        Block::column(
+            gap,
+            vec![first.block(room, gap..=widest, gap), second.block(room, gap..=gap, gap)],
+        ),
+    ];
+    layout.arrange(Block::column(0, rows))?;
+    [first, second].iter().for_each(|row| row.seat(layout));
+    let foot = if layout.has_controls() { layout.region.bottom() } else { between.top };
+    layout.clients.iter_mut().for_each(|card| card.top += foot - lowest);
+    (layout.form, layout.center) = (detail.node.0, between.middle().into());
+    if let Some(aligned) = above_their_sides(layout).filter(|_| !layout.has_controls()) {
+        layout.clients = aligned;
     }
-    if has_clients {
-        layout.client_form = detail.client.0;
+    Some(picture)
+}
+
+/// Puts each client above its side's nodes, if they stay apart. That straightens the cut.
+fn above_their_sides(layout: &Layout) -> Option<Vec<Area>> {
+    let mut cards: Vec<Area> = Vec::new();
+    for (id, card) in layout.clients.iter().enumerate() {
+        let side = layout.sides.side(client_end(id))?;
+        let own =
+            (0..).zip(&layout.nodes).filter(|it| layout.sides.side(node_end(it.0)) == Some(side));
+        let (left, right) =
+            (own.clone().map(|it| it.1.left).min()?, own.map(|it| it.1.right()).max()?);
+        let (width, room) =
+            (card.width.min((right - left).max(layout.units(CLIENT_LEAST))), layout.region);
+        let card = Area {
+            left: ((left + right - width) / 2).min(room.right() - width).max(room.left),
+            width,
+            ..*card
+        };
+        cards.push(Some(card).filter(|it| cards.iter().all(|other| !other.meets(*it)))?);
     }
-    // A partition's tag stands here.
-    let lane = sides.first()?.lane;
-    let x = if sides.len() > 1 { lane.right() + layout.units(CUT / 2.0) } else { lane.middle().x };
-    layout.center = Point { x, ..lane.middle() }.into();
-    Some((layout, picture))
+    Some(cards)
+}
+
+/// Returns the replicas, and the discs that don't fit beside them. Full cards don't wrap.
+fn line_up(layout: &Layout, replicas: &[NodeId], detail: Detail) -> Option<[Lineup; 2]> {
+    let ((form, least, most), gap, disc) =
+        (detail.node, layout.units(GAPS.0), layout.name_size().1);
+    let (least, count) = (layout.card_size(form, least).0, narrow::<i32>(replicas.len()));
+    let share =
+        |discs: i32| (layout.region.width + gap - discs * (disc + gap)) / count.max(1) - gap;
+    let beside =
+        Some(share(narrow::<i32>(layout.nodes.len()) - count)).filter(|width| *width >= least);
+    let for_cut = if layout.sides.is_split() { gap } else { 0 };
+    let width = (beside.unwrap_or(share(0)) - for_cut).min(layout.units(most)).max(least);
+    let (card, mut rows) =
+        ((width, layout.card_height(form, width)), [Lineup::default(), Lineup::default()]);
+    let nodes = |is_replica| {
+        (0..)
+            .map(NodeId)
+            .take(layout.nodes.len())
+            .filter(move |it| replicas.contains(it) == is_replica)
+    };
+    nodes(true).for_each(|node| rows[0].add(layout, node.into(), card));
+    nodes(false).for_each(|node| {
+        rows[usize::from(beside.is_none())].add(layout, node.into(), (disc, disc))
+    });
+    (form == CardForm::Small || share(0) >= least).then_some(rows)
 }

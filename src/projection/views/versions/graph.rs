@@ -53,7 +53,7 @@ impl<'a> Graph<'a> {
         let lanes = lanes::assign(&parents, &steps);
         let counters =
             table::counter_width(sheet, lineage, &entries, &actors) * actors.len() as f64;
-        let least = WIDTH.0.max(counters + 2.0 * PADDING);
+        let least = WIDTH.0.max(counters.max(table::value_width(sheet, &entries)) + 2.0 * PADDING);
         let fitting = ((whole.width + GAP.0) / (least + GAP.0)).floor();
         let height = HEAD + if actors.is_empty() { 0.0 } else { COUNTERS };
         // Room for two siblings keeps the form from changing at the first conflict.

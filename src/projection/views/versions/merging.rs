@@ -10,17 +10,14 @@ use super::sheet::{NOTE, Sheet, Slot, Style, VALUE};
 use crate::check::merging::{Updates, surviving};
 use crate::dynamo::crdt::{Crdt, DataType};
 use crate::dynamo::ids::NodeId;
-use crate::projection::layout::Layout;
 use crate::projection::merging::Side;
-use crate::scene::{Anchor, Area, Drawing, Hue, Role};
+use crate::scene::{Anchor, Drawing, Hue, Role};
 use crate::sim::names::Names;
 use crate::sim::world::Health;
 use crate::text::page::merging as words;
 use std::rc::Rc;
 
-/// The picture grows on a sheet larger than this. Like all sizes here, it's in unscaled CSS pixels.
-const ORDINARY: (f64, f64) = (520.0, 300.0);
-const ZOOM_MAX: f64 = 1.4;
+/// Like all sizes here, it's in unscaled CSS pixels.
 const WIDTH_MAX: f64 = 600.0;
 const LINE: f64 = 17.0;
 const TITLE: Style = Style { size: 17.0, weight: 700, ..VALUE };
@@ -43,16 +40,12 @@ struct Copies<'a> {
 }
 
 /// Draws the key if it's a set or a counter.
-pub(super) fn draw(moment: Moment<'_>, layout: &Layout, room: Area) -> Option<Drawing> {
+pub(super) fn draw(moment: Moment<'_>, mut sheet: Sheet<'_>) -> Option<Drawing> {
     let until = moment.history.world().trace_length();
     let data_type = moment.index.ledger.data_type(moment.key.id, until);
     if data_type == DataType::Plain {
         return None;
     }
-    let Slot { width, height, .. } = Sheet::new(layout, room).whole();
-    let zoom = (width / ORDINARY.0).min(height / ORDINARY.1).clamp(1.0, ZOOM_MAX);
-    let zoomed = Layout { scale: layout.scale * zoom, ..layout.clone() };
-    let mut sheet = Sheet::new(&zoomed, room);
     let whole = sheet.whole();
     let whole =
         Slot::around(whole.middle(), whole.width.min(WIDTH_MAX), whole.height).inset(2.0, 1.0);

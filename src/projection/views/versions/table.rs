@@ -38,6 +38,12 @@ pub(super) fn counter_width(
     names.fold(number.max(18.0), f64::max) + 7.0
 }
 
+/// Returns the width that the values need, at least as changes. A very long one doesn't count.
+pub(super) fn value_width(sheet: &Sheet<'_>, entries: &[Entry<'_>]) -> f64 {
+    let widths = entries.iter().map(|entry| sheet.width(VALUE, &entry.values()[1]));
+    widths.filter(|it| *it <= 180.0).fold(0.0, f64::max)
+}
+
 pub(super) fn comparison_height(width: f64, has_counters: bool) -> f64 {
     let rows = if has_counters { 2.0 * (RIM + ROW) + 2.0 } else { 0.0 };
     rows + verdict::height(width.min(WIDTH_MAX) - 2.0 * PADDING) + 2.0 * PADDING
@@ -118,8 +124,8 @@ pub(super) fn draw_history(sheet: &mut Sheet<'_>, lineage: &Lineage<'_>, compari
     let margin = lane * lane_count + 6.0;
     let body = whole.column(margin, whole.width - margin);
     let table = Table::new(sheet, lineage, &entries, &lineage.actors(&entries), body.width - 3.0);
-    let earlier = words::earlier(lineage.left_out(&entries));
-    let title = earlier.as_deref().map_or(words::HISTORY, |earlier| [earlier; 2]);
+    let hidden = words::hidden(lineage.left_out(&entries));
+    let title = hidden.as_ref().map_or(words::HISTORY, |it| it.each_ref().map(String::as_str));
     table.head(sheet, body.band(0.0, RIM), &title);
     let row = |at: usize| RIM + pitch * at as f64;
     let knot = |at: usize| {
@@ -174,9 +180,12 @@ impl<'a> Table<'a> {
         actors.truncate(truncate((width - LABEL_LEAST) / least));
         actors.sort_unstable();
         let count = actors.len() as f64;
-        let fate = if width - count * least - FATE >= 150.0 { FATE } else { 0.0 };
-        let counter = ((width - fate - 170.0) / count.max(1.0)).min(76.0);
-        let counter = counter.max(((width - fate - 140.0) / count.max(1.0)).min(34.0)).max(least);
+        let writers =
+            entries.iter().map(|it| sheet.width(VALUE, &words::writer(&it.written.author)));
+        let label = (writers.fold(0.0, f64::max) + value_width(sheet, entries) + 12.0).max(140.0);
+        let fate = if width - count * least - FATE >= label { FATE } else { 0.0 };
+        let share = |label: f64| (width - fate - label) / count.max(1.0);
+        let counter = share(label + 30.0).min(76.0).max(share(label).min(34.0)).max(least);
         let (left_out, label) = (all.len() - actors.len(), width - fate - count * counter);
         Self { lineage, pair, actors, left_out, label, counter, fate }
     }

@@ -3,6 +3,7 @@
 
 use super::lineage::{Entry, Lineage, made_at};
 use super::sheet::{NAME, NOTE, Sheet, Slot, Style, VALUE};
+use super::table::value_width;
 use super::verdict::{self, Comparison};
 use crate::checked::{saturate, truncate};
 use crate::dynamo::ids::Endpoint;
@@ -66,7 +67,8 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, lineage: &Lineage<'_>, comparison: &Co
     let height = whole.height.min(below + 5.0 * line + BETWEEN_MAX);
     let whole = Slot::around(whole.middle(), width, height);
     let picture = whole.band(0.0, height - below - (line - LINE.0));
-    let entries = lineage.window(truncate::<usize>(width / COLUMN).clamp(2, SHOWN_MAX));
+    let column = COLUMN.max(value_width(sheet, &lineage.window(SHOWN_MAX)) + 12.0);
+    let entries = lineage.window(truncate::<usize>(width / column).clamp(2, SHOWN_MAX));
     let writes = place(lineage, &entries, picture.column(0.0, width - 10.0));
     let rim = 2.0 * line + PILL / 2.0;
     let is_tall = picture.height >= 2.0 * rim + line + 3.0 * PILL;
@@ -178,12 +180,8 @@ impl Write<'_> {
         if stacks {
             sheet.text(above.band(-line, line), Anchor::Middle, style, &[&entry.written.author]);
         }
-        sheet.text(
-            above,
-            Anchor::Middle,
-            style,
-            &if stacks { entry.values() } else { self.names() },
-        );
+        let texts = [self.names(), entry.values()];
+        sheet.text(above, Anchor::Middle, style, texts[usize::from(stacks)..].as_flattened());
         lineage.offer(sheet, Slot { height: line + PILL, ..above }, entry);
     }
 }

@@ -71,18 +71,8 @@ pub(super) fn draw(
     let row = ((room.height - below - height(0.0)) / table.rows.len() as f64).clamp(ROW.0, ROW.1);
     let key = copies.names.key(moment.key.id);
     let spoken: Vec<String> = table.rows.iter().map(|row| table.spoken(row)).collect();
-    if room.height + 0.5 >= height(ROW.0) {
-        table.draw(sheet, room, row, key);
-        paragraph(sheet, room.band(height(row), room.height - height(row)), Anchor::Start, &remark);
-    } else {
-        let last = spoken.last().map(|text| (VALUE, text.clone()));
-        paragraph(
-            sheet,
-            room,
-            Anchor::Middle,
-            &last.into_iter().chain(remark.clone()).collect::<Vec<_>>(),
-        );
-    }
+    table.draw(sheet, room, row, key);
+    paragraph(sheet, room.band(height(row), room.height - height(row)), Anchor::Start, &remark);
     let all = title.into_iter().chain(spoken).chain(remark.into_iter().map(|(_, text)| text));
     all.collect::<Vec<_>>().join(" ")
 }

@@ -154,14 +154,11 @@ fn stack(sheet: &mut Sheet<'_>, room: Slot, lists: &[List]) -> (Vec<Slot>, Slot)
     (boxes, right.band(used, room.height - used))
 }
 
-/// Places the boxes side by side, or none if the room is too low. Also returns the room for reasons.
+/// Places the boxes side by side. Also returns the room for reasons.
 fn line_up(sheet: &mut Sheet<'_>, room: Slot, count: usize, most: usize) -> (Vec<Slot>, Slot) {
     const ARROW: f64 = 16.0;
     let below = if count > 1 { 2.0 * LINE + 4.0 } else { 0.0 };
     let rows = rows_in(room.height - below).max(rows_in(room.height).min(2)).min(most);
-    if rows == 0 {
-        return (Vec::new(), room);
-    }
     let width = ((room.width - ARROW - 4.0) / count as f64).min(BOX_WIDTH * 1.2);
     let boxes = room.band(0.0, height(rows));
     let lefts = [0.0, width + 4.0, 2.0 * width + 4.0 + ARROW];

@@ -1,0 +1,87 @@
+//! Picks the size of the text and the level of detail, in the same way for every view.
+
+use super::{Layout, MARGIN};
+use crate::projection::block::Block;
+
+/// Text starts to grow on a stage larger than these, in CSS pixels.
+const LAPTOP: (f64, f64) = (740.0, 470.0);
+const LAPTOP_WITH_CONTROLS: (f64, f64) = (860.0, 470.0);
+const PROJECTOR: (f64, f64) = (400.0, 340.0);
+/// Doesn't apply to a projector.
+const SCALE_MAX: f64 = 1.6;
+/// The usual font size at scale 1, in CSS pixels.
+const LETTERS: f64 = 12.0;
+
+/// Places the cards at the level of detail with this index, and returns whether they fit.
+type Place<'a> = dyn FnMut(&mut Layout, usize) -> bool + 'a;
+
+impl Layout {
+    /// Returns the first of `details` that `place` finds room for. Only the first `roomy` get larger text. If
+    /// none fits, the stage grows as little as it can. Returns `None` if it's too narrow.
+    pub(crate) fn fit<D: Copy, T>(
+        &self,
+        details: &[D],
+        roomy: usize,
+        place: impl Fn(&mut Self, D) -> Option<T>,
+    ) -> Option<(Self, T)> {
+        let mut parts = None;
+        let layout = self.search(details.len(), roomy, &mut |layout, at| {
+            parts = place(layout, details[at]);
+            parts.is_some()
+        });
+        layout.zip(parts)
+    }
+
+    /// The last call of `place` is for the layout that it returns.
+    fn search(&self, count: usize, roomy: usize, place: &mut Place<'_>) -> Option<Self> {
+        let mut attempt = |scale, at, may_grow| {
+            let mut layout = Self { scale, may_grow, ..self.clone() };
+            layout.region = layout.stage().grown(-layout.units(MARGIN));
+            place(&mut layout, at).then_some(layout)
+        };
+        let [least, wanted, largest] = self.scales();
+        let down = |from: f64, to: f64| {
+            (0..).map(move |step| from - 0.1 * f64::from(step)).take_while(move |it| *it > to)
+        };
+        for scale in down(largest, wanted).chain(down(wanted, least)).chain([least]) {
+            let mut tried = 0..if scale > wanted { roomy } else { count };
+            if let Some(layout) = tried.find_map(|at| attempt(scale, at, false)) {
+                return Some(layout);
+            }
+        }
+        // A clicker can't scroll, so a projector gives up the buttons first.
+        let grown = (0..count).filter(|_| !(self.is_large && self.has_controls()));
+        match grown.filter_map(|at| Some((attempt(least, at, true)?.size.height, at))).min() {
+            Some((_, at)) => attempt(least, at, true),
+            None if self.has_controls() => self.without_controls().search(count, roomy, place),
+            None => None,
+        }
+    }
+
+    /// Returns the least scale, the one that matters more than detail, and the largest.
+    fn scales(&self) -> [f64; 3] {
+        let ((width, height), most) = match (self.is_large, self.has_controls()) {
+            (true, _) => (PROJECTOR, f64::MAX),
+            (false, true) => (LAPTOP_WITH_CONTROLS, SCALE_MAX),
+            (false, false) => (LAPTOP, SCALE_MAX),
+        };
+        let grown = (f64::from(self.size.width) / width).min(f64::from(self.size.height) / height);
+        let (least, largest) = ((self.least_letters / LETTERS).max(1.0), (grown / 10.0).min(most));
+        let is_free = self.is_large && self.least_letters == 0.0;
+        [least, if is_free { least.max(0.9 * largest) } else { least }, largest]
+    }
+
+    /// Places a block in the region. Returns `None` if it doesn't fit.
+    pub(crate) fn arrange(&mut self, block: Block<'_>) -> Option<()> {
+        let is_low_enough = self.may_grow || block.overflow(self.region) == 0;
+        (is_low_enough && block.least_width() <= self.region.width)
+            .then(|| self.grow(block.arrange(self.region)))
+    }
+
+    pub(crate) fn grow(&mut self, by: i32) {
+        let below = self.clients.iter_mut().filter(|card| card.top >= self.region.bottom());
+        below.for_each(|card| card.top += by);
+        self.size.height += by;
+        self.region.height += by;
+    }
+}

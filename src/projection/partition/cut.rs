@@ -1,0 +1,151 @@
+//! Draws a partition's cut as a dashed line, with its tag on it.
+
+use super::areas::{Split, across};
+use crate::checked::truncate;
+use crate::projection::route::Route;
+use crate::projection::typeset::Font;
+use crate::scene::{Anchor, Area, CutLine, Mark, PartitionTag, Point, Role, point_attr};
+use crate::sim::world::World;
+use crate::text::page::labels;
+
+/// A dash's length and the distance to the next, in CSS pixels.
+const DASH: (f64, f64) = (8.0, 14.0);
+/// Half the length of an arrow or of a short cut, in the same unit.
+const REACH: f64 = 26.0;
+/// The side of a tag without text, in tenths of a CSS pixel. It's the smallest target that WCAG 2.5.8 allows.
+const SMALL_TAG: i32 = 240;
+
+fn dashes(lines: &[Route]) -> Vec<Route> {
+    let mut dashes = Vec::new();
+    for line in lines {
+        let (length, mut gone) = (line.from.distance(line.to), 0.0);
+        while gone < length {
+            dashes.push(Route {
+                from: line.at(gone / length),
+                to: line.at(length.min(gone + DASH.0) / length),
+            });
+            gone += DASH.1;
+        }
+    }
+    dashes
+}
+
+impl Split<'_> {
+    /// Returns the tag: inside a ring, or on the cut, or else as near to the center as possible.
+    #[expect(deprecated, reason = "fills in released fields")]
+    pub(crate) fn tag(&self, taken: &[Area]) -> Option<PartitionTag> {
+        let layout = self.cards.first().map(|_| self.layout)?;
+        let font =
+            Font { size: (12.5 * layout.scale.max(0.9)).max(layout.least_letters), weight: 700 };
+        let (center, line) = (layout.center.point(), truncate::<i32>(font.size * 10.0));
+        let full = (font.width(labels::PARTITION) + line, (2 * line).max(SMALL_TAG));
+        let free = |place: Point, (width, height): (i32, i32)| {
+            let area = Area::around(place, width, height);
+            (layout.stage().contains(area) && !taken.iter().any(|other| other.meets(area)))
+                .then_some(area)
+        };
+        let distance =
+            |area: &Area| (area.middle().x - center.x).abs() + (area.middle().y - center.y).abs();
+        let on_cut = |size| {
+            let places =
+                self.cut.iter().flat_map(|line| (0..=100).map(|it| line.at(f64::from(it) / 100.0)));
+            let outside = places.filter(|place| place.distance(layout.center) >= layout.radius);
+            outside.filter_map(|place| free(place.point(), size)).min_by_key(distance)
+        };
+        let nearest = |size: (i32, i32)| {
+            let steps = |length: i32| (0..length).step_by(80);
+            let places = steps(layout.size.width)
+                .flat_map(|x| steps(layout.size.height).map(move |y| Point { x, y }));
+            places.filter_map(|place| free(place, size)).min_by_key(distance)
+        };
+        let small = (SMALL_TAG, SMALL_TAG);
+        let area = free(center, full).filter(|_| layout.radius > 0.0).or_else(|| on_cut(full));
+        let area = area.or_else(|| on_cut(small));
+        // In a row, a tag off the cut would seem to separate other cards.
+        if area.is_none() && layout.radius == 0.0 && !self.cut.is_empty() {
+            return None;
+        }
+        let area = area.or_else(|| nearest(full)).or_else(|| nearest(small));
+        let area = area.unwrap_or_else(|| Area::around(center, SMALL_TAG, SMALL_TAG));
+        let (place, is_short) = (area.middle(), area.width == SMALL_TAG);
+        let at = |x: i32, y: i32| point_attr(Point { x: place.x + x, y: place.y + y });
+        let content = match is_short {
+            true => Role::TagCross.path(format!(
+                "M{}L{}M{}L{}",
+                at(-50, -50),
+                at(50, 50),
+                at(50, -50),
+                at(-50, 50)
+            )),
+            false => {
+                Mark::Text(font.label(labels::PARTITION, place, Anchor::Middle, Role::TagText))
+            }
+        };
+        Some(PartitionTag {
+            area,
+            marks: vec![Role::Tag.boxed(area, area.height / 2), content],
+            place,
+            is_short,
+        })
+    }
+
+    /// Returns the cut, without the dashes that would cross `taken`. Scattered sides get a short one where they're
+    /// closest. A one-way cut gets an arrow in the direction that still works.
+    pub(crate) fn cuts(&self, world: &World, taken: &[Area]) -> Vec<CutLine> {
+        let (count, faults) = (self.groups.all().len(), world.faults());
+        let side = |number: usize| {
+            self.cards.iter().filter(move |it| it.side.map(usize::from) == Some(number - 1))
+        };
+        // Separate cuts can leave neighboring sides connected.
+        let first = |number| side(number).next().map(|card| card.end);
+        let mut neighbors = (1..count).filter_map(|number| first(number).zip(first(number + 1)));
+        let is_whole = !self.cut.is_empty()
+            && neighbors.all(|(one, next)| faults.blocks(one, next) || faults.blocks(next, one));
+        let mut whole = if is_whole { self.cut.clone() } else { Vec::new() };
+        let pairs = (1..=count).flat_map(|one| (one + 1..=count).map(move |other| (one, other)));
+        let cut = |((one, other), id): ((usize, usize), u32)| {
+            let links = side(one).flat_map(|one| side(other).map(move |other| (one, other)));
+            let links = links.filter(|(one, other)| one.is_node() || other.is_node());
+            let (one, other) = links.min_by_key(|(one, other)| {
+                let line = across(one.area, other.area);
+                truncate::<i32>(line.from.distance(line.to))
+            })?;
+            let line = across(one.area, other.area);
+            let arrows =
+                match (faults.blocks(one.end, other.end), faults.blocks(other.end, one.end)) {
+                    (false, false) => return None,
+                    (true, true) => String::new(),
+                    (true, false) => arrow(Route { from: line.to, to: line.from }),
+                    (false, true) => arrow(line),
+                };
+            let [from, to] = [-REACH, REACH].map(|aside| line.beside(line.at(0.5), 0.0, aside));
+            whole.extend((!is_whole).then_some(Route { from, to }));
+            let mut path = String::new();
+            for dash in dashes(&std::mem::take(&mut whole)) {
+                if taken.iter().all(|area| dash.part_within(*area).is_none()) {
+                    path += &format!(
+                        "M{}L{}",
+                        point_attr(dash.from.point()),
+                        point_attr(dash.to.point())
+                    );
+                }
+            }
+            Some(CutLine { id, path: path.into(), arrows: arrows.into() })
+        };
+        pairs.zip(0..).filter_map(cut).collect()
+    }
+}
+
+/// Returns an arrow across the gap, in the middle of `line`.
+fn arrow(line: Route) -> String {
+    let length = (line.from.distance(line.to) / 2.0).clamp(5.0, REACH);
+    let head = (length * 0.5).min(9.0);
+    let at = |ahead: f64, aside: f64| point_attr(line.beside(line.at(0.5), ahead, aside).point());
+    let (tip, neck) = (at(length, 0.0), length - head);
+    format!(
+        "M{}L{tip}M{}L{tip}L{}",
+        at(-length, 0.0),
+        at(neck, head * 0.75),
+        at(neck, -head * 0.75)
+    )
+}
