@@ -48,7 +48,12 @@ pub(super) fn use_cut_drawing(room: &NodeRef, stage: &scene::Stage) -> CutDrawin
         Callback::from(move |event: PointerEvent| {
             let is_meant = may_cut && event.is_primary() && event.button() == 0;
             let from = room.cast::<Element>().map(|room| browser::place_in(&event, &room));
-            let from = from.filter(|_| is_meant && !browser::is_on_control(&event));
+            // Browsers snap a touch to a nearby node, and on a phone one is always near.
+            let is_snapped = event.pointer_type() == "touch"
+                && event
+                    .target_dyn_into::<Element>()
+                    .is_some_and(|it| it.matches(".node-button") == Ok(true));
+            let from = from.filter(|_| is_meant && (is_snapped || !browser::is_on_control(&event)));
             drawn.set(from.map(|from| Drawn { from, to: None }));
         })
     };
