@@ -35,6 +35,8 @@ mod visit;
 
 #[cfg(target_arch = "wasm32")]
 pub(crate) use crate::dynamo::crdt::DataType;
+#[cfg(target_arch = "wasm32")]
+pub(crate) use crate::lesson::Rule;
 pub use crate::scenario::format::MoveWord;
 pub(crate) use actions::updates::UpdateMsg;
 #[cfg(target_arch = "wasm32")]

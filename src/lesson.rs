@@ -34,8 +34,8 @@ pub use check::check;
 pub use compile::parse;
 pub use estimate::Estimate;
 pub use predict::{Choice, Prediction};
-pub(crate) use puzzle::move_of;
 pub use puzzle::{Judgment, Missing};
+pub(crate) use puzzle::{Rule, TestCase, move_of};
 pub use run::LessonRun;
 /// A backward-compatible alias for [`LessonRun`].
 pub use run::LessonRun as Stand;
@@ -44,7 +44,7 @@ pub use text::Text;
 use crate::dynamo::ids::{ClientId, NodeId};
 use crate::scenario::format::MoveWord;
 use crate::scenario::{self, Claims, OpIndex, Scenario, Script};
-use crate::stage_view::StageView;
+use crate::stage_view::{Chart, StageView};
 use answer::Measure;
 use keys::StepKeys;
 
@@ -76,6 +76,7 @@ pub struct Step {
     pub say: Option<Text>,
     /// The view that this step switches to.
     view: Option<StageView>,
+    chart: Option<Chart>,
     keys: StepKeys,
     /// The things to highlight.
     pub look: Vec<Look>,
@@ -151,10 +152,15 @@ pub struct Puzzle {
     /// What the learner has shown by solving it.
     pub(crate) after: Option<Text>,
     view: Option<StageView>,
+    chart: Option<Chart>,
     /// The move limit. Each command is a move, and waiting is free.
     pub moves: u16,
     /// The allowed kinds of move.
     pub allow: Vec<MoveWord>,
+    /// The only settings that the page offers. If empty, it offers those that the solution needs.
+    pub(crate) rules: Vec<Rule>,
+    /// The title of each test, if the author gave any.
+    tests: Vec<Text>,
     /// Hints, revealed one at a time.
     pub hints: Vec<Text>,
     pub solution: Script,

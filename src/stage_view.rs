@@ -54,3 +54,17 @@ impl StageView {
         self.into()
     }
 }
+
+/// What a lesson draws of the shop's visits, in place of the traffic strip.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum Chart {
+    /// How busy each node is, and how many visits failed.
+    Load,
+    /// One dot for each visit: fresh, stale or failed.
+    Visits,
+    /// One dot for each put, on a time axis.
+    PutLatency,
+    /// One dot for each get, on a time axis.
+    GetLatency,
+}

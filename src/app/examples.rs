@@ -88,6 +88,8 @@ pub struct LectureScene {
     /// Each cue's start time, matching the `at` field of its first step.
     pub(super) cues_ms: &'static [u64],
     pub(super) points: Points,
+    /// The headline while each cue plays, where the run's own would change too often to read.
+    pub(super) meanwhile: &'static [&'static str],
 }
 
 impl LectureScene {
@@ -127,7 +129,11 @@ const IN_ORDER: &[LectureScene] = &[
         .making(words::ONE_SEAT_POINTS),
     scene("merging", include_str!("../../runs/merging.json"), words::MERGING, &[100, 260])
         .making(words::MERGING_POINTS),
-    scene("grow", include_str!("../../runs/grow.json"), words::GROW, &[3_000, 9_000]),
+    LectureScene {
+        meanwhile: words::GROW_MEANWHILE,
+        points: words::GROW_POINTS,
+        ..scene("grow", include_str!("../../runs/grow.json"), words::GROW, &[3_000, 9_000])
+    },
 ];
 
 const fn scene(
@@ -136,5 +142,11 @@ const fn scene(
     (title, labels): SceneWords,
     cues_ms: &'static [u64],
 ) -> LectureScene {
-    LectureScene { example: Example { name, title, text }, labels, cues_ms, points: &[] }
+    LectureScene {
+        example: Example { name, title, text },
+        labels,
+        cues_ms,
+        points: &[],
+        meanwhile: &[],
+    }
 }

@@ -9,6 +9,7 @@ pub(super) mod catalog;
 mod clock_fields;
 mod detour;
 mod first_key;
+mod focus;
 mod hand_in;
 pub(crate) mod homework;
 mod light;
@@ -18,6 +19,7 @@ mod pace;
 mod panels;
 mod practice;
 mod puzzle;
+mod puzzle_test;
 pub(super) mod receipt;
 mod record;
 mod review;
@@ -283,6 +285,7 @@ impl Model {
     pub(super) fn leave_lesson(&mut self) {
         if self.is_in_lesson() {
             self.exchange_shelf();
+            self.notices.clear();
         }
         self.lessons.awaited = None;
         self.lessons.tab = Tab::Sandbox;

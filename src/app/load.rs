@@ -9,7 +9,7 @@ use crate::checked::saturate;
 use crate::dynamo::capacity::WATCHABLE;
 use crate::dynamo::ids::NodeId;
 use crate::scenario::scale::ScalePlan;
-use crate::scene::{LoadExtras, StageView};
+use crate::scene::{Extras, StageView};
 use crate::sim::command::Command;
 use crate::sim::history::History;
 use crate::sim::traffic::{Shop, Traffic};
@@ -88,15 +88,18 @@ impl Model {
         }
     }
 
-    pub(in crate::app) fn load_extras(&self) -> LoadExtras {
+    pub(in crate::app) fn extras(&self) -> Extras {
+        let focus = self.focus();
         if self.selection.view != StageView::Load {
-            return LoadExtras::default();
+            return Extras { focus, ..Extras::default() };
         }
         let measurement = self.load.measurement.as_ref().filter(|_| self.selection.offers_settings);
-        let twin = || (self.header.preset, Rc::new(self.load.twin(&self.history, self.time)));
-        LoadExtras {
+        let twin =
+            || (self.header.preset, Rc::new(self.load.twin(&self.history, self.time, &focus)));
+        Extras {
             plot: measurement.map(|it| Rc::clone(&it.plot)),
             twin: self.shows_twin().then(twin),
+            focus,
         }
     }
 

@@ -22,7 +22,7 @@ use crate::check::findings::Findings;
 use crate::dynamo::policy::Policy;
 use crate::projection::{SceneCache, Selection, View};
 use crate::scenario;
-use crate::scene::{Scene, SystemPanel};
+use crate::scene::{CardTone, Headline, Scene, SystemPanel};
 use crate::sim::history::{Cursor, History};
 use crate::text::{log, page};
 use crate::time::SimTime;
@@ -132,10 +132,18 @@ impl Model {
         Rc::clone(drawn.get_or_insert_with(|| {
             let (history, selection) = (&self.history, &self.selection);
             let view = View { history, time: self.time, selection };
-            self.cache.borrow_mut().show(self.load_extras());
+            self.cache.borrow_mut().show(self.extras());
             let mut scene = self.cache.borrow_mut().scene(&view);
             if let Some((headline, point)) = scene.headline.as_mut().zip(self.scene_point()) {
                 headline.text = point.into();
+            }
+            if let Some(text) = self.scene_meanwhile() {
+                scene.headline = Some(Headline {
+                    has_cure: false,
+                    text: text.into(),
+                    tone: CardTone::Idle,
+                    question: None,
+                });
             }
             Rc::new(scene)
         }))
@@ -188,6 +196,7 @@ impl Model {
     pub fn is_moving(&self) -> bool {
         !self.playback.is_paused()
             || self.is_opening()
+            || self.is_between_cases()
             || self.comparison().is_some_and(|it| it.is_playing)
     }
 

@@ -10,6 +10,9 @@ use crate::text::page::shop as words;
 /// The speed multiplier at which the default speed is real time.
 const REAL_TIME: u64 = 1_000_000 / Speed::COMMON_US_A_SECOND;
 
+/// A lesson waits for the last visits this many times as fast, because its chart hardly changes.
+const AFTER_CLOSING: u64 = 4;
+
 /// What the shop's card and its button show.
 #[cfg(target_arch = "wasm32")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -58,7 +61,9 @@ impl Model {
 
     /// Returns the speed multiplier, if the traffic sets the pace.
     pub(in crate::app) fn traffic_pace(&self) -> Option<u64> {
-        in_real_time(&self.history).map(|_| REAL_TIME)
+        let hurries = |shop: &Shop| self.is_in_lesson() && !shop.is_open();
+        in_real_time(&self.history)
+            .map(|shop| REAL_TIME * if hurries(shop) { AFTER_CLOSING } else { 1 })
     }
 
     /// Closes the shop while the run still has room for the visits under way, and for asking why.

@@ -94,6 +94,12 @@ fn close_outdated(model: &mut Model, msg: &Msg) {
     model.why.take_if(|_| moves_on);
     if moves_on && !matches!(msg, Msg::View(_)) {
         model.return_from_visit();
+        if model.is_in_lesson() {
+            model.notices.clear();
+        }
+    }
+    if matches!(msg, Msg::Client(..) | Msg::Cluster(_) | Msg::Branch(_)) {
+        model.return_to_moves();
     }
     model.other_system.take_if(|_| moves_on);
     model.editor.waiting_put.take_if(|_| outdates_choice(msg));

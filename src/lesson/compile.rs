@@ -169,9 +169,12 @@ fn step(
     };
     let after = given.after.as_deref();
     let after = after.map(|text| Text::brief(text, scope, &place.field("after")));
-    let (view, fixed_seed) = (given.view, given.fixed_seed.clone());
+    let (view, chart, fixed_seed) = (given.view, given.chart, given.fixed_seed.clone());
     let keys = StepKeys::compile(scope, given, place);
-    Some(Step { say, view, keys, look, note, setup, act, after, fixed_seed }.reading_its_keys())
+    Some(
+        Step { say, view, chart, keys, look, note, setup, act, after, fixed_seed }
+            .reading_its_keys(),
+    )
 }
 
 /// Compiles a step that asks the learner to act.

@@ -3,11 +3,13 @@
 use super::run::LessonRun;
 use super::{Lesson, Puzzle};
 use crate::dynamo::crdt::Update;
+use crate::dynamo::policy::Knob;
 use crate::dynamo::value::Value;
-use crate::scenario::format::MoveWord;
+use crate::scenario::format::{Amount, Bounds, MoveWord};
 use crate::scenario::{Moment, Script};
 use crate::sim::command::{ClientOp, Command};
 use crate::sim::flight::Handling;
+use crate::sim::traffic::LatencyGoal;
 
 /// The result of judging a puzzle.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -24,6 +26,41 @@ pub struct Missing {
     pub found: String,
     /// The author's feedback, if any.
     pub told: Option<String>,
+    /// Its place among the puzzle's expectations.
+    pub(crate) index: usize,
+}
+
+/// A setting that a puzzle can offer.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Rule {
+    N,
+    R,
+    W,
+    Knob(Knob),
+}
+
+impl Rule {
+    pub(crate) fn all() -> impl Iterator<Item = Self> {
+        [Self::N, Self::R, Self::W].into_iter().chain(Knob::ALL.iter().copied().map(Self::Knob))
+    }
+
+    pub(crate) const fn name(self) -> &'static str {
+        match self {
+            Self::N => "n",
+            Self::R => "r",
+            Self::W => "w",
+            Self::Knob(knob) => knob.name(),
+        }
+    }
+}
+
+/// Steps that a solution must survive.
+#[derive(Debug)]
+pub(crate) struct TestCase {
+    /// Its place among the puzzle's expectations.
+    pub index: usize,
+    pub title: Option<String>,
+    pub script: Script,
 }
 
 /// The maximum number of iterations spent playing out an attempt.
@@ -37,6 +74,7 @@ impl Puzzle {
         let failed = findings.into_iter().enumerate().filter(|(_, finding)| !finding.held);
         let still: Vec<Missing> = failed
             .map(|(at, finding)| Missing {
+                index: at,
                 found: match self.names.get(at).filter(|_| has_names) {
                     Some(name) => format!("{name}: {}", finding.found),
                     None => finding.found,
@@ -58,6 +96,35 @@ impl Puzzle {
         }
         at = at.max(history.world().now());
         self.judge(&lesson.moment(&history, at, &operations))
+    }
+
+    pub(crate) fn has_tests(&self) -> bool {
+        !self.expect.trial_scripts(0).is_empty()
+    }
+
+    /// Returns the steps that [`Self::judge`] plays in copies of the run at `moment`.
+    pub(crate) fn test_cases(&self, moment: &Moment<'_>) -> Vec<TestCase> {
+        let scripts = self.expect.trial_scripts(moment.operations().len()).into_iter().enumerate();
+        let title = |at: usize| self.tests.get(at).map(|title| title.fill(moment));
+        scripts.map(|(at, (index, script))| TestCase { index, title: title(at), script }).collect()
+    }
+
+    /// Returns the first limit that a test puts on latency.
+    pub(crate) fn latency_goal(&self) -> Option<LatencyGoal> {
+        let mut limits = self.expect.tried_visits().flat_map(|it| {
+            [
+                (it.put_ms, false, false),
+                (it.put_p99_ms, false, true),
+                (it.get_ms, true, false),
+                (it.get_p99_ms, true, true),
+            ]
+        });
+        limits.find_map(|(limit, is_get, is_tail)| match limit? {
+            Amount::Within(Bounds { at_most, .. }) => {
+                Some(LatencyGoal { is_get, is_tail, most_ms: at_most? })
+            }
+            Amount::Exactly(_) => None,
+        })
     }
 
     /// Returns true if the command is an allowed move.

@@ -122,6 +122,10 @@ impl Text {
         })
     }
 
+    pub(super) fn has_duration(&self) -> bool {
+        self.0.iter().any(|part| matches!(part, Part::Operation(_, OfOperation::Took)))
+    }
+
     /// Fills in the placeholders. Values that aren't known yet appear as "...".
     pub fn fill(&self, moment: &Moment<'_>) -> String {
         let run = moment.observed();

@@ -13,11 +13,11 @@ use serde_json::Value;
 const PARTS: usize = 10;
 
 pub(super) fn answer(run: Observed<'_>, word: TrafficWord) -> Answer {
-    let totals = run.visits_of_opening(0);
+    let totals = run.history().visits_of_opening(0);
     let share = |count: u32, all: u32| Estimate::share(count as usize, all as usize, PARTS);
     let slowdown = |of: fn(&Totals) -> Option<SimDuration>| {
         let us = |totals: &Totals| of(totals).map_or(0, SimDuration::as_us);
-        Estimate::as_long(us(&totals), us(&run.visits_of_opening(1)))
+        Estimate::as_long(us(&totals), us(&run.history().visits_of_opening(1)))
     };
     Answer::Estimate(match word {
         TrafficWord::Stale => share(totals.stale, totals.reloads),
@@ -36,14 +36,16 @@ pub(super) fn answer(run: Observed<'_>, word: TrafficWord) -> Answer {
 /// Returns what the run lacks for this question to have an answer.
 pub(super) fn lack(run: Observed<'_>, word: TrafficWord) -> Option<&'static str> {
     let both = |of: fn(&Totals) -> Option<Percentiles>| {
-        of(&run.visits_of_opening(0)).and(of(&run.visits_of_opening(1))).is_some()
+        of(&run.history().visits_of_opening(0))
+            .and(of(&run.history().visits_of_opening(1)))
+            .is_some()
     };
     let has_both = match word {
         TrafficWord::PutSlowdown | TrafficWord::PutP99Slowdown => both(Totals::put_latency),
         TrafficWord::GetSlowdown => both(Totals::get_latency),
         _ => true,
     };
-    if run.visits_of_opening(0).visits == 0 {
+    if run.history().visits_of_opening(0).visits == 0 {
         return Some("there were no visits to count; open the shop with a \"traffic\" step");
     }
     (!has_both).then_some("a slowdown compares two openings of the shop; both need saved visits")
@@ -93,7 +95,7 @@ impl TrafficFact {
 
     /// Describes the latest opening of the shop, or the one `back` openings before it.
     pub(super) fn said(self, run: Observed<'_>, back: usize) -> String {
-        let totals = run.visits_of_opening(back);
+        let totals = run.history().visits_of_opening(back);
         let in_ms = |latency: Option<SimDuration>| match latency {
             Some(it) => format!("{} ms", (it.as_us() + 500) / 1_000),
             None => "...".to_owned(),

@@ -2,7 +2,13 @@
 
 use super::answer::Measure;
 use super::{Act, Lesson, Look, Step};
-use crate::stage_view::StageView;
+use crate::scenario::format::TrafficWord;
+use crate::stage_view::{Chart, StageView};
+
+/// A chart implies the Load view.
+fn named_view(view: Option<StageView>, chart: Option<Chart>) -> Option<StageView> {
+    view.or(chart.map(|_| StageView::Load))
+}
 
 impl Lesson {
     /// Returns the view for the step at index `part`. Later indexes mean the puzzle and the ending.
@@ -10,18 +16,56 @@ impl Lesson {
     /// A `view` holds until another one replaces it. Highlighting `versions` shows that view for one step, and
     /// for the puzzle of a lesson that names no view.
     pub(crate) fn view(&self, part: usize) -> StageView {
-        let named = self.steps.iter().take(part + 1).rev().find_map(|step| step.view);
+        let named = self
+            .steps
+            .iter()
+            .take(part + 1)
+            .rev()
+            .find_map(|step| named_view(step.view, step.chart));
         let held = named.or(self.scenario.view());
         let looked_at =
             |step: &Step| step.look.contains(&Look::Versions).then_some(StageView::Versions);
         let view = match self.steps.get(part) {
             Some(step) => step.view.or(looked_at(step)).or(held),
             None => {
-                let own = self.puzzle.as_ref().and_then(|puzzle| puzzle.view);
+                let own =
+                    self.puzzle.as_ref().and_then(|puzzle| named_view(puzzle.view, puzzle.chart));
                 own.or(held).or_else(|| self.steps.iter().find_map(looked_at))
             }
         };
         view.unwrap_or_default()
+    }
+
+    /// Returns true if some step says how long a request took.
+    pub(crate) fn is_about_waiting(&self) -> bool {
+        self.steps.iter().flat_map(|step| &step.after).any(super::Text::has_duration)
+    }
+
+    pub(crate) fn chart(&self, part: usize) -> Option<Chart> {
+        let own = self.puzzle.as_ref().filter(|_| part >= self.steps.len()).and_then(|it| it.chart);
+        let held = self.steps.iter().take(part + 1).rev().find_map(|step| step.chart);
+        // One strip couldn't score two clusters.
+        own.or(held)
+            .or(self.shows_twin(part).then_some(Chart::Load))
+            .filter(|_| self.view(part) == StageView::Load)
+    }
+
+    /// Returns true if the step at index `part` asks for the 99th percentile of puts that are already drawn.
+    pub(crate) fn asks_tail(&self, part: usize) -> bool {
+        matches!(self.steps.get(part), Some(Step { act: Act::Ask(question), .. })
+        if matches!(question.measure, Measure::Traffic(TrafficWord::PutP99Slowdown)) && question.script.is_empty())
+    }
+
+    /// Returns true if the step at index `part` is about its requests, so that their key belongs on the stage.
+    pub(crate) fn is_about_requests(&self, part: usize) -> bool {
+        self.steps.get(part).is_some_and(|step| match &step.act {
+            Act::Ask(question) => {
+                question.measure.operation().is_some()
+                    && question.form() != super::AnswerForm::Nodes
+            }
+            Act::Do(_) => true,
+            Act::Tell | Act::You(_) => false,
+        })
     }
 
     /// Returns true if the part at this index shows the run's twin with one leader.

@@ -25,13 +25,12 @@ use super::{
 use crate::check::durability::lost_writes;
 use crate::dynamo::ids::OpId;
 use crate::scene::{
-    ClientGlyph, FlightGlyph, Headline, LoadExtras, LogLine, NodeGlyph, Point, RequestPanel, Scene,
+    ClientGlyph, Extras, FlightGlyph, Headline, LogLine, NodeGlyph, Point, RequestPanel, Scene,
     Stage, StageView, Timeline,
 };
 use crate::sim::history::{BranchId, Cursor, History};
 use crate::sim::ledger::Ledger;
 use crate::sim::world::World;
-use crate::text::page;
 use crate::time::SimTime;
 use share::{share_panels, share_stage};
 use std::rc::Rc;
@@ -45,7 +44,7 @@ pub struct SceneCache {
     index: Option<TraceIndex>,
     views: ViewCache,
     strip: StripCache,
-    extras: LoadExtras,
+    extras: Extras,
     timeline: Option<(TimelineKey, Rc<Timeline>)>,
     step: Option<StepPicture>,
     /// The last whole scene. Its panels are current if `step` says so.
@@ -99,8 +98,8 @@ impl SceneCache {
         scene
     }
 
-    /// Sets what the Load view shows besides the run.
-    pub(crate) fn show(&mut self, extras: LoadExtras) {
+    /// Sets what the stage shows besides the run.
+    pub(crate) fn show(&mut self, extras: Extras) {
         if self.extras != extras {
             (self.extras, self.step) = (extras, None);
         }
@@ -108,12 +107,8 @@ impl SceneCache {
 
     /// Adds the strip, and the traffic's headline unless the stage is about something else.
     fn add_traffic(&mut self, mut scene: Scene, view: &View<'_>, before: Option<&Scene>) -> Scene {
-        if view.history.edge_world().shop().is_some() {
-            let (mut strip, headline) = self.strip.draw(view.history, view.selection);
-            // Under two clusters, the figures must say whose they are.
-            if let Some(figures) = strip.figures.as_mut().filter(|_| self.extras.twin.is_some()) {
-                Rc::make_mut(figures).counted = page::load::of_ring(&figures.counted).into();
-            }
+        if view.history.edge_world().shop().is_some() && self.extras.focus.chart.is_none() {
+            let (strip, headline) = self.strip.draw(view.history, view.selection);
             let known = before.and_then(|it| it.strip.clone()).filter(|known| **known == strip);
             scene.strip = Some(known.unwrap_or_else(|| Rc::new(strip)));
             if shop::on_stage(view.history).is_some() && !view.selection.keys.is_preview() {
@@ -367,11 +362,14 @@ impl StepPicture {
 type Cards = (Rc<[Rc<NodeGlyph>]>, Rc<[Rc<ClientGlyph>]>);
 
 fn cards(
-    Moment { index, history, selection, key, live, lost, now, .. }: Moment<'_>,
+    Moment { index, history, selection, key, live, lost, now, extras }: Moment<'_>,
     (layout, groups): (&Layout, &Groups),
     request_view: Option<&RequestView<'_>>,
 ) -> Cards {
     let (world, trace, selected) = (history.world(), history.trace(), selection.node);
+    let focus = &extras.focus;
+    let is_between_requests = world.next_op().0 <= focus.earlier_requests;
+    let request_view = request_view.filter(|_| !(focus.is_lesson && is_between_requests));
     let coordinators = RequestView::all_coordinators(index, world, trace, request_view);
     let shows_load = selection.view == StageView::Ring && shop::on_stage(history).is_some();
     let shows_all_keys =
@@ -381,10 +379,20 @@ fn cards(
     let hides_copies = selection.withheld.is_some_and(|it| it != crate::scene::Withheld::Sides);
     let (is_blank, no_versions) = (hides_copies || shows_load, LiveVersions::default());
     let live = if is_blank { &no_versions } else { live };
-    let nodes =
-        NodesDrawing { index, world, layout, key, live, now, selected, coordinators, shows_load };
+    let nodes = NodesDrawing {
+        index,
+        world,
+        layout,
+        key,
+        live,
+        now,
+        selected,
+        coordinators,
+        shows_load,
+        is_lesson: focus.is_lesson,
+    };
     let (key, request) = (key.id, selection.request.map(OpId));
-    let clients = ClientCards { index, trace, world, layout, now, key, live, lost, request };
+    let clients = ClientCards { index, trace, world, layout, now, key, live, lost, request, focus };
     (nodes.glyphs(groups, is_blank || shows_no_key), nodes::clients(&clients, groups))
 }
 

@@ -2,6 +2,7 @@
 //! for failure.
 
 mod drawing;
+mod in_lesson;
 mod shoppers;
 
 pub(super) use shoppers::shoppers;
@@ -16,7 +17,8 @@ use crate::dynamo::ids::{KeyId, OpId};
 use crate::dynamo::message::Outcome;
 use crate::dynamo::quorum::level::Shortfall;
 use crate::dynamo::value::Value;
-use crate::scene::{Activity, Area, CardTone, HeldValue, Mark, RequestKind, RequestOutcome};
+use crate::scene::conditions::seat_number;
+use crate::scene::{Activity, Area, CardTone, Focus, HeldValue, Mark, RequestKind, RequestOutcome};
 use crate::sim::client::{Client, Ended};
 use crate::sim::trace::TraceEvent;
 use crate::sim::world::World;
@@ -36,6 +38,7 @@ pub struct ClientCards<'a> {
     pub lost: &'a [OpId],
     /// The inspected request.
     pub request: Option<OpId>,
+    pub(crate) focus: &'a Focus,
 }
 
 /// Minimum time a failure stays visible, even if another request starts: 1.3 s at normal speed.
@@ -77,12 +80,19 @@ impl ClientCards<'_> {
 
     /// Returns the drawing primitives and tone for a client's card.
     pub fn draw(&self, client: &Client, activity: Activity, area: Area) -> (Vec<Mark>, CardTone) {
+        let name = self.world.names().client(client.id);
+        if let Some(content) = self.in_lesson(client) {
+            return (
+                drawing::marks(self.layout, area, name, &content, client.skew_us, 0.0),
+                content.tone,
+            );
+        }
         let mut content = self.content(client, activity);
+        self.add_wait(client, &mut content);
         let is_result = client.pending.is_empty() || self.shows_failure(client);
         if let Some(ended) = client.ended.filter(|ended| is_result && ended.key != self.key) {
             content.result = page::of_other_key(self.world.names().key(ended.key), content.result);
         }
-        let name = self.world.names().client(client.id);
         let can_merge = client.held.values().any(|held| held.siblings.len() > 1);
         // The width of the button beside the result, in unscaled CSS pixels.
         let button = match activity {
@@ -118,6 +128,13 @@ impl ClientCards<'_> {
             return CardText { why, ..CardText::of(page::conditions::failed(), CardTone::Warning) };
         }
         let cart = self.written(ended.op);
+        let is_seat =
+            ended.key == self.key && seat_number(self.world.names().key(ended.key)).is_some();
+        if is_seat
+            && self.index.ledger.get(ended.op).is_some_and(|put| self.live.has_overwritten(put))
+        {
+            return CardText::of(page::seat::OVERWRITTEN.map(String::from).into(), CardTone::Bad);
+        }
         let (result, tone) = match outcome {
             _ if self.lost.contains(&ended.op) => (ClientResult::Lost(kind), CardTone::Bad),
             RequestOutcome::Ok | RequestOutcome::Pending => {

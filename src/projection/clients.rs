@@ -9,11 +9,10 @@ use super::view::Selection;
 use super::voters::next_voters;
 use crate::dynamo::crdt::DataType;
 use crate::dynamo::ids::{Endpoint, KeyId};
-use crate::dynamo::intent::Condition;
 use crate::dynamo::message::Outcome;
 use crate::dynamo::policy::{KnobValue, Replacing, SerialConsistency};
 use crate::scene::KeyForm;
-use crate::scene::conditions::{ConditionPanel, VotersSwitch};
+use crate::scene::conditions::{ConditionPanel, VotersSwitch, next_condition, seat_number};
 use crate::scene::{ClientPanel, Replaces};
 use crate::sim::client::Client;
 use crate::sim::world::World;
@@ -49,7 +48,11 @@ fn card(index: &TraceIndex, world: &World, selection: &Selection, client: &Clien
         clock_decides: world.cluster().policy.replacing() == Replacing::Older,
         stale: ended.and_then(|ended| stale_read(index, world, ended.op)),
         condition: world.cluster().policy.checks_conditions().then(|| ConditionPanel {
-            meaning: page::conditions::switch_meaning(name, &Condition::of(held.map(Rc::as_ref))),
+            title: seat_number(name).map_or(page::conditions::SWITCH, |_| page::seat::SWITCH),
+            meaning: page::conditions::switch_meaning(
+                name,
+                &next_condition(name, held.map(Rc::as_ref)),
+            ),
             has_failed: ended.is_some_and(|ended| ended.outcome == Outcome::Refused),
             has_serial_reads: world.cluster().policy.runs_paxos(),
             voters: next_voters(world, Endpoint::Client(client.id)).map(|meaning| {

@@ -8,6 +8,7 @@ use crate::checked::narrow;
 use crate::dynamo::policy::{Policy, Quorum, Topology};
 use crate::dynamo::quorum::level::Level;
 use crate::scene::{Measure, SettingCell, SettingsTable};
+use crate::sim::command::Command;
 use crate::text::page::compare::{self as words, Staleness};
 use crate::text::page::shop;
 
@@ -26,7 +27,12 @@ pub(crate) fn table(sweep: &Sweep, preset: &str) -> SettingsTable {
             .rev()
             .max_by_key(|at| severity(worst(sweep, |it| rates(it)[*at])))
             .unwrap_or(0),
-        cells: settings.map(|(at, it)| cell(*it, sweep.tallies.get(at))).collect(),
+        cells: settings
+            .map(|(at, it)| SettingCell {
+                is_never_stale: is_never_stale(&sweep.plan, *it),
+                ..cell(*it, sweep.tallies.get(at))
+            })
+            .collect(),
         finding: sweep.is_done().then(|| finding(sweep)),
         notes: notes(sweep, preset),
         is_by_level: false,
@@ -51,6 +57,37 @@ fn worst(sweep: &Sweep, rate: impl Fn(&Tally) -> Rate) -> Rate {
         .unwrap_or(Rate { count: 0, of: 0 })
 }
 
+/// Returns true if every read must meet the last saved write: the quorums are strict and overlap, or the leader
+/// answers, and no fault loses data, moves it or sets a clock.
+fn is_never_stale(plan: &Plan, setting: Setting) -> bool {
+    use Command::{Capacity, Crash, Cut, Heal, HealEnds, Link, Partition, Pause, Restart, Resume};
+    let policy = &plan.end.cluster().policy;
+    let meets = if policy.has_leaders() {
+        setting.r == Level::Leader
+    } else {
+        setting.overlaps(policy.quorum) && !policy.uses_stand_ins()
+    };
+    let keeps_data = plan.faults().all(|(_, it)| {
+        matches!(
+            *it,
+            Capacity(..)
+                | Crash(_)
+                | Cut(..)
+                | Heal
+                | HealEnds(_)
+                | Link(_)
+                | Partition(_)
+                | Pause(_)
+                | Restart(_)
+                | Resume(_)
+        )
+    });
+    meets
+        && keeps_data
+        && !plan.changes_n()
+        && plan.end.hosts().iter().all(|host| host.node.skew_us() == 0)
+}
+
 fn intro(plan: &Plan) -> String {
     let (names, policy) = (plan.end.names(), &plan.end.cluster().policy);
     let named = plan.faults().filter_map(|(at, it)| Some((shop::mark(names, &it, policy)?, at)));
@@ -64,6 +101,7 @@ fn cell(setting: Setting, tally: Option<&Tally>) -> SettingCell {
         w: words::level(setting.w),
         measures: Vec::new(),
         medians: Default::default(),
+        is_never_stale: false,
         badness: 0,
         is_severe: false,
         description: words::description(setting, tally),
@@ -78,7 +116,14 @@ fn cell(setting: Setting, tally: Option<&Tally>) -> SettingCell {
         let count = if is_unread { words::ALL_FAILED.to_owned() } else { words::count(rate) };
         let share = words::share(rate);
         let is_severe = rate.count > 0 && is_severe_kind;
-        cell.measures.push(Measure { name, share, count, is_zero: rate.count == 0, is_severe });
+        cell.measures.push(Measure {
+            name,
+            share,
+            count,
+            is_zero: rate.count == 0,
+            has_data: rate.of > 0,
+            is_severe,
+        });
     }
     cell.is_severe =
         [failed, lost].iter().any(|it| it.count > 0 && severity(*it) >= severity(stale));
@@ -162,6 +207,22 @@ mod tests {
         sweep.advance(u32::MAX);
         let table = table(&sweep, preset);
         (sweep, table)
+    }
+
+    #[test]
+    fn only_strict_overlap_guarantees_fresh_reads() {
+        for (preset, expected) in [("cassandra", [false, true, true, true]), ("dynamo", [false; 4])]
+        {
+            let (sweep, table) = compared(preset, "");
+            assert_eq!(Vec::from_iter(table.cells.iter().map(|it| it.is_never_stale)), expected);
+            assert!(
+                sweep
+                    .tallies
+                    .iter()
+                    .zip(expected)
+                    .all(|(it, is_safe)| !is_safe || it.stale.count == 0)
+            );
+        }
     }
 
     #[test]

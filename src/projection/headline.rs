@@ -40,11 +40,17 @@ impl Headlines<'_> {
         let question = self.index.pins.subject_at(line.event).and_then(|it| self.question(it));
         Some(match self.crashed_leader(line.event) {
             Some(leader) => Headline {
+                has_cure: false,
                 text: log::leader_crashed(leader).into(),
                 tone: CardTone::Warning,
                 question,
             },
-            None => Headline { text: line.text.clone(), tone: CardTone::Idle, question },
+            None => Headline {
+                has_cure: false,
+                text: line.text.clone(),
+                tone: CardTone::Idle,
+                question,
+            },
         })
     }
 
@@ -56,6 +62,7 @@ impl Headlines<'_> {
     fn of_pin(self, pin: &Pin) -> Headline {
         if let Some((write, text)) = self.lost_to_timestamp(pin.subject) {
             return Headline {
+                has_cure: false,
                 text: text.into(),
                 tone: pin.tone,
                 question: Some(Question::LostWrite(write)),
@@ -66,7 +73,7 @@ impl Headlines<'_> {
             _ => None,
         };
         let text = with_cause.map_or_else(|| pin.text.clone(), Into::into);
-        Headline { text, tone: pin.tone, question: self.question(pin.subject) }
+        Headline { has_cure: false, text, tone: pin.tone, question: self.question(pin.subject) }
     }
 
     /// Returns the lost write behind a line, and its headline, if a later timestamp beat it.

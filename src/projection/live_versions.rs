@@ -82,6 +82,15 @@ impl LiveVersions {
         self.whole.as_ref()
     }
 
+    /// Returns true if another value has taken the place of this acknowledged put's.
+    pub(crate) fn has_overwritten(&self, put: &crate::sim::ledger::OpRecord) -> bool {
+        let mut values = self.whole.iter().flat_map(|whole| whole.values()).peekable();
+        put.is_acknowledged()
+            && !put.is_delete()
+            && values.peek().is_some()
+            && put.value.as_ref().is_some_and(|own| values.all(|it| it != own))
+    }
+
     /// Returns true if a copy is out of date.
     pub fn is_behind(&self, copy: Option<&Record>) -> bool {
         let is_level = |whole: &Rc<Record>| copy.is_some_and(|copy| copy.same_as(whole));

@@ -5,7 +5,7 @@ use crate::checked::narrow;
 use crate::dynamo::capacity::queue_limit;
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::policy::Topology;
-use crate::scene::{Bottleneck, Load, MemberStatus, NodeLoad};
+use crate::scene::{Bottleneck, Focus, Load, MemberStatus, NodeLoad, Score};
 use crate::sim::command::Command;
 use crate::sim::history::History;
 use crate::sim::traffic::{Second, Shop, Totals};
@@ -24,9 +24,27 @@ const HOT_PART: u32 = 4;
 const NEEDED_PERCENT_MAX: u64 = 90;
 
 pub(crate) fn load(history: &History) -> Load {
+    during(history, period(history))
+}
+
+/// Returns the load for a lesson's chart. It's empty if the last visits met another cluster, or belong to the
+/// step before.
+pub(crate) fn scored(history: &History, focus: &Focus) -> Load {
+    let is_open = history.world().shop().is_some_and(Shop::is_open);
+    let is_current =
+        is_open || history.last_done().is_some_and(|it| matches!(*it.command, Command::Traffic(_)));
+    if !is_current || !is_open && focus.upcoming_traffic().is_some() {
+        return during(history, (0..0, false));
+    }
+    let totals = history.visits_of_opening(0);
+    let latency = focus.goal.and_then(|goal| goal.measured(&totals));
+    let score = Score { saved: totals.saved, failed: totals.not_saved, latency };
+    Load { score: (score.saved + score.failed > 0).then_some(score), ..load(history) }
+}
+
+fn during(history: &History, (seconds, is_settled): (Range<u64>, bool)) -> Load {
     let world = history.world();
     let (cluster, shop) = (world.cluster(), world.shop());
-    let (seconds, is_settled) = period(history);
     let is_over = shop.is_some_and(|shop| !shop.is_open());
     let used = world.usage().during(seconds.clone(), world.hosts().len());
     let length = seconds.end - seconds.start;
@@ -49,6 +67,7 @@ pub(crate) fn load(history: &History) -> Load {
         is_over,
         visits: [visits, saved, not_saved],
         bottleneck: None,
+        score: None,
     };
     // The bars may be from before the hot cart moved to other replicas.
     let from = load.seconds.start * Second::LENGTH.as_us();
@@ -89,6 +108,7 @@ fn node(world: &World, host: &Host, used: NodeUsage, (seconds, is_over): (u64, b
     let is_working = host.health == Health::Up && is_member;
     NodeLoad {
         name: world.names().node(id).clone(),
+        center: world.names().several_centers().map(|all| all.name(all.center_of(id)).into()),
         reads,
         writes,
         waiting: if is_over { narrow(typical.unwrap_or(0)) } else { host.jobs.waiting() },
@@ -147,6 +167,7 @@ fn bottleneck(
     // A hot cart may fill a slow node even at full speed.
     let is_hot = full().any(|(_, it)| it.is_hot && !load.has_leader);
     let mut others = working().filter(|(_, it)| !it.is_full && !is_hot).peekable();
+    let is_one_center = first.center.is_some() && full().all(|(_, it)| it.center == first.center);
     let is_most = 2 * ids.len() > working().count();
     Some(if others.peek().is_some() && others.all(|(_, it)| Some(speed(it)) > fastest_full) {
         Bottleneck::Slow(ids)
@@ -160,7 +181,7 @@ fn bottleneck(
         Bottleneck::HotCart(ids)
     } else if let Some(extra) = extra_jobs(load, used, usual).filter(|_| is_most) {
         extra
-    } else if is_most {
+    } else if is_most && !is_one_center {
         Bottleneck::Cluster { is_all: ids.len() == working().count() }
     } else if ids.len() == 1 && first.leads {
         Bottleneck::Leader(ids[0])

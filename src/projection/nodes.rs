@@ -17,7 +17,7 @@ use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::value::Value;
 use crate::scene::{
     Activity, ClientGlyph, HeldValue, LeaderRole, MemberStatus, NodeGlyph, NodeName, NodeState,
-    RequestKind, Size,
+    NodeStatus, RequestKind, Size,
 };
 use crate::sim::client::{Ended, OpKind};
 use crate::sim::flight::Flight;
@@ -116,6 +116,8 @@ pub struct NodesDrawing<'a> {
     pub coordinators: Vec<Coordinator>,
     /// Whether cards show their share of the traffic.
     pub shows_load: bool,
+    /// A lesson has no panel for a coordinator's hints, so they count as its copy. It doesn't count other keys.
+    pub(crate) is_lesson: bool,
 }
 
 impl NodesDrawing<'_> {
@@ -161,12 +163,16 @@ impl NodesDrawing<'_> {
         let is_up = host.health != Health::Down;
         let coordinator = self.coordinators.iter().find(|one| is_up && one.node == id);
         let unread = self.unread(id);
-        let status = view.of(host, coordinator, unread, &kept_for);
+        let mut status = view.of(host, coordinator, unread, &kept_for);
+        // The node that purged a tombstone isn't the one that is behind.
+        status.take_if(|it| {
+            matches!(it, NodeStatus::Lacks { .. }) && holds.is_empty() && self.has_stored_delete(id)
+        });
         let role = leader_role(self.world, host, self.key);
         let area = self.layout.nodes.get(usize::from(id.0)).copied().unwrap_or_default();
         let key_count = super::key_count::of(self.world, host);
         let content = CardContent {
-            key_count: key_count.filter(|_| !self.shows_load),
+            key_count: key_count.filter(|_| !self.shows_load && !self.is_lesson),
             load: (self.shows_load && host.health == Health::Up)
                 .then(|| super::shop::load_percent(self.world, id))
                 .flatten(),
@@ -225,6 +231,17 @@ impl NodesDrawing<'_> {
         self.names_of(all.filter(|(_, key)| *key == watch.key).map(|(node, _)| node).collect())
     }
 
+    /// Returns true if the key's last write is a delete that this node stored.
+    fn has_stored_delete(&self, node: NodeId) -> bool {
+        let now = self.world.trace_length();
+        let last = self
+            .index
+            .ledger
+            .iter()
+            .rfind(|it| it.key == self.key.id && it.is_write() && it.invoked_event < now);
+        last.is_some_and(|it| it.is_delete() && it.was_stored_on(node, now))
+    }
+
     fn names_of(&self, mut nodes: Vec<NodeId>) -> Vec<Rc<str>> {
         nodes.dedup();
         let names: BTreeSet<Rc<str>> =
@@ -249,8 +266,15 @@ impl NodesDrawing<'_> {
     /// Returns the node's own or hinted copy of the key, and the number of siblings or cells omitted.
     fn holds(&self, host: &Host) -> (Vec<HeldValue>, u32) {
         let store = host.node.store();
-        let hinted =
-            || store.hinted().find(|(_, key, _)| *key == self.key.id).map(|(.., copy)| copy);
+        let hints =
+            store.hints().iter().filter(|hint| self.is_lesson && hint.key.id == self.key.id);
+        let hinted = || {
+            store
+                .hinted()
+                .find(|(_, key, _)| *key == self.key.id)
+                .map(|(.., copy)| copy)
+                .or_else(|| Some(&hints.last()?.record))
+        };
         let Some(record) = store.get(self.key.id, Replica::own(host.node.id())).or_else(hinted)
         else {
             return (Vec::new(), 0);

@@ -12,6 +12,7 @@ mod ring;
 mod sketch;
 mod transaction;
 pub(super) mod versions;
+mod visits;
 
 use super::layout::Layout;
 use super::live_versions::LiveVersions;
@@ -20,7 +21,7 @@ use super::ring::has_ring;
 use super::trace_index::TraceIndex;
 use super::view::Selection;
 use crate::dynamo::ids::{Key, OpId};
-use crate::scene::{Drawing, Headline, LoadExtras, StageView};
+use crate::scene::{Chart, Drawing, Extras, Headline, StageView};
 use crate::sim::history::History;
 use crate::time::SimTime;
 pub(super) use gossip::next_change;
@@ -41,7 +42,7 @@ pub(super) struct Moment<'a> {
     pub lost: &'a [OpId],
     /// The playhead. A view that reads it must say when its picture expires, as [`next_change`] does.
     pub now: SimTime,
-    pub extras: &'a LoadExtras,
+    pub extras: &'a Extras,
 }
 
 /// A view's result.
@@ -104,7 +105,10 @@ pub(super) fn draw(moment: Moment<'_>, stage: &Layout, cache: &mut ViewCache) ->
         }
         StageView::Versions => versions::draw(moment, stage),
         StageView::Gossip => gossip::draw(moment, stage),
-        StageView::Load => load::draw(moment, stage, &mut cache.load),
+        StageView::Load => match moment.extras.focus.chart {
+            None | Some(Chart::Load) => load::draw(moment, stage, &mut cache.load),
+            Some(chart) => visits::draw(moment, stage, chart),
+        },
     };
     drawn.unwrap_or_else(|| cache.ring.draw(moment, stage))
 }

@@ -1,7 +1,7 @@
 //! Compiled scenarios, with names resolved and defaults filled in.
 
 use super::error::Problem;
-use super::expect::{Expected, OpIndex, Watched};
+use super::expect::{Expected, OpIndex, Trial, Watched};
 use super::format;
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::policy::Policy;
@@ -67,6 +67,16 @@ pub struct Script {
 }
 
 impl Script {
+    /// Lists the commands that the steps will issue, as far as they are known before the run.
+    pub(crate) fn commands(&self) -> Vec<Command> {
+        let command = |step: &PlannedStep| match &step.task {
+            Task::Command(command) => Some(command.clone()),
+            Task::Invoke { invocation, .. } => Some(Command::Invoke(Invocation::clone(invocation))),
+            Task::Set { policy, .. } => Some(Command::Set(policy.clone())),
+            _ => None,
+        };
+        self.steps.iter().filter_map(command).collect()
+    }
     pub fn is_empty(&self) -> bool {
         self.steps.is_empty()
     }
@@ -82,6 +92,27 @@ impl Script {
 pub struct Claims(pub(super) Vec<Expected>);
 
 impl Claims {
+    fn trials(&self) -> impl Iterator<Item = (usize, &Trial)> {
+        self.0.iter().enumerate().filter_map(|(at, form)| match form {
+            Expected::Trial(trial) => Some((at, trial)),
+            _ => None,
+        })
+    }
+
+    /// Returns each trial's index and its steps, for a run in which the file has started `begun` operations.
+    pub(crate) fn trial_scripts(&self, begun: usize) -> Vec<(usize, Script)> {
+        self.trials()
+            .map(|(at, it)| (at, Script { steps: it.steps.as_slice().into(), begun }))
+            .collect()
+    }
+
+    /// Returns what the trials expect of the shop's visits.
+    pub(crate) fn tried_visits(&self) -> impl Iterator<Item = &format::VisitCounts> {
+        self.trials().flat_map(|(_, trial)| &trial.expect.forms).filter_map(|form| match form {
+            Expected::Traffic(counts) => Some(&**counts),
+            _ => None,
+        })
+    }
     /// Returns true if they check what some node believes about a peer.
     pub(crate) fn are_about_beliefs(&self) -> bool {
         self.0.iter().any(Expected::is_about_beliefs)

@@ -22,6 +22,7 @@ mod traffic;
 mod update;
 mod value;
 
+pub use crate::stage_view::Chart;
 pub use capacity::{JobRate, NodeCapacity};
 pub(super) use cluster::FileForm;
 pub use cluster::{Cluster, Every, Nodes, PlacementWord, Quorum};

@@ -29,6 +29,8 @@ pub(crate) struct SettingCell {
     pub measures: Vec<Measure>,
     /// The median latencies of a put and a get, in milliseconds.
     pub medians: [String; 2],
+    /// Whether the setting rules out stale reads under the run's faults. Otherwise "none" may be luck.
+    pub is_never_stale: bool,
     /// From 0, where nothing went wrong, to 4.
     pub badness: u8,
     /// Whether failures or losses set the badness, rather than stale reads.
@@ -46,6 +48,8 @@ pub(crate) struct Measure {
     /// Such as "32 in 1,000" or, after "none", "in 1,000".
     pub count: String,
     pub is_zero: bool,
+    /// False if there was nothing to count.
+    pub has_data: bool,
     /// Whether this is worse than a stale read.
     pub is_severe: bool,
 }

@@ -1,13 +1,26 @@
 //! What the panels show about conditional puts and Paxos.
 
 use super::{ReplicaAnswer, RequestEnding};
+use crate::dynamo::intent::Condition;
 use crate::dynamo::paxos::Phase;
 use crate::dynamo::policy::KnobValue;
+use crate::dynamo::version::Record;
 use crate::time::SimTime;
+
+/// Returns the number in a key such as `seat:12`. On the page, a seat holds one person, not a cart.
+pub(crate) fn seat_number(key: &str) -> Option<&str> {
+    key.strip_prefix("seat:")
+}
+
+/// Returns a put's condition, given the client's last reply. Having seen who has a seat doesn't make it free.
+pub(crate) fn next_condition(key: &str, held: Option<&Record>) -> Condition {
+    Condition::of(held.filter(|_| seat_number(key).is_none()))
+}
 
 /// A client's choice to put only if the key is unchanged.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct ConditionPanel {
+    pub title: &'static str,
     /// The next put's condition, as a sentence.
     pub meaning: String,
     /// Whether the client's last request for its key ended with a failed condition.

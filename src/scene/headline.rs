@@ -12,6 +12,8 @@ pub struct Headline {
     pub tone: CardTone,
     /// What **Why?** asks. `None` if the headline needs no explanation, such as a crash that the user caused.
     pub question: Option<Question>,
+    /// Whether it names conditional writes as the cure, so that the page links their lesson.
+    pub(crate) has_cure: bool,
 }
 
 /// The presenter's position in the prepared lecture.

@@ -98,6 +98,8 @@ pub struct LessonRow {
     pub is_next: bool,
     /// The title of the chapter that begins with this lesson.
     pub chapter: Option<Rc<str>>,
+    /// The exam's words for what it teaches.
+    pub(crate) terms: Vec<Rc<str>>,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -345,8 +347,11 @@ pub struct PuzzleCard {
     pub is_checking: bool,
     /// Unmet goals. Empty when solved or while checking.
     pub still: Vec<Rc<str>>,
-    /// How many of the goals that the author has worded aren't in `still`.
+    /// The number of goals before the first unmet one, and of all that the author has worded.
     pub(crate) met: usize,
+    pub(crate) goals: usize,
+    /// The title of the test that is on the stage.
+    pub(crate) test: Option<Rc<str>>,
     pub is_solved: bool,
     /// What the learner has shown by solving it.
     pub after: Option<Rc<str>>,

@@ -22,11 +22,15 @@ pub(crate) struct Load {
     pub visits: [u32; 3],
     /// `None` without visits or capacities, and right after a change.
     pub bottleneck: Option<Bottleneck>,
+    /// Only a lesson's chart keeps score.
+    pub score: Option<Score>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct NodeLoad {
     pub name: Rc<str>,
+    /// Its data center, if there are several.
+    pub center: Option<Rc<str>>,
     /// In thousandths of its time.
     pub reads: u32,
     pub writes: u32,
@@ -95,12 +99,13 @@ impl NodeLoad {
     }
 }
 
-/// What the Load view shows besides the run's own bars.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct LoadExtras {
-    pub plot: Option<Rc<ScalePlot>>,
-    /// The run's preset, and the same run's load on a cluster with one leader.
-    pub twin: Option<(&'static str, Rc<Load>)>,
+/// What became of the visits since the shop last opened.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Score {
+    pub saved: u32,
+    pub failed: u32,
+    /// The latency that a puzzle's goal limits.
+    pub latency: Option<crate::time::SimDuration>,
 }
 
 /// The most visits a second that two systems save, in each cluster size.

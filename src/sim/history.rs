@@ -8,6 +8,7 @@ mod branch;
 mod branches;
 mod checkpoints;
 mod excerpt;
+mod openings;
 mod undo;
 
 pub use branches::BranchSummary;

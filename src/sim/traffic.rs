@@ -16,7 +16,7 @@ pub(crate) use shop::{Closing, Shop, Trip};
 pub(in crate::sim) use shop::{Next, Request};
 pub(crate) use stale::missed_own_put;
 pub(in crate::sim) use subject::Subject;
-pub(crate) use totals::{Fate, Percentiles, Sample, Second, Totals};
+pub(crate) use totals::{Fate, LatencyGoal, Percentiles, Sample, Second, Totals};
 pub(crate) use watch::{Watch, request_of};
 
 use crate::checked::narrow;

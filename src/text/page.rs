@@ -48,6 +48,7 @@ pub(crate) mod repair;
 mod requests;
 pub(crate) mod ring;
 pub(crate) mod scale;
+pub(crate) mod seat;
 pub(crate) mod shop;
 mod stage;
 pub mod timeline;
@@ -57,6 +58,7 @@ mod versions;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod views;
 pub(crate) mod visit;
+pub(crate) mod visits;
 pub mod workbench;
 
 pub use branches::*;

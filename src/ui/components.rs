@@ -92,7 +92,7 @@ pub(crate) use share::{ShareDialog, Shared};
 pub(crate) use shop::{SHOP_TITLE, ShopCard};
 pub(crate) use side::{FoldButtons, Side};
 pub(crate) use strip::{TrafficStrip, WatchButton};
-pub(crate) use system::{ClusterCard, RulesCard, SystemCard};
+pub(crate) use system::{ClusterCard, PuzzleRules, RulesCard, SystemCard};
 pub(crate) use top_bar::{SHARE_BUTTON, TopBar, WorkbenchBar, brand, panel_button};
 pub(crate) use transport::{ThinTransport, Transport};
 pub(crate) use version_list::VersionList;

@@ -95,3 +95,15 @@ test('a lesson is made of a run with menus, saved, and opened by its address', a
   await clickOnTo(page, 'asks');
   await expect(page.getByTestId('answer')).toHaveCount(2);
 });
+
+test('the list opens on the lessons, keeps its place, and reaches the teachers in one click', async ({ page }) => {
+  await open(page, { viewport: 'phone', fragment: 'lessons' });
+  const rows = page.getByTestId('lesson-row');
+  await expect(rows.first()).toBeInViewport({ ratio: 0.9 });
+  await rows.nth(15).click();
+  await expect(page.getByTestId('lesson')).toBeVisible();
+  await page.goBack();
+  await expect(rows.nth(15)).toBeInViewport();
+  await page.getByTestId('to-list-teachers').click();
+  await expect(page.getByTestId('record')).toBeInViewport();
+});

@@ -34,8 +34,8 @@ const measured = (page) =>
     window.scrollTo(0, 0);
     const box = (selector) => document.querySelector(selector)?.getBoundingClientRect().toJSON();
     const hidden = Math.round(box('.lesson-part').bottom - box('.lesson-nav').top);
-    // An answer about the traffic is in the strip.
-    const [hasAnswer, hasHalo] = ['.told.is-over', '.halo, .strip'].map((one) => document.querySelector(one) !== null);
+    // An answer about the traffic is in the Load view's chart.
+    const [hasAnswer, hasHalo] = ['.told.is-over', '.halo, .stage[data-view=load]'].map((one) => document.querySelector(one) !== null);
     // A closing table takes the stage's place.
     const view = document.querySelector('.stage')?.dataset.view;
     return { ...words.dataset, view, stage: box('.stage-room'), onward: box('.lesson-onward'), hidden, hasAnswer, hasHalo };
@@ -349,6 +349,20 @@ test('a puzzle shows only the controls of its moves', async ({ page }) => {
   await page.mouse.move(x + width / 2, y + height - 2, { steps: 4 });
   await expect(page.getByTestId('cut-drawing')).toHaveCount(0);
   await page.mouse.up();
+});
+
+test('a puzzle offers its own rules, plays its test, and leads out of a dead end', async ({ page }) => {
+  await open(page, { viewport: 'phone', fragment: 'lesson=slow-node&step=5' });
+  await expect(page.getByTestId('lesson-panel').locator('.stepper, .knob')).toHaveCount(2);
+  await page.getByTestId('stepper-R').getByRole('button').last().click();
+  await expect(page.getByTestId('puzzle-still')).toBeVisible();
+  await axe(page);
+  await page.getByTestId('puzzle-back').press('Enter');
+  await expect(page.getByTestId('puzzle-test')).toBeHidden();
+  await page.getByTestId('puzzle-again').click();
+  await page.getByTestId('choose-read_contacts').selectOption({ label: 'all' });
+  await expect(page.getByTestId('puzzle-solved')).toBeVisible();
+  await expect(page.getByTestId('puzzle-test')).toBeVisible();
 });
 
 test('a node without an allowed move says so, and its menu closes', async ({ page }) => {

@@ -43,7 +43,10 @@ fn play(lesson: &str, recipe: &Recipe) -> (Model, BTreeSet<(String, String)>) {
     let [width, height] = recipe.stage.unwrap_or([900, 600]).map(|pixels| pixels * 10);
     update(&mut model, ViewMsg::ResizeStage(Size { width, height }));
     // The recipes place cards of the ring view's shape.
-    if !["keys", "gossip", "trees", "load"].iter().any(|view| recipe.parts.contains_key(*view)) {
+    if !["keys", "gossip", "trees", "load", "dots"]
+        .iter()
+        .any(|view| recipe.parts.contains_key(*view))
+    {
         update(&mut model, ViewMsg::ShowView(StageView::Ring));
     }
     let mut requests = BTreeSet::new();
@@ -243,6 +246,18 @@ impl Recipes {
         )
     }
 
+    /// Draws a chart's dots.
+    fn dots(&self, stage: &Stage) -> (Area, String) {
+        let dots = stage.drawing.above.iter().map(|shape| {
+        let is_dots = |mark: &&Mark| matches!(mark, Mark::Path { path, role: "solid" } if !path.is_empty());
+        self.card("color='var(--accent)'", &Vec::from_iter(shape.marks.iter().filter(is_dots).cloned()))
+    });
+        (
+            Area { left: 0, top: 0, width: stage.size.width, height: stage.nodes[0].area.top },
+            dots.collect(),
+        )
+    }
+
     /// Draws the Gossip view's news, without its heading and its small texts.
     fn gossip(&self, stage: &Stage) -> (Area, String) {
         let news = stage.drawing.below.iter().filter(|shape| shape.hue == Hue::Accent);
@@ -341,6 +356,7 @@ impl Recipes {
             ("ring", _) => self.ring(stage),
             ("keys", _) => self.keys(stage),
             ("load", _) => self.load(stage),
+            ("dots", _) => self.dots(stage),
             ("trees", _) => self.trees(stage),
             ("gossip", _) => self.gossip(stage),
             ("versions", _) => self.versions(&scene.versions),

@@ -114,6 +114,11 @@ fn losses(scene: &Scene) -> Vec<String> {
         );
     }
     let has_picture = match stage.view {
+        // A lesson's chart has dots, or the frame that awaits them.
+        StageView::Load if stage.drawing.below.is_empty() => stage.drawing.marks().any(|it| {
+            matches!(it, Mark::Box { role: "ghost", .. })
+                || matches!(it, Mark::Path { path, role: "solid" } if !path.is_empty())
+        }),
         // A track, its reads and its writes.
         StageView::Load => {
             stage.drawing.marks().filter(|it| matches!(it, Mark::Box { .. })).count()

@@ -5,7 +5,7 @@ use crate::dynamo::intent::Condition;
 use crate::dynamo::value::Value;
 use crate::dynamo::version::Record;
 use crate::limits::{ITEMS_MAX, VALUE_BYTES_MAX};
-use crate::scene::conditions::CrashAt;
+use crate::scene::conditions::{CrashAt, next_condition, seat_number};
 use crate::sim::command::{ClientOp, Command};
 use crate::sim::world::Health;
 use crate::text::log;
@@ -29,8 +29,8 @@ impl Model {
     pub(super) fn condition(&self, client: u16) -> Option<Condition> {
         let is_offered = self.history.world().cluster().policy.checks_conditions()
             && self.offer().has_conditions;
-        (is_offered && self.editor.draft(client)?.is_conditional)
-            .then(|| Condition::of(self.held(client)))
+        let draft = self.editor.draft(client)?;
+        (is_offered && draft.is_conditional).then(|| next_condition(&draft.key, self.held(client)))
     }
 
     pub(in crate::app) fn serial_get(&mut self, client: u16) -> bool {
@@ -64,7 +64,10 @@ impl Model {
         let mut cache = self.cache.borrow_mut();
         let failed =
             cache.ledger(&self.history).get(ended.op).filter(|it| it.has_failed_condition())?;
-        let Value::Cart(wanted) = failed.value.as_ref()? else { return failed.value.clone() };
+        let seat = seat_number(&self.editor.draft(client)?.key);
+        let (Value::Cart(wanted), None) = (failed.value.as_ref()?, seat) else {
+            return failed.value.clone();
+        };
         let expected = failed.condition()?.expected().map_or(&[][..], Value::items);
         let current = self.held(client)?.values().flat_map(Value::items);
         let kept = current.filter(|item| wanted.contains(item) || !expected.contains(item));

@@ -20,6 +20,7 @@ impl Model {
             return self.notify(Tone::Warning, log::too_long(NAME_BYTES_MAX));
         }
         self.editor.set_key(client, text.into(), &mut self.selection);
+        self.editor.fill_in_names(self.history.world());
     }
 
     /// Selects the key that the ring and the inspectors show.

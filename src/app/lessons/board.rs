@@ -3,7 +3,7 @@
 use crate::lesson::Judgment;
 use crate::sim::history::BranchId;
 
-#[derive(Debug)]
+#[derive(Debug, Default)]
 pub(super) struct Board {
     /// The number of commands before the first move.
     pub before: usize,
@@ -11,6 +11,10 @@ pub(super) struct Board {
     pub verdict: Option<PuzzleStatus>,
     /// The predicted result if no more moves are made, cached by branch and command count.
     pub foreseen: Option<((BranchId, usize), Judgment)>,
+    /// The branch and command count of the moves whose test has begun.
+    pub tested: Option<(BranchId, usize)>,
+    /// The test that has taken the moves' place on the stage.
+    pub test: Option<Box<super::puzzle_test::PuzzleTest>>,
 }
 
 #[derive(Debug)]

@@ -28,7 +28,9 @@ impl Model {
             }
             _ if open.review.is_some() => (None, None),
             Part::Puzzle(puzzle) => (None, Some(fill(&puzzle.goal))),
-            Part::End => (Some(words::ENDED.into()), open.lesson.point().map(fill)),
+            Part::End => {
+                (Some(words::ended(open.counted_from()).into()), open.lesson.point().map(fill))
+            }
         };
         let note = open.speaker_note().filter(|_| open.is_speaking).map(fill);
         let part = self.lesson_part(open, &moment);
@@ -121,7 +123,9 @@ impl Model {
                     is_checking: matches!(verdict, Some(PuzzleStatus::Checking)),
                     is_shown: open.is_shown && open.is_over(),
                     still: still.iter().map(missing).collect(),
-                    met: puzzle.not_yet.len().saturating_sub(still.len()),
+                    met: still.first().filter(|_| !puzzle.has_tests()).map_or(0, |next| next.index),
+                    goals: puzzle.not_yet.len(),
+                    test: open.test().map(|test| test.title().into()),
                     is_solved: board.is_some_and(|board| board.is_solved()),
                     after: puzzle.after.as_ref().map(|after| after.fill(moment).into()),
                     hints: hints.map(|hint| hint.fill(moment).into()).collect(),
@@ -157,8 +161,12 @@ impl Model {
             was_so: was == Some(&choice.answer),
         };
         let counted = prediction.choices.iter().enumerate().filter(|_| of > 0);
+        // A wrong cart may be on no card any more.
+        let asked_in = open.begun.get(&open.at).map(|run| &**run.history.world());
         LessonPart::Reveals(Reveal {
-            said: given.as_ref().map(|said| spoken(said, prediction, world)),
+            said: given.as_ref().map(|said| {
+                spoken(said, prediction, asked_in.filter(|_| was != Some(said)).unwrap_or(world))
+            }),
             was: was.map(|was| spoken(was, prediction, world)),
             is_same: was.is_some() && given.as_ref() == was,
             because: because.filter(|_| !open.is_off_script()).map(fill),
@@ -216,6 +224,9 @@ fn heard(texts: &[&Option<Rc<str>>], part: &LessonPart) -> Rc<str> {
         }
         LessonPart::Puzzles(PuzzleCard { is_solved: true, after, .. }) => {
             words::solved(after.as_deref()).into()
+        }
+        LessonPart::Puzzles(PuzzleCard { test: Some(test), still, .. }) => {
+            Rc::clone(still.first().unwrap_or(test))
         }
         LessonPart::Tells { after, is_over: true } => join(&[after]).into(),
         _ => join(texts).into(),

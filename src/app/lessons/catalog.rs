@@ -28,6 +28,9 @@ pub struct Listed {
     /// The name of the lesson that solves this one's problem.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     cure: Option<Rc<str>>,
+    /// The exam's words for what it teaches.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(crate) terms: Vec<Rc<str>>,
 }
 
 /// The numbers that the list once showed. Links still use them, so this table never changes.
@@ -156,6 +159,7 @@ impl Catalog {
             title: Rc::clone(&one.title),
             question: Rc::clone(&one.question),
             minutes: one.minutes,
+            terms: one.terms.clone(),
             needs: one.needs.iter().map(title).collect(),
             progress: progress.of(&one.name),
             is_next: next == Some(&*one.name),

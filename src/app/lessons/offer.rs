@@ -2,15 +2,18 @@
 
 use super::open::{OpenLesson, Part, ScriptState};
 use crate::app::Model;
-use crate::lesson::{Act, Step};
+use crate::dynamo::policy::Knob;
+use crate::lesson::{Act, Rule, Step};
 use crate::scenario::format::MoveWord;
-use crate::scene::StageView;
+use crate::scene::{Chart, KnownWords, StageView};
 
 /// The controls and terms that the page may show. The default shows everything.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Offer {
     /// One bit per kind of move.
     moves: u64,
+    /// One bit for each setting that a puzzle names. Zero if it names none.
+    rules: u64,
     /// Whether N, R and W are shown above the stage, in that order.
     pub counts: [bool; 3],
     /// Whether a client's card shows its context.
@@ -18,6 +21,7 @@ pub struct Offer {
     pub has_sloppy_switch: bool,
     /// Whether the lesson has said what a strict or a sloppy quorum is.
     knows_mode: bool,
+    pub(super) known: KnownWords,
     pub(crate) has_conditions: bool,
     /// Whether a serial get is in sight even while the client's puts have no condition.
     pub(crate) features_serial_get: bool,
@@ -27,10 +31,12 @@ impl Default for Offer {
     fn default() -> Self {
         Self {
             moves: u64::MAX,
+            rules: 0,
             counts: [true; 3],
             has_context: true,
             has_sloppy_switch: true,
             knows_mode: true,
+            known: KnownWords { forwarding: true, handoff: true, repair: true },
             has_conditions: true,
             features_serial_get: false,
         }
@@ -42,6 +48,21 @@ impl Offer {
     pub fn has(self, word: MoveWord) -> bool {
         self.moves & bit(word) != 0
     }
+
+    /// Returns true if a puzzle names this setting.
+    pub(crate) fn names(self, rule: Rule) -> bool {
+        self.rules & rule_bit(rule) != 0
+    }
+
+    /// Returns true if the learner may change this setting.
+    #[cfg(any(target_arch = "wasm32", test))]
+    pub(crate) fn has_rule(self, rule: Rule) -> bool {
+        self.has(MoveWord::Set) && (self.rules == 0 || self.names(rule))
+    }
+}
+
+fn rule_bit(rule: Rule) -> u64 {
+    Rule::all().position(|other| other == rule).map_or(0, |place| 1 << place)
 }
 
 const fn bit(word: MoveWord) -> u64 {
@@ -94,6 +115,11 @@ impl OpenLesson {
         }
     }
 
+    /// Returns the settings that the open puzzle names.
+    pub(super) fn rules(&self) -> &[Rule] {
+        if let Part::Puzzle(puzzle) = self.part() { &puzzle.rules } else { &[] }
+    }
+
     /// Offers the allowed moves. A built-in lesson shows a term only after using it, but a teacher's own
     /// lesson may build on terms from class.
     pub(super) fn choose_offer(&mut self) {
@@ -101,13 +127,30 @@ impl OpenLesson {
         let is_about_counts = self.lesson.view(self.at) == StageView::Quorum;
         let bits = |words: &[MoveWord]| words.iter().fold(0, |all, word| all | bit(*word));
         self.offer = Offer {
+            rules: self.rules().iter().fold(0, |all, rule| all | rule_bit(*rule)),
             moves: self.allowed_moves().map_or(u64::MAX, bits),
             counts: ["N", "R", "W"].map(|letter| is_about_counts || knows(letter)),
             has_context: knows("context"),
             has_sloppy_switch: knows("sloppy"),
             knows_mode: knows("sloppy") || knows("strict"),
+            known: KnownWords {
+                forwarding: knows("forwarded"),
+                handoff: knows("handoff"),
+                repair: knows("repair"),
+            },
             has_conditions: knows("condition"),
             features_serial_get: self.lesson.has_said("serial", self.at),
         };
+        if self.offer.rules != 0 {
+            self.offer.has_sloppy_switch = self.offer.names(Rule::Knob(Knob::QuorumMode));
+        }
+        // With several regions, R and W are the consistency levels.
+        if self.lesson.scenario().setup().names.several_centers().is_some() {
+            self.offer.counts[1..].fill(true);
+        }
+        // These charts name the settings of each panel themselves.
+        if self.lesson.chart(self.at).is_some_and(|chart| chart != Chart::Load) {
+            self.offer.counts = [false; 3];
+        }
     }
 }

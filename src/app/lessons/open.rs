@@ -176,6 +176,15 @@ impl OpenLesson {
         self.came_by_link < self.parts() && has_solved
     }
 
+    /// Returns the number of the step that a link or a reload opened, if the score has no answer from before it.
+    pub(super) fn counted_from(&self) -> Option<usize> {
+        let has_all = self.task.is_some()
+            || self.receipt.is_some()
+            || self.answers.keys().any(|at| *at < self.came_by_link);
+        ((1..self.parts()).contains(&self.came_by_link) && !has_all)
+            .then_some(self.came_by_link + 1)
+    }
+
     pub(super) fn is_over(&self) -> bool {
         matches!(self.script_state, ScriptState::Over)
     }
@@ -187,6 +196,7 @@ impl OpenLesson {
             _ if self.review.is_some() => Onward::Next,
             (_, Part::End) => Onward::ToList,
             (ScriptState::Plays(..), _) => Onward::SkipAhead,
+            _ if self.test().is_some_and(|test| !test.is_over()) => Onward::SkipAhead,
             (ScriptState::Ready, Part::Puzzle(_)) if !is_solved => Onward::ShowMe,
             (ScriptState::Ready, Part::Step(step)) => match step.act {
                 Act::Tell => Onward::Next,

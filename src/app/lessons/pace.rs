@@ -20,6 +20,8 @@ const CAPTION_MIN: SimDuration = SimDuration::from_ms(100);
 /// The number of stretches between speed doublings, once `SPEED_UP_AFTER` is reached.
 const TWICE_AS_FAST_EVERY: u32 = 5;
 const SPEED_UP_AFTER: u32 = 12;
+/// A puzzle's test repeats what the steps have shown slowly, and plays after every move.
+const TEST_PACE: u64 = 3;
 /// The look-ahead limit, in simulation steps.
 const LOOK_AHEAD_MAX: u32 = 50_000;
 
@@ -45,7 +47,8 @@ impl Model {
             self.lessons.stretches += 1;
             let repeated = self.lessons.stretches.saturating_sub(SPEED_UP_AFTER);
             let hurry = 1 << (repeated / TWICE_AS_FAST_EVERY).min(20);
-            let pace = self.pace_until(until, usual) * hurry;
+            let is_test = self.lessons.open.as_ref().is_some_and(|open| open.test().is_some());
+            let pace = self.pace_until(until, usual) * hurry * if is_test { TEST_PACE } else { 1 };
             Stretch { branch: here.0, done: here.1, from: self.time, until, pace }
         });
         if known.is_none() {

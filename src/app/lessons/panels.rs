@@ -33,14 +33,20 @@ impl OpenLesson {
         let allowed = allowed.iter().flat_map(|word| controls(*word, &world));
         self.panels = needed.chain(allowed).chain(looked_at).collect();
         self.has_diagram = self.panels.contains(&LessonPanel::Diagram);
-        self.panels.retain(|panel| panel.is_card());
+        // The rules that a puzzle names are on the quorum's card.
+        let has_all_rules = self.rules().is_empty();
+        self.panels
+            .retain(|panel| panel.is_card() && (has_all_rules || *panel != LessonPanel::Rules));
         // Prefer a client panel if the learner has to send requests.
         let client = self.panels.iter().find(|panel| matches!(panel, LessonPanel::Client(_)));
         self.panel = client.or(self.panels.first()).copied();
         // Custom puzzles may also need the Rules panel and the wait buttons for these moves.
         let has_skew =
             matches!(self.part(), Part::Puzzle(puzzle) if puzzle.allow.contains(&MoveWord::Skew));
-        if self.name.is_empty() && (has_skew || self.panels.contains(&LessonPanel::Network)) {
+        if self.name.is_empty()
+            && has_all_rules
+            && (has_skew || self.panels.contains(&LessonPanel::Network))
+        {
             self.panels.extend([LessonPanel::Rules, LessonPanel::Network]);
         }
         self.panels.sort_unstable();

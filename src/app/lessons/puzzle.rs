@@ -3,8 +3,9 @@
 use super::board::{Board, PuzzleStatus};
 use super::open::Part;
 use crate::app::{Model, Tone};
+use crate::dynamo::value::Value;
 use crate::lesson::move_of;
-use crate::sim::command::Command;
+use crate::sim::command::{ClientOp, Command};
 use crate::text::page::lesson as words;
 
 impl Model {
@@ -12,14 +13,35 @@ impl Model {
     pub(super) fn begin_moves(&mut self) {
         let before = self.history.done().len();
         if let Some(open) = &mut self.lessons.open {
-            open.board = Some(Board { before, verdict: None, foreseen: None });
+            open.board = Some(Board { before, ..Board::default() });
         }
         self.load_solution(before);
     }
 
+    /// Gives each client the cart that it first puts in the solution, so that a put changes something. The steps'
+    /// conditions don't carry over.
+    pub(super) fn prepare_drafts(&mut self) {
+        let Some(Part::Puzzle(puzzle)) = self.lessons.open.as_ref().map(|open| open.part()) else {
+            return;
+        };
+        for command in puzzle.solution.commands().iter().rev() {
+            if let Command::Invoke(request) = command
+                && let Some(draft) = self.editor.draft_mut(request.client.0)
+            {
+                draft.is_conditional = false;
+                if let ClientOp::Put { value: Value::Cart(items), .. } = &request.operation {
+                    draft.items = items.to_vec();
+                }
+            }
+        }
+    }
+
     pub(super) fn moves_made(&self) -> usize {
         let board = self.lessons.open.as_ref().and_then(|open| open.board.as_ref());
-        board.map_or(0, |board| self.history.done().len().saturating_sub(board.before))
+        board.map_or(0, |board| {
+            let moves = board.test.as_ref().map_or(&self.history, |test| &test.moves.history);
+            moves.done().len().saturating_sub(board.before)
+        })
     }
 
     /// Returns true if the command is allowed, and otherwise tells the user why not. Tasks can limit the kind
@@ -35,6 +57,8 @@ impl Model {
         let before = open.board.as_ref().map_or(0, |board| board.before);
         let refusal = if !move_of(command).is_some_and(|word| allow.contains(&word)) {
             words::not_allowed(allow.iter().map(Into::into))
+        } else if open.test().is_some() {
+            words::SOLUTION_SHOWN.to_owned()
         } else if self.history.done().len() < before {
             words::BOARD_STAYS.to_owned()
         } else if matches!(open.part(), Part::Puzzle(puzzle) if self.moves_made() >= usize::from(puzzle.moves))
@@ -52,7 +76,7 @@ impl Model {
         let open = self.lessons.open.as_ref().filter(|_| self.is_in_lesson());
         open.is_none_or(|open| open.board.is_none() && open.exercise.is_none())
             && !self.awaits_first_answer()
-            || self.moves_made() > 0
+            || self.moves_made() > 0 && open.is_some_and(|open| open.test().is_none())
     }
 
     /// Evaluates the moves. The verdict is final only if pending events can't change it.
@@ -87,11 +111,15 @@ impl Model {
         board.foreseen = foreseen.map(|foreseen| (after, foreseen));
         board.verdict = verdict;
         if board.is_solved() {
-            let solution = self.saved_run();
-            if let Some(open) = &mut self.lessons.open {
-                open.solution = Some(solution);
-            }
-            self.keep_attempt();
+            self.keep_solution();
         }
+    }
+
+    pub(super) fn keep_solution(&mut self) {
+        let solution = self.saved_run();
+        if let Some(open) = &mut self.lessons.open {
+            open.solution = Some(solution);
+        }
+        self.keep_attempt();
     }
 }

@@ -1,11 +1,13 @@
 //! Navigates between lesson steps and plays their scripts on the stage.
 
+use super::board::Board;
 use super::open::{Answered, OpenLesson, Part, ScriptState};
+use super::puzzle_test::PuzzleTest;
 use crate::app::{LessonMsg, Model, Playback, Request};
 use crate::checked::{narrow, saturate};
 use crate::lesson::{Act, LessonRun, Step};
 use crate::link;
-use crate::scenario::Moment;
+use crate::scenario::{Moment, Script};
 use crate::scene::Onward;
 use crate::time::SimTime;
 use std::rc::Rc;
@@ -111,13 +113,21 @@ impl Model {
         }
         if let Some(open) = &mut self.lessons.open {
             open.is_shown = true;
+            open.board =
+                open.board.as_ref().map(|board| Board { before: board.before, ..Board::default() });
         }
         self.perform();
     }
 
-    /// Returns to the start of the previous step.
+    /// Returns from a failed test to the learner's moves, or else to the start of the previous step.
     fn back(&mut self) {
         let Some(open) = &self.lessons.open else { return };
+        if open.review.is_none()
+            && !open.is_shown
+            && open.test().is_some_and(PuzzleTest::has_failed)
+        {
+            return self.return_to_moves();
+        }
         match open.at.checked_sub(1).filter(|_| open.review.is_none()) {
             None if open.receipt.is_some() => self.show_review(),
             before => self.begin_part(before.unwrap_or_default()),
@@ -266,6 +276,8 @@ impl Model {
             open.begun.insert(at, copy());
             open.choose_panels(copy());
         }
+        self.look_ahead();
+        self.prepare_drafts();
         self.predict();
         if let Some(open) = &mut self.lessons.open {
             open.fill_in_received(self.history.world());
@@ -309,10 +321,15 @@ impl Model {
         self.return_to_step_end();
         self.predict();
         self.keep_attempt();
+        if let Some(script) = self.lessons.open.as_ref().and_then(|open| open.script()) {
+            self.play_script(&script);
+        }
+    }
+
+    pub(super) fn play_script(&mut self, script: &Script) {
         let Some(open) = &mut self.lessons.open else { return };
-        let Some(script) = open.script() else { return };
         let (history, operations) = (&mut self.history, &open.operations);
-        let performance = open.lesson.perform(&script, history, self.time, operations);
+        let performance = open.lesson.perform(script, history, self.time, operations);
         open.script_state = ScriptState::Plays(Box::new(performance), history.current());
         self.selection.request = None;
         self.playback.mode = Playback::Following;
@@ -360,11 +377,15 @@ impl Model {
         if self.is_performing() {
             self.perform_until(None);
         }
+        self.skip_test();
     }
 
     /// Pauses, then records the learner's answer and the actual result.
     fn end_performance(&mut self) {
         self.playback.mode = Playback::Paused;
+        if self.continue_test() {
+            return;
+        }
         let Some(open) = &mut self.lessons.open else { return };
         self.selection.keys = open.lesson.keys(open.at, true);
         let (history, operations) = (self.history.aside(), open.operations.clone());
@@ -405,6 +426,7 @@ impl Model {
         match open.part() {
             Part::Step(Step { act: Act::Ask(_), .. }) => self.update_prediction(),
             Part::Step(Step { act: Act::You(_), .. }) if is_quiet => self.judge_task(),
+            Part::Puzzle(puzzle) if puzzle.has_tests() => self.test_moves(is_quiet),
             Part::Puzzle(_) => self.judge_moves(is_quiet),
             _ => return,
         }

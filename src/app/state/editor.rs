@@ -7,6 +7,7 @@ use crate::dynamo::message::{Outcome, RequestBody};
 use crate::dynamo::value::Value;
 use crate::limits::{ITEMS_MAX, VALUE_BYTES_MAX};
 use crate::projection::Selection;
+use crate::scene::conditions::seat_number;
 use crate::sim::client::{Client, OpKind};
 use crate::sim::command::{ClientOp, Command, Invocation};
 use crate::sim::history::History;
@@ -63,6 +64,16 @@ impl Editor {
         selection.blind_clients = Vec::new();
         selection.client_keys = vec![Rc::clone(&key); clients];
         selection.key = key;
+        self.fill_in_names(world);
+    }
+
+    /// Makes every client book a seat in its own name.
+    pub fn fill_in_names(&mut self, world: &World) {
+        for (draft, name) in self.drafts.iter_mut().zip(&world.names().clients) {
+            if seat_number(&draft.key).is_some() && draft.items != std::slice::from_ref(name) {
+                Rc::make_mut(draft).items = vec![Rc::clone(name)];
+            }
+        }
     }
 
     /// Restores earlier drafts, skipping clients and coordinators that no longer exist.
@@ -103,6 +114,7 @@ impl Editor {
             return false;
         }
         if !item.is_empty() && !draft.items.iter().any(|other| other.as_ref() == item) {
+            draft.items.retain(|_| seat_number(&draft.key).is_none());
             draft.items.push(Rc::from(item));
         }
         true
@@ -153,6 +165,7 @@ impl Editor {
             self.readings[client] = None;
             if let Some(items) = items.filter(|_| is_unchanged) {
                 Rc::make_mut(&mut self.drafts[client]).items = items;
+                self.fill_in_names(world);
             }
         }
     }
@@ -185,6 +198,7 @@ impl Editor {
                 }
             }
         }
+        self.fill_in_names(world);
     }
 
     /// Gives the selected key to the clients that haven't sent anything.
@@ -193,6 +207,7 @@ impl Editor {
         {
             self.set_key(idle.id.0, Rc::clone(&selection.key), selection);
         }
+        self.fill_in_names(world);
     }
 
     /// Syncs each draft with its client's key and cart during scripted playback.
@@ -223,6 +238,7 @@ impl Editor {
                 selection.key = name;
             }
         }
+        self.fill_in_names(world);
     }
 }
 

@@ -3,9 +3,9 @@
 use crate::check::scale::Scaling;
 use crate::check::twin::LeaderTwin;
 use crate::dynamo::policy::Policy;
-use crate::projection::{load::load, scale::plot};
+use crate::projection::{load::scored, scale::plot};
 use crate::scenario::scale::ScalePlan;
-use crate::scene::{Load, ScalePlot};
+use crate::scene::{Focus, Load, ScalePlot};
 use crate::sim::history::History;
 use crate::time::SimTime;
 use std::cell::RefCell;
@@ -22,9 +22,9 @@ pub(in crate::app) struct LoadTools {
 
 impl LoadTools {
     /// Returns the load of `run` at time `at`, had it run with one leader.
-    pub fn twin(&self, run: &History, at: SimTime) -> Load {
+    pub fn twin(&self, run: &History, at: SimTime, focus: &Focus) -> Load {
         let mut twin = self.twin.borrow_mut();
-        load(twin.get_or_insert_with(|| Box::new(LeaderTwin::new(run))).follow(run, at))
+        scored(twin.get_or_insert_with(|| Box::new(LeaderTwin::new(run))).follow(run, at), focus)
     }
 }
 

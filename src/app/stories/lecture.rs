@@ -47,6 +47,21 @@ impl Model {
         *point.filter(|_| self.selection.view == self.own_view())?
     }
 
+    /// Returns the scene's steady headline between two of its stops, if it has one.
+    pub(in crate::app) fn scene_meanwhile(&self) -> Option<&'static str> {
+        let lecture =
+            self.lecture.as_ref().filter(|it| self.is_as_written(it) && self.visit.is_none())?;
+        let cue = lecture
+            .stops
+            .windows(2)
+            .position(|stops| stops[0] < self.time && self.time < stops[1])?;
+        LECTURE[lecture.number]
+            .meanwhile
+            .get(cue)
+            .copied()
+            .filter(|_| self.selection.view == self.own_view())
+    }
+
     /// Returns where the scene was, if a what-if has changed or replaced its run.
     pub(crate) fn way_back(&self) -> Option<Bookmark> {
         let Some(lecture) = &self.lecture else { return self.bookmark };

@@ -1,6 +1,8 @@
 //! Plays each puzzle through the page's controls, with right and wrong moves, and checks the card in every
 //! frame.
 
+mod on_stage;
+
 use crate::app::msg::IntentMsg;
 use crate::app::{
     ClientMsg, ClusterMsg, FileMsg, LessonFile, LessonMsg, MergeChoice, Model, Msg, PutAnswer,
@@ -237,7 +239,7 @@ impl Learner {
     }
 
     /// Performs the steps, plays to the end, and returns whether the puzzle is solved.
-    fn solves_by(mut self, steps: &Value) -> bool {
+    fn solves_by(&mut self, steps: &Value) -> bool {
         self.look();
         for step in steps.as_array().expect("steps") {
             self.take(step);
@@ -268,9 +270,13 @@ fn a_solved_board_never_says_not_yet_and_a_missed_one_says_why() {
         }
         puzzles += 1;
         let at = lesson["steps"].as_array().expect("steps").len() + 1;
-        assert!(Learner::at(name, at).solves_by(&puzzle["solution"]), "{name}: the solution");
-        for miss in puzzle["near_misses"].as_array().expect("near misses") {
-            assert!(!Learner::at(name, at).solves_by(miss), "{name}: {miss}");
+        let misses = puzzle["near_misses"].as_array().expect("near misses");
+        for (moves, is_right) in
+            misses.iter().map(|miss| (miss, false)).chain([(&puzzle["solution"], true)])
+        {
+            let mut learner = Learner::at(name, at);
+            assert_eq!(learner.solves_by(moves), is_right, "{name}: {moves}");
+            on_stage::assert_judged_run(&learner.model, name, puzzle);
         }
     }
     assert!(puzzles > 0);

@@ -1,12 +1,12 @@
 //! Checks that labels follow the run, where one case is enough.
 
 use crate::app::{ClusterMsg, FileMsg, LessonFile, LessonMsg, Model, TimeMsg, ViewMsg, update};
+use crate::dynamo::paxos::Phase;
 use crate::dynamo::policy::QuorumMode::{Sloppy, Strict};
 use crate::dynamo::policy::{Knob, KnobValue};
-use crate::dynamo::value::Value;
 use crate::scene::{LessonPart, Mark, Size, StageView};
 use crate::sim::world::Health;
-use crate::text::page::{conditions, lesson, load};
+use crate::text::page::{conditions, lesson};
 
 fn in_lesson(name: &str, text: &str, step: usize) -> Model {
     let mut model = Model::new();
@@ -37,28 +37,14 @@ fn a_lesson_shows_the_quorum_mode_once_it_has_named_it() {
 }
 
 #[test]
-fn figures_under_two_clusters_say_whose_they_are() {
-    let names_ring = |name, text| {
-        let mut model = in_lesson(name, text, 1);
-        update(&mut model, LessonMsg::Onward);
-        update(&mut model, LessonMsg::Onward);
-        update(&mut model, TimeMsg::JumpToEnd);
-        let strip = model.scene().strip.clone().expect("the shop was open");
-        strip.figures.as_ref().expect("figures").counted.starts_with(&load::of_ring(""))
-    };
-    assert!(names_ring("more-nodes", include_str!("../../../lessons/more-nodes.json")));
-    assert!(!names_ring("hot-cart", include_str!("../../../lessons/hot-cart.json")));
-}
-
-#[test]
 fn an_accepted_proposal_is_marked_on_a_phone_too() {
     let mut model = in_lesson("paxos", include_str!("../../../lessons/paxos.json"), 3);
     update(&mut model, LessonMsg::Onward);
     update(&mut model, TimeMsg::JumpToEnd);
-    let short = conditions::accepted(&Value::Tombstone).pop().expect("a text");
+    let short = conditions::done(Phase::Propose);
     let marked = [(1_040, 720), (390, 420)].map(|(width, height)| {
         update(&mut model, ViewMsg::ResizeStage(Size { width: width * 10, height: height * 10 }));
-        let is_note = |mark: &&Mark| matches!(mark, Mark::Text(it) if it.text.starts_with(&short));
+        let is_note = |mark: &&Mark| matches!(mark, Mark::Text(it) if it.text.starts_with(short));
         model.scene().stage.drawing.marks().filter(is_note).count()
     });
     assert!(marked[0] > 0 && marked[0] == marked[1], "{marked:?}");

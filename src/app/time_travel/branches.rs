@@ -57,7 +57,10 @@ impl Model {
             self.name_branch(&log::branch_without(&action));
         }
         let with = self.history.name_of(taken.branch()).unwrap_or_default();
-        self.notify_of_branch(log::undone(&action, &page::time(at), &with));
+        // A lesson has no list of branches.
+        if !self.is_in_lesson() {
+            self.notify_of_branch(log::undone(&action, &page::time(at), &with));
+        }
         self.undone.push(Undone { taken, time, action: Rc::from(action) });
         true
     }

@@ -31,6 +31,9 @@ impl Model {
             self.continue_opening(opening, OPENED_IN_A_FRAME);
             return true;
         }
+        if self.is_between_cases() {
+            return self.rest_between_cases(passed_us);
+        }
         if self.playback.is_paused() {
             return false;
         }
@@ -89,7 +92,9 @@ impl Model {
             self.continue_opening(opening, OPENED_IN_A_BEAT);
             return;
         }
-        if self.playback.is_paused() {
+        if self.is_between_cases() && !self.rest_between_cases(1_000_000)
+            || self.playback.is_paused()
+        {
             return;
         }
         if let Some(until) = self.playback.fast_forward_end() {

@@ -1,8 +1,8 @@
 //! Compiles a puzzle. Each attempt gets a separate scope.
 
 use super::require_non_empty;
-use crate::lesson::Puzzle;
 use crate::lesson::text::Text;
+use crate::lesson::{Puzzle, Rule};
 use crate::scenario::format::{self, Action, Expect, MoveWord, PlayUntil, Step};
 use crate::scenario::{Place, Scope, Script};
 
@@ -56,7 +56,11 @@ pub(super) fn puzzle(
                 scope.aside(|scope| to_rest(scope, steps, place))
             })
             .collect();
+        let expect = expect?;
         Some(Puzzle {
+            chart: given.chart,
+            rules: rules(scope, given, &place.field("rules")),
+            tests: tests(scope, given, expect.trial_scripts(0).len(), &place.field("tests")),
             goal,
             after,
             view: given.view,
@@ -65,13 +69,53 @@ pub(super) fn puzzle(
             hints,
             fixed_seed: given.fixed_seed.clone(),
             board,
-            expect: expect?,
+            expect,
             names: names(given),
             not_yet,
             solution: solved,
             near_misses,
         })
     })
+}
+
+fn rules(scope: &mut Scope<'_>, given: &format::Puzzle, place: &Place<'_>) -> Vec<Rule> {
+    let Some(names) = &given.rules else { return Vec::new() };
+    if names.is_empty() {
+        scope.error(place, "the list is empty; name a setting, such as \"w\", or remove the list");
+    } else if !given.allow.contains(&MoveWord::Set) {
+        scope.error(place, "the learner can't change these; add \"set\" to \"allow\"");
+    }
+    let rule = |(at, name): (usize, &String)| {
+        let found = Rule::all().find(|rule| rule.name().eq_ignore_ascii_case(name));
+        if found.is_none() {
+            let known = Vec::from_iter(Rule::all().map(Rule::name));
+            scope.error(&place.item(at), crate::scenario::unknown("rule", name, &known));
+        }
+        found
+    };
+    names.iter().enumerate().filter_map(rule).collect()
+}
+
+/// Compiles the titles of a puzzle's `count` tests.
+fn tests(
+    scope: &mut Scope<'_>,
+    given: &format::Puzzle,
+    count: usize,
+    place: &Place<'_>,
+) -> Vec<Text> {
+    let Some(titles) = &given.tests else { return Vec::new() };
+    if titles.len() != count {
+        let sentence = format!(
+            "expected one title per trial or entry in \"against\" ({count}), found {}",
+            titles.len()
+        );
+        scope.error(place, sentence);
+    }
+    titles
+        .iter()
+        .enumerate()
+        .map(|(at, title)| Text::brief(title, scope, &place.item(at)))
+        .collect()
 }
 
 /// Compiles the feedback messages and checks that there is one per finding.

@@ -52,6 +52,7 @@ fn row(sweep: &Sweep, centers: &DataCenters, at: usize) -> SettingCell {
         share,
         count,
         is_zero,
+        has_data: true,
         is_severe,
     };
     let name = [words::name(setting), words::waits(setting, &needs(sweep, centers, setting.w))];
@@ -69,6 +70,7 @@ fn row(sweep: &Sweep, centers: &DataCenters, at: usize) -> SettingCell {
         ],
         medians: Default::default(),
         badness: 0,
+        is_never_stale: false,
         is_severe: false,
         description: common::description(setting, tally),
     }

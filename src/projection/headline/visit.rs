@@ -50,6 +50,11 @@ impl Headlines<'_> {
                 (words::lost_item(&words.written(op)), copy.unwrap_or(Question::Reply(op)))
             }
         };
-        Headline { text: text.into(), tone: CardTone::Bad, question: Some(question) }
+        Headline {
+            has_cure: false,
+            text: text.into(),
+            tone: CardTone::Bad,
+            question: Some(question),
+        }
     }
 }

@@ -43,17 +43,19 @@ impl Story<'_> {
             Effect::Lost { .. } => CardTone::Bad,
             Effect::Waiting | Effect::Fail { .. } | Effect::Stale { .. } => CardTone::Warning,
         };
+        let mut has_cure = false;
         let (text, tone) = match (self.shop.closed(), self.totals) {
             (Some((_, Closing::Command)), Some(totals)) => (words::closed(totals), CardTone::Idle),
             (Some((_, Closing::Command)), None) => (log::traffic_set(None), CardTone::Idle),
             (Some((_, limit)), _) => (log::shop_closed(limit), CardTone::Warning),
             (None, _) => self.bottleneck(effect, tone).unwrap_or_else(|| {
                 let reason = self.reason(effect);
+                has_cure = matches!(reason, Some(Reason::Overwrites));
                 let state = Some(self.state(reason)).filter(|it| self.explains(it, effect, reason));
                 (words::headline(state.as_ref(), effect, reason), tone)
             }),
         };
-        Headline { text: text.into(), tone, question: None }
+        Headline { text: text.into(), tone, question: None, has_cure }
     }
 
     /// Names the bottleneck, and then the effect. Outside the Load view, it does so only if visits suffer from it.

@@ -39,7 +39,7 @@ pub(super) fn draw(moment: Moment<'_>, stage: &Layout) -> Option<Arranged> {
     band::draw(&story, &layout, &mut drawing);
     let looks = dots::draw(&story, &layout, current, &mut drawing);
     legend::draw(&story, &looks, (&layout, chart.legend), &mut drawing);
-    middle::draw(&story, &layout, current, &mut drawing);
+    middle::draw(&story, &layout, current, moment.extras.focus.is_lesson, &mut drawing);
     bars::draw(&story, &layout, &chart, &mut drawing);
     drawing.description = story.description().into();
     Some(Arranged {

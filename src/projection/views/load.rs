@@ -8,7 +8,7 @@ mod plot;
 use super::{Arranged, Memo, Moment};
 use crate::projection::block::{ALL, Block};
 use crate::projection::layout::{Layout, Strip, node_end};
-use crate::projection::load::load;
+use crate::projection::load::{load, scored};
 use crate::projection::partition::Ground;
 use crate::projection::typeset::Font;
 use crate::scene::{Anchor, Area, Drawing, Hue, Load, Mark, Point, Role, Shape};
@@ -38,9 +38,10 @@ struct Detail {
 const FULL: Detail = Detail { is_stacked: true, has_reason: true, has_footer: true, bars: 60.0 };
 const LOW: Detail = Detail { has_footer: false, bars: 40.0, ..FULL };
 /// Captions go before the bars get low.
-const DETAILS: [Detail; 6] = [
+const DETAILS: [Detail; 7] = [
     Detail { bars: 120.0, ..FULL },
     FULL,
+    Detail { bars: 40.0, ..FULL },
     LOW,
     Detail { is_stacked: false, ..FULL },
     Detail { is_stacked: false, ..LOW },
@@ -49,6 +50,7 @@ const DETAILS: [Detail; 6] = [
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 struct Wanted {
+    has_score: bool,
     has_twin: bool,
     has_plot: bool,
     /// Whether other words already say how many shoppers come.
@@ -76,7 +78,7 @@ fn place(layout: &mut Layout, wanted: Wanted, detail: Detail) -> Option<Places> 
             true => Block::column(layout.units(4.0), parts),
             false => Block::row(layout.units(24.0), parts),
         };
-    let mut all = places.own.block(layout, detail, wanted.has_twin);
+    let mut all = places.own.block(layout, detail, wanted.has_score);
     if wanted.has_twin {
         all = pair(detail.is_stacked, vec![places.twin.block(layout, detail, true), all]);
     }
@@ -93,14 +95,20 @@ fn place(layout: &mut Layout, wanted: Wanted, detail: Detail) -> Option<Places> 
 pub(super) fn draw(moment: Moment<'_>, stage: &Layout, cache: &mut LoadCache) -> Option<Arranged> {
     let Moment { history, selection, extras, .. } = moment;
     let is_narrated = !selection.offers_settings;
-    let wanted =
-        Wanted { has_twin: extras.twin.is_some(), has_plot: extras.plot.is_some(), is_narrated };
+    let (focus, has_score) = (&extras.focus, extras.focus.chart.is_some());
+    let wanted = Wanted {
+        has_score,
+        has_twin: extras.twin.is_some(),
+        has_plot: extras.plot.is_some(),
+        is_narrated,
+    };
     let fit = |(stage, _): &(Layout, Wanted)| {
         stage.fit(&DETAILS, 1, |layout, detail| place(layout, wanted, detail))
     };
     let (mut layout, Places { own: mut columns, twin: mut of_twin, plot: room }) =
         cache.0.get((stage.without_controls(), wanted), fit)?;
-    let (own, mut drawing) = (load(history), Drawing::default());
+    let (own, mut drawing) =
+        (if has_score { scored(history, focus) } else { load(history) }, Drawing::default());
     let mut description = words::description(&own);
     if let Some(plot) = &extras.plot {
         plot::draw(plot, &layout, room, &mut drawing);
@@ -110,15 +118,15 @@ pub(super) fn draw(moment: Moment<'_>, stage: &Layout, cache: &mut LoadCache) ->
     let story = |load: &Load| {
         let is_told = load.has_capacity() && !selection.hides_verdict;
         // The workbench's headline already says what becomes of the visits.
-        let reason = is_told.then(|| words::reason(load, !selection.offers_settings));
+        let reason = is_told.then(|| words::reason(load, is_narrated && !has_score));
         if is_split { Some(words::split()) } else { reason }
     };
     let mut title = None;
     if let Some((preset, twin)) = &extras.twin {
         of_twin.divide(&layout, twin.nodes.len());
         let title_of_twin = words::twin_title();
-        Chart { load: twin, layout: &layout, columns: &of_twin, is_split }.draw(
-            Some(title_of_twin.clone()),
+        Chart { load: twin, layout: &layout, columns: &of_twin, is_split, focus }.draw(
+            Some(&title_of_twin),
             story(twin),
             &mut drawing,
         );
@@ -126,8 +134,8 @@ pub(super) fn draw(moment: Moment<'_>, stage: &Layout, cache: &mut LoadCache) ->
         title = Some(words::own_title(preset));
     }
     columns.divide(&layout, own.nodes.len());
-    Chart { load: &own, layout: &layout, columns: &columns, is_split }.draw(
-        title,
+    Chart { load: &own, layout: &layout, columns: &columns, is_split, focus }.draw(
+        title.as_deref(),
         story(&own),
         &mut drawing,
     );
@@ -136,7 +144,7 @@ pub(super) fn draw(moment: Moment<'_>, stage: &Layout, cache: &mut LoadCache) ->
     }
     // Messages between the discs pass in front of the bars.
     layout.center = columns.bars.middle().into();
-    drawing.description = description.into();
+    drawing.description = format!("{}{description}", drawing.description).into();
     Some(Arranged::new(layout, drawing, Ground::Columns(0)))
 }
 

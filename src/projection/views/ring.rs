@@ -7,6 +7,7 @@ mod numbers;
 mod place;
 mod seats;
 mod shop;
+mod trail;
 mod walk;
 mod words;
 
@@ -71,10 +72,12 @@ struct Facts {
     /// Set if the ring shows the shop's carts instead of one key.
     shop: Option<ShopFacts>,
     is_split: bool,
+    /// These take the place of the walk's arrow and of the words in the middle.
+    hops: Vec<trail::Hop>,
 }
 
 impl Facts {
-    fn of(Moment { history, selection, key, .. }: Moment<'_>) -> Self {
+    fn of(moment @ Moment { history, selection, key, .. }: Moment<'_>) -> Self {
         let world = history.world();
         let ring_of = |world: &World| Rc::clone(&world.cluster().view.ring);
         let has_copy = |host: &&Host| host.node.store().hinted().any(|(_, of, _)| of == key.id);
@@ -93,6 +96,11 @@ impl Facts {
             hides_walk: selection.withheld == Some(crate::scene::Withheld::Replicas),
             stand_ins: world.hosts().iter().filter(has_copy).map(|host| host.node.id()).collect(),
             down: down.map(|host| host.node.id()).collect(),
+            hops: if shop.is_none() && world.faults().cuts.is_empty() {
+                trail::hops(moment)
+            } else {
+                Vec::new()
+            },
             shop,
             is_split: !world.faults().cuts.is_empty(),
         }
@@ -134,9 +142,11 @@ fn draw(facts: &Facts, stage: &Layout) -> Arranged {
     drawing.below.extend(facts.is_split.then(|| island(&layout, 1.3 * discs.radius)));
     drawing.below.extend(discs.stems(facts, &layout));
     drawing.below.extend(band::arcs(facts, &layout, &walk));
-    drawing.below.extend(discs.arrow(&layout, &walk));
+    drawing.below.extend(discs.arrow(&layout, &walk).filter(|_| facts.hops.is_empty()));
     discs.draw(facts, &layout, &mut drawing);
-    let (key_labels, middle) = words::draw(facts, &layout, &walk, &discs, &mut drawing);
+    let (key_labels, mut middle) = words::draw(facts, &layout, &walk, &discs, &mut drawing);
+    middle.retain(|_| facts.hops.is_empty());
+    trail::draw(facts, &layout, &discs, &mut drawing);
     let ring = RingParts {
         band: Rc::new(band::values(facts, &layout, &walk, &discs)),
         key: band::key_values(facts, &layout, &walk, &discs, key_labels).map(Rc::new),

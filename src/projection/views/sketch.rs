@@ -2,7 +2,8 @@
 
 use crate::projection::layout::{Layout, PointF, tenths};
 use crate::projection::route::Route;
-use crate::scene::{Anchor, Area, Hue, Mark, Point, Role, Shape, point_attr};
+use crate::scene::{Anchor, Area, Hue, Mark, Point, Role, Shape, point_attr, px};
+use std::fmt::Write;
 
 /// Adds a mark on top of `shapes`. Consecutive marks of one hue share a shape.
 pub(super) fn add(shapes: &mut Vec<Shape>, hue: Hue, mark: Mark) {
@@ -26,6 +27,13 @@ pub(super) fn anchored<T: Copy>(anchor: Anchor, [left, middle, right]: [T; 3]) -
         Anchor::Middle => middle,
         Anchor::End => right,
     }
+}
+
+/// Appends a disc to an SVG path.
+pub(super) fn add_dot(path: &mut String, middle: Point, radius: i32) {
+    let (start, diameter) = (point_attr(Point { x: middle.x - radius, ..middle }), px(2 * radius));
+    let arc = format!("a{0} {0} 0 1 0", px(radius));
+    let _ = write!(path, "M{start}{arc} {diameter} 0{arc} -{diameter} 0");
 }
 
 pub(super) fn line(from: Point, to: Point, role: Role) -> Mark {

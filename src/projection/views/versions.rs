@@ -8,6 +8,7 @@ mod graph;
 pub(crate) mod lanes;
 mod lineage;
 mod merging;
+mod seat;
 pub(super) mod sheet;
 mod table;
 mod times;
@@ -39,13 +40,14 @@ fn picture(moment: Moment<'_>, layout: &Layout, room: Area) -> Drawing {
     let Slot { width, height, .. } = Sheet::new(layout, room).whole();
     let zoom = (width / SPARSE.0).min(height / SPARSE.1).clamp(1.0, ZOOM_MAX);
     let zoomed = Layout { scale: layout.scale * zoom, ..layout.clone() };
-    if let Some(drawing) = merging::draw(moment, Sheet::new(&zoomed, room)) {
+    let blank = || Sheet::new(&zoomed, room);
+    if let Some(drawing) = merging::draw(moment, blank()).or_else(|| seat::draw(moment, blank())) {
         return drawing;
     }
     let lineage = Lineage::of(moment);
     let comparison = match moment.selection.hides_verdict {
-        true => Comparison::withheld(),
-        false => Comparison::of(&lineage),
+        true => Comparison::default(),
+        false => Comparison::of_merge(&lineage).unwrap_or_else(|| Comparison::of(&lineage)),
     };
     let is_sparse = lineage.order == Order::Time || moment.selection.withheld.is_some();
     let mut sheet = Sheet::new(if is_sparse { &zoomed } else { layout }, room);

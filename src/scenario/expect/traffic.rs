@@ -5,16 +5,14 @@ use super::{Observed, ring};
 use crate::check::load::Part;
 use crate::check::twin::LeaderTwin;
 use crate::scenario::format::VisitCounts;
-use crate::sim::command::Command;
 use crate::sim::traffic::{Second, Totals};
 use crate::time::SimTime;
-use std::ops::Range;
 
 pub(super) fn counts(run: Observed<'_>, expected: &VisitCounts, comparison: &mut FieldComparison) {
     let since = expected.since.map_or(0, |since| Second::number_at(SimTime(since.as_us())));
     let totals = match expected.latest {
-        Some(true) => run.visits_of_opening(0),
-        _ => run.visits_in(since..u64::MAX),
+        Some(true) => run.history.visits_of_opening(0),
+        _ => run.history.visits_in(since..u64::MAX),
     };
     // Otherwise "no stale reload" would hold for a shop that never opened.
     if totals.visits == 0 && expected.visits.is_none() {
@@ -58,32 +56,8 @@ pub(super) fn counts(run: Observed<'_>, expected: &VisitCounts, comparison: &mut
 }
 
 impl Observed<'_> {
-    /// Totals the visits between two commands that open the shop or change its settings, by whole seconds.
-    /// `back` is 0 for the latest such command, 1 for the one before, and so on.
-    pub(crate) fn visits_of_opening(self, back: usize) -> Totals {
-        self.seconds_of_opening(back).map(|seconds| self.visits_in(seconds)).unwrap_or_default()
-    }
-
     /// Totals the visits since the latest opening, in the same run on a cluster with one leader.
     pub(crate) fn visits_with_one_leader(self) -> Totals {
-        let Some(seconds) = self.seconds_of_opening(0) else { return Totals::default() };
-        let mut twin = LeaderTwin::new(self.history);
-        Observed { history: twin.follow(self.history, self.at), ..self }.visits_in(seconds)
-    }
-
-    fn seconds_of_opening(self, back: usize) -> Option<Range<u64>> {
-        let mut seconds = u64::MAX..u64::MAX;
-        let mut openings = (self.history.done().iter().rev())
-            .filter(|logged| matches!(*logged.command, Command::Traffic(Some(_))));
-        for _ in 0..=back {
-            seconds = Second::number_at(openings.next()?.at)..seconds.start;
-        }
-        Some(seconds)
-    }
-
-    fn visits_in(self, seconds: Range<u64>) -> Totals {
-        let all = self.world().shop().map_or(&[][..], |shop| shop.seconds());
-        let place = |number| all.partition_point(|second| second.number < number);
-        Totals::of(&all[place(seconds.start)..place(seconds.end)])
+        LeaderTwin::new(self.history).follow(self.history, self.at).visits_of_opening(0)
     }
 }

@@ -16,7 +16,7 @@ use super::given::given;
 use super::step::{Idle, Step};
 use crate::scenario::duration::parse_us;
 use crate::scenario::kinds::{self, FromJson};
-use crate::stage_view::StageView;
+use crate::stage_view::{Chart, StageView};
 use crate::time::SimDuration;
 use schemars::JsonSchema;
 use serde::de::MapAccess;
@@ -66,6 +66,8 @@ pub struct LessonStep {
     pub you: Option<String>,
     /// The view of the stage, from this step until another step changes it.
     pub view: Option<StageView>,
+    /// What the Load view draws, without the traffic strip. It holds until another step changes it.
+    pub chart: Option<Chart>,
     /// What the Keys view shows in this step. Default: the run's own ring, and first replicas.
     pub keys: Option<KeysShown>,
     /// What the Keys view shows once the step has finished. Default: the same as `keys`.

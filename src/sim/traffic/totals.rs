@@ -44,8 +44,8 @@ pub(crate) struct Totals {
     pub stale: u32,
     pub lost: u32,
     /// The latencies of the requests that succeeded, as their shoppers saw them, in microseconds.
-    pub(super) puts_us: Vec<u32>,
-    pub(super) gets_us: Vec<u32>,
+    pub puts_us: Vec<u32>,
+    pub gets_us: Vec<u32>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -53,6 +53,22 @@ pub(crate) struct Percentiles {
     /// The median.
     pub typical: SimDuration,
     pub p99: SimDuration,
+}
+
+/// The most that a percentile of the visits' latencies may be.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct LatencyGoal {
+    pub is_get: bool,
+    /// The 99th percentile, or else the median.
+    pub is_tail: bool,
+    pub most_ms: u64,
+}
+
+impl LatencyGoal {
+    pub(crate) fn measured(self, totals: &Totals) -> Option<SimDuration> {
+        let latency = if self.is_get { totals.get_latency() } else { totals.put_latency() }?;
+        Some(if self.is_tail { latency.p99 } else { latency.typical })
+    }
 }
 
 impl Totals {

@@ -159,7 +159,7 @@ pub(crate) fn saved(ask: RequestSubject<'_>, round_trips: usize) -> String {
 pub(crate) fn failed(ask: RequestSubject<'_>, found: Option<&Record>, note: Earlier) -> String {
     let RequestSubject { client, key, .. } = ask;
     let rest = match note {
-        Earlier::None => format!("{client}'s put changed nothing."),
+        Earlier::None => format!("{client}'s put wasn't saved."),
         Earlier::Unknown => format!("{client}'s earlier attempt may have been saved."),
         Earlier::Found => format!("{client}'s own earlier attempt wrote that."),
     };

@@ -10,7 +10,7 @@ pub fn hint_received(node: &str, key: &str) -> String {
 }
 
 pub fn hint_delivered(node: &str, key: &str, primary: &str) -> String {
-    format!("{node}'s hint is delivered: {primary} now has {key}, and {node} drops its copy.")
+    format!("{node}'s hint is delivered: {primary} now has {key}, and {node} drops the hint.")
 }
 
 /// Reports a hint stored on the coordinator.

@@ -26,6 +26,8 @@ pub(crate) mod labels {
     pub(crate) const DONE_BY_LEVEL: &str = "Click a row to use its level.";
     pub(crate) const OUTDATED: &str = "Out of date: the run has changed.";
     pub(crate) const MEASURE: &str = "The large number in each cell";
+    pub(crate) const NEVER_STALE: &str = "by guarantee";
+    pub(crate) const NONE_SEEN: &str = "seen, but possible";
     pub(crate) const PENDING: &str = "…";
     pub(crate) const REQUESTS: [&str; 2] = ["put", "get"];
     pub(crate) const MS: &str = " ms";

@@ -65,14 +65,45 @@ pub(crate) fn count(phase: Phase, filled: u8, needed: u8) -> String {
     format!("{} of {needed} {}", filled.min(needed), done(phase))
 }
 
-pub(crate) fn heading(phase: Phase) -> [String; 3] {
-    let number = phase as u8 + 1;
-    [format!("{number} {}", phase.name()), phase.name().to_owned(), number.to_string()]
+pub(crate) fn heading(phase: Phase) -> [String; 2] {
+    [phase.name(), ["prep.", "read", "prop.", "com."][phase as usize]].map(str::to_owned)
 }
 
-/// Names the phases, for columns that have room only for their numbers.
-pub(crate) fn phases() -> String {
-    Phase::ALL.map(|phase| heading(phase)[0].clone()).join(" · ")
+/// How far the round trips with one ballot have come.
+#[derive(Clone, Copy)]
+pub(crate) enum AttemptEnd<'a> {
+    Open,
+    Rejected,
+    /// They carry this client's unfinished put.
+    Finishes(&'a str),
+    /// They propose no change.
+    Empty,
+    Wins,
+}
+
+pub(crate) fn ballot(number: usize, end: AttemptEnd<'_>) -> Texts {
+    let ends = match end {
+        AttemptEnd::Open => Vec::new(),
+        AttemptEnd::Rejected => vec![" is overtaken".to_owned(), " loses".to_owned()],
+        AttemptEnd::Finishes(writer) => {
+            vec![format!(" finishes {writer}'s put"), format!(": {writer}'s put")]
+        }
+        AttemptEnd::Empty => {
+            vec![" changes nothing".to_owned(), ": no change".to_owned()]
+        }
+        AttemptEnd::Wins => vec![" wins".to_owned()],
+    };
+    let whole = ends.iter().map(|end| format!("ballot {number}{end}"));
+    let short = ends.last().map(|end| format!("{number}{end}"));
+    whole.chain(short).chain([format!("ballot {number}"), number.to_string()]).collect()
+}
+
+pub(crate) fn later(pause: SimDuration) -> String {
+    if pause == SimDuration::ZERO {
+        "afterward".to_owned()
+    } else {
+        format!("{} later", log::length(pause))
+    }
 }
 
 /// What one round trip is about.
@@ -102,16 +133,12 @@ pub(crate) fn gist(phase: Phase, topic: Topic<'_>) -> Texts {
         (Phase::Prepare, _) => all(&["“My turn?”", "“Turn?”"]),
         (Phase::Read, _) => all(&["“What's there?”", "“Value?”"]),
         (Phase::Propose, Topic::Own(Some(value))) => {
-            all(&[&format!("“Accept {}?”", log::value(value)), "“Accept?”"])
+            all(&[&format!("“Accept {}?”", log::value(value)), "“Accept?”", "“OK?”"])
         }
         (Phase::Propose, Topic::Own(None)) => all(&["“Change nothing?”", "no change", "empty"]),
-        (Phase::Propose, _) => all(&["“Accept?”"]),
+        (Phase::Propose, _) => all(&["“Accept?”", "“OK?”"]),
         (Phase::Commit, _) => all(&["“Store it.”"]),
     }
-}
-
-pub(crate) fn accepted(value: &Value) -> Texts {
-    vec![format!("accepted {}", log::quoted(value)), "accepted".to_owned()]
 }
 
 pub(crate) fn result(word: &str, took: SimDuration) -> Texts {
@@ -141,7 +168,9 @@ pub(crate) const NO_COMMIT: &str = "Nothing changes, so there's nothing to commi
 /// `plain` is the time of the commit and of the client's own messages.
 pub(crate) fn cost(round_trips: usize, took: SimDuration, plain: SimDuration) -> String {
     let (took, plain) = (log::length(took), log::length(plain));
-    format!("{round_trips} round trips took {took}. A plain put needs only the last: {plain}.")
+    format!(
+        "A majority had to agree: {round_trips} round trips, {took}. A plain put makes one, and takes {plain}."
+    )
 }
 
 pub(crate) fn unfinished(writer: &str) -> String {

@@ -29,7 +29,7 @@ pub(crate) const AT_ONCE: [&str; 2] = [
 ];
 pub(crate) const NO_ROUNDS: &str = "Without gossip, there are no rounds to count.";
 pub(crate) const BY_ROUND: [&str; 3] = ["Nodes that know, by round", "Know, by round", "By round"];
-pub(crate) const LIMIT: &str = "gives up";
+pub(crate) const LIMIT: &str = "own limit";
 pub(crate) const GAVE_UP: &str = "gave up";
 pub(crate) const WILL_RETRY: [&str; 2] = ["timed out, will try again", "will try again"];
 pub(crate) const NOT_WAITING: [&str; 2] = ["no request is waiting", "not waiting"];

@@ -16,10 +16,11 @@ pub(crate) const ON_STAND_INS: &str = "on stand-ins";
 pub(crate) const NO_QUORUM: &str = "no quorum";
 pub(crate) const ENOUGH_UP: &str = "enough replicas";
 pub(crate) const COPY_MISSING: &str = "copy missing";
-pub(crate) const MOVED_OR_NOT: [&str; 2] = ["new replica", "unchanged"];
+pub(crate) const MOVED_OR_NOT: [&str; 2] = ["bright: new replica", "pale: unchanged"];
 pub(crate) const DOWN: &str = "down";
 pub(crate) const WAITING: &str = "waiting";
 pub(crate) const GONE: &str = "gone";
+pub(crate) const MOVE_A_COPY: [&str; 3] = ["carts move a copy", "move a copy", "carts"];
 pub(crate) const UNDER_MODULO: [&str; 2] = ["With hash mod N instead", "With hash mod N"];
 
 /// Formats a number with commas between the thousands.
@@ -178,6 +179,15 @@ impl Move<'_> {
         };
         [format!("{noun} {verb}{way}"), format!("{verb}{way}"), verb.to_owned()]
     }
+}
+
+pub(crate) fn before(count: usize) -> [String; 2] {
+    [format!("instead of {count}"), format!("was {count}")]
+}
+
+pub(crate) fn if_tokens(tokens: usize) -> [String; 2] {
+    let tokens = crate::text::log::many(tokens, "token");
+    [format!("{tokens} each"), tokens]
 }
 
 /// Who can serve a cart while nodes are down, from best to worst.

@@ -148,7 +148,7 @@ pub const PAUSE_NODE_TIP: &str =
     "Freezes the node: nothing is lost, but its replies will be delayed";
 pub const RESUME_NODE: &str = "Resume";
 pub const RESUME_NODE_TIP: &str = "The node picks up where it left off";
-pub const COMPARE_WITH: &str = "Run anti-entropy with";
+pub const COMPARE_WITH: &str = "Compare and repair with";
 pub const COMPARE_WITH_TIP: &str =
     "The two nodes compare Merkle trees and repair the keys that differ";
 pub const LEAVE: &str = "Leave the cluster";

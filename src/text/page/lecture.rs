@@ -43,6 +43,14 @@ pub(crate) const ONE_SEAT_POINTS: Points = &[
     Some("Only Bob got the seat, and Alice knows it. That cost him four round trips."),
 ];
 
+pub(crate) const GROW_MEANWHILE: &[&str] = &[
+    "The visits have doubled. Watch the queues above the bars.",
+    "Three nodes join. Watch them take over carts.",
+];
+pub(crate) const GROW_POINTS: Points = &[
+    None,
+    Some("Six nodes save every visit. Each new node took over some carts, and their jobs."),
+];
 pub(crate) const MERGING_POINTS: Points = &[
     Some("Both sides saved an edit. Alice removed the eggs, and Bob added jam."),
     Some("The nodes merged both edits by themselves. No client had to choose."),

@@ -59,17 +59,18 @@ pub const CONCURRENT: &str = "Neither: they're concurrent";
 
 pub const PUZZLE: &str = "puzzle";
 pub const HINT: &str = "Hint";
-pub const MISSED: &str = "Not done yet. Keep going, or restart this step (R).";
+pub const MISSED: &str = "That's not it yet.";
 pub const DONE: &str = "Well done.";
 pub const TASK_SHOWN: &str = "That's how it's done.";
 pub(crate) const OFF_SCRIPT: &str =
     "Your own moves changed the result. Press Again to see this step without them.";
 pub const UNDO: &str = "Undo";
-pub const BOARD_AGAIN: &str = "Start over";
+pub const BOARD_AGAIN: &str = TRY_AGAIN;
+pub(crate) const TO_MOVES: &str = "Back to my moves";
 /// Shown while messages in flight could still change the result.
 pub const CHECKING: &str = "Checking…";
 pub const STILL: &str = "Not yet:";
-pub const NO_MOVE_LEFT: &str = "No moves left. Undo one, or start over.";
+pub const NO_MOVE_LEFT: &str = "No moves left. Undo one, or try again.";
 pub const BOARD_STAYS: &str =
     "You can't change what happened before your first move. Go to a later moment.";
 pub const CLUSTER_STAYS: &str = "This lesson needs its own cluster. To change it, press Explore.";
@@ -78,7 +79,7 @@ pub const CLUSTER_STAYS: &str = "This lesson needs its own cluster. To change it
 pub(crate) const NO_MOVE_HERE: &str = "No move here. Try another node or the panel.";
 pub const SOLVED: &str = "Solved! Any solution counts.";
 
-pub const SOLUTION_SHOWN: &str = "That's one solution. Start over to find your own.";
+pub const SOLUTION_SHOWN: &str = "That's one solution. Try again to find your own.";
 
 pub const ENDED: &str = "Done!";
 pub const RECEIPT: &str = "Copy a link to your results";
@@ -228,6 +229,19 @@ pub fn counter(actor: &str) -> String {
     format!("Counter for {actor}")
 }
 
+/// `number` starts at 1.
+pub(crate) fn test(number: usize, of: usize, title: Option<&str>) -> String {
+    let test = if of == 1 { "Test".to_owned() } else { format!("Test {number} of {of}") };
+    format!("{test}: {}", title.unwrap_or("Watch how your moves hold up."))
+}
+
+pub(crate) fn ended(counted_from: Option<usize>) -> String {
+    counted_from.map_or_else(
+        || ENDED.to_owned(),
+        |step| format!("{ENDED} Your score counts from step {step}, where you opened the lesson."),
+    )
+}
+
 pub(crate) fn met(count: usize, of: usize) -> String {
     format!("{count} of {of} done.")
 }
@@ -302,7 +316,7 @@ fn move_name(step: &str) -> String {
         "follow" => "rebuild a node".to_owned(),
         "link" => "change a link".to_owned(),
         "handoff" => "hand off a hint".to_owned(),
-        "anti_entropy" => "run anti-entropy".to_owned(),
+        "anti_entropy" => "compare two replicas".to_owned(),
         "restart" | "pause" | "resume" | "promote" | "wipe" | "restore" | "replace" | "suspect"
         | "trust" | "compact" => format!("{step} a node"),
         "deliver" | "drop" | "hold" | "release" | "duplicate" | "delay" => {

@@ -3,8 +3,10 @@
 use super::keys::number;
 use crate::check::twin::LeaderTwin;
 use crate::dynamo::ids::NodeId;
-use crate::scene::{Bottleneck, Load, NodeLoad};
+use crate::scene::{Bottleneck, Load, NodeLoad, Score};
+use crate::sim::traffic::{LatencyGoal, Traffic};
 use crate::text::log::{self, many};
+use crate::time::SimDuration;
 
 pub(crate) const READS: &str = "reads";
 pub(crate) const WRITES: &str = "writes";
@@ -39,8 +41,59 @@ pub(crate) fn own_title(preset: &str) -> String {
     format!("A ring ({})", super::preset(preset).0)
 }
 
-pub(crate) fn of_ring(counted: &str) -> String {
-    format!("The ring's {counted}")
+/// Says how many visits failed, or else what is about to come, longest first.
+pub(crate) fn score(
+    cluster: Option<&str>,
+    score: Option<Score>,
+    next: Option<Traffic>,
+) -> Vec<String> {
+    let texts = match (score, next) {
+        (Some(Score { saved, failed: 0, .. }), _) => {
+            [format!("{saved} of {saved} visits saved"), "all saved".into()]
+        }
+        (Some(Score { saved, failed, .. }), _) => {
+            let all = saved + failed;
+            let share = super::compare::share(crate::check::sweep::Rate { count: failed, of: all });
+            [
+                format!("{failed} of {all} visits failed ({share})"),
+                format!("{failed} of {all} failed"),
+            ]
+        }
+        (None, Some(next)) => {
+            let rate = format!("{} a second", many(next.visits_per_second.into(), "visit"));
+            let carts = if next.hot_percent == 100 {
+                "one cart".into()
+            } else {
+                format!("{} carts", number(next.keys.into()))
+            };
+            [format!("{rate} will go to {carts}"), rate]
+        }
+        (None, None) => [super::visits::NONE_YET.into(), "no visits".into()],
+    };
+    match cluster {
+        Some(cluster) => {
+            texts.iter().map(|text| format!("{cluster}: {text}")).chain([cluster.into()]).collect()
+        }
+        None => texts.into(),
+    }
+}
+
+/// Compares a latency with its goal, longest first.
+pub(crate) fn against_goal(goal: LatencyGoal, found: Option<SimDuration>) -> Vec<String> {
+    let (request, found) = (super::visits::request(goal.is_get), super::compare::whole_ms(found));
+    let what =
+        if goal.is_tail { format!("99 in 100 {request}s") } else { format!("Median {request}") };
+    ["at most ", ""]
+        .map(|most| format!("{what}: {found} ms. Goal: {most}{} ms.", goal.most_ms))
+        .into()
+}
+
+/// Returns the data center that has all these nodes, and whether it has no other working ones.
+fn center_of<'a>(load: &'a Load, nodes: &[NodeId]) -> Option<(&'a str, bool)> {
+    let of = |node: &NodeId| load.nodes[usize::from(node.0)].center.as_deref();
+    let center = of(nodes.first()?).filter(|first| nodes.iter().all(|it| of(it) == Some(first)))?;
+    let all = load.nodes.iter().filter(|it| it.is_working && it.center.as_deref() == Some(center));
+    Some((center, all.count() == nodes.len()))
 }
 
 pub(crate) fn unlimited() -> Vec<String> {
@@ -91,7 +144,11 @@ pub(crate) fn bottleneck(load: &Load, bottleneck: &Bottleneck) -> String {
         Bottleneck::Leader(node) => {
             format!("{at}, the leader, {}, is full.", names(load, &[*node]))
         }
-        Bottleneck::Nodes(nodes) => format!("{at}, {} full.", is(nodes)),
+        Bottleneck::Nodes(nodes) => match center_of(load, nodes) {
+            Some((center, true)) => format!("{at}, {center} is full."),
+            Some((center, false)) => format!("{at}, {} full in {center}.", is(nodes)),
+            None => format!("{at}, {} full.", is(nodes)),
+        },
     }
 }
 
@@ -130,14 +187,15 @@ pub(crate) fn tag(load: &Load, node: &NodeLoad) -> Option<String> {
         Some(own) if node.capacity != load.capacity => Some(format!("{}/s", number(own as usize))),
         _ if node.leads => Some("leader".to_owned()),
         _ => (node.is_hot && !load.has_leader && load.members() > load.copies.into())
-            .then(|| if node.keeps_hot_cart { "hot" } else { "stand-in" }.to_owned()),
+            .then(|| if node.keeps_hot_cart { "hot" } else { "stand-in" }.to_owned())
+            .or_else(|| node.center.as_deref().map(str::to_owned)),
     }
 }
 
 /// Explains the bars, longest first. `has_key` says whether words beside them name their parts.
 pub(crate) fn footer(load: &Load, has_key: bool) -> Vec<String> {
     let what = "A bar shows how busy a node is.";
-    let when = match load.is_over && load.visits[0] > 0 {
+    let when = match load.is_over && load.visits[0] > 0 && load.score.is_none() {
         true => format!(" This was from {} to {} s.", load.seconds.start, load.seconds.end),
         false => String::new(),
     };
@@ -148,7 +206,7 @@ pub(crate) fn footer(load: &Load, has_key: bool) -> Vec<String> {
         true => vec![format!("{what}{full}{when}"), format!("{what}{when}"), what.to_owned()],
         false => vec![
             format!("{what} {parts}"),
-            parts.to_owned(),
+            "Bar: busy writing, reading. Dots: waiting. ×: dropped.".to_owned(),
             "Writes below, reads above.".to_owned(),
         ],
     }

@@ -122,6 +122,8 @@ pub(crate) const COUNTER_RULE: [&str; 2] = [
 ];
 pub(crate) const LEADER_RULE: [&str; 2] =
     ["The leader adds each increment to its newest number.", "The leader does the adding."];
+pub(crate) const BELOW_ZERO: &str = "Together, they went below zero.";
+pub(crate) const NO_SIDE_BELOW_ZERO: &str = "No side went below zero, but each missed the other.";
 pub(crate) const BOTH_COUNT: &str = "Every side's increments count.";
 
 pub(crate) fn counts_again(update: &str, count: usize) -> String {
@@ -137,7 +139,9 @@ pub(crate) const fn column_rule(rule: CounterRule, has_decrements: bool) -> [&'s
         (CounterRule::Maximum, true) => {
             ["take the larger plus and the larger minus in each column", "take the larger + and −"]
         }
-        (_, true) => ["take the higher version (v) in each column", "take the higher version"],
+        (_, true) => {
+            ["v counts a column's changes: take the higher v", "take the higher version (v)"]
+        }
     }
 }
 
@@ -145,7 +149,7 @@ pub(crate) const NEWER_SUBTOTAL: [&str; 2] =
     ["take the newer number in each column, by its node's clock", "take the newer"];
 
 /// Formats a column with all that a merge compares, then without it.
-pub(crate) fn column(column: Column, rule: CounterRule, has_decrements: bool) -> [String; 2] {
+pub(crate) fn column(column: Column, rule: CounterRule, has_decrements: bool) -> [String; 3] {
     let subtotal = number(column.subtotal());
     let whole = match rule {
         _ if !has_decrements || column.version == 0 => subtotal.clone(),
@@ -154,7 +158,8 @@ pub(crate) fn column(column: Column, rule: CounterRule, has_decrements: bool) ->
         CounterRule::Maximum => format!("+{} −{}", column.up, column.down),
         _ => format!("{subtotal} (v{})", column.version),
     };
-    [whole, subtotal]
+    let tight = whole.replace(['(', ')'], "").replace(" −", "−");
+    [whole, tight, subtotal]
 }
 
 pub(crate) fn last_write_says(totals: &[i64]) -> String {

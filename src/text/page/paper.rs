@@ -33,7 +33,7 @@ pub(crate) const TERMS_TITLE: &str = "Terms";
 pub(crate) const SYSTEMS_TITLE: &str = "Five systems";
 
 /// A test compares these with `docs/terms.md`.
-pub(crate) const TERMS: [(&str, &str); 20] = [
+pub(crate) const TERMS: [(&str, &str); 39] = [
     ("token", "one of a node's positions on the hash ring"),
     ("replica", "one of the N nodes that should hold a key"),
     ("preference list", "the nodes for a key, in ring order"),
@@ -54,6 +54,28 @@ pub(crate) const TERMS: [(&str, &str); 20] = [
     ("stale read", "a read that misses a write acknowledged before it began"),
     ("lost update", "a put drops acknowledged items that its client never saw"),
     ("partition", "a network split"),
+    ("consistent hashing", "placing keys and nodes on a ring, so that a join moves few keys"),
+    ("virtual node", "one of a node's many tokens"),
+    ("sharding", "splitting the keys among the nodes; a shard is also called a partition"),
+    ("failover", "promoting a follower after the leader fails"),
+    ("consistency level", "Cassandra's name for R or W"),
+    ("eventual consistency", "once writes stop, all copies come to agree"),
+    (
+        "linearizability",
+        "acting like one copy, where each request takes effect between its call and its reply",
+    ),
+    ("availability", "every running node serves its requests"),
+    ("CAP theorem", "in a network split, a store can't be both linearizable and available"),
+    ("happens-before", "the later writer had seen the earlier write, directly or not"),
+    ("last write wins", "the version with the highest timestamp replaces the others"),
+    ("compare-and-set", "checking a value and writing it in one step"),
+    ("Paxos", "a protocol in which a majority agrees on one value, by numbered ballots"),
+    ("CRDT", "a data type whose copies merge by themselves, in any order"),
+    ("Merkle tree", "a tree of hashes that finds differences in few comparisons"),
+    ("gossip", "spreading news by swapping it with random peers"),
+    ("failure detector", "a node's guess at which peers are down"),
+    ("hot key", "one key that gets much of the traffic"),
+    ("tail latency", "the wait of the slowest requests, such as the 99th percentile"),
 ];
 
 /// The first row and column are headings. A test compares the first two facts with `docs/systems.md`.
@@ -94,7 +116,7 @@ pub(crate) const SYSTEMS: [[&str; 6]; 6] = [
     [
         "In a network split, writes work",
         "on any side with W nodes",
-        "on any side with W nodes",
+        "on any side, even with one node",
         "with a majority of the replicas",
         "with a majority of the replicas",
         "on the leader's side",

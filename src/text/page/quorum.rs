@@ -122,6 +122,14 @@ pub(crate) fn level(letter: char, level: u8) -> String {
     format!("{letter} = {level}")
 }
 
+pub(crate) fn upcoming(client: &str, is_read: bool) -> Vec<String> {
+    vec![format!("{client}'s next {}", if is_read { "read" } else { "write" }), client.to_owned()]
+}
+
+pub(crate) fn any_read() -> Vec<String> {
+    owned(["The next read", "Next read"])
+}
+
 pub(crate) fn unknown_level(letter: char) -> String {
     format!("{letter} = ?")
 }
@@ -191,6 +199,14 @@ fn plain(values: &[String]) -> String {
 
 pub(crate) fn sent(values: &[String]) -> Vec<String> {
     vec![format!("sent {}", plain(values)), plain(values)]
+}
+
+pub(crate) fn sent_before_change(values: &[String]) -> Vec<String> {
+    vec![
+        format!("still had {}", plain(values)),
+        format!("had {}", plain(values)),
+        "changed since".to_owned(),
+    ]
 }
 
 pub(crate) fn sent_digest() -> Vec<String> {

@@ -79,3 +79,26 @@ pub(crate) fn log_description(node: &str, position: u64, state: LogState) -> Str
         LogState::Diverged(_) => format!("{node} has writes that the leader lacks."),
     }
 }
+
+/// Why a copy or a request reached a node, or left it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Errand {
+    Forward,
+    Handoff,
+    ReadRepair,
+    AntiEntropy,
+    Purge,
+}
+
+/// Returns two short lines for the middle of the ring.
+pub(crate) fn errand(errand: Errand, from: &str, nodes: &[&str]) -> [String; 2] {
+    let asked = format!("{from} was asked,");
+    let (what, link) = match errand {
+        Errand::Forward => (asked.as_str(), "passed it to"),
+        Errand::Handoff => ("hinted handoff", "to"),
+        Errand::ReadRepair => ("read repair", "of"),
+        Errand::AntiEntropy => ("anti-entropy", "fixed"),
+        Errand::Purge => ("tombstone", "purged:"),
+    };
+    [what.to_owned(), format!("{link} {}", nodes.join(", "))]
+}

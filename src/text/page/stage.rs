@@ -7,6 +7,7 @@ use crate::scene::{
     FlightLabel, FlightStatus, Gauge, MemberStatus, NodeGlyph, NodeState, NodeStatus, RequestKind,
     RequestOutcome,
 };
+use crate::sim::command::ClientOp;
 use crate::text::log;
 use std::borrow::Cow;
 use std::rc::Rc;
@@ -49,9 +50,9 @@ pub fn node_status(status: &NodeStatus) -> Texts {
         }
         NodeStatus::Refused { needed, up: Some(up) } => texts([
             format!("needs {needed}, only {up} up"),
-            format!("only {up} of {needed} up"),
-            format!("{up} of {needed} up"),
-            format!("{up} of {needed}"),
+            format!("{up} up, needs {needed}"),
+            format!("only {up} up"),
+            format!("{up} up"),
         ]),
         NodeStatus::Refused { up: None, .. } => texts(["refused the request", "refused"]),
         NodeStatus::Handles(client, gauge) => handles(client, gauge),
@@ -184,7 +185,7 @@ pub fn client_result(result: &ClientResult, what: &str) -> Texts {
         ClientResult::Waiting(RequestKind::Get) => with("reading", "reading…"),
         ClientResult::Waiting(RequestKind::Delete) => with("deleting", "deleting…"),
         ClientResult::Stale => {
-            texts([&format!("old cart from {what}"), "reads an old cart", "old cart", "old"])
+            texts([&format!("old cart (asked {what})"), "reads an old cart", "old cart", "old"])
         }
         ClientResult::Found(0) => texts(["finds nothing", "nothing"]),
         ClientResult::Found(1) => texts(["reads"]),
@@ -203,6 +204,28 @@ pub fn client_result(result: &ClientResult, what: &str) -> Texts {
 pub(crate) fn of_other_key(key: &str, result: Texts) -> Texts {
     let named = result.iter().map(|text| format!("{key} · {text}"));
     named.chain(result.last().cloned()).collect()
+}
+
+/// Says what a client is about to do.
+pub(crate) fn upcoming(operation: &ClientOp, via: Option<&str>) -> Texts {
+    let verb = match operation {
+        ClientOp::Get { .. } | ClientOp::SerialGet { .. } => "will read",
+        ClientOp::Put { value, .. } if value.is_tombstone() => "will delete",
+        ClientOp::Put { .. } | ClientOp::PutIf { .. } => "will put",
+        ClientOp::Merge(_) => "will merge",
+        ClientOp::Update(_) => "will update",
+    };
+    via.map(|node| format!("{verb} via {node}")).into_iter().chain([verb.to_owned()]).collect()
+}
+
+/// Returns the result and the reason for a read that is older than the read before.
+pub(crate) fn went_back(newer: &str, older: &str) -> (Texts, Texts) {
+    let result = texts([&format!("back in time: {older}"), "back in time", "older"]);
+    (result, texts([&format!("had read {newer}"), "had read a newer one"]))
+}
+
+pub(crate) fn result_with_time(result: &str, took: crate::time::SimDuration) -> String {
+    format!("{result} in {}", super::visits::ms(took))
 }
 
 pub(crate) fn result_with_value(result: &str, value: &str) -> String {

@@ -8,9 +8,6 @@ use std::rc::Rc;
 
 pub(crate) const EMPTY: &str = "No versions yet.";
 pub(crate) const ONLY_VERSION: &str = "There's only one version so far.";
-/// A title and a reason in place of the verdict.
-pub(crate) const WITHHELD: [&str; 2] =
-    ["The explanation is hidden for now.", "It could give away an answer."];
 pub(crate) const COMPARE: [&str; 2] = ["Compare counter by counter", "Compare"];
 pub(crate) const HISTORY: [&str; 2] = ["Versions and their writers", "Versions"];
 pub(crate) const CLOCKS: [&str; 2] = ["Versions and their clocks", "Clocks"];
@@ -96,20 +93,19 @@ pub(crate) fn verdict(
         VersionRelation::Before => {
             (first, format!("{other} is ahead at {theirs} and behind nowhere."))
         }
-        VersionRelation::BeforeByDots => (
-            format!("{one} came first: dots decide."),
-            format!("The counters don't show it, but {other} had seen write {dot}."),
-        ),
+        VersionRelation::BeforeByDots => {
+            (first, format!("The counters don't show it, but {other} had seen write {dot}."))
+        }
         VersionRelation::BeforeUnseen => (
             format!("By the counters, {one} came first."),
-            format!("But {other} hadn't seen it. Clocks without dots can't show that."),
+            format!("But {other} hadn't seen it. Counters alone can't show that."),
         ),
         VersionRelation::Concurrent => {
             ("Neither came first: they're concurrent.".into(), both_ahead)
         }
         VersionRelation::ConcurrentByDots => (
-            "Neither came first: dots decide, not counters.".into(),
-            format!("{one} is write {dot} (its dot), which {other} hadn't seen."),
+            "Neither came first, although one clock is ahead.".into(),
+            format!("The store also records that {other} hadn't seen write {dot}."),
         ),
         VersionRelation::Truncated => {
             ("By these truncated clocks, neither came first.".into(), both_ahead)
@@ -149,6 +145,21 @@ pub(crate) fn verdict(
         }
     };
     (capitalized(title), capitalized(reason))
+}
+
+pub(crate) fn merged(writer: &str, siblings: usize) -> (String, String) {
+    let all = if siblings == 2 { "both".to_owned() } else { format!("all {siblings}") };
+    (
+        format!("{writer}'s new version replaces {all} siblings."),
+        format!("{writer} had seen {all} before writing it."),
+    )
+}
+
+pub(crate) fn returned(item: &str, remover: &str) -> (String, String) {
+    (
+        format!("The merge brought “{item}” back."),
+        format!("{remover} had removed it, but another sibling still had it."),
+    )
 }
 
 /// Capitalizes a sentence that starts with a name from [`by_place`]. Clients' names keep their case.

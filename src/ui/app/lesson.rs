@@ -7,8 +7,8 @@ use crate::scene::{LessonPanel, LessonPart, LessonScene, NodeState, Scene};
 use crate::text::page::{labels, lesson as words, with_mode};
 use crate::ui::attributes::aria_bool;
 use crate::ui::components::{
-    ClientCard, HoldAllBar, LessonCard, LessonNav, MessageInspector, Notices, QuorumCard,
-    ReplicasCard, RequestCard, ThinTransport, WaitingList, WhyCard, part_name,
+    ClientCard, HoldAllBar, LessonCard, LessonNav, MessageInspector, Notices, PuzzleRules,
+    QuorumCard, ReplicasCard, RequestCard, ThinTransport, WaitingList, WhyCard, part_name,
 };
 use crate::ui::stage::overflow_style;
 
@@ -35,7 +35,7 @@ impl App {
                     <div class="lesson-why-slot">{ for self.model.why().map(|panel| html! { <WhyCard {panel} /> }) }</div>
                     { self.side_panel(scene, lesson) }
                 </div>
-                <LessonNav card={lesson.card.clone()} {task}>{ self.speaker_tool(&lesson.card) }</LessonNav>
+                <LessonNav card={lesson.card.clone()} is_playing={self.model.is_moving()} {task}>{ self.speaker_tool(&lesson.card) }</LessonNav>
                 <main class="lesson-stage" aria-label={labels::STAGE}>
                     <div class="lesson-strip" hidden={self.model.lesson_table().is_some()}>
                         <p key="quorum" class="lesson-quorum" data-testid="lesson-quorum">{ with_mode(counts, self.model.lesson_mode()) }</p>
@@ -110,7 +110,11 @@ impl App {
                 })
             }
             LessonPanel::Quorum => {
-                html! { <QuorumCard panel={scene.quorum.clone()} caveat={self.model.quorum_caveat()} folds=false /> }
+                html! {
+                    <QuorumCard panel={scene.quorum.clone()} caveat={self.model.quorum_caveat()} folds=false>
+                        <PuzzleRules panel={self.model.system()} />
+                    </QuorumCard>
+                }
             }
             LessonPanel::Request => html! { <RequestCard panel={scene.request.clone()} /> },
             LessonPanel::Replicas => html! { <ReplicasCard panel={scene.replicas.clone()} /> },

@@ -1,7 +1,8 @@
 //! The headline above the stage. It isn't a live region, because the announcer handles screen readers.
 
+use crate::app::verdicts::CURE_LESSON;
 use crate::scene::Headline;
-use crate::text::page::{labels, workbench};
+use crate::text::page::{conditions, labels, lesson, workbench};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -32,6 +33,14 @@ pub(crate) fn Caption(props: &CaptionProps) -> Html {
         (cause, rest) if cause.len() <= LONG && !is_long => (cause, rest),
         _ => ("", detail),
     };
+    let has_cure = props.watch.is_none() && props.headline.as_ref().is_some_and(|it| it.has_cure);
+    let rest = match has_cure {
+        true => {
+            html! { <a href={lesson::address(CURE_LESSON)} title={conditions::CURE} data-testid="caption-cure">{ detail }</a> }
+        }
+        false => html! { rest },
+    };
+    let cause = if has_cure { "" } else { cause };
     html! {
         <p class={classes!("caption", tone, is_long.then_some("is-long"))} data-testid="caption">
             <span class="caption-text"><b class="caption-reason">{ reason }</b><span class="caption-cause">{ cause }</span>{ rest }</span>

@@ -4,6 +4,7 @@ use super::clock::clock;
 use super::clock_offset::ClockOffset;
 use super::data::variant;
 use crate::app::{ClientMsg, DataType, Draft, MoveWord, Msg};
+use crate::scene::conditions::seat_number;
 use crate::scene::{Activity, ClientPanel, End, NodeName, Replaces, RequestOutcome};
 use crate::text::page::{self, labels};
 use crate::ui::link::{AppLink, use_link};
@@ -52,7 +53,7 @@ pub(crate) fn ClientCard(props: &ClientCardProps) -> Html {
         }
     };
     html! {
-        <section class="card client-card" hidden={!props.is_shown} aria-labelledby={heading.clone()} data-testid={heading.clone()}>
+        <section class={classes!("card", "client-card", seat_number(&draft.key).map(|_| "is-seat"))} hidden={!props.is_shown} aria-labelledby={heading.clone()} data-testid={heading.clone()}>
             { head(panel, heading) }
             <div class="client-where" hidden={!sends}>
                 <span class="key-label" aria-hidden="true">{ labels::KEY }</span>

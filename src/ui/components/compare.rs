@@ -10,6 +10,8 @@ use gloo_timers::callback::Timeout;
 use std::rc::Rc;
 use yew::prelude::*;
 
+/// The index of the stale reads among the measures.
+const STALE: usize = 1;
 const TITLE_ID: &str = "compare-title";
 /// A table with more columns leaves out the units.
 const ROOMY_COLUMNS: usize = 3;
@@ -90,7 +92,7 @@ fn Results(ResultsProps { table, current }: &ResultsProps) -> Html {
     if table.is_by_level {
         let mut parts = vec![finding];
         for (index, it) in table.cells.iter().enumerate() {
-            parts.push(button(it, index, *current == Some(index), &link, level(it)));
+            parts.push(button(it, index, *current == Some(index), &link, (level(it), it.badness)));
         }
         parts.push(notes);
         return html! { <div class="compare-levels" data-testid="compare-levels">{ parts }</div> };
@@ -131,7 +133,14 @@ fn Results(ResultsProps { table, current }: &ResultsProps) -> Html {
 }
 
 /// Shows the measure at `lead` in large type, and the others unless they're zero.
-fn cell(cell: &SettingCell, lead: usize) -> Html {
+/// Also returns the cell's tint, which mustn't contradict the large number.
+fn cell(cell: &SettingCell, lead: usize) -> (Html, u8) {
+    let is_zero = cell.measures.get(lead).is_some_and(|it| it.is_zero && it.has_data);
+    let promise = (is_zero && lead == STALE).then_some(if cell.is_never_stale {
+        labels::NEVER_STALE
+    } else {
+        labels::NONE_SEEN
+    });
     let latency = |(request, ms): (&'static str, &String)| {
         html! { <span class="compare-latency">{ request }{ " " }<b>{ ms.clone() }</b><span class="compare-unit">{ labels::MS }</span></span> }
     };
@@ -139,18 +148,19 @@ fn cell(cell: &SettingCell, lead: usize) -> Html {
         html! { <span class={classes!(it.is_severe.then_some("is-severe"))}><b>{ it.share.clone() }</b>{ " " }{ it.name }</span> }
     };
     let others = cell.measures.iter().enumerate().filter(|(at, it)| *at != lead && !it.is_zero);
-    match cell.measures.get(lead) {
+    let content = match cell.measures.get(lead) {
         None => html! { labels::PENDING },
         Some(first) => html! {
             <>
                 <b class="compare-share">{ first.share.clone() }</b>
                 <b>{ first.name }</b>
-                <span class="compare-count">{ first.count.clone() }</span>
+                <span class="compare-count" data-guaranteed={promise.map(|_| aria_bool(cell.is_never_stale))}>{ promise.unwrap_or(&first.count) }</span>
                 { for others.map(|(_, it)| other(it)) }
                 { for labels::REQUESTS.into_iter().zip(&cell.medians).map(latency) }
             </>
         },
-    }
+    };
+    (content, if is_zero { 0 } else { cell.badness })
 }
 
 fn level(cell: &SettingCell) -> Html {
@@ -172,11 +182,11 @@ fn button(
     index: usize,
     is_current: bool,
     link: &AppLink,
-    content: Html,
+    (content, badness): (Html, u8),
 ) -> Html {
     html! {
         <button class={classes!("compare-cell", cell.is_severe.then_some("is-severe"))} aria-pressed={aria_bool(is_current)}
-            title={cell.description.clone()} data-badness={cell.badness.to_string()}
+            title={cell.description.clone()} data-badness={badness.to_string()}
             data-testid={format!("compare-cell-{}-{}", cell.r, cell.w)}
             onclick={link.sends(CompareMsg::Use(index))}>{ content }</button>
     }

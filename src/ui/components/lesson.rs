@@ -12,10 +12,10 @@ mod review;
 use super::data::variant;
 use super::homework::task_bar;
 use super::icons::{Icon, icon};
-use crate::app::LessonMsg;
 use crate::app::homework::TaskStatus;
+use crate::app::{LessonMsg, TimeMsg};
 use crate::scene::{LessonCard as Card, LessonPart, TaskCard};
-use crate::text::page::{homework, lesson as words, practice as practice_words};
+use crate::text::page::{homework, labels, lesson as words, practice as practice_words};
 use crate::ui::attributes::aria_bool;
 use crate::ui::link::{AppLink, use_link};
 use answer::AnswerFields;
@@ -103,6 +103,7 @@ pub(crate) fn LessonTool(props: &LessonToolProps) -> Html {
 pub(crate) struct LessonNavProps {
     pub card: Rc<Card>,
     pub task: Option<TaskStatus>,
+    pub is_playing: bool,
     /// The speaker's tool.
     pub children: Html,
 }
@@ -131,6 +132,8 @@ pub(crate) fn LessonNav(props: &LessonNavProps) -> Html {
         let has_more = has_more.clone();
         move |_| has_more.set(!*has_more)
     });
+    let (picture, label) =
+        if props.is_playing { (Icon::Pause, labels::PAUSE) } else { (Icon::Play, labels::PLAY) };
     let is_last = props.task.is_some_and(|task| task.is_last);
     let onward = if is_last { homework::TO_CHECKLIST } else { onward };
     html! {
@@ -142,7 +145,12 @@ pub(crate) fn LessonNav(props: &LessonNavProps) -> Html {
             </button>
             <div class="lesson-tools">
                 { tool("lesson-back", Icon::Back, words::BACK, back_tip, LessonMsg::Back) }
-                { tool("lesson-again", Icon::Restart, words::AGAIN, words::AGAIN_TIP, LessonMsg::Again) }
+                // A puzzle has its own button to start again, and some need good timing.
+                if matches!(card.part, LessonPart::Puzzles(_)) {
+                    <LessonTool name="lesson-pause" {picture} {label} tip={label} onclick={link.sends(TimeMsg::TogglePlay)} />
+                } else {
+                    { tool("lesson-again", Icon::Restart, words::AGAIN, words::AGAIN_TIP, LessonMsg::Again) }
+                }
                 <LessonTool name="lesson-more" picture={Icon::More} label={words::MORE} tip={words::MORE_TIP}
                     is_pressed={*has_more} onclick={on_more} />
                 { props.children.clone() }
@@ -205,7 +213,9 @@ fn part(card: &Card, is_homework: bool, link: &AppLink) -> Html {
 fn task(card: &TaskCard, link: &AppLink) -> Html {
     html! {
         <>
-            <p class="lesson-missed" hidden={!card.is_missed} data-testid="lesson-missed">{ words::MISSED }</p>
+            <p class="lesson-missed" hidden={!card.is_missed} data-testid="lesson-missed">{ words::MISSED }{ " " }
+                <button class="button is-small" data-testid="task-again" onclick={link.sends(LessonMsg::Again)}>{ words::TRY_AGAIN }</button>
+            </p>
             <p class="lesson-hint" hidden={card.hint.is_none()} data-testid="lesson-hint">{ card.hint.clone() }</p>
             <button class="button is-small" hidden={!card.has_hint} data-testid="lesson-ask-hint"
                 onclick={link.sends(LessonMsg::Hint)}>{ words::HINT }</button>

@@ -4,7 +4,7 @@ use super::CompareButton;
 use super::choice::{Choice, SelectOption};
 use super::icons::{Icon, icon};
 use crate::app::examples::quorum_limit;
-use crate::app::{ClusterMsg, FileMsg, MoveWord, Panel, ViewMsg};
+use crate::app::{ClusterMsg, FileMsg, MoveWord, Panel, Rule, ViewMsg};
 use crate::scene::{CountRow, LeaderRisk, QuorumCount, QuorumPanel, QuorumVerdict};
 use crate::text::page::{self, labels, workbench};
 use crate::ui::attributes::aria_bool;
@@ -20,6 +20,9 @@ pub(crate) struct QuorumCardProps {
     pub caveat: Option<&'static str>,
     /// Whether the sloppy quorum switch and the R + W explanation are collapsible. False in lessons.
     pub folds: bool,
+    /// The rules that a puzzle offers.
+    #[prop_or_default]
+    pub children: Html,
 }
 
 #[component]
@@ -65,6 +68,7 @@ pub(crate) fn QuorumCard(props: &QuorumCardProps) -> Html {
             </div>
             { if has_centers { levels(panel, &link) } else { steppers(panel, &link) } }
             { rest }
+            { props.children.clone() }
         </section>
     }
 }
@@ -114,15 +118,15 @@ fn steppers(panel: &QuorumPanel, link: &AppLink) -> Html {
     let most = panel.answers_most;
     let copies = |n: u8| ClusterMsg::SetQuorum { n, r: r.min(n), w: w.min(n) };
     html! {
-        <div class="steppers">
-            {
-                match panel.is_n_fixed {
+        <div class="steppers" hidden={!link.offers(MoveWord::Set)}>
+            { match panel.is_n_fixed {
+                _ if !link.offer.has_rule(Rule::N) => Html::default(),
                     true => fixed("N", labels::N_IS_ALL, n),
                     false => stepper("N", labels::N_MEANING, (n, panel.n_most), link, copies),
                 }
             }
-            { stepper("R", reads, (r, most), link, |r| ClusterMsg::SetQuorum { n, r, w }) }
-            { stepper("W", writes, (w, most), link, |w| ClusterMsg::SetQuorum { n, r, w }) }
+            if link.offer.has_rule(Rule::R) { { stepper("R", reads, (r, most), link, |r| ClusterMsg::SetQuorum { n, r, w }) } }
+            if link.offer.has_rule(Rule::W) { { stepper("W", writes, (w, most), link, |w| ClusterMsg::SetQuorum { n, r, w }) } }
         </div>
     }
 }
@@ -182,8 +186,11 @@ fn counts(panel: &QuorumPanel, link: &AppLink) -> Html {
 
 /// Renders R and W as menus, because with data centers it matters where the answers come from.
 fn levels(panel: &QuorumPanel, link: &AppLink) -> Html {
-    let rows =
-        panel.counts.iter().filter(|row| matches!(row.count, QuorumCount::W | QuorumCount::R));
+    let rows = panel.counts.iter().filter(|row| match row.count {
+        QuorumCount::W => link.offer.has_rule(Rule::W),
+        QuorumCount::R => link.offer.has_rule(Rule::R),
+        _ => false,
+    });
     html! {
         <div class="levels" data-testid="levels">
             <p>{ page::places::card::copies(&panel.n_by_center) }</p>

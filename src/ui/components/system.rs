@@ -6,8 +6,8 @@ use super::own_clocks::own_clocks_button;
 use super::own_ring::own_ring_button;
 use super::places::choose_places;
 use super::quorum::add_node;
-use crate::app::{ClusterMsg, FileMsg};
-use crate::scene::{KnobRow, SystemPanel};
+use crate::app::{ClusterMsg, FileMsg, Rule};
+use crate::scene::{Knob, KnobRow, SystemPanel};
 use crate::text::page::{self, labels};
 use crate::ui::attributes::aria_bool;
 use crate::ui::browser::address_of;
@@ -83,6 +83,17 @@ pub(crate) fn RulesCard(props: &SystemCardProps) -> Html {
             </ul>
         </section>
     }
+}
+
+/// Renders the rules that a puzzle names. The sloppy quorum has its own switch.
+#[component]
+pub(crate) fn PuzzleRules(props: &SystemCardProps) -> Html {
+    let (link, panel) = (use_link(), &props.panel);
+    let rows = panel
+        .knobs
+        .iter()
+        .filter(|row| row.knob != Knob::QuorumMode && link.offer.names(Rule::Knob(row.knob)));
+    html! { <ul class="puzzle-rules">{ for rows.map(|row| html! { <KnobLine row={row.clone()} preset={panel.preset} /> }) }</ul> }
 }
 
 fn reset(link: &AppLink) -> Html {

@@ -61,7 +61,7 @@ pub(crate) fn ViewMenu(props: &ViewSwitchProps) -> Html {
     html! {
         <div class="view-menu">
             <button class="button bar-button" popovertarget={MENU} title={views::SWITCH} aria-label={views::SWITCH}
-                data-testid={MENU}>{ icon(Icon::View) }</button>
+                data-testid={MENU}>{ icon(Icon::View) }<span class="bar-word">{ views::SWITCH }</span></button>
             <div id={MENU} popover="auto" class="menu menu-views">{ for props.offered().map(item) }</div>
         </div>
     }

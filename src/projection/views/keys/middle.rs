@@ -16,6 +16,7 @@ pub(super) fn draw(
     story: &Story<'_>,
     layout: &Layout,
     current: Option<usize>,
+    is_lesson: bool,
     drawing: &mut Drawing,
 ) {
     let (placed, small) = (story.placed, layout.font(LETTERS, 500));
@@ -27,7 +28,12 @@ pub(super) fn draw(
     if placed.keys.is_empty() && story.missing.is_none() {
         return write(Hue::Neutral, fitted(layout, medium, 0.0, &[words::NO_CARTS], Role::Muted));
     }
-    let (hue, number, caption) = content(story);
+    let (hue, mut number, mut caption) = content(story);
+    if story.counts_carts && story.moves.is_some() && story.shown_outage().is_none() {
+        number =
+            words::part(drawing.dots.iter().filter(|dot| dot.is_moved).count(), drawing.dots.len());
+        caption = words::MOVE_A_COPY.map(str::to_owned).into();
+    }
     let bold = Font { size: 10.0, weight: 700 };
     let filling = layout.radius * MIDDLE * 1.6 * 100.0 / f64::from(bold.width(&number));
     let big = Font {
@@ -41,11 +47,27 @@ pub(super) fn draw(
     let y = above - big.size * 0.55 - small.size * 0.8;
     if placed.choice.is_preview() {
         let modulo = words::modulo(placed.members.nodes.len());
-        let tag = if placed.choice.is_modulo { &modulo } else { words::PREVIEW };
-        write(Hue::Accent, fitted(layout, Font { weight: 650, ..small }, y, &[tag], Role::Hued));
+        let tags = match placed.choice.tokens.filter(|_| is_lesson) {
+            _ if placed.choice.is_modulo => vec![modulo],
+            Some(tokens) => words::if_tokens(tokens.into()).into(),
+            None => vec![words::PREVIEW.to_owned()],
+        };
+        write(Hue::Accent, fitted(layout, Font { weight: 650, ..small }, y, &tags, Role::Hued));
     } else if placed.world.shop().is_some() {
         // The Ring view counts all of the shop's carts, even those that nobody has visited yet.
         write(Hue::Neutral, fitted(layout, small, y, &words::STORED, Role::Muted));
+    }
+    if let Some(count) = story.own_outage {
+        return write(
+            Hue::Neutral,
+            fitted(
+                layout,
+                Font { weight: 650, ..small },
+                below + small.size * 1.25,
+                &words::before(count),
+                Role::Ink,
+            ),
+        );
     }
     let Some(at) = current else { return };
     let replicas = placed.spread.replicas(at, Copies::All).iter().map(|node| story.name(*node));

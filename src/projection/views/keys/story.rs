@@ -35,12 +35,16 @@ pub(super) struct Story<'a> {
     pub missing: Option<Missing>,
     /// The loads with one random token per node, while a preview shows more.
     pub with_one_token: Option<Vec<usize>>,
+    /// In a lesson's preview of other tokens: the keys that lack a quorum on the run's own ring.
+    pub own_outage: Option<usize>,
+    /// A lesson's question counts the carts that move a copy, as the dots do, and not the copies.
+    pub counts_carts: bool,
 }
 
 impl<'a> Story<'a> {
     pub(super) fn of(
         placed: &'a Placed<'a>,
-        Moment { history, selection, .. }: Moment<'_>,
+        Moment { history, selection, extras, .. }: Moment<'_>,
     ) -> Self {
         let names = |nodes: &[NodeId]| nodes.iter().map(|node| name(placed, *node)).collect();
         let (choice, cluster) = (placed.choice, placed.world.cluster());
@@ -70,7 +74,15 @@ impl<'a> Story<'a> {
         });
         let has_tokens = choice.tokens > Some(1) && !choice.is_modulo && moves.is_none();
         let one_token = || Placed::of(history, KeysChoice { tokens: Some(1), ..choice }).loads();
+        let counts_carts = extras.focus.is_lesson && choice.copies == Copies::All;
+        let own_outage =
+            (extras.focus.is_lesson && has_outage && choice.tokens.is_some()).then(|| {
+                let own = Placed::of(history, KeysChoice { tokens: None, ..choice });
+                (0..own.keys.len()).filter(|at| own.lacks_quorum(*at)).count()
+            });
         Self {
+            own_outage,
+            counts_carts,
             missing: missing(placed).filter(|_| !selection.hides_verdict),
             with_one_token: (has_tokens && outage.is_none() && !placed.keys.is_empty())
                 .then(one_token),
@@ -82,7 +94,9 @@ impl<'a> Story<'a> {
             copies: placed.copies(),
             fair_share: placed.fair_share(),
             moves,
-            by_modulo: (resizes && !choice.is_modulo).then(|| placed.moved_by_modulo()).flatten(),
+            by_modulo: (resizes && !choice.is_modulo && !counts_carts)
+                .then(|| placed.moved_by_modulo())
+                .flatten(),
             outage,
             reaches,
         }
@@ -107,7 +121,9 @@ impl<'a> Story<'a> {
         &self,
         Moment { history, selection, .. }: Moment<'_>,
     ) -> Option<Headline> {
-        let line = |text: String, tone| Some(Headline { text: text.into(), tone, question: None });
+        let line = |text: String, tone| {
+            Some(Headline { has_cure: false, text: text.into(), tone, question: None })
+        };
         let (last, is_preview) = (history.last_command(), self.placed.choice.is_preview());
         if let Some(missing) = self.missing.filter(|_| matches!(last, Some(Command::Wipe(..)))) {
             return line(

@@ -4,6 +4,8 @@ use super::columns::{Columns, DOTS_IN_A_ROW};
 use super::{LETTERS, paint, text};
 use crate::checked::narrow;
 use crate::projection::layout::{Layout, node_end};
+use crate::projection::views::sketch::add_dot;
+use crate::scene::Focus;
 use crate::scene::{Anchor, Area, Drawing, Hue, Load, Mark, NodeLoad, Point, Role, point_attr, px};
 use crate::text::page::load as words;
 use std::cmp::Reverse;
@@ -14,11 +16,12 @@ pub(super) struct Chart<'a> {
     pub layout: &'a Layout,
     pub columns: &'a Columns,
     pub is_split: bool,
+    pub focus: &'a Focus,
 }
 
 impl Chart<'_> {
     /// `reason` lists a sentence's lengths, longest first.
-    pub fn draw(&self, title: Option<String>, reason: Option<Vec<String>>, drawing: &mut Drawing) {
+    pub fn draw(&self, name: Option<&str>, mut reason: Option<Vec<String>>, drawing: &mut Drawing) {
         let (font, rows) = (|weight| self.layout.font(15.0, weight), self.columns);
         let heading = |weight, texts: &[String], row: Area, role| {
             let smaller = self.layout.font(LETTERS + 1.0, weight);
@@ -26,13 +29,38 @@ impl Chart<'_> {
                 .into_iter()
                 .find_map(|it| text(it, texts, row, Anchor::Start, role))
         };
-        paint(drawing, Hue::Neutral, heading(700, title.as_slice(), rows.title, Role::Ink));
-        let tone = match &self.load.bottleneck {
+        let score = self.load.score;
+        if self.focus.chart.is_some() {
+            let title =
+                words::score(name, score, self.focus.upcoming_traffic().map(|(_, next)| next));
+            let hue =
+                score.map_or(Hue::Neutral, |it| if it.failed > 0 { Hue::Bad } else { Hue::Good });
+            paint(
+                drawing,
+                hue,
+                heading(
+                    700,
+                    &title,
+                    rows.title,
+                    if score.is_some() { Role::Hued } else { Role::Ink },
+                ),
+            );
+            drawing.description = format!("{}{}. ", drawing.description, title[0]).into();
+        }
+        let mut tone = match &self.load.bottleneck {
             None => Hue::Neutral,
+            Some(_) if score.is_some() => Hue::Neutral,
             Some(_) if self.load.is_overloaded() => Hue::Warning,
             Some(_) if self.is_split || self.load.has_outage() => Hue::Neutral,
             Some(_) => Hue::Good,
         };
+        if let Some(goal) = self.focus.goal {
+            let found = score.and_then(|it| it.latency);
+            reason = Some(words::against_goal(goal, found));
+            tone = found.map_or(Hue::Neutral, |it| {
+                if (it.as_us() + 500) / 1_000 > goal.most_ms { Hue::Bad } else { Hue::Good }
+            });
+        }
         let reason = if self.load.has_capacity() { reason } else { Some(words::unlimited()) };
         paint(drawing, tone, heading(650, &reason.unwrap_or_default(), rows.reason, Role::Hued));
         self.draw_bars(drawing);
@@ -75,17 +103,14 @@ impl Chart<'_> {
             narrow::<usize>(DOTS_IN_A_ROW.pow(2)),
         );
         let (mut short, mut long, mut crosses) = (String::new(), String::new(), String::new());
-        let (radius, diameter) = (px(pitch * 2 / 5), px(2 * (pitch * 2 / 5)));
         for (at, node) in self.nodes() {
             let dots = (node.waiting * most).div_ceil(node.queue_limit.max(most)).min(most);
             let middle = self.columns.bar(at).middle().x;
             let path = if node.is_full { &mut long } else { &mut short };
             for dot in 0..narrow::<i32>(dots) {
-                let x = middle + (dot % DOTS_IN_A_ROW - DOTS_IN_A_ROW / 2) * pitch - pitch * 2 / 5;
+                let x = middle + (dot % DOTS_IN_A_ROW - DOTS_IN_A_ROW / 2) * pitch;
                 let y = queue.bottom() - dot / DOTS_IN_A_ROW * pitch - pitch / 2;
-                let (start, arc) =
-                    (point_attr(Point { x, y }), format!("a{radius} {radius} 0 1 0"));
-                let _ = write!(path, "M{start}{arc} {diameter} 0{arc} -{diameter} 0");
+                add_dot(path, Point { x, y }, pitch * 2 / 5);
             }
             let arm = (dropped.height / 4).min(self.columns.bar_width / 3);
             if node.dropped > 0 && arm > 0 {

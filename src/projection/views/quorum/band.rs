@@ -58,6 +58,14 @@ struct Attempt<'a> {
     progress: Progress,
 }
 
+/// Returns the client whose read or write of the key is still to come in a lesson's step.
+pub(super) fn upcoming(moment: Moment<'_>, is_read: bool) -> Option<&str> {
+    let mut requests = moment.extras.focus.upcoming_requests();
+    let next =
+        requests.find(|it| it.key == moment.selection.key && it.operation.is_read() == is_read)?;
+    Some(moment.history.world().names().client(next.client))
+}
+
 impl<'a> Bands<'a> {
     /// Picks the key's last write and last read, or the inspected request and its counterpart. A stale read's
     /// counterpart is the write that it missed.
@@ -68,7 +76,11 @@ impl<'a> Bands<'a> {
         let reads = || begun().filter(|it| it.kind == OpKind::Get && !index.is_transaction(it.op));
         // A delete that found nothing wrote nothing, but that's unknown until it ends.
         let is_open = |it: &OpRecord| it.completed_event.is_none_or(|event| event >= now);
-        let wrote = |it: &OpRecord| it.is_write() && !it.has_failed_condition();
+        // A write that was refused in an earlier step of a lesson explains no card.
+        let is_moot = |it: &OpRecord| {
+            moment.extras.focus.is_earlier(it.op) && it.outcome == Some(Outcome::Unavailable)
+        };
+        let wrote = |it: &OpRecord| it.is_write() && !it.has_failed_condition() && !is_moot(it);
         let writes = || begun().filter(|it| it.kind != OpKind::Get && (wrote(it) || is_open(it)));
         let chosen = selection.request.and_then(|op| begun().find(|it| it.op == OpId(op)));
         let missed_by = |read: &OpRecord| {
@@ -91,8 +103,18 @@ impl<'a> Bands<'a> {
                 (read.filter(is_last).and_then(missed_by).or(write), read)
             }
         };
+        // A lesson's step replaces the requests of the steps before it.
+        let is_earlier = |it: &OpRecord| chosen.is_none() && moment.extras.focus.is_earlier(it.op);
+        let [will_write, will_read] =
+            [false, true].map(|is_read| upcoming(moment, is_read).is_some());
+        let write = write.filter(|it| !(is_earlier(it) && will_write));
+        let has_moved_on = will_write || will_read || write.is_some_and(|it| !is_earlier(it));
+        let read = read.filter(|it| !(is_earlier(it) && has_moved_on));
         let band = |record| Band::of(moment, record);
-        Self { write: write.and_then(band), read: read.and_then(band) }
+        let bands = Self { write: write.and_then(band), read: read.and_then(band) };
+        let is_beside_the_point =
+            moment.extras.focus.is_lesson && chosen.is_none() && bands.is_read_first();
+        Self { read: bands.read.filter(|_| !is_beside_the_point), write: bands.write }
     }
 
     pub fn both(&self) -> impl Iterator<Item = &Band<'a>> {

@@ -10,13 +10,15 @@ use crate::checked::narrow;
 use crate::dynamo::ids::{Endpoint, NodeId};
 use crate::dynamo::quorum::counting::Counting;
 use crate::dynamo::quorum::plan::Replica;
+use crate::dynamo::version::Record;
 use crate::projection::route;
 use crate::projection::typeset::Font;
+use crate::scene::conditions::seat_number;
 use crate::scene::{Anchor, Area, CardForm, Drawing, Hue, Mark, Point, Role, Shape, Withheld};
 use crate::sim::world::Health;
 use crate::text::log;
 use crate::text::page::quorum::{self as words, Progress};
-use crate::text::page::quorum_centers;
+use crate::text::page::{self, quorum_centers, seat};
 
 /// A larger quorum is given only as a number.
 const SLOTS_MAX: usize = 8;
@@ -165,7 +167,13 @@ impl Painter<'_> {
         };
         let hue = Hue::Neutral;
         drawing.below.push(Shape { hue, marks: vec![Role::Ghost.boxed(bar, layout.units(11.0))] });
-        let mut marks = self.bar_marks(side, &[text.to_owned()], &level_text, (0, level.into()));
+        let is_read = side == Side::Read;
+        let texts = match super::band::upcoming(self.moment, is_read) {
+            Some(client) => words::upcoming(client, is_read),
+            None if is_read && self.moment.extras.focus.is_lesson => words::any_read(),
+            None => vec![text.to_owned()],
+        };
+        let mut marks = self.bar_marks(side, &texts, &level_text, (0, level.into()));
         marks.extend(self.shares(side, None));
         drawing.above.push(Shape { hue, marks });
     }
@@ -286,6 +294,9 @@ impl Painter<'_> {
         // A repair may have changed the card since, so show what the read got from it.
         match bands.read.as_ref().filter(|_| is_current).and_then(|read| read.member(node)) {
             Some(member) => notes.push(match member.answer {
+                Answer::Copy(copy) if self.has_changed_since(node, copy) => {
+                    (words::sent_before_change(&values(copy)), Role::Ink)
+                }
                 Answer::Copy(copy) => (words::sent(&values(copy)), Role::Ink),
                 Answer::Digest => (words::sent_digest(), Role::Ink),
             }),
@@ -302,6 +313,18 @@ impl Painter<'_> {
             notes.push((words::not_a_replica(), Role::Muted));
         }
         notes
+    }
+
+    /// Returns true if a lesson's card no longer shows what its node sent.
+    fn has_changed_since(&self, node: NodeId, sent: Option<&Record>) -> bool {
+        let now = self
+            .moment
+            .history
+            .world()
+            .node(node)
+            .and_then(|it| it.store().get(self.moment.key.id, Replica::own(node)));
+        self.moment.extras.focus.is_lesson
+            && now.is_some_and(|now| values(Some(now)) != values(sent))
     }
 
     /// Returns what a card would show, for a node that is only a disc.
@@ -349,7 +372,10 @@ fn heading(
     let is_past = side == Side::Read && bands.is_read_first();
     let members = holders(names, &band.members);
     let progress = (band.progress, &members[..]);
-    let headings = words::heading(request(names, band), progress, value.as_deref(), is_past);
+    let mut headings = words::heading(request(names, band), progress, value.as_deref(), is_past);
+    if let Some(seat) = seat_number(&moment.selection.key).map(seat::name) {
+        headings = page::of_other_key(&seat, headings);
+    }
     let letter = if side == Side::Write { 'W' } else { 'R' };
     let named = band.counting.filter(|_| band.level == band.needed).map(quorum_centers::needs);
     (headings, named.unwrap_or_else(|| words::needs(letter, band.level, band.needed)))

@@ -25,6 +25,12 @@ impl Conclusion {
         let (hue, sentences) = match (&bands.write, &bands.read) {
             _ if moment.selection.key.is_empty() => (Hue::Neutral, words::no_key()),
             _ if moment.selection.withheld.is_some() => (Hue::Neutral, words::meaning()),
+            (None, None) if moment.selection.hides_verdict => (Hue::Neutral, Vec::new()),
+            (Some(write), None)
+                if moment.selection.hides_verdict || moment.extras.focus.is_puzzle =>
+            {
+                status(names, write)
+            }
             (None, None) => (Hue::Neutral, words::no_request()),
             (Some(write), None) => write_alone(moment, write),
             (Some(write), Some(read)) if bands.is_read_first() => {

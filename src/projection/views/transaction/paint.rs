@@ -1,7 +1,9 @@
 //! Draws the lanes, the columns and the messages of one or two transactions. Lengths are unscaled CSS pixels.
 
+mod ballots;
+
 use super::Moment;
-use super::caption::{client_of, result, unfinished_on};
+use super::caption::{client_of, result};
 use super::rounds::{LEAD, Round, Story};
 use crate::checked::narrow;
 use crate::dynamo::ids::NodeId;
@@ -25,10 +27,12 @@ const PITCH: (f64, f64) = (19.0, 50.0);
 const WIDE: f64 = 560.0;
 const RESULTS: f64 = 124.0;
 const BUTTON: f64 = 26.0;
+/// The least width of a column in which two requests' arrows can be told apart.
+const ARROWS_LEAST: f64 = 50.0;
 const SLOT: f64 = 8.0;
 const HEAD: f64 = 7.5;
-/// The form of [`words::heading`] that is only a number.
-const NUMBERS: usize = 2;
+/// A heading's height with only the ballot, with the phase too, and with what the phase asks.
+const HEADINGS: [f64; 3] = [22.0, 22.0 + LINE, 23.0 + 2.0 * LINE];
 
 /// Where everything goes.
 struct Grid {
@@ -40,13 +44,11 @@ struct Grid {
     /// The right edge of the lanes.
     right: f64,
     top: f64,
-    /// The height of a column's heading. It has a second line if this allows it.
+    /// One of [`HEADINGS`].
     heading: f64,
     pitch: f64,
     /// The height of the row of buttons, or zero.
     buttons: f64,
-    /// The form of [`words::heading`] in all columns.
-    naming: usize,
 }
 
 impl Grid {
@@ -95,10 +97,9 @@ fn nodes(moment: Moment<'_>, stories: &[Story<'_>]) -> Vec<NodeId> {
     nodes
 }
 
-/// Returns the height of every lane, of headings with one line, and of a race's legend.
+/// Returns the height of every lane, of the least headings, and of one line below them.
 pub(super) fn least_height(moment: Moment<'_>, stories: &[Story<'_>]) -> f64 {
-    let legend = if stories.len() > 1 { 10.0 + LINE } else { 0.0 };
-    legend + (22.0 + PITCH.0) * stories.len() as f64 + PITCH.0 * nodes(moment, stories).len() as f64
+    2.0 * HEADINGS[0] + LINE + PITCH.0 * (stories.len() + nodes(moment, stories).len()) as f64
 }
 
 pub(super) fn paint(
@@ -110,69 +111,58 @@ pub(super) fn paint(
     let (whole, is_pair) = (sheet.whole(), stories.len() > 1);
     let count = |items: usize| f64::from(narrow::<u32>(items));
     let style = if whole.width < WIDE { NAME } else { Style { size: 14.5, ..NAME } };
-    let (left, results) = if whole.width < WIDE { (44.0, 0.0) } else { (60.0, RESULTS) };
+    let (left, results) = if whole.width < WIDE { (50.0, 0.0) } else { (60.0, RESULTS) };
     let right = whole.width - results;
     let column = (right - left) / (stories.iter().map(Story::width).fold(0.0, f64::max) + LEAD);
-    let (naming, mut lines) = (naming(sheet, column), sheet.wrapped(style, caption, whole.width));
-    let legend = (naming == NUMBERS).then(words::phases);
+    let mut lines = sheet.wrapped(style, caption, whole.width);
+    let has_names = Phase::ALL.iter().all(|it| {
+        sheet.width(NAME, &words::heading(*it)[1]) <= column - 4.0 - 2.0 * padding(column - 4.0)
+    });
+    let [least, named, full] = if has_names { HEADINGS } else { [HEADINGS[0]; 3] };
     let (nodes, sides) = (nodes(moment, stories), count(stories.len()));
     let lanes = count(nodes.len()) + sides - 0.4;
     let offers = moment.selection.offers_settings && !moment.selection.is_figure && !is_pair;
     // With several regions, the caption also says which of them vote.
     let voters = moment.history.world().names().several_centers().map_or(0.0, |_| LINE);
-    let under = LINE * if whole.width < 700.0 { 2.0 } else { 1.0 }
-        + voters
-        + legend.as_ref().map_or(10.0, |_| 10.0 + LINE);
+    let under = LINE * if whole.width < 700.0 { 2.0 } else { 1.0 } + voters + 10.0;
     let choices = [
-        (42.0, BUTTON + 4.0, under),
-        (42.0, 0.0, under),
-        (22.0, 0.0, under),
-        (22.0, 0.0, 10.0 + LINE),
+        (full, BUTTON + 4.0, under),
+        (named, BUTTON + 4.0, under),
+        (full, 0.0, under),
+        (named, 0.0, under),
+        (named, 0.0, 10.0 + LINE),
+        (least, 0.0, under),
     ];
     let spare = |(heading, buttons, under): &(f64, f64, f64)| {
         whole.height - heading * sides - buttons - under
     };
-    let mut choices = choices.into_iter().skip(usize::from(!offers));
+    let mut choices = choices.into_iter().filter(|(_, buttons, _)| offers || *buttons == 0.0);
     let fitting = choices.find(|choice| spare(choice) >= PITCH.0 * lanes);
-    let choice @ (heading, buttons, under) = fitting.unwrap_or((22.0, 0.0, 0.0));
+    let choice @ (heading, buttons, under) = fitting.unwrap_or((least, 0.0, 0.0));
     let pitch = (spare(&choice) / lanes).min(PITCH.1);
     let height = heading * sides + pitch * lanes + buttons + under;
     let top = (whole.height - height) / 2.0;
-    let grid = Grid { whole, nodes, left, column, right, top, heading, pitch, buttons, naming };
+    let grid = Grid { whole, nodes, left, column, right, top, heading, pitch, buttons };
     let now = moment.history.world().trace_length();
     let mut painter = Painter { sheet, moment, grid, now, is_pair };
     let sided = || stories.iter().zip([false, true]);
     sided().for_each(|(story, is_second)| painter.columns(story, is_second));
     painter.lanes(stories);
     sided().for_each(|(story, is_second)| painter.messages(story, is_second));
+    sided().for_each(|(story, is_second)| painter.ballots(story, is_second));
+    painter.notes(stories);
     stories.iter().take(usize::from(buttons > 0.0)).for_each(|story| painter.buttons(story));
-    if count(lines.len() + legend.iter().len()) * LINE > under {
+    if count(lines.len()) * LINE > under {
         lines.clear();
     }
-    let legend = legend.iter().filter(|_| under > 0.0).map(|text| (text, NOTE));
-    for ((line, style), at) in legend.chain(lines.iter().map(|line| (line, style))).zip(0..) {
+    for (line, at) in lines.iter().zip(0..) {
         let slot = whole.band(top + height - under + 10.0 + LINE * f64::from(at), LINE);
         sheet.text(slot, Anchor::Middle, style, &[line]);
     }
 }
 
-/// Returns the longest form of [`words::heading`] that fits every phase's column.
-fn naming(sheet: &Sheet<'_>, column: f64) -> usize {
-    let room = column - 4.0 - 2.0 * padding(column - 4.0);
-    let fits = |form: &usize| {
-        Phase::ALL
-            .iter()
-            .all(|it| sheet.width(heading_style(*form), &words::heading(*it)[*form]) <= room)
-    };
-    (0..NUMBERS).find(fits).unwrap_or(NUMBERS)
-}
-
 fn padding(width: f64) -> f64 {
     (width / 14.0).min(10.0)
-}
-
-const fn heading_style(naming: usize) -> Style {
-    if naming == 1 { NAME } else { VALUE }
 }
 
 const fn hue_of(is_second: bool) -> Hue {
@@ -184,10 +174,11 @@ impl Painter<'_, '_> {
     fn band(&self, (left, right): (f64, f64), is_second: bool) -> Slot {
         let grid = &self.grid;
         let (first, margin) = (grid.client(false), grid.pitch * 0.3);
+        let (below_ballots, second) = (grid.top + LINE + 2.0, grid.client(true));
         let (top, bottom) = match (self.is_pair, is_second) {
-            (true, true) => (grid.client(true) - margin, grid.client(true) + margin + grid.heading),
-            (true, false) => (grid.top, first + margin),
-            (false, _) => (grid.top, grid.lane(grid.nodes.len()) + margin),
+            (true, true) => (second - margin, second + margin + grid.heading - LINE - 2.0),
+            (true, false) => (below_ballots, first + margin),
+            (false, _) => (below_ballots, grid.lane(grid.nodes.len()) + margin),
         };
         let (left, right) = (grid.x(left), grid.x(right));
         Slot { left, top, width: right - left, height: bottom - top }.inset(2.0, 0.0)
@@ -210,9 +201,8 @@ impl Painter<'_, '_> {
         }
         let last = begun.last();
         let is_over = last.is_some_and(|it| it.rival(self.now).is_some() || it.inherited.is_some());
-        let first = story.rounds.first().map_or(LEAD, |first| first.left);
         let (mut left, next) =
-            last.map_or((first, 0), |last| (last.right, last.phase as usize + 1));
+            last.map_or((story.left, 0), |last| (last.right, last.phase as usize + 1));
         let changes_nothing = story.record.kind == OpKind::Get
             || last.is_some_and(|last| last.phase == Phase::Propose && last.value.is_none());
         for phase in Phase::ALL.into_iter().skip(next).filter(|_| !is_over) {
@@ -232,15 +222,15 @@ impl Painter<'_, '_> {
         hue: Hue,
         is_second: bool,
     ) {
-        let down = if is_second { band.height - self.grid.heading } else { 3.0 };
+        if self.grid.heading < HEADINGS[1] {
+            return;
+        }
+        let down = if is_second { band.height - self.grid.heading + LINE + 2.0 } else { 2.0 };
         let line = band.inset(padding(band.width), 0.0).band(down, LINE);
-        let style = if hue == Hue::Neutral {
-            Style { weight: 650, ..NOTE }
-        } else {
-            heading_style(self.grid.naming).hued(hue)
-        };
-        self.whole_text(line, style, &words::heading(phase)[self.grid.naming..]);
-        if self.grid.heading > 2.0 * LINE {
+        let style =
+            if hue == Hue::Neutral { Style { weight: 650, ..NOTE } } else { NAME.hued(hue) };
+        self.whole_text(line, style, &words::heading(phase));
+        if self.grid.heading > HEADINGS[1] {
             self.whole_text(
                 line.band(LINE, LINE),
                 Style { role: Role::Ink, ..NOTE },
@@ -273,10 +263,6 @@ impl Painter<'_, '_> {
         let label = |y| Slot { left: 0.0, top: y - LINE / 2.0, width: left - 4.0, height: LINE };
         let width = self.grid.whole.width - right - 8.0;
         let note = |y| Slot { left: right + 8.0, width, ..label(y) };
-        // A narrow stage has no column for notes, so they go where no phase has begun yet.
-        let ends = stories.iter().filter_map(|story| story.begun(self.now).last());
-        let free = ends.map(|round| self.grid.x(round.right)).fold(left, f64::max) + 6.0;
-        let above = |y| Slot { left: free, top: y - LINE, width: right - free, height: LINE };
         for node in self.grid.nodes.clone() {
             let (y, size) = (self.grid.node(node), (self.grid.pitch - 2.0).min(26.0));
             let is_down = world.hosts()[usize::from(node.0)].health == Health::Down;
@@ -289,11 +275,6 @@ impl Painter<'_, '_> {
                 if is_down { (Role::Ghost, Role::Muted) } else { (Role::Solid, Role::OnSolid) };
             self.sheet.boxed(disc, size / 2.0, role, Hue::Node(color(node)));
             self.sheet.text(disc, Anchor::Middle, Style { role: text, ..NAME }, &[&**name]);
-            if let Some(value) = unfinished_on(self.moment, node).and_then(|it| it.values().next())
-            {
-                let slot = if width > 0.0 { note(y) } else { above(y) };
-                self.whole_text(slot, NOTE, &words::accepted(value));
-            }
         }
         for (story, is_second) in stories.iter().zip([false, true]) {
             let y = self.grid.client(is_second);
@@ -312,11 +293,16 @@ impl Painter<'_, '_> {
         }
         let (begun, client) = (story.begun(self.now), self.grid.client(is_second));
         let asked = story.record.asked.first().copied().unwrap_or_default();
-        let (left, node) = story.rounds.first().map_or((LEAD, asked), |it| (it.left, it.node));
+        let (left, node) =
+            story.rounds.first().map_or((story.left, asked), |it| (it.left, it.node));
         let request =
             [(self.grid.x(left - LEAD * 0.9), client), (self.grid.x(left), self.grid.node(node))];
         self.sheet.hued_arrow(&request, HEAD, (Role::Line, hue_of(is_second)));
         for round in begun {
+            if self.is_pair && self.grid.column < ARROWS_LEAST {
+                self.votes(round, is_second);
+                continue;
+            }
             for to in round.asked.iter().filter(|to| **to != round.node) {
                 self.exchange(round, *to, hue_of(is_second));
             }
@@ -354,14 +340,20 @@ impl Painter<'_, '_> {
         match end {
             Some(End::Arrived) => self.sheet.hued_arrow(&out, HEAD, (Role::ThinLine, Hue::Neutral)),
             Some(End::Lost) => {
-                let (x, y) = half;
-                self.sheet.line(&[out[0], half], Role::ThinLine, Hue::Neutral);
-                self.sheet.line(&[(x - 4.0, y - 4.0), (x + 4.0, y + 4.0)], Role::Line, Hue::Bad);
-                self.sheet.line(&[(x - 4.0, y + 4.0), (x + 4.0, y - 4.0)], Role::Line, Hue::Bad);
+                // Halfway could be on another replica's lane.
+                let end = (at(0.4), own + (other - own) * 0.8);
+                self.sheet.line(&[out[0], end], Role::ThinLine, Hue::Neutral);
+                self.cross(end, Hue::Bad);
             }
             Some(End::Open) => self.sheet.line(&[out[0], half], Role::DashedLine, hue),
             // A relay passes it on.
             None => {}
+        }
+    }
+
+    fn cross(&mut self, (x, y): (f64, f64), hue: Hue) {
+        for down in [-4.0, 4.0] {
+            self.sheet.line(&[(x - 4.0, y - down), (x + 4.0, y + down)], Role::Line, hue);
         }
     }
 

@@ -3,12 +3,12 @@
 use super::Moment;
 use crate::dynamo::ids::{Endpoint, NodeId, OpId};
 use crate::dynamo::note::{DecisionStep, Note};
-use crate::dynamo::paxos::{Phase, writer_of};
+use crate::dynamo::paxos::{Ballot, Phase, writer_of};
 use crate::dynamo::value::Value;
 use crate::projection::trace_index::Track;
 use crate::sim::ledger::OpRecord;
 use crate::sim::trace::{TraceEvent, TraceKind, find, place as place_of_event};
-use crate::time::SimTime;
+use crate::time::{SimDuration, SimTime};
 
 /// A longer transaction shows only this many round trips around the cursor.
 const ROUNDS_MAX: usize = 9;
@@ -23,11 +23,16 @@ pub(super) struct Story<'a> {
     pub count: usize,
     /// When the first of them began.
     pub began: Option<SimTime>,
+    /// Where its first column goes, from the picture's left.
+    pub left: f64,
+    /// How long after the other story's last round trip it began, unless the requests overlap.
+    pub pause: Option<SimDuration>,
 }
 
 pub(super) struct Round<'a> {
     pub node: NodeId,
     pub phase: Phase,
+    pub ballot: Ballot,
     pub needed: u8,
     pub asked: &'a [NodeId],
     pub value: Option<&'a Value>,
@@ -38,6 +43,8 @@ pub(super) struct Round<'a> {
     /// The same for the last answer that it counted.
     ended: (u32, SimTime),
     pub answers: Vec<Answer>,
+    /// The replicas that accepted its proposal, with their events. Their answers may never arrive.
+    pub acceptors: Vec<(u32, NodeId)>,
     pub messages: Vec<&'a Track>,
     /// Its edges, in columns from the picture's left.
     pub left: f64,
@@ -82,6 +89,20 @@ impl<'a> Story<'a> {
                 Note::Decides(_, decision) => match decision.0 {
                     DecisionStep::Counts { from, .. } => (from, None),
                     DecisionStep::Rejected { from, rival } => (from, Some(rival)),
+                    DecisionStep::Accepts { .. } => {
+                        let carrier = event.cause.and_then(|it| find(trace, it)?.flight());
+                        let track = carrier.and_then(|it| moment.index.track_of(it.id.0));
+                        let sent = |round: &&mut Round<'_>| {
+                            round
+                                .messages
+                                .iter()
+                                .any(|it| track.is_some_and(|track| std::ptr::eq(*it, track)))
+                        };
+                        if let Some(round) = rounds.iter_mut().rfind(sent) {
+                            round.acceptors.push((event.number, *node));
+                        }
+                        continue;
+                    }
                     ref step => {
                         rounds.extend(
                             begun(moment, event, *node, step).inspect(|_| open.push(*node)),
@@ -108,7 +129,7 @@ impl<'a> Story<'a> {
         let past = rounds.partition_point(|round| round.began.0 < now);
         rounds.drain(..past.saturating_sub(ROUNDS_MAX));
         rounds.truncate(ROUNDS_MAX);
-        Some(Self { record, rounds, count, began })
+        Some(Self { record, rounds, count, began, left: LEAD, pause: None })
     }
 
     pub fn begun(&self, now: u32) -> &[Round<'a>] {
@@ -118,7 +139,7 @@ impl<'a> Story<'a> {
     /// Returns the columns that it needs, with room for the phases that it hasn't reached.
     pub fn width(&self) -> f64 {
         let planned = |round: &Round<'_>| round.right + f64::from(3 - round.phase as u8);
-        self.rounds.iter().map(planned).fold(LEAD + 4.0, f64::max)
+        self.rounds.iter().map(planned).fold(self.left + 4.0, f64::max)
     }
 }
 
@@ -128,7 +149,8 @@ fn begun<'a>(
     node: NodeId,
     step: &'a DecisionStep,
 ) -> Option<Round<'a>> {
-    let DecisionStep::Begins { phase, asked, needed, update, is_inherited, .. } = step else {
+    let DecisionStep::Begins { phase, ballot, asked, needed, update, is_inherited, .. } = step
+    else {
         return None;
     };
     let trace = moment.history.whole_trace();
@@ -138,6 +160,7 @@ fn begun<'a>(
     Some(Round {
         node,
         phase: *phase,
+        ballot: *ballot,
         needed: *needed,
         asked,
         value: update.as_ref().and_then(|update| update.values().next()),
@@ -145,14 +168,45 @@ fn begun<'a>(
         began: (event.number, event.at),
         ended: (event.number, event.at),
         answers: Vec::new(),
+        acceptors: Vec::new(),
         messages: sent.collect(),
         left: 0.0,
         right: 0.0,
     })
 }
 
-/// Gives every round trip at least one column, and keeps the order in which they began and ended.
+/// Numbers a ballot by its rank among the key's ballots. A real one is a timestamp, too long to compare.
+pub(super) fn number(moment: Moment<'_>, ballot: Ballot) -> usize {
+    let requests = moment.index.ledger.iter().filter(|it| it.key == moment.key.id);
+    let events =
+        requests.filter_map(|it| moment.index.operations.get(&it.op)).flat_map(|it| &it.events);
+    let lower = events.filter_map(|event| find(moment.history.whole_trace(), *event)).filter(|event| {
+        matches!(&event.kind, TraceKind::Noted(_, Note::Decides(_, step))
+            if matches!(step.0, DecisionStep::Begins { phase: Phase::Prepare, ballot: other, .. } if other < ballot))
+    });
+    1 + lower.count()
+}
+
+/// Places a request that began after the other had ended to the right of it, and interleaves any others.
 pub(super) fn place(stories: &mut [Story<'_>]) {
+    if let [first, second] = stories
+        && first.record.completed_event.is_some_and(|end| end < second.record.invoked_event)
+        && first.rounds.iter().all(|round| round.ended.0 < second.record.invoked_event)
+    {
+        second.pause = first
+            .rounds
+            .last()
+            .map(|last| last.ended.1)
+            .or(first.record.completed_at)
+            .map(|end| second.record.invoked_at.since(end));
+        interleave(std::slice::from_mut(first), LEAD);
+        return interleave(std::slice::from_mut(second), first.width() + 2.0 * LEAD);
+    }
+    interleave(stories, LEAD);
+}
+
+/// Gives every round trip at least one column, and keeps the order in which they began and ended.
+fn interleave(stories: &mut [Story<'_>], left: f64) {
     let mut edges = Vec::new();
     for (story, of) in stories.iter().zip(0..) {
         for (round, at) in story.rounds.iter().zip(0..) {
@@ -163,8 +217,8 @@ pub(super) fn place(stories: &mut [Story<'_>]) {
         }
     }
     edges.sort_unstable();
-    let (mut x, mut last): (f64, _) = (LEAD, edges.first().map(|((_, time), ..)| *time));
-    let mut free = [LEAD; 2];
+    let (mut x, mut last): (f64, _) = (left, edges.first().map(|((_, time), ..)| *time));
+    let mut free = [left; 2];
     for ((_, time), is_end, of, at) in edges {
         let round: &mut Round<'_> = &mut stories[of].rounds[at];
         let is_later = last.replace(time) != Some(time);
@@ -180,5 +234,8 @@ pub(super) fn place(stories: &mut [Story<'_>]) {
         if round.filled(u32::MAX) >= round.needed || round.rival(u32::MAX).is_some() {
             x = round.right;
         }
+    }
+    for (story, unbegun) in stories.iter_mut().zip([left, x]) {
+        story.left = story.rounds.first().map_or(unbegun, |first| first.left);
     }
 }

@@ -96,7 +96,8 @@ impl<'a> Lineage<'a> {
     fn choose_pair(&self) -> Option<[usize; 2]> {
         let mut siblings: Vec<usize> = self.live.iter().map(|(place, _)| *place).collect();
         siblings.sort_unstable_by_key(|place| Reverse(*place));
-        siblings.retain(|_| self.live.len() > 1);
+        // By timestamps, the winner can be older than the last two writes.
+        siblings.retain(|_| self.live.len() > 1 || self.order == Order::Time);
         let mut choices =
             self.picked.iter().copied().chain(siblings).chain((0..self.written).rev());
         let one = choices.next()?;
@@ -109,9 +110,19 @@ impl<'a> Lineage<'a> {
         self.all.len()
     }
 
-    /// Returns how many versions a picture should hold at least: the live ones and the compared ones.
+    /// Returns how many versions a picture should hold at least: the live, the compared and the just merged ones.
     pub fn essential(&self) -> usize {
-        (0..self.written).filter(|place| self.is_compared(*place) || self.is_live(*place)).count()
+        (0..self.written)
+            .filter(|place| {
+                self.is_compared(*place) || self.is_live(*place) || self.was_merged(*place)
+            })
+            .count()
+    }
+
+    fn was_merged(&self, place: usize) -> bool {
+        let [(live, _)] = self.live[..] else { return false };
+        let parents = &self.all[live].1.parents;
+        parents.len() > 1 && parents.contains(&self.all[place].0)
     }
 
     fn is_live(&self, place: usize) -> bool {
@@ -126,7 +137,9 @@ impl<'a> Lineage<'a> {
     /// of the branch. After that, old replaced versions make room.
     pub fn window(&self, most: usize) -> Vec<Entry<'a>> {
         let mut places: Vec<usize> = (0..self.count().min(most.max(self.written))).collect();
-        places.sort_by_key(|at| Reverse((self.is_compared(*at), self.is_live(*at), *at)));
+        places.sort_by_key(|at| {
+            Reverse((self.is_compared(*at), self.is_live(*at), self.was_merged(*at), *at))
+        });
         places.truncate(most);
         places.sort_unstable();
         places.into_iter().map(|place| self.entry(place)).collect()
@@ -185,6 +198,13 @@ impl<'a> Lineage<'a> {
     /// Returns the request that wrote a version, or `None` for initial data.
     pub fn request(&self, entry: &Entry<'_>) -> Option<&'a OpRecord> {
         self.moment.index.ledger.get(entry.version.origin)
+    }
+
+    /// Returns the words in front of a version's value.
+    pub fn writer(&self, entry: &Entry<'_>) -> String {
+        let is_initial =
+            self.request(entry).is_none() && *entry.written.author == *log::seed_author();
+        words::writer(if is_initial { words::AT_START } else { &entry.written.author })
     }
 
     /// Returns true if an arrow leads from `old` to `new`, directly or not.

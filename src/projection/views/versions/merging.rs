@@ -106,7 +106,12 @@ impl<'a> Copies<'a> {
         };
         let has_merged = all.iter().any(|side| side.state == merged);
         let meetings = moment.index.merges.get(&key).map_or(&[][..], |it| &it.meetings);
-        let meeting = meetings.iter().rfind(|it| it.event < updates.until);
+        // A question starts from the merged copy, not from the last step's merge. A puzzle is about the copies now.
+        let focus = &moment.extras.focus;
+        let since = focus.first_event.filter(|_| moment.selection.hides_verdict).unwrap_or(0);
+        let meeting = meetings
+            .iter()
+            .rfind(|it| (since..updates.until).contains(&it.event) && !focus.is_puzzle);
         let is_behind = |one: &Side| {
             all.iter().any(|it| it.state != one.state && it.state.includes(&one.state))
         };
@@ -116,6 +121,7 @@ impl<'a> Copies<'a> {
         }
         let is_concurrent = sides.len() > 1;
         sides.extend(behind.into_iter().next().filter(|_| !is_concurrent));
+        sides.iter_mut().filter(|_| focus.is_puzzle).for_each(|side| side.client = None);
         sides.sort_by_key(|side| side.client);
         let most = if data_type == DataType::Set { 2 } else { 3 };
         if sides.len() > most {
@@ -138,9 +144,9 @@ impl<'a> Copies<'a> {
         self.sides.len() > 1
     }
 
-    /// Names a side by its last writer, or by its holders if that doesn't tell it from the others.
+    /// Names a side by its last writer, or by its holders unless every side has a writer of its own.
     fn label(&self, side: &Side) -> String {
-        let is_own = self.sides.iter().filter(|other| other.client == side.client).count() == 1;
+        let is_own = self.sides.windows(2).all(|pair| pair[0].client != pair[1].client);
         let name = |node: &NodeId| self.names.node(*node);
         match side.client.filter(|_| is_own && self.is_concurrent) {
             Some(client) => words::side_of(self.names.client(client)),

@@ -3,7 +3,9 @@
 use crate::projection::layout::{Layout, PointF};
 use crate::projection::typeset::Font;
 use crate::projection::views::sketch;
-use crate::scene::{Anchor, Area, Drawing, Hue, Mark, Point, Role, StageAction, StageButton};
+use crate::scene::{
+    Anchor, Area, Drawing, Hue, Mark, Point, Role, Spot, SpotTarget, StageAction, StageButton,
+};
 use crate::text::width::wrap;
 
 #[derive(Clone, Copy, Debug)]
@@ -133,6 +135,20 @@ impl<'a> Sheet<'a> {
 
     pub fn line(&mut self, points: &[(f64, f64)], role: Role, hue: Hue) {
         self.push(hue, sketch::polyline(points.iter().map(|at| self.point(*at)), role));
+    }
+
+    /// Draws many dots as one path.
+    pub fn dots(&mut self, middles: impl Iterator<Item = (f64, f64)>, size: f64, hue: Hue) {
+        let mut path = String::new();
+        middles.for_each(|at| {
+            sketch::add_dot(&mut path, self.point(at), self.layout.units(size / 2.0))
+        });
+        self.push(hue, Role::Solid.path(path));
+    }
+
+    /// Lets a press on `slot` act like one on the node's card.
+    pub fn node_spot(&mut self, slot: Slot, node: u16) {
+        self.drawing.spots.push(Spot { area: self.area(slot), target: SpotTarget::Node(node) });
     }
 
     /// Draws a line through at least two points, with an arrowhead at the last.

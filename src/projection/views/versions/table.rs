@@ -180,8 +180,7 @@ impl<'a> Table<'a> {
         actors.truncate(truncate((width - LABEL_LEAST) / least));
         actors.sort_unstable();
         let count = actors.len() as f64;
-        let writers =
-            entries.iter().map(|it| sheet.width(VALUE, &words::writer(&it.written.author)));
+        let writers = entries.iter().map(|it| sheet.width(VALUE, &lineage.writer(it)));
         let label = (writers.fold(0.0, f64::max) + value_width(sheet, entries) + 12.0).max(140.0);
         let fate = if width - count * least - FATE >= label { FATE } else { 0.0 };
         let share = |label: f64| (width - fate - label) / count.max(1.0);
@@ -210,7 +209,7 @@ impl<'a> Table<'a> {
 
     /// Draws a version. In the history, the counter that went up is filled.
     fn row(&self, sheet: &mut Sheet<'_>, row: Slot, entry: &Entry<'_>, is_history: bool) {
-        let (label, writer) = (self.label(row), words::writer(&entry.written.author));
+        let (label, writer) = (self.label(row), self.lineage.writer(entry));
         let taken = sheet.width(VALUE, &writer).min(label.width / 2.0);
         sheet.text(label.column(0.0, taken), Anchor::Start, VALUE.hued(entry.hue()), &[writer]);
         let rest = label.column(taken + 4.0, label.width - taken - 4.0);

@@ -7,6 +7,7 @@ use crate::checked::truncate;
 use crate::dynamo::clock::Relation;
 use crate::dynamo::policy::Versioning;
 use crate::dynamo::version::Version;
+use crate::projection::trace_index::WrittenVersion;
 use crate::scene::{Anchor, Hue, Order, Role};
 use crate::text::page::version_view::{self as words, VersionRelation};
 use std::rc::Rc;
@@ -23,6 +24,7 @@ pub(super) fn height(width: f64) -> f64 {
 }
 
 /// The verdict on the compared pair, in words.
+#[derive(Default)]
 pub(super) struct Comparison {
     pub title: String,
     pub reason: String,
@@ -63,10 +65,33 @@ impl Comparison {
         Self { title, reason, is_warning: !is_plain }
     }
 
-    /// Gives neither the verdict nor the rule behind it.
-    pub fn withheld() -> Self {
-        let [title, reason] = words::WITHHELD.map(str::to_owned);
-        Self { title, reason, is_warning: false }
+    /// Says what a merge did, if one wrote the current version and the user hasn't picked a pair.
+    pub fn of_merge(lineage: &Lineage<'_>) -> Option<Self> {
+        let (merge, moment) = (lineage.entry(lineage.written.checked_sub(1)?), lineage.moment);
+        let all = moment.index.versions.get(&moment.key.id)?;
+        let siblings = Vec::from_iter(merge.written.parents.iter().map(|at| &all[*at]));
+        let is_merge =
+            siblings.len() > 1 && siblings.iter().all(|it| merge.version.has_seen(&it.version));
+        let has_clocks = matches!(lineage.order, Order::Events | Order::Clocks);
+        if !is_merge
+            || !has_clocks
+            || merge.fate != words::Fate::Current
+            || !moment.selection.compared.is_empty()
+        {
+            return None;
+        }
+        let returned = merge.version.value.items().iter().find_map(|item| {
+            let has = |it: &WrittenVersion| it.version.value.items().contains(item);
+            let had_seen = |it: &WrittenVersion| {
+                it.parents.iter().any(|at| has(&all[*at]) && it.version.has_seen(&all[*at].version))
+            };
+            let remover = siblings.iter().find(|it| !has(it) && had_seen(it))?;
+            siblings.iter().any(|it| has(it)).then(|| words::returned(item, &remover.author))
+        });
+        let is_warning = returned.is_some();
+        let (title, reason) =
+            returned.unwrap_or_else(|| words::merged(&merge.written.author, siblings.len()));
+        Some(Self { title, reason, is_warning })
     }
 
     pub fn draw(&self, sheet: &mut Sheet<'_>, room: Slot) {

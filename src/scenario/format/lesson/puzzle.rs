@@ -3,7 +3,7 @@
 use super::super::expect::{Expect, forms, steps};
 use super::super::given::given;
 use super::super::step::Step;
-use crate::stage_view::StageView;
+use crate::stage_view::{Chart, StageView};
 use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
 use serde::{Deserialize, Serialize};
 
@@ -19,6 +19,8 @@ pub struct Puzzle {
     pub goal: String,
     /// The view of the stage. Default: the view that the steps chose last.
     pub view: Option<StageView>,
+    /// What the Load view draws. Default: the chart that the steps chose last.
+    pub chart: Option<Chart>,
     /// What the learner has shown by solving the puzzle.
     pub after: Option<String>,
     /// Expectations that must all hold to solve the puzzle.
@@ -28,6 +30,8 @@ pub struct Puzzle {
     /// must hold after each.
     #[schemars(schema_with = "lists")]
     pub against: Option<Vec<Vec<Step>>>,
+    /// A title for each entry of `against`, or for each `trial` in `expect`. It shows while that test plays.
+    pub tests: Option<Vec<String>>,
     /// Feedback for failed checks: one sentence per entry of `against`, or of `expect` if there is no
     /// `against`. Default: the checker's own message.
     pub not_yet: Option<Vec<String>>,
@@ -40,6 +44,10 @@ pub struct Puzzle {
     /// The kinds of move that the learner may make.
     #[schemars(length(min = 1))]
     pub allow: Vec<MoveWord>,
+    /// The only settings that the page offers: `n`, `r`, `w`, or rules such as `read_repair`. A solution that
+    /// changes others still counts.
+    #[schemars(length(min = 1))]
+    pub rules: Option<Vec<String>>,
     /// Hints, revealed one at a time.
     pub hints: Option<Vec<String>>,
     /// Steps that solve the puzzle. `quorumscope check` verifies them.

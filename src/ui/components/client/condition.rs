@@ -36,8 +36,12 @@ pub(super) fn controls(
         }
     });
     let toggle = sends(panel, IntentMsg::SetConditional(!is_on), link);
-    let conditional =
-        switch(handle("conditional", panel.id), (words::SWITCH, &condition.meaning), is_on, toggle);
+    let conditional = switch(
+        handle("conditional", panel.id),
+        (condition.title, &condition.meaning),
+        is_on,
+        toggle,
+    );
     let local = condition.voters.as_ref().filter(|_| is_on).map(|voters| {
         let toggle = link.sends(ClusterMsg::SetKnob(Knob::SerialConsistency, voters.other));
         switch(

@@ -108,12 +108,15 @@ fn answer(question: &PaperQuestion, number: usize) -> Html {
 }
 
 pub(super) fn revision(points: &[(&Listed, &str)]) -> Html {
+    let point = |(lesson, point): &(&Listed, &str)| {
+        html! { <li><i hidden={lesson.terms.is_empty()}>{ lesson.terms.join(", ") }{ ": " }</i>{ unbroken(point) }</li> }
+    };
     let chapter = |points: &[(&Listed, &str)]| {
         let said = points.iter().filter(|(_, point)| !point.is_empty());
         html! {
             <section>
                 <b>{ points[0].0.chapter.clone() }</b>
-                <ul>{ for said.map(|(_, point)| html! { <li>{ unbroken(point) }</li> }) }</ul>
+                <ul>{ for said.map(point) }</ul>
             </section>
         }
     };

@@ -8,6 +8,7 @@ use crate::check::merging::Fault;
 use crate::checked::truncate;
 use crate::dynamo::clock::Actor;
 use crate::dynamo::crdt::counter::{Counter, CounterRule};
+use crate::dynamo::ids::NodeId;
 use crate::projection::ring::color;
 use crate::scene::{Anchor, Hue, Role};
 use crate::text::log;
@@ -24,7 +25,7 @@ const LOGGED_MAX: usize = 5;
 struct Row {
     labels: Vec<String>,
     /// Each cell's texts, longest first, and its style.
-    cells: Vec<([String; 2], Style)>,
+    cells: Vec<([String; 3], Style)>,
     total: String,
     outline: (Role, Hue),
     /// A note between this row and the one above.
@@ -32,14 +33,14 @@ struct Row {
 }
 
 struct Table {
-    heads: Vec<(String, Hue)>,
+    heads: Vec<(String, Option<NodeId>)>,
     rows: Vec<Row>,
 }
 
 const LOSER: Style = Style { weight: 500, role: Role::Muted, ..VALUE };
 
-fn plain(text: String, style: Style) -> ([String; 2], Style) {
-    ([text.clone(), text], style)
+fn plain(text: String, style: Style) -> ([String; 3], Style) {
+    ([text.clone(), text.clone(), text], style)
 }
 
 /// Draws the picture, and returns its description.
@@ -92,6 +93,9 @@ fn verdict(copies: &Copies<'_>, counter: &Counter) -> Option<(String, Option<Str
     let is_contrast =
         !totals.contains(&counter.total()) && copies.sides.iter().all(|it| !it.nodes.is_empty());
     (copies.is_concurrent && counter.rule() != CounterRule::Leader).then(|| {
+        if counter.total() < 0 && totals.iter().all(|total| *total >= 0) {
+            return (words::BELOW_ZERO.to_owned(), Some(words::NO_SIDE_BELOW_ZERO.to_owned()));
+        }
         (words::BOTH_COUNT.to_owned(), is_contrast.then(|| words::last_write_says(&totals)))
     })
 }
@@ -160,11 +164,10 @@ fn column_table(copies: &Copies<'_>, merged: &Counter, actors: &[Actor], most: u
         rows.push(last);
     }
     let head = |actor: &Actor| {
-        let hue =
-            if let Actor::Node(node, _) = actor { Hue::Node(color(*node)) } else { Hue::Neutral };
-        (actor_name(copies.names, *actor).to_string(), hue)
+        let node = if let Actor::Node(node, _) = actor { Some(*node) } else { None };
+        (actor_name(copies.names, *actor).to_string(), node)
     };
-    let others = rest.first().map(|_| (words::OTHER_COLUMNS.to_owned(), Hue::Neutral));
+    let others = rest.first().map(|_| (words::OTHER_COLUMNS.to_owned(), None));
     Table { heads: actors.iter().map(head).chain(others).collect(), rows }
 }
 
@@ -202,16 +205,13 @@ impl Table {
             |line: Slot, at: usize| line.column(label + pitch * at as f64, pitch).inset(1.0, 0.0);
         let last = |line: Slot| line.column(inner.width - total, total);
         let head = inner.band(0.0, HEAD - 4.0);
-        for (at, (name, hue)) in self.heads.iter().enumerate() {
+        for (at, (name, node)) in self.heads.iter().enumerate() {
+            let hue = node.map_or(Hue::Neutral, |node| Hue::Node(color(node)));
+            node.iter().for_each(|node| sheet.node_spot(cell(head, at), node.0));
             let width = (sheet.width(NAME, name) + 10.0).max(head.height).min(pitch - 2.0);
             let disc = Slot::around(cell(head, at).middle(), width, head.height);
-            sheet.boxed(disc, head.height / 2.0, Role::Solid, *hue);
-            sheet.text(
-                disc,
-                Anchor::Middle,
-                Style { role: Role::OnSolid, hue: *hue, ..NAME },
-                &[name],
-            );
+            sheet.boxed(disc, head.height / 2.0, Role::Solid, hue);
+            sheet.text(disc, Anchor::Middle, Style { role: Role::OnSolid, hue, ..NAME }, &[name]);
         }
         sheet.text(last(head), Anchor::Middle, Style { weight: 600, ..NOTE }, &[key]);
         let (size, gap) = ((row * 0.44).clamp(13.0, 18.0), (row / 7.0).floor());
@@ -242,7 +242,7 @@ impl Table {
     }
 
     fn spoken(&self, row: &Row) -> String {
-        let cell = |(at, (texts, _)): (usize, &([String; 2], Style))| match self.heads.get(at) {
+        let cell = |(at, (texts, _)): (usize, &([String; 3], Style))| match self.heads.get(at) {
             Some((head, _)) => format!("{head} {}", texts[0]),
             None => texts[0].clone(),
         };

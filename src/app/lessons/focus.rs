@@ -1,0 +1,99 @@
+//! Tells the stage what the open step is about.
+
+use super::open::{OpenLesson, Part};
+use crate::app::Model;
+use crate::checked::narrow;
+use crate::lesson::Act;
+use crate::scenario::Script;
+use crate::scene::Focus;
+use crate::sim::command::Command;
+use crate::sim::history::History;
+
+impl Model {
+    pub(in crate::app) fn focus(&self) -> Focus {
+        let open = self
+            .lessons
+            .open
+            .as_ref()
+            .filter(|open| self.is_in_lesson() && open.exercise.is_none());
+        open.map(|open| open.focus(&self.history)).unwrap_or_default()
+    }
+
+    /// Shows the key of the step's first request.
+    pub(super) fn look_ahead(&mut self) {
+        if self.lessons.open.as_ref().is_some_and(|open| open.lesson.is_about_requests(open.at)) {
+            let next = self.focus().upcoming_requests().next().map(|request| request.key.clone());
+            let key = next.unwrap_or_else(|| self.selection.key.clone());
+            for client in (0..).take(self.editor.drafts().len()) {
+                self.type_key(client, &key);
+            }
+        }
+    }
+}
+
+impl OpenLesson {
+    fn focus(&self, history: &History) -> Focus {
+        let (lesson, at) = (&self.lesson, self.at);
+        let hides_tail = lesson.asks_tail(at + 1) || lesson.asks_tail(at) && !self.is_over();
+        let focus = Focus {
+            is_lesson: true,
+            shows_waits: lesson.is_about_waiting(),
+            known: self.offer.known,
+            chart: lesson.chart(at),
+            hides_tail,
+            ..Focus::default()
+        };
+        let Part::Step(step) = self.part() else {
+            let first_event =
+                self.begun.get(&lesson.steps().len()).map(|run| run.history.world().trace_length());
+            return Focus {
+                first_event,
+                is_puzzle: true,
+                goal: lesson.puzzle().and_then(|it| it.latency_goal()),
+                ..focus
+            };
+        };
+        // A learner who has rewound into an earlier step wants to see it.
+        let begun = self
+            .begun
+            .get(&at)
+            .map(|run| &run.history)
+            .filter(|it| it.cursor() <= history.cursor());
+        let Some(begun) = begun else { return focus };
+        let mut upcoming = step.script().map(Script::commands).unwrap_or_default();
+        let issued = history.done().len().saturating_sub(begun.done().len());
+        // After a move of the learner's, counting commands no longer tells how far the script is.
+        let is_unknown = self.detour.is_some() && issued > 0 || self.is_over();
+        upcoming.drain(..if is_unknown { upcoming.len() } else { issued.min(upcoming.len()) });
+        let earlier_requests =
+            begun.world().next_op().0.saturating_sub(narrow(self.own_requests()));
+        Focus {
+            upcoming,
+            earlier_requests,
+            first_event: Some(begun.world().trace_length()),
+            ..focus
+        }
+    }
+
+    /// Counts the requests before the step's script that belong to its picture: those of its setup. A step that
+    /// changes nothing keeps the picture of the last one that did.
+    fn own_requests(&self) -> usize {
+        let requests = |script: Option<&Script>| {
+            script
+                .iter()
+                .flat_map(|it| it.commands())
+                .filter(|it| matches!(it, Command::Invoke(_)))
+                .count()
+        };
+        let mut count = 0;
+        for (back, step) in self.lesson.steps()[..=self.at].iter().rev().enumerate() {
+            let played =
+                if let Act::You(task) = &step.act { Some(&task.show) } else { step.script() };
+            count += requests(step.setup.as_ref()) + requests(played.filter(|_| back > 0));
+            if step.setup.is_some() || step.script().is_some_and(|it| !it.commands().is_empty()) {
+                break;
+            }
+        }
+        count
+    }
+}

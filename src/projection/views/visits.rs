@@ -1,0 +1,145 @@
+//! A lesson's charts of visits: one panel for each of the shop's last openings, so that before and after stand
+//! above each other. Sizes are in unscaled CSS pixels.
+
+mod fates;
+mod latency;
+
+use super::versions::sheet::{NOTE, Sheet, Slot, Style, VALUE};
+use super::{Arranged, Moment};
+use crate::checked::truncate;
+use crate::dynamo::ids::NodeId;
+use crate::projection::block::{ALL, Block};
+use crate::projection::layout::{Layout, Lineup, Strip, node_end};
+use crate::projection::partition::Ground;
+use crate::scene::{Anchor, Area, Chart, Hue, Role};
+use crate::sim::command::Command;
+use crate::sim::traffic::{Shop, Totals};
+use crate::text::page::visits as words;
+use crate::time::SimDuration;
+
+const LINE: f64 = 17.0;
+/// A panel's least and greatest height.
+const PANEL: (f64, f64) = (78.0, 190.0);
+const MARKS_PANEL_MAX: f64 = 110.0;
+const PANELS_MAX: usize = 3;
+const TITLE: Style = Style { size: 14.0, weight: 700, ..VALUE };
+
+struct Opening {
+    title: [String; 2],
+    totals: Totals,
+}
+
+pub(super) fn draw(moment: Moment<'_>, stage: &Layout, chart: Chart) -> Option<Arranged> {
+    let (layout, room) = stage.without_controls().fit(&[()], 1, |layout, ()| place(layout))?;
+    let mut sheet = Sheet::new(&layout, room);
+    let (whole, focus) = (sheet.whole().inset(4.0, 0.0), &moment.extras.focus);
+    let openings = openings(
+        moment,
+        chart,
+        truncate::<usize>((whole.height - LINE) / PANEL.0).clamp(2, PANELS_MAX),
+    );
+    let count = openings.len() as f64;
+    let pitch = ((whole.height - LINE) / count).min(if chart == Chart::Visits {
+        MARKS_PANEL_MAX
+    } else {
+        PANEL.1
+    });
+    let whole = whole.inset(0.0, (whole.height - LINE - pitch * count) / 2.0);
+    let axis = latency::Axis::of(&openings, chart == Chart::GetLatency, focus.goal);
+    let each = fates::visits_per_mark(&openings);
+    let mut description = Vec::new();
+    for (at, Opening { title, totals }) in openings.iter().enumerate() {
+        let panel = whole.band(pitch * at as f64, pitch - 4.0);
+        let body = panel.band(LINE + 1.0, panel.height - LINE - 1.0);
+        sheet.text(panel.band(0.0, LINE), Anchor::Start, TITLE, title);
+        let figures = match chart {
+            _ if totals.visits == 0 => awaited(&mut sheet, body),
+            Chart::Visits => fates::draw(&mut sheet, body, totals, each),
+            _ => axis.draw(&mut sheet, body, totals, focus.hides_tail && at + 1 == openings.len()),
+        };
+        description.push(format!("{}: {}.", title[0], figures.join(", ")));
+    }
+    let footer = whole.band(pitch * count, LINE);
+    match chart {
+        Chart::Visits => sheet.text(footer, Anchor::Start, NOTE, &words::visits_legend(each)),
+        _ => axis.legend(&mut sheet, footer),
+    }
+    let drawing = sheet.finish(description.join(" "));
+    Some(Arranged::new(layout, drawing, Ground::Columns(room.bottom())))
+}
+
+/// Lines the nodes up below the panels, and returns the panels' room.
+fn place(layout: &mut Layout) -> Option<Area> {
+    if !layout.contents.has_senders {
+        layout.clients.clear();
+    }
+    layout.seat_clients(Strip::Line, false)?;
+    let (mut room, mut discs) = (Area::default(), Lineup::default());
+    let [disc, gap, least] = [24.0, 4.0, 2.0 * PANEL.0 + LINE].map(|it| layout.units(it));
+    (0..layout.nodes.len()).for_each(|node| discs.add(layout, node_end(node), (disc, disc)));
+    let rows = vec![
+        Block::leaf(0..=ALL, least..=ALL).at(&mut room),
+        discs.block(layout.region.width, gap..=3 * gap, gap),
+    ];
+    layout.arrange(Block::column(gap, rows))?;
+    discs.seat(layout);
+    layout.center = room.middle().into();
+    Some(room)
+}
+
+fn awaited(sheet: &mut Sheet<'_>, body: Slot) -> Vec<String> {
+    sheet.boxed(body.inset(0.0, 3.0), 8.0, Role::Ghost, Hue::Neutral);
+    sheet.text(body, Anchor::Middle, NOTE, &[words::NONE_YET]);
+    vec![words::NONE_YET.to_owned()]
+}
+
+/// Returns the last `most` openings, oldest first. The one that the step is about to play counts too.
+fn openings(moment: Moment<'_>, chart: Chart, most: usize) -> Vec<Opening> {
+    let (history, focus) = (moment.history, &moment.extras.focus);
+    let (done, is_open) = (history.done().len(), history.world().shop().is_some_and(Shop::is_open));
+    let played = history.openings().map(|(at, seconds)| (at + 1, history.visits_in(seconds)));
+    let played =
+        played.enumerate().filter(|(back, (_, it))| it.visits > 0 || is_open && *back == 0);
+    let next = focus.upcoming_traffic().map(|(at, _)| (done + at + 1, Totals::default()));
+    let mut all = Vec::from_iter(next.into_iter().chain(played.map(|(_, it)| it)).take(most));
+    all.extend(all.is_empty().then(|| (done, Totals::default())));
+    let mut all = Vec::from_iter(
+        all.into_iter()
+            .rev()
+            .map(|(commands, totals)| Opening { title: title(moment, chart, commands), totals }),
+    );
+    // One "before" is enough of each setting.
+    if all.len() > 2 && all[0].title == all[1].title {
+        all.remove(0);
+    }
+    all
+}
+
+/// Describes the cluster after this many commands, the upcoming ones included.
+fn title(moment: Moment<'_>, chart: Chart, commands: usize) -> [String; 2] {
+    let history = moment.history;
+    let (mut policy, mut pause) = (&history.beginning().cluster().policy, SimDuration::ZERO);
+    let (mut down, mut slow) = (Vec::<NodeId>::new(), Vec::new());
+    let done = history.done().iter().map(|logged| &*logged.command);
+    for command in done.chain(&moment.extras.focus.upcoming).take(commands) {
+        match command {
+            Command::Set(new) => policy = new,
+            Command::Traffic(Some(traffic)) => pause = traffic.pause,
+            Command::Crash(nodes) => down.extend(nodes),
+            Command::Restart(nodes) => down.retain(|node| !nodes.contains(node)),
+            Command::Capacity(node, own) => {
+                slow.retain(|other| other != node);
+                slow.extend(
+                    own.filter(|own| policy.capacity.is_none_or(|usual| *own < usual))
+                        .map(|_| *node),
+                );
+            }
+            _ => {}
+        }
+    }
+    let names = &history.world().names().nodes;
+    let [down, slow] = [down, slow].map(|nodes| {
+        Vec::from_iter(nodes.iter().filter_map(|it| Some(&**names.get(usize::from(it.0))?)))
+    });
+    words::title(chart, policy, pause, [&down, &slow])
+}

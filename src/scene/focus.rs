@@ -1,0 +1,66 @@
+//! What a lesson's step is about. The stage shows that, instead of the last step's result.
+
+use super::{Load, ScalePlot};
+use crate::dynamo::ids::OpId;
+use crate::sim::command::{Command, Invocation};
+use crate::sim::traffic::{LatencyGoal, Traffic};
+use crate::stage_view::Chart;
+use std::rc::Rc;
+
+/// What the stage shows besides the run and the selection.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Extras {
+    pub plot: Option<Rc<ScalePlot>>,
+    /// The run's preset, and the same run's load on a cluster with one leader.
+    pub twin: Option<(&'static str, Rc<Load>)>,
+    pub focus: Focus,
+}
+
+/// The default hides nothing and adds nothing.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Focus {
+    pub is_lesson: bool,
+    /// The commands that the step has yet to issue.
+    pub upcoming: Vec<Command>,
+    pub is_puzzle: bool,
+    /// The number of requests before the step's setup.
+    pub earlier_requests: u32,
+    /// The first trace event after that setup, or after a puzzle's board.
+    pub first_event: Option<u32>,
+    pub known: KnownWords,
+    /// Whether a client's card says how long its request took.
+    pub shows_waits: bool,
+    pub chart: Option<Chart>,
+    pub goal: Option<LatencyGoal>,
+    /// Whether a question is about to ask for the latest 99th percentile.
+    pub hides_tail: bool,
+}
+
+/// The mechanisms that the lesson has named so far, so that the picture may name them too.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) struct KnownWords {
+    pub forwarding: bool,
+    pub handoff: bool,
+    pub repair: bool,
+}
+
+impl Focus {
+    pub(crate) const fn is_earlier(&self, op: OpId) -> bool {
+        op.0 < self.earlier_requests
+    }
+
+    pub(crate) fn upcoming_requests(&self) -> impl Iterator<Item = &Invocation> {
+        self.upcoming.iter().filter_map(|command| match command {
+            Command::Invoke(request) => Some(request),
+            _ => None,
+        })
+    }
+
+    /// Returns the step's next opening of the shop, and its index in `upcoming`.
+    pub(crate) fn upcoming_traffic(&self) -> Option<(usize, Traffic)> {
+        self.upcoming.iter().enumerate().find_map(|(at, command)| match command {
+            Command::Traffic(traffic) => Some((at, (*traffic)?)),
+            _ => None,
+        })
+    }
+}

@@ -1,0 +1,31 @@
+//! The visits between two commands that open the shop or change its settings, by whole seconds.
+
+use super::History;
+use crate::sim::command::Command;
+use crate::sim::traffic::{Second, Totals};
+use std::ops::Range;
+
+impl History {
+    /// Lists the openings up to the cursor, the latest first: each one's index among the commands, and its seconds.
+    pub(crate) fn openings(&self) -> impl Iterator<Item = (usize, Range<u64>)> {
+        let done = self.done().iter().enumerate().rev();
+        let openings =
+            done.filter(|(_, logged)| matches!(*logged.command, Command::Traffic(Some(_))));
+        openings.scan(u64::MAX, |end, (at, logged)| {
+            let start = Second::number_at(logged.at);
+            Some((at, start..std::mem::replace(end, start)))
+        })
+    }
+
+    /// Totals the visits that began in these seconds.
+    pub(crate) fn visits_in(&self, seconds: Range<u64>) -> Totals {
+        let all = self.world().shop().map_or(&[][..], |shop| shop.seconds());
+        let place = |number| all.partition_point(|second| second.number < number);
+        Totals::of(&all[place(seconds.start)..place(seconds.end)])
+    }
+
+    /// `back` is 0 for the latest opening, 1 for the one before, and so on.
+    pub(crate) fn visits_of_opening(&self, back: usize) -> Totals {
+        self.openings().nth(back).map(|(_, seconds)| self.visits_in(seconds)).unwrap_or_default()
+    }
+}
