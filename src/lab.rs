@@ -7,3 +7,5 @@ pub mod pbs;
 pub mod swarm;
 #[cfg(test)]
 mod traffic_tests;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod truth_tests;

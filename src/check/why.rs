@@ -15,6 +15,7 @@ mod data_centers;
 mod decisions;
 mod draws;
 mod evidence;
+mod expectations;
 mod failures;
 mod finding;
 mod fork;
@@ -29,6 +30,7 @@ mod placement;
 mod question;
 mod queues;
 mod ranking;
+mod relevance;
 mod requests;
 mod search;
 mod setting;
@@ -38,9 +40,9 @@ mod step;
 mod versions;
 mod waits;
 
-pub(crate) use action::{Action, ActionKind, Undo};
+pub(crate) use action::{Action, ActionKind, Role, Undo};
 pub use change::{Change, Rule};
-pub(crate) use evidence::{Scripted, has_received, key_of};
+pub(crate) use evidence::{Scripted, has_received, key_of, last_read};
 pub use evidence::{removed_items, returned_items};
 pub(crate) use finding::{Deciding, Finding, Otherwise, QueueEffect, Wait};
 pub use fork::Trial;
@@ -110,6 +112,13 @@ impl Inquiry {
             inquiry.advance(history, u32::MAX);
         }
         Some(inquiry)
+    }
+
+    /// Takes every fact that the trace suggests as a step, without running a fork.
+    #[cfg(test)]
+    pub(crate) fn unranked(mut self) -> Self {
+        self.steps = Some(self.suspects.facts.iter().map(|it| it.step.clone()).collect());
+        self
     }
 
     /// Returns what is being explained. The reply to a merge that restores items becomes a
@@ -203,7 +212,9 @@ impl Inquiry {
                 Ok(steps) => steps,
                 Err(next) => return Some(next),
             };
-            self.suggestions.splice(..0, steps.iter().flat_map(Suggestion::to_undo));
+            let is_slow = self.suspects.duration.is_some();
+            self.suggestions
+                .splice(..0, steps.iter().flat_map(|step| Suggestion::to_undo(step, is_slow)));
             self.steps = Some(steps);
         }
         None

@@ -40,6 +40,8 @@ struct Report {
     verdicts: Vec<ReportedFinding>,
     question: Option<Rc<str>>,
     question_kind: Option<&'static str>,
+    /// The answer in one sentence.
+    lead: Option<Rc<str>>,
     setting: Option<Rc<str>>,
     explanation: Vec<Step>,
     changes: Vec<Change>,
@@ -170,7 +172,8 @@ impl Report {
     fn add_explanation(&mut self, inquiry: &Inquiry, panel: WhyPanel) {
         let (names, steps) = (inquiry.world().names(), inquiry.steps().unwrap_or_default());
         self.question_kind = Some(panel.asked.question.into());
-        (self.question, self.setting) = (Some(panel.asked.text), panel.setting);
+        (self.question, self.lead, self.setting) =
+            (Some(panel.asked.text), panel.lead, panel.setting);
         self.explanation.extend(panel.light.causes.into_iter().zip(steps).map(|(cause, step)| {
             Step {
                 kind: match &step.fact {
@@ -195,7 +198,7 @@ impl Report {
         let steps = (1..).zip(&self.explanation).map(|(number, step)| {
             words::step(number, &step.text, &moment(SimTime(step.at_us)), step.is_background)
         });
-        let setting = self.setting.iter().map(|line| format!("  {line}"));
+        let setting = self.lead.iter().chain(&self.setting).map(|line| format!("  {line}"));
         let changes = self.changes.iter().map(|it| format!("  {}: {}", it.change, it.result));
         let parts = [
             self.headline.as_deref().map(str::to_owned),

@@ -30,6 +30,7 @@ mod membership;
 mod net_tick;
 mod own_write;
 mod read_repair;
+mod reasons;
 mod replica;
 mod row_lock;
 mod semi_sync;

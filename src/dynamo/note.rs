@@ -2,9 +2,11 @@
 //! inspectors are built from them.
 
 mod decision;
+mod reason;
 
 pub use decision::Decision;
 pub(crate) use decision::{DecisionStep, Restart};
+pub(crate) use reason::{Goal, Reason, RollCall};
 
 use super::crdt::Applied;
 use super::ids::{KeyId, NodeId, OpId};

@@ -53,15 +53,19 @@ pub fn panel(inquiry: &Inquiry, history: &History) -> WhyPanel {
         matches!(question, Question::Replicas(_) | Question::Replica { .. })
             .then_some(LessonPanel::Key),
     );
-    let alternatives = inquiry.alternatives().map(|(change, trial)| Alternative {
-        change: words.change(change, history.whole_trace()).into(),
-        result: trial.map(|trial| words.result(inquiry, trial).into()),
-        differs: trial.is_some_and(|trial| trial.differs),
-        can_open: trial.is_some_and(|trial| trial.answer.is_some()),
-    });
+    let alternatives =
+        words.what_ifs(inquiry, history.whole_trace()).into_iter().map(|(label, trial)| {
+            Alternative {
+                change: label.into(),
+                result: Some(words.result(inquiry, trial).into()),
+                differs: trial.differs,
+                can_open: trial.answer.is_some(),
+            }
+        });
     WhyPanel {
         asked: Prompt { question, text: words.asked(inquiry).into() },
         setting: inquiry.setting().map(|setting| words.setting(&setting).into()),
+        lead: words.lead(inquiry).map(Into::into),
         is_trying: !inquiry.is_done(),
         light: Spotlight {
             events: steps.iter().map(|step| step.event).collect(),

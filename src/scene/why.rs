@@ -15,6 +15,8 @@ pub struct Prompt {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct WhyPanel {
     pub asked: Prompt,
+    /// The answer in one sentence. `None` while the causes are being tested.
+    pub(crate) lead: Option<Rc<str>>,
     /// The key's replicas and their faults. `None` while the causes are being tested.
     pub setting: Option<Rc<str>>,
     /// The causes and what they highlight. Empty while they're being tested.

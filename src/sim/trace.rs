@@ -11,7 +11,7 @@ use super::traffic::Watch;
 use crate::dynamo::ids::{ClientId, Endpoint, NodeId, OpId};
 use crate::dynamo::message::{ClientReply, ClientRequest, Message, Outcome};
 use crate::dynamo::node::{Effects, Timer};
-use crate::dynamo::note::Note;
+use crate::dynamo::note::{Note, Reason};
 use crate::time::SimTime;
 use std::rc::Rc;
 
@@ -64,6 +64,7 @@ pub struct TraceEvent {
     /// The triggering event. See [`Self::further_causes`] for secondary causes.
     pub cause: Option<u32>,
     pub kind: TraceKind,
+    pub(crate) reason: Option<Rc<Reason>>,
 }
 
 /// Estimated size of an event, including its message, request or note.
@@ -162,6 +163,13 @@ impl Trace {
 
     pub(super) fn watch(&self) -> Option<&Watch> {
         self.watch.as_ref()
+    }
+
+    /// Adds a reason to the event that was just pushed, if the trace kept it.
+    pub(super) fn give_reason(&mut self, number: u32, reason: Reason) {
+        if let Some(event) = self.events.last_mut().filter(|event| event.number == number) {
+            event.reason = Some(Rc::new(reason));
+        }
     }
 
     pub(super) fn push_traffic(&mut self, event: TraceEvent) {

@@ -421,6 +421,7 @@ impl World {
                 Effect::Queue(write) => {
                     self.enqueue(node, (Work::Own(write), JobKind::Write), cause, trace);
                 }
+                Effect::Because(reason) => trace.give_reason(self.next_event - 1, reason),
                 Effect::Publish(view) => published.push(view),
                 Effect::Note(note) => {
                     self.record(Some(cause), TraceKind::Noted(node, note), trace);
@@ -465,8 +466,10 @@ impl World {
         let (number, at) = (self.next_event, self.now);
         self.next_event += 1;
         match &mut self.shop {
-            Some(shop) => record_with_shop(shop, TraceEvent { number, at, cause, kind }, trace),
-            None => trace.push(TraceEvent { number, at, cause, kind }),
+            Some(shop) => {
+                record_with_shop(shop, TraceEvent { number, at, cause, kind, reason: None }, trace)
+            }
+            None => trace.push(TraceEvent { number, at, cause, kind, reason: None }),
         }
         number
     }

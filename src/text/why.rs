@@ -2,9 +2,11 @@
 
 mod actions;
 mod changes;
+mod copies;
 mod data_centers;
 mod decisions;
-mod leaders;
+mod findings;
+mod lead;
 mod merging;
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) mod program;
@@ -16,7 +18,7 @@ mod versions;
 use super::log::{self, quoted};
 use super::terms::Terms;
 use crate::check::lost_updates::lost_updates_of;
-use crate::check::why::{Answer, Inquiry, Question, returned_items};
+use crate::check::why::{Answer, Inquiry, Question, Step, returned_items};
 use crate::dynamo::ids::{Endpoint, NodeId, OpId};
 use crate::dynamo::message::{MessageKind, Outcome};
 use crate::dynamo::value::Value;
@@ -124,6 +126,11 @@ impl<'a> Wording<'a> {
     pub(crate) fn asked(self, inquiry: &Inquiry) -> String {
         let question = self.question(inquiry.question(), inquiry.answer());
         match inquiry.long_duration() {
+            Some(took)
+                if inquiry.question().op().and_then(|op| self.about_surprise(op)).is_some() =>
+            {
+                format!("{question} And why did the read take {}?", log::length(took))
+            }
             Some(took) => {
                 format!("{} only after {}?", question.trim_end_matches('?'), log::length(took))
             }
@@ -197,13 +204,18 @@ impl<'a> Wording<'a> {
         let (record, request) = (self.ledger.get(op), self.request(op));
         match outcome {
             Outcome::Ok => format!("Why did {request} succeed?"),
+            Outcome::Refused if record.is_some_and(|it| it.update().is_some()) => {
+                format!("Why did {request} find nothing to remove?")
+            }
             Outcome::Refused => format!("Why did {}'s condition fail?", self.client(op)),
             Outcome::Unknown if record.is_some_and(|it| it.condition().is_some()) => {
                 format!("Why is the outcome of {request} unknown?")
             }
             Outcome::Unknown => format!("Why did {request} time out?"),
-            _ if record.is_some_and(|it| it.sent.is_none()) => format!("Why did {request} fail?"),
-            _ => format!("Why was {request} refused?"),
+            Outcome::Unavailable if record.is_some_and(|it| it.sent.is_none()) => {
+                format!("Why did {request} fail?")
+            }
+            Outcome::Unavailable | Outcome::NotLeader => format!("Why was {request} refused?"),
         }
     }
 
@@ -223,7 +235,12 @@ impl<'a> Wording<'a> {
             (_, Answer::Outcome(None)) => "waiting",
             (_, Answer::Outcome(Some(Outcome::Ok))) => "succeeds",
             (_, Answer::Outcome(Some(Outcome::Unknown))) => "times out",
-            (_, Answer::Outcome(Some(_))) => "refused",
+            (_, Answer::Outcome(Some(Outcome::Unavailable))) => "refused",
+            (_, Answer::Outcome(Some(Outcome::NotLeader))) => "refused by a follower",
+            (_, Answer::Outcome(Some(Outcome::Refused))) if self.is_update(question) => {
+                "nothing to remove"
+            }
+            (_, Answer::Outcome(Some(Outcome::Refused))) => "condition failed",
             (Question::Missing { .. }, Answer::Holds(true)) => "missing",
             (Question::Missing { node, .. }, _) => {
                 return format!("{} has it", self.names.node(node));
@@ -283,6 +300,15 @@ impl<'a> Wording<'a> {
         )
     }
 
+    fn is_update(self, question: Question) -> bool {
+        question.op().and_then(|op| self.ledger.get(op)?.update()).is_some()
+    }
+
+    /// Names the write whose copy a step is about. Without one, the copy is a read's repair.
+    fn cargo(self, step: &Step) -> String {
+        step.write.map_or_else(|| "the repair".to_owned(), |write| self.written(write))
+    }
+
     fn terms(self) -> &'static Terms {
         Terms::of_ledger(self.ledger)
     }
@@ -331,6 +357,15 @@ impl<'a> Wording<'a> {
     fn nodes(self, nodes: &[NodeId]) -> String {
         self.ends(&nodes.iter().copied().map(Endpoint::Node).collect::<Vec<_>>())
     }
+}
+
+/// Picks the word that agrees with a step's places.
+fn agree<'w>(step: &Step, one: &'w str, many: &'w str) -> &'w str {
+    if step.places.len() == 1 { one } else { many }
+}
+
+fn value_or_none(value: Option<&Value>) -> String {
+    value.map_or_else(|| "no value".to_owned(), quoted)
 }
 
 fn clock(entries: &[(Rc<str>, u64)]) -> String {

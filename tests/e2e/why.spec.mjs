@@ -21,7 +21,8 @@ storyEveryWay('a stale read is explained, and compared with R = 2', async (hand,
   expect(await page.getByTestId('stage').boundingBox()).toEqual(stage);
   await expect(alternatives(page).last()).toBeEnabled();
   await expect(alternatives(page).nth(0)).toHaveAttribute('data-differs', 'true');
-  await expect(alternatives(page).last()).toHaveAttribute('data-differs', 'false');
+  await expect(alternatives(page).last(), 'only changes that help are listed').toHaveAttribute('data-differs', 'true');
+  await expect(page.getByTestId('why-lead')).toContainText('eggs');
 
   await hand.press(alternatives(page).first());
   await expect(page.locator('#comparison-title')).toBeFocused();

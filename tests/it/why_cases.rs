@@ -152,6 +152,36 @@ fn durations_name_their_longest_wait() {
     check("waits");
 }
 
+/// Each file in `tests/explained` lists the kinds of step that its last request must get, in its `about`.
+#[test]
+fn a_client_hears_about_what_it_expected() {
+    let mut wrong = Vec::new();
+    for path in crate::scenarios::files_of("tests/explained") {
+        let text = std::fs::read_to_string(&path).unwrap();
+        let played = scenario::play(&scenario::parse(&text).unwrap());
+        let last = Ledger::of(played.history.trace()).iter().next_back().unwrap().op;
+        let inquiry =
+            Inquiry::explain(&played.history, played.ended_at, Question::Reply(last)).unwrap();
+        snapshot::sentence(
+            &format!("why: {}", path.file_stem().unwrap().display()),
+            &inquiry.to_string(),
+            &[],
+        );
+        let told = Vec::from_iter(
+            inquiry.steps().unwrap().iter().map(|step| cause(step, inquiry.world().names())),
+        );
+        let file: Value = serde_json::from_str(&text).unwrap();
+        for claim in file["about"].as_str().unwrap().split(", ") {
+            let (is_wanted, start) =
+                claim.strip_prefix("no ").map_or((true, claim), |rest| (false, rest));
+            if told.iter().any(|it| it.starts_with(start)) != is_wanted {
+                wrong.push(format!("{}: {claim}, in {told:?}", path.display()));
+            }
+        }
+    }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
 /// Carol's put shifts the draws on every link from A, and so decides whether Bob's read is stale.
 #[test]
 fn a_shifted_random_draw_is_no_cause() {

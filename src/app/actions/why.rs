@@ -135,8 +135,11 @@ impl Model {
     fn open_fork(&mut self, index: usize) -> Option<()> {
         self.pause();
         let why = self.why.as_deref_mut()?;
-        let trial = why.inquiry.alternatives().nth(index)?.1?.clone();
-        let change = Rc::clone(&why.panel.alternatives[index].change);
+        let words =
+            words::Wording { names: why.inquiry.world().names(), ledger: why.inquiry.ledger() };
+        let (label, trial) =
+            words.what_ifs(&why.inquiry, self.history.whole_trace()).into_iter().nth(index)?;
+        let (change, trial) = (label.into(), trial.clone());
         let selection = Selection { request: None, ..self.selection.clone() };
         why.comparison = Some(Comparison::new(
             &self.history,

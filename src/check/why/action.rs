@@ -80,7 +80,7 @@ impl Action {
         if let ActionKind::Setting(adjustment) = &self.kind { Some(adjustment) } else { None }
     }
 
-    pub(super) fn role(&self) -> Role {
+    pub(crate) fn role(&self) -> Role {
         let Some(scripted) = self.scripted() else { return Role::Setting };
         match *scripted.command {
             Command::Invoke(_) | Command::Seed(_) | Command::Fill(_) | Command::Traffic(_) => {
@@ -195,7 +195,10 @@ impl Action {
         };
         match fact {
             Fact::Internal(Finding::Action(action, _)) => **action == *self,
-            Fact::Commanded(command) => Rc::ptr_eq(command, &scripted.command),
+            Fact::Commanded(command)
+            | Fact::Internal(Finding::Unnoticed { recovery: command, .. }) => {
+                Rc::ptr_eq(command, &scripted.command)
+            }
             // These name what a node believed, not the fault behind it.
             Fact::Unreached { obstacle: Obstacle::Suspected | Obstacle::Late, .. } => false,
             Fact::Unreached { .. } | Fact::LeaderOut(_) => tests.iter().any(|test| match test {
@@ -214,7 +217,7 @@ impl Action {
 
 /// What an action is for. The first have the best claim to a step of their own.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Role {
+pub(crate) enum Role {
     Fault,
     Setting,
     /// An operator's action, such as a join or a promotion.

@@ -94,9 +94,9 @@ impl Aftermath {
         }
     }
 
-    /// Returns the node that the request at `event` goes to instead of the one that it named.
-    pub fn detour(&self, event: u32) -> Option<NodeId> {
-        *self.detours.get(&event)?
+    /// Returns true if the request at `event` goes to the fork's leader instead of the node that it named.
+    pub fn has_detour(&self, event: u32) -> bool {
+        self.detours.contains_key(&event)
     }
 
     /// Returns the fork's version of the command at `event`, or `None` to leave it out.

@@ -2,7 +2,7 @@
 
 use super::candidates::{Candidate, Candidates};
 use super::{Change, Fact, Finding, Question, Rule, Step, Trial, Undo};
-use crate::dynamo::policy::{Knob, ReadRepair, Repeats, Topology};
+use crate::dynamo::policy::{Knob, Policy, ReadRepair, Repeats, Topology};
 use crate::sim::command::Command;
 use crate::sim::ledger::OpRecord;
 use crate::sim::traffic::visit_of;
@@ -28,18 +28,21 @@ impl Suggestion {
     }
 
     /// Returns the what-ifs for a step that names the user's actions.
-    pub fn to_undo(step: &Step) -> Vec<Self> {
+    pub fn to_undo(step: &Step, is_slow: bool) -> Vec<Self> {
         let actions = match &step.fact {
             Fact::Internal(Finding::Action(action, _)) => std::slice::from_ref(action),
             Fact::Internal(Finding::Actions(all)) => all,
             Fact::Internal(Finding::OverlappingFaults(all)) => {
                 return vec![Self::new(Undo::what_if(all), Listing::IfItDiffers)];
             }
-            Fact::OverlappingFaults => return vec![Self::new(Change::NoFaults, Listing::Always)],
+            Fact::OverlappingFaults => {
+                return vec![Self::new(Change::NoFaults, Listing::IfItDiffers)];
+            }
             _ => &[],
         };
         let each = actions.chunks(1).filter(|one| one[0].needs_what_if()).take(LISTED_MAX);
-        each.map(|one| Self::new(Undo::what_if(one), Listing::IfItDiffersOrDelays)).collect()
+        let listing = if is_slow { Listing::IfItDiffersOrDelays } else { Listing::IfItDiffers };
+        each.map(|one| Self::new(Undo::what_if(one), listing)).collect()
     }
 }
 
@@ -48,8 +51,7 @@ pub(super) enum Listing {
     IfItDiffers,
     /// Another quorum is also worth showing for the time that it costs or saves.
     IfItDiffersOrDelays,
-    /// People expect the change to help, so it's also worth knowing that it doesn't.
-    Expected,
+    /// A program asked for it.
     Always,
 }
 
@@ -77,12 +79,12 @@ pub(super) fn listed<'a>(suggestions: &[Suggestion], trials: &'a [Trial]) -> Vec
     let mut shown = all.clone();
     shown.retain(|(trial, _)| !is_repeated(trial));
     shown.retain(|(trial, listing)| match listing {
+        Listing::Always => true,
+        _ if is_excessive(trial) => false,
         Listing::IfItDiffers => trial.differs,
         Listing::IfItDiffersOrDelays => {
             trial.differs || trial.slower_by.max(trial.faster_by) > SimDuration::ZERO
         }
-        Listing::Expected => !is_excessive(trial),
-        Listing::Always => true,
     });
     shown.sort_by_key(|(trial, _)| !trial.differs);
     let fits =
@@ -94,7 +96,8 @@ impl Candidates<'_> {
     pub fn suggestions(&self) -> Vec<Suggestion> {
         let causes = self.list.iter().flat_map(|candidate| self.remedies(candidate));
         let mut all: Vec<Suggestion> = Vec::new();
-        for (change, listing) in self.quorums().into_iter().chain(causes).chain(self.rules()) {
+        let others = causes.chain(self.rules()).map(|change| (change, Listing::IfItDiffers));
+        for (change, listing) in self.quorums().into_iter().chain(others) {
             // DynamoDB always commits on a majority, and has no setting for that.
             if self.policy.topology == Topology::LeaderPerPartition
                 && matches!(change, Change::Quorum(..))
@@ -102,7 +105,7 @@ impl Candidates<'_> {
                 continue;
             }
             if all.len() < TRIED_MAX
-                && change.is_possible(&self.policy)
+                && self.can_make(&change)
                 && all.iter().all(|known| known.change != change)
             {
                 all.push(Suggestion { needs_luck: self.leaves_gap(&change), change, listing });
@@ -129,9 +132,27 @@ impl Candidates<'_> {
         self.ledger.get(op)
     }
 
-    /// Returns true if the answer is one that people would like to avoid.
-    fn is_unwelcome(&self) -> bool {
-        self.missed.is_some() || self.request().is_none_or(|request| !request.is_acknowledged())
+    /// Returns true if a user could make a change in this run.
+    pub fn can_make(&self, change: &Change) -> bool {
+        match *change {
+            Change::Rule(rule) => self.can_set(&rule.applied_to(&self.policy)),
+            Change::Quorum(op, count) => {
+                self.ledger.get(op).is_none_or(|it| count <= self.n_for(it))
+            }
+            _ => change.is_possible(&self.policy),
+        }
+    }
+
+    /// Returns true if the cluster would accept these rules, and could still serve the run's requests.
+    pub fn can_set(&self, policy: &Policy) -> bool {
+        let is_served = |op: &OpRecord| match op.update() {
+            Some(update) => policy.offers_type(update.data_type()),
+            None => op.intent.is_none() || policy.checks_conditions(),
+        };
+        (self.run.world.names().data_centers.is_none()
+            || policy.conflict_with_data_centers().is_none()
+                && policy.quorum.n == self.policy.quorum.n)
+            && self.ledger.iter().all(is_served)
     }
 
     fn quorums(&self) -> Vec<(Change, Listing)> {
@@ -151,11 +172,13 @@ impl Candidates<'_> {
             Some(request) if !request.is_acknowledged() => {
                 add(self.smaller(request), Listing::IfItDiffers)
             }
+            // The check decided, and a condition's W doesn't change the check.
+            Some(request) if request.is_write() && self.missed.is_some() => {}
             Some(request) if !loses_write || self.missed.is_some() => {
                 let is_plain =
                     !self.has(|fact| !matches!(fact, Fact::Wrote(_) | Fact::Answered { .. }));
                 let listing = match is_plain || request.is_write() {
-                    _ if self.missed.is_some() => Listing::Expected,
+                    _ if self.missed.is_some() => Listing::IfItDiffers,
                     true => Listing::IfItDiffersOrDelays,
                     false => Listing::IfItDiffers,
                 };
@@ -168,44 +191,37 @@ impl Candidates<'_> {
             }
             _ => {}
         }
-        write.into_iter().for_each(|write| add(self.larger(write), Listing::Expected));
+        write.into_iter().for_each(|write| add(self.larger(write), Listing::IfItDiffers));
         all
     }
 
     /// Returns the changes that take a step away, if somebody could make them.
-    fn remedies(&self, candidate: &Candidate) -> Vec<(Change, Listing)> {
-        let listing = match &candidate.step.fact {
+    fn remedies(&self, candidate: &Candidate) -> Vec<Change> {
+        let is_offered = match &candidate.step.fact {
             Fact::Commanded(command) => match **command {
-                Command::Skew(..) => return vec![(Change::CorrectClocks, Listing::IfItDiffers)],
-                Command::Seed(_) | Command::Fill(_) => return Vec::new(),
-                Command::Partition(_) | Command::Cut(..) => Listing::Expected,
-                _ => Listing::IfItDiffers,
+                Command::Skew(..) => return vec![Change::CorrectClocks],
+                Command::Seed(_) | Command::Fill(_) => false,
+                _ => true,
             },
-            Fact::TooFew { op, .. } if Question::Reply(*op) != self.run.question => {
-                return Vec::new();
-            }
-            Fact::LeaderOut(_) => {
-                return candidate.tests.iter().map(|it| (it.clone(), Listing::Expected)).collect();
-            }
-            Fact::Unreached { .. } if self.is_unwelcome() => Listing::Expected,
-            Fact::Concurrent { .. } | Fact::Unseen { .. } => Listing::Expected,
+            Fact::TooFew { op, .. } => Question::Reply(*op) == self.run.question,
+            Fact::OlderTimestamp { .. } => matches!(candidate.tests.first(), Some(Change::Rule(_))),
+            Fact::LeaderOut(_) => return candidate.tests.clone(),
             Fact::OverlappingFaults
             | Fact::NoOverlap { .. }
             | Fact::Wrote(_)
             | Fact::Removed(_)
-            | Fact::Internal(Finding::Merging(_))
+            | Fact::Internal(Finding::Merging(_) | Finding::RepairedStandIn { .. })
             | Fact::Received { .. }
             | Fact::Repaired(_)
             | Fact::Refilled { .. }
-            | Fact::Overwritten { .. } => return Vec::new(),
-            _ => Listing::IfItDiffers,
+            | Fact::Overwritten { .. } => false,
+            _ => true,
         };
-        let Some(test) = candidate.tests.first() else { return Vec::new() };
-        let smaller = test.for_one_node().map(|change| (change, Listing::IfItDiffers));
-        smaller.into_iter().chain([(test.clone(), listing)]).collect()
+        let Some(test) = candidate.tests.first().filter(|_| is_offered) else { return Vec::new() };
+        test.for_one_node().into_iter().chain([test.clone()]).collect()
     }
 
-    fn rules(&self) -> Vec<(Change, Listing)> {
+    fn rules(&self) -> Vec<Change> {
         let mut rules = Vec::new();
         if self.has(|fact| matches!(fact, Fact::Overwritten { .. })) {
             rules.push(Rule::VectorClocks);
@@ -222,7 +238,7 @@ impl Candidates<'_> {
             rules.extend([Rule::Strict, Rule::AntiEntropy(SimDuration::from_ms(every_ms))]);
         }
         rules.retain(|rule| self.could_switch_on(*rule));
-        rules.into_iter().map(|rule| (Change::Rule(rule), Listing::IfItDiffers)).collect()
+        rules.into_iter().map(Change::Rule).collect()
     }
 
     /// Returns the changes that make a request wait for one more answer, and for all. Where there are
@@ -280,9 +296,8 @@ impl Candidates<'_> {
     pub fn could_switch_on(&self, rule: Rule) -> bool {
         let (policy, changed) = (&self.policy, rule.applied_to(&self.policy));
         changed != *policy
-            && (changed.runs_paxos() || self.request().is_none_or(|it| it.intent.is_none()))
+            && self.can_set(&changed)
             && !policy.has_leaders()
-            && !(policy.quorum.centers.has_any() && changed.conflict_with_data_centers().is_some())
             && match rule {
                 Rule::Strict | Rule::Sloppy => {
                     (self.run.world.hosts().len() > usize::from(policy.quorum.n)

@@ -7,6 +7,7 @@ use super::step::{Counted, Standing};
 use super::{Cargo, Change, Fact, Obstacle, Question, Rule, Step};
 use crate::check::lost_updates::lost_updates_of;
 use crate::dynamo::ids::{Endpoint, NodeId, OpId};
+use crate::dynamo::message::ClientRequest;
 use crate::dynamo::note::Note;
 use crate::dynamo::policy::{Policy, Topology};
 use crate::sim::command::Command;
@@ -58,6 +59,8 @@ pub(super) struct Candidates<'a> {
     pub write: Option<OpId>,
     /// The write that a read doesn't show.
     pub missed: Option<&'a OpRecord>,
+    /// The write whose copies are being traced.
+    pub followed: Option<OpId>,
     pub list: Vec<Candidate>,
 }
 
@@ -70,7 +73,8 @@ impl<'a> Candidates<'a> {
         let end = end.map_or(run.world.trace_length(), |event| event + 1);
         let policy = history.world_with_events(end).cluster().policy.clone();
         let (write, missed, list) = (None, None, Vec::new());
-        let mut found = Self { history, run, ledger, policy, end, write, missed, list };
+        let mut found =
+            Self { history, run, ledger, policy, end, write, missed, followed: None, list };
         match run.question {
             Question::Reply(_) => found.explain_reply(request?),
             Question::Clock(_) => found.explain_clock(request?),
@@ -129,31 +133,37 @@ impl<'a> Candidates<'a> {
         tests: impl IntoIterator<Item = Change>,
     ) -> &mut Candidate {
         let (place, mut tests) = (place.into(), Vec::from_iter(tests));
-        tests.retain(|test| test.is_possible(&self.policy));
-        let known = self.list.iter().position(|known| known.step.fact.says_same_as(&fact));
+        tests.retain(|test| self.can_make(test));
+        // A step carries one time, so an outage that began later gets its own.
+        let is_outage =
+            matches!(fact, Fact::Unreached { obstacle: Obstacle::Down | Obstacle::Paused, .. });
+        let was_out_at = |event| !is_outage || self.outage(place, event).is_some();
+        let write = self.followed.filter(|_| fact.follows_write());
+        let known = self.list.iter().position(|known| {
+            known.step.write == write
+                && known.step.fact.says_same_as(&fact)
+                && was_out_at(known.step.event)
+        });
         let index = known.unwrap_or(self.list.len());
         if known.is_none() {
-            let (at, standing) = (self.time_of(event), Standing::Open);
             let about = match fact {
                 Fact::Acknowledged { write: op, .. } | Fact::TooFew { op, .. } => Some(op),
                 _ => self.run.question.op(),
             };
             let counted = about.and_then(|op| self.counted(op)).unwrap_or_default();
             let counting = about.and_then(|op| self.counting(op));
+            let source = find(self.history.trace(), event).cloned();
             let step = Step {
-                event,
-                at,
-                places: Vec::new(),
-                fact,
-                proof: None,
-                standing,
                 counted,
-                asides: Vec::new(),
                 counting,
+                source,
+                write,
+                ..Step::new(event, self.time_of(event), fact)
             };
             self.list.push(Candidate { step, tests: tests.clone(), relevance: Relevance::Shown });
         }
         let candidate = &mut self.list[index];
+        candidate.step.moments.push((place, event));
         if matches!(candidate.step.fact, Fact::Placement | Fact::FixedList) {
             // These are told in the order of the walk.
             candidate.step.places.push(place);
@@ -175,7 +185,8 @@ impl<'a> Candidates<'a> {
 
     /// Adds the absence of a rule, to be told only if the rule changes the answer.
     pub fn add_missing_rule(&mut self, rule: Rule, event: u32, node: NodeId) {
-        if self.could_switch_on(rule) {
+        let mut later = self.run.commands_until(self.end).take_while(|one| one.event > event);
+        if self.could_switch_on(rule) && !later.any(|one| matches!(*one.command, Command::Set(_))) {
             self.add(event, node, Fact::Without(rule), [Change::Rule(rule)]).mark_as_guess();
         }
     }
@@ -265,24 +276,47 @@ impl<'a> Candidates<'a> {
 
     /// Returns the R or W that a request was last counted against.
     pub fn needed(&self, request: &OpRecord) -> Option<u8> {
-        let span = request.invoked_event..request.completed_event.unwrap_or(self.end);
-        self.notes(span).rev().find_map(|(_, _, note)| match note {
-            Note::Coordinates { request: of, part, needed, .. } if !part.is_read_of_delete() => {
-                (of.op == request.op).then_some(*needed)
-            }
-            Note::QuorumFailed { op, needed, .. }
-            | Note::SettlesFor { op, needed }
-            | Note::GoesOn { op, needed, .. } => (*op == request.op).then_some(*needed),
-            _ => None,
-        })
+        let notes = self.notes(request.invoked_event..self.decided_at(request) + 1).rev();
+        notes
+            .filter(|(_, by, _)| !request.is_acknowledged() || request.coordinator == Some(*by))
+            .find_map(|(_, _, note)| match note {
+                Note::Coordinates { request: of, part, needed, .. }
+                    if !part.is_read_of_delete() =>
+                {
+                    (of.op == request.op).then_some(*needed)
+                }
+                Note::QuorumFailed { op, needed, .. }
+                | Note::SettlesFor { op, needed }
+                | Note::GoesOn { op, needed, .. } => (*op == request.op).then_some(*needed),
+                _ => None,
+            })
+    }
+
+    /// Returns a request as its client sent it.
+    pub fn sent(&self, request: &OpRecord) -> Option<&'a Rc<ClientRequest>> {
+        let event = find(self.history.trace(), request.invoked_event)?;
+        if let TraceKind::Invoked(sent, _) = &event.kind { Some(sent) } else { None }
+    }
+
+    /// Returns true if the members have been told to change before an event.
+    fn is_moving(&self, event: u32) -> bool {
+        self.policy.topology != Topology::SingleLeader
+            && self.run.commands_until(event).any(|one| one.command.changes_members())
     }
 
     /// Returns the setting that a write's confirmations were counted against.
     fn counted(&self, op: OpId) -> Option<Counted> {
         let write = self.ledger.get(op).filter(|it| it.is_write())?;
-        let Command::Invoke(request) = &*self.run.command_of(op)?.command else { return None };
-        Some(match request.needed.is_raised_by_dw(self.policy.quorum) {
+        let mut notes = self.notes(write.invoked_event..self.decided_at(write) + 1).rev();
+        let pinned = notes.find_map(|(.., note)| match note {
+            Note::Coordinates { request, .. } if request.op == op => Some(request),
+            _ => None,
+        });
+        let request = pinned.or(self.sent(write))?;
+        let more = self.needed(write)?.saturating_sub(request.required(&self.policy).answers);
+        Some(match request.needed.is_raised_by_dw(request.counts_by(&self.policy)) {
             _ if self.fallback(write).is_some() => Counted::LeaderAlone,
+            _ if more > 0 && self.is_moving(self.decided_at(write)) => Counted::Pending(more),
             true => Counted::Dw,
             false => Counted::W,
         })
@@ -290,12 +324,14 @@ impl<'a> Candidates<'a> {
 
     /// Returns the event at which a coordinator decided a request, or else the answer's last event.
     pub fn decided_at(&self, request: &OpRecord) -> u32 {
-        let decides = |note: &Note| match (note, request.is_acknowledged()) {
-            (Note::QuorumMet { op, .. }, true) | (Note::QuorumFailed { op, .. }, false) => {
-                *op == request.op
-            }
-            _ => false,
-        };
+        let decides =
+            |note: &Note| match (note, request.is_acknowledged() || request.has_failed_condition())
+            {
+                (Note::QuorumMet { op, .. }, true) | (Note::QuorumFailed { op, .. }, false) => {
+                    *op == request.op
+                }
+                _ => false,
+            };
         let decision = self.notes(request.invoked_event..self.end).find(|it| decides(it.2));
         decision.map_or(self.end - 1, |(event, ..)| event)
     }

@@ -103,6 +103,13 @@ impl Change {
     pub(super) fn contains(&self, other: &Self) -> bool {
         match (self, other) {
             (Self::KeepUp(all), Self::KeepUp(some)) => some.iter().all(|one| all.contains(one)),
+            (Self::Internal(undo), Self::KeepUp(some)) => {
+                some.iter().all(|(event, _)| undo.commands().any(|one| one.event == *event))
+            }
+            (Self::Internal(undo), Self::Skip(some)) => {
+                !some.is_empty()
+                    && some.iter().all(|event| undo.commands().any(|one| one.event == *event))
+            }
             _ => self == other,
         }
     }

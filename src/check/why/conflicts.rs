@@ -72,7 +72,9 @@ impl Candidates<'_> {
                 [],
             );
         } else if self.policy.has_leaders() {
-            for leader in write.coordinator.into_iter().chain(other.and_then(|it| it.coordinator)) {
+            let both =
+                write.coordinator.zip(other.and_then(|it| it.coordinator)).filter(|(a, b)| a != b);
+            for leader in both.into_iter().flat_map(<[_; 2]>::from) {
                 self.add(event, leader, Fact::TwoLeaders, []);
             }
         } else if write.is_truncated && has_seen {
@@ -134,11 +136,20 @@ impl Candidates<'_> {
         Change::ReadFirst { write: write.op, other: earlier.origin, context, value }
     }
 
-    /// Adds the partition that lay between the coordinators of two writes.
+    /// Adds why the client of `write` didn't know `other`: a stale read, or a partition that kept the earlier
+    /// write from the later one's coordinator.
     pub fn add_separation(&mut self, write: &OpRecord, other: &OpRecord) {
-        let Some((here, there)) = write.coordinator.zip(other.coordinator) else { return };
-        let cuts =
-            self.partitions(here.into(), there.into(), write.made_event().max(other.made_event()));
+        if self.add_stale_basis(write, other).is_some() {
+            return;
+        }
+        let (first, second) =
+            if other.made_event() < write.made_event() { (other, write) } else { (write, other) };
+        let Some((here, there)) = second.coordinator.zip(first.coordinator) else { return };
+        let mut cuts = self.cuts(there.into(), here.into(), second.made_event());
+        cuts.retain(|cut| {
+            !first.was_stored_on(here, second.made_event())
+                && first.completed_event.is_none_or(|end| *cut < end)
+        });
         if let Some(cut) = self.run.script.iter().find(|one| cuts.contains(&one.event)) {
             let fact = Fact::Commanded(Rc::clone(&cut.command));
             for node in [here, there] {

@@ -24,9 +24,7 @@ impl Candidates<'_> {
     pub fn counting(&self, op: OpId) -> Option<Counting> {
         let (all, record) = (self.run.world.names().several_centers()?, self.ledger.get(op)?);
         let (start, decided) = (record.invoked_event, self.decided_at(record));
-        let TraceKind::Invoked(sent, _) = &self.events(start..start + 1).first()?.kind else {
-            return None;
-        };
+        let sent = self.sent(record)?;
         let accepted = self.notes(start..decided + 1).rev().find_map(|(.., note)| match note {
             Note::Coordinates { request, .. } if request.op == op => Some(request),
             _ => None,
@@ -104,7 +102,7 @@ impl Candidates<'_> {
                 || (flight.envelope.to == node.into() && !relayed.others.is_empty());
             (is_for_node && relayed.put.op() == Some(write.op)).then_some(flight)
         })?;
-        if self.fault_at(flight.envelope.from, node.into(), flight.event).is_some() {
+        if self.fault(flight.envelope.from, node.into(), cargo, flight.event).is_some() {
             return None;
         }
         let blockage = self.undelivered(flight, cargo, until)?;

@@ -13,12 +13,12 @@ impl Deciding {
     pub(super) const fn is_delay(&self) -> bool {
         matches!(
             self,
-            Self::Queued | Self::RoundTrips(_) | Self::OvertakenBy(_) | Self::Finished(_)
+            Self::Queued
+                | Self::RoundTrips(_)
+                | Self::FarVote { .. }
+                | Self::OvertakenBy(_)
+                | Self::Finished(_)
         )
-    }
-
-    pub(super) const fn is_result(&self) -> bool {
-        !self.is_delay() && !matches!(self, Self::Accepted)
     }
 }
 
@@ -46,43 +46,55 @@ impl<'a> Candidates<'a> {
             };
             self.add_deciding(*event, *node, found);
         }
-        let mut phases = steps.iter().filter_map(|(event, node, step)| match step {
+        let phases = steps.iter().filter_map(|(event, node, step)| match step {
             DecisionStep::Begins { phase, needed: needed @ 1.., .. } => {
                 Some((*event, *node, *phase, *needed))
             }
             _ => None,
         });
-        let (round_trips, last) = (phases.clone().count(), phases.next_back());
+        let last = phases.clone().next_back();
+        let round_trips = phases.filter(|it| last.is_some_and(|last| last.1 == it.1)).count();
         if !request.is_acknowledged() && !request.has_failed_condition() {
             self.explain_failure(request);
             if matches!(steps.last(), Some((.., DecisionStep::LeavesQueue))) {
                 self.list.retain(|it| !matches!(it.step.fact, Fact::NoReply(_)));
             }
-            if let Some((event, node, phase, needed)) = last {
-                let lacks_commit =
-                    |fact: &Fact| matches!(fact, Fact::TooFew { shortfall: Shortfall::Commit, .. });
-                if !self.list.iter().any(|it| lacks_commit(&it.step.fact)) {
-                    self.list.retain(|it| !matches!(it.step.fact, Fact::TooFew { .. }));
-                    let event = event.max(self.decided_at(request));
-                    self.add_deciding(event, node, Deciding::Stopped { phase, needed });
-                }
-                self.add_fate_of_proposal(request, &steps);
+            if let Some((event, node, phase, needed)) =
+                last.filter(|_| self.has(|fact| matches!(fact, Fact::NoReply(_))))
+            {
+                self.add_deciding(event, node, Deciding::Stopped { phase, needed });
             }
+            self.add_fate_of_proposal(request);
             return true;
         }
         let check = steps.iter().rev().find_map(|(event, node, step)| match step {
-            DecisionStep::Checks { found, holds, .. } => Some((*event, *node, found, *holds)),
+            DecisionStep::Checks { found, from, holds }
+                if *holds == (request.is_acknowledged() && request.condition().is_some()) =>
+            {
+                Some((*event, *node, found, from, *holds))
+            }
             _ => None,
         });
-        let Some((event, node, found, holds)) = check else { return false };
-        self.add_check(request, (event, node), found.as_deref(), holds);
+        let Some((event, node, found, from, holds)) = check else { return false };
+        let found = found.as_deref().filter(|copy| !copy.siblings.is_empty());
+        self.add_check(request, (event, node), found, holds);
+        self.missed = self.missed_by(request, found, event);
+        if let Some(write) = self.missed {
+            self.add_acknowledgment(write);
+            from.iter().for_each(|node| self.explain_absence(*node, write, event));
+            return true;
+        }
+        if !holds {
+            self.add_basis_of_condition(request, found);
+            self.add_failed_writes(request);
+        }
         if let Some((event, node, ..)) = last {
             self.add_deciding(event, node, Deciding::RoundTrips(round_trips));
         }
         !holds
     }
 
-    fn steps_of(&self, request: &OpRecord) -> Vec<(u32, NodeId, &'a DecisionStep)> {
+    pub(super) fn steps_of(&self, request: &OpRecord) -> Vec<(u32, NodeId, &'a DecisionStep)> {
         let notes = self.notes(request.invoked_event..self.end);
         let own = notes.filter_map(|(event, node, note)| match note {
             Note::Decides(op, decision) if *op == request.op => Some((event, node, &decision.0)),
@@ -102,13 +114,14 @@ impl<'a> Candidates<'a> {
         found: Option<&Record>,
         holds: bool,
     ) {
-        let found = found.filter(|copy| !copy.siblings.is_empty());
         let value = found.and_then(|copy| copy.values().next().cloned());
         let step = match request.condition() {
             None => Deciding::Read(value),
-            Some(_) if holds => Deciding::Held,
+            Some(_) if holds => Deciding::Held(value),
             Some(_) if found.and_then(writer_of) == Some(request.op) => Deciding::FailedOnItself,
-            Some(_) => Deciding::Failed(value),
+            Some(condition) => {
+                Deciding::Failed { expected: condition.expected().cloned(), found: value }
+            }
         };
         if let Some(copy) = found.filter(|_| !holds) {
             self.add_origins(copy);
@@ -117,12 +130,15 @@ impl<'a> Candidates<'a> {
     }
 
     /// Adds why a put that timed out can still take effect, or already has.
-    fn add_fate_of_proposal(&mut self, put: &OpRecord, steps: &[(u32, NodeId, &DecisionStep)]) {
+    pub(super) fn add_fate_of_proposal(&mut self, put: &OpRecord) {
+        if put.condition().is_none() {
+            return;
+        }
         let is_own = |update: &Record| writer_of(update) == Some(put.op);
         if put.made.is_none_or(|(_, event)| event >= self.end) {
-            for (event, node, step) in steps {
+            for (event, node, step) in self.steps_of(put) {
                 if matches!(step, DecisionStep::Accepts { update: Some(it) } if is_own(it)) {
-                    self.add_deciding(*event, *node, Deciding::Accepted);
+                    self.add_deciding(event, node, Deciding::Accepted(put.op));
                 }
             }
         }
@@ -133,7 +149,11 @@ impl<'a> Candidates<'a> {
                 && *op != put.op
                 && is_own(it)
             {
-                return self.add_deciding(event, node, Deciding::FinishedBy(*op));
+                return self.add_deciding(
+                    event,
+                    node,
+                    Deciding::FinishedBy { put: put.op, by: *op },
+                );
             }
         }
     }

@@ -5,11 +5,11 @@ use crate::check::merging::Updates;
 use crate::dynamo::ids::{Key, KeyId, OpId};
 use crate::dynamo::message::Outcome;
 use crate::dynamo::value::Value;
-use crate::dynamo::version::Record;
+use crate::dynamo::version::{Record, TAKEN_MAX};
 use crate::sim::command::Command;
 use crate::sim::flight::Flight;
 use crate::sim::history::{History, Logged};
-use crate::sim::ledger::{Ledger, OpRecord};
+use crate::sim::ledger::{Ledger, OpRecord, Resolution};
 use crate::sim::trace::TraceKind;
 use crate::sim::world::World;
 use crate::time::SimTime;
@@ -85,6 +85,10 @@ impl Evidence {
             Answer::Values(values) if !self.restored.is_empty() => {
                 !values.iter().flat_map(Value::items).any(|item| self.restored.contains(item))
             }
+            // Failing earlier doesn't say why a condition was false.
+            Answer::Outcome(outcome) if self.answer == Answer::Outcome(Some(Outcome::Refused)) => {
+                *outcome == Some(Outcome::Ok)
+            }
             _ => *answer != self.answer && *answer != self.final_answer,
         }
     }
@@ -148,6 +152,15 @@ pub(super) fn includes(ledger: &Ledger, copy: &Record, write: &OpRecord) -> bool
     if write.update().is_some() {
         return write.is_in(copy);
     }
+    // A leader's copy lists the writes in its history, until the list is full.
+    if let Some(taken) = copy.taken.as_ref().filter(|it| it.len() < TAKEN_MAX)
+        && write.resolution == Some(Resolution::Leader)
+        && write.dot.is_none()
+        && !write.is_delete()
+        && write.ttl.is_none()
+    {
+        return taken.iter().any(|it| it.split_attempt().0 == write.op);
+    }
     let replaces = |other: &OpRecord| {
         let is_later = write.completed_event.is_some_and(|end| end < other.invoked_event);
         other.covers(write) || (write.dot.is_none() && is_later)
@@ -163,6 +176,16 @@ pub(super) fn basis<'a>(ledger: &'a Ledger, write: &OpRecord) -> Option<&'a Rc<R
             && op.completed_event < Some(write.invoked_event)
     };
     ledger.iter().rfind(is_basis)?.record.as_ref()
+}
+
+/// Returns the last read of the key that a request's client had finished before it.
+pub(crate) fn last_read<'a>(ledger: &'a Ledger, request: &OpRecord) -> Option<&'a OpRecord> {
+    ledger.before(request.op).rfind(|op| {
+        (op.client, op.key) == (request.client, request.key)
+            && op.value.is_none()
+            && op.is_acknowledged()
+            && op.completed_event < Some(request.invoked_event)
+    })
 }
 
 /// Returns true if a reply had shown the write `other` to the client of `write`, before it wrote.

@@ -1,10 +1,10 @@
 //! The facts behind a request that was refused, timed out or is still waiting.
 
 use super::candidates::Candidates;
-use super::{Cargo, Change, Fact, Finding, Obstacle, Rule};
+use super::{Cargo, Change, Deciding, Fact, Finding, Obstacle, Rule};
 use crate::dynamo::ids::{Endpoint, NodeId};
 use crate::dynamo::message::{MessageKind, MessageRole, Outcome};
-use crate::dynamo::note::Note;
+use crate::dynamo::note::{Goal, Note, Reason};
 use crate::dynamo::policy::{ReadContacts, Topology};
 use crate::dynamo::quorum::level::Shortfall;
 use crate::sim::command::{ClientOp, Command, Invocation};
@@ -16,6 +16,7 @@ impl Candidates<'_> {
     pub fn explain_failure(&mut self, request: &OpRecord) {
         let (client, decision) = (Endpoint::Client(request.client), self.decision(request));
         let until = decision.as_ref().map_or(self.end, |(event, ..)| *event);
+        self.followed = Some(request.op).filter(|_| request.is_write());
         let lost_leader = self.add_lost_leader(request, until - 1);
         match decision.clone() {
             Some((event, node, Fact::NotLeader)) => {
@@ -29,20 +30,16 @@ impl Candidates<'_> {
                 );
                 return;
             }
-            Some((event, node, Fact::TooFew { filled, needed, .. }))
-                if self.add_failed_repair(request) =>
-            {
-                self.add(
-                    event,
-                    node,
-                    Finding::Unrepaired { filled, needed }.into(),
-                    self.smaller(request),
-                )
-            }
             Some((event, node, fact)) => self.add(event, node, fact, self.smaller(request)),
             None => self.add(self.end - 1, client, Fact::NoReply(request.op), []),
         };
-        self.add_pending_replica(request, until);
+        if self.has(|fact| matches!(fact.finding(), Some(Finding::Unrepaired { .. }))) {
+            self.add_extra_rounds(request);
+        }
+        match request.is_write() {
+            true => self.add_pending_replica(request, until),
+            false => self.add_future_replicas(until - 1),
+        };
         let (replicas, n) = (self.replicas(until), self.policy.quorum.n);
         if replicas.len() < self.needed(request).unwrap_or(0).min(n).into() {
             replicas
@@ -100,24 +97,15 @@ impl Candidates<'_> {
             && self.notes(request.invoked_event..self.end).any(|(.., note)| is_silent(note))
     }
 
-    /// Adds the blocking repair that a read was waiting for. Returns whether there was one.
-    fn add_failed_repair(&mut self, read: &OpRecord) -> bool {
-        let blocks = |note: &Note| matches!(note, Note::Repairs { op, current: Some(_), .. } if *op == read.op);
-        self.notes(read.invoked_event..self.decided_at(read)).any(|(.., note)| blocks(note))
-            && self.add_extra_rounds(read)
-    }
-
     /// Adds that a change of members made a write need more than W.
     fn add_pending_replica(&mut self, write: &OpRecord, until: u32) -> Option<()> {
-        let needed =
-            self.needed(write).filter(|_| write.is_write() && !self.policy.has_leaders())?;
-        let (event, node, asked) =
-            self.notes(write.invoked_event..until + 1).find_map(|(event, node, note)| {
-                let Note::Coordinates { request, part, .. } = note else { return None };
-                let is_own = request.op == write.op && !part.is_read_of_delete();
-                is_own.then(|| (event, node, request.required(&self.policy).answers))
-            })?;
-        if needed > asked && self.history.world_with_events(event).cluster().view.change.is_some() {
+        let mut notes = self.notes(write.invoked_event..until + 1).rev();
+        let (event, node, needed, asked) = notes.find_map(|(event, node, note)| {
+            let Note::Coordinates { request, part, needed, .. } = note else { return None };
+            let is_own = request.op == write.op && !part.is_read_of_delete();
+            is_own.then(|| (event, node, *needed, request.required(&self.policy).answers))
+        })?;
+        if needed > asked && !self.policy.has_leaders() {
             self.add(event, node, Finding::PendingReplica(needed).into(), []);
         }
         Some(())
@@ -125,32 +113,36 @@ impl Candidates<'_> {
 
     /// Returns when, where and how a node gave up on a request.
     fn decision(&self, request: &OpRecord) -> Option<(u32, NodeId, Fact)> {
-        let is_refusal = request.outcome == Some(Outcome::Unavailable);
-        self.notes(request.invoked_event..self.end).rev().find_map(|(event, node, note)| {
+        self.events(request.invoked_event..self.end).iter().rev().find_map(|event| {
+            let TraceKind::Noted(node, note) = &event.kind else { return None };
             let fact = match *note {
-                Note::QuorumFailed { op, .. } | Note::NoTerm { op } if op != request.op => {
-                    return None;
-                }
-                Note::QuorumFailed { outcome: Outcome::NotLeader, .. } => Fact::NotLeader,
-                Note::QuorumFailed { op, needed, shortfall: Shortfall::Answers, .. }
-                    if is_refusal && self.policy.uses_stand_ins() =>
-                {
-                    Fact::TooFewStandIns { op, needed }
-                }
-                Note::QuorumFailed { filled, needed, shortfall: Shortfall::Answers, .. }
-                    if !is_refusal && filled >= needed && self.policy.has_leaders() =>
-                {
-                    Fact::Unconfirmed
-                }
-                Note::QuorumFailed { op, filled, needed, shortfall, .. } => {
-                    Fact::TooFew { op, filled, needed, shortfall }
-                }
-                Note::NoTerm { op } => {
+                Note::NoTerm { op } if op == request.op => {
                     Fact::TooFew { op, filled: 0, needed: 0, shortfall: Shortfall::Majority }
+                }
+                Note::QuorumFailed { op, filled, needed, shortfall, .. } if op == request.op => {
+                    let too_few = Fact::TooFew { op, filled, needed, shortfall };
+                    match (event.reason.as_deref(), shortfall) {
+                        (None, Shortfall::Answers) => Fact::NotLeader,
+                        (Some(Reason::Believed(_)), Shortfall::Answers)
+                            if self.policy.uses_stand_ins() =>
+                        {
+                            Fact::TooFewStandIns { op, needed }
+                        }
+                        (Some(Reason::Heard(roll)), _) => match roll.goal {
+                            Goal::Leadership => Fact::Unconfirmed,
+                            Goal::BackOff => Finding::Decided(Deciding::BackedOff).into(),
+                            Goal::Repair => Finding::Unrepaired { filled, needed }.into(),
+                            Goal::Paxos(phase) => {
+                                Finding::Decided(Deciding::Stopped { phase, needed }).into()
+                            }
+                            Goal::Read | Goal::Write | Goal::Forward => too_few,
+                        },
+                        _ => too_few,
+                    }
                 }
                 _ => return None,
             };
-            Some((event, node, fact))
+            Some((event.number, *node, fact))
         })
     }
 
@@ -182,7 +174,7 @@ impl Candidates<'_> {
                     contacted.push(flight.envelope.to);
                     let cargo = match flight.envelope.message.kind() {
                         _ if is_answer => Cargo::Answer,
-                        MessageKind::Repair => Cargo::Copy,
+                        MessageKind::Repair if !request.is_write() => Cargo::Copy,
                         _ => Cargo::Request,
                     };
                     let (from, to) = (flight.envelope.from, flight.envelope.to);
@@ -232,10 +224,13 @@ impl Candidates<'_> {
             if !self.could_help(request, other) {
                 continue;
             }
-            match self.unsent(node, other, Cargo::Request, at) {
+            if self.add_skipped(request, other, Cargo::Request, at + 2).is_some() {
+                continue;
+            }
+            match self.fault(node.into(), other.into(), Cargo::Request, at) {
                 Some(blockage) => self.add_blockage(blockage),
                 None if self.ran_out_of_retries(request) => {
-                    self.add(at, other, Finding::NotAsked.into(), []);
+                    _ = self.add(at, other, Finding::NotAsked.into(), [])
                 }
                 None => {}
             }

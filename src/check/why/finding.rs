@@ -6,11 +6,13 @@ use crate::dynamo::ids::{Endpoint, NodeId, OpId};
 use crate::dynamo::message::MessageKind;
 use crate::dynamo::paxos::Phase;
 use crate::dynamo::value::Value;
+use crate::sim::command::Command;
 use crate::time::SimDuration;
 use std::rc::Rc;
 
 #[derive(Clone, Debug, PartialEq, Eq, strum::IntoStaticStr)]
 #[strum(serialize_all = "kebab-case")]
+#[cfg_attr(test, derive(strum::VariantNames))]
 pub(crate) enum Finding {
     /// The run ends differently without this action.
     Action(Rc<Action>, Otherwise),
@@ -42,6 +44,16 @@ pub(crate) enum Finding {
     Truncated { write: OpId, other: OpId },
     /// The place answered a read with a write that this leader doesn't have.
     AheadOfLeader(NodeId),
+    /// The place won an election without having this write.
+    ElectedWithout(OpId),
+    /// The client's last read before its own write didn't show this earlier write.
+    ReadMissed { read: OpId, write: OpId },
+    /// This read repaired the copy that the place held for `primary`.
+    RepairedStandIn { read: OpId, primary: NodeId },
+    /// This command had brought the places back, and `by` still suspected them.
+    Unnoticed { by: NodeId, recovery: Rc<Command> },
+    /// The places were gaining the key, but a read couldn't use them. The change waited for the `down` nodes.
+    NotServing { has_copy: bool, down: Vec<NodeId> },
     #[strum(transparent)]
     Merging(super::MergingFact),
     /// The place was deciding a conditional put or a serial read.
@@ -52,10 +64,14 @@ pub(crate) enum Finding {
 
 /// What happened on the way to a condition's or a serial read's result.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[cfg_attr(test, derive(strum::IntoStaticStr, strum::VariantNames))]
 pub(crate) enum Deciding {
-    Held,
-    /// The condition was false for this value.
-    Failed(Option<Value>),
+    /// The condition was true for this value.
+    Held(Option<Value>),
+    Failed {
+        expected: Option<Value>,
+        found: Option<Value>,
+    },
     /// The same, and the request's earlier attempt had written the value.
     FailedOnItself,
     /// A serial read found this value.
@@ -65,6 +81,8 @@ pub(crate) enum Deciding {
     LeftQueue,
     RoundTrips(usize),
     OvertakenBy(OpId),
+    /// The deadline passed while the transaction waited to start over.
+    BackedOff,
     /// The transaction first committed this put's proposal.
     Finished(OpId),
     /// The transaction ended in this phase, without enough answers.
@@ -72,10 +90,18 @@ pub(crate) enum Deciding {
         phase: Phase,
         needed: u8,
     },
-    /// The places accepted the put's proposal.
-    Accepted,
-    /// This request committed the put's proposal.
-    FinishedBy(OpId),
+    /// The places accepted this put's proposal.
+    Accepted(OpId),
+    /// Another request committed a put's proposal.
+    FinishedBy {
+        put: OpId,
+        by: OpId,
+    },
+    /// A phase needed this many votes, and waited for the place in another data center.
+    FarVote {
+        needed: u8,
+        one_way: SimDuration,
+    },
 }
 
 /// What a queue did to a job.

@@ -55,6 +55,8 @@ pub struct Trial {
     pub(crate) awaited: Option<OpId>,
     /// Whether the request in question is a shopper's read, and stale in the fork.
     pub(crate) is_stale: bool,
+    /// Whether the client of the request in question reached no node.
+    pub(crate) is_unsent: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -402,6 +404,13 @@ impl Fork {
         self.commands.push((self.world.now(), command));
     }
 
+    fn detour(&self, run: &Evidence) -> Option<NodeId> {
+        let op = run.question.op()?;
+        let asked = self.ledger.get(*self.ops.get(&op)?)?.asked.last();
+        let is_other = asked != run.ledger.get(op)?.asked.last();
+        (is_other && self.aftermath.has_detour(run.command_of(op)?.event)).then_some(*asked?)
+    }
+
     fn finish(&mut self, run: &Evidence, progress: Progress) -> Trial {
         let op = run.question.op().and_then(|op| self.ops.get(&op).copied());
         let question =
@@ -435,12 +444,10 @@ impl Fork {
                 .and(op)
                 .is_some_and(|op| missed_by(&self.ledger, op, None).is_some()),
             answer,
+            is_unsent: op.and_then(|op| self.ledger.get(op)).is_some_and(|it| it.sent.is_none()),
             slower_by: SimDuration::from_us(fork_us.saturating_sub(run_us)),
             faster_by: SimDuration::from_us(run_us.saturating_sub(fork_us)),
-            rerouted_to: run
-                .question
-                .op()
-                .and_then(|op| self.aftermath.detour(run.command_of(op)?.event)),
+            rerouted_to: self.detour(run),
             awaited: self
                 .change
                 .slowed_request()

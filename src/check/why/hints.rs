@@ -1,6 +1,7 @@
 //! The facts about a write that was kept for a replica: as a hint, or in a leader's log.
 
 use super::candidates::{Candidate, Candidates};
+use super::question::hint;
 use super::{Cargo, Change, Fact, Obstacle, Rule};
 use crate::dynamo::ids::{NodeId, by_number};
 use crate::dynamo::message::MessageKind;
@@ -63,10 +64,15 @@ impl Candidates<'_> {
                 // A fault that stopped the copy and still stops the hint is told once.
                 Some(blockage) if self.is_told(&blockage) => {}
                 Some(blockage) => self.add_blockage(blockage),
-                None if last.is_some() => {}
+                None if last.is_some() || !self.keeps_hint(holder, target, until) => {}
                 None => _ = self.add(until - 1, holder, Fact::HintWaits { target }, []),
             }
         }
+    }
+
+    fn keeps_hint(&self, holder: NodeId, target: NodeId, until: u32) -> bool {
+        let world = self.history.world_with_events(until);
+        self.run.key.is_some_and(|key| hint(&world, holder, target, key).is_some())
     }
 
     /// Returns when and where a write left a hint for a node, or was refused one.
@@ -91,6 +97,7 @@ impl Candidates<'_> {
 
     pub fn add_hint(&mut self, node: NodeId, write: &OpRecord, until: u32) {
         let Some((event, holder, fate)) = self.hint_for(node, write, until) else { return };
+        self.followed = Some(write.op);
         if fate == HintFate::Refused {
             let test = Change::Rule(Rule::NoHintWindow);
             self.add(event, holder, Fact::HintDropped { target: node, fate }, [test]);
@@ -98,7 +105,7 @@ impl Candidates<'_> {
         }
         // All hints of a write share one step.
         let mut all = vec![node];
-        for known in &mut self.list {
+        for known in self.list.iter_mut().filter(|it| it.step.write == Some(write.op)) {
             if let Fact::Hinted { targets } = &mut known.step.fact {
                 *targets = by_number([&targets[..], &[node]].concat());
                 all.clone_from(targets);

@@ -1,10 +1,12 @@
 //! The facts about who led a key, and what a leader did with a write.
 
 use super::candidates::Candidates;
+use super::evidence::includes;
 use super::{Cargo, Change, Fact, Finding};
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::note::Note;
 use crate::dynamo::policy::Topology;
+use crate::dynamo::quorum::plan::Replica;
 use crate::sim::command::Command;
 use crate::sim::ledger::OpRecord;
 use crate::sim::world::Health;
@@ -41,16 +43,59 @@ impl Candidates<'_> {
         let Some((event, new)) = elections.next() else { return };
         let Some((_, old)) = elections.next().filter(|(_, old)| *old != new) else { return };
         drop(elections);
+        if self.has(|fact| matches!(fact.finding(), Some(Finding::ElectedWithout(_)))) {
+            return;
+        }
         if event > request.invoked_event
             || self.fault_at(new.into(), old.into(), self.end - 1).is_some()
         {
             self.add_untold_fault(new, old, Cargo::Request, event);
-            let election = self.add(event, new, Fact::Elected { old }, []);
-            // A leader that is cut off fails whether or not the others have replaced it.
-            if !request.is_acknowledged() {
-                election.mark_as_background();
-            }
+            self.add(event, new, Fact::Elected { old }, []);
         }
+    }
+
+    /// Adds the promotion or election before `until` whose winner didn't have a write.
+    pub fn add_leaders_without(&mut self, write: &OpRecord, until: u32) {
+        if !self.policy.has_leaders() || self.has(|fact| matches!(fact, Fact::PromotedWithout(_))) {
+            return;
+        }
+        let elected =
+            self.elections(until).rev().take_while(|(event, _)| *event > write.made_event());
+        if let Some((event, leader)) =
+            elected.filter(|(event, leader)| self.lacks(*leader, write, *event)).last()
+        {
+            self.add(event, leader, Finding::ElectedWithout(write.op).into(), []);
+        }
+        let mut later =
+            self.run.commands_until(until).take_while(|one| one.event > write.invoked_event);
+        let promoted = later.find_map(|one| match *one.command {
+            Command::Promote(leader, _) if self.lacks(leader, write, one.event) => {
+                Some((one.event, leader))
+            }
+            _ => None,
+        });
+        if let Some((event, leader)) = promoted {
+            let mut holders = write.stores_before(event).map(|store| store.node);
+            let better = holders.find(|it| {
+                Some(*it) != write.coordinator && self.outage((*it).into(), event).is_none()
+            });
+            let instead = better.map(|it| Change::PromoteInstead(event, it));
+            let tests = instead.into_iter().chain([Change::Skip(vec![event])]);
+            self.add(event, leader, Fact::PromotedWithout(write.op), tests);
+        }
+    }
+
+    /// Returns true if a node leads the key after `event`, although it doesn't have a write.
+    fn lacks(&self, leader: NodeId, write: &OpRecord, event: u32) -> bool {
+        let world = self.history.world_with_events(event + 1);
+        world
+            .node(leader)
+            .filter(|node| node.leads() || node.leads_in(write.key).is_some())
+            .is_some_and(|node| {
+                let copy = node.store().get(write.key, Replica::own(leader));
+                write.made_event() < event
+                    && copy.is_none_or(|copy| !includes(self.ledger, copy, write))
+            })
     }
 
     /// Adds the promotion that left two leaders at an event.
@@ -88,7 +133,16 @@ impl Candidates<'_> {
             self.notes(0..self.decided_at(write)).rfind(|(_, node, note)| {
                 Some(*node) == write.coordinator && matches!(note, Note::SemiSync { .. })
             })?;
-        matches!(note, Note::SemiSync { is_on: false }).then_some((event, node))
+        // A restart turns it on again without a note.
+        let is_off = || {
+            self.history
+                .world_with_events(self.decided_at(write) + 1)
+                .node(node)
+                .is_some_and(|it| it.semi_sync().is_off())
+        };
+        (matches!(note, Note::SemiSync { is_on: false })
+            && (event > write.invoked_event || is_off()))
+        .then_some((event, node))
     }
 
     /// Adds that a leader kept a newer write from a read.

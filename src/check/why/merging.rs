@@ -7,11 +7,14 @@ use crate::check::merging::{Updates, saw};
 use crate::dynamo::clock::Dot;
 use crate::dynamo::crdt::{Crdt, Update};
 use crate::dynamo::ids::{Endpoint, NodeId, OpId};
+use crate::dynamo::message::RequestBody;
+use crate::dynamo::note::Note;
 use crate::sim::ledger::{OpRecord, Run};
 use std::rc::Rc;
 
 #[derive(Clone, Debug, PartialEq, Eq, strum::IntoStaticStr)]
 #[strum(serialize_all = "kebab-case")]
+#[cfg_attr(test, derive(strum::VariantNames))]
 pub(crate) enum MergingFact {
     Tagged {
         add: OpId,
@@ -26,6 +29,18 @@ pub(crate) enum MergingFact {
     RemoveSawTags {
         remove: OpId,
         seen: Vec<Dot>,
+    },
+    /// The remove had no context, so the place dropped the tags that it had seen. It lacked `unseen`.
+    BlindRemove {
+        remove: OpId,
+        seen: Vec<Dot>,
+        unseen: Option<Dot>,
+    },
+    /// A total consists of these increments, each with its amount, and of earlier ones that add up to `earlier`.
+    Amounts {
+        earlier: Option<i64>,
+        last: Vec<(OpId, i64)>,
+        total: i64,
     },
     /// The place had no tag of the item, and the remove had no context.
     NothingToRemove(OpId),
@@ -46,8 +61,9 @@ impl MergingFact {
             | Self::RemoveMissedTag { remove: op, .. }
             | Self::RemoveSawTags { remove: op, .. }
             | Self::NothingToRemove(op)
+            | Self::BlindRemove { remove: op, .. }
             | Self::RanAgain { update: op, .. } => Some(op),
-            Self::Sum(_) => None,
+            Self::Sum(_) | Self::Amounts { .. } => None,
         }
     }
 }
@@ -68,7 +84,6 @@ impl<'a> Candidates<'a> {
         let updates = self.updates()?;
         let included =
             || updates.all().rev().filter(|op| op.runs_in(state, updates.until).next().is_some());
-        let before = self.list.len();
         for op in included().filter(|op| updates.repeat(op, state).is_some()).take(WRITERS_MAX) {
             self.add_repeat(op);
         }
@@ -78,9 +93,8 @@ impl<'a> Candidates<'a> {
             };
             included().filter(has_timed_out).take(WRITERS_MAX).for_each(|op| self.add_write(op.op));
             let last = included().next()?.runs_in(state, self.end).next_back()?;
-            if self.list.len() == before {
-                included().take(2).for_each(|op| self.add_write(op.op));
-            }
+            self.write.get_or_insert(last.applied.op);
+            self.add_amounts(state);
             let place = self.request().and_then(|read| read.coordinator).unwrap_or(last.node);
             self.add(self.end - 1, place, MergingFact::Sum(Rc::clone(state)).into(), []);
             return Some(());
@@ -91,12 +105,33 @@ impl<'a> Candidates<'a> {
         let is_gone = |item: &str| state.set().is_some_and(|set| set.tags(item).is_empty());
         let is_effective =
             |op: &&OpRecord| matches!(op.update(), Some(Update::Remove(item)) if is_gone(item));
-        included().filter(is_effective).take(2).for_each(|remove| _ = self.add_remove(remove));
+        included()
+            .filter(is_effective)
+            .take(2)
+            .for_each(|remove| _ = self.add_remove(remove, None));
         let is_live =
             |op: &&OpRecord| matches!(op.update(), Some(Update::Add(item)) if !is_gone(item));
         for add in included().filter(is_live).take(2) {
             self.add_tag(add, add.runs_in(state, self.end).next_back()?);
         }
+        Some(())
+    }
+
+    /// Adds the increments in a counter, unless they don't add up to it. A restored node can cause that.
+    pub fn add_amounts(&mut self, state: &Crdt) -> Option<()> {
+        let (total, end) = (state.counter()?.total(), self.end);
+        let mut runs = Vec::new();
+        for op in self.updates()?.all() {
+            let amount = op.update()?.amount();
+            runs.extend(op.runs_in(state, end).map(|run| (op.op, amount, (run.event, run.node))));
+        }
+        let sum = |runs: &[(OpId, i64, _)]| runs.iter().map(|it| it.1).fold(0, i64::saturating_add);
+        let (.., (event, node)) = *runs.last().filter(|_| sum(&runs) == total)?;
+        let (earlier, last) =
+            runs.split_at(if runs.len() > WRITERS_MAX + 1 { runs.len() - WRITERS_MAX } else { 0 });
+        let (earlier, last) =
+            (earlier.first().map(|_| sum(earlier)), last.iter().map(|it| (it.0, it.1)).collect());
+        self.add(event, node, MergingFact::Amounts { earlier, last, total }.into(), []);
         Some(())
     }
 
@@ -108,7 +143,7 @@ impl<'a> Candidates<'a> {
         }
         match op.update()? {
             Update::Add(_) => self.add_tag(op, run),
-            Update::Remove(_) => self.add_remove(op)?,
+            Update::Remove(_) => self.add_remove(op, None)?,
             Update::Increment(_) => {}
         }
         Some(())
@@ -141,11 +176,31 @@ impl<'a> Candidates<'a> {
         Some(tags.split_off(tags.len().saturating_sub(WRITERS_MAX)))
     }
 
-    fn add_remove(&mut self, remove: &OpRecord) -> Option<()> {
-        let fact = MergingFact::RemoveSawTags { remove: remove.op, seen: self.seen_by(remove)? };
-        let test = self.run.command_of(remove.op).map(|one| Change::Skip(vec![one.event]));
-        self.remove_write(remove.op);
-        self.add(remove.invoked_event, Endpoint::Client(remove.client), fact.into(), test);
+    /// Adds the tags that a remove dropped, and the one that it didn't.
+    fn add_remove(&mut self, request: &OpRecord, unseen: Option<Dot>) -> Option<()> {
+        let (remove, seen, run) =
+            (request.op, self.seen_by(request)?, request.runs(self.end).next_back()?);
+        let test = self
+            .run
+            .command_of(remove)
+            .filter(|_| unseen.is_none())
+            .map(|one| Change::Skip(vec![one.event]));
+        self.remove_write(remove);
+        if matches!(&self.sent(request)?.ask, RequestBody::Put { context, .. } if context.is_empty())
+        {
+            self.add(
+                run.event,
+                run.node,
+                MergingFact::BlindRemove { remove, seen, unseen }.into(),
+                test,
+            );
+            return Some(());
+        }
+        let fact = match unseen {
+            Some(unseen) => MergingFact::RemoveMissedTag { remove, seen, unseen },
+            None => MergingFact::RemoveSawTags { remove, seen },
+        };
+        self.add(request.invoked_event, Endpoint::Client(request.client), fact.into(), test);
         Some(())
     }
 
@@ -153,20 +208,20 @@ impl<'a> Candidates<'a> {
     fn add_survivor(&mut self, remove: &OpRecord, unseen: Dot) -> Option<()> {
         let (add, run) = self.updates()?.add_of(remove.update()?.item()?, unseen)?;
         self.add_tag(add, run);
-        let seen = self.seen_by(remove)?;
-        let fact = MergingFact::RemoveMissedTag { remove: remove.op, seen, unseen };
-        self.add(remove.invoked_event, Endpoint::Client(remove.client), fact.into(), []);
+        self.add_remove(remove, Some(unseen));
         self.add_separation(remove, add);
         Some(())
     }
 
     /// Explains a remove that found nothing to remove. Returns `None` for any other request.
     pub fn explain_empty_remove(&mut self, remove: &OpRecord) -> Option<()> {
-        let node = remove.coordinator.filter(|_| remove.found_no_item())?;
+        let mut notes =
+            remove.found_no_item().then(|| self.notes(remove.invoked_event..self.end))?;
+        let (_, node, _) = notes.rfind(|it| *it.2 == Note::NoItem { op: remove.op })?;
         let item = remove.update()?.item()?;
         if let Some((add, run)) = self.updates()?.adds(item).next_back() {
             match self.updates()?.remove_of(item, run) {
-                Some(earlier) => _ = self.add_remove(earlier),
+                Some(earlier) => _ = self.add_remove(earlier, None),
                 None => {
                     self.add_write(add.op);
                     self.explain_absence(node, add, self.end);

@@ -1,7 +1,7 @@
 //! The facts behind a write's absence: it never reached a node, or the node lost it again.
 
 use super::candidates::Candidates;
-use super::evidence::{Scripted, includes};
+use super::evidence::includes;
 use super::{Cargo, Change, Fact, Rule};
 use crate::dynamo::ids::{NodeId, OpId, by_number};
 use crate::dynamo::message::MessageKind;
@@ -36,6 +36,11 @@ impl<'a> Candidates<'a> {
         let last = write.stores_before(until).filter(|store| store.node == node).last();
         if let Some(store) = last.filter(|store| !store.is_direct) {
             self.add_lateness(node, write, store);
+            // The node has the write by now, so being new changed nothing.
+            self.list
+                .iter_mut()
+                .filter(|it| it.step.fact == Fact::NewReplica)
+                .for_each(|it| it.mark_as_background());
         }
     }
 
@@ -51,6 +56,8 @@ impl<'a> Candidates<'a> {
 
     /// Adds why a node doesn't have a write at event `until`.
     pub fn explain_absence(&mut self, node: NodeId, write: &OpRecord, until: u32) {
+        self.followed = Some(write.op);
+        self.add_leaders_without(write, until);
         let stored = self.notes(write.invoked_event..until).rfind(|(_, by, note)| match note {
             Note::Stored { key, record, .. } => {
                 (*by, *key) == (node, write.key) && includes(self.ledger, record, write)
@@ -63,22 +70,6 @@ impl<'a> Candidates<'a> {
             Some(None) => {}
             None => self.explain_non_delivery(node, write, until),
         }
-        let later =
-            self.run.commands_until(until).take_while(|one| one.event > write.invoked_event);
-        for &Scripted { event, ref command, .. } in later {
-            if let Command::Promote(leader, _) = **command
-                && !self.has(|fact| matches!(fact, Fact::PromotedWithout(_)))
-                && self.lacks(leader, write, event)
-            {
-                let mut holders = write.stores_before(event).map(|store| store.node);
-                let better = holders.find(|it| {
-                    Some(*it) != write.coordinator && self.outage((*it).into(), event).is_none()
-                });
-                let instead = better.map(|it| Change::PromoteInstead(event, it));
-                let tests = instead.into_iter().chain([Change::Skip(vec![event])]);
-                self.add(event, leader, Fact::PromotedWithout(write.op), tests);
-            }
-        }
         let has_read_between = self.ledger.iter().any(|op| {
             op.key == write.key
                 && !op.is_write()
@@ -89,16 +80,6 @@ impl<'a> Candidates<'a> {
         if has_read_between {
             self.add_missing_rule(Rule::ReadRepair, until - 1, node);
         }
-    }
-
-    /// Returns true if a node is the leader after `event`, although it doesn't have a write.
-    pub fn lacks(&self, leader: NodeId, write: &OpRecord, event: u32) -> bool {
-        let world = self.history.world_with_events(event + 1);
-        world.node(leader).filter(|node| node.leads()).is_some_and(|node| {
-            let copy = node.store().get(write.key, Replica::own(leader));
-            write.made_event() < event
-                && copy.is_none_or(|copy| !includes(self.ledger, copy, write))
-        })
     }
 
     /// Adds the nodes that purged a delete's tombstone, and so can't spread the delete anymore.
@@ -149,6 +130,11 @@ impl<'a> Candidates<'a> {
         match &event.kind {
             TraceKind::Commanded(command) => {
                 self.add(at, node, Fact::Commanded(Rc::clone(command)), [Change::Skip(vec![at])]);
+                if let Command::Follow(_, leader) = **command
+                    && !write.was_stored_on(leader, at)
+                {
+                    self.explain_first_copy(leader, write, at);
+                }
             }
             TraceKind::Noted(_, Note::Purged { .. } | Note::Reaped { .. }) => {
                 self.add(at, node, Fact::Purged, [Change::Rule(Rule::KeepTombstones)]);
@@ -161,7 +147,10 @@ impl<'a> Candidates<'a> {
             TraceKind::Noted(_, Note::Stored { record, .. }) => {
                 self.add_outranking(node, write, record, at);
             }
-            _ => _ = self.add(at, node, Fact::PassedOn, []),
+            TraceKind::Noted(_, Note::Forgot { .. } | Note::HintDelivered { .. }) => {
+                _ = self.add(at, node, Fact::PassedOn, [])
+            }
+            _ => {}
         }
     }
 
@@ -203,18 +192,26 @@ impl<'a> Candidates<'a> {
 
     /// Adds why the coordinator's own copy of a write wasn't stored at a node.
     pub fn explain_first_copy(&mut self, node: NodeId, write: &OpRecord, until: u32) {
+        self.followed = Some(write.op);
         let cargo = if write.is_delete() { Cargo::Tombstone } else { Cargo::Copy };
         if self.add_crossing(node, write, cargo, until).is_some() {
             return;
         }
         let made = write.made_event().min(until - 1);
-        let is_put = |flight: &&Rc<Flight>| flight.envelope.message.kind() == MessageKind::Put;
+        let is_put = |flight: &&Rc<Flight>| {
+            let message = &flight.envelope.message;
+            message.kind() == MessageKind::Commit
+                || message.kind() == MessageKind::Put && message.op() == Some(write.op)
+        };
         let sent = self.copies(node, write, until).find(is_put);
         if let Some(blockage) = sent.and_then(|flight| self.undelivered(flight, cargo, until)) {
             self.add_blockage(blockage);
         } else if write.made_event() >= until {
             self.add(made, node, Fact::NotSent, []);
-        } else if sent.is_some() || write.answered.iter().any(|replica| replica.holder == node) {
+        } else if sent.is_some()
+            || write.coordinator == Some(node)
+                && write.answered.iter().any(|replica| replica.holder == node)
+        {
             let is_it =
                 |event: &&TraceEvent| event.flight().zip(sent).is_some_and(|(a, b)| a.id == b.id);
             let arrived = self.events(made..until).iter().rfind(is_it).map_or(made, |it| it.number);
@@ -230,12 +227,43 @@ impl<'a> Candidates<'a> {
                 _ => Fact::NewReplica,
             };
             let test = (fact == Fact::EmptyStandIn).then_some(Change::Rule(Rule::Strict));
-            self.add(if fact == Fact::NotReplica { made } else { until - 1 }, node, fact, test);
-        } else {
-            match write.coordinator.and_then(|from| self.unsent(from, node, cargo, made)) {
+            self.add(if fact == Fact::EmptyStandIn { until - 1 } else { made }, node, fact, test);
+        } else if self.add_skipped(write, node, cargo, until).is_none() {
+            match write
+                .coordinator
+                .and_then(|from| self.fault(from.into(), node.into(), cargo, made))
+            {
                 Some(blockage) => self.add_blockage(blockage),
+                // The coordinator's own copy had already discarded the write, so the message didn't carry it.
+                None if self.was_sent(node, write) => write
+                    .coordinator
+                    .into_iter()
+                    .for_each(|by| self.explain_rejection(by, write, made)),
                 None => _ = self.add(made, node, Fact::NotSent, []),
             }
+        }
+    }
+
+    fn was_sent(&self, node: NodeId, write: &OpRecord) -> bool {
+        self.events(write.invoked_event..self.end).iter().filter_map(TraceEvent::flight).any(
+            |flight| {
+                let (to, message) = (flight.envelope.to, &flight.envelope.message);
+                (to, message.kind(), message.op())
+                    == (node.into(), MessageKind::Put, Some(write.op))
+            },
+        )
+    }
+
+    /// Adds that a node didn't keep a write, if `event` is that write's arrival.
+    pub fn add_ignored(&mut self, node: NodeId, write: &OpRecord, event: u32) {
+        let is_arrival = |it: &TraceEvent| match &it.kind {
+            TraceKind::Delivered(flight) => flight.envelope.message.op() == Some(write.op),
+            _ => false,
+        };
+        if self.events(event..event + 1).iter().any(is_arrival)
+            && !write.was_stored_on(node, event + 2)
+        {
+            self.add(event, node, Fact::Ignored, []);
         }
     }
 
@@ -250,7 +278,10 @@ impl<'a> Candidates<'a> {
             _ => {
                 let mut notes = self.notes(event..world.trace_length());
                 let waits = notes.any(|(.., note)| matches!(note, Note::Defers { .. }));
-                self.add(event, node, if waits { Fact::Deferred } else { Fact::Ignored }, []);
+                match waits {
+                    true => _ = self.add(event, node, Fact::Deferred, []),
+                    false => self.add_ignored(node, write, event),
+                }
             }
         }
     }

@@ -1,12 +1,13 @@
 //! Finds out why a message didn't arrive, or was never sent.
 
 use super::candidates::Candidates;
-use super::{Cargo, Change, Fact, Obstacle};
+use super::{Cargo, Change, Fact, Finding, Obstacle};
 use crate::dynamo::ids::{Endpoint, NodeId};
-use crate::dynamo::note::Note;
+use crate::dynamo::note::{Note, Reason};
 use crate::sim::command::Command;
 use crate::sim::faults::{Cut, Faults};
 use crate::sim::flight::{Flight, Loss};
+use crate::sim::ledger::OpRecord;
 use crate::sim::trace::{TraceEvent, TraceKind, find};
 use std::rc::Rc;
 
@@ -18,8 +19,23 @@ pub(super) struct Blockage {
     test: Option<Change>,
 }
 
+impl Obstacle {
+    /// Returns an outage as the other end of a message sees it.
+    fn of_peer(self) -> Self {
+        if self == Self::Down { Self::PeerDown } else { Self::PeerPaused }
+    }
+}
+
 impl<'a> Candidates<'a> {
     pub fn add_blockage(&mut self, Blockage { event, place, fact, test }: Blockage) {
+        // A node that has the write from another attempt missed nothing.
+        let write = self.followed.and_then(|op| self.ledger.get(op));
+        if let (Fact::Unreached { cargo: Cargo::Copy | Cargo::Tombstone, .. }, Endpoint::Node(node)) =
+            (&fact, place)
+            && write.is_some_and(|write| write.was_stored_on(node, event + 2))
+        {
+            return;
+        }
         self.add(event, place, fact, test);
     }
 
@@ -84,52 +100,88 @@ impl<'a> Candidates<'a> {
         let (peer, place) = if cargo == Cargo::Answer { (to, from) } else { (from, to) };
         let mut events = self.events(flight.event..until).iter();
         let last = events.rfind(|event| event.flight().is_some_and(|one| one.id == flight.id))?;
-        let fault_until = |end| {
-            self.fault(peer, place, cargo, flight.event)
-                .or_else(|| self.fault(peer, place, cargo, end))
-        };
         if let Some((event, node, finding)) = self.queue_of(flight, until) {
             return Some(Blockage { event, place: node.into(), fact: finding.into(), test: None });
         }
-        let obstacle = match &last.kind {
-            TraceKind::Delivered(_) => return None,
-            TraceKind::Lost(_, Loss::Chance | Loss::Dropped) => Obstacle::Lost,
-            TraceKind::Lost(..) => return fault_until(last.number),
-            _ if self.outage(to, until - 1).is_some()
-                || flight.drop_reason == Some(Loss::Partition) =>
-            {
-                return fault_until(until - 1);
-            }
-            _ if last.flight().is_some_and(|flight| flight.ends_at.is_none()) => Obstacle::Held,
-            _ if flight.drop_reason.is_some() => Obstacle::Lost,
-            _ => Obstacle::Late,
+        let (event, flight_now) = (last.number, last.flight()?);
+        let blockage = |event, obstacle, test| {
+            Some(Blockage { event, place, fact: Fact::Unreached { peer, cargo, obstacle }, test })
         };
-        let test = Some(Change::Deliver(vec![Rc::clone(flight)]));
-        Some(Blockage {
-            event: last.number,
-            place,
-            fact: Fact::Unreached { peer, cargo, obstacle },
-            test,
-        })
-    }
-
-    /// Returns why a coordinator sent nothing to a node at an event.
-    pub fn unsent(&self, from: NodeId, node: NodeId, cargo: Cargo, event: u32) -> Option<Blockage> {
-        if let Some(fault) = self.fault(from.into(), node.into(), cargo, event) {
-            return Some(fault);
+        let stopped = |end: Endpoint, event| {
+            let (obstacle, keep_up) = self.outage(end, event)?;
+            blockage(event, if end == place { obstacle } else { obstacle.of_peer() }, Some(keep_up))
+        };
+        let deliver = Some(Change::Deliver(vec![Rc::clone(flight)]));
+        let loss = match (&last.kind, last.reason.as_deref()) {
+            (TraceKind::Delivered(_), _) => return None,
+            (_, Some(Reason::Down(node))) => return stopped((*node).into(), event),
+            (TraceKind::Lost(_, loss), _) => Some(*loss),
+            _ => flight_now.drop_reason,
+        };
+        match loss {
+            Some(Loss::Chance | Loss::Dropped) => blockage(event, Obstacle::Lost, deliver),
+            Some(Loss::Partition) => {
+                let mut test = Change::Skip(self.cuts(from, to, flight.event));
+                test.merge(Change::Skip(self.cuts(from, to, event)));
+                blockage(event, Obstacle::Partition, Some(test))
+            }
+            // These have a reason or a job, and are told above.
+            Some(Loss::Down | Loss::Overload) => None,
+            None if self.outage(to, until - 1).is_some() => {
+                stopped(to, event).or_else(|| stopped(to, until - 1))
+            }
+            None if flight_now.ends_at.is_none() => blockage(event, Obstacle::Held, deliver),
+            None => blockage(event, Obstacle::Late, deliver),
         }
-        let world = self.history.world_with_events(event + 1);
-        world.node(from).filter(|it| !it.failure_detector().trusts(node, world.now()))?;
-        let since = self.suspected_at(from, node, event).unwrap_or(event);
-        let mut commands = self.run.commands_until(event);
-        let told = commands.find(|one| *one.command == Command::Suspect(from, node));
-        let test = self.fault_at(from.into(), node.into(), since).map(|(_, test)| test);
-        let test = test.or(told.map(|told| Change::Skip(vec![told.event])));
-        let fact = Fact::Unreached { peer: from.into(), cargo, obstacle: Obstacle::Suspected };
-        Some(Blockage { event, place: node.into(), fact, test })
     }
 
-    /// Returns the fault between two ends at an event.
+    /// Adds that a coordinator left a node out of a request before `until`, because it believed it down. If
+    /// it was right, the fault is told instead. Returns `None` if no such belief is recorded.
+    pub fn add_skipped(
+        &mut self,
+        request: &OpRecord,
+        node: NodeId,
+        cargo: Cargo,
+        until: u32,
+    ) -> Option<()> {
+        let (event, by) =
+            self.events(request.invoked_event..until).iter().rev().find_map(|event| {
+                let (TraceKind::Noted(by, _), Reason::Believed(roll)) =
+                    (&event.kind, event.reason.as_deref()?)
+                else {
+                    return None;
+                };
+                (roll.op == request.op && roll.absent.contains(&node))
+                    .then_some((event.number, *by))
+            })?;
+        if let Some(fault) = self.fault(by.into(), node.into(), cargo, event) {
+            self.add_blockage(fault);
+            return Some(());
+        }
+        let since = self.suspected_at(by, node, event).unwrap_or(event);
+        let told =
+            self.run.commands_until(event).find(|one| *one.command == Command::Suspect(by, node));
+        let fault_at = |event| self.fault_at(by.into(), node.into(), event);
+        let test = fault_at(since)
+            .map(|(_, test)| test)
+            .or(told.map(|told| Change::Skip(vec![told.event])));
+        let mut later = self.run.commands_until(event).take_while(|one| one.event > since);
+        let recovery = later
+            .find(|one| fault_at(one.event - 1).is_some())
+            .filter(|_| fault_at(event).is_none());
+        let (event, fact) = match recovery.filter(|_| cargo == Cargo::Request) {
+            Some(one) => {
+                (one.event, Finding::Unnoticed { by, recovery: Rc::clone(&one.command) }.into())
+            }
+            None => {
+                (event, Fact::Unreached { peer: by.into(), cargo, obstacle: Obstacle::Suspected })
+            }
+        };
+        self.add_blockage(Blockage { event, place: node.into(), fact, test });
+        Some(())
+    }
+
+    /// Returns the fault that stood between two ends at an event. A request needs both directions, and a copy one.
     pub fn fault(
         &self,
         peer: Endpoint,
@@ -138,6 +190,11 @@ impl<'a> Candidates<'a> {
         event: u32,
     ) -> Option<Blockage> {
         let (obstacle, test) = self.fault_at(peer, place, event)?;
+        let is_one_way = matches!(cargo, Cargo::Copy | Cargo::Tombstone | Cargo::Hint);
+        if obstacle == Obstacle::Partition && is_one_way && self.cuts(peer, place, event).is_empty()
+        {
+            return None;
+        }
         // The sender's crash belongs in the story where it happened, not where the message was missed.
         let event = match (obstacle, &test) {
             (Obstacle::PeerDown, Change::KeepUp(crashes)) => {
@@ -155,8 +212,7 @@ impl<'a> Candidates<'a> {
 
     pub fn fault_at(&self, peer: Endpoint, place: Endpoint, at: u32) -> Option<(Obstacle, Change)> {
         self.outage(place, at).or_else(|| match self.outage(peer, at) {
-            Some((Obstacle::Down, test)) => Some((Obstacle::PeerDown, test)),
-            Some((_, test)) => Some((Obstacle::PeerPaused, test)),
+            Some((obstacle, test)) => Some((obstacle.of_peer(), test)),
             None => {
                 let cuts = self.partitions(peer, place, at);
                 (!cuts.is_empty()).then_some((Obstacle::Partition, Change::Skip(cuts)))
@@ -191,7 +247,15 @@ impl<'a> Candidates<'a> {
     }
 
     /// Returns the commands that separate two ends at an event, in either direction.
-    pub fn partitions(&self, one: Endpoint, other: Endpoint, event: u32) -> Vec<u32> {
+    fn partitions(&self, one: Endpoint, other: Endpoint, event: u32) -> Vec<u32> {
+        let (mut all, mut back) = (self.cuts(one, other, event), self.cuts(other, one, event));
+        back.retain(|cut| !all.contains(cut));
+        all.extend(back);
+        all
+    }
+
+    /// Returns the commands that block messages from one end to the other at an event.
+    pub fn cuts(&self, one: Endpoint, other: Endpoint, event: u32) -> Vec<u32> {
         let mut found = Vec::new();
         for scripted in self.run.commands_until(event) {
             let mut faults = Faults::default();
@@ -204,7 +268,7 @@ impl<'a> Candidates<'a> {
                 }
                 _ => continue,
             }
-            if faults.blocks(one, other) || faults.blocks(other, one) {
+            if faults.blocks(one, other) {
                 found.push(scripted.event);
             }
         }

@@ -10,7 +10,6 @@ use crate::dynamo::value::Value;
 use crate::dynamo::version::Record;
 use crate::sim::command::{ClientOp, Command};
 use crate::sim::ledger::{OpRecord, Resolution};
-use crate::sim::trace::{TraceKind, find};
 use std::rc::Rc;
 
 impl Candidates<'_> {
@@ -91,7 +90,7 @@ impl Candidates<'_> {
         let is_older = |own: i64| kept.siblings.iter().all(|version| version.timestamp_us < own);
         if timestamp(write).is_some_and(is_older) {
             // The write would have won, so the node took it for another replica, or not at all.
-            self.add(event, node, Fact::Ignored, []);
+            self.add_ignored(node, write, event);
         } else {
             self.add_write(winner);
             self.add_ranking(node, write.op, winner, event);
@@ -154,10 +153,10 @@ impl Candidates<'_> {
             );
             return;
         }
-        let is_from_client = find(self.history.trace(), write.invoked_event).is_some_and(|event| {
-            matches!(&event.kind, TraceKind::Invoked(request, _)
-                if matches!(request.ask, RequestBody::Put { timestamp_us: Some(_), .. }))
-        });
+        let is_from_client = write.condition().is_none()
+            && self.sent(write).is_some_and(|request| {
+                matches!(request.ask, RequestBody::Put { timestamp_us: Some(_), .. })
+            });
         let clock =
             if is_from_client { Some(client) } else { write.coordinator.map(Endpoint::Node) };
         let stamped = if is_from_client { write.invoked_event } else { write.made_event() };

@@ -3,12 +3,11 @@
 use super::action::{Action, Role, Undo};
 use super::candidates::{Candidate, Relevance};
 use super::finding::{Finding, Otherwise};
+use super::relevance::Bearing;
 use super::search::{overlapping, tried};
 use super::settings::Origin;
 use super::step::Standing;
-use super::{
-    Answer, BACKGROUND_MAX, Cargo, Change, Counted, Fact, Question, STEPS_MAX, Step, Trial,
-};
+use super::{Answer, BACKGROUND_MAX, Cargo, Change, Fact, Question, STEPS_MAX, Step, Trial};
 use crate::dynamo::message::Outcome;
 use crate::sim::command::{ClientOp, Command, Invocation};
 use crate::time::SimDuration;
@@ -95,8 +94,9 @@ impl Suspects {
 
     /// Confirms or refutes a fact, or returns the change to try next.
     fn test(&self, mut fact: Candidate, trials: &[Trial]) -> Result<Candidate, Change> {
-        let mut is_refuted =
-            self.can_refute && !fact.step.fact.is_decision() && !fact.tests.is_empty();
+        let mut is_refuted = self.can_refute
+            && fact.step.fact.bearing() != Bearing::Decision
+            && !fact.tests.is_empty();
         for test in fact.tests.clone() {
             let trial = tried(trials, test)?;
             if trial.differs
@@ -191,8 +191,7 @@ impl Candidate {
             (_, fact) if fact.is_wait() => Rank::Wait,
             _ if !self.step.is_background() => Rank::Cause,
             (_, Fact::Acknowledged { .. }) => Rank::Cause,
-            (_, Fact::Unreached { .. } | Fact::Commanded(_)) => Rank::Fault,
-            (_, fact) if !fact.is_context() => Rank::Fault,
+            (_, fact) if fact.bearing() != Bearing::Context => Rank::Fault,
             _ => Rank::Background,
         }
     }
@@ -251,7 +250,9 @@ fn most_telling(
     culprits.retain(|it| is_untold(&facts, it));
     let mut steps = action_steps(culprits, STEPS_MAX - facts.len());
     steps.extend(facts.into_iter().map(|it| it.step));
-    steps.sort_by_key(|step| step.event);
+    steps.sort_by_key(|step| {
+        (step.event, step.fact.bearing() == Bearing::Decision && step.reason().is_some())
+    });
     steps
 }
 
@@ -281,17 +282,6 @@ fn action_steps(mut culprits: Vec<Culprit>, room: usize) -> Vec<Step> {
 }
 
 fn step_for(action: &Action, finding: Finding, proof: Option<Change>) -> Step {
-    let (event, at, places) = (action.event, action.at, action.places.clone());
-    let (fact, standing) = (finding.into(), Standing::Confirmed);
-    Step {
-        event,
-        at,
-        places,
-        fact,
-        proof,
-        standing,
-        counted: Counted::W,
-        asides: Vec::new(),
-        counting: None,
-    }
+    let (places, standing) = (action.places.clone(), Standing::Confirmed);
+    Step { places, proof, standing, ..Step::new(action.event, action.at, finding.into()) }
 }

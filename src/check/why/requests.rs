@@ -1,9 +1,7 @@
 //! The facts behind a successful request.
 
 use super::candidates::Candidates;
-use super::evidence::includes;
 use super::{Cargo, Change, Fact, Finding, Rule};
-use crate::check::{judge, staleness};
 use crate::dynamo::ids::{Endpoint, NodeId, by_number};
 use crate::dynamo::message::MessageRole;
 use crate::dynamo::note::Note;
@@ -48,17 +46,23 @@ impl<'a> Candidates<'a> {
     }
 
     /// Adds a write that never promised anything, and why it didn't.
-    fn add_unacknowledged(&mut self, write: &OpRecord) {
+    pub fn add_unacknowledged(&mut self, write: &OpRecord) {
         let (client, end) = (Endpoint::Client(write.client), self.end);
-        let Some(reply) = write.completed_event.filter(|reply| *reply < end) else {
+        let Some(reply) =
+            write.completed_event.filter(|reply| *reply < end && !write.is_acknowledged())
+        else {
             return self.add_write(write.op);
         };
         self.add(write.invoked_event, client, Fact::Unacknowledged(write.op), []);
+        self.add_fate_of_proposal(write);
         self.end = reply + 1;
         self.explain_failure(write);
         self.end = end;
-        self.list.retain(|it| {
-            !matches!(it.step.fact, Fact::KeptAnyway | Fact::NoReply(_) | Fact::Without(_))
+        // The first step says who stored it.
+        self.list.retain(|it| match it.step.fact {
+            Fact::TooFew { .. } => write.stores_before(reply).next().is_none(),
+            Fact::KeptAnyway | Fact::NoReply(_) | Fact::Without(_) => false,
+            _ => true,
         });
     }
 
@@ -87,13 +91,15 @@ impl<'a> Candidates<'a> {
         let mut skipped: Vec<NodeId> = stand_ins.map(|replica| replica.primary).collect();
         let is_unreachable = |node: &NodeId| {
             let from = write.coordinator.unwrap_or(*node).into();
-            self.fault_at(from, (*node).into(), write.made_event()).is_some()
+            self.fault(from, (*node).into(), Cargo::Copy, write.made_event()).is_some()
                 && !write.was_stored_on(*node, self.end)
         };
         skipped.extend(self.replicas(event).into_iter().filter(is_unreachable));
         skipped.extend(write.hinted.iter().filter(|_| write.told_by.is_empty()));
         for target in by_number(skipped) {
-            self.explain_first_copy(target, write, event);
+            // A coordinator that needs only itself replies before it sends the copies.
+            let sent = self.history.world_with_events(event + 1).trace_length();
+            self.explain_first_copy(target, write, sent.min(self.end));
             self.add_hint(target, write, self.run.world.trace_length());
         }
     }
@@ -105,8 +111,8 @@ impl<'a> Candidates<'a> {
 
     fn explain_read(&mut self, read: &OpRecord) {
         let (event, needed) = (self.decided_at(read), self.needed(read).unwrap_or(1));
-        self.missed = self.missed_by(read);
         let copy = read.record.as_ref().filter(|copy| !copy.siblings.is_empty());
+        self.missed = self.missed_by(read, copy.map(Rc::as_ref), self.end);
         let mut fact = Fact::Answered { needed, behind: Vec::new() };
         let mut tests = self.larger(read);
         match (self.missed, copy) {
@@ -119,6 +125,7 @@ impl<'a> Candidates<'a> {
             (None, Some(copy)) => {
                 self.add_origins(copy);
                 self.add_earlier_lost_update(read, copy);
+                self.add_own_write(read);
                 let behind = self.behind(read, copy);
                 let newest = copy.siblings.last().and_then(|it| self.ledger.get(it.origin));
                 if let (true, Some(write)) =
@@ -141,10 +148,8 @@ impl<'a> Candidates<'a> {
                 self.explain_emptiness(Endpoint::Client(read.client), read.invoked_event)
             }
         }
-        let earlier = self.ledger.before(read.op).rfind(|op| op.key == read.key && op.is_write());
-        let is_refused = |write: &&OpRecord| write.made.is_none() && !write.is_acknowledged();
-        if let Some(refused) = earlier.filter(is_refused).filter(|_| self.missed.is_none()) {
-            self.add_unacknowledged(refused);
+        if self.missed.is_none() {
+            self.add_failed_writes(read);
         }
         self.add_withholding(read);
         let fact = self.explain_lead(read).or_else(|| self.role_in_read(read)).unwrap_or(fact);
@@ -162,6 +167,10 @@ impl<'a> Candidates<'a> {
             self.explain_absence(replica.holder, write, self.read_at(read, replica.holder));
         }
         self.add_leftovers(read, write);
+        self.add_future_replicas(event);
+        if let Some(state) = read.record.as_ref().and_then(|copy| copy.crdt.as_ref()) {
+            self.add_amounts(state);
+        }
         let shown =
             read.record.iter().flat_map(|copy| &copy.siblings).map(|version| version.origin);
         if let Some(later) =
@@ -184,6 +193,7 @@ impl<'a> Candidates<'a> {
                 && !other.is_write()
                 && other.completed_event < Some(read.invoked_event);
             is_earlier
+                && other.is_acknowledged()
                 && other
                     .record
                     .as_ref()
@@ -238,12 +248,16 @@ impl<'a> Candidates<'a> {
     /// Returns the nodes whose answers differed from a read's result.
     fn behind(&self, read: &OpRecord, result: &Record) -> Vec<NodeId> {
         let notes = self.notes(read.invoked_event..self.decided_at(read));
-        let behind = notes.filter_map(|(_, _, note)| match note {
-            Note::Answered { op, replica, record, .. } if *op == read.op => {
-                record.as_ref().is_none_or(|own| !own.same_as(result)).then_some(replica.holder)
-            }
-            _ => None,
-        });
+        let behind =
+            notes.filter(|(_, by, _)| read.coordinator == Some(*by)).filter_map(|(_, _, note)| {
+                match note {
+                    Note::Answered { op, replica, record, .. } if *op == read.op => record
+                        .as_ref()
+                        .is_none_or(|own| !own.same_as(result))
+                        .then_some(replica.holder),
+                    _ => None,
+                }
+            });
         by_number(behind.collect())
     }
 
@@ -273,29 +287,8 @@ impl<'a> Candidates<'a> {
         }
     }
 
-    /// Returns the newest write that a read doesn't show, acknowledged or not.
-    fn missed_by(&self, read: &OpRecord) -> Option<&'a OpRecord> {
-        let initial = judge::initial(self.history.commands(), self.run.world.names().key(read.key));
-        if let Some(missed) = staleness::missed_by(self.ledger, read.op, initial.as_ref()) {
-            return self.ledger.get(missed.write);
-        }
-        let newest = self.newest_write(read.invoked_event).filter(|_| !read.is_partial)?;
-        let copy = read.record.as_ref().filter(|copy| !copy.siblings.is_empty());
-        let is_shown = copy.map_or(newest.is_delete(), |copy| includes(self.ledger, copy, newest));
-        // After a failover, a later write can come from a history that lacks an earlier one.
-        let earlier =
-            self.ledger.before(newest.op).rev().filter(|op| op.key == read.key && op.is_write());
-        let other = earlier.take_while(|write| !write.is_delete()).find(|write| {
-            let is_ok = write.is_acknowledged() && write.completed_event < Some(read.invoked_event);
-            self.policy.has_leaders()
-                && is_ok
-                && copy.is_some_and(|copy| !includes(self.ledger, copy, write))
-        });
-        if is_shown { other } else { Some(newest) }
-    }
-
     /// Returns the event at which a node looked up its copy for a read.
-    fn read_at(&self, read: &OpRecord, node: NodeId) -> u32 {
+    pub fn read_at(&self, read: &OpRecord, node: NodeId) -> u32 {
         let mut events = self.events(read.invoked_event..self.decided_at(read)).iter();
         let asked = events.rfind(|event| match &event.kind {
             TraceKind::Delivered(flight) => {
@@ -305,6 +298,6 @@ impl<'a> Candidates<'a> {
             }
             _ => false,
         });
-        asked.map_or(self.end, |event| event.number)
+        asked.map_or_else(|| self.decided_at(read), |event| event.number)
     }
 }

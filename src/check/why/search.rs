@@ -74,7 +74,13 @@ impl Candidates<'_> {
         }
         let commands = self.run.script.iter().filter(|one| self.could_matter(one));
         let mut all: Vec<Action> = commands.map(|one| self.command_action(one)).collect();
-        all.extend(self.setting_actions());
+        all.extend(self.setting_actions().into_iter().filter(|action| {
+            action.adjustment().is_some_and(|it| {
+                let mut policy = Policy::clone(&it.after);
+                it.put_back(&mut policy);
+                self.can_set(&policy)
+            })
+        }));
         let is_elsewhere = |action: &Action| {
             let request = action.scripted().and_then(|one| self.ledger.get(one.op?));
             request.zip(self.run.key).is_some_and(|(request, key)| request.key != key.id)

@@ -1,12 +1,14 @@
 //! The steps of an explanation, as data. `text::why` has their sentences.
 
+use super::relevance::Bearing;
 use super::{Action, Change, Finding, Rule};
 use crate::dynamo::ids::{Endpoint, NodeId, OpId};
 use crate::dynamo::message::MessageKind;
-use crate::dynamo::note::HintFate;
+use crate::dynamo::note::{HintFate, Reason};
 use crate::dynamo::quorum::counting::Counting;
 use crate::dynamo::quorum::level::Shortfall;
 use crate::sim::command::Command;
+use crate::sim::trace::TraceEvent;
 use crate::time::{SimDuration, SimTime};
 use std::rc::Rc;
 
@@ -28,6 +30,12 @@ pub struct Step {
     pub(crate) asides: Vec<Rc<Action>>,
     /// The level of the request that the fact is about, if there are several data centers.
     pub(crate) counting: Option<Counting>,
+    /// The record of `event`, unless it was thinned out.
+    pub(crate) source: Option<TraceEvent>,
+    /// The event at which the fact held for each place.
+    pub(crate) moments: Vec<(Endpoint, u32)>,
+    /// The write whose copy or hint the fact is about.
+    pub(crate) write: Option<OpId>,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -38,6 +46,8 @@ pub(crate) enum Counted {
     Dw,
     /// Semi-synchronous replication had timed out.
     LeaderAlone,
+    /// A change of members added this many nodes to W.
+    Pending(u8),
 }
 
 /// What the forks say about a step.
@@ -52,13 +62,35 @@ pub(super) enum Standing {
 }
 
 impl Step {
+    pub(super) fn new(event: u32, at: SimTime, fact: Fact) -> Self {
+        Self {
+            event,
+            at,
+            places: Vec::new(),
+            fact,
+            proof: None,
+            standing: Standing::Open,
+            counted: Counted::W,
+            asides: Vec::new(),
+            counting: None,
+            source: None,
+            moments: Vec::new(),
+            write: None,
+        }
+    }
+
+    /// Returns the reason that the engine recorded with the step's event.
+    pub(crate) fn reason(&self) -> Option<&Reason> {
+        self.source.as_ref()?.reason.as_deref()
+    }
+
     /// Returns true if the step only gives context: forks refuted it, or none confirmed it and it isn't the
     /// rule or the decision that produced the answer.
     pub fn is_background(&self) -> bool {
         match self.standing {
             _ if self.proof.is_some() => false,
             Standing::Confirmed => false,
-            Standing::Open => self.fact.is_context(),
+            Standing::Open => !matches!(self.fact.bearing(), Bearing::Decision | Bearing::Link),
             Standing::Refuted => true,
         }
     }
@@ -76,48 +108,23 @@ impl Step {
 }
 
 impl Fact {
-    /// Returns true if the fact is a cause only where a fork confirms it.
-    pub(super) fn is_context(&self) -> bool {
-        match self {
-            Self::Commanded(command) => {
-                matches!(**command, Command::Partition(_) | Command::Cut(..) | Command::Skew(..))
-            }
-            Self::Answered { behind, .. } => behind.is_empty(),
-            // The sender decided this.
-            Self::Unreached { obstacle: Obstacle::Suspected, .. } => false,
-            Self::Wrote(_)
-            | Self::Acknowledged { .. }
-            | Self::Unreached { .. }
-            | Self::Received { .. }
-            | Self::Hinted { .. }
-            | Self::HintWaits { .. }
-            | Self::OwnTimestamp(_)
-            | Self::FromLeader { .. }
-            | Self::FromFollower { .. }
-            | Self::Relayed { .. }
-            | Self::ReadBefore(_)
-            | Self::Internal(Finding::FromFollower)
-            | Self::KeptAnyway => true,
-            _ => false,
-        }
-    }
-
-    /// Returns true if the fact is how a node decided. Its forks try remedies, and can't refute it.
-    pub(super) fn is_decision(&self) -> bool {
-        match *self {
-            // Stand-ins defeated quorums that overlap.
-            Self::NoOverlap { r, w, n } => r.saturating_add(w) > n,
-            Self::Internal(Finding::Decided(ref step)) => step.is_result(),
-            Self::Stored { .. }
-            | Self::Confirmed { .. }
-            | Self::TooFew { .. }
-            | Self::TooFewStandIns { .. }
-            | Self::Unconfirmed
-            | Self::NotLeader
-            | Self::Clocked(_)
-            | Self::Internal(Finding::AheadOfLeader(_) | Finding::Unrepaired { .. }) => true,
-            _ => false,
-        }
+    /// Returns true if the fact is about one write's copy or hint.
+    pub(super) const fn follows_write(&self) -> bool {
+        matches!(
+            self,
+            Self::Unreached { cargo: Cargo::Copy | Cargo::Tombstone | Cargo::Hint, .. }
+                | Self::NotSent
+                | Self::Hinted { .. }
+                | Self::HintDropped { .. }
+                | Self::HintWaits { .. }
+                | Self::Ignored
+                | Self::Deferred
+                | Self::PassedOn
+                | Self::EmptyStandIn
+                | Self::NewReplica
+                | Self::KeptAnyway
+                | Self::LateHints
+        )
     }
 
     /// Returns the command that the fact is about.
@@ -129,7 +136,7 @@ impl Fact {
         }
     }
 
-    pub(super) fn is_wait(&self) -> bool {
+    pub(crate) fn is_wait(&self) -> bool {
         match self {
             Self::Internal(Finding::Waited { .. } | Finding::ExtraRounds { .. }) => true,
             Self::Internal(Finding::Queue { effect, .. }) => {
@@ -154,11 +161,18 @@ impl Fact {
             | Self::Removed(op)
             | Self::Merged(op)
             | Self::Retried(op)
-            | Self::Internal(Finding::ExpiredByClock(op))
+            | Self::Internal(
+                Finding::ExpiredByClock(op)
+                | Finding::ElectedWithout(op)
+                | Finding::RepairedStandIn { read: op, .. }
+                | Finding::Decided(super::Deciding::FinishedBy { by: op, .. }),
+            )
             | Self::TtlRanOut { write: op, .. } => op == request,
             Self::Internal(Finding::Merging(ref fact)) => fact.request() == Some(request),
             Self::Concurrent { write, other }
-            | Self::Internal(Finding::Truncated { write, other })
+            | Self::Internal(
+                Finding::Truncated { write, other } | Finding::ReadMissed { write, read: other },
+            )
             | Self::OlderTimestamp { write, winner: other }
             | Self::Overwritten { write, winner: other }
             | Self::Unseen { write, put: other, .. } => request == write || request == other,
@@ -183,6 +197,7 @@ impl Fact {
 /// What happened, or didn't happen, at a step's places.
 #[derive(Clone, Debug, PartialEq, Eq, strum::IntoStaticStr)]
 #[strum(serialize_all = "kebab-case")]
+#[cfg_attr(test, derive(strum::VariantNames))]
 pub enum Fact {
     Wrote(OpId),
     NeverWritten,
@@ -397,6 +412,7 @@ pub enum Cargo {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr)]
 #[strum(serialize_all = "kebab-case")]
+#[cfg_attr(test, derive(strum::VariantNames))]
 pub enum Obstacle {
     Down,
     PeerDown,

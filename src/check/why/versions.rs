@@ -2,7 +2,7 @@
 
 use super::candidates::Candidates;
 use super::evidence::{basis, includes};
-use super::{Change, Fact, Finding, Question};
+use super::{Change, Deciding, Fact, Finding, Question};
 use crate::check::judge::was_refused;
 use crate::dynamo::cell::{Cell, Content};
 use crate::dynamo::ids::{Endpoint, NodeId, OpId};
@@ -67,6 +67,10 @@ impl<'a> Candidates<'a> {
         let seed = seed.or_else(|| fills.last());
         match self.newest_write(event).map(|write| write.op).or(seed.and_then(|seed| seed.op)) {
             Some(op) => self.add_write(op),
+            // Another step tells how an attempt failed.
+            None if self.request().is_some_and(|read| {
+                self.ledger.before(read.op).any(|it| it.key == read.key && it.is_write())
+            }) => {}
             None => _ = self.add(event, place, Fact::NeverWritten, []),
         }
     }
@@ -100,7 +104,7 @@ impl<'a> Candidates<'a> {
         self.add(write.made_event(), node, Fact::Clocked(write.op), test);
         self.add_write(write.op);
         let previous = self.newest_write(write.invoked_event).and_then(|it| it.written.as_ref());
-        if let Some(unseen) = previous.filter(|it| !version.has_seen(it)) {
+        if let Some(unseen) = previous.filter(|it| !version.has_seen(it) && !it.has_seen(version)) {
             self.add_write(unseen.origin);
             self.add_conflict(unseen, version);
         }
@@ -113,36 +117,36 @@ impl<'a> Candidates<'a> {
     pub fn add_arrival(&mut self, node: NodeId, span: Range<u32>) {
         let of = self.run.key.map(|key| key.id);
         let stored = self.notes(span).rev().find_map(|(event, by, note)| match note {
-            Note::Stored { op, key, before, record, .. } if (by, Some(*key)) == (node, of) => {
+            Note::Stored { op, key, before, record, replica } if (by, Some(*key)) == (node, of) => {
                 let is_news = before.as_ref().is_none_or(|before| !before.same_as(record));
-                is_news.then_some((event, *op, record.siblings.len()))
+                is_news.then_some((event, *op, record.siblings.len(), *replica))
             }
             _ => None,
         });
-        let Some((event, op, siblings)) = stored else { return };
-        let flight = self.carrier(event);
-        let fact = match (op.and_then(|op| self.ledger.get(op)), flight) {
-            (Some(read), _) if !read.is_write() => Fact::Repaired(read.op),
-            (Some(_), _)
-                if siblings > 1
-                    || !matches!(
-                        self.run.question,
-                        Question::Copy { .. } | Question::CatchUp { .. }
-                    ) =>
+        let Some((event, op, siblings, replica)) = stored else { return };
+        let (flight, request) = (self.carrier(event), op.and_then(|op| self.ledger.get(op)));
+        let route = flight.map(|it| (it.envelope.from, it.envelope.message.kind()));
+        let is_about_copy =
+            matches!(self.run.question, Question::Copy { .. } | Question::CatchUp { .. });
+        let fact = match (request, route) {
+            (Some(read), Some((_, MessageKind::Repair))) if replica.is_stand_in() => {
+                Finding::RepairedStandIn { read: read.op, primary: replica.primary }.into()
+            }
+            (Some(read), Some((_, MessageKind::Repair))) => Fact::Repaired(read.op),
+            (Some(_), _) if siblings > 1 || !is_about_copy => return,
+            (Some(_), Some((from, kind @ (MessageKind::Put | MessageKind::Commit)))) => {
+                Fact::Received { from, kind }
+            }
+            (Some(write), _) if write.coordinator == Some(node) => {
+                Fact::Received { from: node.into(), kind: MessageKind::Put }
+            }
+            (None, Some((Endpoint::Node(leader), MessageKind::LeaderAnnounce)))
+                if self.was_wiped(node) =>
             {
-                return;
+                Fact::Refilled { leader }
             }
-            (Some(write), _) => {
-                let from = write.coordinator.unwrap_or(node).into();
-                Fact::Received { from, kind: MessageKind::Put }
-            }
-            (None, Some(flight)) => match (flight.envelope.from, flight.envelope.message.kind()) {
-                (Endpoint::Node(leader), MessageKind::LeaderAnnounce) if self.was_wiped(node) => {
-                    Fact::Refilled { leader }
-                }
-                (from, kind) => Fact::Received { from, kind },
-            },
-            (None, None) => return,
+            (None, Some((from, kind))) => Fact::Received { from, kind },
+            _ => return,
         };
         self.add(event, node, fact, flight.map(|flight| Change::Drop(Rc::clone(flight))));
     }
@@ -184,6 +188,12 @@ impl<'a> Candidates<'a> {
             self.add_merge(write, seen);
         }
         self.add_semi_sync(write);
+        if !write.is_acknowledged()
+            && !self
+                .has(|fact| fact.finding() == Some(&Finding::Decided(Deciding::Finished(write.op))))
+        {
+            self.add_fate_of_proposal(write);
+        }
         self.add_overwrite(write, Some(&writers));
     }
 
@@ -212,7 +222,15 @@ impl<'a> Candidates<'a> {
             if copy.is_deleted() && commands.any(|one| matches!(*one.command, Command::Skew(..))) {
                 // Every replica answers a read as of its coordinator's time.
                 let read = self.request().filter(|it| !it.is_write() && !self.policy.has_leaders());
-                let judge = read.and_then(|read| Some((self.decided_at(read), read.coordinator?)));
+                let judge = read.and_then(|read| {
+                    self.notes(read.invoked_event..self.end).find_map(|(event, by, note)| {
+                        let Note::Answered { op, record: Some(copy), .. } = note else {
+                            return None;
+                        };
+                        (*op == read.op && copy.lapsed_writes().any(|it| it == write.op))
+                            .then_some((event, by))
+                    })
+                });
                 let (event, node) = judge.unwrap_or((event, node));
                 self.add(event, node, Finding::ExpiredByClock(write.op).into(), []);
                 continue;

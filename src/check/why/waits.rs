@@ -1,10 +1,11 @@
 //! Explains how long a request took, by following the causes back from its reply.
 
 use super::candidates::{Candidates, Relevance};
-use super::finding::{Finding, Wait};
+use super::finding::{Deciding, Finding, Wait};
 use super::{Fact, Question};
 use crate::dynamo::ids::{Endpoint, NodeId, by_number};
-use crate::dynamo::note::Note;
+use crate::dynamo::message::Message;
+use crate::dynamo::note::{DecisionStep, Note};
 use crate::sim::flight::Flight;
 use crate::sim::ledger::OpRecord;
 use crate::sim::trace::{TraceEvent, TraceKind, find};
@@ -87,13 +88,28 @@ impl<'a> Candidates<'a> {
         path: &[(&TraceEvent, SimDuration)],
     ) -> Option<()> {
         let (all, coordinator) = (self.run.world.names().several_centers()?, request.coordinator?);
-        let (event, node, one_way) = path.iter().find_map(|(event, length)| {
+        let (event, node, one_way, is_vote) = path.iter().find_map(|(event, length)| {
             let TraceKind::Delivered(flight) = &event.kind else { return None };
             let Endpoint::Node(from) = flight.envelope.from else { return None };
             let is_answer = flight.envelope.to == coordinator.into();
-            (is_answer && all.are_apart(from, coordinator)).then_some((event.number, from, *length))
+            let is_vote = matches!(flight.envelope.message, Message::Paxos(_));
+            (is_answer && all.are_apart(from, coordinator)).then_some((
+                event.number,
+                from,
+                *length,
+                is_vote,
+            ))
         })?;
-        self.add(event, node, Fact::Distant { op: request.op, one_way }, []);
+        let vote =
+            self.steps_of(request).into_iter().rev().find_map(|(began, by, step)| match *step {
+                DecisionStep::Begins { needed, .. }
+                    if is_vote && began < event && by == coordinator =>
+                {
+                    Some(Finding::Decided(Deciding::FarVote { needed, one_way }).into())
+                }
+                _ => None,
+            });
+        self.add(event, node, vote.unwrap_or(Fact::Distant { op: request.op, one_way }), []);
         Some(())
     }
 

@@ -7,7 +7,7 @@ use crate::dynamo::ids::{Endpoint, Key, NodeId, OpId};
 use crate::dynamo::message::{
     ClientReply, ClientRequest, Message, Outcome, Part, ReadsFirst, RequestBody,
 };
-use crate::dynamo::note::Note;
+use crate::dynamo::note::{Goal, Note};
 use crate::dynamo::policy::{Policy, Topology};
 use crate::dynamo::quorum::level::{Level, Required, Shortfall};
 use crate::dynamo::quorum::plan::{self, Replica};
@@ -166,10 +166,16 @@ impl Node {
         let first = policy.replica_timeout.min(policy.request_timeout);
         effects.timer(Timer::Replicas(request.op), first);
         let n = request.counts_by(policy).n;
-        let primaries = work.view.ring.primaries(request.key, n).into();
+        let primaries: Rc<[NodeId]> = work.view.ring.primaries(request.key, n).into();
+        let goal = if writes.is_some() { Goal::Write } else { Goal::Read };
+        let skips_any =
+            primaries.iter().any(|node| !self.volatile.failure_detector.trusts(*node, env.now));
+        let reason =
+            skips_any.then(|| self.belief(env, request, (goal, needed), primaries.to_vec()));
         self.volatile.work.insert(request.op, work);
         let (request, plan) = (Rc::clone(request), plan.into());
         effects.note(Note::Coordinates { request, part, plan, primaries, needed, writes });
+        effects.because(reason);
     }
 
     pub(super) fn reply(
@@ -332,6 +338,9 @@ impl Node {
         };
         let (outcome, shortfall) = (Outcome::Unknown, work.shortfall());
         effects.note(Note::QuorumFailed { op, outcome, filled, needed, shortfall });
+        effects.because(
+            work.reason_to_give_up(self.volatile.seats.await_confirmation(op, request.key.id)),
+        );
         self.reply(&request, outcome, record, effects);
     }
 

@@ -11,7 +11,7 @@ use super::{Effect, Effects, Env, Node};
 use crate::dynamo::ids::{Endpoint, NodeId, OpId};
 use crate::dynamo::membership::RingVersion;
 use crate::dynamo::message::{ClientReply, ClientRequest, GossipMessage, Message, Outcome};
-use crate::dynamo::note::Note;
+use crate::dynamo::note::{Goal, Note, Reason, RollCall};
 use crate::dynamo::quorum::level::Shortfall;
 use crate::time::SimTime;
 use std::rc::Rc;
@@ -167,6 +167,14 @@ impl Node {
             let (outcome, shortfall) = (Outcome::Unknown, Shortfall::Answers);
             let needed = known.request.required(&env.cluster.policy).answers;
             effects.note(Note::QuorumFailed { op, outcome, filled: 0, needed, shortfall });
+            let (present, absent) = (Vec::new(), vec![known.to]);
+            effects.because(Reason::Heard(RollCall {
+                op,
+                goal: Goal::Forward,
+                needed: 1,
+                present,
+                absent,
+            }));
             if env.judges_by_replies() {
                 self.suspect(env, known.to, effects);
             }
@@ -213,8 +221,12 @@ impl Node {
         effects: &mut Effects,
     ) {
         let op = request.op;
+        let reason = self
+            .reason_to_refuse(env, request, needed, shortfall)
+            .filter(|_| outcome != Outcome::NotLeader);
         let outcome = if request.may_have_begun { Outcome::Unknown } else { outcome };
         effects.note(Note::QuorumFailed { op, outcome, filled: 0, needed, shortfall });
+        effects.because(reason);
         let to = match from {
             Endpoint::Node(_) if !env.cluster.manual => from,
             _ if request.may_have_begun => return,

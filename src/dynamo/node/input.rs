@@ -4,7 +4,7 @@ use super::OwnWrite;
 use crate::dynamo::ids::{Endpoint, KeyId, NodeId, OpId};
 use crate::dynamo::membership::MembershipView;
 use crate::dynamo::message::{ClientRequest, Envelope, Message};
-use crate::dynamo::note::{Decision, DecisionStep, Note};
+use crate::dynamo::note::{Decision, DecisionStep, Note, Reason};
 use crate::time::SimDuration;
 use std::fmt;
 use std::rc::Rc;
@@ -125,6 +125,9 @@ pub enum Effect {
     Note(Note),
     /// Queues a write to the node's own store, and reports [`Input::Served`] unless the queue drops it.
     Queue(Rc<OwnWrite>),
+    /// Gives the reason for the note just before it.
+    #[expect(private_interfaces, reason = "reasons are no promise")]
+    Because(Reason),
 }
 
 /// The effects of one step, in order.
@@ -142,6 +145,10 @@ impl Effects {
 
     pub(super) fn decides(&mut self, op: OpId, step: DecisionStep) {
         self.note(Note::Decides(op, Rc::new(Decision(step))));
+    }
+
+    pub(super) fn because(&mut self, reason: impl Into<Option<Reason>>) {
+        self.0.extend(reason.into().map(Effect::Because));
     }
 
     pub(super) fn note(&mut self, note: Note) {

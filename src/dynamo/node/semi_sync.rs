@@ -5,9 +5,9 @@
 //! leader.
 
 use super::{Coordination, Effects, Env, Node, Timer};
-use crate::dynamo::ids::{NodeId, OpId};
+use crate::dynamo::ids::{NodeId, OpId, by_number};
 use crate::dynamo::message::ClientRequest;
-use crate::dynamo::note::Note;
+use crate::dynamo::note::{Goal, Note, Reason, RollCall};
 use crate::dynamo::policy::{Policy, Topology};
 use crate::dynamo::quorum::level::{Needed, Required};
 use crate::dynamo::quorum::plan::Replica;
@@ -144,6 +144,19 @@ impl Node {
         }
         self.volatile.semi_sync.is_off = true;
         effects.note(Note::SemiSync { is_on: false });
+        let overdue =
+            self.store.unacknowledged().oldest_write().filter(|write| write.since == since);
+        effects.because(overdue.map(|write| {
+            let present = by_number(write.holders.clone());
+            let absent = self.peers().filter(|peer| !present.contains(peer)).collect();
+            Reason::Heard(RollCall {
+                op: write.op,
+                goal: Goal::Write,
+                needed: write.needed,
+                present,
+                absent,
+            })
+        }));
         self.store.unacknowledged_mut().forget(None);
         let ops: Vec<OpId> = self.volatile.work.keys().copied().collect();
         for op in ops {

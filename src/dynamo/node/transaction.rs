@@ -11,9 +11,9 @@ mod voters;
 use super::{Effect, Effects, Env, Node, Timer};
 use crate::checked::saturate;
 use crate::dynamo::clock::{Actor, VectorClock};
-use crate::dynamo::ids::{Endpoint, NodeId, OpId};
+use crate::dynamo::ids::{Endpoint, NodeId, OpId, by_number};
 use crate::dynamo::message::{ClientRequest, Message, Outcome, RequestBody};
-use crate::dynamo::note::{DecisionStep, Note, Restart};
+use crate::dynamo::note::{DecisionStep, Goal, Note, Reason, Restart, RollCall};
 use crate::dynamo::paxos::{self, Ballot, Claim, Past, PaxosMessage, Phase, Step};
 #[cfg(test)]
 use crate::dynamo::planted::Fault;
@@ -357,6 +357,9 @@ impl Node {
         let (op, outcome, shortfall) = (it.request.op, Outcome::Unknown, Shortfall::Majority);
         let (filled, needed) = (it.filled(), it.needed);
         effects.note(Note::QuorumFailed { op, outcome, filled, needed, shortfall });
+        let goal = it.phase.map_or(Goal::BackOff, Goal::Paxos);
+        let (present, absent) = (by_number(it.agreed.clone()), by_number(it.awaited().collect()));
+        effects.because(Reason::Heard(RollCall { op, goal, needed, present, absent }));
         self.reply(&it.request, outcome, None, effects);
     }
 

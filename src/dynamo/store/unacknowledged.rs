@@ -62,7 +62,11 @@ impl Unacknowledged {
 
     /// Returns the start time of the oldest open write.
     pub fn oldest(&self) -> Option<SimTime> {
-        self.0.values().filter_map(|open| open.writes.first()).map(|write| write.since).min()
+        self.oldest_write().map(|write| write.since)
+    }
+
+    pub(crate) fn oldest_write(&self) -> Option<&OpenWrite> {
+        self.0.values().filter_map(|open| open.writes.first()).min_by_key(|write| write.since)
     }
 
     /// Counts the open writes.

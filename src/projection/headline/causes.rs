@@ -4,16 +4,17 @@
 use super::Headlines;
 use crate::dynamo::ids::{Endpoint, NodeId, OpId, by_number};
 use crate::dynamo::message::Outcome;
+use crate::dynamo::note::{Note, Reason};
 use crate::dynamo::policy::HintHolder;
 use crate::dynamo::quorum::level::Shortfall;
 use crate::projection::messages::role;
-use crate::projection::node_status::reachable;
 use crate::projection::trace_index::{Pin, RequestRecord};
 use crate::scene::{FlightRole, LostWrite};
 use crate::sim::flight::Loss;
 use crate::sim::ledger::OpRecord;
 use crate::sim::trace::{TraceKind, find};
 use crate::sim::world::Health;
+use crate::text::log::Tense;
 use crate::text::{log, page};
 use std::rc::Rc;
 
@@ -29,7 +30,7 @@ impl<'a> Headlines<'a> {
                     .or_else(|| self.with_unreachable_holders(operation, pin));
             }
             Outcome::Unknown => (None, self.cause_of_time_out(operation, pin.event)),
-            Outcome::Unavailable => (self.too_few_up(operation), self.cause_of_refusal(operation)),
+            Outcome::Unavailable => self.refusal(operation, pin.event),
             Outcome::Refused => return None,
             Outcome::NotLeader => (None, None),
         };
@@ -95,19 +96,31 @@ impl<'a> Headlines<'a> {
         Some(log::leader_is_down(world.names().node(leader)))
     }
 
-    /// Says how many nodes the coordinator saw up, if that was too few.
-    fn too_few_up(self, operation: &RequestRecord) -> Option<String> {
-        let world = self.history.world();
-        let coordinator = world.hosts().get(usize::from(operation.coordinator?.0))?;
-        let (needed, up) = (
-            operation.final_tally?.needed,
-            reachable(world, coordinator, &self.replicas(operation)),
-        );
-        let is_sloppy = world.cluster().policy.uses_stand_ins();
-        let is_the_reason =
-            matches!(operation.shortfall, Some(Shortfall::Answers | Shortfall::Majority));
-        (is_the_reason && up < needed && !self.index.is_transaction(operation.request.op))
-            .then(|| log::too_few_up(operation.ask(world.names()), needed, up, is_sloppy))
+    /// Returns a refusal's text, if the coordinator recorded whom it thought down, and the fault behind it.
+    fn refusal(self, operation: &RequestRecord, until: u32) -> (Option<String>, Option<String>) {
+        let (names, cause) = (self.history.world().names(), self.cause_of_refusal(operation));
+        let events = operation.events.iter().filter(|event| **event < until);
+        let recorded = events
+            .rev()
+            .filter_map(|event| find(self.history.trace(), *event))
+            .find_map(|event| match (&event.kind, event.reason.as_deref()?) {
+                (TraceKind::Noted(by, Note::QuorumFailed { .. }), Reason::Believed(roll)) => {
+                    Some((*by, roll))
+                }
+                _ => None,
+            });
+        let Some((by, roll)) = recorded else { return (None, cause) };
+        let Some(belief) = log::thinks_down(names, by, roll, Tense::Present) else {
+            return (None, cause);
+        };
+        if !matches!(operation.shortfall, Some(Shortfall::Answers | Shortfall::Majority)) {
+            return (None, cause.or(Some(belief + ".")));
+        }
+        let is_right = roll.absent.iter().all(|node| self.is_down(*node));
+        (
+            Some(log::refused_on_belief(operation.ask(names), roll, &belief)),
+            cause.filter(|_| !is_right),
+        )
     }
 
     fn cause_of_refusal(self, operation: &RequestRecord) -> Option<String> {

@@ -40,7 +40,7 @@ impl TraceIndex {
                 self.begin_repair(*op, *current);
                 let Some(named) = self.attach_event(context, *op) else { return };
                 let stale: Vec<_> =
-                    replicas.iter().map(|replica| context.node(replica.holder)).collect();
+                    replicas.iter().map(|replica| log::copy_on(context.names, *replica)).collect();
                 let (node, ask) = (context.node(node), named.ask);
                 let text = match is_extra {
                     true => log::repairs_more(node, ask, &stale),

@@ -3,7 +3,7 @@
 use super::pins::Subject;
 use super::{EventContext, TraceIndex};
 use crate::dynamo::ids::NodeId;
-use crate::dynamo::note::Note;
+use crate::dynamo::note::{Note, Reason};
 use crate::scene::{CardTone, Importance};
 use crate::text::log;
 
@@ -31,8 +31,11 @@ impl TraceIndex {
             }
             Note::SemiSync { is_on: false } => {
                 self.unwaiting.insert(by);
-                let after = self.policy.semi_sync_timeout;
-                (Importance::Outcome, log::semi_sync_off(node, after))
+                let text = match context.of().reason.as_deref() {
+                    Some(Reason::Heard(roll)) => log::stops_waiting(context.names, node, roll),
+                    _ => log::semi_sync_off(node, self.policy.semi_sync_timeout),
+                };
+                (Importance::Outcome, text)
             }
             Note::SettlesFor { op, needed } => {
                 if let Some(operation) = self.operations.get_mut(op) {

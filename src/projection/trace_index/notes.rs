@@ -4,8 +4,7 @@ use super::pins::Subject;
 use super::{EventContext, TraceIndex};
 use crate::dynamo::ids::{Endpoint, KeyId, NodeId, OpId};
 use crate::dynamo::message::{self, ClientRequest, Part};
-use crate::dynamo::node::Timer;
-use crate::dynamo::note::{HintFate, Note};
+use crate::dynamo::note::{Goal, HintFate, Note, Reason};
 use crate::dynamo::policy::{SerialConsistency, Topology};
 use crate::dynamo::quorum::level::Shortfall;
 use crate::dynamo::quorum::plan::Replica;
@@ -175,13 +174,9 @@ impl TraceIndex {
         }
         let Some(named) = self.attach_event(context, op) else { return };
         let (by, tally) = (context.node(node), named.tally);
-        let only_forwarded = self.operations.get(&op).is_some_and(|it| {
-            it.request.is_forwarded_once(&self.policy)
-                && matches!(
-                    context.previous().map(|event| &event.kind),
-                    Some(TraceKind::Fired(_, Timer::Forward(_)))
-                )
-        });
+        let reason = context.of().reason.as_deref();
+        let only_forwarded =
+            matches!(reason, Some(Reason::Heard(roll)) if roll.goal == Goal::Forward);
         let text = match (how, shortfall) {
             _ if only_forwarded => log::forwarded_in_vain(by, named.ask),
             (message::Outcome::Unknown, Shortfall::Majority) if tally.mends => {
@@ -208,6 +203,13 @@ impl TraceIndex {
             }
             _ => log::quorum_failed(by, named.ask, outcome(how), tally, shortfall),
         };
+        let belief = match reason {
+            Some(Reason::Believed(roll)) => {
+                log::thinks_down(context.names, node, roll, log::Tense::Present)
+            }
+            _ => None,
+        };
+        let text = belief.into_iter().fold(text, |text, belief| format!("{text} {belief}."));
         self.push_landmark(context, Importance::Step, LandmarkKind::QuorumFailed, text);
     }
 
@@ -291,7 +293,7 @@ impl TraceIndex {
                     context,
                     Importance::Step,
                     LandmarkKind::Repaired,
-                    log::repaired(node, name),
+                    log::repaired(&log::copy_on(context.names, replica), name),
                 );
                 self.pin(Subject::CatchUp(replica.holder, key), CardTone::Idle);
             }

@@ -243,7 +243,7 @@ impl World {
         self.queue.retain(|event| !matches!(event, Event::Flight(flight) if touches(flight)));
         self.held.retain(|_, flight| !touches(flight));
         for flight in lost {
-            self.lose(&flight, Loss::Down, trace);
+            self.lose_to_crash(&flight, node, trace);
         }
     }
 

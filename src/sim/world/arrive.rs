@@ -4,6 +4,7 @@ use super::{Event, Health, World};
 use crate::dynamo::ids::{ClientId, Endpoint, NodeId};
 use crate::dynamo::message::{ClientReply, Message};
 use crate::dynamo::node::Input;
+use crate::dynamo::note::Reason;
 use crate::sim::flight::{Flight, Loss};
 use crate::sim::job::Work;
 use crate::sim::trace::{Trace, TraceKind};
@@ -28,7 +29,7 @@ impl World {
     fn arrive_at_node(&mut self, node: NodeId, flight: &Rc<Flight>, trace: &mut Trace) {
         let Some(host) = self.hosts.get_mut(usize::from(node.0)) else { return };
         match host.health {
-            Health::Down => self.lose(flight, Loss::Down, trace),
+            Health::Down => self.lose_to_crash(flight, node, trace),
             Health::Paused => {
                 Rc::make_mut(&mut host.backlog).push(Event::Flight(Rc::clone(flight)));
             }
@@ -68,6 +69,12 @@ impl World {
         if let Some(node) = asked.flatten().filter(|_| awaited) {
             self.continue_visit((reply.op, node), Some(reply), cause, trace);
         }
+    }
+
+    pub(super) fn lose_to_crash(&mut self, flight: &Rc<Flight>, node: NodeId, trace: &mut Trace) {
+        let event = self.next_event;
+        self.lose(flight, Loss::Down, trace);
+        trace.give_reason(event, Reason::Down(node));
     }
 
     pub(super) fn lose(&mut self, flight: &Rc<Flight>, loss: Loss, trace: &mut Trace) {

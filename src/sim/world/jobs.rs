@@ -118,7 +118,7 @@ impl World {
     pub(super) fn wipe_jobs(&mut self, node: NodeId, trace: &mut Trace) {
         while let Some(job) = self.hosts[usize::from(node.0)].jobs.pop() {
             self.record(Some(job.event), TraceKind::Job(job.clone(), JobStep::Wiped), trace);
-            job.flight().into_iter().for_each(|flight| self.lose(flight, Loss::Down, trace));
+            job.flight().into_iter().for_each(|flight| self.lose_to_crash(flight, node, trace));
         }
     }
 }

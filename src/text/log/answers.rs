@@ -73,7 +73,7 @@ pub fn ended(ask: RequestSubject<'_>, outcome: RequestOutcome, tally: Tally) -> 
         }
         (RequestOutcome::Unknown, _) => too_few_answers(ask, tally, "nodes"),
         (RequestOutcome::Unavailable, _) => {
-            format!("Refused: too few nodes up. {of} changed nothing.")
+            format!("Refused: too few nodes seem up. {of} changed nothing.")
         }
         (RequestOutcome::NotLeader, _) => {
             format!("Refused: that node isn't the leader. {of} changed nothing.")
@@ -117,7 +117,7 @@ pub fn too_few_up(ask: RequestSubject<'_>, needed: u8, up: u8, is_sloppy: bool) 
 
 /// Explains a refusal under PR or PW.
 pub fn refused_without_primaries(ask: RequestSubject<'_>) -> String {
-    format!("Refused: too few primaries up. Stand-ins don't count for {}.", ask.of())
+    format!("Refused: too few primaries seem up. Stand-ins don't count for {}.", ask.of())
 }
 
 /// Appends a note that a stand-in counted toward the quorum.

@@ -146,7 +146,7 @@ pub(crate) fn no_majority_up(node: &str, ask: RequestSubject<'_>, needed: u8) ->
 }
 
 pub(crate) fn gives_up(node: &str, ask: RequestSubject<'_>) -> String {
-    format!("{node} gives up on {}: no majority agreed.", ask.of())
+    format!("{node} gives up on {}: it didn't hear a majority agree.", ask.of())
 }
 
 pub(crate) fn saved(ask: RequestSubject<'_>, round_trips: usize) -> String {
@@ -181,7 +181,7 @@ pub(crate) fn refused(ask: RequestSubject<'_>) -> String {
 pub(crate) fn unknown(ask: RequestSubject<'_>, is_put: bool, is_outvoted: bool) -> String {
     let start = match is_outvoted {
         true => "Unknown: only a minority accepted",
-        false => "Timed out: no majority agreed",
+        false => "Timed out: too few votes arrived",
     };
     format!("{start}. {} {}.", ask.of(), if is_put { "may or may not be saved" } else { "failed" })
 }

@@ -50,7 +50,7 @@ pub fn detaches(node: &str, leader: &str, writes: u32) -> String {
 
 pub fn semi_sync_off(node: &str, after: Option<SimDuration>) -> String {
     let after = after.map(length).unwrap_or_default();
-    format!("{node} got no acknowledgement for {after}, so it stops waiting for followers.")
+    format!("{node} got too few acknowledgements in {after}, so it stops waiting for followers.")
 }
 
 pub fn semi_sync_on(node: &str) -> String {

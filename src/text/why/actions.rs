@@ -1,9 +1,9 @@
-//! The sentences of an explanation that name what the user did, and what a request waited for.
+//! The sentences about commands and settings. They name no actor, because a script may have given the command.
 
 use super::{NAMES_MAX, Wording, moment, quoted};
 use crate::check::why::{
-    Action, ActionKind, Adjustment, Answer, Finding, Origin, Otherwise, Parameter, Question,
-    Scripted, Step, Undo, Wait,
+    Action, ActionKind, Adjustment, Answer, Origin, Otherwise, Parameter, Question, Scripted, Step,
+    Undo,
 };
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::message::Outcome;
@@ -11,7 +11,7 @@ use crate::dynamo::policy::{Knob, KnobValue, Policy};
 use crate::dynamo::quorum::level::Level;
 use crate::sim::command::Command;
 use crate::sim::faults::{LinkConditions, LinkEffect, LinkRule};
-use crate::sim::flight::Handling;
+use crate::sim::flight::{Flight, Handling};
 use crate::sim::latency::Latency;
 use crate::sim::ledger::OpRecord;
 use crate::sim::setup::{Network, Probability};
@@ -20,74 +20,6 @@ use crate::time::SimDuration;
 use std::rc::Rc;
 
 impl Wording<'_> {
-    /// `who` names the step's places.
-    pub(super) fn finding(self, who: &str, finding: &Finding) -> String {
-        match finding {
-            Finding::Decided(step) => self.deciding(who, step),
-            Finding::Action(action, Otherwise::Obvious) => {
-                format!("{}.", self.action(who, action))
-            }
-            Finding::Action(action, otherwise) => {
-                format!("{}. Otherwise, {}.", self.action(who, action), self.otherwise(otherwise))
-            }
-            Finding::Actions(all) => format!(
-                "{}. The result also depends on {}.",
-                self.action(who, &all[0]),
-                self.actions(&all[1..])
-            ),
-            Finding::Truncated { write, other } => format!(
-                "{} followed {}, but the clock limit erased that from its clock. Both were kept as siblings.",
-                self.written(*write),
-                self.written(*other)
-            ),
-            Finding::OverlappingFaults(all) => format!(
-                "These overlapped: {}. Undoing just one wouldn't have been enough.",
-                self.actions(all)
-            ),
-            Finding::Queue { waiting, kind, effect } => {
-                super::queues::queue(who, *waiting, self.terms().message(*kind), *effect)
-            }
-            Finding::Waited { wait, length } => self.waited(who, wait, *length),
-            Finding::ExtraRounds { digests_differed, repaired } => {
-                let again = "The digests differed, so the read took another round trip.";
-                let repair = format!("The reply waited for a repair of {}.", self.nodes(repaired));
-                let parts = [(*digests_differed, again), (!repaired.is_empty(), &repair)];
-                Vec::from_iter(parts.iter().filter(|it| it.0).map(|it| it.1)).join(" ")
-            }
-            Finding::Merging(fact) => self.merging(who, fact),
-            Finding::Leftover => format!(
-                "The key's range came back to {who}. No cleanup had removed the old copy there."
-            ),
-            Finding::ExpiredByClock(op) => {
-                format!("By {who}'s clock, the TTL of {} had run out.", self.written(*op))
-            }
-            Finding::ExpiredButKept(op) => format!(
-                "The TTL of {} had run out. Reads still return it until it's deleted, much later.",
-                self.written(*op)
-            ),
-            Finding::NotAsked => format!(
-                "The read never asked {who}. It replaces one silent replica per round, and none at EACH_QUORUM."
-            ),
-            Finding::Unrepaired { filled, needed } => format!(
-                "{who} needed {needed} up-to-date replicas, and had only {filled} at the time-out."
-            ),
-            Finding::PendingReplica(needed) => format!(
-                "While members change, a write also waits for the future replica. That raised W to {needed}."
-            ),
-            Finding::FromFollower => {
-                format!("The {} asked only {who}, a follower.", self.terms().reads[1])
-            }
-            Finding::ReusedCount(op) => format!(
-                "{who} had forgotten its counter, so it gave {} a count that was already used.",
-                self.written(*op)
-            ),
-            Finding::AheadOfLeader(leader) => format!(
-                "The read asked only {who}, a follower that is ahead of the leader, {}.",
-                self.names.node(*leader)
-            ),
-        }
-    }
-
     /// Surrounds a step's text with the actions that it mentions in passing.
     pub(super) fn with_asides(self, text: &str, step: &Step) -> String {
         let (mut before, mut after) = (String::new(), String::new());
@@ -102,8 +34,8 @@ impl Wording<'_> {
         format!("{before}{text}{after}")
     }
 
-    /// Says what the user did, without a full stop.
-    fn action(self, who: &str, action: &Action) -> String {
+    /// Says what an action was, without a full stop.
+    pub(super) fn action(self, who: &str, action: &Action) -> String {
         match &action.kind {
             ActionKind::Command(scripted, before) => match (&*scripted.command, before) {
                 (Command::Network(new), Some(old)) => network_changed(old, new),
@@ -113,27 +45,7 @@ impl Wording<'_> {
         }
     }
 
-    fn waited(self, who: &str, wait: &Wait, length: SimDuration) -> String {
-        let (long, node) = (log::length(length), |node| self.names.node(node));
-        let what = match wait {
-            Wait::Message { from, kind } => {
-                let (message, from) = (self.terms().message(*kind), self.names.endpoint(*from));
-                format!("{who} got the {message} from {from} only after {long}")
-            }
-            Wait::Connection(to) => {
-                format!("{who} spent {long} trying to connect to {}", node(*to))
-            }
-            Wait::TimeOut(silent) if silent.is_empty() => {
-                format!("{who} waited {long} for a time-out")
-            }
-            Wait::TimeOut(silent) => {
-                format!("{who} waited {long} for {}, in vain", self.nodes(silent))
-            }
-        };
-        what + "."
-    }
-
-    fn otherwise(self, otherwise: &Otherwise) -> String {
+    pub(super) fn otherwise(self, otherwise: &Otherwise) -> String {
         let (question, answer) = match otherwise {
             Otherwise::Answer(question, answer) => (*question, answer),
             Otherwise::Obvious => return String::new(),
@@ -155,7 +67,18 @@ impl Wording<'_> {
             (_, Answer::Outcome(None)) => format!("{request} would still be waiting"),
             (_, Answer::Outcome(Some(Outcome::Ok))) => format!("{request} would succeed"),
             (_, Answer::Outcome(Some(Outcome::Unknown))) => format!("{request} would time out"),
-            (_, Answer::Outcome(_)) => format!("{request} would fail"),
+            (_, Answer::Outcome(Some(Outcome::Unavailable))) => {
+                format!("{request} would fail as unavailable")
+            }
+            (_, Answer::Outcome(Some(Outcome::NotLeader))) => {
+                format!("a follower would refuse {request}")
+            }
+            (_, Answer::Outcome(Some(Outcome::Refused))) if self.is_update(question) => {
+                format!("{request} would find nothing to remove")
+            }
+            (_, Answer::Outcome(Some(Outcome::Refused))) => {
+                format!("the condition of {request} would fail")
+            }
             (_, Answer::Clock(_)) => format!("the clock would be {is}"),
             (_, Answer::Nodes(_)) => format!("the key would be on {is}"),
             (Question::Missing { node: of, .. }, _) => format!("{} would have it", node(of)),
@@ -177,80 +100,97 @@ impl Wording<'_> {
                 let values = log::list(&Vec::from_iter(all.iter().map(quoted)));
                 format!("the {} {values}", self.terms().versions)
             }
+            Answer::Values(all) if all.len() > 3 => {
+                format!("a different set of {}", self.values(all))
+            }
             _ => self.answer(question, answer),
         }
     }
 
-    /// Says what a command did, without a full stop.
     fn command(self, scripted: &Scripted) -> String {
-        let (node, end) = (|node: &NodeId| self.names.node(*node), |end| self.names.endpoint(end));
-        let message = scripted.flight.as_ref().map_or_else(String::new, |flight| {
-            let noun = self.terms().message(flight.envelope.message.kind());
-            log::the_named_message(self.names, flight, noun)
-        });
-        if let Some(request) = scripted.op.and_then(|op| self.ledger.get(op)) {
-            return self.requested(request);
+        match scripted.op.and_then(|op| self.ledger.get(op)) {
+            Some(request) => self.requested(request),
+            None => self.happened(&scripted.command, scripted.flight.as_deref()),
         }
-        let did = match &*scripted.command {
-            Command::Seed(seed) => {
-                return format!("{} started out as {}", seed.key, quoted(&seed.value));
-            }
-            Command::Crash(nodes) => format!("crashed {}", self.nodes(nodes)),
-            Command::Restart(nodes) => format!("restarted {}", self.nodes(nodes)),
-            Command::Pause(nodes) => format!("paused {}", self.nodes(nodes)),
-            Command::Resume(nodes) => format!("resumed {}", self.nodes(nodes)),
-            Command::Wipe(nodes, _) => format!("wiped the data on {}", self.nodes(nodes)),
-            Command::Restore(disks) => {
+    }
+
+    /// Says what a command did, without a full stop.
+    #[expect(clippy::too_many_lines, reason = "a table with one arm for each kind")]
+    pub(super) fn happened(self, command: &Command, flight: Option<&Flight>) -> String {
+        let (node, end) = (|node: &NodeId| self.names.node(*node), |end| self.names.endpoint(end));
+        let message = flight.map_or_else(
+            || "The message".to_owned(),
+            |Flight { envelope, .. }| {
                 format!(
-                    "restored {} from a backup taken at {}",
-                    self.nodes(&disks.nodes()),
-                    moment(disks.as_of)
+                    "The {} from {} to {}",
+                    self.terms().message(envelope.message.kind()),
+                    end(envelope.from),
+                    end(envelope.to)
                 )
-            }
+            },
+        );
+        match command {
+            Command::Seed(seed) => format!("{} started out as {}", seed.key, quoted(&seed.value)),
+            Command::Crash(nodes) => format!("{} crashed", self.nodes(nodes)),
+            Command::Restart(nodes) => format!("{} restarted", self.nodes(nodes)),
+            Command::Pause(nodes) => format!("{} paused", self.nodes(nodes)),
+            Command::Resume(nodes) => format!("{} resumed", self.nodes(nodes)),
+            Command::Wipe(nodes, _) => format!("The data on {} was wiped", self.nodes(nodes)),
+            Command::Restore(disks) => format!(
+                "The data on {} was restored from a backup taken at {}",
+                self.nodes(&disks.nodes()),
+                moment(disks.as_of)
+            ),
             Command::Partition(groups) => {
                 let sides: Vec<_> = groups.iter().map(|group| self.ends(group)).collect();
-                format!("made a partition: {}", sides.join(" | "))
+                format!("The network was partitioned ({})", sides.join(" | "))
             }
-            Command::Cut(from, to) => {
-                format!("made a one-way partition from {} to {}", self.ends(from), self.ends(to))
-            }
-            Command::Heal | Command::HealEnds(_) => "healed the partition".to_owned(),
+            Command::Cut(from, to) => format!(
+                "The network was partitioned one way, from {} to {}",
+                self.ends(from),
+                self.ends(to)
+            ),
+            Command::Heal | Command::HealEnds(_) => "The partition healed".to_owned(),
             Command::Link(rule) => self.link(rule),
             Command::ClearLink(from, to) => {
-                format!("reset the link from {} to {}", end(*from), end(*to))
+                format!("The link from {} to {} was reset", end(*from), end(*to))
             }
-            Command::HoldAll => "held all messages between nodes".to_owned(),
-            Command::ReleaseAll => "released the held messages".to_owned(),
-            // Only files can do these two.
+            Command::HoldAll => "The network began to hold all messages between nodes".to_owned(),
+            Command::ReleaseAll => "The held messages were released".to_owned(),
             Command::Suspect(of, peer) => {
-                return format!("{} was told that {} is down", node(of), node(peer));
+                format!("{} was told that {} is down", node(of), node(peer))
             }
-            Command::Trust(of, peer) => {
-                return format!("{} was told that {} is up", node(of), node(peer));
-            }
+            Command::Trust(of, peer) => format!("{} was told that {} is up", node(of), node(peer)),
             Command::Skew(of, us) => skewed(end(*of), *us),
-            Command::Join(names) => format!("added {} to the cluster", log::list(names)),
-            Command::Leave(nodes) => format!("removed {} from the cluster", self.nodes(nodes)),
-            Command::Replace(old, _) => format!("replaced {} with an empty node", node(old)),
-            Command::Deliver(_) => format!("delivered {message}"),
-            Command::Drop(_) => format!("dropped {message}"),
-            Command::Handle(_, handling) => format!("{} {message}", handled(*handling)),
-            Command::Promote(leader, _) => format!("promoted {}", node(leader)),
+            Command::Join(names) => format!("{} began joining the cluster", log::list(names)),
+            Command::Leave(nodes) => format!("{} began leaving the cluster", self.nodes(nodes)),
+            Command::Replace(old, _) => format!("{} was replaced by an empty node", node(old)),
+            Command::Deliver(_) => format!("{message} was delivered"),
+            Command::Drop(_) => format!("{message} was dropped"),
+            Command::Handle(_, handling) => format!("{message} was {}", handled(*handling)),
+            Command::Promote(leader, _) => format!("{} was promoted", node(leader)),
             Command::Follow(of, leader) => {
-                format!("rebuilt {} from {}", node(of), node(leader))
+                format!("{} was rebuilt from {}", node(of), node(leader))
             }
-            Command::Cleanup(nodes) => format!("ran cleanup on {}", self.nodes(nodes)),
-            Command::Compact(nodes) => format!("ran compaction on {}", self.nodes(nodes)),
+            Command::Cleanup(nodes) => format!("{} ran cleanup", self.nodes(nodes)),
+            Command::Compact(nodes) => format!("{} ran compaction", self.nodes(nodes)),
             Command::Capacity(of, Some(jobs)) => {
-                format!("limited {} to {}", node(of), log::jobs_a_second(*jobs))
+                format!("{} was limited to {}", node(of), log::jobs_a_second(*jobs))
             }
-            Command::Capacity(of, None) => format!("gave {} its usual capacity", node(of)),
-            Command::Fill(_) => "stored the carts".to_owned(),
-            Command::Traffic(Some(_)) => "opened the shop".to_owned(),
-            Command::Traffic(None) => "closed the shop".to_owned(),
-            other => format!("asked for {}", log::command_name(self.names, other, None)),
-        };
-        format!("You {did}")
+            Command::Capacity(of, None) => format!("{} got its usual capacity back", node(of)),
+            Command::Fill(_) => "The carts were stored".to_owned(),
+            Command::Traffic(Some(_)) => "The shop opened".to_owned(),
+            Command::Traffic(None) => "The shop closed".to_owned(),
+            Command::AntiEntropy(a, b) => format!("{} ran anti-entropy with {}", node(a), node(b)),
+            Command::Invoke(_)
+            | Command::Network(_)
+            | Command::Set(_)
+            | Command::TimeOut(_)
+            | Command::Finish(_)
+            | Command::HandOff(..) => {
+                format!("The run included {}", log::command_name(self.names, command, None))
+            }
+        }
     }
 
     fn requested(self, request: &OpRecord) -> String {
@@ -268,24 +208,24 @@ impl Wording<'_> {
     fn link(self, rule: &LinkRule) -> String {
         let (from, to) = (self.names.endpoint(rule.from), self.names.endpoint(rule.to));
         let only = rule.kind.map(|kind| format!(" ({} only)", self.terms().message(kind)));
-        let link = format!("the link from {from} to {to}{}", only.unwrap_or_default());
+        let link = format!("The link from {from} to {to}{}", only.unwrap_or_default());
         match &rule.effect {
-            LinkEffect::Delay(by) => format!("slowed {link} by {}", log::length(*by)),
-            LinkEffect::Hold => format!("made {link} hold messages"),
-            LinkEffect::Usual => format!("reset {link}"),
-            LinkEffect::Drop => format!("made {link} drop messages"),
+            LinkEffect::Delay(by) => format!("{link} was slowed by {}", log::length(*by)),
+            LinkEffect::Hold => format!("{link} began to hold messages"),
+            LinkEffect::Usual => format!("{link} was reset"),
+            LinkEffect::Drop => format!("{link} began to drop messages"),
             LinkEffect::Travel(LinkConditions { loss: Some(loss), .. }) if loss.of > 0 => {
-                format!("made {link} drop messages at random")
+                format!("{link} began to drop messages at random")
             }
             LinkEffect::Travel(LinkConditions { latency: Some(latency), .. }) => {
-                format!("made {link} take {}", log::delay(latency))
+                format!("{link} began to take {}", log::delay(latency))
             }
-            LinkEffect::Travel(_) => format!("changed {link}"),
+            LinkEffect::Travel(_) => format!("{link} changed"),
         }
     }
 
     /// Lists actions as noun phrases.
-    fn actions(self, all: &[Rc<Action>]) -> String {
+    pub(super) fn actions(self, all: &[Rc<Action>]) -> String {
         let name = |action: &Rc<Action>| match &action.kind {
             ActionKind::Setting(it) => setting(it.parameter, &it.after),
             ActionKind::Command(one, _) => match one.op.filter(|op| self.ledger.get(*op).is_some())
@@ -334,15 +274,15 @@ fn network_changed(old: &Network, new: &Network) -> String {
         share("duplicating", old.duplicate, new.duplicate),
     ];
     let parts: Vec<_> = parts.into_iter().flatten().collect();
-    format!("You changed the network, which {}", log::list(&parts))
+    format!("The network changed, which {}", log::list(&parts))
 }
 
 fn skewed(whose: &str, us: i64) -> String {
     let by = log::length(SimDuration::from_us(us.unsigned_abs()));
     match us {
-        0 => format!("corrected {whose}'s clock"),
-        ..0 => format!("set {whose}'s clock {by} behind"),
-        1.. => format!("set {whose}'s clock {by} ahead"),
+        0 => format!("{whose}'s clock was corrected"),
+        ..0 => format!("{whose}'s clock was set {by} behind"),
+        1.. => format!("{whose}'s clock was set {by} ahead"),
     }
 }
 
@@ -366,15 +306,17 @@ fn adjusted(who: &str, adjustment: &Adjustment) -> String {
         }
         (Origin::Preset, ..) => format!("{name} was {new}"),
         (_, Parameter::Knob(knob), _) if matches!(knob.value(after), KnobValue::Flag(_)) => {
-            format!("You turned {name} {new}")
+            format!("The setting {name} was turned {new}")
         }
         (_, Parameter::Count(count), _) if count.level(before.quorum).is_none() => {
-            format!("You set {name} to {new}")
+            format!("The setting {name} was {new}")
         }
-        (Origin::Setup, ..) => format!("You set {name} to {new} instead of {old}"),
-        (.., Some((from, to))) if from < to => format!("You raised {name} from {old} to {new}"),
-        (.., Some(_)) => format!("You lowered {name} from {old} to {new}"),
-        _ => format!("You changed {name} from {old} to {new}"),
+        (Origin::Setup, ..) => format!("The setting {name} was {new} instead of the usual {old}"),
+        (.., Some((from, to))) if from < to => {
+            format!("The setting {name} was raised from {old} to {new}")
+        }
+        (.., Some(_)) => format!("The setting {name} was lowered from {old} to {new}"),
+        (Origin::Command, _, None) => format!("The setting {name} changed from {old} to {new}"),
     }
 }
 
@@ -395,6 +337,7 @@ fn name(parameter: Parameter) -> String {
         Parameter::N => "N".to_owned(),
         Parameter::Capacity => "capacity".to_owned(),
         Parameter::Count(count) => page::quorum_count_name(count).0.to_owned(),
+        Parameter::Knob(Knob::SerialConsistency) => "“serial consistency”".to_owned(),
         // Its label has quotation marks of its own.
         Parameter::Knob(Knob::NotfoundOk) => Knob::NotfoundOk.name().to_owned(),
         Parameter::Knob(knob) => format!("“{}”", page::knob(knob).0),

@@ -1,7 +1,6 @@
 //! Labels for the changes that forks try, and for their results.
 
 use super::{UNDECIDED, Wording};
-use crate::check::staleness::missed_by;
 use crate::check::why::{Answer, Cargo, Change, Inquiry, Question, Rule, Trial};
 use crate::dynamo::ids::{NodeId, OpId, by_number};
 use crate::dynamo::message::{MessageKind, MessageRole};
@@ -32,11 +31,18 @@ impl Wording<'_> {
             }
             Change::KeepUp(spared) => {
                 let nodes = by_number(spared.iter().map(|(_, node)| *node).collect());
-                format!(
-                    "{} {} up",
-                    self.nodes(&nodes),
-                    if nodes.len() == 1 { "stays" } else { "stay" }
-                )
+                let is_pause = |(event, _): &(u32, NodeId)| match find(trace, *event)
+                    .map(|it| &it.kind)
+                {
+                    Some(TraceKind::Commanded(command)) => matches!(**command, Command::Pause(_)),
+                    _ => false,
+                };
+                let [one, many] = if spared.iter().all(is_pause) {
+                    ["isn't paused", "aren't paused"]
+                } else {
+                    ["stays up", "stay up"]
+                };
+                format!("{} {}", self.nodes(&nodes), if nodes.len() == 1 { one } else { many })
             }
             Change::Deliver(flights) => match self.flights(flights) {
                 (message, "was") => format!("The {message} arrives in time"),
@@ -77,6 +83,23 @@ impl Wording<'_> {
             Change::Rule(rule) => self.rule(*rule),
             Change::Internal(undo) => self.undone(undo),
         }
+    }
+
+    /// Lists the what-ifs with their labels. Two forks can undo different commands that have one name, such as
+    /// two partitions. Only the first is offered then.
+    pub(crate) fn what_ifs<'i>(
+        self,
+        inquiry: &'i Inquiry,
+        trace: &[TraceEvent],
+    ) -> Vec<(String, &'i Trial)> {
+        let mut all: Vec<(String, &Trial)> = Vec::new();
+        for trial in inquiry.alternatives().filter_map(|(_, trial)| trial) {
+            let label = self.change(&trial.change, trace);
+            if all.iter().all(|(known, _)| *known != label) {
+                all.push((label, trial));
+            }
+        }
+        all
     }
 
     fn read_first(self, write: OpId, other: OpId, value: &Value) -> String {
@@ -127,7 +150,6 @@ impl Wording<'_> {
         let is_about_node =
             matches!((question, answer), (Question::Missing { .. }, Answer::Holds(_)));
         let is_told = |op| question.op() == Some(op) && !is_about_node;
-        let is_stale = question.op().is_some_and(|op| missed_by(self.ledger, op, None).is_some());
         match inquiry.write().filter(|write| trial.failed.contains(write) && !is_told(*write)) {
             Some(write) => format!("{result}, but {} isn't acknowledged", self.request(write)),
             None if trial.differs
@@ -136,10 +158,10 @@ impl Wording<'_> {
             {
                 format!("{result}, but only by luck")
             }
-            None if !trial.differs && trial.slower_by > SimDuration::ZERO && !is_stale => {
+            None if !trial.differs && trial.slower_by > SimDuration::ZERO => {
                 format!("{result}, but later: +{}", log::length(trial.slower_by))
             }
-            None if !trial.differs && trial.faster_by > SimDuration::ZERO && !is_stale => {
+            None if !trial.differs && trial.faster_by > SimDuration::ZERO => {
                 format!("{result}, {} sooner", log::length(trial.faster_by))
             }
             None => result,
@@ -193,6 +215,7 @@ impl Wording<'_> {
             (Answer::Values(all), Answer::Values(before)) if all.len() == before.len() => {
                 self.spelled_out(question, answer)
             }
+            (Answer::Outcome(Some(_)), _) if trial.is_unsent => "no connection".to_owned(),
             (Answer::Values(_), Answer::Outcome(_)) => {
                 format!("succeeds with {}", self.answer(question, answer))
             }

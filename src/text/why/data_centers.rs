@@ -3,8 +3,7 @@
 use super::Wording;
 use crate::check::why::{Fact, Step};
 use crate::dynamo::ids::{Endpoint, OpId, by_number};
-use crate::dynamo::quorum::counting::Counting;
-use crate::dynamo::quorum::level::{Level, Shortfall};
+use crate::dynamo::quorum::level::Level;
 use crate::text::log::{length, level_name};
 use crate::time::SimDuration;
 
@@ -13,31 +12,17 @@ impl Wording<'_> {
     pub(super) fn across_centers(self, who: &str, step: &Step) -> Option<String> {
         let all = self.names.several_centers()?;
         let center = |end: Endpoint| all.name(all.center_of(end));
-        match step.fact {
-            Fact::Relayed { relay, one_way } => {
-                let far = one_way.map(|it| format!(", {} away", length(it))).unwrap_or_default();
-                let to = center(relay);
-                return Some(format!(
-                    "One copy left for {to}{far}. {who} was to pass it on there."
-                ));
-            }
-            Fact::NoReply(op) => {
-                let request = self.ledger.get(op).filter(|it| it.sent.is_none())?;
-                let tried = center((*request.asked.last()?).into());
-                return Some(format!(
-                    "{who} couldn't connect in {tried}, so nothing was sent. Clients don't try another data center."
-                ));
-            }
-            _ => {}
+        if let Fact::NoReply(op) = step.fact {
+            let request =
+                self.ledger.get(op).filter(|it| it.sent.is_none() && it.asked.len() > 1)?;
+            let tried = center((*request.asked.last()?).into());
+            return Some(format!(
+                "{who} couldn't connect in {tried}, so nothing was sent. Clients don't try another data center."
+            ));
         }
-        let counting = step
-            .counting
-            .filter(|it| it.level.word().is_some() || matches!(step.fact, Fact::Distant { .. }))?;
+        let counting = step.counting.filter(|it| it.level.word().is_some())?;
         let (level, local) = (level_name(counting.level), all.name(counting.local));
         let text = match step.fact {
-            Fact::Distant { op, one_way } => {
-                return self.distant(op, counting, center(step.places[0]), one_way);
-            }
             Fact::Stored { .. } => format!("{who} stored it, which is enough for {level}."),
             Fact::Confirmed { .. } => format!("{who} confirmed it, which is enough for {level}."),
             Fact::Acknowledged { write, .. } => {
@@ -52,22 +37,6 @@ impl Wording<'_> {
             Fact::NoOverlap { .. } => {
                 format!("At {level}, the read heard only from {who}, outside the write's quorum.")
             }
-            Fact::TooFew { op, filled, needed, shortfall } => {
-                let (there, filled, needed) = match shortfall {
-                    Shortfall::DataCenter { center, filled, needed } => {
-                        (format!(" in {}", all.name(center)), filled, needed)
-                    }
-                    Shortfall::Answers => (String::new(), filled, needed),
-                    _ => return None,
-                };
-                let had = match self.is_refusal(op) {
-                    true => "saw fewer up. So it didn't try".to_owned(),
-                    false => format!("heard from {filled}"),
-                };
-                return Some(format!(
-                    "At {level}, {who} needed {needed} of the replicas{there}, and {had}."
-                ));
-            }
             _ => return None,
         };
         Some(match counting.is_local() {
@@ -76,30 +45,48 @@ impl Wording<'_> {
         })
     }
 
-    /// Says why a request waited for the data center `far`, and how long it took.
-    fn distant(
-        self,
-        op: OpId,
-        counting: Counting,
-        far: &str,
-        one_way: SimDuration,
-    ) -> Option<String> {
-        let (all, request) = (self.names.several_centers()?, self.ledger.get(op)?);
-        let (local, needed) = (&all.centers[usize::from(counting.local)], counting.total());
-        let (level, near) = (level_name(counting.level), &local.name);
-        let reason = match counting.level {
-            Level::EachQuorum => format!("{level} needs a majority in {far} too."),
-            _ if needed <= local.n => format!("Too few replicas in {near} answered first."),
-            Level::Count(_) => {
-                format!("It needs {needed} replicas, and {near} has only {}.", local.n)
+    pub(super) fn center_of(self, end: Endpoint) -> String {
+        self.names
+            .data_centers
+            .as_ref()
+            .map(|all| all.name(all.center_of(end)).to_owned())
+            .unwrap_or_default()
+    }
+
+    pub(super) fn relayed(self, relay: Endpoint, one_way: Option<SimDuration>) -> String {
+        let far = one_way.map(|it| format!(", {} away", length(it))).unwrap_or_default();
+        format!(
+            "One copy left for {}{far}. {} was to pass it on there.",
+            self.center_of(relay),
+            self.names.endpoint(relay)
+        )
+    }
+
+    /// Says that a request waited for another data center, and why if its level made that certain.
+    pub(super) fn distant(self, step: &Step, op: OpId, one_way: SimDuration) -> String {
+        let (who, far) = (self.ends(&step.places), self.center_of(step.places[0]));
+        let rule = step.counting.zip(self.names.several_centers()).and_then(|(counting, all)| {
+            let (local, needed) = (&all.centers[usize::from(counting.local)], counting.total());
+            let level = if counting.level.word().is_some() {
+                level_name(counting.level)
+            } else {
+                "It".to_owned()
+            };
+            if counting.level == Level::EachQuorum {
+                return Some(format!("{level} needs a majority in {far} too. "));
             }
-            _ => format!("{level} needs {needed} replicas, and {near} has only {}.", local.n),
-        };
-        let (away, took) =
-            (length(one_way), length(request.completed_at?.since(request.invoked_at)));
-        Some(format!(
-            "{reason} {far} is {away} away (one way), and {} took {took}.",
-            self.request(op)
-        ))
+            (needed > local.n).then(|| {
+                format!(
+                    "{level} needs {needed} replicas, and {} has only {}. ",
+                    local.name, local.n
+                )
+            })
+        });
+        format!(
+            "{}{} waited for {who} in {far}, {} away (one way).",
+            rule.unwrap_or_default(),
+            self.request(op),
+            length(one_way)
+        )
     }
 }

@@ -76,6 +76,25 @@ impl Wording<'_> {
                     self.tags(seen)
                 ),
             },
+            MergingFact::BlindRemove { unseen: Some(unseen), .. } => format!(
+                "{did} with no context, so {who} dropped only the adds that it knew. It hadn't seen the tag {}.",
+                tag(self.names, *unseen)
+            ),
+            MergingFact::BlindRemove { seen, .. } => format!(
+                "{did} with no context, so {who} dropped the adds that it knew: {}.",
+                self.tags(seen)
+            ),
+            MergingFact::Amounts { earlier, last, total } => {
+                let earlier = earlier.map(|sum| format!("{} from earlier increments", number(sum)));
+                let last = last
+                    .iter()
+                    .map(|(op, amount)| format!("{} from {}", number(*amount), self.client(*op)));
+                format!(
+                    "The total of {} consists of {}.",
+                    number(*total),
+                    log::list(&Vec::from_iter(earlier.into_iter().chain(last)))
+                )
+            }
             MergingFact::NothingToRemove(_) => format!(
                 "{client} sent no context, so {who} looked in its own copy. The item wasn't there."
             ),

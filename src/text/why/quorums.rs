@@ -1,11 +1,12 @@
 //! The sentences of an explanation that are about replicas and quorums.
 
 use super::Wording;
-use crate::check::why::{Counted, Fact, Setting};
+use crate::check::why::{Counted, Setting, Step};
 use crate::dynamo::ids::{Endpoint, NodeId, OpId, by_number};
-use crate::dynamo::message::Outcome;
+use crate::dynamo::note::{Goal, Reason, RollCall};
 use crate::dynamo::quorum::level::Shortfall;
 use crate::sim::ledger::{OpRecord, Resolution};
+use crate::text::log;
 
 impl Wording<'_> {
     pub fn setting(self, setting: &Setting) -> String {
@@ -30,51 +31,16 @@ impl Wording<'_> {
         sentences.join(" ")
     }
 
-    /// Returns `None` for a fact about something else. `who` names its `count` places.
-    pub(super) fn about_replicas(self, who: &str, count: usize, fact: &Fact) -> Option<String> {
-        let either = |one, many| if count == 1 { one } else { many };
-        let (is, come) = (either("is", "are"), either("comes", "come"));
-        Some(match *fact {
-            Fact::TooFewStandIns { op, needed } => format!(
-                "{who} needed {} nodes, and saw fewer up even with stand-ins. So it didn't try.",
-                self.count(op, needed)
-            ),
-            Fact::NoReply(op) if self.ledger.get(op).is_some_and(|it| it.sent.is_none()) => {
-                format!("{who} couldn't connect, so nothing was sent.")
-            }
-            Fact::NoReply(_) => format!("{who} got no reply."),
-            Fact::FewerThanN(n) => {
-                format!("N is {n}, but there are too few nodes: only {who} can store the key.")
-            }
-            Fact::NotReplica => format!("{who} {is}n't among this key's replicas."),
-            Fact::NewReplica => {
-                format!(
-                    "{who} became {} after the write, and never got that write.",
-                    either("a replica", "replicas")
-                )
-            }
-            Fact::EmptyStandIn => {
-                format!("{who} stood in for the read, but had never received the write.")
-            }
-            Fact::Placement if self.names.data_centers.is_some() => format!(
+    pub(super) fn placement(self, who: &str, count: usize) -> String {
+        match (self.names.data_centers.is_some(), count) {
+            (true, _) => format!(
                 "Going clockwise, each data center takes nodes from as many racks as it can: {who}."
             ),
-            Fact::Placement if count == 1 => {
-                format!("Going clockwise from the key's hash, {who} comes first.")
-            }
-            Fact::Placement => format!(
+            (false, 1) => format!("Going clockwise from the key's hash, {who} comes first."),
+            (false, _) => format!(
                 "Going clockwise from the key's hash, {who} are the first {count} different nodes."
             ),
-            Fact::FixedList => {
-                format!("The scenario fixes this key's preference list, and {who} {come} first.")
-            }
-            Fact::Unmoved => {
-                "That left this key's replicas as they were, so the key didn't move.".to_owned()
-            }
-            Fact::ChangeUnderWay => format!("Reads stay with {who} until the data has moved."),
-            Fact::ChangeWaits => format!("The change can't finish while {who} {is} down."),
-            _ => return None,
-        })
+        }
     }
 
     pub(super) fn acknowledged(self, write: OpId, quorum: &str) -> String {
@@ -94,10 +60,12 @@ impl Wording<'_> {
         };
         match &by[..] {
             [leader] if has_leader => format!(
-                "Replication was asynchronous, so {what} was acknowledged once {} had it.",
+                "{what} was acknowledged once {} had it. Replication was asynchronous: no follower had to confirm.",
                 self.names.node(*leader)
             ),
-            [] => format!("{what} was acknowledged with only a hint stored."),
+            [] => format!(
+                "At level ANY, {what} was acknowledged before any replica had confirmed it."
+            ),
             _ if !stand_ins.is_empty() => format!(
                 "With {quorum}, {what} was acknowledged once {} confirmed it. {} {role} for {}.",
                 self.nodes(&by),
@@ -139,72 +107,120 @@ impl Wording<'_> {
 
     pub(super) fn too_few(
         self,
-        who: &str,
+        step: &Step,
         op: OpId,
         (filled, needed): (u8, u8),
         shortfall: Shortfall,
     ) -> String {
-        let (letter, count) = (self.letter(op), self.count(op, needed));
-        let is_refusal = self.is_refusal(op);
+        let (who, count) = (self.ends(&step.places), count(step, needed));
+        let (goal, needed) =
+            roll(step).map_or((None, needed), |roll| (Some(roll.goal), roll.needed));
+        let had = |filled| self.had(step, filled);
         match shortfall {
             Shortfall::Siblings { most } => {
-                format!("The put would have left more than {most} siblings on {who}.")
+                format!(
+                    "The put would have left more than {most} siblings on {who}. Its context didn't cover enough of them."
+                )
             }
             Shortfall::MoreThanN { n, asked } => {
                 format!("The request needed {asked} replicas, but N is only {n}.")
             }
-            Shortfall::PendingReplicas => format!(
-                "{who} refused, because {}.",
-                crate::text::log::conditions::TOO_MANY_PENDING
-            ),
+            Shortfall::PendingReplicas => {
+                format!("{who} refused, because {}.", log::conditions::TOO_MANY_PENDING)
+            }
             Shortfall::Commit => {
                 format!("{who} thought that too few replicas were up for W, so it sent no commit.")
             }
-            Shortfall::Majority => {
+            Shortfall::Majority if goal.is_none() => format!(
+                "{who} wasn't elected leader in time. That takes a majority of the replicas."
+            ),
+            Shortfall::Majority if goal == Some(Goal::Leadership) => {
+                format!("A leader needs a majority, {needed} of the replicas, but {}.", had(filled))
+            }
+            Shortfall::Majority => format!(
+                "Paxos needs a majority, {needed} of the replicas, whatever {} is. But {}.",
+                self.letter(op),
+                had(filled)
+            ),
+            Shortfall::Primaries { filled, needed } => {
+                let had = if matches!(step.reason(), Some(Reason::Believed(_))) {
+                    "could use"
+                } else {
+                    "heard from"
+                };
                 format!(
-                    "{who} couldn't reach a majority of the replicas, so it couldn't act as leader."
+                    "P{} = {needed} counts only the key's own replicas, and {who} {had} {filled} of them.",
+                    if goal == Some(Goal::Read) { 'R' } else { 'W' }
                 )
             }
-            Shortfall::Primaries { filled, needed } => format!(
-                "P{letter} = {needed} counts only the key's own replicas, and {who} {} of them.",
-                if is_refusal {
-                    format!("could use {filled}")
-                } else {
-                    format!("heard from {filled}")
-                }
-            ),
             Shortfall::DataCenter { center, filled, needed } => {
                 let center = self.names.data_centers.as_ref().map_or("?", |all| all.name(center));
-                let had = if is_refusal { "could use" } else { "heard from" };
-                format!("{who} needed {needed} of the replicas in {center}, and {had} {filled}.")
+                let level =
+                    step.counting.map_or_else(|| self.request(op), |it| log::level_name(it.level));
+                format!("{level} needed {needed} of the replicas in {center}, but {}.", had(filled))
             }
-            Shortfall::Answers if is_refusal => {
-                format!(
-                    "{who} needed {count} of the key's replicas, and saw fewer up. So it didn't try."
-                )
+            Shortfall::Answers if goal == Some(Goal::Forward) => {
+                format!("{who} forwarded the request to a replica, and heard nothing back.")
             }
-            Shortfall::Answers if filled == 0 => {
-                format!("{who} got no answers, and needed {count}.")
-            }
-            Shortfall::Answers => format!("{who} needed {count} answers, and got only {filled}."),
+            Shortfall::Answers if filled >= needed => format!(
+                "{who} had enough digests, but the full copy that it had asked for didn't arrive in time."
+            ),
+            Shortfall::Answers => match step.counting.filter(|it| it.level.word().is_some()) {
+                Some(it) => format!(
+                    "{} needed {needed} of the replicas, but {}.",
+                    log::level_name(it.level),
+                    had(filled)
+                ),
+                None => format!(
+                    "{} needed {count} of the replicas, but {}.",
+                    self.request(op),
+                    had(filled)
+                ),
+            },
         }
     }
 
-    pub(super) fn is_refusal(self, op: OpId) -> bool {
-        self.ledger.get(op).is_some_and(|it| it.outcome == Some(Outcome::Unavailable))
-    }
-
-    /// Returns "W = 2". A delete that wrote nothing may have failed in its read, so it gets no letter.
-    pub(super) fn count(self, op: OpId, needed: u8) -> String {
-        match self.ledger.get(op).is_some_and(|it| it.is_delete() && it.made.is_none()) {
-            true => needed.to_string(),
-            false => format!("{} = {needed}", self.letter(op)),
+    /// Says what a coordinator recorded when it refused or gave up. `filled` of its answers counted.
+    pub(super) fn had(self, step: &Step, filled: u8) -> String {
+        let who = self.ends(&step.places);
+        match (step.reason(), step.places[0]) {
+            (Some(Reason::Believed(roll)), Endpoint::Node(by)) => {
+                let belief = log::thinks_down(self.names, by, roll, log::Tense::Past);
+                belief.unwrap_or_else(|| format!("{who} couldn't use that many"))
+                    + ". So it didn't try"
+            }
+            (Some(Reason::Heard(roll)), _) if roll.present.len() == usize::from(filled) => {
+                format!("{} answered in time", log::only_present(self.names, roll))
+            }
+            _ => format!("{who} could count only {filled} in time"),
         }
     }
 }
 
+fn roll(step: &Step) -> Option<&RollCall> {
+    if let Reason::Believed(roll) | Reason::Heard(roll) = step.reason()? {
+        Some(roll)
+    } else {
+        None
+    }
+}
+
+/// Returns "W = 2", or "R = 2" if the coordinator was reading, as it does before a delete.
+pub(super) fn count(step: &Step, needed: u8) -> String {
+    match roll(step).is_some_and(|roll| roll.goal == Goal::Read) {
+        true => format!("R = {needed}"),
+        false => write_quorum(step.counted, needed),
+    }
+}
+
 pub(super) fn write_quorum(counted: Counted, needed: u8) -> String {
-    format!("{} = {needed}", if counted == Counted::Dw { "DW" } else { "W" })
+    match counted {
+        Counted::W | Counted::LeaderAlone => format!("W = {needed}"),
+        Counted::Dw => format!("DW = {needed}"),
+        Counted::Pending(more) => {
+            format!("W = {} (plus {more} while members change)", needed.saturating_sub(more))
+        }
+    }
 }
 
 pub(super) fn no_overlap(who: &str, r: u8, w: u8, n: u8) -> String {

@@ -1,81 +1,33 @@
-//! One text for each step of an explanation.
+//! One text for each kind of fact. It states only what the step carries: its fields, its recorded event and the
+//! requests that it names.
 
-use super::quorums::{no_overlap, write_quorum};
-use super::{Wording, moment, quoted};
-use crate::check::why::{Cargo, Counted, Fact, Obstacle, Rule, Step};
-use crate::dynamo::ids::{Endpoint, OpId};
-use crate::dynamo::message::MessageKind;
-use crate::dynamo::note::HintFate;
-use crate::sim::command::Command;
+use super::copies::hint_dropped;
+use super::quorums::{count, no_overlap, write_quorum};
+use super::{Wording, agree};
+use crate::check::why::{Counted, Fact, Obstacle, Rule, Step};
+use crate::dynamo::ids::OpId;
+use crate::dynamo::note::Reason;
 use crate::sim::ledger::OpRecord;
 use crate::text::log;
-use crate::time::SimDuration;
 
 const LATE_HINTS: &str = "A hint for a silent replica satisfies ANY only at the time-out.";
 const FALSE_CONFLICT: &str =
     "One write had seen the other, but without dots a node can't tell which sibling that was.";
 const CELLS_COMBINED: &str =
     "A put changes only the cells that it names. In each cell, the latest timestamp wins.";
+const FALLS_BACK: &str = "stopped waiting, and fell back to asynchronous replication.";
 
 impl Wording<'_> {
     pub fn step(self, step: &Step) -> String {
         let who = self.ends(&step.places);
-        if let Some(text) = self.across_centers(&who, step) {
-            return text;
-        }
-        let of = |op: &OpId, say: &dyn Fn(&OpRecord) -> String| {
-            self.ledger.get(*op).map(say).unwrap_or_default()
-        };
-        let text = match &step.fact {
-            Fact::Internal(finding) => self.finding(&who, finding),
-            Fact::Wrote(op) => of(op, &|write| self.wrote(write)),
-            Fact::Removed(op) => of(op, &|write| self.removed(write)),
-            Fact::Merged(op) => of(op, &|write| self.merged(write)),
-            Fact::Clocked(op) => of(op, &|write| self.clocked(&who, write)),
-            Fact::Concurrent { write, other } => of(write, &|write| self.concurrent(write, *other)),
-            Fact::Unseen { put, write, items } => of(put, &|put| self.unseen(put, *write, items)),
-            Fact::TtlRanOut { write, cells } => of(write, &|write| self.ttl_ran_out(write, cells)),
-            Fact::OlderTimestamp { write, winner } => self.outranked(&who, *write, *winner),
-            Fact::Overwritten { write, winner } => self.overwritten(&who, *write, *winner),
-            Fact::OwnTimestamp(op) => self.own_timestamp(*op),
-            Fact::Acknowledged { write, needed } => {
-                self.acknowledged(*write, &write_quorum(step.counted, *needed))
-            }
-            Fact::Stored { .. } if step.counted == Counted::LeaderAlone => {
-                format!("{who} stored it, and no longer needed a follower.")
-            }
-            Fact::Stored { needed } => format!(
-                "{who} stored it, which is enough for {}.",
-                write_quorum(step.counted, *needed)
-            ),
-            Fact::Confirmed { needed } => format!(
-                "{who} confirmed it, which is enough for {}. Even a losing write counts.",
-                write_quorum(step.counted, *needed)
-            ),
-            Fact::Answered { needed, behind } => self.answered(&step.places, *needed, behind),
-            Fact::NoOverlap { r, w, n } => no_overlap(&who, *r, *w, *n),
-            Fact::TooFew { op, filled, needed, shortfall } => {
-                self.too_few(&who, *op, (*filled, *needed), *shortfall)
-            }
-            Fact::Unreached { peer, cargo, obstacle } => {
-                self.unreached(&step.places, *peer, *cargo, *obstacle)
-            }
-            Fact::Received { from, kind } => self.received(&who, self.names.endpoint(*from), *kind),
-            Fact::Commanded(command) => self.commanded(&who, command),
-            Fact::Without(rule) => without(&who, *rule),
-            Fact::ReadBefore(op) => of(op, &|read| self.read_before(read)),
-            Fact::Unacknowledged(op) => of(op, &|write| self.unacknowledged(write)),
-            fact => (self.about_leaders(&who, fact))
-                .or_else(|| self.about_replicas(&who, step.places.len(), fact))
-                .unwrap_or_else(|| self.about_copies(&who, step.places.len(), fact)),
-        };
+        let text = self.across_centers(&who, step).unwrap_or_else(|| self.fact(&who, step));
         let text = self.with_asides(&text, step);
         match step.fact {
             Fact::Stored { needed }
             | Fact::Confirmed { needed }
             | Fact::Answered { needed, .. }
             | Fact::NoOverlap { r: needed, .. }
-                if step.places.len() < needed.into() =>
+                if step.places.len() < step.moments.len().min(needed.into()) =>
             {
                 text + " One node counted for several replicas."
             }
@@ -83,29 +35,98 @@ impl Wording<'_> {
         }
     }
 
-    /// Returns the text of a fact about what happened to the copies on `count` places.
-    fn about_copies(self, who: &str, count: usize, fact: &Fact) -> String {
-        let (node, terms) = (|node| self.names.node(node), self.terms());
-        match *fact {
-            Fact::NeverWritten => "Nobody had written this key.".to_owned(),
+    #[expect(clippy::too_many_lines, reason = "a table with one arm for each kind of fact")]
+    #[deny(clippy::wildcard_enum_match_arm)]
+    fn fact(self, who: &str, step: &Step) -> String {
+        let of = |op: OpId, say: &dyn Fn(&OpRecord) -> String| {
+            self.ledger.get(op).map(say).unwrap_or_default()
+        };
+        let (node, terms, cargo) = (|node| self.names.node(node), self.terms(), self.cargo(step));
+        let (is, [strong, weak]) = (agree(step, "is", "are"), terms.reads);
+        let quorum = |needed| write_quorum(step.counted, needed);
+        match step.fact {
+            Fact::Internal(ref finding) => self.finding(who, step, finding),
+            Fact::Commanded(ref command) => self.commanded(who, command),
+            Fact::Without(rule) => without(who, rule),
+            Fact::OverlappingFaults => {
+                "Several faults overlapped, so fixing one wouldn't have been enough.".to_owned()
+            }
+
+            Fact::Wrote(op) => of(op, &|write| self.wrote(write)),
+            Fact::Removed(op) => of(op, &|write| self.removed(write)),
+            Fact::Merged(op) => of(op, &|write| self.merged(write)),
+            Fact::Clocked(op) => of(op, &|write| self.clocked(who, write)),
+            Fact::Concurrent { write, other } => of(write, &|write| self.concurrent(write, other)),
+            Fact::Unseen { put, write, ref items } => {
+                of(put, &|put| self.unseen(put, write, items))
+            }
+            Fact::TtlRanOut { write, ref cells } => {
+                of(write, &|write| self.ttl_ran_out(write, cells))
+            }
+            Fact::Expired => format!("The value's TTL ran out on {who}."),
+            Fact::OlderTimestamp { write, winner } => self.outranked(who, write, winner),
+            Fact::Overwritten { write, winner } => self.overwritten(who, write, winner),
+            Fact::OwnTimestamp(op) => self.own_timestamp(op),
+            Fact::Unacknowledged(op) => of(op, &|write| self.unacknowledged(write)),
+            Fact::NeverWritten => "No write of this key had been stored.".to_owned(),
+            Fact::Retried(op) => format!(
+                "{} ran more than once, and each run made its own version.",
+                self.detailed(op)
+            ),
+            Fact::FalseConflict => FALSE_CONFLICT.to_owned(),
+            Fact::CellsCombined => CELLS_COMBINED.to_owned(),
+
+            Fact::Acknowledged { write, needed } => self.acknowledged(write, &quorum(needed)),
+            Fact::Stored { .. } if step.counted == Counted::LeaderAlone => {
+                format!("{who} stored it, and the leader no longer waited for followers.")
+            }
+            Fact::Stored { needed } => {
+                format!("{who} stored it, which is enough for {}.", quorum(needed))
+            }
+            Fact::Confirmed { needed } => format!(
+                "{who} confirmed it, which is enough for {}. Even a write that changes nothing counts.",
+                quorum(needed)
+            ),
+            Fact::Answered { needed, ref behind } => self.answered(&step.places, needed, behind),
+            Fact::NoOverlap { r, w, n } => no_overlap(who, r, w, n),
+            Fact::TooFew { op, filled, needed, shortfall } => {
+                self.too_few(step, op, (filled, needed), shortfall)
+            }
+            Fact::TooFewStandIns { needed, .. } => format!(
+                "{who} needed {} nodes, and couldn't find them even with stand-ins. So it didn't try.",
+                count(step, needed)
+            ),
+            Fact::NoReply(op) if self.ledger.get(op).is_some_and(|it| it.sent.is_none()) => {
+                format!("{who} couldn't connect, so nothing was sent.")
+            }
+            Fact::NoReply(_) => format!("{who} got no reply."),
+            Fact::ReadBefore(op) => of(op, &|read| self.read_before(read)),
+            Fact::KeptAnyway
+                if step.write.and_then(|op| self.ledger.get(op)?.told_by.first()).is_some() =>
+            {
+                format!(
+                    "{who} had stored the write. It met its quorum, but the client couldn't know."
+                )
+            }
             Fact::KeptAnyway => format!("{who} had stored the write. {}", terms.time_out_rule),
-            Fact::LateHints => format!("{who} stored its hints too late. {LATE_HINTS}"),
-            Fact::PassedOn => format!("{who} passed the write on and kept no copy."),
-            Fact::NotSent => format!("Nobody had sent the write to {who}."),
-            Fact::Hinted { ref targets } => {
-                let kept = format!("kept the write {} for {}", terms.kept_as, self.nodes(targets));
-                let mut answers = self.ledger.iter().flat_map(|op| &op.answered);
-                match answers.any(|it| it.is_stand_in() && targets.contains(&it.primary)) {
-                    true => format!("{who} came next on the ring, and {kept}."),
-                    false => format!("{who} {kept}."),
-                }
+            Fact::LateHints => format!("{who} stored hints. {LATE_HINTS}"),
+            Fact::Distant { op, one_way } => self.distant(step, op, one_way),
+            Fact::Relayed { relay, one_way } => self.relayed(relay, one_way),
+
+            Fact::Unreached { peer, cargo, obstacle } => {
+                self.unreached(step, peer, cargo, obstacle) + "."
             }
-            Fact::HintDropped { target, fate: HintFate::Refused } => {
-                format!("{who} kept no hint, because {} had been silent too long.", node(target))
+            Fact::Received { from, kind } => {
+                self.received(who, self.names.endpoint(from), kind) + "."
             }
-            Fact::HintDropped { target, .. } => {
-                format!("The hint expired before it reached {}.", node(target))
+            Fact::Suspected(peer) => {
+                format!("{who} didn't hear from {0} in time, so it thinks {0} is down.", node(peer))
             }
+            Fact::NotSent => format!("The coordinator hadn't sent {cargo} to {who}."),
+            Fact::PassedOn => format!("{who} passed {cargo} on, and dropped that copy."),
+            Fact::Ignored => format!("{who} received {cargo}, but didn't keep it."),
+            Fact::Hinted { ref targets } => self.hinted(who, step, targets),
+            Fact::HintDropped { target, fate } => hint_dropped(who, node(target), fate) + ".",
             Fact::HintWaits { target } => {
                 format!("{who} hadn't delivered the {} to {} yet.", terms.backlog, node(target))
             }
@@ -115,136 +136,110 @@ impl Wording<'_> {
                 self.written(write),
                 terms.kept_as
             ),
-            Fact::Repaired(read) => {
-                let (read, them) = (self.request(read), if count == 1 { "it" } else { "them" });
-                format!("{read} found {who} behind, so read repair sent {them} the newer data.")
-            }
-            Fact::Retried(op) => {
-                format!("{} ran twice, and each run made its own version.", self.detailed(op))
-            }
-            Fact::FalseConflict => FALSE_CONFLICT.to_owned(),
-            Fact::CellsCombined => CELLS_COMBINED.to_owned(),
+            Fact::Repaired(read) => format!(
+                "{} found {who} behind, so read repair sent {} the newer data.",
+                self.request(read),
+                agree(step, "it", "them")
+            ),
             Fact::Purged => format!("{who} purged the {} after its grace period.", terms.deletion),
             Fact::Survived => format!("{who} had the old value, and no tombstone hid it there."),
-            Fact::Suspected(peer) => format!("{who} heard nothing from {} in time.", node(peer)),
-            Fact::OverlappingFaults => {
-                "Several faults overlapped, so fixing one wouldn't have been enough.".to_owned()
+
+            Fact::FewerThanN(n) => {
+                format!("N is {n}, but there are too few nodes: only {who} can store the key.")
             }
-            _ => format!("The value's TTL ran out on {who}."),
+            Fact::NotReplica => format!("{who} {is}n't among this key's replicas."),
+            Fact::NewReplica => format!(
+                "{who} {} yet when {cargo} was written.",
+                agree(step, "wasn't a replica", "weren't replicas")
+            ),
+            Fact::EmptyStandIn => {
+                format!("{who} stood in for a replica in the read, but didn't have {cargo}.")
+            }
+            Fact::Placement => self.placement(who, step.places.len()),
+            Fact::FixedList => format!(
+                "The scenario fixes this key's preference list, and {who} {} first.",
+                agree(step, "comes", "come")
+            ),
+            Fact::FullCopies => "With one leader, every node stores every key.".to_owned(),
+            Fact::Unmoved => {
+                "That left this key's replicas as they were, so the key didn't move.".to_owned()
+            }
+            Fact::ChangeUnderWay => format!("Reads stay with {who} until the data has moved."),
+            Fact::ChangeWaits => format!("The change can't finish while {who} {is} down."),
+
+            Fact::NotLeader => {
+                format!("{who} wasn't the leader, and only the leader takes writes.")
+            }
+            Fact::LeaderOut(obstacle) => format!(
+                "The leader, {who}, was {}, and no follower had taken its place.",
+                outage(obstacle)
+            ),
+            Fact::FromLeader { is_strong: true } => {
+                format!("The {strong} went to the leader, {who}.")
+            }
+            Fact::FromLeader { .. } => {
+                format!("The read heard only from {who}, which acted as leader.")
+            }
+            Fact::FromFollower { leader } => format!(
+                "The {weak} heard only from {who}, a follower that can lag behind {}.",
+                node(leader)
+            ),
+            Fact::Elected { old } => {
+                format!("{who} was elected leader by a majority, in place of {}.", node(old))
+            }
+            Fact::Unconfirmed => format!(
+                "{who} couldn't confirm with a majority that it still led, so it didn't answer."
+            ),
+            Fact::Withheld => format!(
+                "{who} had a newer write, but a leader shows a write only once enough replicas confirm it."
+            ),
+            Fact::PromotedWithout(op) => {
+                format!("{who} was promoted to leader without having {}.", self.written(op))
+            }
+            Fact::Unfenced { old } => format!(
+                "{who} was promoted, but nobody stopped the old leader, {}. Both acted as leader.",
+                node(old)
+            ),
+            Fact::StoppedWaiting => match step.reason() {
+                Some(Reason::Heard(roll)) => {
+                    format!("{}. {who} {FALLS_BACK}", log::too_few_confirmed(self.names, roll))
+                }
+                _ => format!("{who} {FALLS_BACK}"),
+            },
+            Fact::WaitedInVain(op) => format!(
+                "The leader waited for followers, gave up, and acknowledged {} anyway.",
+                self.written(op)
+            ),
+            Fact::Refilled { leader } => format!(
+                "The simulator rebuilt {who} from {}. In real MySQL, an operator has to do that.",
+                node(leader)
+            ),
+            Fact::TwoLeaders => format!("{who} each took a write as leader, without the other's."),
+            Fact::Deferred => {
+                format!("{cargo} reached {who}, but had to wait for an earlier write in the log.")
+            }
         }
     }
+}
 
-    fn unreached(
-        self,
-        places: &[Endpoint],
-        peer: Endpoint,
-        cargo: Cargo,
-        obstacle: Obstacle,
-    ) -> String {
-        let (who, peer) = (self.ends(places), self.names.endpoint(peer));
-        let (message, was) = self.messages(places, cargo);
-        let missed = match cargo {
-            Cargo::Copy => "missed the write".to_owned(),
-            Cargo::Tombstone => "missed the delete".to_owned(),
-            Cargo::Hint => format!("couldn't take the {}", self.terms().backlog),
-            Cargo::Request | Cargo::Answer => "couldn't answer".to_owned(),
-        };
-        match obstacle {
-            Obstacle::Down => format!("{who} {was} down and {missed}."),
-            Obstacle::Paused => format!("{who} {was} paused and {missed}."),
-            Obstacle::PeerDown => format!("{peer} went down before the {message} got through."),
-            Obstacle::PeerPaused => format!("{peer} was paused, so the {message} had to wait."),
-            Obstacle::Partition if cargo == Cargo::Answer => {
-                format!("A partition blocked the {message} to {peer}.")
-            }
-            Obstacle::Partition => {
-                format!("{who} {was} cut off from {peer} by a partition, and {missed}.")
-            }
-            Obstacle::Lost => format!("The {message} {was} dropped."),
-            Obstacle::Late => format!("The {message} {was} still on the way."),
-            Obstacle::Held => format!("The {message} {was} held back."),
-            Obstacle::Suspected => format!("{peer} thought {who} {was} down, and sent nothing."),
-        }
-    }
-
-    /// Returns a noun such as "copies for B and C", and the form of "was" that goes with it.
-    pub(super) fn messages(self, places: &[Endpoint], cargo: Cargo) -> (String, &'static str) {
-        let (noun, preposition) = match cargo {
-            Cargo::Copy => ("copy", "for"),
-            Cargo::Tombstone => (self.terms().deletion, "for"),
-            Cargo::Hint => (self.terms().backlog, "for"),
-            Cargo::Request => ("request", "to"),
-            Cargo::Answer => ("answer", "from"),
-        };
-        let plural =
-            noun.strip_suffix('y').map_or_else(|| format!("{noun}s"), |stem| format!("{stem}ies"));
-        let (noun, was) = if places.len() == 1 { (noun, "was") } else { (&*plural, "were") };
-        (format!("{noun} {preposition} {}", self.ends(places)), was)
-    }
-
-    fn commanded(self, who: &str, command: &Command) -> String {
-        let node = |node| self.names.node(node);
-        match *command {
-            Command::Seed(ref seed) => format!("{who} started with {}.", quoted(&seed.value)),
-            Command::Fill(_) => format!("{who} started with a copy of this cart."),
-            Command::Wipe(ref nodes, _) => format!("You wiped the data on {}.", self.nodes(nodes)),
-            Command::Restore(ref disks) => {
-                format!("{who} went back to a backup taken at {}.", moment(disks.as_of))
-            }
-            Command::Partition(_) | Command::Cut(..) => {
-                format!("A partition separated {who}, the nodes that took the two writes.")
-            }
-            Command::Skew(_, us) => {
-                let by = log::length(SimDuration::from_us(us.unsigned_abs()));
-                format!(
-                    "{who}'s clock, which set the timestamp, was {by} {}.",
-                    if us < 0 { "slow" } else { "fast" }
-                )
-            }
-            Command::Suspect(_, peer) => format!("{who} was told that {} is down.", node(peer)),
-            Command::Join(_) => format!("{who} joined the cluster."),
-            Command::Leave(_) => format!("{who} left the cluster."),
-            Command::Promote(..) => format!("{who} became the leader."),
-            Command::Follow(_, leader) => {
-                format!(
-                    "{who} was rebuilt from {}, which discarded {who}'s own data.",
-                    node(leader)
-                )
-            }
-            _ => format!("{who} was replaced by an empty node."),
-        }
-    }
-
-    fn received(self, who: &str, from: &str, kind: MessageKind) -> String {
-        match kind {
-            MessageKind::Put | MessageKind::Request if who == from => {
-                format!("{who} coordinated the write and stored it too.")
-            }
-            MessageKind::Put if self.names.data_centers.is_some() => {
-                format!("{who} got its copy with the write, which {from} coordinated.")
-            }
-            MessageKind::Put => format!("{who} got its copy from the coordinator, {from}."),
-            MessageKind::Repair => format!("Read repair brought the value to {who}."),
-            MessageKind::Handoff => {
-                format!("{from} delivered its {} to {who}.", self.terms().backlog)
-            }
-            MessageKind::AntiEntropy | MessageKind::AntiEntropyReply => {
-                format!("Anti-entropy found the difference, and copied {from}'s data to {who}.")
-            }
-            MessageKind::Transfer => format!("{from} streamed its copy to {who}, a new replica."),
-            MessageKind::LeaderAnnounce => format!("{who} caught up from its leader, {from}."),
-            _ => format!("{from} passed its copy to {who}."),
-        }
-    }
+pub(super) fn outage(obstacle: Obstacle) -> &'static str {
+    if obstacle == Obstacle::Paused { "paused" } else { "down" }
 }
 
 fn without(who: &str, rule: Rule) -> String {
     match rule {
         Rule::Sloppy => "The quorum was strict, so no other node could stand in.".to_owned(),
-        Rule::Hints => format!("Hinted handoff was off, so nobody kept the write for {who}."),
-        Rule::KeepTombstones => {
-            format!("The tombstone on {who} had outlived its grace period, so the read ignored it.")
+        Rule::Hints => {
+            format!("Hinted handoff was off, so nobody handed the write to {who} later.")
         }
-        _ => format!("Read repair was off, so earlier reads didn't update {who}."),
+        Rule::ReadRepair => format!("Read repair was off, so earlier reads didn't update {who}."),
+        Rule::KeepTombstones => format!(
+            "{who} had stored the tombstone, but a tombstone counts only during its grace period."
+        ),
+        Rule::Strict => "The quorum was sloppy.".to_owned(),
+        Rule::BlockingRepair => "Reads didn't wait for their repairs.".to_owned(),
+        Rule::NoHintWindow => "Hints were kept only for short outages.".to_owned(),
+        Rule::AntiEntropy(_) => "Anti-entropy was off.".to_owned(),
+        Rule::VectorClocks => "The store had no dotted vector clocks.".to_owned(),
     }
 }

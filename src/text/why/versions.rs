@@ -1,9 +1,9 @@
 //! The sentences of an explanation that are about writes: what they carried, and which of them won.
 
 use super::{Wording, clock, quoted};
-use crate::check::why::{has_received, removed_items, returned_items};
+use crate::check::why::{has_received, last_read, removed_items, returned_items};
 use crate::dynamo::clock::VectorClock;
-use crate::dynamo::ids::OpId;
+use crate::dynamo::ids::{OpId, by_number};
 use crate::dynamo::message::Outcome;
 use crate::sim::ledger::{OpRecord, Resolution};
 use crate::text::log;
@@ -39,11 +39,29 @@ impl Wording<'_> {
         format!("{}.{}", self.did(write), Self::aside(write))
     }
 
+    /// Says how a write failed, without a full stop.
+    pub(super) fn failed(self, write: &OpRecord) -> String {
+        let how = match write.outcome {
+            Some(Outcome::Unknown) => "timed out",
+            Some(Outcome::Unavailable) if write.sent.is_none() => "reached no node",
+            Some(Outcome::Unavailable | Outcome::NotLeader) => "was refused",
+            Some(Outcome::Refused) if write.update().is_some() => "found nothing to remove",
+            Some(Outcome::Refused) => "failed its condition",
+            Some(Outcome::Ok) | None => "hadn't ended",
+        };
+        format!("{} {how}", self.detailed(write.op))
+    }
+
     pub(super) fn unacknowledged(self, write: &OpRecord) -> String {
-        let request = self.detailed(write.op);
-        match write.outcome {
-            Some(Outcome::Unknown) => format!("{request} timed out, so no read has to show it."),
-            _ => format!("{request} was refused, and changed nothing."),
+        let (failed, end) = (self.failed(write), write.completed_event.unwrap_or(u32::MAX));
+        let holders = by_number(write.stores_before(end).map(|store| store.node).collect());
+        match (write.outcome == Some(Outcome::Unknown), &holders[..]) {
+            (false, []) => format!("{failed}."),
+            (true, []) => format!("{failed}, so no read has to show it."),
+            (_, [_, ..]) => format!(
+                "{failed} when only {} had stored it. No read has to show it.",
+                self.nodes(&holders)
+            ),
         }
     }
 
@@ -101,7 +119,12 @@ impl Wording<'_> {
 
     pub(super) fn unseen(self, put: &OpRecord, write: OpId, items: &[Rc<str>]) -> String {
         let (did, owner, items) = (self.did(put), self.client(write), items.join(", "));
-        format!("{did} without ever having seen {owner}'s “{items}”.{}", Self::aside(put))
+        let how = if last_read(self.ledger, put).is_none() {
+            "without reading first, and so never saw"
+        } else {
+            "without ever having seen"
+        };
+        format!("{did} {how} {owner}'s “{items}”.{}", Self::aside(put))
     }
 
     /// Returns the sentence of the verdict on a lost update.
@@ -146,11 +169,14 @@ impl Wording<'_> {
                     "The leader's log has {kept} after {loser}. On {who}, it replaced the whole value."
                 )
             }
-            Some(Resolution::Leader) => format!("{who} gave up {loser} for the leader's {kept}."),
+            Some(Resolution::Leader) => {
+                format!("{who} gave up {loser} for the leader's value, {kept}.")
+            }
             Some(Resolution::Arrival) => {
                 format!("On {who}, {kept} replaced {loser}, because it arrived later.")
             }
-            _ => format!(
+            Some(Resolution::Timestamp) | None => format!("{who} kept {kept} instead of {loser}."),
+            Some(Resolution::Siblings) => format!(
                 "{who} discarded {loser}, because its clock looked older than that of {kept}."
             ),
         }

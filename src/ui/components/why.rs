@@ -35,6 +35,7 @@ pub(crate) fn WhyCard(props: &WhyCardProps) -> Html {
                     onclick={link.sends(WhyMsg::Close)}>{ icon(Icon::Close) }</button>
             </div>
             <p class="muted" hidden={!causes.is_empty()}>{ words::SEARCHING }</p>
+            <p class="why-lead" data-testid="why-lead" hidden={panel.lead.is_none()}>{ panel.lead.clone() }</p>
             <p class="why-setting" data-testid="why-setting" hidden={panel.setting.is_none()}>{ panel.setting.clone() }</p>
             <ol data-testid="causes">{ for causes.iter().map(|one| cause(one, &link)) }</ol>
             <p class="muted why-legend" hidden={causes.iter().all(|one| !one.is_background)}>{ words::BACKGROUND_TIP }</p>

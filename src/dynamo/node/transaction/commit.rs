@@ -31,6 +31,7 @@ impl Node {
             // Cassandra says "unavailable" (`commitPaxos`), but here that promises that nothing changed.
             let (op, outcome, shortfall) = (request.op, Outcome::Unknown, Shortfall::Commit);
             effects.note(Note::QuorumFailed { op, outcome, filled: 0, needed, shortfall });
+            effects.because(self.reason_to_refuse(env, request, needed, shortfall));
             self.reply(request, outcome, None, effects);
             return None;
         }

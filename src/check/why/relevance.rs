@@ -1,0 +1,132 @@
+//! Says which facts count as causes without a fork's proof.
+
+use super::{Deciding, Fact, Finding, Obstacle};
+
+/// What a fact contributes to an explanation.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Bearing {
+    /// A node's recorded decision, which produced the answer. Its forks try remedies, and can't refute it.
+    Decision,
+    /// A recorded event that made, moved or removed the data in question, or held the request up. It's a cause
+    /// unless its forks refute it.
+    Link,
+    /// A state or an action. It's background unless a fork confirms it, but it's worth a step even then.
+    Circumstance,
+    /// The same, and the first to go when room is short.
+    Context,
+}
+
+impl Fact {
+    #[expect(clippy::too_many_lines, reason = "a table with one arm for each kind")]
+    pub(super) fn bearing(&self) -> Bearing {
+        match self {
+            Self::Internal(finding) => finding.bearing(),
+            // Stand-ins defeated quorums that overlap.
+            Self::NoOverlap { r, w, n } if r.saturating_add(*w) > *n => Bearing::Decision,
+            Self::Answered { behind, .. } if behind.is_empty() => Bearing::Context,
+            Self::Stored { .. }
+            | Self::Confirmed { .. }
+            | Self::TooFew { .. }
+            | Self::TooFewStandIns { .. }
+            | Self::Unconfirmed
+            | Self::NotLeader
+            | Self::Clocked(_)
+            | Self::Suspected(_)
+            | Self::Withheld
+            | Self::StoppedWaiting
+            | Self::WaitedInVain(_)
+            | Self::Placement
+            | Self::FixedList
+            | Self::FullCopies => Bearing::Decision,
+            Self::Unreached { obstacle: Obstacle::Suspected, .. }
+            | Self::NoOverlap { .. }
+            | Self::Answered { .. }
+            | Self::NeverWritten
+            | Self::NoReply(_)
+            | Self::NotReplica
+            | Self::NewReplica
+            | Self::EmptyStandIn
+            | Self::HintDropped { .. }
+            | Self::Concurrent { .. }
+            | Self::FalseConflict
+            | Self::OlderTimestamp { .. }
+            | Self::Overwritten { .. }
+            | Self::Ignored
+            | Self::Purged
+            | Self::Survived
+            | Self::Expired
+            | Self::Unacknowledged(_)
+            | Self::LateHints
+            | Self::PromotedWithout(_)
+            | Self::OldHint { .. }
+            | Self::Refilled { .. }
+            | Self::TwoLeaders
+            | Self::Deferred
+            | Self::Repaired(_)
+            | Self::PassedOn
+            | Self::Removed(_)
+            | Self::Merged(_)
+            | Self::Retried(_)
+            | Self::Unseen { .. }
+            | Self::TtlRanOut { .. }
+            | Self::CellsCombined
+            | Self::Distant { .. }
+            | Self::FewerThanN(_)
+            | Self::ChangeUnderWay
+            | Self::ChangeWaits => Bearing::Link,
+            Self::Unreached { .. }
+            | Self::Commanded(_)
+            | Self::Without(_)
+            | Self::OverlappingFaults
+            | Self::Unfenced { .. }
+            | Self::LeaderOut(_)
+            | Self::Elected { .. }
+            | Self::NotSent
+            | Self::Unmoved => Bearing::Circumstance,
+            Self::Wrote(_)
+            | Self::Acknowledged { .. }
+            | Self::Received { .. }
+            | Self::Hinted { .. }
+            | Self::HintWaits { .. }
+            | Self::OwnTimestamp(_)
+            | Self::FromLeader { .. }
+            | Self::FromFollower { .. }
+            | Self::Relayed { .. }
+            | Self::ReadBefore(_)
+            | Self::KeptAnyway => Bearing::Context,
+        }
+    }
+}
+
+impl Finding {
+    fn bearing(&self) -> Bearing {
+        match self {
+            Self::Decided(step) if step.is_delay() || matches!(step, Deciding::Accepted(_)) => {
+                Bearing::Link
+            }
+            Self::Decided(_)
+            | Self::AheadOfLeader(_)
+            | Self::Unrepaired { .. }
+            | Self::PendingReplica(_) => Bearing::Decision,
+            Self::Waited { .. }
+            | Self::ExtraRounds { .. }
+            | Self::ReusedCount(_)
+            | Self::Leftover
+            | Self::NotAsked
+            | Self::ExpiredByClock(_)
+            | Self::ExpiredButKept(_)
+            | Self::Truncated { .. }
+            | Self::Merging(_)
+            | Self::Queue { .. }
+            | Self::ElectedWithout(_)
+            | Self::ReadMissed { .. }
+            | Self::RepairedStandIn { .. }
+            | Self::Unnoticed { .. } => Bearing::Link,
+            Self::Action(..)
+            | Self::Actions(_)
+            | Self::OverlappingFaults(_)
+            | Self::NotServing { .. } => Bearing::Circumstance,
+            Self::FromFollower => Bearing::Context,
+        }
+    }
+}

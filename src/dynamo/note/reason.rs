@@ -1,0 +1,41 @@
+//! Why the engine decided as it did. A reason belongs to a trace event, but not to its text, so recording one
+//! changes no fingerprint.
+
+use crate::dynamo::ids::{NodeId, OpId};
+use crate::dynamo::paxos::Phase;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Reason {
+    /// A node planned or refused a request. It believed that the absent nodes were down.
+    Believed(RollCall),
+    /// A node stopped waiting. It had asked the absent nodes too, and lacked their answers.
+    Heard(RollCall),
+    /// This node's crash lost a message.
+    Down(NodeId),
+}
+
+/// The nodes that a decision could count on, and those that it couldn't. Both lists are sorted.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct RollCall {
+    pub op: OpId,
+    pub goal: Goal,
+    pub needed: u8,
+    pub present: Vec<NodeId>,
+    pub absent: Vec<NodeId>,
+}
+
+/// What a node needed other nodes for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Goal {
+    Read,
+    Write,
+    /// A blocking read repair.
+    Repair,
+    /// Another node was to coordinate.
+    Forward,
+    /// Electing a partition's leader, or confirming that it still leads.
+    Leadership,
+    Paxos(Phase),
+    /// An overtaken transaction was waiting to start over.
+    BackOff,
+}

@@ -1,0 +1,386 @@
+//! One check for each kind of fact.
+
+use super::witness::Witness;
+use crate::check::why::{Fact, Obstacle, Rule};
+use crate::dynamo::ids::{Endpoint, NodeId, OpId};
+use crate::dynamo::message::{Message, MessageKind, Outcome, RequestBody};
+use crate::dynamo::note::{HintFate, Note, Reason};
+use crate::dynamo::policy::ReadRepair;
+use crate::dynamo::quorum::level::{Level, Shortfall};
+use crate::dynamo::value::Value;
+use crate::sim::command::Command;
+use crate::sim::world::Health;
+
+impl<'a> Witness<'a> {
+    /// Returns `None` if the run lacks the evidence for the step.
+    #[expect(clippy::too_many_lines, reason = "a table with one arm for each kind of fact")]
+    #[deny(clippy::wildcard_enum_match_arm)]
+    pub fn confirms(self) -> Option<bool> {
+        let (run, write, ever) = (self.run, self.step.write, self.at(u32::MAX));
+        Some(match self.step.fact {
+            Fact::Internal(ref finding) => self.confirms_finding(finding)?,
+            Fact::Commanded(ref command) => {
+                **command == *self.command()? && self.is_affected(command)?
+            }
+            Fact::Without(rule) => self.is_off(rule),
+            Fact::OverlappingFaults => {
+                self.step.proof.is_none() && self.step.is_background()
+                    || self.fork()?.0 != *self.inquiry.answer()
+            }
+
+            Fact::Wrote(op) => self.has_invoked(op)? && self.value(op).is_some(),
+            Fact::NeverWritten => self.stored_anywhere().next().is_none(),
+            Fact::Removed(op) => {
+                let kept = self.value(op)?.items();
+                self.seen()
+                    .flat_map(|it| it.1.values())
+                    .flat_map(Value::items)
+                    .any(|item| !kept.contains(item))
+            }
+            Fact::Merged(op) => self.seen().any(|(_, copy)| {
+                copy.siblings.len() > 1
+                    && run.versions(op).any(|it| copy.siblings.iter().all(|old| it.has_seen(old)))
+            }),
+            Fact::Clocked(op) => ever.coordinated().any(|it| it.op == op),
+            Fact::Concurrent { write, other } => {
+                self.has_invoked(write)?
+                    && run.versions(write).any(|it| {
+                        run.request(other).is_none()
+                            || run.versions(other).any(|old| !it.has_seen(old))
+                    })
+            }
+            Fact::FalseConflict => {
+                let mut copies =
+                    ever.stored_anywhere().chain(self.asked().and_then(|op| run.result(op)));
+                copies
+                    .any(|it| it.siblings.iter().any(|a| it.siblings.iter().any(|b| a.has_seen(b))))
+            }
+            Fact::Unseen { put, write, ref items } => {
+                let (own, other) = (self.value(put)?.items(), self.value(write)?.items());
+                let mut reads = self.seen().filter(|(op, _)| self.value(*op).is_none());
+                self.has_invoked(put)?
+                    && items.iter().all(|it| other.contains(it) && !own.contains(it))
+                    && !reads.any(|(_, copy)| copy.siblings.iter().any(|it| it.origin == write))
+            }
+            Fact::OlderTimestamp { write, winner } => {
+                let stamps = |op| run.versions(op).map(|it| it.timestamp_us);
+                let is_counter = run.request(write)?.update().is_some();
+                (is_counter
+                    || stamps(winner).max().is_none_or(|high| stamps(write).any(|low| low <= high)))
+                    && self.has_kept(winner)
+            }
+            Fact::Overwritten { write, winner } => write != winner && self.has_kept(winner),
+            Fact::OwnTimestamp(op) => {
+                self.has_invoked(op)?
+                    && matches!(
+                        run.request(op)?.ask,
+                        RequestBody::Put { timestamp_us: Some(_), .. }
+                    )
+            }
+            Fact::TtlRanOut { write, .. } => self.has_expired(write)?,
+            Fact::Expired => false,
+            Fact::CellsCombined => {
+                let shown = self.asked().and_then(|op| run.result(op)).into_iter();
+                shown
+                    .chain(ever.stored_anywhere())
+                    .flat_map(|it| &it.siblings)
+                    .any(|it| it.standing().len() > 1 && self.has_invoked(it.origin) == Some(true))
+            }
+            Fact::Retried(op) => run.versions(op).any(|a| run.versions(op).any(|b| a.dot != b.dot)),
+            Fact::Unacknowledged(op) => self.has_invoked(op)? && run.outcome(op)? != Outcome::Ok,
+
+            Fact::Acknowledged { write, needed } => {
+                let (decider, named) =
+                    (self.decider(write)?, &self.inquiry.ledger().get(write)?.told_by);
+                run.outcome(write)? == Outcome::Ok
+                    && self.quorum(write)? == needed
+                    && named.iter().all(|it| decider.has_heard(write, it.holder.into()))
+            }
+            Fact::Stored { needed } => {
+                self.has_answered()?
+                    && self.has_stored(self.asked()?)
+                    && self.quorum(self.asked()?)? == needed
+            }
+            Fact::Confirmed { needed } => {
+                self.has_answered()? && self.quorum(self.asked()?)? == needed
+            }
+            Fact::Answered { needed, ref behind } => {
+                self.has_answered()?
+                    && self.quorum(self.asked()?)? == needed
+                    && behind.iter().all(|node| self.on(*node).was_behind() == Some(true))
+            }
+            Fact::NoOverlap { r, w, n } => {
+                let is_missed = |(op, _): (&OpId, _)| {
+                    self.value(*op).is_some()
+                        && self.quorum(*op) == Some(w)
+                        && self.inquiry.write() == Some(*op)
+                };
+                self.has_answered()?
+                    && self.quorum(self.asked()?)? == r
+                    && run.policies().any(|it| it.quorum.n == n)
+                    && run.requests.iter().any(is_missed)
+            }
+            Fact::TooFew { op, filled, needed, shortfall } => {
+                self.failure()? == (op, filled, needed, shortfall)
+                    && (shortfall != Shortfall::Answers
+                        || filled < needed
+                        || self.lacks_full_copy(op))
+            }
+            Fact::TooFewStandIns { op, needed } => {
+                self.failure()? == (op, 0, needed, Shortfall::Answers)
+                    && self.world().cluster().policy.uses_stand_ins()
+            }
+            Fact::NoReply(op) => {
+                self.has_invoked(op)? && run.endings.get(&op).is_none_or(|it| it.2.is_none())
+            }
+            Fact::ReadBefore(op) => {
+                self.has_invoked(op)?
+                    && run.outcome(op)? == Outcome::Ok
+                    && run.endings[&op].0 < run.requests[&self.asked()?].0
+            }
+            Fact::KeptAnyway => self.has_stored(write?) && run.outcome(write?)? == Outcome::Unknown,
+            Fact::LateHints => {
+                let request = self.coordinated().find(|it| Some(it.op) == write)?;
+                request.level(&self.world().cluster().policy) == Level::Any
+                    && ever.notes().any(|it| matches!(it, Note::Hint { op, .. } if *op == write))
+            }
+            Fact::Distant { op, one_way } => {
+                self.is_far(one_way)? && self.record()?.flight()?.envelope.message.op() == Some(op)
+            }
+            Fact::Relayed { relay, .. } => {
+                let sent = &self.at(self.event + 1).record()?.flight()?.envelope;
+                sent.to == relay && relay == self.place && matches!(sent.message, Message::Relay(_))
+            }
+
+            Fact::Unreached { peer, cargo, obstacle } => {
+                self.is_unreached(peer, cargo, obstacle)?
+            }
+            Fact::Received { from, kind } => self.has_received(from, kind)?,
+            Fact::Suspected(peer) => self.suspects(peer)?,
+            Fact::NotSent => {
+                self.lacks(write?)
+                    && !run
+                        .sent(write?, self.world().trace_length() - 1)
+                        .any(|it| it.to == self.place && it.message.kind() == MessageKind::Put)
+            }
+            Fact::PassedOn => {
+                let (Note::Forgot { key, .. } | Note::HintDelivered { key, .. }) = self.note()?
+                else {
+                    return None;
+                };
+                *key == self.key()?
+            }
+            Fact::Ignored => {
+                self.lacks(write?)
+                    && run.delivered(write?, self.event).any(|it| it.to == self.place)
+            }
+            Fact::Hinted { ref targets } => {
+                self.hint(write?).is_some_and(|target| targets.contains(&target))
+            }
+            Fact::HintDropped { target, fate } => {
+                let Note::Hint { target: of, fate: how, key, .. } = *self.note()? else {
+                    return None;
+                };
+                (of, how, key) == (target, fate, self.key()?)
+            }
+            Fact::HintWaits { target } => {
+                self.world().node(self.node()?)?.store().kept_for().any(|it| it == target)
+            }
+            Fact::OldHint { from, write } => {
+                self.has_received(from, MessageKind::Handoff)? && !self.lacks(write)
+            }
+            Fact::Repaired(read) => !self.repaired(read)?.is_stand_in(),
+            Fact::Purged => {
+                let (Note::Purged { key } | Note::Reaped { key, .. }) = self.note()? else {
+                    return None;
+                };
+                *key == self.key()?
+            }
+            Fact::Survived => {
+                self.carrier()?.from == self.place
+                    && !self.carrier()?.message.record()?.has_tombstone()
+            }
+
+            Fact::FewerThanN(n) => self.is_replica()? && self.replicas()?.len() < n.into(),
+            Fact::NotReplica => !self.is_replica()?,
+            Fact::NewReplica => !self.is_replica()? && self.event > run.requests[&write?].0,
+            Fact::EmptyStandIn => !self.has_stored(write?) && self.stands_in_later(),
+            Fact::Placement => {
+                ever.is_replica()?
+                    && !ever.world().cluster().view.ring.is_fixed(self.inquiry.key()?)
+            }
+            Fact::FixedList => {
+                ever.is_replica()? && ever.world().cluster().view.ring.is_fixed(self.inquiry.key()?)
+            }
+            Fact::FullCopies => ever.world().cluster().view.ring.has_full_replicas(),
+            Fact::Unmoved => {
+                let change = run.history.trace().iter().rfind(|it| {
+                    self.at(it.number).command().is_some_and(Command::changes_members)
+                })?;
+                self.is_replica()?
+                    && self.at(change.number.saturating_sub(1)).replicas()? == self.replicas()?
+            }
+            Fact::ChangeUnderWay => self.is_replica()? && !self.world().cluster().view.is_settled(),
+            Fact::ChangeWaits => self.holds_up_change()?,
+
+            Fact::NotLeader => {
+                self.failure().is_some()
+                    && !self.leads()?
+                    && self.world().cluster().policy.has_leaders()
+            }
+            Fact::LeaderOut(obstacle) => {
+                self.is(if obstacle == Obstacle::Paused { Health::Paused } else { Health::Down })
+                    && self.leads()?
+            }
+            Fact::FromLeader { .. } => {
+                // It may have stepped down while its answer traveled.
+                let mut open = run.requests[&self.asked()?].0..=self.event;
+                self.has_answered()?
+                    && (self.has_led() || open.any(|event| self.at(event).has_led()))
+            }
+            Fact::FromFollower { leader } => {
+                self.has_answered()? && self.place != leader.into() && self.on(leader).has_led()
+            }
+            Fact::Elected { old } => {
+                matches!(self.note()?, Note::LeadsKey { .. }) && self.on(old).has_led()
+            }
+            Fact::Unconfirmed => run
+                .sent(self.failure()?.0, self.event)
+                .any(|it| it.from == self.place && it.message.kind() == MessageKind::Confirm),
+            Fact::Withheld => {
+                self.world().node(self.node()?)?.store().unacknowledged().withholds(self.key()?)
+            }
+            Fact::PromotedWithout(write) => {
+                matches!(self.command()?, Command::Promote(..))
+                    && self.leads()?
+                    && self.lacks(write)
+            }
+            Fact::Unfenced { old } => {
+                *self.command()? == Command::Promote(self.node()?, false) && self.on(old).leads()?
+            }
+            Fact::StoppedWaiting => {
+                let is_short = match self.step.reason() {
+                    Some(Reason::Heard(roll)) => roll.present.len() < roll.needed.into(),
+                    _ => true,
+                };
+                *self.note()? == Note::SemiSync { is_on: false }
+                    && is_short
+                    && (self.event != self.step.event || self.reason_holds())
+            }
+            Fact::WaitedInVain(write) => self
+                .decider(write)?
+                .notes()
+                .any(|it| *it == Note::SettlesFor { op: write, needed: 1 }),
+            Fact::Refilled { leader } => {
+                self.has_received(leader.into(), MessageKind::LeaderAnnounce)?
+            }
+            Fact::TwoLeaders => {
+                self.step.places.len() > 1
+                    && ever.coordinated().any(|it| Some(it.key.id) == self.key())
+            }
+            Fact::Deferred => {
+                self.lacks(write?)
+                    && ever.notes().any(|it| matches!(it, Note::Defers { op, .. } if *op == write))
+            }
+        })
+    }
+
+    fn value(self, write: OpId) -> Option<&'a Value> {
+        if let RequestBody::Put { value, .. } = &self.run.request(write)?.ask {
+            Some(value)
+        } else {
+            None
+        }
+    }
+
+    /// Returns true if this place's answer to the read in question wasn't the read's result.
+    fn was_behind(self) -> Option<bool> {
+        let (read, result) = (self.asked()?, self.run.result(self.asked()?)?);
+        let mut answers = self
+            .run
+            .delivered(read, self.event)
+            .filter(|it| it.from == self.place && it.message.kind() == MessageKind::GetReply);
+        Some(answers.any(|it| it.message.record().is_none_or(|copy| !copy.same_as(result))))
+    }
+
+    fn stands_in_later(self) -> bool {
+        self.run.notes.iter().filter(|it| it.0 > self.event).any(|it| match it.2 {
+            Note::Answered { replica, .. } | Note::HeardDigest { replica, .. } => {
+                replica.is_stand_in() && self.place == replica.holder.into()
+            }
+            _ => false,
+        })
+    }
+
+    fn lacks_full_copy(self, read: OpId) -> bool {
+        let asked = self
+            .run
+            .sent(read, self.event)
+            .filter(|it| it.from == self.place && it.message.kind() == MessageKind::Get);
+        let got = self
+            .run
+            .delivered(read, self.event)
+            .filter(|it| it.to == self.place && it.message.kind() == MessageKind::GetReply);
+        let has_digest =
+            self.notes().any(|it| matches!(it, Note::HeardDigest { op, .. } if *op == read));
+        has_digest && asked.count() > got.count()
+    }
+
+    fn is_affected(self, command: &Command) -> Option<bool> {
+        let node = self.node();
+        Some(match command {
+            Command::Seed(_) | Command::Fill(_) => self.copy().is_some(),
+            Command::Wipe(nodes, _) | Command::Leave(nodes) => nodes.contains(&node?),
+            Command::Restore(disks) => disks.nodes().contains(&node?),
+            Command::Partition(_) | Command::Cut(..) => {
+                let world = self.world();
+                self.step.places.iter().any(|it| {
+                    world.faults().blocks(*it, self.place) || world.faults().blocks(self.place, *it)
+                })
+            }
+            Command::Skew(end, _) => *end == self.place,
+            Command::Suspect(of, _) | Command::Follow(of, _) | Command::Replace(of, _) => {
+                *of == node?
+            }
+            Command::Join(names) => names.contains(self.world().names().node(node?)),
+            _ => false,
+        })
+    }
+
+    fn is_off(self, rule: Rule) -> bool {
+        let world = self.world();
+        let policy = &world.cluster().policy;
+        match rule {
+            Rule::Sloppy => !policy.uses_stand_ins(),
+            Rule::Hints => !policy.hinted_handoff,
+            Rule::ReadRepair => policy.read_repair == ReadRepair::None,
+            Rule::KeepTombstones => policy.tombstone_grace.is_some(),
+            _ => false,
+        }
+    }
+
+    fn has_received(self, from: Endpoint, kind: MessageKind) -> Option<bool> {
+        if let Some(Note::Moved { to, .. }) = self.on(from).note() {
+            return Some(kind == MessageKind::Transfer && self.place == (*to).into());
+        }
+        let is_carried =
+            || self.carrier().is_some_and(|it| (it.from, it.message.kind()) == (from, kind));
+        Some(
+            matches!(self.note()?, Note::Stored { key, .. } if Some(*key) == self.key())
+                && (from == self.place || is_carried()),
+        )
+    }
+
+    /// Returns the replica for which this place kept a write.
+    fn hint(self, write: OpId) -> Option<NodeId> {
+        match *self.note()? {
+            Note::Stored { op, replica, .. } if op == Some(write) && replica.is_stand_in() => {
+                Some(replica.primary)
+            }
+            Note::Hint { op, target, fate: HintFate::Kept, .. } if op == Some(write) => {
+                Some(target)
+            }
+            _ => None,
+        }
+    }
+}

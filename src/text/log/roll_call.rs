@@ -1,0 +1,82 @@
+//! Words a node's recorded reason. The headline, the log and "Why?" share these phrases.
+
+use super::answers::counted;
+use super::{RequestSubject, list};
+use crate::dynamo::ids::NodeId;
+use crate::dynamo::note::{Goal, RollCall};
+use crate::dynamo::quorum::plan::Replica;
+use crate::sim::names::Names;
+
+/// More nodes than this are counted instead of named.
+const NAMED_MAX: usize = 4;
+
+#[derive(Clone, Copy)]
+pub(crate) enum Tense {
+    Present,
+    Past,
+}
+
+fn named(names: &Names, nodes: &[NodeId]) -> String {
+    match nodes.len() {
+        ..=NAMED_MAX => list(&Vec::from_iter(nodes.iter().map(|node| names.node(*node)))),
+        count => format!("{count} nodes"),
+    }
+}
+
+/// Returns "A thinks B is down", unless it suspects nobody.
+pub(crate) fn thinks_down(
+    names: &Names,
+    by: NodeId,
+    roll: &RollCall,
+    tense: Tense,
+) -> Option<String> {
+    let (thinks, is) = match (tense, roll.absent.len()) {
+        (_, 0) => return None,
+        (Tense::Present, 1) => ("thinks", "is"),
+        (Tense::Present, _) => ("thinks", "are"),
+        (Tense::Past, 1) => ("thought", "was"),
+        (Tense::Past, _) => ("thought", "were"),
+    };
+    Some(format!("{} {thinks} {} {is} down", names.node(by), named(names, &roll.absent)))
+}
+
+/// Returns "only A and B", or "nobody".
+pub(crate) fn only_present(names: &Names, roll: &RollCall) -> String {
+    let only = if roll.present.is_empty() { "" } else { "only " };
+    format!("{only}{}", named(names, &roll.present))
+}
+
+pub(crate) fn refused_on_belief(ask: RequestSubject<'_>, roll: &RollCall, belief: &str) -> String {
+    let replicas = counted(roll.needed, "replica", "replicas");
+    let need = match roll.goal {
+        Goal::Paxos(_) | Goal::BackOff => format!("Paxos needs {replicas}"),
+        Goal::Leadership => format!("a leader needs {replicas}"),
+        Goal::Read | Goal::Write | Goal::Repair | Goal::Forward => {
+            format!("{} needed", counted(roll.needed, "copy", "copies"))
+        }
+    };
+    format!("Refused: {need}, but {belief}. {} changed nothing.", ask.of())
+}
+
+/// Says why semi-synchronous replication timed out, without a full stop.
+pub(crate) fn too_few_confirmed(names: &Names, roll: &RollCall) -> String {
+    format!(
+        "A write needed {} copies, and {} confirmed it in time",
+        roll.needed,
+        only_present(names, roll)
+    )
+}
+
+pub(crate) fn stops_waiting(names: &Names, leader: &str, roll: &RollCall) -> String {
+    format!("{leader} stops waiting for followers. {}.", too_few_confirmed(names, roll))
+}
+
+/// Names a replica's node, or a stand-in's extra copy. The stand-in's own copy may be up to date.
+pub(crate) fn copy_on(names: &Names, replica: Replica) -> String {
+    match replica.is_stand_in() {
+        true => {
+            format!("{}'s copy for {}", names.node(replica.holder), names.node(replica.primary))
+        }
+        false => names.node(replica.holder).to_string(),
+    }
+}

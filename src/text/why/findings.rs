@@ -1,0 +1,126 @@
+//! One text for each kind of finding.
+
+use super::{Wording, agree};
+use crate::check::why::{Finding, Otherwise, Step, Wait};
+use crate::text::log;
+use crate::time::SimDuration;
+
+impl Wording<'_> {
+    /// `who` names the step's places.
+    #[expect(clippy::too_many_lines, reason = "a table with one arm for each kind")]
+    pub(super) fn finding(self, who: &str, step: &Step, finding: &Finding) -> String {
+        match finding {
+            Finding::Decided(deciding) => self.deciding(who, step, deciding),
+            Finding::ElectedWithout(op) => {
+                format!("{who} was elected leader without having {}.", self.written(*op))
+            }
+            Finding::ReadMissed { read, write } => {
+                let got =
+                    self.ledger.get(*read).map(|read| self.read_before(read)).unwrap_or_default();
+                format!("{got} That read missed {}.", self.written(*write))
+            }
+            Finding::RepairedStandIn { read, primary } => format!(
+                "{who} stood in for {} during {}. Read repair filled the extra copy that {who} keeps for that.",
+                self.names.node(*primary),
+                self.request(*read)
+            ),
+            Finding::Unnoticed { by, recovery } => format!(
+                "{}, but {} hadn't noticed that yet.",
+                self.happened(recovery, None),
+                self.names.node(*by)
+            ),
+            Finding::NotServing { has_copy, down } => {
+                let has = if *has_copy { " and already had a copy" } else { "" };
+                let waits = down.first().map(|_| {
+                    format!(" The change of members was waiting for {}.", self.nodes(down))
+                });
+                format!(
+                    "{who} {} taking over this key{has}, but served no reads yet.{}",
+                    agree(step, "was", "were"),
+                    waits.unwrap_or_default()
+                )
+            }
+            Finding::Action(action, Otherwise::Obvious) => {
+                format!("{}.", self.action(who, action))
+            }
+            Finding::Action(action, otherwise) => {
+                format!("{}. Otherwise, {}.", self.action(who, action), self.otherwise(otherwise))
+            }
+            Finding::Actions(all) => format!(
+                "{}. The result also depends on {}.",
+                self.action(who, &all[0]),
+                self.actions(&all[1..])
+            ),
+            Finding::Truncated { write, other } => format!(
+                "{} followed {}, but the clock limit erased that from its clock. Both were kept as siblings.",
+                self.written(*write),
+                self.written(*other)
+            ),
+            Finding::OverlappingFaults(all) => format!(
+                "These overlapped: {}. Undoing just one wouldn't have been enough.",
+                self.actions(all)
+            ),
+            Finding::Queue { waiting, kind, effect } => {
+                super::queues::queue(who, *waiting, self.terms().message(*kind), *effect)
+            }
+            Finding::Waited { wait, length } => self.waited(who, wait, *length),
+            Finding::ExtraRounds { digests_differed, repaired } => {
+                let again = "The digests differed, so the read took another round trip.";
+                let repair = format!("The reply waited for a repair of {}.", self.nodes(repaired));
+                let parts = [(*digests_differed, again), (!repaired.is_empty(), &repair)];
+                Vec::from_iter(parts.iter().filter(|it| it.0).map(|it| it.1)).join(" ")
+            }
+            Finding::Merging(fact) => self.merging(who, fact),
+            Finding::Leftover => format!(
+                "The key's range came back to {who}. No cleanup had removed the old copy there."
+            ),
+            Finding::ExpiredByClock(op) => {
+                format!("By {who}'s clock, the TTL of {} had run out.", self.written(*op))
+            }
+            Finding::ExpiredButKept(op) => format!(
+                "The TTL of {} had run out. Reads still return it until it's deleted, much later.",
+                self.written(*op)
+            ),
+            Finding::NotAsked => format!(
+                "The read never asked {who}. It replaces one silent replica per round, and none at EACH_QUORUM."
+            ),
+            Finding::Unrepaired { filled, needed } => format!(
+                "{who} needed {needed} up-to-date replicas, and had only {filled} at the time-out."
+            ),
+            Finding::PendingReplica(needed) => format!(
+                "While members change, a write also waits for the future replica. That raised W to {needed}."
+            ),
+            Finding::FromFollower => {
+                format!("The {} heard only from {who}, a follower.", self.terms().reads[1])
+            }
+            Finding::ReusedCount(op) => format!(
+                "{who} had forgotten its counter, so it gave {} a count that was already used.",
+                self.written(*op)
+            ),
+            Finding::AheadOfLeader(leader) => format!(
+                "The read heard only from {who}, a follower that is ahead of the leader, {}.",
+                self.names.node(*leader)
+            ),
+        }
+    }
+
+    fn waited(self, who: &str, wait: &Wait, length: SimDuration) -> String {
+        let (long, node) = (log::length(length), |node| self.names.node(node));
+        let what = match wait {
+            Wait::Message { from, kind } => {
+                let (message, from) = (self.terms().message(*kind), self.names.endpoint(*from));
+                format!("{who} got the {message} from {from} only after {long}")
+            }
+            Wait::Connection(to) => {
+                format!("{who} spent {long} trying to connect to {}", node(*to))
+            }
+            Wait::TimeOut(silent) if silent.is_empty() => {
+                format!("{who} waited {long} for a time-out")
+            }
+            Wait::TimeOut(silent) => {
+                format!("{who} waited {long} for {}, in vain", self.nodes(silent))
+            }
+        };
+        what + "."
+    }
+}

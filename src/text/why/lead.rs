@@ -1,0 +1,332 @@
+//! The sentence that answers the question before the steps do. It joins the gist of at most two steps: where the
+//! result began, and what decided it. It adds no claim of its own.
+
+use super::copies::hint_dropped;
+use super::quorums::write_quorum;
+use super::steps::outage;
+use super::{Wording, agree, value_or_none};
+use crate::check::why::{
+    Answer, Cargo, Counted, Deciding, Fact, Finding, Inquiry, MergingFact, Otherwise, Question,
+    Role, Step, returned_items,
+};
+use crate::dynamo::message::Outcome;
+use crate::dynamo::note::Reason;
+use crate::dynamo::quorum::level::Shortfall;
+use crate::sim::command::Command;
+use crate::text::log;
+
+/// How well a step says where a result began, the weakest first.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Origin {
+    Write,
+    Setting,
+    Action,
+    Fault,
+    MissedCopy,
+    Root,
+}
+
+/// How well a step says what decided a result, the weakest first.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Ending {
+    Routine,
+    Decision,
+    Surprise,
+    Wait,
+}
+
+impl Wording<'_> {
+    /// Returns `None` until the explanation is complete.
+    pub(crate) fn lead(self, inquiry: &Inquiry) -> Option<String> {
+        let (steps, question) = (inquiry.steps()?, inquiry.question());
+        let causes = || steps.iter().filter(|step| !step.is_background());
+        let origin = causes().filter_map(|step| self.origin(step, inquiry)).max_by_key(|it| it.0);
+        let ending = |step: &Step| {
+            let (rank, gist) = self.ending(step, question)?;
+            let is_timely = !step.fact.is_wait() || inquiry.long_duration().is_some();
+            (is_timely && (!step.is_background() || rank == Ending::Routine))
+                .then_some((rank, gist))
+        };
+        Some(match (origin, steps.iter().filter_map(ending).max_by_key(|it| it.0)) {
+            (Some((Origin::Write, only)), Some((Ending::Routine, _)))
+            | (Some((_, only)), None)
+            | (None | Some((Origin::Write, _)), Some((_, only))) => {
+                format!("Because {}.", clause(&only))
+            }
+            (Some((_, origin)), Some((_, ending))) => {
+                format!("Because {}, and {}.", clause(&origin), clause(&ending))
+            }
+            (None, None) => self.step(causes().next_back().or(steps.last())?),
+        })
+    }
+
+    #[expect(clippy::too_many_lines, reason = "a table with one arm for each kind")]
+    fn origin(self, step: &Step, inquiry: &Inquiry) -> Option<(Origin, String)> {
+        let (who, node) = (self.ends(&step.places), |node| self.names.node(node));
+        let root = match &step.fact {
+            Fact::Wrote(op) if inquiry.question().op() != Some(*op) => {
+                let write = self.ledger.get(*op)?;
+                return Some(
+                    match write.outcome == Some(Outcome::Unknown) && !write.stores.is_empty() {
+                        true => (Origin::Action, self.failed(write) + " but was stored anyway"),
+                        false => (Origin::Write, self.did(write)),
+                    },
+                );
+            }
+            Fact::Unreached { peer, cargo, obstacle } => {
+                let rank = if matches!(cargo, Cargo::Copy | Cargo::Tombstone) {
+                    Origin::MissedCopy
+                } else {
+                    Origin::Fault
+                };
+                return Some((rank, self.unreached(step, *peer, *cargo, *obstacle)));
+            }
+            Fact::Commanded(command) => {
+                let is_initial = matches!(**command, Command::Seed(_) | Command::Fill(_));
+                return Some((
+                    if is_initial { Origin::Write } else { Origin::Root },
+                    self.commanded(&who, command),
+                ));
+            }
+            Fact::Internal(Finding::Action(action, otherwise)) => {
+                // An action that only let the request through doesn't explain its result.
+                let only_enables = match otherwise {
+                    Otherwise::Answer(_, Answer::Outcome(it)) => {
+                        !it.is_some_and(Outcome::is_answer)
+                    }
+                    _ => false,
+                };
+                let rank = match action.role() {
+                    Role::Work | Role::Recovery => None,
+                    Role::Setting => Some(Origin::Setting),
+                    Role::Fault | Role::Operation => Some(Origin::Action),
+                };
+                return Some((rank.filter(|_| !only_enables)?, self.action(&who, action)));
+            }
+            Fact::Internal(Finding::Queue { .. }) if !step.fact.is_wait() => {
+                return Some((Origin::Fault, self.step(step)));
+            }
+            Fact::Unacknowledged(op) => {
+                return Some((Origin::MissedCopy, self.failed(self.ledger.get(*op)?)));
+            }
+            Fact::LeaderOut(obstacle) => format!("the leader, {who}, was {}", outage(*obstacle)),
+            Fact::PromotedWithout(op) | Fact::Internal(Finding::ElectedWithout(op)) => {
+                format!("{who} became the leader without {}", self.written(*op))
+            }
+            Fact::Unfenced { old } => format!("both {} and {who} acted as leader", node(*old)),
+            Fact::NewReplica => self.step(step),
+            Fact::EmptyStandIn => format!(
+                "the {} {who} didn't have {}",
+                agree(step, "stand-in", "stand-ins"),
+                self.cargo(step)
+            ),
+            Fact::HintDropped { target, fate } => hint_dropped(&who, node(*target), *fate),
+            Fact::Unseen { put, items, .. } => {
+                format!("{} wrote without having seen “{}”", self.client(*put), items.join(", "))
+            }
+            Fact::Internal(Finding::ReusedCount(_)) => format!("{who} had forgotten its counter"),
+            Fact::Internal(Finding::ExpiredButKept(_)) => {
+                "an expired value stays until it's deleted".to_owned()
+            }
+            Fact::Purged => format!("{who} purged the record of the delete"),
+            Fact::OwnTimestamp(op) => format!("{} chose the put's timestamp", self.client(*op)),
+            Fact::FewerThanN(_) => format!("only {who} can store the key"),
+            Fact::Internal(Finding::ReadMissed { read, write }) => {
+                format!("{}'s last read had missed {}", self.client(*read), self.written(*write))
+            }
+            Fact::Internal(Finding::Unnoticed { by, .. }) => format!(
+                "{} hadn't noticed that {who} {} back",
+                node(*by),
+                agree(step, "was", "were")
+            ),
+            Fact::Internal(Finding::PendingReplica(_)) => "a change of members raised W".to_owned(),
+            _ => return None,
+        };
+        Some((Origin::Root, root))
+    }
+
+    #[expect(clippy::too_many_lines, reason = "a table with one arm for each kind")]
+    fn ending(self, step: &Step, question: Question) -> Option<(Ending, String)> {
+        let who = self.ends(&step.places);
+        let decision = match step.fact {
+            Fact::Answered { .. } | Fact::FromLeader { .. } => {
+                return Some((Ending::Routine, format!("the read heard from {who}")));
+            }
+            Fact::FromFollower { .. } => {
+                return Some((
+                    Ending::Routine,
+                    format!("the read heard only from {who}, a follower"),
+                ));
+            }
+            Fact::NoOverlap { .. } => format!("the read heard only from {who}"),
+            Fact::Stored { .. } if step.counted == Counted::LeaderAlone => {
+                "the leader had stopped waiting for followers".to_owned()
+            }
+            Fact::Stored { needed } | Fact::Confirmed { needed } => {
+                let level = step.counting.map(|it| it.level).filter(|it| it.word().is_some());
+                let level =
+                    level.map_or_else(|| write_quorum(step.counted, needed), log::level_name);
+                format!("{who} confirmed it, which is enough for {level}")
+            }
+            Fact::TooFew { shortfall: Shortfall::Siblings { most }, .. } => {
+                format!("{who} allows at most {most} siblings")
+            }
+            Fact::TooFew { op, filled, needed, shortfall } if question == Question::Reply(op) => {
+                match step.reason() {
+                    Some(Reason::Believed(roll)) => {
+                        format!("{who} couldn't find the {} that it needed", replicas(roll.needed))
+                    }
+                    Some(Reason::Heard(_)) => {
+                        format!("{who} didn't get the answers that it needed in time")
+                    }
+                    _ if shortfall == Shortfall::Majority => {
+                        format!("{who} wasn't elected leader in time")
+                    }
+                    _ => self.too_few(step, op, (filled, needed), shortfall),
+                }
+            }
+            Fact::TooFewStandIns { op, needed } if question == Question::Reply(op) => {
+                format!("{who} couldn't find the {needed} nodes that it needed")
+            }
+            Fact::NoReply(op) if self.ledger.get(op)?.sent.is_none() => {
+                format!("{who} couldn't connect")
+            }
+            Fact::NoReply(_) => format!("{who} got no reply"),
+            Fact::NotLeader if self.ledger.get(question.op()?)?.is_write() => {
+                format!("{who}, a follower, takes no writes")
+            }
+            Fact::Unconfirmed => format!("{who} couldn't confirm that it was still the leader"),
+            Fact::NeverWritten => "no write of this key had been stored".to_owned(),
+            Fact::Received { from, kind } => self.received(&who, self.names.endpoint(from), kind),
+            Fact::Repaired(read) => format!("{} repaired {who}", self.request(read)),
+            Fact::Hinted { ref targets } if matches!(question, Question::Hint { .. }) => {
+                format!("{who} kept the write for {}", self.nodes(targets))
+            }
+            Fact::Suspected(peer) => {
+                format!("{who} didn't hear from {} in time", self.names.node(peer))
+            }
+            Fact::Placement if self.names.data_centers.is_none() => {
+                format!("{who} {} first on the ring after the key", agree(step, "comes", "come"))
+            }
+            Fact::Internal(ref finding) => return self.ending_of(&who, step, finding),
+            Fact::Distant { .. } => {
+                return Some((
+                    Ending::Wait,
+                    format!("it waited for {who}, in another data center"),
+                ));
+            }
+            _ => return Some((Ending::Surprise, self.surprise(&who, step)?)),
+        };
+        Some((Ending::Decision, decision))
+    }
+
+    fn surprise(self, who: &str, step: &Step) -> Option<String> {
+        Some(match step.fact {
+            Fact::Concurrent { write, other } => format!(
+                "{} wasn't based on {}, so both were kept",
+                self.written(write),
+                self.written(other)
+            ),
+            Fact::OlderTimestamp { write, winner } => format!(
+                "{} beat {} under last write wins",
+                self.written(winner),
+                self.written(write)
+            ),
+            Fact::Overwritten { write, winner } => {
+                format!("{who} kept {} instead of {}", self.written(winner), self.written(write))
+            }
+            Fact::Merged(op) if returned_items(self.ledger, self.ledger.get(op)?).is_empty() => {
+                format!("{} had read the siblings before writing", self.client(op))
+            }
+            Fact::Merged(op) => {
+                format!("{} merged the siblings, which don't record removals", self.client(op))
+            }
+            Fact::Retried(op) => format!("{} ran more than once", self.detailed(op)),
+            Fact::TtlRanOut { write, .. } => format!("the TTL of {} ran out", self.written(write)),
+            Fact::Survived => format!("{who} answered with the deleted value"),
+            Fact::Withheld => format!("{who} hides a write until enough replicas confirm it"),
+            Fact::CellsCombined => "each put changed only the cells that it named".to_owned(),
+            Fact::Clocked(_) | Fact::TwoLeaders | Fact::Deferred | Fact::NotReplica => {
+                self.step(step)
+            }
+            _ => return None,
+        })
+    }
+
+    fn ending_of(self, who: &str, step: &Step, finding: &Finding) -> Option<(Ending, String)> {
+        let gist = match finding {
+            Finding::Waited { .. } | Finding::ExpiredByClock(_) | Finding::AheadOfLeader(_) => {
+                self.finding(who, step, finding)
+            }
+            Finding::Queue { .. } if step.fact.is_wait() => self.finding(who, step, finding),
+            Finding::ExtraRounds { .. } => {
+                "the read needed extra round trips for copies that differed".to_owned()
+            }
+            Finding::Unrepaired { .. } => "the read's repair wasn't confirmed in time".to_owned(),
+            Finding::Truncated { .. } => {
+                "the clock limit erased that one write had seen the other".to_owned()
+            }
+            Finding::Decided(deciding) => match deciding {
+                Deciding::Held(found) => format!(
+                    "{who} found {}, as the condition required",
+                    value_or_none(found.as_ref())
+                ),
+                Deciding::Failed { expected, found } => format!(
+                    "{who} found {} where the put expected {}",
+                    value_or_none(found.as_ref()),
+                    value_or_none(expected.as_ref())
+                ),
+                Deciding::FailedOnItself => {
+                    "the put's first attempt had already written its value".to_owned()
+                }
+                Deciding::Stopped { .. } => format!("{who} didn't get the votes that Paxos needs"),
+                Deciding::LeftQueue | Deciding::Queued => {
+                    format!("{who} was waiting for an earlier write to the key")
+                }
+                Deciding::FinishedBy { put, by } => {
+                    format!("{} finished {}", self.request(*by), self.detailed(*put))
+                }
+                Deciding::RoundTrips(count) => format!("Paxos took {count} round trips"),
+                Deciding::Read(_) | Deciding::BackedOff => self.deciding(who, step, deciding),
+                _ => return None,
+            },
+            Finding::Merging(fact) => match fact {
+                MergingFact::RemoveMissedTag { remove, .. }
+                | MergingFact::BlindRemove { remove, unseen: Some(_), .. } => {
+                    format!("{} didn't know of one add, and that add wins", self.detailed(*remove))
+                }
+                MergingFact::RanAgain { update, .. } => {
+                    format!("{} was retried and ran again", self.detailed(*update))
+                }
+                MergingFact::NothingToRemove(_) => format!("{who}'s copy didn't have the item"),
+                MergingFact::Amounts { total, .. } => {
+                    return Some((
+                        Ending::Decision,
+                        format!("the stored increments add up to {total}"),
+                    ));
+                }
+                MergingFact::Sum(_) => return None,
+                other => {
+                    return Some((Ending::Decision, self.did(self.ledger.get(other.request()?)?)));
+                }
+            },
+            _ => return None,
+        };
+        Some((if step.fact.is_wait() { Ending::Wait } else { Ending::Surprise }, gist))
+    }
+}
+
+fn replicas(count: u8) -> String {
+    if count == 1 { "replica".to_owned() } else { format!("{count} replicas") }
+}
+
+/// Fits a sentence into another. Only our own first words lose their capital; a name keeps it.
+fn clause(text: &str) -> String {
+    let text = text.strip_suffix('.').unwrap_or(text);
+    match text.split_once(' ') {
+        Some((first @ ("The" | "With" | "By"), rest)) => {
+            format!("{} {rest}", first.to_ascii_lowercase())
+        }
+        _ => text.to_owned(),
+    }
+}
