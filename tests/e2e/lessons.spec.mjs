@@ -352,7 +352,7 @@ test('a puzzle shows only the controls of its moves', async ({ page }) => {
 });
 
 test('a puzzle offers its own rules, plays its test, and leads out of a dead end', async ({ page }) => {
-  await open(page, { viewport: 'phone', fragment: 'lesson=slow-node&step=5' });
+  await open(page, { viewport: 'phone', fragment: 'lesson=slow-node&step=5', plays: true });
   await expect(page.getByTestId('lesson-panel').locator('.stepper, .knob')).toHaveCount(2);
   await page.getByTestId('stepper-R').getByRole('button').last().click();
   await expect(page.getByTestId('puzzle-still')).toBeVisible();
