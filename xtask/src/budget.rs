@@ -11,11 +11,11 @@ use std::path::Path;
 const FIRST_PART: usize = 445_000;
 
 /// The same for the part that a lesson link loads besides. A visit loads at most one, so `TOTAL` leaves them out.
-const LESSON_PART: usize = 270_000;
+const LESSON_PART: usize = 260_000;
 
 /// The limit for wasm, JavaScript, styles, HTML and the font combined. Opening a link or a saved run needs
 /// all of them.
-const TOTAL: usize = 1_830_000;
+const TOTAL: usize = 1_825_000;
 
 /// File extensions that count toward the budget.
 const COUNTED: [&str; 5] = ["wasm", "js", "css", "html", "woff2"];
