@@ -23,7 +23,8 @@ test(`${IS_TIMED ? `for ${MINUTES} min` : `${ACTIONS} actions`}, seed ${SEED}: r
   const errors = errorsOf(page);
   page.on('dialog', (dialog) => dialog.accept());
   page.on('download', (download) => download.cancel());
-  page.on('filechooser', (chooser) => chooser.setFiles([]));
+  // A listener keeps the dialog from opening. It picks nothing, because a folder's input refuses an empty list.
+  page.on('filechooser', () => undefined);
   const protocol = await page.context().newCDPSession(page);
   const monkey = new Monkey(page, SEED);
   await monkey.start();
