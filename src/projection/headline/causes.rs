@@ -96,7 +96,7 @@ impl<'a> Headlines<'a> {
         Some(log::leader_is_down(world.names().node(leader)))
     }
 
-    /// Returns a refusal's text, if the coordinator recorded whom it thought down, and the fault behind it.
+    /// Returns a refusal's headline and its cause. The headline names the nodes that the coordinator suspected.
     fn refusal(self, operation: &RequestRecord, until: u32) -> (Option<String>, Option<String>) {
         let (names, cause) = (self.history.world().names(), self.cause_of_refusal(operation));
         let events = operation.events.iter().filter(|event| **event < until);
