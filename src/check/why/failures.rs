@@ -4,7 +4,7 @@ use super::candidates::Candidates;
 use super::{Cargo, Change, Deciding, Fact, Finding, Obstacle, Rule};
 use crate::dynamo::ids::{Endpoint, NodeId};
 use crate::dynamo::message::{MessageKind, MessageRole, Outcome};
-use crate::dynamo::note::{Goal, Note, Reason};
+use crate::dynamo::note::{Goal, HintFate, Note, Reason};
 use crate::dynamo::policy::{ReadContacts, Topology};
 use crate::dynamo::quorum::level::Shortfall;
 use crate::sim::command::{ClientOp, Command, Invocation};
@@ -60,8 +60,10 @@ impl Candidates<'_> {
         }
         let is_any = |note: &Note| matches!(note, Note::Coordinates { request: of, .. } if of.op == request.op && of.required(&self.policy).hint_is_enough);
         let coordinates = self.notes(request.invoked_event..until).find(|(.., note)| is_any(note));
-        if let Some((_, node, _)) = coordinates.filter(|_| !request.hinted.is_empty()) {
-            self.add(until, node, Fact::LateHints, []);
+        let is_hint = |note: &Note| matches!(*note, Note::Hint { op, fate: HintFate::Kept, .. } if op == Some(request.op));
+        let mut later = self.notes(request.invoked_event..self.run.world.trace_length());
+        if let Some((event, node, _)) = coordinates.and_then(|_| later.find(|it| is_hint(it.2))) {
+            self.add(event, node, Fact::LateHints, []);
         }
         // The step about the leader says all of this.
         let repeats = |fact: &Fact| {

@@ -142,7 +142,7 @@ impl<'a> Witness<'a> {
             Fact::LateHints => {
                 let request = self.coordinated().find(|it| Some(it.op) == write)?;
                 request.level(&self.world().cluster().policy) == Level::Any
-                    && ever.notes().any(|it| matches!(it, Note::Hint { op, .. } if *op == write))
+                    && self.hint(write?).is_some()
             }
             Fact::Distant { op, one_way } => {
                 self.is_far(one_way)? && self.record()?.flight()?.envelope.message.op() == Some(op)
