@@ -31,7 +31,8 @@ impl Walk {
         let replicas = if facts.hides_walk { Vec::new() } else { ring.primaries(*key, facts.n) };
         let is_fixed = ring.fixed_walk(key.id).is_some();
         let (mut parts, mut met, mut waiting) = (Vec::new(), Vec::new(), facts.stand_ins.clone());
-        waiting.retain(|node| !replicas.contains(node));
+        // A dead node may still hold a hint, but it stands in for nobody.
+        waiting.retain(|node| !replicas.contains(node) && !facts.down.contains(node));
         waiting.retain(|node| tokens.iter().any(|token| token.owner == *node));
         for owner in tokens.iter().cycle().skip(first).take(tokens.len()).map(|token| token.owner) {
             let is_complete = met.len() == replicas.len();
