@@ -50,9 +50,9 @@ pub use forms::link::LinkDraft;
 pub use forms::partition::PartitionDraft;
 #[cfg(target_arch = "wasm32")]
 pub(crate) use lessons::catalog::merged_progress;
-pub(crate) use lessons::homework;
 pub use lessons::state::{LessonFile, Tab};
 pub use lessons::{Listed, Offer};
+pub(crate) use lessons::{desk, homework, plan, record::StepEdit, teach::TeachMsg};
 pub use model::{Model, PageView, Playhead};
 pub(crate) use msg::LoadMsg;
 pub use msg::ReplayMsg;
@@ -77,7 +77,7 @@ pub use runs::open::keeps_workbench as keeps_sandbox;
 pub use shortcuts::{KeyChoice, SHORTCUTS};
 pub use state::export::{ExportChoice, ExportedFile};
 #[cfg(target_arch = "wasm32")]
-pub(crate) use state::lecture::Bookmark;
+pub(crate) use state::lecture::{Bookmark, ScenePanel, SceneState};
 pub use state::panel::Panel;
 pub use state::put::{PutAnswer, PutChoice, PutOption};
 pub use state::snapshot::Snapshot;
@@ -112,13 +112,21 @@ pub enum Request {
     ShowAddress(String),
     /// Stores the learner's progress.
     KeepProgress(String),
-    /// Stores the student's homework.
+    /// Stores the student's homework or the teacher's drafts.
     #[expect(private_interfaces, reason = "new requests are no promise")]
-    Internal(homework::KeepHomework),
+    Internal(Keep),
 }
 
 impl Request {
-    pub(crate) const KEEP_HOMEWORK: Self = Self::Internal(homework::KeepHomework);
+    pub(crate) const KEEP_HOMEWORK: Self = Self::Internal(Keep::Homework);
+    pub(crate) const KEEP_DRAFTS: Self = Self::Internal(Keep::Drafts);
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Keep {
+    /// The browser first merges what it has, with `HomeworkMsg::Recall`.
+    Homework,
+    Drafts,
 }
 
 /// A dismissible message for the user.

@@ -109,7 +109,7 @@ pub fn main() -> ExitCode {
         CliCommand::Scale(options) => scale::scale(&options),
         CliCommand::Export(options) => export::export(&options),
         CliCommand::Link { file, at, base } => link::link(&file, at, base.as_deref()),
-        CliCommand::Marks(options) => marks::marks(&options),
+        CliCommand::Marks(options) => return marks::marks(&options),
         CliCommand::Schema => CommandOutput {
             output: format!("{:#}\n", scenario::schema()),
             ..CommandOutput::default()
@@ -139,9 +139,14 @@ impl CommandOutput {
     }
 
     fn print(mut self) -> ExitCode {
+        let output = std::mem::take(&mut self.output);
+        self.print_with(output.as_bytes())
+    }
+
+    /// Prints bytes in any encoding, in place of the output.
+    fn print_with(mut self, output: &[u8]) -> ExitCode {
         // Ignore a broken pipe, which is normal when piping to `head`.
-        if let Err(error) =
-            stdout().write_all(self.output.as_bytes()).and_then(|()| stdout().flush())
+        if let Err(error) = stdout().write_all(output).and_then(|()| stdout().flush())
             && error.kind() != ErrorKind::BrokenPipe
         {
             self = self.unwritten(&error);

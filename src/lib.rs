@@ -147,6 +147,8 @@ mod checked;
 pub mod cli;
 pub mod dynamo;
 pub mod export;
+#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code, reason = "`ui` uses it"))]
+mod homework;
 pub mod lab;
 pub mod lesson;
 pub mod limits;

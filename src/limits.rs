@@ -82,6 +82,12 @@ pub(crate) const LESSON_SENTENCES_MAX: usize = 2;
 /// Rows and columns of a lesson's table, headings included, and the characters in a cell.
 pub(crate) const LESSON_TABLE_MAX: usize = 6;
 pub(crate) const LESSON_CELL_LETTERS_MAX: usize = 80;
+/// The options of a multiple-choice question.
+pub(crate) const OPTIONS_MAX: usize = 5;
+
+/// Scenes, lessons and runs per lecture.
+pub(crate) const LECTURE_PARTS_MAX: usize = 64;
+
 /// Lessons, and practice questions of one kind, per assignment.
 pub(crate) const ASSIGNED_LESSONS_MAX: usize = 128;
 pub(crate) const PRACTICE_QUESTIONS_MAX: u8 = 20;
@@ -89,9 +95,14 @@ pub(crate) const PRACTICE_QUESTIONS_MAX: u8 = 20;
 pub(crate) const STUDENT_LETTERS_MAX: usize = 100;
 /// One file that a student hands in. It may be a document with pictures.
 pub(crate) const HAND_IN_BYTES_MAX: u64 = 10_000_000;
-/// The links that are tried in one such file.
-pub(crate) const LINKS_PER_FILE_MAX: usize = 128;
-/// A zip of hand-ins, packed or unpacked, including the zips inside it.
+/// The links that are tried in one such file, which may hold a whole class, and the damaged ones among them.
+pub(crate) const LINKS_PER_FILE_MAX: usize = 10_000;
+pub(crate) const DAMAGED_LINKS_MAX: usize = 128;
+
+/// A zip of hand-ins, with the pictures that stay packed.
+pub(crate) const PACKED_BYTES_MAX: u64 = 500_000_000;
+
+/// What is unpacked from such a zip, including the zips inside it, or from one file's links.
 pub(crate) const ARCHIVE_BYTES_MAX: u64 = 100_000_000;
 pub(crate) const ARCHIVE_FILES_MAX: usize = 10_000;
 /// A learning system's zip, a student's zip in it, and a Word file in that.

@@ -11,6 +11,7 @@
 //! - `clocks=`: vector clocks to compare, as typed.
 //! - `receipt=`: a lesson receipt.
 //! - `homework`, `assignment=`, `handin=`, `marks`, `print=`, `revision`: the pages of homework.
+//! - `lecture=`, with an optional `part=`; `teach` and `draft=`: a teacher's lecture and tools.
 //! - `lessons`: the list of lessons.
 //! - `workbench`: the workbench as it was left.
 //!
@@ -18,9 +19,9 @@
 //! figure in another page) and `fp=` (the run's fingerprint). `app` reads the cluster settings of
 //! hand-written links, such as `preset=riak&r=1`.
 
-mod homework;
+mod teaching;
 
-pub(crate) use homework::{HomeworkLink, HomeworkPage};
+pub(crate) use teaching::{TeachingLink, TeachingPage};
 
 use crate::checked::ExpectOrDefault;
 use crate::limits::{LINK_PACKED_MAX, SCENARIO_BYTES_MAX};
@@ -102,13 +103,13 @@ pub enum Opens {
     Receipt(String),
     /// The workbench as it was left.
     Nothing,
-    /// A page of homework.
+    /// A lecture, or a page of homework or of the teacher's tools.
     #[expect(private_interfaces, reason = "homework's links are no promise to libraries")]
-    Internal(HomeworkLink),
+    Internal(TeachingLink),
 }
 
 impl Opens {
-    pub(crate) const fn homework(link: HomeworkLink) -> Self {
+    pub(crate) const fn teaching(link: TeachingLink) -> Self {
         Self::Internal(link)
     }
 }
@@ -223,7 +224,7 @@ pub fn is_meant(text: &str) -> bool {
     let text = text.trim().trim_start_matches('#');
     let name = text.split(['=', '&']).next().expect_or_default();
     PARTS.iter().any(|part| part.eq_ignore_ascii_case(name.trim()))
-        || name.trim().to_ascii_lowercase().parse::<HomeworkPage>().is_ok()
+        || name.trim().to_ascii_lowercase().parse::<TeachingPage>().is_ok()
 }
 
 /// The link that opens the workbench, even on a first visit.
@@ -384,6 +385,10 @@ impl PartReader {
                 true
             }
             WORKBENCH => set(&mut self.workbench, value.is_empty().then_some(())),
+            "part" => match &mut self.opens {
+                Some(Opens::Internal(link)) => set(&mut link.part, value.parse().ok()),
+                _ => false,
+            },
             "step" => set(&mut self.step, Some(value.to_owned())),
             "at" => set(&mut self.at, value.parse().ok().map(SimTime)),
             "theme" => {
@@ -402,7 +407,10 @@ impl PartReader {
                 Ok(page) => {
                     // A link at the end of a sentence often takes the punctuation along.
                     let code = value.trim_end_matches(['.', ',', ')']).to_owned();
-                    set(&mut self.opens, Some(Opens::homework(HomeworkLink { page, code })))
+                    set(
+                        &mut self.opens,
+                        Some(Opens::teaching(TeachingLink { page, code, part: None })),
+                    )
                 }
                 Err(_) => part.is_empty(),
             },
@@ -418,7 +426,7 @@ impl PartReader {
         let written = self.step.take()?;
         match (&mut self.opens, written.parse()) {
             (Some(Opens::Lesson { step, .. }), Ok(number @ 1..)) => *step = number,
-            (Some(Opens::Run(_)), Ok(number @ 1..)) => return Some(number),
+            (Some(Opens::Run(_) | Opens::Internal(_)), Ok(number @ 1..)) => return Some(number),
             _ => self.leave_out(&format!("step={written}")),
         }
         None

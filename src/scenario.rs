@@ -122,6 +122,12 @@ pub fn as_json(text: &str) -> Result<Cow<'_, str>, Problem> {
     Ok(respelled.map_or(json, Cow::Owned))
 }
 
+/// Reads a file's fields without checking names or limits, so that an unfinished draft opens too.
+pub(crate) fn fields_of(text: &str) -> Option<File> {
+    let json = WrittenText::read(text).ok()?.into_json();
+    File::deserialize(WrittenValue { text: &json, place: Place::Root, is_strict: false }).ok()
+}
+
 /// Returns true if the file has a non-null top-level field called `name`.
 pub fn has_field(text: &str, name: &str) -> bool {
     let text = WrittenText::read(text);

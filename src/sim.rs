@@ -27,6 +27,7 @@ pub mod thin;
 pub mod trace;
 pub mod traffic;
 pub(crate) mod usage;
+pub(crate) mod variation;
 pub mod world;
 
 // Re-exported for backward compatibility.

@@ -85,6 +85,7 @@ pub(crate) fn meant_example(name: &str) -> Result<&'static Example, String> {
 pub struct LectureScene {
     pub example: Example,
     pub(super) labels: &'static [&'static str],
+    pub(super) note: &'static str,
     /// Each cue's start time, matching the `at` field of its first step.
     pub(super) cues_ms: &'static [u64],
     pub(super) points: Points,
@@ -139,12 +140,13 @@ const IN_ORDER: &[LectureScene] = &[
 const fn scene(
     name: &'static str,
     text: &'static str,
-    (title, labels): SceneWords,
+    (title, labels, note): SceneWords,
     cues_ms: &'static [u64],
 ) -> LectureScene {
     LectureScene {
         example: Example { name, title, text },
         labels,
+        note,
         cues_ms,
         points: &[],
         meanwhile: &[],

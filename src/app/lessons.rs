@@ -1,32 +1,30 @@
 //! Switches between the lesson list, the open lesson and the workbench. The lesson and the workbench have
 //! separate runs; the inactive one is shelved unchanged.
 
-mod answer;
-mod answer_key;
 mod board;
 mod card;
 pub(super) mod catalog;
-mod clock_fields;
+pub(crate) mod desk;
 mod detour;
 mod first_key;
 mod focus;
 mod hand_in;
 pub(crate) mod homework;
+mod lecture;
 mod light;
 mod offer;
 mod open;
 mod pace;
 mod panels;
+pub(crate) mod plan;
 mod practice;
 mod puzzle;
 mod puzzle_test;
-pub(super) mod receipt;
-mod record;
+pub(crate) mod record;
 mod review;
-mod revisions;
-mod spoken;
 pub(super) mod state;
 mod step;
+pub(crate) mod teach;
 mod why;
 
 pub use catalog::Listed;
@@ -34,12 +32,12 @@ pub use offer::Offer;
 
 use super::{LessonMsg, Model, Request, Tone};
 use crate::app::state::run::Shelved;
+use crate::homework::receipt::Receipt;
 use crate::link;
 use crate::scene::{LessonList, LessonScene};
 use crate::text::{self, page::lesson as words};
 use catalog::{Catalog, Progress};
 use open::OpenLesson;
-use receipt::Receipt;
 use state::{Awaited, LessonFile, Tab};
 use std::rc::Rc;
 
@@ -51,13 +49,20 @@ impl Model {
     /// Returns the lesson list if it is visible.
     pub fn lesson_list(&self) -> Option<LessonList> {
         let lessons = &self.lessons;
-        self.shows_list().then(|| match (&lessons.awaited, &lessons.recording) {
+        let form = lessons
+            .desk
+            .open
+            .as_ref()
+            .filter(|_| lessons.homework.page == Some(link::TeachingPage::Draft));
+        self.shows_list().then(|| match (&lessons.awaited, form) {
             (Some(Awaited { name, has_failed: true, .. }), _) => {
                 LessonList::Failed(words::not_fetched(name).into())
             }
             (Some(_), _) => LessonList::Coming,
-            (None, Some(recording)) => LessonList::Recording(Rc::new(recording.panel())),
-            (None, None) => lessons.catalog.list(lessons.path, &lessons.progress),
+            (None, Some((_, desk::Form::Lesson(recording)))) => {
+                LessonList::Recording(Rc::new(recording.panel()))
+            }
+            (None, _) => lessons.catalog.list(lessons.path, &lessons.progress),
         })
     }
 
@@ -95,6 +100,7 @@ impl Model {
             }
             LessonMsg::Fetched(LessonFile::Lesson(name), text) => {
                 self.lessons.homework.library.fetched(&name, text.as_deref());
+                self.edit_fetched(&name, text.as_deref());
                 self.fetched(&name, text);
             }
             LessonMsg::GoFreely => self.continue_in_workbench(),
@@ -143,7 +149,7 @@ impl Model {
     /// Discards the open lesson and restores the workbench's run.
     fn close_lesson(&mut self) {
         self.leave_lesson();
-        (self.lessons.open, self.lessons.shelf) = (None, None);
+        (self.lessons.open, self.lessons.shelf, self.lessons.slot) = (None, None, None);
         self.lessons.tab = Tab::Lessons;
     }
 
@@ -164,7 +170,9 @@ impl Model {
     fn try_again(&mut self) {
         match self.lessons.awaited.take() {
             Some(Awaited { name, step, receipt, .. }) => {
+                let slot = self.lessons.slot.take();
                 self.open_lesson(&name, step);
+                self.lessons.slot = slot;
                 if let Some(awaited) = &mut self.lessons.awaited {
                     awaited.receipt = receipt;
                 }
@@ -175,6 +183,7 @@ impl Model {
 
     /// Opens a lesson at this step, fetching it first if necessary.
     pub(super) fn open_lesson(&mut self, name: &str, step: u32) {
+        self.lessons.slot = None;
         if self.lessons.open.as_ref().is_some_and(|open| *open.name == *name && open.task.is_none())
         {
             if !self.is_in_lesson() {

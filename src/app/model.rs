@@ -8,7 +8,7 @@ use crate::app::own_ring::RingForm;
 use crate::app::state::editor::Editor;
 use crate::app::state::first_minute::FirstMinute;
 use crate::app::state::header::Header;
-use crate::app::state::lecture::{Bookmark, Lecture};
+use crate::app::state::lecture::{Bookmark, OpenScene};
 use crate::app::state::load::LoadTools;
 use crate::app::state::notices::Notices;
 use crate::app::state::other_system::OtherSystem;
@@ -46,7 +46,7 @@ pub struct Model {
     pub(super) why: Option<Box<Why>>,
     pub(super) visit: Option<Box<Visit>>,
     pub(super) other_system: Option<Box<OtherSystem>>,
-    pub(super) lecture: Option<Lecture>,
+    pub(super) open_scene: Option<OpenScene>,
     /// It outlives the scene's run, which switching systems replaces.
     pub(super) bookmark: Option<Bookmark>,
     pub(super) editor: Editor,
@@ -102,7 +102,7 @@ impl Model {
             clocks_form: ClocksForm::default(),
             compare: None,
             load: LoadTools::default(),
-            lecture: None,
+            open_scene: None,
             bookmark: None,
             why: None,
             visit: None,
@@ -228,7 +228,7 @@ impl Model {
         *self.drawn.get_mut() = None;
         self.selection.offers_settings =
             self.first_minute.is_none() && !self.is_in_lesson() && !self.selection.is_figure;
-        self.selection.hides_verdict = self.hides_verdict();
+        self.selection.hides_verdict = self.hides_verdict() || self.scene_question().is_some();
         self.selection.withheld = self.withheld();
     }
 
@@ -243,6 +243,16 @@ impl Model {
         self.exchange(&mut before);
         self.history.seek(Cursor(0));
         self.keep_replaced(before, self.history.commands().len());
+    }
+
+    /// Puts another history of the same cluster on the stage, paused.
+    pub(super) fn load_history(&mut self, history: History) {
+        self.history = history;
+        self.playback.reset();
+        self.undone.clear();
+        self.name_first_branch();
+        (self.selection.message, self.selection.request) = (None, None);
+        self.clear_caches();
     }
 
     /// Clears the caches after switching runs.

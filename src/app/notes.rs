@@ -1,14 +1,13 @@
 //! What the speaker's window says about the lesson or scene on the page.
 
 use super::Model;
-use super::examples::LECTURE;
+use super::state::lecture::{ScenePanel, SceneState};
 use crate::text::page::{lecture, lesson, notes as words};
 use std::rc::Rc;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct SpeakerNotes {
     pub title: Rc<str>,
-    /// A lesson's speaker note, or what to watch for in a scene.
     pub note: Option<Rc<str>>,
     /// What the clicker does next.
     pub next: Option<String>,
@@ -22,22 +21,26 @@ impl Model {
             return Some(SpeakerNotes {
                 title: format!("{} · {step}", card.title).into(),
                 note: self.lesson_note(),
-                next: Some(words::next_click(lesson::onward(card.onward))),
+                next: Some(words::next_click(
+                    self.onward_in_lecture().unwrap_or(lesson::onward(card.onward)),
+                )),
             });
         }
-        let (card, scene) = (self.lecture()?, self.lecture.as_ref()?);
-        let title =
-            |number: usize| Some(lecture::numbered(number, LECTURE.get(number)?.example.title));
-        let next = match card.cue {
-            Some(_) if card.is_playing => Some(lecture::SKIP.to_owned()),
-            Some(cue) => Some(cue.to_owned()),
-            None if card.is_over => title(card.number + 1),
-            None => Some(lecture::BACK.to_owned()),
+        let ScenePanel { slot, state, way_back, .. } =
+            self.scene_panel().filter(|_| self.is_in_scene())?;
+        let next = match state {
+            SceneState::Playing => Some(lecture::SKIP),
+            SceneState::Waiting(ref cue) => Some(&**cue),
+            SceneState::Over => slot.next_title.as_deref(),
+            SceneState::Changed => Some(lecture::VARY),
+            SceneState::Left => Some(lecture::BACK),
         };
+        // A scene's own note tells how it ends as written.
+        let written = slot.built_in().filter(|_| way_back.is_none()).map(|scene| scene.note.into());
         Some(SpeakerNotes {
-            title: title(card.number)?.into(),
-            note: Some(Rc::clone(&scene.watch)),
-            next: next.as_deref().map(words::next_click),
+            title: slot.title.as_str().into(),
+            note: slot.note.clone().or(written),
+            next: next.map(words::next_click),
         })
     }
 }

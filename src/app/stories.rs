@@ -1,4 +1,4 @@
 //! Guided runs other than lessons: the first-minute intro and the lecture scenes.
 
 mod first_minute;
-mod lecture;
+mod scene;

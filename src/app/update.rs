@@ -41,7 +41,7 @@ fn take(model: &mut Model, msg: Msg) -> Vec<Request> {
     if let Msg::Time(TimeMsg::Frame(passed_us)) = msg {
         let before = model.time;
         if model.move_in_visit(TimeMsg::Frame(passed_us)) || model.frame(passed_us) {
-            model.follow_lecture();
+            model.follow_scene();
             model.turn_page(Some(before));
             model.follow_lesson();
             model.follow_first_minute();
@@ -66,7 +66,7 @@ fn take(model: &mut Model, msg: Msg) -> Vec<Request> {
     }
     model.follow_visit();
     model.deselect_undone_message();
-    model.follow_lecture();
+    model.follow_scene();
     model.follow_first_minute();
     model.follow_lesson();
     if acts || before != (model.time, model.playback.mode) {

@@ -2,13 +2,16 @@
 
 use super::CommandOutput;
 use super::source::{LoadError, Source, Why};
-use crate::app::homework::{Assignment, Library, Marking, Submission};
+use crate::homework::gradebook::Gradebook;
+use crate::homework::{Assignment, Library, inbox::Submission, marking::Marking};
 use crate::scenario::did_you_mean;
+use crate::text::page::gradebook;
 use crate::text::page::marks::{self as words, program};
 use percent_encoding::percent_decode_str;
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
+use std::process::ExitCode;
 
 /// The name and file of each built-in lesson.
 const LESSONS: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/lessons.rs"));
@@ -19,13 +22,41 @@ pub(super) struct Options {
     paths: Vec<PathBuf>,
     #[arg(long, value_name = "LINK", help = program::ASSIGNMENT)]
     assignment: Option<String>,
+    #[arg(long, value_name = "FILE", requires = "column", help = gradebook::program::GRADEBOOK)]
+    gradebook: Option<PathBuf>,
+    #[arg(long, value_name = "NAME", requires = "gradebook", help = gradebook::program::COLUMN)]
+    column: Option<String>,
 }
 
-pub(super) fn marks(options: &Options) -> CommandOutput {
-    marked(options).unwrap_or_else(CommandOutput::from)
+pub(super) fn marks(options: &Options) -> ExitCode {
+    let printed = match options.gradebook.as_deref().zip(options.column.as_deref()) {
+        Some((path, column)) => print_gradebook(path, column, options),
+        None => marked(options).map(|marking| table(&marking).print()),
+    };
+    printed.unwrap_or_else(|refusal| CommandOutput::from(refusal).print())
 }
 
-fn marked(options: &Options) -> Result<CommandOutput, LoadError> {
+fn print_gradebook(path: &Path, column: &str, options: &Options) -> Result<ExitCode, LoadError> {
+    let refuse = |sentence: String| refusal(&path.to_string_lossy(), sentence);
+    let bytes = fs::read(path).map_err(|error| refuse(error.to_string()))?;
+    let sheet = Gradebook::read(&bytes).map_err(|why| refuse(why.to_owned()))?;
+    let titles = Vec::from_iter(sheet.columns().map(|it| it.1));
+    let column = sheet
+        .column(column)
+        .ok_or_else(|| refusal("--column", gradebook::program::no_column(column, &titles)))?;
+    let filled = sheet.fill(column, &marked(options)?);
+    let mut lines = [vec![filled.summary], filled.warnings].concat();
+    for (title, list) in
+        [(gradebook::UNMATCHED, filled.unmatched), (gradebook::UNMARKED, filled.unmarked)]
+    {
+        lines.extend(list.first().map(|_| format!("{title}:")));
+        lines.extend(list.iter().map(|line| format!("  {}", line.replace(char::is_control, " "))));
+    }
+    Ok(CommandOutput { diagnostics: lines.join("\n") + "\n", ..CommandOutput::default() }
+        .print_with(&filled.file))
+}
+
+fn marked(options: &Options) -> Result<Marking, LoadError> {
     let given = options.assignment.as_deref().map(assignment).transpose()?;
     let mut files = Vec::new();
     for path in &options.paths {
@@ -49,13 +80,17 @@ fn marked(options: &Options) -> Result<CommandOutput, LoadError> {
     while !marking.is_done() {
         marking.work(&mut library);
     }
+    Ok(marking)
+}
+
+fn table(marking: &Marking) -> CommandOutput {
     let noted = marking.rows.iter().filter(|row| !row.notes.is_empty()).count();
     let diagnostics = match (marking.files(), noted) {
         (0, _) => format!("{}\n", program::NO_FILES),
         (_, 0) => String::new(),
         (files, _) => format!("{}.\n", words::summary(files, noted)),
     };
-    Ok(CommandOutput { output: marking.csv(), diagnostics, code: 0 })
+    CommandOutput { output: marking.csv(), diagnostics, code: 0 }
 }
 
 fn built_in(name: &str) -> Option<&'static str> {

@@ -5,7 +5,7 @@ use crate::app::examples::meant_example;
 use crate::app::{ReadLink, read_link};
 use crate::lesson;
 use crate::limits::{FILE_BYTES_MAX, SCENARIO_BYTES_MAX};
-use crate::link::HomeworkLink;
+use crate::link::TeachingLink;
 use crate::link::{LinkFault, Opens};
 use crate::scenario::{self, Problem, ProblemKind, Scenario};
 use crate::text::program;
@@ -106,7 +106,7 @@ impl Source {
             Opens::Lessons | Opens::Lesson { .. } | Opens::Practice { .. } | Opens::Receipt(_) => {
                 return Err(refuse(program::NO_RUN_BUT_A_LESSON.to_owned()));
             }
-            Opens::Internal(HomeworkLink { .. }) => {
+            Opens::Internal(TeachingLink { .. }) => {
                 return Err(refuse(program::NO_RUN_BUT_HOMEWORK.to_owned()));
             }
             Opens::Clocks(_) | Opens::Nothing => return Err(refuse(LinkFault::NoRun.to_string())),

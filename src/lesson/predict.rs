@@ -6,19 +6,17 @@ use super::text::Text;
 use super::{Lesson, Other, OtherSource, Question};
 use crate::checked::{ExpectOrDefault, narrow};
 use crate::dynamo::ids::ClientId;
+use crate::limits::OPTIONS_MAX;
 use crate::scenario::format::RelationWord;
 use crate::scenario::{Moment, Script};
 use crate::sim::client::OpKind;
 use crate::sim::random::{Stream, StreamPurpose};
 
-/// The maximum number of options in a multiple-choice question.
-const CHOICES_MAX: usize = 4;
-
 /// The answers to a question at one moment of a run.
 #[derive(Clone, Debug)]
 pub struct Prediction {
     pub form: AnswerForm,
-    /// The options, each with distinct text. Multiple choice has two to four. For free-form input, these are
+    /// The options, each with distinct text. Multiple choice has two to five. For free-form input, these are
     /// the right answer and the wrong ones that have feedback.
     pub choices: Vec<Choice>,
     /// The file's wrong answers that aren't offered.
@@ -95,7 +93,7 @@ impl Lesson {
             let text = answer.to_string();
             let alike = choices.iter().find(|choice| choice.answer.to_string() == text);
             let reads_like = alike.map(|choice| choice.answer.clone());
-            let is_full = form == AnswerForm::Choice && choices.len() == CHOICES_MAX;
+            let is_full = form == AnswerForm::Choice && choices.len() == OPTIONS_MAX;
             match reads_like.is_some() || is_full {
                 true => left_out.push(LeftOut { other, answer, reads_like }),
                 false => choices.push(Choice { answer, because: Some(because.clone()) }),

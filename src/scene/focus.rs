@@ -34,6 +34,8 @@ pub(crate) struct Focus {
     pub goal: Option<LatencyGoal>,
     /// Whether a question is about to ask for the latest 99th percentile.
     pub hides_tail: bool,
+    /// Whether a scene's cue has yet to show what merging the copies gives.
+    pub hides_merge: bool,
 }
 
 /// The mechanisms that the lesson has named so far, so that the picture may name them too.

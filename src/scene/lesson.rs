@@ -50,6 +50,14 @@ pub struct RecordedStep {
     pub wrong: Rc<str>,
     /// The explanation shown for the wrong answer.
     pub because: Rc<str>,
+    /// The same two for every wrong answer on offer.
+    pub(crate) options: Vec<(Rc<str>, Rc<str>)>,
+    pub(crate) can_add_option: bool,
+    /// Whether `ask` is a task for the learner.
+    pub(crate) is_task: bool,
+    /// The explanation of the result. `None` if nothing plays.
+    pub(crate) after: Option<Rc<str>>,
+    pub(crate) note: Rc<str>,
 }
 
 /// An entry in the editor's menu of wrong answers.

@@ -317,6 +317,7 @@ impl App {
     /// Updates the model and performs its requests.
     fn apply(&mut self, msg: impl Into<Msg>, context: &Context<Self>) {
         let msg = msg.into();
+        self.recall_drafts(&msg);
         let opens = matches!(msg, Msg::File(FileMsg::OpenText(_) | FileMsg::OpenFile(_)));
         if matches!(msg, Msg::File(_) | Msg::Lesson(_) | Msg::FirstMinute(_)) {
             // The menu's node may not exist in the next run.

@@ -1,6 +1,13 @@
 //! Wrappers for browser APIs: storage, clipboard, files, URL and focus. Any of them can fail. For example,
 //! storage throws in a sandboxed frame and the clipboard may be blocked.
 
+mod address;
+
+pub(crate) use address::{
+    enter_depth, enter_place, forget_fragment, fragment, fragment_of, leave_place, set_fragment,
+    whole_link,
+};
+
 use crate::checked::truncate;
 use crate::export::media_type;
 use crate::scene::Point;
@@ -9,7 +16,7 @@ use js_sys::{Array, Function, Promise, Reflect};
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{
-    Blob, BlobPropertyBag, Document, Element, Event, EventTarget, File, FocusOptions, History,
+    Blob, BlobPropertyBag, Document, Element, Event, EventTarget, File, FocusOptions,
     HtmlAnchorElement, HtmlDialogElement, HtmlElement, HtmlInputElement, MediaQueryList,
     MouseEvent, Node, PerformanceNavigation, Response, Storage, Url, Window,
 };
@@ -20,9 +27,6 @@ const FOCUS_LOST_MS: u32 = 50;
 
 /// How long a download's blob URL stays valid.
 const FILE_TAKEN_MS: u32 = 10_000;
-
-/// Marks a history entry whose predecessor is the workbench.
-const FROM_WORKBENCH: &str = "from-sandbox";
 
 /// Marks a container that holds focus only as a fallback. `focus_if_lost` may take focus from it at any time.
 const KEEPS_FOCUS: &str = "data-keeps-focus";
@@ -101,83 +105,6 @@ pub(crate) fn was_reloaded() -> bool {
     navigation.is_some_and(|navigation| navigation.type_() == PerformanceNavigation::TYPE_RELOAD)
 }
 
-pub(crate) fn fragment() -> Option<String> {
-    fragment_of(&window()?.location().href().ok()?)
-}
-
-/// Returns a URL's decoded fragment without the `#`, or `None` if it is empty. Malformed encodings are passed
-/// through so that the parser can report them.
-pub(crate) fn fragment_of(address: &str) -> Option<String> {
-    let (_, text) = address.split_once('#')?;
-    let plain = js_sys::decode_uri_component(text).map_or_else(|_| text.into(), String::from);
-    (!plain.is_empty()).then_some(plain)
-}
-
-/// Returns the page's URL with this fragment, percent-encoded so that chat and mail clients don't cut it
-/// short.
-pub(crate) fn whole_link(fragment: &str) -> Option<String> {
-    let mut link = plain_address()?;
-    link.push('#');
-    link.push_str(&String::from(js_sys::encode_uri(fragment.trim_start_matches('#'))));
-    Some(link)
-}
-
-/// Sets the fragment without adding a history entry, and returns the full URL.
-pub(crate) fn set_fragment(fragment: &str) -> Option<String> {
-    let link = whole_link(fragment)?;
-    show_address(&link);
-    Some(link)
-}
-
-pub(crate) fn forget_fragment() {
-    if fragment().is_some()
-        && let Some(address) = plain_address()
-    {
-        show_address(&address);
-    }
-}
-
-/// Returns the page's URL without its fragment.
-fn plain_address() -> Option<String> {
-    let mut address = window()?.location().href().ok()?;
-    address.truncate(address.find('#').unwrap_or(address.len()));
-    Some(address)
-}
-
-/// Replaces the URL without adding a history entry.
-fn show_address(address: &str) {
-    if let Some(history) = history() {
-        // On failure the URL just stays the same.
-        let state = history.state().unwrap_or(JsValue::NULL);
-        let _ = history.replace_state_with_url(&state, "", Some(address));
-    }
-}
-
-/// Returns `None` in a frame, which shares its host's history and keeps the address that its author gave it.
-fn history() -> Option<History> {
-    window().filter(|_| !is_framed())?.history().ok()
-}
-
-/// Pushes a history entry with this fragment, so that Back returns to the workbench.
-pub(crate) fn enter_place(fragment: &str) {
-    if let (Some(history), Some(link)) = (history(), whole_link(fragment)) {
-        let _ = history.push_state_with_url(&JsValue::from(FROM_WORKBENCH), "", Some(&link));
-    }
-}
-
-/// Goes back if `enter_place` pushed the current entry, and otherwise clears the fragment. Returns true if a
-/// `hashchange` event will follow.
-pub(crate) fn leave_place() -> bool {
-    let entered = |history: &History| {
-        history.state().is_ok_and(|state| state.as_string().as_deref() == Some(FROM_WORKBENCH))
-    };
-    let goes_back = history().filter(entered).is_some_and(|history| history.back().is_ok());
-    if !goes_back {
-        forget_fragment();
-    }
-    goes_back
-}
-
 pub(crate) fn random() -> u32 {
     truncate(js_sys::Math::random() * f64::from(u32::MAX))
 }
@@ -216,12 +143,11 @@ pub(crate) fn copy(text: &str) -> Option<Promise> {
     (!clipboard.is_undefined()).then(|| clipboard.write_text(text).unchecked_into())
 }
 
-/// Creates a blob URL for the text.
-fn text_address(text: &str, media_type: &str) -> Option<String> {
+fn blob_address(bytes: &[u8], media_type: &str) -> Option<String> {
     let options = BlobPropertyBag::new();
     options.set_type(media_type);
-    let parts = Array::of1(&JsValue::from_str(text));
-    let blob = Blob::new_with_str_sequence_and_options(&parts, &options).ok()?;
+    let parts = Array::of1(&js_sys::Uint8Array::from(bytes));
+    let blob = Blob::new_with_u8_array_sequence_and_options(&parts, &options).ok()?;
     Url::create_object_url_with_blob(&blob).ok()
 }
 
@@ -234,10 +160,10 @@ pub(crate) fn download(name: &str, address: &str) -> Option<()> {
     Some(())
 }
 
-/// Downloads text as a file. Returns true on success.
-pub(crate) fn save_file(name: &str, text: &str) -> bool {
+/// Downloads a file. Returns true on success.
+pub(crate) fn save_file(name: &str, contents: impl AsRef<[u8]>) -> bool {
     let attempt = || -> Option<()> {
-        let address = text_address(text, media_type(name))?;
+        let address = blob_address(contents.as_ref(), media_type(name))?;
         download(name, &address)?;
         // Safari reads the blob after the click has returned.
         Timeout::new(FILE_TAKEN_MS, move || drop(Url::revoke_object_url(&address))).forget();

@@ -93,7 +93,7 @@ pub(crate) use shop::{SHOP_TITLE, ShopCard};
 pub(crate) use side::{FoldButtons, Side};
 pub(crate) use strip::{TrafficStrip, WatchButton};
 pub(crate) use system::{ClusterCard, PuzzleRules, RulesCard, SystemCard};
-pub(crate) use top_bar::{SHARE_BUTTON, TopBar, WorkbenchBar, brand, panel_button};
+pub(crate) use top_bar::{Editable, SHARE_BUTTON, TopBar, WorkbenchBar, brand, panel_button};
 pub(crate) use transport::{ThinTransport, Transport};
 pub(crate) use version_list::VersionList;
 pub(crate) use view_switch::{ViewMenu, ViewSwitch, ViewSwitchProps};

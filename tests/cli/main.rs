@@ -1,8 +1,10 @@
 //! Tests the CLI binary on files, links and pipes.
 
+mod classes;
 mod compare;
 mod export;
 mod files;
+mod gradebook;
 mod marks;
 mod mistakes;
 mod output;

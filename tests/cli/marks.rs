@@ -9,10 +9,10 @@ use std::fs;
 use std::io::Write;
 use std::path::PathBuf;
 
-type Row = BTreeMap<String, String>;
+pub type Row = BTreeMap<String, String>;
 
 /// Marks a folder with these files, and returns the rows by the file's path in it.
-fn marks(folder: &str, files: &[(&str, Vec<u8>)], options: &[&str]) -> BTreeMap<String, Row> {
+pub fn marks(folder: &str, files: &[(&str, Vec<u8>)], options: &[&str]) -> BTreeMap<String, Row> {
     let root = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join(folder);
     let _ = fs::remove_dir_all(&root);
     for (name, bytes) in files {
@@ -24,6 +24,7 @@ fn marks(folder: &str, files: &[(&str, Vec<u8>)], options: &[&str]) -> BTreeMap<
     assert_eq!(ended.code, 0, "{}", ended.complaints);
     let mut table = csv::Reader::from_reader(ended.output.as_bytes());
     let names: Vec<&str> = table.headers().expect("a header").iter().collect();
+    let names = names.strip_suffix(&["id", "listed_name"]).unwrap_or(&names);
     assert!(
         names.starts_with(&["student", "file"]) && names.ends_with(&["total", "out_of", "note"])
     );
@@ -32,7 +33,7 @@ fn marks(folder: &str, files: &[(&str, Vec<u8>)], options: &[&str]) -> BTreeMap<
 }
 
 /// Returns a row's total and maximum, and whether it has a note.
-fn score(row: &Row) -> (&str, &str, bool) {
+pub fn score(row: &Row) -> (&str, &str, bool) {
     (&row["total"], &row["out_of"], !row["note"].is_empty())
 }
 
@@ -45,13 +46,13 @@ fn released() -> Vec<Value> {
 }
 
 /// Returns the JSON of a released receipt.
-fn receipt(lesson: &str) -> Value {
+pub fn receipt(lesson: &str) -> Value {
     let found = released().into_iter().find(|it| it["lesson"] == lesson).expect("a receipt");
     let code = found["link"].as_str().and_then(|it| it.strip_prefix("receipt=")).expect("a link");
     serde_json::from_str(&link::unpack(code).expect("a code")).expect("JSON")
 }
 
-fn address(name: &str, json: &Value) -> String {
+pub fn address(name: &str, json: &Value) -> String {
     format!("https://example.org/#{name}={}", link::pack(&json.to_string()))
 }
 
@@ -60,7 +61,7 @@ fn assignment(title: &str) -> Value {
 }
 
 /// Returns a hand-in with three right answers of four, a solved puzzle and no practice: 4 of 7.
-fn hand_in(title: &str, student: &str) -> String {
+pub fn hand_in(title: &str, student: &str) -> String {
     let done = receipt("quorum");
     let lesson =
         json!({"edition": 1, "answers": done["answers"], "puzzle": {"moves": done["solution"]}});
@@ -68,7 +69,7 @@ fn hand_in(title: &str, student: &str) -> String {
     address("handin", &json!({"assignment": assignment(title), "work": work}))
 }
 
-fn zip(files: &[(&str, Vec<u8>)]) -> Vec<u8> {
+pub fn zip(files: &[(&str, Vec<u8>)]) -> Vec<u8> {
     let mut bytes = Vec::new();
     let mut archive = ZipArchiveWriter::new(&mut bytes);
     for (name, content) in files {

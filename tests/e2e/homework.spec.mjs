@@ -27,6 +27,7 @@ async function answer(page, isRight) {
 test('a teacher sets homework, two students do it, and page and program write the same CSV', async ({ page }, info) => {
   const errors = errorsOf(page);
   await open(page, { fragment: 'lessons' });
+  await page.getByTestId('to-teach').click();
   await page.getByTestId('to-homework').click();
   await page.getByTestId('set-title').fill('Week 3');
   await page.getByTestId('set-write-all').check();

@@ -73,8 +73,8 @@ test('a lesson is made of a run with menus, saved, and opened by its address', a
     await page.getByTestId(button).click();
     await page.keyboard.press('End');
   }
-  await page.getByTestId('tab-lessons').click();
-  await page.getByTestId('record').click();
+  await page.getByTestId('share').click();
+  await page.getByTestId('make-lesson').click();
   const question = page.getByTestId('recording-question-1');
   await expect(question).toBeHidden();
   await page.getByTestId('recording-asks-1').selectOption('asks');
@@ -104,6 +104,6 @@ test('the list opens on the lessons, keeps its place, and reaches the teachers i
   await expect(page.getByTestId('lesson')).toBeVisible();
   await page.goBack();
   await expect(rows.nth(15)).toBeInViewport();
-  await page.getByTestId('to-list-teachers').click();
+  await page.getByTestId('to-teach').click();
   await expect(page.getByTestId('record')).toBeInViewport();
 });

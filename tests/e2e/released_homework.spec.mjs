@@ -38,6 +38,8 @@ test('stored homework resumes for both students, and earns the marks of their ha
 for (const [at, { link, elements }] of JSON.parse(read('links.json')).filter((row) => row.elements).entries()) {
   test(`link ${at + 1} opens its page: ${link.split('=')[0]}`, async ({ page }) => {
     await open(page, { fragment: link });
+    // A hand-in opens as a receipt, one press from its marks.
+    if (link.startsWith('handin=')) await page.getByTestId('receipt-mark').click();
     for (const [id, count] of Object.entries(elements)) await expect(page.getByTestId(id)).toHaveCount(count);
     await expect(page.locator('.notice')).toHaveCount(0);
   });

@@ -124,9 +124,9 @@ test('the clicker goes back to the scene from a list that has the focus', async 
   await open(page, { fragment: 'example=partition&present=1', viewport: 'hall', calm: true });
   await page.locator('#open-rules').click();
   await page.getByTestId('rules').getByRole('combobox').first().press('ArrowDown');
-  await expect(page.getByTestId('scene')).toHaveAttribute('data-state', 'left');
-  await page.keyboard.press('PageDown');
-  await expect(page.getByTestId('scene')).not.toHaveAttribute('data-state', 'left');
+  await expect(page.getByTestId('scene')).not.toHaveAttribute('data-state', 'waiting');
+  await page.keyboard.press('PageUp');
+  await expect(page.getByTestId('scene')).toHaveAttribute('data-state', 'waiting');
 });
 
 test('after a what-if, the clicker leads back to the scene', async ({ page }) => {

@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 const SHARED: &str = "checked";
 
 /// Each top-level module, with the other modules that it may use.
-const LAYERS: [(&str, &[&str]); 19] = [
+const LAYERS: [(&str, &[&str]); 20] = [
     (SHARED, &[]),
     ("time", &[]),
     ("limits", &[]),
@@ -24,6 +24,21 @@ const LAYERS: [(&str, &[&str]); 19] = [
     ("projection", &["time", "limits", "dynamo", "sim", "check", "scene", "text"]),
     ("export", &["time", "dynamo", "sim", "scene", "text", "projection"]),
     (
+        "homework",
+        &[
+            "limits",
+            "link",
+            "dynamo",
+            "sim",
+            "scenario",
+            "lesson",
+            "scene",
+            "text",
+            "projection",
+            "export",
+        ],
+    ),
+    (
         "app",
         &[
             "time",
@@ -38,6 +53,7 @@ const LAYERS: [(&str, &[&str]); 19] = [
             "text",
             "projection",
             "export",
+            "homework",
         ],
     ),
     (
@@ -55,6 +71,7 @@ const LAYERS: [(&str, &[&str]); 19] = [
             "text",
             "projection",
             "export",
+            "homework",
             "app",
         ],
     ),
@@ -193,7 +210,7 @@ fn parts_of_the_model_do_not_depend_on_the_model() {
         "lessons/state",
         "lessons/open",
         "lessons/board",
-        "lessons/receipt",
+        "lessons/desk",
         "lessons/record",
     ];
     let others = others.map(|name| app.join(name).with_extension("rs"));

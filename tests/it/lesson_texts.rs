@@ -46,7 +46,7 @@ fn every_step_fits_beside_the_stage() {
 }
 
 /// Receipts store answers by step number. If a line changes here, add a row to
-/// `src/app/lessons/revisions.rs` before you accept it.
+/// `src/homework/revisions.rs` before you accept it.
 #[test]
 fn a_changed_question_needs_a_revision() {
     let mut lines = String::new();

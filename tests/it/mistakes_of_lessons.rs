@@ -58,9 +58,10 @@ const MISTAKES: &[(&[(&str, &str)], &str)] = &[
         &[(
             OTHERS,
             r#"[{"answer": "unavailable", "because": "1"}, {"answer": "unknown", "because": "2"},
-            {"answer": "pending", "because": "3"}, {"answer": "not-leader", "because": "4"}]"#,
+            {"answer": "pending", "because": "3"}, {"answer": "not-leader", "because": "4"},
+            {"answer": "refused", "because": "5"}]"#,
         )],
-        "five answers",
+        "six answers",
     ),
     (
         &[

@@ -78,7 +78,7 @@ impl Model {
     /// Returns true if a scene or a lesson step paused here, and the user isn't handling one of its messages.
     fn is_stopped_by_script(&self) -> bool {
         // Under traffic the run is never idle, wherever the clicker has left it.
-        let is_busy_scene = self.lecture.is_some() && self.traffic_pace().is_some();
+        let is_busy_scene = self.open_scene.is_some() && self.traffic_pace().is_some();
         self.selection.message.is_none()
             && (is_busy_scene || self.is_at_scene_stop() || self.is_at_step_end())
     }

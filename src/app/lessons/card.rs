@@ -2,9 +2,9 @@
 
 use super::board::PuzzleStatus;
 use super::open::{Answered, OpenLesson, Part, ScriptState};
-use super::spoken::spoken;
 use crate::app::Model;
 use crate::checked::narrow;
+use crate::homework::spoken::spoken;
 use crate::lesson::{Act, Missing, Step, Text};
 use crate::scenario::Moment;
 use crate::scene::{
@@ -32,7 +32,7 @@ impl Model {
                 (Some(words::ended(open.counted_from()).into()), open.lesson.point().map(fill))
             }
         };
-        let note = open.speaker_note().filter(|_| open.is_speaking).map(fill);
+        let note = if open.is_speaking { self.lesson_note() } else { None };
         let part = self.lesson_part(open, &moment);
         let light = self.spotlight(open, &part);
         let outdated = words::outdated(&open.outdated).map(Rc::from);
@@ -74,13 +74,23 @@ impl Model {
     }
 
     pub(crate) fn has_lesson_note(&self) -> bool {
-        self.lessons.open.as_ref().is_some_and(|open| open.speaker_note().is_some())
+        self.lessons
+            .open
+            .as_ref()
+            .is_some_and(|open| open.speaker_note().is_some() || self.lecture_note(open).is_some())
+    }
+
+    /// Returns the teacher's note for this part of a lecture. It belongs to the lesson's first step.
+    fn lecture_note(&self, open: &OpenLesson) -> Option<&str> {
+        self.lessons.slot.as_ref().filter(|_| open.at == 0)?.note.as_deref()
     }
 
     /// Returns the step's speaker note, whether or not the card shows it.
     pub(in crate::app) fn lesson_note(&self) -> Option<Rc<str>> {
         let open = self.lessons.open.as_ref().filter(|_| self.is_in_lesson())?;
-        Some(open.speaker_note()?.fill(&self.described_moment(open)).into())
+        let own = open.speaker_note().map(|note| note.fill(&self.described_moment(open)));
+        let notes = Vec::from_iter(self.lecture_note(open).into_iter().chain(own.as_deref()));
+        notes.first().map(|_| notes.join(" ").into())
     }
 
     fn lesson_part(&self, open: &OpenLesson, moment: &Moment<'_>) -> LessonPart {
@@ -180,7 +190,7 @@ impl Model {
     fn lesson_end(&self, open: &OpenLesson) -> LessonEnd {
         let said = open.answers.values().filter(|answered| answered.said.is_some());
         let as_said = |answered: &&Answered| answered.said.as_ref() == Some(&answered.was);
-        let next = self.lessons.catalog.after(&open.name);
+        let next = self.lessons.catalog.after(&open.name).filter(|_| self.lessons.slot.is_none());
         let asks = |step: &&Step| matches!(step.act, Act::Ask(_));
         let questions = open.lesson.steps().iter().filter(asks).count();
         let is_retired = open.receipt.as_ref().is_some_and(|receipt| receipt.has_retired_solution);

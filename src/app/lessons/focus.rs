@@ -16,7 +16,10 @@ impl Model {
             .open
             .as_ref()
             .filter(|open| self.is_in_lesson() && open.exercise.is_none());
-        open.map(|open| open.focus(&self.history)).unwrap_or_default()
+        match open {
+            Some(open) => open.focus(&self.history),
+            None => Focus { hides_merge: self.has_cue_ahead(), ..Focus::default() },
+        }
     }
 
     /// Shows the key of the step's first request.

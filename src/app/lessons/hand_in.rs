@@ -1,11 +1,12 @@
 //! Creates and opens lesson receipts.
 
-use super::answer::AnswerDraft;
-use super::answer_key::SavedBoard;
 use super::open::Part;
-use super::receipt::Receipt;
-use super::{Awaited, OpenLesson, revisions};
+use super::{Awaited, OpenLesson};
 use crate::app::{Model, Request, Tone};
+use crate::homework::answer::AnswerDraft;
+use crate::homework::answer_key::SavedBoard;
+use crate::homework::receipt::Receipt;
+use crate::homework::revisions;
 use crate::lesson::LessonRun;
 use crate::sim::world::World;
 use crate::text::page::lesson as words;

@@ -1,34 +1,36 @@
 //! Homework without a server: a teacher's link holds the assignment, a student's link holds the answers, and
-//! marking recomputes every score. This file switches between its pages.
+//! marking recomputes every score. This file switches between its pages and the teacher's.
 
-mod assignment;
 mod checklist;
-mod inbox;
-mod library;
-mod marking;
 mod paper;
+mod received;
 #[cfg(test)]
 mod tests;
-mod work;
 
-pub(crate) use crate::limits::{ARCHIVE_BYTES_MAX, PRACTICE_QUESTIONS_MAX};
-pub(crate) use crate::link::HomeworkPage;
-pub(crate) use assignment::Assignment;
+pub(crate) use crate::homework::assignment::Assignment;
+pub(crate) use crate::homework::gradebook::Gradebook;
+pub(crate) use crate::homework::inbox::Submission;
+pub(crate) use crate::homework::library::Library;
+pub(crate) use crate::homework::marking::{MarkedPart, MarkedRow, Marking, Origin};
+pub(crate) use crate::limits::{PACKED_BYTES_MAX, PRACTICE_QUESTIONS_MAX};
+pub(crate) use crate::link::TeachingPage;
 pub(crate) use checklist::{Checklist, ChecklistItem, Task, TaskStatus};
-pub(crate) use inbox::Submission;
-pub(crate) use library::Library;
-pub(crate) use marking::{MarkedPart, MarkedRow, Marking, Origin};
 pub(crate) use paper::{Paper, PaperQuestion, Sheet};
+pub(crate) use received::HandInReceipt;
 
 use super::Listed;
 use super::catalog::Catalog;
-use super::practice::Exercise;
+use super::desk::{Desk, Form};
+use super::plan::LecturePlan;
+use super::teach::TeachMsg;
 use crate::app::{LessonFile, LessonMsg, Model, Msg, Request, Tone};
-use crate::link::{HomeworkLink, HomeworkPage as Page};
+use crate::homework::exercise;
+use crate::homework::work::{Binder, HandIn};
+use crate::link::{TeachingLink, TeachingPage as Page};
 use crate::scene::PracticeKind;
 use crate::text::page::homework as words;
 use crate::text::page::lesson as lesson_words;
-use work::Binder;
+use crate::text::page::teach;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum HomeworkMsg {
@@ -44,6 +46,12 @@ pub(crate) enum HomeworkMsg {
     Recall(String),
     AddFiles(Vec<Submission>),
     ClearFiles,
+    /// Holds the file's name and bytes.
+    SetGradebook(String, Vec<u8>),
+    ChooseColumn(Option<usize>),
+    MarkReceived,
+    ContinueReceived,
+    Teach(TeachMsg),
     /// Says what was set. Holds a decoded link, or nothing.
     TypeAssignment(String),
     /// Shows one student's work, or the table.
@@ -54,8 +62,8 @@ pub(crate) enum HomeworkMsg {
     TryAgain,
     /// The browser didn't copy a link.
     NotCopied,
-    /// The browser didn't store the student's work.
-    NotStored,
+    /// The browser didn't store the student's work or a draft. Holds the warning.
+    NotStored(&'static str),
 }
 
 impl From<HomeworkMsg> for Msg {
@@ -64,9 +72,13 @@ impl From<HomeworkMsg> for Msg {
     }
 }
 
-/// Asks the browser to merge its stored work with [`HomeworkMsg::Recall`], and to store the result.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct KeepHomework;
+/// The gradebook that the teacher gave, and the column that they picked.
+#[derive(Debug)]
+pub(crate) struct Grading {
+    pub file: String,
+    pub gradebook: Gradebook,
+    pub column: Option<usize>,
+}
 
 #[derive(Debug, Default)]
 pub(super) struct Homework {
@@ -77,6 +89,9 @@ pub(super) struct Homework {
     pub library: Library,
     binder: Binder,
     marking: Marking,
+    grading: Option<Grading>,
+    /// The hand-in that was opened as a link.
+    received: Option<HandIn>,
     paper: Paper,
 }
 
@@ -86,7 +101,14 @@ pub(crate) enum HomeworkView<'a> {
     Failed(String),
     Set(&'a Assignment, &'a [Listed]),
     Checklist(Checklist<'a>),
-    Marks(&'a Marking),
+    Marks(&'a Marking, Option<&'a Grading>),
+    Receipt(HandInReceipt<'a>),
+    Teach(&'a Desk, &'a [Listed]),
+    Lecture {
+        plan: &'a LecturePlan,
+        listed: &'a [Listed],
+        can_restore: bool,
+    },
     Print(&'a Assignment, &'a Paper),
     /// Each lesson with its point.
     Revision(Vec<(&'a Listed, &'a str)>),
@@ -100,20 +122,25 @@ impl Homework {
     fn needs<'a>(&'a self, listed: &'a [Listed]) -> Vec<&'a str> {
         let all = listed.iter().map(|one| &*one.name);
         match self.page {
-            None | Some(Page::Homework) => Vec::new(),
+            None
+            | Some(Page::Homework | Page::HandIn | Page::Teach | Page::Lecture | Page::Draft) => {
+                Vec::new()
+            }
             Some(Page::Assignment | Page::Print) => self.assignment.built_in().collect(),
             Some(Page::Revision) => all.collect(),
             // A receipt may name any lesson. That's a note in its row, not a failure.
-            Some(Page::Marks | Page::HandIn) => all
+            Some(Page::Marks) => all
                 .filter(|name| self.marking.assignment.built_in().any(|it| it == *name))
                 .collect(),
         }
     }
 
-    fn link(&self) -> Option<String> {
+    fn link(&self, desk: &Desk) -> Option<String> {
         Some(match self.page? {
-            Page::Revision => Page::Revision.link(""),
-            Page::Marks | Page::HandIn => {
+            page @ (Page::Revision | Page::Teach) => page.link(""),
+            Page::Draft => Page::Draft.link(&desk.open.as_ref()?.0.to_string()),
+            Page::HandIn => self.received.as_ref()?.link(),
+            Page::Marks => {
                 Page::Marks.link(&self.marking.given().map(Assignment::code).unwrap_or_default())
             }
             page => page.link(&self.assignment.code()),
@@ -126,6 +153,15 @@ impl Model {
         let homework = &self.lessons.homework;
         let page = homework.page.filter(|_| self.shows_list() && self.lessons.awaited.is_none())?;
         let Homework { assignment, library, .. } = homework;
+        let desk = &self.lessons.desk;
+        let draft = match desk.open.as_ref().filter(|_| page == Page::Draft) {
+            // The lesson list shows this form.
+            Some((_, Form::Lesson(_))) => return None,
+            Some((id, Form::Lecture(plan))) => {
+                Some((plan, desk.removed.as_ref().is_some_and(|it| it.id == *id)))
+            }
+            None => None,
+        };
         let listed = match &self.lessons.catalog {
             Catalog::There(listed) => listed,
             Catalog::Failed => return Some(HomeworkView::Failed(lesson_words::LIST_FAILED.into())),
@@ -141,7 +177,14 @@ impl Model {
         Some(match page {
             Page::Homework => HomeworkView::Set(assignment, listed),
             Page::Assignment => HomeworkView::Checklist(homework.checklist()),
-            Page::Marks | Page::HandIn => HomeworkView::Marks(&homework.marking),
+            Page::Marks => HomeworkView::Marks(&homework.marking, homework.grading.as_ref()),
+            Page::HandIn => {
+                HomeworkView::Receipt(HandInReceipt::of(homework.received.as_ref()?, listed))
+            }
+            Page::Teach | Page::Lecture | Page::Draft => match draft {
+                Some((plan, can_restore)) => HomeworkView::Lecture { plan, listed, can_restore },
+                None => HomeworkView::Teach(desk, listed),
+            },
             Page::Print => HomeworkView::Print(assignment, &homework.paper),
             Page::Revision => {
                 let point = |one: &Listed| Some(library.get(&one.name)?.point.as_str());
@@ -157,12 +200,25 @@ impl Model {
         self.lessons.homework.binder.write()
     }
 
-    pub(in crate::app) fn open_homework(&mut self, HomeworkLink { page, code }: &HomeworkLink) {
+    pub(in crate::app) fn open_homework(&mut self, TeachingLink { page, code, .. }: &TeachingLink) {
         let homework = &mut self.lessons.homework;
         let assignment = Assignment::read(code);
         let is_optional = !matches!(page, Page::Assignment | Page::Print) && code.is_empty();
         match (page, assignment) {
-            (Page::HandIn, _) => homework.marking.add_link(&page.link(code)),
+            (Page::HandIn, _) => {
+                homework.received = Submission::hand_in(&page.link(code));
+                if homework.received.is_none() {
+                    self.show_list();
+                    return self.notify(Tone::Error, words::DAMAGED_HAND_IN);
+                }
+            }
+            (Page::Draft, _) if code.parse().is_ok_and(|id| self.lessons.desk.resume(id)) => {
+                self.keep_draft()
+            }
+            (Page::Draft, _) => {
+                self.show_page(Page::Teach);
+                return self.notify(Tone::Warning, teach::NO_DRAFT);
+            }
             (Page::Marks, Some(assignment)) => homework.marking.set(Some(assignment)),
             (_, Some(assignment)) => {
                 homework.assignment = assignment;
@@ -174,8 +230,18 @@ impl Model {
                 return self.notify(Tone::Error, words::DAMAGED_ASSIGNMENT);
             }
         }
-        homework.page = Some(*page);
+        self.show_page(*page);
+    }
+
+    pub(super) fn show_page(&mut self, page: Page) {
+        self.lessons.homework.page = Some(page);
         self.show_homework();
+    }
+
+    /// Returns how many steps of the browser's Back lead from here to the checklist or the Teach page.
+    pub(crate) fn page_depth(&self) -> u8 {
+        let page = self.lessons.homework.page.filter(|_| self.lessons.slot.is_none());
+        page.map_or(0, |page| u8::from(page == Page::Draft) + u8::from(self.is_in_lesson()))
     }
 
     /// Returns to the page of homework that the user left for a lesson or the workbench, if any.
@@ -198,12 +264,21 @@ impl Model {
     }
 
     fn show_homework_address(&mut self) {
-        self.lessons.requests.extend(self.lessons.homework.link().map(Request::ShowAddress));
+        self.lessons
+            .requests
+            .extend(self.lessons.homework.link(&self.lessons.desk).map(Request::ShowAddress));
     }
 
     /// Returns the assignment's link while one of its tasks is open. A reload then returns to the checklist.
     pub(super) fn task_link(&self) -> Option<String> {
-        self.task().and_then(|_| self.lessons.homework.link())
+        let Homework { assignment, .. } = &self.lessons.homework;
+        let at = match self.task()?.0 {
+            Task::Lesson(at) => at,
+            Task::Practice(kind, _) => {
+                assignment.lessons.len() + assignment.practice().position(|it| it.0 == kind)?
+            }
+        };
+        Some(format!("{}&part={}", Page::Assignment.link(&assignment.code()), at + 1))
     }
 
     /// Requests the lessons that the page needs and hasn't asked for.
@@ -218,13 +293,15 @@ impl Model {
     }
 
     pub(super) fn update_homework(&mut self, msg: HomeworkMsg) {
-        let link = self.lessons.homework.link();
+        let link = self.lessons.homework.link(&self.lessons.desk);
         let homework = &mut self.lessons.homework;
         match msg {
             HomeworkMsg::TypeTitle(title) => homework.assignment.title = title,
             HomeworkMsg::ToggleLesson(key) => {
                 if let Catalog::There(listed) = &self.lessons.catalog {
-                    homework.assignment.toggle(&key, listed);
+                    homework
+                        .assignment
+                        .toggle(&key, &Vec::from_iter(listed.iter().map(|it| &*it.name)));
                 }
             }
             HomeworkMsg::AddOwnLesson(bytes) => {
@@ -241,6 +318,19 @@ impl Model {
             HomeworkMsg::Recall(text) => homework.binder.merge(&text),
             HomeworkMsg::AddFiles(files) => homework.marking.add_new(files),
             HomeworkMsg::ClearFiles => homework.marking.clear(),
+            HomeworkMsg::SetGradebook(file, bytes) => match Gradebook::read(&bytes) {
+                Ok(gradebook) => {
+                    homework.grading = Some(Grading { file, gradebook, column: None });
+                    self.notices.dismiss_errors();
+                }
+                Err(why) => self.notify(Tone::Error, why),
+            },
+            HomeworkMsg::ChooseColumn(column) => {
+                homework.grading.iter_mut().for_each(|it| it.column = column)
+            }
+            HomeworkMsg::MarkReceived => return self.mark_received(),
+            HomeworkMsg::ContinueReceived => return self.continue_received(),
+            HomeworkMsg::Teach(msg) => return self.teach(msg),
             HomeworkMsg::TypeAssignment(text) if Submission::holds_work(&text) => {
                 homework.marking.add_link(&text)
             }
@@ -252,19 +342,19 @@ impl Model {
             HomeworkMsg::ShowSheet(sheet) => homework.paper.shown = sheet,
             HomeworkMsg::Work => self.work_on_homework(),
             HomeworkMsg::NotCopied => self.notify(Tone::Warning, words::NOT_COPIED),
-            HomeworkMsg::NotStored => self.notices.show_once(Tone::Warning, words::NOT_STORED),
+            HomeworkMsg::NotStored(warning) => self.notices.show_once(Tone::Warning, warning),
             HomeworkMsg::TryAgain => {
                 homework.library.forget_failures();
                 self.fetch_list();
             }
         }
-        if self.lessons.homework.link() != link {
+        if self.lessons.homework.link(&self.lessons.desk) != link {
             self.show_homework_address();
         }
     }
 
     fn work_on_homework(&mut self) {
-        if !matches!(self.homework(), Some(HomeworkView::Marks(_) | HomeworkView::Print(..))) {
+        if !matches!(self.homework(), Some(HomeworkView::Marks(..) | HomeworkView::Print(..))) {
             return;
         }
         let Homework { page, assignment, library, marking, paper, .. } = &mut self.lessons.homework;
@@ -273,12 +363,4 @@ impl Model {
             _ => (0..FILES_AT_ONCE).for_each(|_| marking.work(library)),
         }
     }
-}
-
-/// Returns the lesson of a practice question, with a title that doesn't show its seed.
-fn exercise(kind: PracticeKind, student: &str, number: u8) -> (Exercise, String) {
-    let seed = work::seed(student, kind, number);
-    let (exercise, file) = Exercise::generate(kind, seed);
-    let title = crate::text::page::practice::title(kind, seed);
-    (exercise, file.replace(&title, &words::question_title(kind, number)))
 }

@@ -1,15 +1,15 @@
 //! The open lesson's position and the learner's answers.
 
-use super::answer::AnswerDraft;
 use super::board::Board;
 use super::detour::Detour;
 use super::homework::Task;
 use super::offer::Offer;
-use super::practice::Exercise;
-use super::receipt::Receipt;
 use crate::app::LessonMsg;
 use crate::app::state::run::Shelved;
 use crate::dynamo::ids::OpId;
+use crate::homework::answer::AnswerDraft;
+use crate::homework::practice::Exercise;
+use crate::homework::receipt::Receipt;
 use crate::lesson::{self, Act, Answer, Lesson, LessonRun, Prediction, Step, Text};
 use crate::scenario::{self, Performance, Problem, Script};
 use crate::scene::{LessonPanel, LessonReview, Onward};
@@ -159,7 +159,8 @@ impl OpenLesson {
 
     pub(super) fn speaker_note(&self) -> Option<&Text> {
         match self.part() {
-            Part::Step(step) if self.review.is_none() => step.note.as_ref(),
+            // In homework, a note could give the answer away.
+            Part::Step(step) if self.review.is_none() && self.task.is_none() => step.note.as_ref(),
             _ => None,
         }
     }
@@ -245,7 +246,7 @@ impl OpenLesson {
                     *hands = if is_more { *hands + 1 } else { hands.saturating_sub(1) };
                 }
             }
-            LessonMsg::Speak(is_speaking) => self.is_speaking = is_speaking,
+            LessonMsg::Speak(is_speaking) => self.is_speaking = is_speaking && self.task.is_none(),
             LessonMsg::OpenPanel(panel) if panel.is_card() => {
                 if let Err(place) = self.panels.binary_search(&panel) {
                     self.panels.insert(place, panel);

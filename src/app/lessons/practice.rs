@@ -1,68 +1,16 @@
-//! Endless practice. A kind and a seed give the file of a lesson with one question, which then opens like any
-//! other lesson. The file lists only wrong answers; the engine computes the right one.
-//!
-//! Links name a question by its seed, so a generator must keep drawing the same numbers in the same order.
-
-mod clocks;
-mod draw;
-mod last_write;
-mod merkle;
-mod partition;
-mod quorum;
-mod ring;
+//! Opens practice questions, and keeps the tally.
 
 use super::open::OpenLesson;
 use crate::app::state::notices::Topic;
 use crate::app::{LessonMsg, Model, PracticeMsg, Tone};
-use crate::link;
+use crate::homework::practice::Exercise;
 use crate::scene::{Onward, PracticeCard, PracticeKind, Withheld};
 use crate::text::log;
 use crate::text::page::practice as words;
-use draw::Draw;
 use std::collections::BTreeMap;
 
 /// A fresh seed is at most this, so that it's easy to read out.
 const FRESH_SEED_MAX: u32 = 9_999;
-
-/// One practice question.
-#[derive(Clone, Copy, Debug)]
-pub(super) struct Exercise {
-    kind: PracticeKind,
-    seed: u32,
-    withheld: Withheld,
-}
-
-impl Exercise {
-    /// Returns the question and its lesson file.
-    pub(super) fn generate(kind: PracticeKind, seed: u32) -> (Self, String) {
-        let mut draw = Draw::new(seed);
-        let draft = match kind {
-            PracticeKind::Ring => ring::question(&mut draw),
-            PracticeKind::Clocks => clocks::question(&mut draw),
-            PracticeKind::Quorum => quorum::question(&mut draw),
-            PracticeKind::Partition => partition::question(&mut draw),
-            PracticeKind::Merkle => merkle::question(&mut draw),
-            PracticeKind::LastWrite => last_write::question(&mut draw),
-        };
-        (Self { kind, seed, withheld: draft.withheld }, draft.file(&words::title(kind, seed), seed))
-    }
-
-    pub fn link(self) -> String {
-        link::to_practice(self.kind.name(), self.seed)
-    }
-
-    /// Returns which of N, R and W to show above the stage.
-    pub fn counts(self, is_answered: bool) -> [bool; 3] {
-        match self.withheld {
-            Withheld::Replicas => [true, false, false],
-            Withheld::Order | Withheld::Hashes => [false; 3],
-            Withheld::R => [true, is_answered, true],
-            Withheld::W => [true, true, is_answered],
-            Withheld::Failures | Withheld::Sides => [true; 3],
-            Withheld::Value => [true, true, false],
-        }
-    }
-}
 
 /// The practice since the page was loaded. It's never stored.
 #[derive(Debug, Default)]

@@ -1,239 +1,243 @@
-//! Turns the workbench run into a lesson file. The run's commands become steps, and the teacher adds text and
-//! questions.
+//! The lesson form. It edits a lesson's file in place, so whatever it has no field for stays as it is.
 
-mod edit;
 mod menu;
+mod steps;
 
 use crate::app::RecordField;
-use crate::app::time_travel::branches::command_name;
 use crate::checked::saturate;
 use crate::lesson;
-use crate::scenario::format::{
-    Action, FactWord, File, Lesson, LessonStep, OtherAnswer, Prediction, Step,
-};
-use crate::scenario::{self, Scenario};
-use crate::scene::{RecordedQuestion, RecordedStep, RecordingPanel, StageView};
+use crate::limits::OPTIONS_MAX;
+use crate::scenario::format::{File, Lesson, LessonStep, OtherAnswer};
+use crate::scenario::{self, json};
+use crate::scene::{RecordedStep, RecordingPanel};
 use crate::sim::history::History;
 use crate::text::page::recording as words;
-use crate::time::{SimDuration, SimTime};
 use menu::Menu;
-use serde_json::{Value, json};
 use std::rc::Rc;
 
 /// The maximum number of steps in a recorded lesson.
 const STEPS_MAX: usize = 24;
 
+/// A change to a step. A `usize` indexes its wrong answers.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum StepEdit {
+    Say(String),
+    Ask(String),
+    After(String),
+    Note(String),
+    Wrong(usize, String),
+    Because(usize, String),
+    AddOption,
+    RemoveOption(usize),
+}
+
 /// A lesson being edited.
 #[derive(Debug)]
 pub(super) struct Recording {
-    /// The scenario without its script.
+    /// The file without its lesson.
     file: File,
-    title: String,
-    question: String,
-    beats: Vec<Beat>,
+    lesson: Lesson,
+    /// The steps whose questions are switched off. They keep what was typed.
+    pub muted: Vec<usize>,
+    /// One for each step.
+    menus: Vec<Menu>,
     faults: Vec<Rc<str>>,
-    /// The number of steps dropped because of `STEPS_MAX`.
-    left_out: usize,
-}
-
-/// One lesson step: the commands between two idle periods, and the teacher's text.
-#[derive(Debug, Default)]
-struct Beat {
-    action: String,
-    script: Vec<Step>,
-    /// The question this step can ask, and the ID of its operation.
-    asks: Option<(RecordedQuestion, String)>,
-    menu: Menu,
-    is_asking: bool,
-    say: String,
-    ask: String,
-    wrong: String,
-    because: String,
 }
 
 impl Recording {
-    /// Splits the current branch into steps. Returns `None` if it has no commands.
-    fn of(scenario: &Scenario, history: &History, view: StageView) -> Option<Self> {
-        let mut file = scenario::saved(scenario, history);
-        file.view = Some(view).filter(|view| *view != StageView::default());
-        let script = file.script.replace(Vec::new()).unwrap_or_default();
-        let mut replay = history.aside();
-        let commands = replay.commands().to_vec();
-        let (mut beats, mut last): (Vec<Beat>, SimTime) = (Vec::new(), SimTime::ZERO);
-        for (number, (logged, mut step)) in commands.iter().zip(script).enumerate() {
-            replay.seek(logged.after);
-            let is_new = replay.world().is_quiet() || beats.is_empty();
-            if is_new {
-                beats.push(Beat::default());
-            }
-            let beat = beats.last_mut()?;
-            step.at = None;
-            let gap = logged.at.since(last);
-            step.after = (!is_new && gap > SimDuration::ZERO).then_some(gap);
-            last = logged.at;
-            let done = command_name(history, logged);
-            beat.action = words::and(&beat.action, &done);
-            if let Some(asks) = asked(&mut step.action, number) {
-                beat.asks = Some(asks);
-            }
-            beat.script.push(step);
-        }
-        for beat in &mut beats {
-            beat.say = words::say(&beat.action);
-        }
-        let left_out = beats.len().saturating_sub(STEPS_MAX);
-        beats.truncate(STEPS_MAX);
-        let title = file.title.clone().unwrap_or_default();
-        let question = words::QUESTION.to_owned();
-        let faults = Vec::new();
-        let mut recording = Self { file, title, question, beats, faults, left_out };
-        recording.fill_menus();
-        (!recording.beats.is_empty()).then_some(recording)
-    }
-
-    /// Finds the answers by playing a draft with a question at every step.
-    fn fill_menus(&mut self) {
-        let draft = self.text(words::HEADING, self.beats.iter().map(Beat::draft_step).collect());
-        let Ok(draft) = lesson::parse(&draft) else { return };
-        let steps = self.beats.iter().flat_map(|beat| &beat.script);
-        let written = steps.filter_map(|step| match &step.action {
-            Action::Put(put) => put.value.clone(),
-            _ => None,
+    /// Splits a saved run into steps, and counts those that don't fit. Returns `None` if it has no commands.
+    pub fn of(mut file: File, history: &History) -> Option<(Box<Self>, usize)> {
+        let mut steps = steps::split(file.script.replace(Vec::new())?, history);
+        let left_out = steps.split_off(steps.len().min(STEPS_MAX)).len();
+        let minutes = saturate(steps.len().div_ceil(2));
+        file.lesson = Some(Lesson {
+            question: words::QUESTION.to_owned(),
+            minutes,
+            steps,
+            ..Lesson::default()
         });
-        let menus = menu::menus(&draft, &written.collect::<Vec<_>>());
-        for (beat, menu) in self.beats.iter_mut().zip(menus) {
-            if let Some((first, _)) = menu.wrong.first() {
-                beat.wrong = first.value.to_string();
+        Some((Self::open(file, Vec::new())?, left_out))
+    }
+
+    /// Returns `None` if the file has no steps, or if they can't be played.
+    pub fn open(mut file: File, muted: Vec<usize>) -> Option<Box<Self>> {
+        let lesson = file.lesson.take().filter(|lesson| !lesson.steps.is_empty())?;
+        let menus = menu::menus(&file, &lesson)?;
+        Some(Box::new(Self { file, lesson, muted, menus, faults: Vec::new() }))
+    }
+
+    /// Adds the further steps of a recording, and counts them. Returns `None` if it's of another run.
+    pub fn append(&mut self, mut longer: Self) -> Option<usize> {
+        let (own, count) = (&mut self.lesson.steps, self.menus.len());
+        (longer.file.title, longer.file.view) = (self.file.title.clone(), self.file.view);
+        let (same, further) = longer.lesson.steps.split_at_checked(count)?;
+        if longer.file != self.file
+            || own.iter().zip(same).any(|(own, same)| own.script != same.script)
+        {
+            return None;
+        }
+        own.extend_from_slice(further);
+        self.menus.extend(longer.menus.drain(count..));
+        Some(further.len())
+    }
+
+    pub fn title(&self) -> &str {
+        self.file.title.as_deref().unwrap_or_default()
+    }
+
+    pub fn set_asking(&mut self, at: usize, is_asking: bool) {
+        let Some((step, menu)) = self.lesson.steps.get_mut(at).zip(self.menus.get(at)) else {
+            return;
+        };
+        self.muted.retain(|muted| *muted != at);
+        match (is_asking, &step.measure) {
+            (true, None) if !menu.wrong.is_empty() => {
+                (step.measure, step.ask) = (steps::measure(step, at), Some(menu.ask.clone()));
+                self.edit(at, StepEdit::AddOption);
             }
-            beat.ask.clone_from(&menu.ask);
-            beat.menu = menu;
+            (false, Some(_)) => self.muted.push(at),
+            _ => {}
         }
     }
 
-    fn set_asking(&mut self, step: usize, is_asking: bool) {
-        if let Some(beat) = self.beats.get_mut(step) {
-            beat.is_asking = is_asking && !beat.menu.wrong.is_empty();
+    pub fn type_text(&mut self, field: RecordField, text: String) {
+        match field {
+            RecordField::Title => self.file.title = Some(text),
+            RecordField::Question => self.lesson.question = text,
+            RecordField::Say(at) => self.edit(at, StepEdit::Say(text)),
+            RecordField::Ask(at) => {
+                self.set_asking(at, true);
+                self.edit(at, StepEdit::Ask(text));
+            }
+            RecordField::Wrong(at) => self.edit_first_option(at, StepEdit::Wrong(0, text)),
+            RecordField::Because(at) => self.edit_first_option(at, StepEdit::Because(0, text)),
         }
     }
 
-    fn field(&mut self, field: RecordField) -> Option<&mut String> {
-        Some(match field {
-            RecordField::Title => &mut self.title,
-            RecordField::Question => &mut self.question,
-            RecordField::Say(step) => &mut self.beats.get_mut(step)?.say,
-            RecordField::Ask(step) => {
-                self.set_asking(step, true);
-                &mut self.beats.get_mut(step)?.ask
-            }
-            RecordField::Wrong(step) => &mut self.beats.get_mut(step)?.wrong,
-            RecordField::Because(step) => &mut self.beats.get_mut(step)?.because,
-        })
+    /// Programs may fill in a question before they switch it on.
+    fn edit_first_option(&mut self, at: usize, edit: StepEdit) {
+        let is_asking = self.is_asking(at);
+        self.set_asking(at, true);
+        self.edit(at, edit);
+        self.set_asking(at, is_asking);
     }
 
-    /// Serializes the lesson.
-    fn text(&self, title: &str, steps: Vec<LessonStep>) -> String {
-        let minutes = saturate::<u8>(self.beats.len().div_ceil(2));
-        let lesson =
-            Lesson { question: self.question.clone(), minutes, steps, ..Lesson::default() };
-        let file =
-            File { title: Some(title.to_owned()), lesson: Some(lesson), ..self.file.clone() };
-        scenario::written_for_people(&file)
+    fn is_asking(&self, at: usize) -> bool {
+        self.lesson.steps.get(at).is_some_and(|step| step.measure.is_some())
+            && !self.muted.contains(&at)
+    }
+
+    pub fn edit(&mut self, at: usize, edit: StepEdit) {
+        let Some((step, menu)) = self.lesson.steps.get_mut(at).zip(self.menus.get(at)) else {
+            return;
+        };
+        let mut others = step.others.take().unwrap_or_default();
+        match edit {
+            StepEdit::Say(text) => step.say = Some(text),
+            StepEdit::Ask(text) if step.you.is_some() => step.you = Some(text),
+            StepEdit::Ask(text) => step.ask = Some(text),
+            StepEdit::After(text) => step.after = Some(text),
+            StepEdit::Note(text) => step.note = Some(text),
+            StepEdit::Wrong(option, value) => {
+                if let Some((other, (_, chosen))) =
+                    others.get_mut(option).zip(menu.wrong.iter().find(|it| *it.0.value == value))
+                {
+                    *other = OtherAnswer {
+                        because: std::mem::take(&mut other.because),
+                        ..chosen.clone()
+                    };
+                }
+            }
+            StepEdit::Because(option, text) if option < others.len() => {
+                others[option].because = text
+            }
+            StepEdit::AddOption if others.len() + 1 < OPTIONS_MAX => {
+                others.extend(menu.unused(&others).cloned())
+            }
+            StepEdit::RemoveOption(option) if option < others.len() && others.len() > 1 => {
+                drop(others.remove(option))
+            }
+            StepEdit::Because(..) | StepEdit::AddOption | StepEdit::RemoveOption(_) => {}
+        }
+        step.others = Some(others).filter(|others| !others.is_empty());
+    }
+
+    /// Serializes the form as it is, finished or not.
+    pub fn draft(&self) -> String {
+        json::or_panic(json::compact(&File {
+            lesson: Some(self.lesson.clone()),
+            ..self.file.clone()
+        }))
     }
 
     /// Validates and serializes the lesson. On failure, fills `faults` and returns `None`.
-    fn checked(&mut self) -> Option<String> {
-        let missing =
-            |(beat, number): (&Beat, usize)| Some(words::at_step(number, beat.missing()?).into());
-        self.faults = self.beats.iter().zip(1..).filter_map(missing).collect();
-        if !self.faults.is_empty() {
-            return None;
+    pub fn checked(&mut self) -> Option<String> {
+        let mut lesson = self.lesson.clone();
+        self.faults.clear();
+        for (at, step) in lesson.steps.iter_mut().enumerate() {
+            if !self.is_asking(at) {
+                (step.ask, step.measure, step.others) = (None, None, None);
+            }
+            for text in [&mut step.say, &mut step.ask, &mut step.after, &mut step.note] {
+                *text = text.take().map(|it| it.trim().to_owned()).filter(|it| !it.is_empty());
+            }
+            self.faults.extend(missing(step).map(|fault| words::at_step(at + 1, fault).into()));
         }
-        let text = self.text(&self.title, self.beats.iter().map(Beat::step).collect());
-        let faults = lesson::check(&text, None);
-        let told = faults.iter().map(|fault| words::fault(&fault.place(), fault.sentence()).into());
-        self.faults = told.collect();
+        let text =
+            scenario::written_for_people(&File { lesson: Some(lesson), ..self.file.clone() });
+        if self.faults.is_empty() {
+            let faults = lesson::check(&text, None);
+            self.faults
+                .extend(faults.iter().map(|it| words::fault(&it.place(), it.sentence()).into()));
+        }
         self.faults.is_empty().then_some(text)
     }
 
-    pub(super) fn panel(&self) -> RecordingPanel {
-        let step = |beat: &Beat| RecordedStep {
-            deed: beat.action.as_str().into(),
-            asks: beat.asks.as_ref().map(|(question, _)| *question),
-            say: beat.say.as_str().into(),
-            ask: beat.ask.as_str().into(),
-            is_asking: beat.is_asking,
-            right: Rc::clone(&beat.menu.right),
-            wrong_answers: beat.menu.wrong.iter().map(|(entry, _)| entry.clone()).collect(),
-            wrong: beat.wrong.as_str().into(),
-            because: beat.because.as_str().into(),
+    pub fn panel(&self) -> RecordingPanel {
+        let text = |text: &Option<String>| Rc::from(text.as_deref().unwrap_or_default());
+        let step = |(at, (step, menu)): (usize, (&LessonStep, &Menu))| {
+            let others = step.others.as_deref().unwrap_or_default();
+            let options = Vec::from_iter(
+                others
+                    .iter()
+                    .map(|it| (menu.value_of(it).unwrap_or_default(), it.because.as_str().into())),
+            );
+            let suggested = || Some((Rc::clone(&menu.wrong.first()?.0.value), Rc::default()));
+            let (wrong, because) = options.first().cloned().or_else(suggested).unwrap_or_default();
+            RecordedStep {
+                deed: menu.action.as_str().into(),
+                asks: menu.asks,
+                say: text(&step.say),
+                ask: step.ask.as_ref().or(step.you.as_ref()).unwrap_or(&menu.ask).as_str().into(),
+                is_asking: self.is_asking(at),
+                right: Rc::clone(&menu.right),
+                wrong_answers: menu.wrong.iter().map(|(entry, _)| entry.clone()).collect(),
+                wrong,
+                because,
+                can_add_option: others.len() + 1 < OPTIONS_MAX && menu.unused(others).is_some(),
+                options,
+                is_task: step.you.is_some(),
+                after: (step.script.is_some() || step.after.is_some()).then(|| text(&step.after)),
+                note: text(&step.note),
+            }
         };
         RecordingPanel {
-            title: self.title.as_str().into(),
-            question: self.question.as_str().into(),
-            steps: self.beats.iter().map(step).collect(),
+            title: self.title().into(),
+            question: self.lesson.question.as_str().into(),
+            steps: self.lesson.steps.iter().zip(&self.menus).enumerate().map(step).collect(),
             faults: self.faults.clone(),
         }
     }
 }
 
-impl Beat {
-    /// Returns an error message if a required field is empty.
-    fn missing(&self) -> Option<&'static str> {
-        if !self.is_asking {
-            self.say.trim().is_empty().then_some(words::NO_TEXT)
-        } else if self.ask.trim().is_empty() {
-            Some(words::NO_QUESTION)
-        } else if self.wrong_answer().is_none() {
-            Some(words::NO_WRONG_ANSWER)
-        } else {
-            self.because.trim().is_empty().then_some(words::NO_REASON)
+/// Returns an error message if a required field is empty.
+fn missing(step: &LessonStep) -> Option<&'static str> {
+    match (&step.measure, &step.ask, &step.others) {
+        (None, ..) => (step.say.is_none() && step.you.is_none()).then_some(words::NO_TEXT),
+        (_, None, _) => Some(words::NO_QUESTION),
+        (.., None) => Some(words::NO_WRONG_ANSWER),
+        (.., Some(others)) => {
+            others.iter().any(|it| it.because.trim().is_empty()).then_some(words::NO_REASON)
         }
     }
-
-    fn wrong_answer(&self) -> Option<Value> {
-        let chosen = self.menu.wrong.iter().find(|(entry, _)| *entry.value == self.wrong);
-        chosen.map(|(_, answer)| answer.clone())
-    }
-
-    fn step(&self) -> LessonStep {
-        let wrong = self.wrong_answer().filter(|_| self.is_asking);
-        self.step_with(&self.say, &self.ask, wrong, &self.because)
-    }
-
-    /// Builds the step with placeholder text, including a question if the step supports one.
-    fn draft_step(&self) -> LessonStep {
-        let wrong = self.asks.as_ref().map(|(question, _)| match question {
-            RecordedQuestion::Outcome => json!("unknown"),
-            RecordedQuestion::Values => json!([]),
-        });
-        self.step_with(words::QUESTION, words::QUESTION, wrong, words::QUESTION)
-    }
-
-    /// Builds the step from the given text. Omits the question if `wrong` is `None`.
-    fn step_with(&self, say: &str, ask: &str, wrong: Option<Value>, because: &str) -> LessonStep {
-        let written = |text: &str| (!text.trim().is_empty()).then(|| text.trim().to_owned());
-        let script = Some(self.script.clone());
-        let step = LessonStep { say: written(say), script, ..LessonStep::default() };
-        let (Some(wrong), Some((question, op))) = (wrong, &self.asks) else { return step };
-        let fact = match question {
-            RecordedQuestion::Outcome => FactWord::Outcome,
-            RecordedQuestion::Values => FactWord::Values,
-        };
-        let measure = Prediction { op: Some(op.clone()), of: Some(fact), ..Prediction::default() };
-        let other = OtherAnswer { changed: None, answer: Some(wrong), because: because.to_owned() };
-        LessonStep { ask: written(ask), measure: Some(measure), others: Some(vec![other]), ..step }
-    }
-}
-
-/// Returns the question to ask about a request, assigning the request an ID if it has none.
-fn asked(action: &mut Action, number: usize) -> Option<(RecordedQuestion, String)> {
-    let (id, question) = match action {
-        Action::Put(put) | Action::Delete(put) => (&mut put.id, RecordedQuestion::Outcome),
-        Action::Add(it) | Action::Remove(it) => (&mut it.id, RecordedQuestion::Outcome),
-        Action::Increment(it) => (&mut it.id, RecordedQuestion::Outcome),
-        Action::Merge(merge) => (&mut merge.id, RecordedQuestion::Outcome),
-        Action::Get(get) => (&mut get.id, RecordedQuestion::Values),
-        _ => return None,
-    };
-    Some((question, id.get_or_insert_with(|| format!("s{number}")).clone()))
 }

@@ -1,8 +1,8 @@
 //! Builds a receipt's summary: each question with its answer, and the puzzle solution.
 
-use super::answer_key::AnswerKey;
 use crate::app::Model;
 use crate::checked::narrow;
+use crate::homework::answer_key::AnswerKey;
 use crate::scene::{LessonEnd, LessonReview, ReviewRow};
 use crate::text::page::lesson_list as words;
 use std::rc::Rc;

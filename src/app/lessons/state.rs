@@ -1,13 +1,14 @@
 //! The model's lesson state.
 
 use super::catalog::{Catalog, Progress};
+use super::desk::Desk;
 use super::homework::Homework;
 use super::open::OpenLesson;
 use super::practice::Sitting;
-use super::receipt::Receipt;
-use super::record::Recording;
 use crate::app::Request;
+use crate::app::state::lecture::Slot;
 use crate::app::state::run::Shelved;
+use crate::homework::receipt::Receipt;
 use crate::scene::{LessonPath, LessonScene};
 use crate::sim::history::BranchId;
 use crate::time::SimTime;
@@ -48,8 +49,9 @@ pub(in crate::app) struct Lessons {
     /// The number of idle periods played since the last user action.
     pub(super) stretches: u32,
     pub(super) drawn: RefCell<Option<Rc<LessonScene>>>,
-    /// The lesson being recorded from the workbench run.
-    pub(super) recording: Option<Box<Recording>>,
+    pub(super) desk: Desk,
+    /// Set if the open or awaited lesson is part of a lecture.
+    pub(super) slot: Option<Rc<Slot>>,
     /// Browser requests, queued because animation frames can also advance a lesson.
     pub(super) requests: Vec<Request>,
 }

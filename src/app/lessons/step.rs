@@ -18,6 +18,10 @@ impl Model {
         if !self.is_in_lesson() || self.update_task(&msg) || self.update_practice(&msg) {
             return;
         }
+        if let Some(link) = self.neighbor(&msg) {
+            self.open_text(&link);
+            return;
+        }
         match msg {
             LessonMsg::Onward => self.onward(),
             LessonMsg::Back => self.back(),
@@ -68,6 +72,7 @@ impl Model {
         let lessons = &mut self.lessons;
         let Some(open) = &lessons.open else { return };
         let step = narrow::<u32>(open.at + 1);
+        let link = lessons.slot.as_ref().map_or(link, |slot| format!("{}&step={step}", slot.link));
         lessons.requests.push(Request::ShowAddress(link));
         // Custom lessons, practice and receipt reviews don't count as progress.
         if open.name.is_empty() || open.receipt.is_some() {
@@ -229,13 +234,8 @@ impl Model {
     /// Replaces the current run and pauses.
     pub(super) fn load_run(&mut self, run: LessonRun) {
         let LessonRun { history, at, operations } = run;
-        (self.history, self.time) = (history, at);
-        self.playback.reset();
-        self.undone.clear();
-        self.name_first_branch();
-        self.selection.message = None;
-        self.selection.request = None;
-        self.clear_caches();
+        self.time = at;
+        self.load_history(history);
         if let Some(open) = &mut self.lessons.open {
             open.operations = operations;
         }

@@ -1,14 +1,17 @@
 //! Loads runs from links, files and browser storage, and creates links to them.
 
 use super::hand_written::{ReadLink, read_link};
-use crate::app::examples::{QUORUM_LIMITS, meant_example};
+use crate::app::examples::{LECTURE, QUORUM_LIMITS, meant_example};
+use crate::app::lessons::plan::LecturePlan;
 use crate::app::model::Model;
 use crate::app::state::header::Header;
+use crate::app::state::lecture::Slot;
 use crate::app::state::run::Opening;
 use crate::app::{BrowserFailure, Panel, Request, Snapshot, Tone};
 use crate::lesson;
 use crate::limits::{RUN_BYTES_MAX, RUN_STEPS_MAX};
-use crate::link::HomeworkLink;
+use crate::link::TeachingLink;
+use crate::link::TeachingPage;
 use crate::link::{self, Opens, PageLink};
 use crate::scenario::{self, CommandLog, Player, Scenario};
 use crate::scene::{KeysChoice, StageView};
@@ -35,7 +38,7 @@ pub(super) fn is_lesson(opens: &Opens) -> bool {
     match opens {
         Opens::Run(run) => lesson::is_meant(run),
         Opens::Lessons | Opens::Lesson { .. } | Opens::Practice { .. } | Opens::Receipt(_) => true,
-        Opens::Internal(HomeworkLink { .. }) => true,
+        Opens::Internal(TeachingLink { .. }) => true,
         Opens::Example(_) | Opens::Clocks(_) | Opens::Nothing => false,
     }
 }
@@ -88,7 +91,15 @@ impl Model {
             Opens::Example(name) => match meant_example(name) {
                 Ok(example) => {
                     let opens = Opens::Example(example.name.to_owned());
-                    self.open_run(example.text, &PageLink { opens, ..link.clone() });
+                    let slot = LECTURE
+                        .iter()
+                        .position(|it| it.example.name == example.name)
+                        .and_then(Slot::of_scene);
+                    self.open_scenario(
+                        example.text,
+                        &PageLink { opens, ..link.clone() },
+                        slot.map(Rc::new),
+                    );
                 }
                 Err(why) => self.notify(Tone::Error, log::not_opened(&why)),
             },
@@ -101,6 +112,9 @@ impl Model {
                 self.clocks_form.open(text);
                 self.close_panels();
                 self.panel = Panel::OwnClocks;
+            }
+            Opens::Internal(TeachingLink { page: TeachingPage::Lecture, code, part }) => {
+                self.open_lecture(LecturePlan::from_code(code), part.unwrap_or(1), link);
             }
             Opens::Internal(homework) => self.open_homework(homework),
             Opens::Nothing => {
@@ -116,11 +130,23 @@ impl Model {
         if lesson::is_meant(run) {
             return self.open_own_lesson(run, link.step.unwrap_or(1), None);
         }
+        if LecturePlan::is_meant(run) {
+            return self.open_lecture(LecturePlan::parse(run), 1, link);
+        }
+        self.open_scenario(run, link, None);
+    }
+
+    pub(in crate::app) fn open_scenario(
+        &mut self,
+        run: &str,
+        link: &PageLink,
+        slot: Option<Rc<Slot>>,
+    ) {
         match scenario::parse(run) {
             Err(error) => self.notify(Tone::Error, log::not_opened(&error.to_string())),
             Ok(scenario) => {
                 let player = Player::new(&scenario, (RUN_BYTES_MAX, RUN_STEPS_MAX), None);
-                let opening = Box::new(Opening { scenario, player, link: link.clone() });
+                let opening = Box::new(Opening { scenario, player, link: link.clone(), slot });
                 if !self.continue_opening(opening, STEPS_AT_ONCE) {
                     self.notify(Tone::Information, log::opening());
                 }
@@ -138,24 +164,24 @@ impl Model {
             self.opening = Some(opening);
             return false;
         }
-        let Opening { scenario, player, link } = *opening;
+        let Opening { scenario, player, link, slot } = *opening;
         let history = player.played(&scenario).history;
         let replays_differently =
             link.fingerprint.is_some_and(|made| made != history.fingerprint());
-        let about = scenario.about().into();
         let is_quorum_example = matches!(&link.opens,
             Opens::Example(name) if QUORUM_LIMITS.iter().any(|example| example.name == name));
         let mut header = Header::of(scenario);
         header.is_quorum_example = is_quorum_example;
         self.replace(header, history);
         self.bookmark = None;
-        if let Opens::Example(name) = &link.opens {
-            self.begin_scene(name, about);
+        if let Some(slot) = slot {
+            self.begin_scene(slot);
         }
         self.show_view(link.view.unwrap_or(self.own_view()));
         self.selection.is_figure = link.embeds;
         if let Some(at) = link.at {
             self.seek_to(at);
+            self.seek_to_cue();
             self.editor.recall_carts(&self.history, self.time);
         }
         self.show_preview(&link);

@@ -40,5 +40,6 @@ impl Model {
             }
         }
         self.seek_to(at);
+        self.seek_to_cue();
     }
 }

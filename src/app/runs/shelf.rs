@@ -21,7 +21,7 @@ impl Model {
         swap(&mut self.editor, &mut shelf.editor);
         swap(&mut self.selection, &mut shelf.selection);
         swap(&mut self.undone, &mut shelf.undone);
-        swap(&mut self.lecture, &mut shelf.lecture);
+        swap(&mut self.open_scene, &mut shelf.open_scene);
         // Layout and display options belong to the page, not the run.
         let left = &shelf.selection;
         (self.selection.stage, self.selection.timeline) = (left.stage, left.timeline);

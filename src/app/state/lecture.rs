@@ -1,37 +1,137 @@
-//! The playback state of a lecture scene.
+//! The scene on the stage, and its place in a lecture.
 
-use crate::app::examples::LECTURE;
-use crate::scene::LectureCard;
+use crate::app::examples::{LECTURE, LectureScene};
+use crate::sim::history::{History, Logged};
+use crate::sim::variation::{Deviation, Insertion, Stop};
+use crate::text::page::lecture as words;
 use crate::time::SimTime;
 use std::rc::Rc;
 
-#[derive(Debug)]
-pub(in crate::app) struct Lecture {
-    pub number: usize,
-    pub watch: Rc<str>,
-    /// The number of scripted commands. Any further commands were issued by the lecturer.
-    pub commands: usize,
-    /// Where playback stops: right before each cue, and at the end.
-    pub stops: Vec<SimTime>,
-    /// The end of the current cue.
-    pub until: Option<SimTime>,
+/// A scene's or a lesson's place in a teacher's lecture, or among the built-in scenes.
+#[derive(Debug, PartialEq, Eq)]
+pub(crate) struct Slot {
+    pub link: String,
+    pub title: String,
+    /// Says only where it is.
+    pub untitled: String,
+    /// The index of the built-in scene.
+    pub scene: Option<usize>,
+    pub is_in_lecture: bool,
+    /// The teacher's own words.
+    pub question: Option<Rc<str>>,
+    pub note: Option<Rc<str>>,
+    /// The links to its neighbors.
+    pub previous: Option<String>,
+    pub next: Option<String>,
+    pub next_title: Option<String>,
 }
 
-/// The last moment at which a scene was as written.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+impl Slot {
+    pub(crate) fn of_scene(number: usize) -> Option<Self> {
+        let link = |number: usize| Some(format!("example={}", LECTURE.get(number)?.example.name));
+        let title =
+            |number: usize| Some(words::numbered(number, LECTURE.get(number)?.example.title));
+        Some(Self {
+            link: link(number)?,
+            title: title(number)?,
+            untitled: words::untitled(number, LECTURE.len(), false),
+            scene: Some(number),
+            is_in_lecture: false,
+            question: None,
+            note: None,
+            previous: number.checked_sub(1).and_then(link),
+            next: link(number + 1),
+            next_title: title(number + 1),
+        })
+    }
+
+    pub(crate) fn built_in(&self) -> Option<&'static LectureScene> {
+        LECTURE.get(self.scene?)
+    }
+}
+
+#[derive(Debug)]
+pub(in crate::app) struct OpenScene {
+    pub slot: Rc<Slot>,
+    pub question: Rc<str>,
+    /// One for each cue.
+    pub labels: Vec<Rc<str>>,
+    /// The commands that the cues play. Any others were issued by the lecturer.
+    pub script: Vec<Logged>,
+    /// Where playback stops: right before each cue, and at the end.
+    pub stops: Vec<Stop>,
+    /// The same without the lecturer's changes.
+    pub written_stops: Vec<Stop>,
+    /// The lecturer's changes that `script` includes.
+    pub changes: Vec<Insertion>,
+    pub deviations: Vec<Deviation>,
+    /// The end of the current cue.
+    pub until: Option<Stop>,
+}
+
+impl OpenScene {
+    pub fn is_on_script(&self, run: &History) -> bool {
+        run.current().0 == 0 && run.commands().len() == self.script.len()
+    }
+
+    pub fn is_as_written(&self, run: &History) -> bool {
+        self.is_on_script(run) && self.changes.is_empty()
+    }
+
+    /// Returns the index of the first cue that isn't over at this position.
+    pub fn cue_at(&self, here: Stop) -> Option<usize> {
+        self.stops[1..].iter().position(|stop| here < *stop)
+    }
+
+    pub fn stop_at(&self, here: Stop) -> Option<usize> {
+        self.stops.iter().rposition(|stop| stop.at == here.at && stop.cursor <= here.cursor)
+    }
+
+    /// Returns the lecturer's commands that the script doesn't include yet.
+    pub fn own_commands<'a>(&self, run: &'a History) -> &'a [Logged] {
+        let shared =
+            run.commands().iter().zip(&self.script).take_while(|(own, scripted)| own == scripted);
+        &run.commands()[shared.count()..]
+    }
+}
+
+/// A moment of a scene as written.
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Bookmark {
-    pub number: usize,
+    pub slot: Rc<Slot>,
     pub at: SimTime,
 }
 
 impl Bookmark {
     /// Returns the link that reopens the scene there. It works even if the scene's branch or run is gone.
-    pub(crate) fn link(self) -> String {
-        format!("example={}&at={}", LECTURE[self.number].example.name, self.at.as_us())
+    pub(crate) fn link(&self) -> String {
+        format!("{}&at={}", self.slot.link, self.at.as_us())
     }
+}
 
-    pub(crate) fn card(self) -> LectureCard {
-        let number = self.number;
-        LectureCard { number, watch: None, cue: None, is_over: false, is_playing: false }
-    }
+/// What a scene's card shows.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct ScenePanel {
+    pub slot: Rc<Slot>,
+    pub title: String,
+    pub state: SceneState,
+    /// Set until the first cue plays.
+    pub question: Option<Rc<str>>,
+    /// The steps so far that couldn't be played as written.
+    pub remarks: Vec<String>,
+    /// Set after a what-if.
+    pub way_back: Option<Bookmark>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, strum::IntoStaticStr)]
+#[strum(serialize_all = "lowercase")]
+pub(crate) enum SceneState {
+    /// Holds the next cue's label.
+    Waiting(Rc<str>),
+    Playing,
+    Over,
+    /// The lecturer changed something that the script can be played with.
+    Changed,
+    /// The lecturer did anything else.
+    Left,
 }

@@ -2,7 +2,7 @@
 
 use crate::app::state::editor::Editor;
 use crate::app::state::header::Header;
-use crate::app::state::lecture::Lecture;
+use crate::app::state::lecture::{OpenScene, Slot};
 use crate::link::PageLink;
 use crate::projection::Selection;
 use crate::scenario::{Player, Scenario};
@@ -19,7 +19,7 @@ pub(in crate::app) struct Shelved {
     pub editor: Editor,
     pub selection: Selection,
     pub undone: Vec<Undone>,
-    pub lecture: Option<Lecture>,
+    pub open_scene: Option<OpenScene>,
     /// A run that is still loading and will replace this one.
     pub opening: Option<Box<Opening>>,
 }
@@ -47,13 +47,13 @@ impl Shelved {
     pub(in crate::app) fn with_header(header: Header, history: History, time: SimTime) -> Self {
         let header = Rc::new(header);
         let (editor, selection, undone, opening) = Default::default();
-        Self { header, history, time, editor, selection, undone, opening, lecture: None }
+        Self { header, history, time, editor, selection, undone, opening, open_scene: None }
     }
 
     /// Returns true if the run has commands or branches worth keeping.
     pub(in crate::app) fn has_commands(&self) -> bool {
         // A lecture scene can be reopened, so it must not evict the user's shelved run.
-        let scripted = self.lecture.as_ref().map_or(0, |lecture| lecture.commands);
+        let scripted = self.open_scene.as_ref().map_or(0, |scene| scene.script.len());
         self.history.branches().count() > 1 || self.history.commands().len() > scripted
     }
 }
@@ -74,4 +74,6 @@ pub(in crate::app) struct Opening {
     pub scenario: Scenario,
     pub player: Player,
     pub link: PageLink,
+    /// Set if the run is a scene.
+    pub slot: Option<Rc<Slot>>,
 }

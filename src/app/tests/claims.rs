@@ -7,6 +7,7 @@ mod actions;
 mod forks;
 mod load;
 mod merging;
+mod scenes;
 
 use crate::app::{Model, ViewMsg, update};
 use crate::dynamo::ids::NodeId;

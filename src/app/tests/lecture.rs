@@ -6,7 +6,7 @@ use crate::scene::{Mark, Size, StageNeeds, StageView};
 use crate::text::page::workbench::split;
 use std::collections::BTreeMap;
 
-fn open(model: &mut Model, link: String) {
+pub(super) fn open(model: &mut Model, link: String) {
     update(model, FileMsg::OpenText(link));
     while model.is_opening() {
         update(model, TimeMsg::Frame(0));
@@ -14,7 +14,7 @@ fn open(model: &mut Model, link: String) {
 }
 
 /// Opens a scene and skips to the end of its first `cues` cues.
-fn after_cues(number: usize, cues: usize) -> Model {
+pub(super) fn after_cues(number: usize, cues: usize) -> Model {
     let mut model = Model::new();
     open(&mut model, format!("example={}", LECTURE[number].example.name));
     for _ in 0..2 * cues {
@@ -107,7 +107,7 @@ fn siblings_without_room_show_what_differs() {
     }
 }
 
-fn scene_named(name: &str) -> usize {
+pub(super) fn scene_named(name: &str) -> usize {
     LECTURE.iter().position(|scene| scene.example.name == name).expect("a scene")
 }
 
@@ -139,4 +139,18 @@ fn a_stale_read_is_drawn_against_the_write_that_it_missed() {
 fn a_client_never_sees_the_cart_that_beat_its_put() {
     let model = after_cues(scene_named("fast-clock"), 1);
     assert!(model.drafts()[1].items.iter().map(|it| &**it).eq(["bread", "jam"]));
+}
+
+#[test]
+fn a_scene_asks_before_it_tells() {
+    for (number, scene) in LECTURE.iter().enumerate() {
+        let panel = after_cues(number, 0).scene_panel().expect("a scene");
+        assert!(
+            panel.question.is_some_and(|it| it.ends_with('?'))
+                && !panel.title.contains(scene.example.title)
+        );
+    }
+    let said =
+        |cues| after_cues(scene_named("merging"), cues).scene().stage.drawing.description.clone();
+    assert_eq!([1, 2].map(|cues| said(cues).ends_with("?.")), [true, false], "{}", said(1));
 }

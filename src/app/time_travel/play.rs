@@ -47,7 +47,11 @@ impl Model {
         let real_until =
             self.traffic_pace().map(|pace| self.time + SimDuration::from_us(left * pace));
         for _ in 0..STEPS_MAX {
-            if self.is_over() || self.is_at_scene_end() || self.pauses_for_delivery() {
+            // Another cue can begin at the same instant.
+            if self.has_finished_cue() && !self.history.is_at_edge() {
+                break;
+            }
+            if self.is_over() || self.has_finished_cue() || self.pauses_for_delivery() {
                 self.playback.mode = Playback::Paused;
                 break;
             }

@@ -121,7 +121,7 @@ fn never_offered(left_out: &LeftOut, prediction: &Prediction) -> String {
         }
         None => {
             format!(
-                "a question offers at most four answers, so {answer} is never shown; remove one"
+                "a question offers at most five answers, so {answer} is never shown; remove one"
             )
         }
     }

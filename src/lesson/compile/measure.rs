@@ -166,6 +166,12 @@ pub(super) fn literal(
 ) -> Option<Answer> {
     let outcome = || read::<OutcomeWord>(given).map(Answer::Outcome);
     let (answer, expected) = match measure {
+        // A lone text would otherwise be read as a list of one value.
+        Measure::Operation(_, FactWord::Values)
+            if *given == "unknown" || *given == "unavailable" =>
+        {
+            return outcome();
+        }
         Measure::Operation(_, FactWord::Values) | Measure::Node(_, _, FactWord::Values) => {
             let values = scenario::read_value::<Vec<format::Value>>(given, "values");
             let values =

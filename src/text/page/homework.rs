@@ -54,6 +54,16 @@ pub(crate) const TO_CHECKLIST: &str = "Back to the checklist";
 pub(crate) const ANSWER_COUNTS: &str = "Your first answer counts.";
 pub(crate) const ANSWER_KEPT: &str = "Your first try is recorded.";
 pub(crate) const PUZZLE_COUNTS: &str = "Show me counts as unsolved.";
+pub(crate) const SHOW_ME_COSTS: &str =
+    "This costs the puzzle's mark. Press again to see the solution.";
+pub(crate) const NO_ANSWER_COSTS: &str = "Answer first. If you press again, you lose this mark.";
+pub(crate) const MARK_RECEIPT: &str = "Mark";
+pub(crate) const RECEIPT_ABOUT: &str =
+    "If this is your work, you can continue it on this device. Teachers can mark it.";
+pub(crate) const DAMAGED_HAND_IN: &str =
+    "This hand-in's link is cut off, or from a newer version. Copy the whole link again.";
+pub(crate) const NEEDS_ASSIGNMENT: &str =
+    "Your answers are on this device now. Open your teacher's link to continue.";
 pub(crate) const PUZZLE_KEPT: &str = "Your result is recorded.";
 
 pub(crate) fn not_added(why: &str) -> String {
@@ -108,4 +118,12 @@ pub(crate) fn file_name(title: &str, last: &str, extension: &str) -> String {
 pub(crate) fn hand_in_file(title: &str, student: &str, link: &str) -> String {
     let title = self::title(title);
     format!("{title}\n{student}\n\nHand in this file. The link holds your answers.\n\n{link}\n")
+}
+
+pub(crate) fn receipt(student: &str) -> String {
+    format!("A receipt of {student}'s work")
+}
+
+pub(crate) fn recorded(answers: usize, has_solution: bool) -> String {
+    counted(answers, "answer") + if has_solution { " and the puzzle's moves" } else { "" }
 }

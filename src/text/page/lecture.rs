@@ -1,32 +1,89 @@
-//! Titles and buttons for the lecture scenes. Each scene's prompt is the `about` field of its file in
+//! Titles and buttons for the lecture scenes. Each scene's question is the `about` field of its file in
 //! `runs/`.
 
-/// A title, and the label of each cue.
-pub(crate) type SceneWords = (&'static str, &'static [&'static str]);
+use crate::sim::names::Names;
+use crate::sim::variation::{Deviation, Hindrance};
+use crate::text::log;
 
-pub(crate) const QUORUM: SceneWords = ("A quorum", &["Alice puts milk"]);
-pub(crate) const STALE_READ: SceneWords = ("A stale read", &["Alice puts, Bob gets"]);
-pub(crate) const WRITE_ALL: SceneWords = ("All copies needed", &["Alice adds eggs"]);
-pub(crate) const VECTOR_CLOCKS: SceneWords =
-    ("Siblings and a merge", &["Both put at once", "Alice merges"]);
-pub(crate) const FAST_CLOCK: SceneWords = ("A fast clock loses a write", &["Bob puts bread, jam"]);
-pub(crate) const FAILOVER: SceneWords = ("The leader dies", &["Kill the leader", "Promote B"]);
-pub(crate) const JOIN: SceneWords = ("A node joins", &["G joins"]);
-pub(crate) const PARTITION: SceneWords =
-    ("Both sides write", &["Split, both put", "Heal, Alice gets"]);
-pub(crate) const SHOP: SceneWords = ("A strict quorum under load", &["Kill B", "Kill C too"]);
-pub(crate) const HANDOFF: SceneWords =
-    ("A stand-in hands off", &["Kill C, Alice puts", "Restart C"]);
-pub(crate) const MERKLE: SceneWords =
-    ("Two trees find one cart", &["Alice adds eggs", "B is back: compare"]);
-pub(crate) const REGIONS: SceneWords =
-    ("A region goes dark", &["Alice adds eggs", "Virginia dies, add tea"]);
-pub(crate) const ONE_SEAT: SceneWords =
-    ("Two people, one seat", &["Both book seat 11", "Seat 12, only if free"]);
+/// A title, the label of each cue, and the speaker's note.
+pub(crate) type SceneWords = (&'static str, &'static [&'static str], &'static str);
 
-pub(crate) const MERGING: SceneWords = ("The cart merges itself", &["Split, both edit", "Heal"]);
-pub(crate) const GROW: SceneWords =
-    ("The shop fills up", &["Double the visits", "Three nodes join"]);
+pub(crate) const QUORUM: SceneWords = (
+    "A quorum",
+    &["Alice puts milk"],
+    "A says “Saved” once two copies are stored, without waiting for C. Ask: what if W were 3?",
+);
+pub(crate) const STALE_READ: SceneWords = (
+    "A stale read",
+    &["Alice puts, Bob gets"],
+    "Bob reads C before the eggs get there. Ask which R would prevent that, and play the scene with it.",
+);
+pub(crate) const WRITE_ALL: SceneWords = (
+    "All copies needed",
+    &["Alice adds eggs"],
+    "A refuses at once: with W = N, one dead replica stops every put. Ask: what if W were 2?",
+);
+pub(crate) const VECTOR_CLOCKS: SceneWords = (
+    "Siblings and a merge",
+    &["Both put at once", "Alice merges"],
+    "Neither. Each clock has a counter that is larger, so both versions stay until Alice merges them.",
+);
+pub(crate) const FAST_CLOCK: SceneWords = (
+    "A fast clock loses a write",
+    &["Bob puts bread, jam"],
+    "Still milk. Bob hears “Saved”, but his put has the lower timestamp. Ask: would W = 3 help?",
+);
+pub(crate) const FAILOVER: SceneWords = (
+    "The leader dies",
+    &["Kill the leader", "Promote B"],
+    "Nobody, until someone promotes a follower. Ask what a store without a leader would need.",
+);
+pub(crate) const JOIN: SceneWords = (
+    "A node joins",
+    &["G joins"],
+    "About one cart in seven gets a new first replica, and that is always G.",
+);
+pub(crate) const PARTITION: SceneWords = (
+    "Both sides write",
+    &["Split, both put", "Heal, Alice gets"],
+    "Both, because the quorum is sloppy. Ask: what if it were strict?",
+);
+pub(crate) const SHOP: SceneWords = (
+    "A strict quorum under load",
+    &["Kill B", "Kill C too"],
+    "Any one. With B and C down, the carts that they share lose their quorum. Ask: what if it were sloppy?",
+);
+pub(crate) const HANDOFF: SceneWords = (
+    "A stand-in hands off",
+    &["Kill C, Alice puts", "Restart C"],
+    "D, the next node on the ring, keeps it as a hint, and hands it off when C is back.",
+);
+pub(crate) const MERKLE: SceneWords = (
+    "Two trees find one cart",
+    &["Alice adds eggs", "B is back: compare"],
+    "The cart's leaf, and each hash above it. The comparison follows only the hashes that differ.",
+);
+pub(crate) const REGIONS: SceneWords = (
+    "A region goes dark",
+    &["Alice adds eggs", "Virginia dies, add tea"],
+    "No. One copy crosses the ocean, but only Frankfurt's answers count. Ask: what if W were QUORUM?",
+);
+pub(crate) const ONE_SEAT: SceneWords = (
+    "Two people, one seat",
+    &["Both book seat 11", "Seat 12, only if free"],
+    "Both do, because a quorum doesn't check what it replaces. With a condition, Paxos lets only one win.",
+);
+
+pub(crate) const MERGING: SceneWords = (
+    "The cart merges itself",
+    &["Split, both edit", "Heal"],
+    "Jam and milk. The set records which add Alice removed, so the eggs don't come back.",
+);
+pub(crate) const GROW: SceneWords = (
+    "The shop fills up",
+    &["Double the visits", "Three nodes join"],
+    "The queues fill, and visits fail. With N = 3 on three nodes, every node takes every put.",
+);
 
 /// The headline at the end of each cue. `None` keeps the run's own, which already makes the point.
 pub(crate) type Points = &'static [Option<&'static str>];
@@ -68,4 +125,45 @@ pub const SKIP: &str = "Skip ahead";
 /// Prefixes a scene's title with its number. `number` is zero-based.
 pub fn numbered(number: usize, title: &str) -> String {
     format!("{}. {title}", number + 1)
+}
+
+pub(crate) const VARY: &str = "Play the scene with this change";
+pub(crate) const ORIGINAL: &str = "Back to the original";
+pub(crate) const BACK_SHORT: &str = "Back";
+pub(crate) const NEXT_PART: &str = "Next part";
+pub(crate) const END: &str = "That's the end of the lecture.";
+pub(crate) const OWN_QUESTION: &str = "What will happen?";
+
+/// Takes the place of a title, which could give the answer away. `number` is zero-based.
+pub(crate) fn untitled(number: usize, of: usize, is_in_lecture: bool) -> String {
+    format!("{} {} of {of}", if is_in_lecture { "Part" } else { "Scene" }, number + 1)
+}
+
+pub(crate) fn varied(untitled: &str) -> String {
+    format!("{untitled}, with your change")
+}
+
+/// Labels a cue of a teacher's own run.
+pub(crate) fn cue(actions: &[String]) -> String {
+    match actions {
+        [] => "Play".to_owned(),
+        [only] => format!("Play {only}"),
+        [first, second] => format!("Play {first} and {second}"),
+        [first, rest @ ..] => format!("Play {first} and {} more", rest.len()),
+    }
+}
+
+pub(crate) fn deviation(names: &Names, Deviation { command, hindrance, .. }: &Deviation) -> String {
+    let step = log::command_name(names, command, None);
+    match *hindrance {
+        Hindrance::Rerouted { from, to } => {
+            format!("{} isn't running, so {step} goes to {}.", names.node(from), names.node(to))
+        }
+        Hindrance::NotRunning(node) => {
+            format!("Skipped {step}: {} isn't running.", names.node(node))
+        }
+        Hindrance::Done => format!("Skipped {step}: it would change nothing."),
+        Hindrance::NoSiblings => format!("Skipped {step}: the client has no siblings to merge."),
+        Hindrance::Unfit => format!("Skipped {step}: it isn't possible in this run."),
+    }
 }

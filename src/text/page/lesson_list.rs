@@ -3,7 +3,6 @@
 use crate::scene::LessonProgress;
 
 pub const OWN: &str = "Your own lesson";
-pub(crate) const TEACHERS: &str = "For teachers";
 pub const PUZZLE: &str = "The puzzle";
 /// Shown in a receipt if the puzzle has since changed.
 pub const SOLUTION_GIVEN: &str = "A solution was submitted";

@@ -35,13 +35,13 @@ pub(crate) fn assignment(title: &str, contents: &str, is_given: bool) -> String 
 }
 
 pub(crate) fn progress(done: usize, of: usize) -> String {
-    format!("Marked {done} of {}…", counted(of, "file"))
+    format!("Marked {done} of {}…", counted(of, "row"))
 }
 
 pub(crate) fn summary(files: usize, noted: usize) -> String {
     match noted {
-        0 => counted(files, "file"),
-        _ => format!("{}, {noted} with a note", counted(files, "file")),
+        0 => counted(files, "row"),
+        _ => format!("{}, {noted} with a note", counted(files, "row")),
     }
 }
 
@@ -49,8 +49,24 @@ pub(crate) fn score(marks: usize, out_of: usize) -> String {
     format!("{marks} of {out_of}")
 }
 
-pub(crate) fn missed(missed: usize, of: usize) -> String {
-    format!("{missed} of {of} missed")
+pub(crate) fn missed(wrong: usize, unanswered: usize, of: usize) -> String {
+    match (wrong, unanswered) {
+        (_, 0) => format!("{wrong} of {of} wrong"),
+        (0, _) => format!("{unanswered} of {of} unanswered"),
+        _ => format!("{wrong} of {of} wrong, {unanswered}\u{a0}unanswered"),
+    }
+}
+
+pub(crate) fn commonest((answer, students): (&str, usize)) -> String {
+    format!("Commonest wrong answer, from {}: {answer}", counted(students, "student"))
+}
+
+pub(crate) fn place(file: &str, line: Option<usize>) -> String {
+    line.map_or_else(|| file.to_owned(), |line| format!("{file}:{line}"))
+}
+
+pub(crate) fn line(line: usize) -> String {
+    format!("line {line}")
 }
 
 pub(crate) const fn puzzle(is_solved: bool) -> &'static str {
@@ -67,6 +83,10 @@ pub(crate) mod notes {
     pub(crate) const DAMAGED: &str =
         "Unreadable: the link is cut off, damaged or from a newer version. Ask for it again.";
     pub(crate) const ASSIGNMENT_LINK: &str = "Unreadable: this is the assignment's link, without answers. Ask for the file under Hand in.";
+    pub(crate) const LESSON_LINK: &str = "Unreadable: this is a lesson's link, without answers. Ask for the link to the results, at the lesson's end.";
+    pub(crate) const RUN_LINK: &str =
+        "Not marked: this links to a run in the workbench. Open it to see the student's work.";
+    pub(crate) const PICTURE: &str = "Skipped: pictures aren't read.";
     pub(crate) const NOT_READ: &str = "Unreadable: couldn't open the file.";
     pub(crate) const DAMAGED_ZIP: &str = "Unreadable: the zip is damaged. Download it again.";
     pub(crate) const NOT_UNPACKED: &str =
@@ -82,7 +102,7 @@ pub(crate) mod notes {
     pub(crate) fn archive_too_large() -> String {
         let megabytes = ARCHIVE_BYTES_MAX / 1_000_000;
         format!(
-            "Refused: too large. The limit for a zip is {megabytes} MB unpacked and {ARCHIVE_FILES_MAX} files."
+            "Refused: too large. The limit for a zip is {megabytes} MB unpacked and {ARCHIVE_FILES_MAX} files. Unpack it, and give its folder."
         )
     }
 
@@ -134,8 +154,8 @@ pub(crate) mod notes {
 pub(crate) mod program {
     pub(crate) const ABOUT: &str =
         "Mark homework hand-ins and lesson receipts, and print the marks as CSV";
-    pub(crate) const AFTER_HELP: &str = "Every file gets a row. Names aren't verified, and the page can show any answer.\n\
-        A zip may hold 100 MB unpacked and 10000 files, and a hand-in 10 MB.";
+    pub(crate) const AFTER_HELP: &str = "Every file gets a row, and so does each student in a sheet. Names aren't verified, and the page can show any answer.\n\
+        A zip may hold 10000 files and 100 MB unpacked besides pictures, and a hand-in 10 MB.";
     pub(crate) const PATHS: &str = "Files, folders or zips";
     pub(crate) const ASSIGNMENT: &str = "What was set: the assignment's link, or one lesson's link or file [default: what most hand-ins name]";
     pub(crate) const NO_PATH: &str = "no such file or folder";

@@ -17,6 +17,17 @@ pub const ASK: &str = "Question";
 pub const WRONG_OUTCOME: &str = "Wrong outcome to offer";
 pub const WRONG_VALUES: &str = "Wrong value to offer";
 pub const BECAUSE: &str = "Why it's wrong";
+pub(crate) const ASK_OWN: &str = "Ask the lesson's question";
+pub(crate) const WRONG: &str = "Wrong answer to offer";
+pub(crate) const ADD_OPTION: &str = "Add a wrong answer";
+pub(crate) const TASK: &str = "Task";
+pub(crate) const AFTER: &str = "Explanation, shown after the step";
+pub(crate) const APPEND: &str = "Add the workbench's new steps";
+pub(crate) const OTHER_RUN: &str =
+    "The workbench's run doesn't begin with this lesson's steps, so nothing was added.";
+pub(crate) const NO_NEW_STEPS: &str =
+    "The workbench has no new steps. Do more there, and come back through Lessons.";
+pub(crate) const USE_IN_HOMEWORK: &str = "Add to homework";
 pub const NOTHING: &str = "nothing";
 /// The item to use in a wrong answer if the run has no items.
 pub const SOME_ITEM: &str = "milk";
@@ -59,7 +70,7 @@ pub fn say(action: &str) -> String {
 }
 
 pub fn step(number: usize, action: &str) -> String {
-    format!("{number}. {action}")
+    if action.is_empty() { format!("Step {number}") } else { format!("Step {number}: {action}") }
 }
 
 /// Prefixes an error with the step number in the path `place`, if there is one.

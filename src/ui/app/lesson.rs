@@ -24,21 +24,27 @@ impl App {
             None => overflow_style(&scene.stage),
             Some(_) => String::new(),
         };
-        let may_heal = !is_question && offer.has(MoveWord::Heal);
+        let has_table = self.model.lesson_table().is_some();
+        let lead = self
+            .model
+            .lesson_slot()
+            .filter(|_| lesson.card.step == 1)
+            .and_then(|slot| slot.question.clone());
+        let may_heal = !has_table && !is_question && offer.has(MoveWord::Heal);
         html! {
             <div key="lesson" class="page lesson-page" ~style={overflow} data-lesson={part_name(&lesson.card.part)}
                 data-presents={self.presents.then_some("")} data-has-panel={lesson.panel.map(|_| "")}
                 data-practice={lesson.card.practice.map(|practice| practice.kind.name())}>
                 { self.top_bar() }
                 <div class="lesson-side">
-                    <LessonCard card={lesson.card.clone()} {task} note={self.note_on_page(&lesson.card)}>{ for self.anti_entropy(scene, lesson) }</LessonCard>
+                    <LessonCard card={lesson.card.clone()} {task} {lead} note={self.note_on_page(&lesson.card)}>{ for self.anti_entropy(scene, lesson) }</LessonCard>
                     <div class="lesson-why-slot">{ for self.model.why().map(|panel| html! { <WhyCard {panel} /> }) }</div>
                     { self.side_panel(scene, lesson) }
                 </div>
-                <LessonNav card={lesson.card.clone()} is_playing={self.model.is_moving()} {task}>{ self.speaker_tool(&lesson.card) }</LessonNav>
+                <LessonNav card={lesson.card.clone()} is_playing={self.model.is_moving()} {task} onward={self.model.onward_in_lecture()}>{ self.speaker_tool(&lesson.card) }</LessonNav>
                 <main class="lesson-stage" aria-label={labels::STAGE}>
-                    <div class="lesson-strip" hidden={self.model.lesson_table().is_some()}>
-                        <p key="quorum" class="lesson-quorum" data-testid="lesson-quorum">{ with_mode(counts, self.model.lesson_mode()) }</p>
+                    <div class="lesson-strip" hidden={has_table && !self.presents}>
+                        <p key="quorum" class="lesson-quorum" data-testid="lesson-quorum">{ (!has_table).then(|| with_mode(counts, self.model.lesson_mode())) }</p>
                         { for (scene.stage.is_partitioned && may_heal).then(|| self.heal_all()) }
                         <HoldAllBar key="hand" flights={scene.stage.flights.clone()} holds_all={scene.network.is_yours} />
                         { for self.presents.then(|| self.presenter_buttons()) }

@@ -133,6 +133,7 @@ impl App {
         }
         if !matches!(card.part, LessonPart::Asks(AnswerForm::Choice(_)))
             || self.notes.window.is_some()
+            || self.model.task_status().is_some()
         {
             // It keeps the other tools in place.
             return html! { <span class="lesson-tool is-to-come"></span> };

@@ -1,7 +1,7 @@
 //! The presenter view, which shows the stage, versions and quorum settings at projector size.
 
 use super::App;
-use crate::app::Bookmark;
+use crate::app::ScenePanel;
 use crate::ui::browser;
 use crate::ui::settings::Settings;
 
@@ -31,17 +31,14 @@ impl App {
         self.show_settings(Settings { theme: self.settings.theme, ..Settings::stored() });
     }
 
-    /// Returns where the scene was before a what-if. Outside this view, a new run ends the scene.
-    pub(super) fn way_back(&self) -> Option<Bookmark> {
-        self.model.way_back().filter(|_| self.presents || self.model.lecture().is_some())
+    /// Outside this view, a new run ends the scene.
+    pub(super) fn scene_panel(&self) -> Option<ScenePanel> {
+        self.model.scene_panel().filter(|_| self.presents || self.model.is_in_scene())
     }
 
     /// Returns true if the lecturer went from a lesson to the workbench, where this view has no tabs.
     pub(super) fn has_left_lesson(&self) -> bool {
-        self.presents
-            && self.model.has_shelved_lesson()
-            && self.model.lecture().is_none()
-            && self.way_back().is_none()
+        self.presents && self.model.has_shelved_lesson() && self.scene_panel().is_none()
     }
 
     /// Opens the presenter view without changing the stored settings.

@@ -3,7 +3,9 @@
 use super::{App, PageMsg, RUN};
 use crate::app::homework::HomeworkMsg;
 use crate::app::{self, BrowserFailure, FileMsg, LessonFile, LessonMsg, Request, Snapshot, Tab};
+use crate::text::page::{homework, teach};
 use crate::ui::components::Shared;
+use crate::ui::components::homework::HOMEWORK;
 use crate::ui::settings::Settings;
 use crate::ui::{browser, crash};
 use gloo_timers::callback::Timeout;
@@ -44,8 +46,8 @@ pub(super) fn remembered_run() -> Option<String> {
 /// The storage key for lesson progress.
 pub(super) const PROGRESS: &str = "quorumscope.lessons";
 
-/// The storage key for students' answers to assignments.
-const HOMEWORK: &str = "quorumscope.homework";
+/// The storage key for a teacher's lectures and lessons.
+const DRAFTS: &str = "quorumscope.drafts";
 
 /// Fetches a lesson file relative to the page.
 fn fetch(file: LessonFile, context: &Context<App>) {
@@ -85,7 +87,7 @@ impl App {
                 let is_in_lessons =
                     browser::fragment().is_some_and(|text| app::opens_lessons(&text));
                 match is_in_lessons {
-                    true => drop(browser::set_fragment(&fragment)),
+                    true => browser::enter_depth(self.model.page_depth(), &fragment),
                     false => browser::enter_place(&fragment),
                 }
             }
@@ -99,9 +101,23 @@ impl App {
                 let stored = browser::stored(HOMEWORK).unwrap_or_default();
                 app::update(&mut self.model, HomeworkMsg::Recall(stored));
                 if !browser::store(HOMEWORK, &self.model.stored_homework()) {
-                    app::update(&mut self.model, HomeworkMsg::NotStored);
+                    app::update(&mut self.model, HomeworkMsg::NotStored(homework::NOT_STORED));
                 }
             }
+            Request::KEEP_DRAFTS => {
+                if !browser::store(DRAFTS, &self.model.desk().write()) {
+                    app::update(&mut self.model, HomeworkMsg::NotStored(teach::NOT_STORED));
+                }
+            }
+        }
+    }
+
+    /// Rereads the drafts if the message needs them. Another tab may have changed them.
+    pub(super) fn recall_drafts(&mut self, msg: &app::Msg) {
+        if msg.uses_drafts()
+            && let Some(stored) = browser::stored(DRAFTS)
+        {
+            self.model.recall_drafts(stored);
         }
     }
 
@@ -171,7 +187,9 @@ impl App {
         browser::keep_in_tab(RUN, text);
         if browser::store(RUN, text) {
             // The run has changed since the link was opened, so a reload must not reopen the link.
-            if self.model.tab() == Tab::Sandbox
+            // A lecture is the exception, because the stored run isn't all of it.
+            if !self.scene_panel().is_some_and(|it| it.slot.is_in_lecture)
+                && self.model.tab() == Tab::Sandbox
                 && browser::fragment().as_deref() != Some(app::WORKBENCH)
             {
                 browser::forget_fragment();

@@ -1,7 +1,7 @@
 //! Maps shortcuts to the same messages that the buttons send.
 
 use super::App;
-use crate::app::examples::LECTURE;
+use crate::app::SceneState;
 use crate::app::{
     BranchMsg, ClientMsg, ClusterMsg, FileMsg, FirstMinuteMsg, LessonMsg, Msg, Panel, Tab, TimeMsg,
     ViewMsg, VisitMsg, WhyMsg, WindowMove,
@@ -31,7 +31,7 @@ impl App {
             }
             // Any other change to the run would contradict the first minute's narration.
             _ if self.model.is_in_first_minute() && !is_about_screen => None,
-            ShortcutAction::StepForward if key == "PageDown" => Some(self.onward()),
+            ShortcutAction::StepForward if key == "PageDown" => self.onward(),
             ShortcutAction::StepBack if key == "PageUp" => self.backward(),
             ShortcutAction::TogglePlay => Some(TimeMsg::TogglePlay.into()),
             ShortcutAction::StepForward => Some(TimeMsg::StepForward.into()),
@@ -85,28 +85,32 @@ impl App {
     }
 
     /// Returns the message for a clicker's Next button: advance the lesson or lecture, or else step forward.
-    fn onward(&self) -> Msg {
-        match (self.model.lecture(), self.way_back()) {
+    fn onward(&self) -> Option<Msg> {
+        Some(match self.scene_panel() {
             _ if self.model.is_in_lesson() => LessonMsg::Onward.into(),
-            (Some(_), _) | (_, Some(_)) if self.model.shares_clock() => WhyMsg::Close.into(),
-            (_, Some(bookmark)) => resume_scene(bookmark),
-            _ if self.has_left_lesson() => LessonMsg::ShowTab(Tab::Lessons).into(),
-            (Some(scene), _) if scene.cue.is_some() => TimeMsg::Cue.into(),
-            (Some(scene), _) if scene.is_over && scene.number + 1 < LECTURE.len() => {
-                open_scene(scene.number + 1)
-            }
-            _ => TimeMsg::StepForward.into(),
-        }
+            Some(_) if self.model.shares_clock() => WhyMsg::Close.into(),
+            Some(scene) => match scene.state {
+                SceneState::Waiting(_) | SceneState::Playing | SceneState::Changed => {
+                    TimeMsg::Cue.into()
+                }
+                SceneState::Left => resume_scene(&scene.way_back?),
+                SceneState::Over => open_scene(scene.slot.next.as_ref()?),
+            },
+            None if self.has_left_lesson() => LessonMsg::ShowTab(Tab::Lessons).into(),
+            None => TimeMsg::StepForward.into(),
+        })
     }
 
     /// Returns the message for a clicker's Back button, which undoes a press of Next.
     fn backward(&self) -> Option<Msg> {
-        Some(match (self.model.lecture(), self.way_back().or(self.model.earlier_stop())) {
+        Some(match self.scene_panel() {
             _ if self.model.is_in_lesson() => LessonMsg::Back.into(),
-            (Some(_), _) | (_, Some(_)) if self.model.shares_clock() => WhyMsg::Close.into(),
-            (_, Some(bookmark)) => resume_scene(bookmark),
-            (Some(scene), None) => open_scene(scene.number.checked_sub(1)?),
-            (None, None) => TimeMsg::StepBack.into(),
+            Some(_) if self.model.shares_clock() => WhyMsg::Close.into(),
+            Some(scene) => match scene.way_back.or(self.model.earlier_stop()) {
+                Some(bookmark) => resume_scene(&bookmark),
+                None => open_scene(scene.slot.previous.as_ref()?),
+            },
+            None => TimeMsg::StepBack.into(),
         })
     }
 

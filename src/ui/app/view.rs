@@ -7,7 +7,7 @@ use crate::text::page::{labels, link_code, notes};
 use crate::ui::components::homework::homework;
 use crate::ui::components::icons::{Icon, icon};
 use crate::ui::components::{
-    Blank, BlankScreen, ComparisonView, FlightList, Help, Lessons, LinkCode, LiveRegion,
+    Blank, BlankScreen, ComparisonView, Editable, FlightList, Help, Lessons, LinkCode, LiveRegion,
     NetworkCard, Notices, PartitionCard, PutDialog, RulesCard, ShareDialog, TopBar, TrafficStrip,
     WaitCard,
 };
@@ -66,11 +66,20 @@ impl App {
     pub(super) fn top_bar(&self) -> Html {
         html! {
             <TopBar has_run={!self.model.shows_list()} title={self.model.title().to_owned()} settings={self.settings}
-                has_own_title={self.model.has_own_title()}
+                has_own_title={self.model.has_own_title() && !self.model.is_in_scene()} editable={self.editable()}
                 workbench={(self.model.tab() == Tab::Sandbox).then(|| self.workbench_bar())}
                 on_settings={&self.callbacks.on_settings} on_file={&self.callbacks.on_file}
                 on_help={&self.callbacks.on_help} on_panel={&self.callbacks.on_panel}
                 on_present={&self.callbacks.on_present} />
+        }
+    }
+
+    fn editable(&self) -> Editable {
+        match self.scene_panel() {
+            _ if self.model.task_status().is_some() => Editable::Nothing,
+            _ if self.model.is_in_lesson() => Editable::Lesson,
+            Some(scene) if scene.slot.is_in_lecture => Editable::Lecture,
+            _ => Editable::Run,
         }
     }
 
@@ -134,7 +143,7 @@ impl App {
         html! {
             <key="presenter">
                 <h1 class="visually-hidden">{ labels::PRODUCT }</h1>
-                { for self.model.lecture().map(|_| button("present-notes", notes::OPEN_TIP, Icon::Speak, self.notes_switch(false).1)) }
+                { for self.model.is_in_scene().then(|| button("present-notes", notes::OPEN_TIP, Icon::Speak, self.notes_switch(false).1)) }
                 { button("present-code", link_code::SHOW, Icon::Code, on_code) }
                 { button("present-blank", labels::BLANK_BEGIN, Icon::Blank, on_blank) }
                 { button("present-end", labels::PRESENT_END, Icon::Close, on_end) }

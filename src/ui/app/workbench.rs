@@ -4,7 +4,7 @@
 mod verdicts;
 
 use super::App;
-use crate::app::{Bookmark, Draft, Panel, WhyMsg};
+use crate::app::{Draft, Panel, SceneState, WhyMsg};
 use crate::scene::{ClientPanel, Knob, NodeState, Replaces, Scene, StageView};
 use crate::text::page::views::Picture;
 use crate::text::page::{self, labels};
@@ -26,20 +26,22 @@ use yew::prelude::*;
 impl App {
     pub(super) fn workbench(&self) -> Html {
         let (scene, position) = (&*self.model.scene(), self.model.position());
-        let (lecture, panel) = (self.model.lecture(), self.shown_panel(scene));
-        let watch = lecture.as_ref().and_then(|card| card.watch.clone());
+        let (lecture, panel) = (self.scene_panel(), self.shown_panel(scene));
+        let watch = lecture.as_ref().and_then(|card| card.question.clone());
         let is_new_system = panel == Panel::Rules && self.is_blank() && !self.presents;
         let watch = watch.or_else(|| {
             is_new_system.then(|| page::workbench::system(self.model.system().preset).into())
         });
         let in_past = position.in_past
             && self.model.why().is_none()
-            && lecture.as_ref().is_none_or(|card| card.cue.is_none());
-        let (has_stage, way_back) = (!self.is_timeline_main(), self.way_back());
+            && lecture.as_ref().is_none_or(|card| {
+                !matches!(card.state, SceneState::Waiting(_) | SceneState::Playing)
+            });
+        let has_stage = !self.is_timeline_main();
         let has_timeline = self.unfolded.has(Fold::Timeline) && !self.presents;
         html! {
             <div key="workbench" class="page workbench" ~style={overflow_style(&scene.stage)} data-panel={panel.name()} data-presents={self.presents.then_some("")}
-                data-in-scene={lecture.as_ref().map(|_| "")} data-tone={scene.headline.as_ref().map(|headline| headline.tone.class())}
+                data-in-scene={self.model.is_in_scene().then_some("")} data-tone={scene.headline.as_ref().map(|headline| headline.tone.class())}
                 data-explains={self.model.why().map(|_| "")}
                 data-blank={self.is_blank().then_some("")}>
                 { if self.presents { self.presenter_bar() } else { self.top_bar() } }
@@ -62,7 +64,7 @@ impl App {
                 </section>
                 <aside class="side" aria-label={labels::RIGHT}>
                     <div>{ for (has_stage && !self.presents).then(|| html! { <ViewSwitch ..self.views() /> }) }</div>
-                    <div>{ for lecture.or(way_back.map(Bookmark::card)).map(|card| html! { <SceneCard {card} {way_back} /> }) }</div>
+                    <div>{ for lecture.map(|panel| html! { <SceneCard {panel} /> }) }</div>
                     <div>{ for self.has_left_lesson().then(|| html! { <BackToLesson /> }) }</div>
                     <div>{ for (!scene.stage.has_controls || !has_stage).then(|| self.panel_switch(scene, panel)) }</div>
                     { self.side(scene, panel) }
@@ -114,7 +116,7 @@ impl App {
 
     fn shown_panel(&self, scene: &Scene) -> Panel {
         let has_other_way_to_act = scene.stage.has_controls
-            || self.model.lecture().is_some()
+            || self.model.is_in_scene()
             || self.shows_keys(scene)
             || self.shows_load(scene)
             || scene.strip.is_some();
@@ -248,7 +250,7 @@ impl App {
         }
         let is_open = |fold| self.unfolded.has(fold);
         // Lecture scenes lead with the version list, which an audience can read from a distance.
-        let is_scene = self.model.lecture().is_some();
+        let is_scene = self.model.is_in_scene();
         let cards = [
             shop,
             list.filter(|_| is_scene),

@@ -26,8 +26,11 @@ pub(crate) fn Caption(props: &CaptionProps) -> Html {
         (None, None) if props.in_past => (labels::RUN_AHEAD, "is-prompt"),
         (None, None) => (workbench::FIRST_STEP, "is-prompt"),
     };
-    let (reason, detail) = workbench::split(text);
-    let is_long = reason.len() > LONG && !detail.is_empty() || text.len() > 2 * LONG;
+    // A question matters as much as the sentence that sets it up.
+    let is_question = props.watch.is_some() && text.ends_with('?');
+    let (reason, detail) = if is_question { (text, "") } else { workbench::split(text) };
+    let is_long =
+        reason.len() > LONG && (is_question || !detail.is_empty()) || text.len() > 2 * LONG;
     // The second sentence gives the cause. A long one stays small, so that the stage keeps its size.
     let (cause, rest) = match workbench::split(detail) {
         (cause, rest) if cause.len() <= LONG && !is_long => (cause, rest),

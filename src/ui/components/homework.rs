@@ -1,12 +1,15 @@
-//! The pages of homework, which take the lesson list's place.
+//! The pages of homework and the teacher's tools, which take the lesson list's place.
 
 mod checklist;
 mod files;
+mod gradebook;
+mod lecture;
 mod marks;
 mod paper;
 mod set;
+mod teach;
 
-use crate::app::homework::{HomeworkMsg, HomeworkPage, HomeworkView, TaskStatus};
+use crate::app::homework::{HomeworkMsg, HomeworkView, TaskStatus, TeachingPage};
 use crate::app::{BrowserFailure, FileMsg, LessonMsg, Msg, Tab};
 use crate::text::page::{self, homework as words};
 use crate::ui::browser;
@@ -16,6 +19,9 @@ use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
+/// The storage key for students' answers to assignments.
+pub(crate) const HOMEWORK: &str = "quorumscope.homework";
+
 pub(crate) fn homework(view: &HomeworkView<'_>, link: &AppLink) -> Html {
     let (name, content) = match view {
         HomeworkView::Coming => {
@@ -24,10 +30,17 @@ pub(crate) fn homework(view: &HomeworkView<'_>, link: &AppLink) -> Html {
         HomeworkView::Failed(sentence) => ("failed", failed(sentence, link)),
         HomeworkView::Set(assignment, listed) => ("set", set::form(assignment, listed, link)),
         HomeworkView::Checklist(list) => ("checklist", checklist::checklist(list, link)),
-        HomeworkView::Marks(marking) => match marking.opened.and_then(|at| marking.rows.get(at)) {
-            Some(row) => ("work", marks::work(row, link)),
-            None => ("marks", marks::marks(marking, link)),
-        },
+        HomeworkView::Teach(desk, listed) => ("teach", teach::tools(desk, listed, link)),
+        HomeworkView::Lecture { plan, listed, can_restore } => {
+            ("lecture", lecture::form(plan, listed, *can_restore, link))
+        }
+        HomeworkView::Receipt(receipt) => ("receipt", checklist::receipt(receipt, link)),
+        HomeworkView::Marks(marking, grading) => {
+            match marking.opened.and_then(|at| marking.rows.get(at)) {
+                Some(row) => ("work", marks::work(row, link)),
+                None => ("marks", marks::marks(marking, *grading, link)),
+            }
+        }
         HomeworkView::Print(assignment, sheets) => {
             ("print", paper::sheets(assignment, sheets, link))
         }
@@ -41,17 +54,33 @@ pub(crate) fn homework(view: &HomeworkView<'_>, link: &AppLink) -> Html {
     }
 }
 
-/// Renders the entry in the lesson list.
-pub(crate) fn entry() -> Html {
+pub(crate) fn teach_link(label: &'static str) -> Html {
+    html! { <a class="text-button" href={format!("#{}", TeachingPage::Teach.name())} data-testid="to-teach">{ label }</a> }
+}
+
+pub(crate) fn button(name: &'static str, label: &'static str, msg: Msg, link: &AppLink) -> Html {
+    html! { <button class="button" data-testid={name} onclick={link.sends(msg)}>{ label }</button> }
+}
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct TextFieldProps {
+    pub label: &'static str,
+    /// The test ID.
+    pub name: &'static str,
+    pub value: AttrValue,
+    #[prop_or_default]
+    pub placeholder: AttrValue,
+    pub on_type: Callback<String>,
+}
+
+#[component]
+pub(crate) fn TextField(props: &TextFieldProps) -> Html {
     html! {
-        <section class="practice-entry" aria-label={words::HOMEWORK}>
-            <p><b>{ words::HOMEWORK }</b>{ " · " }{ words::ENTRY }</p>
-            <div class="practice-links homework-links">
-                { page_link(HomeworkPage::Homework, "", words::SET) }
-                { page_link(HomeworkPage::Marks, "", page::marks::MARK) }
-                { page_link(HomeworkPage::Revision, "", page::paper::REVISION) }
-            </div>
-        </section>
+        <label class="recording-field">
+            <span>{ props.label }</span>
+            <textarea class="field" value={&props.value} placeholder={&props.placeholder} data-testid={props.name}
+                oninput={props.on_type.reform(|event: InputEvent| browser::value_of(&event))} />
+        </label>
     }
 }
 
@@ -84,7 +113,12 @@ fn head(title: &str, about: &str) -> Html {
     }
 }
 
-fn page_link(page: HomeworkPage, code: &str, label: &str) -> Html {
+/// Works like [`head`], with a link to the Teach page.
+fn tool_head(title: &str, about: &str) -> Html {
+    html! { <div class="homework-head is-tool">{ head(title, about) }{ teach_link(page::teach::TO_TEACH) }</div> }
+}
+
+fn page_link(page: TeachingPage, code: &str, label: &str) -> Html {
     html! {
         <a class="button" href={format!("#{}", page.link(code))} data-testid={format!("to-{}", page.name())}>{ label }</a>
     }
@@ -116,8 +150,8 @@ fn link_field(label: &'static str, address: String, is_primary: bool, link: &App
     }
 }
 
-fn save(name: &str, text: &str, link: &AppLink) {
-    if !browser::save_file(name, text) {
+fn save(name: &str, contents: impl AsRef<[u8]>, link: &AppLink) {
+    if !browser::save_file(name, contents) {
         link.send(FileMsg::BrowserFailed(BrowserFailure::File));
     }
 }

@@ -36,6 +36,8 @@ pub(crate) struct LessonCardProps {
     pub card: Rc<Card>,
     /// Set if the lesson is part of an assignment.
     pub task: Option<TaskStatus>,
+    /// A lecture's question for this lesson.
+    pub lead: Option<Rc<str>>,
     /// Buttons for moves that the stage doesn't show.
     #[prop_or_default]
     pub children: Html,
@@ -67,6 +69,7 @@ pub(crate) fn LessonCard(props: &LessonCardProps) -> Html {
                 (Some(it), None) => practice::head(it, &card.title, &link),
                 (Some(_), Some(_)) => html! { <h2 class="lesson-step">{ card.title.clone() }</h2> },
             } }
+            { props.lead.clone().map(|lead| html! { <p class="lesson-asks" data-testid="lesson-lead">{ lead }</p> }) }
             <p class={classes!("lesson-say", card.asks.is_none().then_some("is-alone"))} hidden={card.say.is_none()}
                 data-testid="lesson-say">{ card.say.as_deref().map(words::unbroken) }</p>
             <p class="lesson-asks" hidden={card.asks.is_none()} data-testid="lesson-asks">{ card.asks.as_deref().map(words::unbroken) }</p>
@@ -104,6 +107,8 @@ pub(crate) struct LessonNavProps {
     pub card: Rc<Card>,
     pub task: Option<TaskStatus>,
     pub is_playing: bool,
+    /// Replaces the main button's label.
+    pub onward: Option<&'static str>,
     /// The speaker's tool.
     pub children: Html,
 }
@@ -135,7 +140,8 @@ pub(crate) fn LessonNav(props: &LessonNavProps) -> Html {
     let (picture, label) =
         if props.is_playing { (Icon::Pause, labels::PAUSE) } else { (Icon::Play, labels::PLAY) };
     let is_last = props.task.is_some_and(|task| task.is_last);
-    let onward = if is_last { homework::TO_CHECKLIST } else { onward };
+    let onward = if is_last { homework::TO_CHECKLIST } else { props.onward.unwrap_or(onward) };
+    let nudge = props.task.and_then(|task| task.warning).unwrap_or(nudge);
     html! {
         <nav class={classes!("lesson-nav", has_more.then_some("has-more"))} aria-label={words::CARD}>
             <p class="lesson-nudge" hidden={!card.is_nudged} data-testid="lesson-nudge">{ nudge }</p>

@@ -2,8 +2,7 @@
 
 use super::icons::{Icon, icon};
 use crate::app::examples::LECTURE;
-use crate::app::{Bookmark, FileMsg, LessonMsg, Msg, Tab, TimeMsg};
-use crate::scene::LectureCard;
+use crate::app::{Bookmark, FileMsg, LessonMsg, Msg, ScenePanel, SceneState, Tab, TimeMsg};
 use crate::text::page::lecture as words;
 use crate::ui::link::use_link;
 use crate::ui::{browser, menu};
@@ -12,15 +11,14 @@ use yew::prelude::*;
 const MENU: &str = "scenes-menu";
 
 /// Sets the URL to a scene's link and returns the message that opens the scene.
-pub(crate) fn open_scene(number: usize) -> Msg {
-    let link = format!("example={}", LECTURE[number].example.name);
-    browser::set_fragment(&link);
-    FileMsg::OpenText(link).into()
+pub(crate) fn open_scene(link: &str) -> Msg {
+    browser::set_fragment(link);
+    FileMsg::OpenText(link.to_owned()).into()
 }
 
 /// Works like [`open_scene`], but opens the scene where the lecturer left it.
-pub(crate) fn resume_scene(bookmark: Bookmark) -> Msg {
-    open_scene(bookmark.number);
+pub(crate) fn resume_scene(bookmark: &Bookmark) -> Msg {
+    browser::set_fragment(&bookmark.slot.link);
     FileMsg::OpenText(bookmark.link()).into()
 }
 
@@ -37,7 +35,7 @@ pub(crate) fn SceneMenu(props: &SceneMenuProps) -> Html {
         html! {
             <button key={number} class="menu-item" aria-current={(props.shown == Some(number)).then_some("true")}
                 popovertarget={MENU} popovertargetaction="hide" data-testid={format!("scene-{}", example.name)}
-                onclick={link.reads(move |_| Some(open_scene(number)))}>{ words::numbered(number, example.title) }</button>
+                onclick={link.reads(move |_| Some(open_scene(&format!("example={}", example.name))))}>{ words::numbered(number, example.title) }</button>
         }
     };
     html! {
@@ -54,34 +52,45 @@ pub(crate) fn SceneMenu(props: &SceneMenuProps) -> Html {
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct SceneCardProps {
-    pub card: LectureCard,
-    /// Set after a what-if.
-    pub way_back: Option<Bookmark>,
+    pub panel: ScenePanel,
 }
 
 /// Renders both buttons at fixed positions and highlights the one to press next.
 #[component]
 pub(crate) fn SceneCard(props: &SceneCardProps) -> Html {
     let link = use_link();
-    let LectureCard { number, cue, is_playing, .. } = props.card;
-    let opens = |number| link.reads(move |_| Some(open_scene(number)));
-    let (state, picture, label, onclick) = match (cue, props.way_back) {
-        (Some(_), _) if is_playing => ("playing", Icon::End, words::SKIP, link.sends(TimeMsg::Cue)),
-        (Some(label), _) => ("waiting", Icon::Play, label, link.sends(TimeMsg::Cue)),
-        (None, Some(back)) => {
-            ("left", Icon::Back, words::BACK, link.reads(move |_| Some(resume_scene(back))))
-        }
-        (None, None) => ("over", Icon::Restart, words::AGAIN, opens(number)),
+    let ScenePanel { slot, title, state, question, remarks, way_back } = &props.panel;
+    let opens = |address: Option<String>| link.reads(move |_| address.as_deref().map(open_scene));
+    let (bookmark, cue) = (way_back.clone(), link.sends(TimeMsg::Cue));
+    let back = link.reads(move |_| bookmark.as_ref().map(resume_scene));
+    let (picture, label, onclick) = match state {
+        SceneState::Playing => (Icon::End, words::SKIP, cue),
+        SceneState::Waiting(label) => (Icon::Play, &**label, cue),
+        SceneState::Changed => (Icon::Play, words::VARY, cue),
+        SceneState::Left => (Icon::Back, words::BACK, back.clone()),
+        SceneState::Over if way_back.is_some() => (Icon::Back, words::ORIGINAL, back.clone()),
+        SceneState::Over => (Icon::Restart, words::AGAIN, opens(Some(slot.link.clone()))),
     };
-    let is_over = cue.is_none() && props.way_back.is_none();
+    let is_over = *state == SceneState::Over;
+    // A teacher's question may be about the last cue, so it stays in view.
+    let asked =
+        slot.question.as_deref().filter(|_| question.is_none() && way_back.is_none() && !is_over);
+    let end = (is_over && slot.is_in_lecture && slot.next.is_none()).then_some(words::END);
+    let lines = asked.into_iter().chain(remarks.iter().map(String::as_str)).chain(end);
     html! {
-        <section class="scene-card" aria-labelledby="scene-title" data-testid="scene" data-scene={LECTURE[number].example.name} data-state={state}>
-            <h2 id="scene-title" class="scene-title">{ words::numbered(number, LECTURE[number].example.title) }</h2>
-            <button class={classes!("button", (!is_over && !is_playing).then_some("is-primary"))} data-testid="cue" {onclick}>
+        <section class="scene-card" aria-labelledby="scene-title" data-testid="scene"
+            data-scene={slot.built_in().map(|it| it.example.name)} data-state={<&str>::from(state)}>
+            <h2 id="scene-title" class="scene-title">{ title }</h2>
+            <button class={classes!("button", (!is_over && *state != SceneState::Playing).then_some("is-primary"))} data-testid="cue" {onclick}>
                 { icon(picture) }{ label }
             </button>
-            <button class={classes!("button", is_over.then_some("is-primary"))} hidden={number + 1 == LECTURE.len()}
-                data-testid="next-scene" onclick={opens((number + 1) % LECTURE.len())}>{ words::NEXT }</button>
+            if way_back.is_some() && !is_over && *state != SceneState::Left {
+                <button class="button" aria-label={words::ORIGINAL} data-testid="scene-back" onclick={back}>{ words::BACK_SHORT }</button>
+            } else {
+                <button class={classes!("button", is_over.then_some("is-primary"))} hidden={slot.next.is_none()} data-testid="next-scene"
+                    onclick={opens(slot.next.clone())}>{ if slot.is_in_lecture { words::NEXT_PART } else { words::NEXT } }</button>
+            }
+            <div class="scene-remarks" aria-live="polite" data-testid="scene-remarks">{ for lines.map(|line| html! { <p>{ line }</p> }) }</div>
         </section>
     }
 }

@@ -145,7 +145,7 @@ fn text_preview(text: String, class: &'static str) -> Html {
 fn download(file: &ExportedFile, canvas: &NodeRef) -> bool {
     match &file.content {
         Content::Text(text) => browser::save_file(&file.name, text),
-        Content::Svg(picture) => browser::save_file(&file.name, &picture.svg()),
+        Content::Svg(picture) => browser::save_file(&file.name, picture.svg()),
         Content::Png(_) => {
             let address =
                 canvas.cast::<HtmlCanvasElement>().and_then(|canvas| canvas.to_data_url().ok());

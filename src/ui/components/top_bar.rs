@@ -5,9 +5,9 @@ use super::more_menu::{MoreMenu, menu_item};
 use super::scenes::SceneMenu;
 use super::undo::Undo;
 use super::view_switch::{ViewMenu, ViewSwitchProps};
-use crate::app::{FileMsg, LessonMsg, Panel, ShopPanel, Tab};
+use crate::app::{FileMsg, LessonMsg, Msg, Panel, RecordMsg, ShopPanel, Tab, TeachMsg};
 use crate::scene::{BranchPanel, NetworkPanel, SystemPanel};
-use crate::text::page::{self, export, labels, lesson, link_code, workbench};
+use crate::text::page::{self, export, labels, lesson, link_code, recording, teach, workbench};
 use crate::ui::attributes::aria_bool;
 use crate::ui::link::{AppLink, use_link};
 use crate::ui::settings::Settings;
@@ -31,8 +31,19 @@ pub(crate) struct WorkbenchBar {
     pub shop: ShopPanel,
 }
 
+/// What a teacher can make their own from the Share menu.
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) enum Editable {
+    Run,
+    Lecture,
+    Lesson,
+    /// In homework, the lesson's form would show the answers.
+    Nothing,
+}
+
 #[derive(Properties, PartialEq)]
 pub(crate) struct TopBarProps {
+    pub editable: Editable,
     /// `None` on the Lessons tab.
     pub workbench: Option<WorkbenchBar>,
     /// Whether a run is on the stage.
@@ -60,7 +71,7 @@ pub(crate) fn TopBar(props: &TopBarProps) -> Html {
             <span class="spring"></span>
             <div class="bar-group bar-panels">{ for bar.map(|bar| panel_buttons(bar, &props.on_panel)) }</div>
             <div class="bar-group">{ for bar.map(|bar| html! { <ViewMenu ..bar.views.clone() /> }) }</div>
-            <div class="bar-group">{ for props.has_run.then(|| share(&link)) }</div>
+            <div class="bar-group">{ for props.has_run.then(|| share(props.editable, &link)) }</div>
             <MoreMenu settings={props.settings} on_change={&props.on_settings} on_present={&props.on_present}
                 on_file={&props.on_file} on_help={&props.on_help}>
                 { for bar.map(|bar| run_items(bar, &link)) }
@@ -123,12 +134,12 @@ pub(crate) fn panel_button(
     }
 }
 
-fn share(link: &AppLink) -> Html {
+fn share(editable: Editable, link: &AppLink) -> Html {
     html! {
         <>
             <BarButton title={labels::SHARE} tip={labels::SHARE_TIP} name="share" picture={Icon::Share}
                 opens={SHARE_MENU} on_press={link.sends(FileMsg::Share)} />
-            { share_menu(link) }
+            { share_menu(editable, link) }
         </>
     }
 }
@@ -152,8 +163,7 @@ fn tabs(shown: Tab, link: &AppLink) -> Html {
 
 /// Renders the run's title unless it is redundant.
 fn title(props: &TopBarProps) -> Html {
-    let is_scene = props.workbench.as_ref().is_some_and(|bar| bar.scene.is_some());
-    let is_said = is_scene || !props.has_run || !props.has_own_title;
+    let is_said = !props.has_run || !props.has_own_title;
     html! {
         <span class="run-title" hidden={is_said} data-testid="title" title={props.title.clone()}>
             { &props.title }
@@ -207,8 +217,8 @@ fn logo() -> Html {
 pub(crate) const SHARE_BUTTON: &str = "bar-share";
 const SHARE_MENU: &str = "share-menu";
 
-fn share_menu(link: &AppLink) -> Html {
-    let item = |name: &'static str, label: &'static str, msg: FileMsg| {
+fn share_menu(editable: Editable, link: &AppLink) -> Html {
+    let item = |name: &'static str, label: &'static str, msg: Msg| {
         html! {
             <button class="menu-item" popovertarget={SHARE_MENU} popovertargetaction="hide"
                 data-testid={name} onclick={link.sends(msg)}>{ label }</button>
@@ -216,9 +226,17 @@ fn share_menu(link: &AppLink) -> Html {
     };
     html! {
         <div id={SHARE_MENU} popover="auto" class="menu menu-share" data-testid="share-menu">
-            { item("show-code", link_code::SHOW, FileMsg::ShowCode) }
-            { item("export", export::OPEN, FileMsg::Export) }
-            { item("embed", export::EMBED, FileMsg::Embed) }
+            { item("show-code", link_code::SHOW, FileMsg::ShowCode.into()) }
+            { item("export", export::OPEN, FileMsg::Export.into()) }
+            { item("embed", export::EMBED, FileMsg::Embed.into()) }
+            if editable != Editable::Nothing {
+                { item("add-to-lecture", teach::ADD_SHOWN, TeachMsg::AddShown.into()) }
+                { match editable {
+                    Editable::Lesson => item("edit-shown", teach::EDIT_LESSON, TeachMsg::EditShown.into()),
+                    Editable::Lecture => item("edit-shown", teach::EDIT_LECTURE, TeachMsg::EditShown.into()),
+                    _ => item("make-lesson", recording::BEGIN, LessonMsg::Record(RecordMsg::Begin).into()),
+                } }
+            }
         </div>
     }
 }

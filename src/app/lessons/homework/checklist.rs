@@ -1,10 +1,10 @@
 //! A student's side of homework: the checklist, and keeping first answers in its lessons and questions.
 
-use super::work::{Answers, Attempt, HandIn, Work};
 use super::{Assignment, Homework, exercise};
 use crate::app::lessons::open::{OpenLesson, Part, ScriptState};
 use crate::app::{LessonMsg, Model, Request, Tone};
 use crate::checked::narrow;
+use crate::homework::work::{Answers, Attempt, HandIn, Work};
 use crate::lesson::{Act, Step};
 use crate::scene::{Onward, PracticeKind};
 use crate::text::log;
@@ -24,6 +24,8 @@ pub(crate) enum Task {
 pub(crate) struct TaskStatus {
     /// Says whether this step still counts.
     pub hint: &'static str,
+    /// Says what pressing the main button again would cost.
+    pub warning: Option<&'static str>,
     /// Whether the main button leads back to the checklist.
     pub is_last: bool,
 }
@@ -162,7 +164,13 @@ impl Model {
                 open.onward() == Onward::Next && homework.after(kind, number).is_none()
             }
         };
-        Some(TaskStatus { hint, is_last })
+        let warning = match open.part() {
+            _ if homework.has_attempt(task, open) => None,
+            Part::Puzzle(_) => Some(words::SHOW_ME_COSTS),
+            Part::Step(step) if is_question(step) => Some(words::NO_ANSWER_COSTS),
+            _ => None,
+        };
+        Some(TaskStatus { hint, warning, is_last })
     }
 
     /// Returns true while a question waits for the answer that counts. Acting could change or reveal it.

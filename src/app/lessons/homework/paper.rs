@@ -3,12 +3,12 @@
 use super::{Assignment, Library, exercise};
 use crate::app::Model;
 use crate::app::lessons::open::{OpenLesson, Part};
-use crate::app::lessons::practice::Exercise;
 use crate::checked::narrow;
 use crate::export;
+use crate::homework::practice::Exercise;
 use crate::lesson::Act;
 use crate::scene::{AnswerForm, LessonPart, Size};
-use crate::text::page::{homework, paper as words};
+use crate::text::page::{self, homework, paper as words};
 use std::rc::Rc;
 
 /// In tenths of a pixel. Three pictures of this shape fit on a page.
@@ -96,6 +96,13 @@ fn questions(name: &str, text: &str, exercise: Option<Exercise>) -> Vec<PaperQue
         model.changed();
         let Some(card) = model.paper_card() else { break };
         story.extend(card.say.clone());
+        // Our own questions state what they need, and some ask for R or W.
+        if name.is_empty() && exercise.is_none() && matches!(card.part, LessonPart::Asks(_)) {
+            let system = model.system();
+            story.push(
+                format!("({})", page::badge(system.preset, system.quorum, system.mode, 0)).into(),
+            );
+        }
         let picture = matches!(card.part, LessonPart::Asks(_)).then(|| export::svg(&model.scene()));
         model.perform();
         model.skip_ahead();

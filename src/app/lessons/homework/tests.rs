@@ -1,6 +1,8 @@
 //! Sets, does, marks and prints homework through the model. `tests/cli/marks.rs` covers files and receipts.
 
-use super::{HomeworkMsg, HomeworkPage, HomeworkView, Submission, Task};
+mod teaching;
+
+use super::{HomeworkMsg, HomeworkView, Submission, Task, TeachingPage};
 use crate::app::{ClusterMsg, FileMsg, LessonFile, LessonMsg, Model, Msg, Request, Tab, update};
 use crate::link;
 use crate::scene::{AnswerForm, LessonPart, PracticeKind};
@@ -27,12 +29,18 @@ fn read(path: &str) -> String {
 struct Browser {
     model: Model,
     stored: String,
+    drafts: String,
     address: String,
 }
 
 impl Browser {
     fn at(link: &str) -> Self {
-        let mut browser = Self { model: Model::new(), stored: String::new(), address: link.into() };
+        let mut browser = Self {
+            model: Model::new(),
+            stored: String::new(),
+            drafts: String::new(),
+            address: link.into(),
+        };
         browser.reload();
         browser
     }
@@ -43,6 +51,10 @@ impl Browser {
     }
 
     fn send(&mut self, msg: impl Into<Msg>) {
+        let msg = msg.into();
+        if msg.uses_drafts() {
+            self.model.recall_drafts(self.drafts.clone());
+        }
         for request in update(&mut self.model, msg) {
             match request {
                 Request::Fetch(file) => {
@@ -56,6 +68,7 @@ impl Browser {
                     self.send(HomeworkMsg::Recall(self.stored.clone()));
                     self.stored = self.model.stored_homework();
                 }
+                Request::KEEP_DRAFTS => self.drafts = self.model.desk().write(),
                 Request::ShowAddress(address) => self.address = address,
                 _ => {}
             }
@@ -63,7 +76,7 @@ impl Browser {
     }
 
     fn student(assignment: &str, name: &str) -> Self {
-        let mut browser = Self::at(&HomeworkPage::Assignment.link(assignment));
+        let mut browser = Self::at(&TeachingPage::Assignment.link(assignment));
         browser.send(HomeworkMsg::SetStudent(name.to_owned()));
         browser
     }
@@ -127,12 +140,14 @@ fn set(parts: impl IntoIterator<Item = HomeworkMsg>) -> String {
 
 /// Returns each hand-in's marks for its parts, which are empty if it isn't marked.
 fn marks(assignment: &str, hand_ins: &[&str]) -> Vec<Vec<usize>> {
-    let mut teacher = Browser::at(&HomeworkPage::Marks.link(assignment));
+    let mut teacher = Browser::at(&TeachingPage::Marks.link(assignment));
     for (at, link) in hand_ins.iter().enumerate() {
         teacher.send(HomeworkMsg::AddFiles(Submission::read(&at.to_string(), link.as_bytes())));
     }
     loop {
-        let Some(HomeworkView::Marks(marking)) = teacher.model.homework() else { panic!("marks") };
+        let Some(HomeworkView::Marks(marking, _)) = teacher.model.homework() else {
+            panic!("marks")
+        };
         if marking.is_done() {
             let rows = marking.rows.iter();
             return rows
@@ -147,7 +162,7 @@ fn edited(hand_in: &str, edit: impl FnOnce(&mut Value)) -> String {
     let code = hand_in.strip_prefix("handin=").expect("a hand-in");
     let mut json = serde_json::from_str(&link::unpack(code).expect("a code")).expect("JSON");
     edit(&mut json);
-    HomeworkPage::HandIn.link(&link::pack(&json.to_string()))
+    TeachingPage::HandIn.link(&link::pack(&json.to_string()))
 }
 
 fn own_lesson(text: &str) -> String {
@@ -248,7 +263,7 @@ fn an_altered_lesson_and_an_edited_score_earn_nothing() {
 fn paper_has_a_picture_an_answer_and_working_for_every_kind() {
     let practice = PracticeKind::ALL.map(|kind| HomeworkMsg::SetPractice(kind, 2));
     let assignment = set(practice.into_iter().chain([HomeworkMsg::ToggleLesson("ring".into())]));
-    let mut teacher = Browser::at(&HomeworkPage::Print.link(&assignment));
+    let mut teacher = Browser::at(&TeachingPage::Print.link(&assignment));
     for _ in 0..=PracticeKind::ALL.len() {
         teacher.send(HomeworkMsg::Work);
     }
@@ -283,4 +298,38 @@ fn the_revision_sheet_has_every_point_and_agrees_with_the_manual() {
         let facts = format!("| {} | {} |", SYSTEMS[1][at], SYSTEMS[2][at]);
         assert!(row.is_some_and(|row| row.ends_with(&facts)), "{preset}");
     }
+}
+
+#[test]
+fn a_hand_in_continues_on_another_device_without_notes() {
+    let assignment = set([HomeworkMsg::ToggleLesson("ring".into())]);
+    let mut phone = Browser::student(&assignment, "Ann");
+    phone.work_through(Task::Lesson(0));
+    let mut laptop = Browser::at(&phone.hand_in());
+    assert!(matches!(laptop.model.homework(), Some(HomeworkView::Receipt(_))));
+    laptop.send(HomeworkMsg::ContinueReceived);
+    assert_eq!(laptop.hand_in(), phone.hand_in());
+    laptop.send(HomeworkMsg::OpenTask(Task::Lesson(0)));
+    while laptop.model.is_in_lesson() {
+        assert!(!laptop.model.has_lesson_note());
+        laptop.send(LessonMsg::Onward);
+    }
+}
+
+#[test]
+fn most_missed_puts_wrong_answers_before_missing_ones() {
+    let assignment = own_lesson(&OWN.replace(r#""steps""#, PUZZLE));
+    let mut teacher = Browser::at(&TeachingPage::Marks.link(&assignment));
+    for (name, said) in
+        [("a", Some("1")), ("b", Some("2")), ("c", Some("2")), ("d", Some("3")), ("e", None)]
+    {
+        let mut student = Browser::student(&assignment, name);
+        student.send(HomeworkMsg::OpenTask(Task::Lesson(0)));
+        said.map(|said| student.answer(said));
+        teacher.send(HomeworkMsg::AddFiles(Submission::read(name, student.hand_in().as_bytes())));
+    }
+    (0..2).for_each(|_| teacher.send(HomeworkMsg::Work));
+    let missed = teacher.model.lessons.homework.marking.most_missed();
+    let counts = Vec::from_iter(missed.iter().map(|it| (it.wrong, it.unanswered, it.commonest())));
+    assert_eq!(counts, [(3, 1, Some(("2", 2))), (0, 5, None)]);
 }

@@ -1,11 +1,15 @@
 //! The answers that the editor offers for a question: the right one from the run, and plausible wrong ones.
 
-use crate::app::lessons::spoken::spoken;
-use crate::lesson::{Act, Answer, Lesson, Prediction};
-use crate::scenario::format::{OutcomeWord, Value};
-use crate::scene::RecordedAnswer;
+use super::steps;
+use crate::homework::spoken::spoken;
+use crate::lesson::{self, Act, Answer, Lesson, Prediction};
+use crate::scenario::format::{
+    self, Action, FactWord, File, LessonStep, OtherAnswer, OutcomeWord, Value,
+};
+use crate::scenario::{self, Script};
+use crate::scene::{RecordedAnswer, RecordedQuestion};
 use crate::sim::client::OpKind;
-use crate::sim::world::World;
+use crate::text::log;
 use crate::text::page::recording as words;
 use serde_json::json;
 use std::collections::BTreeSet;
@@ -14,57 +18,147 @@ use std::rc::Rc;
 const OUTCOMES: [OutcomeWord; 4] =
     [OutcomeWord::Ok, OutcomeWord::Unavailable, OutcomeWord::Unknown, OutcomeWord::NotLeader];
 
-/// The answers to one question.
+/// What one step does, and the answers to its question.
 #[derive(Debug, Default)]
 pub(super) struct Menu {
+    pub action: String,
+    /// `None` unless the question is about a request's result.
+    pub asks: Option<RecordedQuestion>,
     /// The suggested question text.
     pub ask: String,
     pub right: Rc<str>,
-    /// Each wrong answer's menu entry and JSON value.
-    pub wrong: Vec<(RecordedAnswer, serde_json::Value)>,
+    /// Each wrong answer's menu entry, and its form in a file, without a reason.
+    pub wrong: Vec<(RecordedAnswer, OtherAnswer)>,
 }
 
-/// Plays a lesson and returns an answer menu per step. `written` lists the values the lesson writes.
-pub(super) fn menus(lesson: &Lesson, written: &[Value]) -> Vec<Menu> {
-    let mut stand = lesson.begin(0);
-    let mut menus = Vec::new();
-    for step in lesson.steps() {
-        let prediction = match &step.act {
-            Act::Ask(question) => Some(lesson.predict(question, &stand.moment(lesson))),
-            Act::Tell | Act::Do(_) | Act::You(_) => None,
-        };
-        let world = stand.history.world();
-        menus.push(prediction.and_then(|one| menu(&one, written, world)).unwrap_or_default());
-        if let Some(script) = step.script() {
-            stand.play(lesson, script);
+fn is_same(one: &OtherAnswer, other: &OtherAnswer) -> bool {
+    (&one.answer, &one.changed) == (&other.answer, &other.changed)
+}
+
+fn literal(answer: serde_json::Value) -> OtherAnswer {
+    OtherAnswer { changed: None, answer: Some(answer), because: String::new() }
+}
+
+impl Menu {
+    pub fn value_of(&self, other: &OtherAnswer) -> Option<Rc<str>> {
+        self.wrong.iter().find(|it| is_same(&it.1, other)).map(|it| Rc::clone(&it.0.value))
+    }
+
+    /// Returns the first wrong answer that isn't offered yet.
+    pub fn unused(&self, offered: &[OtherAnswer]) -> Option<&OtherAnswer> {
+        self.wrong.iter().map(|it| &it.1).find(|it| !offered.iter().any(|other| is_same(it, other)))
+    }
+}
+
+/// Plays a copy of the lesson with a question at every request, and returns a menu for each step.
+pub(super) fn menus(file: &File, draft: &format::Lesson) -> Option<Vec<Menu>> {
+    let steps = Vec::from_iter(draft.steps.iter().cloned().enumerate().map(probe));
+    let scripts = steps.iter().flat_map(|step| [&step.setup, &step.script]).chain([&file.script]);
+    let written =
+        Vec::from_iter(scripts.flatten().flatten().filter_map(|step| match &step.action {
+            Action::Put(put) => put.value.clone(),
+            _ => None,
+        }));
+    let copy = format::Lesson {
+        question: words::QUESTION.to_owned(),
+        steps: steps.clone(),
+        ..draft.clone()
+    };
+    let file = File { title: Some(words::HEADING.to_owned()), lesson: Some(copy), ..file.clone() };
+    let lesson = lesson::parse(&scenario::json::compact(&file).ok()?).ok()?;
+    let menu = |(at, (probed, own)): (usize, (&LessonStep, &LessonStep))| {
+        let asks =
+            probed.measure.as_ref().filter(|it| it.op.is_some()).and_then(|it| match it.of? {
+                FactWord::Outcome => Some(RecordedQuestion::Outcome),
+                FactWord::Values => Some(RecordedQuestion::Values),
+                _ => None,
+            });
+        menu(&lesson, at, asks, own.others.as_deref().unwrap_or_default(), &written)
+    };
+    Some(steps.iter().zip(&draft.steps).enumerate().map(menu).collect())
+}
+
+/// Replaces the teacher's texts, which may be unfinished. Each wrong answer's reason becomes its index.
+fn probe((at, mut step): (usize, LessonStep)) -> LessonStep {
+    if step.measure.is_none() {
+        step.measure = steps::measure(&mut step, at);
+        step.others = step.measure.as_ref().map(|_| vec![literal(json!(OutcomeWord::Unknown))]);
+    }
+    step.others
+        .iter_mut()
+        .flatten()
+        .enumerate()
+        .for_each(|(at, other)| other.because = at.to_string());
+    let text = || words::QUESTION.to_owned();
+    let (ask, you) = (step.measure.as_ref().map(|_| text()), step.you.as_ref().map(|_| text()));
+    LessonStep { say: Some(text()), ask, you, after: None, note: None, ..step }
+}
+
+fn menu(
+    lesson: &Lesson,
+    at: usize,
+    asks: Option<RecordedQuestion>,
+    own: &[OtherAnswer],
+    written: &[Value],
+) -> Menu {
+    let (step, mut run) = (&lesson.steps()[at], lesson.begin(at));
+    let mut menu = Menu { asks, ..Menu::default() };
+    if let Act::Ask(question) = &step.act {
+        let (moment, world) = (run.moment(lesson), run.history.world());
+        let prediction = lesson.predict(question, &moment);
+        let own = prediction.choices.iter().filter_map(|choice| {
+            let other = own.get(choice.because.as_ref()?.fill(&moment).parse::<usize>().ok()?)?;
+            Some((OtherAnswer { because: String::new(), ..other.clone() }, choice.answer.clone()))
+        });
+        let mut seen = BTreeSet::from([prediction.right().to_string()]);
+        for (other, answer) in own
+            .chain(plausible(asks, &prediction, written))
+            .filter(|it| seen.insert(it.1.to_string()))
+        {
+            let text = spoken(&answer, &prediction, world);
+            menu.wrong.push((RecordedAnswer { value: answer.to_string().into(), text }, other));
+        }
+        menu.right = spoken(prediction.right(), &prediction, world);
+        if let Some((kind, client)) = prediction.about {
+            menu.ask = if kind == OpKind::Get { words::ask_read } else { words::ask_heard }(
+                world.names().client(client),
+            );
         }
     }
-    menus
+    // A command may name a node that joins in this step.
+    step.script().into_iter().for_each(|script| drop(run.play(lesson, script)));
+    for command in step.script().map(Script::commands).unwrap_or_default() {
+        menu.action = words::and(
+            &menu.action,
+            &log::command_name(run.history.world().names(), &command, None),
+        );
+    }
+    menu
 }
 
-fn menu(prediction: &Prediction, written: &[Value], world: &World) -> Option<Menu> {
-    let (kind, client) = prediction.about?;
-    let client = world.names().client(client);
-    let candidates: Vec<(serde_json::Value, Answer)> = match prediction.right() {
-        Answer::Values(right) => {
-            reads(right, written).map(|read| (json!(read), Answer::Values(read))).collect()
+fn plausible(
+    asks: Option<RecordedQuestion>,
+    prediction: &Prediction,
+    written: &[Value],
+) -> Vec<(OtherAnswer, Answer)> {
+    let outcome = |outcome| (literal(json!(outcome)), Answer::Outcome(outcome));
+    match asks {
+        None => Vec::new(),
+        Some(RecordedQuestion::Outcome) => OUTCOMES.map(outcome).into(),
+        Some(RecordedQuestion::Values) => {
+            let right = if let Answer::Values(right) = prediction.right() {
+                right
+            } else {
+                &BTreeSet::new()
+            };
+            let reads =
+                reads(right, written).map(|read| (literal(json!(read)), Answer::Values(read)));
+            reads.chain([OutcomeWord::Unknown, OutcomeWord::Unavailable].map(outcome)).collect()
         }
-        _ => OUTCOMES.map(|outcome| (json!(outcome), Answer::Outcome(outcome))).into(),
-    };
-    let mut seen = BTreeSet::from([prediction.right().to_string()]);
-    let distinct = candidates.into_iter().filter(|(_, answer)| seen.insert(answer.to_string()));
-    let wrong = distinct.map(|(in_file, answer)| {
-        let text = spoken(&answer, prediction, world);
-        (RecordedAnswer { value: answer.to_string().into(), text }, in_file)
-    });
-    Some(Menu {
-        ask: if kind == OpKind::Get { words::ask_read(client) } else { words::ask_heard(client) },
-        right: spoken(prediction.right(), prediction, world),
-        wrong: wrong.collect(),
-    })
+    }
 }
 
-/// Returns plausible read results: a single value, the union of all carts, or nothing.
+/// Returns plausible read results: a single value, the union of all carts, the last two as siblings, or nothing.
 fn reads(right: &BTreeSet<Value>, written: &[Value]) -> impl Iterator<Item = BTreeSet<Value>> {
     let mut values: Vec<Value> = right.iter().chain(written).cloned().collect();
     let mut merged: BTreeSet<String> = values.iter().flat_map(items).cloned().collect();
@@ -81,7 +175,8 @@ fn reads(right: &BTreeSet<Value>, written: &[Value]) -> impl Iterator<Item = BTr
             items.sort();
         }
     }
-    values.into_iter().map(|value| BTreeSet::from([value])).chain([BTreeSet::new()])
+    let siblings = values[right.len()..][..written.len()].iter().rev().take(2).cloned().collect();
+    values.into_iter().map(|value| BTreeSet::from([value])).chain([siblings, BTreeSet::new()])
 }
 
 fn items(value: &Value) -> &[String] {

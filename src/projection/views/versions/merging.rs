@@ -128,7 +128,7 @@ impl<'a> Copies<'a> {
             let state = merge_of(&sides.split_off(most - 1))?;
             sides.push(Side { state, nodes: Vec::new(), client: None });
         }
-        let is_withheld = moment.selection.hides_verdict;
+        let is_withheld = moment.selection.hides_verdict || focus.hides_merge && !has_merged;
         Some(Self {
             names: world.names(),
             updates,

@@ -1,10 +1,11 @@
 //! A student's checklist, and handing in.
 
-use super::{head, link_field, save};
-use crate::app::homework::{Checklist, ChecklistItem, HomeworkMsg};
+use super::{HOMEWORK, button, head, link_field, save};
+use crate::app::homework::{Checklist, ChecklistItem, HandInReceipt, HomeworkMsg};
 use crate::text::page::homework as words;
 use crate::ui::browser;
-use crate::ui::link::AppLink;
+use crate::ui::link::{AppLink, use_link};
+use gloo_events::EventListener;
 use yew::prelude::*;
 
 pub(super) fn checklist(list: &Checklist<'_>, link: &AppLink) -> Html {
@@ -13,6 +14,7 @@ pub(super) fn checklist(list: &Checklist<'_>, link: &AppLink) -> Html {
     html! {
         <>
             { head(words::title(&list.assignment.title), &list.assignment.contents()) }
+            <OtherTabs />
             if list.student.is_empty() {
                 { name_form(link) }
             } else {
@@ -80,5 +82,37 @@ fn hand_in(list: &Checklist<'_>, link: &AppLink) -> Html {
             { link_field(words::HAND_IN_LINK, address, false, link) }
             <p class="muted">{ words::KEPT_HERE }</p>
         </section>
+    }
+}
+
+/// Merges what other tabs store, so that this one never hands in less. A frozen tab misses `storage` events.
+#[component]
+fn OtherTabs() -> Html {
+    let link = use_link();
+    use_effect_with(link, |link| {
+        let listeners = browser::window().map(|window| {
+            ["storage", "focus", "pageshow"].map(|name| {
+                let recall =
+                    link.reads(|()| Some(HomeworkMsg::Recall(browser::stored(HOMEWORK)?).into()));
+                EventListener::new(&window, name, move |_| recall.emit(()))
+            })
+        });
+        move || drop(listeners)
+    });
+    Html::default()
+}
+
+pub(super) fn receipt(receipt: &HandInReceipt<'_>, link: &AppLink) -> Html {
+    let part = |(title, recorded): &(String, String)| html! { <li class="homework-bar"><span>{ title }</span><span>{ recorded }</span></li> };
+    html! {
+        <>
+            { head(receipt.title, &words::receipt(receipt.student)) }
+            <ol class="card" data-testid="hand-in-receipt">{ for receipt.parts.iter().map(part) }</ol>
+            <p>{ words::RECEIPT_ABOUT }</p>
+            <div class="row">
+                { button("receipt-continue", words::CONTINUE, HomeworkMsg::ContinueReceived.into(), link) }
+                { button("receipt-mark", words::MARK_RECEIPT, HomeworkMsg::MarkReceived.into(), link) }
+            </div>
+        </>
     }
 }

@@ -1,10 +1,11 @@
 //! Takes files and folders that are chosen or dropped. It calls the browser by name, because web-sys would need
 //! several more features for a few calls.
 
-use crate::app::homework::{ARCHIVE_BYTES_MAX, HomeworkMsg, Submission};
+use crate::app::Msg;
+use crate::app::homework::{HomeworkMsg, PACKED_BYTES_MAX, Submission};
 use crate::text::page::marks as words;
 use crate::ui::browser::{call, get};
-use crate::ui::link::use_link;
+use crate::ui::link::{AppLink, use_link};
 use gloo_events::{EventListener, EventListenerOptions};
 use js_sys::{Array, Promise};
 use wasm_bindgen::prelude::*;
@@ -63,8 +64,9 @@ pub(super) fn DropZone() -> Html {
                 let (on_sources, options) =
                     (on_sources.clone(), EventListenerOptions::enable_prevent_default());
                 EventListener::new_with_options(&window, name, options, move |event| {
+                    let is_taken = event.default_prevented();
                     event.prevent_default();
-                    if name == "drop" {
+                    if name == "drop" && !is_taken {
                         on_sources.emit(dropped(event));
                     }
                 })
@@ -83,6 +85,25 @@ pub(super) fn DropZone() -> Html {
             </div>
         </div>
     }
+}
+
+/// Returns a callback that reads files, and sends a message with each one's name and bytes.
+pub(super) fn sends_files(msg: fn(String, Vec<u8>) -> Msg, link: &AppLink) -> Callback<Vec<File>> {
+    let link = link.clone();
+    Callback::from(move |files: Vec<File>| {
+        let link = link.clone();
+        spawn_local(async move {
+            for file in files {
+                link.send(msg(file.name(), bytes_of(file).await.unwrap_or_default()));
+            }
+        });
+    })
+}
+
+/// Takes a drop's files, so that [`DropZone`] leaves them alone.
+pub(super) fn dropped_files(event: &Event) -> Vec<File> {
+    event.prevent_default();
+    list(&get(&get(event, "dataTransfer"), "files")).map(JsCast::unchecked_into).collect()
 }
 
 /// Returns the dropped files and folders. The browser forgets them after the event.
@@ -132,8 +153,8 @@ async fn read(mut sources: Vec<JsValue>) -> Vec<Submission> {
 }
 
 /// Reads a file, unless it's larger than any that homework takes.
-pub(super) async fn bytes_of(file: File) -> Option<Vec<u8>> {
-    let file = Some(gloo_file::File::from(file)).filter(|file| file.size() <= ARCHIVE_BYTES_MAX)?;
+async fn bytes_of(file: File) -> Option<Vec<u8>> {
+    let file = Some(gloo_file::File::from(file)).filter(|file| file.size() <= PACKED_BYTES_MAX)?;
     gloo_file::futures::read_as_bytes(&file).await.ok()
 }
 

@@ -1,18 +1,20 @@
 //! The marking page: the table, the most-missed questions, and one student's work.
 
 use super::files::DropZone;
-use super::{Working, head, save};
-use crate::app::homework::{HomeworkMsg, HomeworkPage, MarkedPart, MarkedRow, Marking, Origin};
+use super::{Working, gradebook, head, save, tool_head};
+use crate::app::homework::{
+    Grading, HomeworkMsg, MarkedPart, MarkedRow, Marking, Origin, TeachingPage,
+};
 use crate::scene::ReviewRow;
 use crate::text::page::{self, homework, marks as words};
 use crate::ui::browser;
 use crate::ui::link::AppLink;
 use yew::prelude::*;
 
-pub(super) fn marks(marking: &Marking, link: &AppLink) -> Html {
+pub(super) fn marks(marking: &Marking, grading: Option<&Grading>, link: &AppLink) -> Html {
     let given = marking
         .given()
-        .and_then(|it| browser::whole_link(&HomeworkPage::Assignment.link(&it.code())));
+        .and_then(|it| browser::whole_link(&TeachingPage::Assignment.link(&it.code())));
     let onchange = link.reads(|event: Event| {
         let text = browser::value_of(&event);
         Some(HomeworkMsg::TypeAssignment(browser::fragment_of(&text).unwrap_or(text)).into())
@@ -29,7 +31,7 @@ pub(super) fn marks(marking: &Marking, link: &AppLink) -> Html {
     };
     html! {
         <>
-            { head(words::MARK, words::ABOUT) }
+            { tool_head(words::MARK, words::ABOUT) }
             <div class="marks-input">
                 <DropZone />
                 <div class="card">
@@ -44,20 +46,25 @@ pub(super) fn marks(marking: &Marking, link: &AppLink) -> Html {
             if !marking.is_done() {
                 <Working text={words::progress(marking.rows.len(), marking.files())} done={marking.rows.len()} of={marking.files()} />
             } else if marking.files() > 0 {
-                { results(marking, link) }
+                { results(marking, grading, link) }
             }
         </>
     }
 }
 
-fn results(marking: &Marking, link: &AppLink) -> Html {
+fn results(marking: &Marking, grading: Option<&Grading>, link: &AppLink) -> Html {
     let columns = marking.columns();
     let noted = marking.rows.iter().filter(|row| !row.notes.is_empty()).count();
     let name = homework::file_name(&marking.assignment.title, words::FILE_NAME, "csv");
     let (csv, sender) = (marking.csv(), link.clone());
     let missed = marking.most_missed();
     let missed = missed.iter().map(|it| {
-        html! { <li><b>{ words::missed(it.missed, it.of) }</b><span>{ &it.part }{ " · " }{ &it.asks }</span></li> }
+        html! {
+            <li>
+                <b>{ words::missed(it.wrong, it.unanswered, it.of) }</b>
+                <div>{ &it.part }{ " · " }{ &it.asks }<p class="muted">{ it.commonest().map(words::commonest) }</p></div>
+            </li>
+        }
     });
     let heading = |(at, name): (usize, &String)| {
         let parts = marking.rows.iter().filter_map(|row| row.parts.get(at)?.as_ref());
@@ -90,6 +97,7 @@ fn results(marking: &Marking, link: &AppLink) -> Html {
                 <button class="button" onclick={link.sends(HomeworkMsg::ClearFiles)}>{ words::CLEAR }</button>
                 <button class="button is-primary" data-testid="marks-save" onclick={move |_| save(&name, &csv, &sender)}>{ words::SAVE }</button>
             </div>
+            { gradebook::card(marking, grading, link) }
             <section class="card" hidden={missed.len() == 0}>
                 <h3>{ words::MOST_MISSED }</h3>
                 <ol class="marks-missed" data-testid="marks-missed">{ for missed.clone() }</ol>

@@ -1,15 +1,13 @@
 //! The form that sets an assignment.
 
-use super::files::{FileButton, bytes_of};
-use super::{head, link_field, page_link};
+use super::files::{FileButton, sends_files};
+use super::{link_field, page_link, tool_head};
 use crate::app::Listed;
-use crate::app::homework::{Assignment, HomeworkMsg, HomeworkPage, PRACTICE_QUESTIONS_MAX};
+use crate::app::homework::{Assignment, HomeworkMsg, PRACTICE_QUESTIONS_MAX, TeachingPage};
 use crate::scene::PracticeKind;
 use crate::text::page::{self, homework as words, practice};
 use crate::ui::browser;
 use crate::ui::link::AppLink;
-use wasm_bindgen_futures::spawn_local;
-use web_sys::File;
 use yew::prelude::*;
 
 pub(super) fn form(assignment: &Assignment, listed: &[Listed], link: &AppLink) -> Html {
@@ -34,18 +32,10 @@ pub(super) fn form(assignment: &Assignment, listed: &[Listed], link: &AppLink) -
         }
     };
     let own = assignment.lessons.iter().filter_map(|it| Some(tick(&it.key, it.own.as_ref()?, "")));
-    let sender = link.clone();
-    let on_files = Callback::from(move |files: Vec<File>| {
-        let link = sender.clone();
-        spawn_local(async move {
-            for file in files {
-                link.send(HomeworkMsg::AddOwnLesson(bytes_of(file).await.unwrap_or_default()));
-            }
-        });
-    });
+    let on_files = sends_files(|_, bytes| HomeworkMsg::AddOwnLesson(bytes).into(), link);
     html! {
         <>
-            { head(words::SET, words::SET_ABOUT) }
+            { tool_head(words::SET, words::SET_ABOUT) }
             <div class="set-parts">
                 <label class="recording-field">{ words::TITLE }
                     <input class="field" maxlength="100" placeholder={words::TITLE_EXAMPLE} data-testid="set-title"
@@ -86,7 +76,7 @@ fn count(kind: PracticeKind, count: u8, link: &AppLink) -> Html {
 /// Renders the assignment's link, and what to do with it.
 fn result(assignment: &Assignment, link: &AppLink) -> Html {
     let code = assignment.code();
-    let address = browser::whole_link(&HomeworkPage::Assignment.link(&code)).unwrap_or_default();
+    let address = browser::whole_link(&TeachingPage::Assignment.link(&code)).unwrap_or_default();
     html! {
         <section class="card set-result">
             <h3>{ words::LINK }</h3>
@@ -97,9 +87,9 @@ fn result(assignment: &Assignment, link: &AppLink) -> Html {
                 { link_field(words::LINK, address, true, link) }
                 <p class="muted">{ words::KEEP_LINK }</p>
                 <div class="row">
-                    { page_link(HomeworkPage::Assignment, &code, words::TRY) }
-                    { page_link(HomeworkPage::Print, &code, page::paper::PRINT) }
-                    { page_link(HomeworkPage::Marks, &code, page::marks::MARK) }
+                    { page_link(TeachingPage::Assignment, &code, words::TRY) }
+                    { page_link(TeachingPage::Print, &code, page::paper::PRINT) }
+                    { page_link(TeachingPage::Marks, &code, page::marks::MARK) }
                 </div>
             }
             <p class="homework-warning">{ words::HONESTY }</p>

@@ -8,7 +8,7 @@ use crate::sim::world::World;
 use crate::text::page::lesson as words;
 use std::rc::Rc;
 
-pub(super) fn spoken(answer: &Answer, prediction: &Prediction, world: &World) -> Rc<str> {
+pub(crate) fn spoken(answer: &Answer, prediction: &Prediction, world: &World) -> Rc<str> {
     let (outcome, (kind, client)) = match (answer, prediction.about) {
         (Answer::Outcome(outcome), Some(about)) => (outcome, about),
         (Answer::Relation(RelationWord::Before), _) => return words::BEFORE.into(),

@@ -10,7 +10,7 @@ use serde_json::{Map, Value};
 use std::collections::BTreeMap;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
-pub(in crate::app) struct Receipt {
+pub(crate) struct Receipt {
     pub lesson: String,
     /// The edition of the lesson that the step numbers refer to.
     pub edition: usize,
@@ -38,12 +38,12 @@ pub(in crate::app) struct Receipt {
 
 impl Receipt {
     /// Decodes a receipt, ignoring unknown fields written by other versions.
-    pub(super) fn read(code: &str) -> Option<Self> {
+    pub(crate) fn read(code: &str) -> Option<Self> {
         Some(Self { code: Some(code.to_owned()), ..Self::parse(&link::unpack(code).ok()?)? })
     }
 
     /// Reads a receipt's JSON.
-    pub(super) fn parse(text: &str) -> Option<Self> {
+    pub(crate) fn parse(text: &str) -> Option<Self> {
         let written: Map<String, Value> = serde_json::from_str(text).ok()?;
         let text: Option<String> = part(written.get("text"));
         let lesson = part(written.get("lesson"));
@@ -65,7 +65,7 @@ impl Receipt {
     }
 
     /// Maps answers to their current step numbers and retires those whose question was removed.
-    pub(super) fn migrate(&mut self) {
+    pub(crate) fn migrate(&mut self) {
         self.written_edition = self.edition;
         for (step, answer) in std::mem::take(&mut self.answers) {
             if let Some(step) = revisions::current_step(&self.lesson, self.edition, step) {
@@ -82,7 +82,7 @@ impl Receipt {
 
     /// Returns the receipt's link. A decoded receipt reuses its original code, which preserves unknown
     /// fields.
-    pub(super) fn link(&self) -> Option<String> {
+    pub(crate) fn link(&self) -> Option<String> {
         match &self.code {
             Some(code) => Some(format!("receipt={code}")),
             None => serde_json::to_string(self).ok().map(|text| link::to_receipt(&text)),

@@ -12,7 +12,7 @@ use std::rc::Rc;
 
 /// An answer that hasn't been submitted yet.
 #[derive(Clone, Debug, Default)]
-pub(super) struct AnswerDraft {
+pub(crate) struct AnswerDraft {
     /// The selected multiple-choice option.
     pub chosen: Option<Answer>,
     pub nodes: BTreeSet<u16>,
@@ -23,7 +23,7 @@ pub(super) struct AnswerDraft {
 
 impl AnswerDraft {
     /// Fills the form with an answer. Returns `None` if it doesn't fit the question.
-    pub(super) fn of(answer: &Answer, prediction: &Prediction, world: &World) -> Option<Self> {
+    pub(crate) fn of(answer: &Answer, prediction: &Prediction, world: &World) -> Option<Self> {
         let mut draft = Self::default();
         match (prediction.form, answer) {
             (Form::Choice, _) => {
@@ -50,14 +50,14 @@ impl AnswerDraft {
         Some(draft)
     }
 
-    pub(super) fn toggle_node(&mut self, node: u16) {
+    pub(crate) fn toggle_node(&mut self, node: u16) {
         if !self.nodes.remove(&node) {
             self.nodes.insert(node);
         }
     }
 
     /// Returns true if the form holds a complete answer.
-    pub(super) fn is_given(&self, prediction: Option<&Prediction>) -> bool {
+    pub(crate) fn is_given(&self, prediction: Option<&Prediction>) -> bool {
         prediction.is_some_and(|prediction| match prediction.form {
             Form::Choice => self.chosen.is_some(),
             Form::Nodes => !self.nodes.is_empty(),
@@ -70,7 +70,7 @@ impl AnswerDraft {
         self.number.trim().parse().ok()
     }
 
-    pub(super) fn answer(&self, form: Form, world: &World) -> Option<Answer> {
+    pub(crate) fn answer(&self, form: Form, world: &World) -> Option<Answer> {
         let name = |node: u16| world.names().node(crate::dynamo::ids::NodeId(node)).to_string();
         match form {
             Form::Choice => self.chosen.clone(),
@@ -88,7 +88,7 @@ impl AnswerDraft {
     }
 
     /// Builds the form for display. `hands` holds the audience's votes in speaker mode.
-    pub(super) fn form(
+    pub(crate) fn form(
         &self,
         prediction: &Prediction,
         hands: Option<&[u32]>,

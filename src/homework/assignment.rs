@@ -1,11 +1,10 @@
 //! What a teacher sets: a title, lessons, and a number of practice questions of each kind.
 
 use super::inbox;
-use crate::app::Listed;
 use crate::dynamo::hash::md5;
 use crate::lesson;
 use crate::limits::{ASSIGNED_LESSONS_MAX, PRACTICE_QUESTIONS_MAX};
-use crate::link::{self, HomeworkPage, Opens};
+use crate::link::{self, Opens, TeachingPage};
 use crate::scenario::{self, json};
 use crate::scene::PracticeKind;
 use crate::text::page::homework as words;
@@ -31,12 +30,12 @@ pub(crate) struct SetLesson {
     pub own: Option<String>,
     /// Its file. A hand-in leaves this out, because only the teacher's copy counts.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub(super) text: Option<String>,
+    pub(crate) text: Option<String>,
 }
 
 impl Assignment {
     /// Decodes a link's code.
-    pub(super) fn read(code: &str) -> Option<Self> {
+    pub(crate) fn read(code: &str) -> Option<Self> {
         Self::parse(&link::unpack(code).ok()?)
     }
 
@@ -46,7 +45,7 @@ impl Assignment {
 
     /// Reads what a teacher gives as the assignment: text that contains its link, or one lesson's link or file.
     pub(crate) fn meant(text: &str) -> Option<Self> {
-        use HomeworkPage::{Assignment, Homework, Marks, Print};
+        use TeachingPage::{Assignment, Homework, Marks, Print};
         let pages = [Assignment, Homework, Marks, Print].into_iter();
         let mut found = pages.flat_map(|page| inbox::unpacked(text, page.name()));
         if let Some(assignment) = found.find_map(|text| Self::parse(&text?)) {
@@ -60,12 +59,12 @@ impl Assignment {
         Some(Self::of_lessons(vec![lesson]))
     }
 
-    pub(super) fn of_lessons(lessons: Vec<SetLesson>) -> Self {
+    pub(crate) fn of_lessons(lessons: Vec<SetLesson>) -> Self {
         Self { lessons, ..Self::default() }
     }
 
     /// Returns false if it exceeds a limit, names a path, or has a kind of question that this version lacks.
-    pub(super) fn is_valid(&self) -> bool {
+    pub(crate) fn is_valid(&self) -> bool {
         let is_plain = |byte: u8| byte.is_ascii_alphanumeric() || byte == b'-';
         self.lessons.len() <= ASSIGNED_LESSONS_MAX
             && self.lessons.iter().all(|lesson| lesson.key.bytes().all(is_plain))
@@ -91,7 +90,7 @@ impl Assignment {
     }
 
     /// Returns a copy without the files of the teacher's own lessons.
-    pub(super) fn outline(&self) -> Self {
+    pub(crate) fn outline(&self) -> Self {
         let bare =
             |it: &SetLesson| SetLesson { key: it.key.clone(), own: it.own.clone(), text: None };
         let lessons = self.lessons.iter().map(bare).collect();
@@ -99,7 +98,7 @@ impl Assignment {
     }
 
     /// Returns a short text that tells assignments apart.
-    pub(super) fn id(&self) -> String {
+    pub(crate) fn id(&self) -> String {
         digest(&json::or_panic(json::compact(&self.outline())))
     }
 
@@ -117,23 +116,23 @@ impl Assignment {
         self.practice.get(kind.name()).copied().unwrap_or_default()
     }
 
-    pub(super) fn set_practice(&mut self, kind: PracticeKind, count: u8) {
+    pub(crate) fn set_practice(&mut self, kind: PracticeKind, count: u8) {
         self.practice.insert(kind.name().to_owned(), count.min(PRACTICE_QUESTIONS_MAX));
         self.practice.retain(|_, count| *count > 0);
     }
 
     /// Removes a lesson, or adds a built-in one. Lessons stay in teaching order, with the teacher's own last.
-    pub(super) fn toggle(&mut self, key: &str, listed: &[Listed]) {
+    pub(crate) fn toggle(&mut self, key: &str, order: &[&str]) {
         match self.lessons.iter().position(|lesson| lesson.key == key) {
             Some(at) => drop(self.lessons.remove(at)),
             None => self.lessons.push(SetLesson::built_in(key)),
         }
-        let place = |it: &SetLesson| listed.iter().take_while(|one| *one.name != it.key).count();
+        let place = |it: &SetLesson| order.iter().take_while(|name| **name != it.key).count();
         self.lessons.sort_by_key(place);
     }
 
     /// Adds a lesson from a file, or says what's wrong with it.
-    pub(super) fn add_own(&mut self, bytes: &[u8]) -> Result<(), String> {
+    pub(crate) fn add_own(&mut self, bytes: &[u8]) -> Result<(), String> {
         let text = scenario::text_of(bytes).map_err(|problem| problem.to_string())?;
         let lesson = SetLesson::of_own(&text).map_err(|problem| problem.to_string())?;
         let mut longer = self.clone();
@@ -145,7 +144,7 @@ impl Assignment {
 }
 
 impl SetLesson {
-    pub(super) fn built_in(name: &str) -> Self {
+    pub(crate) fn built_in(name: &str) -> Self {
         Self { key: name.to_owned(), ..Self::default() }
     }
 
@@ -157,10 +156,10 @@ impl SetLesson {
 }
 
 /// Returns the key of a teacher's own lesson. It doesn't depend on spaces or on the order of fields.
-pub(super) fn own_key(json: &str) -> String {
+pub(crate) fn own_key(json: &str) -> String {
     digest(&serde_json::from_str::<Value>(json).unwrap_or_default().to_string())
 }
 
-pub(super) fn digest(text: &str) -> String {
+pub(crate) fn digest(text: &str) -> String {
     format!("{:032x}", u128::from_be_bytes(md5(text.as_bytes())))
 }

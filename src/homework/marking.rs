@@ -7,11 +7,12 @@ pub(crate) use part::MarkedPart;
 
 use super::assignment::{SetLesson, digest, own_key};
 use super::inbox::{Content, Submission};
+use super::roster::{Issuer, Sender};
 use super::work::{HandIn, same_name};
 use super::{Assignment, Library};
-use crate::app::lessons::answer_key::AnswerKey;
-use crate::app::lessons::receipt::Receipt;
-use crate::app::lessons::revisions;
+use crate::homework::answer_key::AnswerKey;
+use crate::homework::receipt::Receipt;
+use crate::homework::revisions;
 use crate::limits::ASSIGNED_LESSONS_MAX;
 use crate::text::page::marks::{self as words, notes};
 use std::collections::{BTreeMap, BTreeSet};
@@ -52,6 +53,7 @@ pub(crate) struct Marking {
 pub(crate) struct MarkedRow {
     pub student: String,
     pub file: String,
+    pub sender: Sender,
     /// Lessons first, then practice. `None` for a part that isn't marked, and empty if none is.
     pub parts: Vec<Option<MarkedPart>>,
     pub notes: Vec<String>,
@@ -59,6 +61,7 @@ pub(crate) struct MarkedRow {
 
 impl Marking {
     pub(crate) fn new(mut files: Vec<Submission>, given: Option<Assignment>) -> Self {
+        drop_extras(&mut files);
         files.sort_by_cached_key(|it| (it.content == Content::SystemFile, it.file.clone()));
         let (assignment, origin) = given.map_or_else(|| guess(&files), |it| (it, Origin::Given));
         Self { assignment, origin, files, ..Self::default() }
@@ -68,25 +71,30 @@ impl Marking {
         Some(&self.assignment).filter(|_| self.origin == Origin::Given)
     }
 
-    pub(super) fn set(&mut self, given: Option<Assignment>) {
+    pub(crate) fn set(&mut self, given: Option<Assignment>) {
         if self.given() != given.as_ref() {
             *self = Self::new(std::mem::take(&mut self.files), given);
         }
     }
 
     /// Adds the files that weren't dropped before, and starts again.
-    pub(super) fn add_new(&mut self, mut files: Vec<Submission>) {
-        files.retain(|file| !self.files.contains(file));
+    pub(crate) fn add_new(&mut self, mut files: Vec<Submission>) {
+        let is_known = |new: &Submission| {
+            self.files
+                .iter()
+                .any(|it| (&it.file, it.line, &it.content) == (&new.file, new.line, &new.content))
+        };
+        files.retain(|file| !is_known(file));
         files.append(&mut self.files);
         *self = Self::new(files, self.given().cloned());
     }
 
     /// Adds a hand-in that was opened as a link.
-    pub(super) fn add_link(&mut self, link: &str) {
+    pub(crate) fn add_link(&mut self, link: &str) {
         self.add_new(Submission::read(words::LINK, link.as_bytes()));
     }
 
-    pub(super) fn clear(&mut self) {
+    pub(crate) fn clear(&mut self) {
         *self = Self::new(Vec::new(), self.given().cloned());
     }
 
@@ -108,7 +116,9 @@ impl Marking {
             });
             return self.keys.push(key);
         }
-        let mut row = MarkedRow { file: submission.file.clone(), ..MarkedRow::default() };
+        let (file, sender) =
+            (words::place(&submission.file, submission.line), submission.sender.clone());
+        let mut row = MarkedRow { file, sender, ..MarkedRow::default() };
         let identity = match &submission.content {
             Content::HandIns(hand_ins) => self.mark_hand_in(hand_ins, &mut row),
             Content::Receipts(receipts) => {
@@ -120,6 +130,14 @@ impl Marking {
             Content::Unread(note) => {
                 row.student = self.student(submission);
                 row.notes.push(note.clone());
+                None
+            }
+            content @ (Content::Picture | Content::SideFile) => {
+                row.student = self.student(submission);
+                row.notes.push(
+                    if *content == Content::Picture { notes::PICTURE } else { notes::NO_LINK }
+                        .to_owned(),
+                );
                 None
             }
             Content::SystemFile => {
@@ -136,8 +154,14 @@ impl Marking {
         self.rows.push(row);
     }
 
-    /// Names a student after the file. Where every folder has a file of that name, the folder tells them apart.
+    /// Names a student after the sender, or else the file. Where every folder has a file of that name, the folder
+    /// tells them apart.
     fn student(&self, submission: &Submission) -> String {
+        let Submission { sender, line, .. } = submission;
+        let known = [&sender.name, &sender.id].into_iter().find(|it| !it.is_empty());
+        if let Some(name) = known.cloned().or(line.map(words::line)) {
+            return name;
+        }
         let stem = submission.stem();
         let folder = |it: &Submission| it.file.rsplit('/').nth(1).map(str::to_owned);
         let is_namesake = |other: &Submission| {
@@ -174,7 +198,12 @@ impl Marking {
             let answers = work.practice.get(kind.name());
             row.parts.push(Some(MarkedPart::of_practice(kind, count, &work.student, answers)));
         }
-        Some((format!("student {}", same_name(&work.student)), notes::same_student))
+        let identity = match &row.sender {
+            Sender { id, .. } if !id.is_empty() => format!("id {}", same_name(id)),
+            Sender { name, .. } if !name.is_empty() => format!("student {}", same_name(name)),
+            _ => format!("student {}", same_name(&work.student)),
+        };
+        Some((identity, notes::same_student))
     }
 
     fn mark_receipts(&self, receipts: &[Receipt], row: &mut MarkedRow) {
@@ -224,6 +253,26 @@ impl Marking {
     }
 }
 
+/// Removes the pictures and side files of students who handed in more. A side file first names its attempt's files.
+fn drop_extras(files: &mut Vec<Submission>) {
+    let is_side_file =
+        |it: &&Submission| it.sender.issuer == Issuer::Blackboard && !it.sender.name.is_empty();
+    for side in Vec::from_iter(files.iter().filter(is_side_file).cloned()) {
+        let attempt = side.file.trim_end_matches(".txt");
+        files
+            .iter_mut()
+            .filter(|it| it.file.starts_with(attempt))
+            .for_each(|it| it.sender.clone_from(&side.sender));
+    }
+    for extra in [Content::SideFile, Content::Picture] {
+        let others: BTreeSet<String> =
+            files.iter().filter(|it| it.content != extra).map(|it| it.sender.id.clone()).collect();
+        files.retain(|it| {
+            it.content != extra || it.sender.id.is_empty() || !others.contains(&it.sender.id)
+        });
+    }
+}
+
 /// What two files share if one is a duplicate, and the note that names the first.
 type Duplicate = (String, fn(&str) -> String);
 
@@ -246,7 +295,7 @@ fn guess(files: &[Submission]) -> (Assignment, Origin) {
                 lessons
                     .extend(receipts.iter().filter(|it| it.text.is_none()).map(|it| &*it.lesson));
             }
-            Content::Unread(_) | Content::SystemFile => {}
+            Content::Unread(_) | Content::Picture | Content::SideFile | Content::SystemFile => {}
         }
     }
     if let Some((_, assignment)) = votes.into_values().max_by_key(|(count, _)| *count) {

@@ -17,7 +17,7 @@ use std::rc::Rc;
 const SCRIPT: &str = "script";
 
 #[derive(Debug)]
-pub(super) struct AnswerKey {
+pub(crate) struct AnswerKey {
     lesson: Rc<Lesson>,
     pub questions: Vec<Asked>,
     board: Option<SavedBoard>,
@@ -25,7 +25,7 @@ pub(super) struct AnswerKey {
 
 /// A question as the lesson's own scripts lead to it.
 #[derive(Debug)]
-pub(super) struct Asked {
+pub(crate) struct Asked {
     /// Starts at 1.
     pub step: usize,
     /// The narration before the question.
@@ -37,7 +37,7 @@ pub(super) struct Asked {
 
 /// A puzzle's run before the first move, as a saved file.
 #[derive(Debug)]
-pub(super) struct SavedBoard {
+pub(crate) struct SavedBoard {
     file: String,
     /// A saved file has one step for each command.
     commands: usize,

@@ -52,13 +52,13 @@ fn revisions(lesson: &str) -> impl Iterator<Item = &'static Revision> {
 }
 
 /// Returns the current edition of a lesson.
-pub(super) fn edition(lesson: &str) -> usize {
+pub(crate) fn edition(lesson: &str) -> usize {
     revisions(lesson).count()
 }
 
 /// Maps a question's step number in edition `from` to the current edition. Returns `None` if the question was
 /// removed or `from` is newer than this build.
-pub(super) fn current_step(lesson: &str, from: usize, step: usize) -> Option<usize> {
+pub(crate) fn current_step(lesson: &str, from: usize, step: usize) -> Option<usize> {
     let follow = |step: usize, revision: &Revision| {
         revision.kept.iter().find(|(before, _)| *before == step).map(|(_, after)| *after)
     };
@@ -66,12 +66,12 @@ pub(super) fn current_step(lesson: &str, from: usize, step: usize) -> Option<usi
 }
 
 /// Returns true if edition `from` already had the question that is now at `step`.
-pub(super) fn had_question(lesson: &str, from: usize, step: usize) -> bool {
+pub(crate) fn had_question(lesson: &str, from: usize, step: usize) -> bool {
     let Some(next) = revisions(lesson).nth(from) else { return from == edition(lesson) };
     next.kept.iter().any(|(before, _)| current_step(lesson, from, *before) == Some(step))
 }
 
 /// Returns true if the puzzle hasn't changed since edition `from`.
-pub(super) fn keeps_puzzle(lesson: &str, from: usize) -> bool {
+pub(crate) fn keeps_puzzle(lesson: &str, from: usize) -> bool {
     from <= edition(lesson) && revisions(lesson).skip(from).all(|revision| revision.keeps_puzzle)
 }

@@ -13,7 +13,7 @@ use std::rc::Rc;
 
 /// Returns one field per member. If an answer needs another kind of actor, such as a client, adds all actors
 /// of that kind: a single extra field would give the answer away.
-pub(super) fn clock_fields(prediction: &Prediction, set: &Clock, world: &World) -> Vec<ClockEntry> {
+pub(crate) fn clock_fields(prediction: &Prediction, set: &Clock, world: &World) -> Vec<ClockEntry> {
     let names = world.names();
     let needed = needed(prediction);
     let is_needed = |actor: &Actor| needed.contains(&*names.actor(*actor));

@@ -9,16 +9,27 @@ use std::collections::BTreeMap;
 /// The columns around the parts. Scripts and learning systems rely on these names.
 const BEFORE: [&str; 2] = ["student", "file"];
 const AFTER: [&str; 3] = ["total", "out_of", "note"];
+/// These follow if a learning system, a form or an email named a student.
+const SENDER: [&str; 2] = ["id", "listed_name"];
 const MOST_MISSED: usize = 5;
 
 /// A question or puzzle, or all practice questions of a kind, since those differ between students.
+#[derive(Default)]
 pub(crate) struct Missed {
     pub part: String,
     pub asks: String,
-    pub missed: usize,
+    pub wrong: usize,
+    /// For a puzzle, those who didn't solve it.
+    pub unanswered: usize,
     pub of: usize,
-    /// Those of `missed` that were answered.
-    wrong: usize,
+    /// How often each wrong answer was given. Empty for practice.
+    said: BTreeMap<String, usize>,
+}
+
+impl Missed {
+    pub(crate) fn commonest(&self) -> Option<(&str, usize)> {
+        self.said.iter().map(|(answer, count)| (&**answer, *count)).max_by_key(|it| it.1)
+    }
 }
 
 impl MarkedRow {
@@ -48,7 +59,11 @@ impl Marking {
             self.assignment.practice().map(|(kind, _)| format!("practice-{}", kind.name()));
         let mut columns: Vec<String> = Vec::new();
         for mut name in lessons.chain(practice) {
-            while columns.contains(&name) || BEFORE.contains(&&*name) || AFTER.contains(&&*name) {
+            while columns.contains(&name)
+                || BEFORE.contains(&&*name)
+                || AFTER.contains(&&*name)
+                || self.sender_columns().contains(&&*name)
+            {
                 name = format!("{name} {}", columns.len() + 1);
             }
             columns.push(name);
@@ -56,11 +71,17 @@ impl Marking {
         columns
     }
 
+    fn sender_columns(&self) -> &'static [&'static str] {
+        let is_named = |row: &MarkedRow| !row.sender.id.is_empty() || !row.sender.name.is_empty();
+        if self.rows.iter().any(is_named) { &SENDER } else { &[] }
+    }
+
     /// Returns the table as CSV (RFC 4180). A cell is empty where nothing was marked.
     pub(crate) fn csv(&self) -> String {
         let columns = self.columns();
         let names = BEFORE.into_iter().chain(columns.iter().map(String::as_str)).chain(AFTER);
-        let mut lines = vec![names.map(text).collect::<Vec<_>>()];
+        let sender = self.sender_columns();
+        let mut lines = vec![names.chain(sender.iter().copied()).map(text).collect::<Vec<_>>()];
         for row in &self.rows {
             let total = row.total();
             let numbers = (0..columns.len()).map(|part| row.marks(part));
@@ -68,6 +89,9 @@ impl Marking {
             let mut line = vec![text(&row.student), text(&row.file)];
             line.extend(numbers.map(|it| it.map(|it| it.to_string()).unwrap_or_default()));
             line.push(text(&row.note()));
+            line.extend(
+                [text(&row.sender.id), text(&row.sender.name)].into_iter().take(sender.len()),
+            );
             lines.push(line);
         }
         let table: String = lines.iter().map(|line| line.join(",") + "\r\n").collect();
@@ -75,33 +99,36 @@ impl Marking {
         if table.is_ascii() { table } else { format!("\u{feff}{table}") }
     }
 
-    /// Returns the questions with the largest share of wrong or missing answers.
+    /// Returns the questions with the largest share of wrong answers, and then of missing ones.
     pub(crate) fn most_missed(&self) -> Vec<Missed> {
         let mut counts: BTreeMap<(usize, Option<u32>), Missed> = BTreeMap::new();
         let parts = self.rows.iter().flat_map(|row| row.parts.iter().enumerate());
         for (at, part) in parts.filter_map(|(at, part)| Some((at, part.as_ref()?))) {
             let is_practice = at >= self.assignment.lessons.len();
             let questions = part.questions.iter().map(|row| match is_practice {
-                true => (None, words::ALL_QUESTIONS, row.is_right),
-                false => (Some(row.step), &*row.asks, row.is_right),
+                true => (None, words::ALL_QUESTIONS, row.is_right, None),
+                false => (Some(row.step), &*row.asks, row.is_right, row.said.as_deref()),
             });
-            let puzzle = part.is_solved.map(|is_solved| (None, words::PUZZLE, Some(is_solved)));
-            for (step, asks, is_right) in questions.chain(puzzle) {
-                let new = || Missed {
-                    part: part.title.clone(),
-                    asks: asks.into(),
-                    missed: 0,
-                    of: 0,
-                    wrong: 0,
-                };
+            let puzzle = part
+                .is_solved
+                .map(|is_solved| (None, words::PUZZLE, is_solved.then_some(true), None));
+            for (step, asks, is_right, said) in questions.chain(puzzle) {
+                let new =
+                    || Missed { part: part.title.clone(), asks: asks.into(), ..Missed::default() };
                 let count = counts.entry((at, step)).or_insert_with(new);
-                count.missed += usize::from(is_right != Some(true));
-                count.wrong += usize::from(is_right == Some(false) && asks != words::PUZZLE);
+                count.unanswered += usize::from(is_right.is_none());
+                count.wrong += usize::from(is_right == Some(false));
                 count.of += 1;
+                if let (Some(false), Some(said)) = (is_right, said) {
+                    *count.said.entry(said.to_owned()).or_default() += 1;
+                }
             }
         }
-        let mut missed: Vec<Missed> = counts.into_values().filter(|it| it.missed > 0).collect();
-        missed.sort_by_key(|it| Reverse((it.missed * 1_000 / it.of, it.wrong)));
+        let mut missed: Vec<Missed> =
+            counts.into_values().filter(|it| it.wrong + it.unanswered > 0).collect();
+        missed.sort_by_key(|it| {
+            Reverse([it.wrong, it.unanswered].map(|count| (count * 1_000).div_ceil(it.of)))
+        });
         missed.truncate(MOST_MISSED);
         missed
     }

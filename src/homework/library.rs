@@ -15,7 +15,7 @@ pub(crate) struct Library {
 }
 
 #[derive(Debug)]
-pub(super) struct LessonCopy {
+pub(crate) struct LessonCopy {
     pub text: String,
     pub lesson: Rc<Lesson>,
     /// What to remember. Empty if the lesson doesn't say, or says it with facts of its run.
@@ -32,11 +32,11 @@ impl LessonCopy {
 }
 
 impl Library {
-    pub(super) fn get(&self, key: &str) -> Option<&LessonCopy> {
+    pub(crate) fn get(&self, key: &str) -> Option<&LessonCopy> {
         self.lessons.get(key)?.as_ref()
     }
 
-    pub(super) fn has_failed(&self, key: &str) -> bool {
+    pub(crate) fn has_failed(&self, key: &str) -> bool {
         matches!(self.lessons.get(key), Some(None))
     }
 
@@ -45,7 +45,7 @@ impl Library {
     }
 
     /// Adds the lessons that an assignment carries.
-    pub(super) fn add_own(&mut self, assignment: &Assignment) {
+    pub(crate) fn add_own(&mut self, assignment: &Assignment) {
         for lesson in assignment.lessons.iter().filter(|lesson| lesson.own.is_some()) {
             let key = format!("{OWN}{}", lesson.key);
             if self.get(&key).map(|copy| &copy.text) != lesson.text.as_ref() {
@@ -55,7 +55,7 @@ impl Library {
     }
 
     /// Returns the copy of an assignment's lesson, after [`Self::add_own`].
-    pub(super) fn copy(&self, lesson: &super::assignment::SetLesson) -> Option<&LessonCopy> {
+    pub(crate) fn copy(&self, lesson: &super::assignment::SetLesson) -> Option<&LessonCopy> {
         match lesson.own {
             Some(_) => self.get(&format!("{OWN}{}", lesson.key)),
             None => self.get(&lesson.key),
@@ -63,18 +63,18 @@ impl Library {
     }
 
     /// Returns true if the caller should fetch the lesson.
-    pub(super) fn ask_for(&mut self, name: &str) -> bool {
+    pub(crate) fn ask_for(&mut self, name: &str) -> bool {
         !self.lessons.contains_key(name) && self.awaited.insert(name.to_owned())
     }
 
     /// Takes the result of a fetch, if homework asked for it.
-    pub(in crate::app::lessons) fn fetched(&mut self, name: &str, text: Option<&str>) {
+    pub(crate) fn fetched(&mut self, name: &str, text: Option<&str>) {
         if self.awaited.remove(name) {
             self.add(name, text);
         }
     }
 
-    pub(super) fn forget_failures(&mut self) {
+    pub(crate) fn forget_failures(&mut self) {
         self.lessons.retain(|_, copy| copy.is_some());
     }
 }

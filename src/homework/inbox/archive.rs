@@ -1,5 +1,6 @@
 //! Lists and unpacks the files in a zip, within limits.
 
+use super::is_picture;
 use crate::checked::saturate;
 use crate::limits::{ARCHIVE_BYTES_MAX, ARCHIVE_FILES_MAX, HAND_IN_BYTES_MAX};
 use crate::text::page::marks::notes;
@@ -44,8 +45,10 @@ pub(super) fn entries<'a>(zip: &'a [u8], budget: &mut Budget) -> Result<Vec<Entr
         if record.is_dir() {
             continue;
         }
-        let size = record.uncompressed_size_hint();
-        used.bytes = used.bytes.saturating_add(size.max(record.compressed_size_hint()));
+        let (name, size) = (name(&record), record.uncompressed_size_hint());
+        if !is_picture(&name) {
+            used.bytes = used.bytes.saturating_add(size.max(record.compressed_size_hint()));
+        }
         used.files += 1;
         if used.bytes > ARCHIVE_BYTES_MAX || used.files > ARCHIVE_FILES_MAX {
             return Err(notes::archive_too_large());
@@ -54,20 +57,18 @@ pub(super) fn entries<'a>(zip: &'a [u8], budget: &mut Budget) -> Result<Vec<Entr
         let range =
             entry.filter(|_| !record.flags().is_encrypted()).map(|it| it.compressed_data_range());
         let packed = range.and_then(|(from, to)| zip.get(saturate::<usize>(from)..saturate(to)));
-        entries.push(Entry {
-            name: name(&record),
-            packed,
-            method: record.compression_method(),
-            size,
-        });
+        entries.push(Entry { name, packed, method: record.compression_method(), size });
     }
     *budget = used;
     if entries.is_empty() { Err(notes::EMPTY.to_owned()) } else { Ok(entries) }
 }
 
 impl Entry<'_> {
-    /// Unpacks the file, but never beyond its stated size.
+    /// Unpacks the file, but never beyond its stated size. A picture stays packed, and counts as empty.
     pub fn bytes(&self) -> Result<Cow<'_, [u8]>, String> {
+        if is_picture(&self.name) {
+            return Ok(Cow::default());
+        }
         if self.size > HAND_IN_BYTES_MAX && !self.name.to_ascii_lowercase().ends_with(".zip") {
             return Err(notes::file_too_large());
         }

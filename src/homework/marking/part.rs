@@ -1,11 +1,11 @@
 //! Marks one lesson, or the practice questions of one kind. Each question and each puzzle is worth one mark.
 
-use crate::app::lessons::answer_key::AnswerKey;
-use crate::app::lessons::homework::assignment::SetLesson;
-use crate::app::lessons::homework::exercise;
-use crate::app::lessons::homework::work::Answers;
-use crate::app::lessons::receipt::Receipt;
-use crate::app::lessons::revisions;
+use crate::homework::answer_key::AnswerKey;
+use crate::homework::assignment::SetLesson;
+use crate::homework::exercise;
+use crate::homework::receipt::Receipt;
+use crate::homework::revisions;
+use crate::homework::work::Answers;
 use crate::lesson::{self, Answer};
 use crate::scene::{PracticeKind, ReviewRow};
 use crate::text::page::homework as words;

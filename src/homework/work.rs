@@ -2,12 +2,12 @@
 //! include a score.
 
 use super::Assignment;
-use crate::app::lessons::receipt::Receipt;
-use crate::app::lessons::revisions;
 use crate::dynamo::hash::md5;
+use crate::homework::receipt::Receipt;
+use crate::homework::revisions;
 use crate::lesson::Answer;
 use crate::limits::STUDENT_LETTERS_MAX;
-use crate::link::{self, HomeworkPage};
+use crate::link::{self, TeachingPage};
 use crate::scenario::json;
 use crate::scene::PracticeKind;
 use serde::de::DeserializeOwned;
@@ -15,11 +15,11 @@ use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
 /// First answers, by step or question number. `None` means that the student looked the answer up.
-pub(super) type Answers = BTreeMap<usize, Option<Answer>>;
+pub(crate) type Answers = BTreeMap<usize, Option<Answer>>;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
-pub(super) struct Work {
+pub(crate) struct Work {
     pub student: String,
     /// By the lesson's key.
     pub lessons: BTreeMap<String, LessonWork>,
@@ -29,7 +29,7 @@ pub(super) struct Work {
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
-pub(super) struct LessonWork {
+pub(crate) struct LessonWork {
     /// The edition of the lesson that the step numbers refer to.
     pub edition: usize,
     pub answers: Answers,
@@ -39,7 +39,7 @@ pub(super) struct LessonWork {
 /// How a student's first attempt at a puzzle ended.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub(super) enum Attempt {
+pub(crate) enum Attempt {
     /// The saved run.
     Moves(String),
     /// The student asked for the solution.
@@ -47,7 +47,7 @@ pub(super) enum Attempt {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(super) struct HandIn {
+pub(crate) struct HandIn {
     pub assignment: Assignment,
     pub work: Work,
 }
@@ -55,7 +55,7 @@ pub(super) struct HandIn {
 /// All work on this computer, which several students may share.
 #[derive(Debug, Default, Serialize, Deserialize)]
 #[serde(default)]
-pub(super) struct Binder {
+pub(crate) struct Binder {
     /// Who is working on each assignment, by its id.
     students: BTreeMap<String, String>,
     /// By the assignment's id and the student.
@@ -63,7 +63,7 @@ pub(super) struct Binder {
 }
 
 /// Returns the form in which names are compared, without differences in letter case and spacing.
-pub(super) fn same_name(student: &str) -> String {
+pub(crate) fn same_name(student: &str) -> String {
     tidy(student).to_lowercase()
 }
 
@@ -72,7 +72,7 @@ fn tidy(student: &str) -> String {
 }
 
 /// Returns a practice question's seed. Hand-ins are marked with it, so it must never change.
-pub(super) fn seed(student: &str, kind: PracticeKind, number: u8) -> u32 {
+pub(crate) fn seed(student: &str, kind: PracticeKind, number: u8) -> u32 {
     let [a, b, c, d, ..] =
         md5(format!("{}\n{}\n{number}", same_name(student), kind.name()).as_bytes());
     u32::from_be_bytes([a, b, c, d])
@@ -140,7 +140,7 @@ impl HandIn {
     }
 
     pub fn link(&self) -> String {
-        HomeworkPage::HandIn.link(&link::pack(&json::or_panic(json::compact(self))))
+        TeachingPage::HandIn.link(&link::pack(&json::or_panic(json::compact(self))))
     }
 }
 
@@ -156,6 +156,16 @@ impl Binder {
         }
         for (key, work) in stored.works {
             self.works.entry(key).or_default().merge(work);
+        }
+    }
+
+    /// Takes over work from another device. Answers that were given here stay.
+    pub fn adopt(&mut self, HandIn { assignment, work }: &HandIn) {
+        self.set_student(assignment, &work.student);
+        if let Some(here) = self.work_mut(assignment) {
+            let own = std::mem::take(here);
+            here.merge(work.clone());
+            here.merge(own);
         }
     }
 

@@ -1,0 +1,177 @@
+//! A teacher's lecture: scenes, lessons and runs in order. A link or a file holds all of it.
+
+use crate::app::examples::{LECTURE, meant_example};
+use crate::app::state::lecture::Slot;
+use crate::limits::{LECTURE_PARTS_MAX, SCENARIO_BYTES_MAX};
+use crate::link::{self, LinkFault, TeachingPage};
+use crate::scenario::{self, json};
+use crate::text::page::{lecture, teach as words};
+use serde::{Deserialize, Serialize};
+use serde_json::value::RawValue;
+
+/// The scenes of the lecture in `docs/teaching.md`.
+const READY_MADE: [&str; 7] =
+    ["failover", "quorum", "stale-read", "write-all", "partition", "vector-clocks", "fast-clock"];
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct LecturePlan {
+    version: u32,
+    #[serde(default)]
+    pub title: String,
+    #[serde(rename = "lecture")]
+    pub parts: Vec<PlanPart>,
+}
+
+#[serde_with::apply(String => #[serde(default, skip_serializing_if = "String::is_empty")])]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct PlanPart {
+    pub plays: Source,
+    pub title: String,
+    pub question: String,
+    pub note: String,
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub(crate) enum Source {
+    Scene(String),
+    Lesson(String),
+    Run(Box<RawValue>),
+    OwnLesson(Box<RawValue>),
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum PartEdit {
+    Title(String),
+    Question(String),
+    Note(String),
+    SwapWithNext,
+}
+
+impl PlanPart {
+    pub fn new(plays: Source, title: &str) -> Self {
+        Self { plays, title: title.to_owned(), question: String::new(), note: String::new() }
+    }
+
+    /// Returns the index of the built-in scene.
+    pub fn scene(&self) -> Option<usize> {
+        let Source::Scene(name) = &self.plays else { return None };
+        let example = meant_example(name).ok()?;
+        LECTURE.iter().position(|scene| scene.example.name == example.name)
+    }
+
+    pub fn title(&self) -> &str {
+        match &self.plays {
+            _ if !self.title.trim().is_empty() => &self.title,
+            Source::Scene(name) => meant_example(name).map_or(name, |it| it.title),
+            Source::Lesson(name) => name,
+            Source::Run(_) => words::OWN_RUN,
+            Source::OwnLesson(_) => words::OWN_LESSON,
+        }
+    }
+
+    pub fn is_own_run(&self) -> bool {
+        matches!(self.plays, Source::Run(_))
+    }
+
+    /// Returns the question and the note that apply while the teacher's own are empty.
+    pub fn defaults(&self) -> (String, &'static str) {
+        match (self.scene().map(|at| &LECTURE[at]), &self.plays) {
+            (Some(scene), _) => (
+                scenario::fields_of(scene.example.text).and_then(|it| it.about).unwrap_or_default(),
+                scene.note,
+            ),
+            (None, Source::Run(_)) => (lecture::OWN_QUESTION.to_owned(), ""),
+            (None, _) => (String::new(), ""),
+        }
+    }
+}
+
+impl Default for LecturePlan {
+    fn default() -> Self {
+        Self { version: 1, title: String::new(), parts: Vec::new() }
+    }
+}
+
+impl LecturePlan {
+    pub fn is_meant(text: &str) -> bool {
+        text.contains("\"lecture\"") && scenario::has_field(text, "lecture")
+    }
+
+    /// Reads a link's code, or says what's wrong with it. Without one, it's the ready-made lecture.
+    pub fn from_code(code: &str) -> Result<Self, String> {
+        if code.is_empty() {
+            let parts =
+                READY_MADE.map(|name| PlanPart::new(Source::Scene(name.to_owned()), "")).into();
+            return Ok(Self { title: words::READY_MADE.to_owned(), parts, ..Self::default() });
+        }
+        match link::unpack(code) {
+            Ok(text) => Self::parse(&text),
+            Err(LinkFault::TooLarge) => Err(words::too_large()),
+            Err(_) => Err(words::DAMAGED.to_owned()),
+        }
+    }
+
+    pub fn parse(text: &str) -> Result<Self, String> {
+        let plan: Self =
+            serde_json::from_str(text).map_err(|error| words::not_a_lecture(&error.to_string()))?;
+        if plan.version != 1 {
+            return Err(words::NEWER.to_owned());
+        }
+        for (part, number) in plan.parts.iter().zip(1..) {
+            if let Source::Scene(name) = &part.plays {
+                meant_example(name).map_err(|why| words::in_part(number, &why))?;
+            }
+        }
+        Ok(plan)
+    }
+
+    pub fn text(&self) -> String {
+        json::or_panic(json::compact(self))
+    }
+
+    /// Returns the link that plays it, or says why there is none.
+    pub fn link(&self) -> Result<String, String> {
+        match self.text() {
+            _ if self.parts.is_empty() => Err(words::NO_PARTS.to_owned()),
+            text if text.len() > SCENARIO_BYTES_MAX as usize
+                || self.parts.len() > LECTURE_PARTS_MAX =>
+            {
+                Err(words::too_large())
+            }
+            text => Ok(TeachingPage::Lecture.link(&link::pack(&text))),
+        }
+    }
+
+    pub(super) fn slot(&self, at: usize) -> Result<Slot, String> {
+        let (whole, part) =
+            (self.link()?, self.parts.get(at).ok_or_else(|| words::no_part(self.parts.len()))?);
+        let link = |at: usize| format!("{whole}&part={}", at + 1);
+        let typed = |text: &str| Some(text.trim()).filter(|it| !it.is_empty()).map(Into::into);
+        let next = self.parts.get(at + 1);
+        Ok(Slot {
+            link: link(at),
+            title: lecture::numbered(at, part.title()),
+            untitled: lecture::untitled(at, self.parts.len(), true),
+            scene: part.scene(),
+            is_in_lecture: true,
+            question: typed(&part.question),
+            note: typed(&part.note),
+            previous: at.checked_sub(1).map(link),
+            next: next.map(|_| link(at + 1)),
+            next_title: next.map(|next| lecture::numbered(at + 1, next.title())),
+        })
+    }
+
+    pub(super) fn edit(&mut self, at: usize, edit: PartEdit) {
+        match (edit, self.parts.get_mut(at..)) {
+            (PartEdit::Title(text), Some([part, ..])) => part.title = text,
+            (PartEdit::Question(text), Some([part, ..])) => part.question = text,
+            (PartEdit::Note(text), Some([part, ..])) => part.note = text,
+            (PartEdit::SwapWithNext, Some([part, next, ..])) => std::mem::swap(part, next),
+            _ => {}
+        }
+    }
+}

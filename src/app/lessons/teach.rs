@@ -1,0 +1,305 @@
+//! Handles the messages of the Teach page and of its two forms.
+
+use super::desk::{Desk, DraftKind, Form};
+use super::homework::HomeworkMsg;
+use super::plan::{LecturePlan, PartEdit, PlanPart, Source};
+use super::record::{Recording, StepEdit};
+use crate::app::{FileMsg, LessonFile, LessonMsg, Model, Msg, RecordMsg, Request, Tone};
+use crate::lesson;
+use crate::link::{self, Opens, TeachingLink, TeachingPage};
+use crate::scenario::{self, format::File, json};
+use crate::text;
+use crate::text::page::{self, recording, teach as words};
+use serde_json::value::RawValue;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum TeachMsg {
+    NewLecture,
+    /// Opens a lecture's or a lesson's file or link in its form.
+    Edit(Vec<u8>),
+    /// Does the same for the lesson or lecture on the stage.
+    EditShown,
+    Remove(u32),
+    RemovePart(usize),
+    /// Brings back what was last removed.
+    Restore,
+    TypeTitle(String),
+    EditPart(usize, PartEdit),
+    AddScene(String),
+    AddLesson {
+        name: String,
+        title: String,
+    },
+    /// Adds what is on the stage to the latest lecture.
+    AddShown,
+    EditStep(usize, StepEdit),
+    /// Appends what was done in the workbench since the lesson was recorded.
+    AppendSteps,
+    /// Adds the lesson in the form to the latest lecture, or to the homework that is being set.
+    UseInLecture,
+    UseInHomework,
+}
+
+impl From<TeachMsg> for Msg {
+    fn from(msg: TeachMsg) -> Self {
+        HomeworkMsg::Teach(msg).into()
+    }
+}
+
+impl Msg {
+    pub(crate) fn uses_drafts(&self) -> bool {
+        match self {
+            Self::Lesson(LessonMsg::Record(_) | LessonMsg::Internal(HomeworkMsg::Teach(_))) => true,
+            Self::File(FileMsg::OpenText(text)) => {
+                let opens = link::read(text).map(|link| link.opens);
+                matches!(
+                    opens,
+                    Ok(Opens::Internal(TeachingLink {
+                        page: TeachingPage::Teach | TeachingPage::Draft,
+                        ..
+                    }))
+                )
+            }
+            _ => false,
+        }
+    }
+}
+
+impl Model {
+    pub(crate) fn desk(&self) -> &Desk {
+        &self.lessons.desk
+    }
+
+    /// Call this before each message that uses the drafts, so that two tabs don't overwrite each other.
+    pub(crate) fn recall_drafts(&mut self, stored: String) {
+        self.lessons.desk.recall(stored);
+    }
+
+    pub(super) fn teach(&mut self, msg: TeachMsg) {
+        let desk = &mut self.lessons.desk;
+        match msg {
+            TeachMsg::NewLecture => self.begin_draft(Form::Lecture(LecturePlan::default())),
+            TeachMsg::Edit(bytes) => match scenario::text_of(&bytes) {
+                Ok(text) => self.edit(&text),
+                Err(problem) => {
+                    self.notify(Tone::Error, text::log::not_opened(&problem.to_string()))
+                }
+            },
+            TeachMsg::EditShown => {
+                let lesson = self
+                    .lessons
+                    .open
+                    .as_ref()
+                    .filter(|_| self.is_in_lesson())
+                    .map(|open| open.text.to_string());
+                lesson
+                    .or_else(|| Some(self.scene_panel()?.slot.link.clone()))
+                    .iter()
+                    .for_each(|it| self.edit(it));
+            }
+            TeachMsg::Remove(id) => {
+                desk.remove(id);
+                self.lessons.requests.push(Request::KEEP_DRAFTS);
+                self.show_page(TeachingPage::Teach);
+            }
+            TeachMsg::RemovePart(at) => desk.remove_part(at),
+            TeachMsg::Restore => desk.restore(),
+            TeachMsg::TypeTitle(title) => {
+                desk.lecture().into_iter().for_each(|plan| plan.title.clone_from(&title))
+            }
+            TeachMsg::EditPart(at, edit) => {
+                desk.lecture().into_iter().for_each(|plan| plan.edit(at, edit.clone()))
+            }
+            TeachMsg::AddScene(name) => self.add_part(Source::Scene(name), ""),
+            TeachMsg::AddLesson { name, title } => self.add_part(Source::Lesson(name), &title),
+            TeachMsg::AddShown => self.add_shown(),
+            TeachMsg::EditStep(at, edit) => {
+                desk.lesson().into_iter().for_each(|it| it.edit(at, edit.clone()))
+            }
+            TeachMsg::AppendSteps => match self.append_steps() {
+                None => self.notify(Tone::Warning, recording::OTHER_RUN),
+                Some(0) => self.notify(Tone::Information, recording::NO_NEW_STEPS),
+                Some(_) => {}
+            },
+            TeachMsg::UseInLecture => {
+                if let Some((text, title)) =
+                    desk.lesson().and_then(|it| Some((it.checked()?, it.title().to_owned())))
+                {
+                    self.add_file(Source::OwnLesson, scenario::fields_of(&text), &title);
+                }
+            }
+            TeachMsg::UseInHomework => {
+                if let Some(text) = desk.lesson().and_then(Recording::checked) {
+                    self.show_page(TeachingPage::Homework);
+                    self.update_homework(HomeworkMsg::AddOwnLesson(text.into()));
+                }
+            }
+        }
+        self.keep_draft();
+    }
+
+    pub(super) fn record(&mut self, msg: RecordMsg) {
+        let id = self.lessons.desk.open.as_ref().map(|it| it.0);
+        match (msg, self.lessons.desk.lesson()) {
+            (RecordMsg::Begin, _) => self.begin_recording(),
+            (_, None) => {}
+            (RecordMsg::Close, _) => id.into_iter().for_each(|id| self.teach(TeachMsg::Remove(id))),
+            (RecordMsg::Type(field, text), Some(lesson)) => lesson.type_text(field, text),
+            (RecordMsg::SetAsking(step, is_asking), Some(lesson)) => {
+                lesson.set_asking(step, is_asking)
+            }
+            (RecordMsg::Save, Some(lesson)) => {
+                let file = lesson
+                    .checked()
+                    .map(|text| Request::SaveFile { name: recording::FILE.to_owned(), text });
+                self.lessons.requests.extend(file);
+            }
+            (RecordMsg::Try, Some(lesson)) => {
+                if let Some(text) = lesson.checked() {
+                    self.open_own_lesson(&text, 1, None);
+                    self.lessons.homework.page = Some(TeachingPage::Draft);
+                }
+            }
+        }
+        self.keep_draft();
+    }
+
+    pub(super) fn keep_draft(&mut self) {
+        let has_changed = self.lessons.desk.keep();
+        self.lessons.requests.extend(has_changed.then_some(Request::KEEP_DRAFTS));
+    }
+
+    fn begin_draft(&mut self, form: Form) {
+        self.lessons.desk.begin(form);
+        self.keep_draft();
+        self.show_page(TeachingPage::Draft);
+    }
+
+    /// Returns the run on the stage as a file that opens in the current view.
+    fn shown_run(&self) -> File {
+        let view = Some(self.selection.view).filter(|view| *view != Default::default());
+        let file = scenario::saved(self.header.scenario(), &self.history);
+        File { view, about: None, lesson: None, ..file }
+    }
+
+    fn recorded(&mut self) -> Option<Box<Recording>> {
+        let title = Some(
+            if self.header.has_own_title { self.title() } else { recording::HEADING }.to_owned(),
+        );
+        let (lesson, left_out) = Recording::of(File { title, ..self.shown_run() }, &self.history)?;
+        if left_out > 0 {
+            self.notify(Tone::Warning, recording::left_out(left_out));
+        }
+        Some(lesson)
+    }
+
+    fn append_steps(&mut self) -> Option<usize> {
+        let longer = self.recorded()?;
+        self.lessons.desk.lesson()?.append(*longer)
+    }
+
+    /// Continues the latest lesson if it was recorded from this run, and otherwise begins another.
+    fn begin_recording(&mut self) {
+        self.notices.clear();
+        if self.lessons.desk.resume_latest(DraftKind::Lesson) && self.append_steps().is_some() {
+            return self.show_page(TeachingPage::Draft);
+        }
+        match self.recorded() {
+            Some(lesson) => self.begin_draft(Form::Lesson(lesson)),
+            None => self.notify(Tone::Information, recording::NOTHING_DONE),
+        }
+    }
+
+    fn edit(&mut self, text: &str) {
+        let opens = if link::is_meant(text) {
+            link::read(text).map(|it| it.opens)
+        } else {
+            Ok(Opens::Run(text.to_owned()))
+        };
+        let form = match opens {
+            Ok(Opens::Internal(TeachingLink { page: TeachingPage::Lecture, code, .. })) => {
+                LecturePlan::from_code(&code).map(Form::Lecture)
+            }
+            Ok(Opens::Run(file)) if LecturePlan::is_meant(&file) => {
+                LecturePlan::parse(&file).map(Form::Lecture)
+            }
+            Ok(Opens::Run(file)) if lesson::is_meant(&file) => {
+                let fault = || {
+                    text::log::not_opened(
+                        &lesson::parse(&file).err().map(|it| it.to_string()).unwrap_or_default(),
+                    )
+                };
+                scenario::fields_of(&file)
+                    .and_then(|it| Recording::open(it, Vec::new()))
+                    .map(Form::Lesson)
+                    .ok_or_else(fault)
+            }
+            Ok(Opens::Lesson { name, .. }) => match self.lessons.catalog.meant(&name) {
+                Some(Ok(name)) => {
+                    self.lessons.desk.awaited = Some(name.to_string());
+                    return self
+                        .lessons
+                        .requests
+                        .push(Request::Fetch(LessonFile::Lesson(name.to_string())));
+                }
+                _ => Err(words::NOT_EDITABLE.to_owned()),
+            },
+            Ok(_) => Err(words::NOT_EDITABLE.to_owned()),
+            Err(fault) => Err(text::log::not_opened(&fault.to_string())),
+        };
+        self.notices.clear();
+        match form {
+            Ok(form) => self.begin_draft(form),
+            Err(why) => self.notify(Tone::Error, why),
+        }
+    }
+
+    /// Takes the result of a fetch, if the teacher asked to edit that lesson.
+    pub(super) fn edit_fetched(&mut self, name: &str, text: Option<&str>) {
+        match (self.lessons.desk.awaited.take_if(|it| it == name), text) {
+            (Some(_), Some(text)) => self.edit(text),
+            (Some(_), None) => self.notify(Tone::Error, page::lesson::not_fetched(name)),
+            (None, _) => {}
+        }
+    }
+
+    fn add_shown(&mut self) {
+        let scene =
+            self.scene_panel().filter(|it| it.way_back.is_none()).and_then(|it| it.slot.built_in());
+        // A changed scene's title may no longer be true.
+        let title =
+            if self.header.has_own_title && !self.is_in_scene() { self.title() } else { "" }
+                .to_owned();
+        match (self.lessons.open.as_ref().filter(|_| self.is_in_lesson()), scene) {
+            (Some(open), _) if open.name.is_empty() => {
+                self.add_file(Source::OwnLesson, scenario::fields_of(&open.text), &title)
+            }
+            (Some(open), _) => self.add_part(Source::Lesson(open.name.to_string()), &title),
+            (None, Some(scene)) => self.add_part(Source::Scene(scene.example.name.to_owned()), ""),
+            (None, None) if self.history.commands().is_empty() => {
+                self.notify(Tone::Information, recording::NOTHING_DONE)
+            }
+            (None, None) => self.add_file(Source::Run, Some(self.shown_run()), &title),
+        }
+    }
+
+    fn add_file(&mut self, source: fn(Box<RawValue>) -> Source, file: Option<File>, title: &str) {
+        if let Some(file) =
+            file.and_then(|it| RawValue::from_string(json::or_panic(json::compact(&it))).ok())
+        {
+            self.add_part(source(file), title);
+        }
+    }
+
+    fn add_part(&mut self, source: Source, title: &str) {
+        let desk = &mut self.lessons.desk;
+        if desk.lecture().is_none() && !desk.resume_latest(DraftKind::Lecture) {
+            desk.begin(Form::Lecture(LecturePlan::default()));
+        }
+        if let Some(plan) = desk.lecture() {
+            plan.parts.push(PlanPart::new(source, title));
+        }
+        self.notices.clear();
+        self.show_page(TeachingPage::Draft);
+    }
+}

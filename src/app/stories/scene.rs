@@ -1,0 +1,294 @@
+//! Plays a scene: a run that opens on a question, and waits for the lecturer before each cue.
+
+use crate::app::model::Model;
+use crate::app::runs::open::played;
+use crate::app::state::lecture::{Bookmark, OpenScene, ScenePanel, SceneState, Slot};
+use crate::app::time_travel::branches::command_name;
+use crate::scene::LectureCard;
+use crate::sim::command::Command;
+use crate::sim::history::{Cursor, History};
+use crate::sim::variation::{Insertion, Stop, Variation};
+use crate::text::page::lecture as words;
+use crate::time::SimTime;
+use std::rc::Rc;
+
+/// Splits a teacher's own run wherever time has passed and no client waits. Its first settings need no cue.
+fn own_cues(run: &History) -> (Vec<Stop>, Vec<Rc<str>>) {
+    use Command::{Capacity, Fill, Link, Network, Seed, Set, Skew};
+    let is_setting = |it: &Command| {
+        matches!(it, Set(_) | Network(_) | Seed(_) | Fill(_) | Link(_) | Skew(..) | Capacity(..))
+    };
+    let (mut cues, mut last) = (Vec::<(Stop, Vec<String>)>::new(), SimTime::ZERO);
+    for logged in run.commands().iter().skip_while(|it| is_setting(&it.command)) {
+        let is_idle =
+            || run.world_at(logged.after).clients().iter().all(|it| it.pending.is_empty());
+        match cues.last_mut().filter(|_| logged.at == last || !is_idle()) {
+            Some((_, actions)) => actions.push(command_name(run, logged)),
+            None => cues.push((Stop::before(logged), vec![command_name(run, logged)])),
+        }
+        last = logged.at;
+    }
+    cues.into_iter().map(|(stop, actions)| (stop, words::cue(&actions).into())).unzip()
+}
+
+impl Model {
+    /// Turns the run that has just opened into a scene, and seeks to its first cue.
+    pub(in crate::app) fn begin_scene(&mut self, slot: Rc<Slot>) {
+        let run = &self.history;
+        let before = |ms: &u64| {
+            let at = SimTime((ms - 1) * 1_000);
+            Stop { at, cursor: Cursor(run.world_at_time(at).steps()) }
+        };
+        let ((mut stops, labels), question) = match slot.built_in() {
+            Some(scene) => {
+                let labels = scene.labels.iter().map(|it| Rc::from(*it)).collect();
+                (
+                    (scene.cues_ms.iter().map(before).collect(), labels),
+                    self.header.scenario().about(),
+                )
+            }
+            None => (own_cues(run), words::OWN_QUESTION),
+        };
+        stops.push(Stop::at_edge(run));
+        let scene = OpenScene {
+            question: slot.question.clone().unwrap_or_else(|| question.into()),
+            slot,
+            labels,
+            script: run.commands().to_vec(),
+            written_stops: stops.clone(),
+            stops,
+            changes: Vec::new(),
+            deviations: Vec::new(),
+            until: None,
+        };
+        self.show_scene(scene, 0);
+    }
+
+    fn show_scene(&mut self, scene: OpenScene, stop: usize) {
+        self.seek_to_stop(scene.stops[stop]);
+        self.open_scene = Some(scene);
+        self.close_panels();
+        self.notices.clear();
+        self.follow_clients();
+    }
+
+    /// Plays the script with the lecturer's changes, from the cue in which they were made. After the last cue,
+    /// that means from the first. Returns false if there's no such change.
+    pub(in crate::app) fn vary_scene(&mut self) -> bool {
+        self.return_from_visit();
+        let is_changed = self.scene_panel().is_some_and(|it| it.state == SceneState::Changed);
+        let Some(mut scene) = self.open_scene.take_if(|_| is_changed) else { return false };
+        let own = scene.own_commands(&self.history);
+        let cue = scene.cue_at(Stop::before(&own[0])).unwrap_or(0);
+        scene.changes.iter_mut().for_each(|change| change.stop = change.stop.min(cue));
+        let changes = own.iter().filter(|it| Insertion::can_move(&it.command));
+        scene.changes.extend(changes.map(|it| Insertion::new(cue, &self.history, it)));
+        let original = played(self.header.scenario());
+        let Variation { history, stops, deviations, .. } =
+            Variation::play(&original, self.header.preset, &scene.written_stops, &scene.changes);
+        let scene = OpenScene {
+            script: history.commands().to_vec(),
+            stops,
+            deviations,
+            until: None,
+            ..scene
+        };
+        self.load_history(history);
+        self.show_scene(scene, cue);
+        if !self.history.is_at_edge() {
+            self.play();
+        }
+        true
+    }
+
+    fn here(&self) -> Stop {
+        Stop { at: self.time, cursor: self.history.cursor() }
+    }
+
+    fn seek_to_stop(&mut self, stop: Stop) {
+        self.pause();
+        self.history.seek(stop.cursor);
+        self.time = stop.at;
+    }
+
+    /// Moves back before a cue that begins at this very time. Links and reloads know only the time.
+    pub(in crate::app) fn seek_to_cue(&mut self) {
+        let cues = self.scripted_scene().and_then(|scene| scene.stops.split_last());
+        if let Some(stop) = cues.and_then(|(_, cues)| cues.iter().find(|it| it.at == self.time)) {
+            self.seek_to_stop(*stop);
+        }
+    }
+
+    fn scripted_scene(&self) -> Option<&OpenScene> {
+        self.open_scene.as_ref().filter(|scene| scene.is_on_script(&self.history))
+    }
+
+    fn written_scene(&self) -> Option<&OpenScene> {
+        self.open_scene.as_ref().filter(|scene| scene.is_as_written(&self.history))
+    }
+
+    /// Returns true if the run on the stage is a scene's, changed or not.
+    pub(crate) fn is_in_scene(&self) -> bool {
+        self.open_scene.is_some()
+    }
+
+    /// Returns the scene's question until its first cue plays.
+    pub(in crate::app) fn scene_question(&self) -> Option<Rc<str>> {
+        self.written_scene()
+            .filter(|scene| scene.stops[0] == self.here())
+            .map(|scene| Rc::clone(&scene.question))
+    }
+
+    /// Returns true until the last cue is over.
+    pub(in crate::app) fn has_cue_ahead(&self) -> bool {
+        self.scripted_scene().is_some_and(|scene| scene.cue_at(self.here()).is_some())
+    }
+
+    /// Returns the card of a built-in scene.
+    pub fn lecture(&self) -> Option<LectureCard> {
+        let scene = self.open_scene.as_ref()?;
+        let (labels, cue) =
+            (scene.slot.built_in()?.labels, self.written_scene().map(|it| it.cue_at(self.here())));
+        Some(LectureCard {
+            number: scene.slot.scene?,
+            watch: self.scene_question(),
+            cue: cue.flatten().map(|cue| labels[cue]),
+            is_over: cue == Some(None),
+            is_playing: scene.until.is_some(),
+        })
+    }
+
+    /// Returns the panel of the open scene, or of one whose run a what-if has replaced.
+    pub(crate) fn scene_panel(&self) -> Option<ScenePanel> {
+        let (way_back, question, mut remarks) =
+            (self.way_back(), self.scene_question(), Vec::new());
+        let Some(scene) = &self.open_scene else {
+            let slot = Rc::clone(&way_back.as_ref()?.slot);
+            return Some(ScenePanel {
+                title: slot.untitled.clone(),
+                slot,
+                state: SceneState::Left,
+                question,
+                remarks,
+                way_back,
+            });
+        };
+        let (slot, cue) = (Rc::clone(&scene.slot), scene.cue_at(self.here()));
+        let state = match cue {
+            _ if !scene.is_on_script(&self.history) => {
+                let has_change = scene
+                    .own_commands(&self.history)
+                    .iter()
+                    .any(|it| Insertion::can_move(&it.command));
+                if has_change { SceneState::Changed } else { SceneState::Left }
+            }
+            Some(_) if scene.until.is_some() => SceneState::Playing,
+            Some(cue) => SceneState::Waiting(Rc::clone(&scene.labels[cue])),
+            None => SceneState::Over,
+        };
+        let begun = cue.map_or(usize::MAX, |cue| cue + usize::from(state == SceneState::Playing));
+        for deviation in scene
+            .deviations
+            .iter()
+            .filter(|it| it.stop < begun && scene.is_on_script(&self.history))
+        {
+            let remark = words::deviation(self.history.edge_world().names(), deviation);
+            remarks.extend((!remarks.contains(&remark)).then_some(remark));
+        }
+        let title = match state {
+            _ if !scene.changes.is_empty() => words::varied(&slot.untitled),
+            SceneState::Over => slot.title.clone(),
+            _ => slot.untitled.clone(),
+        };
+        Some(ScenePanel { slot, title, state, question, remarks, way_back })
+    }
+
+    /// Returns the scene's own headline, at the end of a cue that played as written.
+    pub(in crate::app) fn scene_point(&self) -> Option<&'static str> {
+        // Other views may have a headline of their own.
+        let scene = self.written_scene().filter(|_| self.selection.view == self.own_view())?;
+        *scene.slot.built_in()?.points.get(scene.stop_at(self.here())?.checked_sub(1)?)?
+    }
+
+    /// Returns the scene's steady headline between two of its stops, if it has one.
+    pub(in crate::app) fn scene_meanwhile(&self) -> Option<&'static str> {
+        let scene = self
+            .written_scene()
+            .filter(|_| self.visit.is_none() && self.selection.view == self.own_view())?;
+        let cue = scene
+            .stops
+            .windows(2)
+            .position(|stops| stops[0].at < self.time && self.time < stops[1].at)?;
+        scene.slot.built_in()?.meanwhile.get(cue).copied()
+    }
+
+    /// Returns where the scene was, if a what-if has changed or replaced its run.
+    pub(crate) fn way_back(&self) -> Option<Bookmark> {
+        let Some(scene) = &self.open_scene else { return self.bookmark.clone() };
+        // Undo can bring back a what-if of an earlier scene.
+        let own = self.bookmark.clone().filter(|it| it.slot == scene.slot);
+        let start = || Bookmark { slot: Rc::clone(&scene.slot), at: scene.written_stops[0].at };
+        (!scene.is_as_written(&self.history)).then(|| own.unwrap_or_else(start))
+    }
+
+    /// Returns the scene's last stop before the playhead, unless a what-if has changed its run.
+    pub(crate) fn earlier_stop(&self) -> Option<Bookmark> {
+        let scene = self.written_scene()?;
+        let stop = match scene.stop_at(self.here()) {
+            Some(stop) => &scene.stops[stop.checked_sub(1)?],
+            None => scene.stops.iter().rfind(|stop| **stop < self.here())?,
+        };
+        Some(Bookmark { slot: Rc::clone(&scene.slot), at: stop.at })
+    }
+
+    /// Returns true if a scene is waiting for a cue or playing one.
+    pub(in crate::app) fn is_on_cue(&self) -> bool {
+        self.is_at_scene_stop() || self.open_scene.as_ref().is_some_and(|it| it.until.is_some())
+    }
+
+    /// Returns true if the playhead is right before a cue or at the end of the script.
+    pub(in crate::app) fn is_at_scene_stop(&self) -> bool {
+        self.scripted_scene().is_some_and(|scene| scene.stop_at(self.here()).is_some())
+    }
+
+    /// Returns true if playback has reached the end of its cue. An open shop would go on by itself.
+    pub(in crate::app) fn has_finished_cue(&self) -> bool {
+        let until = self.open_scene.as_ref().and_then(|scene| scene.until);
+        until.is_some_and(|until| self.here() >= until)
+    }
+
+    pub(in crate::app) fn play_cue(&mut self) {
+        match self.open_scene.as_ref().and_then(|scene| scene.until) {
+            Some(until) => {
+                while self.history.cursor() < until.cursor && self.step_on() {
+                    self.follow_clients();
+                }
+                self.seek_to_stop(until);
+            }
+            None if self.vary_scene() => self.remember(),
+            None => {
+                self.close_panels();
+                self.play();
+            }
+        }
+    }
+
+    /// Stops playback at the next cue and keeps the clients' carts in sync with the script.
+    pub(in crate::app) fn follow_scene(&mut self) {
+        let Some(mut scene) = self.open_scene.take() else { return };
+        let is_on_script = scene.is_on_script(&self.history);
+        if let Some(until) = scene.until.filter(|_| is_on_script) {
+            if self.here() >= until && !self.playback.is_paused() {
+                self.seek_to_stop(until);
+            }
+            self.follow_clients();
+        }
+        let playing =
+            scene.cue_at(self.here()).filter(|_| is_on_script && !self.playback.is_paused());
+        scene.until = playing.map(|cue| scene.stops[cue + 1]);
+        if scene.is_as_written(&self.history) && self.visit.is_none() {
+            self.bookmark = Some(Bookmark { slot: Rc::clone(&scene.slot), at: self.time });
+        }
+        self.open_scene = Some(scene);
+    }
+}

@@ -1,0 +1,144 @@
+//! Plays every scene with other quorums and with each node dead.
+
+use super::super::lecture::{after_cues, open, scene_named};
+use super::Claims;
+use crate::app::examples::LECTURE;
+use crate::app::state::lecture::SceneState;
+use crate::app::{ClusterMsg, Model, TimeMsg, update};
+use crate::dynamo::policy::QuorumCount;
+use crate::dynamo::quorum::level::Level;
+use crate::scenario;
+use crate::scene::StageView;
+use crate::sim::ledger::Ledger;
+use crate::sim::random::{Stream, StreamPurpose};
+use crate::sim::variation::Hindrance;
+
+/// Makes changes after some cues, and clicks to the scene's end.
+fn varied(
+    number: usize,
+    cues: usize,
+    changes: &[ClusterMsg],
+    mut at_stop: impl FnMut(&Model),
+) -> Model {
+    let mut model = after_cues(number, cues);
+    changes.iter().for_each(|change| drop(update(&mut model, change.clone())));
+    for _ in 0..=2 * LECTURE[number].labels.len() {
+        if model.scene_panel().expect("a scene").state == SceneState::Over {
+            return model;
+        }
+        update(&mut model, TimeMsg::Cue);
+        if !model.is_moving() {
+            at_stop(&model);
+        }
+    }
+    panic!("scene {number} doesn't end after {changes:?}")
+}
+
+fn changes_of(model: &Model) -> Vec<Vec<ClusterMsg>> {
+    let world = model.history.world();
+    let mut levels = Vec::from_iter((1..=world.cluster().policy.quorum.n).map(Level::Count));
+    if world.names().several_centers().is_some() {
+        levels = vec![
+            Level::Count(1),
+            Level::LocalOne,
+            Level::LocalQuorum,
+            Level::Quorum,
+            Level::EachQuorum,
+            Level::All,
+        ];
+    }
+    let set = |r, w| {
+        vec![
+            ClusterMsg::SetCount(QuorumCount::R, Some(r)),
+            ClusterMsg::SetCount(QuorumCount::W, Some(w)),
+        ]
+    };
+    let quorums = levels.iter().flat_map(|r| levels.iter().map(|w| set(*r, *w)));
+    quorums
+        .chain(world.hosts().iter().map(|host| vec![ClusterMsg::Crash(host.node.id().0)]))
+        .collect()
+}
+
+#[test]
+fn every_scene_plays_to_its_end_with_any_quorum_or_dead_node() {
+    let (mut claims, mut dice) = (Claims::default(), Stream::new(0, StreamPurpose::Practice));
+    for (number, scene) in LECTURE.iter().enumerate() {
+        let original = after_cues(number, 0);
+        for (turn, changes) in changes_of(&original).iter().enumerate() {
+            // Every other change is made at the end, as a class would ask for it.
+            let cues = turn % 2 * scene.labels.len();
+            claims.place = format!("{} after {cues} cues: {changes:?}", scene.example.name);
+            let model = varied(number, cues, changes, |model| {
+                assert!(model.way_back().is_none() || model.scene_point().is_none());
+                claims.headline(model);
+                match model.page_view() {
+                    StageView::Keys => claims.keys(model, &mut dice),
+                    StageView::Ring => claims.ring(model),
+                    StageView::Quorum => claims.quorum(model),
+                    _ => {}
+                }
+                claims.words(model);
+            });
+            let (place, played) = (&claims.place, model.open_scene.as_ref().expect("a scene"));
+            let skipped = played
+                .deviations
+                .iter()
+                .filter(|it| !matches!(it.hindrance, Hindrance::Rerouted { .. }))
+                .count();
+            assert_eq!(
+                model.history.done().len() + skipped,
+                original.history.commands().len() + played.changes.len(),
+                "{place}"
+            );
+            assert_eq!(
+                model.scene_panel().expect("a scene").remarks.is_empty(),
+                played.deviations.is_empty(),
+                "{place}"
+            );
+            assert!(
+                model.history.world().clients().iter().all(|it| it.pending.is_empty()),
+                "{place}"
+            );
+            assert!(scenario::parse(&model.saved_run()).is_ok(), "{place}");
+        }
+    }
+    assert!(claims.false_ones.is_empty(), "{}", claims.false_ones.join("\n"));
+}
+
+#[test]
+fn overlapping_quorums_cure_the_stale_read_and_back_restores_it() {
+    let number = scene_named("stale-read");
+    for (cues, r, w) in [(0, 3, 1), (1, 3, 1), (0, 1, 3), (1, 2, 2)] {
+        let mut model = varied(number, cues, &[ClusterMsg::SetQuorum { n: 3, r, w }], |_| ());
+        let read = Ledger::of(model.history.trace())
+            .iter()
+            .last()
+            .and_then(|it| it.record.clone())
+            .expect("a reply");
+        assert_eq!(
+            Vec::from_iter(read.values().map(ToString::to_string)),
+            ["[milk, eggs]"],
+            "R = {r}"
+        );
+        let link = model.way_back().expect("a way back").link();
+        open(&mut model, link);
+        let original = after_cues(number, cues);
+        assert_eq!(
+            (model.saved_run(), model.scene_panel()),
+            (original.saved_run(), original.scene_panel())
+        );
+    }
+}
+
+#[test]
+fn a_dead_node_is_not_promoted() {
+    let model = varied(scene_named("failover"), 0, &[ClusterMsg::Crash(1)], |_| ());
+    assert!(
+        model
+            .open_scene
+            .expect("a scene")
+            .deviations
+            .iter()
+            .any(|it| matches!(it.hindrance, Hindrance::NotRunning(node) if node.0 == 1))
+    );
+}

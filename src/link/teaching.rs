@@ -1,0 +1,41 @@
+//! The links of lectures, homework and the teacher's tools. Each code is JSON, compressed with [`pack`](super::pack).
+
+/// One of those pages, with its code. An empty code means none.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct TeachingLink {
+    pub page: TeachingPage,
+    pub code: String,
+    /// A part of a lecture or an assignment, counted from 1.
+    pub part: Option<usize>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, strum::EnumString, strum::IntoStaticStr)]
+#[strum(serialize_all = "lowercase")]
+pub(crate) enum TeachingPage {
+    /// The form that sets an assignment.
+    Homework,
+    /// A student's checklist.
+    Assignment,
+    /// One student's work, as a receipt.
+    HandIn,
+    Marks,
+    Print,
+    Revision,
+    /// All of the teacher's tools.
+    Teach,
+    /// Plays a lecture. Without a code, it's the ready-made one.
+    Lecture,
+    /// The form of a lecture or lesson. Its code is the number under which this browser stores it.
+    Draft,
+}
+
+impl TeachingPage {
+    pub fn name(self) -> &'static str {
+        self.into()
+    }
+
+    /// Writes the link to this page.
+    pub fn link(self, code: &str) -> String {
+        if code.is_empty() { self.name().to_owned() } else { format!("{}={code}", self.name()) }
+    }
+}

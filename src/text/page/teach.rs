@@ -1,0 +1,83 @@
+//! The words of the Teach page and of the lecture's form.
+
+use super::homework::counted;
+use crate::limits::LECTURE_PARTS_MAX;
+
+pub(crate) const TEACH: &str = "Teach";
+pub(crate) const ABOUT: &str =
+    "Build a lecture, write a lesson, and set and mark homework. Nobody needs an account.";
+pub(crate) const TO_TEACH: &str = "All teaching tools";
+pub(crate) const LECTURE: &str = "Lecture";
+pub(crate) const LECTURE_ABOUT: &str =
+    "Put scenes, lessons and your own runs in order. A clicker plays them from one link.";
+pub(crate) const NEW_LECTURE: &str = "Build a lecture";
+pub(crate) const READY_MADE: &str = "Quorums and their price";
+pub(crate) const PLAY_READY_MADE: &str = "Play ours";
+pub(crate) const EDIT_READY_MADE: &str = "Edit ours";
+pub(crate) const EDIT_BUILT_IN: &str = "Edit one of ours…";
+pub(crate) const DRAFTS: &str = "Your drafts";
+pub(crate) const DRAFTS_ABOUT: &str =
+    "This browser keeps them as you type. To edit one from elsewhere, give its link or file.";
+pub(crate) const PASTE: &str = "A lecture's or lesson's link";
+pub(crate) const OPEN_FILE: &str = "Open a file…";
+pub(crate) const EDIT: &str = "Edit";
+pub(crate) const REMOVE: &str = "Remove";
+pub(crate) const RESTORE: &str = "Undo the removal";
+pub(crate) const UNTITLED: &str = "Untitled";
+
+pub(crate) const ADD_SHOWN: &str = "Add to your lecture";
+pub(crate) const EDIT_LESSON: &str = "Edit this lesson";
+pub(crate) const EDIT_LECTURE: &str = "Edit this lecture";
+
+pub(crate) const FORM: &str = "Your lecture";
+pub(crate) const FORM_ABOUT: &str =
+    "Each part opens on its question. Speaker notes show in a second window.";
+pub(crate) const LESSON: &str = "Lesson";
+pub(crate) const OWN_RUN: &str = "Your run";
+pub(crate) const OWN_LESSON: &str = "Your lesson";
+pub(crate) const QUESTION: &str = "Question for the class";
+pub(crate) const NOTE: &str = "Speaker note";
+pub(crate) const UP: &str = "Up";
+pub(crate) const DOWN: &str = "Down";
+pub(crate) const ADD: &str = "Add a part";
+pub(crate) const ADD_SCENE: &str = "Add a scene…";
+pub(crate) const ADD_LESSON: &str = "Add a lesson…";
+pub(crate) const ADD_RUN: &str =
+    "For your own run, play it in the workbench. Then press Share, and Add to your lecture.";
+pub(crate) const LINK: &str = "The lecture's link";
+pub(crate) const LINK_ABOUT: &str =
+    "It holds everything, including your notes. Copy it again after a change.";
+pub(crate) const PLAY: &str = "Play the lecture";
+
+pub(crate) const NO_PARTS: &str = "This lecture is empty. Add a scene, a lesson or a run.";
+pub(crate) const DAMAGED: &str =
+    "This lecture's link is damaged or cut off. Copy the whole link again, or open its file.";
+pub(crate) const NEWER: &str =
+    "This lecture isn't in format version 1. Open it in a newer Quorumscope.";
+pub(crate) const NOT_EDITABLE: &str =
+    "That isn't a lecture or a lesson. Give its whole link, or the file that you saved.";
+pub(crate) const NO_DRAFT: &str =
+    "This browser doesn't have that draft. Give its link or file below.";
+pub(crate) const NOT_STORED: &str =
+    "This browser can't store your draft. Save it as a file before you leave.";
+
+pub(crate) fn too_large() -> String {
+    format!(
+        "This lecture is too large: the limit is {LECTURE_PARTS_MAX} parts and 1 MB. Remove a part, or split it in two."
+    )
+}
+
+pub(crate) fn not_a_lecture(why: &str) -> String {
+    format!("Can't read this lecture: {why}.")
+}
+
+pub(crate) fn in_part(number: usize, why: &str) -> String {
+    format!("Can't open part {number} of this lecture: {why}")
+}
+
+pub(crate) fn no_part(parts: usize) -> String {
+    format!(
+        "This lecture has only {}. Remove “part=” and its number from the link.",
+        counted(parts, "part")
+    )
+}

@@ -1,0 +1,99 @@
+//! The form that builds a lecture.
+
+use super::teach::{lessons, picker};
+use super::{TextField, button, link_field, save, tool_head};
+use crate::app::examples::LECTURE;
+use crate::app::plan::{LecturePlan, PartEdit, PlanPart};
+use crate::app::{Listed, TeachMsg};
+use crate::text::page::{homework, lecture, recording, teach as words};
+use crate::ui::browser;
+use crate::ui::components::choice::SelectOption;
+use crate::ui::link::AppLink;
+use yew::prelude::*;
+
+pub(super) fn form(
+    plan: &LecturePlan,
+    listed: &[Listed],
+    can_restore: bool,
+    link: &AppLink,
+) -> Html {
+    let scenes = LECTURE
+        .iter()
+        .map(|it| SelectOption { value: it.example.name.into(), text: it.example.title.into() });
+    let titles = lessons(listed);
+    let on_lesson = link.reads(move |name: String| {
+        let title = titles.iter().find(|it| it.value == name)?.text.to_string();
+        Some(TeachMsg::AddLesson { name, title }.into())
+    });
+    html! {
+        <>
+            { tool_head(words::FORM, words::FORM_ABOUT) }
+            <div class="set-parts">
+                <TextField label={homework::TITLE} name="lecture-title" value={plan.title.clone()}
+                    on_type={link.reads(|title| Some(TeachMsg::TypeTitle(title).into()))} />
+                { for plan.parts.iter().enumerate().map(|(at, one)| part(at, one, plan.parts.len(), link)) }
+                <section class="card">
+                    <h3>{ words::ADD }</h3>
+                    <div class="row">
+                        { picker("add-scene", words::ADD_SCENE, scenes.collect(), link.reads(|name| Some(TeachMsg::AddScene(name).into()))) }
+                        { picker("add-lesson", words::ADD_LESSON, lessons(listed), on_lesson) }
+                        { can_restore.then(|| button("restore", words::RESTORE, TeachMsg::Restore.into(), link)) }
+                    </div>
+                    <p class="muted">{ words::ADD_RUN }</p>
+                </section>
+            </div>
+            { result(plan, link) }
+        </>
+    }
+}
+
+fn part(at: usize, part: &PlanPart, count: usize, link: &AppLink) -> Html {
+    let field = |label: &'static str,
+                 name: &'static str,
+                 value: &str,
+                 placeholder: &str,
+                 edit: fn(String) -> PartEdit| {
+        let on_type = link.reads(move |text| Some(TeachMsg::EditPart(at, edit(text)).into()));
+        html! { <TextField {label} {name} value={value.to_owned()} placeholder={placeholder.to_owned()} {on_type} /> }
+    };
+    let swap = |name: &'static str, label: &'static str, first: Option<usize>| {
+        let onclick =
+            first.map(|first| link.sends(TeachMsg::EditPart(first, PartEdit::SwapWithNext)));
+        html! { <button class="button" disabled={first.is_none()} data-testid={name} {onclick}>{ label }</button> }
+    };
+    let (question, note) = part.defaults();
+    html! {
+        <section class="card" aria-label={lecture::numbered(at, part.title())} data-testid="lecture-part">
+            <div class="homework-bar">
+                <h3>{ lecture::numbered(at, part.title()) }</h3>
+                <div class="row">
+                    { swap("part-up", words::UP, at.checked_sub(1)) }
+                    { swap("part-down", words::DOWN, Some(at).filter(|at| at + 1 < count)) }
+                    { button("part-remove", words::REMOVE, TeachMsg::RemovePart(at).into(), link) }
+                </div>
+            </div>
+            { part.is_own_run().then(|| field(homework::TITLE, "part-title", &part.title, part.title(), PartEdit::Title)) }
+            { field(words::QUESTION, "part-question", &part.question, &question, PartEdit::Question) }
+            { field(words::NOTE, "part-note", &part.note, note, PartEdit::Note) }
+        </section>
+    }
+}
+
+fn result(plan: &LecturePlan, link: &AppLink) -> Html {
+    let (name, text, sender) =
+        (homework::file_name(words::LECTURE, &plan.title, "json"), plan.text(), link.clone());
+    let content = match plan.link().map(|it| it + "&present=1") {
+        Err(why) => html! { <p class="muted">{ why }</p> },
+        Ok(fragment) => html! {
+            <>
+                { link_field(words::LINK, browser::whole_link(&fragment).unwrap_or_default(), false, link) }
+                <p class="muted">{ words::LINK_ABOUT }</p>
+                <div class="row">
+                    <a class="button is-primary" href={format!("#{fragment}")} data-testid="play-lecture">{ words::PLAY }</a>
+                    <button class="button" data-testid="save-lecture" onclick={move |_| save(&name, &text, &sender)}>{ recording::SAVE }</button>
+                </div>
+            </>
+        },
+    };
+    html! { <section class="card set-result"><h3>{ words::LINK }</h3>{ content }</section> }
+}

@@ -1,0 +1,128 @@
+//! Tests `quorumscope marks --gradebook`. In each sheet, `§` stands where a mark of 4 must arrive.
+
+use crate::marks::{address, hand_in, zip};
+use crate::{quorumscope, written};
+use serde_json::json;
+use std::process::Command;
+
+/// Laid out as Moodle's `mod/assign/feedback/offline/importgradeslib.php` reads it.
+const MOODLE: &str = "\u{feff}Identifier,\"Full name\",\"ID number\",Grade,\"Maximum Grade\",\"Last modified (grade)\"\n\
+    \"Participant 51\",\"Ann Lee\",52,§,100.00,\"Monday, 5 October 2026, 9:15 AM\"\n\
+    \"Participant 52\",\"Ann Lee\",51,,100.00,-\n\
+    \"Participant 54\",\"Bo Li\",53,,100.00,-\n";
+
+/// Laid out as Canvas's `lib/gradebook_importer.rb` reads it.
+const CANVAS: &str = "Student,ID,SIS User ID,SIS Login ID,Section,Week 2 (811),Week 3 (812)\r\n\
+    ,,,,,Manual Posting,\r\n    Points Possible,,,,,10.00,7.00\r\n\
+    \"Lee, Ann\",61,0062,alee,=A1,09.50,§\r\n\
+    \"Li, Bo\",62,0061,bli,\"two\r\nlines\",,3.00\r\n\
+    \"Ünal, Zoë\",63,0063,zu,A,,§";
+
+const BLACKBOARD: &str = "\u{feff}\"Last Name\"\t\"First Name\"\t\"Username\"\t\"Week 3 [Total Pts: 7 Score] |9\"\r\n\
+    \"Ray\"\t\"Di\"\t\"dray\"\t\"§\"\r\n\"Ünal\"\t\"Zoë\"\t\"zu\"\t\"§\"\r\n";
+
+/// Checks every byte of the result, and returns what the program said.
+fn fill(
+    name: &str,
+    sheet: &str,
+    column: &str,
+    encode: fn(&str) -> Vec<u8>,
+    files: &[(&str, String)],
+) -> String {
+    let [gradebook, pile] = ["csv", "zip"].map(|end| written(&format!("{name}.{end}"), ""));
+    std::fs::write(&gradebook, encode(&sheet.replace('§', ""))).expect("a file");
+    std::fs::write(&pile, zip(&Vec::from_iter(files.iter().map(|it| (it.0, it.1.clone().into())))))
+        .expect("a file");
+    let mut program = Command::new(env!("CARGO_BIN_EXE_quorumscope"));
+    let ended = program
+        .args(["marks", "--column", column, "--gradebook"])
+        .args([gradebook, pile])
+        .output()
+        .expect("it runs");
+    let said = String::from_utf8(ended.stderr).expect("a text");
+    assert!(
+        ended.stdout == encode(&sheet.replace('§', "4")),
+        "{name}: {}\n{said}",
+        String::from_utf8_lossy(&ended.stdout)
+    );
+    said
+}
+
+fn by(student: &str) -> String {
+    hand_in("", student)
+}
+
+#[test]
+fn only_the_marks_change() {
+    let files = [
+        ("Ann Lee_51_assignsubmission_file/a", by("x")),
+        ("Bo Li_53_assignsubmission_file/a", by("Bo Li")),
+    ];
+    let said = fill("moodle", MOODLE, "Grade", |it| it.into(), &files);
+    assert!(["Bo Li_53", "line 3", "line 4", "100"].iter().all(|it| said.contains(it)), "{said}");
+
+    let zoe = ("z.txt", by("zoe\u{308} ünal"));
+    let files = [("leeann_61_7001_a.txt", by("Bo Li")), zoe.clone()];
+    assert_eq!(fill("canvas", CANVAS, "week 3", |it| it.into(), &files).lines().count(), 3);
+    fill(
+        "excel",
+        &CANVAS.replace(',', ";").replace(";61;", ";61,0;"),
+        "Week 3 (812)",
+        |it| it.chars().map(|it| it as u8).collect(),
+        &files,
+    );
+
+    let files = [("W_dray_attempt_2026-10-05-09-15-02_a.txt", by("x")), zoe];
+    let said = fill(
+        "blackboard",
+        BLACKBOARD,
+        "Week 3",
+        |it| it.encode_utf16().flat_map(u16::to_le_bytes).collect(),
+        &files,
+    );
+    assert_eq!(said.lines().count(), 1);
+}
+
+#[test]
+fn nothing_is_guessed() {
+    let sheet = "Name,Student ID,Mark\nAnn Lee,1,\nLee Ann,2,\nBo Li,3,\nCy Ray,4,\nDi,005,§\n";
+    let assignment = json!({"lessons": [{"key": "quorum"}], "practice": {"quorum": 2}});
+    let blank =
+        address("handin", &json!({"assignment": assignment, "work": {"student": "Cy Ray"}}));
+    let files = [
+        ("namesake", by("Ann Lee")),
+        ("half", by("Bo")),
+        ("first", blank),
+        ("second", by("Cy Ray")),
+        ("number", by("005")),
+    ];
+    let said = fill("guesses", sheet, "Mark", |it| it.into(), &files);
+    assert_eq!(
+        files.map(|it| said.contains(&format!("zip/{}", it.0))),
+        [true, true, true, true, false],
+        "{said}"
+    );
+}
+
+#[test]
+fn a_wrong_sheet_or_column_is_refused() {
+    for (sheet, column, named) in [
+        (CANVAS, "Week", "Week 2 (811)"),
+        (CANVAS, "ID", "--column"),
+        ("a,b\n1,2", "b", "Name"),
+        ("PK\x03\x04", "b", "CSV"),
+    ] {
+        let ended = quorumscope(&[
+            "marks",
+            "runs",
+            "--gradebook",
+            &written("refused.csv", sheet).to_string_lossy(),
+            "--column",
+            column,
+        ]);
+        assert!(
+            ended.code == 2 && ended.output.is_empty() && ended.complaints.contains(named),
+            "{ended:?}"
+        );
+    }
+}
