@@ -57,7 +57,9 @@ impl Gradebook {
         let rows =
             sheet.rows.iter().enumerate().skip(roster.header + 1).filter(|it| is_student(it.1));
         let students = rows.map(|(at, row)| (at, name_words(&roster.name(row)))).collect();
-        Ok(Self { sheet, roster, students })
+        let gradebook = Self { sheet, roster, students };
+        gradebook.columns().next().ok_or(words::NO_FREE_COLUMN)?;
+        Ok(gradebook)
     }
 
     /// Lists the columns that may take marks, with their indexes.
@@ -81,7 +83,7 @@ impl Gradebook {
     }
 
     pub fn fill(&self, column: usize, marking: &Marking) -> Filled {
-        let (mut filled, mut numbers, mut replaced) = (Filled::default(), Vec::new(), 0);
+        let (mut filled, mut numbers, mut replaced) = (Filled::default(), Vec::new(), Vec::new());
         let mut handed_in = vec![Vec::new(); self.sheet.rows.len()];
         let mut leave_out = |row: &MarkedRow, why: &str| {
             filled.unmatched.push(words::unmatched(&row.student, &row.file, why))
@@ -104,8 +106,10 @@ impl Gradebook {
             match rows.first().and_then(|row| row.total()).filter(|_| rows.windows(2).all(agree)) {
                 Some((marks, _)) => {
                     let old = student.cell(column);
-                    replaced +=
-                        usize::from(!matches!(old, "" | "-") && whole(old) != marks.to_string());
+                    if !matches!(old, "" | "-") && whole(old) != marks.to_string() {
+                        replaced
+                            .push((words::student(&self.roster.name(student), student.line), old));
+                    }
                     numbers.push((*at, marks));
                 }
                 None => {
@@ -118,7 +122,7 @@ impl Gradebook {
         let scales =
             self.maximum(column).zip(out_of).filter(|(theirs, ours)| *theirs != ours.to_string());
         filled.warnings.extend(scales.map(|(theirs, ours)| words::other_maximum(theirs, ours)));
-        filled.warnings.extend((replaced > 0).then(|| words::replaced(replaced)));
+        filled.warnings.extend((!replaced.is_empty()).then(|| words::replaced(&replaced)));
         let summary = words::filled(numbers.len(), self.students.len());
         Filled { file: self.sheet.with_numbers(column, &numbers), summary, ..filled }
     }

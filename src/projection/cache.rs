@@ -369,7 +369,7 @@ fn cards(
     let (world, trace, selected) = (history.world(), history.trace(), selection.node);
     let focus = &extras.focus;
     let is_between_requests = world.next_op().0 <= focus.earlier_requests;
-    let request_view = request_view.filter(|_| !(focus.is_lesson && is_between_requests));
+    let request_view = request_view.filter(|_| !is_between_requests);
     let coordinators = RequestView::all_coordinators(index, world, trace, request_view);
     let shows_load = selection.view == StageView::Ring && shop::on_stage(history).is_some();
     let shows_all_keys =

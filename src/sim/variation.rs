@@ -62,6 +62,12 @@ impl Insertion {
         )
     }
 
+    /// Returns true if the other one would never take effect. A policy replaces the whole of the one before it.
+    pub fn overrides(&self, other: &Self) -> bool {
+        (self.stop, self.nodes) == (other.stop, other.nodes)
+            && matches!((&*self.command, &*other.command), (Command::Set(_), Command::Set(_)))
+    }
+
     pub fn new(stop: usize, run: &History, logged: &Logged) -> Self {
         let all = run.world_at(logged.after).hosts().len();
         let nodes = match &*logged.command {

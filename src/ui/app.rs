@@ -323,6 +323,11 @@ impl App {
             // The menu's node may not exist in the next run.
             self.menu = None;
         }
+        if opens {
+            // What was said about the last run would be false of the next.
+            self.announcer.hush();
+            self.announcement = Rc::default();
+        }
         let (was_in_first_minute, had_onward) =
             (self.model.is_in_first_minute(), self.has_onward());
         let goes_on = matches!(msg, Msg::Lesson(_) | Msg::FirstMinute(_)) || !had_onward;

@@ -110,6 +110,7 @@ fn a_wrong_sheet_or_column_is_refused() {
         (CANVAS, "Week", "Week 2 (811)"),
         (CANVAS, "ID", "--column"),
         ("a,b\n1,2", "b", "Name"),
+        ("Name,Email\nAnn,a@example.org", "b", "no column for marks"),
         ("PK\x03\x04", "b", "CSV"),
     ] {
         let ended = quorumscope(&[

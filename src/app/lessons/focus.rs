@@ -18,7 +18,7 @@ impl Model {
             .filter(|open| self.is_in_lesson() && open.exercise.is_none());
         match open {
             Some(open) => open.focus(&self.history),
-            None => Focus { hides_merge: self.has_cue_ahead(), ..Focus::default() },
+            None => self.scene_focus(),
         }
     }
 

@@ -4,7 +4,7 @@ use crate::app::model::Model;
 use crate::app::runs::open::played;
 use crate::app::state::lecture::{Bookmark, OpenScene, ScenePanel, SceneState, Slot};
 use crate::app::time_travel::branches::command_name;
-use crate::scene::LectureCard;
+use crate::scene::{Focus, LectureCard};
 use crate::sim::command::Command;
 use crate::sim::history::{Cursor, History};
 use crate::sim::variation::{Insertion, Stop, Variation};
@@ -12,7 +12,8 @@ use crate::text::page::lecture as words;
 use crate::time::SimTime;
 use std::rc::Rc;
 
-/// Splits a teacher's own run wherever time has passed and no client waits. Its first settings need no cue.
+/// Splits a teacher's own run wherever no client waits: once time has passed, and between a fault and the request
+/// that meets it. Its first settings need no cue.
 fn own_cues(run: &History) -> (Vec<Stop>, Vec<Rc<str>>) {
     use Command::{Capacity, Fill, Link, Network, Seed, Set, Skew};
     let is_setting = |it: &Command| {
@@ -22,7 +23,8 @@ fn own_cues(run: &History) -> (Vec<Stop>, Vec<Rc<str>>) {
     for logged in run.commands().iter().skip_while(|it| is_setting(&it.command)) {
         let is_idle =
             || run.world_at(logged.after).clients().iter().all(|it| it.pending.is_empty());
-        match cues.last_mut().filter(|_| logged.at == last || !is_idle()) {
+        let is_request = matches!(*logged.command, Command::Invoke(_));
+        match cues.last_mut().filter(|_| logged.at == last && !is_request || !is_idle()) {
             Some((_, actions)) => actions.push(command_name(run, logged)),
             None => cues.push((Stop::before(logged), vec![command_name(run, logged)])),
         }
@@ -81,8 +83,11 @@ impl Model {
         let own = scene.own_commands(&self.history);
         let cue = scene.cue_at(Stop::before(&own[0])).unwrap_or(0);
         scene.changes.iter_mut().for_each(|change| change.stop = change.stop.min(cue));
-        let changes = own.iter().filter(|it| Insertion::can_move(&it.command));
-        scene.changes.extend(changes.map(|it| Insertion::new(cue, &self.history, it)));
+        for logged in own.iter().filter(|it| Insertion::can_move(&it.command)) {
+            let change = Insertion::new(cue, &self.history, logged);
+            scene.changes.pop_if(|last| change.overrides(last));
+            scene.changes.push(change);
+        }
         let original = played(self.header.scenario());
         let Variation { history, stops, deviations, .. } =
             Variation::play(&original, self.header.preset, &scene.written_stops, &scene.changes);
@@ -133,10 +138,25 @@ impl Model {
     }
 
     /// Returns the scene's question until its first cue plays.
-    pub(in crate::app) fn scene_question(&self) -> Option<Rc<str>> {
+    pub(crate) fn scene_question(&self) -> Option<Rc<str>> {
         self.written_scene()
             .filter(|scene| scene.stops[0] == self.here())
             .map(|scene| Rc::clone(&scene.question))
+    }
+
+    /// While the question is open, the stage shows the requests that it asks about, and not those of the setup.
+    pub(in crate::app) fn scene_focus(&self) -> Focus {
+        let focus = Focus { hides_merge: self.has_cue_ahead(), ..Focus::default() };
+        let asking = self.written_scene().filter(|scene| scene.stops[0] == self.here());
+        let Some([from, to, ..]) = asking.map(|scene| &scene.stops[..]) else { return focus };
+        let cue =
+            self.history.commands().iter().filter(|it| (*from..*to).contains(&Stop::before(it)));
+        let requests = cue.map(|it| &*it.command).filter(|it| matches!(it, Command::Invoke(_)));
+        Focus {
+            upcoming: requests.cloned().collect(),
+            earlier_requests: self.history.world().next_op().0,
+            ..focus
+        }
     }
 
     /// Returns true until the last cue is over.

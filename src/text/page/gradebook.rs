@@ -15,6 +15,8 @@ pub(crate) const NOT_CSV: &str =
     "This isn't a gradebook in CSV. Export or save it as CSV, of at most 10 MB.";
 pub(crate) const NO_NAMES: &str =
     "No column of this sheet names the students. Call one Name, Student ID, Username or Email.";
+pub(crate) const NO_FREE_COLUMN: &str =
+    "This sheet has no column for marks. Add one with a title, such as Week 3.";
 pub(crate) const NOBODY: &str = "Nobody in the gradebook matches.";
 pub(crate) const NAMESAKES: &str = "Several students in the gradebook match.";
 pub(crate) const SEVERAL: &str =
@@ -38,8 +40,10 @@ pub(crate) fn other_maximum(theirs: &str, ours: usize) -> String {
     )
 }
 
-pub(crate) fn replaced(cells: usize) -> String {
-    format!("This replaces another value in {}.", counted(cells, "cell"))
+/// Takes each student with the cell's old value.
+pub(crate) fn replaced(cells: &[(String, &str)]) -> String {
+    let each = Vec::from_iter(cells.iter().map(|(student, old)| format!("{student} had {old}")));
+    format!("This replaces another value in {}: {}.", counted(cells.len(), "cell"), each.join("; "))
 }
 
 pub(crate) fn file_name(original: &str) -> String {

@@ -82,7 +82,7 @@ impl Wording<'_> {
                 self.written(*op)
             ),
             Finding::NotAsked => format!(
-                "The read never asked {who}. It replaces one silent replica per round, and none at EACH_QUORUM."
+                "The read never asked {who}. It replaces at most one silent replica per round."
             ),
             Finding::Unrepaired { filled, needed } => format!(
                 "{who} needed {needed} up-to-date replicas, and had only {filled} at the time-out."

@@ -96,7 +96,10 @@ impl Wording<'_> {
                     }
                     _ => false,
                 };
+                let is_skew =
+                    action.scripted().is_some_and(|it| matches!(*it.command, Command::Skew(..)));
                 let rank = match action.role() {
+                    Role::Fault if is_skew => Some(Origin::Root),
                     Role::Work | Role::Recovery => None,
                     Role::Setting => Some(Origin::Setting),
                     Role::Fault | Role::Operation => Some(Origin::Action),

@@ -255,7 +255,11 @@ impl App {
             shop,
             list.filter(|_| is_scene),
             Some(waiting),
-            scene.request.as_ref().map(|panel| html! { <RequestCard panel={panel.clone()} /> }),
+            scene
+                .request
+                .as_ref()
+                .filter(|_| self.model.scene_question().is_none())
+                .map(|panel| html! { <RequestCard panel={panel.clone()} /> }),
             (has_versions && !is_scene)
                 .then(|| html! { <VersionList panel={scene.versions.clone()} is_detailed=true /> }),
             is_open(Fold::Replicas)

@@ -49,6 +49,11 @@ impl Announcer {
         }
     }
 
+    pub(crate) fn hush(&mut self) {
+        self.waiting.clear();
+        self.told = None;
+    }
+
     /// Queues new outcomes from the log.
     pub(crate) fn listen(&mut self, lines: &[LogLine]) {
         let outcomes = || lines.iter().rev().filter(|line| line.importance == Importance::Outcome);

@@ -3,10 +3,11 @@
 use super::super::lecture::{after_cues, open, scene_named};
 use super::Claims;
 use crate::app::examples::LECTURE;
-use crate::app::state::lecture::SceneState;
+use crate::app::state::lecture::{SceneState, Slot};
 use crate::app::{ClusterMsg, Model, TimeMsg, update};
 use crate::dynamo::policy::QuorumCount;
 use crate::dynamo::quorum::level::Level;
+use crate::link::{Opens, PageLink};
 use crate::scenario;
 use crate::scene::StageView;
 use crate::sim::ledger::Ledger;
@@ -20,7 +21,16 @@ fn varied(
     changes: &[ClusterMsg],
     mut at_stop: impl FnMut(&Model),
 ) -> Model {
-    let mut model = after_cues(number, cues);
+    // The forks need a client to try requests with.
+    let (mut model, mut file) =
+        (Model::new(), scenario::fields_of(LECTURE[number].example.text).expect("a file"));
+    file.clients.get_or_insert_with(|| vec!["Alice".to_owned()]);
+    model.open_scenario(
+        &scenario::written_for_people(&file),
+        &PageLink::to(Opens::Nothing),
+        Slot::of_scene(number).map(Into::into),
+    );
+    (0..2 * cues).for_each(|_| drop(update(&mut model, TimeMsg::Cue)));
     changes.iter().for_each(|change| drop(update(&mut model, change.clone())));
     for _ in 0..=2 * LECTURE[number].labels.len() {
         if model.scene_panel().expect("a scene").state == SceneState::Over {
@@ -128,6 +138,13 @@ fn overlapping_quorums_cure_the_stale_read_and_back_restores_it() {
             (original.saved_run(), original.scene_panel())
         );
     }
+}
+
+#[test]
+fn a_stepper_pressed_twice_makes_one_change() {
+    let presses = [2, 3].map(|r| ClusterMsg::SetQuorum { n: 3, r, w: 1 });
+    let played = |changes| varied(scene_named("stale-read"), 0, changes, |_| ()).saved_run();
+    assert_eq!(played(&presses), played(&presses[1..]));
 }
 
 #[test]

@@ -176,6 +176,8 @@ impl Discs {
 
     /// Draws replicas as filled discs, and other tokens as outlines.
     pub fn draw(&self, facts: &Facts, layout: &Layout, drawing: &mut Drawing) {
+        // Without a stem, a lettered token would pass for its node, on the wrong side of a partition.
+        let are_dots = facts.is_split && facts.has_virtual_nodes();
         for disc in &self.shown {
             let (back, ink) = match disc.part {
                 _ if facts.down.contains(&disc.owner) => (Role::Ghost, Role::Hued),
@@ -183,7 +185,12 @@ impl Discs {
                 _ => (Role::Frame, Role::Hued),
             };
             let label = self.font.label(&disc.text, disc.area.middle(), Anchor::Middle, ink);
-            let marks = vec![back.boxed(disc.area, disc.area.height / 2), Mark::Text(label)];
+            let radius = disc.area.height / 2;
+            let marks = if are_dots {
+                vec![back.boxed(Area::around(disc.area.middle(), radius, radius), radius / 2)]
+            } else {
+                vec![back.boxed(disc.area, radius), Mark::Text(label)]
+            };
             drawing
                 .above
                 .extend((!disc.is_node(layout)).then_some(Shape { hue: hue(facts, disc), marks }));
