@@ -48,7 +48,9 @@ fn status_role(status: &NodeStatus) -> Role {
         | NodeStatus::OldRing
         | NodeStatus::Suspected(_)
         | NodeStatus::ClockOff(_) => Role::StatusWarning,
-        NodeStatus::Refused { .. } | NodeStatus::Answered(_) => Role::Status,
+        NodeStatus::Refused { .. } | NodeStatus::Answered(_) | NodeStatus::UpdatedSince => {
+            Role::Status
+        }
     }
 }
 
@@ -141,6 +143,7 @@ impl Pen<'_> {
                     status,
                     NodeStatus::Down
                         | NodeStatus::Answered(_)
+                        | NodeStatus::UpdatedSince
                         | NodeStatus::KeepsFor(_)
                         | NodeStatus::LogsFor(_)
                 )
@@ -233,7 +236,9 @@ impl Pen<'_> {
         if self.data_instead_of_badge(content, at) {
             return;
         }
-        let status = content.status.filter(|status| !matches!(status, NodeStatus::Answered(_)));
+        let status = content
+            .status
+            .filter(|status| !matches!(status, NodeStatus::Answered(_) | NodeStatus::UpdatedSince));
         match (status, &content.place) {
             (Some(_), _) => {
                 self.status(content, font, at, right);

@@ -152,6 +152,21 @@ impl NodesDrawing<'_> {
         })
     }
 
+    /// Returns true if the coordinator's card shows a write that came after its reply, and wasn't in it.
+    fn is_updated_since(&self, Coordinator { op, node, .. }: &Coordinator) -> bool {
+        let Some(request) = self.index.ledger.get(*op) else { return false };
+        let Some((reply, met)) = request.record.as_ref().zip(request.met_event) else {
+            return false;
+        };
+        let since = met..self.world.trace_length();
+        let mut untold =
+            self.index.ledger.iter().filter(|it| it.key == self.key.id && !it.is_in(reply));
+        !request.is_write()
+            && untold.any(|write| {
+                write.stores.iter().any(|it| it.node == *node && since.contains(&it.event))
+            })
+    }
+
     #[expect(deprecated, reason = "fills in released fields")]
     fn glyph(&self, host: &Host, view: &StatusView<'_>, groups: &Groups) -> NodeGlyph {
         let id = host.node.id();
@@ -168,6 +183,11 @@ impl NodesDrawing<'_> {
         status.take_if(|it| {
             matches!(it, NodeStatus::Lacks { .. }) && holds.is_empty() && self.has_stored_delete(id)
         });
+        if matches!(status, Some(NodeStatus::Answered(_)))
+            && coordinator.is_some_and(|it| self.is_updated_since(it))
+        {
+            status = Some(NodeStatus::UpdatedSince);
+        }
         let role = leader_role(self.world, host, self.key);
         let area = self.layout.nodes.get(usize::from(id.0)).copied().unwrap_or_default();
         let key_count = super::key_count::of(self.world, host);

@@ -55,6 +55,7 @@ struct Coordinated {
 /// A request's current or past coordinator.
 #[derive(Clone, Debug)]
 pub struct Coordinator {
+    pub op: OpId,
     pub node: NodeId,
     pub client: ClientId,
     pub gauge: Gauge,
@@ -150,7 +151,12 @@ impl<'a> RequestView<'a> {
             let kind = one.kind(self.operation.kind());
             let Coordinated { node, needed, filled, met, phase, .. } = *one;
             let gauge = Gauge { kind, needed, filled, outcome: met, phase };
-            Coordinator { node, client: self.operation.request.client, gauge }
+            Coordinator {
+                op: self.operation.request.op,
+                node,
+                client: self.operation.request.client,
+                gauge,
+            }
         };
         newest_first.map(coordinator).collect()
     }

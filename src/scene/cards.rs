@@ -68,6 +68,8 @@ pub enum NodeStatus {
     ClockOff(i64),
     /// Replied to this client.
     Answered(Rc<str>),
+    /// It answered a client, and has stored another write of the key since.
+    UpdatedSince,
     /// Holding log entries that these followers haven't applied.
     LogsFor(Vec<Rc<str>>),
 }

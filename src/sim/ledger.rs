@@ -80,8 +80,8 @@ pub struct OpRecord {
     pub told_by: Vec<Replica>,
     /// The replies received by all coordinators, as (coordinator, replica).
     heard: Vec<(NodeId, Replica)>,
-    /// Whether any coordinator reached a quorum.
-    is_met: bool,
+    /// The trace event at which a coordinator first reached a quorum.
+    pub(crate) met_event: Option<u32>,
     /// Whether a leader has accepted another write after this one.
     is_followed: bool,
     /// The nodes for which the coordinator stored a hint.
@@ -181,7 +181,7 @@ impl OpRecord {
         let taken = taken.split_last().filter(|(last, _)| **last == self.op && !has_clock);
         let before = taken.map(|(_, before)| before);
         let is_made_anew = before.is_some_and(|before| before != self.follows);
-        if self.made.is_none() || (is_made_anew && !self.is_met && !self.is_followed) {
+        if self.made.is_none() || (is_made_anew && self.met_event.is_none() && !self.is_followed) {
             self.made = Some((at, event));
             self.follows = before.unwrap_or_default().to_vec();
         }
@@ -407,7 +407,7 @@ fn begin(request: &ClientRequest, number: u32, at: SimTime) -> OpRecord {
         answered: Vec::new(),
         told_by: Vec::new(),
         heard: Vec::new(),
-        is_met: false,
+        met_event: None,
         is_followed: false,
         hinted: Vec::new(),
         resolution: None,

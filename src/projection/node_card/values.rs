@@ -137,11 +137,13 @@ impl Pen<'_> {
         let texts = match (content.holds, content.status) {
             (
                 [HeldValue { clock: Some(clock), clock_matters: true, .. }],
-                None | Some(NodeStatus::Answered(_)),
+                None | Some(NodeStatus::Answered(_) | NodeStatus::UpdatedSince),
             ) if !is_drawn(clock) => vec![clock.to_string()],
-            ([one, other], None | Some(NodeStatus::Answered(_) | NodeStatus::Suspected(_)))
-                if content.more == 0 && !one.difference.is_empty() =>
-            {
+            (
+                [one, other],
+                None
+                | Some(NodeStatus::Answered(_) | NodeStatus::UpdatedSince | NodeStatus::Suspected(_)),
+            ) if content.more == 0 && !one.difference.is_empty() => {
                 let shared = Vec::from_iter(
                     one.items.iter().filter(|it| other.items.contains(it)).map(|it| &**it),
                 );

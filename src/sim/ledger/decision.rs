@@ -36,7 +36,7 @@ impl Ledger {
         step: &DecisionStep,
     ) {
         let Some(record) = self.ops.get_mut(&op) else { return };
-        if !record.is_met && !matches!(step, DecisionStep::Accepts { .. }) {
+        if record.met_event.is_none() && !matches!(step, DecisionStep::Accepts { .. }) {
             record.coordinate(node);
         }
         match step {
@@ -44,7 +44,7 @@ impl Ledger {
                 let versions = found.iter().flat_map(|copy| &copy.siblings);
                 record.checked = versions.flat_map(|version| version.writers()).collect();
             }
-            DecisionStep::Checks { from, holds: false, .. } if !record.is_met => {
+            DecisionStep::Checks { from, holds: false, .. } if record.met_event.is_none() => {
                 record.answered = from.iter().copied().map(Replica::own).collect();
             }
             // A proposal is only a write once someone commits it, which may be another request.

@@ -12,7 +12,7 @@ impl Ledger {
         match note {
             Note::Coordinates { request, writes, .. } => {
                 let Some(record) = self.ops.get_mut(&request.op) else { return };
-                if !record.is_met {
+                if record.met_event.is_none() {
                     record.coordinate(node);
                 }
                 if let Some(writes) = writes {
@@ -24,9 +24,10 @@ impl Ledger {
                 }
             }
             Note::QuorumMet { op, .. } => {
-                if let Some(record) = self.ops.get_mut(op).filter(|known| !known.is_met) {
+                if let Some(record) = self.ops.get_mut(op).filter(|known| known.met_event.is_none())
+                {
                     record.coordinate(node);
-                    record.is_met = true;
+                    record.met_event = Some(event);
                     record.told_by.clone_from(&record.answered);
                 }
             }

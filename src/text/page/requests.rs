@@ -115,7 +115,10 @@ fn then(then: AfterWait) -> &'static str {
 pub fn wait(wait: &Wait) -> String {
     let whom: Vec<String> =
         wait.whom.iter().map(|(name, state)| format!("{name}{}", how(*state))).collect();
-    let mut text = format!("{} waits for {}", wait.who, log::list(&whom));
+    let mut text = match whom.is_empty() {
+        true => format!("{} still waits", wait.who),
+        false => format!("{} waits for {}", wait.who, log::list(&whom)),
+    };
     if let Some(until) = wait.until {
         text.push_str(&format!(", {} at {}", then(wait.then), time(until)));
     }

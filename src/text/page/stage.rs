@@ -77,6 +77,7 @@ pub fn node_status(status: &NodeStatus) -> Texts {
         NodeStatus::OldRing => texts([OLD_RING]),
         NodeStatus::Suspected(by) => suspected(by),
         NodeStatus::ClockOff(us) => texts([clock_badge(*us)]),
+        NodeStatus::UpdatedSince => texts(["updated after replying", "updated later", "updated"]),
         NodeStatus::Answered(client) => {
             texts([format!("answered {client}"), format!("told {client}"), "replied".to_owned()])
         }

@@ -9,7 +9,7 @@ use crate::dynamo::policy::QuorumCount;
 use crate::dynamo::quorum::level::Level;
 use crate::link::{Opens, PageLink};
 use crate::scenario;
-use crate::scene::StageView;
+use crate::scene::{NodeStatus, StageView};
 use crate::sim::ledger::Ledger;
 use crate::sim::random::{Stream, StreamPurpose};
 use crate::sim::variation::Hindrance;
@@ -145,6 +145,21 @@ fn a_stepper_pressed_twice_makes_one_change() {
     let presses = [2, 3].map(|r| ClusterMsg::SetQuorum { n: 3, r, w: 1 });
     let played = |changes| varied(scene_named("stale-read"), 0, changes, |_| ()).saved_run();
     assert_eq!(played(&presses), played(&presses[1..]));
+}
+
+#[test]
+fn a_copy_that_came_after_a_reply_is_not_shown_as_that_reply() {
+    let run = r#"{"version": 1, "cluster": {"preset": "dynamo", "nodes": 3, "quorum": {"n": 3, "r": 1, "w": 1}}, "clients": ["Alice"],
+        "script": [{"at": "0ms", "put": {"client": "Alice", "key": "cart", "value": ["milk"], "via": "A"}},
+        {"at": "100ms", "put": {"client": "Alice", "key": "cart", "value": ["eggs"], "via": "A"}},
+        {"at": "WHEN", "get": {"client": "Alice", "key": "cart", "via": "B"}}]}"#;
+    for (when, status) in
+        [("101ms", NodeStatus::UpdatedSince), ("200ms", NodeStatus::Answered("Alice".into()))]
+    {
+        let mut model = Model::new();
+        open(&mut model, format!("at=900000&run={}", run.replace("WHEN", when)));
+        assert_eq!(model.scene().stage.nodes[1].status, Some(status));
+    }
 }
 
 #[test]

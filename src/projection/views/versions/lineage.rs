@@ -157,6 +157,7 @@ impl<'a> Lineage<'a> {
         let version = live.filter(|live| live.row.is_some()).unwrap_or(&written.version);
         let mut siblings = self.siblings().iter();
         let fate = match self.order {
+            Order::Time if live.is_some() && self.written == 1 => Fate::Current,
             Order::Time if live.is_some() || siblings.clone().any(|live| live.same_as(version)) => {
                 Fate::Wins
             }

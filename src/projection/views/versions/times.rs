@@ -106,8 +106,10 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, lineage: &Lineage<'_>, comparison: &Co
         sheet.text(foot.column(taken, width - taken), Anchor::End, NAME.hued(hue), &[text]);
     }
     let panel = whole.band(height - below, below);
-    sheet.boxed(panel, 10.0, Role::Panel, Hue::Neutral);
-    comparison.draw(sheet, panel.inset(PADDING, PADDING / 2.0));
+    if !comparison.title.is_empty() {
+        sheet.boxed(panel, 10.0, Role::Panel, Hue::Neutral);
+        comparison.draw(sheet, panel.inset(PADDING, PADDING / 2.0));
+    }
 }
 
 fn place<'a>(lineage: &Lineage<'_>, entries: &'a [Entry<'a>], room: Slot) -> Vec<Write<'a>> {
