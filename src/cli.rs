@@ -4,6 +4,7 @@
 mod check;
 mod compare;
 mod export;
+mod history;
 mod link;
 mod marks;
 mod needs;
@@ -55,6 +56,13 @@ enum CliCommand {
     Compare(compare::Options),
     #[command(about = text::page::scale::program::ABOUT)]
     Scale(scale::Options),
+    #[command(about = text::history::ABOUT)]
+    History {
+        #[arg(help = text::history::FILE)]
+        file: String,
+        #[arg(long, help = text::history::JSON)]
+        json: bool,
+    },
     #[command(about = program::CHECK)]
     Check {
         #[arg(required = true, value_name = "FILE|LINK", help = program::FILES)]
@@ -107,6 +115,7 @@ pub fn main() -> ExitCode {
         CliCommand::Why(options) => why::why(&options),
         CliCommand::Compare(options) => compare::compare(&options),
         CliCommand::Scale(options) => scale::scale(&options),
+        CliCommand::History { file, json } => history::history(&file, json),
         CliCommand::Export(options) => export::export(&options),
         CliCommand::Link { file, at, base } => link::link(&file, at, base.as_deref()),
         CliCommand::Marks(options) => return marks::marks(&options),

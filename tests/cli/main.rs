@@ -5,6 +5,7 @@ mod compare;
 mod export;
 mod files;
 mod gradebook;
+mod history;
 mod marks;
 mod mistakes;
 mod output;

@@ -1,0 +1,160 @@
+//! Judges what clients saw against four consistency models, over all keys together. An order is *legal* if each
+//! read returns the latest write to its key. Every verdict has its proof: orders that work, or requests that clash.
+
+mod causal;
+mod clash;
+pub(crate) mod notation;
+mod order;
+mod request;
+mod set;
+#[cfg(test)]
+mod tests;
+
+pub(crate) use request::{Access, INITIAL, Request, Span};
+
+use order::{Budget, Precedence, Searched};
+use set::RequestSet;
+use std::collections::BTreeSet;
+
+pub(crate) const REQUESTS_MAX: usize = 200;
+pub(crate) const CLIENTS_MAX: usize = 32;
+/// How long one model's search may take. Shrinking its clash and filling open reads each get as much again.
+const STEPS_MAX: usize = 300_000;
+
+/// Each model implies those after it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Consistency {
+    /// One legal order keeps real time (Herlihy and Wing, 1990).
+    Linearizable,
+    /// One legal order keeps each client's own order (Lamport, 1979).
+    Sequential,
+    /// Each client has a legal order of all writes and its own reads that keeps causality (Ahamad and others,
+    /// 1995). Convergence isn't required.
+    Causal,
+    /// The same, keeping only each client's own order (Lipton and Sandberg, 1988).
+    Pram,
+}
+
+pub(crate) const LADDER: [Consistency; 4] =
+    [Consistency::Linearizable, Consistency::Sequential, Consistency::Causal, Consistency::Pram];
+
+/// Requests are named by their index in the history.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Rung {
+    Holds(Vec<Order>),
+    Clash(Vec<usize>),
+    Undecided(Doubt),
+}
+
+/// A legal order. It leaves out the unanswered writes that it doesn't need.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Order {
+    /// `None` if it works for all clients.
+    pub client: Option<usize>,
+    pub requests: Vec<usize>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Doubt {
+    NoTimes,
+    /// Causal consistency and PRAM are defined only for reads and writes.
+    Conditions,
+    OutOfSteps,
+}
+
+impl Rung {
+    pub fn holds(&self) -> Option<bool> {
+        match self {
+            Self::Holds(_) => Some(true),
+            Self::Clash(_) => Some(false),
+            Self::Undecided(_) => None,
+        }
+    }
+}
+
+/// Returns a verdict for each model of [`LADDER`]. Reads without a value don't count.
+pub(crate) fn judge(requests: &[Request]) -> [Rung; 4] {
+    let mut rungs = climb(requests, &mut Default::default());
+    for (rung, model) in rungs.iter_mut().zip(LADDER) {
+        if let Rung::Clash(clash) = rung {
+            *clash = clash::shrink(requests, model, clash.iter().copied().collect());
+        }
+    }
+    rungs
+}
+
+/// A value that an open read might return, and whether each model would then hold.
+pub(crate) struct Choice {
+    pub read: usize,
+    pub value: usize,
+    pub holds: [Option<bool>; 4],
+}
+
+/// Tries every value for each open read, while the other open reads don't count.
+pub(crate) fn choices(requests: &[Request]) -> Vec<Choice> {
+    let (mut choices, mut budgets) = (Vec::new(), Default::default());
+    for (read, open) in requests
+        .iter()
+        .enumerate()
+        .filter(|(_, it)| it.access == Access::OpenRead && it.is_answered())
+    {
+        let written =
+            requests.iter().filter(|it| it.key == open.key).filter_map(|it| it.access.written());
+        for value in BTreeSet::from_iter(written.chain([INITIAL])) {
+            let mut filled = requests.to_vec();
+            filled[read].access = Access::Read(value);
+            choices.push(Choice {
+                read,
+                value,
+                holds: climb(&filled, &mut budgets).map(|it| it.holds()),
+            });
+        }
+    }
+    choices
+}
+
+/// A clash still has every request here.
+fn climb(requests: &[Request], budgets: &mut [Budget; 4]) -> [Rung; 4] {
+    let all = RequestSet::from_iter(0..requests.len()).filter(|at| requests[at].counts());
+    let has_times = requests.iter().all(|it| it.span.is_some());
+    let has_conditions = requests
+        .iter()
+        .any(|it| matches!(it.access, Access::Swap { .. } | Access::FailedSwap { .. }));
+    let mut rungs = LADDER.map(|_| Rung::Undecided(Doubt::OutOfSteps));
+    for (at, model) in LADDER.into_iter().enumerate() {
+        rungs[at] = match (model, rungs[..at].last()) {
+            (_, Some(stronger @ Rung::Holds(_))) => stronger.clone(),
+            (Consistency::Linearizable, _) if !has_times => Rung::Undecided(Doubt::NoTimes),
+            (Consistency::Causal | Consistency::Pram, _) if has_conditions => {
+                Rung::Undecided(Doubt::Conditions)
+            }
+            _ => match find_orders(requests, all, model, &mut budgets[at]) {
+                Ok(Some(orders)) => Rung::Holds(orders),
+                Ok(None) => Rung::Clash(all.iter().collect()),
+                Err(_) => Rung::Undecided(Doubt::OutOfSteps),
+            },
+        };
+    }
+    if let Some(weakest) = rungs.iter().rposition(|it| it.holds() == Some(false)) {
+        rungs[..weakest].fill(Rung::Clash(all.iter().collect()));
+    }
+    rungs
+}
+
+fn find_orders(
+    requests: &[Request],
+    among: RequestSet,
+    model: Consistency,
+    budget: &mut Budget,
+) -> Searched<Vec<Order>> {
+    budget.spend(requests.len())?;
+    let before = Precedence::of(requests, model);
+    match model {
+        Consistency::Linearizable | Consistency::Sequential => {
+            let order = order::find(requests, among, &before, budget)?;
+            Ok(order.map(|requests| vec![Order { client: None, requests }]))
+        }
+        Consistency::Causal => causal::find(requests, among, before, budget),
+        Consistency::Pram => order::find_for_each_client(requests, among, &before, budget),
+    }
+}

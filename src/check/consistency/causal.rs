@@ -1,0 +1,62 @@
+//! Causality depends on who read which write. Where several have the same value, this tries each.
+
+use super::order::{Budget, Precedence, Searched, find_for_each_client};
+use super::{Access, INITIAL, Order, Request, RequestSet};
+
+/// A history in which each write has a value of its own, and a read counts once it has a source.
+#[derive(Clone)]
+struct Attribution {
+    requests: Vec<Request>,
+    among: RequestSet,
+    before: Precedence,
+}
+
+/// A read, and the writes that it could have seen. `None` is the initial value.
+type Sources = (usize, Vec<Option<usize>>);
+
+pub(super) fn find(
+    requests: &[Request],
+    among: RequestSet,
+    before: Precedence,
+    budget: &mut Budget,
+) -> Searched<Vec<Order>> {
+    let writes = among.filter(|at| !requests[at].access.reads());
+    let sources = |read: usize| {
+        let initial = requests[read].access.fits(INITIAL).then_some(None);
+        let written = writes.iter().filter(|at| requests[read].could_see(&requests[*at]));
+        (read, Vec::from_iter(initial.into_iter().chain(written.map(Some))))
+    };
+    let mut reads = Vec::from_iter(among.iter().filter(|at| !writes.has(*at)).map(sources));
+    reads.sort_by_key(|(_, sources)| sources.len());
+    let mut requests = requests.to_vec();
+    writes.iter().for_each(|at| requests[at].access = Access::Write(own_value(at)));
+    Attribution { requests, among: writes, before }.complete(&reads, budget)
+}
+
+const fn own_value(write: usize) -> usize {
+    INITIAL + 1 + write
+}
+
+impl Attribution {
+    fn complete(&self, reads: &[Sources], budget: &mut Budget) -> Searched<Vec<Order>> {
+        budget.spend(1)?;
+        let mut orders = || find_for_each_client(&self.requests, self.among, &self.before, budget);
+        let [(read, sources), rest @ ..] = reads else { return orders() };
+        if sources.len() > 1 && orders()?.is_none() {
+            return Ok(None);
+        }
+        for source in
+            sources.iter().filter(|it| it.is_none_or(|write| !self.before.holds(*read, write)))
+        {
+            let mut next = Self { among: self.among.with(*read), ..self.clone() };
+            next.requests[*read].access = Access::Read(source.map_or(INITIAL, own_value));
+            if let Some(write) = source {
+                next.before.add(*write, *read);
+            }
+            if let Some(orders) = next.complete(rest, budget)? {
+                return Ok(Some(orders));
+            }
+        }
+        Ok(None)
+    }
+}

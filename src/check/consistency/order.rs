@@ -1,0 +1,166 @@
+//! Searches for a legal order, depth first, and never tries a state twice (Wing and Gong, 1993; Lowe, 2017).
+
+use super::STEPS_MAX;
+use super::{Consistency, INITIAL, Order, Request, RequestSet};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// `Ok(None)` proves that there's nothing to find.
+pub(super) type Searched<T> = Result<Option<T>, OutOfSteps>;
+
+#[derive(Debug, PartialEq, Eq)]
+pub(super) struct OutOfSteps;
+
+/// Counts steps. Each takes about one pass over the requests.
+#[derive(Default)]
+pub(super) struct Budget(usize);
+
+impl Budget {
+    pub fn spend(&mut self, steps: usize) -> Result<(), OutOfSteps> {
+        self.0 += steps;
+        if self.0 > STEPS_MAX { Err(OutOfSteps) } else { Ok(()) }
+    }
+}
+
+/// For each request, all that must come before it. It's transitive.
+#[derive(Clone)]
+pub(super) struct Precedence(Vec<RequestSet>);
+
+impl Precedence {
+    /// A client's own order includes requests that touch. Between clients, equal times overlap.
+    pub fn of(requests: &[Request], model: Consistency) -> Self {
+        let precedes = |one: usize, other: usize| {
+            let is_own = requests[one].client == requests[other].client;
+            let Some((first, second)) = requests[one].span.zip(requests[other].span) else {
+                return is_own && one < other;
+            };
+            first.reply.is_some_and(|reply| match is_own {
+                true => reply <= second.call && (first != second || one < other),
+                false => reply < second.call && model == Consistency::Linearizable,
+            })
+        };
+        let all = || 0..requests.len();
+        Self(all().map(|other| all().filter(|one| precedes(*one, other)).collect()).collect())
+    }
+
+    pub fn holds(&self, first: usize, second: usize) -> bool {
+        self.0[second].has(first)
+    }
+
+    pub fn add(&mut self, first: usize, second: usize) {
+        let past = self.0[first].with(first);
+        for (at, before) in self.0.iter_mut().enumerate() {
+            if at == second || before.has(second) {
+                *before = before.union(past);
+            }
+        }
+    }
+}
+
+/// Finds an order of all writes and its own reads, for each client that reads.
+pub(super) fn find_for_each_client(
+    requests: &[Request],
+    among: RequestSet,
+    before: &Precedence,
+    budget: &mut Budget,
+) -> Searched<Vec<Order>> {
+    let reads = among.filter(|at| requests[at].access.reads());
+    let mut orders = Vec::new();
+    for client in BTreeSet::from_iter(reads.iter().map(|at| requests[at].client)) {
+        let seen = among.filter(|at| !reads.has(at) || requests[at].client == client);
+        let Some(requests) = find(requests, seen, before, budget)? else { return Ok(None) };
+        orders.push(Order { client: Some(client), requests });
+    }
+    Ok(Some(orders))
+}
+
+pub(super) fn find(
+    requests: &[Request],
+    among: RequestSet,
+    before: &Precedence,
+    budget: &mut Budget,
+) -> Searched<Vec<usize>> {
+    budget.spend(requests.len())?;
+    let required = among.filter(|at| {
+        requests[at].is_answered() || among.iter().any(|later| before.holds(at, later))
+    });
+    let sources =
+        requests.iter().map(|read| among.filter(|at| read.could_see(&requests[at]))).collect();
+    let keys = requests.iter().map(|it| it.key + 1).max().unwrap_or(0);
+    let mut search = Search { requests, before, required, sources, budget, tried: BTreeMap::new() };
+    let mut order = search.complete(among, vec![INITIAL; keys])?;
+    order.iter_mut().for_each(|it| it.reverse());
+    Ok(order)
+}
+
+struct Search<'a> {
+    requests: &'a [Request],
+    before: &'a Precedence,
+    /// The others are unanswered writes that nothing waits for.
+    required: RequestSet,
+    /// For each request, the writes that it could see.
+    sources: Vec<RequestSet>,
+    budget: &'a mut Budget,
+    /// The requests that were left in earlier states, by the required ones among them and the keys' values.
+    tried: BTreeMap<(RequestSet, Vec<usize>), Vec<RequestSet>>,
+}
+
+impl Search<'_> {
+    /// Orders the requests that are left, and returns the last one first.
+    fn complete(&mut self, left: RequestSet, values: Vec<usize>) -> Searched<Vec<usize>> {
+        self.budget.spend(1)?;
+        if !left.meets(self.required) {
+            return Ok(Some(Vec::new()));
+        }
+        let (requests, due) = (self.requests, left.intersection(self.required));
+        let fitting = left.filter(|at| requests[at].access.fits(values[requests[at].key]));
+        if due.iter().any(|at| !fitting.has(at) && !self.sources[at].meets(left)) {
+            return Ok(None);
+        }
+        // Having fewer optional writes left can't help.
+        let tried = self.tried.entry((due, values.clone())).or_default();
+        if tried.iter().any(|earlier| earlier.union(left) == *earlier) {
+            return Ok(None);
+        }
+        tried.push(left);
+        for next in self.worth_trying(left, fitting) {
+            let (mut values, Request { key, access, .. }) = (values.clone(), requests[next]);
+            values[key] = access.written().unwrap_or(values[key]);
+            if let Some(mut order) = self.complete(left.without(next), values)? {
+                order.push(next);
+                return Ok(Some(order));
+            }
+        }
+        Ok(None)
+    }
+
+    fn worth_trying(&self, left: RequestSet, fitting: RequestSet) -> Vec<usize> {
+        let requests = self.requests;
+        let ready = left.filter(|at| !self.before.0[at].meets(left));
+        let (mut next, optional): (Vec<_>, Vec<_>) =
+            ready.intersection(fitting).iter().partition(|at| self.required.has(*at));
+        // Going first never harms a read, or a write whose old and new values nobody could see.
+        let is_harmless = |at: &&usize| {
+            let minds = |other: usize| {
+                requests[other].key == requests[**at].key
+                    && requests[other].access.reads()
+                    && (fitting.has(other) || self.sources[other].has(**at))
+            };
+            requests[**at].access.written().is_none() || !left.iter().any(minds)
+        };
+        if let Some(harmless) = next.iter().find(is_harmless) {
+            return vec![*harmless];
+        }
+        let is_awaited =
+            |at| ready.iter().any(|read| !fitting.has(read) && self.sources[read].has(at));
+        next.sort_by_cached_key(|at| (requests[*at].span.map(|it| it.reply), !is_awaited(*at)));
+        // An optional write can wait until a request needs it, and equal ones are interchangeable.
+        let (effect, first_optional) =
+            (|at: usize| (requests[at].key, requests[at].access), next.len());
+        for at in optional {
+            if is_awaited(at) && next[first_optional..].iter().all(|it| effect(*it) != effect(at)) {
+                next.push(at);
+            }
+        }
+        next
+    }
+}
