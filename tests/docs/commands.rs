@@ -6,6 +6,7 @@ use std::process::Command;
 
 /// Substituted for `FILE` in a command.
 const SAMPLE: &str = "runs/quorum.json";
+const SAMPLE_HISTORY: &str = "examples/history.txt";
 
 #[test]
 fn commands_work() {
@@ -32,7 +33,8 @@ fn commands(page: &Page) -> impl Iterator<Item = &str> {
 }
 
 fn verify(line: &str) -> Result<(), String> {
-    let line = line.replace("FILE...", SAMPLE).replace("FILE", SAMPLE);
+    let sample = if line.starts_with("quorumscope history") { SAMPLE_HISTORY } else { SAMPLE };
+    let line = line.replace("FILE...", sample).replace("FILE", sample);
     let words = line.split_whitespace().skip_while(|word| word.contains('='));
     let words: Vec<&str> = words.take_while(|word| *word != "#").collect();
     let is_known = match words.as_slice() {

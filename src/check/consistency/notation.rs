@@ -6,8 +6,8 @@ use super::{Access, INITIAL, Request};
 use crate::check::consistency::{CLIENTS_MAX, REQUESTS_MAX};
 use line::{Line, Written};
 
-/// The words for "no value".
-const NOTHING: [&str; 4] = ["nil", "⊥", "null", "none"];
+/// The words for "no value", with logic's bottom sign. Only the first is ever shown.
+const NOTHING: [&str; 4] = ["nil", "\u{22a5}", "null", "none"];
 
 /// Requests, and the names behind their numbers.
 #[derive(Debug, Default, PartialEq, Eq)]

@@ -4,7 +4,7 @@ use super::Mistake;
 use crate::check::consistency::{Access, Span};
 
 /// Word processors and slides turn hyphens into the others.
-const DASHES: [char; 5] = ['-', '–', '—', '−', '─'];
+const DASHES: [char; 5] = ['-', '–', '—', '−', '\u{2500}'];
 const QUOTES: [char; 6] = ['"', '\'', '“', '”', '‘', '’'];
 const COMMENTS: [&str; 3] = ["#", "//", "```"];
 const TAB_COLUMNS: u64 = 8;
@@ -163,7 +163,7 @@ impl<'a> Line<'a> {
             Some(quoted) => quoted.split_once(QUOTES)?,
             None => {
                 let ends = |(at, letter): &(usize, char)| {
-                    !(letter.is_alphanumeric() || "_.-?⊥".contains(*letter))
+                    !(letter.is_alphanumeric() || "_.-?\u{22a5}".contains(*letter))
                         || Self::new(&self.rest[*at..]).is_at_call()
                 };
                 let (value, rest) = self.rest.split_at(

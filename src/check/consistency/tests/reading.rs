@@ -22,7 +22,7 @@ const SPELLINGS: [&[&str]; 4] = [
         "P:\t|W(x)1|–Rx?–|",
         "P: W x=1 @ 8 – 14, Rx?@14-20",
     ],
-    &["P: R(x)nil@3-3 CAS(x,1,2)@4-?", "P: R(x)⊥@3 cas(x, 1, 2)?@4-?"],
+    &["P: R(x)nil@3-3 CAS(x,1,2)@4-?", "P: R(x)\u{22a5}@3 cas(x, 1, 2)?@4-?"],
     &["P: W(y)1 R(x)0", "initial: 0\nP: W(y)1 R(x)0"],
 ];
 
