@@ -13,7 +13,7 @@ pub(crate) const PRACTICE_KINDS: &str =
 pub(crate) const PRACTICE_SEED: &str = "Write seed= once, with up to nine digits, such as seed=17.";
 pub(crate) const TOO_MANY: &str = "The link has too many parts.";
 pub(crate) const COPIED_LOCAL: &str = "Link copied, but it only works on this computer. \
-    To share this, save it as a file.";
+    To share links, host the page. A run can go as a file.";
 pub(crate) const NOT_COPIED_IN_FRAME: &str =
     "Couldn't copy the link. Show its QR code and copy the link from there.";
 

@@ -76,7 +76,7 @@ pub fn ended(ask: RequestSubject<'_>, outcome: RequestOutcome, tally: Tally) -> 
             format!("Refused: too few nodes seem up. {of} changed nothing.")
         }
         (RequestOutcome::NotLeader, _) => {
-            format!("Refused: that node isn't the leader. {of} changed nothing.")
+            format!("Refused: that node wasn't the leader. {of} changed nothing.")
         }
         (RequestOutcome::Refused, _) => format!("Not saved: the condition of {of} failed."),
         (RequestOutcome::Pending, _) => format!("{of} is in progress."),

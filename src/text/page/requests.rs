@@ -225,7 +225,12 @@ pub fn flight(label: &FlightLabel) -> Cow<'static, str> {
 }
 
 pub fn request_times(invoked: SimTime, completed: Option<SimTime>, how: RequestOutcome) -> String {
-    let ended = if how == RequestOutcome::Unknown { "timed out" } else { "answered" };
+    let ended = match how {
+        RequestOutcome::Unknown => "timed out",
+        // The client may have reached nobody.
+        RequestOutcome::Unavailable => "failed",
+        _ => "answered",
+    };
     match completed {
         Some(end) => format!(
             "sent at {}, {ended} after {}",

@@ -289,7 +289,7 @@ pub fn no_answer(node: &str) -> Texts {
 }
 
 pub fn asked_no_leader(node: &str) -> Texts {
-    texts([format!("{node} isn't the leader"), "not the leader".to_owned()])
+    texts([format!("{node} wasn't the leader"), "wasn't leader".to_owned()])
 }
 
 pub fn misses(writer: &str, items: &[Rc<str>]) -> Texts {

@@ -149,17 +149,11 @@ fn a_stepper_pressed_twice_makes_one_change() {
 
 #[test]
 fn a_copy_that_came_after_a_reply_is_not_shown_as_that_reply() {
-    let run = r#"{"version": 1, "cluster": {"preset": "dynamo", "nodes": 3, "quorum": {"n": 3, "r": 1, "w": 1}}, "clients": ["Alice"],
-        "script": [{"at": "0ms", "put": {"client": "Alice", "key": "cart", "value": ["milk"], "via": "A"}},
-        {"at": "100ms", "put": {"client": "Alice", "key": "cart", "value": ["eggs"], "via": "A"}},
-        {"at": "WHEN", "get": {"client": "Alice", "key": "cart", "via": "B"}}]}"#;
-    for (when, status) in
-        [("101ms", NodeStatus::UpdatedSince), ("200ms", NodeStatus::Answered("Alice".into()))]
-    {
-        let mut model = Model::new();
-        open(&mut model, format!("at=900000&run={}", run.replace("WHEN", when)));
-        assert_eq!(model.scene().stage.nodes[1].status, Some(status));
-    }
+    let status = |changes: &[ClusterMsg]| {
+        varied(scene_named("partition"), 0, changes, |_| ()).scene().stage.nodes[1].status.clone()
+    };
+    assert_eq!(status(&[]), Some(NodeStatus::Answered("Alice".into())));
+    assert_eq!(status(&[ClusterMsg::SetSloppy(false)]), Some(NodeStatus::UpdatedSince));
 }
 
 #[test]
