@@ -193,7 +193,8 @@ test('a notice does not cover the caption, and leaves by itself', async ({ page 
   await expect(notice).toHaveCount(1);
   const [above, below] = [await page.getByTestId('caption').boundingBox(), await notice.boundingBox()];
   expect(below.y).toBeGreaterThan(above.y + above.height);
-  await page.clock.runFor(9_000);
+  // A notice stays 0.1 s for each letter.
+  await page.clock.runFor(11_000);
   await expect(notice).toHaveCount(0);
 });
 
