@@ -100,7 +100,7 @@ impl LecturePlan {
         text.contains("\"lecture\"") && scenario::has_field(text, "lecture")
     }
 
-    /// Reads a link's code, or says what's wrong with it. Without one, it's the ready-made lecture.
+    /// Decodes a lecture from a link. An empty code means the ready-made lecture.
     pub fn from_code(code: &str) -> Result<Self, String> {
         if code.is_empty() {
             let parts =
@@ -132,7 +132,7 @@ impl LecturePlan {
         json::or_panic(json::compact(self))
     }
 
-    /// Returns the link that plays it, or says why there is none.
+    /// Returns the lecture's link. Fails if the lecture is empty or too large.
     pub fn link(&self) -> Result<String, String> {
         match self.text() {
             _ if self.parts.is_empty() => Err(words::NO_PARTS.to_owned()),
