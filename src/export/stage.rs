@@ -88,8 +88,9 @@ impl Drawing<'_> {
 
     fn partition(&mut self) {
         let Self { out, stage, colors } = self;
-        let hues = [colors.repair, colors.warn_line, colors.node(NodeColor(6))];
-        let hue = |group: &GroupArea| hues[usize::from(group.number % 3)];
+        let [second, fourth, fifth, sixth] = [6, 2, 5, 0].map(|it| colors.node(NodeColor(it)));
+        let hues = [sixth, colors.warn_line, second, colors.repair, fourth, fifth];
+        let hue = |group: &GroupArea| hues[usize::from(group.number) % hues.len()];
         for group in stage.groups.iter() {
             out.path(&group.path, Paint::solid(colors.tint(hue(group), 12)));
         }

@@ -14,7 +14,7 @@ use crate::limits::{BRANCHES_MAX, KEYS_MAX, NODES_MAX, REPLICAS_MAX};
 use crate::scene::StageView;
 use crate::sim::command::{self, ClientOp, Command, Invocation, WriteContext};
 use crate::sim::world::{Health, Host};
-use crate::text::log;
+use crate::text::{log, page};
 use std::rc::Rc;
 
 impl Model {
@@ -310,6 +310,14 @@ impl Model {
     pub(in crate::app) fn compare(&mut self, node: u16, peer: u16) -> bool {
         let hosts = self.history.world().hosts();
         let runs = hosts.get(usize::from(node)).is_some_and(|host| host.health == Health::Up);
+        let last = hosts.get(usize::from(node)).and_then(|host| host.node.anti_entropy().last());
+        // A new exchange would abandon the running one, and waste a puzzle's move.
+        if let Some(running) = last.filter(|it| it.is_under_way() && self.is_in_lesson()) {
+            let names = self.history.world().names();
+            let why = page::repair::is_busy(names.node(NodeId(node)), names.node(running.peer));
+            self.notify(Tone::Warning, why);
+            return false;
+        }
         let command = Command::AntiEntropy(NodeId(node), NodeId(peer));
         let is_possible = runs && node != peer && usize::from(peer) < hosts.len();
         // Trees that are on the stage already keep their sides.

@@ -29,6 +29,10 @@ impl Board {
         matches!(&self.verdict, Some(PuzzleStatus::Known(judgment)) if judgment.is_solved)
     }
 
+    pub(super) fn is_checking(&self) -> bool {
+        matches!(self.verdict, Some(PuzzleStatus::Checking)) && self.test.is_none()
+    }
+
     pub(super) fn is_known(&self) -> bool {
         matches!(self.verdict, Some(PuzzleStatus::Known(_)))
     }

@@ -198,6 +198,7 @@ impl OpenLesson {
             (_, Part::End) => Onward::ToList,
             (ScriptState::Plays(..), _) => Onward::SkipAhead,
             _ if self.test().is_some_and(|test| !test.is_over()) => Onward::SkipAhead,
+            _ if self.board.as_ref().is_some_and(Board::is_checking) => Onward::SkipAhead,
             (ScriptState::Ready, Part::Puzzle(_)) if !is_solved => Onward::ShowMe,
             (ScriptState::Ready, Part::Step(step)) => match step.act {
                 Act::Tell => Onward::Next,

@@ -374,8 +374,11 @@ impl Model {
         if !self.history.is_at_edge() {
             self.jump_to_end();
         }
+        let board = self.lessons.open.as_ref().and_then(|open| open.board.as_ref());
         if self.is_performing() {
             self.perform_until(None);
+        } else if board.is_some_and(Board::is_checking) {
+            self.jump_to_end();
         }
         self.skip_test();
     }

@@ -327,3 +327,36 @@ fn puzzles_have_more_than_one_solution() {
         assert!(Learner::at(name, steps).solves_by(&moves), "{name}: {moves}");
     }
 }
+
+#[test]
+fn the_main_button_reaches_a_verdict_while_playback_is_paused() {
+    let mut learner = Learner::at("counting-likes", 6);
+    learner.act(ClusterMsg::Compare { node: 0, peer: 1 });
+    update(&mut learner.model, TimeMsg::Pause);
+    assert_eq!(verdict(&puzzle(&learner.model)), Verdict::Checking);
+    update(&mut learner.model, LessonMsg::Onward);
+    assert_eq!(verdict(&puzzle(&learner.model)), Verdict::NotYet);
+}
+
+#[test]
+fn a_move_that_would_abandon_a_comparison_is_not_spent() {
+    let mut learner = Learner::at("counting-likes", 6);
+    learner.act(ClusterMsg::Compare { node: 0, peer: 1 });
+    update(&mut learner.model, ClusterMsg::Compare { node: 0, peer: 2 });
+    assert_eq!((puzzle(&learner.model).moves, learner.model.notices().len()), (1, 1));
+}
+
+#[test]
+fn the_picture_credits_what_happened() {
+    let said = |learner: &Learner| learner.model.scene().stage.drawing.description.to_string();
+    let mut repairs = Learner::at("strong-consistency", 99);
+    update(&mut repairs.model, LessonMsg::Back);
+    assert!(repairs.solves_by(&json!([{"set": {"read_repair": "blocking"}}])));
+    assert!(said(&repairs).contains("repair"), "{}", said(&repairs));
+
+    let mut deletes = Learner::at("clock-skew", 99);
+    update(&mut deletes.model, LessonMsg::Back);
+    let (idle, bob) = (json!({"run_until": "idle"}), json!({"client": "Bob", "value": ["jam"]}));
+    assert!(!deletes.solves_by(&json!([{"delete": bob}, idle, {"put": bob}])));
+    assert_eq!(said(&deletes).matches("lost").count(), 2, "{}", said(&deletes));
+}

@@ -66,6 +66,10 @@ pub(crate) enum Finding<'a> {
     SeenByOverlap(&'a str),
     /// These nodes sent the write without having counted for it.
     SeenAnyway(&'a str, &'a [&'a str]),
+    /// The same, where an earlier read had repaired all of them.
+    SeenByRepair(&'a str, &'a [&'a str]),
+    /// The read began before the write did, and returned this.
+    BeganFirst(&'a str),
     /// These nodes sent the write, but it lost to another version.
     Outvoted(&'a str, &'a [&'a str]),
     /// The shared nodes answered before they stored the write.
@@ -356,6 +360,12 @@ pub(crate) fn finding(
                 (!by.is_empty()).then(|| format!("{write} had reached {} too.", nodes(by))),
             );
             sentences
+        }
+        Finding::SeenByRepair(got, by) => {
+            vec![gets(reader, got), format!("Read repair had copied {write} to {}.", nodes(by))]
+        }
+        Finding::BeganFirst(got) => {
+            vec![gets(reader, got), format!("The read began before the {noun} did.")]
         }
         Finding::Outvoted(got, by) => vec![
             if shared.is_empty() {

@@ -202,3 +202,17 @@ pub(crate) mod card {
         format!("Wipe it on {node}")
     }
 }
+
+pub(crate) fn is_busy(node: &str, peer: &str) -> String {
+    format!("{node} is still comparing with {peer}. Wait for that to end, or skip ahead.")
+}
+
+/// Replaces the title where [`as_compared`] has no line of its own.
+pub(crate) fn counts_as_compared(compared: usize, sent: usize) -> Vec<String> {
+    let [hashes, carts] = [hashes(compared), carts(sent)];
+    vec![
+        format!("Before the repair: {hashes} compared, {carts} to send"),
+        format!("Before the repair: {hashes}, {carts}"),
+        format!("Before: {hashes}, {carts}"),
+    ]
+}

@@ -25,7 +25,15 @@ pub(crate) fn GroupLayer(props: &GroupLayerProps) -> Html {
 
 /// Returns the class that tints a group's area and its cards.
 pub(super) fn group_class(number: u16) -> &'static str {
-    ["in-group group-3", "in-group group-1", "in-group group-2"][usize::from(number % 3)]
+    const CLASSES: [&str; 6] = [
+        "in-group group-6",
+        "in-group group-1",
+        "in-group group-2",
+        "in-group group-3",
+        "in-group group-4",
+        "in-group group-5",
+    ];
+    CLASSES[usize::from(number) % CLASSES.len()]
 }
 
 fn ground(area: &GroupArea, role: &'static str) -> Html {

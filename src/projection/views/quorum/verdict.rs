@@ -3,12 +3,13 @@
 use super::super::Moment;
 use super::band::{Answer, Band, Bands, Member};
 use crate::dynamo::ids::NodeId;
-use crate::dynamo::message::Outcome;
+use crate::dynamo::message::{MessageKind, Outcome};
 use crate::dynamo::version::Record;
 use crate::scene::Hue;
 use crate::sim::client::OpKind;
 use crate::sim::ledger::OpRecord;
 use crate::sim::names::Names;
+use crate::sim::trace::find;
 use crate::sim::world::Health;
 use crate::text::log;
 use crate::text::page::quorum::{self as words, Finding, NextRead, Progress, Request};
@@ -175,6 +176,9 @@ impl Pair<'_> {
                 });
                 match is_due_to_overlap {
                     true => (hue, Finding::SeenByOverlap(got)),
+                    false if self.is_due_to_repair(moment) => {
+                        (hue, Finding::SeenByRepair(got, &senders))
+                    }
                     false => (hue, Finding::SeenAnyway(got, &senders)),
                 }
             }
@@ -206,6 +210,9 @@ impl Pair<'_> {
         let is_replaced = writes.any(|it| it.op > write.record.op || it.covers(write.record));
         if read.record.is_partial || (is_replaced && !is_stale) {
             return (Hue::Neutral, Finding::Other { got, is_later: is_replaced });
+        }
+        if read.record.invoked_event < write.record.invoked_event && !is_stale {
+            return (Hue::Neutral, Finding::BeganFirst(got));
         }
         let is_saved = write
             .ended
@@ -247,6 +254,19 @@ impl Pair<'_> {
                 && it.record.iter().any(|copy| has_it(copy))
         };
         Some(self.names.client(moment.index.ledger.iter().rfind(saw_it)?.client))
+    }
+
+    /// Returns true if every node that sent the write had got it from a read repair.
+    fn is_due_to_repair(&self, moment: Moment<'_>) -> bool {
+        let trace = moment.history.trace();
+        let carrier = |member: &Member<'_>| {
+            let stores = self.write.record.stores_before(member.event);
+            let store = stores.filter(|it| it.node == member.replica.holder).last()?;
+            let delivery = find(trace, find(trace, store.event)?.cause?)?;
+            Some(delivery.flight()?.envelope.message.kind())
+        };
+        let mut senders = self.read.members.iter().filter(|it| self.sent_write(it)).peekable();
+        senders.peek().is_some() && senders.all(|it| carrier(it) == Some(MessageKind::Repair))
     }
 
     fn sent_write(&self, member: &Member<'_>) -> bool {

@@ -17,7 +17,7 @@ pub(super) fn draw(
     drawing: &mut Drawing,
 ) {
     let names = [0, 1].map(|side| &**pair.name(side));
-    let title = title(pair);
+    let title = title(pair, parts.note.is_some());
     let note = match pointed {
         Some(place) => {
             let hashes = [0, 1].map(|side| pair.hash(side, place));
@@ -49,9 +49,13 @@ pub(super) fn draw(
     drawing.above.push(Shape { hue: Hue::Neutral, marks: marks.collect() });
 }
 
-fn title(pair: &Pair<'_>) -> Vec<String> {
+fn title(pair: &Pair<'_>, has_note: bool) -> Vec<String> {
     if let Some(Shown { state, .. }) = pair.comparison {
-        return words::counts(state.exchange.compared().len(), state.keys_sent as usize);
+        let (compared, sent) = (state.exchange.compared().len(), state.keys_sent as usize);
+        return match has_note || sent == 0 {
+            true => words::counts(compared, sent),
+            false => words::counts_as_compared(compared, sent),
+        };
     }
     let place = match pair.changed.each_ref().map(Vec::is_empty) {
         [false, true] => words::on(pair.name(0)),

@@ -192,7 +192,9 @@ impl<'a> Lineage<'a> {
             other.timestamp_us >= version.timestamp_us
                 && made_at(other) < made_at(version)
                 && took_effect(place, other)
-                && replaces(self.versioning, other, version)
+                && (replaces(self.versioning, other, version)
+                    // A row keeps the time of a delete that removed nothing from it.
+                    || version.value.is_tombstone() && other.timestamp_us > version.timestamp_us)
         })
     }
 
