@@ -13,7 +13,7 @@ use crate::scene::{Scene, WhyPanel};
 use crate::sim::history::History;
 use crate::sim::ledger::{Ledger, OpRecord};
 use crate::text::page::workbench::VERDICTS;
-use crate::text::why::{WHAT_IF, moment, program as words};
+use crate::text::why::{WHAT_IF, program as words, time};
 use crate::text::{page, program};
 use crate::time::SimTime;
 use serde::Serialize;
@@ -63,6 +63,8 @@ struct Step {
     text: Rc<str>,
     at_us: u64,
     is_background: bool,
+    #[serde(skip)]
+    is_lasting: bool,
 }
 
 #[derive(Debug, Serialize)]
@@ -184,6 +186,7 @@ impl Report {
                 text: cause.text,
                 at_us: cause.at.as_us(),
                 is_background: cause.is_background,
+                is_lasting: cause.is_lasting,
             }
         }));
         self.changes.extend(panel.alternatives.into_iter().filter_map(|it| {
@@ -196,7 +199,8 @@ impl Report {
             self.last_request.as_ref().map(|line| format!("{}\n{line}", words::LAST_REQUEST));
         let verdicts = self.verdicts.iter().map(|it| format!("  {}: {}", it.title, it.text));
         let steps = (1..).zip(&self.explanation).map(|(number, step)| {
-            words::step(number, &step.text, &moment(SimTime(step.at_us)), step.is_background)
+            let at = time(SimTime(step.at_us), step.is_lasting);
+            words::step(number, &step.text, &at, step.is_background)
         });
         let setting = self.lead.iter().chain(&self.setting).map(|line| format!("  {line}"));
         let changes = self.changes.iter().map(|it| format!("  {}: {}", it.change, it.result));

@@ -21,8 +21,8 @@ use witness::Run;
 /// The seeds of a thorough run, shared among the swarm's six ranges. `SWARM_SEEDS` overrides it.
 const SEEDS: u64 = 5_000;
 const SAMPLE: u64 = 120;
-/// Seeds with a kind of fact that the sample and the files lack.
-const RARE_SEEDS: &[u64] = &[5_000_000_022, 5_000_000_044, 5_000_000_142];
+/// Seeds with a kind of fact that the sample and the files lack. In the first, a node that joined is replaced.
+const RARE_SEEDS: &[u64] = &[4_000_000_123, 5_000_000_022, 5_000_000_044, 5_000_000_142];
 /// Forks are slow, so they run for one question in this many.
 const FORKED: usize = 61;
 

@@ -33,7 +33,7 @@ pub fn panel(inquiry: &Inquiry, history: &History) -> WhyPanel {
         places: step.places.iter().copied().map(end).collect(),
         text: words.step(step).into(),
         is_background: step.is_background(),
-        is_lasting: matches!(step.fact, Fact::Acknowledged { .. } | Fact::Unacknowledged(_)),
+        is_lasting: step.fact.is_lasting(),
     };
     let causes: Vec<Cause> = (1..).zip(steps).map(cause).collect();
     let story: Vec<StoryMessage> = steps.iter().flat_map(undelivered).collect();

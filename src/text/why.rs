@@ -65,8 +65,9 @@ pub fn first_difference(at: SimTime) -> String {
     format!("First difference at {}", moment(at))
 }
 
-pub(crate) fn since(at: SimTime) -> String {
-    format!("from {}", moment(at))
+/// Dates a step. One that covers a whole request only begins then.
+pub(crate) fn time(at: SimTime, is_lasting: bool) -> String {
+    if is_lasting { format!("from {}", moment(at)) } else { moment(at) }
 }
 
 pub fn only_in(is_fork: bool, event: &str) -> String {

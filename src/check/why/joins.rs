@@ -6,6 +6,7 @@ use crate::checked::narrow;
 use crate::dynamo::ids::{Endpoint, NodeId};
 use crate::sim::command::{ClientOp, Command};
 use crate::sim::history::History;
+use std::collections::BTreeSet;
 use std::ops::Range;
 
 /// Returns the numbers of the nodes that a command added.
@@ -16,23 +17,31 @@ pub(super) fn added_by(history: &History, one: &Scripted) -> Range<u16> {
 
 /// The run's nodes that a fork never gets. Those that join later move up.
 #[derive(Debug, Default)]
-pub(super) struct Absentees(Range<u16>);
+pub(super) struct Absentees(BTreeSet<u16>);
 
 impl Absentees {
+    /// A node that replaces an absent one is absent too.
     pub fn of(history: &History, script: &[Scripted], change: &Change) -> Self {
-        let is_left_out = |one: &&Scripted| {
-            matches!(*one.command, Command::Join(_) | Command::Replace(..))
-                && change.edit(one.event, one.op, &one.command).is_none()
-        };
-        Self(script.iter().find(is_left_out).map(|one| added_by(history, one)).unwrap_or_default())
+        let mut absent = BTreeSet::new();
+        for one in script {
+            let is_left_out = match *one.command {
+                Command::Replace(old, _) if absent.contains(&old.0) => true,
+                Command::Join(_) | Command::Replace(..) => {
+                    change.edit(one.event, one.op, &one.command).is_none()
+                }
+                _ => false,
+            };
+            if is_left_out {
+                absent.extend(added_by(history, one));
+            }
+        }
+        Self(absent)
     }
 
     /// Gives a node its number in the fork. Returns false if it has none.
     fn keeps(&self, node: &mut NodeId) -> bool {
         let is_absent = self.0.contains(&node.0);
-        if node.0 >= self.0.end {
-            node.0 -= self.0.end - self.0.start;
-        }
+        node.0 -= narrow::<u16>(self.0.range(..node.0).count());
         !is_absent
     }
 
@@ -124,8 +133,9 @@ impl Absentees {
     /// Returns a fork's answer with the run's numbers.
     pub fn answer(&self, mut answer: Answer) -> Answer {
         if let Answer::Nodes(nodes) = &mut answer {
-            let later = nodes.iter_mut().filter(|node| node.0 >= self.0.start);
-            later.for_each(|node| node.0 += self.0.end - self.0.start);
+            for absent in &self.0 {
+                nodes.iter_mut().filter(|node| node.0 >= *absent).for_each(|node| node.0 += 1);
+            }
         }
         answer
     }

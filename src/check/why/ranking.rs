@@ -166,9 +166,7 @@ impl Culprit {
 
     /// Returns true if a step can mention this action in passing.
     fn fits_into(&self, step: &Step) -> bool {
-        let is_later_write =
-            matches!(step.fact, Fact::Acknowledged { .. } | Fact::Unacknowledged(_))
-                && self.action.event < step.event;
+        let is_later_write = step.fact.is_lasting() && self.action.event < step.event;
         self.action.begins(step)
             || self.action.ends(step)
             || is_later_write && self.otherwise == Otherwise::Obvious
@@ -272,7 +270,8 @@ fn action_steps(mut culprits: Vec<Culprit>, room: usize) -> Vec<Step> {
     culprits.sort_by_key(|it| it.action.role());
     let mut steps = Vec::new();
     if culprits.len() > room {
-        let rest = culprits.split_off(room - 1);
+        let mut rest = culprits.split_off(room - 1);
+        rest.sort_by_key(|it| it.action.event);
         let proof = rest.iter().find_map(|it| it.proof.clone());
         let actions: Vec<_> = rest.into_iter().map(|it| it.action).collect();
         steps.push(step_for(&actions[0], Finding::Actions(actions.clone()), proof));

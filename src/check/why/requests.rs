@@ -35,9 +35,8 @@ impl<'a> Candidates<'a> {
         let Some(needed) = self.needed(write).filter(|_| is_ok) else {
             return self.add_unacknowledged(write);
         };
-        if self.fallback(write).is_some_and(|(event, _)| event > write.invoked_event) {
-            let client = Endpoint::Client(write.client);
-            self.add(write.invoked_event, client, Fact::WaitedInVain(write.op), []);
+        if let Some((event, _)) = self.fallback(write).filter(|it| it.0 > write.invoked_event) {
+            self.add(event, Endpoint::Client(write.client), Fact::WaitedInVain(write.op), []);
             return;
         }
         let (fact, tests) = (Fact::Acknowledged { write: write.op, needed }, self.larger(write));

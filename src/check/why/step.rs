@@ -136,6 +136,11 @@ impl Fact {
         }
     }
 
+    /// Returns true if the fact covers a whole request, and its step has the time at which that began.
+    pub(crate) const fn is_lasting(&self) -> bool {
+        matches!(self, Self::Acknowledged { .. } | Self::Unacknowledged(_))
+    }
+
     pub(crate) fn is_wait(&self) -> bool {
         match self {
             Self::Internal(Finding::Waited { .. } | Finding::ExtraRounds { .. }) => true,

@@ -17,7 +17,8 @@ const SLOW: u64 = 3;
 const OTHER_CAUSES_MAX: usize = 2;
 
 impl<'a> Candidates<'a> {
-    /// Adds the longest wait of a successful request, unless that was an ordinary message.
+    /// Adds the longest wait of a successful request, unless that was an ordinary message. Another failed
+    /// connection that took as long is added too.
     pub fn add_longest_wait(&mut self, request: &OpRecord) -> Option<()> {
         let path = self.critical_path(request);
         let &(event, length) = path.iter().max_by_key(|(_, length)| *length)?;
@@ -41,6 +42,13 @@ impl<'a> Candidates<'a> {
         };
         if self.has_room_for_wait() && length > SimDuration::ZERO {
             self.add(event.number, place, Finding::Waited { wait, length }.into(), []);
+            let equal = path.iter().filter(|it| it.1 == length && it.0.number != event.number);
+            for (other, _) in equal {
+                if let TraceKind::NoConnection(link) = &other.kind {
+                    let finding = Finding::Waited { wait: Wait::Connection(link.to), length };
+                    self.add(other.number, link.from, finding.into(), []);
+                }
+            }
         }
         Some(())
     }

@@ -44,10 +44,12 @@ impl Wording<'_> {
                 format!("{}.", self.action(who, action))
             }
             Finding::Action(action, otherwise) => {
-                format!("{}. Otherwise, {}.", self.action(who, action), self.otherwise(otherwise))
+                let is_request = action.scripted().is_some_and(|it| it.op.is_some());
+                let without = if is_request { "Without that request" } else { "Otherwise" };
+                format!("{}. {without}, {}.", self.action(who, action), self.otherwise(otherwise))
             }
             Finding::Actions(all) => format!(
-                "{}. The result also depends on {}.",
+                "{}. The result also depends on what followed: {}.",
                 self.action(who, &all[0]),
                 self.actions(&all[1..])
             ),

@@ -40,14 +40,22 @@ impl Wording<'_> {
     pub(crate) fn lead(self, inquiry: &Inquiry) -> Option<String> {
         let (steps, question) = (inquiry.steps()?, inquiry.question());
         let causes = || steps.iter().filter(|step| !step.is_background());
-        let origin = causes().filter_map(|step| self.origin(step, inquiry)).max_by_key(|it| it.0);
+        let mut origins = Vec::from_iter(causes().filter_map(|step| self.origin(step, inquiry)));
+        let best = (0..origins.len()).max_by_key(|at| origins[*at].0);
+        let origin = best.and_then(|at| origins.drain(at..).next());
+        // Where no step decided the result, two faults may have: the first made the second matter.
+        let earlier = origins.into_iter().filter(|it| it.0 >= Origin::Fault).max_by_key(|it| it.0);
         let ending = |step: &Step| {
             let (rank, gist) = self.ending(step, question)?;
             let is_timely = !step.fact.is_wait() || inquiry.long_duration().is_some();
             (is_timely && (!step.is_background() || rank == Ending::Routine))
                 .then_some((rank, gist))
         };
-        Some(match (origin, steps.iter().filter_map(ending).max_by_key(|it| it.0)) {
+        let ending = steps.iter().filter_map(ending).max_by_key(|it| it.0);
+        if let (Some((_, first)), Some((_, second)), None) = (&earlier, &origin, &ending) {
+            return Some(format!("Because {}, and then {}.", clause(first), clause(second)));
+        }
+        Some(match (origin, ending) {
             (Some((Origin::Write, only)), Some((Ending::Routine, _)))
             | (Some((_, only)), None)
             | (None | Some((Origin::Write, _)), Some((_, only))) => {

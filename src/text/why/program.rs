@@ -1,6 +1,6 @@
 //! The words of `quorumscope why`, and an explanation as text for other programs.
 
-use super::{Wording, moment};
+use super::{Wording, time};
 use crate::check::why::Inquiry;
 use crate::text::log::list;
 use std::fmt;
@@ -54,7 +54,12 @@ impl fmt::Display for Inquiry {
             write!(formatter, "\n  {}", words.setting(&setting))?;
         }
         for (number, it) in (1..).zip(self.steps().into_iter().flatten()) {
-            let line = step(number, &words.step(it), &moment(it.at), it.is_background());
+            let line = step(
+                number,
+                &words.step(it),
+                &time(it.at, it.fact.is_lasting()),
+                it.is_background(),
+            );
             write!(formatter, "\n{line}")?;
         }
         Ok(())

@@ -45,19 +45,10 @@ impl Wording<'_> {
 
     pub(super) fn acknowledged(self, write: OpId, quorum: &str) -> String {
         let replicas = self.ledger.get(write).into_iter().flat_map(|write| &write.told_by);
-        let by = by_number(replicas.clone().map(|it| it.holder).collect());
+        let by = by_number(replicas.map(|it| it.holder).collect());
         let what = self.written(write);
         let has_leader =
             self.ledger.get(write).is_some_and(|it| it.resolution == Some(Resolution::Leader));
-        let stand_ins = replicas.clone().filter(|it| it.is_stand_in());
-        let missing = by_number(stand_ins.clone().map(|it| it.primary).collect());
-        let stand_ins = by_number(stand_ins.map(|it| it.holder).collect());
-        let is_own =
-            |node: &NodeId| replicas.clone().any(|it| it.holder == *node && !it.is_stand_in());
-        let role = match &stand_ins[..] {
-            [only] if is_own(only) => "counted for itself, and again as a stand-in",
-            _ => "stood in",
-        };
         match &by[..] {
             [leader] if has_leader => format!(
                 "{what} was acknowledged once {} had it. Replication was asynchronous: no follower had to confirm.",
@@ -66,17 +57,28 @@ impl Wording<'_> {
             [] => format!(
                 "At level ANY, {what} was acknowledged before any replica had confirmed it."
             ),
-            _ if !stand_ins.is_empty() => format!(
-                "With {quorum}, {what} was acknowledged once {} confirmed it. {} {role} for {}.",
-                self.nodes(&by),
-                self.nodes(&stand_ins),
-                self.nodes(&missing)
-            ),
             _ => format!(
-                "With {quorum}, {what} was acknowledged once {} confirmed it.",
-                self.nodes(&by)
+                "With {quorum}, {what} was acknowledged once {} confirmed it.{}",
+                self.nodes(&by),
+                self.stand_ins(self.ledger.get(write))
             ),
         }
+    }
+
+    /// Returns a further sentence if stand-ins counted toward the request's quorum.
+    pub(super) fn stand_ins(self, request: Option<&OpRecord>) -> String {
+        let replicas = request.into_iter().flat_map(|it| &it.told_by);
+        let stand_ins = replicas.clone().filter(|it| it.is_stand_in());
+        let missing = by_number(stand_ins.clone().map(|it| it.primary).collect());
+        let stand_ins = by_number(stand_ins.map(|it| it.holder).collect());
+        let is_own =
+            |node: &NodeId| replicas.clone().any(|it| it.holder == *node && !it.is_stand_in());
+        let role = match &stand_ins[..] {
+            [] => return String::new(),
+            [only] if is_own(only) => "counted for itself, and again as a stand-in",
+            _ => "stood in",
+        };
+        format!(" {} {role} for {}.", self.nodes(&stand_ins), self.nodes(&missing))
     }
 
     pub(super) fn read_before(self, read: &OpRecord) -> String {
@@ -223,11 +225,11 @@ pub(super) fn write_quorum(counted: Counted, needed: u8) -> String {
     }
 }
 
-pub(super) fn no_overlap(who: &str, r: u8, w: u8, n: u8) -> String {
+pub(super) fn no_overlap(who: &str, stand_ins: &str, (r, w, n): (u8, u8, u8)) -> String {
     let sum = u16::from(r) + u16::from(w);
     let why = match sum <= u16::from(n) {
         true => format!("R + W = {sum} isn't more than N = {n}, so a read can miss a write"),
         false => "R + W > N doesn't help, because stand-ins count too".to_owned(),
     };
-    format!("With R = {r}, the read heard only from {who}. {why}.")
+    format!("With R = {r}, the read heard only from {who}.{stand_ins} {why}.")
 }

@@ -88,7 +88,10 @@ impl Wording<'_> {
                 quorum(needed)
             ),
             Fact::Answered { needed, ref behind } => self.answered(&step.places, needed, behind),
-            Fact::NoOverlap { r, w, n } => no_overlap(who, r, w, n),
+            Fact::NoOverlap { r, w, n } => {
+                let read = self.ledger.iter().find(|it| it.met_event == Some(step.event));
+                no_overlap(who, &self.stand_ins(read), (r, w, n))
+            }
             Fact::TooFew { op, filled, needed, shortfall } => {
                 self.too_few(step, op, (filled, needed), shortfall)
             }

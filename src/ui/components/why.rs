@@ -58,7 +58,7 @@ fn cause(cause: &Cause, link: &AppLink) -> Html {
                 <span>
                     { cause.text.clone() }{ " " }
                     <small>
-                        { if cause.is_lasting { words::since(cause.at) } else { words::moment(cause.at) } }
+                        { words::time(cause.at, cause.is_lasting) }
                     </small>
                     <span class="visually-hidden">{ cause.is_background.then_some(words::BACKGROUND) }</span>
                 </span>
