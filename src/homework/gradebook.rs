@@ -4,6 +4,7 @@ use super::marking::{MarkedRow, Marking};
 use super::roster::{Heading, Issuer, Roster, name_words};
 use super::sheet::{Row, Sheet, whole};
 use crate::limits::HAND_IN_BYTES_MAX;
+use crate::sim::names::unaccented;
 use crate::text::page::gradebook as words;
 use std::collections::BTreeSet;
 
@@ -158,9 +159,15 @@ impl Gradebook {
                 self.students.iter().filter(|it| it.1 == name && !name.is_empty()).map(|it| it.0),
             )
         };
+        let plain = |name: &str| name_words(&unaccented(name));
+        let by_plain_name = |name: &str| {
+            let name = plain(name);
+            having(&|row| !name.is_empty() && plain(&roster.name(row)) == name)
+        };
         let own_id = if sender.issuer == Issuer::Other { by_id(&sender.id) } else { Vec::new() };
         let clues = [own_id, by_id(student), by_name(&sender.name), by_name(student)];
-        clues.into_iter().find(|rows| !rows.is_empty()).unwrap_or_default()
+        let last_clues = [&sender.name, student].into_iter().map(|name| by_plain_name(name));
+        clues.into_iter().chain(last_clues).find(|rows| !rows.is_empty()).unwrap_or_default()
     }
 
     /// Returns the column's maximum, if the sheet states it.

@@ -133,12 +133,50 @@ impl Pen<'_> {
         values
     }
 
-    /// Draws chips side by side, each in an equal share of `at`.
+    /// Shows the writers of all siblings or of none, and likewise their clocks.
+    pub(crate) fn annotate_alike(&self, values: &mut [HeldValue], width: i32) {
+        let notes = Vec::from_iter(values.iter().map(|it| self.note_widths(it, width, 12.0)));
+        for value in values {
+            value.writer.take_if(|_| notes.iter().any(|(writer, _)| *writer == 0));
+            value.clock.take_if(|_| notes.iter().any(|(_, clock)| *clock == 0));
+        }
+    }
+
+    /// Draws chips side by side, each in an equal share of `at`. They get no clocks, because one between two
+    /// chips could be either's.
     pub fn chips_in_row(&mut self, values: &[HeldValue], at: Area) {
         let gap = self.units(3.0);
         let each = (at.width + gap) / narrow::<i32>(values.len()).max(1);
-        for (value, column) in self.whole_if_possible(values, each - gap).iter().zip(0..) {
+        let mut values = self.whole_if_possible(values, each - gap);
+        if values.len() > 1 {
+            values.iter_mut().for_each(|it| it.clock = None);
+        }
+        self.annotate_alike(&mut values, each - gap);
+        for (value, column) in values.iter().zip(0..) {
             self.chip(value, Area { left: at.left + column * each, width: each - gap, ..at }, 12.0);
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::app::{FileMsg, Model, TimeMsg, ViewMsg, update};
+    use crate::scene::{Mark, Size};
+
+    #[test]
+    fn a_client_card_annotates_both_siblings_or_neither() {
+        let mut model = Model::new();
+        update(&mut model, FileMsg::OpenText("example=partition".to_owned()));
+        update(&mut model, TimeMsg::JumpToEnd);
+        for width in (360..2_000).step_by(40) {
+            update(&mut model, ViewMsg::ResizeStage(Size { width: width * 10, height: 7_000 }));
+            let scene = model.scene();
+            let count = |is_meant: fn(&str) -> bool| {
+                let marks = scene.stage.clients[0].marks.iter();
+                marks.filter(|it| matches!(it, Mark::Text(it) if is_meant(&it.text))).count()
+            };
+            assert_eq!(count(|text| text.contains([':', '(']) && text.ends_with(')')), 0);
+            assert_eq!(count(|text| text == "Alice"), 1 + count(|text| text == "Bob"), "{width}");
         }
     }
 }

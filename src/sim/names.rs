@@ -26,6 +26,16 @@ pub fn composed(name: &str) -> Cow<'_, str> {
     to_nfc(name)
 }
 
+/// Returns `name` without its accents, as in "Jose" for "José".
+pub(crate) fn unaccented(name: &str) -> String {
+    #[cfg(target_arch = "wasm32")]
+    let decomposed = String::from(js_sys::JsString::from(name).normalize("NFD"));
+    #[cfg(not(target_arch = "wasm32"))]
+    let decomposed = icu_normalizer::DecomposingNormalizerBorrowed::new_nfd().normalize(name);
+    // Unicode's block of combining diacritical marks.
+    decomposed.replace(|letter| ('\u{300}'..='\u{36f}').contains(&letter), "")
+}
+
 /// Uses the browser's Unicode tables, so the page doesn't have to ship them.
 #[cfg(target_arch = "wasm32")]
 fn to_nfc(name: &str) -> Cow<'_, str> {

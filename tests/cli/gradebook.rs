@@ -105,6 +105,13 @@ fn nothing_is_guessed() {
 }
 
 #[test]
+fn accents_matter_only_between_namesakes() {
+    let sheet = "Name,Mark\nJosé Ruiz,§\nRené Roy,\nRene Roy,§\nZoë Lam,\nZoé Lam,\n";
+    let files = [("a", by("Jose Ruiz")), ("b", by("Rene Roy")), ("c", by("Zoe Lam"))];
+    assert!(fill("accents", sheet, "Mark", |it| it.into(), &files).contains("zip/c"));
+}
+
+#[test]
 fn a_wrong_sheet_or_column_is_refused() {
     for (sheet, column, named) in [
         (CANVAS, "Week", "Week 2 (811)"),

@@ -4,6 +4,7 @@ use super::desk::{Desk, DraftKind, Form};
 use super::homework::HomeworkMsg;
 use super::plan::{LecturePlan, PartEdit, PlanPart, Source};
 use super::record::{Recording, StepEdit};
+use crate::app::time_travel::branches::command_name;
 use crate::app::{FileMsg, LessonFile, LessonMsg, Model, Msg, RecordMsg, Request, Tone};
 use crate::lesson;
 use crate::link::{self, Opens, TeachingLink, TeachingPage};
@@ -279,7 +280,12 @@ impl Model {
             (None, None) if self.history.commands().is_empty() => {
                 self.notify(Tone::Information, recording::NOTHING_DONE)
             }
-            (None, None) => self.add_file(Source::Run, Some(self.shown_run()), &title),
+            (None, None) => {
+                let run = &self.history;
+                let actions = Vec::from_iter(run.commands().iter().map(|it| command_name(run, it)));
+                let title = if title.is_empty() { words::own_run(&actions) } else { title };
+                self.add_file(Source::Run, Some(self.shown_run()), &title)
+            }
         }
     }
 

@@ -139,16 +139,18 @@ impl Model {
 
     /// Returns the scene's question until its first cue plays.
     pub(crate) fn scene_question(&self) -> Option<Rc<str>> {
-        self.written_scene()
-            .filter(|scene| scene.stops[0] == self.here())
-            .map(|scene| Rc::clone(&scene.question))
+        self.asking_scene().map(|scene| Rc::clone(&scene.question))
+    }
+
+    fn asking_scene(&self) -> Option<&OpenScene> {
+        self.written_scene().filter(|scene| scene.stops[0] == self.here())
     }
 
     /// While the question is open, the stage shows the requests that it asks about, and not those of the setup.
     pub(in crate::app) fn scene_focus(&self) -> Focus {
         let focus = Focus { hides_merge: self.has_cue_ahead(), ..Focus::default() };
-        let asking = self.written_scene().filter(|scene| scene.stops[0] == self.here());
-        let Some([from, to, ..]) = asking.map(|scene| &scene.stops[..]) else { return focus };
+        let stops = self.asking_scene().map(|scene| &scene.stops[..]);
+        let Some([from, to, ..]) = stops else { return focus };
         let cue =
             self.history.commands().iter().filter(|it| (*from..*to).contains(&Stop::before(it)));
         let requests = cue.map(|it| &*it.command).filter(|it| matches!(it, Command::Invoke(_)));

@@ -6,7 +6,7 @@ use crate::dynamo::policy::QuorumMode::{Sloppy, Strict};
 use crate::dynamo::policy::{Knob, KnobValue};
 use crate::scene::{LessonPart, Mark, Size, StageView};
 use crate::sim::world::Health;
-use crate::text::page::{conditions, lesson};
+use crate::text::page::{self, conditions, lesson, workbench};
 
 fn in_lesson(name: &str, text: &str, step: usize) -> Model {
     let mut model = Model::new();
@@ -25,6 +25,21 @@ fn the_quorum_mode_is_the_one_in_effect() {
     }
     update(&mut model, ClusterMsg::SetKnob(Knob::HintedHandoff, KnobValue::Flag(false)));
     assert_eq!(model.system().mode, Some(Strict));
+}
+
+#[test]
+fn a_preset_describes_only_a_cluster_with_its_rules() {
+    for (link, is_described) in [
+        ("preset=dynamo&n=3&r=1&w=1", true),
+        ("preset=dynamo&sloppy=off", false),
+        ("preset=riak&sloppy=off", false),
+        ("preset=cassandra", true),
+    ] {
+        let mut model = Model::new();
+        update(&mut model, FileMsg::OpenText(link.to_owned()));
+        let about = page::preset(model.system().preset).1;
+        assert_eq!(workbench::cluster(&model.system()).contains(about), is_described, "{link}");
+    }
 }
 
 #[test]

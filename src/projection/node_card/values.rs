@@ -168,11 +168,7 @@ impl Pen<'_> {
             true => HeldValue { difference: Vec::new(), ..value.clone() },
             false => as_difference(value),
         });
-        let notes = pair.each_ref().map(|value| self.note_widths(value, width, 12.0));
-        for value in &mut pair {
-            value.writer.take_if(|_| notes.iter().any(|(writer, _)| *writer == 0));
-            value.clock.take_if(|_| notes.iter().any(|(_, clock)| *clock == 0));
-        }
+        self.annotate_alike(&mut pair, width);
         pair
     }
 

@@ -5,6 +5,7 @@ use super::{
     Expected, ExpectedRecord, Finding, Observed, Subject, VerdictClaim, Work, cluster, judged,
     keys, nested, operations, ring, traffic,
 };
+use crate::check::Judgement;
 use crate::check::lost_updates::count_lost_updates;
 use crate::dynamo::clock::Relation;
 use crate::dynamo::ids::NodeId;
@@ -179,6 +180,10 @@ fn verdict(run: Observed<'_>, key: &str, claim: &VerdictClaim, comparison: &mut 
         return comparison.fail(judged::NO_REGISTER);
     }
     let counts = verdict.counts();
+    if claim.linearizable.is_some() && verdict.linearizability.judgement == Judgement::Undecided {
+        comparison.leave_undecided(true);
+        return comparison.fail("linearizability isn't decided: there are too many orders to try");
+    }
     let linearizable = verdict.linearizability.holds();
     comparison.of("linearizable", &linearizable, claim.linearizable.as_ref());
     comparison.of("regular", &verdict.regularity.holds(), claim.regular.as_ref());

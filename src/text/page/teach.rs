@@ -81,3 +81,12 @@ pub(crate) fn no_part(parts: usize) -> String {
         counted(parts, "part")
     )
 }
+
+/// Titles a teacher's run after its actions, so that it can be told from their other runs.
+pub(crate) fn own_run(actions: &[String]) -> String {
+    match actions {
+        [] => OWN_RUN.to_owned(),
+        [only] => format!("{OWN_RUN}: {only}"),
+        [first, .., last] => format!("{OWN_RUN}: from {first} to {last}"),
+    }
+}

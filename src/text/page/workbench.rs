@@ -3,7 +3,7 @@
 use super::network_preset;
 use crate::check::findings::Finding;
 use crate::dynamo::ids::OpId;
-use crate::scene::{FlightRole, NetworkPanel, QuorumVerdict, Tolerance};
+use crate::scene::{FlightRole, KnobRow, NetworkPanel, QuorumVerdict, SystemPanel, Tolerance};
 use crate::sim::ledger::OpRecord;
 use crate::sim::world::World;
 use crate::text::log;
@@ -136,6 +136,24 @@ pub fn stamped(us: i64) -> String {
 pub fn system(preset: &str) -> String {
     let (name, about) = super::preset(preset);
     format!("This cluster works like {name}. {about}")
+}
+
+/// Describes a new cluster. Its preset's description may be false once a rule has changed.
+pub(crate) fn cluster(panel: &SystemPanel) -> String {
+    let rule = |row: &KnobRow| {
+        format!("“{}” is “{}”", super::knob(row.knob).0, super::knob_value(row.knob, row.value))
+    };
+    let changed = Vec::from_iter(panel.knobs.iter().filter(|row| row.is_changed));
+    let name = super::preset(panel.preset).0;
+    match changed[..] {
+        [] => system(panel.preset),
+        [only] => format!("This cluster works like {name}, with one other rule. {}.", rule(only)),
+        [first, ..] => format!(
+            "This cluster works like {name}, with {} other rules. For example, {}.",
+            changed.len(),
+            rule(first)
+        ),
+    }
 }
 
 pub const VERDICTS: &str = "Verdicts";

@@ -30,7 +30,7 @@ impl App {
         let watch = lecture.as_ref().and_then(|card| card.question.clone());
         let is_new_system = panel == Panel::Rules && self.is_blank() && !self.presents;
         let watch = watch.or_else(|| {
-            is_new_system.then(|| page::workbench::system(self.model.system().preset).into())
+            is_new_system.then(|| page::workbench::cluster(&self.model.system()).into())
         });
         let in_past = position.in_past
             && self.model.why().is_none()
