@@ -2,6 +2,7 @@
 
 use crate::check::why::{Cargo, Fact, Inquiry, Question, Step, Trial};
 use crate::dynamo::ids::{Endpoint, Key, NodeId, OpId};
+use crate::dynamo::message::Envelope;
 use crate::dynamo::message::MessageKind;
 use crate::dynamo::note::Note;
 use crate::dynamo::value::Value;
@@ -36,7 +37,8 @@ pub fn panel(inquiry: &Inquiry, history: &History) -> WhyPanel {
         is_lasting: step.fact.is_lasting(),
     };
     let causes: Vec<Cause> = (1..).zip(steps).map(cause).collect();
-    let story: Vec<StoryMessage> = steps.iter().flat_map(undelivered).collect();
+    let story: Vec<StoryMessage> =
+        steps.iter().flat_map(|it| undelivered(it, question, history.trace())).collect();
     let subject = match question {
         Question::Copy { node, .. }
         | Question::Missing { node, .. }
@@ -107,14 +109,36 @@ pub fn prompts(
     Question::about(node, key, ledger, world, now).into_iter().map(prompt).collect()
 }
 
-fn undelivered(step: &Step) -> Vec<StoryMessage> {
-    let Fact::Unreached { peer, cargo, .. } = step.fact else { return Vec::new() };
-    let message = |place: &Endpoint| match cargo {
-        Cargo::Answer => StoryMessage { from: end(*place), to: end(peer), role: FlightRole::Reply },
-        Cargo::Hint => StoryMessage { from: end(peer), to: end(*place), role: FlightRole::Hint },
-        _ => StoryMessage { from: end(peer), to: end(*place), role: FlightRole::Request },
+/// Returns the step's messages that didn't arrive. A node can miss a write that nobody sent it, and gets no arrow
+/// then.
+fn undelivered(step: &Step, question: Question, trace: &[TraceEvent]) -> Vec<StoryMessage> {
+    let Fact::Unreached { cargo, .. } = step.fact else { return Vec::new() };
+    let subject = step.write.or(question.op());
+    let was_tried = |ends: (Endpoint, Endpoint)| {
+        trace.iter().rev().any(|event| match &event.kind {
+            TraceKind::Sent(flight) => {
+                let Envelope { from, to, message, .. } = &flight.envelope;
+                (*from, *to) == ends
+                    && !message.kind().is_background()
+                    && message.op().zip(subject).is_none_or(|(op, subject)| op == subject)
+            }
+            TraceKind::NoConnection(link) => (link.from, link.to.into()) == ends,
+            _ => false,
+        })
     };
-    step.places.iter().filter(|place| **place != peer).map(message).collect()
+    let message = |&(peer, place): &(Endpoint, Endpoint)| {
+        let (ends, role) = match cargo {
+            Cargo::Answer if was_tried((place, peer)) => ((place, peer), FlightRole::Reply),
+            Cargo::Hint => ((peer, place), FlightRole::Hint),
+            _ => ((peer, place), FlightRole::Request),
+        };
+        (peer != place && was_tried(ends)).then(|| StoryMessage {
+            from: end(ends.0),
+            to: end(ends.1),
+            role,
+        })
+    };
+    step.links.iter().filter_map(message).collect()
 }
 
 fn end(endpoint: Endpoint) -> End {

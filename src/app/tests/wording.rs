@@ -1,10 +1,13 @@
 //! Checks that labels follow the run, where one case is enough.
 
-use crate::app::{ClusterMsg, FileMsg, LessonFile, LessonMsg, Model, TimeMsg, ViewMsg, update};
+use crate::app::{
+    ClientMsg, ClusterMsg, FileMsg, LessonFile, LessonMsg, Model, Msg, TimeMsg, ViewMsg, WhyMsg,
+    update,
+};
 use crate::dynamo::paxos::Phase;
 use crate::dynamo::policy::QuorumMode::{Sloppy, Strict};
 use crate::dynamo::policy::{Knob, KnobValue};
-use crate::scene::{LessonPart, Mark, Size, StageView};
+use crate::scene::{End, LessonPart, Mark, Size, StageView};
 use crate::sim::world::Health;
 use crate::text::page::{self, conditions, lesson, workbench};
 
@@ -113,4 +116,23 @@ fn no_node_is_called_a_stand_in_for_work_from_before_a_join() {
     let load = crate::projection::load::load(&model.history);
     assert!(load.nodes.iter().any(|node| node.is_full));
     assert!(load.nodes.iter().all(|node| !node.is_hot));
+}
+
+#[test]
+fn an_explanation_draws_only_messages_that_were_tried() {
+    let mut model = Model::new();
+    update(&mut model, FileMsg::OpenText("preset=dynamo&nodes=5&sloppy=off".to_owned()));
+    for msg in
+        [ClusterMsg::Crash(1).into(), ClusterMsg::Crash(2).into(), Msg::Client(0, ClientMsg::Put)]
+    {
+        update(&mut model, msg);
+    }
+    update(&mut model, TimeMsg::JumpToEnd);
+    update(&mut model, WhyMsg::AskAboutStage);
+    while model.has_forks_to_run() {
+        update(&mut model, WhyMsg::Work);
+    }
+    let panel = model.why().expect("an explanation");
+    let senders = panel.light.story.iter().filter(|it| it.to == End::Node(2)).map(|it| it.from);
+    assert_eq!(Vec::from_iter(senders), [End::Node(3)]);
 }

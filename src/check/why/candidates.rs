@@ -145,6 +145,7 @@ impl<'a> Candidates<'a> {
                 && was_out_at(known.step.event)
         });
         let index = known.unwrap_or(self.list.len());
+        let link = if let Fact::Unreached { peer, .. } = fact { Some((peer, place)) } else { None };
         if known.is_none() {
             let about = match fact {
                 Fact::Acknowledged { write: op, .. } | Fact::TooFew { op, .. } => Some(op),
@@ -164,6 +165,8 @@ impl<'a> Candidates<'a> {
         }
         let candidate = &mut self.list[index];
         candidate.step.moments.push((place, event));
+        let links = &mut candidate.step.links;
+        links.extend(link.filter(|it| !links.contains(it)));
         if matches!(candidate.step.fact, Fact::Placement | Fact::FixedList) {
             // These are told in the order of the walk.
             candidate.step.places.push(place);

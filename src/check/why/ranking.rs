@@ -270,8 +270,7 @@ fn action_steps(mut culprits: Vec<Culprit>, room: usize) -> Vec<Step> {
     culprits.sort_by_key(|it| it.action.role());
     let mut steps = Vec::new();
     if culprits.len() > room {
-        let mut rest = culprits.split_off(room - 1);
-        rest.sort_by_key(|it| it.action.event);
+        let rest = culprits.split_off(room - 1);
         let proof = rest.iter().find_map(|it| it.proof.clone());
         let actions: Vec<_> = rest.into_iter().map(|it| it.action).collect();
         steps.push(step_for(&actions[0], Finding::Actions(actions.clone()), proof));

@@ -34,6 +34,8 @@ pub struct Step {
     pub(crate) source: Option<TraceEvent>,
     /// The event at which the fact held for each place.
     pub(crate) moments: Vec<(Endpoint, u32)>,
+    /// The two ends of each message that an `Unreached` fact is about: its peer, and the place.
+    pub(crate) links: Vec<(Endpoint, Endpoint)>,
     /// The write whose copy or hint the fact is about.
     pub(crate) write: Option<OpId>,
 }
@@ -75,6 +77,7 @@ impl Step {
             counting: None,
             source: None,
             moments: Vec::new(),
+            links: Vec::new(),
             write: None,
         }
     }

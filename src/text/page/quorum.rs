@@ -321,7 +321,9 @@ pub(crate) fn next_read(r: u8, n: usize, next: NextRead) -> String {
         NextRead::MustOverlap => "must overlap",
         NextRead::CanMiss => "can miss",
         NextRead::StandInsMiss => {
-            return format!("Any {r} of {n} replicas overlap this group, but stand-ins don't.");
+            return format!(
+                "Any {r} of the {n} replicas overlap this group, unless other nodes stand in."
+            );
         }
         NextRead::TooFewUp => return format!("Too few replicas are up for a read with R = {r}."),
     };

@@ -2,6 +2,7 @@
 
 use super::{Wording, agree};
 use crate::check::why::{Finding, Otherwise, Step, Wait};
+use crate::dynamo::message::MessageKind;
 use crate::text::log;
 use crate::time::SimDuration;
 
@@ -49,7 +50,7 @@ impl Wording<'_> {
                 format!("{}. {without}, {}.", self.action(who, action), self.otherwise(otherwise))
             }
             Finding::Actions(all) => format!(
-                "{}. The result also depends on what followed: {}.",
+                "{}. The result also depends on {}.",
                 self.action(who, &all[0]),
                 self.actions(&all[1..])
             ),
@@ -65,7 +66,7 @@ impl Wording<'_> {
             Finding::Queue { waiting, kind, effect } => {
                 super::queues::queue(who, *waiting, self.terms().message(*kind), *effect)
             }
-            Finding::Waited { wait, length } => self.waited(who, wait, *length),
+            Finding::Waited { wait, length } => self.waited(who, step, wait, *length),
             Finding::ExtraRounds { digests_differed, repaired } => {
                 let again = "The digests differed, so the read took another round trip.";
                 let repair = format!("The reply waited for a repair of {}.", self.nodes(repaired));
@@ -106,11 +107,15 @@ impl Wording<'_> {
         }
     }
 
-    fn waited(self, who: &str, wait: &Wait, length: SimDuration) -> String {
+    fn waited(self, who: &str, step: &Step, wait: &Wait, length: SimDuration) -> String {
+        let who = if step.places.len() > 1 { &format!("{who} each") } else { who };
         let (long, node) = (log::length(length), |node| self.names.node(node));
         let what = match wait {
             Wait::Message { from, kind } => {
-                let (message, from) = (self.terms().message(*kind), self.names.endpoint(*from));
+                // A replica's "copy" would read as the write's.
+                let is_answer = *kind == MessageKind::GetReply;
+                let message = if is_answer { "read's answer" } else { self.terms().message(*kind) };
+                let from = self.names.endpoint(*from);
                 format!("{who} got the {message} from {from} only after {long}")
             }
             Wait::Connection(to) => {

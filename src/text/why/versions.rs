@@ -30,6 +30,11 @@ impl Wording<'_> {
             Some(Outcome::Unknown) if write.resolution == Some(Resolution::Leader) => {
                 " The request timed out, but the write had been stored."
             }
+            Some(Outcome::Unknown)
+                if write.met_event.is_some_and(|it| Some(it) < write.completed_event) =>
+            {
+                " The write met its quorum, but the reply didn't reach the client in time."
+            }
             Some(Outcome::Unknown) => " The request timed out, but wasn't rolled back.",
             _ => "",
         }
