@@ -136,3 +136,31 @@ fn an_explanation_draws_only_messages_that_were_tried() {
     let senders = panel.light.story.iter().filter(|it| it.to == End::Node(2)).map(|it| it.from);
     assert_eq!(Vec::from_iter(senders), [End::Node(3)]);
 }
+
+#[test]
+fn a_fork_merges_only_after_the_read_of_the_siblings() {
+    let mut model = Model::new();
+    update(&mut model, FileMsg::OpenText("preset=riak&nodes=5".to_owned()));
+    let groups = vec![
+        vec![End::Node(0), End::Node(1), End::Node(4), End::Client(0)],
+        vec![End::Node(2), End::Node(3), End::Client(1)],
+    ];
+    for msg in [
+        ClusterMsg::Partition { groups, one_way: false }.into(),
+        Msg::Client(0, ClientMsg::Put),
+        Msg::Client(1, ClientMsg::Put),
+        ClusterMsg::HealPartitions.into(),
+        Msg::Client(0, ClientMsg::Get),
+        Msg::Client(0, ClientMsg::Merge(crate::app::MergeChoice::Union)),
+    ] {
+        update(&mut model, msg);
+        update(&mut model, TimeMsg::JumpToEnd);
+    }
+    update(&mut model, WhyMsg::AskAboutStage);
+    while model.has_forks_to_run() {
+        update(&mut model, WhyMsg::Work);
+    }
+    let panel = model.why().expect("an explanation");
+    let lead = panel.lead.as_deref().expect("a lead");
+    assert!(!lead.contains("partition"), "{lead}");
+}

@@ -229,13 +229,31 @@ impl Fork {
         let awaited = self.change.undo().and(next).and_then(|next| next.after);
         let slowed = (self.change.slowed_request().or(awaited))
             .filter(|op| visit_of(*op).is_none() && had_ended(op));
-        match (slowed.and_then(|op| self.move_toward_end(op, run)), next, asked) {
+        let basis = next.and_then(|next| self.basis(next, run));
+        let wait = slowed.into_iter().chain(basis).find_map(|op| self.move_toward_end(op, run));
+        match (wait, next, asked) {
             (Some(wait), ..) => (Some(wait), Some(at)),
             (None, Some(next), _) => (Some(Move::Replay(next)), None),
             (None, None, Some(op)) => {
                 (self.move_toward_end(op, run).filter(|_| had_ended(&op)), None)
             }
             (None, None, None) => (self.move_toward_quiet(run), None),
+        }
+    }
+
+    /// Returns the request whose result a write builds on, and so has to wait for.
+    fn basis(&self, next: &Scripted, run: &Evidence) -> Option<OpId> {
+        let write = run.ledger.get(next.op?).filter(|it| it.is_write())?;
+        match self.change {
+            // Only a later timestamp shows that a writer came later.
+            Change::ReadFirst { write: op, other, .. } if op == write.op => {
+                (!run.world.cluster().policy.has_clocks()).then_some(other)
+            }
+            _ => {
+                let last = run.ledger.before(write.op).rfind(|it| it.client == write.client)?;
+                let had_ended = last.completed_event.is_some_and(|end| end < next.event);
+                (had_ended && !last.is_write() && last.is_acknowledged()).then_some(last.op)
+            }
         }
     }
 

@@ -173,11 +173,7 @@ impl Wording<'_> {
                     log::level_name(it.level),
                     had(filled)
                 ),
-                None => format!(
-                    "{} needed {count} of the replicas, but {}.",
-                    self.request(op),
-                    had(filled)
-                ),
+                None => format!("{} needed {count} nodes, but {}.", self.request(op), had(filled)),
             },
         }
     }

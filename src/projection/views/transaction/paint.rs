@@ -310,6 +310,7 @@ impl Painter<'_, '_> {
         let has_reply = got_reply(self.moment, story);
         if let Some((outcome, _)) = result(self.moment, story).filter(|_| has_reply) {
             let (left, node) = begun.last().map_or((left, node), |it| (it.right, it.node));
+            let left = left.max(story.replies_after);
             let reply = [
                 (self.grid.x(left), self.grid.node(node)),
                 (self.grid.x(left + LEAD * 0.9), client),

@@ -25,6 +25,8 @@ pub(super) struct Story<'a> {
     pub began: Option<SimTime>,
     /// Where its first column goes, from the picture's left.
     pub left: f64,
+    /// The right edge of the other story's last round trip before this one's reply.
+    pub replies_after: f64,
     /// How long after the other story's last round trip it began, unless the requests overlap.
     pub pause: Option<SimDuration>,
 }
@@ -129,7 +131,7 @@ impl<'a> Story<'a> {
         let past = rounds.partition_point(|round| round.began.0 < now);
         rounds.drain(..past.saturating_sub(ROUNDS_MAX));
         rounds.truncate(ROUNDS_MAX);
-        Some(Self { record, rounds, count, began, left: LEAD, pause: None })
+        Some(Self { record, rounds, count, began, left: LEAD, replies_after: 0.0, pause: None })
     }
 
     pub fn begun(&self, now: u32) -> &[Round<'a>] {
@@ -203,6 +205,15 @@ pub(super) fn place(stories: &mut [Story<'_>]) {
         return interleave(std::slice::from_mut(second), first.width() + 2.0 * LEAD);
     }
     interleave(stories, LEAD);
+    if let [first, second] = stories {
+        let waited = |own: &Story<'_>, other: &Story<'_>| {
+            let reply = own.record.met_event.or(own.record.completed_event);
+            let earlier = other.rounds.iter().filter(|it| Some(it.ended.0) < reply);
+            earlier.map(|it| it.right).fold(0.0, f64::max)
+        };
+        (first.replies_after, second.replies_after) =
+            (waited(first, second), waited(second, first));
+    }
 }
 
 /// Gives every round trip at least one column, and keeps the order in which they began and ended.
