@@ -173,7 +173,10 @@ impl Wording<'_> {
                     log::level_name(it.level),
                     had(filled)
                 ),
-                None => format!("{} needed {count} nodes, but {}.", self.request(op), had(filled)),
+                None => {
+                    let nodes = if needed == 1 { "node" } else { "nodes" };
+                    format!("{} needed {count} {nodes}, but {}.", self.request(op), had(filled))
+                }
             },
         }
     }
