@@ -19,6 +19,13 @@ fn in_lesson(name: &str, text: &str, step: usize) -> Model {
     model
 }
 
+fn explain_stage(model: &mut Model) {
+    update(model, WhyMsg::AskAboutStage);
+    while model.has_forks_to_run() {
+        update(model, WhyMsg::Work);
+    }
+}
+
 #[test]
 fn the_quorum_mode_is_the_one_in_effect() {
     let mut model = Model::new();
@@ -128,10 +135,7 @@ fn an_explanation_draws_only_messages_that_were_tried() {
         update(&mut model, msg);
     }
     update(&mut model, TimeMsg::JumpToEnd);
-    update(&mut model, WhyMsg::AskAboutStage);
-    while model.has_forks_to_run() {
-        update(&mut model, WhyMsg::Work);
-    }
+    explain_stage(&mut model);
     let panel = model.why().expect("an explanation");
     let senders = panel.light.story.iter().filter(|it| it.to == End::Node(2)).map(|it| it.from);
     assert_eq!(Vec::from_iter(senders), [End::Node(3)]);
@@ -156,10 +160,7 @@ fn a_fork_merges_only_after_the_read_of_the_siblings() {
         update(&mut model, msg);
         update(&mut model, TimeMsg::JumpToEnd);
     }
-    update(&mut model, WhyMsg::AskAboutStage);
-    while model.has_forks_to_run() {
-        update(&mut model, WhyMsg::Work);
-    }
+    explain_stage(&mut model);
     let panel = model.why().expect("an explanation");
     let lead = panel.lead.as_deref().expect("a lead");
     assert!(!lead.contains("partition"), "{lead}");
