@@ -34,7 +34,7 @@ pub fn panel(inquiry: &Inquiry, history: &History) -> WhyPanel {
         places: step.places.iter().copied().map(end).collect(),
         text: words.step(step).into(),
         is_background: step.is_background(),
-        is_lasting: step.fact.is_lasting(),
+        is_lasting: step.is_lasting(),
     };
     let causes: Vec<Cause> = (1..).zip(steps).map(cause).collect();
     let story: Vec<StoryMessage> =

@@ -163,8 +163,10 @@ impl<'a> Candidates<'a> {
             };
             self.list.push(Candidate { step, tests: tests.clone(), relevance: Relevance::Shown });
         }
+        let at = self.time_of(event);
         let candidate = &mut self.list[index];
         candidate.step.moments.push((place, event));
+        candidate.step.until = candidate.step.until.max(at);
         let links = &mut candidate.step.links;
         links.extend(link.filter(|it| !links.contains(it)));
         if matches!(candidate.step.fact, Fact::Placement | Fact::FixedList) {

@@ -46,11 +46,13 @@ impl Candidates<'_> {
         if self.has(|fact| matches!(fact.finding(), Some(Finding::ElectedWithout(_)))) {
             return;
         }
-        if event > request.invoked_event
-            || self.fault_at(new.into(), old.into(), self.end - 1).is_some()
-        {
+        let is_awaited = event > request.invoked_event;
+        if is_awaited || self.fault_at(new.into(), old.into(), self.end - 1).is_some() {
             self.add_untold_fault(new, old, Cargo::Request, event);
-            self.add(event, new, Fact::Elected { old }, []);
+            let election = self.add(event, new, Fact::Elected { old }, []);
+            if is_awaited && request.is_acknowledged() && request.coordinator == Some(new) {
+                election.step.confirm(None);
+            }
         }
     }
 

@@ -1,11 +1,13 @@
 //! The facts behind a successful request.
 
 use super::candidates::Candidates;
+use super::evidence::Scripted;
 use super::{Cargo, Change, Fact, Finding, Rule};
 use crate::dynamo::ids::{Endpoint, NodeId, by_number};
 use crate::dynamo::message::MessageRole;
 use crate::dynamo::note::Note;
 use crate::dynamo::version::{Record, Version};
+use crate::sim::command::Command;
 use crate::sim::ledger::OpRecord;
 use crate::sim::trace::TraceKind;
 use std::rc::Rc;
@@ -182,7 +184,10 @@ impl<'a> Candidates<'a> {
         // Where there are leaders, a read asks one node and doesn't miss the others.
         if let Some(coordinator) = read.coordinator.filter(|_| !self.policy.has_leaders()) {
             for store in holders {
-                if self.counts_for(read, store.node) {
+                let is_replaced = |one: &&Scripted| matches!(*one.command, Command::Replace(old, _) if old == store.node);
+                if let Some(replacement) = self.run.commands_until(event).find(is_replaced) {
+                    self.add_command(replacement, store.node);
+                } else if self.counts_for(read, store.node) {
                     self.add_untold_fault(coordinator, store.node, Cargo::Request, event);
                 }
             }

@@ -34,6 +34,8 @@ pub struct Step {
     pub(crate) source: Option<TraceEvent>,
     /// The event at which the fact held for each place.
     pub(crate) moments: Vec<(Endpoint, u32)>,
+    /// The time of the last of those.
+    pub(crate) until: SimTime,
     /// The two ends of each message that an `Unreached` fact is about: its peer, and the place.
     pub(crate) links: Vec<(Endpoint, Endpoint)>,
     /// The write whose copy or hint the fact is about.
@@ -77,9 +79,15 @@ impl Step {
             counting: None,
             source: None,
             moments: Vec::new(),
+            until: at,
             links: Vec::new(),
             write: None,
         }
+    }
+
+    /// Returns true if the step only begins at its time. Copies that are sent together arrive within 100 ms.
+    pub(crate) fn is_lasting(&self) -> bool {
+        self.fact.is_lasting() || self.until.since(self.at).as_us() > 100_000
     }
 
     /// Returns the reason that the engine recorded with the step's event.

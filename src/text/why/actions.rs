@@ -1,5 +1,6 @@
 //! The sentences about commands and settings. They name no actor, because a script may have given the command.
 
+use super::lead::clause;
 use super::{NAMES_MAX, Wording, moment, quoted};
 use crate::check::why::{
     Action, ActionKind, Adjustment, Answer, Origin, Otherwise, Parameter, Question, Scripted, Step,
@@ -28,6 +29,7 @@ impl Wording<'_> {
             match *scripted.command {
                 _ if scripted.event > step.event => after += &format!(" {did} later."),
                 Command::Invoke(_) => before += &format!("Earlier, {did}. "),
+                _ if scripted.at < step.at => before += &format!("Earlier, {}. ", clause(&did)),
                 _ => before += &format!("{did}. "),
             }
         }
@@ -224,9 +226,9 @@ impl Wording<'_> {
         }
     }
 
-    /// Lists actions as noun phrases.
-    pub(super) fn actions(self, all: &[Rc<Action>]) -> String {
-        let name = |action: &Rc<Action>| match &action.kind {
+    /// Lists actions as noun phrases, without the first `told`. Namesakes get their times.
+    pub(super) fn actions(self, all: &[Rc<Action>], told: usize) -> String {
+        let plain = |action: &Rc<Action>| match &action.kind {
             ActionKind::Setting(it) => setting(it.parameter, &it.after),
             ActionKind::Command(one, _) => match one.op.filter(|op| self.ledger.get(*op).is_some())
             {
@@ -234,6 +236,14 @@ impl Wording<'_> {
                 None => log::command_name(self.names, &one.command, None),
             },
         };
+        let names = Vec::from_iter(all.iter().map(plain));
+        let name = |action: &Rc<Action>| match (plain(action), action.scripted()) {
+            (name, Some(one)) if names.iter().filter(|it| **it == name).count() > 1 => {
+                format!("{name} at {}", moment(one.at))
+            }
+            (name, _) => name,
+        };
+        let all = &all[told..];
         let shown = if all.len() > NAMES_MAX { NAMES_MAX / 2 } else { all.len() };
         let rest = (shown < all.len()).then(|| format!("{} more actions", all.len() - shown));
         log::list(&all[..shown].iter().map(name).chain(rest).collect::<Vec<_>>())
@@ -246,7 +256,7 @@ impl Wording<'_> {
                 format!("With {}", setting(adjustment.parameter, &adjustment.before))
             }
             ([_], _, Some(one)) => self.without(&one.command),
-            (all, ..) => format!("Without {}", self.actions(all)),
+            (all, ..) => format!("Without {}", self.actions(all, 0)),
         }
     }
 }

@@ -26,9 +26,6 @@ impl Wording<'_> {
                 }
                 _ => String::new(),
             },
-            Change::KeepUp(spared) if self.prevents_failover(spared, trace) => {
-                format!("{} stays up, and stays the leader", self.names.node(spared[0].1))
-            }
             Change::KeepUp(spared) => {
                 let nodes = by_number(spared.iter().map(|(_, node)| *node).collect());
                 let is_pause = |(event, _): &(u32, NodeId)| match find(trace, *event)
@@ -42,7 +39,16 @@ impl Wording<'_> {
                 } else {
                     ["stays up", "stay up"]
                 };
-                format!("{} {}", self.nodes(&nodes), if nodes.len() == 1 { one } else { many })
+                let leads = if self.prevents_failover(spared, trace) {
+                    ", and stays the leader"
+                } else {
+                    ""
+                };
+                format!(
+                    "{} {}{leads}",
+                    self.nodes(&nodes),
+                    if nodes.len() == 1 { one } else { many }
+                )
             }
             Change::Deliver(flights) => match self.flights(flights) {
                 (message, "was") => format!("The {message} arrives in time"),

@@ -115,6 +115,9 @@ impl Wording<'_> {
                 "{who} was rebuilt from {}, which discarded {who}'s own data.",
                 self.names.node(leader)
             ),
+            Command::Replace(_, ref new) => {
+                format!("{who} was replaced by {new}, which didn't get {who}'s own data.")
+            }
             ref other => self.happened(other, None) + ".",
         }
     }

@@ -52,7 +52,7 @@ impl Wording<'_> {
             Finding::Actions(all) => format!(
                 "{}. The result also depends on {}.",
                 self.action(who, &all[0]),
-                self.actions(&all[1..])
+                self.actions(all, 1)
             ),
             Finding::Truncated { write, other } => format!(
                 "{} followed {}, but the clock limit erased that from its clock. Both were kept as siblings.",
@@ -61,7 +61,7 @@ impl Wording<'_> {
             ),
             Finding::OverlappingFaults(all) => format!(
                 "These overlapped: {}. Undoing just one wouldn't have been enough.",
-                self.actions(all)
+                self.actions(all, 0)
             ),
             Finding::Queue { waiting, kind, effect } => {
                 super::queues::queue(who, *waiting, self.terms().message(*kind), *effect)

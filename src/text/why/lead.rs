@@ -6,11 +6,12 @@ use super::quorums::write_quorum;
 use super::steps::outage;
 use super::{Wording, agree, value_or_none};
 use crate::check::why::{
-    Answer, Cargo, Counted, Deciding, Fact, Finding, Inquiry, MergingFact, Otherwise, Question,
-    Role, Step, returned_items,
+    Adjustment, Answer, Cargo, Counted, Deciding, Fact, Finding, Inquiry, MergingFact, Otherwise,
+    Parameter, Question, Role, Step, returned_items,
 };
 use crate::dynamo::message::Outcome;
-use crate::dynamo::note::Reason;
+use crate::dynamo::note::{Goal, Reason, RollCall};
+use crate::dynamo::policy::{Knob, SerialConsistency};
 use crate::dynamo::quorum::level::Shortfall;
 use crate::sim::command::Command;
 use crate::text::log;
@@ -24,6 +25,8 @@ enum Origin {
     Fault,
     MissedCopy,
     Root,
+    /// The setting that is meant to allow the result.
+    Design,
 }
 
 /// How well a step says what decided a result, the weakest first.
@@ -97,6 +100,14 @@ impl Wording<'_> {
                 ));
             }
             Fact::Internal(Finding::Action(action, otherwise)) => {
+                let is_local = |it: &Adjustment| {
+                    it.parameter == Parameter::Knob(Knob::SerialConsistency)
+                        && it.after.serial_consistency == SerialConsistency::LocalSerial
+                };
+                if action.adjustment().is_some_and(is_local) {
+                    let gist = "LOCAL_SERIAL lets each data center check a condition alone";
+                    return Some((Origin::Design, gist.to_owned()));
+                }
                 // An action that only let the request through doesn't explain its result.
                 let only_enables = match otherwise {
                     Otherwise::Answer(_, Answer::Outcome(it)) => {
@@ -124,6 +135,7 @@ impl Wording<'_> {
             Fact::PromotedWithout(op) | Fact::Internal(Finding::ElectedWithout(op)) => {
                 format!("{who} became the leader without {}", self.written(*op))
             }
+            Fact::Elected { old } => format!("{who} first had to replace {} as leader", node(*old)),
             Fact::Unfenced { old } => format!("both {} and {who} acted as leader", node(*old)),
             Fact::NewReplica => self.step(step),
             Fact::EmptyStandIn => format!(
@@ -170,6 +182,11 @@ impl Wording<'_> {
                 ));
             }
             Fact::NoOverlap { .. } => format!("the read heard only from {who}"),
+            Fact::StoppedWaiting => {
+                let gist =
+                    format!("{who} gave up on its followers only after the semi-sync time-out");
+                return Some((Ending::Wait, gist));
+            }
             Fact::Stored { .. } if step.counted == Counted::LeaderAlone => {
                 "the leader had stopped waiting for followers".to_owned()
             }
@@ -187,9 +204,7 @@ impl Wording<'_> {
                     Some(Reason::Believed(roll)) => {
                         format!("{who} couldn't find the {} that it needed", replicas(roll.needed))
                     }
-                    Some(Reason::Heard(_)) => {
-                        format!("{who} didn't get the answers that it needed in time")
-                    }
+                    Some(Reason::Heard(roll)) => self.unheard(&who, roll, filled, shortfall),
                     _ if shortfall == Shortfall::Majority => {
                         format!("{who} wasn't elected leader in time")
                     }
@@ -229,6 +244,24 @@ impl Wording<'_> {
             _ => return Some((Ending::Surprise, self.surprise(&who, step)?)),
         };
         Some((Ending::Decision, decision))
+    }
+
+    /// Says what a coordinator still lacked at its time-out.
+    fn unheard(self, who: &str, roll: &RollCall, filled: u8, shortfall: Shortfall) -> String {
+        match (shortfall, self.names.data_centers.as_ref()) {
+            (Shortfall::Answers, _) if roll.goal != Goal::Forward && filled < roll.needed => {
+                let answers = if roll.needed == 1 { "answer" } else { "answers" };
+                format!("{who} needed {} {answers} but got {filled} in time", roll.needed)
+            }
+            (Shortfall::Primaries { filled, needed }, _) => {
+                format!("{who} needed {needed} of the key's own replicas but heard from {filled}")
+            }
+            (Shortfall::DataCenter { center, filled, needed }, Some(all)) => {
+                let center = all.name(center);
+                format!("{who} needed {needed} of the replicas in {center} but heard from {filled}")
+            }
+            _ => format!("{who} didn't get the answers that it needed in time"),
+        }
     }
 
     fn surprise(self, who: &str, step: &Step) -> Option<String> {
@@ -275,7 +308,7 @@ impl Wording<'_> {
             }
             Finding::Unrepaired { .. } => "the read's repair wasn't confirmed in time".to_owned(),
             Finding::Truncated { .. } => {
-                "the clock limit erased that one write had seen the other".to_owned()
+                "a shortened clock no longer showed which write came first".to_owned()
             }
             Finding::Decided(deciding) => match deciding {
                 Deciding::Held(found) => format!(
@@ -304,7 +337,10 @@ impl Wording<'_> {
             Finding::Merging(fact) => match fact {
                 MergingFact::RemoveMissedTag { remove, .. }
                 | MergingFact::BlindRemove { remove, unseen: Some(_), .. } => {
-                    format!("{} didn't know of one add, and that add wins", self.detailed(*remove))
+                    let client = self.client(*remove);
+                    format!(
+                        "{client} removed it without having seen one add, and an unseen add wins"
+                    )
                 }
                 MergingFact::RanAgain { update, .. } => {
                     format!("{} was retried and ran again", self.detailed(*update))
@@ -332,7 +368,7 @@ fn replicas(count: u8) -> String {
 }
 
 /// Fits a sentence into another. Only our own first words lose their capital; a name keeps it.
-fn clause(text: &str) -> String {
+pub(super) fn clause(text: &str) -> String {
     let text = text.strip_suffix('.').unwrap_or(text);
     match text.split_once(' ') {
         Some((first @ ("The" | "With" | "By"), rest)) => {

@@ -90,9 +90,9 @@ impl Wording<'_> {
                     .iter()
                     .map(|(op, amount)| format!("{} from {}", number(*amount), self.client(*op)));
                 format!(
-                    "The total of {} consists of {}.",
-                    number(*total),
-                    log::list(&Vec::from_iter(earlier.into_iter().chain(last)))
+                    "The counter has {}, so the total is {}.",
+                    log::list(&Vec::from_iter(earlier.into_iter().chain(last))),
+                    number(*total)
                 )
             }
             MergingFact::NothingToRemove(_) => format!(
@@ -140,7 +140,10 @@ impl Wording<'_> {
                 format!("Each node counts in its own column. {} make {total}.", log::list(&columns))
             }
             (_, 1) => {
-                format!("Each node counts in its own column. There is only one: {}.", columns[0])
+                format!(
+                    "Each node has a column for the increments that it coordinated. There is only one: {}.",
+                    columns[0]
+                )
             }
             _ => format!("Each node counts in its own column. Together they make {total}."),
         }

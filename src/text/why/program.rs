@@ -54,12 +54,8 @@ impl fmt::Display for Inquiry {
             write!(formatter, "\n  {}", words.setting(&setting))?;
         }
         for (number, it) in (1..).zip(self.steps().into_iter().flatten()) {
-            let line = step(
-                number,
-                &words.step(it),
-                &time(it.at, it.fact.is_lasting()),
-                it.is_background(),
-            );
+            let line =
+                step(number, &words.step(it), &time(it.at, it.is_lasting()), it.is_background());
             write!(formatter, "\n{line}")?;
         }
         Ok(())

@@ -121,7 +121,7 @@ impl Wording<'_> {
         match shortfall {
             Shortfall::Siblings { most } => {
                 format!(
-                    "The put would have left more than {most} siblings on {who}. Its context didn't cover enough of them."
+                    "The put would have left more than {most} siblings on {who}. A put replaces only the versions that its client has read."
                 )
             }
             Shortfall::MoreThanN { n, asked } => {

@@ -116,7 +116,7 @@ impl Wording<'_> {
                 "{did} without having seen {unseen}. The write carried no context, so both were kept as siblings."
             ),
             (false, false) => format!(
-                "{did} without having seen {unseen}. The context {} doesn't cover that, so both were kept as siblings.",
+                "{did} without having seen {unseen}. Its context, the clock {}, doesn't include that write, so both were kept as siblings.",
                 self.context(write)
             ),
         }
