@@ -248,7 +248,7 @@ pub(super) fn was_refused(op: &OpRecord) -> bool {
 }
 
 /// Returns false for a pending write that hasn't been sent yet.
-fn may_count(op: &OpRecord) -> bool {
+pub(super) fn may_count(op: &OpRecord) -> bool {
     !op.is_write() || op.sent.is_some() || op.outcome.is_some()
 }
 
@@ -285,8 +285,7 @@ pub(super) fn held(world: &World, at: SimTime, key: Key, ops: &[&OpRecord]) -> H
         })
     };
     let chosen = world.surviving_proposals(key.id).filter(is_chosen);
-    for version in world.surviving_copies(key.id, at).chain(chosen).flat_map(|copy| &copy.siblings)
-    {
+    for version in world.lasting_copies(key.id, at).chain(chosen).flat_map(|copy| &copy.siblings) {
         held.writes.extend(version.standing().into_iter().map(name));
         let is_seed = !written.contains(&version.origin);
         held.seeds.extend(version.dot.filter(|_| is_seed));

@@ -64,7 +64,7 @@ impl Headlines<'_> {
             return Headline {
                 has_cure: false,
                 text: text.into(),
-                tone: pin.tone,
+                tone: if pin.subject == Subject::Request(write) { CardTone::Bad } else { pin.tone },
                 question: Some(Question::LostWrite(write)),
             };
         }
@@ -80,7 +80,8 @@ impl Headlines<'_> {
     fn lost_to_timestamp(self, subject: Subject) -> Option<(OpId, String)> {
         let write = match subject {
             Subject::LostWrite(write) => write,
-            Subject::Request(read) => self.index.stale.get(&read)?.missed.write,
+            // A put's reply can come after the last copy of its value has lost.
+            Subject::Request(op) => self.index.stale.get(&op).map_or(op, |it| it.missed.write),
             _ => return None,
         };
         let lost = self.lost.iter().find(|lost| lost.op == write.0)?;

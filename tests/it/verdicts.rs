@@ -94,3 +94,15 @@ fn lost_writes_and_returned_items_are_findings_but_siblings_are_not() {
     assert_eq!(kinds(&at_end(&carts.replace(r#""milk", "jam""#, r#""jam""#))), ["returned-items"]);
     assert!(kinds(&at_end("example=fast-clock")).contains(&"lost-write"));
 }
+
+#[test]
+fn a_hint_that_would_lose_saves_no_write() {
+    let (scene, bob) = (include_str!("../../runs/fast-clock.json"), r#"{"at": "100ms", "put""#);
+    let with_dead_node = scene
+        .replace(bob, &format!(r#"{{"at": "90ms", "crash": "A"}}, {bob}"#))
+        .replace(r#"{"run_until": {"op": "put"}}"#, r#"{"advance": "5s"}"#);
+    let model = at_end(&with_dead_node);
+    assert_eq!(kinds(&model), ["lost-write"]);
+    let question = model.scene().headline.as_ref().and_then(|it| it.question);
+    assert_eq!(question, Some(model.verdicts()[0].question));
+}

@@ -4,6 +4,8 @@ use super::{Health, Host, World};
 use crate::dynamo::ids::KeyId;
 use crate::dynamo::node::Node;
 use crate::dynamo::quorum::plan::Replica;
+use crate::dynamo::reconcile;
+use crate::dynamo::store::Hint;
 use crate::dynamo::version::Record;
 use crate::time::SimTime;
 use std::rc::Rc;
@@ -16,12 +18,39 @@ impl World {
         key: KeyId,
         at: SimTime,
     ) -> impl Iterator<Item = &Rc<Record>> {
+        self.copies_and_hints(key, at, |_| true)
+    }
+
+    /// Returns the same without the hints that would lose against their target's copy.
+    pub(crate) fn lasting_copies(
+        &self,
+        key: KeyId,
+        at: SimTime,
+    ) -> impl Iterator<Item = &Rc<Record>> {
+        let versioning = self.cluster.policy.versioning_of_copies();
+        self.copies_and_hints(key, at, move |hint| {
+            let target =
+                self.hosts.iter().find(|it| it.node.id() == hint.target && !self.is_gone(it));
+            target.and_then(|it| self.copy_in_use(&it.node, key)).is_none_or(|own| {
+                reconcile::of_answers(versioning, [own, &hint.record])
+                    .is_none_or(|it| !it.same_as(own))
+            })
+        })
+    }
+
+    fn copies_and_hints(
+        &self,
+        key: KeyId,
+        at: SimTime,
+        counts: impl Fn(&Hint) -> bool,
+    ) -> impl Iterator<Item = &Rc<Record>> {
         let nodes = || self.hosts.iter().filter(|host| !self.is_gone(host)).map(|host| &host.node);
         let own = nodes().filter_map(move |node| self.copy_in_use(node, key));
         let hinted = nodes().flat_map(|node| node.store().hinted());
         let hinted = hinted.filter(move |(_, of, _)| *of == key).map(|(.., copy)| copy);
         let hints = nodes().flat_map(move |node| self.valid_hints(node, at));
-        own.chain(hinted).chain(hints.filter(move |it| it.key.id == key).map(|it| &it.record))
+        own.chain(hinted)
+            .chain(hints.filter(move |it| it.key.id == key && counts(it)).map(|it| &it.record))
     }
 
     /// Returns the proposals that such nodes have accepted, but not seen committed.
