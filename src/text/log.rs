@@ -399,7 +399,7 @@ pub fn refused(node: &str, replica: &str, ask: RequestSubject<'_>) -> String {
 }
 
 pub fn repaired(node: &str, key: &str) -> String {
-    format!("Read repair: {node} gets what it had missed of {key}.")
+    format!("Read repair: {node} gets the latest copy of {key}.")
 }
 
 pub fn reaps(node: &str, key: &str) -> String {

@@ -2,7 +2,7 @@
 
 /// Reports a hint stored on a stand-in.
 pub fn hint_stored(node: &str, key: &str, primary: &str) -> String {
-    format!("{node} keeps {key} for {primary}, and will pass it on when {primary} is back.")
+    format!("{node} keeps {key} for {primary}, and will pass it on once it reaches {primary}.")
 }
 
 pub fn hint_received(node: &str, key: &str) -> String {
@@ -16,7 +16,7 @@ pub fn hint_delivered(node: &str, key: &str, primary: &str) -> String {
 /// Reports a hint stored on the coordinator.
 pub fn hint_kept(node: &str, key: &str, target: &str) -> String {
     format!(
-        "{node} keeps a hint because {target} missed a write to {key}. Reads can't see the hint."
+        "{node} keeps a hint because {target} didn't confirm a write to {key}. Reads can't see the hint."
     )
 }
 

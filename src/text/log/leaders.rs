@@ -104,7 +104,9 @@ pub fn leader_crashed(leader: &str) -> String {
 }
 
 pub fn kept_in_log(leader: &str, key: &str, follower: &str) -> String {
-    format!("{follower} missed a write to {key}. It can catch up from {leader}'s log later.")
+    format!(
+        "{follower} didn't confirm a write to {key}. It can catch up from {leader}'s log later."
+    )
 }
 
 pub fn got_from_log(leader: &str, key: &str, follower: &str) -> String {

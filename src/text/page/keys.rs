@@ -21,7 +21,7 @@ pub(crate) const DOWN: &str = "down";
 pub(crate) const WAITING: &str = "waiting";
 pub(crate) const GONE: &str = "gone";
 pub(crate) const MOVE_A_COPY: [&str; 3] = ["carts move a copy", "move a copy", "carts"];
-pub(crate) const UNDER_MODULO: [&str; 2] = ["With hash mod N instead", "With hash mod N"];
+pub(crate) const UNDER_MODULO: [&str; 2] = ["With hash % nodes instead", "With hash % nodes"];
 
 /// Formats a number with commas between the thousands.
 pub(crate) fn number(count: usize) -> String {
@@ -154,13 +154,13 @@ impl Move<'_> {
 
     /// Says what the same change moves under hash mod N.
     pub(crate) fn beside_modulo(&self, moved: Moved) -> String {
-        format!("With hash mod N, {} {} {}.", number(moved.count), percent(moved), self.would())
+        format!("With hash % nodes, {} {} {}.", number(moved.count), percent(moved), self.would())
     }
 
     /// Says what the same change moves on the ring.
     pub(crate) fn beside_ring(&self, moved: Moved) -> String {
         let (count, would) = (number(moved.count), self.would());
-        format!("That's with hash mod N; on the ring, {count} {} {would}.", percent(moved))
+        format!("That's with hash % nodes; on the ring, {count} {} {would}.", percent(moved))
     }
 
     pub(crate) fn under_modulo(&self, Moved { count, of }: Moved) -> [String; 3] {
@@ -380,7 +380,7 @@ pub(crate) mod card {
     pub(crate) const VIRTUAL_NODES: &str = "(virtual nodes)";
     pub(crate) const PLACEMENT: &str = "Placement";
     pub(crate) const RING: &str = "Ring";
-    pub(crate) const MODULO: &str = "hash mod N";
+    pub(crate) const MODULO: &str = "hash % nodes";
     pub(crate) const COUNT: &str = "Count";
     pub(crate) const FIRST: &str = "First copies";
     pub(crate) const ALL: &str = "All copies";

@@ -243,7 +243,7 @@ pub(crate) fn ended(counted_from: Option<usize>) -> String {
 }
 
 pub(crate) fn met(count: usize, of: usize) -> String {
-    format!("{count} of {of} done.")
+    if count == 1 { format!("First of {of} done.") } else { format!("First {count} of {of} done.") }
 }
 
 pub fn moves(made: u32, most: u32) -> String {

@@ -164,7 +164,7 @@ pub(crate) fn column(column: Column, rule: CounterRule, has_decrements: bool) ->
 
 pub(crate) fn last_write_says(totals: &[i64]) -> String {
     let totals: Vec<String> = totals.iter().map(|total| number(*total)).collect();
-    format!("Last write wins would say {}.", totals.join(" or "))
+    format!("Keeping only one copy would say {}.", totals.join(" or "))
 }
 
 pub(crate) fn total(total: &str) -> String {

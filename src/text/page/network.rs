@@ -20,7 +20,7 @@ pub const WAITS: [(SimDuration, &str); 5] = [
 /// Returns a network preset's name and description.
 pub(crate) const fn network_preset(preset: NetworkPreset) -> (&'static str, &'static str) {
     match preset {
-        NetworkPreset::Calm => ("Calm", "Messages take 5 to 15 ms, and all of them arrive."),
+        NetworkPreset::Calm => ("Calm", "Messages take 5 to 15 ms, and none is lost at random."),
         NetworkPreset::Breeze => (
             "Breeze",
             "Messages take 20 ms on average. A few take much longer and arrive out of order.",

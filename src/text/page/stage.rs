@@ -121,8 +121,8 @@ fn lacks(items: &[Rc<str>], is_coming: bool) -> Texts {
             format!("awaits {all}"),
             "behind".to_owned(),
         ]),
-        ([], false) => texts(["missed a write", "behind"]),
-        (_, false) => texts([format!("missed {all}"), "behind".to_owned()]),
+        ([], false) => texts(["lacks a write", "behind"]),
+        (_, false) => texts([format!("lacks {all}"), "behind".to_owned()]),
     }
 }
 
@@ -179,7 +179,7 @@ pub enum ClientResult {
 /// Describes a client's result. `what` is the node it's waiting for, the nodes that served a stale read, or
 /// otherwise its cart or key.
 pub fn client_result(result: &ClientResult, what: &str) -> Texts {
-    let with = |said: &str, short: &str| texts([format!("{said} via {what}"), short.to_owned()]);
+    let with = |said: &str, short: &str| texts([&format!("{said} via {what}"), short, "busy"]);
     match result {
         ClientResult::Idle => texts(["idle"]),
         ClientResult::Waiting(RequestKind::Put | Update(_)) => with("saving", "saving…"),

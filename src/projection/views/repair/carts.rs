@@ -31,7 +31,9 @@ pub(super) fn draw(
     for (side, area) in parts.lists.into_iter().enumerate() {
         let back = if hue == Hue::Neutral { Role::Panel } else { Role::Frame };
         let mut marks = vec![back.boxed(area, layout.units(9.0))];
-        marks.extend(lines(pair, side, &keys, layout, area));
+        // A list of all carts counts only this replica's.
+        let own = keys.iter().filter(|key| hue != Hue::Neutral || pair.copy(side, **key).is_some());
+        marks.extend(lines(pair, side, &Vec::from_iter(own.copied()), layout, area));
         drawing.above.push(Shape { hue, marks });
     }
 }

@@ -292,7 +292,7 @@ impl Painter<'_, '_> {
             return;
         }
         let (begun, client) = (story.begun(self.now), self.grid.client(is_second));
-        let asked = story.record.asked.first().copied().unwrap_or_default();
+        let asked = story.record.asked.last().copied().unwrap_or_default();
         let (left, node) =
             story.rounds.first().map_or((story.left, asked), |it| (it.left, it.node));
         let request =
