@@ -19,6 +19,7 @@ mod msg;
 mod notes;
 mod other_system;
 pub(crate) mod own_clocks;
+pub(crate) mod own_history;
 mod own_ring;
 pub mod playback;
 mod runs;
@@ -64,6 +65,7 @@ pub use msg::{
 pub(crate) use msg::{ClocksMsg, IntentMsg, NodeMsg};
 #[cfg(target_arch = "wasm32")]
 pub(crate) use notes::SpeakerNotes;
+pub(crate) use own_history::HistoryMsg;
 pub use own_ring::OwnRingCard;
 pub use playback::{Playback, Speed};
 #[cfg(target_arch = "wasm32")]

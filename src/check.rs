@@ -11,7 +11,6 @@ use std::collections::BTreeSet;
 use crate::checked::narrow;
 
 mod compare_and_set;
-#[cfg(not(target_arch = "wasm32"))]
 pub(crate) mod consistency;
 pub mod durability;
 pub mod findings;

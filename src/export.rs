@@ -18,7 +18,7 @@ pub use qr::{QrPicture, qr};
 pub use svg::embed_code;
 
 use crate::projection::View;
-use crate::scene::Scene;
+use crate::scene::{HistoryFocus, Scene};
 use crate::text::page::export as words;
 
 /// One kind of exported file.
@@ -28,31 +28,62 @@ pub struct Format {
     pub name: &'static str,
     pub label: &'static str,
     pub render: fn(&View<'_>, Look) -> Content,
+    /// Set if it shows the stage, and wraps that picture.
+    of_stage: Option<fn(Picture) -> Content>,
+}
+
+impl Format {
+    /// Works like `render`, with the history and the rung that the page shows.
+    pub(crate) fn render_with(
+        &self,
+        view: &View<'_>,
+        history: HistoryFocus,
+        look: Look,
+    ) -> Content {
+        match self.of_stage {
+            Some(wrap) => wrap(stage::for_slide(view, history, look)),
+            None => (self.render)(view, look),
+        }
+    }
 }
 
 pub const FORMATS: &[Format] = &[
     Format {
         name: "stage.png",
         label: words::STAGE_PNG,
-        render: |view, look| Content::Png(stage::for_slide(view, look)),
+        render: |view, look| Content::Png(stage::for_slide(view, HistoryFocus::default(), look)),
+        of_stage: Some(Content::Png),
     },
     Format {
         name: "stage.svg",
         label: words::STAGE_SVG,
-        render: |view, look| Content::Svg(stage::for_slide(view, look)),
+        render: |view, look| Content::Svg(stage::for_slide(view, HistoryFocus::default(), look)),
+        of_stage: Some(Content::Svg),
     },
     Format {
         name: "timeline.png",
         label: words::TIMELINE_PNG,
         render: |view, look| Content::Png(timeline::for_slide(view, look)),
+        of_stage: None,
     },
     Format {
         name: "timeline.svg",
         label: words::TIMELINE_SVG,
         render: |view, look| Content::Svg(timeline::for_slide(view, look)),
+        of_stage: None,
     },
-    Format { name: "log.txt", label: words::LOG, render: |view, _| Content::Text(log::log(view)) },
-    Format { name: "log.csv", label: words::CSV, render: |view, _| Content::Text(csv::log(view)) },
+    Format {
+        name: "log.txt",
+        label: words::LOG,
+        render: |view, _| Content::Text(log::log(view)),
+        of_stage: None,
+    },
+    Format {
+        name: "log.csv",
+        label: words::CSV,
+        render: |view, _| Content::Text(csv::log(view)),
+        of_stage: None,
+    },
 ];
 
 /// A file's contents. Pictures aren't encoded yet, because the page paints them on a canvas.

@@ -1,6 +1,8 @@
 //! Experiments over many runs: randomized invariant testing and stale-read probabilities. Shared by the tests
 //! and examples.
 
+#[cfg(test)]
+mod ladder_tests;
 pub mod pbs;
 // The page doesn't run swarm tests.
 #[cfg(not(target_arch = "wasm32"))]

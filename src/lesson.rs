@@ -18,6 +18,7 @@
 mod answer;
 mod check;
 mod compile;
+mod consistency;
 mod estimate;
 mod keys;
 mod predict;
@@ -44,7 +45,7 @@ pub use text::Text;
 use crate::dynamo::ids::{ClientId, NodeId};
 use crate::scenario::format::MoveWord;
 use crate::scenario::{self, Claims, OpIndex, Scenario, Script};
-use crate::stage_view::{Chart, StageView};
+use crate::stage_view::{Chart, RungWord, StageView};
 use answer::Measure;
 use keys::StepKeys;
 
@@ -77,6 +78,7 @@ pub struct Step {
     /// The view that this step switches to.
     view: Option<StageView>,
     chart: Option<Chart>,
+    rungs: Option<Vec<RungWord>>,
     keys: StepKeys,
     /// The things to highlight.
     pub look: Vec<Look>,
@@ -153,6 +155,7 @@ pub struct Puzzle {
     pub(crate) after: Option<Text>,
     view: Option<StageView>,
     chart: Option<Chart>,
+    rungs: Option<Vec<RungWord>>,
     /// The move limit. Each command is a move, and waiting is free.
     pub moves: u16,
     /// The allowed kinds of move.

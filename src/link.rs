@@ -9,6 +9,7 @@
 //! - `lesson=`: a built-in lesson, with an optional `step=`.
 //! - `practice=`: a kind of practice question, with an optional `seed=`.
 //! - `clocks=`: vector clocks to compare, as typed.
+//! - `history=`: a history to judge, as typed or compressed.
 //! - `receipt=`: a lesson receipt.
 //! - `homework`, `assignment=`, `handin=`, `marks`, `print=`, `revision`: the pages of homework.
 //! - `lecture=`, with an optional `part=`; `teach` and `draft=`: a teacher's lecture and tools.
@@ -99,6 +100,8 @@ pub enum Opens {
     },
     /// Vector clocks to compare, as typed.
     Clocks(String),
+    /// A history of reads and writes to judge, as typed.
+    History(String),
     /// An encoded record of a learner's answers and actions.
     Receipt(String),
     /// The workbench as it was left.
@@ -214,9 +217,9 @@ pub fn read(text: &str) -> Result<PageLink, LinkFault> {
 }
 
 /// The names of the parts of a link.
-pub(crate) const PARTS: [&str; 18] = [
-    "clocks", "run", "z", "example", "scene", "lesson", "lessons", "receipt", "step", "at",
-    "theme", "present", "fp", "view", "embed", "practice", "preview", WORKBENCH,
+pub(crate) const PARTS: [&str; 19] = [
+    "clocks", "history", "run", "z", "example", "scene", "lesson", "lessons", "receipt", "step",
+    "at", "theme", "present", "fp", "view", "embed", "practice", "preview", WORKBENCH,
 ];
 
 /// Returns true if `text` is a URL fragment rather than a scenario.
@@ -287,6 +290,10 @@ pub fn write_shortest(run: &str, at: SimTime) -> String {
 fn shorter(link: String, run: &str, readable: String) -> String {
     let packed = format!("{link}z={}", pack(run));
     if packed.len() < encoded_length(&readable) { packed } else { readable }
+}
+
+pub(crate) fn to_history(text: &str) -> String {
+    format!("history={}", pack(text))
 }
 
 /// Writes a link to a receipt.
@@ -379,6 +386,10 @@ impl PartReader {
                 true
             }
             "clocks" => set(&mut self.opens, Some(Opens::Clocks(value.to_owned()))),
+            "history" => {
+                let text = unpack(value).unwrap_or_else(|_| value.to_owned());
+                set(&mut self.opens, Some(Opens::History(text)))
+            }
             "seed" => set(&mut self.seed, Some(part.to_owned())),
             "receipt" if self.opens.is_none() => {
                 self.opens = Some(Opens::Receipt(value.to_owned()));

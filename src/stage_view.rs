@@ -35,6 +35,8 @@ pub enum StageView {
     Gossip,
     /// Which node is full, and whether more nodes would help.
     Load,
+    /// What the clients saw, and how consistent that is.
+    History,
 }
 
 impl StageView {
@@ -47,6 +49,7 @@ impl StageView {
         Self::Repair,
         Self::Gossip,
         Self::Load,
+        Self::History,
     ];
 
     /// Returns the name used in links and files.
@@ -67,4 +70,24 @@ pub enum Chart {
     PutLatency,
     /// One dot for each get, on a time axis.
     GetLatency,
+}
+
+/// A rung of the History view's ladder.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum RungWord {
+    /// One order of all requests keeps real time.
+    Linearizable,
+    /// One order keeps each client's own order.
+    Sequential,
+    /// Each client sees causes before their effects.
+    Causal,
+    /// Each client sees each writer's writes in order.
+    Pram,
+    /// No read misses its own client's write.
+    ReadYourWrites,
+    /// No client reads an older value after a newer one.
+    MonotonicReads,
+    /// The replicas agree now.
+    Converged,
 }

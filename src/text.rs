@@ -1,7 +1,6 @@
 //! Sentences, labels and tooltips. Other layers pass in names and numbers; this one chooses the words.
 //! `docs/terms.md` lists the terms to use.
 
-#[cfg(not(target_arch = "wasm32"))]
 pub(crate) mod history;
 pub(crate) mod link;
 pub mod log;

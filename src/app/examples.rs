@@ -32,11 +32,7 @@ pub(super) static QUORUM_LIMITS: [Example; 3] = [
         title: "Stale despite R + W > N",
         text: include_str!("../../runs/sloppy-read.json"),
     },
-    Example {
-        name: "new-then-old",
-        title: "New, then old",
-        text: include_str!("../../runs/new-then-old.json"),
-    },
+    NEW_THEN_OLD.example,
     Example {
         name: "other-region",
         title: "Stale in the other region",
@@ -65,7 +61,8 @@ pub fn example(name: &str) -> Option<&'static Example> {
 }
 
 fn all() -> impl Iterator<Item = &'static Example> {
-    LECTURE.iter().map(|scene| &scene.example).chain(&EXAMPLES).chain(&QUORUM_LIMITS)
+    let limits = QUORUM_LIMITS.iter().filter(|it| it.name != NEW_THEN_OLD.example.name);
+    LECTURE.iter().map(|scene| &scene.example).chain(&EXAMPLES).chain(limits)
 }
 
 /// Looks up what a link's author meant: a name in any letter case, or a scene's number.
@@ -135,7 +132,16 @@ const IN_ORDER: &[LectureScene] = &[
         points: words::GROW_POINTS,
         ..scene("grow", include_str!("../../runs/grow.json"), words::GROW, &[3_000, 9_000])
     },
+    NEW_THEN_OLD,
 ];
+
+const NEW_THEN_OLD: LectureScene = scene(
+    "new-then-old",
+    include_str!("../../runs/new-then-old.json"),
+    words::NEW_THEN_OLD,
+    &[135],
+)
+.making(words::NEW_THEN_OLD_POINTS);
 
 const fn scene(
     name: &'static str,

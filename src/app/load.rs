@@ -90,7 +90,9 @@ impl Model {
 
     pub(in crate::app) fn extras(&self) -> Extras {
         let focus = self.focus();
-        if self.selection.view != StageView::Load {
+        if self.selection.view == StageView::History {
+            return Extras { focus, history: self.history_focus(), ..Extras::default() };
+        } else if self.selection.view != StageView::Load {
             return Extras { focus, ..Extras::default() };
         }
         let measurement = self.load.measurement.as_ref().filter(|_| self.selection.offers_settings);
@@ -100,6 +102,7 @@ impl Model {
             plot: measurement.map(|it| Rc::clone(&it.plot)),
             twin: self.shows_twin().then(twin),
             focus,
+            ..Extras::default()
         }
     }
 

@@ -4,6 +4,7 @@ use super::{Draft, ExportChoice, Notice, Playback, Snapshot, Speed, Tone};
 use crate::app::compare::Compare;
 use crate::app::lessons::state::Lessons;
 use crate::app::own_clocks::ClocksForm;
+use crate::app::own_history::HistoryForm;
 use crate::app::own_ring::RingForm;
 use crate::app::state::editor::Editor;
 use crate::app::state::first_minute::FirstMinute;
@@ -41,6 +42,7 @@ pub struct Model {
     pub(super) panel: Panel,
     pub(super) ring_form: RingForm,
     pub(super) clocks_form: ClocksForm,
+    pub(super) history_form: HistoryForm,
     pub(super) compare: Option<Box<Compare>>,
     pub(super) load: LoadTools,
     pub(super) why: Option<Box<Why>>,
@@ -100,6 +102,7 @@ impl Model {
             panel: Panel::default(),
             ring_form: RingForm::default(),
             clocks_form: ClocksForm::default(),
+            history_form: HistoryForm::default(),
             compare: None,
             load: LoadTools::default(),
             open_scene: None,
@@ -179,9 +182,11 @@ impl Model {
 
     pub(super) fn show_view(&mut self, view: PageView) {
         self.selection.view = view;
+        self.history_form.forget_choice();
         // These views have their controls among the cards.
         if matches!(view, PageView::Keys | PageView::Repair | PageView::Load)
             && matches!(self.panel, Panel::Client(_))
+            || self.panel == Panel::OwnHistory
         {
             self.panel = Panel::Home;
         }
@@ -228,7 +233,8 @@ impl Model {
         *self.drawn.get_mut() = None;
         self.selection.offers_settings =
             self.first_minute.is_none() && !self.is_in_lesson() && !self.selection.is_figure;
-        self.selection.hides_verdict = self.hides_verdict() || self.scene_question().is_some();
+        self.selection.hides_verdict =
+            self.hides_verdict() || self.scene_question().is_some() && self.own_history().is_none();
         self.selection.withheld = self.withheld();
     }
 

@@ -45,6 +45,8 @@ pub enum Msg {
     Visit(VisitMsg),
     Replay(ReplayMsg),
     Shop(ShopMsg),
+    #[expect(private_interfaces, reason = "new messages are no promise")]
+    History(super::HistoryMsg),
 }
 
 /// A playback or seek action.

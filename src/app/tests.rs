@@ -6,6 +6,7 @@ mod branches;
 mod cassandra;
 mod claims;
 mod focus;
+mod history;
 mod lecture;
 mod load;
 mod merging;

@@ -120,6 +120,7 @@ fn dispatch(model: &mut Model, msg: Msg) -> Vec<Request> {
         Msg::Replay(msg) => remember_if(model, |model| model.update_replay(msg)),
         Msg::Shop(msg) => remember_if(model, |model| model.run_shop(msg)),
         Msg::FirstMinute(msg) => model.update_first_minute(msg),
+        Msg::History(msg) => return model.update_history(msg),
         Msg::File(msg) => return open_or_save(model, msg),
         Msg::Lesson(msg) => {
             if matches!(msg, LessonMsg::ShowTab(_)) {

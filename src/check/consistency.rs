@@ -3,15 +3,20 @@
 
 mod causal;
 mod clash;
+mod conflict;
 pub(crate) mod notation;
 mod order;
 mod request;
+mod run;
 mod set;
 #[cfg(test)]
 mod tests;
 
+pub(crate) use conflict::{Conflict, Link};
 pub(crate) use request::{Access, INITIAL, Request, Span};
+pub(crate) use run::{RunHistory, Unfit};
 
+use notation::TypedHistory;
 use order::{Budget, Precedence, Searched};
 use set::RequestSet;
 use std::collections::BTreeSet;
@@ -19,7 +24,10 @@ use std::collections::BTreeSet;
 pub(crate) const REQUESTS_MAX: usize = 200;
 pub(crate) const CLIENTS_MAX: usize = 32;
 /// How long one model's search may take. Shrinking its clash and filling open reads each get as much again.
-const STEPS_MAX: usize = 300_000;
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) const STEPS_MAX: usize = 300_000;
+/// The same on the page, which judges between two frames.
+pub(crate) const PAGE_STEPS_MAX: usize = 20_000;
 
 /// Each model implies those after it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -72,18 +80,50 @@ impl Rung {
     }
 }
 
+/// A typed history with its verdicts.
+#[derive(Debug, PartialEq, Eq)]
+pub(crate) struct Judged {
+    pub history: TypedHistory,
+    pub rungs: [Rung; 4],
+    choices: Vec<Choice>,
+}
+
+impl Judged {
+    pub fn of(history: TypedHistory, steps: usize) -> Self {
+        let requests = &history.requests;
+        Self { rungs: judge(requests, steps), choices: choices(requests, steps), history }
+    }
+
+    /// Groups the choices by their read.
+    pub fn open_reads(&self) -> impl Iterator<Item = &[Choice]> {
+        self.choices.chunk_by(|one, other| one.read == other.read)
+    }
+
+    /// Names the choices for which a model gives this verdict.
+    pub fn values(&self, choices: &[Choice], model: Consistency, holds: Option<bool>) -> Vec<&str> {
+        let meant = choices.iter().filter(|it| it.holds[model as usize] == holds);
+        meant.map(|it| &*self.history.values[it.value]).collect()
+    }
+}
+
+/// Returns the strongest model that is known to hold.
+pub(crate) fn strongest(rungs: &[Rung; 4]) -> Option<Consistency> {
+    LADDER.into_iter().find(|model| rungs[*model as usize].holds() == Some(true))
+}
+
 /// Returns a verdict for each model of [`LADDER`]. Reads without a value don't count.
-pub(crate) fn judge(requests: &[Request]) -> [Rung; 4] {
-    let mut rungs = climb(requests, &mut Default::default());
+pub(crate) fn judge(requests: &[Request], steps: usize) -> [Rung; 4] {
+    let mut rungs = climb(requests, &mut [Budget(steps); 4]);
     for (rung, model) in rungs.iter_mut().zip(LADDER) {
         if let Rung::Clash(clash) = rung {
-            *clash = clash::shrink(requests, model, clash.iter().copied().collect());
+            *clash = clash::shrink(requests, model, clash.iter().copied().collect(), steps);
         }
     }
     rungs
 }
 
 /// A value that an open read might return, and whether each model would then hold.
+#[derive(Debug, PartialEq, Eq)]
 pub(crate) struct Choice {
     pub read: usize,
     pub value: usize,
@@ -91,16 +131,14 @@ pub(crate) struct Choice {
 }
 
 /// Tries every value for each open read, while the other open reads don't count.
-pub(crate) fn choices(requests: &[Request]) -> Vec<Choice> {
-    let (mut choices, mut budgets) = (Vec::new(), Default::default());
+fn choices(requests: &[Request], steps: usize) -> Vec<Choice> {
+    let (mut choices, mut budgets) = (Vec::new(), [Budget(steps); 4]);
     for (read, open) in requests
         .iter()
         .enumerate()
         .filter(|(_, it)| it.access == Access::OpenRead && it.is_answered())
     {
-        let written =
-            requests.iter().filter(|it| it.key == open.key).filter_map(|it| it.access.written());
-        for value in BTreeSet::from_iter(written.chain([INITIAL])) {
+        for value in readable(requests, open.key) {
             let mut filled = requests.to_vec();
             filled[read].access = Access::Read(value);
             choices.push(Choice {
@@ -111,6 +149,12 @@ pub(crate) fn choices(requests: &[Request]) -> Vec<Choice> {
         }
     }
     choices
+}
+
+/// Lists a key's initial value, and those that were written to it.
+pub(crate) fn readable(requests: &[Request], key: usize) -> BTreeSet<usize> {
+    let written = requests.iter().filter(|it| it.key == key).filter_map(|it| it.access.written());
+    written.chain([INITIAL]).collect()
 }
 
 /// A clash still has every request here.

@@ -109,7 +109,9 @@ impl Source {
             Opens::Internal(TeachingLink { .. }) => {
                 return Err(refuse(program::NO_RUN_BUT_HOMEWORK.to_owned()));
             }
-            Opens::Clocks(_) | Opens::Nothing => return Err(refuse(LinkFault::NoRun.to_string())),
+            Opens::Clocks(_) | Opens::History(_) | Opens::Nothing => {
+                return Err(refuse(LinkFault::NoRun.to_string()));
+            }
         };
         Ok(Self { name: name.to_owned(), text, link: Some(read) })
     }

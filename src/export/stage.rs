@@ -6,17 +6,20 @@ mod roles;
 use super::palette::Palette;
 use super::picture::label;
 use super::{Look, Paint, Picture};
-use crate::projection::{self, Selection, View};
+use crate::projection::{SceneCache, Selection, View};
 use crate::scene::{
-    Anchor, Area, FlightGlyph, FlightShape, FlightStatus, GroupArea, LinkFate, NodeColor, Point,
-    Scene, Shape, Size, Stage, StageNeeds,
+    Anchor, Area, Extras, FlightGlyph, FlightShape, FlightStatus, GroupArea, HistoryFocus,
+    LinkFate, NodeColor, Point, Scene, Shape, Size, Stage, StageNeeds,
 };
 use crate::text::log;
 use crate::time::SimTime;
 use roles::Card;
 
 /// Draws the stage and its caption at 16:9 and without controls, whatever the size of the window.
-pub(super) fn for_slide(view: &View<'_>, look: Look) -> Picture {
+pub(super) fn for_slide(view: &View<'_>, history: HistoryFocus, look: Look) -> Picture {
+    let (mut cache, has_run) = (SceneCache::default(), history.typed.is_none());
+    let history = HistoryFocus { is_editable: false, has_caption: false, ..history };
+    cache.show(Extras { history, ..Extras::default() });
     let mut unit = if view.history.world().hosts().len() <= 8 { 600 } else { 900 };
     let selection = |unit| Selection {
         stage: Size { width: 16 * unit, height: 9 * unit - caption::height(unit) },
@@ -29,13 +32,13 @@ pub(super) fn for_slide(view: &View<'_>, look: Look) -> Picture {
     };
     // A slide can't scroll, so it grows until it holds the stage.
     let scene = loop {
-        let scene = projection::scene(&View { selection: &selection(unit), ..*view });
+        let scene = cache.scene(&View { selection: &selection(unit), ..*view });
         if scene.stage.overflow == 0 {
             break scene;
         }
         unit += 300;
     };
-    let policy = &view.history.world().cluster().policy;
+    let policy = has_run.then(|| &view.history.world().cluster().policy);
     let mut picture = draw_on(Size { width: 16 * unit, height: 9 * unit }, &scene, look);
     caption::draw(&mut picture, &scene, policy, unit, look.palette());
     picture

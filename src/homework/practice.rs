@@ -4,6 +4,7 @@
 //! Links name a question by its seed, so a generator must keep drawing the same numbers in the same order.
 
 mod clocks;
+mod consistency;
 mod draw;
 mod last_write;
 mod merkle;
@@ -35,6 +36,7 @@ impl Exercise {
             PracticeKind::Partition => partition::question(&mut draw),
             PracticeKind::Merkle => merkle::question(&mut draw),
             PracticeKind::LastWrite => last_write::question(&mut draw),
+            PracticeKind::Consistency => consistency::question(&mut draw),
         };
         (Self { kind, seed, withheld: draft.withheld }, draft.file(&words::title(kind, seed), seed))
     }

@@ -1,6 +1,7 @@
 //! Measures a run to answer a lesson's questions.
 
 use super::Question;
+use super::consistency::{self, HistoryMeasure};
 use super::estimate::Estimate;
 use super::keys;
 use super::predict::Prediction;
@@ -14,8 +15,8 @@ use crate::dynamo::message::{ExchangeStep, Message, MessageKind, Outcome};
 use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::version::Record;
 use crate::scenario::format::{
-    Clock, FactWord, KeysWord, Millionths, OutcomeWord, QuorumWord, RelationWord, TrafficWord,
-    Value,
+    Clock, FactWord, KeysWord, Millionths, ModelWord, OutcomeWord, QuorumWord, RelationWord,
+    TrafficWord, Value,
 };
 use crate::scenario::{Claims, Moment, Observed, OpIndex};
 use crate::sim::client::OpKind;
@@ -53,6 +54,8 @@ pub enum Answer {
     Clients(BTreeSet<String>),
     /// Hashes of a Merkle tree, level by level. Each is its first and last leaf, counted from 1.
     Hashes(Vec<(u32, u32)>),
+    /// The strongest consistency model that a history meets.
+    Model(ModelWord),
 }
 
 /// How the learner enters an answer.
@@ -92,6 +95,7 @@ pub(super) enum Measure {
     Served(Vec<OpIndex>),
     /// The hashes that anti-entropy compares.
     Compared,
+    Consistency(HistoryMeasure),
 }
 
 /// The point where a question's steps started.
@@ -166,6 +170,7 @@ impl Measure {
             }
             Self::Served(ops) => served(run, ops),
             Self::Compared => compared(run, began.event),
+            Self::Consistency(measure) => measure.answer(run),
             Self::Siblings(key) => Answer::Number(run.live_versions(key)),
             Self::Holders(op) => {
                 Answer::Number(run.op(*op).map_or(0, |op| run.holders(op).len() as u64))
@@ -334,6 +339,7 @@ impl fmt::Display for Answer {
                     part % Millionths::ONE / 10_000
                 )
             }
+            Self::Model(model) => formatter.write_str(consistency::name(*model)),
             Self::Estimate(estimate) => estimate.fmt(formatter),
             Self::Is(is) => formatter.write_str(if *is { "yes" } else { "no" }),
         }

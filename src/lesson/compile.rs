@@ -170,9 +170,9 @@ fn step(
     let after = given.after.as_deref();
     let after = after.map(|text| Text::brief(text, scope, &place.field("after")));
     let (view, chart, fixed_seed) = (given.view, given.chart, given.fixed_seed.clone());
-    let keys = StepKeys::compile(scope, given, place);
+    let (keys, rungs) = (StepKeys::compile(scope, given, place), given.rungs.clone());
     Some(
-        Step { say, view, chart, keys, look, note, setup, act, after, fixed_seed }
+        Step { say, view, chart, rungs, keys, look, note, setup, act, after, fixed_seed }
             .reading_its_keys(),
     )
 }

@@ -100,10 +100,11 @@ impl Lesson {
             }
         }
         self.shuffle(question, &mut choices);
-        // Amounts are easier to compare in order. Other answers keep their places.
+        // Amounts and models are easier to compare in order. Other answers keep their places.
         choices.sort_by_key(|choice| match choice.answer {
-            Answer::Estimate(estimate) => Some(estimate),
-            _ => None,
+            Answer::Estimate(estimate) => (Some(estimate), None),
+            Answer::Model(model) => (None, Some(model)),
+            _ => (None, None),
         });
         let right = choices.iter().position(|choice| choice.answer == right).expect_or_default();
         Prediction { form, choices, left_out, right, began, about }

@@ -116,10 +116,13 @@ impl Text {
 
     /// Returns true if the author wrote `word`. Placeholders don't count.
     pub(super) fn has_word(&self, word: &str) -> bool {
-        self.0.iter().any(|part| {
-            matches!(part, Part::Written(text)
-                if text.split(|letter: char| !letter.is_alphanumeric()).any(|one| one == word))
-        })
+        let is_in = |text: &str| {
+            text.match_indices(word).any(|(at, _)| {
+                !text[..at].ends_with(char::is_alphanumeric)
+                    && !text[at + word.len()..].starts_with(char::is_alphanumeric)
+            })
+        };
+        self.0.iter().any(|part| matches!(part, Part::Written(text) if is_in(text)))
     }
 
     pub(super) fn has_duration(&self) -> bool {

@@ -1,9 +1,14 @@
 //! Chooses the stage's view for each part of a lesson.
 
 use super::answer::Measure;
-use super::{Act, Lesson, Look, Step};
+use super::consistency::HistoryMeasure;
+use super::{Act, Lesson, Look, Question, Step};
+use crate::check::consistency::{Consistency, Judged, LADDER};
+use crate::scenario::Script;
 use crate::scenario::format::TrafficWord;
-use crate::stage_view::{Chart, StageView};
+use crate::sim::command::Command;
+use crate::stage_view::{Chart, RungWord, StageView};
+use std::rc::Rc;
 
 /// A chart implies the Load view.
 fn named_view(view: Option<StageView>, chart: Option<Chart>) -> Option<StageView> {
@@ -34,6 +39,37 @@ impl Lesson {
             }
         };
         view.unwrap_or_default()
+    }
+
+    fn history_measure(&self, part: usize) -> Option<&HistoryMeasure> {
+        match &self.steps.get(part)?.act {
+            Act::Ask(Question { measure: Measure::Consistency(measure), .. }) => Some(measure),
+            _ => None,
+        }
+    }
+
+    /// Returns the history that the step at index `part` asks about, if it brings its own.
+    pub(crate) fn typed_history(&self, part: usize) -> Option<Rc<Judged>> {
+        self.history_measure(part)?.typed.clone()
+    }
+
+    /// Returns the model that the step at index `part` asks about.
+    pub(crate) fn asked_model(&self, part: usize) -> Option<Consistency> {
+        LADDER.get(self.history_measure(part)?.model? as usize).copied()
+    }
+
+    /// Returns the rungs that the part at this index shows. None means all.
+    pub(crate) fn rungs(&self, part: usize) -> &[RungWord] {
+        let puzzle = self.puzzle.as_ref().filter(|_| part >= self.steps.len());
+        let held = self.steps.iter().take(part + 1).rev().find_map(|step| step.rungs.as_deref());
+        puzzle.and_then(|it| it.rungs.as_deref()).or(held).unwrap_or_default()
+    }
+
+    /// Returns true if a step's script asks for this key.
+    pub(crate) fn has_key(&self, key: &str) -> bool {
+        let scripts = self.steps.iter().flat_map(|step| step.setup.iter().chain(step.script()));
+        let mut commands = scripts.flat_map(Script::commands);
+        commands.any(|it| matches!(it, Command::Invoke(request) if *request.key == *key))
     }
 
     /// Returns true if some step says how long a request took.

@@ -14,9 +14,11 @@ impl Question {
     /// request sends. No request's chain of events explains it.
     pub(crate) fn has_why(&self) -> bool {
         match &self.measure {
-            Measure::Keys(..) | Measure::Traffic(_) | Measure::Served(_) | Measure::Compared => {
-                false
-            }
+            Measure::Keys(..)
+            | Measure::Traffic(_)
+            | Measure::Served(_)
+            | Measure::Compared
+            | Measure::Consistency(_) => false,
             Measure::Messages(None, Some(kind)) => !kind.is_background() && !kind.is_anti_entropy(),
             Measure::Holds(claims) => !claims.are_about_beliefs(),
             _ => true,
@@ -32,7 +34,11 @@ impl Question {
             Measure::Node(node, name, _) => {
                 return Some(why::Question::Copy { node: *node, key: key(name) });
             }
-            Measure::Keys(..) | Measure::Traffic(_) | Measure::Served(_) | Measure::Compared => {
+            Measure::Keys(..)
+            | Measure::Traffic(_)
+            | Measure::Served(_)
+            | Measure::Compared
+            | Measure::Consistency(_) => {
                 return None;
             }
             Measure::PreferenceList(name) => return Some(why::Question::Replicas(key(name))),

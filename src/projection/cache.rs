@@ -111,7 +111,9 @@ impl SceneCache {
             let (strip, headline) = self.strip.draw(view.history, view.selection);
             let known = before.and_then(|it| it.strip.clone()).filter(|known| **known == strip);
             scene.strip = Some(known.unwrap_or_else(|| Rc::new(strip)));
-            if shop::on_stage(view.history).is_some() && !view.selection.keys.is_preview() {
+            let has_own =
+                view.selection.keys.is_preview() || view.selection.view == StageView::History;
+            if shop::on_stage(view.history).is_some() && !has_own {
                 scene.headline = headline;
             }
         }
@@ -160,7 +162,9 @@ impl SceneCache {
     /// Returns recently lost messages and when they were lost. They fade between steps, so they aren't
     /// cached.
     fn lost(&self, view: &View<'_>, layout: &Layout) -> Vec<(Prepared, SimTime)> {
-        let Some(index) = &self.index else { return Vec::new() };
+        let Some(index) = self.index.as_ref().filter(|_| layout.has_cards()) else {
+            return Vec::new();
+        };
         let names = view.history.world().names();
         Preparing { index, names, layout, obstacles: &[], live: &LiveVersions::default() }.lost(
             view.history,
@@ -186,13 +190,18 @@ impl SceneCache {
         let moment = Moment { index: &index, history, selection, key, live, lost, now, extras };
         let arranged = views::draw(moment, &blank, &mut self.views);
         let layout = &*arranged.layout;
-        let labels = Labels::of(world, &arranged, &groups);
-        let (names, obstacles) = (world.names(), &labels.obstacles[..]);
-        let prepared =
-            Preparing { index: &index, names, layout, obstacles, live }.all(history, selection);
-        let flight_paths =
-            prepared.iter().filter(|one| !one.is_still()).map(Prepared::flight_path).collect();
-        let (nodes, clients) = cards(moment, (layout, &groups), request_view.as_ref());
+        let (mut labels, mut prepared, (mut nodes, mut clients)): (Labels, Vec<Prepared>, Cards) =
+            Default::default();
+        if layout.has_cards() {
+            labels = Labels::of(world, &arranged, &groups);
+            let (names, obstacles) = (world.names(), &labels.obstacles[..]);
+            prepared =
+                Preparing { index: &index, names, layout, obstacles, live }.all(history, selection);
+            (nodes, clients) = cards(moment, (layout, &groups), request_view.as_ref());
+        }
+        let moving = prepared.iter().filter(|one| !one.is_still());
+        // Among the bars, a tag would seem to stand between two of them.
+        let has_tag = selection.view != StageView::Load;
         let mut stage = Stage {
             size: layout.size,
             overflow: (layout.size.height - selection.stage.height).max(0),
@@ -206,7 +215,7 @@ impl SceneCache {
             letters: tenths(pill_font(layout).size),
             nodes,
             clients,
-            flight_paths,
+            flight_paths: moving.map(Prepared::flight_path).collect(),
             is_crowded: false,
             flights: Rc::from([]),
             places: Rc::from([]),
@@ -215,11 +224,7 @@ impl SceneCache {
             cuts: Rc::new(labels.cuts),
             groups: Rc::new(labels.grounds),
             is_partitioned: !groups.all().is_empty(),
-            // Among the bars, a tag would seem to stand between two of them.
-            partition_tag: labels
-                .partition
-                .filter(|_| selection.view != StageView::Load)
-                .map(Rc::new),
+            partition_tag: labels.partition.filter(|_| has_tag).map(Rc::new),
         };
         before.into_iter().for_each(|before| share_stage(&mut stage, before));
         drop(request_view);

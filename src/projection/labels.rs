@@ -7,6 +7,7 @@ use crate::scene::{Area, CutLine, Drawing, GroupArea, Label, LinkMark, Mark, Par
 use crate::sim::world::World;
 use std::rc::Rc;
 
+#[derive(Default)]
 pub(super) struct Labels {
     /// The words in the middle of the ring.
     pub middle: Rc<Vec<Label>>,

@@ -87,6 +87,11 @@ impl Layout {
         }
     }
 
+    /// Returns false for a view that shows no servers.
+    pub(crate) fn has_cards(&self) -> bool {
+        !self.nodes.is_empty()
+    }
+
     pub(crate) fn has_controls(&self) -> bool {
         self.client_form == ClientForm::Controls
     }

@@ -2,6 +2,7 @@
 //! messages, links and partitions are then drawn the same way in every view.
 
 mod gossip;
+mod history;
 mod keys;
 mod leader;
 mod load;
@@ -87,6 +88,7 @@ impl<K: PartialEq, V: Clone> Memo<K, V> {
 pub(super) struct ViewCache {
     ring: RingCache,
     load: load::LoadCache,
+    history: history::HistoryCache,
 }
 
 /// Draws the selected view on a blank stage, or the ring if the view can't show this cluster.
@@ -105,6 +107,7 @@ pub(super) fn draw(moment: Moment<'_>, stage: &Layout, cache: &mut ViewCache) ->
         }
         StageView::Versions => versions::draw(moment, stage),
         StageView::Gossip => gossip::draw(moment, stage),
+        StageView::History => Some(history::draw(moment, stage, &mut cache.history)),
         StageView::Load => match moment.extras.focus.chart {
             None | Some(Chart::Load) => load::draw(moment, stage, &mut cache.load),
             Some(chart) => visits::draw(moment, stage, chart),

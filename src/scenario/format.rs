@@ -22,7 +22,7 @@ mod traffic;
 mod update;
 mod value;
 
-pub use crate::stage_view::Chart;
+pub use crate::stage_view::{Chart, RungWord};
 pub use capacity::{JobRate, NodeCapacity};
 pub(super) use cluster::FileForm;
 pub use cluster::{Cluster, Every, Nodes, PlacementWord, Quorum};
@@ -38,9 +38,9 @@ pub use fault::{Belief, Heal, Link, OneWay, Partition, Replace, Restore, Skew, S
 pub use forms::field_names;
 pub use given::Nullable;
 pub use lesson::{
-    CountedWord, FactWord, KeysShown, KeysWord, Landmark, Lesson, LessonStep, MoveWord, OfTwo,
-    OtherAnswer, PartMoved, PartOfRing, PlayUntil, Prediction, PredictionForm, Puzzle, QuorumWord,
-    TrafficWord,
+    CountedWord, FactWord, KeysShown, KeysWord, Landmark, Lesson, LessonStep, ModelWord, MoveWord,
+    OfHistory, OfTwo, OtherAnswer, PartMoved, PartOfRing, PlayUntil, Prediction, PredictionForm,
+    Puzzle, QuorumWord, TrafficWord,
 };
 pub use manual::{
     AllMessages, AntiEntropy, Delay, Deliver, Drop, Finish, Follow, Handoff, HeldMessages,

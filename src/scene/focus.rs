@@ -1,6 +1,6 @@
 //! What a lesson's step is about. The stage shows that, instead of the last step's result.
 
-use super::{Load, ScalePlot};
+use super::{HistoryFocus, Load, ScalePlot};
 use crate::dynamo::ids::OpId;
 use crate::sim::command::{Command, Invocation};
 use crate::sim::traffic::{LatencyGoal, Traffic};
@@ -14,6 +14,7 @@ pub(crate) struct Extras {
     /// The run's preset, and the same run's load on a cluster with one leader.
     pub twin: Option<(&'static str, Rc<Load>)>,
     pub focus: Focus,
+    pub history: HistoryFocus,
 }
 
 /// The default hides nothing and adds nothing.

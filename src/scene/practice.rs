@@ -16,11 +16,20 @@ pub enum PracticeKind {
     Merkle,
     /// What a read returns under last write wins.
     LastWrite,
+    /// The strongest consistency model that a history meets.
+    Consistency,
 }
 
 impl PracticeKind {
-    pub(crate) const ALL: [Self; 6] =
-        [Self::Ring, Self::Clocks, Self::Quorum, Self::Partition, Self::Merkle, Self::LastWrite];
+    pub(crate) const ALL: [Self; 7] = [
+        Self::Ring,
+        Self::Clocks,
+        Self::Quorum,
+        Self::Partition,
+        Self::Merkle,
+        Self::LastWrite,
+        Self::Consistency,
+    ];
 
     /// Returns the name used in links.
     pub(crate) const fn name(self) -> &'static str {
@@ -31,6 +40,7 @@ impl PracticeKind {
             Self::Partition => "partition",
             Self::Merkle => "merkle",
             Self::LastWrite => "lww",
+            Self::Consistency => "consistency",
         }
     }
 
@@ -57,7 +67,7 @@ pub struct PracticeCard {
 pub enum Withheld {
     /// The key's replicas.
     Replicas,
-    /// The order of two versions.
+    /// The order of two versions, or of a history's requests.
     Order,
     R,
     W,

@@ -125,6 +125,8 @@ pub enum StageAction {
     /// Plays the run again with a change.
     #[expect(private_interfaces, reason = "new actions are no promise")]
     Internal(RerunAction),
+    #[expect(private_interfaces, reason = "new actions are no promise")]
+    History(super::HistoryAction),
 }
 
 impl StageAction {

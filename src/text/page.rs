@@ -18,6 +18,7 @@ pub mod first_minute;
 pub(crate) mod gossip;
 pub(crate) mod gradebook;
 pub mod help;
+pub(crate) mod history;
 pub(crate) mod homework;
 pub(crate) mod keys;
 mod knobs;

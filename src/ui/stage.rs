@@ -21,6 +21,7 @@ mod cuts;
 mod dots;
 mod flight_positions;
 mod flights;
+mod knob;
 mod light;
 mod links;
 mod marks;

@@ -15,11 +15,11 @@ test('the quorum card opens a stale read that can be explained', async ({ page }
 });
 
 test('a keyboard opens an impossible order on a small screen', async ({ page }) => {
-  await open(page, { calm: true, viewport: 'phone', fragment: 'example=new-then-old&at=156000' });
+  await open(page, { calm: true, viewport: 'phone', fragment: 'example=new-then-old&at=156000&view=quorum' });
   await page.getByTestId('verdicts').locator('summary').press('Enter');
   await page.getByTestId('why-finding').press('Enter');
-  await expect(page.locator('[data-misfit]')).toBeInViewport();
+  await expect(page.getByRole('button', { name: 'Linearizable: no', pressed: true })).toBeInViewport();
   await axe(page);
-  await page.getByTestId('explain-misfit').press('Enter');
+  await page.getByRole('button', { name: /^Carol, get/ }).press('Enter');
   await expect(page.getByTestId('why')).toBeVisible();
 });

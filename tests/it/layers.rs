@@ -30,6 +30,7 @@ const LAYERS: [(&str, &[&str]); 20] = [
             "link",
             "dynamo",
             "sim",
+            "check",
             "scenario",
             "lesson",
             "scene",

@@ -23,6 +23,7 @@ const TONES: [&[CardTone]; LECTURE.len()] = [
     &[Bad, Warning],
     &[Idle, Idle],
     &[Warning, Idle],
+    &[Warning],
 ];
 const FRAME: TimeMsg = TimeMsg::Frame(100_000);
 

@@ -23,9 +23,10 @@ fn answers_are_highlighted_and_panels_stay_put_within_a_step() {
                 );
             }
             match &now.card.part {
-                // The Keys view marks the keys of an answer itself, and the strip shows the visits.
+                // The Keys and History views mark an answer themselves, and the strip shows the visits.
                 LessonPart::Reveals(Reveal { was: Some(_), .. })
-                    if model.page_view() != StageView::Keys && !has_traffic =>
+                    if !matches!(model.page_view(), StageView::Keys | StageView::History)
+                        && !has_traffic =>
                 {
                     assert!(now.light.nodes.len() + now.light.clients.len() > 0, "{place}")
                 }

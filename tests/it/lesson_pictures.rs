@@ -43,7 +43,7 @@ fn play(lesson: &str, recipe: &Recipe) -> (Model, BTreeSet<(String, String)>) {
     let [width, height] = recipe.stage.unwrap_or([900, 600]).map(|pixels| pixels * 10);
     update(&mut model, ViewMsg::ResizeStage(Size { width, height }));
     // The recipes place cards of the ring view's shape.
-    if !["keys", "gossip", "trees", "load", "dots"]
+    if !["keys", "gossip", "trees", "load", "dots", "history"]
         .iter()
         .any(|view| recipe.parts.contains_key(*view))
     {
@@ -258,6 +258,31 @@ impl Recipes {
         )
     }
 
+    /// Draws the History view's lanes and bars, without its sentence and its ladder.
+    fn history(&self, stage: &Stage) -> (Area, String) {
+        let bars = stage.drawing.buttons.iter().filter(|it| it.is_pressed.is_none());
+        let edge = |of: fn(Area) -> i32| bars.clone().map(|it| of(it.area)).max().expect("a bar");
+        let top = -edge(|area| -area.top) - 100;
+        let lanes =
+            Area { left: 0, top, width: stage.size.width, height: edge(Area::bottom) + 100 - top };
+        let shapes = stage.drawing.below.iter().chain(&stage.drawing.above).map(|shape| {
+            let color = match shape.hue {
+                Hue::Warning => "var(--warn)",
+                Hue::Good => "var(--good)",
+                Hue::Version(letter) if letter.0 % 2 == 0 => "var(--version-a)",
+                Hue::Version(_) => "var(--version-b)",
+                _ => "var(--line-3)",
+            };
+            let is_inside = |mark: &&Mark| match mark {
+                Mark::Box { area, .. } | Mark::Text(Label { area, .. }) => lanes.contains(*area),
+                Mark::Path { .. } => shape.hue != Hue::Neutral || shape.marks.len() == 1,
+            };
+            let marks = Vec::from_iter(shape.marks.iter().filter(is_inside).cloned());
+            (!marks.is_empty()).then(|| self.card(&format!("color='{color}'"), &marks))
+        });
+        (lanes, shapes.flatten().collect())
+    }
+
     /// Draws the Gossip view's news, without its heading and its small texts.
     fn gossip(&self, stage: &Stage) -> (Area, String) {
         let news = stage.drawing.below.iter().filter(|shape| shape.hue == Hue::Accent);
@@ -358,6 +383,7 @@ impl Recipes {
             ("load", _) => self.load(stage),
             ("dots", _) => self.dots(stage),
             ("trees", _) => self.trees(stage),
+            ("history", _) => self.history(stage),
             ("gossip", _) => self.gossip(stage),
             ("versions", _) => self.versions(&scene.versions),
             _ => panic!("nothing on the stage is called {name}"),

@@ -26,6 +26,7 @@ mod gossip_view;
 mod hand_written_links;
 mod headlines;
 mod history;
+mod history_view;
 mod inspectors;
 mod keys_view;
 mod knobs;

@@ -12,7 +12,8 @@ use quorumscope::scene::{
 use quorumscope::text::page::lesson as words;
 use std::collections::{BTreeMap, BTreeSet};
 
-pub const KINDS: [&str; 6] = ["ring", "clocks", "quorum", "partition", "merkle", "lww"];
+pub const KINDS: [&str; 7] =
+    ["ring", "clocks", "quorum", "partition", "merkle", "lww", "consistency"];
 const QUESTIONS: u32 = 1_000;
 
 fn open(link: &str) -> Model {

@@ -75,8 +75,8 @@ fn every_wrong_option_is_explained() {
         let mut model = question(kind, seed);
         let card = model.lesson().expect("a lesson").card.clone();
         let LessonPart::Asks(AnswerForm::Choice(options)) = &card.part else { panic!("options") };
-        assert_eq!(options.len(), 4, "{kind} {seed}");
-        for option in 0..4 {
+        assert_eq!(options.len(), if *kind == "consistency" { 5 } else { 4 }, "{kind} {seed}");
+        for option in (0..).take(options.len()) {
             update(&mut model, LessonMsg::Choose(option));
             update(&mut model, LessonMsg::Onward);
             assert_ne!(reveal(&model).is_same, reveal(&model).because.is_some(), "{kind} {seed}");

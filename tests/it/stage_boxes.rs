@@ -18,7 +18,7 @@ use std::rc::Rc;
 use std::sync::LazyLock;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
-pub const VIEWS: [StageView; 7] = [
+pub const VIEWS: [StageView; 8] = [
     StageView::Ring,
     StageView::Quorum,
     StageView::Versions,
@@ -26,6 +26,7 @@ pub const VIEWS: [StageView; 7] = [
     StageView::Repair,
     StageView::Gossip,
     StageView::Load,
+    StageView::History,
 ];
 
 /// The stage sizes that `stage_sizes.spec.mjs` measures in a browser: desktop, small projector, phone in both

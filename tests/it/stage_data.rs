@@ -110,7 +110,8 @@ fn losses(scene: &Scene) -> Vec<String> {
     for label in cards.flat_map(|marks| texts(marks)).chain(picture.iter().copied()) {
         found.extend((label.size < 110).then(|| format!("a {} is too small", label.role)));
         found.extend(
-            label.text.ends_with('…').then(|| format!("the {} {} is cut", label.role, label.text)),
+            (label.text.ends_with('…') && &*label.text != "saving…")
+                .then(|| format!("the {} {} is cut", label.role, label.text)),
         );
     }
     let has_picture = match stage.view {
@@ -285,6 +286,10 @@ fn on_a_phone_the_ring_is_large_and_its_cards_keep_their_columns_through_a_parti
     assert_eq!(columns(&model), before);
 }
 
+fn views_with_cards() -> impl Iterator<Item = StageView> {
+    VIEWS.into_iter().filter(|view| *view != StageView::History)
+}
+
 #[test]
 fn a_card_that_reaches_both_sides_stands_on_neither() {
     let mut model = Model::new();
@@ -295,7 +300,7 @@ fn a_card_that_reaches_both_sides_stands_on_neither() {
             one_way: true,
         },
     );
-    for view in VIEWS {
+    for view in views_with_cards() {
         update(&mut model, ViewMsg::ShowView(view));
         let stage = &model.scene().stage;
         assert!(has_grounds(stage), "{view:?}");
@@ -324,7 +329,7 @@ fn every_view_shows_any_two_sides_with_one_cut() {
         );
         for (view, room) in with_odd(STAGES.clone(), &mut dice)
             .into_iter()
-            .flat_map(|room| VIEWS.map(|view| (view, room)))
+            .flat_map(|room| views_with_cards().map(move |view| (view, room)))
         {
             update(&mut model, ViewMsg::ShowView(view));
             resize(&mut model, room);

@@ -14,7 +14,7 @@ const LIST: &str = "tests/released/api.txt";
 
 /// The number of paths in hidden modules. They were released, so they stay, but page internals get no more,
 /// except for a plain variant of a released enum. This also catches any other path that was listed by hand.
-const HIDDEN: usize = 3185;
+const HIDDEN: usize = 3189;
 
 const KEEP_PRIVATE: &str = "see \"Page internals\" in docs/extending.md";
 

@@ -8,14 +8,14 @@ use std::path::Path;
 
 /// The size budget in bytes for the wasm needed before the first interaction. On the benchmark's slow
 /// connection, every 20,000 bytes add 0.1 s.
-const FIRST_PART: usize = 455_000;
+const FIRST_PART: usize = 458_000;
 
 /// The same for the part that a lesson link loads besides. A visit loads at most one, so `TOTAL` leaves them out.
 const LESSON_PART: usize = 260_000;
 
 /// The limit for wasm, JavaScript, styles, HTML and the font combined. Opening a link or a saved run needs
 /// all of them.
-const TOTAL: usize = 1_915_000;
+const TOTAL: usize = 1_965_000;
 
 /// File extensions that count toward the budget.
 const COUNTED: [&str; 5] = ["wasm", "js", "css", "html", "woff2"];

@@ -220,7 +220,11 @@ impl Model {
         let is_fault = !matches!(command, Command::Restart(_) | Command::Resume(_));
         let shows_one_key = !matches!(
             self.selection.view,
-            StageView::Keys | StageView::Repair | StageView::Gossip | StageView::Load
+            StageView::Keys
+                | StageView::Repair
+                | StageView::Gossip
+                | StageView::Load
+                | StageView::History
         ) && self.traffic_pace().is_none();
         if is_fault
             && shows_one_key

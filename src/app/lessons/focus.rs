@@ -5,9 +5,10 @@ use crate::app::Model;
 use crate::checked::narrow;
 use crate::lesson::Act;
 use crate::scenario::Script;
-use crate::scene::Focus;
+use crate::scene::{Focus, Guarantee, HistoryFocus, RungChoice};
 use crate::sim::command::Command;
 use crate::sim::history::History;
+use std::rc::Rc;
 
 impl Model {
     pub(in crate::app) fn focus(&self) -> Focus {
@@ -19,6 +20,37 @@ impl Model {
         match open {
             Some(open) => open.focus(&self.history),
             None => self.scene_focus(),
+        }
+    }
+
+    pub(in crate::app) fn lesson_history(&self) -> Option<HistoryFocus> {
+        let OpenLesson { lesson, at, .. } =
+            self.lessons.open.as_deref().filter(|_| self.is_in_lesson())?;
+        let rungs = |part| lesson.rungs(part).iter().map(|it| Guarantee::ALL[*it as usize]);
+        let is_fresh = |rung: &Guarantee| !(0..*at).flat_map(rungs).any(|it| it == *rung);
+        let asked = lesson.asked_model(*at).map(Guarantee::Model);
+        Some(HistoryFocus {
+            choice: asked.map(|guarantee| RungChoice { guarantee, proof: 0 }),
+            typed: lesson.typed_history(*at),
+            rungs: rungs(*at).collect(),
+            fresh: rungs(*at).filter(is_fresh).collect(),
+            has_caption: true,
+            is_editable: false,
+        })
+    }
+
+    /// Goes back to the key that the puzzle is about, if the steps had moved on to others.
+    pub(super) fn recall_puzzle_key(&mut self) {
+        let Some(lesson) = self.lessons.open.as_ref().map(|open| &open.lesson) else { return };
+        let commands = lesson.puzzle().map(|it| it.solution.commands()).unwrap_or_default();
+        let keys = Vec::from_iter(commands.iter().filter_map(|command| match command {
+            Command::Invoke(request) => Some(&request.key),
+            _ => None,
+        }));
+        // Finding a new key can be the puzzle.
+        let known = keys.first().filter(|key| lesson.has_key(key));
+        if let Some(key) = known.filter(|_| !keys.contains(&&self.selection.key)) {
+            self.selection.key = Rc::clone(key);
         }
     }
 

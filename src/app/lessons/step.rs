@@ -259,6 +259,7 @@ impl Model {
         if let Some(board) = board {
             self.load_run(board);
             self.begin_moves();
+            self.recall_puzzle_key();
             self.follow_clients();
             self.editor.gather_idle_clients(self.history.world(), &mut self.selection);
         }

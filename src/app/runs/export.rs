@@ -17,7 +17,7 @@ impl Model {
             choice,
             at: self.time,
             name: file_name(self.time, format.name),
-            content: (format.render)(&view, choice.look),
+            content: format.render_with(&view, self.history_focus(), choice.look),
         }))]
     }
 }

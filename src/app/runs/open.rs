@@ -25,7 +25,8 @@ const STEPS_AT_ONCE: u64 = 100_000;
 /// Returns true if opening this link leaves the workbench run unchanged.
 pub fn keeps_workbench(text: &str) -> bool {
     read_link(text).is_ok_and(|read| {
-        matches!(read.link.opens, Opens::Nothing | Opens::Clocks(_)) || is_lesson(&read.link.opens)
+        matches!(read.link.opens, Opens::Nothing | Opens::Clocks(_) | Opens::History(_))
+            || is_lesson(&read.link.opens)
     })
 }
 
@@ -39,7 +40,7 @@ pub(super) fn is_lesson(opens: &Opens) -> bool {
         Opens::Run(run) => lesson::is_meant(run),
         Opens::Lessons | Opens::Lesson { .. } | Opens::Practice { .. } | Opens::Receipt(_) => true,
         Opens::Internal(TeachingLink { .. }) => true,
-        Opens::Example(_) | Opens::Clocks(_) | Opens::Nothing => false,
+        Opens::Example(_) | Opens::Clocks(_) | Opens::History(_) | Opens::Nothing => false,
     }
 }
 
@@ -112,6 +113,10 @@ impl Model {
                 self.clocks_form.open(text);
                 self.close_panels();
                 self.panel = Panel::OwnClocks;
+            }
+            Opens::History(text) => {
+                self.leave_lesson();
+                self.open_history(text);
             }
             Opens::Internal(TeachingLink { page: TeachingPage::Lecture, code, part }) => {
                 self.open_lecture(LecturePlan::from_code(code), part.unwrap_or(1), link);
@@ -194,7 +199,7 @@ impl Model {
     /// Returns a link to the run and playhead. The fingerprint describes the run as the link will open it,
     /// including events due at its final instant that may not have run here yet.
     pub(in crate::app) fn link(&self) -> String {
-        if let Some(link) = self.lesson_link() {
+        if let Some(link) = self.link_without_run() {
             return link;
         }
         let run = self.saved_run();
@@ -204,6 +209,10 @@ impl Model {
             false => scenario::parse(&run).ok().map(|scenario| played(&scenario).fingerprint()),
         };
         self.in_current_view(&link::write(&run, Some(self.time), fingerprint))
+    }
+
+    fn link_without_run(&self) -> Option<String> {
+        self.lesson_link().or_else(|| Some(self.own_history()?.link()))
     }
 
     fn show_preview(&mut self, link: &PageLink) {
@@ -229,8 +238,7 @@ impl Model {
     /// Returns the shortest link, for QR codes. It needs no fingerprint, since the audience runs the same
     /// version.
     pub(in crate::app) fn shortest_link(&self) -> String {
-        let of_lesson = self.lesson_link();
-        of_lesson.unwrap_or_else(|| {
+        self.link_without_run().unwrap_or_else(|| {
             self.in_current_view(&link::write_shortest(&self.saved_run(), self.time))
         })
     }

@@ -18,4 +18,6 @@ pub enum Panel {
     Compare,
     /// The form for typing vector clocks.
     OwnClocks,
+    /// The form for typing a history, which the stage then shows instead of the run.
+    OwnHistory,
 }

@@ -4,7 +4,7 @@ use crate::app::model::Model;
 use crate::app::runs::open::played;
 use crate::app::state::lecture::{Bookmark, OpenScene, ScenePanel, SceneState, Slot};
 use crate::app::time_travel::branches::command_name;
-use crate::scene::{Focus, LectureCard};
+use crate::scene::{Focus, HistoryFocus, LectureCard};
 use crate::sim::command::Command;
 use crate::sim::history::{Cursor, History};
 use crate::sim::variation::{Insertion, Stop, Variation};
@@ -132,6 +132,10 @@ impl Model {
         self.open_scene.as_ref().filter(|scene| scene.is_as_written(&self.history))
     }
 
+    pub(in crate::app) fn is_scene_as_written(&self) -> bool {
+        self.written_scene().is_some_and(|scene| scene.slot.built_in().is_some())
+    }
+
     /// Returns true if the run on the stage is a scene's, changed or not.
     pub(crate) fn is_in_scene(&self) -> bool {
         self.open_scene.is_some()
@@ -228,7 +232,9 @@ impl Model {
     /// Returns the scene's own headline, at the end of a cue that played as written.
     pub(in crate::app) fn scene_point(&self) -> Option<&'static str> {
         // Other views may have a headline of their own.
-        let scene = self.written_scene().filter(|_| self.selection.view == self.own_view())?;
+        let HistoryFocus { choice, typed, .. } = self.history_focus();
+        let is_own = self.selection.view == self.own_view() && choice.is_none() && typed.is_none();
+        let scene = self.written_scene().filter(|_| is_own)?;
         *scene.slot.built_in()?.points.get(scene.stop_at(self.here())?.checked_sub(1)?)?
     }
 

@@ -92,9 +92,9 @@ impl Learner {
     }
 
     fn node(&self, name: &Value) -> u16 {
-        let scene = self.model.scene();
-        let node = scene.stage.nodes.iter().find(|node| name == &*node.name);
-        node.unwrap_or_else(|| panic!("{}: no node {name}", self.place)).id
+        let names = &self.model.history.world().names().nodes;
+        let node = (0..).zip(names.iter()).find(|(_, node)| name == &***node);
+        node.unwrap_or_else(|| panic!("{}: no node {name}", self.place)).0
     }
 
     fn client(&self, name: &Value) -> u16 {

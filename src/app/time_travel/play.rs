@@ -4,6 +4,7 @@ use super::bulk::Bulk;
 use crate::app::model::Model;
 use crate::app::state::playback::GAP_US_MAX;
 use crate::app::{Playback, Speed, Tone};
+use crate::scene::StageView;
 use crate::sim::history::Cursor;
 use crate::sim::trace::TraceKind;
 use crate::sim::world::{Health, Host};
@@ -12,6 +13,8 @@ use crate::time::{SimDuration, SimTime};
 
 /// The speed multiplier while no messages are in flight.
 pub(in crate::app) const WAITING: u64 = 20;
+/// The same while a request's messages are in flight, in a view that doesn't draw them.
+const UNSEEN: u64 = 3;
 /// Twice the default speed, so that the first minute fits in a minute.
 const FIRST_MINUTE: Speed = Speed(Speed::COMMON.0 + 1);
 /// The maximum number of steps per frame.
@@ -84,8 +87,13 @@ impl Model {
         if let Some(pace) = self.rounds_pace() {
             return pace;
         }
-        match Bulk::of(self.history.world()) {
+        let world = self.history.world();
+        match Bulk::of(world) {
             Some(bulk) => bulk.pace(),
+            None if self.selection.view == StageView::History && !self.is_waiting() => {
+                let is_idle = world.clients().iter().all(|it| it.pending.is_empty());
+                self.lesson_pace(if is_idle { WAITING } else { UNSEEN })
+            }
             None => self.lesson_pace(if self.is_waiting() { WAITING } else { 1 }),
         }
     }

@@ -10,8 +10,9 @@ pub(super) fn shrink(
     requests: &[Request],
     model: Consistency,
     mut clash: RequestSet,
+    steps: usize,
 ) -> Vec<usize> {
-    let (before, mut budget) = (Precedence::of(requests, model), Budget::default());
+    let (before, mut budget) = (Precedence::of(requests, model), Budget(steps));
     let sources = Vec::from_iter((0..requests.len()).map(|read| {
         let all = clash.without(read).filter(|at| requests[read].could_see(&requests[at]));
         let timely = all.filter(|at| !before.holds(read, at));

@@ -1,16 +1,18 @@
 //! Reads a history as courses write it, with one line for each client (`docs/cli.md`).
 
+mod error;
 mod line;
 
 use super::{Access, INITIAL, Request};
 use crate::check::consistency::{CLIENTS_MAX, REQUESTS_MAX};
+pub(crate) use line::is_comment;
 use line::{Line, Written};
 
 /// The words for "no value", with logic's bottom sign. Only the first is ever shown.
 const NOTHING: [&str; 4] = ["nil", "\u{22a5}", "null", "none"];
 
 /// Requests, and the names behind their numbers.
-#[derive(Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct TypedHistory {
     pub requests: Vec<Request>,
     pub clients: Vec<ClientName>,
@@ -18,7 +20,7 @@ pub(crate) struct TypedHistory {
     pub values: Vec<String>,
 }
 
-#[derive(Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum ClientName {
     Given(String),
     Line(usize),

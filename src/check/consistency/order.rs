@@ -1,6 +1,5 @@
 //! Searches for a legal order, depth first, and never tries a state twice (Wing and Gong, 1993; Lowe, 2017).
 
-use super::STEPS_MAX;
 use super::{Consistency, INITIAL, Order, Request, RequestSet};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -10,14 +9,14 @@ pub(super) type Searched<T> = Result<Option<T>, OutOfSteps>;
 #[derive(Debug, PartialEq, Eq)]
 pub(super) struct OutOfSteps;
 
-/// Counts steps. Each takes about one pass over the requests.
-#[derive(Default)]
-pub(super) struct Budget(usize);
+/// The steps that are left. Each takes about one pass over the requests.
+#[derive(Clone, Copy)]
+pub(super) struct Budget(pub usize);
 
 impl Budget {
     pub fn spend(&mut self, steps: usize) -> Result<(), OutOfSteps> {
-        self.0 += steps;
-        if self.0 > STEPS_MAX { Err(OutOfSteps) } else { Ok(()) }
+        self.0 = self.0.saturating_sub(steps);
+        if self.0 == 0 { Err(OutOfSteps) } else { Ok(()) }
     }
 }
 

@@ -37,11 +37,16 @@ pub(crate) enum Access {
 }
 
 impl Access {
-    pub(super) fn written(self) -> Option<usize> {
+    pub fn written(self) -> Option<usize> {
         match self {
             Self::Write(value) | Self::Swap { to: value, .. } => Some(value),
             Self::Read(_) | Self::OpenRead | Self::FailedSwap { .. } => None,
         }
+    }
+
+    /// Returns the value that it wrote, or else the one that it read.
+    pub fn value(self) -> Option<usize> {
+        if let Self::Read(value) = self { Some(value) } else { self.written() }
     }
 
     /// Returns true if it's legal while its key has this value.

@@ -3,7 +3,8 @@
 mod reading;
 
 use super::{
-    Access, Consistency, Doubt, INITIAL, LADDER, Order, Request, Rung, Span, climb, judge,
+    Access, Consistency, Doubt, INITIAL, LADDER, Order, Request, Rung, STEPS_MAX, Span, climb,
+    judge,
 };
 use crate::sim::random::{Stream, StreamPurpose};
 use std::collections::{BTreeMap, BTreeSet};
@@ -159,7 +160,7 @@ fn verdicts_and_proofs_agree_with_brute_force() {
     let mut strongest = [0; 5];
     for seed in 0..10_000 {
         let all = random_history(seed);
-        let rungs = judge(&all);
+        let rungs = judge(&all, STEPS_MAX);
         let has_conditions =
             all.iter().any(|it| !matches!(it.access, Access::Read(_) | Access::Write(_)));
         for (rung, model) in rungs.iter().zip(LADDER) {
@@ -190,9 +191,6 @@ fn verdicts_and_proofs_agree_with_brute_force() {
 #[test]
 fn a_search_that_runs_out_decides_nothing() {
     let all = super::notation::read("A: W(x)1@0-1\nB: R(x)2@2-3").expect("a history").requests;
-    let mut budgets: [super::Budget; 4] = Default::default();
-    budgets
-        .iter_mut()
-        .for_each(|it| it.spend(crate::check::consistency::STEPS_MAX - 2).expect("steps"));
+    let mut budgets = [super::Budget(2); 4];
     assert_eq!(climb(&all, &mut budgets), LADDER.map(|_| Rung::Undecided(Doubt::OutOfSteps)));
 }

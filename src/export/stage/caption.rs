@@ -17,26 +17,36 @@ pub(super) const fn height(unit: i32) -> i32 {
     unit * 11 / 10
 }
 
-pub(super) fn draw(out: &mut Picture, scene: &Scene, policy: &Policy, unit: i32, colors: &Palette) {
+pub(super) fn draw(
+    out: &mut Picture,
+    scene: &Scene,
+    policy: Option<&Policy>,
+    unit: i32,
+    colors: &Palette,
+) {
     let (top, margin) = (out.size.height - height(unit), unit / 3);
     let (right, middle) = (out.size.width - margin, top + height(unit) / 2);
     let rule = [Point { x: margin, y: top }, Point { x: right, y: top }];
     out.line(&rule, Paint::line(colors.tint(colors.muted, 45), 10));
     let at = Point { x: right, y: middle };
-    let (counts, size) = ((policy.quorum.n, policy.quorum.r, policy.quorum.w), unit * 27 / 100);
-    let quorum = label(&page::lesson::quorum(counts), at, Anchor::End, size);
-    if let Some(mode) = policy.effective_mode() {
-        let below = Point { y: middle + size * 6 / 5, ..at };
-        out.text(&label(page::quorum_mode(mode), below, Anchor::End, size), colors.muted);
+    let mut left = right;
+    if let Some(policy) = policy {
+        let (counts, size) = ((policy.quorum.n, policy.quorum.r, policy.quorum.w), unit * 27 / 100);
+        let quorum = label(&page::lesson::quorum(counts), at, Anchor::End, size);
+        if let Some(mode) = policy.effective_mode() {
+            let below = Point { y: middle + size * 6 / 5, ..at };
+            out.text(&label(page::quorum_mode(mode), below, Anchor::End, size), colors.muted);
+        }
+        out.text(&quorum, colors.muted);
+        left = quorum.area.left;
     }
-    out.text(&quorum, colors.muted);
     let Some(headline) = &scene.headline else { return };
     let ink = match headline.tone {
         CardTone::Warning => colors.warn,
         CardTone::Bad => colors.bad,
         CardTone::Idle | CardTone::Active | CardTone::Good => colors.ink,
     };
-    let (size, lines) = fitted(&headline.text, unit, quorum.area.left - 3 * margin);
+    let (size, lines) = fitted(&headline.text, unit, left - 3 * margin);
     let step = size * 5 / 4;
     let mut y = middle - step * (narrow::<i32>(lines.len()) - 1) / 2;
     for line in &lines {

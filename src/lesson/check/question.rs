@@ -159,5 +159,6 @@ fn written(answer: &Answer) -> String {
         Answer::Is(is) => json(is),
         Answer::Estimate(estimate) => estimate.to_string(),
         Answer::Hashes(hashes) => json(hashes),
+        Answer::Model(model) => json(model),
     }
 }

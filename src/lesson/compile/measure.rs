@@ -3,6 +3,7 @@
 use crate::check::load::Part;
 use crate::dynamo::message::MessageKind;
 use crate::lesson::answer::{Answer, Measure, hashes, hundredths};
+use crate::lesson::consistency::HistoryMeasure;
 use crate::lesson::{keys, traffic};
 use crate::scenario::format::{
     self, Clock, CountedWord, FactWord, KeysWord, Millionths, OutcomeWord, RelationWord,
@@ -61,6 +62,9 @@ pub(super) fn measure(
             Measure::Served(ops.collect())
         }
         "compared" => Measure::Compared,
+        "consistency" => {
+            Measure::Consistency(HistoryMeasure::compile(scope, given.consistency.as_ref()?, field))
+        }
         "relation" => {
             let two = given.relation.as_ref()?;
             if two.a == two.b {
@@ -157,6 +161,20 @@ fn fact(
     found
 }
 
+fn fraction(
+    scope: &mut Scope<'_>,
+    measure: &Measure,
+    given: &Value,
+    place: &Place<'_>,
+) -> Option<Answer> {
+    let part = read::<Millionths>(given)?;
+    if let Some(sentence) = out_of_range(measure, part) {
+        scope.error(place, sentence);
+    }
+    // Compare at the precision that the learner sees.
+    Some(Answer::Part(hundredths(Part { of: part.0.into(), whole: Millionths::ONE.into() })))
+}
+
 /// Parses a literal answer as the type that `measure` produces.
 pub(super) fn literal(
     scope: &mut Scope<'_>,
@@ -210,15 +228,7 @@ pub(super) fn literal(
             (read::<u64>(given).map(Answer::Number), "a number")
         }
         Measure::Ring(..) | Measure::Moved(_) => {
-            let part = read::<Millionths>(given);
-            if let Some(sentence) = part.and_then(|part| out_of_range(measure, part)) {
-                scope.error(place, sentence);
-            }
-            // Compare at the precision that the learner sees.
-            let shown = |Millionths(part)| {
-                hundredths(Part { of: part.into(), whole: Millionths::ONE.into() })
-            };
-            (part.map(shown).map(Answer::Part), "a fraction such as 0.25")
+            (fraction(scope, measure, given, place), "a fraction such as 0.25")
         }
         Measure::Served(_) => {
             (read(given).map(Answer::Clients), "a list of clients such as [\"Alice\"]")
@@ -228,7 +238,10 @@ pub(super) fn literal(
         }
         Measure::Keys(word, _) => keys::literal(*word, given),
         Measure::Traffic(word) => traffic::literal(*word, given),
-        Measure::Verdict(..) | Measure::Holds(_) => {
+        Measure::Consistency(HistoryMeasure { model: None, .. }) => {
+            (read(given).map(Answer::Model), "linearizable, sequential, causal, pram or none")
+        }
+        Measure::Verdict(..) | Measure::Holds(_) | Measure::Consistency(_) => {
             (read::<bool>(given).map(Answer::Is), "true or false")
         }
     };

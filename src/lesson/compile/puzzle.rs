@@ -59,6 +59,7 @@ pub(super) fn puzzle(
         let expect = expect?;
         Some(Puzzle {
             chart: given.chart,
+            rungs: given.rungs.clone(),
             rules: rules(scope, given, &place.field("rules")),
             tests: tests(scope, given, expect.trial_scripts(0).len(), &place.field("tests")),
             goal,

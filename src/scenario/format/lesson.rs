@@ -6,8 +6,8 @@ mod puzzle;
 
 pub use keys::{KeysShown, KeysWord};
 pub use prediction::{
-    CountedWord, FactWord, OfTwo, OtherAnswer, PartMoved, PartOfRing, Prediction, PredictionForm,
-    QuorumWord, TrafficWord,
+    CountedWord, FactWord, ModelWord, OfHistory, OfTwo, OtherAnswer, PartMoved, PartOfRing,
+    Prediction, PredictionForm, QuorumWord, TrafficWord,
 };
 pub use puzzle::{MoveWord, Puzzle};
 
@@ -16,7 +16,7 @@ use super::given::given;
 use super::step::{Idle, Step};
 use crate::scenario::duration::parse_us;
 use crate::scenario::kinds::{self, FromJson};
-use crate::stage_view::{Chart, StageView};
+use crate::stage_view::{Chart, RungWord, StageView};
 use crate::time::SimDuration;
 use schemars::JsonSchema;
 use serde::de::MapAccess;
@@ -68,6 +68,8 @@ pub struct LessonStep {
     pub view: Option<StageView>,
     /// What the Load view draws, without the traffic strip. It holds until another step changes it.
     pub chart: Option<Chart>,
+    /// The rungs that the History view shows, until another step changes them. Default: all.
+    pub rungs: Option<Vec<RungWord>>,
     /// What the Keys view shows in this step. Default: the run's own ring, and first replicas.
     pub keys: Option<KeysShown>,
     /// What the Keys view shows once the step has finished. Default: the same as `keys`.

@@ -84,6 +84,11 @@ pub(crate) const GROW: SceneWords = (
     &["Double the visits", "Three nodes join"],
     "The queues fill, and visits fail. With N = 3 on three nodes, every node takes every put.",
 );
+pub(crate) const NEW_THEN_OLD: SceneWords = (
+    "New, then old",
+    &["Carol gets"],
+    "Yes. A quorum only has to meet a write that has finished. Ask: what if R were 3?",
+);
 
 /// The headline at the end of each cue. `None` keeps the run's own, which already makes the point.
 pub(crate) type Points = &'static [Option<&'static str>];
@@ -99,6 +104,10 @@ pub(crate) const ONE_SEAT_POINTS: Points = &[
     Some("Both heard “Saved”, but only Bob has the seat. A quorum doesn't check what it replaces."),
     Some("Only Bob got the seat, and Alice knows it. That cost him four round trips."),
 ];
+
+pub(crate) const NEW_THEN_OLD_POINTS: Points = &[Some(
+    "Carol got the old cart after Bob had seen the new one. R + W > N, and it's still not linearizable.",
+)];
 
 pub(crate) const GROW_MEANWHILE: &[&str] = &[
     "The visits have doubled. Watch the queues above the bars.",

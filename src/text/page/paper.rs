@@ -33,7 +33,7 @@ pub(crate) const TERMS_TITLE: &str = "Terms";
 pub(crate) const SYSTEMS_TITLE: &str = "Five systems";
 
 /// A test compares these with `docs/terms.md`.
-pub(crate) const TERMS: [(&str, &str); 39] = [
+pub(crate) const TERMS: [(&str, &str); 44] = [
     ("token", "one of a node's positions on the hash ring"),
     ("replica", "one of the N nodes that should hold a key"),
     ("preference list", "the nodes for a key, in ring order"),
@@ -64,6 +64,11 @@ pub(crate) const TERMS: [(&str, &str); 39] = [
         "linearizability",
         "acting like one copy, where each request takes effect between its call and its reply",
     ),
+    ("read your writes", "a client's reads show its own saved writes"),
+    ("monotonic reads", "a client never reads an older value after a newer one"),
+    ("sequential", "one order explains all reads, and keeps each client's own order"),
+    ("causal", "every client sees a write only after the writes that led to it"),
+    ("PRAM", "every client sees each writer's writes in their order"),
     ("availability", "every running node serves its requests"),
     ("CAP theorem", "in a network split, a store can't be both linearizable and available"),
     ("happens-before", "the later writer had seen the earlier write, directly or not"),

@@ -1,5 +1,6 @@
 //! The words of practice. A question's texts become part of a lesson file, so they can use its placeholders.
 
+pub(crate) mod consistency;
 pub(crate) mod last_write;
 pub(crate) mod merkle;
 pub(crate) mod partition;
@@ -30,6 +31,7 @@ pub(crate) const fn kind(kind: PracticeKind) -> &'static str {
         PracticeKind::Partition => "Partitions",
         PracticeKind::Merkle => "Merkle trees",
         PracticeKind::LastWrite => "Last write wins",
+        PracticeKind::Consistency => "Consistency models",
     }
 }
 
@@ -46,6 +48,7 @@ pub(crate) const fn about(kind: PracticeKind) -> &'static str {
         PracticeKind::Partition => "Which side can read and write?",
         PracticeKind::Merkle => "Which hashes do two replicas compare?",
         PracticeKind::LastWrite => "Which value does a read return?",
+        PracticeKind::Consistency => "What is the strongest model that this history meets?",
     }
 }
 

@@ -26,5 +26,6 @@ pub(crate) const fn name(view: StageView, picture: Picture) -> (&'static str, &'
         StageView::Repair => ("Repair", "How do replicas catch up?"),
         StageView::Gossip => ("Gossip", "How does news travel?"),
         StageView::Load => ("Load", "Which node is full, and will more nodes help?"),
+        StageView::History => ("History", "What did the clients see, and how consistent is that?"),
     }
 }

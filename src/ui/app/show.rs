@@ -83,9 +83,14 @@ impl App {
             (Panel::Network, _) => "network-title".to_owned(),
             (Panel::Client(client), _) => format!("client-{client}"),
             (_, Panel::Client(client)) => format!("open-client-{client}"),
-            (_, Panel::Rules | Panel::OwnRing | Panel::OwnClocks | Panel::Compare) => {
-                "open-rules".to_owned()
-            }
+            (
+                _,
+                Panel::Rules
+                | Panel::OwnRing
+                | Panel::OwnClocks
+                | Panel::OwnHistory
+                | Panel::Compare,
+            ) => "open-rules".to_owned(),
             (_, Panel::Network) => "open-network".to_owned(),
             _ => String::new(),
         };

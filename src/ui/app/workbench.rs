@@ -12,10 +12,11 @@ use crate::text::why;
 use crate::ui::components::{BackToLesson, ReplayOn};
 use crate::ui::components::{
     Caption, ClientCard, ClientName, ClusterCard, CompareButton, CompareCard, FoldButtons,
-    HoldAllBar, KeysCard, LoadCard, MessageInspector, NodeInspector, Notices, OwnClocks, OwnRing,
-    PanelSwitch, PlacesCard, QuorumCard, RepairCard, ReplicasCard, RequestCard, SceneCard,
-    SceneMenu, ShopCard, Side, SystemCard, Transport, VersionList, ViewMenu, ViewSwitch,
-    ViewSwitchProps, WHY_BUTTON, WaitingList, WatchButton, WhyCard, WorkbenchBar, panel_button,
+    HoldAllBar, KeysCard, LoadCard, MessageInspector, NodeInspector, Notices, OwnClocks,
+    OwnHistory, OwnRing, PanelSwitch, PlacesCard, QuorumCard, RepairCard, ReplicasCard,
+    RequestCard, SceneCard, SceneMenu, ShopCard, Side, SystemCard, Transport, VersionList,
+    ViewMenu, ViewSwitch, ViewSwitchProps, WHY_BUTTON, WaitingList, WatchButton, WhyCard,
+    WorkbenchBar, own_history_button, panel_button,
 };
 use crate::ui::folds::Fold;
 use crate::ui::stage::overflow_style;
@@ -27,12 +28,16 @@ impl App {
     pub(super) fn workbench(&self) -> Html {
         let (scene, position) = (&*self.model.scene(), self.model.position());
         let (lecture, panel) = (self.scene_panel(), self.shown_panel(scene));
+        // A typed history has nothing to do with the run.
+        let has_run = panel != Panel::OwnHistory;
+        let lecture = lecture.filter(|_| has_run);
         let watch = lecture.as_ref().and_then(|card| card.question.clone());
         let is_new_system = panel == Panel::Rules && self.is_blank() && !self.presents;
         let watch = watch.or_else(|| {
             is_new_system.then(|| page::workbench::cluster(&self.model.system()).into())
         });
         let in_past = position.in_past
+            && has_run
             && self.model.why().is_none()
             && lecture.as_ref().is_none_or(|card| {
                 !matches!(card.state, SceneState::Waiting(_) | SceneState::Playing)
@@ -56,7 +61,7 @@ impl App {
                 </main>
                 // The playback controls come first so that keyboard users don't have to tab through the log.
                 <section class="time" aria-label={labels::TIME}>
-                    <Transport {position} picture={scene.timeline.clone()} waits={(scene.in_flight == 0).then(|| scene.waits.clone())}
+                    <Transport {position} picture={scene.timeline.clone()} waits={(scene.in_flight == 0 && !scene.stage.nodes.is_empty()).then(|| scene.waits.clone())}
                         branches={Rc::new(self.model.branches())} hidden={self.model.hidden_messages()}
                         has_log={self.model.system().has_log}
                         is_unfolded={has_timeline} {has_stage} shop={self.model.shop_panel()} on_fold={&self.callbacks.on_fold} />
@@ -191,6 +196,10 @@ impl App {
             Panel::OwnClocks => Some(
                 html! { <OwnClocks key="own-clocks" form={self.model.own_clocks().clone()} /> },
             ),
+            Panel::OwnHistory => self
+                .model
+                .own_history()
+                .map(|form| html! { <OwnHistory key="own-history" form={form.clone()} /> }),
             Panel::OwnRing => {
                 Some(html! { <OwnRing key="own-ring" card={self.model.own_ring()} /> })
             }
@@ -198,11 +207,13 @@ impl App {
         };
         let (has_cards, place_buttons) = (settings.is_none(), &scene.stage.drawing.place_buttons);
         let has_places = !place_buttons.is_empty();
+        let offers_own_history =
+            has_cards && scene.stage.view == StageView::History && !self.presents;
         html! {
             <>
                 <Side {panel} can_close={is_on_stage && panel != Panel::Cards && scene.node.is_none() && scene.message.is_none()}
                     step={(scene.request.clone(), scene.versions.clone(), scene.clients.clone())}
-                    is_empty={self.is_blank() && panel == Panel::Cards && !self.shows_keys(scene) && !self.shows_load(scene)} on_panel={&self.callbacks.on_panel}>
+                    is_empty={self.is_blank() && panel == Panel::Cards && !self.shows_keys(scene) && !self.shows_load(scene) && !offers_own_history} on_panel={&self.callbacks.on_panel}>
                     <NodeInspector panel={scene.node.clone()}
                         prompts={scene.node.as_ref().map(|node| self.model.prompts(node.id)).unwrap_or_default()}
                         is_partitioned={scene.stage.is_partitioned}
@@ -210,6 +221,7 @@ impl App {
                     <MessageInspector panel={scene.message.clone()} />
                     <div class="cards">{ for scene.clients.iter().zip(self.model.drafts()).map(client) }</div>
                     <div class="cards">{ for settings }</div>
+                    <div class="cards">{ for offers_own_history.then(|| own_history_button(&self.callbacks.link)) }</div>
                     <div class="cards" hidden={!has_cards}>
                         { for self.shows_keys(scene).then(|| self.view_card(scene)) }
                     </div>

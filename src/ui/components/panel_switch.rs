@@ -23,6 +23,7 @@ impl Panel {
             Self::Network => "network",
             Self::OwnRing => "own-ring",
             Self::OwnClocks => "own-clocks",
+            Self::OwnHistory => "own-history",
             Self::Compare => "compare",
         }
     }

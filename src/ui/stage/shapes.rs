@@ -1,11 +1,12 @@
 //! Draws a view's shapes and buttons, whichever view they come from.
 
+use super::knob::knob;
 use super::marks::marks;
 use super::node_button::over;
 use super::press::{TO_DOTS, TO_KEY, to_hash, to_node};
-use crate::app::{ClusterMsg, LoadMsg, Msg, ViewMsg};
+use crate::app::{ClusterMsg, HistoryMsg, LoadMsg, Msg, ViewMsg, WhyMsg};
 use crate::scene::{
-    Drawing, Hue, RerunAction, Shape, Spot, SpotTarget, StageAction, StageButton, px,
+    Drawing, HistoryAction, Hue, RerunAction, Shape, Spot, SpotTarget, StageAction, StageButton, px,
 };
 use crate::ui::attributes::{aria_bool, color_class, version_class};
 use crate::ui::link::use_link;
@@ -91,6 +92,16 @@ pub(super) fn StageButtons(props: &StageButtonsProps) -> Html {
             StageAction::AddNode => ClusterMsg::AddNode.into(),
             StageAction::Internal(RerunAction::RunPoint(index)) => LoadMsg::RunPoint(index).into(),
             StageAction::SetKnob(knob, value) => ClusterMsg::SetKnob(knob, value).into(),
+            StageAction::History(HistoryAction::Choose(choice)) => {
+                HistoryMsg::Choose(choice).into()
+            }
+            StageAction::History(HistoryAction::Ask(op)) => WhyMsg::AskAbout(op).into(),
+            StageAction::History(HistoryAction::NextValue(read)) => {
+                HistoryMsg::NextValue(read).into()
+            }
+            StageAction::History(HistoryAction::Move(handle)) => {
+                return knob(button, handle, &link);
+            }
             StageAction::CompareVersion(version) => ViewMsg::CompareVersion(version).into(),
         };
         // A disabled button would drop the focus when a stepper reaches its limit.

@@ -269,7 +269,7 @@ fn paper_has_a_picture_an_answer_and_working_for_every_kind() {
     }
     let Some(HomeworkView::Print(_, paper)) = teacher.model.homework() else { panic!("no paper") };
     let counts: Vec<usize> = paper.parts.iter().map(|part| part.versions[1].len()).collect();
-    assert_eq!(counts, [4, 2, 2, 2, 2, 2, 2]);
+    assert_eq!(counts, [4, 2, 2, 2, 2, 2, 2, 2]);
     for question in paper.parts.iter().flat_map(|part| part.versions.iter().flatten()) {
         assert!(question.picture.contains("<svg") && !question.working.is_empty(), "{question:?}");
         assert!(question.options.contains(&question.answer) || !question.blank.is_empty());

@@ -105,10 +105,10 @@ fn every_scene_plays_to_its_end_with_any_quorum_or_dead_node() {
                 played.deviations.is_empty(),
                 "{place}"
             );
-            assert!(
-                model.history.world().clients().iter().all(|it| it.pending.is_empty()),
-                "{place}"
-            );
+            // A scene about an unfinished put ends before its reply.
+            let (varied, written) = (model.history.world(), original.history.edge_world());
+            let mut clients = varied.clients().iter().zip(written.clients());
+            assert!(clients.all(|(it, own)| it.pending.len() <= own.pending.len()), "{place}");
             assert!(scenario::parse(&model.saved_run()).is_ok(), "{place}");
         }
     }

@@ -28,6 +28,10 @@ const VERBS: [(&str, Verb); 8] = [
     ("cas", Verb::Swap),
 ];
 
+pub(crate) fn is_comment(line: &str) -> bool {
+    COMMENTS.iter().any(|it| line.trim_start().starts_with(it))
+}
+
 pub(super) struct Written<'a> {
     verb: Verb,
     pub key: &'a str,
@@ -75,8 +79,7 @@ impl<'a> Line<'a> {
     /// Skips separators. Returns `None` at the end, or at a comment.
     pub fn rest(&mut self) -> Option<&'a str> {
         self.take_while(|it| it.is_whitespace() || matches!(it, ',' | ';'));
-        Some(self.rest)
-            .filter(|rest| !rest.is_empty() && !COMMENTS.iter().any(|it| rest.starts_with(it)))
+        Some(self.rest).filter(|rest| !rest.is_empty() && !is_comment(rest))
     }
 
     pub fn name(&mut self) -> Option<&'a str> {

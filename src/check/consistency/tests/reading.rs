@@ -1,7 +1,7 @@
 //! Tests the notation.
 
 use crate::check::consistency::notation::{Mistake, read};
-use crate::check::consistency::{choices, judge};
+use crate::check::consistency::{STEPS_MAX, choices, judge};
 use crate::sim::random::{Stream, StreamPurpose};
 
 /// The texts of a group mean the same.
@@ -70,9 +70,11 @@ fn damaged_histories_are_judged_or_refused() {
         let text = String::from_iter(letters);
         match read(&text) {
             Ok(history) => {
-                assert!(judge(&history.requests)[1].holds().is_some(), "{text}");
+                assert!(judge(&history.requests, STEPS_MAX)[1].holds().is_some(), "{text}");
                 assert!(
-                    choices(&history.requests).iter().all(|it| it.value < history.values.len()),
+                    choices(&history.requests, STEPS_MAX)
+                        .iter()
+                        .all(|it| it.value < history.values.len()),
                     "{text}"
                 );
                 judged += 1;

@@ -47,6 +47,8 @@ pub struct Prediction {
     pub served: Option<Vec<String>>,
     /// Asks which `hashes` anti-entropy compares in this step.
     pub compared: Option<ComparedWord>,
+    /// Asks how consistent a history is.
+    pub consistency: Option<OfHistory>,
     /// Asks whether this expectation holds.
     #[schemars(schema_with = "form")]
     pub holds: Option<Box<Expect>>,
@@ -78,6 +80,7 @@ impl Prediction {
         form_of("quorum", &[], &[]),
         form_of("served", &[], &[]),
         form_of("compared", &[], &[]),
+        form_of("consistency", &[], &[]),
         count_of(CountedWord::Messages, &[], &["op", "kind"]),
         count_of(CountedWord::Siblings, &[], &["key"]),
         count_of(CountedWord::Holders, &["op"], &[]),
@@ -221,6 +224,37 @@ pub struct OfTwo {
     pub a: String,
     /// The id of the second write.
     pub b: String,
+}
+
+/// A question about the requests for some keys, or about a typed history.
+#[serde_with::apply(Option => #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")])]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields, expecting = "an object such as {\"keys\": [\"cart\"]}")]
+pub struct OfHistory {
+    /// The keys whose requests are judged together. Default: all keys.
+    pub keys: Option<Vec<String>>,
+    /// A history in the notation of `quorumscope history`. The History view shows it instead of the run.
+    pub history: Option<String>,
+    /// Asks whether this model holds. Without it, asks for the strongest that does.
+    pub model: Option<ModelWord>,
+}
+
+/// A consistency model. Each implies those after it.
+#[derive(
+    Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema,
+)]
+#[serde(rename_all = "snake_case")]
+pub enum ModelWord {
+    /// One order of all requests keeps real time.
+    Linearizable,
+    /// One order keeps each client's own order.
+    Sequential,
+    /// Each client sees causes before their effects.
+    Causal,
+    /// Each client sees each writer's writes in order.
+    Pram,
+    /// Not even that.
+    None,
 }
 
 /// A share of the ring.

@@ -3,7 +3,7 @@
 use super::super::expect::{Expect, forms, steps};
 use super::super::given::given;
 use super::super::step::Step;
-use crate::stage_view::{Chart, StageView};
+use crate::stage_view::{Chart, RungWord, StageView};
 use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
 use serde::{Deserialize, Serialize};
 
@@ -21,6 +21,8 @@ pub struct Puzzle {
     pub view: Option<StageView>,
     /// What the Load view draws. Default: the chart that the steps chose last.
     pub chart: Option<Chart>,
+    /// The rungs that the History view shows. Default: those that the steps chose last.
+    pub rungs: Option<Vec<RungWord>>,
     /// What the learner has shown by solving the puzzle.
     pub after: Option<String>,
     /// Expectations that must all hold to solve the puzzle.

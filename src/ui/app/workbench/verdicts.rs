@@ -1,11 +1,10 @@
 //! The verdicts card. It sits at the foot of the side column, so it moves nothing when it appears.
 
-use crate::app::verdicts::{CURE_LESSON, Interval, VerdictLine};
-use crate::app::{Panel, WhyMsg};
+use crate::app::verdicts::{CURE_LESSON, VerdictLine};
+use crate::app::{HistoryMsg, Panel, WhyMsg};
 use crate::text::page::workbench as words;
-use crate::text::page::{conditions, lesson};
+use crate::text::page::{conditions, history, lesson};
 use crate::text::why::WHY;
-use crate::ui::attributes::aria_bool;
 use crate::ui::link::use_link;
 use yew::prelude::*;
 
@@ -43,11 +42,11 @@ struct LineProps {
 
 #[component]
 fn Line(LineProps { line }: &LineProps) -> Html {
-    let ask = use_link().sends(WhyMsg::Ask(line.question));
-    let is_open = use_state(|| false);
-    let expanded = (!line.intervals.is_empty()).then_some(*is_open);
-    let drawing = (expanded == Some(true)).then(|| drawing(line, &ask));
-    let onclick = expanded.map_or(ask, |was_open| Callback::from(move |_| is_open.set(!was_open)));
+    let link = use_link();
+    let (onclick, label) = match line.intervals.is_empty() {
+        true => (link.sends(WhyMsg::Ask(line.question)), WHY),
+        false => (link.sends(HistoryMsg::ShowClash), history::labels::SHOW),
+    };
     let cure = line.has_cure().then(|| html! {
         <a class="text-button cure-link" href={lesson::address(CURE_LESSON)} data-testid="cure">{ conditions::CURE }</a>
     });
@@ -55,30 +54,8 @@ fn Line(LineProps { line }: &LineProps) -> Html {
     html! {
         <li class="finding" data-testid="finding" data-kind={line.kind}>
             <p id={id.clone()}><b>{ line.title }</b>{ " " }{ line.text.clone() }</p>
-            <button class="text-button why-link" aria-describedby={id} aria-expanded={expanded.map(aria_bool)}
-                data-testid="why-finding" {onclick}>{ WHY }</button>
-            { for drawing }
+            <button class="text-button why-link" aria-describedby={id} data-testid="why-finding" {onclick}>{ label }</button>
             { for cure }
         </li>
-    }
-}
-
-fn drawing(line: &VerdictLine, ask: &Callback<MouseEvent>) -> Html {
-    let row = |interval: &Interval| {
-        let is_misfit = interval.op == line.op;
-        let style = format!("--start:{}%;--end:{}%", interval.start, interval.end.unwrap_or(100));
-        html! {
-            <li key={interval.op} {style} data-misfit={is_misfit.then_some("")}
-                data-unfinished={interval.end.is_none().then_some("")}>
-                { interval.label.clone() }{ if is_misfit { words::CANNOT_FIT } else { "" } }
-            </li>
-        }
-    };
-    html! {
-        <div class="intervals" data-testid="intervals">
-            <ol>{ for line.intervals.iter().map(row) }</ol>
-            <button class="text-button why-link" data-testid="explain-misfit" onclick={ask}>{ words::EXPLAIN_MISFIT }</button>
-            <p>{ words::INTERVALS_HELP }</p>
-        </div>
     }
 }

@@ -1,0 +1,231 @@
+//! The History view's state: the chosen rung, and a typed history that the picture can edit.
+
+use super::{Model, Msg, Panel, Request};
+use crate::check::consistency::notation::{self, TypedHistory};
+use crate::check::consistency::{Access, Consistency, Judged, LADDER, PAGE_STEPS_MAX, readable};
+use crate::link;
+use crate::scene::{
+    BarEnd, Guarantee, Handle, HistoryAction, HistoryFocus, Point, RungChoice, StageAction,
+    StageView,
+};
+use crate::text::history as words;
+use crate::text::page::history::EXAMPLE;
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+/// How far beside a bar's end the next time lies at most, in tenths of a pixel.
+const STEP: i32 = 160;
+/// A search's step looks at every request, and every key press starts a search. Longer histories get fewer steps.
+const QUICK_REQUESTS: usize = 40;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum HistoryMsg {
+    /// Shows the card for typing a history.
+    Open,
+    Type(String),
+    Share,
+    /// Shows the run's history, with the reason why it isn't linearizable.
+    ShowClash,
+    Choose(RungChoice),
+    NextValue(usize),
+    /// Moves a bar's end to the next time that is later, or else earlier.
+    Nudge(Handle, bool),
+    /// Moves it to the time under the pointer.
+    Drag(Handle, Point),
+    Release,
+}
+
+impl From<HistoryMsg> for Msg {
+    fn from(msg: HistoryMsg) -> Self {
+        Self::History(msg)
+    }
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct HistoryForm {
+    pub text: String,
+    /// The last text that could be read stays on the stage, so that the picture doesn't flicker while typing.
+    judged: Option<Rc<Judged>>,
+    pub problem: Option<String>,
+    choice: Option<RungChoice>,
+    /// The times and their places when a drag began. The picture changes under the pointer.
+    drag: Option<BTreeMap<u64, i32>>,
+}
+
+impl HistoryForm {
+    fn type_text(&mut self, text: String) {
+        match notation::read(&text) {
+            Ok(history) => self.show(history),
+            Err(error) => self.problem = Some(error.to_string()),
+        }
+        self.text = text;
+    }
+
+    fn show(&mut self, history: TypedHistory) {
+        let steps = PAGE_STEPS_MAX * QUICK_REQUESTS / history.requests.len().max(QUICK_REQUESTS);
+        self.judged = Some(Rc::new(Judged::of(history, steps)));
+        self.problem = None;
+    }
+
+    /// Changes the history and rewrites its text. A text with an error stays, because it's unfinished work.
+    fn edit(&mut self, change: impl FnOnce(&mut TypedHistory) -> Option<()>) -> Option<()> {
+        let old = &self.judged.as_ref().filter(|_| self.problem.is_none())?.history;
+        let mut history = old.clone();
+        change(&mut history).filter(|()| history != *old)?;
+        let comments = self.text.lines().filter(|it| notation::is_comment(it)).map(str::to_owned);
+        self.text = Vec::from_iter(comments.chain([words::written(&history)])).join("\n");
+        self.show(history);
+        Some(())
+    }
+
+    fn next_value(&mut self, read: usize) -> Option<()> {
+        self.edit(|history| {
+            let values = readable(&history.requests, history.requests.get(read)?.key);
+            let access = &mut history.requests[read].access;
+            let next = values.iter().find(|it| Some(**it) > access.value()).or(values.first())?;
+            access.written().is_none().then(|| *access = Access::Read(*next))
+        })
+    }
+
+    /// A client's requests keep their order, and a reply never comes before its call.
+    fn move_end(&mut self, Handle { request, end, .. }: Handle, time: u64) -> Option<()> {
+        self.edit(|history| {
+            let (all, own) = (&history.requests, history.requests.get(request)?);
+            let mut span = own.span?;
+            let others =
+                all.iter().enumerate().filter(|(at, it)| *at != request && it.client == own.client);
+            let others = others.filter_map(|(_, it)| it.span);
+            match end {
+                BarEnd::Call => {
+                    let earliest =
+                        others.filter_map(|it| it.reply).filter(|it| *it <= span.call).max();
+                    span.call = time.max(earliest.unwrap_or(0)).min(span.reply.unwrap_or(u64::MAX));
+                }
+                BarEnd::Reply => {
+                    let latest =
+                        others.map(|it| it.call).filter(|it| Some(*it) >= span.reply).min();
+                    span.reply = Some(time.min(latest.unwrap_or(u64::MAX)).max(span.call));
+                }
+            }
+            history.requests[request].span = Some(span);
+            Some(())
+        })
+    }
+
+    pub fn link(&self) -> String {
+        link::to_history(&self.text)
+    }
+
+    /// Returns a heading for each open read, and the values that each model allows it.
+    pub fn open_reads(&self) -> Vec<(String, [String; 4])> {
+        let Some(judged) = &self.judged else { return Vec::new() };
+        let reads = judged.open_reads().map(|choices| {
+            let allowed = LADDER.map(|model| words::allowed(judged, choices, model));
+            (words::open_read(&judged.history, choices[0].read), allowed)
+        });
+        reads.collect()
+    }
+
+    pub(super) fn forget_choice(&mut self) {
+        self.choice = None;
+    }
+}
+
+impl Model {
+    pub(crate) fn own_history(&self) -> Option<&HistoryForm> {
+        (self.panel == Panel::OwnHistory && !self.is_in_lesson()).then_some(&self.history_form)
+    }
+
+    /// Opens the card. An empty text keeps what was typed before, or else gives the example.
+    pub(super) fn open_history(&mut self, text: &str) {
+        let form = &mut self.history_form;
+        if !text.is_empty() || form.text.is_empty() {
+            *form = HistoryForm::default();
+            form.type_text(if text.is_empty() { EXAMPLE } else { text }.to_owned());
+        }
+        self.pause();
+        self.close_panels();
+        self.why = None;
+        self.show_view(StageView::History);
+        self.panel = Panel::OwnHistory;
+    }
+
+    pub(super) fn history_focus(&self) -> HistoryFocus {
+        let choice = self.history_form.choice;
+        match self.own_history() {
+            Some(form) => {
+                let nothing = || Rc::new(Judged::of(TypedHistory::default(), PAGE_STEPS_MAX));
+                let typed = Some(form.judged.clone().unwrap_or_else(nothing));
+                HistoryFocus {
+                    choice,
+                    typed,
+                    is_editable: form.problem.is_none(),
+                    ..HistoryFocus::default()
+                }
+            }
+            None => {
+                let models = LADDER.map(Guarantee::Model).into_iter();
+                let rungs = models.filter(|_| self.is_scene_as_written()).collect();
+                let own = HistoryFocus { rungs, ..HistoryFocus::default() };
+                let focus = self.lesson_history().unwrap_or(own);
+                HistoryFocus { choice: choice.or(focus.choice), ..focus }
+            }
+        }
+    }
+
+    /// Returns the times that a bar's end can move to, with their places: those in use, and their neighbors.
+    fn times(&self) -> BTreeMap<u64, i32> {
+        let mut used = BTreeMap::new();
+        for button in &self.scene().stage.drawing.buttons {
+            if let StageAction::History(HistoryAction::Move(handle)) = button.action {
+                used.entry(handle.time).or_insert(handle.place);
+            }
+        }
+        let mut times = used.clone();
+        for (&time, &place) in &used {
+            let step = |next: Option<(&u64, &i32)>| {
+                next.map_or(STEP, |it| ((it.1 - place).abs() / 3).min(STEP))
+            };
+            times
+                .entry(time.saturating_sub(1))
+                .or_insert(place - step(used.range(..time).next_back()));
+            let later = time.saturating_add(1);
+            times.entry(later).or_insert(place + step(used.range(later..).next()));
+        }
+        times
+    }
+
+    pub(super) fn update_history(&mut self, msg: HistoryMsg) -> Vec<Request> {
+        match msg {
+            HistoryMsg::Open => self.open_history(""),
+            HistoryMsg::Type(text) => self.history_form.type_text(text),
+            HistoryMsg::Share => return vec![Request::CopyLink(self.history_form.link())],
+            HistoryMsg::ShowClash => {
+                self.close_panels();
+                self.show_view(StageView::History);
+                let guarantee = Guarantee::Model(Consistency::Linearizable);
+                self.history_form.choice = Some(RungChoice { guarantee, proof: 0 });
+            }
+            HistoryMsg::Choose(choice) => self.history_form.choice = Some(choice),
+            HistoryMsg::NextValue(read) => _ = self.history_form.next_value(read),
+            HistoryMsg::Nudge(handle, is_later) => {
+                let mut times = self.times().into_keys();
+                let next = if is_later {
+                    times.find(|it| *it > handle.time)
+                } else {
+                    times.rfind(|it| *it < handle.time)
+                };
+                next.and_then(|time| self.history_form.move_end(handle, time));
+            }
+            HistoryMsg::Drag(handle, to) => {
+                let times = self.history_form.drag.take().unwrap_or_else(|| self.times());
+                let place = if handle.is_upright { to.y } else { to.x };
+                let nearest = times.iter().min_by_key(|it| it.1.abs_diff(place));
+                nearest.and_then(|(time, _)| self.history_form.move_end(handle, *time));
+                self.history_form.drag = Some(times);
+            }
+            HistoryMsg::Release => self.history_form.drag = None,
+        }
+        Vec::new()
+    }
+}

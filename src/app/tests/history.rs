@@ -1,0 +1,176 @@
+//! Drives the History view by its own buttons.
+
+use crate::app::{FileMsg, HistoryMsg, LessonMsg, Model, TimeMsg, ViewMsg, update};
+use crate::scene::{
+    BarEnd, Guarantee, Handle, HistoryAction, LessonPart, Point, Size, StageAction, StageView,
+};
+use crate::text::page::history::{Answer, rung_button};
+use Answer::{Hidden, No, Undecided, Yes};
+use std::collections::BTreeMap;
+
+const NEW_THEN_OLD: &str =
+    "# From the exam\nP1: W(x)a@1-3 W(x)b@5-17\nP2: R(x)b@7-9\nP3: R(x)a@11-15";
+
+fn opened(link: &str) -> Model {
+    let mut model = Model::new();
+    update(&mut model, ViewMsg::ResizeStage(Size { width: 9_000, height: 5_000 }));
+    update(&mut model, FileMsg::OpenText(link.to_owned()));
+    assert_eq!(model.notices(), []);
+    model
+}
+
+fn typed(text: &str) -> Model {
+    let mut model = opened("history=");
+    update(&mut model, HistoryMsg::Type(text.to_owned()));
+    model
+}
+
+fn actions(model: &Model) -> Vec<(HistoryAction, String, bool)> {
+    let scene = model.scene();
+    let buttons = scene.stage.drawing.buttons.iter().filter_map(|it| match it.action {
+        StageAction::History(action) => {
+            Some((action, it.label.to_string(), it.is_pressed == Some(true)))
+        }
+        _ => None,
+    });
+    buttons.collect()
+}
+
+/// Returns each rung, what it says, and whether its proof is drawn.
+fn rungs(model: &Model) -> Vec<(Guarantee, Answer, bool)> {
+    let rung = |(action, label, is_chosen)| {
+        let HistoryAction::Choose(choice) = action else { return None };
+        let answers = [Yes, No, Undecided, Answer::Inapplicable, Hidden];
+        let answer = answers.into_iter().find(|it| rung_button(choice.guarantee, *it) == label)?;
+        Some((choice.guarantee, answer, is_chosen))
+    };
+    actions(model).into_iter().filter_map(rung).collect()
+}
+
+fn ladder(model: &Model) -> Vec<Answer> {
+    rungs(model).into_iter().map(|it| it.1).collect()
+}
+
+fn handle(model: &Model, request: usize, end: BarEnd) -> Handle {
+    let found = actions(model).into_iter().find_map(|(action, ..)| match action {
+        HistoryAction::Move(it) if (it.request, it.end) == (request, end) => Some(it),
+        _ => None,
+    });
+    found.expect("a knob")
+}
+
+fn text(model: &Model) -> &str {
+    &model.own_history().expect("the card").text
+}
+
+#[test]
+fn a_tapped_read_goes_through_its_values() {
+    let mut model = typed(NEW_THEN_OLD);
+    for expected in [[No, Yes, Yes, Yes], [Yes; 4], [No, Yes, Yes, Yes]] {
+        assert_eq!(ladder(&model), expected, "{}", text(&model));
+        update(&mut model, HistoryMsg::NextValue(3));
+    }
+    assert_eq!(text(&model), NEW_THEN_OLD);
+}
+
+#[test]
+fn reads_that_are_moved_to_overlap_are_linearizable() {
+    let mut dragged = typed(NEW_THEN_OLD);
+    let to = Point { x: handle(&dragged, 2, BarEnd::Call).place, y: 0 };
+    let knob = handle(&dragged, 3, BarEnd::Call);
+    // The second move is judged by the picture from before the first.
+    update(&mut dragged, HistoryMsg::Drag(knob, to));
+    update(&mut dragged, HistoryMsg::Drag(knob, to));
+    assert_eq!((handle(&dragged, 3, BarEnd::Call).time, ladder(&dragged)[0]), (7, Yes));
+
+    let mut nudged = typed(NEW_THEN_OLD);
+    for expected in [(10, No), (9, Yes)] {
+        let knob = handle(&nudged, 3, BarEnd::Call);
+        update(&mut nudged, HistoryMsg::Nudge(knob, false));
+        assert_eq!((handle(&nudged, 3, BarEnd::Call).time, ladder(&nudged)[0]), expected);
+    }
+}
+
+#[test]
+fn a_bar_stops_at_its_own_end_and_at_its_clients_next_request() {
+    for (end, limit) in [(BarEnd::Call, 3), (BarEnd::Reply, 5)] {
+        let mut model = typed(NEW_THEN_OLD);
+        for _ in 0..9 {
+            let knob = handle(&model, 0, end);
+            update(&mut model, HistoryMsg::Nudge(knob, true));
+        }
+        assert_eq!(handle(&model, 0, end).time, limit);
+    }
+}
+
+#[test]
+fn a_mistake_keeps_the_text_and_the_last_picture() {
+    let (mut model, broken) = (typed(NEW_THEN_OLD), format!("{NEW_THEN_OLD} R(x"));
+    update(&mut model, HistoryMsg::Type(broken.clone()));
+    update(&mut model, HistoryMsg::NextValue(3));
+    assert!(model.own_history().is_some_and(|it| it.problem.is_some()));
+    assert_eq!((text(&model), ladder(&model)), (&*broken, vec![No, Yes, Yes, Yes]));
+}
+
+#[test]
+fn a_link_opens_the_same_text() {
+    for own in [NEW_THEN_OLD, "A & B: W(x)\"<b>#%\" R(x)?", "unfinished: W(", "C1: |--Wx1--|"] {
+        let link = typed(own).own_history().expect("the card").link();
+        assert_eq!(text(&opened(&link)), own);
+    }
+}
+
+#[test]
+fn a_history_without_times_leaves_only_linearizability_open() {
+    assert_eq!(ladder(&typed("A: W(x)1\nB: R(x)1")), [Undecided, Yes, Yes, Yes]);
+}
+
+#[test]
+fn the_scene_hides_its_ladder_until_it_has_played() {
+    let mut model = opened("scene=new-then-old");
+    assert_eq!((model.selection.view, ladder(&model)), (StageView::History, vec![Hidden; 4]));
+    update(&mut model, TimeMsg::JumpToEnd);
+    assert_eq!(ladder(&model), [No, Yes, Yes, Yes]);
+    let asks = actions(&model).into_iter().filter(|it| matches!(it.0, HistoryAction::Ask(_)));
+    assert_eq!(asks.count(), 3, "every request that has ended");
+}
+
+/// Plays a lesson to its puzzle. Returns each step's ladder at its end, with the chosen rung's place.
+fn ladders(model: &mut Model) -> Vec<(Vec<Answer>, Option<usize>)> {
+    let mut found = BTreeMap::new();
+    while !matches!(model.lesson().expect("a lesson").card.part, LessonPart::Puzzles(_)) {
+        let step = model.lesson().expect("a lesson").card.step;
+        found.insert(step, (ladder(model), rungs(model).iter().position(|it| it.2)));
+        match model.is_moving() {
+            true => update(model, TimeMsg::Tick),
+            false => update(model, LessonMsg::Onward),
+        };
+    }
+    found.into_values().collect()
+}
+
+#[test]
+fn the_lesson_steps_down_one_rung_at_a_time() {
+    let mut model = opened(include_str!("../../../lessons/how-consistent.json"));
+    assert_eq!(ladder(&model), []);
+    let expected = [
+        (vec![Yes], Some(0)),
+        (vec![No, Yes], Some(1)),
+        (vec![No, No], Some(1)),
+        (vec![No, No, Yes], Some(2)),
+        (vec![No, No, No], Some(2)),
+        (vec![No, No, No, Yes], Some(3)),
+        (vec![Yes], Some(0)),
+        (vec![No, No, Yes, Yes], Some(2)),
+    ];
+    assert_eq!(ladders(&mut model), expected);
+    assert!(model.editor.drafts().iter().all(|draft| &*draft.key == "cart"));
+}
+
+#[test]
+fn each_cure_keeps_the_guarantees_that_its_step_says() {
+    let found = ladders(&mut opened(include_str!("../../../lessons/my-change.json")));
+    let expected: [&[Answer]; 7] =
+        [&[], &[No], &[No, No], &[No, Yes], &[Yes, Yes], &[Yes, Yes], &[Yes, No]];
+    assert_eq!(Vec::from_iter(found.into_iter().map(|it| it.0)), expected);
+}

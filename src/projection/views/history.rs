@@ -1,0 +1,176 @@
+//! The History view: a lane for each client, a bar for each request, and a ladder of guarantees. It shows no
+//! servers, so it has no cards and no messages.
+
+mod axis;
+mod bars;
+mod ladder;
+mod paint;
+mod place;
+mod proof;
+
+use super::{Arranged, Memo, Moment};
+use crate::check::consistency::RunHistory;
+use crate::check::why::Question;
+use crate::dynamo::ids::{KeyId, OpId};
+use crate::projection::layout::Layout;
+use crate::projection::partition::Ground;
+use crate::scene::{CardTone, Drawing, Guarantee, Headline, HistoryAction};
+use crate::sim::history::BranchId;
+use crate::sim::ledger::OpRecord;
+use crate::text::page::history::{self as words, Answer};
+use bars::Bars;
+use proof::{Proof, Row};
+use std::rc::Rc;
+
+/// A longer history shows only its clash, or its end.
+const BARS_MAX: usize = 40;
+
+/// A run is judged again only when one of its requests has begun or ended.
+#[derive(Debug, Default)]
+pub(super) struct HistoryCache(Memo<(BranchId, usize, Vec<KeyId>, KeyId), Rc<RunHistory>>);
+
+/// Everything that the picture says.
+struct Subject {
+    bars: Bars,
+    rows: Vec<Row>,
+    /// The chosen row, and which of its proofs is drawn.
+    chosen: Option<(usize, usize)>,
+    /// The rungs that keep their room, but aren't drawn without an answer.
+    fresh: Vec<Guarantee>,
+}
+
+impl Subject {
+    fn of(moment: Moment<'_>, cache: &mut HistoryCache) -> Self {
+        let focus = &moment.extras.history;
+        let (bars, mut rows) = match &focus.typed {
+            Some(typed) => {
+                let bars = Bars::typed(&typed.history, focus.is_editable);
+                let rows = proof::of_typed(typed, &bars);
+                (bars, rows)
+            }
+            None => {
+                let run = cache.run(moment);
+                let bars = Bars::of_run(moment, &run);
+                let rows = proof::of_run(moment, &run, &bars);
+                (bars, rows)
+            }
+        };
+        rows.retain(|row| focus.rungs.is_empty() || focus.rungs.contains(&row.guarantee));
+        let fresh = focus.fresh.clone();
+        if moment.selection.hides_verdict || !bars.has_results {
+            rows.iter_mut().for_each(|row| row.answer = Answer::Hidden);
+            return Self { bars, rows, chosen: None, fresh };
+        }
+        let picked = focus.choice.and_then(|choice| {
+            let at = rows.iter().position(|row| row.guarantee == choice.guarantee)?;
+            Some((at, choice.proof % rows[at].proofs.len()))
+        });
+        // The weakest failure explains the others. Replicas differ all the time, so that's no news.
+        let fails = |row: &Row| row.answer == Answer::No && row.guarantee != Guarantee::Converged;
+        let telling = rows.iter().rposition(fails).or_else(|| {
+            let is_news = |row: &Row| matches!(row.answer, Answer::Yes | Answer::Inapplicable);
+            rows.iter().position(is_news).or((!rows.is_empty()).then_some(0))
+        });
+        // A store can keep a guarantee by refusing to answer.
+        if let Some(last) = bars.all.last().filter(|it| it.has_failed) {
+            let kept = rows.iter_mut().filter(|row| row.answer == Answer::Yes);
+            for proof in kept.flat_map(|row| &mut row.proofs).filter(|it| it.order.is_empty()) {
+                let failure = words::failed_last(&bars.clients[last.client]);
+                proof.sentence = format!("{failure} {}", proof.sentence);
+            }
+        }
+        Self { chosen: picked.or(telling.map(|at| (at, 0))), bars, rows, fresh }
+    }
+
+    fn proof(&self) -> Option<&Proof> {
+        self.chosen.map(|(row, proof)| &self.rows[row].proofs[proof])
+    }
+
+    fn has_failed(&self) -> bool {
+        self.chosen.is_some_and(|(row, _)| self.rows[row].answer == Answer::No)
+    }
+
+    /// Lists the sets of bars to try, the largest first.
+    fn selections(&self) -> Vec<Vec<usize>> {
+        let count = self.bars.all.len();
+        let clash = self.proof().map(|it| it.clash.clone()).filter(|it| !it.is_empty());
+        let mut by_time = Vec::from_iter(0..count);
+        by_time.sort_by_key(|at| self.bars.all[*at].call);
+        let ends = [BARS_MAX, 12, 4, 1].map(|most| by_time[count.saturating_sub(most)..].to_vec());
+        let mut all = Vec::from(ends);
+        if let Some(clash) = clash {
+            all.insert(usize::from(count <= BARS_MAX), clash);
+        }
+        all.dedup();
+        all
+    }
+
+    fn headline(&self) -> Option<Headline> {
+        let proof = self.proof()?;
+        let asked = proof.culprits.last().map_or(self.bars.all.last(), |at| self.bars.all.get(*at));
+        let question = match asked?.action {
+            Some(HistoryAction::Ask(op)) => Some(Question::Reply(OpId(op))),
+            _ => None,
+        };
+        let tone = if self.has_failed() { CardTone::Warning } else { CardTone::Idle };
+        Some(Headline { text: proof.sentence.as_str().into(), tone, question, has_cure: false })
+    }
+
+    fn description(&self) -> String {
+        if self.bars.all.is_empty() {
+            return words::EMPTY.to_owned();
+        }
+        let last = &self.bars.all[self.bars.all.len().saturating_sub(BARS_MAX)..];
+        let lanes = self.bars.clients.iter().enumerate().filter_map(|(client, name)| {
+            let own =
+                Vec::from_iter(last.iter().filter(|it| it.client == client).map(|it| it.label()));
+            (!own.is_empty()).then(|| words::lane(name, &own))
+        });
+        Vec::from_iter(lanes.chain(self.proof().map(|it| it.sentence.clone()))).join(" ")
+    }
+}
+
+impl HistoryCache {
+    fn run(&mut self, Moment { index, history, key, extras, .. }: Moment<'_>) -> Rc<RunHistory> {
+        let (until, focus) = (history.world().trace_length(), &extras.focus);
+        let ops = || index.ledger.iter().filter(|op| op.invoked_event < until);
+        let changes = |op: &OpRecord| {
+            let events = [op.sent.map(|it| it.1), op.completed_event, op.expired.map(|it| it.1)];
+            1 + events.into_iter().flatten().filter(|event| *event < until).count()
+        };
+        // A lesson's step is about the keys of its own requests. An empty list means all.
+        let mut keys = Vec::new();
+        if focus.is_lesson && focus.earlier_requests > 0 {
+            let upcoming = focus
+                .upcoming_requests()
+                .map(|it| history.world().names().key_or_unused(&it.key).id);
+            keys.extend(
+                ops().filter(|op| !focus.is_earlier(op.op)).map(|op| op.key).chain(upcoming),
+            );
+        }
+        let state = (history.current(), ops().map(changes).sum(), keys, key.id);
+        self.0.get(state, |(_, _, keys, key)| {
+            Rc::new(RunHistory::of(
+                history,
+                &|it| keys.is_empty() || keys.contains(&it),
+                Some(*key),
+            ))
+        })
+    }
+}
+
+pub(super) fn draw(moment: Moment<'_>, stage: &Layout, cache: &mut HistoryCache) -> Arranged {
+    let subject = Subject::of(moment, cache);
+    let stage = Layout { nodes: Vec::new(), clients: Vec::new(), ..stage.without_controls() };
+    let mut drawing = Drawing { description: subject.description().into(), ..Drawing::default() };
+    let fitted = subject
+        .selections()
+        .into_iter()
+        .find_map(|shown| place::place(&stage, &subject, &shown, &moment.extras.history));
+    let layout = fitted.map_or(stage, |(layout, parts)| {
+        ladder::draw(&layout, &subject, &parts.rungs, &mut drawing);
+        paint::draw(&layout, &subject, &parts, &mut drawing);
+        layout
+    });
+    Arranged { headline: subject.headline(), ..Arranged::new(layout, drawing, Ground::Columns(0)) }
+}

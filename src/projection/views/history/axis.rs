@@ -1,0 +1,65 @@
+//! Spaces the calls and replies along the time axis. Only their order is true, so that every label fits its bar.
+
+use super::bars::Bar;
+use std::collections::BTreeMap;
+
+/// A time, and whether it stands for the far end of a request that took no time.
+type Tick = (u64, bool);
+
+/// A bar's place, before the axis is stretched. Lengths are in tenths of a pixel.
+#[derive(Clone, Copy)]
+pub(super) struct Stretch {
+    pub start: i32,
+    pub end: i32,
+    /// A client whose requests overlap has several tracks.
+    pub track: usize,
+}
+
+fn ticks(bar: &Bar) -> [Tick; 2] {
+    [(bar.call, false), bar.end.map_or((u64::MAX, true), |end| (end, end == bar.call))]
+}
+
+/// Returns each track's client, and each bar's track. The tracks are in the clients' order, and the first `lanes`
+/// clients have one even without a bar.
+pub(super) fn tracks(bars: &[&Bar], lanes: usize) -> (Vec<usize>, Vec<usize>) {
+    let mut turns = Vec::from_iter(0..bars.len());
+    turns.sort_by_key(|at| ticks(bars[*at]));
+    let (mut tracks, mut of_bar) = (Vec::new(), vec![0; bars.len()]);
+    for client in 0..bars.iter().map(|bar| bar.client + 1).fold(lanes, usize::max) {
+        let mut busy: Vec<Tick> = Vec::from_iter((client < lanes).then_some((0, false)));
+        for &at in turns.iter().filter(|at| bars[**at].client == client) {
+            let [call, end] = ticks(bars[at]);
+            let free = busy.iter().position(|until| *until <= call);
+            of_bar[at] = tracks.len() + free.unwrap_or(busy.len());
+            match free {
+                Some(track) => busy[track] = end,
+                None => busy.push(end),
+            }
+        }
+        tracks.extend(busy.iter().map(|_| client));
+    }
+    (tracks, of_bar)
+}
+
+/// Gives each bar at least its length, and keeps different times at least `gap` apart.
+pub(super) fn stretches(
+    bars: &[&Bar],
+    tracks: Vec<usize>,
+    lengths: &[i32],
+    gap: i32,
+) -> Vec<Stretch> {
+    let mut places: BTreeMap<Tick, i32> = BTreeMap::new();
+    bars.iter().flat_map(|bar| ticks(bar)).for_each(|tick| _ = places.insert(tick, 0));
+    let mut place = -gap;
+    for tick in Vec::from_iter(places.keys().copied()) {
+        let ending = bars.iter().zip(lengths).filter(|(bar, _)| ticks(bar)[1] == tick);
+        place =
+            ending.map(|(bar, length)| places[&ticks(bar)[0]] + length).fold(place + gap, i32::max);
+        places.insert(tick, place);
+    }
+    let stretch = |(bar, track): (&&Bar, usize)| {
+        let [start, end] = ticks(bar).map(|tick| places[&tick]);
+        Stretch { start, end, track }
+    };
+    bars.iter().zip(tracks).map(stretch).collect()
+}

@@ -1,0 +1,244 @@
+//! The requests of a typed history or of a run, in the same form.
+
+use super::Moment;
+use crate::check::consistency::notation::TypedHistory;
+use crate::check::consistency::{Access, Request, RunHistory};
+use crate::checked::narrow;
+use crate::dynamo::ids::{Endpoint, NodeId};
+use crate::dynamo::message::Outcome;
+use crate::dynamo::value::Value;
+use crate::projection::partition::Groups;
+use crate::scene::{HistoryAction, Hue, VersionLetter};
+use crate::sim::client::OpKind;
+use crate::sim::command::{ClientOp, Invocation};
+use crate::sim::ledger::OpRecord;
+use crate::sim::names::Names;
+use crate::sim::world::{Health, World};
+use crate::text::page::history::{self as words, Said};
+use crate::text::{history, log};
+
+/// How many colors versions have.
+const COLORS: usize = 4;
+const IDLE_LANES_MAX: usize = 3;
+
+#[derive(Default)]
+pub(super) struct Bar {
+    pub client: usize,
+    /// The label's two halves. A narrow bar breaks it between them.
+    pub words: [String; 2],
+    /// Which nodes served it.
+    pub note: String,
+    /// Their names alone.
+    pub nodes: String,
+    /// What it wrote or read, for a sentence.
+    pub value: String,
+    pub color: Option<VersionLetter>,
+    pub call: u64,
+    /// `None` while it may still take effect.
+    pub end: Option<u64>,
+    /// Whether it has neither an effect nor a result.
+    pub is_void: bool,
+    pub has_failed: bool,
+    pub action: Option<HistoryAction>,
+}
+
+pub(super) struct Bars {
+    /// Each request's has the request's index. A lesson's next requests follow.
+    pub all: Vec<Bar>,
+    /// Whether there is something to judge yet.
+    pub has_results: bool,
+    pub clients: Vec<String>,
+    /// Whether a client has a lane before its first request, so that the picture doesn't jump then.
+    pub has_idle_lanes: bool,
+    pub has_times: bool,
+    pub faults: Vec<String>,
+    /// Says what was left out.
+    pub remark: Option<String>,
+}
+
+impl Bar {
+    pub fn label(&self) -> String {
+        self.words.join(" ").trim_end().to_owned()
+    }
+
+    pub fn hue(&self) -> Hue {
+        self.color.map_or(Hue::Neutral, Hue::Version)
+    }
+}
+
+/// A read has the color of the first write of its value.
+fn color(all: &[Request], of: &Request) -> Option<VersionLetter> {
+    let mut written = all.iter().filter_map(|it| Some((it.key, it.access.written()?)));
+    let place = written.position(|it| (it.0, Some(it.1)) == (of.key, of.access.value()))?;
+    Some(VersionLetter(narrow(place % COLORS)))
+}
+
+impl Bars {
+    pub fn said(&self, at: usize) -> Said<'_> {
+        (&self.clients[self.all[at].client], &self.all[at].value)
+    }
+
+    pub fn typed(typed: &TypedHistory, is_editable: bool) -> Self {
+        let all = &typed.requests;
+        let bar = |(at, request): (usize, &Request)| {
+            // Without times, each client's requests simply follow each other.
+            let turn = 2 * all[..at].iter().filter(|it| it.client == request.client).count() as u64;
+            let key = (typed.keys.len() > 1).then(|| &*typed.keys[request.key]);
+            let value = request.access.value().map_or(words::UNKNOWN, |it| &typed.values[it]);
+            let is_read = matches!(request.access, Access::Read(_) | Access::OpenRead);
+            Bar {
+                client: request.client,
+                words: [history::access(typed, request), String::new()],
+                value: words::typed_value(key, value),
+                color: color(all, request),
+                call: request.span.map_or(turn, |it| it.call),
+                end: request.span.map_or(Some(turn + 1), |it| it.reply),
+                is_void: request.access == Access::OpenRead,
+                action: (is_editable && is_read && request.is_answered())
+                    .then_some(HistoryAction::NextValue(at)),
+                ..Bar::default()
+            }
+        };
+        Self {
+            all: all.iter().enumerate().map(bar).collect(),
+            clients: (0..typed.clients.len()).map(|it| history::client(typed, it)).collect(),
+            has_times: all.iter().all(|it| it.span.is_some()),
+            has_results: !all.is_empty(),
+            has_idle_lanes: false,
+            faults: Vec::new(),
+            remark: None,
+        }
+    }
+
+    pub fn of_run(moment: Moment<'_>, run: &RunHistory) -> Self {
+        let (world, focus) = (moment.history.world(), &moment.extras.focus);
+        let names = world.names();
+        let keys = run.ops.iter().map(|op| &**names.key(op.key));
+        let mut keys = keys.chain(focus.upcoming_requests().map(|it| &*it.key));
+        let first = keys.next();
+        let has_keys = keys.any(|key| Some(key) != first);
+        let bar = |(op, request): (&OpRecord, &Request)| {
+            let is_void = request.access == Access::OpenRead;
+            let can_ask = op.outcome.is_some() && !moment.selection.hides_verdict;
+            let end = op.completed_event.filter(|_| is_void || request.is_answered());
+            // A step's script may wait for this reply before it sends the requests to come.
+            let is_awaited = op.outcome.is_none()
+                && focus.upcoming_requests().next().is_some()
+                && focus.first_event.is_some_and(|first| first <= op.invoked_event);
+            Bar {
+                client: request.client,
+                color: color(&run.requests, request).filter(|_| !op.has_failed_condition()),
+                call: op.began().1.into(),
+                end: end.or(is_awaited.then(|| world.trace_length())).map(u64::from),
+                is_void: is_void || is_awaited,
+                action: can_ask.then_some(HistoryAction::Ask(op.op.0)),
+                ..described(names, op, has_keys)
+            }
+        };
+        let mut all = Vec::from_iter(run.ops.iter().zip(&run.requests).map(bar));
+        let times = (u64::from(world.trace_length()) + 1..).step_by(2);
+        for (request, call) in focus.upcoming_requests().zip(times) {
+            all.push(Bar { call, end: Some(call + 1), ..upcoming(names, request, has_keys) });
+        }
+        Self {
+            all,
+            has_results: run.ops.iter().any(|op| op.outcome.is_some())
+                && focus.upcoming_requests().next().is_none(),
+            clients: names.clients.iter().map(ToString::to_string).collect(),
+            has_idle_lanes: (!focus.is_lesson || focus.is_puzzle)
+                && names.clients.len() <= IDLE_LANES_MAX,
+            has_times: true,
+            faults: faults(world).collect(),
+            remark: (run.is_narrowed.then(|| words::only_key(&moment.selection.key)))
+                .or_else(|| world.shop().map(|_| words::WITHOUT_SHOP.to_owned())),
+        }
+    }
+}
+
+fn faults(world: &World) -> impl Iterator<Item = String> {
+    let name = |node: NodeId| &**world.names().node(node);
+    let down = world.hosts().iter().filter(|host| host.health == Health::Down);
+    let down = Vec::from_iter(down.map(|host| name(host.node.id())));
+    let nodes = |group: &Vec<Endpoint>| {
+        let nodes = group.iter().filter_map(|end| match end {
+            Endpoint::Node(node) => Some(name(*node)),
+            Endpoint::Client(_) => None,
+        });
+        Some(Vec::from_iter(nodes)).filter(|it| !it.is_empty())
+    };
+    let sides = || Vec::from_iter(Groups::of(world).all().iter().filter_map(nodes));
+    let split = (!world.faults().cuts.is_empty()).then(|| words::split(&sides()));
+    (!down.is_empty()).then(|| words::down(&down)).into_iter().chain(split)
+}
+
+/// Returns a value for a label, and for a sentence.
+fn named(value: Option<&Value>) -> [String; 2] {
+    match value.and_then(Value::living).map(log::value) {
+        Some(text) => [text.clone(), words::quoted(&text)],
+        None => [words::NOTHING; 2].map(str::to_owned),
+    }
+}
+
+/// Returns a bar that has only its texts.
+fn described(names: &Names, op: &OpRecord, has_keys: bool) -> Bar {
+    let verb = match op.kind {
+        OpKind::Get => words::GET,
+        OpKind::Put if op.condition().is_some() => words::PUT_IF,
+        OpKind::Put => words::PUT,
+        OpKind::Delete => words::DELETE,
+        OpKind::Add | OpKind::Remove | OpKind::Increment => words::UPDATE,
+    };
+    let has_failed = matches!(op.outcome, Some(Outcome::Unavailable | Outcome::NotLeader))
+        || op.outcome == Some(Outcome::Unknown) && !op.is_write();
+    let read = op.record.as_deref().filter(|_| !op.is_write());
+    let [shown, value] = match read.map_or(0, |it| it.siblings.len()) {
+        _ if has_failed => [words::FAILED; 2].map(str::to_owned),
+        _ if op.is_write() => named(op.value.as_ref()),
+        _ if op.outcome.is_none() => [words::UNKNOWN; 2].map(str::to_owned),
+        0 | 1 => named(read.and_then(|it| it.values().next())),
+        count => [words::siblings(count), words::siblings(count)],
+    };
+    let mut served = Vec::from_iter(op.told_by.iter().map(|it| &**names.node(it.holder)));
+    served.sort_unstable();
+    served.dedup();
+    let is_refused = op.has_failed_condition() && op.condition().is_some();
+    let note = match op.outcome {
+        _ if is_refused && !op.is_write() => words::found(&shown),
+        Some(Outcome::Ok) if !served.is_empty() => words::served_by(op.is_write(), &served),
+        Some(Outcome::Unknown) => words::NO_REPLY.to_owned(),
+        None => words::PENDING.to_owned(),
+        _ => op.asked.last().map(|node| words::via(names.node(*node))).unwrap_or_default(),
+    };
+    let (key, is_plain) = (has_keys.then(|| &**names.key(op.key)), op.is_write() && !has_failed);
+    let words = match op.kind {
+        _ if is_refused => [words::verb(verb, key, true), words::REFUSED.to_owned()],
+        OpKind::Put if is_plain => [words::verb(verb, key, has_keys), shown],
+        OpKind::Get => [words::verb(verb, key, true), shown],
+        _ if has_failed => [words::verb(verb, key, true), shown],
+        _ => [words::verb(verb, key, false), String::new()],
+    };
+    let nodes = if op.outcome == Some(Outcome::Ok) { served.join(", ") } else { String::new() };
+    Bar { words, note, nodes, value, has_failed, ..Bar::default() }
+}
+
+/// Returns the texts of a request that a lesson's step has yet to send.
+fn upcoming(names: &Names, request: &Invocation, has_keys: bool) -> Bar {
+    let (verb, value) = match &request.operation {
+        ClientOp::Get { .. } | ClientOp::SerialGet { .. } => {
+            (words::GET, words::UNKNOWN.to_owned())
+        }
+        ClientOp::Put { value, .. } | ClientOp::PutIf { value, .. } => {
+            (words::PUT, log::value(value))
+        }
+        ClientOp::Merge(_) | ClientOp::Update(_) => (words::UPDATE, String::new()),
+    };
+    let has_colon = request.operation.is_read() || has_keys && !value.is_empty();
+    let name = |node: NodeId| names.nodes.get(usize::from(node.0));
+    Bar {
+        client: request.client.0.into(),
+        words: [words::verb(verb, has_keys.then_some(&*request.key), has_colon), value],
+        note: request.via.and_then(name).map(|node| words::via(node)).unwrap_or_default(),
+        is_void: true,
+        ..Bar::default()
+    }
+}

@@ -1,0 +1,200 @@
+//! The ladder: a column beside wide lanes, or stairs below narrow ones. Sizes are in unscaled CSS pixels.
+
+use super::Subject;
+use super::proof::Row;
+use crate::checked::narrow;
+use crate::projection::layout::Layout;
+use crate::projection::typeset::Font;
+use crate::projection::views::sketch::add;
+use crate::scene::{
+    Anchor, Area, Drawing, Guarantee, HistoryAction, Hue, Mark, Point, Role, RungChoice,
+    StageAction, StageButton,
+};
+use crate::text::page::history::{self as words, Answer};
+
+const COLUMN: f64 = 206.0;
+/// The least width of a stage that has the column.
+const WIDE: f64 = 640.0;
+/// A rung's height with one line, and with two. The second is a finger's target.
+const LOW: f64 = 28.0;
+const HIGH: f64 = 44.0;
+const GAP: f64 = 4.0;
+/// How much higher than a row the stairs are, and how far they descend.
+const RISE: f64 = 13.0;
+const DESCENT: f64 = 21.0;
+
+/// What the ladder takes from the lanes, in tenths of a pixel.
+#[derive(Default)]
+pub(super) struct Size {
+    pub beside: i32,
+    pub below: i32,
+    /// The column's least height.
+    pub height: i32,
+}
+
+fn is_column(layout: &Layout) -> bool {
+    layout.region.width >= layout.units(WIDE)
+}
+
+fn is_model(row: &Row) -> bool {
+    matches!(row.guarantee, Guarantee::Model(_))
+}
+
+/// Separates the four models from the other guarantees.
+fn groups(rows: &[Row]) -> impl Iterator<Item = &[Row]> {
+    rows.chunk_by(|one, other| is_model(one) == is_model(other))
+}
+
+/// Counts the models that are drawn as stairs.
+fn stairs(layout: &Layout, rows: &[Row]) -> usize {
+    let count = rows.iter().filter(|row| is_model(row)).count();
+    if is_column(layout) || count < 2 { 0 } else { count }
+}
+
+fn rise(layout: &Layout, rows: &[Row]) -> i32 {
+    if stairs(layout, rows) > 0 { layout.units(RISE) } else { 0 }
+}
+
+pub(super) fn size(layout: &Layout, rows: &[Row]) -> Size {
+    let (count, groups) = (narrow::<i32>(rows.len()), narrow::<i32>(groups(rows).count()));
+    let [column, low, high, gap] = [COLUMN, LOW, HIGH, GAP].map(|it| layout.units(it));
+    match is_column(layout) && count > 0 {
+        true => Size {
+            beside: column + 5 * gap,
+            below: 0,
+            height: count * (low + gap) + groups * 2 * gap,
+        },
+        false => Size { below: groups * (high + gap) + rise(layout, rows), ..Size::default() },
+    }
+}
+
+/// Returns the place of the strongest model that holds, if the stronger ones are known to fail.
+fn reached(rows: &[Row]) -> Option<usize> {
+    let at = rows.iter().position(|row| row.answer != Answer::No)?;
+    (rows[at].answer == Answer::Yes && is_model(&rows[at])).then_some(at)
+}
+
+/// Shares a row's width evenly. In a lesson, the reached rung takes what the others can spare, for its meaning.
+fn widths(layout: &Layout, group: &[Row], width: i32, is_lesson: bool) -> Vec<i32> {
+    let (gap, count) = (layout.units(GAP), narrow::<i32>(group.len()));
+    let even = vec![(width + gap) / count - gap; group.len()];
+    let Some(at) = reached(group).filter(|_| is_lesson) else { return even };
+    let name = |row: &Row| name_font(layout).width(words::rung(row.guarantee)[0]) + 2 * gap;
+    let mut tight = Vec::from_iter(group.iter().map(name));
+    tight[at] += width + gap - count * gap - tight.iter().sum::<i32>();
+    let meaning = meaning_font(layout).width(words::rung(group[at].guarantee)[1]) + 2 * gap;
+    if (even[at]..=tight[at]).contains(&meaning) { tight } else { even }
+}
+
+fn name_font(layout: &Layout) -> Font {
+    layout.font(12.0, 650)
+}
+
+fn meaning_font(layout: &Layout) -> Font {
+    layout.font(11.5, 500)
+}
+
+/// Returns each rung's area, at the right or at the foot of `body`.
+pub(super) fn place(layout: &Layout, rows: &[Row], body: Area, is_lesson: bool) -> Vec<Area> {
+    let (count, number) = (narrow::<i32>(rows.len()), narrow::<i32>(groups(rows).count()));
+    let [column, high, gap] = [COLUMN, HIGH, GAP].map(|it| layout.units(it));
+    let mut areas = Vec::new();
+    for (group, at) in groups(rows).zip(0..) {
+        let mut left = body.left;
+        for width in widths(layout, group, body.width, is_lesson) {
+            areas.push(if is_column(layout) {
+                let pitch = ((body.height - number * 2 * gap) / count).min(high + 3 * gap);
+                let top = body.top + (body.height - count * pitch - number * 2 * gap) / 2 + gap;
+                let top = top + narrow::<i32>(areas.len()) * pitch + at * 2 * gap;
+                Area { left: body.right() - column, top, width: column, height: pitch - gap }
+            } else {
+                let top = body.bottom() - (number - at) * (high + gap) + gap;
+                let rise = rise(layout, group);
+                Area { left, top: top - rise, width, height: high + rise }
+            });
+            left += width + gap;
+        }
+    }
+    areas
+}
+
+pub(super) fn draw(layout: &Layout, subject: &Subject, areas: &[Area], drawing: &mut Drawing) {
+    let (reached, stairs) = (reached(&subject.rows), stairs(layout, &subject.rows));
+    // The room above the lowest stairs.
+    let mut free: Option<Area> = None;
+    for (at, (row, &area)) in subject.rows.iter().zip(areas).enumerate() {
+        if row.answer == Answer::Hidden && subject.fresh.contains(&row.guarantee) {
+            continue;
+        }
+        let (lower, corner) = match at < stairs {
+            true => (layout.units(DESCENT) * narrow::<i32>(at) / narrow::<i32>(stairs - 1), 3.0),
+            false => (0, 8.0),
+        };
+        let corner = layout.units(corner);
+        if lower >= layout.units(DESCENT) * 2 / 3 {
+            let above = free.unwrap_or(Area { height: lower, ..area });
+            free = Some(Area { width: area.right() - above.left, ..above });
+        }
+        let face = Area { top: area.top + lower, height: area.height - lower, ..area };
+        let chosen = subject.chosen.filter(|it| it.0 == at);
+        let role = if chosen.is_some() { Role::Frame } else { Role::Panel };
+        add(&mut drawing.above, Hue::Accent, role.boxed(face, corner));
+        if reached == Some(at) {
+            let inset = if chosen.is_some() { layout.units(1.5) } else { 0 };
+            add(
+                &mut drawing.above,
+                Hue::Good,
+                Role::Wash.boxed(face.grown(-inset), corner - inset),
+            );
+        }
+        write(layout, (row, reached == Some(at)), face, drawing);
+        let next = RungChoice { guarantee: row.guarantee, proof: chosen.map_or(0, |it| it.1 + 1) };
+        drawing.buttons.push(StageButton {
+            area,
+            label: words::rung_button(row.guarantee, row.answer).into(),
+            face: Vec::new(),
+            is_pressed: Some(chosen.is_some()),
+            is_enabled: row.answer != Answer::Hidden,
+            action: StageAction::History(HistoryAction::Choose(next)),
+        });
+    }
+    let font = layout.font(11.0, 600);
+    let label = free.and_then(|area| {
+        let text = words::WEAKER.into_iter().find(|it| font.width(it) <= area.width)?;
+        let at = Point { x: area.right(), y: area.middle().y };
+        Some(font.label(text, at, Anchor::End, Role::Muted))
+    });
+    label.into_iter().for_each(|it| add(&mut drawing.above, Hue::Neutral, Mark::Text(it)));
+}
+
+fn write(layout: &Layout, (row, is_reached): (&Row, bool), area: Area, drawing: &mut Drawing) {
+    let ([name, meaning], answer) = (words::rung(row.guarantee), words::answer(row.answer));
+    let (hue, role) = match row.answer {
+        Answer::Yes => (Hue::Good, Role::Hued),
+        Answer::No => (Hue::Warning, Role::Hued),
+        Answer::Undecided | Answer::Inapplicable | Answer::Hidden => (Hue::Neutral, Role::Muted),
+    };
+    let (middle, padding, step) = (area.middle(), layout.units(10.0), layout.units(8.0));
+    let room = area.width - layout.units(GAP);
+    let mut text = |font: Font, text: &str, (x, y), anchor, role| {
+        let (text, at) = (font.shortened(text, room), Point { x, y: middle.y + y });
+        add(&mut drawing.above, hue, Mark::Text(font.label(&text, at, anchor, role)));
+    };
+    if !is_column(layout) {
+        let (above, below, bold) = ((middle.x, -step), (middle.x, step), layout.font(12.5, 700));
+        if is_reached && meaning_font(layout).width(meaning) <= room {
+            text(bold, &words::rung_button(row.guarantee, row.answer), above, Anchor::Middle, role);
+            return text(meaning_font(layout), meaning, below, Anchor::Middle, Role::Ink);
+        }
+        text(name_font(layout), name, above, Anchor::Middle, Role::Ink);
+        return text(bold, answer, below, Anchor::Middle, role);
+    }
+    let has_meaning = area.height >= layout.units(HIGH - GAP);
+    let (left, y) = (area.left + padding, if has_meaning { -step } else { 0 });
+    text(layout.font(13.0, 700), name, (left, y), Anchor::Start, Role::Ink);
+    let size = if row.answer == Answer::Undecided { 11.0 } else { 13.5 };
+    text(layout.font(size, 700), answer, (area.right() - padding, y), Anchor::End, role);
+    if has_meaning {
+        text(meaning_font(layout), meaning, (left, step), Anchor::Start, Role::Muted);
+    }
+}

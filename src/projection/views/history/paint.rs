@@ -1,0 +1,318 @@
+//! Draws the lanes, the bars and the chosen proof. Lines pass behind the bars, so they never cross a label.
+
+use super::Subject;
+use super::place::{self, KNOB, LINE, PADDING, Parts, PlacedBar};
+use crate::check::consistency::Link;
+use crate::checked::narrow;
+use crate::projection::layout::Layout;
+use crate::projection::typeset::Font;
+use crate::projection::views::sketch::{add, arrow, line, polyline};
+use crate::scene::{
+    Anchor, Area, BarEnd, Drawing, Handle, HistoryAction, Hue, Label, Mark, Point, Role, Shape,
+    StageAction, StageButton,
+};
+use crate::text::page::history as words;
+
+/// The radius of an order's number, and of a knob, in unscaled CSS pixels.
+const DISC: f64 = 9.0;
+const GRIP: f64 = 5.0;
+
+struct Painter<'a> {
+    layout: &'a Layout,
+    subject: &'a Subject,
+    parts: &'a Parts,
+    drawing: &'a mut Drawing,
+}
+
+pub(super) fn draw(layout: &Layout, subject: &Subject, parts: &Parts, drawing: &mut Drawing) {
+    let mut painter = Painter { layout, subject, parts, drawing };
+    painter.words();
+    painter.lanes();
+    parts.bars.iter().for_each(|bar| painter.bar(bar));
+    if let Some(proof) = subject.proof() {
+        painter.order(&proof.order);
+        proof.arrows.iter().for_each(|(from, to, link)| _ = painter.link(*from, *to, *link));
+    }
+}
+
+impl Painter<'_> {
+    fn text(
+        &mut self,
+        font: Font,
+        text: &str,
+        (at, anchor): (Point, Anchor),
+        (hue, role): (Hue, Role),
+    ) {
+        add(&mut self.drawing.above, hue, Mark::Text(font.label(text, at, anchor, role)));
+    }
+
+    /// Returns an area's ends along the time axis, and across it.
+    fn ends(&self, area: Area) -> ([i32; 2], [i32; 2]) {
+        let (x, y) = ([area.left, area.right()], [area.top, area.bottom()]);
+        if self.parts.is_upright { (y, x) } else { (x, y) }
+    }
+
+    fn point(&self, along: i32, across: i32) -> Point {
+        if self.parts.is_upright {
+            Point { x: across, y: along }
+        } else {
+            Point { x: along, y: across }
+        }
+    }
+
+    fn area(&self, at: usize) -> Option<Area> {
+        self.parts.bars.iter().find(|bar| bar.at == at).map(|bar| bar.area)
+    }
+
+    fn words(&mut self) {
+        let look = if self.subject.has_failed() {
+            (Hue::Warning, Role::Hued)
+        } else {
+            (Hue::Neutral, Role::Ink)
+        };
+        let (layout, parts) = (self.layout, self.parts);
+        for (lines, font, look) in [
+            (&parts.caption, place::caption_font(layout), look),
+            (&parts.faults, place::label_font(layout), (Hue::Bad, Role::Hued)),
+            (&parts.remarks, place::note_font(layout), (Hue::Neutral, Role::Muted)),
+        ] {
+            lines.iter().for_each(|(text, at)| self.text(font, text, (*at, Anchor::Start), look));
+        }
+    }
+
+    fn lanes(&mut self) {
+        let (layout, parts, font) = (self.layout, self.parts, place::name_font(self.layout));
+        for [from, to] in &parts.tracks {
+            add(&mut self.drawing.below, Hue::Neutral, line(*from, *to, Role::ThinLine));
+        }
+        for (client, area) in &parts.names {
+            let name = font.fitted_name(&self.subject.bars.clients[*client], area.width);
+            let at = match parts.is_upright {
+                true => (area.middle(), Anchor::Middle),
+                false => (Point { x: area.left, ..area.middle() }, Anchor::Start),
+            };
+            self.text(font, &name, at, (Hue::Neutral, Role::Ink));
+        }
+        if !self.subject.bars.has_times || parts.bars.is_empty() {
+            return;
+        }
+        let (tip, length) = (parts.axis, layout.units(22.0));
+        let (tail, label) = match parts.is_upright {
+            true => {
+                let tail = Point { y: tip.y - length, ..tip };
+                (tail, (Point { y: tail.y - length / 2, ..tip }, Anchor::Middle))
+            }
+            false => {
+                let tail = Point { x: tip.x - length, ..tip };
+                (tail, (Point { x: tail.x - length / 4, ..tip }, Anchor::End))
+            }
+        };
+        self.drawing.below.push(Shape {
+            hue: Hue::Neutral,
+            marks: arrow(layout, tail, tip, Role::ThinLine).into(),
+        });
+        self.text(place::note_font(layout), words::TIME, label, (Hue::Neutral, Role::Muted));
+    }
+
+    fn bar(&mut self, PlacedBar { at, area, lines, note }: &PlacedBar) {
+        let (layout, bar, proof) = (self.layout, &self.subject.bars.all[*at], self.subject.proof());
+        let is_culprit = proof.is_some_and(|it| it.culprits.contains(at));
+        let is_aside = proof.is_some_and(|it| !it.clash.is_empty() && !it.clash.contains(at));
+        let corner = layout.units(7.0);
+        if is_culprit {
+            let halo = layout.units(2.5);
+            add(
+                &mut self.drawing.above,
+                Hue::Warning,
+                Role::Solid.boxed(area.grown(halo), corner + halo),
+            );
+        }
+        let (hue, role) = match bar.hue() {
+            _ if is_culprit => (Hue::Warning, Role::Frame),
+            _ if bar.has_failed => (Hue::Bad, if is_aside { Role::Panel } else { Role::Frame }),
+            _ if bar.is_void => (Hue::Neutral, Role::Ghost),
+            hue if bar.end.is_none() => (if is_aside { Hue::Neutral } else { hue }, Role::Ghost),
+            _ if is_aside => (Hue::Neutral, Role::Panel),
+            hue => (hue, Role::Frame),
+        };
+        add(&mut self.drawing.above, hue, role.boxed(*area, corner));
+        let look = match bar.hue() {
+            _ if bar.has_failed && !is_aside => (Hue::Bad, Role::Hued),
+            _ if is_aside || bar.is_void => (Hue::Neutral, Role::Muted),
+            Hue::Neutral => (Hue::Neutral, Role::Ink),
+            hue => (hue, Role::Hued),
+        };
+        let (line, count) =
+            (layout.units(LINE), narrow::<i32>(lines.len() + usize::from(note.is_some())));
+        let x = area.left + layout.units(if self.parts.is_upright { PADDING } else { 6.0 });
+        let place = |row: i32| {
+            (Point { x, y: area.middle().y + line * (2 * row + 1 - count) / 2 }, Anchor::Start)
+        };
+        for (text, row) in lines.iter().zip(0..) {
+            self.text(place::label_font(layout), text, place(row), look);
+        }
+        if let Some(note) = note {
+            self.text(
+                place::note_font(layout),
+                note,
+                place(count - 1),
+                (Hue::Neutral, Role::Muted),
+            );
+        }
+        self.buttons(*at, *area);
+    }
+
+    fn buttons(&mut self, at: usize, area: Area) {
+        let (layout, bar) = (self.layout, &self.subject.bars.all[at]);
+        let (client, label) = (&self.subject.bars.clients[bar.client], bar.label());
+        let button = |area, label: String, face, action| StageButton {
+            area,
+            label: label.into(),
+            face,
+            is_pressed: None,
+            is_enabled: true,
+            action: StageAction::History(action),
+        };
+        if let Some(action) = bar.action {
+            let is_question = matches!(action, HistoryAction::Ask(_));
+            let name = if is_question { words::why_button } else { words::value_button };
+            self.drawing.buttons.push(button(area, name(client, &label), Vec::new(), action));
+        }
+        let (([start, stop], [_, edge]), knob) = (self.ends(area), layout.units(KNOB));
+        let ends = [
+            (BarEnd::Call, Some(bar.call), start + knob / 2),
+            (BarEnd::Reply, bar.end, stop - knob / 2),
+        ];
+        for ((end, time, middle), place) in ends.into_iter().zip([start, stop]) {
+            let Some(time) = time.filter(|_| self.parts.has_knobs) else { continue };
+            let size = layout.units(2.0 * GRIP);
+            let grip = Area::around(self.point((place + middle) / 2, edge), size, size);
+            let face =
+                vec![Shape { hue: Hue::Accent, marks: vec![Role::Solid.boxed(grip, size / 2)] }];
+            let handle =
+                Handle { request: at, end, time, place, is_upright: self.parts.is_upright };
+            let (area, name) = (
+                Area::around(self.point(middle, edge), knob, knob),
+                words::handle(client, &label, end),
+            );
+            self.drawing.buttons.push(button(area, name, face, HistoryAction::Move(handle)));
+        }
+    }
+
+    /// Numbers the requests. Where the order keeps real time, the numbers do too.
+    fn order(&mut self, order: &[usize]) {
+        let (layout, radius) = (self.layout, self.layout.units(DISC));
+        let drawn = order
+            .iter()
+            .zip(1_usize..)
+            .filter_map(|(at, number)| Some((self.ends(self.area(*at)?), number)));
+        let drawn = Vec::from_iter(drawn);
+        let place = |at: usize| {
+            let ([start, end], [edge, _]) = drawn[at].0;
+            let earliest = drawn[..at].iter().map(|it| it.0.0[0]).fold(start, i32::max);
+            let latest = drawn[at..].iter().map(|it| it.0.0[1]).fold(end, i32::min);
+            self.point(
+                if earliest <= latest { (earliest + latest) / 2 } else { (start + end) / 2 },
+                edge,
+            )
+        };
+        let points = Vec::from_iter((0..drawn.len()).map(place));
+        if points.len() > 1 {
+            add(&mut self.drawing.below, Hue::Good, polyline(points.iter().copied(), Role::Line));
+        }
+        // An arrowhead shows between the bars, where the order goes against the clock.
+        let is_upright = self.parts.is_upright;
+        let is_back =
+            |it: &&[Point]| if is_upright { it[1].y < it[0].y } else { it[1].x < it[0].x };
+        for pair in points.windows(2).filter(is_back) {
+            let share = if is_upright {
+                9
+            } else if pair[1].y < pair[0].y {
+                4
+            } else {
+                8
+            };
+            let towards = |from: i32, to: i32| from + (to - from) * share / 10;
+            let tip = Point { x: towards(pair[0].x, pair[1].x), y: towards(pair[0].y, pair[1].y) };
+            let marks = arrow(layout, pair[0], tip, Role::Line).into();
+            self.drawing.below.push(Shape { hue: Hue::Good, marks });
+        }
+        for (point, (_, number)) in points.into_iter().zip(drawn) {
+            let (font, text) = (layout.font(11.0, 700), number.to_string());
+            let disc =
+                Area::around(point, (font.width(&text) + radius / 2).max(2 * radius), 2 * radius);
+            add(&mut self.drawing.above, Hue::Good, Role::Solid.boxed(disc, radius));
+            self.text(font, &text, (point, Anchor::Middle), (Hue::Good, Role::OnSolid));
+        }
+    }
+
+    /// Draws why one request comes before another.
+    fn link(&mut self, from: usize, to: usize, link: Link) -> Option<()> {
+        let (layout, inset) = (self.layout, self.layout.units(10.0));
+        let ((times, sides), (later_times, later_sides)) =
+            (self.ends(self.area(from)?), self.ends(self.area(to)?));
+        if sides == later_sides {
+            let (tail, tip) = (times[1], later_times[0] - inset / 4);
+            let [tail, tip] = (tip - tail >= inset)
+                .then(|| [tail, tip].map(|it| self.point(it, sides[0].midpoint(sides[1]))))?;
+            let marks = arrow(layout, tail, tip, Role::Line).into();
+            self.drawing.below.push(Shape { hue: Hue::Warning, marks });
+            return Some(());
+        }
+        let (forward, clear) = (usize::from(sides[0] < later_sides[0]), layout.units(3.0));
+        let clear = if forward == 1 { clear } else { -clear };
+        let (tail, tip) = match times[0] < later_times[1] {
+            true => {
+                let tip = later_times[0] + inset;
+                ((tip - 2 * inset).min(times[1] - inset).max(times[0] + inset), tip)
+            }
+            // The arrow points back in time.
+            false => (times[0] + 2 * inset, later_times[1] - 2 * inset),
+        };
+        let (tail, tip) = (
+            self.point(tail, sides[forward] + clear),
+            self.point(tip, later_sides[1 - forward] - clear),
+        );
+        let (hue, word) = match link {
+            Link::RealTime => (Hue::Warning, Some(words::ENDED_BEFORE)),
+            // Two such arrows cross, and one word does for both.
+            Link::Missed => (Hue::Warning, (forward == 1).then_some(words::MISSED)),
+            Link::Source | Link::OwnOrder => (self.subject.bars.all[from].hue(), None),
+        };
+        self.drawing.below.push(Shape { hue, marks: arrow(layout, tail, tip, Role::Line).into() });
+        self.name_link(word?, [tail, tip], hue)
+    }
+
+    /// Writes a word beside an arrow, or else beside the bar at one of its ends, wherever it covers nothing.
+    fn name_link(&mut self, word: &str, [tail, tip]: [Point; 2], hue: Hue) -> Option<()> {
+        let (font, gap) = (self.layout.font(11.5, 650), self.layout.units(8.0));
+        let inward = if tail.y < tip.y { gap } else { -gap };
+        let places = [
+            (tail.x.max(tip.x) + gap / 2, tail.y.midpoint(tip.y), Anchor::Start),
+            (tail.x + 2 * gap, tail.y - inward, Anchor::Start),
+            (tip.x - 2 * gap, tip.y + inward, Anchor::End),
+        ];
+        let lanes = self.parts.tracks.iter().map(|[from, to]| Area {
+            left: from.x,
+            top: from.y,
+            width: to.x - from.x,
+            height: 1,
+        });
+        let shapes = self.drawing.above.iter().flat_map(|shape| &shape.marks);
+        let drawn = shapes.filter_map(|mark| match mark {
+            Mark::Box { area, .. } | Mark::Text(Label { area, .. }) => Some(*area),
+            Mark::Path { .. } => None,
+        });
+        let taken = Vec::from_iter(drawn.chain(lanes));
+        let is_free = |label: &Label| {
+            (self.layout.region.left..=self.parts.axis.x - label.area.width)
+                .contains(&label.area.left)
+                && !taken.iter().any(|it| it.meets(label.area))
+        };
+        let labels =
+            places.map(|(x, y, anchor)| font.label(word, Point { x, y }, anchor, Role::Hued));
+        let label = labels.into_iter().find(is_free).filter(|_| !self.parts.is_upright)?;
+        add(&mut self.drawing.above, hue, Mark::Text(label));
+        Some(())
+    }
+}

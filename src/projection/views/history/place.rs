@@ -1,0 +1,270 @@
+//! Places the sentence, the lanes and the ladder. Time runs to the right if the bars fit, and downward otherwise,
+//! because only the stage's height can grow. Sizes are in unscaled CSS pixels.
+
+use super::bars::Bar;
+use super::{Subject, axis, ladder};
+use crate::checked::narrow;
+use crate::projection::layout::Layout;
+use crate::projection::typeset::Font;
+use crate::scene::{Area, HistoryFocus, Point};
+use crate::text::page::history as words;
+
+/// The height of a line of text.
+pub(super) const LINE: f64 = 15.0;
+pub(super) const CAPTION_LINE: f64 = 18.0;
+/// The space between a bar's outline and its label. An order's number reaches into it.
+pub(super) const PADDING: f64 = 11.0;
+/// The size of a knob's target.
+pub(super) const KNOB: f64 = 24.0;
+const GAP: f64 = 8.0;
+const LABEL_MAX: f64 = 230.0;
+/// The least and the largest width of a column of bars, and that of the time axis beside them.
+const COLUMN: (f64, f64) = (64.0, 200.0);
+const GUTTER: f64 = 26.0;
+/// The least and the largest space between two rows of bars.
+const BETWEEN: (f64, f64) = (14.0, 46.0);
+
+/// What a bar has room for.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Texts {
+    /// Its label, above a note on the nodes that served it.
+    Note,
+    /// Its label, with those nodes' names.
+    Nodes,
+    Label,
+    /// Its label in two lines.
+    Halves,
+}
+
+/// Whether time runs downward, and the texts.
+type Detail = (bool, Texts);
+
+const DETAILS: [Detail; 7] = [
+    (false, Texts::Note),
+    (false, Texts::Nodes),
+    (false, Texts::Label),
+    (false, Texts::Halves),
+    (true, Texts::Note),
+    (true, Texts::Nodes),
+    (true, Texts::Label),
+];
+
+pub(super) struct PlacedBar {
+    /// Its index among all bars.
+    pub at: usize,
+    pub area: Area,
+    pub lines: Vec<String>,
+    pub note: Option<String>,
+}
+
+impl PlacedBar {
+    /// Fits the texts into a width. The area is left for later.
+    fn of(layout: &Layout, bar: &Bar, at: usize, texts: Texts, room: i32) -> Self {
+        let font = label_font(layout);
+        let named =
+            Some(words::with_nodes(&bar.label(), &bar.nodes)).filter(|_| texts == Texts::Nodes);
+        let whole = named.into_iter().chain([bar.label()]).find(|it| font.width(it) <= room);
+        let halves =
+            bar.words.iter().filter(|it| !it.is_empty()).map(|it| font.shortened(it, room));
+        let lines = whole
+            .filter(|_| texts != Texts::Halves)
+            .map_or_else(|| halves.collect(), |it| vec![it]);
+        let note = (texts == Texts::Note && !bar.note.is_empty())
+            .then(|| note_font(layout).shortened(&bar.note, room));
+        Self { at, area: Area::default(), lines, note }
+    }
+}
+
+#[derive(Default)]
+pub(super) struct Parts {
+    pub is_upright: bool,
+    pub has_knobs: bool,
+    pub caption: Vec<(String, Point)>,
+    pub faults: Vec<(String, Point)>,
+    pub remarks: Vec<(String, Point)>,
+    pub bars: Vec<PlacedBar>,
+    /// The name of each client, and the area for it.
+    pub names: Vec<(usize, Area)>,
+    pub tracks: Vec<[Point; 2]>,
+    /// Where the arrow of time ends.
+    pub axis: Point,
+    pub rungs: Vec<Area>,
+}
+
+pub(super) fn label_font(layout: &Layout) -> Font {
+    layout.font(12.5, 650)
+}
+
+pub(super) fn note_font(layout: &Layout) -> Font {
+    layout.font(11.0, 500)
+}
+
+pub(super) fn name_font(layout: &Layout) -> Font {
+    layout.font(13.5, 700)
+}
+
+pub(super) fn caption_font(layout: &Layout) -> Font {
+    layout.font(13.5, 650)
+}
+
+pub(super) fn place(
+    stage: &Layout,
+    subject: &Subject,
+    shown: &[usize],
+    focus: &HistoryFocus,
+) -> Option<(Layout, Parts)> {
+    let (count, has_knobs) = (subject.bars.all.len(), focus.is_editable && subject.bars.has_times);
+    let sentence = subject.proof().map(|it| &*it.sentence).filter(|_| focus.has_caption);
+    let undrawn = (shown.len() < count).then(|| words::undrawn(shown.len(), count));
+    let empty = (count == 0).then(|| words::EMPTY.to_owned());
+    let remarks = subject.bars.remark.iter().cloned().chain(undrawn).chain(empty);
+    let (faults, remarks) = (subject.bars.faults.join(" "), Vec::from_iter(remarks).join(" "));
+    stage.fit(&DETAILS, 1, |layout, detail| {
+        let (whole, gap) = (layout.region, layout.units(GAP));
+        let caption = caption_font(layout).lines(sentence.unwrap_or_default(), whole.width);
+        // The sentence's room is kept while a question hides it.
+        let lines = if focus.has_caption { caption.len().max(2) } else { 0 };
+        let above =
+            narrow::<i32>(lines) * layout.units(CAPTION_LINE) + if lines > 0 { gap } else { 0 };
+        let size = ladder::size(layout, &subject.rows);
+        let width = whole.width - size.beside;
+        let faults = label_font(layout).lines(&faults, width);
+        let (remarks, line) = (note_font(layout).lines(&remarks, width), layout.units(LINE));
+        let heading = narrow::<i32>(faults.len() + remarks.len()) * line;
+        let lanes = Lanes::measure(layout, subject, shown, (detail, has_knobs), width)?;
+        let lacking = above + (heading + lanes.height + size.below).max(size.height) - whole.height;
+        if lacking > 0 {
+            layout.may_grow.then(|| layout.grow(lacking))?;
+        }
+        let body = Area { top: whole.top + above, height: layout.region.height - above, ..whole };
+        let height = body.height - heading - size.below;
+        let room = Area { top: body.top + heading, width, height, ..body };
+        let rows = |lines: Vec<&str>, top: i32, height: i32| {
+            let place = |row: i32| Point { x: whole.left, y: top + row * height + height / 2 };
+            Vec::from_iter(lines.into_iter().map(str::to_owned).zip((0..).map(place)))
+        };
+        Some(Parts {
+            caption: rows(caption, whole.top, layout.units(CAPTION_LINE)),
+            remarks: rows(remarks, body.top + narrow::<i32>(faults.len()) * line, line),
+            faults: rows(faults, body.top, line),
+            rungs: ladder::place(layout, &subject.rows, body, focus.has_caption),
+            has_knobs,
+            ..lanes.place(layout, room)
+        })
+    })
+}
+
+/// The bars at their least size.
+struct Lanes {
+    is_upright: bool,
+    bars: Vec<(PlacedBar, axis::Stretch)>,
+    /// Each track's client.
+    tracks: Vec<usize>,
+    /// The room for the names, along the time axis.
+    head: i32,
+    length: i32,
+    thickness: i32,
+    height: i32,
+}
+
+impl Lanes {
+    fn measure(
+        layout: &Layout,
+        subject: &Subject,
+        shown: &[usize],
+        ((is_upright, texts), has_knobs): (Detail, bool),
+        width: i32,
+    ) -> Option<Self> {
+        let bars = Vec::from_iter(shown.iter().map(|at| &subject.bars.all[*at]));
+        let lanes = if subject.bars.has_idle_lanes { subject.bars.clients.len() } else { 0 };
+        let ((tracks, of_bar), font) = (axis::tracks(&bars, lanes), label_font(layout));
+        let [gap, line, padding, gutter] = [GAP, LINE, PADDING, GUTTER].map(|it| layout.units(it));
+        let count = narrow::<i32>(tracks.len()).max(1);
+        let column = ((width - gutter) / count).min(layout.units(COLUMN.1)) - 2 * gap;
+        let room = if is_upright { column - padding - gap / 2 } else { layout.units(LABEL_MAX) };
+        let written = |(bar, at): (&&Bar, &usize)| PlacedBar::of(layout, bar, *at, texts, room);
+        let placed = Vec::from_iter(bars.iter().zip(shown).map(written));
+        let height = |bar: &PlacedBar| {
+            narrow::<i32>(bar.lines.len() + usize::from(bar.note.is_some())) * line
+        };
+        let length = |bar: &PlacedBar| {
+            let note = bar.note.as_ref().map_or(0, |it| note_font(layout).width(it));
+            let widest = bar.lines.iter().map(|it| font.width(it)).fold(note, i32::max);
+            let least = layout.units(if has_knobs { 2.0 * KNOB } else { KNOB });
+            least.max(if is_upright { height(bar) + gap } else { widest + 3 * gap / 2 })
+        };
+        let stretches =
+            axis::stretches(&bars, of_bar, &Vec::from_iter(placed.iter().map(length)), 3 * gap / 4);
+        let length = stretches.iter().map(|it| it.end).max().unwrap_or(0);
+        let names = tracks.iter().map(|it| name_font(layout).width(&subject.bars.clients[*it]));
+        let (head, thickness, height) = match is_upright {
+            true => (line + gap, column, line + gap + length + gap),
+            false => {
+                let thickness =
+                    placed.iter().map(height).max().unwrap_or(line) + 2 * padding - gap / 2;
+                let head = names.max().unwrap_or(0).min(width / 4) + gap;
+                (head, thickness, count * (thickness + layout.units(BETWEEN.0)) + line)
+            }
+        };
+        let fits = if is_upright {
+            column + 2 * gap >= layout.units(COLUMN.0)
+        } else {
+            head + length <= width
+        };
+        let bars = placed.into_iter().zip(stretches).collect();
+        fits.then_some(Self { is_upright, bars, tracks, head, length, thickness, height })
+    }
+
+    fn place(self, layout: &Layout, room: Area) -> Parts {
+        let Self { is_upright, head, thickness, .. } = self;
+        let [gap, line, gutter] = [GAP, LINE, GUTTER].map(|it| layout.units(it));
+        let count = narrow::<i32>(self.tracks.len()).max(1);
+        // Both are measured from the room's corner: along the time axis, and across it.
+        let (along, pitch, first) = match is_upright {
+            true => (room.height - gap, thickness + 2 * gap, gutter + gap),
+            false => {
+                let pitch = ((room.height - line) / count).min(thickness + layout.units(BETWEEN.1));
+                (room.width, pitch, (room.height - line - count * pitch + pitch - thickness) / 2)
+            }
+        };
+        let area = |start: i32, length: i32, track: usize| {
+            let across = first + narrow::<i32>(track) * pitch;
+            let (left, top, width, height) = if is_upright {
+                (across, start, thickness, length)
+            } else {
+                (start, across, length, thickness)
+            };
+            Area { left: room.left + left, top: room.top + top, width, height }
+        };
+        let length = (along - head).min(self.length * if is_upright { 3 } else { 5 } / 2);
+        let stretched = |place: i32| {
+            head + narrow::<i32>(
+                i64::from(place) * i64::from(length) / i64::from(self.length.max(1)),
+            )
+        };
+        let bar = |(bar, stretch): (PlacedBar, axis::Stretch)| {
+            let (start, end) = (stretched(stretch.start), stretched(stretch.end));
+            PlacedBar { area: area(start, end - start, stretch.track), ..bar }
+        };
+        let tracks = 0..self.tracks.len();
+        let firsts =
+            tracks.clone().filter(|at| *at == 0 || self.tracks[at - 1] != self.tracks[*at]);
+        let lowest = first + (count - 1) * pitch + thickness;
+        Parts {
+            is_upright,
+            names: firsts.map(|at| (self.tracks[at], area(0, head - gap, at))).collect(),
+            tracks: tracks
+                .map(|at| [head - gap / 2, along].map(|end| area(end, 0, at).middle()))
+                .collect(),
+            axis: match is_upright {
+                true => Point { x: room.left + gutter / 2, y: room.top + head + 2 * line },
+                false => Point {
+                    x: room.right(),
+                    y: room.top + lowest + layout.units(BETWEEN.0) / 2 + line / 2,
+                },
+            },
+            bars: self.bars.into_iter().map(bar).collect(),
+            ..Parts::default()
+        }
+    }
+}

@@ -1,0 +1,31 @@
+//! The words of a question about the strongest model that a history meets.
+
+use crate::check::consistency::Consistency;
+
+pub(crate) const ASK: &str = "What is the strongest model that this history meets?";
+
+pub(crate) fn say(lanes: &[String]) -> String {
+    format!("Keys start at 0, W writes, R reads, and @ gives the times. {}.", lanes.join("; "))
+}
+
+/// Returns the feedback for an answer that is wrong. `None` stands for no model.
+pub(crate) fn because(answer: Option<Consistency>, right: Option<Consistency>) -> &'static str {
+    let is_too_strong = answer.is_some_and(|answer| right.is_none_or(|right| answer < right));
+    if is_too_strong { "That model doesn't hold." } else { "A stronger model holds." }
+}
+
+/// Shows the working: why the next stronger model fails, and why this one holds.
+pub(crate) fn after(right: Option<Consistency>, order: &[String]) -> String {
+    let order = order.join(", ");
+    match right {
+        Some(Consistency::Linearizable) => format!("This order explains every read, and keeps real time: {order}."),
+        Some(Consistency::Sequential) => format!("No order keeps real time, but this one keeps each client's own: {order}."),
+        Some(Consistency::Causal) => {
+            "No single order explains all reads. But each reader has an order of its own, with causes before their effects.".to_owned()
+        }
+        Some(Consistency::Pram) => {
+            "A client sees a write, but misses another client's write that led to it. Each writer's own order still holds.".to_owned()
+        }
+        None => "For one reader, no order explains its reads and keeps each client's own order.".to_owned(),
+    }
+}
