@@ -437,8 +437,10 @@ impl App {
         for text in stored.into_iter().chain(fragment) {
             self.open(text, context);
         }
-        let is_workbench = !self.model.is_in_lesson() && !self.model.shows_list();
-        if let Some(place) = requests::place_before_reload().filter(|_| is_workbench) {
+        let shows_run = !self.model.is_in_lesson()
+            && !self.model.shows_list()
+            && self.model.own_history().is_none();
+        if let Some(place) = requests::place_before_reload().filter(|_| shows_run) {
             self.apply(FileMsg::ReturnTo(place), context);
         }
     }

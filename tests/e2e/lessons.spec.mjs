@@ -34,8 +34,8 @@ const measured = (page) =>
     window.scrollTo(0, 0);
     const box = (selector) => document.querySelector(selector)?.getBoundingClientRect().toJSON();
     const hidden = Math.round(box('.lesson-part').bottom - box('.lesson-nav').top);
-    // An answer about the traffic is in the Load view's chart.
-    const [hasAnswer, hasHalo] = ['.told.is-over', '.halo, .stage[data-view=load]'].map((one) => document.querySelector(one) !== null);
+    // An answer about the traffic is in the Load view's chart, and one about a history has its rung.
+    const [hasAnswer, hasHalo] = ['.told.is-over', '.halo, .stage[data-view=load], .stage[data-view=history] [aria-pressed=true]'].map((one) => document.querySelector(one) !== null);
     // A closing table takes the stage's place.
     const view = document.querySelector('.stage')?.dataset.view;
     return { ...words.dataset, view, stage: box('.stage-room'), onward: box('.lesson-onward'), hidden, hasAnswer, hasHalo };
