@@ -168,6 +168,9 @@ impl<'a> Wording<'a> {
             (Question::LostUpdate(op), _) => {
                 format!("Why did {} lose “{}”?", self.client(op), self.lost_items(op).join(", "))
             }
+            (Question::CatchUp { node: of, write }, _) if self.stored_again(of, write) => {
+                format!("Why did {} have to get {} again?", node(of), self.written(write))
+            }
             (Question::CatchUp { node: of, write }, _) => {
                 format!("Why did {} get {} late?", node(of), self.written(write))
             }
@@ -249,6 +252,9 @@ impl<'a> Wording<'a> {
             (Question::Hint { .. }, Answer::Holds(is_kept)) => {
                 return format!("{} {}", if *is_kept { "a" } else { "no" }, self.terms().backlog);
             }
+            (Question::CatchUp { node, write }, _) if self.stored_again(node, write) => {
+                if *answer == Answer::Holds(true) { "needs a repair" } else { "needs no repair" }
+            }
             (Question::CatchUp { .. }, Answer::Holds(true)) => "late",
             (Question::CatchUp { node, .. }, _) => {
                 return format!("{} gets it at once", self.names.node(node));
@@ -299,6 +305,12 @@ impl<'a> Wording<'a> {
             || self.request(op),
             |value| format!("{}'s {}", self.client(op), quoted(value)),
         )
+    }
+
+    /// Returns true if a node had a write, lost it, and got it once more.
+    fn stored_again(self, node: NodeId, write: OpId) -> bool {
+        let stores = self.ledger.get(write).into_iter().flat_map(|it| &it.stores);
+        stores.filter(|it| it.node == node).count() > 1
     }
 
     fn is_update(self, question: Question) -> bool {

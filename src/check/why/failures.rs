@@ -48,8 +48,14 @@ impl Candidates<'_> {
         }
         let contacted = self.add_undelivered_messages(request, until);
         self.add_unstored(request, until);
+        // A coordinator that refuses because of its own copy doesn't miss the nodes that it never asks.
+        let is_own_refusal = matches!(
+            decision,
+            Some((.., Fact::TooFew { shortfall: Shortfall::Siblings { .. }, .. }))
+        );
         let last = decision.map(|(_, node, _)| node).or(request.coordinator);
         if let Some(node) = last.or(request.asked.last().copied().filter(|_| self.list.len() == 1))
+            && !is_own_refusal
         {
             self.add_uncontacted(request, node, &contacted, until - 1);
         }
@@ -224,6 +230,9 @@ impl Candidates<'_> {
             usable.into_iter().filter(|it| *it != node && !contacted.contains(&(*it).into()))
         {
             if !self.could_help(request, other) {
+                continue;
+            }
+            if self.add_detachment(other, node, at).is_some() {
                 continue;
             }
             if self.add_skipped(request, other, Cargo::Request, at + 2).is_some() {

@@ -44,6 +44,8 @@ pub(crate) enum Finding {
     Truncated { write: OpId, other: OpId },
     /// The place answered a read with a write that this leader doesn't have.
     AheadOfLeader(NodeId),
+    /// The place has writes that this leader lacks, so it follows nobody until it's rebuilt.
+    Detached(NodeId),
     /// The place won an election without having this write.
     ElectedWithout(OpId),
     /// The client's last read before its own write didn't show this earlier write.

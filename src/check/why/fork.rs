@@ -90,7 +90,8 @@ pub(super) struct Fork {
     ledger: Ledger,
     /// The fork's own events, until the ledger has read them. It reads the shared ones first.
     trace: Trace,
-    is_too_long: bool,
+    /// Whether the fork gives up at once.
+    is_hopeless: bool,
     /// The shared events that the ledger still has to read.
     unread: std::ops::Range<u32>,
     /// The place of the next command in the run's script.
@@ -130,7 +131,8 @@ impl Fork {
                 .map(|op| (op, op))
                 .collect(),
             trace: history.new_trace(),
-            is_too_long: run.world.shop().is_some() && events > TRAFFIC_EVENTS_MAX,
+            is_hopeless: run.world.shop().is_some() && events > TRAFFIC_EVENTS_MAX
+                || undoes_backed_up_write(run, &change),
             ledger: Ledger::default(),
             delay: SimDuration::ZERO,
             aftermath: Aftermath::of(history, run, &change),
@@ -187,7 +189,7 @@ impl Fork {
     }
 
     fn make_move(&mut self, run: &Evidence) -> Progress {
-        if self.is_too_long || self.world.steps() > 2 * run.world.steps() + EXTRA_STEPS_MAX {
+        if self.is_hopeless || self.world.steps() > 2 * run.world.steps() + EXTRA_STEPS_MAX {
             return Progress::GaveUp;
         }
         let (next, delayed) = self.next_move(run);
@@ -426,7 +428,11 @@ impl Fork {
         let op = run.question.op()?;
         let asked = self.ledger.get(*self.ops.get(&op)?)?.asked.last();
         let is_other = asked != run.ledger.get(op)?.asked.last();
-        (is_other && self.aftermath.has_detour(run.command_of(op)?.event)).then_some(*asked?)
+        let scripted = run.command_of(op)?;
+        let names_node = matches!(&*scripted.command, Command::Invoke(it) if it.via.is_some());
+        let is_sent_to_heir = names_node && matches!(self.change, Change::Promote(..));
+        (is_other && (is_sent_to_heir || self.aftermath.has_detour(scripted.event)))
+            .then_some(*asked?)
     }
 
     fn finish(&mut self, run: &Evidence, progress: Progress) -> Trial {
@@ -477,6 +483,18 @@ impl Fork {
             end,
         }
     }
+}
+
+/// A restore carries the run's disks, so it would bring back a write that the fork never made.
+fn undoes_backed_up_write(run: &Evidence, change: &Change) -> bool {
+    let undone = change.undo().into_iter().flat_map(|undo| undo.commands());
+    let mut writes = undone.filter_map(|it| run.ledger.get(it.op?)).filter(|it| it.is_write());
+    writes.any(|write| {
+        run.script.iter().any(|later| {
+            matches!(&*later.command, Command::Restore(disks) if write.invoked_at <= disks.as_of)
+                && change.edit(later.event, later.op, &later.command).is_some()
+        })
+    })
 }
 
 /// Returns the first event that a change affects.

@@ -126,6 +126,18 @@ impl Candidates<'_> {
         }
     }
 
+    /// Adds that a node which is up couldn't follow the leader at an event.
+    pub fn add_detachment(&mut self, node: NodeId, leader: NodeId, at: u32) -> Option<()> {
+        let (event, ..) = self.notes(0..at).rfind(|(_, by, note)| {
+            *by == node && matches!(note, Note::Detaches { leader: of, .. } if *of == leader)
+        })?;
+        let world = self.history.world_with_events(at + 1);
+        let is_left_out = world.node(node)?.leadership().is_detached();
+        (is_left_out && self.outage(node.into(), at).is_none()).then_some(())?;
+        self.add(event, node, Finding::Detached(leader).into(), []);
+        Some(())
+    }
+
     /// Returns when and where replication became asynchronous, if it still was when a write was decided.
     pub fn fallback(&self, write: &OpRecord) -> Option<(u32, NodeId)> {
         if !self.policy.has_leaders() {

@@ -133,6 +133,7 @@ impl<'a> Candidates<'a> {
                 if let Command::Follow(_, leader) = **command
                     && !write.was_stored_on(leader, at)
                 {
+                    self.add_split_brain(write.made_event().min(at));
                     self.explain_first_copy(leader, write, at);
                 }
             }

@@ -113,6 +113,7 @@ impl Finding {
             | Self::ReusedCount(_)
             | Self::Leftover
             | Self::NotAsked
+            | Self::Detached(_)
             | Self::ExpiredByClock(_)
             | Self::ExpiredButKept(_)
             | Self::Truncated { .. }

@@ -46,6 +46,12 @@ impl<'a> Witness<'a> {
                 self.at(run.requests[&write].0).record()?.at + ttl? < self.step.at
                     && run.holds(run.result(self.asked()?)?, write)
             }
+            Finding::Detached(leader) => {
+                let world = self.world();
+                let [own, other] = [world.node(self.node()?)?, world.node(leader)?];
+                own.leadership().is_detached()
+                    && matches!(*self.note()?, Note::Detaches { leader: of, writes } if of == other.id() && writes > 0)
+            }
             Finding::NotAsked => {
                 self.is_replica()?
                     && !run.sent(self.asked()?, self.event).any(|it| it.to == self.place)

@@ -84,6 +84,9 @@ impl Wording<'_> {
             (_, Answer::Clock(_)) => format!("the clock would be {is}"),
             (_, Answer::Nodes(_)) => format!("the key would be on {is}"),
             (Question::Missing { node: of, .. }, _) => format!("{} would have it", node(of)),
+            (Question::CatchUp { node: of, write }, _) if self.stored_again(of, write) => {
+                format!("{} would need no repair", node(of))
+            }
             (Question::CatchUp { node: of, .. }, _) => format!("{} would get it at once", node(of)),
             (Question::Hint { .. }, _) => format!("there would be {is}"),
             (Question::Suspicion { peer, .. }, _) => {

@@ -15,6 +15,10 @@ impl Wording<'_> {
             Finding::ElectedWithout(op) => {
                 format!("{who} was elected leader without having {}.", self.written(*op))
             }
+            Finding::Detached(leader) => format!(
+                "{who} had writes that {0} lacked, so {who} couldn't follow {0} without a rebuild.",
+                self.names.node(*leader)
+            ),
             Finding::ReadMissed { read, write } => {
                 let got =
                     self.ledger.get(*read).map(|read| self.read_before(read)).unwrap_or_default();

@@ -48,9 +48,12 @@ impl Wording<'_> {
         let origin = best.and_then(|at| origins.drain(at..).next());
         // Where no step decided the result, two faults may have: the first made the second matter.
         let earlier = origins.into_iter().filter(|it| it.0 >= Origin::Fault).max_by_key(|it| it.0);
+        let is_design = origin.as_ref().is_some_and(|it| it.0 == Origin::Design);
         let ending = |step: &Step| {
             let (rank, gist) = self.ending(step, question)?;
-            let is_timely = !step.fact.is_wait() || inquiry.long_duration().is_some();
+            // A design explains a value, and a wait doesn't add to that.
+            let is_timely = (!step.fact.is_wait() || inquiry.long_duration().is_some())
+                && !(is_design && rank == Ending::Wait);
             (is_timely && (!step.is_background() || rank == Ending::Routine))
                 .then_some((rank, gist))
         };
@@ -151,6 +154,9 @@ impl Wording<'_> {
             Fact::Internal(Finding::ExpiredButKept(_)) => {
                 "an expired value stays until it's deleted".to_owned()
             }
+            Fact::Internal(Finding::Detached(leader)) => {
+                format!("{who} couldn't follow {} without a rebuild", node(*leader))
+            }
             Fact::Purged => format!("{who} purged the record of the delete"),
             Fact::OwnTimestamp(op) => format!("{} chose the put's timestamp", self.client(*op)),
             Fact::FewerThanN(_) => format!("only {who} can store the key"),
@@ -197,7 +203,7 @@ impl Wording<'_> {
                 format!("{who} confirmed it, which is enough for {level}")
             }
             Fact::TooFew { shortfall: Shortfall::Siblings { most }, .. } => {
-                format!("{who} allows at most {most} siblings")
+                format!("the put would have left more than {most} siblings on {who}")
             }
             Fact::TooFew { op, filled, needed, shortfall } if question == Question::Reply(op) => {
                 match step.reason() {
