@@ -1,10 +1,11 @@
 //! Drives the History view by its own buttons.
 
+use super::focus::{at_step, labels, played};
 use crate::app::{FileMsg, HistoryMsg, LessonMsg, Model, TimeMsg, ViewMsg, update};
 use crate::scene::{
-    BarEnd, Guarantee, Handle, HistoryAction, LessonPart, Point, Size, StageAction, StageView,
+    BarEnd, Guarantee, Handle, HistoryAction, Hue, LessonPart, Point, Size, StageAction, StageView,
 };
-use crate::text::page::history::{Answer, rung_button};
+use crate::text::page::history::{self as words, Answer, rung_button};
 use Answer::{Hidden, No, Undecided, Yes};
 use std::collections::BTreeMap;
 
@@ -162,6 +163,7 @@ fn the_lesson_steps_down_one_rung_at_a_time() {
         (vec![No, No, No, Yes], Some(3)),
         (vec![Yes], Some(0)),
         (vec![No, No, Yes, Yes], Some(2)),
+        (vec![Yes; 4], Some(0)),
     ];
     assert_eq!(ladders(&mut model), expected);
     assert!(model.editor.drafts().iter().all(|draft| &*draft.key == "cart"));
@@ -173,4 +175,45 @@ fn each_cure_keeps_the_guarantees_that_its_step_says() {
     let expected: [&[Answer]; 7] =
         [&[], &[No], &[No, No], &[No, Yes], &[Yes, Yes], &[Yes, Yes], &[Yes, No]];
     assert_eq!(Vec::from_iter(found.into_iter().map(|it| it.0)), expected);
+}
+
+#[test]
+fn the_strips_end_with_what_each_replica_holds() {
+    let (lags, down) = (words::lagging(words::NOTHING).remove(0), words::DOWN.to_owned());
+    let hidden = words::unconfirmed("rice").remove(0);
+    for (step, held) in [
+        (2, ["milk", "milk", &lags]),
+        (3, ["milk", "milk", &lags]),
+        (4, ["eggs", "eggs", "eggs"]),
+        (5, [&down, "tea", "tea"]),
+        (7, [&hidden, "rice", &lags]),
+    ] {
+        let scene = played(at_step("my-change", step)).scene();
+        for (node, held) in ["A", "B", "C"].into_iter().zip(held) {
+            let said = &scene.stage.drawing.description;
+            assert!(said.contains(&words::lane(node, &[held.to_owned()])), "{step}: {said}");
+        }
+    }
+}
+
+#[test]
+fn only_an_answered_step_in_a_partition_says_which_models_wait() {
+    let has =
+        |model: &Model, texts: &[&str]| labels(model).iter().any(|it| texts.contains(&&*it.text));
+    for (step, is_split) in [(6, false), (8, true), (9, true)] {
+        let asking = at_step("how-consistent", step);
+        assert_eq!(has(&asking, &[words::PARTITION]), is_split, "{step}");
+        assert!(!has(&asking, &words::CAN_ANSWER), "{step}");
+        let told = played(asking);
+        assert_eq!([words::MUST_WAIT, words::CAN_ANSWER].map(|it| has(&told, &it)), [is_split; 2]);
+    }
+}
+
+#[test]
+fn only_an_order_that_keeps_the_clock_gets_a_line() {
+    for (step, has_line) in [(1, true), (2, false), (6, false), (8, false)] {
+        let scene = played(at_step("how-consistent", step)).scene();
+        let lines = scene.stage.drawing.below.iter().filter(|it| it.hue == Hue::Good);
+        assert_eq!(lines.count() > 0, has_line, "{step}");
+    }
 }

@@ -1,5 +1,5 @@
-//! The History view: a lane for each client, a bar for each request, and a ladder of guarantees. It shows no
-//! servers, so it has no cards and no messages.
+//! The History view: a lane for each client, a bar for each request, and a ladder of guarantees. It has no
+//! cards and no messages.
 
 mod axis;
 mod bars;
@@ -7,9 +7,10 @@ mod ladder;
 mod paint;
 mod place;
 mod proof;
+mod replicas;
 
 use super::{Arranged, Memo, Moment};
-use crate::check::consistency::RunHistory;
+use crate::check::consistency::{LADDER, RunHistory};
 use crate::check::why::Question;
 use crate::dynamo::ids::{KeyId, OpId};
 use crate::projection::layout::Layout;
@@ -20,6 +21,7 @@ use crate::sim::ledger::OpRecord;
 use crate::text::page::history::{self as words, Answer};
 use bars::Bars;
 use proof::{Proof, Row};
+use replicas::Replicas;
 use std::rc::Rc;
 
 /// A longer history shows only its clash, or its end.
@@ -37,11 +39,16 @@ struct Subject {
     chosen: Option<(usize, usize)>,
     /// The rungs that keep their room, but aren't drawn without an answer.
     fresh: Vec<Guarantee>,
+    /// Drawn where a lesson shows none of the four models.
+    replicas: Option<Replicas>,
+    /// Whether a lesson's step shows all four models, and requests on different sides of a partition.
+    is_about_partition: bool,
 }
 
 impl Subject {
     fn of(moment: Moment<'_>, cache: &mut HistoryCache) -> Self {
         let focus = &moment.extras.history;
+        let mut replicas = None;
         let (bars, mut rows) = match &focus.typed {
             Some(typed) => {
                 let bars = Bars::typed(&typed.history, focus.is_editable);
@@ -52,14 +59,22 @@ impl Subject {
                 let run = cache.run(moment);
                 let bars = Bars::of_run(moment, &run);
                 let rows = proof::of_run(moment, &run, &bars);
+                if !focus.rungs.is_empty() && !focus.rungs.iter().copied().any(ladder::is_model) {
+                    replicas = Replicas::of(moment, &run);
+                }
                 (bars, rows)
             }
         };
         rows.retain(|row| focus.rungs.is_empty() || focus.rungs.contains(&row.guarantee));
         let fresh = focus.fresh.clone();
+        let is_about_partition = !moment.extras.focus.is_puzzle
+            && focus.rungs.iter().copied().filter(|it| ladder::is_model(*it)).count()
+                == LADDER.len()
+            && (1..bars.clients.len())
+                .any(|other| (0..other).any(|one| bars.are_apart(one, other)));
         if moment.selection.hides_verdict || !bars.has_results {
             rows.iter_mut().for_each(|row| row.answer = Answer::Hidden);
-            return Self { bars, rows, chosen: None, fresh };
+            return Self { bars, rows, chosen: None, fresh, replicas, is_about_partition };
         }
         let picked = focus.choice.and_then(|choice| {
             let at = rows.iter().position(|row| row.guarantee == choice.guarantee)?;
@@ -74,12 +89,16 @@ impl Subject {
         // A store can keep a guarantee by refusing to answer.
         if let Some(last) = bars.all.last().filter(|it| it.has_failed) {
             let kept = rows.iter_mut().filter(|row| row.answer == Answer::Yes);
-            for proof in kept.flat_map(|row| &mut row.proofs).filter(|it| it.order.is_empty()) {
-                let failure = words::failed_last(&bars.clients[last.client]);
-                proof.sentence = format!("{failure} {}", proof.sentence);
+            for row in kept.filter(|row| row.proofs.len() == 1) {
+                let (failure, proof) =
+                    (words::failed_last(&bars.clients[last.client]), &mut row.proofs[0]);
+                let rest =
+                    if proof.order.is_empty() { &proof.sentence } else { words::OTHERS_ORDERED };
+                proof.sentence = format!("{failure} {rest}");
             }
         }
-        Self { chosen: picked.or(telling.map(|at| (at, 0))), bars, rows, fresh }
+        let chosen = picked.or(telling.map(|at| (at, 0)));
+        Self { bars, rows, chosen, fresh, replicas, is_about_partition }
     }
 
     fn proof(&self) -> Option<&Proof> {
@@ -126,7 +145,9 @@ impl Subject {
                 Vec::from_iter(last.iter().filter(|it| it.client == client).map(|it| it.label()));
             (!own.is_empty()).then(|| words::lane(name, &own))
         });
-        Vec::from_iter(lanes.chain(self.proof().map(|it| it.sentence.clone()))).join(" ")
+        let held = self.replicas.iter().flat_map(Replicas::description);
+        Vec::from_iter(lanes.chain(held).chain(self.proof().map(|it| it.sentence.clone())))
+            .join(" ")
     }
 }
 
@@ -170,6 +191,7 @@ pub(super) fn draw(moment: Moment<'_>, stage: &Layout, cache: &mut HistoryCache)
     let layout = fitted.map_or(stage, |(layout, parts)| {
         ladder::draw(&layout, &subject, &parts.rungs, &mut drawing);
         paint::draw(&layout, &subject, &parts, &mut drawing);
+        replicas::draw(&layout, &subject, &parts, &mut drawing);
         layout
     });
     Arranged { headline: subject.headline(), ..Arranged::new(layout, drawing, Ground::Columns(0)) }

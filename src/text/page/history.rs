@@ -10,6 +10,13 @@ pub(crate) const TIME: &str = "time";
 pub(crate) const ENDED_BEFORE: &str = "ended before";
 pub(crate) const MISSED: &str = "must come before";
 pub(crate) const WEAKER: [&str; 2] = ["weaker: allows more surprises", "weaker"];
+pub(crate) const PARTITION: &str = "partition";
+pub(crate) const MUST_WAIT: [&str; 3] =
+    ["in a partition, someone must wait", "partition: someone waits", "someone waits"];
+pub(crate) const CAN_ANSWER: [&str; 3] =
+    ["in a partition, both sides can answer", "partition: all can answer", "can answer"];
+pub(crate) const REPLICAS: &str = "what each replica holds";
+pub(crate) const DOWN: &str = "down";
 pub(crate) const REFUSED: &str = "refused";
 pub(crate) const WITHOUT_SHOP: &str = "The shop's carts are left out.";
 pub(crate) const NOTHING: &str = "nothing";
@@ -231,6 +238,16 @@ pub(crate) fn with_nodes(label: &str, nodes: &str) -> String {
     if nodes.is_empty() { label.to_owned() } else { format!("{label} ({nodes})") }
 }
 
+/// Describes a replica that lacks a write which another one has. The longest text is first.
+pub(crate) fn lagging(held: &str) -> Vec<String> {
+    vec![format!("lags: still has {held}"), format!("lags: {held}"), "lags".to_owned()]
+}
+
+/// Describes a leader's copy while the write still waits for its quorum.
+pub(crate) fn unconfirmed(held: &str) -> Vec<String> {
+    vec![format!("{held}, not confirmed yet"), format!("{held}, unconfirmed"), held.to_owned()]
+}
+
 pub(crate) fn found(value: &str) -> String {
     format!("found {value}")
 }
@@ -257,6 +274,8 @@ pub(crate) fn split(sides: &[Vec<&str>]) -> String {
         ),
     }
 }
+
+pub(crate) const OTHERS_ORDERED: &str = "The numbered order explains the others.";
 
 pub(crate) fn failed_last(client: &str) -> String {
     format!("{client}'s last request failed.")

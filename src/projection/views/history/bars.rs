@@ -10,7 +10,7 @@ use crate::dynamo::value::Value;
 use crate::projection::partition::Groups;
 use crate::scene::{HistoryAction, Hue, VersionLetter};
 use crate::sim::client::OpKind;
-use crate::sim::command::{ClientOp, Invocation};
+use crate::sim::command::{ClientOp, Command, Invocation};
 use crate::sim::ledger::OpRecord;
 use crate::sim::names::Names;
 use crate::sim::world::{Health, World};
@@ -40,6 +40,8 @@ pub(super) struct Bar {
     pub is_void: bool,
     pub has_failed: bool,
     pub action: Option<HistoryAction>,
+    /// The side of the partition that it went to, if the present partition is older than the request.
+    pub side: Option<u16>,
 }
 
 pub(super) struct Bars {
@@ -76,6 +78,15 @@ fn color(all: &[Request], of: &Request) -> Option<VersionLetter> {
 impl Bars {
     pub fn said(&self, at: usize) -> Said<'_> {
         (&self.clients[self.all[at].client], &self.all[at].value)
+    }
+
+    /// Returns true if all requests of one client went to one side of a partition, and the other's to another.
+    pub fn are_apart(&self, one: usize, other: usize) -> bool {
+        let side = |client: usize| {
+            let mut sides = self.all.iter().filter(|it| it.client == client).map(|it| it.side);
+            sides.next()?.filter(|first| sides.all(|it| it == Some(*first)))
+        };
+        side(one).zip(side(other)).is_some_and(|(one, other)| one != other)
     }
 
     pub fn typed(typed: &TypedHistory, is_editable: bool) -> Self {
@@ -117,7 +128,11 @@ impl Bars {
         let mut keys = keys.chain(focus.upcoming_requests().map(|it| &*it.key));
         let first = keys.next();
         let has_keys = keys.any(|key| Some(key) != first);
+        let groups = Groups::of(world);
+        let split =
+            moment.history.done().iter().rfind(|it| matches!(*it.command, Command::Partition(_)));
         let bar = |(op, request): (&OpRecord, &Request)| {
+            let asked = op.asked.last().filter(|_| split.is_some_and(|it| it.at <= op.invoked_at));
             let is_void = request.access == Access::OpenRead;
             let can_ask = op.outcome.is_some() && !moment.selection.hides_verdict;
             let end = op.completed_event.filter(|_| is_void || request.is_answered());
@@ -132,13 +147,15 @@ impl Bars {
                 end: end.or(is_awaited.then(|| world.trace_length())).map(u64::from),
                 is_void: is_void || is_awaited,
                 action: can_ask.then_some(HistoryAction::Ask(op.op.0)),
+                side: asked.and_then(|node| groups.number(Endpoint::Node(*node))),
                 ..described(names, op, has_keys)
             }
         };
         let mut all = Vec::from_iter(run.ops.iter().zip(&run.requests).map(bar));
         let times = (u64::from(world.trace_length()) + 1..).step_by(2);
         for (request, call) in focus.upcoming_requests().zip(times) {
-            all.push(Bar { call, end: Some(call + 1), ..upcoming(names, request, has_keys) });
+            let side = request.via.and_then(|node| groups.number(Endpoint::Node(node)));
+            all.push(Bar { call, end: Some(call + 1), side, ..upcoming(names, request, has_keys) });
         }
         Self {
             all,

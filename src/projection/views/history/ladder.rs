@@ -5,7 +5,7 @@ use super::proof::Row;
 use crate::checked::narrow;
 use crate::projection::layout::Layout;
 use crate::projection::typeset::Font;
-use crate::projection::views::sketch::add;
+use crate::projection::views::sketch::{add, line};
 use crate::scene::{
     Anchor, Area, Drawing, Guarantee, HistoryAction, Hue, Mark, Point, Role, RungChoice,
     StageAction, StageButton,
@@ -23,6 +23,9 @@ const GAP: f64 = 4.0;
 const RISE: f64 = 13.0;
 const DESCENT: f64 = 21.0;
 
+/// The height of the words below two models, on what they allow in a partition.
+const NOTE: f64 = 18.0;
+
 /// What the ladder takes from the lanes, in tenths of a pixel.
 #[derive(Default)]
 pub(super) struct Size {
@@ -36,18 +39,18 @@ fn is_column(layout: &Layout) -> bool {
     layout.region.width >= layout.units(WIDE)
 }
 
-fn is_model(row: &Row) -> bool {
-    matches!(row.guarantee, Guarantee::Model(_))
+pub(super) fn is_model(guarantee: Guarantee) -> bool {
+    matches!(guarantee, Guarantee::Model(_))
 }
 
 /// Separates the four models from the other guarantees.
 fn groups(rows: &[Row]) -> impl Iterator<Item = &[Row]> {
-    rows.chunk_by(|one, other| is_model(one) == is_model(other))
+    rows.chunk_by(|one, other| is_model(one.guarantee) == is_model(other.guarantee))
 }
 
 /// Counts the models that are drawn as stairs.
 fn stairs(layout: &Layout, rows: &[Row]) -> usize {
-    let count = rows.iter().filter(|row| is_model(row)).count();
+    let count = rows.iter().filter(|row| is_model(row.guarantee)).count();
     if is_column(layout) || count < 2 { 0 } else { count }
 }
 
@@ -55,23 +58,30 @@ fn rise(layout: &Layout, rows: &[Row]) -> i32 {
     if stairs(layout, rows) > 0 { layout.units(RISE) } else { 0 }
 }
 
-pub(super) fn size(layout: &Layout, rows: &[Row]) -> Size {
+fn note_height(layout: &Layout, subject: &Subject) -> i32 {
+    if subject.is_about_partition { layout.units(NOTE) } else { 0 }
+}
+
+pub(super) fn size(layout: &Layout, subject: &Subject) -> Size {
+    let (rows, note) = (&subject.rows, note_height(layout, subject));
     let (count, groups) = (narrow::<i32>(rows.len()), narrow::<i32>(groups(rows).count()));
     let [column, low, high, gap] = [COLUMN, LOW, HIGH, GAP].map(|it| layout.units(it));
     match is_column(layout) && count > 0 {
         true => Size {
             beside: column + 5 * gap,
             below: 0,
-            height: count * (low + gap) + groups * 2 * gap,
+            height: count * (low + gap) + groups * 2 * gap + 2 * note,
         },
-        false => Size { below: groups * (high + gap) + rise(layout, rows), ..Size::default() },
+        false => {
+            Size { below: groups * (high + gap) + rise(layout, rows) + note, ..Size::default() }
+        }
     }
 }
 
 /// Returns the place of the strongest model that holds, if the stronger ones are known to fail.
 fn reached(rows: &[Row]) -> Option<usize> {
     let at = rows.iter().position(|row| row.answer != Answer::No)?;
-    (rows[at].answer == Answer::Yes && is_model(&rows[at])).then_some(at)
+    (rows[at].answer == Answer::Yes && is_model(rows[at].guarantee)).then_some(at)
 }
 
 /// Shares a row's width evenly. In a lesson, the reached rung takes what the others can spare, for its meaning.
@@ -95,7 +105,8 @@ fn meaning_font(layout: &Layout) -> Font {
 }
 
 /// Returns each rung's area, at the right or at the foot of `body`.
-pub(super) fn place(layout: &Layout, rows: &[Row], body: Area, is_lesson: bool) -> Vec<Area> {
+pub(super) fn place(layout: &Layout, subject: &Subject, body: Area, is_lesson: bool) -> Vec<Area> {
+    let (rows, note) = (&subject.rows, note_height(layout, subject));
     let (count, number) = (narrow::<i32>(rows.len()), narrow::<i32>(groups(rows).count()));
     let [column, high, gap] = [COLUMN, HIGH, GAP].map(|it| layout.units(it));
     let mut areas = Vec::new();
@@ -103,12 +114,15 @@ pub(super) fn place(layout: &Layout, rows: &[Row], body: Area, is_lesson: bool) 
         let mut left = body.left;
         for width in widths(layout, group, body.width, is_lesson) {
             areas.push(if is_column(layout) {
-                let pitch = ((body.height - number * 2 * gap) / count).min(high + 3 * gap);
-                let top = body.top + (body.height - count * pitch - number * 2 * gap) / 2 + gap;
-                let top = top + narrow::<i32>(areas.len()) * pitch + at * 2 * gap;
+                let (room, row) =
+                    (body.height - number * 2 * gap - 2 * note, narrow::<i32>(areas.len()));
+                let pitch = (room / count).min(high + 3 * gap);
+                let top = body.top + (room - count * pitch) / 2 + gap;
+                let top = top + row * pitch + at * 2 * gap + (row / 2).min(2) * note;
                 Area { left: body.right() - column, top, width: column, height: pitch - gap }
             } else {
-                let top = body.bottom() - (number - at) * (high + gap) + gap;
+                let top = body.bottom() - (number - at) * (high + gap) + gap
+                    - if at == 0 { note } else { 0 };
                 let rise = rise(layout, group);
                 Area { left, top: top - rise, width, height: high + rise }
             });
@@ -165,6 +179,24 @@ pub(super) fn draw(layout: &Layout, subject: &Subject, areas: &[Area], drawing: 
         Some(font.label(text, at, Anchor::End, Role::Muted))
     });
     label.into_iter().for_each(|it| add(&mut drawing.above, Hue::Neutral, Mark::Text(it)));
+    if subject.is_about_partition && subject.chosen.is_some() {
+        write_limits(layout, areas, drawing);
+    }
+}
+
+/// Says below each pair of models whether a store that promises them can always answer in a partition
+/// (Bailis et al., "Highly available transactions", 2013).
+fn write_limits(layout: &Layout, areas: &[Area], drawing: &mut Drawing) {
+    let (font, gap) = (layout.font(11.0, 650), layout.units(GAP));
+    let limits = [(Hue::Bad, &words::MUST_WAIT), (Hue::Good, &words::CAN_ANSWER)];
+    for ([one, other], (hue, texts)) in areas.as_chunks().0.iter().zip(limits) {
+        let (y, width) = (other.bottom() + gap * 3 / 4, other.right() - one.left);
+        let [from, to] = [one.left, other.right()].map(|x| Point { x, y });
+        add(&mut drawing.above, hue, line(from, to, Role::ThinLine));
+        let at = Point { x: one.left + width / 2, y: y + layout.units(NOTE) / 2 };
+        let label = font.label(&font.fitted(texts, width), at, Anchor::Middle, Role::Hued);
+        add(&mut drawing.above, hue, Mark::Text(label));
+    }
 }
 
 fn write(layout: &Layout, (row, is_reached): (&Row, bool), area: Area, drawing: &mut Drawing) {

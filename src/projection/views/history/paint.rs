@@ -2,14 +2,14 @@
 
 use super::Subject;
 use super::place::{self, KNOB, LINE, PADDING, Parts, PlacedBar};
-use crate::check::consistency::Link;
+use crate::check::consistency::{Consistency, Link};
 use crate::checked::narrow;
 use crate::projection::layout::Layout;
 use crate::projection::typeset::Font;
 use crate::projection::views::sketch::{add, arrow, line, polyline};
 use crate::scene::{
-    Anchor, Area, BarEnd, Drawing, Handle, HistoryAction, Hue, Label, Mark, Point, Role, Shape,
-    StageAction, StageButton,
+    Anchor, Area, BarEnd, Drawing, Guarantee, Handle, HistoryAction, Hue, Label, Mark, Point, Role,
+    Shape, StageAction, StageButton,
 };
 use crate::text::page::history as words;
 
@@ -28,6 +28,9 @@ pub(super) fn draw(layout: &Layout, subject: &Subject, parts: &Parts, drawing: &
     let mut painter = Painter { layout, subject, parts, drawing };
     painter.words();
     painter.lanes();
+    if subject.is_about_partition {
+        painter.partition();
+    }
     parts.bars.iter().for_each(|bar| painter.bar(bar));
     if let Some(proof) = subject.proof() {
         painter.order(&proof.order);
@@ -114,10 +117,33 @@ impl Painter<'_> {
         self.text(place::note_font(layout), words::TIME, label, (Hue::Neutral, Role::Muted));
     }
 
+    /// Draws a dashed line between two lanes whose requests went to different sides.
+    fn partition(&mut self) {
+        let (parts, font) = (self.parts, self.layout.font(11.0, 650));
+        for (clients, tracks) in parts.clients.windows(2).zip(parts.tracks.windows(2)) {
+            if !self.subject.bars.are_apart(clients[0], clients[1]) {
+                continue;
+            }
+            let [mut from, to] = [0, 1].map(|end| {
+                let (one, other) = (tracks[0][end], tracks[1][end]);
+                Point { x: one.x.midpoint(other.x), y: one.y.midpoint(other.y) }
+            });
+            if !parts.is_upright {
+                let at = Point { x: self.layout.region.left, ..from };
+                self.text(font, words::PARTITION, (at, Anchor::Start), (Hue::Bad, Role::Hued));
+                from.x = at.x + font.width(words::PARTITION) + self.layout.units(4.0);
+            }
+            add(&mut self.drawing.below, Hue::Bad, line(from, to, Role::DashedLine));
+        }
+    }
+
     fn bar(&mut self, PlacedBar { at, area, lines, note }: &PlacedBar) {
         let (layout, bar, proof) = (self.layout, &self.subject.bars.all[*at], self.subject.proof());
         let is_culprit = proof.is_some_and(|it| it.culprits.contains(at));
-        let is_aside = proof.is_some_and(|it| !it.clash.is_empty() && !it.clash.contains(at));
+        let omits = |requests: &[usize]| !requests.is_empty() && !requests.contains(at);
+        let is_aside = proof.is_some_and(|it| {
+            omits(&it.clash) || omits(&it.order) && !bar.has_failed && !bar.is_void
+        });
         let corner = layout.units(7.0);
         if is_culprit {
             let halo = layout.units(2.5);
@@ -217,25 +243,10 @@ impl Painter<'_> {
             )
         };
         let points = Vec::from_iter((0..drawn.len()).map(place));
-        if points.len() > 1 {
+        // Against the clock, a line would look like a message or a cause.
+        let chosen = self.subject.chosen.map(|(row, _)| self.subject.rows[row].guarantee);
+        if points.len() > 1 && chosen == Some(Guarantee::Model(Consistency::Linearizable)) {
             add(&mut self.drawing.below, Hue::Good, polyline(points.iter().copied(), Role::Line));
-        }
-        // An arrowhead shows between the bars, where the order goes against the clock.
-        let is_upright = self.parts.is_upright;
-        let is_back =
-            |it: &&[Point]| if is_upright { it[1].y < it[0].y } else { it[1].x < it[0].x };
-        for pair in points.windows(2).filter(is_back) {
-            let share = if is_upright {
-                9
-            } else if pair[1].y < pair[0].y {
-                4
-            } else {
-                8
-            };
-            let towards = |from: i32, to: i32| from + (to - from) * share / 10;
-            let tip = Point { x: towards(pair[0].x, pair[1].x), y: towards(pair[0].y, pair[1].y) };
-            let marks = arrow(layout, pair[0], tip, Role::Line).into();
-            self.drawing.below.push(Shape { hue: Hue::Good, marks });
         }
         for (point, (_, number)) in points.into_iter().zip(drawn) {
             let (font, text) = (layout.font(11.0, 700), number.to_string());

@@ -2,7 +2,7 @@
 //! because only the stage's height can grow. Sizes are in unscaled CSS pixels.
 
 use super::bars::Bar;
-use super::{Subject, axis, ladder};
+use super::{Subject, axis, ladder, replicas};
 use crate::checked::narrow;
 use crate::projection::layout::Layout;
 use crate::projection::typeset::Font;
@@ -36,17 +36,27 @@ enum Texts {
     Halves,
 }
 
-/// Whether time runs downward, and the texts.
-type Detail = (bool, Texts);
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Time {
+    /// To the right, with the replicas' strips below the lanes.
+    AboveReplicas,
+    Right,
+    Down,
+}
 
+type Detail = (Time, Texts);
+
+/// The strips are worth a smaller scale, but not a higher stage.
+const WITH_REPLICAS: [Detail; 2] =
+    [(Time::AboveReplicas, Texts::Note), (Time::AboveReplicas, Texts::Nodes)];
 const DETAILS: [Detail; 7] = [
-    (false, Texts::Note),
-    (false, Texts::Nodes),
-    (false, Texts::Label),
-    (false, Texts::Halves),
-    (true, Texts::Note),
-    (true, Texts::Nodes),
-    (true, Texts::Label),
+    (Time::Right, Texts::Note),
+    (Time::Right, Texts::Nodes),
+    (Time::Right, Texts::Label),
+    (Time::Right, Texts::Halves),
+    (Time::Down, Texts::Note),
+    (Time::Down, Texts::Nodes),
+    (Time::Down, Texts::Label),
 ];
 
 pub(super) struct PlacedBar {
@@ -86,6 +96,10 @@ pub(super) struct Parts {
     /// The name of each client, and the area for it.
     pub names: Vec<(usize, Area)>,
     pub tracks: Vec<[Point; 2]>,
+    /// Each track's client.
+    pub clients: Vec<usize>,
+    /// The room for what the replicas hold, below the lanes.
+    pub replicas: Area,
     /// Where the arrow of time ends.
     pub axis: Point,
     pub rungs: Vec<Area>,
@@ -119,14 +133,14 @@ pub(super) fn place(
     let empty = (count == 0).then(|| words::EMPTY.to_owned());
     let remarks = subject.bars.remark.iter().cloned().chain(undrawn).chain(empty);
     let (faults, remarks) = (subject.bars.faults.join(" "), Vec::from_iter(remarks).join(" "));
-    stage.fit(&DETAILS, 1, |layout, detail| {
+    let attempt = |layout: &mut Layout, detail: Detail| {
         let (whole, gap) = (layout.region, layout.units(GAP));
         let caption = caption_font(layout).lines(sentence.unwrap_or_default(), whole.width);
         // The sentence's room is kept while a question hides it.
         let lines = if focus.has_caption { caption.len().max(2) } else { 0 };
         let above =
             narrow::<i32>(lines) * layout.units(CAPTION_LINE) + if lines > 0 { gap } else { 0 };
-        let size = ladder::size(layout, &subject.rows);
+        let size = ladder::size(layout, subject);
         let width = whole.width - size.beside;
         let faults = label_font(layout).lines(&faults, width);
         let (remarks, line) = (note_font(layout).lines(&remarks, width), layout.units(LINE));
@@ -134,7 +148,7 @@ pub(super) fn place(
         let lanes = Lanes::measure(layout, subject, shown, (detail, has_knobs), width)?;
         let lacking = above + (heading + lanes.height + size.below).max(size.height) - whole.height;
         if lacking > 0 {
-            layout.may_grow.then(|| layout.grow(lacking))?;
+            (layout.may_grow && detail.0 != Time::AboveReplicas).then(|| layout.grow(lacking))?;
         }
         let body = Area { top: whole.top + above, height: layout.region.height - above, ..whole };
         let height = body.height - heading - size.below;
@@ -147,11 +161,14 @@ pub(super) fn place(
             caption: rows(caption, whole.top, layout.units(CAPTION_LINE)),
             remarks: rows(remarks, body.top + narrow::<i32>(faults.len()) * line, line),
             faults: rows(faults, body.top, line),
-            rungs: ladder::place(layout, &subject.rows, body, focus.has_caption),
+            rungs: ladder::place(layout, subject, body, focus.has_caption),
             has_knobs,
             ..lanes.place(layout, room)
         })
-    })
+    };
+    let with_replicas =
+        subject.replicas.as_ref().and_then(|_| stage.fit(&WITH_REPLICAS, 1, attempt));
+    with_replicas.or_else(|| stage.fit(&DETAILS, 1, attempt))
 }
 
 /// The bars at their least size.
@@ -164,6 +181,8 @@ struct Lanes {
     head: i32,
     length: i32,
     thickness: i32,
+    /// The part of the height that is for the replicas.
+    foot: i32,
     height: i32,
 }
 
@@ -172,9 +191,10 @@ impl Lanes {
         layout: &Layout,
         subject: &Subject,
         shown: &[usize],
-        ((is_upright, texts), has_knobs): (Detail, bool),
+        ((time, texts), has_knobs): (Detail, bool),
         width: i32,
     ) -> Option<Self> {
+        let is_upright = time == Time::Down;
         let bars = Vec::from_iter(shown.iter().map(|at| &subject.bars.all[*at]));
         let lanes = if subject.bars.has_idle_lanes { subject.bars.clients.len() } else { 0 };
         let ((tracks, of_bar), font) = (axis::tracks(&bars, lanes), label_font(layout));
@@ -197,13 +217,14 @@ impl Lanes {
             axis::stretches(&bars, of_bar, &Vec::from_iter(placed.iter().map(length)), 3 * gap / 4);
         let length = stretches.iter().map(|it| it.end).max().unwrap_or(0);
         let names = tracks.iter().map(|it| name_font(layout).width(&subject.bars.clients[*it]));
+        let foot = if time == Time::AboveReplicas { replicas::height(layout, subject) } else { 0 };
         let (head, thickness, height) = match is_upright {
             true => (line + gap, column, line + gap + length + gap),
             false => {
                 let thickness =
                     placed.iter().map(height).max().unwrap_or(line) + 2 * padding - gap / 2;
                 let head = names.max().unwrap_or(0).min(width / 4) + gap;
-                (head, thickness, count * (thickness + layout.units(BETWEEN.0)) + line)
+                (head, thickness, count * (thickness + layout.units(BETWEEN.0)) + foot + line)
             }
         };
         let fits = if is_upright {
@@ -212,19 +233,20 @@ impl Lanes {
             head + length <= width
         };
         let bars = placed.into_iter().zip(stretches).collect();
-        fits.then_some(Self { is_upright, bars, tracks, head, length, thickness, height })
+        fits.then_some(Self { is_upright, bars, tracks, head, length, thickness, foot, height })
     }
 
     fn place(self, layout: &Layout, room: Area) -> Parts {
-        let Self { is_upright, head, thickness, .. } = self;
+        let Self { is_upright, head, thickness, foot, .. } = self;
         let [gap, line, gutter] = [GAP, LINE, GUTTER].map(|it| layout.units(it));
         let count = narrow::<i32>(self.tracks.len()).max(1);
         // Both are measured from the room's corner: along the time axis, and across it.
         let (along, pitch, first) = match is_upright {
             true => (room.height - gap, thickness + 2 * gap, gutter + gap),
             false => {
-                let pitch = ((room.height - line) / count).min(thickness + layout.units(BETWEEN.1));
-                (room.width, pitch, (room.height - line - count * pitch + pitch - thickness) / 2)
+                let height = room.height - foot - line;
+                let pitch = (height / count).min(thickness + layout.units(BETWEEN.1));
+                (room.width, pitch, (height - count * pitch + pitch - thickness) / 2)
             }
         };
         let area = |start: i32, length: i32, track: usize| {
@@ -249,7 +271,8 @@ impl Lanes {
         let tracks = 0..self.tracks.len();
         let firsts =
             tracks.clone().filter(|at| *at == 0 || self.tracks[at - 1] != self.tracks[*at]);
-        let lowest = first + (count - 1) * pitch + thickness;
+        let lowest =
+            room.top + first + (count - 1) * pitch + thickness + layout.units(BETWEEN.0) / 2;
         Parts {
             is_upright,
             names: firsts.map(|at| (self.tracks[at], area(0, head - gap, at))).collect(),
@@ -258,11 +281,10 @@ impl Lanes {
                 .collect(),
             axis: match is_upright {
                 true => Point { x: room.left + gutter / 2, y: room.top + head + 2 * line },
-                false => Point {
-                    x: room.right(),
-                    y: room.top + lowest + layout.units(BETWEEN.0) / 2 + line / 2,
-                },
+                false => Point { x: room.right(), y: lowest + foot + line / 2 },
             },
+            replicas: Area { top: lowest, height: foot, ..room },
+            clients: self.tracks,
             bars: self.bars.into_iter().map(bar).collect(),
             ..Parts::default()
         }

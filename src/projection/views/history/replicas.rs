@@ -1,0 +1,143 @@
+//! What each replica of one key held, as strips on the requests' time axis. An arrow leads from a strip to each
+//! read that it answered. Sizes are in unscaled CSS pixels.
+
+mod held;
+
+use super::Subject;
+use super::place::{self, Parts};
+use crate::checked::narrow;
+use crate::projection::layout::Layout;
+use crate::projection::views::sketch::{add, arrow};
+use crate::scene::{Anchor, Area, Drawing, Hue, Mark, Point, Role, Shape};
+use crate::text::page::history as words;
+pub(super) use held::Replicas;
+use held::{Holding, State};
+
+/// A strip's height, the space below it, and the room for the arrowheads above the first.
+const STRIP: f64 = 16.0;
+const GAP: f64 = 2.0;
+const ABOVE: f64 = 4.0;
+const DOT: f64 = 3.5;
+
+pub(super) fn height(layout: &Layout, subject: &Subject) -> i32 {
+    let height = |it: &Replicas| narrow::<i32>(it.strips.len()) * layout.units(STRIP + GAP);
+    subject.replicas.as_ref().map_or(0, |it| layout.units(ABOVE) + height(it))
+}
+
+/// The places of the events that begin or end a bar, in ascending order.
+struct Ticks(Vec<(u64, i32)>);
+
+impl Ticks {
+    fn of(subject: &Subject, parts: &Parts, now: u32) -> Self {
+        let mut ticks = Vec::new();
+        for placed in &parts.bars {
+            let bar = &subject.bars.all[placed.at];
+            ticks.push((bar.call, placed.area.left));
+            ticks.extend(bar.end.map(|end| (end, placed.area.right())));
+        }
+        ticks.sort_unstable();
+        let last = ticks.last().map_or(0, |it| it.0).max(now.into());
+        ticks.extend(parts.bars.iter().map(|it| (last + 1, it.area.right())).max());
+        Self(ticks)
+    }
+
+    /// Spreads the events between two ticks evenly.
+    fn place(&self, event: u32) -> i32 {
+        let event = u64::from(event);
+        let next = self.0.partition_point(|it| it.0 <= event);
+        match (next.checked_sub(1).map(|at| self.0[at]), self.0.get(next)) {
+            (Some((from, left)), Some(&(to, right))) => {
+                let part = i64::from(right - left) * narrow::<i64>(event - from);
+                left + narrow::<i32>(part / narrow::<i64>(to - from))
+            }
+            (Some((_, place)), None) | (None, Some(&(_, place))) => place,
+            (None, None) => 0,
+        }
+    }
+}
+
+pub(super) fn draw(layout: &Layout, subject: &Subject, parts: &Parts, drawing: &mut Drawing) {
+    let room = parts.replicas;
+    let Some(replicas) = subject.replicas.as_ref().filter(|_| room.height > 0) else { return };
+    let ticks = Ticks::of(subject, parts, replicas.now);
+    let row = |strip: usize| Area {
+        top: room.top + layout.units(ABOVE) + narrow::<i32>(strip) * layout.units(STRIP + GAP),
+        height: layout.units(STRIP),
+        ..room
+    };
+    // Each answer's strip, and the two ends of its arrow.
+    let answers = Vec::from_iter(replicas.answers.iter().filter_map(|answer| {
+        let bar = parts.bars.iter().find(|it| it.at == answer.request)?.area;
+        let inset = layout.units(9.0).min(bar.width / 2);
+        // The arrow may avoid the bar's corner, but has to start from the copy that was read.
+        let holdings = &replicas.strips[answer.strip].holdings;
+        let read = holdings.iter().find(|it| it.events.contains(&answer.event))?;
+        let [first, last] = [read.events.start, read.events.end].map(|it| ticks.place(it));
+        let x = ticks.place(answer.event).clamp(bar.left + inset, bar.right() - inset);
+        let x = x.clamp(first, last);
+        let tip = Point { x, y: bar.bottom() + layout.units(2.0) };
+        Some((answer.strip, Point { x, y: row(answer.strip).middle().y }, tip))
+    }));
+    let left = ticks.place(0);
+    for (at, strip) in replicas.strips.iter().enumerate() {
+        let (font, gap) = (layout.font(12.0, 700), layout.units(6.0));
+        let name = font.fitted_name(&strip.name, left - gap - room.left);
+        let end = Point { x: left - gap, y: row(at).middle().y };
+        add(
+            &mut drawing.above,
+            Hue::Neutral,
+            Mark::Text(font.label(&name, end, Anchor::End, Role::Ink)),
+        );
+        let crossings = Vec::from_iter(answers.iter().filter(|it| it.0 >= at).map(|it| it.1.x));
+        for holding in &strip.holdings {
+            let [left, right] =
+                [holding.events.start, holding.events.end].map(|it| ticks.place(it));
+            let area = Area { left, width: right - left, ..row(at) };
+            draw_holding(layout, subject, holding, (area, &crossings), drawing);
+        }
+    }
+    for (_, tail, tip) in answers {
+        let size = layout.units(2.0 * DOT);
+        let mut marks = Vec::from(arrow(layout, tail, tip, Role::ThinLine));
+        marks.push(Role::Solid.boxed(Area::around(tail, size, size), size / 2));
+        drawing.below.push(Shape { hue: Hue::Neutral, marks });
+    }
+    let at = Point { x: left, y: parts.axis.y };
+    let heading = place::note_font(layout).label(words::REPLICAS, at, Anchor::Start, Role::Muted);
+    add(&mut drawing.above, Hue::Neutral, Mark::Text(heading));
+}
+
+/// Writes the words into the widest part that no arrow crosses.
+fn draw_holding(
+    layout: &Layout,
+    subject: &Subject,
+    holding: &Holding,
+    (area, crossings): (Area, &[i32]),
+    drawing: &mut Drawing,
+) {
+    if area.width <= 0 {
+        return;
+    }
+    let own = holding.written_by.map_or(Hue::Neutral, |at| subject.bars.all[at].hue());
+    let (hue, role) = match holding.state {
+        State::Down => (Hue::Bad, Role::Ghost),
+        State::Lagging => (Hue::Warning, Role::Soft),
+        State::Unconfirmed => (own, Role::Ghost),
+        State::Current if holding.written_by.is_none() => (own, Role::Panel),
+        State::Current => (own, Role::Wash),
+    };
+    add(&mut drawing.below, hue, role.boxed(area, layout.units(3.0).min(area.width / 2)));
+    let (font, margin) = (layout.font(11.5, 650), layout.units(6.0));
+    let mut edges = vec![area.left, area.right()];
+    edges.extend(crossings.iter().filter(|x| (area.left..area.right()).contains(x)));
+    edges.sort_unstable();
+    let Some(&[from, to]) = edges.windows(2).max_by_key(|it| it[1] - it[0]) else { return };
+    let Some(text) =
+        holding.texts().into_iter().find(|it| font.width(it) <= to - from - 2 * margin)
+    else {
+        return;
+    };
+    let role = if hue == Hue::Neutral { Role::Muted } else { Role::Hued };
+    let at = Point { x: from + margin, y: area.middle().y };
+    add(&mut drawing.above, hue, Mark::Text(font.label(&text, at, Anchor::Start, role)));
+}

@@ -1,0 +1,181 @@
+//! Reads from the trace what each replica held, and when it answered a read. Times are event numbers.
+
+use crate::check::consistency::RunHistory;
+use crate::dynamo::ids::{Endpoint, NodeId};
+use crate::dynamo::message::Outcome;
+use crate::dynamo::note::Note;
+use crate::dynamo::reconcile;
+use crate::dynamo::version::Record;
+use crate::projection::views::Moment;
+use crate::sim::command::Command;
+use crate::sim::ledger::OpRecord;
+use crate::sim::trace::{TraceEvent, TraceKind};
+use crate::text::log;
+use crate::text::page::history as words;
+use std::ops::Range;
+use std::rc::Rc;
+
+const STRIPS_MAX: usize = 5;
+
+pub(in super::super) struct Replicas {
+    pub(super) strips: Vec<Strip>,
+    pub(super) answers: Vec<Answer>,
+    pub(super) now: u32,
+}
+
+pub(super) struct Strip {
+    pub name: Rc<str>,
+    pub holdings: Vec<Holding>,
+}
+
+pub(super) struct Holding {
+    pub events: Range<u32>,
+    pub state: State,
+    value: String,
+    /// The index of the request that wrote it.
+    pub written_by: Option<usize>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum State {
+    Current,
+    /// Another replica has a write that this one lacks.
+    Lagging,
+    /// A leader has the write, but it has no quorum yet.
+    Unconfirmed,
+    Down,
+}
+
+pub(super) struct Answer {
+    pub request: usize,
+    pub strip: usize,
+    pub event: u32,
+}
+
+impl Holding {
+    /// Lists the longest text first.
+    pub fn texts(&self) -> Vec<String> {
+        match self.state {
+            State::Current => vec![self.value.clone()],
+            State::Lagging => words::lagging(&self.value),
+            State::Unconfirmed => words::unconfirmed(&self.value),
+            State::Down => vec![words::DOWN.to_owned()],
+        }
+    }
+}
+
+/// A replica while the trace is read.
+struct Followed {
+    node: NodeId,
+    copy: Option<Rc<Record>>,
+    is_down: bool,
+}
+
+impl Replicas {
+    /// Returns `None` for several keys, or if a copy changed without a trace, as it does when a disk is wiped.
+    pub fn of(moment: Moment<'_>, run: &RunHistory) -> Option<Self> {
+        let (world, key) = (moment.history.world(), run.ops.first()?.key);
+        let (cluster, now) = (world.cluster(), world.trace_length());
+        let place = world.names().key_or_unused(world.names().key(key));
+        let nodes = cluster.view.ring.primaries(place, cluster.policy.quorum.n);
+        if nodes.len() > STRIPS_MAX || run.ops.iter().any(|op| op.key != key) {
+            return None;
+        }
+        let mut all =
+            Vec::from_iter(nodes.iter().map(|&node| Followed { node, copy: None, is_down: false }));
+        let strip = |node: &NodeId| Strip {
+            name: Rc::clone(world.names().node(*node)),
+            holdings: Vec::new(),
+        };
+        let mut found =
+            Self { strips: nodes.iter().map(strip).collect(), answers: Vec::new(), now };
+        found.note(moment, run, &all, 0);
+        let events = || moment.history.trace().iter().take_while(|it| it.number < now);
+        for event in events() {
+            let mut has_changed = run.ops.iter().any(|op| op.met_event == Some(event.number));
+            for one in &mut all {
+                match &event.kind {
+                    TraceKind::Noted(
+                        node,
+                        Note::Stored { key: of, replica, before, record, .. },
+                    ) if (*node, *of) == (one.node, key) && !replica.is_stand_in() => {
+                        (*before == one.copy).then_some(())?;
+                        one.copy = Some(Rc::clone(record));
+                    }
+                    TraceKind::Commanded(command) => match &**command {
+                        Command::Crash(nodes) if nodes.contains(&one.node) => one.is_down = true,
+                        Command::Restart(nodes) if nodes.contains(&one.node) => one.is_down = false,
+                        _ => continue,
+                    },
+                    _ => continue,
+                }
+                has_changed = true;
+            }
+            if has_changed {
+                found.note(moment, run, &all, event.number);
+            }
+        }
+        let reads = run.ops.iter().enumerate();
+        for (request, op) in
+            reads.filter(|(_, op)| !op.is_write() && op.outcome == Some(Outcome::Ok))
+        {
+            for (strip, node) in nodes.iter().enumerate() {
+                let has_answered = op.told_by.iter().any(|it| it.holder == *node);
+                let sent = events().find(|it| has_answered && is_sent_for(it, *node, op));
+                found.answers.extend(sent.map(|it| Answer { request, strip, event: it.number }));
+            }
+        }
+        let is_true = |one: &Followed| {
+            world.node(one.node).and_then(|it| world.copy_in_use(it, key)) == one.copy.as_ref()
+        };
+        all.iter().all(is_true).then_some(found)
+    }
+
+    /// Starts a new holding on each strip whose words change at this event.
+    fn note(&mut self, moment: Moment<'_>, run: &RunHistory, all: &[Followed], event: u32) {
+        let policy = &moment.history.world().cluster().policy;
+        let copies = all.iter().filter_map(|it| it.copy.as_ref());
+        let waits = policy.has_leaders() && policy.quorum.writes() > 1;
+        let whole = reconcile::of_answers(policy.versioning_of_copies(), copies);
+        for (strip, Followed { node, copy, is_down }) in self.strips.iter_mut().zip(all) {
+            let (value, written_by) = match copy.as_ref().map_or(&[][..], |it| &it.siblings) {
+                [] => (words::NOTHING.to_owned(), None),
+                [one] => {
+                    (log::value(&one.value), run.ops.iter().position(|it| it.op == one.origin))
+                }
+                several => (words::siblings(several.len()), None),
+            };
+            let is_waiting = |write: &OpRecord| {
+                write.coordinator == Some(*node) && write.met_event.is_none_or(|met| met > event)
+            };
+            let state = if *is_down {
+                State::Down
+            } else if whole.iter().any(|whole| copy.as_ref().is_none_or(|it| !it.same_as(whole))) {
+                State::Lagging
+            } else if waits && written_by.is_some_and(|at| is_waiting(&run.ops[at])) {
+                State::Unconfirmed
+            } else {
+                State::Current
+            };
+            match strip.holdings.last_mut() {
+                Some(last) if last.state == state && last.value == value => continue,
+                Some(last) => last.events.end = event,
+                None => {}
+            }
+            strip.holdings.push(Holding { events: event..self.now, state, value, written_by });
+        }
+    }
+
+    /// Says what each replica holds now.
+    pub fn description(&self) -> impl Iterator<Item = String> {
+        let last =
+            |strip: &Strip| Some(words::lane(&strip.name, &strip.holdings.last()?.texts()[..1]));
+        self.strips.iter().filter_map(last)
+    }
+}
+
+/// A node reads its copy when it first sends something for the request.
+fn is_sent_for(event: &TraceEvent, node: NodeId, read: &OpRecord) -> bool {
+    let TraceKind::Sent(flight) = &event.kind else { return false };
+    flight.envelope.from == Endpoint::Node(node) && flight.envelope.message.op() == Some(read.op)
+}
