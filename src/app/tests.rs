@@ -5,6 +5,7 @@ mod badges;
 mod branches;
 mod cassandra;
 mod claims;
+mod copies;
 mod focus;
 mod history;
 mod lecture;

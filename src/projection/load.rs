@@ -18,13 +18,16 @@ pub(super) const SECONDS: u64 = 3;
 /// A node is full from this many thousandths of its time on, or from the second number if it drops jobs.
 const FULL: u32 = 970;
 const FULL_IF_DROPPING: u32 = 800;
+/// A shorter measurement would make a bar jump with every job.
+const MEASURED_MS_MIN: u64 = 200;
 /// The hot cart fills a node if it brings at least a quarter of its jobs.
 const HOT_PART: u32 = 4;
 /// Extra jobs are the cause only if the visits alone would leave a tenth of the capacity free.
 const NEEDED_PERCENT_MAX: u64 = 90;
 
 pub(crate) fn load(history: &History) -> Load {
-    during(history, period(history))
+    let (seconds, is_settled) = period(history);
+    during(history, seconds.clone(), (seconds.end - seconds.start) * 1_000, is_settled)
 }
 
 /// Returns the load for a lesson's chart. It's empty if the last visits met another cluster, or belong to the
@@ -34,25 +37,34 @@ pub(crate) fn scored(history: &History, focus: &Focus) -> Load {
     let is_current =
         is_open || history.last_done().is_some_and(|it| matches!(*it.command, Command::Traffic(_)));
     if !is_current || !is_open && focus.upcoming_traffic().is_some() {
-        return during(history, (0..0, false));
+        return during(history, 0..0, 0, false);
     }
     let totals = history.visits_of_opening(0);
     let latency = focus.goal.and_then(|goal| goal.measured(&totals));
     let score = Score { saved: totals.saved, failed: totals.not_saved, latency };
-    Load { score: (score.saved + score.failed > 0).then_some(score), ..load(history) }
+    let bars = since_opening(history).unwrap_or_else(|| load(history));
+    Load { score: (score.saved + score.failed > 0).then_some(score), ..bars }
 }
 
-fn during(history: &History, (seconds, is_settled): (Range<u64>, bool)) -> Load {
+/// Returns the load so far, until the open shop has had a whole second of visits.
+fn since_opening(history: &History) -> Option<Load> {
+    let now = history.world().now();
+    let last = history.done().iter().rfind(|it| matches!(*it.command, Command::Traffic(_)))?;
+    let is_early = matches!(*last.command, Command::Traffic(Some(_)))
+        && Second::number_at(now) <= last.at.as_us().div_ceil(Second::LENGTH.as_us());
+    let seconds = Second::number_at(last.at)..Second::number_at(now) + 1;
+    let ms = (now.since(last.at).as_us() / 1_000).max(MEASURED_MS_MIN);
+    is_early.then(|| during(history, seconds, ms, false))
+}
+
+/// `ms` is how much of these seconds the bars stand for.
+fn during(history: &History, seconds: Range<u64>, ms: u64, is_settled: bool) -> Load {
     let world = history.world();
     let (cluster, shop) = (world.cluster(), world.shop());
     let is_over = shop.is_some_and(|shop| !shop.is_open());
     let used = world.usage().during(seconds.clone(), world.hosts().len());
-    let length = seconds.end - seconds.start;
-    let nodes = world
-        .hosts()
-        .iter()
-        .zip(&used)
-        .map(|(host, used)| node(world, host, *used, (length, is_over)));
+    let nodes =
+        world.hosts().iter().zip(&used).map(|(host, used)| node(world, host, *used, (ms, is_over)));
     let all = shop.map_or(&[][..], Shop::seconds).iter().rev();
     let all =
         all.skip_while(|it| it.number >= seconds.end).take_while(|it| it.number >= seconds.start);
@@ -98,10 +110,10 @@ fn period(history: &History) -> (Range<u64>, bool) {
     if start < end { (start..end, is_latest) } else { (end.saturating_sub(1)..end, false) }
 }
 
-fn node(world: &World, host: &Host, used: NodeUsage, (seconds, is_over): (u64, bool)) -> NodeLoad {
+fn node(world: &World, host: &Host, used: NodeUsage, (ms, is_over): (u64, bool)) -> NodeLoad {
     let id = host.node.id();
     let capacity = world.cluster().capacity_of(id);
-    let share = |us: u64| narrow::<u32>((us / 1_000).checked_div(seconds).unwrap_or(0).min(1_000));
+    let share = |us: u64| narrow::<u32>(us.checked_div(ms).unwrap_or(0).min(1_000));
     let (reads, writes) = (share(used.reads_us), share(used.writes_us));
     let typical = (used.met_waiting + u64::from(used.jobs / 2)).checked_div(used.jobs.into());
     let is_member = member_status(world, id) != MemberStatus::Left;

@@ -21,6 +21,8 @@ pub struct CardContent<'a> {
     /// Number of versions omitted from `holds`.
     pub more: u32,
     pub status: Option<&'a NodeStatus>,
+    /// The replicas that it has hints for.
+    pub kept_for: &'a [Rc<str>],
     /// Label for the node's position in the preference list.
     pub place: Option<String>,
     /// Whether `place` is a number.
@@ -180,6 +182,7 @@ impl Pen<'_> {
             NodeStatus::KeepsFor(nodes) if content.load.is_some() => {
                 page::shop::keeps_for(nodes).into()
             }
+            NodeStatus::Down => page::down_with_hints(content.kept_for),
             _ => page::status_of(content.name, status),
         };
         let text = font.fitted(&texts, right - at.x);

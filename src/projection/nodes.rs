@@ -14,6 +14,7 @@ use crate::checked::narrow;
 use crate::dynamo::ids::{Endpoint, Key, NodeId};
 use crate::dynamo::policy::Topology;
 use crate::dynamo::quorum::plan::Replica;
+use crate::dynamo::reconcile;
 use crate::dynamo::value::Value;
 use crate::scene::{
     Activity, ClientGlyph, HeldValue, LeaderRole, MemberStatus, NodeGlyph, NodeName, NodeState,
@@ -200,6 +201,7 @@ impl NodesDrawing<'_> {
             holds: &holds,
             more,
             status: status.as_ref(),
+            kept_for: if self.world.cluster().policy.has_leaders() { &[] } else { &kept_for },
             place: match self.world.cluster().policy.topology {
                 // Every node stores every key, so replica order is irrelevant.
                 Topology::SingleLeader => role.leads.then(|| page::leader(is_up).to_owned()),
@@ -288,15 +290,15 @@ impl NodesDrawing<'_> {
         let store = host.node.store();
         let hints =
             store.hints().iter().filter(|hint| self.is_lesson && hint.key.id == self.key.id);
+        // A stand-in can keep different copies for different replicas.
         let hinted = || {
-            store
-                .hinted()
-                .find(|(_, key, _)| *key == self.key.id)
-                .map(|(.., copy)| copy)
-                .or_else(|| Some(&hints.last()?.record))
+            let kept = store.hinted().filter(|(_, key, _)| *key == self.key.id);
+            let versioning = self.world.cluster().policy.versioning_of_copies();
+            reconcile::of_answers(versioning, kept.map(|(.., copy)| copy))
+                .or_else(|| Some(Rc::clone(&hints.last()?.record)))
         };
-        let Some(record) = store.get(self.key.id, Replica::own(host.node.id())).or_else(hinted)
-        else {
+        let own = store.get(self.key.id, Replica::own(host.node.id()));
+        let Some(record) = own.cloned().or_else(hinted) else {
             return (Vec::new(), 0);
         };
         let more = |count: usize| narrow::<u32>(count.saturating_sub(NAMED_MAX));

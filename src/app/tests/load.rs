@@ -9,8 +9,8 @@ use crate::check::why::{Fact, Finding, Inquiry, Question};
 use crate::dynamo::ids::OpId;
 use crate::dynamo::policy::{Knob, KnobValue};
 use crate::limits::RUN_BYTES_MAX;
-use crate::projection::load::load;
-use crate::scene::{Bottleneck, Mark, Size, StageView};
+use crate::projection::load::{load, scored};
+use crate::scene::{Bottleneck, Focus, Mark, Size, StageView};
 use crate::sim::traffic::{Closing, Shop, Totals, Traffic};
 use crate::time::SimDuration;
 
@@ -230,4 +230,19 @@ fn the_plot_fits_every_stage_and_a_point_starts_its_run() {
     update(&mut model, BranchMsg::Undo);
     update(&mut model, BranchMsg::Undo);
     assert_eq!(model.header.preset, "dynamo");
+}
+
+#[test]
+fn a_lessons_bars_fill_with_the_first_visits() {
+    let mut model = begun("dynamo");
+    update(&mut model, ShopMsg::Close);
+    pass(&mut model, 4_900);
+    update(&mut model, visits(40, 0));
+    for _ in 0..4 {
+        pass(&mut model, 400);
+        let nodes = scored(&model.history, &Focus::default()).nodes;
+        // 40 visits make 360 jobs a second, and six nodes can do 600.
+        let busy = nodes.iter().map(|node| node.busy()).sum::<u32>() / 6;
+        assert!((350..=800).contains(&busy), "{busy} at {:?}", model.time);
+    }
 }

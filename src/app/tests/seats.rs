@@ -3,7 +3,7 @@
 use super::focus::{at_step, labels, played};
 use crate::app::{ClientMsg, FileMsg, Model, Msg, TimeMsg, update};
 use crate::scene::{Activity, Area, CardTone, RequestOutcome};
-use crate::text::page::conditions::{AttemptEnd, ballot};
+use crate::text::page::conditions::{AttemptEnd, ballot, unfinished};
 
 fn names(model: &Model) -> Vec<String> {
     model.drafts().iter().map(|draft| draft.items.join(", ")).collect()
@@ -56,4 +56,12 @@ fn ballots_overlap_only_if_their_requests_did() {
         second.left - first.left > third.left - second.left,
         "both have three round trips, and a gap follows the first"
     );
+}
+
+#[test]
+fn a_plain_put_leaves_the_puzzles_proposal_in_view() {
+    let mut model = at_step("paxos", 6);
+    update(&mut model, Msg::Client(1, ClientMsg::Put));
+    update(&mut model, TimeMsg::JumpToEnd);
+    assert!(model.scene().stage.drawing.description.contains(&unfinished("Alice")));
 }

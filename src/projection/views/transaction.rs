@@ -36,7 +36,10 @@ fn stories(moment: Moment<'_>) -> Option<Vec<Story<'_>>> {
     let key = history.edge_world().names().find_key(&selection.key)?.id;
     let now = history.world().trace_length();
     let all = || index.ledger.iter().filter(|it| it.key == key);
-    let matters = |it: &&OpRecord| it.kind != OpKind::Get || index.is_transaction(it.op);
+    // A puzzle keeps its proposals in view, to show that plain requests pass them by.
+    let is_puzzle = moment.extras.focus.is_puzzle;
+    let matters =
+        |it: &&OpRecord| index.is_transaction(it.op) || it.kind != OpKind::Get && !is_puzzle;
     let begun = || all().filter(|it| it.invoked_event < now);
     let chosen = selection.request.and_then(|op| begun().find(|it| it.op.0 == op));
     let shown = chosen.or_else(|| begun().rfind(matters)).or_else(|| all().find(matters))?;

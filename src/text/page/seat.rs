@@ -7,8 +7,9 @@ pub(crate) const SWITCH: &str = "Put only if free";
 pub(crate) const OPEN: &str = "?";
 pub(crate) const OVERWRITTEN: [&str; 2] = ["saved, then overwritten", "overwritten"];
 
+/// Names a seat by its key, as the user has to type it.
 pub(crate) fn name(number: &str) -> String {
-    format!("seat {number}")
+    format!("seat:{number}")
 }
 
 pub(crate) fn request(client: &str, is_read: bool, has_condition: bool) -> String {

@@ -33,6 +33,17 @@ pub(crate) fn status_of(node: &str, status: &NodeStatus) -> Texts {
     named.into_iter().chain(node_status(status)).collect()
 }
 
+/// Says whose hints are stuck on a node that is down.
+pub(crate) fn down_with_hints(kept_for: &[Rc<str>]) -> Texts {
+    let (down, all) = (node_state(NodeState::Down), log::list(kept_for));
+    let stuck = [
+        format!("{down}, with a copy for {all}"),
+        format!("{down}, copy for {all}"),
+        format!("{down}, {all}'s hint"),
+    ];
+    stuck.into_iter().filter(|_| !kept_for.is_empty()).chain([down.to_owned()]).collect()
+}
+
 pub fn node_status(status: &NodeStatus) -> Texts {
     match status {
         NodeStatus::Down => texts([node_state(NodeState::Down)]),

@@ -31,7 +31,9 @@ pub(crate) enum Fate {
     PartlyKept,
     Replaced,
     Lost,
-    /// Neither current nor replaced, for example because only a crashed node has it.
+    /// Not replaced, but only nodes that are down have it.
+    Stranded,
+    /// Neither current nor replaced.
     Unknown,
 }
 
@@ -44,6 +46,7 @@ pub(crate) const fn fate(fate: Fate) -> &'static str {
         Fate::PartlyKept => "cells kept",
         Fate::Replaced => "replaced",
         Fate::Lost => "lost",
+        Fate::Stranded => "node down",
         Fate::Unknown => "",
     }
 }

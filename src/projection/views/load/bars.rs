@@ -57,7 +57,8 @@ impl Chart<'_> {
         if let Some(goal) = self.focus.goal {
             let found = score.and_then(|it| it.latency);
             reason = Some(words::against_goal(goal, found));
-            tone = found.map_or(Hue::Neutral, |it| {
+            // Queues take a while to grow, so a figure from the open shop decides nothing yet.
+            tone = found.filter(|_| self.load.is_over).map_or(Hue::Neutral, |it| {
                 if (it.as_us() + 500) / 1_000 > goal.most_ms { Hue::Bad } else { Hue::Good }
             });
         }

@@ -12,7 +12,7 @@ use crate::projection::clocks::{clock_entry, order, time_stamp, version_clock};
 use crate::projection::trace_index::WrittenVersion;
 use crate::scene::{ClockEntry, Hue, Order};
 use crate::sim::ledger::OpRecord;
-use crate::sim::world::World;
+use crate::sim::world::{Health, World};
 use crate::text::log;
 use crate::text::page::{self, version_view as words, version_view::Fate};
 use crate::time::SimTime;
@@ -168,10 +168,22 @@ impl<'a> Lineage<'a> {
             Order::Time if self.lost_to_earlier(version) => Fate::Lost,
             _ if siblings.clone().any(|live| live.holds_of(version)) => Fate::PartlyKept,
             _ if siblings.any(|live| replaces(self.versioning, live, version)) => Fate::Replaced,
+            _ if self.is_on_down_node(version) => Fate::Stranded,
             _ => Fate::Unknown,
         };
         let (is_written, is_compared) = (place < self.written, self.is_compared(place));
         Entry { place, written, version, clock: version.clock(), is_written, is_compared, fate }
+    }
+
+    fn is_on_down_node(&self, version: &Version) -> bool {
+        let key = self.moment.key.id;
+        let mut down = self.world.hosts().iter().filter(|host| host.health == Health::Down);
+        down.any(|host| {
+            let store = host.node.store();
+            let hinted = store.hinted().filter(|it| it.1 == key).map(|it| it.2);
+            let copies = self.world.copy_in_use(&host.node, key).into_iter().chain(hinted);
+            copies.flat_map(|copy| &copy.siblings).any(|held| held.same_as(version))
+        })
     }
 
     /// Returns true if an earlier write's timestamp beats this version. The checker stops counting such a write
@@ -305,7 +317,7 @@ impl Entry<'_> {
         let strong = Style { weight: 650, ..NOTE };
         match self.fate {
             Fate::Wins | Fate::Current | Fate::PartlyKept => strong.hued(Hue::Good),
-            Fate::Sibling | Fate::Diverged => strong.hued(Hue::Warning),
+            Fate::Sibling | Fate::Diverged | Fate::Stranded => strong.hued(Hue::Warning),
             Fate::Lost => strong.hued(Hue::Bad),
             Fate::Replaced | Fate::Unknown => NOTE,
         }

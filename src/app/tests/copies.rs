@@ -1,0 +1,53 @@
+//! A card and the Versions view account for every copy, also on stand-ins and on nodes that are down.
+
+use super::focus::{at_step, labels, played};
+use crate::app::{FileMsg, Model, TimeMsg, ViewMsg, update};
+use crate::scene::{Mark, Size, StageView};
+use crate::text::page::version_view::{Fate, fate};
+
+fn after(script: &str) -> Model {
+    let file = format!(
+        r#"{{"version": 1, "clients": ["Alice", "Bob"], "script": [{script}, {{"advance": "2s"}}],
+        "cluster": {{"preset": "dynamo", "nodes": ["A", "B", "C", "D"],
+        "preference": {{"*": ["A", "B", "C", "D"]}}, "quorum": {{"n": 3, "r": 1, "w": 1}}}}}}"#
+    );
+    let mut model = Model::new();
+    update(&mut model, ViewMsg::ResizeStage(Size { width: 9_000, height: 5_000 }));
+    update(&mut model, FileMsg::OpenText(file));
+    update(&mut model, TimeMsg::JumpToEnd);
+    model
+}
+
+#[test]
+fn a_stand_in_shows_the_copies_that_it_keeps_for_different_replicas() {
+    let model = after(
+        r#"{"partition": [["A", "C", "D"], ["B"]]},
+        {"put": {"client": "Alice", "key": "cart", "value": ["milk"], "via": "A"}}, {"advance": "2s"},
+        {"crash": ["A", "C"]},
+        {"put": {"client": "Bob", "key": "cart", "value": ["jam"], "via": "D"}}"#,
+    );
+    let store = model.history.world().hosts()[3].node.store();
+    assert!(store.hinted().count() > 1 && store.hinted().any(|it| it.2.siblings.len() == 1));
+    let held =
+        Vec::from_iter(model.scene().stage.nodes[3].holds.iter().map(|it| it.text.to_string()));
+    assert_eq!(held, ["milk", "jam"]);
+}
+
+#[test]
+fn a_delete_that_only_a_dead_node_has_is_not_drawn_as_replaced() {
+    let mut model = after(
+        r#"{"put": {"client": "Alice", "key": "cart", "value": ["milk"], "via": "A"}}, {"advance": "1s"},
+        {"partition": [["A"], ["B", "C", "D"]]},
+        {"delete": {"client": "Alice", "key": "cart", "via": "A"}}, {"advance": "2s"}, {"crash": ["A"]}"#,
+    );
+    update(&mut model, ViewMsg::ShowView(StageView::Versions));
+    let count = |of| labels(&model).iter().filter(|it| *it.text == *fate(of)).count();
+    assert_eq!([Fate::Stranded, Fate::Current, Fate::Replaced].map(count), [1, 1, 0]);
+}
+
+#[test]
+fn a_dead_stand_in_says_whose_hint_is_stuck() {
+    let scene = played(at_step("repair", 2)).scene();
+    let names_c = |mark: &Mark| matches!(mark, Mark::Text(label) if label.text.contains(" C"));
+    assert!(scene.stage.nodes[3].marks.iter().any(names_c));
+}
