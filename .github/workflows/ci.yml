@@ -26,25 +26,17 @@ jobs:
     steps:
       - name: Let Firefox start as root
         run: chown root "$HOME"
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@v7
         with:
-          node-version: 20
-      - uses: mamba-org/setup-micromamba@v2
-        with:
-          init-shell: none
-      - name: Keep the build tools
-        uses: actions/cache@v4
-        with:
-          path: ~/.cache/quorumscope
-          key: tools-${{ hashFiles('xtask/src/pins.rs') }}
+          persist-credentials: false
+      - uses: ./.github/actions/tools
       - if: github.event_name == 'push' || github.event_name == 'pull_request'
         run: bash .ci/run
       - if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
         run: bash .ci/run --thorough
       - name: Keep the screenshots of failed tests
         if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: test-results
           path: test-results
