@@ -13,6 +13,9 @@ pub struct Options {
     /// Record the README's animation instead
     #[arg(long, conflicts_with = "folder")]
     readme: bool,
+    /// Take the docs' picture of each view instead
+    #[arg(long, conflicts_with_all = ["folder", "readme"])]
+    views: bool,
     /// Use the release build in dist/ instead of the preview
     #[arg(long)]
     release: bool,
@@ -25,6 +28,7 @@ pub struct Options {
 pub fn run(options: &Options) -> Result<()> {
     let (script, output) = match &options.folder {
         None if options.readme => ("animation.mjs", workspace::root().join("docs/quorumscope.gif")),
+        None if options.views => ("view_pictures.mjs", workspace::root().join("docs/views")),
         None => ("screens.mjs", workspace::screens()?),
         // The script runs in a different working directory.
         Some(folder) => ("screens.mjs", std::path::absolute(folder)?),
