@@ -45,6 +45,11 @@ const REVISIONS: &[Revision] = &[
         kept: &[(1, 1), (2, 2), (3, 3), (4, 4), (5, 5)],
         keeps_puzzle: true,
     },
+    Revision {
+        lesson: "how-consistent",
+        kept: &[(2, 2), (3, 3), (4, 4), (5, 5), (6, 6), (7, 7), (8, 8)],
+        keeps_puzzle: true,
+    },
 ];
 
 fn revisions(lesson: &str) -> impl Iterator<Item = &'static Revision> {

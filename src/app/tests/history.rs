@@ -188,7 +188,11 @@ fn the_strips_end_with_what_each_replica_holds() {
         (5, [&down, "tea", "tea"]),
         (7, [&hidden, "rice", &lags]),
     ] {
-        let scene = played(at_step("my-change", step)).scene();
+        let mut model = played(at_step("my-change", step));
+        // A phone's stage, below the line with R and W.
+        update(&mut model, ViewMsg::ResizeStage(Size { width: 3_900, height: 3_030 }));
+        assert!(labels(&model).iter().any(|it| &*it.text == words::REPLICAS), "{step}");
+        let scene = model.scene();
         for (node, held) in ["A", "B", "C"].into_iter().zip(held) {
             let said = &scene.stage.drawing.description;
             assert!(said.contains(&words::lane(node, &[held.to_owned()])), "{step}: {said}");

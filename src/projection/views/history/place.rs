@@ -142,8 +142,9 @@ pub(super) fn place(
             narrow::<i32>(lines) * layout.units(CAPTION_LINE) + if lines > 0 { gap } else { 0 };
         let size = ladder::size(layout, subject);
         let width = whole.width - size.beside;
-        let faults = label_font(layout).lines(&faults, width);
-        let (remarks, line) = (note_font(layout).lines(&remarks, width), layout.units(LINE));
+        let [faults, remarks] = [(label_font(layout), &faults), (note_font(layout), &remarks)]
+            .map(|(font, text)| if text.is_empty() { Vec::new() } else { font.lines(text, width) });
+        let line = layout.units(LINE);
         let heading = narrow::<i32>(faults.len() + remarks.len()) * line;
         let lanes = Lanes::measure(layout, subject, shown, (detail, has_knobs), width)?;
         let lacking = above + (heading + lanes.height + size.below).max(size.height) - whole.height;
