@@ -483,9 +483,9 @@ pub(crate) fn shortened(part: &str) -> String {
     shown
 }
 
-/// Stores `value` if it's present and the slot is empty. Returns true if it was stored.
-fn set<T>(into: &mut Option<T>, value: Option<T>) -> bool {
-    let is_taken = into.is_none() && value.is_some();
+/// Stores `value` if it's present, unless the slot holds another. Returns true if it was stored.
+fn set<T: PartialEq>(into: &mut Option<T>, value: Option<T>) -> bool {
+    let is_taken = value.is_some() && (into.is_none() || *into == value);
     if is_taken {
         *into = value;
     }

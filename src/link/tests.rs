@@ -34,7 +34,9 @@ fn incompressible_runs_stay_readable() {
 
 #[test]
 fn parses_options_and_reports_ignored_parts() {
-    let link = read("#theme=dark&at=5&fp=ff&at=6&speed=9&&example=x&z=AA&run={}").expect("a link");
+    let link =
+        read("#theme=dark&present=1&at=5&present=1&fp=ff&at=6&speed=9&&example=x&z=AA&run={}")
+            .expect("a link");
     assert_eq!(link.opens, Opens::Example("x".to_owned()));
     assert_eq!((link.at, link.theme), (Some(SimTime(5)), Some(Theme::Dark)));
     assert_eq!(link.fingerprint, Some(255));

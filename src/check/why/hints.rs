@@ -58,12 +58,6 @@ impl Candidates<'_> {
             let test = Change::Rule(Rule::KeepTombstones);
             self.add(event, by, Fact::HintDropped { target, fate }, [test]);
         } else if let Some(event) = self.removal(holder, write, since, until) {
-            // Without the hint, nothing would say why this node's data matters.
-            let is_kept = |it: &&mut Candidate| {
-                matches!(it.step.fact, Fact::Hinted { .. })
-                    && it.step.places.contains(&holder.into())
-            };
-            self.list.iter_mut().filter(is_kept).for_each(|it| it.step.confirm(None));
             self.add_removal(holder, write, event, until);
         } else {
             match blockage {

@@ -104,10 +104,10 @@ pub(crate) fn verdict(
             format!("But {other} hadn't seen it. Counters alone can't show that."),
         ),
         VersionRelation::Concurrent => {
-            ("Neither came first: they're concurrent.".into(), both_ahead)
+            ("Neither follows the other: they're concurrent.".into(), both_ahead)
         }
         VersionRelation::ConcurrentByDots => (
-            "Neither came first, although one clock is ahead.".into(),
+            "They're concurrent, although one clock is ahead.".into(),
             format!("The store also records that {other} hadn't seen write {dot}."),
         ),
         VersionRelation::Truncated => {
