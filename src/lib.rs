@@ -136,6 +136,8 @@
     not(test),
     warn(clippy::cast_possible_truncation, clippy::cast_possible_wrap, clippy::cast_sign_loss)
 )]
+// The page sorts through `sort`. clippy.toml lists the methods.
+#![cfg_attr(all(target_arch = "wasm32", not(test)), warn(clippy::disallowed_methods))]
 
 #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code, unused_imports, reason = "`ui` uses it"))]
 #[doc(hidden)]
@@ -161,6 +163,7 @@ pub mod scenario;
 #[doc(hidden)]
 pub mod scene;
 pub mod sim;
+mod sort;
 mod stage_view;
 #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code, unused_imports, reason = "`ui` uses it"))]
 #[doc(hidden)]

@@ -150,6 +150,11 @@ impl Model {
         self.panel = Panel::OwnHistory;
     }
 
+    /// Returns true if the user has picked a rung, or typed a history.
+    pub(super) fn has_chosen_history(&self) -> bool {
+        self.history_form.choice.is_some() || self.own_history().is_some()
+    }
+
     pub(super) fn history_focus(&self) -> HistoryFocus {
         let choice = self.history_form.choice;
         match self.own_history() {

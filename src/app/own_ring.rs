@@ -13,6 +13,7 @@ use crate::scene::StageView;
 use crate::sim::history::History;
 use crate::sim::names::Names;
 use crate::sim::setup::Setup;
+use crate::sort::Sorted;
 use crate::text::page::own_ring as words;
 use std::rc::Rc;
 
@@ -150,9 +151,7 @@ fn quorum(typed: &TypedRing, now: Quorum) -> Quorum {
 fn written(given: &GivenRing, setup: &Setup) -> String {
     let initial = &setup.names.nodes;
     let mut tokens: Vec<_> = given.tokens.iter().collect();
-    tokens.sort_by_cached_key(|(name, _)| {
-        initial.iter().position(|it| it == name).unwrap_or(usize::MAX)
-    });
+    tokens.order_by_key(|(name, _)| initial.iter().position(|it| it == name).unwrap_or(usize::MAX));
     let mut lines = vec![format!("ring: {} to {}", given.from, given.to)];
     for (name, numbers) in tokens {
         let join = if initial.contains(name) { "" } else { "join " };

@@ -288,3 +288,9 @@ proptest! {
         prop_assert_eq!(&mine[..same], &theirs[..same]);
     }
 }
+
+pub(super) fn run_forks(model: &mut Model) {
+    while model.has_forks_to_run() {
+        update(model, super::WhyMsg::Work);
+    }
+}

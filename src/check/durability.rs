@@ -12,6 +12,7 @@ use crate::dynamo::message::Outcome;
 use crate::sim::ledger::{Ledger, OpRecord};
 use crate::sim::traffic::visit_of;
 use crate::sim::world::World;
+use crate::sort::Sorted;
 use crate::time::SimTime;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -28,7 +29,7 @@ pub fn lost_writes(ledger: &Ledger, world: &World, at: SimTime, key: Key) -> Vec
     let writes = ops.into_iter().filter(|op| op.is_write());
     let mut writes: Vec<PossibleWrite<'_>> =
         writes.filter_map(|op| PossibleWrite::of(op, until)).collect();
-    writes.sort_by_key(|write| write.place);
+    writes.order_by_key(|write| write.place);
     let kept = Survivors {
         writes,
         held: held.writes.iter().map(|write| OpId(write.0)).collect(),
@@ -49,7 +50,7 @@ pub fn lost_writes(ledger: &Ledger, world: &World, at: SimTime, key: Key) -> Vec
             && Some(write.op.invoked_at) > judged_after
     };
     let mut lost: Vec<&PossibleWrite<'_>> = kept.writes.iter().filter(is_lost).collect();
-    lost.sort_by_key(|write| write.began);
+    lost.order_by_key(|write| write.began);
     lost.into_iter().map(|write| write.op.op).collect()
 }
 

@@ -13,6 +13,7 @@ use crate::dynamo::ids::{KeyId, OpId};
 use crate::dynamo::message::Outcome;
 use crate::sim::history::{BranchId, History};
 use crate::sim::ledger::{Ledger, OpRecord};
+use crate::sort::Sorted;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -79,7 +80,7 @@ impl Findings {
         let faults =
             ledger.is_merging(key).then(|| merging::faults(ledger, world, world.now(), key));
         let mut faults = faults.unwrap_or_default();
-        faults.sort_by_key(|(_, fault)| fault.is_loss());
+        faults.order_by_key(|(_, fault)| fault.is_loss());
         let faulty: Vec<OpId> = faults.iter().map(|(op, _)| *op).collect();
         let lost = if faults.is_empty() { lost } else { &faulty };
         let loss = |op: OpId| {
@@ -98,11 +99,11 @@ impl Findings {
             .into_iter()
             .map(|it| (it.event, it.put, Finding::LostUpdate { write: it.write, items: it.items }));
         let mut found: Vec<_> = replies.take(FINDINGS_MAX).chain(updates).collect();
-        found.sort_by_key(|(event, ..)| Reverse(*event));
+        found.order_by_key(|(event, ..)| Reverse(*event));
         found.truncate(FINDINGS_MAX - lost.len().min(1));
         let lost = lost.iter().rev().take(FINDINGS_MAX).filter_map(|op| ledger.get(*op));
         found.extend(lost.map(|op| (success(op).unwrap_or(op.invoked_event), op.op, loss(op.op))));
-        found.sort_by_key(|(event, ..)| Reverse(*event));
+        found.order_by_key(|(event, ..)| Reverse(*event));
         found.into_iter().take(FINDINGS_MAX).map(|(_, op, finding)| (op, finding)).collect()
     }
 

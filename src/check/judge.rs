@@ -21,6 +21,7 @@ use crate::sim::fill::{self, Filled};
 use crate::sim::history::Logged;
 use crate::sim::ledger::{Ledger, OpRecord};
 use crate::sim::world::{Health, World};
+use crate::sort::Sorted;
 use crate::time::SimTime;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -53,7 +54,7 @@ pub fn try_judge(
     }
     let mut ops: Vec<&OpRecord> =
         ledger.iter().filter(|op| op.key == key.id && !op.is_partial && may_count(op)).collect();
-    ops.sort_by_key(|op| op.began().1);
+    ops.order_by_key(|op| op.began().1);
     let held = held(world, at, key, &ops);
     let seeds: Vec<Dot> = match held.holds_seed() {
         true => held.seeds,
@@ -102,7 +103,7 @@ fn numbered_history(
     let mut operations: Vec<Operation> = asked.collect();
     operations.extend(ops.iter().filter_map(|op| read_of_retry(op, values)));
     operations.extend(ops.iter().filter_map(|op| expiry(op)));
-    operations.sort_by_key(|operation| operation.invoked.sequence);
+    operations.order_by_key(|operation| operation.invoked.sequence);
     let reads = ops.iter().filter(|op| !op.is_write() && op.outcome == Some(Outcome::Ok));
     let versions = reads.filter_map(|read| {
         let writes = returned(ledger, read)?.filter_map(|write| Some(OperationId(write.0)));

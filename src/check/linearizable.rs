@@ -14,6 +14,7 @@ use super::history::{KeyHistory, OperationId};
 use super::search::{Search, Searched};
 use super::table::{Read, Table};
 use super::zones;
+use crate::sort::Sorted;
 
 /// The number of placements the search tries before giving up. This also bounds its memory, since each
 /// placement stores one link.
@@ -123,7 +124,7 @@ impl Replies {
                     .map(|(index, read)| (read.completed, Access::Read(index))),
             )
             .collect();
-        in_order.sort_unstable();
+        in_order.order();
         let in_order: Vec<Access> = in_order.into_iter().map(|(_, event)| event).collect();
         let is_impossible = |event: &Access| match *event {
             Access::Read(read) => attribution[read] == Attribution::Impossible,

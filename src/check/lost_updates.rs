@@ -8,6 +8,7 @@
 use crate::dynamo::ids::{KeyId, OpId};
 use crate::dynamo::value::Value;
 use crate::sim::ledger::{Ledger, OpRecord, Resolution};
+use crate::sort::Sorted;
 use std::ops::Range;
 use std::rc::Rc;
 
@@ -70,7 +71,7 @@ fn drops(
     let is_made = |op: &&OpRecord| op.key == key && op.made.is_some_and(|(_, event)| event < until);
     let mut writes: Vec<&OpRecord> = ledger.iter().rev().filter(is_made).take(count).collect();
     writes.retain(|write| !write.is_partial && write.resolution != Some(Resolution::Siblings));
-    writes.sort_by_key(|write| rank(write));
+    writes.order_by_key(|write| rank(write));
     let mut acknowledged: Vec<(&Rc<str>, &OpRecord)> = Vec::new();
     let mut found = Vec::new();
     for put in writes {

@@ -19,6 +19,7 @@ use crate::dynamo::reconcile;
 use crate::dynamo::version::Record;
 use crate::sim::ledger::{Ledger, OpRecord, Run};
 use crate::sim::world::World;
+use crate::sort::Sorted;
 use crate::time::SimTime;
 use std::ops::RangeInclusive;
 use std::rc::Rc;
@@ -170,7 +171,7 @@ impl<'a> Updates<'a> {
         for op in self.all().filter(|op| op.runs(self.until).nth(1).is_some()) {
             faults.extend(state.and_then(|state| self.repeat(op, state)).map(|it| (op.op, it)));
         }
-        faults.sort_by_key(|(op, _)| *op);
+        faults.order_by_key(|(op, _)| *op);
         faults
     }
 

@@ -11,6 +11,7 @@
 
 use super::history::{KeyHistory, Operation, OperationId, OperationKind, OperationOutcome};
 use super::table::{Table, TableWrite};
+use crate::sort::Sorted;
 use std::collections::BTreeMap;
 
 /// The rule for when one write may replace another. Both relations are transitive.
@@ -46,7 +47,7 @@ impl Supersession {
         let mut contexts: Vec<(usize, &Operation)> = contexts.collect();
         // Go in creation order, so that the rows of replaced writes are already complete. A write is always
         // created before it is acknowledged.
-        contexts.sort_by_key(|(number, _)| writes[*number].made);
+        contexts.order_by_key(|(number, _)| writes[*number].made);
         for (number, operation) in contexts {
             let mut row = vec![0; words];
             for covered in operation.context.iter().filter_map(|id| numbers.get(id)) {
@@ -129,6 +130,6 @@ fn by_completion(writes: &[TableWrite]) -> Vec<(u64, usize)> {
         .filter(|(_, write)| write.is_acknowledged())
         .map(|(number, write)| (write.completed, number))
         .collect();
-    acknowledged.sort_unstable();
+    acknowledged.order();
     acknowledged
 }

@@ -12,6 +12,7 @@
 //! - A write that no later read returns is placed just before the next write.
 //! - Among writes of the same value, the one that completes first is placed first.
 
+use crate::sort::Sorted;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::linearizable::{Access, Replies};
@@ -117,7 +118,7 @@ impl<'table> Search<'table> {
                     .map(|(index, read)| (read.invoked, Access::Read(index))),
             )
             .collect();
-        to_begin.sort_unstable_by(|one, other| other.cmp(one));
+        to_begin.order_by(|one, other| other.cmp(one));
         let initial = numbers.get(&table.writes[INITIAL].content).copied();
         Self {
             table,
@@ -175,7 +176,7 @@ impl<'table> Search<'table> {
         for configuration in &mut next {
             configuration.placed.remove(target.slot);
         }
-        next.sort_unstable();
+        next.order();
         next.dedup_by_key(|configuration| (configuration.holding, configuration.placed));
         Ok(next)
     }
@@ -235,7 +236,7 @@ impl<'table> Search<'table> {
             }
         }
         // Try writes in completion order.
-        self.running.sort_by_key(|running| (running.completed, running.event));
+        self.running.order_by_key(|running| (running.completed, running.event));
         Ok(())
     }
 

@@ -23,6 +23,7 @@
 //! guarantees aren't observable under `LastWriteWins`, because a reply with the later write says nothing
 //! about the earlier one. Reordering by clock skew appears as a stale read or lost write instead.
 
+use crate::sort::Sorted;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::history::{KeyHistory, OperationId};
@@ -277,7 +278,7 @@ impl<'table> Judge<'table> {
                     .map(|read| (self.table.reads[read].completed, SessionStep::Read(read))),
             )
             .collect();
-        steps.sort_by_key(|&(completed, _)| completed);
+        steps.order_by_key(|&(completed, _)| completed);
         steps
     }
 
@@ -291,7 +292,7 @@ impl<'table> Judge<'table> {
                     .map(|read| (self.table.reads[read].invoked, SessionStep::Read(read))),
             )
             .collect();
-        steps.sort_by_key(|&(invoked, _)| invoked);
+        steps.order_by_key(|&(invoked, _)| invoked);
         steps
     }
 

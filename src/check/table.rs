@@ -6,6 +6,7 @@
 //! with an unknown outcome never complete, because they may take effect at any later time. Refused operations
 //! and unanswered reads are omitted.
 
+use crate::sort::Sorted;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::history::{
@@ -211,7 +212,7 @@ fn newest_by_completion(writes: &[TableWrite]) -> Vec<(u64, usize)> {
         .filter(|(_, write)| write.is_acknowledged())
         .map(|(index, write)| (write.completed, index))
         .collect();
-    newest.sort_unstable();
+    newest.order();
     let mut latest = INITIAL;
     for entry in &mut newest {
         // Writes are numbered by invocation, so the larger number was invoked later.

@@ -13,6 +13,7 @@
 
 use super::linearizable::{Access, Attribution, Replies};
 use super::table::{INITIAL, NEVER, Table};
+use crate::sort::Sorted;
 
 /// A write and the reads that returned its value, within the prefix being checked.
 struct ZoneCluster {
@@ -95,7 +96,7 @@ fn clusters(table: &Table<'_>, replies: &Replies, answered: usize) -> Vec<ZoneCl
         of_write.into_iter().filter(|cluster| cluster.earliest_end != NEVER).collect();
     // On a tie, requests come before replies. A backward zone that starts together with a forward zone is
     // therefore outside it and goes first.
-    clusters.sort_by_key(|cluster| (cluster.lower_end(), cluster.runs_forward()));
+    clusters.order_by_key(|cluster| (cluster.lower_end(), cluster.runs_forward()));
     clusters
 }
 
@@ -118,7 +119,7 @@ fn fit(by_lower_end: &[ZoneCluster]) -> bool {
 /// Returns a cluster's write (unless it is the initial value), then its reads in invocation order.
 fn events(cluster: &ZoneCluster) -> Vec<Access> {
     let mut reads = cluster.reads.clone();
-    reads.sort_unstable();
+    reads.order();
     let write = Some(Access::Write(cluster.write)).filter(|_| cluster.write != INITIAL);
     write.into_iter().chain(reads.into_iter().map(Access::Read)).collect()
 }

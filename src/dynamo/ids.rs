@@ -1,5 +1,6 @@
 //! Numeric ids. The simulator maps them to readable names.
 
+use crate::sort::Sorted;
 use std::fmt;
 
 /// A node's number: from 0 in the scenario's order, and then in the order of joining.
@@ -8,7 +9,7 @@ pub struct NodeId(pub u16);
 
 /// Sorts nodes by id and removes duplicates.
 pub fn by_number(mut nodes: Vec<NodeId>) -> Vec<NodeId> {
-    nodes.sort_unstable();
+    nodes.order();
     nodes.dedup();
     nodes
 }

@@ -23,6 +23,7 @@ use super::ids::{Key, KeyId, NodeId, Position};
 use super::policy::{Boundary, KeyHash, Repeats};
 use super::token::{murmur3, riak};
 use crate::checked::{ExpectOrDefault, narrow};
+use crate::sort::Sorted;
 use racks::RackAware;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -73,7 +74,7 @@ pub struct Ring {
 impl Ring {
     /// Creates a ring. If two tokens have the same position, the lower node id wins.
     pub fn new(mut tokens: Vec<Token>) -> Self {
-        tokens.sort_unstable();
+        tokens.order();
         tokens.dedup_by_key(|token| token.position);
         Self { tokens: Rc::new(tokens), ..Self::default() }
     }

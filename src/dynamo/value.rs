@@ -2,6 +2,7 @@
 //! the application knows how to merge them (section 4.4). Rows aren't, because last-write-wins resolves each
 //! cell separately ([`super::cell`]).
 
+use crate::sort::Sorted;
 use std::borrow::Cow;
 use std::cmp::Ordering;
 use std::collections::BTreeMap;
@@ -52,7 +53,7 @@ pub fn sorted(items: &[Rc<str>]) -> Cow<'_, [Rc<str>]> {
         return Cow::Borrowed(items);
     }
     let mut sorted = items.to_vec();
-    sorted.sort_unstable();
+    sorted.order();
     Cow::Owned(sorted)
 }
 

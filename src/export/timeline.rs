@@ -9,6 +9,7 @@ use crate::scene::{
     Anchor, Area, FlightRole, Label, LandmarkKind, Lane, Point, Size, Stroke, Timeline, stroke_at,
 };
 use crate::sim::trace::find;
+use crate::sort::Sorted;
 use crate::text::page::{self, export, timeline};
 use crate::text::terms::Terms;
 use crate::text::width::{shortened, width};
@@ -69,7 +70,7 @@ fn draw(
     let strokes: Vec<&Stroke> = timeline.strokes.iter().filter(is_visible).collect();
     // Values get room before acknowledgments do.
     let mut labeled: Vec<_> = strokes.iter().map(|stroke| (*stroke, texts(stroke))).collect();
-    labeled.sort_by_key(|(_, texts)| texts.len() == 1);
+    labeled.order_by_key(|(_, texts)| texts.len() == 1);
     for (stroke, texts) in labeled {
         let is_few = strokes.len() <= if texts.len() == 1 { LABELED_MAX } else { 2 * LABELED_MAX };
         drawing.message(stroke, if is_few { &texts } else { &[] });

@@ -7,6 +7,7 @@ use crate::limits::{ASSIGNED_LESSONS_MAX, PRACTICE_QUESTIONS_MAX};
 use crate::link::{self, Opens, TeachingPage};
 use crate::scenario::{self, json};
 use crate::scene::PracticeKind;
+use crate::sort::Sorted;
 use crate::text::page::homework as words;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
@@ -128,7 +129,7 @@ impl Assignment {
             None => self.lessons.push(SetLesson::built_in(key)),
         }
         let place = |it: &SetLesson| order.iter().take_while(|name| **name != it.key).count();
-        self.lessons.sort_by_key(place);
+        self.lessons.order_by_key(place);
     }
 
     /// Adds a lesson from a file, or says what's wrong with it.

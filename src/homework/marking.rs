@@ -14,6 +14,7 @@ use crate::homework::answer_key::AnswerKey;
 use crate::homework::receipt::Receipt;
 use crate::homework::revisions;
 use crate::limits::ASSIGNED_LESSONS_MAX;
+use crate::sort::Sorted;
 use crate::text::page::marks::{self as words, notes};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -62,7 +63,7 @@ pub(crate) struct MarkedRow {
 impl Marking {
     pub(crate) fn new(mut files: Vec<Submission>, given: Option<Assignment>) -> Self {
         drop_extras(&mut files);
-        files.sort_by_cached_key(|it| (it.content == Content::SystemFile, it.file.clone()));
+        files.order_by_key(|it| (it.content == Content::SystemFile, it.file.clone()));
         let (assignment, origin) = given.map_or_else(|| guess(&files), |it| (it, Origin::Given));
         Self { assignment, origin, files, ..Self::default() }
     }

@@ -5,6 +5,7 @@ use crate::dynamo::value::Value as Stored;
 use crate::lesson::{Answer, Prediction};
 use crate::scenario::format::{OutcomeWord, RelationWord, Value};
 use crate::sim::world::World;
+use crate::sort::Sorted;
 use crate::text::page::lesson as words;
 use std::rc::Rc;
 
@@ -51,7 +52,7 @@ fn in_stored_order(mut value: Value, world: &World) -> Value {
     if let Value::Cart(items) = &mut value
         && copies.all(|(_, copy)| copy.crdt.is_none())
     {
-        items.sort_by_cached_key(place);
+        items.order_by_key(place);
     }
     value
 }

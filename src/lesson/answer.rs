@@ -23,6 +23,7 @@ use crate::sim::client::OpKind;
 use crate::sim::ledger::OpRecord;
 use crate::sim::preview::KeysChoice;
 use crate::sim::trace::{TraceKind, place};
+use crate::sort::Sorted;
 use crate::time::SimTime;
 use serde::{Deserialize, Serialize};
 use std::cmp::Reverse;
@@ -258,7 +259,7 @@ fn compared(run: Observed<'_>, from: u32) -> Answer {
 
 /// Sorts hashes level by level.
 pub(super) fn hashes(mut all: Vec<(u32, u32)>) -> Answer {
-    all.sort_by_key(|(first, last)| (Reverse(last.abs_diff(*first)), *first));
+    all.order_by_key(|(first, last)| (Reverse(last.abs_diff(*first)), *first));
     all.dedup();
     Answer::Hashes(all)
 }

@@ -11,6 +11,7 @@ use crate::scenario::format::RelationWord;
 use crate::scenario::{Moment, Script};
 use crate::sim::client::OpKind;
 use crate::sim::random::{Stream, StreamPurpose};
+use crate::sort::Sorted;
 
 /// The answers to a question at one moment of a run.
 #[derive(Clone, Debug)]
@@ -61,7 +62,7 @@ impl Prediction {
     /// they mustn't move.
     pub(crate) fn unshuffle(&mut self) {
         let right = self.right().clone();
-        self.choices.sort_by_key(|choice| match &choice.answer {
+        self.choices.order_by_key(|choice| match &choice.answer {
             Answer::Relation(RelationWord::Before) => (0, None),
             Answer::Relation(RelationWord::After) => (1, None),
             Answer::Clients(names) if !names.is_empty() => (names.len(), names.first().cloned()),
@@ -101,7 +102,7 @@ impl Lesson {
         }
         self.shuffle(question, &mut choices);
         // Amounts and models are easier to compare in order. Other answers keep their places.
-        choices.sort_by_key(|choice| match choice.answer {
+        choices.order_by_key(|choice| match choice.answer {
             Answer::Estimate(estimate) => (Some(estimate), None),
             Answer::Model(model) => (None, Some(model)),
             _ => (None, None),

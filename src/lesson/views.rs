@@ -6,7 +6,6 @@ use super::{Act, Lesson, Look, Question, Step};
 use crate::check::consistency::{Consistency, Judged, LADDER};
 use crate::scenario::Script;
 use crate::scenario::format::TrafficWord;
-use crate::sim::command::Command;
 use crate::stage_view::{Chart, RungWord, StageView};
 use std::rc::Rc;
 
@@ -69,7 +68,7 @@ impl Lesson {
     pub(crate) fn has_key(&self, key: &str) -> bool {
         let scripts = self.steps.iter().flat_map(|step| step.setup.iter().chain(step.script()));
         let mut commands = scripts.flat_map(Script::commands);
-        commands.any(|it| matches!(it, Command::Invoke(request) if *request.key == *key))
+        commands.any(|it| it.request().is_some_and(|request| *request.key == *key))
     }
 
     /// Returns true if some step says how long a request took.

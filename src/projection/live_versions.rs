@@ -9,6 +9,7 @@ use crate::dynamo::value::Value;
 use crate::dynamo::version::{Record, Version};
 use crate::scene::{HeldValue, Order, VersionLetter};
 use crate::sim::world::World;
+use crate::sort::Sorted;
 use crate::text::log;
 use crate::text::page::carts;
 use std::cmp::Reverse;
@@ -111,7 +112,7 @@ impl LiveVersions {
     pub fn values(&self, source: Source<'_>, versions: &[Rc<Version>]) -> Vec<HeldValue> {
         let value = |one: &Rc<Version>| self.value(source, one, versions.len() > 1);
         let mut values: Vec<HeldValue> = versions.iter().map(value).collect();
-        values.sort_by_key(|value| value.color);
+        values.order_by_key(|value| value.color);
         values
     }
 
@@ -150,7 +151,7 @@ impl LiveVersions {
     /// Formats a value without its version, listing its distinguishing items first.
     pub fn bare(&self, value: &Value) -> HeldValue {
         let mut items = items(value);
-        items.sort_by_key(|item| self.common.contains(item));
+        items.order_by_key(|item| self.common.contains(item));
         let (text, tombstone) = (Rc::from(log::value(value)), value.is_tombstone());
         HeldValue { text, items, tombstone, ..HeldValue::default() }
     }
@@ -168,7 +169,7 @@ impl LiveVersions {
         let held = copy.map(all).unwrap_or_default();
         let mut missing = all(whole);
         missing.retain(|item| !held.contains(item));
-        missing.sort_unstable();
+        missing.order();
         missing.dedup();
         Some(missing)
     }
@@ -192,7 +193,7 @@ fn lettered(
 ) -> Vec<(Rc<Version>, VersionLetter)> {
     let place = |version: &Rc<Version>| known.iter().position(|one| one.version.same_as(version));
     let mut placed: Vec<_> = siblings.iter().map(|version| (place(version), version)).collect();
-    placed.sort_by_key(|(place, version)| Reverse((*place, version.origin)));
+    placed.order_by_key(|(place, version)| Reverse((*place, version.origin)));
     let own: Vec<_> =
         placed.iter().map(|(place, _)| place.map(|place| known[place].letter)).collect();
     let mut lettered: Vec<(Rc<Version>, VersionLetter)> = Vec::new();

@@ -5,6 +5,7 @@ use crate::dynamo::clock::Dot;
 use crate::dynamo::crdt::Crdt;
 use crate::dynamo::crdt::set::AddWinsSet;
 use crate::dynamo::ids::{ClientId, NodeId};
+use crate::sort::Sorted;
 use crate::text::page::merging as words;
 use std::rc::Rc;
 
@@ -63,7 +64,7 @@ pub(super) fn decisions(updates: Updates<'_>, sides: &[Side], merged: &Crdt) -> 
             }
         }
     }
-    all.sort_unstable();
+    all.order();
     all
 }
 

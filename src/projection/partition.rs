@@ -10,6 +10,7 @@ use crate::dynamo::ids::{Endpoint, NodeId};
 use crate::scene::{End, NamedEnd, PartitionPanel, StandingGroup};
 use crate::sim::faults::Faults;
 use crate::sim::world::World;
+use crate::sort::Sorted;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
@@ -44,7 +45,7 @@ impl Groups {
             found.numbers.extend(class.iter().map(|end| (*end, number)));
             found.groups[at].extend(class);
         }
-        found.groups.iter_mut().for_each(|group| group.sort_unstable());
+        found.groups.iter_mut().for_each(|group| group.order());
         found
     }
 

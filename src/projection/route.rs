@@ -4,6 +4,7 @@ use super::layout::{Layout, PointF};
 use crate::dynamo::ids::Endpoint;
 use crate::scene::{Area, CardForm, Point};
 use crate::sim::traffic::is_shopper;
+use crate::sort::Sorted;
 
 /// Sideways offset that separates the two directions.
 const ASIDE: f64 = 5.0;
@@ -129,7 +130,7 @@ impl Route {
         let (first, last) = self.part_within(grown(stage, -1))?;
         let covered = obstacles.iter().filter_map(|other| self.part_within(grown(*other, 1)));
         let mut covered: Vec<(f64, f64)> = covered.collect();
-        covered.sort_by(|(one, _), (other, _)| one.total_cmp(other));
+        covered.order_by(|(one, _), (other, _)| one.total_cmp(other));
         let (mut longest, mut free_from) = ((first, first), first);
         for (from, to) in covered.into_iter().chain([(last, last)]) {
             let upto = from.min(last);

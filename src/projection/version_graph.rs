@@ -18,6 +18,7 @@ use crate::scene::{
     LostTo, LostWrite, Order, Point, Size, VersionClock, VersionGlyph, VersionsPanel,
 };
 use crate::sim::world::World;
+use crate::sort::Sorted;
 use crate::text::log;
 use std::rc::Rc;
 
@@ -125,9 +126,9 @@ impl<'a> Lineage<'a> {
             (false, false) => 2,
         };
         let mut chosen: Vec<NumberedVersion<'a>> = self.all.iter().enumerate().collect();
-        chosen.sort_by_key(|(place, written)| (rank(written), std::cmp::Reverse(*place)));
+        chosen.order_by_key(|(place, written)| (rank(written), std::cmp::Reverse(*place)));
         chosen.truncate(SHOWN_MAX);
-        chosen.sort_by_key(|(place, _)| *place);
+        chosen.order_by_key(|(place, _)| *place);
         chosen
     }
 

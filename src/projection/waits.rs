@@ -7,6 +7,7 @@ use crate::dynamo::quorum::put::Asked;
 use crate::scene::{AfterWait, NodeState, Wait};
 use crate::sim::traffic::shopper_behind;
 use crate::sim::world::{Ahead, Host, World};
+use crate::sort::Sorted;
 use std::rc::Rc;
 
 /// Returns the clients waiting for a reply, oldest request first.
@@ -17,7 +18,7 @@ pub fn of_clients(world: &World) -> Vec<Wait> {
         let of_op = |op: &OpId| Some((*op, of_client(world, &ahead, client.id, *op)?));
         waits.extend(client.pending.keys().filter_map(of_op));
     }
-    waits.sort_by_key(|(op, _)| *op);
+    waits.order_by_key(|(op, _)| *op);
     waits.into_iter().map(|(_, wait)| wait).collect()
 }
 
@@ -108,7 +109,7 @@ fn of_coordinator(world: &World, ahead: &Ahead, host: &Host, op: OpId) -> Option
     let mut whom = awaited(work);
     let n = work.request.counts_by(&world.cluster().policy).n;
     whom.extend(host.node.unconfirmed(op, work.request.key, n));
-    whom.sort_unstable();
+    whom.order();
     whom.dedup();
     Some(Wait {
         who: Rc::clone(world.names().node(id)),

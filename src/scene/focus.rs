@@ -53,10 +53,7 @@ impl Focus {
     }
 
     pub(crate) fn upcoming_requests(&self) -> impl Iterator<Item = &Invocation> {
-        self.upcoming.iter().filter_map(|command| match command {
-            Command::Invoke(request) => Some(request),
-            _ => None,
-        })
+        self.upcoming.iter().filter_map(Command::request)
     }
 
     /// Returns the step's next opening of the shop, and its index in `upcoming`.

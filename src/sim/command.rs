@@ -228,6 +228,10 @@ pub enum Command {
 }
 
 impl Command {
+    pub(crate) const fn request(&self) -> Option<&Invocation> {
+        if let Self::Invoke(request) = self { Some(request) } else { None }
+    }
+
     /// Returns true if the command can erase copies, or put them out of reach for good.
     pub(in crate::sim) fn may_destroy_copies(&self) -> bool {
         self.changes_members()

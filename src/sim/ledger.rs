@@ -21,6 +21,7 @@ use crate::dynamo::note::Note;
 use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::value::Value;
 use crate::dynamo::version::{Record, Version};
+use crate::sort::Sorted;
 use crate::time::{SimDuration, SimTime};
 use std::collections::BTreeMap;
 
@@ -362,7 +363,7 @@ impl Ledger {
             copy.siblings.iter().flat_map(|version| version.standing()).collect()
         };
         let mut known = before.map(writers).unwrap_or_default();
-        known.sort_unstable();
+        known.order();
         for writer in
             writers(record).into_iter().filter(|writer| known.binary_search(writer).is_err())
         {

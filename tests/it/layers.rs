@@ -3,12 +3,13 @@
 
 use std::path::{Path, PathBuf};
 
-/// The module that every layer may use.
-const SHARED: &str = "checked";
+/// The modules that every layer may use.
+const SHARED: [&str; 2] = ["checked", "sort"];
 
 /// Each top-level module, with the other modules that it may use.
-const LAYERS: [(&str, &[&str]); 20] = [
-    (SHARED, &[]),
+const LAYERS: [(&str, &[&str]); 21] = [
+    ("checked", &[]),
+    ("sort", &[]),
     ("time", &[]),
     ("limits", &[]),
     ("stage_view", &[]),
@@ -149,8 +150,8 @@ fn faults(file: &Path, text: &str) -> Vec<String> {
     let text = text.replace(RELEASED_PATH, "");
     let words = words(&text);
     let modules = used(&words, file.iter().count()).into_iter();
-    let modules =
-        modules.filter(|module| ![layer, SHARED].contains(module) && !may_use.contains(module));
+    let modules = modules
+        .filter(|module| *module != layer && !SHARED.contains(module) && !may_use.contains(module));
 
     let never = NEVER.iter().filter(|(name, _)| *name == layer);
     let mut never: Vec<&str> = never.flat_map(|(_, names)| names.iter().copied()).collect();

@@ -43,10 +43,7 @@ impl Model {
     pub(super) fn recall_puzzle_key(&mut self) {
         let Some(lesson) = self.lessons.open.as_ref().map(|open| &open.lesson) else { return };
         let commands = lesson.puzzle().map(|it| it.solution.commands()).unwrap_or_default();
-        let keys = Vec::from_iter(commands.iter().filter_map(|command| match command {
-            Command::Invoke(request) => Some(&request.key),
-            _ => None,
-        }));
+        let keys = Vec::from_iter(commands.iter().filter_map(Command::request).map(|it| &it.key));
         // Finding a new key can be the puzzle.
         let known = keys.first().filter(|key| lesson.has_key(key));
         if let Some(key) = known.filter(|_| !keys.contains(&&self.selection.key)) {
@@ -114,11 +111,7 @@ impl OpenLesson {
     /// changes nothing keeps the picture of the last one that did.
     fn own_requests(&self) -> usize {
         let requests = |script: Option<&Script>| {
-            script
-                .iter()
-                .flat_map(|it| it.commands())
-                .filter(|it| matches!(it, Command::Invoke(_)))
-                .count()
+            script.iter().flat_map(|it| it.commands()).filter(|it| it.request().is_some()).count()
         };
         let mut count = 0;
         for (back, step) in self.lesson.steps()[..=self.at].iter().rev().enumerate() {

@@ -7,6 +7,7 @@ use crate::scenario::format::MoveWord;
 use crate::scene::LessonPanel;
 use crate::sim::command::Command;
 use crate::sim::world::World;
+use crate::sort::Sorted;
 
 impl OpenLesson {
     /// Finds the panels the current part needs and opens one. `trial` is a disposable copy of the run.
@@ -49,7 +50,7 @@ impl OpenLesson {
         {
             self.panels.extend([LessonPanel::Rules, LessonPanel::Network]);
         }
-        self.panels.sort_unstable();
+        self.panels.order();
         self.panels.dedup();
     }
 }

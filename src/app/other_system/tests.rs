@@ -1,4 +1,5 @@
 use crate::app::state::other_system::OtherSystem;
+use crate::app::tests::run_forks;
 use crate::app::{BranchMsg, FileMsg, Model, Msg, ReplayMsg, TimeMsg, Tone, WhyMsg, update};
 use crate::dynamo::policy::{Knob, KnobValue, PRESETS, QuorumCount};
 use crate::dynamo::quorum::level::Level;
@@ -32,9 +33,7 @@ fn file(cluster: &Value, script: &Value) -> String {
 fn replayed(text: &str, preset: &'static str) -> Model {
     let mut model = opened(text);
     update(&mut model, ReplayMsg::On(preset));
-    while model.has_forks_to_run() {
-        update(&mut model, WhyMsg::Work);
-    }
+    run_forks(&mut model);
     assert!(model.comparison().is_some(), "{:?}", model.notices());
     model
 }

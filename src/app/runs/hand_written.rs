@@ -5,6 +5,7 @@ use crate::limits::LINK_SETTINGS_MAX;
 use crate::link::{self, LinkFault, Opens, PageLink};
 use crate::scenario::{self, Setting};
 use crate::scene::PracticeKind;
+use crate::sort::Sorted;
 use crate::text::link as words;
 
 /// A link, with a sentence of advice for the parts that it left out.
@@ -66,7 +67,7 @@ fn split(text: &str) -> impl Iterator<Item = &str> {
 /// Returns the scenario if any part was understood, and the other parts with their reasons.
 fn apply<'a>(parts: &[&'a str]) -> (Option<String>, Vec<(&'a str, String)>) {
     let mut settings: Vec<_> = parts.iter().map(|part| (*part, Setting::read(part))).collect();
-    settings.sort_by_key(|(_, setting)| setting.rank());
+    settings.order_by_key(|(_, setting)| setting.rank());
     let (mut built, mut taken, mut refused) = (None, Vec::new(), Vec::new());
     for (part, setting) in settings {
         let name = &setting.name;

@@ -4,7 +4,7 @@ use crate::app::model::Model;
 use crate::app::runs::open::played;
 use crate::app::state::lecture::{Bookmark, OpenScene, ScenePanel, SceneState, Slot};
 use crate::app::time_travel::branches::command_name;
-use crate::scene::{Focus, HistoryFocus, LectureCard};
+use crate::scene::{Focus, LectureCard};
 use crate::sim::command::Command;
 use crate::sim::history::{Cursor, History};
 use crate::sim::variation::{Insertion, Stop, Variation};
@@ -232,8 +232,7 @@ impl Model {
     /// Returns the scene's own headline, at the end of a cue that played as written.
     pub(in crate::app) fn scene_point(&self) -> Option<&'static str> {
         // Other views may have a headline of their own.
-        let HistoryFocus { choice, typed, .. } = self.history_focus();
-        let is_own = self.selection.view == self.own_view() && choice.is_none() && typed.is_none();
+        let is_own = self.selection.view == self.own_view() && !self.has_chosen_history();
         let scene = self.written_scene().filter(|_| is_own)?;
         *scene.slot.built_in()?.points.get(scene.stop_at(self.here())?.checked_sub(1)?)?
     }

@@ -1,6 +1,7 @@
 //! An explanation's numbers cover no text, even on a phone.
 
 use crate::app::examples::LECTURE;
+use crate::app::tests::run_forks;
 use crate::app::{FileMsg, Model, TimeMsg, ViewMsg, WhyMsg, update};
 use crate::checked::narrow;
 use crate::scene::{End, Point, Size};
@@ -14,9 +15,7 @@ fn badges_cover_no_text_on_a_phone() {
         update(&mut model, ViewMsg::ResizeStage(Size { width: 3_900, height: 3_320 }));
         (0..2 * scene.labels.len()).for_each(|_| drop(update(&mut model, TimeMsg::Cue)));
         update(&mut model, WhyMsg::AskAboutStage);
-        while model.has_forks_to_run() {
-            update(&mut model, WhyMsg::Work);
-        }
+        run_forks(&mut model);
         let Some(why) = model.why() else { continue };
         let (stage, mut taken) = (&model.scene().stage, Vec::new());
         let nodes = stage.nodes.iter().map(|it| (End::Node(it.id), it.area));

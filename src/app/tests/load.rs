@@ -1,5 +1,6 @@
 //! The Load view, its controls and its plot, and what the page says under overload.
 
+use crate::app::tests::run_forks;
 use crate::app::{
     BranchMsg, ClientMsg, CompareMsg, FileMsg, LoadMsg, Model, Msg, ReplayMsg, ShopMsg, TimeMsg,
     ViewMsg, VisitMsg, WhyMsg, update,
@@ -141,9 +142,7 @@ fn the_log_and_why_show_the_waiting() {
         update(&mut model, VisitMsg::Watch(2));
         update(&mut model, TimeMsg::JumpToEnd);
         update(&mut model, WhyMsg::AskAboutStage);
-        while model.has_forks_to_run() {
-            update(&mut model, WhyMsg::Work);
-        }
+        run_forks(&mut model);
         assert!(
             format!("{:?}", model.why()).contains("jobs waiting"),
             "{preset}: {:?}",
@@ -172,9 +171,7 @@ fn a_replay_and_a_twin_put_the_same_load_on_one_leader() {
     twin.follow(&model.history, crate::time::SimTime(1));
     let followed = load(twin.follow(&model.history, model.history.world().now()));
     update(&mut model, ReplayMsg::On("mysql"));
-    while model.has_forks_to_run() {
-        update(&mut model, WhyMsg::Work);
-    }
+    run_forks(&mut model);
     let replayed = load(&model.other_system.as_ref().expect("a replay").sides.runs[1].history);
     for side in [&followed, &replayed] {
         assert!(side.has_leader && side.is_overloaded());

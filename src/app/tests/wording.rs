@@ -1,5 +1,6 @@
 //! Checks that labels follow the run, where one case is enough.
 
+use crate::app::tests::run_forks;
 use crate::app::{
     ClientMsg, ClusterMsg, FileMsg, LessonFile, LessonMsg, Model, Msg, TimeMsg, ViewMsg, WhyMsg,
     update,
@@ -21,9 +22,7 @@ fn in_lesson(name: &str, text: &str, step: usize) -> Model {
 
 fn explain_stage(model: &mut Model) {
     update(model, WhyMsg::AskAboutStage);
-    while model.has_forks_to_run() {
-        update(model, WhyMsg::Work);
-    }
+    run_forks(model);
 }
 
 #[test]

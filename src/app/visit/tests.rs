@@ -1,5 +1,6 @@
 //! Watches visits of every fate on every preset, and asks why.
 
+use crate::app::tests::run_forks;
 use crate::app::{
     BranchMsg, ClientMsg, ClusterMsg, FileMsg, Model, Msg, PageView, Playback, Speed, TimeMsg,
     ViewMsg, VisitMsg, WhyMsg, update,
@@ -60,9 +61,7 @@ fn watch(model: &mut Model, second: u64, mut look: impl FnMut(&mut Model)) {
 
 fn ask(model: &mut Model) -> &Inquiry {
     update(model, WhyMsg::AskAboutStage);
-    while model.has_forks_to_run() {
-        update(model, WhyMsg::Work);
-    }
+    run_forks(model);
     &model.why.as_ref().expect("the headline has a question").inquiry
 }
 

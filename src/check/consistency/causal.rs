@@ -2,6 +2,7 @@
 
 use super::order::{Budget, Precedence, Searched, find_for_each_client};
 use super::{Access, INITIAL, Order, Request, RequestSet};
+use crate::sort::Sorted;
 
 /// A history in which each write has a value of its own, and a read counts once it has a source.
 #[derive(Clone)]
@@ -27,7 +28,7 @@ pub(super) fn find(
         (read, Vec::from_iter(initial.into_iter().chain(written.map(Some))))
     };
     let mut reads = Vec::from_iter(among.iter().filter(|at| !writes.has(*at)).map(sources));
-    reads.sort_by_key(|(_, sources)| sources.len());
+    reads.order_by_key(|(_, sources)| sources.len());
     let mut requests = requests.to_vec();
     writes.iter().for_each(|at| requests[at].access = Access::Write(own_value(at)));
     Attribution { requests, among: writes, before }.complete(&reads, budget)

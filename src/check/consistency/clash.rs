@@ -2,6 +2,7 @@
 
 use super::order::{Budget, Precedence};
 use super::{Consistency, Request, RequestSet, find_orders};
+use crate::sort::Sorted;
 use std::cmp::Reverse;
 
 /// A read keeps every write that it may have seen, or any history would shrink to one read of an unwritten value.
@@ -20,7 +21,7 @@ pub(super) fn shrink(
     }));
     // Dropping late requests first leaves the earliest violation.
     let mut turns = Vec::from_iter(clash.iter());
-    turns.sort_by_key(|at| Reverse((requests[*at].span.map(|it| it.call), *at)));
+    turns.order_by_key(|at| Reverse((requests[*at].span.map(|it| it.call), *at)));
     loop {
         let begun = clash;
         for at in turns.iter().filter(|at| begun.has(**at)) {

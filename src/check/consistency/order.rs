@@ -1,6 +1,7 @@
 //! Searches for a legal order, depth first, and never tries a state twice (Wing and Gong, 1993; Lowe, 2017).
 
 use super::{Consistency, INITIAL, Order, Request, RequestSet};
+use crate::sort::Sorted;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// `Ok(None)` proves that there's nothing to find.
@@ -151,7 +152,10 @@ impl Search<'_> {
         }
         let is_awaited =
             |at| ready.iter().any(|read| !fitting.has(read) && self.sources[read].has(at));
-        next.sort_by_cached_key(|at| (requests[*at].span.map(|it| it.reply), !is_awaited(*at)));
+        let turn = |at: &usize| ((requests[*at].span.map(|it| it.reply), !is_awaited(*at)), *at);
+        let mut turns = Vec::from_iter(next.iter().map(turn));
+        turns.order_by_key(|it| it.0);
+        next.iter_mut().zip(turns).for_each(|(place, (_, at))| *place = at);
         // An optional write can wait until a request needs it, and equal ones are interchangeable.
         let (effect, first_optional) =
             (|at: usize| (requests[at].key, requests[at].access), next.len());

@@ -10,6 +10,7 @@ use crate::dynamo::message::Outcome;
 use crate::dynamo::value::Value;
 use crate::sim::history::History;
 use crate::sim::ledger::{Ledger, OpRecord};
+use crate::sort::Sorted;
 
 /// Why the four models don't apply.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -60,7 +61,7 @@ impl RunHistory {
             !op.is_partial && is_meant(op.key) && !world.shop().is_some_and(|it| it.has_key(op.key))
         };
         let mut ops = Vec::from_iter(ledger.iter().filter(is_known));
-        ops.sort_by_key(|op| op.began().1);
+        ops.order_by_key(|op| op.began().1);
         let whole = Keys::of(history, &ledger, &ops).judge(&ops);
         let own = Vec::from_iter(ops.iter().copied().filter(|op| Some(op.key) == fallback));
         if whole.rungs.is_ok() || own.is_empty() || own.len() == ops.len() {

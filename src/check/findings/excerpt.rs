@@ -14,6 +14,7 @@ use crate::dynamo::ids::OpId;
 use crate::dynamo::value::Value;
 use crate::sim::ledger::{Ledger, OpRecord, Resolution};
 use crate::sim::world::World;
+use crate::sort::Sorted;
 
 /// An excerpt starts from this many reads and this many writes.
 const RECENT: usize = 12;
@@ -49,7 +50,7 @@ fn select<'a>(ledger: &'a Ledger, read: &'a OpRecord) -> Option<Vec<&'a OpRecord
     let writes = sent.filter(|op| op.is_write() && !was_refused(op)).enumerate().filter(is_needed);
     let writes: Vec<_> = writes.map(|(_, write)| write).take(WRITES_MAX + 1).collect();
     ops.extend(&writes);
-    ops.sort_by_key(|op| op.began().1);
+    ops.order_by_key(|op| op.began().1);
     (writes.len() <= WRITES_MAX).then_some(ops)
 }
 

@@ -11,6 +11,7 @@ use crate::check::table::{Read, Table};
 use crate::dynamo::clock::VectorClock;
 use crate::dynamo::ids::OpId;
 use crate::sim::ledger::{Ledger, OpRecord};
+use crate::sort::Sorted;
 
 /// Judges each read by the rule of the store that answered it.
 pub(in crate::check) fn stale_reads(history: &KeyHistory, order: VersionOrder) -> Vec<StaleRead> {
@@ -53,7 +54,7 @@ pub(super) fn missed_write(
 ) -> Option<OpId> {
     let writes = ledger.iter().filter(|op| op.key == read.key && op.is_write() && !was_refused(op));
     let mut writes: Vec<&OpRecord> = writes.collect();
-    writes.sort_by_key(|write| write.made_event());
+    writes.order_by_key(|write| write.made_event());
     let mut covered = VectorClock::new();
     let mut missed = None;
     for write in writes.into_iter().rev() {

@@ -6,6 +6,7 @@ use crate::dynamo::policy::{Knob, Policy, ReadRepair, Repeats, Topology};
 use crate::sim::command::Command;
 use crate::sim::ledger::OpRecord;
 use crate::sim::traffic::visit_of;
+use crate::sort::Sorted;
 use crate::time::SimDuration;
 
 const TRIED_MAX: usize = 8;
@@ -86,7 +87,7 @@ pub(super) fn listed<'a>(suggestions: &[Suggestion], trials: &'a [Trial]) -> Vec
             trial.differs || trial.slower_by.max(trial.faster_by) > SimDuration::ZERO
         }
     });
-    shown.sort_by_key(|(trial, _)| !trial.differs);
+    shown.order_by_key(|(trial, _)| !trial.differs);
     let fits =
         |(place, it): &(usize, (&Trial, Listing))| *place < LISTED_MAX || it.1 == Listing::Always;
     shown.into_iter().enumerate().filter(fits).map(|(_, (trial, _))| trial).collect()

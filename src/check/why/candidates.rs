@@ -15,6 +15,7 @@ use crate::sim::flight::Flight;
 use crate::sim::history::History;
 use crate::sim::ledger::{Ledger, OpRecord};
 use crate::sim::trace::{TraceEvent, TraceKind, find, place};
+use crate::sort::Sorted;
 use crate::time::SimTime;
 use std::ops::Range;
 use std::rc::Rc;
@@ -105,7 +106,7 @@ impl<'a> Candidates<'a> {
             Question::Suspicion { node, peer } => found.explain_suspicion(node, peer),
         }
         found.remove_repeats();
-        found.list.sort_by_key(|candidate| candidate.relevance);
+        found.list.order_by_key(|candidate| candidate.relevance);
         found.list.truncate(CANDIDATES_MAX);
         found.add_overlap();
         if found.depends_on_luck() {

@@ -13,6 +13,7 @@ use crate::sim::client::OpKind;
 use crate::sim::ledger::Ledger;
 use crate::sim::traffic::visit_of;
 use crate::sim::world::World;
+use crate::sort::Sorted;
 use crate::time::SimTime;
 use std::rc::Rc;
 
@@ -213,7 +214,7 @@ impl Question {
 fn values(record: Option<&Rc<Record>>) -> Answer {
     let versions = record.filter(|copy| !copy.is_deleted()).into_iter().flat_map(|it| &it.siblings);
     let mut values: Vec<Value> = versions.map(|version| version.value.clone()).collect();
-    values.sort();
+    values.order();
     Answer::Values(values)
 }
 

@@ -10,6 +10,7 @@ use super::step::Standing;
 use super::{Answer, BACKGROUND_MAX, Cargo, Change, Fact, Question, STEPS_MAX, Step, Trial};
 use crate::dynamo::message::Outcome;
 use crate::sim::command::{ClientOp, Command, Invocation};
+use crate::sort::Sorted;
 use crate::time::SimDuration;
 use std::rc::Rc;
 
@@ -81,7 +82,7 @@ impl Suspects {
         if !group.is_empty() {
             let proof = Undo::test(&group);
             group.iter().for_each(|it| confirm_teller(&mut facts, it, Some(proof.clone())));
-            group.sort_by_key(|action| action.event);
+            group.order_by_key(|action| action.event);
             let step = step_for(
                 &group[group.len() - 1],
                 Finding::OverlappingFaults(group.clone()),
@@ -212,7 +213,7 @@ fn most_telling(
     let is_known =
         |it: &Candidate| matches!(it.step.fact, Fact::Wrote(op) if question == Question::Reply(op));
     let rank = |it: &Candidate| if is_known(it) { Rank::Fault } else { it.rank() };
-    facts.sort_by_key(rank);
+    facts.order_by_key(rank);
     let telling = facts.partition_point(|it| rank(it) < Rank::Background);
     facts.truncate(STEPS_MAX.min(telling + BACKGROUND_MAX));
     remove_superseded(&mut culprits);
@@ -248,7 +249,7 @@ fn most_telling(
     culprits.retain(|it| is_untold(&facts, it));
     let mut steps = action_steps(culprits, STEPS_MAX - facts.len());
     steps.extend(facts.into_iter().map(|it| it.step));
-    steps.sort_by_key(|step| {
+    steps.order_by_key(|step| {
         (step.event, step.fact.bearing() == Bearing::Decision && step.reason().is_some())
     });
     steps
@@ -267,7 +268,7 @@ fn remove_superseded(culprits: &mut Vec<Culprit>) {
 
 /// Gives each action a step while there's room. The rest share the last one.
 fn action_steps(mut culprits: Vec<Culprit>, room: usize) -> Vec<Step> {
-    culprits.sort_by_key(|it| it.action.role());
+    culprits.order_by_key(|it| it.action.role());
     let mut steps = Vec::new();
     if culprits.len() > room {
         let rest = culprits.split_off(room - 1);

@@ -14,6 +14,7 @@ use crate::dynamo::policy::{Knob, KnobValue, Policy, System};
 use crate::sim::command::{ClientOp, Command, Invocation};
 use crate::sim::ledger::OpRecord;
 use crate::sim::trace::place;
+use crate::sort::Sorted;
 use crate::time::{SimDuration, SimTime};
 use std::cmp::Reverse;
 use std::rc::Rc;
@@ -85,7 +86,7 @@ impl Candidates<'_> {
             let request = action.scripted().and_then(|one| self.ledger.get(one.op?));
             request.zip(self.run.key).is_some_and(|(request, key)| request.key != key.id)
         };
-        all.sort_by_key(|action| (is_elsewhere(action), Reverse(action.event)));
+        all.order_by_key(|action| (is_elsewhere(action), Reverse(action.event)));
         let most = if all.len() > FEW_ACTIONS { EVENTS_MAX } else { FEW_EVENTS_MAX };
         let (mut spent, mut chosen) = (0, Vec::new());
         for action in all {

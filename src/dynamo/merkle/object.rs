@@ -10,6 +10,7 @@ use super::cut;
 use crate::dynamo::cell::{Cell, Content, Row};
 use crate::dynamo::value::{Value, sorted};
 use crate::dynamo::version::{Record, Version};
+use crate::sort::Sorted;
 use std::fmt::Write;
 
 pub fn object_hash(record: &Record) -> u64 {
@@ -23,7 +24,7 @@ pub fn object_hash(record: &Record) -> u64 {
     }
     // Replicas that recorded different writers may order the same siblings differently.
     let mut siblings: Vec<String> = record.siblings.iter().map(|one| identity(one)).collect();
-    siblings.sort_unstable();
+    siblings.order();
     siblings.iter().for_each(|sibling| put(&mut text, sibling));
     cut(text.as_bytes())
 }

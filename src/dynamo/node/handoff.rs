@@ -8,6 +8,7 @@ use crate::dynamo::message::Purpose;
 use crate::dynamo::note::Note;
 use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::version::Record;
+use crate::sort::Sorted;
 use crate::time::SimDuration;
 use std::rc::Rc;
 
@@ -109,7 +110,7 @@ impl Node {
         self.readdress_hints(env, effects);
         let mut targets: Vec<NodeId> = self.store.hint_targets().collect();
         targets.retain(|target| !before.contains(target));
-        targets.sort_unstable();
+        targets.order();
         targets.dedup();
         targets
     }

@@ -3,6 +3,7 @@
 
 use super::Ring;
 use crate::dynamo::ids::{NodeId, Position};
+use crate::sort::Sorted;
 
 /// The positions clockwise from `start` to `end`. The ring's boundary rule says which of the two is
 /// included. If they're equal, it's the whole ring.
@@ -21,7 +22,7 @@ pub(crate) struct Handover {
 
 /// Returns the range that ends at each distinct position.
 fn between(mut ends: Vec<Position>) -> Vec<Range> {
-    ends.sort_unstable();
+    ends.order();
     ends.dedup();
     let starts = ends.last().into_iter().chain(&ends);
     starts.zip(&ends).map(|(start, end)| Range { start: *start, end: *end }).collect()

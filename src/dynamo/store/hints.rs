@@ -7,6 +7,7 @@ mod queue;
 use crate::dynamo::ids::{Key, KeyId, NodeId, OpId};
 use crate::dynamo::ring::Ring;
 use crate::dynamo::version::Record;
+use crate::sort::Sorted;
 use crate::time::{SimDuration, SimTime};
 use queue::{Page, Queue};
 use std::rc::Rc;
@@ -138,7 +139,7 @@ impl Hints {
         let mut in_order: Vec<Option<Hint>> = vec![None; taken.len()];
         let mut numbers: Vec<u64> = taken.iter().map(|(number, _)| *number).collect();
         // Sorting only the numbers keeps another sort function out of the page.
-        numbers.sort_unstable();
+        numbers.order();
         for (number, hint) in taken {
             in_order[numbers.partition_point(|other| *other < number)] = Some(hint);
         }

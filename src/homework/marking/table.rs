@@ -2,6 +2,7 @@
 
 use super::{MarkedPart, MarkedRow, Marking};
 use crate::export::csv_cell;
+use crate::sort::Sorted;
 use crate::text::page::marks as words;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -126,7 +127,7 @@ impl Marking {
         }
         let mut missed: Vec<Missed> =
             counts.into_values().filter(|it| it.wrong + it.unanswered > 0).collect();
-        missed.sort_by_key(|it| {
+        missed.order_by_key(|it| {
             Reverse([it.wrong, it.unanswered].map(|count| (count * 1_000).div_ceil(it.of)))
         });
         missed.truncate(MOST_MISSED);

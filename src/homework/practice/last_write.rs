@@ -2,6 +2,7 @@
 
 use super::draw::{CLIENTS, Draft, Draw, KEY, NODES, mistake};
 use crate::scene::Withheld;
+use crate::sort::Sorted;
 use crate::text::page::practice::last_write::{self as words, Write};
 use serde_json::{Value, json};
 
@@ -56,6 +57,6 @@ fn some(draw: &mut Draw, nodes: &[&'static str], count: usize) -> Vec<&'static s
     let mut nodes = nodes.to_vec();
     draw.shuffle(&mut nodes);
     nodes.truncate(count);
-    nodes.sort_unstable();
+    nodes.order();
     nodes
 }

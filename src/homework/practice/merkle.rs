@@ -7,6 +7,7 @@ use crate::dynamo::merkle::Shape;
 use crate::dynamo::policy::{Boundary, KeyHash};
 use crate::dynamo::ring::{given::GivenRing, position_of};
 use crate::scene::Withheld;
+use crate::sort::Sorted;
 use crate::text::page::practice::merkle as words;
 use serde_json::{Map, Value, json};
 
@@ -19,7 +20,7 @@ pub(super) fn question(draw: &mut Draw) -> Draft {
     draw.shuffle(&mut differing);
     // With a difference in every pair of leaves, the trees would skip nothing.
     differing.truncate(if leaves == 4 { 1 } else { draw.between(1, 3) });
-    differing.sort_unstable();
+    differing.order();
     let key = |cart: usize| format!("cart:{cart}");
     let place = |cart| (key(cart), json!(position_in_leaf(&key(cart), cart - 1, leaves)));
     let positions: Map<String, Value> = (1..=leaves).map(place).collect();

@@ -4,6 +4,8 @@
 //! `R_i`, and its response `S_i`. The write commits after W acknowledgments. The read starts later and uses
 //! the first R responses. It is stale only if it reached all of those replicas before the write did.
 
+use crate::sort::Sorted;
+
 /// The four latencies between the coordinators and one replica, in nanoseconds.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Legs {
@@ -39,8 +41,8 @@ impl Runners {
             .iter()
             .map(|legs| legs.write_ns.saturating_add(legs.acknowledgement_ns))
             .collect();
-        acknowledged_ns.sort_unstable();
-        replicas.sort_by_key(Legs::read_round_trip_ns);
+        acknowledged_ns.order();
+        replicas.order_by_key(Legs::read_round_trip_ns);
         Self { acknowledged_ns, fastest: replicas }
     }
 

@@ -17,6 +17,7 @@ use crate::sim::faults::{LinkEffect, LinkRule};
 use crate::sim::flight::Handling;
 use crate::sim::trace::TraceEvent;
 use crate::sim::world::{Health, Host, World};
+use crate::sort::Sorted;
 use crate::time::SimDuration;
 use std::rc::Rc;
 
@@ -340,7 +341,7 @@ pub fn healing(world: &World) -> Vec<Command> {
         repairs.push(Command::Heal);
     }
     let mut links: Vec<_> = world.faults().rules.iter().map(|rule| (rule.from, rule.to)).collect();
-    links.sort_unstable();
+    links.order();
     links.dedup();
     repairs.extend(links.into_iter().map(|(from, to)| Command::ClearLink(from, to)));
     // Clearing a rule releases its messages, so only individually held ones remain.

@@ -18,6 +18,7 @@ use crate::projection::partition::Ground;
 use crate::scene::{CardTone, Drawing, Guarantee, Headline, HistoryAction};
 use crate::sim::history::BranchId;
 use crate::sim::ledger::OpRecord;
+use crate::sort::Sorted;
 use crate::text::page::history::{self as words, Answer};
 use bars::Bars;
 use proof::{Proof, Row};
@@ -114,7 +115,7 @@ impl Subject {
         let count = self.bars.all.len();
         let clash = self.proof().map(|it| it.clash.clone()).filter(|it| !it.is_empty());
         let mut by_time = Vec::from_iter(0..count);
-        by_time.sort_by_key(|at| self.bars.all[*at].call);
+        by_time.order_by_key(|at| self.bars.all[*at].call);
         let ends = [BARS_MAX, 12, 4, 1].map(|most| by_time[count.saturating_sub(most)..].to_vec());
         let mut all = Vec::from(ends);
         if let Some(clash) = clash {

@@ -12,6 +12,7 @@ use super::{Arranged, Moment};
 use crate::projection::layout::Layout;
 use crate::sim::client::OpKind;
 use crate::sim::ledger::OpRecord;
+use crate::sort::Sorted;
 use rounds::Story;
 
 /// Returns `None` unless the inspected request, or else the key's last write or serial read, uses Paxos.
@@ -58,7 +59,7 @@ fn stories(moment: Moment<'_>) -> Option<Vec<Story<'_>>> {
     let rival = rival.or_else(|| all().rfind(overlaps));
     let mut stories = vec![story];
     stories.extend(rival.and_then(|rival| Story::of(moment, rival)));
-    stories.sort_by_key(|story| story.record.op);
+    stories.order_by_key(|story| story.record.op);
     rounds::place(&mut stories);
     Some(stories)
 }

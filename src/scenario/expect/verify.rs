@@ -14,6 +14,7 @@ use crate::dynamo::version::{Record, Version};
 use crate::limits::CHOICES_MAX;
 use crate::scenario::format::{Amount, Bounds, OutcomeWord, RelationWord, Value};
 use crate::scenario::play;
+use crate::sort::Sorted;
 use std::collections::BTreeSet;
 
 impl Expected {
@@ -210,7 +211,7 @@ fn written_version(run: Observed<'_>, op: Subject) -> Option<&Version> {
 }
 
 fn sorted(mut names: Vec<String>) -> Vec<String> {
-    names.sort_unstable();
+    names.order();
     names
 }
 

@@ -2,6 +2,7 @@
 
 use crate::dynamo;
 use crate::scenario::kinds::{self, FromJson};
+use crate::sort::Sorted;
 use schemars::JsonSchema;
 use serde::de::MapAccess;
 use serde::de::value::MapAccessDeserializer;
@@ -68,7 +69,7 @@ impl Value {
     #[must_use]
     pub fn sorted(mut self) -> Self {
         if let Self::Cart(items) = &mut self {
-            items.sort_unstable();
+            items.order();
             items.dedup();
         }
         self

@@ -4,6 +4,7 @@ use super::{BranchId, Cursor, History};
 use crate::dynamo::message::Message;
 use crate::sim::trace::{Trace, TraceEvent};
 use crate::sim::traffic::{Fate, Sample, Watch};
+use crate::sort::Sorted;
 use crate::time::{SimDuration, SimTime};
 
 /// An excerpt goes on this long after the fate is decided, so that late messages arrive in it.
@@ -30,7 +31,7 @@ impl History {
         let (watch, mut events) = self.branch().replay_watching(watch, until);
         let fate = self.fate_of(sample);
         events.extend_from_slice(self.branch().trace.events());
-        events.sort_unstable_by_key(|event| event.number);
+        events.order_by_key(|event| event.number);
         self.excerpt = Some(Excerpt {
             of: (self.current(), self.edge()),
             watch,

@@ -190,7 +190,7 @@ pub enum ClientResult {
 /// Describes a client's result. `what` is the node it's waiting for, the nodes that served a stale read, or
 /// otherwise its cart or key.
 pub fn client_result(result: &ClientResult, what: &str) -> Texts {
-    let with = |said: &str, short: &str| texts([&format!("{said} via {what}"), short, "busy"]);
+    let with = |said: &str, short: &str| texts([format!("{said} via {what}"), short.to_owned()]);
     match result {
         ClientResult::Idle => texts(["idle"]),
         ClientResult::Waiting(RequestKind::Put | Update(_)) => with("saving", "saving…"),

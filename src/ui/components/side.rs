@@ -29,9 +29,11 @@ pub(crate) struct SideProps {
 pub(crate) fn Side(props: &SideProps) -> Html {
     let column = use_node_ref();
     use_scroll_anchor(&column, props.step.clone());
-    use_effect_with((props.panel, column.clone()), |(_, column)| {
-        if let Some(column) =
-            column.cast::<Element>().filter(|column| column.has_attribute("tabindex"))
+    // A new column is at its top already, and scrolling it would force a layout of the whole page.
+    let is_new = use_mut_ref(|| true);
+    use_effect_with((props.panel, column.clone()), move |(_, column)| {
+        if !is_new.replace(false)
+            && let Some(column) = column.cast::<Element>().filter(|it| it.has_attribute("tabindex"))
         {
             column.set_scroll_top(0);
         }

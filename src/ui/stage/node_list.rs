@@ -1,6 +1,7 @@
 //! A fallback node list, shown when the nodes on the stage are too small to read or tap.
 
 use crate::scene::NodeGlyph;
+use crate::sort::Sorted;
 use crate::text::page::{self, labels};
 use crate::ui::components::choice::{Choice, SelectOption};
 use std::rc::Rc;
@@ -23,7 +24,7 @@ pub(super) struct NodeListProps {
 #[component]
 pub(super) fn NodeList(props: &NodeListProps) -> Html {
     let mut nodes = props.nodes.to_vec();
-    nodes.sort_by_key(|node| (node.replica.unwrap_or(u8::MAX), node.status.is_none()));
+    nodes.order_by_key(|node| (node.replica.unwrap_or(u8::MAX), node.status.is_none()));
     let title = SelectOption { value: "".into(), text: page::node_list(&nodes).into() };
     let rows = nodes.iter().map(|node| SelectOption {
         value: node.id.to_string().into(),

@@ -9,6 +9,7 @@ use crate::scenario::format::{
 use crate::scenario::{self, Script};
 use crate::scene::{RecordedAnswer, RecordedQuestion};
 use crate::sim::client::OpKind;
+use crate::sort::Sorted;
 use crate::text::log;
 use crate::text::page::recording as words;
 use serde_json::json;
@@ -172,7 +173,7 @@ fn reads(right: &BTreeSet<Value>, written: &[Value]) -> impl Iterator<Item = BTr
     // Answers list the items of a cart in alphabetical order.
     for value in &mut values {
         if let Value::Cart(items) = value {
-            items.sort();
+            items.order();
         }
     }
     let siblings = values[right.len()..][..written.len()].iter().rev().take(2).cloned().collect();

@@ -3,6 +3,7 @@
 
 use super::{Hint, HintLife};
 use crate::dynamo::ids::{KeyId, NodeId, OpId};
+use crate::sort::Sorted;
 use std::rc::Rc;
 
 const PAGE_HINTS: usize = 128;
@@ -107,7 +108,7 @@ impl Queue {
         let pages = self.pages.iter().filter(|page| page.lowest <= highest);
         let mut oldest: Vec<u64> =
             pages.flat_map(|page| &*page.hints).map(|(_, hint)| hint.record.log_position).collect();
-        oldest.sort_unstable();
+        oldest.order();
         self.send_before(0, oldest.get(count - 1).map_or(highest, |last| *last) + 1)
     }
 

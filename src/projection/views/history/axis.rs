@@ -1,6 +1,7 @@
 //! Spaces the calls and replies along the time axis. Only their order is true, so that every label fits its bar.
 
 use super::bars::Bar;
+use crate::sort::Sorted;
 use std::collections::BTreeMap;
 
 /// A time, and whether it stands for the far end of a request that took no time.
@@ -23,7 +24,7 @@ fn ticks(bar: &Bar) -> [Tick; 2] {
 /// clients have one even without a bar.
 pub(super) fn tracks(bars: &[&Bar], lanes: usize) -> (Vec<usize>, Vec<usize>) {
     let mut turns = Vec::from_iter(0..bars.len());
-    turns.sort_by_key(|at| ticks(bars[*at]));
+    turns.order_by_key(|at| ticks(bars[*at]));
     let (mut tracks, mut of_bar) = (Vec::new(), vec![0; bars.len()]);
     for client in 0..bars.iter().map(|bar| bar.client + 1).fold(lanes, usize::max) {
         let mut busy: Vec<Tick> = Vec::from_iter((client < lanes).then_some((0, false)));

@@ -14,6 +14,7 @@ use crate::sim::command::{ClientOp, Command, Invocation};
 use crate::sim::ledger::OpRecord;
 use crate::sim::names::Names;
 use crate::sim::world::{Health, World};
+use crate::sort::Sorted;
 use crate::text::page::history::{self as words, Said};
 use crate::text::{history, log};
 
@@ -216,7 +217,7 @@ fn described(names: &Names, op: &OpRecord, has_keys: bool) -> Bar {
         count => [words::siblings(count), words::siblings(count)],
     };
     let mut served = Vec::from_iter(op.told_by.iter().map(|it| &**names.node(it.holder)));
-    served.sort_unstable();
+    served.order();
     served.dedup();
     let is_refused = op.has_failed_condition() && op.condition().is_some();
     let note = match op.outcome {

@@ -9,6 +9,7 @@ use crate::checked::narrow;
 use crate::projection::layout::Layout;
 use crate::projection::views::sketch::{add, arrow};
 use crate::scene::{Anchor, Area, Drawing, Hue, Mark, Point, Role, Shape};
+use crate::sort::Sorted;
 use crate::text::page::history as words;
 pub(super) use held::Replicas;
 use held::{Holding, State};
@@ -35,7 +36,7 @@ impl Ticks {
             ticks.push((bar.call, placed.area.left));
             ticks.extend(bar.end.map(|end| (end, placed.area.right())));
         }
-        ticks.sort_unstable();
+        ticks.order();
         let last = ticks.last().map_or(0, |it| it.0).max(now.into());
         ticks.extend(parts.bars.iter().map(|it| (last + 1, it.area.right())).max());
         Self(ticks)
@@ -130,7 +131,7 @@ fn draw_holding(
     let (font, margin) = (layout.font(11.5, 650), layout.units(6.0));
     let mut edges = vec![area.left, area.right()];
     edges.extend(crossings.iter().filter(|x| (area.left..area.right()).contains(x)));
-    edges.sort_unstable();
+    edges.order();
     let Some(&[from, to]) = edges.windows(2).max_by_key(|it| it[1] - it[0]) else { return };
     let Some(text) =
         holding.texts().into_iter().find(|it| font.width(it) <= to - from - 2 * margin)

@@ -7,6 +7,7 @@ use crate::projection::layout::{Layout, node_end};
 use crate::projection::views::sketch::add_dot;
 use crate::scene::Focus;
 use crate::scene::{Anchor, Area, Drawing, Hue, Load, Mark, NodeLoad, Point, Role, point_attr, px};
+use crate::sort::Sorted;
 use crate::text::page::load as words;
 use std::cmp::Reverse;
 use std::fmt::Write;
@@ -128,7 +129,7 @@ impl Chart<'_> {
         let (columns, mut marks, mut taken) = (self.columns, Vec::new(), Vec::<Area>::new());
         // Where tags compete for room, the busier node keeps its own.
         let mut nodes: Vec<_> = self.nodes().collect();
-        nodes.sort_by_key(|(_, node)| Reverse((node.leads, node.keeps_hot_cart, node.busy())));
+        nodes.order_by_key(|(_, node)| Reverse((node.leads, node.keeps_hot_cart, node.busy())));
         for (at, node) in nodes {
             let (font, name) = (self.layout.font(LETTERS + 1.0, 700), columns.name(at));
             if !columns.has_cards {

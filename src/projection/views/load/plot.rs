@@ -9,6 +9,7 @@ use crate::scene::{
     Anchor, Area, Drawing, Hue, Mark, Point, Role, ScaleLine, ScalePlot, ScalePoint, StageAction,
     StageButton,
 };
+use crate::sort::Sorted;
 use crate::text::page::{keys::number, scale as words};
 
 /// The side of a point's button, in tenths of a CSS pixel.
@@ -126,7 +127,7 @@ impl Axes<'_> {
         if narrow::<i32>(ends.len()) * height > room.height + height / 2 {
             ends.retain(|(.., of)| !of.is_hot);
         }
-        ends.sort_by_key(|(y, _, of)| (y / height, of.is_hot));
+        ends.order_by_key(|(y, _, of)| (y / height, of.is_hot));
         let (mut free, mut left) = (room.top - height / 2, narrow::<i32>(ends.len()) - 1);
         for (y, visits, of) in ends {
             let top =

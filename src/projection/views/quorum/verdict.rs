@@ -11,6 +11,7 @@ use crate::sim::ledger::OpRecord;
 use crate::sim::names::Names;
 use crate::sim::trace::find;
 use crate::sim::world::Health;
+use crate::sort::Sorted;
 use crate::text::log;
 use crate::text::page::quorum::{self as words, Finding, NextRead, Progress, Request};
 
@@ -58,7 +59,7 @@ pub(super) fn holders<'a, 'b: 'a>(
     members: impl IntoIterator<Item = &'a Member<'b>>,
 ) -> Vec<&'a str> {
     let mut nodes: Vec<_> = members.into_iter().map(|member| member.replica.holder).collect();
-    nodes.sort_unstable();
+    nodes.order();
     nodes.dedup();
     nodes.into_iter().map(|node| &**names.node(node)).collect()
 }

@@ -12,6 +12,7 @@ use crate::projection::layout::{Layout, PointF, tenths};
 use crate::projection::route::Route;
 use crate::scene::{Anchor, Area, Drawing, Hue, Mark, Point, Role, Shape};
 use crate::sim::trace::{TraceEvent, TraceKind, find, place};
+use crate::sort::Sorted;
 use crate::text::page::ring::{self as words, Errand};
 
 /// The latest kinds of errand get a line each.
@@ -103,7 +104,7 @@ pub(super) fn draw(facts: &Facts, layout: &Layout, discs: &Discs, drawing: &mut 
             });
         }
         let mut names = Vec::from_iter(hops.iter().map(|hop| &**facts.name(hop.to)));
-        names.sort_unstable();
+        names.order();
         names.dedup();
         let texts = words::errand(hops[0].errand, facts.name(hops[0].from), &names);
         drawing.description = format!("{} {}.", drawing.description, texts.join(" ")).into();

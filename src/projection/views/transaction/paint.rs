@@ -17,6 +17,7 @@ use crate::scene::{Anchor, Hue, Role, StageAction};
 use crate::sim::client::OpKind;
 use crate::sim::trace::{TraceKind, find};
 use crate::sim::world::Health;
+use crate::sort::Sorted;
 use crate::text::page::conditions::{self as words, Topic};
 use crate::time::SimTime;
 
@@ -85,7 +86,7 @@ fn nodes(moment: Moment<'_>, stories: &[Story<'_>]) -> Vec<NodeId> {
     let (cluster, names) = (moment.history.world().cluster(), moment.history.edge_world().names());
     let key = names.key_or_unused(&moment.selection.key);
     let mut nodes = cluster.view.ring.primaries(key, cluster.policy.quorum.n);
-    nodes.sort_unstable();
+    nodes.order();
     for (story, at) in stories.iter().zip(0..) {
         for node in story.rounds.iter().map(|it| it.node).chain(story.record.asked.last().copied())
         {

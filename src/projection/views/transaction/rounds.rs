@@ -8,6 +8,7 @@ use crate::dynamo::value::Value;
 use crate::projection::trace_index::Track;
 use crate::sim::ledger::OpRecord;
 use crate::sim::trace::{TraceEvent, TraceKind, find, place as place_of_event};
+use crate::sort::Sorted;
 use crate::time::{SimDuration, SimTime};
 
 /// A longer transaction shows only this many round trips around the cursor.
@@ -227,7 +228,7 @@ fn interleave(stories: &mut [Story<'_>], left: f64) {
             edges.extend([(round.began, false, of, at), (ended, true, of, at)]);
         }
     }
-    edges.sort_unstable();
+    edges.order();
     let (mut x, mut last): (f64, _) = (left, edges.first().map(|((_, time), ..)| *time));
     let mut free = [left; 2];
     for ((_, time), is_end, of, at) in edges {

@@ -13,6 +13,7 @@ use crate::projection::trace_index::WrittenVersion;
 use crate::scene::{ClockEntry, Hue, Order};
 use crate::sim::ledger::OpRecord;
 use crate::sim::world::{Health, World};
+use crate::sort::Sorted;
 use crate::text::log;
 use crate::text::page::{self, version_view as words, version_view::Fate};
 use crate::time::SimTime;
@@ -95,7 +96,7 @@ impl<'a> Lineage<'a> {
     /// Fills up the picks with the newest siblings, or else with the newest versions.
     fn choose_pair(&self) -> Option<[usize; 2]> {
         let mut siblings: Vec<usize> = self.live.iter().map(|(place, _)| *place).collect();
-        siblings.sort_unstable_by_key(|place| Reverse(*place));
+        siblings.order_by_key(|place| Reverse(*place));
         // By timestamps, the winner can be older than the last two writes.
         siblings.retain(|_| self.live.len() > 1 || self.order == Order::Time);
         let mut choices =
@@ -137,11 +138,11 @@ impl<'a> Lineage<'a> {
     /// of the branch. After that, old replaced versions make room.
     pub fn window(&self, most: usize) -> Vec<Entry<'a>> {
         let mut places: Vec<usize> = (0..self.count().min(most.max(self.written))).collect();
-        places.sort_by_key(|at| {
+        places.order_by_key(|at| {
             Reverse((self.is_compared(*at), self.is_live(*at), self.was_merged(*at), *at))
         });
         places.truncate(most);
-        places.sort_unstable();
+        places.order();
         places.into_iter().map(|place| self.entry(place)).collect()
     }
 
@@ -252,7 +253,7 @@ impl<'a> Lineage<'a> {
         let mut wider: Vec<Actor> = replicas.into_iter().map(|node| Actor::Node(node, 0)).collect();
         wider.extend(&actors);
         for list in [&mut actors, &mut wider] {
-            list.sort_unstable();
+            list.order();
             list.dedup();
         }
         let counts_nodes = actors.iter().any(|actor| matches!(actor, Actor::Node(..)));

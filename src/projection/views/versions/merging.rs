@@ -14,6 +14,7 @@ use crate::projection::merging::Side;
 use crate::scene::{Anchor, Drawing, Hue, Role};
 use crate::sim::names::Names;
 use crate::sim::world::Health;
+use crate::sort::Sorted;
 use crate::text::page::merging as words;
 use std::rc::Rc;
 
@@ -122,7 +123,7 @@ impl<'a> Copies<'a> {
         let is_concurrent = sides.len() > 1;
         sides.extend(behind.into_iter().next().filter(|_| !is_concurrent));
         sides.iter_mut().filter(|_| focus.is_puzzle).for_each(|side| side.client = None);
-        sides.sort_by_key(|side| side.client);
+        sides.order_by_key(|side| side.client);
         let most = if data_type == DataType::Set { 2 } else { 3 };
         if sides.len() > most {
             let state = merge_of(&sides.split_off(most - 1))?;

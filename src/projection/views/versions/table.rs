@@ -7,6 +7,7 @@ use super::verdict::{self, Comparison};
 use crate::checked::truncate;
 use crate::dynamo::clock::Actor;
 use crate::scene::{Anchor, Hue, Role};
+use crate::sort::Sorted;
 use crate::text::page::version_view::{self as words, Fate};
 use std::cmp::Ordering;
 
@@ -176,9 +177,9 @@ impl<'a> Table<'a> {
         let least = counter_width(sheet, lineage, entries, all);
         let mut actors = all.to_vec();
         // If some counters must go, keep those that decide the comparison.
-        actors.sort_by_key(|actor| lead(pair.as_ref(), *actor).is_eq());
+        actors.order_by_key(|actor| lead(pair.as_ref(), *actor).is_eq());
         actors.truncate(truncate((width - LABEL_LEAST) / least));
-        actors.sort_unstable();
+        actors.order();
         let count = actors.len() as f64;
         let writers = entries.iter().map(|it| sheet.width(VALUE, &lineage.writer(it)));
         let label = (writers.fold(0.0, f64::max) + value_width(sheet, entries) + 12.0).max(140.0);

@@ -11,6 +11,7 @@ use crate::dynamo::crdt::counter::{Counter, CounterRule};
 use crate::dynamo::ids::NodeId;
 use crate::projection::ring::color;
 use crate::scene::{Anchor, Hue, Role};
+use crate::sort::Sorted;
 use crate::text::log;
 use crate::text::page::{actor_name, merging as words};
 
@@ -88,7 +89,7 @@ fn verdict(copies: &Copies<'_>, counter: &Counter) -> Option<(String, Option<Str
     }
     let mut totals: Vec<i64> =
         copies.sides.iter().filter_map(|it| Some(it.state.counter()?.total())).collect();
-    totals.sort_unstable();
+    totals.order();
     totals.dedup();
     let is_contrast =
         !totals.contains(&counter.total()) && copies.sides.iter().all(|it| !it.nodes.is_empty());
@@ -117,7 +118,7 @@ fn column_table(copies: &Copies<'_>, merged: &Counter, actors: &[Actor], most: u
     if !rest.is_empty() {
         rest.extend(actors.pop());
     }
-    actors.sort_unstable();
+    actors.order();
     let has_decrements = merged.columns().any(|(_, column)| column.down > 0);
     let row = |labels: Vec<String>, counter: &Counter, outline, note| {
         let cell = |actor: &Actor| {
@@ -178,7 +179,7 @@ fn log_table(copies: &Copies<'_>, most: usize) -> Table {
         runs.map(move |(count, run)| (run, op, count > 0))
     });
     let mut runs: Vec<_> = runs.collect();
-    runs.sort_by_key(|(run, ..)| run.event);
+    runs.order_by_key(|(run, ..)| run.event);
     let last = runs.split_off(runs.len().saturating_sub(most));
     let rows = last.into_iter().filter_map(|(run, op, is_retry)| {
         let (total, by) =

@@ -8,6 +8,7 @@ use crate::dynamo::crdt::Crdt;
 use crate::projection::merging::{Decision, Fate, decisions, point};
 use crate::projection::ring::color;
 use crate::scene::{Anchor, Hue, Role};
+use crate::sort::Sorted;
 use crate::text::page::merging as words;
 use std::rc::Rc;
 
@@ -199,9 +200,9 @@ impl List {
         let kept = if rows.len() > room { (room - 1).max(1) } else { rows.len() };
         // Items that every side has give way first, and then removed ones.
         let mut shown: Vec<usize> = (0..rows.len()).collect();
-        shown.sort_by_key(|at| (!is_disputed(&rows[*at].item), rows[*at].is_removed));
+        shown.order_by_key(|at| (!is_disputed(&rows[*at].item), rows[*at].is_removed));
         shown.truncate(kept);
-        shown.sort_unstable();
+        shown.order();
         for (place, at) in shown.into_iter().enumerate() {
             rows[at].draw(sheet, line(place), copies);
         }
