@@ -32,8 +32,30 @@ pub fn page(root: &Path, bindings: &Path) -> Result<String> {
 /// Returns the two tags that `www/boot.js` starts the program from.
 fn program(bindings: &Path) -> Result<String> {
     let glue = link("program-glue", &data("text/javascript", &bindings.join("quorumscope.js"))?);
-    let wasm = data("application/wasm", &bindings.join("quorumscope_bg.wasm"))?;
-    Ok(format!("{glue}<meta name=\"program-wasm\" content=\"{wasm}\">\n"))
+    let wasm = fs::read(bindings.join("quorumscope_bg.wasm")).context("cannot read the wasm")?;
+    let wasm =
+        BASE64_STANDARD.encode(miniz_oxide::deflate::compress_to_vec_zlib(&stripped(&wasm)?, 6));
+    Ok(format!(
+        "{glue}<meta name=\"program-wasm\" data-compression=\"deflate\" content=\"data:;base64,{wasm}\">\n"
+    ))
+}
+
+/// Drops the custom sections, such as the functions' names. A section is an id byte, a LEB128 size and the content.
+fn stripped(wasm: &[u8]) -> Result<Vec<u8>> {
+    let (header, mut rest) = wasm.split_at_checked(8).context("the wasm has no header")?;
+    let mut kept = header.to_vec();
+    while let [id, tail @ ..] = rest {
+        let digits = 1 + tail.iter().take_while(|byte| **byte >= 0x80).count();
+        let size =
+            tail.iter().take(digits).rfold(0, |size, byte| size << 7 | usize::from(byte & 0x7f));
+        let (section, after) =
+            rest.split_at_checked(1 + digits + size).context("the wasm is cut off")?;
+        if *id != 0 {
+            kept.extend(section);
+        }
+        rest = after;
+    }
+    Ok(kept)
 }
 
 fn assets(root: &Path) -> Result<String> {

@@ -86,7 +86,7 @@ const boot = () => {
   // The app stores its last run and any panic message on `window`. A crash without a message is a wasm
   // trap, such as running out of memory.
   const stopped = (error) => {
-    if (document.getElementById('crash') || document.documentElement.hasAttribute('data-may-trap')) return;
+    if (document.getElementById('crash')) return;
     const main = add(document.body, 'main', 'crash', '');
     main.id = 'crash';
     main.dataset.testid = 'crash';
@@ -161,7 +161,10 @@ const boot = () => {
   };
 
   // The browser compiles the wasm as it downloads, and caches the code for the next visit.
-  const response = fetch(wasm.content);
+  const { compression } = wasm.dataset;
+  const inflate = ({ body }) =>
+    new Response(body.pipeThrough(new DecompressionStream(compression)), { headers: { 'Content-Type': 'application/wasm' } });
+  const response = compression ? fetch(wasm.content).then(inflate) : fetch(wasm.content);
   const canDraw = Promise.all([tabs(), font]);
   // Only a split build has `startInParts`, from www/split/loader.js.
   const start = (program) =>
