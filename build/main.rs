@@ -17,6 +17,10 @@ const INPUTS: [&str; 8] =
 
 fn main() -> Result<()> {
     println!("cargo::rerun-if-changed=build/main.rs");
+    if env::var("CARGO_CFG_TARGET_ARCH")? == "wasm32" {
+        // The parts of a split page add their functions to one table (docs/first-load.md).
+        println!("cargo::rustc-link-arg-bins=--growable-table");
+    }
     let out = PathBuf::from(env::var("OUT_DIR")?);
     list_lessons(&out)?;
     let page = out.join("quorumscope.html");

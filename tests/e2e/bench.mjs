@@ -21,6 +21,7 @@ const LOADED_BUDGET_MS = 7_000;
 const AGAIN_BUDGET_MS = 1_200;
 const LESSON_SHOWN_BUDGET_MS = 2_000;
 const LESSON_PLAYS_BUDGET_MS = 5_000;
+const LESSON_PICTURE_BUDGET_MS = 2_000;
 const READY_RUNS = 5;
 const FRAME_RUNS = 3;
 // Length of the first visit. Chromium caches compiled code only after some of it gets hot.
@@ -140,6 +141,7 @@ function watchLesson() {
       performance.mark('shown');
       button.click();
     }
+    if (document.querySelector('.lesson-stage .stage-picture text') && performance.getEntriesByName('picture').length === 0) performance.mark('picture');
     if (document.querySelector('.flights .flight')) performance.mark('plays');
     else requestAnimationFrame(frame);
   };
@@ -152,7 +154,8 @@ async function measureLessonLink(browser) {
     await context.addInitScript(watchLesson);
     const { page } = await visit(context, `${address}#lesson=quorum`);
     const marked = (name) => page.waitForFunction((of) => performance.getEntriesByName(of)[0]?.startTime, name, { polling: 100, timeout: 120_000 });
-    const times = { plays: await (await marked('plays')).jsonValue(), shown: await (await marked('shown')).jsonValue() };
+    const times = {};
+    for (const name of ['plays', 'shown', 'picture', 'quorumscope-loaded']) times[name] = await (await marked(name)).jsonValue();
     await context.close();
     return times;
   };
@@ -160,7 +163,9 @@ async function measureLessonLink(browser) {
   await inTurns(1, measure);
   return (await inTurns(READY_RUNS, measure)).flatMap((measured, build) => [
     byMedian(`a lesson link shows its first step, ms (${SLOWLY})`, build, measured.map((run) => run.shown), LESSON_SHOWN_BUDGET_MS),
+    byMedian('its picture shows', build, measured.map((run) => run.picture), LESSON_PICTURE_BUDGET_MS),
     byMedian('the step plays', build, measured.map((run) => run.plays), LESSON_PLAYS_BUDGET_MS),
+    byMedian('the lesson is fully usable', build, measured.map((run) => run['quorumscope-loaded']), LOADED_BUDGET_MS),
   ]);
 }
 

@@ -3,7 +3,7 @@
 import { pageAddress, VIEWPORTS, SCREENS } from './browser.mjs';
 
 /** The stage layout depends on the viewport, so each common size gets its own placeholder. */
-const WINDOWS = [...Object.values(VIEWPORTS), SCREENS.sideways, { width: 390, height: 844 }, { width: 820, height: 1100 }];
+export const WINDOWS = [...Object.values(VIEWPORTS), SCREENS.sideways, { width: 390, height: 844 }, { width: 820, height: 1100 }];
 
 async function copyPage() {
   await document.fonts.ready;

@@ -11,6 +11,7 @@ const NAMES = JSON.parse(readFileSync(new URL('../../www/lessons.json', import.m
 const status = (page) => page.locator('.loading-status');
 const onward = (page) => page.getByTestId('lesson-onward');
 const standIn = (page) => page.locator('[data-stands-for=lesson-onward]');
+const picture = (page) => page.locator('.lesson-stage .stage-picture text');
 
 /** Holds back the first request that matches. Returns a function that lets it through. */
 function holdBack(page, pattern) {
@@ -36,6 +37,7 @@ test.describe('@split', () => {
     await page.goto('#lesson=quorum');
     await expect(standIn(page)).toBeVisible();
     const before = await standIn(page).boundingBox();
+    await expect(picture(page).first()).toBeVisible();
     await axe(page);
     await standIn(page).dblclick();
     await expect(status(page)).not.toBeEmpty();
@@ -46,42 +48,65 @@ test.describe('@split', () => {
     expect(errors).toEqual([]);
   });
 
-  for (const name of sample(NAMES, 'quorum', 'cap')) {
-    test(`${name} starts its first step without the second part`, async ({ page }) => {
+  for (const name of sample(NAMES, 'quorum', 'cap', 'how-consistent')) {
+    test(`${name} shows its picture first, and plays its first step without the second part`, async ({ page }) => {
+      const requests = [];
+      page.on('request', (request) => requests.push(request.url()));
+      await page.setViewportSize(VIEWPORTS.phone);
       await page.addInitScript(recordButton);
-      const release = holdBack(page, '**/second-part-*.wasm');
+      const [releaseFirst, releaseSecond] = ['**/*_bg.wasm', '**/second-part-*.wasm'].map((part) => holdBack(page, part));
       await page.goto(`#lesson=${name}`);
+      await expect(standIn(page)).toBeVisible();
+      const drawn = await picture(page).allTextContents();
+      await releaseFirst();
+      await expect(standIn(page)).toHaveCount(0);
+      await expect(picture(page)).toHaveText(drawn);
       await onward(page).click();
       // A step that begins with a question asks for a guess first.
-      const hasReacted = async () => (await page.evaluate(() => window.offered.length)) > 1 || page.getByTestId('lesson-nudge').isVisible();
-      await expect.poll(hasReacted).toBe(true);
+      const hasEnded = async () => (await page.evaluate(() => window.offered)).includes('next') || page.getByTestId('lesson-nudge').isVisible();
+      await expect.poll(hasEnded).toBe(true);
       expect(await page.evaluate(blockedCalls)).toEqual([]);
-      await release();
+      await releaseSecond();
       await expect(status(page)).toHaveCount(0);
-      await expect(onward(page)).toBeVisible();
+      expect(requests).toEqual([...new Set(requests)]);
     });
   }
 
-  test('a call that no rehearsal made starts the lesson again, without a crash', async ({ page }) => {
+  test('a returning student sees the picture in their theme, and keeps a press', async ({ page }) => {
+    await page.addInitScript(() => localStorage.setItem('quorumscope.theme', 'dark'));
     const release = holdBack(page, '**/second-part-*.wasm');
-    await page.route('**/lesson-part-paxos-*.wasm', async (route) => {
-      const other = await page.locator('script[data-lesson=ring]').getAttribute('data-part');
-      await route.fulfill({ response: await route.fetch({ url: new URL(other, route.request().url()).href }) });
-    });
-    await page.goto('#lesson=paxos');
-    await expect(status(page)).not.toBeEmpty();
-    await expect(page.getByTestId('crash')).toHaveCount(0);
+    await page.goto('#lesson=quorum');
+    await standIn(page).click();
+    await expect(picture(page).first()).toBeVisible();
+    await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
     await release();
-    await onward(page).click();
-    await expect(onward(page)).not.toHaveAttribute('data-does', 'play');
+    await expect(onward(page)).toHaveAttribute('data-does', 'next');
+    expect(await page.evaluate(blockedCalls)).toEqual([]);
   });
 
-  test('a lesson opens even if its own part is missing', async ({ page }) => {
-    await page.route('**/lesson-part-*.wasm', (route) => route.abort());
+  test('a call that no rehearsal made loads the second part itself, and the lesson goes on', async ({ page }) => {
+    const errors = errorsOf(page);
+    holdBack(page, '**/second-part-*.wasm');
     await page.goto('#lesson=quorum');
-    await onward(page).click();
-    await expect(onward(page)).not.toHaveAttribute('data-does', 'play');
+    await expect(onward(page)).toBeVisible();
+    await expect(standIn(page)).toHaveCount(0);
+    // The gate lets one press on this ID through.
+    const list = page.getByRole('button', { name: 'Lessons' });
+    await list.evaluate((button) => button.setAttribute('id', 'lesson-onward'));
+    await list.click();
+    await expect.poll(() => page.evaluate(blockedCalls)).toHaveLength(1);
+    await expect(onward(page)).toBeHidden();
+    expect(errors).toEqual([]);
   });
+
+  for (const missing of ['card-*.html', 'lesson-part-*.wasm']) {
+    test(`a lesson opens although a request for ${missing} fails`, async ({ page }) => {
+      await page.route(`**/${missing}`, (route) => route.abort(), { times: 1 });
+      await page.goto('#lesson=quorum');
+      await onward(page).click();
+      await expect(onward(page)).not.toHaveAttribute('data-does', 'play');
+    });
+  }
 });
 
 test('other links say what is loading', async ({ page }) => {

@@ -1,9 +1,11 @@
-// A step of `cargo xtask dist`: plays each lesson's first step with an instrumented second part. It writes
-// NAME.calls, with one byte for each function, and NAME.card, the page without its picture. See docs/first-load.md.
+// A step of `cargo xtask dist`: plays each lesson's first step with the rest of the program instrumented. It writes
+// a profile of the functions that ran in each visit, and NAME.card, the opening page for several windows.
+// See docs/first-load.md.
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pageAddress, SCREENS } from './browser.mjs';
+import { WINDOWS } from './first_pictures.mjs';
 import { rehearsalPage } from './rehearsal_page.mjs';
 
 const SIZES = { ...SCREENS, small: { width: 360, height: 640 } };
@@ -18,8 +20,6 @@ const MANNERS = [
 ];
 const TICKS_A_SIZE = 4;
 const TICKS_MOST = 300;
-/** Which frames a visit draws depends on timing, so every lesson also gets what this share of them called. */
-const COMMON = 1 / 3;
 
 function prepare() {
   localStorage.clear();
@@ -27,32 +27,42 @@ function prepare() {
   WebAssembly.Instance = class extends WebAssembly.Instance {
     constructor(module, imports) {
       super(module, imports);
-      window.parts = { first: imports.primary, second: this.exports };
+      if (this.exports.__write_profile) window.parts = { first: imports.primary, rest: this.exports };
     }
   };
 }
 
-/** Returns the indexes of the second part's functions that have run. */
-function readCalls() {
-  const { first: { memory }, second } = window.parts;
-  const [start, length] = [memory.buffer.byteLength, second.__write_profile(0, 0)];
+function readProfile() {
+  const { first: { memory }, rest } = window.parts;
+  const [start, length] = [memory.buffer.byteLength, rest.__write_profile(0, 0)];
   memory.grow(Math.ceil(length / 65_536));
-  second.__write_profile(start, length);
-  // A profile starts with the module's hash, in eight bytes.
-  return [...new Uint32Array(memory.buffer, start + 8, length / 4 - 2)].flatMap((time, index) => (time ? [index] : []));
+  rest.__write_profile(start, length);
+  return new Uint8Array(memory.buffer, start, length).join();
 }
 
-function copyCard() {
+async function copyCard() {
+  await document.fonts.ready;
+  await window.advance(1);
   const copy = document.querySelector('.pages').cloneNode(true);
-  const status = Object.assign(document.createElement('p'), { className: 'muted', textContent: 'Loading the picture…' });
-  copy.querySelector('.lesson-stage').replaceChildren(status);
-  for (const unused of copy.querySelectorAll('[popover], dialog, [hidden]')) unused.remove();
+  // The stage's buttons are placed in pixels, and wouldn't follow the picture to another size.
+  for (const unused of copy.querySelectorAll('[popover], dialog, [hidden], .stage ul, .stage button')) unused.remove();
   // The real page is under the copy for a moment, so no ID may repeat. A content security policy blocks styles.
   for (const element of copy.querySelectorAll('*')) {
-    for (const name of ['id', 'style', 'popovertarget', 'aria-controls', 'aria-labelledby']) element.removeAttribute(name);
+    if (element.getAttribute('style')) element.dataset.style = element.getAttribute('style');
+    for (const name of ['id', 'style', 'popovertarget', 'aria-controls', 'aria-labelledby', 'aria-describedby']) element.removeAttribute(name);
   }
   copy.classList.add('lesson-placeholder');
-  return copy.outerHTML.replaceAll('data-testid=', 'data-stands-for=');
+  const html = copy.outerHTML.replaceAll('data-testid=', 'data-stands-for=');
+  return `<script type="text/html" data-width="${innerWidth}" data-height="${innerHeight}">${html}</script>\n`;
+}
+
+async function cardsOf(page) {
+  let html = '';
+  for (const size of WINDOWS) {
+    await page.setViewportSize(size);
+    html += await page.evaluate(copyCard);
+  }
+  return html;
 }
 
 async function playToTheEnd([most, frames]) {
@@ -65,9 +75,7 @@ async function playToTheEnd([most, frames]) {
 const folder = process.argv[2];
 const { browser, page } = await rehearsalPage();
 await page.addInitScript(prepare);
-const calls = new Map();
 for (const { name } of JSON.parse(readFileSync(new URL('../../www/lessons.json', import.meta.url)))) {
-  calls.set(name, new Set());
   for (const [visit, { screens, ticks, reducedMotion, frames }] of MANNERS.entries()) {
     await page.setViewportSize(SIZES[screens[0]]);
     await page.emulateMedia({ reducedMotion });
@@ -75,7 +83,7 @@ for (const { name } of JSON.parse(readFileSync(new URL('../../www/lessons.json',
     await page.goto(`${pageAddress()}?${name}-${visit}#lesson=${name}`);
     const button = page.getByTestId('lesson-onward');
     await button.waitFor({ state: 'attached' });
-    if (visit === 0) writeFileSync(join(folder, `${name}.card`), await page.evaluate(copyCard));
+    if (visit === 1) writeFileSync(join(folder, `${name}.card`), await cardsOf(page));
     if (ticks > 0) await page.evaluate((count) => window.advance(count), ticks);
     await button.evaluate((element) => element.click());
     for (const screen of screens) {
@@ -83,14 +91,8 @@ for (const { name } of JSON.parse(readFileSync(new URL('../../www/lessons.json',
       await page.evaluate((count) => window.advance(...count), [TICKS_A_SIZE, frames]);
     }
     await page.evaluate(playToTheEnd, [TICKS_MOST, frames]);
-    for (const index of await page.evaluate(readCalls)) calls.get(name).add(index);
+    const profile = await page.evaluate(readProfile);
+    writeFileSync(join(folder, `${name}-${visit}.profile`), Buffer.from(profile.split(',')));
   }
 }
 await browser.close();
-
-const all = [...calls.values()];
-const length = 1 + Math.max(...all.map((called) => Math.max(...called)));
-const isCommon = (index) => all.filter((called) => called.has(index)).length >= COMMON * all.length;
-for (const [name, called] of calls) {
-  writeFileSync(join(folder, `${name}.calls`), Uint8Array.from({ length }, (_, index) => called.has(index) || isCommon(index)));
-}

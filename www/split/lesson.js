@@ -1,16 +1,44 @@
-// Shows a lesson's first step while the program loads, and remembers presses on it.
+// Shows a lesson's first step and its picture while the program loads, and remembers presses on it.
 // tests/e2e/lesson_rehearsal.mjs writes the cards at build time. See docs/first-load.md.
-/* exported linkedLesson, showLessonCard, watchForTraps */
+/* global nearestPicture */
+/* exported linkedLesson, showLessonCard */
+
+/** @typedef {{ name: string, card: string }} LinkedLesson */
 
 /**
- * Returns the data block of the built-in lesson that the address opens at its first step. A frame or a reload
- * runs other code than the rehearsal did, and gets none.
- * @returns {HTMLScriptElement | undefined}
+ * Returns the built-in lesson that the address opens at its first step, with its card's file. A frame or a reload
+ * may show something else, and gets none.
+ * @returns {LinkedLesson | undefined}
  */
 function linkedLesson() {
   const [visit] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType('navigation'));
-  if (window !== parent || visit?.type !== 'navigate') return undefined;
-  return [...document.scripts].find(({ dataset: { lesson } }) => lesson && location.hash.replace(/&step=1$/, '') === `#lesson=${lesson}`);
+  const name = location.hash.match(/^#lesson=([a-z-]+)(&step=1)?$/)?.[1];
+  if (!name || window !== parent || visit?.type !== 'navigate') return undefined;
+  const cards = document.querySelector('meta[name=lesson-cards]')?.getAttribute('content');
+  const card = cards?.match(`card-${name}-[0-9a-f]+\\.html`)?.[0];
+  return card ? { name, card } : undefined;
+}
+
+/**
+ * Loads the card that fits this window best, in the student's theme.
+ * @param {string} file
+ * @returns {Promise<HTMLElement>}
+ */
+async function loadCard(file) {
+  const response = await fetch(file, { priority: 'high' });
+  const pictures = document.createRange().createContextualFragment(await response.text());
+  // @ts-expect-error: picture.js is joined to this file at build time.
+  const card = /** @type {HTMLElement} */ (nearestPicture(pictures));
+  // A content security policy blocks style attributes, but not this.
+  for (const styled of /** @type {NodeListOf<HTMLElement>} */ (card.querySelectorAll('[data-style]'))) {
+    styled.style.cssText = styled.dataset.style ?? '';
+  }
+  try {
+    document.documentElement.dataset.theme ??= localStorage.getItem('quorumscope.theme') ?? 'system';
+  } catch {
+    // Storage is turned off, so no theme is stored.
+  }
+  return card;
 }
 
 /**
@@ -35,30 +63,37 @@ function untilLessonIsOpen() {
 
 /**
  * Covers the page with the lesson's card. `handOver` waits for the real lesson, and repeats the presses there.
- * @param {HTMLScriptElement} block
+ * @param {LinkedLesson} lesson
  * @param {() => void} onWait
  * @returns {{ remove: () => void, handOver: () => Promise<void> }}
  */
-function showLessonCard(block, onWait) {
-  for (const href of ['lessons.json', `lessons/${block.dataset.lesson}.json`]) {
-    document.head.append(Object.assign(document.createElement('link'), { rel: 'preload', as: 'fetch', crossOrigin: 'anonymous', href }));
-  }
-  const card = /** @type {HTMLElement} */ (document.createRange().createContextualFragment(block.text).firstElementChild);
+function showLessonCard(lesson, onWait) {
   const app = /** @type {HTMLElement} */ (document.getElementById('app'));
   /** @type {Set<string>} Impatient presses count once, or they would skip the step. */
   const presses = new Set();
   /** @type {(target: EventTarget | null) => string | undefined} */
   const nameOf = (target) => (target instanceof Element ? target.closest('button')?.dataset.standsFor : undefined);
-  card.addEventListener('click', ({ target }) => {
-    const name = nameOf(target);
-    if (!name) return;
-    presses.add(name);
-    onWait();
-  });
-  app.inert = true;
-  app.after(card);
+  let isWanted = true;
+  /** @type {(card: HTMLElement) => void} */
+  const show = (card) => {
+    if (!isWanted) return;
+    card.addEventListener('click', ({ target }) => {
+      const name = nameOf(target);
+      if (!name) return;
+      presses.add(name);
+      onWait();
+    });
+    app.inert = true;
+    app.after(card);
+  };
+  // Without its card, the lesson only shows later.
+  loadCard(lesson.card).then(show, console.warn);
+  for (const href of ['lessons.json', `lessons/${lesson.name}.json`]) {
+    document.head.append(Object.assign(document.createElement('link'), { rel: 'preload', as: 'fetch', crossOrigin: 'anonymous', href }));
+  }
   const remove = () => {
-    card.remove();
+    isWanted = false;
+    document.querySelector('.lesson-placeholder')?.remove();
     app.inert = false;
   };
   return {
@@ -70,33 +105,5 @@ function showLessonCard(block, onWait) {
       if (focused) realControl(focused)?.focus();
       for (const name of presses) await realControl(name)?.click();
     },
-  };
-}
-
-/**
- * A lesson's part traps on a call that the rehearsal never made. That isn't a crash: the page waits for the whole
- * program, and starts again.
- * @param {() => void} onTrap
- * @returns {() => boolean} Returns true after a trap, and otherwise stops watching.
- */
-function watchForTraps(onTrap) {
-  const watching = new AbortController();
-  let hasTrapped = false;
-  /** @type {(event: Event, error: unknown) => void} */
-  const check = (event, error) => {
-    hasTrapped ||= error instanceof WebAssembly.RuntimeError;
-    if (!hasTrapped) return;
-    event.preventDefault();
-    onTrap();
-  };
-  // www/boot.js shows no crash while this is set.
-  document.documentElement.toggleAttribute('data-may-trap', true);
-  const options = { signal: watching.signal };
-  addEventListener('error', (event) => check(event, event.error), options);
-  addEventListener('unhandledrejection', (event) => check(event, event.reason), options);
-  return () => {
-    if (hasTrapped) return true;
-    watching.abort();
-    return document.documentElement.toggleAttribute('data-may-trap', false);
   };
 }

@@ -1,11 +1,11 @@
-// Starts a program that comes in two parts. `cargo xtask dist` appends the files of this folder to
-// wasm-bindgen's module, which defines the `__wbg_` functions. It also defines SECOND_PART, a file name.
-// See docs/first-load.md.
+// Starts a program that comes in three parts. `cargo xtask dist` appends the files of this folder to
+// wasm-bindgen's module, which defines the `__wbg_` functions. See docs/first-load.md.
 
 const RETRY_MS = 2_000;
-const secondAddress = new URL(SECOND_PART, import.meta.url);
+/** The parts after the first, in the order in which they have to be linked. */
+const LATER_PARTS = document.querySelector('meta[name=program-parts]').content.split(' ').map((name) => new URL(name, import.meta.url));
 
-async function compilePart(address = secondAddress) {
+async function compilePart(address) {
   const response = await fetch(address);
   if (!response.ok) throw new Error(`${response.status} for ${response.url}`);
   // Streaming needs the right type, which some hosts don't send.
@@ -14,38 +14,38 @@ async function compilePart(address = secondAddress) {
 }
 
 /** Loads synchronously, as a fallback for calls the rehearsal missed. A Wasm call cannot await a promise. */
-function compileSecondPartBlocking() {
+function compilePartBlocking(address) {
   const request = new XMLHttpRequest();
-  request.open('GET', secondAddress, false);
+  request.open('GET', address, false);
   // A blocking request returns only text. This encoding keeps each byte in a character's low bits.
   request.overrideMimeType('text/plain; charset=x-user-defined');
   request.send();
   return new WebAssembly.Module(Uint8Array.from(request.responseText, (byte) => byte.charCodeAt(0)));
 }
 
-/** Instantiates the first part. Returns functions that start it, and that add the second part. */
+/** Instantiates the first part. Returns functions that start it, and that link a list of the later parts. */
 async function instantiateFirstPart(response) {
-  let isLinked = false;
-  // A later part replaces the placeholders in the function table.
-  const add = (part) => new WebAssembly.Instance(part, { primary: instance.exports });
-  const link = (second) => {
-    if (!isLinked) add(second);
-    isLinked = true;
+  const linked = [];
+  // Each part imports from the one before it, and replaces placeholders in the function table.
+  const link = (parts) => {
+    for (const part of parts.slice(linked.length)) {
+      linked.push(new WebAssembly.Instance(part, { primary: (linked.at(-1) ?? instance).exports, placeholder }));
+    }
   };
   const placeholderFor = (_, slot) => (...values) => {
     performance.mark('quorumscope-blocked', { detail: slot });
-    link(compileSecondPartBlocking());
+    link(LATER_PARTS.map((address, at) => linked[at] ?? compilePartBlocking(address)));
     return instance.exports.table.get(Number(slot))(...values);
   };
   const placeholder = new Proxy({}, { get: placeholderFor });
   const { instance, module } = await __wbg_load(await response, { ...__wbg_get_imports(), placeholder });
-  return { add, link, start: () => __wbg_finalize_init(instance, module) };
+  return { link, start: () => __wbg_finalize_init(instance, module) };
 }
 
-async function untilLoaded(onFailure) {
+async function untilLoaded(address, onFailure) {
   for (;;) {
     try {
-      return await compilePart();
+      return await compilePart(address);
     } catch (error) {
       console.warn(error);
       onFailure();
@@ -57,7 +57,7 @@ async function untilLoaded(onFailure) {
 /** Starts the program once `canDraw` resolves. `response` is the promise of its first part. */
 export async function startInParts({ response, canDraw, isFirstVisit, hasStoredNothing }) {
   const loading = Promise.all([instantiateFirstPart(response), canDraw]).then(([first]) => first);
-  const lesson = hasStoredNothing() && linkedLesson();
+  const lesson = linkedLesson();
   if (!isFirstVisit() && !lesson) return startWhole(loading);
   const status = document.body.appendChild(document.createElement('p'));
   status.className = 'loading-status';
@@ -70,7 +70,7 @@ export async function startInParts({ response, canDraw, isFirstVisit, hasStoredN
   };
   const tell = { onWait, onFailure, clear: () => status.replaceChildren() };
   try {
-    if (lesson) await startLesson(loading, tell, lesson, () => hasStoredNothing() && linkedLesson() === lesson);
+    if (lesson) await startLesson(loading, tell, lesson, () => hasStoredNothing() && linkedLesson()?.name === lesson.name);
     else await startEarly(loading, tell, isFirstVisit);
   } finally {
     status.remove();
@@ -78,12 +78,12 @@ export async function startInParts({ response, canDraw, isFirstVisit, hasStoredN
 }
 
 async function startWhole(loading) {
-  const [first, second] = await Promise.all([loading, compilePart()]);
-  first.link(second);
+  const [first, ...later] = await Promise.all([loading, ...LATER_PARTS.map(compilePart)]);
+  first.link(later);
   first.start();
 }
 
-/** Shows the picture, then runs the first part alone, then adds the second. */
+/** Shows the picture, then runs the first part alone, then adds the others. */
 async function startEarly(loading, { onWait, onFailure, clear }, isFirstVisit) {
   const picture = showPicture(onWait);
   const first = await loading.finally(picture.remove);
@@ -91,42 +91,39 @@ async function startEarly(loading, { onWait, onFailure, clear }, isFirstVisit) {
   // The address or the storage may have changed while the first part loaded.
   if (!isFirstVisit()) return startWhole(loading);
   const releaseInput = holdInput(onWait, (control) => control.matches('[data-early] button'));
-  // Request it now so that it downloads during the first render.
-  const second = untilLoaded(onFailure);
+  // Request them now so that they download during the first render.
+  const later = Promise.all(LATER_PARTS.map((address) => untilLoaded(address, onFailure)));
   first.start();
   await picture.replay();
-  first.link(await second);
+  first.link(await later);
   performance.mark('quorumscope-loaded');
   await releaseInput();
 }
 
-/** Shows the lesson's card, then plays its first step with the lesson's own part, then adds the second. */
-async function startLesson(loading, { onWait, onFailure, clear }, lesson, isStillLinked) {
+/**
+ * Shows the lesson's card, then plays its first step with the lesson part, then adds the second. Stored data runs
+ * code that no rehearsal did, so then the card stays until all parts are there.
+ */
+async function startLesson(loading, { onWait, onFailure, clear }, lesson, isRehearsed) {
   const card = showLessonCard(lesson, onWait);
-  const parts = Promise.all([loading, compilePart(new URL(lesson.dataset.part, import.meta.url))]);
-  const [first, part] = await parts.catch(() => []);
-  clear();
-  if (!part || !isStillLinked()) {
-    card.remove();
-    return startWhole(loading);
-  }
-  let presses = 0;
-  const releaseInput = holdInput(onWait, (control) => control.id === 'lesson-onward' && ++presses === 1);
-  const hasTrapped = watchForTraps(onWait);
-  const second = untilLoaded(onFailure);
-  first.add(part);
-  const handedOver = card.handOver();
+  const request = (at) => untilLoaded(LATER_PARTS[at], onFailure);
+  // A step that needn't wait for the second part gets the connection to itself.
+  let second = isRehearsed() ? undefined : request(1);
   try {
+    const [first, part] = await Promise.all([loading, request(0)]);
+    second ??= request(1);
+    first.link(isRehearsed() ? [part] : [part, await second]);
+    clear();
+    let presses = 0;
+    const releaseInput = isRehearsed() && holdInput(onWait, (control) => control.id === 'lesson-onward' && ++presses === 1);
+    const handedOver = card.handOver();
     first.start();
-  } catch (error) {
-    reportError(error);
+    first.link([part, await second]);
+    // If the lesson's file didn't load, the page says so under the card.
+    await Promise.race([handedOver, new Promise((resolve) => setTimeout(resolve, RETRY_MS))]);
+    performance.mark('quorumscope-loaded');
+    if (releaseInput) await releaseInput();
+  } finally {
+    card.remove();
   }
-  const whole = await second;
-  if (hasTrapped()) return location.reload();
-  first.link(whole);
-  // If the lesson's file didn't load, the page says so under the card.
-  await Promise.race([handedOver, new Promise((resolve) => setTimeout(resolve, RETRY_MS))]);
-  card.remove();
-  performance.mark('quorumscope-loaded');
-  await releaseInput();
 }

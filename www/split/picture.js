@@ -2,9 +2,9 @@
 // tests/e2e/first_pictures.mjs draws the pictures at build time.
 
 /** Returns the picture that was drawn for the window most like this one. */
-function nearestPicture() {
+function nearestPicture(within = document) {
   const distance = ({ dataset }) => Math.hypot(Math.log(dataset.width / innerWidth), Math.log(dataset.height / innerHeight));
-  const [nearest] = [...document.querySelectorAll('script[data-width]')].sort((a, b) => distance(a) - distance(b));
+  const [nearest] = [...within.querySelectorAll('script[data-width]')].sort((a, b) => distance(a) - distance(b));
   return document.createRange().createContextualFragment(nearest.text).firstElementChild;
 }
 

@@ -8,14 +8,17 @@ use std::path::Path;
 
 /// The size budget in bytes for the wasm needed before the first interaction. On the benchmark's slow
 /// connection, every 20,000 bytes add 0.1 s.
-const FIRST_PART: usize = 458_000;
+const FIRST_PART: usize = 459_000;
 
-/// The same for the part that a lesson link loads besides. A visit loads at most one, so `TOTAL` leaves them out.
-const LESSON_PART: usize = 260_000;
+/// The same for the part that a lesson's first step needs besides.
+const LESSON_PART: usize = 570_000;
 
 /// The limit for wasm, JavaScript, styles, HTML and the font combined. Opening a link or a saved run needs
-/// all of them.
-const TOTAL: usize = 1_965_000;
+/// all of them. It leaves out the lessons' cards, since only a lesson link loads one.
+const TOTAL: usize = 2_040_000;
+
+/// The single file's size on disk. Mail and course systems refuse large attachments.
+const SINGLE_FILE: usize = 5_000_000;
 
 /// File extensions that count toward the budget.
 const COUNTED: [&str; 5] = ["wasm", "js", "css", "html", "woff2"];
@@ -44,27 +47,27 @@ pub fn check(folder: &Path) -> Result<()> {
         println!("The page isn't split, so there is no first part to measure.");
         return Ok(());
     }
-    let first = first_part(&files);
+    let [first, lesson] = [split::PROGRAM, split::LESSON_PART].map(|start| part(&files, start));
     println!("{first:>21}  first part (budget {FIRST_PART})");
+    println!("{lesson:>21}  lesson part (budget {LESSON_PART})");
     verdict("the first part", first, FIRST_PART)?;
-    let lesson = largest_lesson_part(folder)?;
-    println!("{lesson:>21}  largest lesson part (budget {LESSON_PART})");
-    verdict("a lesson's part", lesson, LESSON_PART)
+    verdict("the lesson part", lesson, LESSON_PART)
 }
 
-fn is_lesson_part(path: &Path) -> bool {
-    path.file_name().is_some_and(|name| name.to_string_lossy().starts_with(split::LESSON_PART))
+/// Fails if the page as one HTML file is over its budget.
+pub fn check_single_file(file: &Path) -> Result<()> {
+    let size = fs::metadata(file).with_context(|| format!("cannot read {}", file.display()))?.len();
+    println!("{size:>10} {:>10}  the single file (budget {SINGLE_FILE})", "");
+    verdict("the single file", size.try_into()?, SINGLE_FILE)
 }
 
-fn largest_lesson_part(folder: &Path) -> Result<usize> {
-    let parts = fs::read_dir(folder)?.flatten().filter(|entry| is_lesson_part(&entry.path()));
-    let largest = parts.max_by_key(|entry| entry.metadata().map_or(0, |it| it.len()));
-    largest.map_or(Ok(0), |entry| Ok(compress(&fs::read(entry.path())?)?.len()))
+fn is_card(path: &Path) -> bool {
+    path.file_name().is_some_and(|name| name.to_string_lossy().starts_with(split::CARD))
 }
 
-fn first_part(files: &[Measured]) -> usize {
-    let is_first = |name: &str| name.ends_with(".wasm") && !name.starts_with(split::SECOND_PART);
-    files.iter().filter(|file| is_first(&file.name)).map(|file| file.compressed).sum()
+fn part(files: &[Measured], start: &str) -> usize {
+    let is_it = |name: &str| name.starts_with(start) && name.ends_with(".wasm");
+    files.iter().filter(|file| is_it(&file.name)).map(|file| file.compressed).sum()
 }
 
 fn verdict(what: &str, size: usize, budget: usize) -> Result<()> {
@@ -89,7 +92,7 @@ fn measure(folder: &Path) -> Result<Vec<Measured>> {
                 continue;
             }
             let ending = path.extension().unwrap_or_default();
-            if COUNTED.iter().any(|counted| ending == *counted) && !is_lesson_part(&path) {
+            if COUNTED.iter().any(|counted| ending == *counted) && !is_card(&path) {
                 let content = fs::read(&path).with_context(cannot_read)?;
                 let name = path.strip_prefix(folder).unwrap_or(&path);
                 files.push(Measured {
@@ -117,7 +120,7 @@ pub fn compress(content: &[u8]) -> Result<Vec<u8>> {
 
 #[cfg(test)]
 mod tests {
-    use super::{Measured, first_part, verdict};
+    use super::{Measured, part, split, verdict};
 
     #[test]
     fn the_budget_itself_is_within_the_budget() {
@@ -127,10 +130,11 @@ mod tests {
     }
 
     #[test]
-    fn the_first_part_is_the_wasm_without_the_second_part() {
-        let files = [("quorumscope-1_bg.wasm", 1), ("second-part-1.wasm", 2), ("boot.js", 4)];
+    fn the_first_part_is_the_programs_own_wasm() {
+        let files =
+            [("quorumscope-1_bg.wasm", 1), ("second-part-1.wasm", 2), ("quorumscope-1.js", 4)];
         let files =
             files.map(|(name, compressed)| Measured { name: name.into(), raw: 0, compressed });
-        assert_eq!(first_part(&files), 1);
+        assert_eq!(part(&files, split::PROGRAM), 1);
     }
 }

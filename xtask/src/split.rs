@@ -1,11 +1,10 @@
-//! Splits the Wasm binary in two: the functions that the intro needs, and the rest. See docs/first-load.md.
+//! Splits the Wasm binary in three: what the intro needs, what the lessons' first steps need, and the rest.
+//! See docs/first-load.md.
 
 mod binaryen;
-mod lessons;
 mod page;
 
-pub use lessons::LESSON_PART;
-pub use page::{SECOND_PART, is_split};
+pub use page::{CARD, LESSON_PART, PROGRAM, is_split};
 
 use crate::node::Node;
 use crate::server::Site;
@@ -14,6 +13,9 @@ use anyhow::Result;
 use binaryen::Binaryen;
 use std::fs;
 use std::path::{Path, PathBuf};
+
+/// The parts share one function table, so each has to declare its final size.
+const TABLE: &str = "--initial-table=12000";
 
 /// The tools for splitting, and a folder for intermediate files.
 pub struct Splitter {
@@ -43,41 +45,47 @@ impl Splitter {
             fs::remove_dir_all(&self.folder)?;
         }
         fs::create_dir_all(&self.folder)?;
+        let dist = workspace::dist();
         println!("Rehearsing first visits in Chromium.");
-        self.profile()?;
-        println!("Splitting the program and optimizing its parts.");
-        let input = ["whole.wasm", "--profile=merged", "--placeholdermap"];
-        self.wasm_split(&[&input[..], &["-o1", "first.wasm", "-o2", "second.wasm"]].concat())?;
-        let whole_second = fs::read(self.folder.join("second.wasm"))?;
-        self.wasm_split(&["--instrument", "second.wasm", "-o", "instrumented.wasm"])?;
-        let (first, second) = (self.optimized("first.wasm")?, self.optimized("second.wasm")?);
-        let served = page::install(&workspace::dist(), &first, &second)?;
+        let served = page::wasm(&dist)?;
+        fs::copy(&served, self.folder.join("whole.wasm"))?;
+        self.split_by("rehearsal.mjs", &served, ["whole.wasm", "first.wasm", "rest.wasm"])?;
         println!("Rehearsing the lessons' first steps.");
-        self.rehearse("lesson_rehearsal.mjs", &served)?;
-        fs::write(served, second)?;
-        let pictures = fs::read_to_string(self.folder.join("pictures.html"))?;
-        page::add_pictures(&workspace::dist(), &(pictures + &self.lesson_parts(&whole_second)?))
+        let served = page::install_first(&dist, &self.optimized("first.wasm")?)?;
+        self.split_by(
+            "lesson_rehearsal.mjs",
+            &served,
+            ["rest.wasm", "lesson.wasm", "second.wasm"],
+        )?;
+        page::install_rest(
+            &dist,
+            &self.optimized("lesson.wasm")?,
+            &self.optimized("second.wasm")?,
+        )?;
+        page::add_pictures(&dist, &self.folder)
     }
 
-    /// Runs a script against `dist/`, with the file `instrumented.wasm` in place of `served`.
-    fn rehearse(&self, script: &str, served: &Path) -> Result<()> {
+    /// Runs a script against `dist/`, with an instrumented `whole` in place of `served`. The functions that ran go
+    /// to `called`, and the others to `rest`.
+    fn split_by(
+        &self,
+        script: &str,
+        served: &Path,
+        [whole, called, rest]: [&str; 3],
+    ) -> Result<()> {
+        self.wasm_split(&["--instrument", whole, "-o", "instrumented.wasm"])?;
         fs::copy(self.folder.join("instrumented.wasm"), served)?;
         let arguments = vec![std::path::absolute(&self.folder)?.into()];
         let (rehearsal, _server) = e2e::script(script, arguments, Site::of(workspace::dist()))?;
         rehearsal.run()?;
-        Ok(())
-    }
-
-    /// Runs `rehearsal.mjs` and writes a profile of the called functions to the file `merged`.
-    fn profile(&self) -> Result<()> {
-        let served = page::wasm(&workspace::dist())?;
-        fs::copy(&served, self.folder.join("whole.wasm"))?;
-        self.wasm_split(&["--instrument", "whole.wasm", "-o", "instrumented.wasm"])?;
-        self.rehearse("rehearsal.mjs", &served)?;
-        let profiles = page::names(&self.folder, ".profile")?;
-        let mut words = vec!["--merge-profiles", "--quiet", "-o", "merged"];
+        let (profiles, merged) =
+            (page::names(&self.folder, ".profile")?, format!("{whole}.merged"));
+        let mut words = vec!["--merge-profiles", "--quiet", "-o", &merged];
         words.extend(profiles.iter().map(String::as_str));
-        self.wasm_split(&words)
+        self.wasm_split(&words)?;
+        profiles.iter().try_for_each(|name| fs::remove_file(self.folder.join(name)))?;
+        let profile = format!("--profile={merged}");
+        self.wasm_split(&[whole, &profile, TABLE, "--placeholdermap", "-o1", called, "-o2", rest])
     }
 
     fn optimized(&self, part: &str) -> Result<Vec<u8>> {

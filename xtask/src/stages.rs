@@ -104,7 +104,9 @@ impl Stage {
             }
             Self::Page => dist::build(),
             Self::PageSize => {
-                sources::require_fresh_dist().and_then(|()| budget::check(&workspace::dist()))
+                sources::require_fresh_dist()?;
+                budget::check_single_file(&dist::single_file_for_tests()?)?;
+                budget::check(&workspace::dist())
             }
             Self::Schema => write_schema(),
             Self::EndToEnd => e2e::run_stage(with_effort, only),

@@ -5,9 +5,14 @@ use anyhow::{Context, Result};
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// The second part's filename prefix.
-pub const SECOND_PART: &str = "second-part";
-const PROGRAM: &str = "quorumscope";
+// The files' prefixes.
+pub const PROGRAM: &str = "quorumscope";
+pub const LESSON_PART: &str = "lesson-part";
+const SECOND_PART: &str = "second-part";
+pub const CARD: &str = "card";
+
+/// A module with nothing in it.
+const EMPTY: &[u8] = b"\0asm\x01\0\0\0";
 
 /// Returns true if `folder` contains a split build.
 pub fn is_split(folder: &Path) -> bool {
@@ -19,30 +24,49 @@ pub fn wasm(folder: &Path) -> Result<PathBuf> {
     Ok(folder.join(find(folder, PROGRAM, ".wasm")?))
 }
 
-/// Writes both parts and their loader. Returns the second part's path.
-pub fn install(folder: &Path, first: &[u8], second: &[u8]) -> Result<PathBuf> {
-    let second = hashed::write(folder, SECOND_PART, ".wasm", second)?;
+/// Writes the first part and the loader, and leaves the other parts empty. Returns the lesson part's path.
+pub fn install_first(folder: &Path, first: &[u8]) -> Result<PathBuf> {
     let mut script = fs::read_to_string(folder.join(find(folder, PROGRAM, ".js")?))?;
-    script += &format!("\nconst SECOND_PART = '{second}';\n");
     for name in ["gate.js", "picture.js", "lesson.js", "loader.js"] {
         script += &fs::read_to_string(workspace::root().join("www/split").join(name))?;
     }
-    replace(folder, ".js", script.as_bytes())?;
-    replace(folder, "_bg.wasm", first)?;
-    Ok(folder.join(second))
+    replace(folder, (PROGRAM, ".js"), script.as_bytes())?;
+    replace(folder, (PROGRAM, "_bg.wasm"), first)?;
+    let lesson = hashed::write(folder, LESSON_PART, ".wasm", EMPTY)?;
+    let second = hashed::write(folder, SECOND_PART, ".wasm", EMPTY)?;
+    add_list(folder, "program-parts", &[lesson.clone(), second])?;
+    Ok(folder.join(lesson))
+}
+
+pub fn install_rest(folder: &Path, lesson: &[u8], second: &[u8]) -> Result<()> {
+    replace(folder, (LESSON_PART, ".wasm"), lesson)?;
+    replace(folder, (SECOND_PART, ".wasm"), second)
 }
 
 /// Replaces a build artifact and renames it, because browsers cache hashed files forever.
-fn replace(folder: &Path, ending: &str, content: &[u8]) -> Result<()> {
-    let old = find(folder, PROGRAM, ending)?;
+fn replace(folder: &Path, (start, ending): (&str, &str), content: &[u8]) -> Result<()> {
+    let old = find(folder, start, ending)?;
     fs::remove_file(folder.join(&old))?;
-    let new = hashed::write(folder, PROGRAM, ending, content)?;
+    let new = hashed::write(folder, start, ending, content)?;
     edit_index(folder, &old, &new)
 }
 
-/// Adds the placeholders that the page shows while the first part loads.
-pub fn add_pictures(folder: &Path, pictures: &str) -> Result<()> {
+/// Adds what the page shows while the first part loads. The rehearsals have left it in `rehearsed`.
+pub fn add_pictures(folder: &Path, rehearsed: &Path) -> Result<()> {
+    let card = |file: &String| {
+        let stem = format!("{CARD}-{}", file.trim_end_matches(".card"));
+        hashed::write(folder, &stem, ".html", &fs::read(rehearsed.join(file))?)
+    };
+    let cards = names(rehearsed, ".card")?.iter().map(card).collect::<Result<Vec<_>>>()?;
+    add_list(folder, "lesson-cards", &cards)?;
+    let pictures = fs::read_to_string(rehearsed.join("pictures.html"))?;
     edit_index(folder, "</body>", &format!("{pictures}</body>"))
+}
+
+/// Tells the loader some file names.
+fn add_list(folder: &Path, name: &str, files: &[String]) -> Result<()> {
+    let files = files.join(" ");
+    edit_index(folder, "</head>", &format!("<meta name=\"{name}\" content=\"{files}\">\n</head>"))
 }
 
 fn edit_index(folder: &Path, old: &str, new: &str) -> Result<()> {
