@@ -404,7 +404,7 @@ async function measureCompare(browser) {
       do await frame(); while (!document.querySelector('[data-testid=compare][data-state=done]'));
       return performance.now() - begin;
     });
-    const cells = await page.getByTestId('compare-table').getByRole('button').filter({ hasText: 'in 1,000' }).count();
+    const cells = await page.getByTestId('compare-table').locator('button[title*="1,000"]').count();
     await page.close();
     if (cells !== 9) throw new Error(`${cells} settings got 1,000 visits, not nine`);
     return time;
