@@ -74,7 +74,8 @@ impl ClientCards<'_> {
 
     /// Returns true if the last request failed less than [`FAILURE`] ago.
     fn shows_failure(&self, client: &Client) -> bool {
-        let until = client.ended.and_then(|ended| failure_until(self.index, ended));
+        let ended = client.ended.filter(|it| !self.focus.is_earlier(it.op));
+        let until = ended.and_then(|ended| failure_until(self.index, ended));
         until.is_some_and(|until| self.now < until)
     }
 

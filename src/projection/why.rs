@@ -185,7 +185,10 @@ pub fn outcomes(
     };
     let last = if let Question::Reply(op) = question { Some(op) } else { None };
     let result = trial.answer.as_ref().filter(|_| last.is_none()).map(|answer| OutcomeRow {
-        subject: words::RESULT.into(),
+        subject: match question {
+            Question::LostWrite(op) => words.written(op).into(),
+            _ => words::RESULT.into(),
+        },
         answers: [inquiry.answer(), answer].map(|answer| words.answer(question, answer).into()),
     });
     let requests = words.ledger.iter().rev().filter(|op| {

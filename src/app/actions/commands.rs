@@ -79,8 +79,10 @@ impl Model {
     fn is_stopped_by_script(&self) -> bool {
         // Under traffic the run is never idle, wherever the clicker has left it.
         let is_busy_scene = self.open_scene.is_some() && self.traffic_pace().is_some();
+        // Undo pauses, but a puzzle's next move has to play.
+        let is_after_undo = !self.undone.is_empty() && self.focus().is_puzzle;
         self.selection.message.is_none()
-            && (is_busy_scene || self.is_at_scene_stop() || self.is_at_step_end())
+            && (is_busy_scene || is_after_undo || self.is_at_scene_stop() || self.is_at_step_end())
     }
 
     /// Starts an operation on the key in the client's draft. Returns true on success.

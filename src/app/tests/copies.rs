@@ -2,8 +2,10 @@
 
 use super::focus::{at_step, labels, played};
 use crate::app::{FileMsg, Model, TimeMsg, ViewMsg, update};
+use crate::dynamo::note::Note;
 use crate::scene::{Mark, Size, StageView};
-use crate::text::page::version_view::{Fate, fate};
+use crate::sim::trace::TraceKind;
+use crate::text::page::version_view::{AFTER_OTHERS, Fate, fate, raised};
 
 fn after(script: &str) -> Model {
     let file = format!(
@@ -50,4 +52,26 @@ fn a_dead_stand_in_says_whose_hint_is_stuck() {
     let scene = played(at_step("repair", 2)).scene();
     let names_c = |mark: &Mark| matches!(mark, Mark::Text(label) if label.text.contains(" C"));
     assert!(scene.stage.nodes[3].marks.iter().any(names_c));
+}
+
+#[test]
+fn a_jump_of_several_writes_is_not_drawn_as_one() {
+    let mut model = after(
+        r#"{"put": {"client": "Alice", "key": "cart", "value": ["milk"], "via": "A"}}, {"advance": "1s"},
+        {"put": {"client": "Bob", "key": "cart", "value": ["jam"], "via": "A", "context": {"A": 3, "C": 2}}}"#,
+    );
+    update(&mut model, ViewMsg::ShowView(StageView::Versions));
+    let count =
+        |texts: &[&str]| labels(&model).iter().filter(|it| texts.contains(&&*it.text)).count();
+    assert_eq!((count(&AFTER_OTHERS), count(&[&raised("A", true)[0]])), (1, 1));
+}
+
+#[test]
+fn the_digest_comes_from_the_node_that_the_lesson_names() {
+    let model = played(at_step("repair", 7));
+    let digests = model.history.trace().iter().filter_map(|event| match event.kind {
+        TraceKind::Noted(_, Note::HeardDigest { replica, .. }) => Some(replica.holder.0),
+        _ => None,
+    });
+    assert_eq!(Vec::from_iter(digests), [2]);
 }

@@ -243,9 +243,14 @@ pub(crate) fn lagging(held: &str) -> Vec<String> {
     vec![format!("lags: still has {held}"), format!("lags: {held}"), "lags".to_owned()]
 }
 
+/// The same for a replica that has caught up since.
+pub(crate) fn lagged(held: &str) -> Vec<String> {
+    vec![format!("lagged: had {held}"), "lagged".to_owned()]
+}
+
 /// Describes a leader's copy while the write still waits for its quorum.
 pub(crate) fn unconfirmed(held: &str) -> Vec<String> {
-    vec![format!("{held}, not confirmed yet"), format!("{held}, unconfirmed"), held.to_owned()]
+    vec![format!("{held}, hidden until confirmed"), format!("{held}, hidden"), "hidden".to_owned()]
 }
 
 pub(crate) fn found(value: &str) -> String {

@@ -185,9 +185,9 @@ pub(crate) fn before(count: usize) -> [String; 2] {
     [format!("instead of {count}"), format!("was {count}")]
 }
 
-pub(crate) fn if_tokens(tokens: usize) -> [String; 2] {
-    let tokens = crate::text::log::many(tokens, "token");
-    [format!("{tokens} each"), tokens]
+pub(crate) fn if_tokens(each: usize, nodes: usize) -> [String; 2] {
+    let tokens = |count| crate::text::log::many(count, "token");
+    [format!("{} each", tokens(each)), tokens(each * nodes)]
 }
 
 /// Who can serve a cart while nodes are down, from best to worst.

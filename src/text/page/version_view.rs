@@ -222,6 +222,8 @@ pub(crate) fn captions(order: Order, left_out: usize, has_pair: bool) -> [String
     }
 }
 
+pub(crate) const AFTER_OTHERS: [&str; 2] = ["after other writes", "much later"];
+
 /// Says whose counter a write raised.
 pub(crate) fn raised(actor: &str, is_node: bool) -> [String; 2] {
     let how = if is_node { "saved via" } else { "counted for" };

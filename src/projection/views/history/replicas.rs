@@ -94,7 +94,8 @@ pub(super) fn draw(layout: &Layout, subject: &Subject, parts: &Parts, drawing: &
             let [left, right] =
                 [holding.events.start, holding.events.end].map(|it| ticks.place(it));
             let area = Area { left, width: right - left, ..row(at) };
-            draw_holding(layout, subject, holding, (area, &crossings), drawing);
+            let end = (holding.events.end == replicas.now).then_some(room.right());
+            draw_holding(layout, subject, holding, (area, end, &crossings), drawing);
         }
     }
     for (_, tail, tip) in answers {
@@ -108,12 +109,12 @@ pub(super) fn draw(layout: &Layout, subject: &Subject, parts: &Parts, drawing: &
     add(&mut drawing.above, Hue::Neutral, Mark::Text(heading));
 }
 
-/// Writes the words into the widest part that no arrow crosses.
+/// Writes the words into the widest part that no arrow crosses. A strip's last words may follow it, up to `end`.
 fn draw_holding(
     layout: &Layout,
     subject: &Subject,
     holding: &Holding,
-    (area, crossings): (Area, &[i32]),
+    (area, end, crossings): (Area, Option<i32>, &[i32]),
     drawing: &mut Drawing,
 ) {
     if area.width <= 0 {
@@ -132,13 +133,14 @@ fn draw_holding(
     let mut edges = vec![area.left, area.right()];
     edges.extend(crossings.iter().filter(|x| (area.left..area.right()).contains(x)));
     edges.order();
-    let Some(&[from, to]) = edges.windows(2).max_by_key(|it| it[1] - it[0]) else { return };
-    let Some(text) =
-        holding.texts().into_iter().find(|it| font.width(it) <= to - from - 2 * margin)
-    else {
-        return;
-    };
+    let inside = edges.windows(2).map(|it| (it[0], it[1])).max_by_key(|(from, to)| to - from);
+    let texts = holding.texts(end.is_some());
+    let fitted =
+        inside.into_iter().chain(end.map(|end| (area.right(), end))).find_map(|(from, to)| {
+            Some((from, texts.iter().find(|it| font.width(it) <= to - from - 2 * margin)?))
+        });
+    let Some((from, text)) = fitted else { return };
     let role = if hue == Hue::Neutral { Role::Muted } else { Role::Hued };
     let at = Point { x: from + margin, y: area.middle().y };
-    add(&mut drawing.above, hue, Mark::Text(font.label(&text, at, Anchor::Start, role)));
+    add(&mut drawing.above, hue, Mark::Text(font.label(text, at, Anchor::Start, role)));
 }

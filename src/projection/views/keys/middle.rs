@@ -49,7 +49,7 @@ pub(super) fn draw(
         let modulo = words::modulo(placed.members.nodes.len());
         let tags = match placed.choice.tokens.filter(|_| is_lesson) {
             _ if placed.choice.is_modulo => vec![modulo],
-            Some(tokens) => words::if_tokens(tokens.into()).into(),
+            Some(tokens) => words::if_tokens(tokens.into(), placed.members.nodes.len()).into(),
             None => vec![words::PREVIEW.to_owned()],
         };
         write(Hue::Accent, fitted(layout, Font { weight: 650, ..small }, y, &tags, Role::Hued));

@@ -97,8 +97,8 @@ impl<'a> Graph<'a> {
             words::captions(lineage.order, lineage.left_out(&self.entries), lineage.pair.is_some());
         sheet.text(self.caption, Anchor::Middle, NOTE, &captions);
         let written = || self.entries.iter().enumerate().filter(|(_, entry)| entry.is_written);
-        for (at, entry) in written() {
-            self.version(sheet, lineage, entry, self.boxes[at]);
+        for (at, _) in written() {
+            self.version(sheet, lineage, at);
         }
         for (at, _) in written() {
             self.parents[at].iter().for_each(|parent| self.arrow(sheet, *parent, at));
@@ -116,7 +116,19 @@ impl<'a> Graph<'a> {
         sheet.arrow(&[(from.right(), turn.1), turn, (to.left - 2.0, end - lean)], 8.0);
     }
 
-    fn version(&self, sheet: &mut Sheet<'_>, lineage: &Lineage<'_>, entry: &Entry<'_>, at: Slot) {
+    /// Returns true if a version's counters are more than one write ahead of its drawn parents'.
+    fn skips_writes(&self, place: usize) -> bool {
+        let parents = || self.parents[place].iter().map(|at| &self.entries[*at].clock);
+        let ahead = self.entries[place].clock.entries().iter().map(|own| {
+            own.counter.saturating_sub(
+                parents().map(|it| it.counter(own.actor)).max().unwrap_or(own.counter),
+            )
+        });
+        ahead.fold(0, u64::saturating_add) > 1
+    }
+
+    fn version(&self, sheet: &mut Sheet<'_>, lineage: &Lineage<'_>, place: usize) {
+        let (entry, at) = (&self.entries[place], self.boxes[place]);
         if entry.is_compared {
             sheet.boxed(at.inset(-HALO, -HALO), 13.0, Role::Soft, entry.hue());
         }
@@ -148,6 +160,9 @@ impl<'a> Graph<'a> {
                 }
                 None if is_setup(lineage.world.names(), dot.actor) => {
                     sheet.text(note, Anchor::Middle, NOTE, &[words::ALREADY_STORED]);
+                }
+                None if self.skips_writes(place) => {
+                    sheet.text(note, Anchor::Middle, NOTE, &words::AFTER_OTHERS);
                 }
                 None => {
                     let texts = words::raised(&name, matches!(dot.actor, Actor::Node(..)));

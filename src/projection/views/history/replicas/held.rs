@@ -54,8 +54,9 @@ pub(super) struct Answer {
 
 impl Holding {
     /// Lists the longest text first.
-    pub fn texts(&self) -> Vec<String> {
+    pub fn texts(&self, is_last: bool) -> Vec<String> {
         match self.state {
+            State::Lagging if !is_last => words::lagged(&self.value),
             State::Current => vec![self.value.clone()],
             State::Lagging => words::lagging(&self.value),
             State::Unconfirmed => words::unconfirmed(&self.value),
@@ -168,8 +169,9 @@ impl Replicas {
 
     /// Says what each replica holds now.
     pub fn description(&self) -> impl Iterator<Item = String> {
-        let last =
-            |strip: &Strip| Some(words::lane(&strip.name, &strip.holdings.last()?.texts()[..1]));
+        let last = |strip: &Strip| {
+            Some(words::lane(&strip.name, &strip.holdings.last()?.texts(true)[..1]))
+        };
         self.strips.iter().filter_map(last)
     }
 }
