@@ -1,0 +1,34 @@
+//! Says where a fork has to begin, and whether it can.
+
+use crate::check::why::Change;
+use crate::check::why::evidence::{Evidence, Scripted};
+use crate::sim::command::Command;
+use crate::sim::flight::Flight;
+use std::rc::Rc;
+
+/// A restore carries the run's disks, so it would bring back a write that the fork never made.
+pub(super) fn undoes_backed_up_write(run: &Evidence, change: &Change) -> bool {
+    let undone = change.undo().into_iter().flat_map(|undo| undo.commands());
+    let mut writes = undone.filter_map(|it| run.ledger.get(it.op?)).filter(|it| it.is_write());
+    writes.any(|write| {
+        run.script.iter().any(|later| {
+            matches!(&*later.command, Command::Restore(disks) if write.invoked_at <= disks.as_of)
+                && change.edit(later.event, later.op, &later.command).is_some()
+        })
+    })
+}
+
+/// Returns the first event that a change affects.
+pub(super) fn first_change(run: &Evidence, change: &Change, awaited: &[Rc<Flight>]) -> u32 {
+    let is_edited = |one: &&Scripted| {
+        change.edit(one.event, one.op, &one.command).as_ref() != Some(&one.command)
+    };
+    let first = match change {
+        Change::Rule(_) | Change::NoFaults => None,
+        Change::Deliver(_) | Change::Drop(_) => awaited.iter().map(|one| one.event + 1).min(),
+        Change::Promote(op, _) => run.command_of(*op).map(|one| one.event),
+        Change::Internal(undo) => undo.actions.iter().map(|action| action.event).min(),
+        _ => run.script.iter().find(is_edited).map(|one| one.event),
+    };
+    first.unwrap_or(0)
+}
