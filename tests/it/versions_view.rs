@@ -198,13 +198,13 @@ fn a_write_that_lost_to_an_earlier_one_stays_lost() {
 
 #[test]
 fn an_open_question_hides_the_verdict_and_the_rule() {
-    for (lesson, step, answer) in [
-        ("clock-skew", 1, "highest timestamp"),
-        ("vector-clocks", 6, "concurrent"),
-        ("vector-clocks", 7, "concurrent"),
+    for (lesson, step, answer, verdict) in [
+        ("clock-skew", 1, "highest timestamp", "came first"),
+        ("vector-clocks", 6, "concurrent", "concurrent"),
+        ("vector-clocks", 7, "concurrent", "concurrent"),
     ] {
         let [before, after] = around_answer(lesson, step);
         assert!(!before.contains(answer), "{lesson} {step}: {before}");
-        assert!(after.contains("came first"), "{lesson} {step}: {after}");
+        assert!(after.contains(verdict), "{lesson} {step}: {after}");
     }
 }

@@ -60,6 +60,7 @@ fn a_jump_of_several_writes_is_not_drawn_as_one() {
         r#"{"put": {"client": "Alice", "key": "cart", "value": ["milk"], "via": "A"}}, {"advance": "1s"},
         {"put": {"client": "Bob", "key": "cart", "value": ["jam"], "via": "A", "context": {"A": 3, "C": 2}}}"#,
     );
+    update(&mut model, ViewMsg::ResizeStage(Size { width: 14_000, height: 9_000 }));
     update(&mut model, ViewMsg::ShowView(StageView::Versions));
     let count =
         |texts: &[&str]| labels(&model).iter().filter(|it| texts.contains(&&*it.text)).count();

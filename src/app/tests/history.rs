@@ -4,7 +4,6 @@ use super::focus::{at_step, labels, played};
 use crate::app::{
     BranchMsg, ClientMsg, FileMsg, HistoryMsg, LessonMsg, Model, Msg, TimeMsg, ViewMsg, update,
 };
-use crate::dynamo::ids::NodeId;
 use crate::scene::{
     BarEnd, Guarantee, Handle, HistoryAction, Hue, LessonPart, Point, Size, StageAction, StageView,
 };
@@ -229,9 +228,11 @@ fn only_an_order_that_keeps_the_clock_gets_a_line() {
 fn a_move_after_undo_plays() {
     let mut model = at_step("how-consistent", 10);
     for (via, msg) in [(0, ClientMsg::Put), (1, ClientMsg::Get)] {
-        model.editor.coordinator_override = Some(NodeId(via));
+        update(&mut model, Msg::Client(0, ClientMsg::ChooseCoordinator(Some(via))));
         update(&mut model, Msg::Client(0, msg));
-        (0..200).for_each(|_| _ = update(&mut model, TimeMsg::Frame(20_000)));
+        while !model.history.world().clients()[0].pending.is_empty() {
+            update(&mut model, TimeMsg::Frame(20_000));
+        }
     }
     update(&mut model, BranchMsg::Undo);
     assert!(model.playback.is_paused() && !model.history.world().is_quiet());
