@@ -6,7 +6,7 @@ use crate::sim::command::Command;
 use crate::sim::flight::Flight;
 use std::rc::Rc;
 
-/// A restore carries the run's disks, so it would bring back a write that the fork never made.
+/// A restore uses backups from the original run. They would still contain a write that the fork leaves out.
 pub(super) fn undoes_backed_up_write(run: &Evidence, change: &Change) -> bool {
     let undone = change.undo().into_iter().flat_map(|undo| undo.commands());
     let mut writes = undone.filter_map(|it| run.ledger.get(it.op?)).filter(|it| it.is_write());
