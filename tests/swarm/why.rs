@@ -132,3 +132,10 @@ fn a_fork_repeats_commands_on_messages_that_were_pruned_from_the_trace() {
     check("seed 771", &swarm::history_of(771), &mut tally);
     tally.claims.assert_all_are_true();
 }
+
+#[test]
+fn a_delete_that_found_nothing_is_explained() {
+    let mut tally = Tally::default();
+    check("seed 134", &swarm::history_of(134), &mut tally);
+    tally.claims.assert_all_are_true();
+}

@@ -32,6 +32,8 @@ pub(crate) enum Finding {
     ExpiredByClock(OpId),
     /// This write's TTL had run out, but the store deletes expired values only later.
     ExpiredButKept(OpId),
+    /// The place read the key before a delete, and found no value.
+    NothingToDelete,
     /// The places could have answered a read that had no speculative retry left.
     NotAsked,
     /// A read had its answers, and timed out waiting for a blocking repair.

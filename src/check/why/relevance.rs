@@ -107,6 +107,7 @@ impl Finding {
             Self::Decided(_)
             | Self::AheadOfLeader(_)
             | Self::Unrepaired { .. }
+            | Self::NothingToDelete
             | Self::PendingReplica(_) => Bearing::Decision,
             Self::Waited { .. }
             | Self::ExtraRounds { .. }

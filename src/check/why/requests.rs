@@ -23,10 +23,22 @@ impl<'a> Candidates<'a> {
             (true, true) => self.explain_write(request),
             (false, _) => self.explain_failure(request),
         }
+        self.add_empty_delete(request);
         self.add_election(request);
         self.add_split_brain(self.decided_at(request));
         if request.is_acknowledged() {
             self.add_longest_wait(request);
+        }
+    }
+
+    fn add_empty_delete(&mut self, delete: &OpRecord) {
+        let is_own = |note: &Note| matches!(note, Note::HasRead { op, .. } if *op == delete.op);
+        if delete.found_nothing
+            && delete.is_acknowledged()
+            && let Some((event, node, _)) =
+                self.notes(delete.invoked_event..self.end).rfind(|it| is_own(it.2))
+        {
+            self.add(event, node, Finding::NothingToDelete.into(), []);
         }
     }
 

@@ -52,6 +52,10 @@ impl<'a> Witness<'a> {
                 own.leadership().is_detached()
                     && matches!(*self.note()?, Note::Detaches { leader: of, writes } if of == other.id() && writes > 0)
             }
+            Finding::NothingToDelete => {
+                let Note::HasRead { op, record } = self.note()? else { return None };
+                *op == self.asked()? && record.as_ref().is_none_or(|it| it.is_deleted())
+            }
             Finding::NotAsked => {
                 self.is_replica()?
                     && !run.sent(self.asked()?, self.event).any(|it| it.to == self.place)

@@ -88,6 +88,9 @@ impl Wording<'_> {
                 "The TTL of {} had run out. Reads still return it until it's deleted, much later.",
                 self.written(*op)
             ),
+            Finding::NothingToDelete => {
+                format!("{who} read the key first and found no value, so the delete wrote nothing.")
+            }
             Finding::NotAsked => format!(
                 "The read never asked {who}. It replaces at most one silent replica per round."
             ),

@@ -312,6 +312,7 @@ impl Wording<'_> {
             Finding::ExtraRounds { .. } => {
                 "the read needed extra round trips for copies that differed".to_owned()
             }
+            Finding::NothingToDelete => format!("{who} found nothing to delete"),
             Finding::Unrepaired { .. } => "the read's repair wasn't confirmed in time".to_owned(),
             Finding::Truncated { .. } => {
                 "a shortened clock no longer showed which write came first".to_owned()
