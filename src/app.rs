@@ -114,7 +114,7 @@ pub enum Request {
     ShowAddress(String),
     /// Stores the learner's progress.
     KeepProgress(String),
-    /// Stores the student's homework or the teacher's drafts.
+    /// Stores the student's homework or answers, or the teacher's drafts.
     #[expect(private_interfaces, reason = "new requests are no promise")]
     Internal(Keep),
 }
@@ -122,6 +122,7 @@ pub enum Request {
 impl Request {
     pub(crate) const KEEP_HOMEWORK: Self = Self::Internal(Keep::Homework);
     pub(crate) const KEEP_DRAFTS: Self = Self::Internal(Keep::Drafts);
+    pub(crate) const KEEP_ANSWERS: Self = Self::Internal(Keep::Answers);
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -129,6 +130,7 @@ pub(crate) enum Keep {
     /// The browser first merges what it has, with `HomeworkMsg::Recall`.
     Homework,
     Drafts,
+    Answers,
 }
 
 /// A dismissible message for the user.

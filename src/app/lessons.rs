@@ -10,6 +10,7 @@ mod first_key;
 mod focus;
 mod hand_in;
 pub(crate) mod homework;
+mod kept;
 mod lecture;
 mod light;
 mod offer;
@@ -258,7 +259,11 @@ impl Model {
         }
     }
 
-    fn show_opened(&mut self, open: OpenLesson, run: Shelved, step: u32) {
+    fn show_opened(&mut self, mut open: OpenLesson, run: Shelved, step: u32) {
+        // From its first step, a lesson starts afresh.
+        if step > 1 {
+            self.lessons.kept.restore(&mut open);
+        }
         // The ending counts as a step in links.
         if step as usize > open.parts() + 1 {
             self.notify(Tone::Warning, text::link::past_the_end(step, open.parts()));

@@ -15,6 +15,7 @@ use crate::scenario::{self, Performance, Problem, Script};
 use crate::scene::{LessonPanel, LessonReview, Onward};
 use crate::sim::history::{BranchId, Cursor, History};
 use crate::time::SimTime;
+use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
@@ -87,7 +88,7 @@ pub(super) enum ScriptState {
 }
 
 /// The learner's prediction and the actual result.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 pub(super) struct Answered {
     pub said: Option<Answer>,
     pub was: Answer,

@@ -121,5 +121,6 @@ impl Model {
             open.solution = Some(solution);
         }
         self.keep_attempt();
+        self.keep_answers();
     }
 }

@@ -3,6 +3,7 @@
 use super::catalog::{Catalog, Progress};
 use super::desk::Desk;
 use super::homework::Homework;
+use super::kept::KeptAnswers;
 use super::open::OpenLesson;
 use super::practice::Sitting;
 use crate::app::Request;
@@ -37,6 +38,7 @@ pub(in crate::app) struct Lessons {
     pub(super) catalog: Catalog,
     pub(super) path: LessonPath,
     pub(super) progress: Progress,
+    pub(super) kept: KeptAnswers,
     pub(super) sitting: Sitting,
     pub(super) homework: Homework,
     /// The lesson being fetched.

@@ -405,6 +405,9 @@ impl Model {
         }
         open.judge_detour();
         open.script_state = ScriptState::Over;
+        if open.answers.contains_key(&open.at) {
+            self.keep_answers();
+        }
         self.lesson_changed();
     }
 

@@ -46,6 +46,9 @@ pub(super) fn remembered_run() -> Option<String> {
 /// The storage key for lesson progress.
 pub(super) const PROGRESS: &str = "quorumscope.lessons";
 
+/// The storage key for the answers in lessons. It's per tab, so the next student at a lab's computer starts afresh.
+pub(super) const ANSWERS: &str = "quorumscope.answers";
+
 /// The storage key for a teacher's lectures and lessons.
 const DRAFTS: &str = "quorumscope.drafts";
 
@@ -104,6 +107,7 @@ impl App {
                     app::update(&mut self.model, HomeworkMsg::NotStored(homework::NOT_STORED));
                 }
             }
+            Request::KEEP_ANSWERS => browser::keep_in_tab(ANSWERS, &self.model.stored_answers()),
             Request::KEEP_DRAFTS => {
                 if !browser::store(DRAFTS, &self.model.desk().write()) {
                     app::update(&mut self.model, HomeworkMsg::NotStored(teach::NOT_STORED));

@@ -7,7 +7,7 @@ use crate::checked::narrow;
 use crate::export;
 use crate::homework::practice::Exercise;
 use crate::lesson::Act;
-use crate::scene::{AnswerForm, LessonPart, Size};
+use crate::scene::{AnswerForm, LessonPart, Scene, Size};
 use crate::text::page::{self, homework, paper as words};
 use std::rc::Rc;
 
@@ -103,7 +103,9 @@ fn questions(name: &str, text: &str, exercise: Option<Exercise>) -> Vec<PaperQue
                 format!("({})", page::badge(system.preset, system.quorum, system.mode, 0)).into(),
             );
         }
-        let picture = matches!(card.part, LessonPart::Asks(_)).then(|| export::svg(&model.scene()));
+        // The headline would go into the picture's title, and may tell the answer.
+        let picture = matches!(card.part, LessonPart::Asks(_))
+            .then(|| export::svg(&Scene { headline: None, ..Scene::clone(&model.scene()) }));
         model.perform();
         model.skip_ahead();
         let Some(played) = model.paper_card() else { break };

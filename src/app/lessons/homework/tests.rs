@@ -2,7 +2,7 @@
 
 mod teaching;
 
-use super::{HomeworkMsg, HomeworkView, Submission, Task, TeachingPage};
+use super::{HomeworkMsg, HomeworkView, PaperQuestion, Submission, Task, TeachingPage};
 use crate::app::{ClusterMsg, FileMsg, LessonFile, LessonMsg, Model, Msg, Request, Tab, update};
 use crate::link;
 use crate::scene::{AnswerForm, LessonPart, PracticeKind};
@@ -30,6 +30,7 @@ struct Browser {
     model: Model,
     stored: String,
     drafts: String,
+    answers: String,
     address: String,
 }
 
@@ -39,6 +40,7 @@ impl Browser {
             model: Model::new(),
             stored: String::new(),
             drafts: String::new(),
+            answers: String::new(),
             address: link.into(),
         };
         browser.reload();
@@ -47,6 +49,7 @@ impl Browser {
 
     fn reload(&mut self) {
         self.model = Model::new();
+        self.model.recall_answers(&self.answers);
         self.send(FileMsg::OpenText(self.address.clone()));
     }
 
@@ -69,6 +72,7 @@ impl Browser {
                     self.stored = self.model.stored_homework();
                 }
                 Request::KEEP_DRAFTS => self.drafts = self.model.desk().write(),
+                Request::KEEP_ANSWERS => self.answers = self.model.stored_answers(),
                 Request::ShowAddress(address) => self.address = address,
                 _ => {}
             }
@@ -189,6 +193,37 @@ fn the_marks_are_what_the_cards_told_the_student() {
 }
 
 #[test]
+fn a_reload_in_a_lesson_keeps_its_results() {
+    let text = OWN.replace(r#""steps""#, PUZZLE);
+    let work = |reloads: bool| {
+        let mut student = Browser::at(&link::to_own_lesson(&text, 1));
+        student.answer("1");
+        for msg in [
+            Msg::from(LessonMsg::Onward),
+            ClusterMsg::Crash(0).into(),
+            crate::app::TimeMsg::JumpToEnd.into(),
+            LessonMsg::Onward.into(),
+        ] {
+            let before = student.address.clone();
+            student.send(msg);
+            if reloads && student.address != before {
+                student.reload();
+            }
+        }
+        let receipt = update(&mut student.model, LessonMsg::CopyReceipt);
+        (student.part(), receipt, student)
+    };
+    let ((end, receipt, _), (end_after, receipt_after, mut student)) = (work(false), work(true));
+    assert!(
+        matches!(&end, LessonPart::Ends(it) if it.as_predicted == 1 && it.is_solved == Some(true))
+    );
+    assert_eq!((end_after, receipt_after), (end, receipt));
+    student.address = link::to_own_lesson(&text.replace("Mine", "Other"), 3);
+    student.reload();
+    assert!(matches!(student.part(), LessonPart::Ends(it) if it.predictions == 0));
+}
+
+#[test]
 fn only_the_first_answer_counts_even_after_a_reload() {
     let assignment = own_lesson(OWN);
     for (first, second, earned) in [(Some("1"), "2", 1), (Some("2"), "1", 0), (None, "1", 0)] {
@@ -276,7 +311,11 @@ fn paper_has_a_picture_an_answer_and_working_for_every_kind() {
         assert!(!question.answer.is_empty() && !question.working.contains('…'), "{question:?}");
     }
     let mut clocks = paper.parts[2].versions.iter().flatten();
-    assert!(clocks.all(|question| !question.picture.contains("came first")), "it shows the answer");
+    let tells = |it: &PaperQuestion| {
+        let verdicts = ["came first", "concurrent", "Conflict", "sibling", "replace"];
+        verdicts.iter().any(|verdict| it.picture.contains(verdict))
+    };
+    assert!(!clocks.any(tells), "it shows the answer");
     let mut last_writes = paper.parts[6].versions.iter().flatten();
     assert!(last_writes.all(|question| !question.picture.contains(">has ")), "it shows the copies");
     for [a, b] in paper.parts[1..].iter().map(|part| &part.versions) {
