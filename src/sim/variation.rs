@@ -140,7 +140,8 @@ impl Variation {
             varied.stops.push(Stop { at, cursor: varied.history.cursor() });
         }
         if run.edge_world().is_quiet() {
-            varied.run_until(varied.history.world().now() + IDLE_WAIT, &World::is_quiet);
+            let last = varied.history.world().now() + IDLE_WAIT;
+            run_until(&mut varied.history, last, &World::is_quiet);
         }
         let end = Stop::at_edge(&varied.history);
         varied.stops.pop();
@@ -230,22 +231,27 @@ impl Variation {
                 .zip(original.clients())
                 .all(|(now, then)| now.pending.len() <= then.pending.len())
         };
-        self.run_until(due + REPLY_WAIT, &has_replies);
+        run_until(&mut self.history, due + REPLY_WAIT, &has_replies);
         let reached = due.max(self.history.world().now());
         self.delay = reached.since(at);
         reached
     }
+}
 
-    fn run_until(&mut self, last: SimTime, is_done: &dyn Fn(&World) -> bool) {
-        for _ in 0..WAIT_STEPS_MAX {
-            if is_done(self.history.world())
-                || self.history.next_at().is_none_or(|next| next > last)
-                || !self.history.step()
-            {
-                break;
-            }
+fn run_until(run: &mut History, last: SimTime, is_done: &dyn Fn(&World) -> bool) {
+    for _ in 0..WAIT_STEPS_MAX {
+        if is_done(run.world()) || run.next_at().is_none_or(|next| next > last) || !run.step() {
+            break;
         }
     }
+}
+
+/// Continues a run past its live edge until no client waits.
+pub(crate) fn with_replies(mut run: History) -> History {
+    run.seek(run.edge());
+    let last = run.world().now() + REPLY_WAIT;
+    run_until(&mut run, last, &|world| world.clients().iter().all(|it| it.pending.is_empty()));
+    run
 }
 
 fn hindrance(command: &Command, world: &World) -> Option<Hindrance> {

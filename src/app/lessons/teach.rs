@@ -4,11 +4,14 @@ use super::desk::{Desk, DraftKind, Form};
 use super::homework::HomeworkMsg;
 use super::plan::{LecturePlan, PartEdit, PlanPart, Source};
 use super::record::{Recording, StepEdit};
+use crate::app::runs::open::played;
 use crate::app::time_travel::branches::command_name;
 use crate::app::{FileMsg, LessonFile, LessonMsg, Model, Msg, RecordMsg, Request, Tone};
 use crate::lesson;
 use crate::link::{self, Opens, TeachingLink, TeachingPage};
 use crate::scenario::{self, format::File, json};
+use crate::sim::history::History;
+use crate::sim::variation;
 use crate::text;
 use crate::text::page::{self, recording, teach as words};
 use serde_json::value::RawValue;
@@ -176,10 +179,10 @@ impl Model {
         self.show_page(TeachingPage::Draft);
     }
 
-    /// Returns the run on the stage as a file that opens in the current view.
-    fn shown_run(&self) -> File {
+    /// Returns a run as a file that opens in the current view.
+    fn file_of(&self, run: &History) -> File {
         let view = Some(self.selection.view).filter(|view| *view != Default::default());
-        let file = scenario::saved(self.header.scenario(), &self.history);
+        let file = scenario::saved(self.header.scenario(), run);
         File { view, about: None, lesson: None, ..file }
     }
 
@@ -187,7 +190,8 @@ impl Model {
         let title = Some(
             if self.header.has_own_title { self.title() } else { recording::HEADING }.to_owned(),
         );
-        let (lesson, left_out) = Recording::of(File { title, ..self.shown_run() }, &self.history)?;
+        let (lesson, left_out) =
+            Recording::of(File { title, ..self.file_of(&self.history) }, &self.history)?;
         if left_out > 0 {
             self.notify(Tone::Warning, recording::left_out(left_out));
         }
@@ -284,7 +288,10 @@ impl Model {
                 let run = &self.history;
                 let actions = Vec::from_iter(run.commands().iter().map(|it| command_name(run, it)));
                 let title = if title.is_empty() { words::own_run(&actions) } else { title };
-                self.add_file(Source::Run, Some(self.shown_run()), &title)
+                // The teacher may not have waited for the last reply.
+                let whole = scenario::parse(&self.saved_run()).ok();
+                let file = whole.map(|it| self.file_of(&variation::with_replies(played(&it))));
+                self.add_file(Source::Run, file, &title)
             }
         }
     }

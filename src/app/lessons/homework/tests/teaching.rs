@@ -165,3 +165,16 @@ fn a_bad_lecture_gets_an_error_and_keeps_the_run() {
         assert_eq!(teacher.model.saved_run(), before);
     }
 }
+
+#[test]
+fn a_run_that_is_added_during_a_request_ends_with_its_reply() {
+    let mut teacher = Browser::with_a_run();
+    teacher.send(Msg::Client(1, ClientMsg::Get));
+    teacher.send(TimeMsg::StepBack);
+    let before = teacher.model.saved_run();
+    teacher.send(TeachMsg::AddShown);
+    assert_eq!(teacher.model.saved_run(), before);
+    let hall = Browser::at(&teacher.model.lessons.desk.lecture().unwrap().link().unwrap());
+    assert_eq!(hall.model.history.commands().len(), 4);
+    assert!(hall.model.history.edge_world().clients().iter().all(|it| it.pending.is_empty()));
+}
