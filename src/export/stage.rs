@@ -94,7 +94,7 @@ impl Drawing<'_> {
         let [second, fourth, fifth, sixth] = [6, 2, 5, 0].map(|it| colors.node(NodeColor(it)));
         let hues = [sixth, colors.warn_line, second, colors.repair, fourth, fifth];
         let hue = |group: &GroupArea| hues[usize::from(group.number) % hues.len()];
-        for group in stage.groups.iter() {
+        for group in stage.groups.iter().chain(stage.collar.iter()) {
             out.path(&group.path, Paint::solid(colors.tint(hue(group), 12)));
         }
         stage.cuts.iter().for_each(|cut| out.path(&cut.path, Paint::line(colors.warn_line, 20)));

@@ -223,6 +223,7 @@ impl SceneCache {
             links: Rc::new(labels.links),
             cuts: Rc::new(labels.cuts),
             groups: Rc::new(labels.grounds),
+            collar: Rc::new(labels.collar),
             is_partitioned: !groups.all().is_empty(),
             partition_tag: labels.partition.filter(|_| has_tag).map(Rc::new),
         };
@@ -395,6 +396,7 @@ fn cards(
         coordinators,
         shows_load,
         is_lesson: focus.is_lesson,
+        marks_hidden: selection.withheld == Some(crate::scene::Withheld::Value),
     };
     let (key, request) = (key.id, selection.request.map(OpId));
     let clients = ClientCards { index, trace, world, layout, now, key, live, lost, request, focus };

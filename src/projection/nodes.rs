@@ -119,6 +119,8 @@ pub struct NodesDrawing<'a> {
     pub shows_load: bool,
     /// A lesson has no panel for a coordinator's hints, so they count as its copy. It doesn't count other keys.
     pub(crate) is_lesson: bool,
+    /// Whether a question is about the copies. Then an empty card would be a wrong clue.
+    pub(crate) marks_hidden: bool,
 }
 
 impl NodesDrawing<'_> {
@@ -174,12 +176,19 @@ impl NodesDrawing<'_> {
         let names = self.world.names();
         let replica = view.primaries.iter().position(|primary| *primary == id);
         let replica = replica.and_then(|at| u8::try_from(at + 1).ok());
-        let (holds, more) = self.holds(host);
+        let (mut holds, more) = self.holds(host);
+        holds.extend(self.marks_hidden.then(|| {
+            let text = Rc::<str>::from(page::HIDDEN_VALUE);
+            HeldValue { items: vec![Rc::clone(&text)], text, ..HeldValue::default() }
+        }));
         let kept_for = self.kept_for(host);
         let is_up = host.health != Health::Down;
         let coordinator = self.coordinators.iter().find(|one| is_up && one.node == id);
         let unread = self.unread(id);
         let mut status = view.of(host, coordinator, unread, &kept_for);
+        // A leader's log for a follower isn't a hint.
+        let hints_for =
+            if self.world.cluster().policy.has_leaders() { Vec::new() } else { kept_for };
         // The node that purged a tombstone isn't the one that is behind.
         status.take_if(|it| {
             matches!(it, NodeStatus::Lacks { .. }) && holds.is_empty() && self.has_stored_delete(id)
@@ -201,7 +210,7 @@ impl NodesDrawing<'_> {
             holds: &holds,
             more,
             status: status.as_ref(),
-            kept_for: if self.world.cluster().policy.has_leaders() { &[] } else { &kept_for },
+            kept_for: &hints_for,
             place: match self.world.cluster().policy.topology {
                 // Every node stores every key, so replica order is irrelevant.
                 Topology::SingleLeader => role.leads.then(|| page::leader(is_up).to_owned()),
@@ -229,11 +238,7 @@ impl NodesDrawing<'_> {
             suspected_by: view.suspected_by(id),
             unread,
             ring_is_old: ring_is_old(self.world, host),
-            hints_for: if self.world.cluster().policy.has_leaders() {
-                Vec::new()
-            } else {
-                kept_for
-            },
+            hints_for,
             role,
             selected: self.selected == Some(id.0),
             place: area.middle(),

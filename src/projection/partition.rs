@@ -1,6 +1,7 @@
 //! Computes the groups that network partitions create, for the panel and the stage.
 
 mod areas;
+mod collar;
 mod cut;
 mod steps;
 
@@ -15,6 +16,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 pub(super) use areas::{Ground, Split, has_cut_across_ring, has_straight_cut};
+pub(super) use collar::Collar;
 
 /// Groups of endpoints with identical connectivity. Endpoints unaffected by any cut have no group.
 #[derive(Debug, Default)]

@@ -290,6 +290,9 @@ pub fn client_news(siblings: usize, is_stale: bool) -> String {
 }
 
 pub const LEADER: &str = "leader";
+/// Ends a request whose client couldn't connect.
+pub(crate) const NOT_SENT: &str = "not sent";
+pub(crate) const HIDDEN_VALUE: &str = "?";
 
 /// Lists hint targets. Kept for API compatibility; the page doesn't use it.
 pub fn hint_for(primaries: &[Rc<str>]) -> String {

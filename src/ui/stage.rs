@@ -211,7 +211,7 @@ fn picture(stage: &scene::Stage, light: &Spotlight, onclick: Option<Callback<Mou
             <span class="visually-hidden" data-testid="view-description">{ stage.drawing.description.clone() }</span>
             <svg {class} translate="no" viewBox={view_box(stage.size)} aria-hidden="true" {onclick}>
                 <Definitions />
-                <GroupLayer groups={stage.groups.clone()} cuts={stage.cuts.clone()} />
+                <GroupLayer groups={stage.groups.clone()} collar={stage.collar.clone()} cuts={stage.cuts.clone()} />
                 <g class={classes!("ring", light.panels.contains(&LessonPanel::Key).then_some("is-explained"),
                     stage.hides_ring_words.then_some("hides-words"))}>
                     { shapes(Depth::Below) }

@@ -62,6 +62,21 @@ fn the_marked_carts_are_those_whose_visits_fail() {
 }
 
 #[test]
+fn in_a_partition_the_ring_marks_the_carts_that_no_side_serves() {
+    let split = json!({"partition": [["A"], ["B", "C", "D", "E", "F"]]});
+    for (down, has_failures) in [(json!(["B"]), true), (json!(["D"]), false)] {
+        let history = shop(json!({"quorum_mode": "strict"}), json!([{"crash": down}, split]));
+        let (world, arcs) = (history.world(), now(&history).stage.drawing.below.clone());
+        assert_eq!(arcs.iter().any(|shape| shape.hue == Hue::Bad), has_failures, "{down}");
+        let (sides, ring) = (Outage::by_side(world), &world.cluster().view.ring);
+        for trip in world.shop().expect("a shop").trips().filter(|it| it.phase == Phase::Save) {
+            let is_marked = sides.iter().all(|side| side.fails(ring, trip.key));
+            assert!(!is_marked || trip.fate == Fate::NotSaved, "{down}: {:?}", trip.key);
+        }
+    }
+}
+
+#[test]
 fn the_figures_count_the_whole_seconds_since_the_last_change() {
     let steps = json!([{"at": "500ms", "crash": ["B"]}, {"at": "1500ms", "crash": ["C"]}]);
     let history = shop(json!({"quorum_mode": "strict"}), steps);

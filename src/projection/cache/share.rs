@@ -11,6 +11,7 @@ pub(super) fn share_stage(stage: &mut Stage, before: &Stage) {
     share(&mut stage.links, &before.links);
     share(&mut stage.cuts, &before.cuts);
     share(&mut stage.groups, &before.groups);
+    share(&mut stage.collar, &before.collar);
 }
 
 pub(super) fn share_panels(scene: &mut Scene, before: &Scene) {

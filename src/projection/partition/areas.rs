@@ -92,6 +92,9 @@ pub(crate) struct Split<'a> {
     pub grounds: Vec<GroupArea>,
     /// Empty if the sides are scattered.
     pub(super) cut: Vec<Route>,
+    /// Within this distance of the center, in CSS pixels, `crossings` take the place of the cut.
+    pub(super) ring_radius: f64,
+    pub(super) crossings: Vec<Route>,
 }
 
 /// Returns the shortest line from one card to another.
@@ -169,8 +172,15 @@ fn widest_gap(one: &[Area], other: &[Area]) -> Option<Route> {
 
 impl<'a> Split<'a> {
     pub(crate) fn of(layout: &'a Layout, groups: &'a Groups, ground: Ground) -> Self {
-        let mut split =
-            Self { layout, groups, cards: Vec::new(), grounds: Vec::new(), cut: Vec::new() };
+        let mut split = Self {
+            layout,
+            groups,
+            cards: Vec::new(),
+            grounds: Vec::new(),
+            cut: Vec::new(),
+            ring_radius: 0.0,
+            crossings: Vec::new(),
+        };
         if !groups.all().is_empty() {
             split.cards = cards(layout);
             let top = if let Ground::Columns(top) = ground { top } else { 0 };
@@ -239,7 +249,7 @@ impl<'a> Split<'a> {
     }
 
     #[expect(deprecated, reason = "fills in released fields")]
-    fn add_ground(&mut self, Card { end, area, .. }: Card, corners: &[PointF]) {
+    pub(super) fn add_ground(&mut self, Card { end, area, .. }: Card, corners: &[PointF]) {
         let Some(number) = self.groups.number(end).filter(|_| !corners.is_empty()) else { return };
         let corners: Vec<String> =
             corners.iter().map(|corner| point_attr(corner.point())).collect();

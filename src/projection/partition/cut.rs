@@ -9,7 +9,7 @@ use crate::sim::world::World;
 use crate::text::page::labels;
 
 /// A dash's length and the distance to the next, in CSS pixels.
-const DASH: (f64, f64) = (8.0, 14.0);
+pub(super) const DASH: (f64, f64) = (8.0, 14.0);
 /// Half the length of an arrow or of a short cut, in the same unit.
 const REACH: f64 = 26.0;
 /// The side of a tag without text, in tenths of a CSS pixel. It's the smallest target that WCAG 2.5.8 allows.
@@ -102,6 +102,7 @@ impl Split<'_> {
         let is_whole = !self.cut.is_empty()
             && neighbors.all(|(one, next)| faults.blocks(one, next) || faults.blocks(next, one));
         let mut whole = if is_whole { self.cut.clone() } else { Vec::new() };
+        let mut crossings = if is_whole { &self.crossings[..] } else { &[] };
         let pairs = (1..=count).flat_map(|one| (one + 1..=count).map(move |other| (one, other)));
         let cut = |((one, other), id): ((usize, usize), u32)| {
             let links = side(one).flat_map(|one| side(other).map(move |other| (one, other)));
@@ -121,7 +122,10 @@ impl Split<'_> {
             let [from, to] = [-REACH, REACH].map(|aside| line.beside(line.at(0.5), 0.0, aside));
             whole.extend((!is_whole).then_some(Route { from, to }));
             let mut path = String::new();
-            for dash in dashes(&std::mem::take(&mut whole)) {
+            let is_outside =
+                |it: &Route| it.at(0.5).distance(self.layout.center) >= self.ring_radius;
+            let outside = dashes(&std::mem::take(&mut whole)).into_iter().filter(is_outside);
+            for dash in outside.chain(dashes(std::mem::take(&mut crossings))) {
                 if taken.iter().all(|area| dash.part_within(*area).is_none()) {
                     path += &format!(
                         "M{}L{}",

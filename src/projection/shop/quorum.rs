@@ -1,7 +1,7 @@
 //! Finds the keys whose visits must fail because nodes are down or paused.
 
 use crate::dynamo::data_centers::DataCenters;
-use crate::dynamo::ids::{Key, KeyId, NodeId};
+use crate::dynamo::ids::{Endpoint, Key, KeyId, NodeId};
 use crate::dynamo::policy::{HintHolder, Policy, Topology};
 use crate::dynamo::quorum::centers::CenterQuorum;
 use crate::dynamo::quorum::level::{Level, Needed, Required};
@@ -43,6 +43,23 @@ impl Outage {
             centers: world.cluster().data_centers.clone(),
             led: sitting_leaders(world),
         }
+    }
+
+    /// Returns the outage as each side of a partition meets it, where the other sides are silent too.
+    pub fn by_side(world: &World) -> Vec<Self> {
+        let (whole, faults) = (Self::of(world), world.faults());
+        let nodes = || world.hosts().iter().map(|host| host.node.id());
+        let is_cut = |one, other| faults.blocks(Endpoint::Node(one), Endpoint::Node(other));
+        let mut sides: Vec<Self> = Vec::new();
+        for own in world.cluster().view.members.iter().filter(|it| !whole.silent.contains(it)) {
+            let is_silent =
+                |it: &NodeId| whole.silent.contains(it) || is_cut(*own, *it) || is_cut(*it, *own);
+            let silent = Vec::from_iter(nodes().filter(is_silent));
+            if sides.iter().all(|side| side.silent != silent) {
+                sides.push(Self { silent, ..whole.clone() });
+            }
+        }
+        sides
     }
 
     /// Returns this outage for visits that read and write at `level`. Only a read can't use `any`.

@@ -111,7 +111,7 @@ impl Story<'_> {
             _ if self.is_split()
                 && !matches!(reason, Some(Reason::NoLeader | Reason::HomeDown(_))) =>
             {
-                State::Split
+                State::Split(self.named(&down))
             }
             _ if !down.is_empty() && !paused.is_empty() => {
                 State::DownOrPaused(self.named(&[down, paused].concat()))
@@ -135,7 +135,7 @@ impl Story<'_> {
         let is_setting = matches!(state, State::Quorum { .. } | State::Levels(_));
         let is_fault = matches!(
             state,
-            State::Down(_) | State::Paused(_) | State::DownOrPaused(_) | State::Split
+            State::Down(_) | State::Paused(_) | State::DownOrPaused(_) | State::Split(_)
         );
         match (effect, reason) {
             (Effect::Unknown | Effect::AllSaved, _) => true,

@@ -17,7 +17,7 @@ use crate::dynamo::ids::{Key, NodeId};
 use crate::dynamo::ring::Ring;
 use crate::dynamo::ring::given::GivenRing;
 use crate::projection::layout::{Layout, tenths};
-use crate::projection::partition::Ground;
+use crate::projection::partition::{Collar, Ground};
 use crate::projection::shop::on_stage;
 use crate::scene::{Band, Drawing, KeyMark, Label};
 use crate::sim::world::{Health, Host, World};
@@ -32,6 +32,7 @@ pub(in crate::projection) struct RingParts {
     pub band: Rc<Band>,
     pub key: Option<Rc<KeyMark>>,
     pub middle: Rc<Vec<Label>>,
+    pub collar: Option<Rc<Collar>>,
 }
 
 impl RingParts {
@@ -44,7 +45,7 @@ impl RingParts {
             owners: Vec::new(),
             numbers: Vec::new(),
         };
-        Self { band: Rc::new(band), key: None, middle: Rc::default() }
+        Self { band: Rc::new(band), key: None, middle: Rc::default(), collar: None }
     }
 }
 
@@ -139,7 +140,11 @@ fn draw(facts: &Facts, stage: &Layout) -> Arranged {
     let discs = Discs::place(facts, &layout, &walk);
     discs.seat(facts, &mut layout);
     let mut drawing = Drawing::default();
-    drawing.below.extend(facts.is_split.then(|| island(&layout, 1.3 * discs.radius)));
+    let (rim, has_all) = (1.3 * discs.radius, discs.shown.len() == facts.ring.tokens().len());
+    let tokens = discs.shown.iter().map(|disc| (disc.owner, disc.turn));
+    let collar = Collar::of(&layout, tokens, rim).filter(|_| facts.is_split && has_all);
+    let reach = if collar.is_some() { -rim } else { rim };
+    drawing.below.extend(facts.is_split.then(|| island(&layout, reach)));
     drawing.below.extend(discs.stems(facts, &layout));
     drawing.below.extend(band::arcs(facts, &layout, &walk));
     drawing.below.extend(discs.arrow(&layout, &walk).filter(|_| facts.hops.is_empty()));
@@ -151,6 +156,7 @@ fn draw(facts: &Facts, stage: &Layout) -> Arranged {
         band: Rc::new(band::values(facts, &layout, &walk, &discs)),
         key: band::key_values(facts, &layout, &walk, &discs, key_labels).map(Rc::new),
         middle: Rc::new(middle),
+        collar: collar.map(Rc::new),
     };
     Arranged { ring, ..Arranged::new(layout, drawing, Ground::Around) }
 }

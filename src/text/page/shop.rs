@@ -96,7 +96,8 @@ pub(crate) enum State<'a> {
     Down(Vec<&'a str>),
     Paused(Vec<&'a str>),
     DownOrPaused(Vec<&'a str>),
-    Split,
+    /// With the nodes that are down besides.
+    Split(Vec<&'a str>),
     Back(Vec<&'a str>),
     Healed,
     Quorum {
@@ -181,7 +182,8 @@ impl State<'_> {
             Self::Paused(nodes) => are(nodes, "paused"),
             Self::DownOrPaused(nodes) => are(nodes, "down or paused"),
             Self::Back(nodes) => are(nodes, "back"),
-            Self::Split => "The network is split".to_owned(),
+            Self::Split(down) if down.is_empty() => "The network is split".to_owned(),
+            Self::Split(down) => format!("{} and the network is split", are(down, "down")),
             Self::Healed => "The network is whole again".to_owned(),
             Self::Quorum { r, w } => format!("R is {} and W is {}", level(*r), level(*w)),
             Self::Levels(setting) => levels::name(*setting),

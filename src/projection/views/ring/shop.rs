@@ -12,13 +12,18 @@ use crate::text::page::shop as words;
 
 #[derive(Debug, PartialEq)]
 pub(super) struct ShopFacts {
-    outage: Outage,
+    sides: Vec<Outage>,
     carts: Vec<Key>,
 }
 
 impl ShopFacts {
     pub fn of(world: &World, shop: &Shop) -> Self {
-        Self { outage: Outage::of(world), carts: shop.carts().collect() }
+        Self { sides: Outage::by_side(world), carts: shop.carts().collect() }
+    }
+
+    /// Returns true if no side has a quorum for the key.
+    fn fails(&self, ring: &Ring, key: Key) -> bool {
+        self.sides.iter().all(|side| side.fails(ring, key))
     }
 
     /// Returns the working arcs, and the failing ones, which are thicker.
@@ -27,7 +32,7 @@ impl ShopFacts {
         for (at, token) in ring.tokens().iter().enumerate() {
             let last =
                 Key { id: KeyId(u32::MAX), position: Position(token.position.0.wrapping_sub(1)) };
-            match self.outage.fails(ring, last) {
+            match self.fails(ring, last) {
                 true => failing += &sector(ring, at, layout, layout.thickness * 1.8),
                 false => working += &sector(ring, at, layout, layout.thickness),
             }
@@ -45,7 +50,11 @@ impl ShopFacts {
         room: f64,
         drawing: &mut Drawing,
     ) -> Vec<Label> {
-        let failing = self.outage.failing(ring, self.carts.iter().copied());
+        let carts = self.carts.iter().copied();
+        let failing = match &self.sides[..] {
+            [whole] => whole.failing(ring, carts),
+            _ => carts.filter(|key| self.fails(ring, *key)).count(),
+        };
         drawing.description = words::describe(self.carts.len(), failing).into();
         let (choices, role) = match failing {
             0 => (words::visited(self.carts.len()).to_vec(), Role::KeptBy),
