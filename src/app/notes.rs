@@ -36,7 +36,10 @@ impl Model {
             SceneState::Left => Some(lecture::BACK),
         };
         // A scene's own note tells how it ends as written.
-        let written = slot.built_in().filter(|_| way_back.is_none()).map(|scene| scene.note.into());
+        let written = slot.built_in().map(|scene| match way_back {
+            None => scene.note.into(),
+            Some(_) => words::without_change(scene.note).into(),
+        });
         Some(SpeakerNotes {
             title: slot.title.as_str().into(),
             note: slot.note.clone().or(written),

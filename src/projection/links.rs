@@ -33,8 +33,10 @@ pub fn marks(world: &World, layout: &Layout, taken: &mut Vec<Area>) -> Vec<LinkM
         }
     }
     let mark = |((from, to, fate), id): ((Endpoint, Endpoint, LinkFate), u32)| {
-        let route = route(layout, area(layout, from), area(layout, to)).aside(ASIDE, GAP);
-        let word = word(layout, fate, taken, route);
+        let (from, to) = (area(layout, from), area(layout, to));
+        let lane = lane(layout, from, to);
+        let route = lane.unwrap_or_else(|| Route::direct(from, to)).aside(ASIDE, GAP);
+        let word = word(layout, fate, taken, route, lane.is_some());
         taken.extend(word.iter().filter_map(|mark| match mark {
             Mark::Box { area, .. } => Some(*area),
             _ => None,
@@ -44,16 +46,14 @@ pub fn marks(world: &World, layout: &Layout, taken: &mut Vec<Area>) -> Vec<LinkM
     links.into_iter().zip(0..).map(mark).collect()
 }
 
-/// Returns a link's line. In a row, it passes above the cards in between so that it doesn't seem to end there.
-fn route(layout: &Layout, from: Area, to: Area) -> Route {
+/// Returns a line above a row of cards, if the direct one would seem to end at a card in between.
+fn lane(layout: &Layout, from: Area, to: Area) -> Option<Route> {
     let direct = Route::direct(from, to);
     let is_hidden = layout.nodes.iter().any(|card| direct.part_within(card.grown(-10)).is_some());
     let is_row = layout.nodes.iter().all(|card| card.top >= from.top) && from.top == to.top;
     let above = |card: Area| PointF { y: layout.center.y, ..card.middle().into() };
-    match is_hidden && is_row && layout.center.point().y < from.top {
-        true => Route { from: above(from), to: above(to) },
-        false => direct,
-    }
+    (is_hidden && is_row && layout.center.point().y < from.top)
+        .then(|| Route { from: above(from), to: above(to) })
 }
 
 /// Classifies a rule's effect. Returns `None` for normal delivery.
@@ -69,14 +69,15 @@ fn fate(rule: &LinkRule) -> Option<LinkFate> {
 }
 
 /// Places the label so that it touches its arrow: on the side without messages if there's room, or else on it.
-fn word(layout: &Layout, fate: LinkFate, taken: &[Area], route: Route) -> Vec<Mark> {
+/// Above a row it prefers the arrow, because messages pass below.
+fn word(layout: &Layout, fate: LinkFate, taken: &[Area], route: Route, is_lane: bool) -> Vec<Mark> {
     let (font, text) = (pill_font(layout), page::link_fate(fate));
     let (width, height) = (font.width(text) + layout.units(14.0), layout.units(21.0));
     let (_, y) = route.direction();
     let half = |size: i32| f64::from(size) / 20.0;
     // The distance from the arrow at which a box with round ends touches it.
     let aside = (half(width - height) * y).abs() + half(height);
-    let places = [aside, 0.0, -aside]
+    let places = if is_lane { [0.0, aside, -aside] } else { [aside, 0.0, -aside] }
         .into_iter()
         .flat_map(|aside| PLACES.map(|part| route.beside(route.at(part), 0.0, aside).point()));
     let mut boxes = places.map(|place| Area::around(place, width, height));

@@ -210,9 +210,10 @@ pub fn node(world: &World, key: Key, node: u16) -> Option<NodePanel> {
     })
 }
 
-/// Returns the node's suspicion level (phi) for each peer, in thousandths.
+/// Returns the node's suspicion level (phi) for each peer, in thousandths, if it judges by that.
 fn phis(world: &World, host: &Host) -> Vec<(Rc<str>, u64)> {
-    let Some(gossip) = host.node.gossip() else { return Vec::new() };
+    let is_used = super::news::detector(world) == Some(crate::dynamo::policy::Detector::Phi);
+    let Some(gossip) = host.node.gossip().filter(|_| is_used) else { return Vec::new() };
     let peers = host.node.view().members.iter().filter(|peer| **peer != host.node.id());
     let known =
         peers.filter_map(|peer| gossip.suspicion_milli(*peer, world.now()).map(|phi| (peer, phi)));

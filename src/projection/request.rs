@@ -399,6 +399,10 @@ impl Coordinated {
             };
             let node = Rc::clone(names.node(holder));
             let AskedNode { answer, counts, is_late, .. } = *asked;
+            // A transaction that times out stops listening, without a note for each replica.
+            let has_given_up = self.phase.is_some() && self.met == RequestOutcome::Unknown;
+            let is_missed = has_given_up && answer == ReplicaAnswer::Awaited;
+            let answer = if is_missed { ReplicaAnswer::Silent } else { answer };
             ReplicaProgress {
                 id: holder.0,
                 node,

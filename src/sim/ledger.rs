@@ -125,6 +125,11 @@ impl OpRecord {
         self.kind != OpKind::Get && !(self.found_nothing && has_ended) && !self.only_read()
     }
 
+    /// Returns true if the client gave up without connecting to any node, so nobody refused the request.
+    pub(crate) fn is_unsent(&self) -> bool {
+        self.outcome == Some(Outcome::Unavailable) && self.sent.is_none()
+    }
+
     /// Returns the earliest time and trace event at which the operation could take effect. For a write, that
     /// is when the client sent it.
     pub fn began(&self) -> (SimTime, u32) {

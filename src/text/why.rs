@@ -216,7 +216,7 @@ impl<'a> Wording<'a> {
                 format!("Why is the outcome of {request} unknown?")
             }
             Outcome::Unknown => format!("Why did {request} time out?"),
-            Outcome::Unavailable if record.is_some_and(|it| it.sent.is_none()) => {
+            Outcome::Unavailable if record.is_some_and(|it| it.is_unsent()) => {
                 format!("Why did {request} fail?")
             }
             Outcome::Unavailable | Outcome::NotLeader => format!("Why was {request} refused?"),

@@ -2,7 +2,7 @@
 
 use crate::app::examples::LECTURE;
 use crate::app::{BranchMsg, ClientMsg, ClusterMsg, FileMsg, Model, Msg, TimeMsg, ViewMsg, update};
-use crate::scene::{Mark, Size, StageNeeds, StageView};
+use crate::scene::{Mark, ReplicaAnswer, RequestOutcome, Size, StageNeeds, StageView};
 use crate::text::page::workbench::split;
 use std::collections::BTreeMap;
 
@@ -153,4 +153,43 @@ fn a_scene_asks_before_it_tells() {
     let said =
         |cues| after_cues(scene_named("merging"), cues).scene().stage.drawing.description.clone();
     assert_eq!([1, 2].map(|cues| said(cues).ends_with("?.")), [true, false], "{}", said(1));
+}
+
+#[test]
+fn no_view_calls_a_request_refused_that_reached_no_node() {
+    use crate::text::page::history::REFUSED;
+    for name in ["stale-read", "one-seat"] {
+        let mut model = after_cues(scene_named(name), 0);
+        let nodes = model.history.world().hosts().iter().map(|it| it.node.id().0).collect();
+        update(&mut model, ClusterMsg::CutOff(nodes));
+        (0..2).for_each(|_| drop(update(&mut model, TimeMsg::Cue)));
+        let ledger = crate::sim::ledger::Ledger::of(model.history.trace());
+        assert!(ledger.iter().any(|it| it.is_unsent()), "{name}");
+        for view in [StageView::Ring, StageView::Quorum, StageView::Versions, StageView::History] {
+            update(&mut model, ViewMsg::ShowView(view));
+            let scene = model.scene();
+            let shown = format!("{:?} {:?}", scene.stage, scene.headline).to_lowercase();
+            assert!(!shown.contains(REFUSED), "{name} in {view:?}");
+        }
+    }
+}
+
+#[test]
+fn a_transaction_that_timed_out_awaits_no_replica() {
+    let mut model = after_cues(scene_named("one-seat"), 1);
+    update(&mut model, ClusterMsg::CutOff(vec![1, 2]));
+    (0..2).for_each(|_| drop(update(&mut model, TimeMsg::Cue)));
+    let ledger = crate::sim::ledger::Ledger::of(model.history.trace());
+    let mut unanswered = 0;
+    for op in ledger.iter().map(|it| it.op.0) {
+        model.selection.request = Some(op);
+        model.changed();
+        let card = model.scene().request.clone().expect("a card");
+        let failed = card.coordinations.iter().filter(|it| it.outcome == RequestOutcome::Unknown);
+        for replica in failed.flat_map(|it| &it.replicas) {
+            assert_ne!(replica.answer, ReplicaAnswer::Awaited);
+            unanswered += usize::from(replica.answer == ReplicaAnswer::Silent);
+        }
+    }
+    assert!(unanswered > 0);
 }

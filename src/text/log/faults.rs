@@ -78,6 +78,9 @@ pub fn link_cleared(from: &str, to: &str) -> String {
 }
 
 pub fn skewed(of: &str, offset_us: i64) -> String {
+    if offset_us == 0 {
+        return format!("{of}'s clock is right.");
+    }
     let ahead = if offset_us < 0 { "behind" } else { "ahead" };
     let by = super::length(crate::time::SimDuration::from_us(offset_us.unsigned_abs()));
     format!("{of}'s clock is {by} {ahead}.")

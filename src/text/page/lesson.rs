@@ -279,7 +279,7 @@ pub fn predicted(predictions: u32, as_predicted: u32) -> String {
 /// Shows a receipt's answer, with the right one if it was wrong.
 pub fn reviewed(row: &ReviewRow) -> String {
     match (&row.said, row.is_right) {
-        (None, _) => "No answer.".to_owned(),
+        (None, _) => "Skipped.".to_owned(),
         (Some(said), Some(true)) => format!("{said}. Right."),
         (Some(said), Some(false)) => format!("{said}. Right answer: {}.", row.was),
         (Some(said), None) => format!("{said}. The question has changed, so it isn't graded."),

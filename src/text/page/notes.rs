@@ -12,3 +12,7 @@ pub(crate) const VOTES_TIP: &str = "Counts a show of hands";
 pub(crate) fn next_click(action: &str) -> String {
     format!("Next click: {action}")
 }
+
+pub(crate) fn without_change(note: &str) -> String {
+    format!("Without your change: {note}")
+}

@@ -47,6 +47,8 @@ pub(crate) enum Progress {
     Waiting,
     Met,
     TimedOut,
+    /// The client couldn't connect.
+    Unsent,
     /// Without a shortfall, the client reached no node that could take the request.
     Refused(Option<Shortfall>),
 }
@@ -158,6 +160,7 @@ pub(crate) fn heading(
     };
     match progress {
         Progress::Refused(_) => with("was refused", "refused"),
+        Progress::Unsent => with("reached no node", super::NOT_SENT),
         Progress::TimedOut => with("timed out", "timed out"),
         Progress::Waiting => with("is waiting", "waiting"),
         Progress::Met if members.is_empty() => vec![long, short, client.to_owned()],
@@ -265,6 +268,7 @@ pub(crate) fn status(
         Progress::TimedOut => {
             format!("{} {verb} {request}, but it still timed out.", subject(members))
         }
+        Progress::Unsent => format!("{} couldn't connect, so nothing was sent.", request.client),
         Progress::Refused(None) => format!("{request} reached no node that could take it."),
         Progress::Refused(Some(shortfall)) => {
             let reason = match shortfall {

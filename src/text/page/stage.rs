@@ -60,10 +60,11 @@ pub fn node_status(status: &NodeStatus) -> Texts {
             texts([member_status(*change), member_status(short)])
         }
         NodeStatus::Refused { needed, up: Some(up) } => texts([
-            format!("needs {needed}, only {up} up"),
-            format!("{up} up, needs {needed}"),
-            format!("only {up} up"),
-            format!("{up} up"),
+            format!("needs {needed}, sees only {up} up"),
+            format!("needs {needed}, sees {up} up"),
+            format!("sees only {up} up"),
+            format!("sees {up} up"),
+            format!("sees {up}"),
         ]),
         NodeStatus::Refused { up: None, .. } => texts(["refused the request", "refused"]),
         NodeStatus::Handles(client, gauge) => handles(client, gauge),
@@ -264,7 +265,13 @@ pub fn needs(needed: u8, up: Option<u8>) -> Texts {
     let copies = if needed == 1 { "1 copy".to_owned() } else { format!("{needed} copies") };
     match up {
         Some(up) => {
-            texts([format!("{copies} needed, {up} up"), format!("needs {needed}, {up} up")])
+            // It's the coordinator's belief, and a restarted node may be up already.
+            let up = format!("{up} {} up", if up == 1 { "seems" } else { "seem" });
+            texts([
+                format!("{copies} needed, {up}"),
+                format!("needs {needed}, {up}"),
+                format!("only {up}"),
+            ])
         }
         None => texts([format!("{copies} needed")]),
     }

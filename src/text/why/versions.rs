@@ -48,7 +48,7 @@ impl Wording<'_> {
     pub(super) fn failed(self, write: &OpRecord) -> String {
         let how = match write.outcome {
             Some(Outcome::Unknown) => "timed out",
-            Some(Outcome::Unavailable) if write.sent.is_none() => "reached no node",
+            _ if write.is_unsent() => "reached no node",
             Some(Outcome::Unavailable | Outcome::NotLeader) => "was refused",
             Some(Outcome::Refused) if write.update().is_some() => "found nothing to remove",
             Some(Outcome::Refused) => "failed its condition",

@@ -166,14 +166,14 @@ impl Bars {
             has_idle_lanes: (!focus.is_lesson || focus.is_puzzle)
                 && names.clients.len() <= IDLE_LANES_MAX,
             has_times: true,
-            faults: faults(world).collect(),
+            faults: faults(world, &groups).collect(),
             remark: (run.is_narrowed.then(|| words::only_key(&moment.selection.key)))
                 .or_else(|| world.shop().map(|_| words::WITHOUT_SHOP.to_owned())),
         }
     }
 }
 
-fn faults(world: &World) -> impl Iterator<Item = String> {
+fn faults(world: &World, groups: &Groups) -> impl Iterator<Item = String> {
     let name = |node: NodeId| &**world.names().node(node);
     let down = world.hosts().iter().filter(|host| host.health == Health::Down);
     let down = Vec::from_iter(down.map(|host| name(host.node.id())));
@@ -184,7 +184,7 @@ fn faults(world: &World) -> impl Iterator<Item = String> {
         });
         Some(Vec::from_iter(nodes)).filter(|it| !it.is_empty())
     };
-    let sides = || Vec::from_iter(Groups::of(world).all().iter().filter_map(nodes));
+    let sides = || Vec::from_iter(groups.all().iter().filter_map(nodes));
     let split = (!world.faults().cuts.is_empty()).then(|| words::split(&sides()));
     (!down.is_empty()).then(|| words::down(&down)).into_iter().chain(split)
 }

@@ -79,8 +79,9 @@ impl PlacedBar {
         let lines = whole
             .filter(|_| texts != Texts::Halves)
             .map_or_else(|| halves.collect(), |it| vec![it]);
+        let notes = Vec::from_iter([&bar.note, &bar.nodes].into_iter().filter(|it| !it.is_empty()));
         let note = (texts == Texts::Note && !bar.note.is_empty())
-            .then(|| note_font(layout).shortened(&bar.note, room));
+            .then(|| note_font(layout).fitted(&notes, room));
         Self { at, area: Area::default(), lines, note }
     }
 }

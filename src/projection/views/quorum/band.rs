@@ -160,6 +160,7 @@ impl<'a> Band<'a> {
         let ended = ended.filter(|(event, _)| *event < world.trace_length());
         let progress = match (progress, ended) {
             (Progress::Waiting, Some((_, Outcome::Unknown))) => Progress::TimedOut,
+            (Progress::Waiting, Some(_)) if record.is_unsent() => Progress::Unsent,
             (Progress::Waiting, Some((_, Outcome::Unavailable | Outcome::NotLeader))) => {
                 Progress::Refused(None)
             }

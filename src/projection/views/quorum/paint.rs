@@ -159,6 +159,7 @@ impl Painter<'_> {
             (Some(Withheld::W), Side::Write) | (Some(Withheld::R), Side::Read) => {
                 (words::unknown_level(letter), 0)
             }
+            (Some(Withheld::Value), Side::Write) => (String::new(), 0),
             _ if self.moment.history.world().names().several_centers().is_some() => {
                 let level = if side == Side::Write { quorum.w } else { quorum.r };
                 (quorum_centers::needs(Counting { level, local: 0, quorum }), 0)

@@ -74,7 +74,7 @@ pub(super) const fn hue_of_failure(progress: Progress) -> Option<Hue> {
     match progress {
         Progress::Waiting | Progress::Met => None,
         Progress::TimedOut => Some(Hue::Warning),
-        Progress::Refused(_) => Some(Hue::Bad),
+        Progress::Unsent | Progress::Refused(_) => Some(Hue::Bad),
     }
 }
 
@@ -154,7 +154,7 @@ impl Pair<'_> {
         let Self { names, bands, write, read } = *self;
         let (writing, reader) = (request(names, write), request(names, read).client);
         let got = result(read);
-        if let Progress::Refused(_) = write.progress {
+        if let Progress::Unsent | Progress::Refused(_) = write.progress {
             let (hue, mut sentences) = status(names, write);
             sentences.extend(got.map(|got| words::gets(reader, &got)));
             return (hue, sentences);

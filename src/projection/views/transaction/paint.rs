@@ -15,6 +15,7 @@ use crate::projection::views::versions::sheet::{NAME, NOTE, Sheet, Slot, Style, 
 use crate::scene::conditions::CrashAt;
 use crate::scene::{Anchor, Hue, Role, StageAction};
 use crate::sim::client::OpKind;
+use crate::sim::ledger::OpRecord;
 use crate::sim::trace::{TraceKind, find};
 use crate::sim::world::Health;
 use crate::sort::Sorted;
@@ -282,7 +283,7 @@ impl Painter<'_, '_> {
             let name = client_of(self.moment, story.record.op);
             self.sheet.text(label(y), Anchor::Middle, VALUE.hued(hue_of(is_second)), &[name]);
             if let Some((outcome, took)) = result(self.moment, story) {
-                let (word, hue) = ending(outcome, story.record.kind);
+                let (word, hue) = ending(outcome, story.record);
                 self.whole_text(note(y), VALUE.hued(hue), &words::result(word, took));
             }
         }
@@ -316,7 +317,7 @@ impl Painter<'_, '_> {
                 (self.grid.x(left), self.grid.node(node)),
                 (self.grid.x(left + LEAD * 0.9), client),
             ];
-            self.sheet.hued_arrow(&reply, HEAD, (Role::Line, ending(outcome, story.record.kind).1));
+            self.sheet.hued_arrow(&reply, HEAD, (Role::Line, ending(outcome, story.record).1));
         }
     }
 
@@ -393,8 +394,9 @@ fn got_reply(moment: Moment<'_>, story: &Story<'_>) -> bool {
     end.is_some_and(|end| matches!(end.kind, TraceKind::Answered(..)))
 }
 
-fn ending(outcome: Outcome, kind: OpKind) -> (&'static str, Hue) {
-    match (outcome, kind) {
+fn ending(outcome: Outcome, record: &OpRecord) -> (&'static str, Hue) {
+    match (outcome, record.kind) {
+        _ if record.is_unsent() => (crate::text::page::NOT_SENT, Hue::Bad),
         (Outcome::Ok, OpKind::Get) => (words::READ, Hue::Good),
         (Outcome::Ok, _) => (words::SAVED, Hue::Good),
         (Outcome::Refused, _) => (words::NOT_SAVED, Hue::Warning),

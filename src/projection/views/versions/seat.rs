@@ -113,6 +113,9 @@ fn row(moment: Moment<'_>, request: &OpRecord) -> Row {
         Some(_) if moment.live.has_overwritten(request) => {
             (asks, words::OVERWRITTEN[0].to_owned(), Hue::Bad)
         }
+        Some(_) if request.is_unsent() => {
+            (asks, crate::text::page::NOT_SENT.to_owned(), Hue::Warning)
+        }
         Some(outcome) => {
             let hue = match outcome {
                 Outcome::Ok if is_read => Hue::Neutral,
