@@ -11,6 +11,7 @@ use crate::projection::TimeWindow;
 use crate::sim::history::{Cursor, History};
 use crate::sim::trace::TraceEvent;
 use crate::sim::traffic::Second;
+use crate::sim::variation::Stop;
 use crate::text::page::visit as words;
 use crate::time::{SimDuration, SimTime};
 use std::rc::Rc;
@@ -49,6 +50,11 @@ impl Model {
         let Visit { story, cart, .. } = self.visit.as_deref()?;
         let title = words::watching(story.fate, cart);
         Some(WatchedVisit { second: Second::number_at(story.sample.began), title })
+    }
+
+    /// Returns the position to which the end of a visit leads back.
+    pub(super) fn place_before_visit(&self) -> Option<Stop> {
+        self.visit.as_ref().map(|it| Stop { at: it.before.time, cursor: it.before.cursor })
     }
 
     pub(super) fn update_visit(&mut self, msg: VisitMsg) {

@@ -13,6 +13,7 @@ use super::nodes::{self, NodesDrawing};
 use super::partition::Groups;
 use super::request::RequestView;
 use super::ring::has_ring;
+use super::route::Route;
 use super::shop::{self, StripCache};
 use super::stale::stale_read;
 use super::timeline::{FoldedTime, TimelineDrawing, TimelineKey, times_of};
@@ -65,6 +66,7 @@ struct StepPicture {
     since: SimTime,
     layout: Rc<Layout>,
     prepared: Vec<Prepared>,
+    cut: Vec<Route>,
     stage: Stage,
     live: LiveVersions,
     lost: Vec<OpId>,
@@ -134,7 +136,7 @@ impl SceneCache {
         let mut places: Vec<Point> = prepared.iter().map(|one| one.place(view.time)).collect();
         make_room(&mut flights, &places, prepared, view.time);
         stage.is_crowded = is_crowd(&flights);
-        let lost = self.lost(view, &step.layout);
+        let lost = self.lost(view, &step);
         flights.extend(lost.iter().map(|(one, _)| one.flight(selected)));
         places.extend(lost.iter().map(|(one, at)| one.place(*at)));
         if !lost.is_empty() {
@@ -161,16 +163,14 @@ impl SceneCache {
 
     /// Returns recently lost messages and when they were lost. They fade between steps, so they aren't
     /// cached.
-    fn lost(&self, view: &View<'_>, layout: &Layout) -> Vec<(Prepared, SimTime)> {
+    fn lost(&self, view: &View<'_>, step: &StepPicture) -> Vec<(Prepared, SimTime)> {
+        let StepPicture { layout, cut, .. } = step;
         let Some(index) = self.index.as_ref().filter(|_| layout.has_cards()) else {
             return Vec::new();
         };
         let names = view.history.world().names();
-        Preparing { index, names, layout, obstacles: &[], live: &LiveVersions::default() }.lost(
-            view.history,
-            view.time,
-            view.selection,
-        )
+        Preparing { index, names, layout, obstacles: &[], live: &LiveVersions::default(), cut }
+            .lost(view.history, view.time, view.selection)
     }
 
     fn make_step(&mut self, view: &View<'_>, before: Option<&Stage>) -> StepPicture {
@@ -196,7 +196,8 @@ impl SceneCache {
             labels = Labels::of(world, &arranged, &groups);
             let (names, obstacles) = (world.names(), &labels.obstacles[..]);
             prepared =
-                Preparing { index: &index, names, layout, obstacles, live }.all(history, selection);
+                Preparing { index: &index, names, layout, obstacles, live, cut: &labels.cut }
+                    .all(history, selection);
             (nodes, clients) = cards(moment, (layout, &groups), request_view.as_ref());
         }
         let moving = prepared.iter().filter(|one| !one.is_still());
@@ -240,6 +241,7 @@ impl SceneCache {
             since: now,
             layout: arranged.layout,
             prepared,
+            cut: labels.cut,
             stage,
             live: versions,
             lost: lost_ops,

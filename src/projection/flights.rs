@@ -14,7 +14,7 @@ use crate::scene::{
     Area, FlightGlyph, FlightLabel, FlightPath, FlightRole, FlightShape, FlightStatus, HeldValue,
     Point, Stage,
 };
-use crate::sim::flight as sim;
+use crate::sim::flight::{self as sim, Loss};
 use crate::sim::history::History;
 use crate::sim::names::Names;
 use crate::sim::trace::{TraceKind, find};
@@ -59,6 +59,8 @@ pub struct Prepared {
     clear: Option<(f64, f64)>,
     status: FlightStatus,
     behind: u16,
+    /// The thousandths of its journey that `route` stands for.
+    way: u16,
     /// The size of its pill, in tenths of a CSS pixel.
     pill: (i32, i32),
 }
@@ -70,6 +72,8 @@ pub struct Preparing<'a> {
     /// Areas that pills must not cover.
     pub obstacles: &'a [Area],
     pub live: &'a LiveVersions,
+    /// The lines of a partition's cut.
+    pub cut: &'a [Route],
 }
 
 impl Preparing<'_> {
@@ -77,9 +81,9 @@ impl Preparing<'_> {
     pub fn all(&self, history: &History, selection: &Selection) -> Vec<Prepared> {
         let world = history.world();
         let is_shown = |flight: &&Rc<sim::Flight>| is_shown(flight, history, selection);
-        let one = |flight: &Rc<sim::Flight>, status: FlightStatus| {
-            let is_doomed = world.loss_ahead(flight).is_some();
-            self.one(flight, if is_doomed { FlightStatus::Doomed } else { status })
+        let one = |flight: &Rc<sim::Flight>, status: FlightStatus| match world.loss_ahead(flight) {
+            Some(loss) => self.lose(flight, FlightStatus::Doomed, loss),
+            None => self.one(flight, status),
         };
         let mut prepared: Vec<Prepared> = world
             .flights()
@@ -129,7 +133,21 @@ impl Preparing<'_> {
             cards: [envelope.from, envelope.to].map(|end| area(self.layout, end)),
             status,
             behind: 0,
+            way: 1_000,
         }
+    }
+
+    /// A message that a partition blocks gets no further than the cut, or halfway if there's no line to cross.
+    fn lose(&self, flight: &Rc<sim::Flight>, status: FlightStatus, loss: Loss) -> Prepared {
+        let mut lost = self.one(flight, status);
+        if loss == Loss::Partition {
+            lost.route = Route::direct(lost.cards[0], lost.cards[1]);
+            lost.way = flight.way();
+            let crossings = self.cut.iter().filter_map(|line| lost.route.crossing(*line));
+            lost.route.to = lost.route.at(crossings.reduce(f64::min).unwrap_or(0.5));
+            lost.cards[1] = Area::around(lost.route.to.point(), 0, 0);
+        }
+        lost
     }
 
     /// Gives a pill the longest text that its route has room for, and finds where it's readable.
@@ -178,8 +196,8 @@ impl Preparing<'_> {
             .rev()
             .take_while(|(_, at)| *at + CROSS > time)
             .filter_map(|(event, at)| match &find(trace, *event)?.kind {
-                TraceKind::Lost(flight, _) if is_shown(flight, history, selection) => {
-                    Some((self.one(flight, FlightStatus::Lost), *at))
+                TraceKind::Lost(flight, loss) if is_shown(flight, history, selection) => {
+                    Some((self.lose(flight, FlightStatus::Lost, *loss), *at))
                 }
                 _ => None,
             })
@@ -201,7 +219,7 @@ impl Prepared {
     /// Returns the fraction of the route traveled. Held messages stop where their pill is readable.
     fn part(&self, time: SimTime) -> f64 {
         let gone = self.flight.gone_at(time).saturating_sub(self.behind * QUEUE);
-        let part = f64::from(gone) / 1_000.0;
+        let part = f64::from(gone.min(self.way)) / f64::from(self.way.max(1));
         match self.clear {
             Some((first, last)) if self.status == FlightStatus::Held => part.clamp(first, last),
             _ => part,

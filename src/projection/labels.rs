@@ -3,6 +3,7 @@
 use super::layout::tenths;
 use super::links;
 use super::partition::{Groups, Split};
+use super::route::Route;
 use super::views::Arranged;
 use crate::scene::{Area, CutLine, Drawing, GroupArea, Label, LinkMark, Mark, PartitionTag, Role};
 use crate::sim::world::World;
@@ -15,6 +16,8 @@ pub(super) struct Labels {
     pub partition: Option<PartitionTag>,
     pub grounds: Vec<GroupArea>,
     pub collar: Vec<GroupArea>,
+    /// The lines under the dashes of `cuts`.
+    pub cut: Vec<Route>,
     pub cuts: Vec<CutLine>,
     pub links: Vec<LinkMark>,
     /// Areas that message labels must not cover.
@@ -42,7 +45,16 @@ impl Labels {
         let links = links::marks(world, layout, &mut obstacles);
         // The words in the middle are hidden while a message passes.
         obstacles.drain(words);
-        Self { middle, partition, grounds: split.grounds, collar, cuts, links, obstacles }
+        Self {
+            middle,
+            partition,
+            grounds: split.grounds,
+            collar,
+            cut: split.cut,
+            cuts,
+            links,
+            obstacles,
+        }
     }
 }
 

@@ -88,7 +88,15 @@ pub fn leader_role(world: &World, host: &Host, key: Key) -> LeaderRole {
         Topology::Masterless => LeaderRole::default(),
         Topology::LeaderPerPartition => {
             let plan = node.plan(world.now(), cluster, key);
-            let leads = plan.first().is_some_and(|first| first.holder == node.id());
+            let is_first = plan.first().is_some_and(|first| first.holder == node.id());
+            let has_term =
+                |it: &Host| it.health == Health::Up && it.node.leads_in(key.id).is_some();
+            // Elections wait for a request. Until then, only a node that would win one counts as the leader.
+            let would_win = || {
+                plan.len() > usize::from(cluster.policy.quorum.n / 2)
+                    && !world.hosts().iter().any(has_term)
+            };
+            let leads = is_first && (has_term(host) || would_win());
             LeaderRole { leads: leads && is_up, ..LeaderRole::default() }
         }
         Topology::SingleLeader => {

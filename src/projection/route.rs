@@ -89,6 +89,17 @@ impl Route {
         self.from.towards(self.to, part)
     }
 
+    /// Returns the fraction of this route at which it crosses another.
+    pub fn crossing(self, other: Self) -> Option<f64> {
+        let side = |line: Self, it: PointF| {
+            let (x, y) = line.direction();
+            x * (it.y - line.from.y) - y * (it.x - line.from.x)
+        };
+        let [from, to] = [self.from, self.to].map(|it| side(other, it));
+        (from * to < 0.0 && side(self, other.from) * side(self, other.to) <= 0.0)
+            .then(|| from / (from - to))
+    }
+
     /// Returns the fractions at which the route enters and leaves `area`.
     pub fn part_within(self, area: Area) -> Option<(f64, f64)> {
         let tenths = |length: i32| f64::from(length) / 10.0;

@@ -125,9 +125,16 @@ impl Both<'_> {
                 .is_none_or(|same| outcome(run, it.op, *place) != outcome(other, same.op, *place))
         })?;
         let ended = request.completed_at.max(same(request).and_then(|it| it.completed_at));
+        let (name, is_saved) = (run.words().request(request.op), OpRecord::is_acknowledged);
+        let is_lost = |side: Side<'_>, it: &OpRecord| side.outcome(it.op) == words::LOST;
+        let text = match same(request).filter(|same| is_saved(same) && is_saved(request)) {
+            Some(same) if is_lost(other, same) => words::lost_later(&name, self.presets[1]),
+            Some(_) if is_lost(run, request) => words::lost_later(&name, self.presets[0]),
+            _ => words::ends_differently(&name),
+        };
         Some(Difference {
             at: ended.unwrap_or_else(|| run.history.world().now()),
-            text: words::ends_differently(&run.words().request(request.op)).into(),
+            text: text.into(),
             light: Spotlight { clients: vec![request.client.0], ..Spotlight::default() },
         })
     }

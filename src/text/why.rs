@@ -74,6 +74,12 @@ pub fn only_in(is_fork: bool, event: &str) -> String {
     format!("{}, {event}.", if is_fork { "With the change" } else { "Without the change" })
 }
 
+/// Adds that a fork's later commands, faults too, waited for a slower request.
+pub(crate) fn with_delay(difference: &str, delay: crate::time::SimDuration) -> String {
+    let delay = super::log::length(delay);
+    format!("{difference} With the change, later steps and faults wait {delay} for replies.")
+}
+
 pub fn sends(from: &str, kind: MessageKind, to: &str) -> String {
     sends_named(from, kind.noun(), to)
 }

@@ -234,7 +234,15 @@ export const STATES = [
   { name: 'help', steps: runs.openHelp },
   { name: 'homework-set', fragment: `homework=${ASSIGNMENT}`, steps: (page) => page.getByTestId('homework-link').waitFor() },
   { name: 'homework-checklist', fragment: `assignment=${ASSIGNMENT}`, steps: startHomework },
-  { name: 'homework-marks', fragment: `handin=${HAND_IN}`, steps: (page) => page.getByTestId('marks-row').waitFor() },
+  { name: 'homework-receipt', fragment: `handin=${HAND_IN}`, steps: (page) => page.getByTestId('hand-in-receipt').waitFor() },
+  {
+    name: 'homework-marks',
+    fragment: `handin=${HAND_IN}`,
+    steps: async (page) => {
+      await page.getByTestId('receipt-mark').click();
+      await page.getByTestId('marks-row').waitFor();
+    },
+  },
   { name: 'homework-paper', fragment: `print=${ASSIGNMENT}`, steps: (page) => page.getByTestId('paper').waitFor() },
   { name: 'revision-sheet', fragment: 'revision', steps: (page) => page.getByTestId('paper').waitFor() },
   { name: 'panic', steps: runs.panic, fails: true },

@@ -364,3 +364,24 @@ fn each_token_stands_on_the_ground_of_its_side() {
         }
     }
 }
+
+#[test]
+fn no_message_gets_across_a_partition() {
+    let mut model = crate::playing::opened("example=regions");
+    let side = |nodes: std::ops::Range<u16>, client| {
+        nodes.map(End::Node).chain([End::Client(client)]).collect()
+    };
+    let groups = vec![side(0..6, 0), side(6..12, 1)];
+    update(&mut model, ClusterMsg::Partition { groups, one_way: false });
+    update(&mut model, Msg::Client(0, ClientMsg::Put));
+    let mut seen = 0;
+    while model.is_moving() {
+        update(&mut model, TimeMsg::Frame(50_000));
+        let stage = &model.scene().stage;
+        let mut beyond =
+            stage.groups.iter().filter(|it| it.number != stage.clients[0].group.unwrap());
+        seen += stage.flights.iter().filter(|it| !it.status.is_in_flight()).count();
+        assert!(!beyond.any(|ground| stage.places.iter().any(|it| is_inside(&ground.path, *it))));
+    }
+    assert!(seen > 0);
+}

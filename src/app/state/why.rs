@@ -5,7 +5,8 @@ use crate::check::why::{Inquiry, Trial};
 use crate::projection::{Selection, why};
 use crate::scene::WhyPanel;
 use crate::sim::history::{BranchId, History};
-use crate::time::SimTime;
+use crate::text;
+use crate::time::{SimDuration, SimTime};
 use std::rc::Rc;
 
 #[derive(Debug)]
@@ -46,10 +47,14 @@ impl Comparison {
         let SideBySide { runs, end, summary, .. } = &mut self.sides;
         if runs.each_mut().map(|run| run.build(*end, steps)) == [true; 2] {
             let [run, Replay { history: fork, cache, .. }] = runs;
+            let mut difference = why::first_difference(&run.history, fork);
+            if let Some(it) = difference.as_mut().filter(|_| self.trial.delay > SimDuration::ZERO) {
+                it.text = text::why::with_delay(&it.text, self.trial.delay).into();
+            }
             *summary = Some(Summary {
                 change: Rc::clone(&self.change),
                 outcomes: why::outcomes(inquiry, &self.trial, fork.world(), cache.ledger(fork)),
-                difference: why::first_difference(&run.history, fork),
+                difference,
             });
             self.sides.draw();
         }

@@ -199,7 +199,8 @@ impl Model {
                 way_back,
             });
         };
-        let (slot, cue) = (Rc::clone(&scene.slot), scene.cue_at(self.here()));
+        let here = self.place_before_visit().unwrap_or_else(|| self.here());
+        let (slot, cue) = (Rc::clone(&scene.slot), scene.cue_at(here));
         let state = match cue {
             _ if !scene.is_on_script(&self.history) => {
                 let has_change = scene
@@ -208,7 +209,7 @@ impl Model {
                     .any(|it| Insertion::can_move(&it.command));
                 if has_change { SceneState::Changed } else { SceneState::Left }
             }
-            Some(_) if scene.until.is_some() => SceneState::Playing,
+            Some(_) if scene.until.is_some() && self.visit.is_none() => SceneState::Playing,
             Some(cue) => SceneState::Waiting(Rc::clone(&scene.labels[cue])),
             None => SceneState::Over,
         };

@@ -2,7 +2,7 @@
 
 use crate::app::examples::LECTURE;
 use crate::app::{BranchMsg, ClientMsg, ClusterMsg, FileMsg, Model, Msg, TimeMsg, ViewMsg, update};
-use crate::scene::{Mark, ReplicaAnswer, RequestOutcome, Size, StageNeeds, StageView};
+use crate::scene::{End, Mark, ReplicaAnswer, RequestOutcome, Size, StageNeeds, StageView};
 use crate::text::page::workbench::split;
 use std::collections::BTreeMap;
 
@@ -192,4 +192,35 @@ fn a_transaction_that_timed_out_awaits_no_replica() {
         }
     }
     assert!(unanswered > 0);
+}
+
+#[test]
+fn watching_a_visit_leaves_the_scene_where_it_was() {
+    let mut model = after_cues(scene_named("shop"), 2);
+    let before = model.scene_panel().expect("a scene").state;
+    let (second, _) = model.scene().strip.as_ref().and_then(|it| it.worst).expect("a failure");
+    update(&mut model, crate::app::VisitMsg::Watch(second));
+    assert!(model.watched_visit().is_some());
+    assert_eq!(model.scene_panel().expect("a scene").state, before);
+}
+
+#[test]
+fn a_node_without_a_majority_wears_no_crown() {
+    let mut model = Model::new();
+    open(&mut model, "preset=dynamodb&nodes=3".to_owned());
+    let crowned = |model: &Model| {
+        Vec::from_iter(model.scene().stage.nodes.iter().filter(|it| it.role.leads).map(|it| it.id))
+    };
+    let leader = crowned(&model);
+    let alone = (leader[0] + 1) % 3;
+    let sides = [
+        vec![End::Node(alone), End::Client(1)],
+        [leader[0], (alone + 1) % 3].map(End::Node).to_vec(),
+    ];
+    update(&mut model, ClusterMsg::Partition { groups: sides.to_vec(), one_way: false });
+    for client in [1, 1, 0] {
+        update(&mut model, Msg::Client(client, ClientMsg::Put));
+        update(&mut model, TimeMsg::JumpToEnd);
+        assert_eq!(crowned(&model), leader);
+    }
 }

@@ -56,6 +56,8 @@ pub struct Trial {
     pub(crate) rerouted_to: Option<NodeId>,
     /// The earlier request that the change made slower, if later commands had to wait for it.
     pub(crate) awaited: Option<OpId>,
+    /// How much later than in the run the last command came, after waiting for slower requests.
+    pub(crate) delay: SimDuration,
     /// Whether the request in question is a shopper's read, and stale in the fork.
     pub(crate) is_stale: bool,
     /// Whether the client of the request in question reached no node.
@@ -475,6 +477,7 @@ impl Fork {
             slower_by: SimDuration::from_us(fork_us.saturating_sub(run_us)),
             faster_by: SimDuration::from_us(run_us.saturating_sub(fork_us)),
             rerouted_to: self.detour(run),
+            delay: self.delay,
             awaited: self
                 .change
                 .slowed_request()

@@ -73,7 +73,7 @@ message_kinds! {
     Reap: Repair, "reap", "purge request", "purge";
     ForwardAck: Reply, "heard", "receipt";
     /// The leader's identity and data.
-    LeaderAnnounce: Request, "lead", "leader's copies";
+    LeaderAnnounce: Request, "lead", "leadership announcement";
     LeaderAnnounceAck: Reply, "lead-done", "confirmation";
     /// A node asks to follow.
     FollowRequest: Request, "follow", "data request";

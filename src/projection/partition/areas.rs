@@ -91,7 +91,7 @@ pub(crate) struct Split<'a> {
     pub(super) cards: Vec<Card>,
     pub grounds: Vec<GroupArea>,
     /// Empty if the sides are scattered.
-    pub(super) cut: Vec<Route>,
+    pub cut: Vec<Route>,
     /// Within this distance of the center, in CSS pixels, `crossings` take the place of the cut.
     pub(super) ring_radius: f64,
     pub(super) crossings: Vec<Route>,

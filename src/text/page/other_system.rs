@@ -54,6 +54,10 @@ pub(crate) fn ends_differently(request: &str) -> String {
     format!("{request} ends differently.")
 }
 
+pub(crate) fn lost_later(request: &str, preset: &str) -> String {
+    format!("{request} is saved on both, but {} loses it later.", name(preset))
+}
+
 pub(crate) fn share(count: u32, of: u32) -> String {
     match (count, number(of as usize)) {
         _ if of == 0 => NOTHING_YET.to_owned(),

@@ -2,7 +2,9 @@
 
 use super::flight_positions::FlightPositions;
 use crate::app::ViewMsg;
-use crate::scene::{FlightGlyph, FlightPath, FlightShape, FlightStatus, Point, px};
+use crate::scene::{
+    FlightGlyph, FlightLabel, FlightPath, FlightShape, FlightStatus, Point, RequestOutcome, px,
+};
 use crate::ui::attributes::{fate_class, role_class, translate, version_class};
 use crate::ui::browser;
 use crate::ui::link::use_link;
@@ -84,6 +86,9 @@ fn flight((flight, place): (&FlightGlyph, &Point)) -> Html {
         classes!("pill-text", flight.color.map(|color| classes!("letter", version_class(color))));
     let cross = if flight.status == FlightStatus::Lost { "M-7 -7L7 7M7 -7L-7 7" } else { "" };
     let mut class = format!("flight {} {}", role_class(flight.role), fate_class(flight.status));
+    if matches!(flight.label, FlightLabel::ClientReply(_, it) if it != RequestOutcome::Ok) {
+        class.push_str(" is-failure");
+    }
     if flight.selected {
         class.push_str(" is-selected");
     }
