@@ -3,6 +3,17 @@
 
 use std::cmp::Ordering;
 
+/// Works like `collect`, which for a B-tree compiles a standard sort too.
+pub(crate) trait Gather: Iterator + Sized {
+    fn gather<Tree: Default + Extend<Self::Item>>(self) -> Tree {
+        let mut tree = Tree::default();
+        tree.extend(self);
+        tree
+    }
+}
+
+impl<Items: Iterator> Gather for Items {}
+
 /// Works like `sort`, `sort_by` and `sort_by_key`.
 pub(crate) trait Sorted<T> {
     fn order_by(&mut self, compare: impl FnMut(&T, &T) -> Ordering);

@@ -10,6 +10,7 @@ use super::history::{
     KeyHistory, Operation, OperationId, OperationKind, OperationOutcome, ValueId,
 };
 use super::linearizable::{Judgement, Linearizability};
+use crate::sort::Gather;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The register's value. `None` if it's absent.
@@ -70,7 +71,7 @@ fn drop_unused_writes(all: &mut Vec<Access>) {
     let needed: BTreeSet<Content> = all
         .iter()
         .filter_map(|it| if let Needs::Exactly(content) = it.needs { Some(content) } else { None })
-        .collect();
+        .gather();
     all.retain(|it| it.completed.is_some() || it.writes.is_some_and(|it| needed.contains(&it)));
 }
 
@@ -100,7 +101,7 @@ pub(super) fn search_among(
         drop_unused_writes(&mut accesses);
     }
     let ends = accesses.iter().enumerate().filter_map(|(at, it)| Some((it.completed?, at)));
-    let replies: BTreeSet<(u64, usize)> = ends.collect();
+    let replies: BTreeSet<(u64, usize)> = ends.gather();
     let states = BTreeMap::from([((history.initial(), Vec::new()), None)]);
     let mut search = Search { overlay, accesses, running: Vec::new(), links: Vec::new(), states };
     let mut begun = 0;

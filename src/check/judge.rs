@@ -21,7 +21,7 @@ use crate::sim::fill::{self, Filled};
 use crate::sim::history::Logged;
 use crate::sim::ledger::{Ledger, OpRecord};
 use crate::sim::world::{Health, World};
-use crate::sort::Sorted;
+use crate::sort::{Gather, Sorted};
 use crate::time::SimTime;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -272,7 +272,7 @@ impl Held {
 }
 
 pub(super) fn held(world: &World, at: SimTime, key: Key, ops: &[&OpRecord]) -> Held {
-    let written: BTreeSet<OpId> = ops.iter().map(|op| op.op).collect();
+    let written: BTreeSet<OpId> = ops.iter().map(|op| op.op).gather();
     let name = |origin: OpId| {
         if written.contains(&origin) { OperationId(origin.0) } else { OperationId::INITIAL }
     };

@@ -6,6 +6,7 @@
 
 use crate::dynamo::ids::{Key, KeyId, NodeId, Position};
 use crate::dynamo::ring::Ring;
+use crate::sort::Gather;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The fraction `of / whole`.
@@ -26,7 +27,7 @@ pub fn members(ring: &Ring) -> BTreeSet<NodeId> {
 /// Returns each member's share of the first `copies` replicas of all keys.
 pub fn shares(ring: &Ring, copies: u8) -> BTreeMap<NodeId, Part> {
     let mut lengths: BTreeMap<NodeId, u128> =
-        members(ring).into_iter().map(|node| (node, 0)).collect();
+        members(ring).into_iter().map(|node| (node, 0)).gather();
     let mut whole = 0;
     for arc in arcs([ring]) {
         for node in ring.primaries(arc.key(), copies) {
@@ -69,7 +70,7 @@ impl Arc {
 /// Splits the circle at the tokens of all the rings.
 fn arcs<const N: usize>(rings: [&Ring; N]) -> Vec<Arc> {
     let tokens = rings.into_iter().flat_map(Ring::tokens);
-    let places: BTreeSet<u128> = tokens.map(|token| token.position.0).collect();
+    let places: BTreeSet<u128> = tokens.map(|token| token.position.0).gather();
     let Some(last) = places.last().copied() else { return Vec::new() };
     let mut after = last;
     let mut arcs = Vec::with_capacity(places.len());

@@ -11,7 +11,7 @@
 
 use super::history::{KeyHistory, Operation, OperationId, OperationKind, OperationOutcome};
 use super::table::{Table, TableWrite};
-use crate::sort::Sorted;
+use crate::sort::{Gather, Sorted};
 use std::collections::BTreeMap;
 
 /// The rule for when one write may replace another. Both relations are transitive.
@@ -37,7 +37,7 @@ impl Supersession {
         let words = writes.len().div_ceil(64);
         let mut relation = Self { words, rows: vec![0; writes.len() * words] };
         let numbers: BTreeMap<OperationId, usize> =
-            writes.iter().enumerate().map(|(number, write)| (write.id, number)).collect();
+            writes.iter().enumerate().map(|(number, write)| (write.id, number)).gather();
         let mut of_time = ByTime::new(writes, words);
         let contexts = history.operations().iter().filter_map(|operation| {
             let is_write = matches!(operation.kind, OperationKind::Write { .. });

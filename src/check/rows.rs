@@ -7,6 +7,7 @@ use super::{Verdict, VersionOrder, compare_and_set, regular, session_guarantees,
 use crate::checked::narrow;
 use crate::dynamo::value::Value;
 use crate::sim::ledger::{OpRecord, Resolution};
+use crate::sort::Gather;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
@@ -71,7 +72,7 @@ impl Rows {
             Some(Operation { kind, ..operation.clone() })
         });
         let mut operations: Vec<Operation> = projected.collect();
-        let kept: BTreeSet<_> = operations.iter().map(|operation| operation.id).collect();
+        let kept: BTreeSet<_> = operations.iter().map(|operation| operation.id).gather();
         operations.retain_mut(|operation| {
             operation.context.retain(|write| kept.contains(write));
             // An expiry deletes only the cells of its own put.
@@ -102,8 +103,7 @@ impl Rows {
     /// Searches for one order of all requests. An order for each cell wouldn't show that puts are atomic.
     pub fn linearizable(&self, history: &KeyHistory, step_limit: u32) -> Linearizability {
         let mut rows = self.values.clone();
-        let mut ids: BTreeMap<Row, ValueId> =
-            rows.iter().cloned().zip((0..).map(ValueId)).collect();
+        let mut ids: BTreeMap<Row, ValueId> = rows.iter().cloned().zip((0..).map(ValueId)).gather();
         let (marked, expiring) = self.with_marked_expiries(history);
         let mut overlay = |old: Option<ValueId>, write: ValueId| {
             let mut row = old.map(|old| BTreeMap::clone(&rows[old.0 as usize])).unwrap_or_default();

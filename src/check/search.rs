@@ -12,7 +12,7 @@
 //! - A write that no later read returns is placed just before the next write.
 //! - Among writes of the same value, the one that completes first is placed first.
 
-use crate::sort::Sorted;
+use crate::sort::{Gather, Sorted};
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::linearizable::{Access, Replies};
@@ -99,8 +99,8 @@ impl<'table> Search<'table> {
         step_limit: u32,
     ) -> Self {
         let contents: BTreeSet<RegisterContent> =
-            table.writes.iter().map(|write| write.content).collect();
-        let numbers: BTreeMap<RegisterContent, u32> = contents.into_iter().zip(0..).collect();
+            table.writes.iter().map(|write| write.content).gather();
+        let numbers: BTreeMap<RegisterContent, u32> = contents.into_iter().zip(0..).gather();
         let mut shown_until = vec![0; numbers.len()];
         for (index, event) in replies.in_order.iter().enumerate() {
             if let Some(number) = shown_number(table, &numbers, *event) {

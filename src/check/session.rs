@@ -23,7 +23,7 @@
 //! guarantees aren't observable under `LastWriteWins`, because a reply with the later write says nothing
 //! about the earlier one. Reordering by clock skew appears as a stale read or lost write instead.
 
-use crate::sort::Sorted;
+use crate::sort::{Gather, Sorted};
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::history::{KeyHistory, OperationId};
@@ -73,7 +73,7 @@ pub fn session_guarantees(history: &KeyHistory, order: VersionOrder) -> SessionG
     let judge = Judge::new(&table, &relation, order);
     let mut found = SessionGuarantees::default();
     let clients: BTreeSet<u32> =
-        history.operations().iter().map(|operation| operation.client).collect();
+        history.operations().iter().map(|operation| operation.client).gather();
     for client in clients {
         judge.session(client, &mut found);
     }

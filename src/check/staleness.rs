@@ -20,6 +20,7 @@ use crate::dynamo::message::Outcome;
 use crate::dynamo::value::Value;
 use crate::sim::ledger::{Ledger, OpRecord};
 use crate::sim::traffic::missed_own_put;
+use crate::sort::Gather;
 use crate::time::SimDuration;
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -100,7 +101,7 @@ fn register<'a>(
 /// Maps each write to the writes whose context includes it, in invocation order.
 fn named_by(history: &KeyHistory, table: &Table<'_>) -> Vec<Vec<usize>> {
     let numbers: BTreeMap<OperationId, usize> =
-        table.writes.iter().enumerate().map(|(number, write)| (write.id, number)).collect();
+        table.writes.iter().enumerate().map(|(number, write)| (write.id, number)).gather();
     let mut named_by = vec![Vec::new(); table.writes.len()];
     for operation in history.operations() {
         let Some(write) = numbers.get(&operation.id) else { continue };

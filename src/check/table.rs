@@ -6,7 +6,7 @@
 //! with an unknown outcome never complete, because they may take effect at any later time. Refused operations
 //! and unanswered reads are omitted.
 
-use crate::sort::Sorted;
+use crate::sort::{Gather, Sorted};
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::history::{
@@ -108,7 +108,7 @@ impl<'history> Table<'history> {
                 OperationKind::Read { values } => reads.extend(row_of_read(operation, values)),
             }
         }
-        let numbers: BTreeMap<_, _> = writes.iter().map(|write| write.id).zip(0..).collect();
+        let numbers: BTreeMap<_, _> = writes.iter().map(|write| write.id).zip(0..).gather();
         for read in &mut reads {
             let returned = history.returned(read.id);
             read.returned = returned.map(|it| it.filter_map(|id| numbers.get(&id).copied()));

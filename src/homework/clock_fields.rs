@@ -8,6 +8,7 @@ use crate::projection::clock_entry;
 use crate::scenario::format::Clock;
 use crate::scene::ClockEntry;
 use crate::sim::world::World;
+use crate::sort::Gather;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
@@ -63,7 +64,7 @@ fn others(needed: &BTreeSet<&str>, world: &World) -> Vec<Vec<Actor>> {
     ];
     // "A#2" is A's second epoch, with index 1.
     let epochs = needed.iter().filter_map(|name| name.rsplit_once('#')?.1.parse::<u16>().ok());
-    let epochs: BTreeSet<u16> = epochs.filter_map(|epoch| epoch.checked_sub(1)).collect();
+    let epochs: BTreeSet<u16> = epochs.filter_map(|epoch| epoch.checked_sub(1)).gather();
     let anew = |epoch: u16| members.iter().map(|node| Actor::Node(*node, epoch)).collect();
     kinds.extend(epochs.into_iter().map(anew));
     kinds

@@ -14,7 +14,7 @@ use crate::homework::answer_key::AnswerKey;
 use crate::homework::receipt::Receipt;
 use crate::homework::revisions;
 use crate::limits::ASSIGNED_LESSONS_MAX;
-use crate::sort::Sorted;
+use crate::sort::{Gather, Sorted};
 use crate::text::page::marks::{self as words, notes};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -267,7 +267,7 @@ fn drop_extras(files: &mut Vec<Submission>) {
     }
     for extra in [Content::SideFile, Content::Picture] {
         let others: BTreeSet<String> =
-            files.iter().filter(|it| it.content != extra).map(|it| it.sender.id.clone()).collect();
+            files.iter().filter(|it| it.content != extra).map(|it| it.sender.id.clone()).gather();
         files.retain(|it| {
             it.content != extra || it.sender.id.is_empty() || !others.contains(&it.sender.id)
         });

@@ -23,6 +23,7 @@ use crate::scene::{
 use crate::sim::client::{Ended, OpKind};
 use crate::sim::flight::Flight;
 use crate::sim::world::{Health, Host, World};
+use crate::sort::Gather;
 use crate::text::{log, page};
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -280,7 +281,7 @@ impl NodesDrawing<'_> {
     fn names_of(&self, mut nodes: Vec<NodeId>) -> Vec<Rc<str>> {
         nodes.dedup();
         let names: BTreeSet<Rc<str>> =
-            nodes.into_iter().map(|node| Rc::clone(self.world.names().node(node))).collect();
+            nodes.into_iter().map(|node| Rc::clone(self.world.names().node(node))).gather();
         names.into_iter().collect()
     }
 

@@ -11,6 +11,7 @@ use crate::dynamo::clock::VectorClock;
 use crate::dynamo::ids::{NodeId, OpId};
 use crate::dynamo::message::MessageKind;
 use crate::dynamo::version::Record;
+use crate::sort::Gather;
 
 use crate::sim::ledger::{Ledger, OpRecord};
 use crate::sim::names::Names;
@@ -120,7 +121,7 @@ pub fn report(played: &Played) -> Report {
     let ledger = Ledger::of(history.whole_trace());
     let summary = history.summary();
     let messages: BTreeMap<_, _> =
-        summary.sent().iter().map(|(kind, count)| (kind.name(), *count)).collect();
+        summary.sent().iter().map(|(kind, count)| (kind.name(), *count)).gather();
     debug_assert!(messages.len() <= MessageKind::ALL.len(), "every kind has one name");
     let mut warnings = played.warnings.iter().map(ToString::to_string).collect();
     Report {
@@ -219,7 +220,7 @@ fn verdicts(
 ) -> BTreeMap<String, VerdictReport> {
     let world = played.history.edge_world();
     let mut verdicts = BTreeMap::new();
-    let asked: BTreeSet<_> = ledger.iter().map(|op| op.key).collect();
+    let asked: BTreeSet<_> = ledger.iter().map(|op| op.key).gather();
     // A filled cart that nobody asked for has no history to judge, and the shop keeps none for its carts.
     let is_of_shop = |key| world.shop().is_some_and(|shop| shop.has_key(key));
     let keys = world.names().keys().filter(|(_, key)| !is_of_shop(key.id));

@@ -12,6 +12,7 @@ use crate::sim::history::{History, Logged};
 use crate::sim::ledger::{Ledger, OpRecord, Resolution};
 use crate::sim::trace::TraceKind;
 use crate::sim::world::World;
+use crate::sort::Gather;
 use crate::time::SimTime;
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -123,7 +124,7 @@ fn script(history: &History, ledger: &Ledger) -> Vec<Scripted> {
     let replies: BTreeMap<_, _> = ledger
         .iter()
         .filter_map(|it| Some(((it.completed_at?, it.completed_event?), it.op)))
-        .collect();
+        .gather();
     let mut ops = (0..).map(OpId);
     let mut script = Vec::new();
     let events = history.trace().iter().filter(|it| matches!(it.kind, TraceKind::Commanded(_)));

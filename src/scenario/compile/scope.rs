@@ -19,6 +19,7 @@ use crate::sim::names::{Names, composed};
 use crate::sim::setup::Network;
 use crate::sim::setup::Setup;
 use crate::sim::traffic::{self, Traffic};
+use crate::sort::Gather;
 use crate::time::SimDuration;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -140,7 +141,7 @@ impl<'a> Scope<'a> {
         };
         let used = asked().filter_map(|key| key.or(default_key.as_deref()));
         let filled = most_carts(steps, filled_carts);
-        let mut carts: BTreeSet<Rc<str>> = (1..=filled).map(fill::name).collect();
+        let mut carts: BTreeSet<Rc<str>> = (1..=filled).map(fill::name).gather();
         carts.extend((1..=most_carts(steps, shop_carts)).map(traffic::cart_name));
         Self {
             used_keys: used.chain(carts.iter().map(AsRef::as_ref)).map(str::to_owned).collect(),

@@ -10,6 +10,7 @@ use crate::sim::flight::Flight;
 use crate::sim::ledger::Resolution;
 use crate::sim::trace::{TraceEvent, TraceKind, find};
 use crate::sim::traffic::visit_of;
+use crate::sort::Gather;
 use crate::text::log;
 use crate::time::SimDuration;
 use std::collections::BTreeSet;
@@ -254,7 +255,7 @@ impl Wording<'_> {
         });
         let envelopes = flights.iter().map(|flight| &flight.envelope);
         let ends: BTreeSet<_> =
-            envelopes.map(|it| if cargo == Cargo::Answer { it.from } else { it.to }).collect();
+            envelopes.map(|it| if cargo == Cargo::Answer { it.from } else { it.to }).gather();
         self.messages(&Vec::from_iter(ends), cargo)
     }
 }

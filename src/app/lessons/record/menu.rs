@@ -9,7 +9,7 @@ use crate::scenario::format::{
 use crate::scenario::{self, Script};
 use crate::scene::{RecordedAnswer, RecordedQuestion};
 use crate::sim::client::OpKind;
-use crate::sort::Sorted;
+use crate::sort::{Gather, Sorted};
 use crate::text::log;
 use crate::text::page::recording as words;
 use serde_json::json;
@@ -162,7 +162,7 @@ fn plausible(
 /// Returns plausible read results: a single value, the union of all carts, the last two as siblings, or nothing.
 fn reads(right: &BTreeSet<Value>, written: &[Value]) -> impl Iterator<Item = BTreeSet<Value>> {
     let mut values: Vec<Value> = right.iter().chain(written).cloned().collect();
-    let mut merged: BTreeSet<String> = values.iter().flat_map(items).cloned().collect();
+    let mut merged: BTreeSet<String> = values.iter().flat_map(items).cloned().gather();
     // If the run has no values, any cart works as a wrong answer.
     if values.is_empty() {
         merged.insert(words::SOME_ITEM.to_owned());
