@@ -26,8 +26,8 @@ use super::{
 use crate::check::durability::lost_writes;
 use crate::dynamo::ids::OpId;
 use crate::scene::{
-    ClientGlyph, Extras, FlightGlyph, Headline, LogLine, NodeGlyph, Point, RequestPanel, Scene,
-    Stage, StageView, Timeline,
+    ClientGlyph, Extras, FlightGlyph, FlightPath, Headline, LogLine, NodeGlyph, Point,
+    RequestPanel, Scene, Stage, StageView, Timeline,
 };
 use crate::sim::history::{BranchId, Cursor, History};
 use crate::sim::ledger::Ledger;
@@ -185,8 +185,7 @@ impl SceneCache {
             .with_clocks(selection.view == StageView::Versions)
             .hiding_clocks(selection.key_alias.is_some());
         let lost_ops = lost_writes(&index.ledger, world, world.now(), key);
-        let (live, lost) = (&versions, &lost_ops[..]);
-        let extras = &self.extras;
+        let (live, lost, extras) = (&versions, &lost_ops[..], &self.extras);
         let moment = Moment { index: &index, history, selection, key, live, lost, now, extras };
         let arranged = views::draw(moment, &blank, &mut self.views);
         let layout = &*arranged.layout;
@@ -194,15 +193,13 @@ impl SceneCache {
             Default::default();
         if layout.has_cards() {
             labels = Labels::of(world, &arranged, &groups);
-            let (names, obstacles) = (world.names(), &labels.obstacles[..]);
-            prepared =
-                Preparing { index: &index, names, layout, obstacles, live, cut: &labels.cut }
-                    .all(history, selection);
+            let (names, Labels { obstacles, cut, .. }) = (world.names(), &labels);
+            let preparing = Preparing { index: &index, names, layout, obstacles, live, cut };
+            prepared = preparing.all(history, selection);
             (nodes, clients) = cards(moment, (layout, &groups), request_view.as_ref());
         }
-        let moving = prepared.iter().filter(|one| !one.is_still());
         // Among the bars, a tag would seem to stand between two of them.
-        let has_tag = selection.view != StageView::Load;
+        labels.partition.take_if(|_| selection.view == StageView::Load);
         let mut stage = Stage {
             size: layout.size,
             overflow: (layout.size.height - selection.stage.height).max(0),
@@ -216,7 +213,7 @@ impl SceneCache {
             letters: tenths(pill_font(layout).size),
             nodes,
             clients,
-            flight_paths: moving.map(Prepared::flight_path).collect(),
+            flight_paths: flight_paths(&prepared),
             is_crowded: false,
             flights: Rc::from([]),
             places: Rc::from([]),
@@ -226,7 +223,7 @@ impl SceneCache {
             groups: Rc::new(labels.grounds),
             collar: Rc::new(labels.collar),
             is_partitioned: !groups.all().is_empty(),
-            partition_tag: labels.partition.filter(|_| has_tag).map(Rc::new),
+            partition_tag: labels.partition.map(Rc::new),
         };
         before.into_iter().for_each(|before| share_stage(&mut stage, before));
         drop(request_view);
@@ -409,6 +406,10 @@ fn request(index: &TraceIndex, world: &World, request_view: &RequestView<'_>) ->
     let panel = request_view.panel(world);
     let stale = stale_read(index, world, OpId(panel.op));
     Rc::new(RequestPanel { stale, ..panel })
+}
+
+fn flight_paths(prepared: &[Prepared]) -> Rc<[FlightPath]> {
+    prepared.iter().filter(|one| !one.is_still()).map(Prepared::flight_path).collect()
 }
 
 fn next_trial(world: &World, time: SimTime) -> Option<SimTime> {
