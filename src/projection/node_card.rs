@@ -182,6 +182,7 @@ impl Pen<'_> {
             NodeStatus::KeepsFor(nodes) if content.load.is_some() => {
                 page::shop::keeps_for(nodes).into()
             }
+            NodeStatus::KeepsFor(nodes) if content.place.is_some() => page::also_keeps_for(nodes),
             NodeStatus::Down => page::down_with_hints(content.kept_for),
             _ => page::status_of(content.name, status),
         };

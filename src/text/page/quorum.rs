@@ -272,18 +272,18 @@ pub(crate) fn status(
         Progress::Refused(None) => format!("{request} reached no node that could take it."),
         Progress::Refused(Some(shortfall)) => {
             let reason = match shortfall {
-                Shortfall::Answers if needed == 1 => "no replica seems to be up".to_owned(),
-                Shortfall::Answers => format!("fewer than {needed} replicas seem to be up"),
-                Shortfall::Majority => "too few replicas are up for a majority".to_owned(),
-                Shortfall::Primaries { .. } => "too few primaries seem to be up".to_owned(),
+                Shortfall::Answers if needed == 1 => "no replica seemed to be up".to_owned(),
+                Shortfall::Answers => format!("fewer than {needed} replicas seemed to be up"),
+                Shortfall::Majority => "too few replicas seemed up for a majority".to_owned(),
+                Shortfall::Primaries { .. } => "too few primaries seemed to be up".to_owned(),
                 Shortfall::DataCenter { center, .. } => {
                     let center = names.several_centers().map_or("?", |all| all.name(center));
-                    format!("too few replicas seem to be up in {center}")
+                    format!("too few replicas seemed to be up in {center}")
                 }
                 Shortfall::PendingReplicas => {
                     crate::text::log::conditions::TOO_MANY_PENDING.to_owned()
                 }
-                Shortfall::Commit => "too few replicas seem to be up for the commit".to_owned(),
+                Shortfall::Commit => "too few replicas seemed to be up for the commit".to_owned(),
                 Shortfall::Siblings { most } => format!("the limit is {most} siblings"),
                 Shortfall::MoreThanN { n, asked } => {
                     format!("it needs {asked} replicas, but N = {n}")

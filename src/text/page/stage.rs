@@ -44,6 +44,18 @@ pub(crate) fn down_with_hints(kept_for: &[Rc<str>]) -> Texts {
     stuck.into_iter().filter(|_| !kept_for.is_empty()).chain([down.to_owned()]).collect()
 }
 
+/// A replica's card shows its own copy, which may differ from the hint.
+pub(crate) fn also_keeps_for(nodes: &[Rc<str>]) -> Texts {
+    let all = log::list(nodes);
+    texts([
+        format!("also keeps a hint for {all}"),
+        format!("+ a hint for {all}"),
+        format!("+ hint for {all}"),
+        "+ hint".to_owned(),
+        "hint".to_owned(),
+    ])
+}
+
 pub fn node_status(status: &NodeStatus) -> Texts {
     match status {
         NodeStatus::Down => texts([node_state(NodeState::Down)]),
