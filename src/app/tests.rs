@@ -5,6 +5,7 @@ mod badges;
 mod branches;
 mod cassandra;
 mod claims;
+mod collar;
 mod copies;
 mod focus;
 mod history;

@@ -50,7 +50,7 @@ pub struct Stage {
     /// Partition groups. Empty if there is no partition.
     pub groups: Rc<Vec<GroupArea>>,
     /// The grounds under a ring's tokens, which lie on top of `groups`.
-    pub collar: Rc<Vec<GroupArea>>,
+    pub(crate) collar: Rc<Vec<GroupArea>>,
     pub partition_tag: Option<Rc<PartitionTag>>,
     /// Whether there is a partition, even in a view without its tag.
     pub(crate) is_partitioned: bool,

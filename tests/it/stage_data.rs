@@ -348,24 +348,6 @@ fn every_view_shows_any_two_sides_with_one_cut() {
 }
 
 #[test]
-fn each_token_stands_on_the_ground_of_its_side() {
-    for seed in 1..=30 {
-        let mut model = crate::playing::opened(&format!("practice=partition&seed={seed}"));
-        for room in [plain(390, 300), plain(520, 400), plain(1_040, 760)] {
-            resize(&mut model, room);
-            let stage = &model.scene().stage;
-            let labels = Vec::from_iter(stage.drawing.above.iter().flat_map(|it| texts(&it.marks)));
-            for node in stage.nodes.iter() {
-                let token = labels.iter().find(|it| it.text == node.name).expect("a token");
-                let ground =
-                    stage.collar.iter().find(|it| is_inside(&it.path, token.area.middle()));
-                assert_eq!(ground.map(|it| it.number), node.group, "{seed}: {}", node.name);
-            }
-        }
-    }
-}
-
-#[test]
 fn no_message_gets_across_a_partition() {
     let mut model = crate::playing::opened("example=regions");
     let side = |nodes: std::ops::Range<u16>, client| {
