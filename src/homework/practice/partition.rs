@@ -39,7 +39,7 @@ pub(super) fn question(draw: &mut Draw) -> Draft {
         }),
         clients: &CLIENTS,
         script: vec![
-            json!({"seed": {"key": KEY, "value": ["milk"], "clock": {NODES[0]: 1}}}),
+            json!({"seed": {"key": KEY, "value": ["milk"]}}),
             json!({"partition": groups}),
         ],
         step: json!({
@@ -69,8 +69,6 @@ fn script(requests: Requests, vias: [&str; 2]) -> (Vec<String>, Vec<Value>) {
                 json!({"id": id, "client": CLIENTS[side], "key": KEY, "via": vias[side]});
             if *kind == "put" {
                 request["value"] = json!(["milk", item]);
-                // Both have seen the first cart, so it doesn't stay as a sibling.
-                request["context"] = json!({NODES[0]: 1});
             }
             script.push(json!({*kind: request}));
             ids.push(id);
