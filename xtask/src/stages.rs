@@ -128,7 +128,8 @@ impl Stage {
         let targets = match self {
             Self::IntegrationTests if is_quick => [&["--workspace"], &QUICK_TESTS[..]].concat(),
             Self::IntegrationTests => vec!["--workspace", "--test=*"],
-            // Unit tests compile the library a second time. They're short, so optimizing it doesn't pay.
+            Self::UnitTests if effort == Effort::Thorough => vec!["--workspace", "--lib"],
+            // Unit tests compile the library a second time. Sampled, they're too short for optimizing it to pay.
             Self::UnitTests => {
                 vec![
                     "--workspace",
