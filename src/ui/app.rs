@@ -197,7 +197,9 @@ impl Component for App {
         if let Some(progress) = browser::stored(requests::PROGRESS) {
             app.apply(LessonMsg::RecallProgress(progress), context);
         }
-        app.model.recall_answers(&browser::kept_in_tab(requests::ANSWERS).unwrap_or_default());
+        if let Some(answers) = browser::kept_in_tab(requests::ANSWERS) {
+            app.model.recall_answers(&answers);
+        }
         app.begin(context);
         if present::was_on_before_reload() {
             app.show_presenter_view();

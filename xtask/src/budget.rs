@@ -8,7 +8,7 @@ use std::path::Path;
 
 /// The size budget in bytes for the wasm needed before the first interaction. On the benchmark's slow
 /// connection, every 20,000 bytes add 0.1 s.
-const FIRST_PART: usize = 462_000;
+const FIRST_PART: usize = 460_000;
 
 /// The same for the part that a lesson's first step needs besides.
 const LESSON_PART: usize = 570_000;
