@@ -41,9 +41,9 @@ pub(crate) fn Caption(props: &CaptionProps) -> Html {
         true => {
             html! { <a href={lesson::address(CURE_LESSON)} title={conditions::CURE} data-testid="caption-cure">{ detail }</a> }
         }
-        false => html! { rest },
+        false => html! { lesson::unbroken(rest) },
     };
-    let cause = if has_cure { "" } else { cause };
+    let [reason, cause] = [reason, if has_cure { "" } else { cause }].map(lesson::unbroken);
     html! {
         <p class={classes!("caption", tone, is_long.then_some("is-long"))} data-testid="caption">
             <span class="caption-text"><b class="caption-reason">{ reason }</b><span class="caption-cause">{ cause }</span>{ rest }</span>
