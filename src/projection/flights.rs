@@ -133,7 +133,7 @@ impl Preparing<'_> {
             cards: [envelope.from, envelope.to].map(|end| area(self.layout, end)),
             status,
             behind: 0,
-            way: 1_000,
+            way: sim::Flight::WHOLE_WAY,
         }
     }
 

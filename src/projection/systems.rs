@@ -8,7 +8,7 @@ use crate::sim::ledger::{Ledger, OpRecord};
 use crate::sim::port::{Port, Remark};
 use crate::sim::traffic::{Second, Shop, Totals};
 use crate::sim::world::World;
-use crate::text::page::{self, other_system as words};
+use crate::text::page::{self, NOT_SENT, other_system as words};
 use crate::text::why::Wording;
 use crate::time::SimTime;
 use std::rc::Rc;
@@ -35,14 +35,18 @@ impl<'a> Side<'a> {
         Wording { names: self.history.world().names(), ledger: self.ledger }
     }
 
-    fn outcome(self, op: OpId) -> String {
+    fn is_lost(self, op: OpId) -> bool {
         let world = self.history.world();
         let holds =
             |it: Question| it.answer(self.ledger, world, world.now()) == Answer::Holds(true);
         let is_write = self.ledger.get(op).is_some_and(OpRecord::is_write);
-        match is_write && (holds(Question::LostWrite(op)) || holds(Question::LostUpdate(op))) {
+        is_write && (holds(Question::LostWrite(op)) || holds(Question::LostUpdate(op)))
+    }
+
+    fn outcome(self, op: OpId) -> String {
+        match self.is_lost(op) {
             true => words::LOST.to_owned(),
-            false => self.words().outcome(op, world),
+            false => self.words().outcome(op, self.history.world()),
         }
     }
 
@@ -62,7 +66,7 @@ impl Both<'_> {
         let [run, other] = self.sides;
         let row = |request: &OpRecord| {
             let same = self.port.ops.get(&request.op);
-            let answer = same.map_or_else(|| words::NOT_SENT.to_owned(), |op| other.outcome(*op));
+            let answer = same.map_or_else(|| NOT_SENT.to_owned(), |op| other.outcome(*op));
             let subject = run.words().detailed(request.op);
             OutcomeRow {
                 subject: words::step_at(&subject, request.invoked_at).into(),
@@ -126,10 +130,9 @@ impl Both<'_> {
         })?;
         let ended = request.completed_at.max(same(request).and_then(|it| it.completed_at));
         let (name, is_saved) = (run.words().request(request.op), OpRecord::is_acknowledged);
-        let is_lost = |side: Side<'_>, it: &OpRecord| side.outcome(it.op) == words::LOST;
         let text = match same(request).filter(|same| is_saved(same) && is_saved(request)) {
-            Some(same) if is_lost(other, same) => words::lost_later(&name, self.presets[1]),
-            Some(_) if is_lost(run, request) => words::lost_later(&name, self.presets[0]),
+            Some(same) if other.is_lost(same.op) => words::lost_later(&name, self.presets[1]),
+            Some(_) if run.is_lost(request.op) => words::lost_later(&name, self.presets[0]),
             _ => words::ends_differently(&name),
         };
         Some(Difference {

@@ -48,6 +48,9 @@ impl Outage {
     /// Returns the outage as each side of a partition meets it, where the other sides are silent too.
     pub fn by_side(world: &World) -> Vec<Self> {
         let (whole, faults) = (Self::of(world), world.faults());
+        if faults.cuts.is_empty() {
+            return vec![whole];
+        }
         let nodes = || world.hosts().iter().map(|host| host.node.id());
         let is_cut = |one, other| faults.blocks(Endpoint::Node(one), Endpoint::Node(other));
         let mut sides: Vec<Self> = Vec::new();

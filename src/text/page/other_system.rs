@@ -18,7 +18,6 @@ pub const SAME_COUNTS: &str = "In every whole second, visits end the same way on
 #[cfg(target_arch = "wasm32")]
 pub(crate) const SAME_RESULTS: &str = "Every request ends the same way on both sides.";
 pub(crate) const LOST: &str = "succeeds, then is lost";
-pub(crate) const NOT_SENT: &str = "not sent";
 pub(crate) const VISITS_DIFFER: &str = "Some visits of the second before end differently.";
 pub(crate) const SAVED: &str = "Visits saved so far";
 pub(crate) const NOT_SAVED: &str = "Not saved";
