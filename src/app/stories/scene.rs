@@ -74,14 +74,16 @@ impl Model {
         self.follow_clients();
     }
 
-    /// Plays the script with the lecturer's changes, from the cue in which they were made. After the last cue,
-    /// that means from the first. Returns false if there's no such change.
+    /// Plays the script with the lecturer's changes, from the cue in which they were made. It starts at the first
+    /// cue if the last is over, or if a rule changed: results under the old rule would pass for the new one's.
+    /// Returns false if there's no such change.
     pub(in crate::app) fn vary_scene(&mut self) -> bool {
         self.return_from_visit();
         let is_changed = self.scene_panel().is_some_and(|it| it.state == SceneState::Changed);
         let Some(mut scene) = self.open_scene.take_if(|_| is_changed) else { return false };
         let own = scene.own_commands(&self.history);
-        let cue = scene.cue_at(Stop::before(&own[0])).unwrap_or(0);
+        let has_new_rule = own.iter().any(|it| matches!(*it.command, Command::Set(_)));
+        let cue = scene.cue_at(Stop::before(&own[0])).filter(|_| !has_new_rule).unwrap_or(0);
         scene.changes.iter_mut().for_each(|change| change.stop = change.stop.min(cue));
         for logged in own.iter().filter(|it| Insertion::can_move(&it.command)) {
             let change = Insertion::new(cue, &self.history, logged);
