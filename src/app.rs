@@ -79,7 +79,7 @@ pub use runs::open::keeps_workbench as keeps_sandbox;
 pub use shortcuts::{KeyChoice, SHORTCUTS};
 pub use state::export::{ExportChoice, ExportedFile};
 #[cfg(target_arch = "wasm32")]
-pub(crate) use state::lecture::{Bookmark, ScenePanel, SceneState};
+pub(crate) use state::lecture::{Bookmark, ScenePanel, SceneState, Slot};
 pub use state::panel::Panel;
 pub use state::put::{PutAnswer, PutChoice, PutOption};
 pub use state::snapshot::Snapshot;

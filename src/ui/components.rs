@@ -89,7 +89,9 @@ pub(crate) use repair::RepairCard;
 pub(crate) use replay_on::{REPLAY_BUTTONS, ReplayOn};
 pub(crate) use replicas::ReplicasCard;
 pub(crate) use request::RequestCard;
-pub(crate) use scenes::{BackToLesson, SceneCard, SceneMenu, open_scene, resume_scene};
+pub(crate) use scenes::{
+    BackToLesson, SceneCard, SceneMenu, open_scene, previous_scene, resume_scene,
+};
 pub(crate) use share::{ShareDialog, Shared};
 pub(crate) use shop::{SHOP_TITLE, ShopCard};
 pub(crate) use side::{FoldButtons, Side};

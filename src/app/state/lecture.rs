@@ -45,6 +45,11 @@ impl Slot {
         })
     }
 
+    /// Returns the link that opens the previous scene at its end. A lesson ignores the time.
+    pub(crate) fn end_of_previous(&self) -> Option<String> {
+        Some(format!("{}&at={}", self.previous.as_ref()?, u64::MAX))
+    }
+
     pub(crate) fn built_in(&self) -> Option<&'static LectureScene> {
         LECTURE.get(self.scene?)
     }

@@ -8,7 +8,7 @@ use crate::app::{
 };
 use crate::scene::NodeState;
 use crate::text::page::help::ShortcutAction;
-use crate::ui::components::{Blank, open_scene, resume_scene};
+use crate::ui::components::{Blank, open_scene, previous_scene, resume_scene};
 use yew::Context;
 
 impl App {
@@ -108,7 +108,7 @@ impl App {
             Some(_) if self.model.shares_clock() => WhyMsg::Close.into(),
             Some(scene) => match scene.way_back.or(self.model.earlier_stop()) {
                 Some(bookmark) => resume_scene(&bookmark),
-                None => open_scene(scene.slot.previous.as_ref()?),
+                None => previous_scene(&scene.slot)?,
             },
             None => TimeMsg::StepBack.into(),
         })

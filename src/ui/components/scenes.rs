@@ -2,7 +2,7 @@
 
 use super::icons::{Icon, icon};
 use crate::app::examples::LECTURE;
-use crate::app::{Bookmark, FileMsg, LessonMsg, Msg, ScenePanel, SceneState, Tab, TimeMsg};
+use crate::app::{Bookmark, FileMsg, LessonMsg, Msg, ScenePanel, SceneState, Slot, Tab, TimeMsg};
 use crate::text::page::lecture as words;
 use crate::ui::link::use_link;
 use crate::ui::{browser, menu};
@@ -20,6 +20,12 @@ pub(crate) fn open_scene(link: &str) -> Msg {
 pub(crate) fn resume_scene(bookmark: &Bookmark) -> Msg {
     browser::set_fragment(&bookmark.slot.link);
     FileMsg::OpenText(bookmark.link()).into()
+}
+
+/// Works like [`open_scene`], but opens the end of the scene before `slot`.
+pub(crate) fn previous_scene(slot: &Slot) -> Option<Msg> {
+    browser::set_fragment(slot.previous.as_ref()?);
+    Some(FileMsg::OpenText(slot.end_of_previous()?).into())
 }
 
 #[derive(Properties, PartialEq)]
