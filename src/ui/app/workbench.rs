@@ -88,7 +88,9 @@ impl App {
     }
 
     fn why_button(&self, scene: &Scene) -> Html {
-        let has_question = scene.headline.as_ref().is_some_and(|line| line.question.is_some());
+        // A scene's question takes the place of the headline that Why? would explain.
+        let headline = scene.headline.as_ref().filter(|_| self.model.scene_question().is_none());
+        let has_question = headline.is_some_and(|line| line.question.is_some());
         html! {
             <button key="why" id={WHY_BUTTON} class="button ask-why" disabled={!has_question} data-testid="ask-why"
                 onclick={self.callbacks.link.sends(WhyMsg::AskAboutStage)}>{ why::WHY }</button>
