@@ -57,7 +57,7 @@ pub(crate) fn rung(guarantee: Guarantee) -> [&'static str; 2] {
         }
         Guarantee::ReadYourWrites => ["Read your writes", "your own change shows"],
         Guarantee::MonotonicReads => ["Monotonic reads", "never back in time"],
-        Guarantee::Converged => ["Converged", "the replicas agree now"],
+        Guarantee::Converged => ["Converged", "running replicas agree"],
     }
 }
 
@@ -121,7 +121,20 @@ pub(crate) fn unwritten((client, value): Said<'_>) -> String {
 }
 
 pub(crate) fn forgot((client, old): Said<'_>, (_, new): Said<'_>) -> String {
-    format!("{client} wrote {new}, but then got {old}.")
+    match new {
+        NOTHING => format!("{client} deleted the key, but then got {old}."),
+        _ => format!("{client} wrote {new}, but then got {old}."),
+    }
+}
+
+/// Names a write by its value. One without a value is a delete.
+fn write_of(value: &str) -> String {
+    if value == NOTHING { "delete".to_owned() } else { format!("write of {value}") }
+}
+
+/// Does the same where the value alone is enough.
+fn written(value: &str) -> &str {
+    if value == NOTHING { "the delete" } else { value }
 }
 
 pub(crate) fn went_back((client, old): Said<'_>, (_, new): Said<'_>) -> String {
@@ -138,18 +151,18 @@ pub(crate) fn missed(
     let ((client, old), (writer, new)) = (read, write);
     match (last, witness) {
         (Link::OwnOrder, None) => forgot(read, write),
-        (_, None) => format!("{client} got {old} after {writer}'s write of {new} had ended."),
+        (_, None) => format!("{client} got {old} after {writer}'s {} had ended.", write_of(new)),
         (Link::OwnOrder, Some(seen)) => went_back(read, seen),
         (_, Some((other, _))) => format!("{client} got {old} after {other} had seen {new}."),
     }
 }
 
 pub(crate) fn missed_cause((client, effect): Said<'_>, (_, cause): Said<'_>) -> String {
-    format!("{client} saw {effect}, but then missed {cause}, which came before it.")
+    format!("{client} saw {effect}, but then missed {}, which came before it.", written(cause))
 }
 
 pub(crate) fn missed_earlier((client, old): Said<'_>, (_, new): Said<'_>) -> String {
-    format!("{client} got {old}, although {new} has to come before that read.")
+    format!("{client} got {old}, although {} has to come before that read.", written(new))
 }
 
 pub(crate) fn opposite([(one, first), (_, second)]: [Said<'_>; 2], other: &str) -> String {
@@ -159,16 +172,25 @@ pub(crate) fn opposite([(one, first), (_, second)]: [Said<'_>; 2], other: &str) 
 pub(crate) const CROSSED: &str = "A read that misses a write must come before that write. Here that makes a circle, not an order.";
 
 pub(crate) fn early((reader, value): Said<'_>, writer: &str) -> String {
-    format!("{reader} got {value} before {writer} began to write it.")
+    match value {
+        NOTHING => format!("{reader} got nothing before {writer}'s delete began."),
+        _ => format!("{reader} got {value} before {writer} began to write it."),
+    }
 }
 
 pub(crate) fn with_cause(sentence: &str, (writer, old): Said<'_>, (_, new): Said<'_>) -> String {
-    format!("{sentence} {writer} had read {old} before writing {new}.")
+    match new {
+        NOTHING => format!("{sentence} {writer} had read {old} before deleting it."),
+        _ => format!("{sentence} {writer} had read {old} before writing {new}."),
+    }
 }
 
 /// Explains why a session guarantee fails where PRAM, which implies it, holds.
-pub(crate) fn by_versions(sentence: &str) -> String {
-    format!("{sentence} That is older for this store, but the four models may order writes freely.")
+pub(crate) fn by_versions(sentence: &str, (_, old): Said<'_>) -> String {
+    format!(
+        "{sentence} PRAM still holds, because it may pretend that the {} came later.",
+        write_of(old)
+    )
 }
 
 pub(crate) fn no_order(model: Consistency) -> String {

@@ -4,7 +4,7 @@ use super::Moment;
 use crate::check::consistency::notation::TypedHistory;
 use crate::check::consistency::{Access, Request, RunHistory};
 use crate::checked::narrow;
-use crate::dynamo::ids::{Endpoint, NodeId};
+use crate::dynamo::ids::{Endpoint, NodeId, OpId};
 use crate::dynamo::message::Outcome;
 use crate::dynamo::value::Value;
 use crate::projection::partition::Groups;
@@ -76,6 +76,23 @@ fn color(all: &[Request], of: &Request) -> Option<VersionLetter> {
     Some(VersionLetter(narrow(place % COLORS)))
 }
 
+/// Returns the color of the version that a request wrote or read, as the list of versions shows it. Versions of
+/// one writer share a color, and only the newest keeps it.
+fn version_color(moment: Moment<'_>, ops: &[OpRecord], of: &OpRecord) -> Option<VersionLetter> {
+    let letter = |write: OpId| {
+        let mut versions = moment.index.versions.get(&of.key)?.iter();
+        Some(versions.find(|it| !it.mixed && it.version.origin == write)?.letter)
+    };
+    let write = match of.record.as_deref().map(|it| &it.siblings[..]) {
+        _ if of.is_write() => of.op,
+        Some([only]) => only.origin,
+        _ => return None,
+    };
+    let own = letter(write)?;
+    let mut writes = ops.iter().rev().filter(|it| it.is_write());
+    (writes.find(|it| letter(it.op) == Some(own))?.op == write).then_some(own)
+}
+
 impl Bars {
     pub fn said(&self, at: usize) -> Said<'_> {
         (&self.clients[self.all[at].client], &self.all[at].value)
@@ -141,9 +158,14 @@ impl Bars {
             let is_awaited = op.outcome.is_none()
                 && focus.upcoming_requests().next().is_some()
                 && focus.first_event.is_some_and(|first| first <= op.invoked_event);
+            // A lesson lists no versions beside the picture, so each value can have a color of its own.
+            let color = match focus.is_lesson {
+                true => color(&run.requests, request),
+                false => version_color(moment, &run.ops, op),
+            };
             Bar {
                 client: request.client,
-                color: color(&run.requests, request).filter(|_| !op.has_failed_condition()),
+                color: color.filter(|_| !op.has_failed_condition()),
                 call: op.began().1.into(),
                 end: end.or(is_awaited.then(|| world.trace_length())).map(u64::from),
                 is_void: is_void || is_awaited,

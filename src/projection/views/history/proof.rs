@@ -150,7 +150,7 @@ pub(super) fn of_run(moment: Moment<'_>, run: &RunHistory, bars: &Bars) -> Vec<R
                 Some(Some(pair @ [earlier, read])) => {
                     let mut sentence = broken(bars.said(read), bars.said(earlier));
                     if matches!(run.rungs, Ok([.., Rung::Holds(_)])) {
-                        sentence = words::by_versions(&sentence);
+                        sentence = words::by_versions(&sentence, bars.said(read));
                     }
                     let proof = Proof {
                         sentence,
