@@ -44,7 +44,8 @@ fn a_delete_that_only_a_dead_node_has_is_not_drawn_as_replaced() {
     );
     update(&mut model, ViewMsg::ShowView(StageView::Versions));
     let count = |of| labels(&model).iter().filter(|it| *it.text == *fate(of)).count();
-    assert_eq!([Fate::Stranded, Fate::Current, Fate::Replaced].map(count), [1, 1, 0]);
+    let fates = [Fate::Stranded, Fate::Outdated, Fate::Current, Fate::Replaced];
+    assert_eq!(fates.map(count), [1, 1, 0, 0]);
 }
 
 #[test]

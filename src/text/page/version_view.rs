@@ -33,6 +33,8 @@ pub(crate) enum Fate {
     Lost,
     /// Not replaced, but only nodes that are down have it.
     Stranded,
+    /// Current on the running nodes, but a node that is down has its replacement.
+    Outdated,
     /// Neither current nor replaced.
     Unknown,
 }
@@ -47,6 +49,7 @@ pub(crate) const fn fate(fate: Fate) -> &'static str {
         Fate::Replaced => "replaced",
         Fate::Lost => "lost",
         Fate::Stranded => "node down",
+        Fate::Outdated => "outdated",
         Fate::Unknown => "",
     }
 }

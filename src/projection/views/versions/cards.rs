@@ -1,11 +1,11 @@
-//! Places the cards below the picture: the clients, a lane for messages, the key's replicas, and other nodes as
-//! discs. Sizes are in unscaled CSS pixels.
+//! Places the cards below the picture: the clients, a lane for messages, the nodes that store the key, and
+//! others as discs. Sizes are in unscaled CSS pixels.
 
 use super::Moment;
 use crate::checked::narrow;
 use crate::dynamo::ids::NodeId;
 use crate::projection::block::{ALL, Block};
-use crate::projection::layout::{Layout, Lineup, Strip, client_end, node_end};
+use crate::projection::layout::{Layout, Lineup, Need, Strip, client_end, node_end};
 use crate::projection::partition::Ground;
 use crate::scene::{Area, CardForm};
 
@@ -48,8 +48,16 @@ pub(in crate::projection::views) fn place(
 ) -> Option<(Layout, Area, Ground)> {
     let cluster = moment.history.world().cluster();
     let replicas = cluster.view.ring.primaries(moment.key, cluster.policy.quorum.n);
-    let (layout, picture) =
-        stage.fit(&DETAILS, 3, |layout, detail| arrange(layout, &replicas, detail, least))?;
+    // With a shop, every node has values, but of other keys.
+    let needs = (0..).map(NodeId).zip(&stage.contents.needs);
+    let holders = needs.filter(|(node, need)| {
+        replicas.contains(node) || **need == Need::Value && !stage.contents.has_shoppers
+    });
+    let holders = Vec::from_iter(holders.map(|(node, _)| node));
+    let fit = |nodes: &[NodeId]| {
+        stage.fit(&DETAILS, 3, |layout, detail| arrange(layout, nodes, detail, least))
+    };
+    let (layout, picture) = fit(&holders).or_else(|| fit(&replicas))?;
     // The history belongs to no side. Only a column of clients reaches up beside it.
     let top =
         layout.clients.iter().map(|it| it.top + it.height / 3).fold(picture.bottom(), i32::min);

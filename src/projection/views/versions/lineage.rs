@@ -157,7 +157,10 @@ impl<'a> Lineage<'a> {
         // A row that is written twice can have a later timestamp than the indexed one.
         let version = live.filter(|live| live.row.is_some()).unwrap_or(&written.version);
         let mut siblings = self.siblings().iter();
+        let replaces_it =
+            |held: &Version| !held.same_as(version) && replaces(self.versioning, held, version);
         let fate = match self.order {
+            _ if live.is_some() && self.has_down_node(&replaces_it) => Fate::Outdated,
             Order::Time if live.is_some() && self.written == 1 => Fate::Current,
             Order::Time if live.is_some() || siblings.clone().any(|live| live.same_as(version)) => {
                 Fate::Wins
@@ -169,21 +172,22 @@ impl<'a> Lineage<'a> {
             Order::Time if self.lost_to_earlier(version) => Fate::Lost,
             _ if siblings.clone().any(|live| live.holds_of(version)) => Fate::PartlyKept,
             _ if siblings.any(|live| replaces(self.versioning, live, version)) => Fate::Replaced,
-            _ if self.is_on_down_node(version) => Fate::Stranded,
+            _ if self.has_down_node(&|held| held.same_as(version)) => Fate::Stranded,
             _ => Fate::Unknown,
         };
         let (is_written, is_compared) = (place < self.written, self.is_compared(place));
         Entry { place, written, version, clock: version.clock(), is_written, is_compared, fate }
     }
 
-    fn is_on_down_node(&self, version: &Version) -> bool {
+    /// Returns true if a node that is down holds such a version.
+    fn has_down_node(&self, is_meant: &dyn Fn(&Version) -> bool) -> bool {
         let key = self.moment.key.id;
         let mut down = self.world.hosts().iter().filter(|host| host.health == Health::Down);
         down.any(|host| {
             let store = host.node.store();
             let hinted = store.hinted().filter(|it| it.1 == key).map(|it| it.2);
             let copies = self.world.copy_in_use(&host.node, key).into_iter().chain(hinted);
-            copies.flat_map(|copy| &copy.siblings).any(|held| held.same_as(version))
+            copies.flat_map(|copy| &copy.siblings).any(|held| is_meant(held))
         })
     }
 
@@ -318,7 +322,9 @@ impl Entry<'_> {
         let strong = Style { weight: 650, ..NOTE };
         match self.fate {
             Fate::Wins | Fate::Current | Fate::PartlyKept => strong.hued(Hue::Good),
-            Fate::Sibling | Fate::Diverged | Fate::Stranded => strong.hued(Hue::Warning),
+            Fate::Sibling | Fate::Diverged | Fate::Stranded | Fate::Outdated => {
+                strong.hued(Hue::Warning)
+            }
             Fate::Lost => strong.hued(Hue::Bad),
             Fate::Replaced | Fate::Unknown => NOTE,
         }

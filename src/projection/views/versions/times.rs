@@ -21,6 +21,7 @@ const LINE: (f64, f64) = (15.0, 26.0);
 /// The greatest distance between the axes.
 const BETWEEN_MAX: f64 = 190.0;
 const PILL: f64 = 18.0;
+const TITLE_INDENT: f64 = 10.0;
 const PADDING: f64 = 4.0;
 /// Smaller offsets come from timestamps that were bumped to keep them increasing.
 const OFFSET_LEAST_US: u64 = 1_000;
@@ -76,14 +77,18 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, lineage: &Lineage<'_>, comparison: &Co
     let axes =
         [picture.top + rim + if stacks { line } else { 0.0 }, picture.top + picture.height - rim];
     let earlier = words::earlier(lineage.left_out(&entries)).unwrap_or_default();
-    let (head, title) = (picture.band(0.0, line), Style { role: Role::Muted, ..VALUE });
+    let titles = picture.column(TITLE_INDENT, width - TITLE_INDENT);
+    let (head, title) = (titles.band(0.0, line), Style { role: Role::Muted, ..VALUE });
     let taken = sheet.width(title, words::REAL_TIME) + 8.0;
     sheet.text(head, Anchor::Start, title, &[words::REAL_TIME]);
-    sheet.text(head.column(taken, width - taken), Anchor::End, NOTE, &[earlier]);
-    let foot = picture.band(picture.height - line, line);
+    sheet.text(head.column(taken, head.width - taken), Anchor::End, NOTE, &[earlier]);
+    let foot = titles.band(picture.height - line, line);
     sheet.text(foot, Anchor::Start, title, &[words::STAMPS]);
-    for y in axes {
-        sheet.arrow(&[(picture.left, y), (picture.right(), y)], 8.0);
+    // Each axis starts at its title, which would otherwise seem to head whatever is next to it.
+    for (y, title) in axes.into_iter().zip([head, foot]) {
+        let (left, from) = (picture.left, title.middle().1);
+        let corners = [(left + TITLE_INDENT / 2.0, from), (left, from), (left, y)];
+        sheet.arrow(&[&corners[..], &[(picture.right(), y)]].concat(), 8.0);
     }
     let real: Vec<i64> = writes.iter().filter_map(|write| write.real_us).collect();
     let stamps: Vec<i64> = entries.iter().map(|entry| entry.version.timestamp_us).collect();
@@ -103,7 +108,7 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, lineage: &Lineage<'_>, comparison: &Co
     }
     if let Some((text, hue)) = offsets(sheet, lineage, written(), axes) {
         let taken = sheet.width(title, words::STAMPS) + 8.0;
-        sheet.text(foot.column(taken, width - taken), Anchor::End, NAME.hued(hue), &[text]);
+        sheet.text(foot.column(taken, foot.width - taken), Anchor::End, NAME.hued(hue), &[text]);
     }
     let panel = whole.band(height - below, below);
     if !comparison.title.is_empty() {
