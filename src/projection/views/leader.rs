@@ -1,6 +1,6 @@
 //! The picture of a single leader, which hashes nothing: the leader above its followers, each with its log.
 
-use super::sketch::arrow;
+use super::sketch::{arrow, line};
 use super::{Arranged, Moment};
 use crate::checked::saturate;
 use crate::dynamo::ids::NodeId;
@@ -47,10 +47,7 @@ pub(super) fn draw(moment: Moment<'_>, stage: &Layout) -> Option<Arranged> {
         })?;
     let (mut drawing, mut sentences) = (Drawing::default(), Vec::new());
     let (leading, top) = (world.node(leader)?, layout.nodes[order[0]]);
-    let (end, first_row) = (
-        position(leading.store()),
-        layout.nodes.iter().map(|card| card.top).filter(|y| *y > top.top).min(),
-    );
+    let end = position(leading.store());
     for (host, card) in world.hosts().iter().zip(&layout.nodes) {
         let (id, store) = (host.node.id(), host.node.store());
         let own = position(store);
@@ -64,21 +61,35 @@ pub(super) fn draw(moment: Moment<'_>, stage: &Layout) -> Option<Arranged> {
         let height = layout.units(LOG);
         let y = if id == leader { card.top - height } else { card.bottom() };
         drawing.above.extend(log(&layout, Area { top: y, height, ..*card }, id, (own, state)));
-        let to = Point { y: card.top - layout.units(3.0), ..card.middle() };
-        let from = Point { x: (top.middle().x * 3 + to.x) / 4, y: top.bottom() };
-        // A follower in the second row gets its arrow if that passes straight between two cards.
-        let is_clear = from.x.abs_diff(to.x) <= 10
-            && layout.nodes.iter().all(|other| {
-                !(top.bottom()..card.top).contains(&other.top)
-                    || !(other.left..=other.right()).contains(&to.x)
-            });
-        if (Some(card.top) == first_row || is_clear) && id != leader && !host.node.leads() {
-            let marks = arrow(&layout, top.nearest(from), to, Role::ThinLine).into();
+        if id != leader && !host.node.leads() {
+            let marks = replication_arrow(&layout, top, *card).unwrap_or_default();
             drawing.below.push(Shape { hue: Hue::Neutral, marks });
         }
     }
     drawing.description = sentences.join(" ").into();
     Some(Arranged::new(layout, drawing, Ground::Columns(0)))
+}
+
+/// Returns an arrow from the leader's card. It reaches a lower row through a gap between the cards above, if
+/// there is one.
+fn replication_arrow(layout: &Layout, leader: Area, card: Area) -> Option<Vec<Mark>> {
+    let above = layout.nodes.iter().filter(|it| (leader.bottom()..card.top).contains(&it.top));
+    let clear = layout.units(3.0);
+    let gaps = above.clone().flat_map(|it| [it.left - clear, it.right() + clear]);
+    let is_open = |x: &i32| {
+        (card.left + 3 * clear..card.right() - 3 * clear).contains(x)
+            && above.clone().all(|it| !(it.left..=it.right()).contains(x))
+    };
+    let x = gaps.chain([card.middle().x]).filter(is_open);
+    let x = x.min_by_key(|x| x.abs_diff(card.middle().x))?;
+    let from = leader.nearest(Point { x: (leader.middle().x * 3 + x) / 4, y: leader.bottom() });
+    let to = Point { x, y: card.top - clear };
+    let Some(row) = above.map(|it| it.top).min() else {
+        return Some(arrow(layout, from, to, Role::ThinLine).into());
+    };
+    let bend = Point { x, y: row - clear };
+    let [down, head] = arrow(layout, bend, to, Role::ThinLine);
+    Some(vec![line(from, bend, Role::ThinLine), down, head])
 }
 
 /// Returns the position of the newest log entry that a node has applied.
