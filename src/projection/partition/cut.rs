@@ -1,7 +1,8 @@
 //! Draws a partition's cut as a dashed line, with its tag on it.
 
-use super::areas::{Split, across};
+use super::areas::{Card, Split, across};
 use crate::checked::truncate;
+use crate::projection::layout::PointF;
 use crate::projection::route::Route;
 use crate::projection::typeset::Font;
 use crate::scene::{Anchor, Area, CutLine, Mark, PartitionTag, Point, Role, point_attr};
@@ -14,6 +15,8 @@ pub(super) const DASH: (f64, f64) = (8.0, 14.0);
 const REACH: f64 = 26.0;
 /// The side of a tag without text, in tenths of a CSS pixel. It's the smallest target that WCAG 2.5.8 allows.
 const SMALL_TAG: i32 = 240;
+/// How much nearer to one side than to another a tag may be, in CSS pixels.
+const OFF_BORDER_MAX: i32 = 8;
 
 fn dashes(lines: &[Route]) -> Vec<Route> {
     let mut dashes = Vec::new();
@@ -52,20 +55,24 @@ impl Split<'_> {
             let outside = places.filter(|place| place.distance(layout.center) >= layout.radius);
             outside.filter_map(|place| free(place.point(), size)).min_by_key(distance)
         };
+        let is_ring = layout.radius > 0.0;
         let nearest = |size: (i32, i32)| {
             let steps = |length: i32| (0..length).step_by(80);
             let places = steps(layout.size.width)
                 .flat_map(|x| steps(layout.size.height).map(move |y| Point { x, y }));
-            places.filter_map(|place| free(place, size)).min_by_key(distance)
+            let areas = places.filter_map(|place| free(place, size));
+            areas.filter(|it| is_ring || self.is_between_sides(it.middle())).min_by_key(distance)
         };
         let small = (SMALL_TAG, SMALL_TAG);
-        let area = free(center, full).filter(|_| layout.radius > 0.0).or_else(|| on_cut(full));
+        let area = free(center, full).filter(|_| is_ring).or_else(|| on_cut(full));
         let area = area.or_else(|| on_cut(small));
-        // In a row, a tag off the cut would seem to separate other cards.
-        if area.is_none() && layout.radius == 0.0 && !self.cut.is_empty() {
+        let is_scattered = is_ring || self.cut.is_empty();
+        let area =
+            area.or_else(|| is_scattered.then(|| nearest(full).or_else(|| nearest(small)))?);
+        // In a row, a tag anywhere else would seem to separate other cards.
+        if area.is_none() && !is_ring {
             return None;
         }
-        let area = area.or_else(|| nearest(full)).or_else(|| nearest(small));
         let area = area.unwrap_or_else(|| Area::around(center, SMALL_TAG, SMALL_TAG));
         let (place, is_short) = (area.middle(), area.width == SMALL_TAG);
         let at = |x: i32, y: i32| point_attr(Point { x: place.x + x, y: place.y + y });
@@ -87,6 +94,16 @@ impl Split<'_> {
             place,
             is_short,
         })
+    }
+
+    /// Returns true if a place is about as far from another side's cards as from the nearest card.
+    fn is_between_sides(&self, place: Point) -> bool {
+        let away = |card: &&Card| {
+            truncate::<i32>(PointF::from(card.area.nearest(place)).distance(place.into()))
+        };
+        let Some(nearest) = self.cards.iter().min_by_key(away) else { return false };
+        let mut others = self.cards.iter().filter(|it| it.side != nearest.side);
+        others.any(|it| away(&it) <= away(&nearest) + OFF_BORDER_MAX)
     }
 
     /// Returns the cut, without the dashes that would cross `taken`. Scattered sides get a short one where they're

@@ -176,8 +176,6 @@ impl Discs {
 
     /// Draws replicas as filled discs, and other tokens as outlines.
     pub fn draw(&self, facts: &Facts, layout: &Layout, drawing: &mut Drawing) {
-        // Without a stem, a lettered token would pass for its node, on the wrong side of a partition.
-        let are_dots = facts.is_split && facts.has_virtual_nodes();
         for disc in &self.shown {
             let (back, ink) = match disc.part {
                 _ if facts.down.contains(&disc.owner) => (Role::Ghost, Role::Hued),
@@ -186,7 +184,7 @@ impl Discs {
             };
             let label = self.font.label(&disc.text, disc.area.middle(), Anchor::Middle, ink);
             let radius = disc.area.height / 2;
-            let marks = if are_dots {
+            let marks = if are_dots(facts) {
                 vec![back.boxed(Area::around(disc.area.middle(), radius, radius), radius / 2)]
             } else {
                 vec![back.boxed(disc.area, radius), Mark::Text(label)]
@@ -206,6 +204,11 @@ impl Discs {
             drawing.spots.push(Spot { area: rim, target: SpotTarget::Key });
         }
     }
+}
+
+/// Without a stem, a token's letter or note would pass for its node's, on the wrong side of a partition.
+pub(super) fn are_dots(facts: &Facts) -> bool {
+    facts.is_split && facts.has_virtual_nodes()
 }
 
 fn hue(facts: &Facts, disc: &Disc) -> Hue {

@@ -2,7 +2,7 @@
 
 use super::Facts;
 use super::band::hash;
-use super::discs::{Disc, Discs};
+use super::discs::{Disc, Discs, are_dots};
 use super::numbers::Numbers;
 use super::walk::Walk;
 use crate::checked::truncate;
@@ -66,7 +66,7 @@ pub(super) fn draw(
     drawing
         .above
         .push(Shape { hue: Hue::Accent, marks: key.iter().cloned().map(Mark::Text).collect() });
-    for disc in &discs.shown {
+    for disc in discs.shown.iter().filter(|_| !are_dots(facts)) {
         let (text, hue) = match disc.part {
             ArcPart::Skipped => (words::SKIP, Hue::Neutral),
             ArcPart::StandIn => (words::STAND_IN, Hue::Warning),
