@@ -6,7 +6,8 @@ use crate::dynamo::ids::NodeId;
 use crate::dynamo::node::{NET_TICK_TIMEOUT, Node};
 use crate::dynamo::policy::Detector;
 use crate::dynamo::quorum::put::Asked;
-use crate::sim::history::History;
+use crate::sim::command::Command;
+use crate::sim::history::{History, Logged};
 use crate::sim::world::{Ahead, Health, Host, World};
 use crate::time::{SimDuration, SimTime};
 
@@ -19,6 +20,8 @@ pub(in crate::projection) struct Watcher {
     pub node: NodeId,
     pub health: Health,
     pub suspects: bool,
+    /// Whether a script's `suspect` step, and not its detector, is why.
+    pub is_told: bool,
     /// Whether its suspicion has expired, and it hasn't heard from the subject since.
     pub will_retry: bool,
     /// How long it has waited, or had waited when it gave up. `None` if it isn't counting.
@@ -57,12 +60,18 @@ pub(crate) fn awaits_verdict(history: &History, subject: NodeId, now: SimTime) -
 }
 
 impl Silence {
-    pub fn of(world: &World, subject: NodeId, now: SimTime) -> Self {
+    pub fn of(history: &History, subject: NodeId, now: SimTime) -> Self {
+        let world = history.world();
         let ahead = world.ahead();
         let watcher = |host: &Host| {
             let (node, beliefs) = (&*host.node, host.node.failure_detector());
             let suspects = !beliefs.trusts(subject, now);
+            let tells = |it: &&Logged| *it.command == Command::Suspect(node.id(), subject);
+            let told = history.done().iter().rfind(tells).filter(|_| suspects);
+            let is_told =
+                told.is_some_and(|it| beliefs.silent_since(subject).is_none_or(|at| at <= it.at));
             let wait = match detector(world) {
+                _ if is_told => None,
                 Some(Detector::Phi) => for_heartbeats(node, subject, now),
                 Some(Detector::NetTick) if beliefs.is_given_up(subject) => None,
                 Some(Detector::NetTick) => for_reply(world, node, subject, now)
@@ -70,10 +79,19 @@ impl Silence {
                 Some(Detector::Lazy) if !suspects => for_reply(world, node, subject, now),
                 _ => None,
             };
-            let near = wait.map_or(if suspects { 1_000 } else { 0 }, |(_, near)| near.min(1_000));
+            let unmeasured = if suspects && !is_told { 1_000 } else { 0 };
+            let near = wait.map_or(unmeasured, |(_, near)| near.min(1_000));
             let waited = wait.map(|(waited, _)| waited);
             let will_retry = !suspects && beliefs.silent_since(subject).is_some();
-            Watcher { node: node.id(), health: host.health, suspects, will_retry, waited, near }
+            Watcher {
+                node: node.id(),
+                health: host.health,
+                suspects,
+                is_told,
+                will_retry,
+                waited,
+                near,
+            }
         };
         Self { subject, watchers: watchers(world, subject).map(watcher).collect() }
     }

@@ -109,7 +109,7 @@ fn a_node_gives_up_when_its_bar_is_full_and_not_before() {
         let mut verdicts = 0;
         while awaits_verdict(&history, B, history.world().now()) {
             let next = history.next_at().expect("a timer");
-            let before = Silence::of(history.world(), B, next);
+            let before = Silence::of(&history, B, next);
             let known = history.trace().len();
             history.step();
             for watcher in before.watchers.iter().filter(|watcher| !watcher.suspects) {
@@ -127,7 +127,7 @@ fn a_node_gives_up_when_its_bar_is_full_and_not_before() {
                 }
             }
         }
-        let silence = Silence::of(history.world(), B, history.world().now());
+        let silence = Silence::of(&history, B, history.world().now());
         assert_eq!((verdicts, silence.suspecting()), (4, 4), "{preset}");
     }
 }

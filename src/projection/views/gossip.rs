@@ -46,7 +46,7 @@ pub(super) fn draw(moment: Moment<'_>, stage: &Layout) -> Option<Arranged> {
         Topic::Change => {
             Spread::of(history, now).iter().for_each(|spread| change::draw(&mut sheet, spread));
         }
-        Topic::Failure(node) => failure::draw(&mut sheet, &Silence::of(world, node, now)),
+        Topic::Failure(node) => failure::draw(&mut sheet, &Silence::of(history, node, now)),
     }
     let drawing = sheet.finish();
     Some(Arranged::new(layout, drawing, Ground::Columns(0)))

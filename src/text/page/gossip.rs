@@ -32,6 +32,7 @@ pub(crate) const BY_ROUND: [&str; 3] = ["Nodes that know, by round", "Know, by r
 pub(crate) const LIMIT: &str = "own limit";
 pub(crate) const GAVE_UP: &str = "gave up";
 pub(crate) const WILL_RETRY: [&str; 2] = ["timed out, will try again", "will try again"];
+pub(crate) const WAS_TOLD: [&str; 2] = ["was told, without waiting", "was told"];
 pub(crate) const NOT_WAITING: [&str; 2] = ["no request is waiting", "not waiting"];
 
 pub(crate) const KNOWS: &str = "knows";
@@ -90,6 +91,11 @@ pub(crate) fn rule(detector: Option<Detector>, node: &str) -> [String; 2] {
         }
     };
     [format!("Nobody announces a failure. {long}"), short.to_owned()]
+}
+
+pub(crate) fn told(node: &str) -> [String; 2] {
+    let short = format!("The script told {node}.");
+    [format!("{short} A real node would have to find out by waiting."), short]
 }
 
 pub(crate) fn know(count: usize, of: usize) -> [String; 2] {

@@ -22,7 +22,11 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, silence: &Silence) {
     let (world, subject) = (sheet.world, silence.subject);
     let name = sheet.name(subject);
     let is_down = world.hosts()[usize::from(subject.0)].health == Health::Down;
-    sheet.heading(&words::failure_title(name, is_down), &words::rule(detector(world), name));
+    let rule = match silence.watchers.iter().find(|it| it.is_told) {
+        Some(told) => words::told(sheet.name(told.node)),
+        None => words::rule(detector(world), name),
+    };
+    sheet.heading(&words::failure_title(name, is_down), &rule);
     sheet.caption_outage(subject);
     match silence.watchers.iter().all(|watcher| world.can_reach(watcher.node, subject)) {
         true => sheet.caption(subject, &[page::node_state(NodeState::Up)], Hue::Good),
@@ -104,7 +108,11 @@ fn bar(sheet: &mut Sheet<'_>, watcher: &Watcher, row: Area) {
         None if is_over => {}
         None => {
             let font = layout.font(LETTERS, 500);
-            let texts = if watcher.will_retry { words::WILL_RETRY } else { words::NOT_WAITING };
+            let texts = match watcher {
+                Watcher { is_told: true, .. } => words::WAS_TOLD,
+                Watcher { will_retry: true, .. } => words::WILL_RETRY,
+                _ => words::NOT_WAITING,
+            };
             sheet.line(font, &texts, inside, Anchor::Start, (ink.0, Role::Muted));
         }
     }
