@@ -10,6 +10,12 @@ use crate::dynamo::version::Record;
 use crate::time::SimTime;
 use std::rc::Rc;
 
+/// A row keeps the time of a delete that removed nothing from it, so it can change although no write takes effect.
+fn has_same_writes(one: &Record, other: &Record) -> bool {
+    let standing = |it: &Record| Vec::from_iter(it.siblings.iter().flat_map(|it| it.standing()));
+    one.values().eq(other.values()) && standing(one) == standing(other)
+}
+
 impl World {
     /// Returns the key's copies and hints on nodes that are up or may restart, the nodes' own copies first.
     /// A hint counts until it expires, since it can still be delivered.
@@ -33,7 +39,7 @@ impl World {
                 self.hosts.iter().find(|it| it.node.id() == hint.target && !self.is_gone(it));
             target.and_then(|it| self.copy_in_use(&it.node, key)).is_none_or(|own| {
                 reconcile::of_answers(versioning, [own, &hint.record])
-                    .is_none_or(|it| !it.same_as(own))
+                    .is_none_or(|it| !it.same_as(own) && !has_same_writes(&it, own))
             })
         })
     }
