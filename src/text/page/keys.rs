@@ -72,6 +72,14 @@ pub(crate) fn fair_share(count: usize) -> [String; 2] {
     [format!("fair share: {}", number(count)), format!("fair: {}", number(count))]
 }
 
+/// `count` is rounded.
+fn fair_share_is(count: usize) -> String {
+    match count {
+        0 => "A fair share is less than one.".to_owned(),
+        _ => format!("A fair share is {}.", number(count)),
+    }
+}
+
 pub(crate) fn was(count: usize) -> String {
     format!("was {}", number(count))
 }
@@ -336,7 +344,7 @@ impl Busiest {
     }
 
     pub(crate) fn in_run(self, fair: usize) -> String {
-        format!("The busiest node {}. A fair share is {}.", self.has(), number(fair))
+        format!("The busiest node {}. {}", self.has(), fair_share_is(fair))
     }
 
     pub(crate) fn evenly_spaced(self) -> String {
@@ -352,8 +360,8 @@ impl Busiest {
     }
 
     pub(crate) fn with_one_token(self, fair: usize) -> String {
-        let (has, fair) = (self.has(), number(fair));
-        format!("With one random token each, the busiest node {has}. A fair share is {fair}.")
+        let (has, fair) = (self.has(), fair_share_is(fair));
+        format!("With one random token each, the busiest node {has}. {fair}")
     }
 
     pub(crate) fn with_tokens(self, tokens: u16, with_one: usize) -> String {
@@ -367,7 +375,7 @@ impl Busiest {
 /// Lists the bars for screen readers.
 pub(crate) fn describe(copies: Copies, loads: &[(&str, usize)], fair: usize) -> String {
     let loads: Vec<String> = loads.iter().map(|(node, load)| format!("{node} {load}")).collect();
-    format!("{}: {}. A fair share is {fair}.", bars_title(copies)[0], loads.join(", "))
+    format!("{}: {}. {}", bars_title(copies)[0], loads.join(", "), fair_share_is(fair))
 }
 
 /// The card's labels.

@@ -55,7 +55,7 @@ pub(super) fn draw(story: &Story<'_>, layout: &Layout, chart: &Chart, drawing: &
     }
     let titles = words::bars_title(placed.choice.copies);
     let mut marks = Vec::from_iter(text(layout.font(13.0, 650), &titles, chart.title, Role::Muted));
-    if story.copies > 0 {
+    if story.fair_share > 0 {
         marks.extend(columns.fair_share(story));
     }
     drawing.below.push(Shape { hue: Hue::Neutral, marks });
