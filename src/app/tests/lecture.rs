@@ -2,8 +2,10 @@
 
 use crate::app::examples::LECTURE;
 use crate::app::{BranchMsg, ClientMsg, ClusterMsg, FileMsg, Model, Msg, TimeMsg, ViewMsg, update};
-use crate::scene::{End, Mark, ReplicaAnswer, RequestOutcome, Size, StageNeeds, StageView};
-use crate::text::page::workbench::split;
+use crate::dynamo::message::Outcome;
+use crate::scene::{End, Hue, Mark, ReplicaAnswer, RequestOutcome, Size, StageNeeds, StageView};
+use crate::sim::ledger::Ledger;
+use crate::text::page::{gossip, workbench::split};
 use std::collections::BTreeMap;
 
 pub(super) fn open(model: &mut Model, link: String) {
@@ -125,6 +127,68 @@ fn going_back_undoes_one_cue_at_a_time() {
 }
 
 #[test]
+fn going_back_from_a_question_shows_the_previous_scenes_end() {
+    for (number, scene) in LECTURE.iter().enumerate().take(LECTURE.len() - 1) {
+        let mut model = after_cues(number + 1, 0);
+        let link = model.scene_panel().unwrap().slot.end_of_previous().unwrap();
+        open(&mut model, link);
+        assert_eq!(model.notices(), []);
+        assert_eq!(model.scene_panel(), after_cues(number, scene.labels.len()).scene_panel());
+    }
+}
+
+#[test]
+fn a_new_rule_holds_for_every_request_after_the_question() {
+    let number = scene_named("partition");
+    let outcomes = |cues| {
+        let mut model = after_cues(number, cues);
+        update(&mut model, ClusterMsg::SetSloppy(false));
+        update(&mut model, TimeMsg::Cue);
+        update(&mut model, TimeMsg::JumpToEnd);
+        Vec::from_iter(Ledger::of(model.history.trace()).iter().map(|it| it.outcome))
+    };
+    assert!(outcomes(0).contains(&Some(Outcome::Unknown)));
+    for cues in 1..=LECTURE[number].labels.len() {
+        assert_eq!(outcomes(cues), outcomes(0), "after {cues} cues");
+    }
+}
+
+/// Plays the partition scene without C and D, so that stand-ins keep siblings to the end.
+fn with_stand_ins(view: StageView) -> Model {
+    let mut model = after_cues(scene_named("partition"), 0);
+    update(&mut model, ViewMsg::ResizeStage(Size { width: 9_000, height: 5_000 }));
+    for node in [2, 3] {
+        update(&mut model, ClusterMsg::Crash(node));
+    }
+    update(&mut model, TimeMsg::Cue);
+    update(&mut model, TimeMsg::JumpToEnd);
+    update(&mut model, ViewMsg::ShowView(view));
+    model
+}
+
+#[test]
+fn the_versions_view_gives_a_card_to_each_node_with_a_copy() {
+    let model = with_stand_ins(StageView::Versions);
+    let scene = model.scene();
+    let holders = Vec::from_iter(scene.stage.nodes.iter().filter(|it| !it.holds.is_empty()));
+    assert!(holders.len() > 3);
+    assert!(holders.iter().all(|it| it.area.width > it.area.height));
+}
+
+#[test]
+fn the_history_colors_a_value_like_its_version() {
+    let model = with_stand_ins(StageView::History);
+    let scene = model.scene();
+    let holds = with_stand_ins(StageView::Ring).scene().stage.nodes[0].holds.clone();
+    assert_eq!(holds.len(), 2);
+    for held in holds {
+        let says = |mark: &Mark| matches!(mark, Mark::Text(it) if it.text.ends_with(&*held.text));
+        let shapes = scene.stage.drawing.above.iter().filter(|it| it.marks.iter().any(says));
+        assert_eq!(Vec::from_iter(shapes.map(|it| it.hue)), [Hue::Version(held.color.unwrap())]);
+    }
+}
+
+#[test]
 fn a_stale_read_is_drawn_against_the_write_that_it_missed() {
     let mut model = after_cues(scene_named("partition"), 1);
     update(&mut model, Msg::Client(1, ClientMsg::Get));
@@ -163,7 +227,7 @@ fn no_view_calls_a_request_refused_that_reached_no_node() {
         let nodes = model.history.world().hosts().iter().map(|it| it.node.id().0).collect();
         update(&mut model, ClusterMsg::CutOff(nodes));
         (0..2).for_each(|_| drop(update(&mut model, TimeMsg::Cue)));
-        let ledger = crate::sim::ledger::Ledger::of(model.history.trace());
+        let ledger = Ledger::of(model.history.trace());
         assert!(ledger.iter().any(|it| it.is_unsent()), "{name}");
         for view in [StageView::Ring, StageView::Quorum, StageView::Versions, StageView::History] {
             update(&mut model, ViewMsg::ShowView(view));
@@ -179,7 +243,7 @@ fn a_transaction_that_timed_out_awaits_no_replica() {
     let mut model = after_cues(scene_named("one-seat"), 1);
     update(&mut model, ClusterMsg::CutOff(vec![1, 2]));
     (0..2).for_each(|_| drop(update(&mut model, TimeMsg::Cue)));
-    let ledger = crate::sim::ledger::Ledger::of(model.history.trace());
+    let ledger = Ledger::of(model.history.trace());
     let mut unanswered = 0;
     for op in ledger.iter().map(|it| it.op.0) {
         model.selection.request = Some(op);
@@ -223,4 +287,59 @@ fn a_node_without_a_majority_wears_no_crown() {
         update(&mut model, TimeMsg::JumpToEnd);
         assert_eq!(crowned(&model), leader);
     }
+}
+
+#[test]
+fn a_follower_in_the_second_row_has_an_arrow() {
+    let mut model = Model::new();
+    update(&mut model, ViewMsg::ResizeStage(Size { width: 9_000, height: 5_000 }));
+    open(&mut model, "preset=mysql&nodes=8".to_owned());
+    let stage = &model.scene().stage;
+    assert!(stage.nodes[7].area.top > stage.nodes[1].area.bottom());
+    assert_eq!(stage.drawing.below.iter().filter(|it| !it.marks.is_empty()).count(), 7);
+}
+
+#[test]
+fn a_node_that_was_told_of_a_failure_never_gave_up_waiting() {
+    let mut model = after_cues(scene_named("write-all"), 1);
+    update(&mut model, ViewMsg::ShowView(StageView::Gossip));
+    let says = |text: &str| super::focus::labels(&model).iter().any(|it| *it.text == *text);
+    assert!(gossip::WAS_TOLD.into_iter().any(says) && !says(gossip::GAVE_UP));
+}
+
+#[test]
+fn a_partitions_tag_never_stands_among_the_nodes_of_one_side() {
+    for width in (6_000..=10_000).step_by(500) {
+        let mut model = Model::new();
+        update(&mut model, ViewMsg::ResizeStage(Size { width, height: 5_000 }));
+        let script = r#"[{"partition": [["A"], ["B", "C", "D", "E", "F", "Alice", "Bob"]]}, {"promote": {"node": "B", "fence": false}}]"#;
+        let cluster = r#"{"preset": "mysql", "nodes": 6}"#;
+        let clients = r#"["Alice", "Bob"]"#;
+        open(
+            &mut model,
+            format!(
+                r#"{{"version": 1, "cluster": {cluster}, "clients": {clients}, "script": {script}}}"#
+            ),
+        );
+        update(&mut model, TimeMsg::JumpToEnd);
+        let stage = &model.scene().stage;
+        assert_ne!(stage.nodes[0].group, stage.nodes[1].group);
+        let Some(tag) = stage.partition_tag.as_ref().map(|it| it.area.middle()) else { continue };
+        let row = stage.nodes.iter().map(|it| it.area.top).filter(|top| *top > tag.y).min();
+        assert!(row.is_none_or(|top| top >= stage.nodes[0].area.top), "{width}");
+    }
+}
+
+#[test]
+fn a_hint_that_would_lose_keeps_no_delete_alive() {
+    let lost = |dead: &[u16]| {
+        let mut model = after_cues(scene_named("fast-clock"), 1);
+        dead.iter().for_each(|node| drop(update(&mut model, ClusterMsg::Crash(*node))));
+        update(&mut model, Msg::Client(1, ClientMsg::Delete));
+        for _ in 0..200 {
+            update(&mut model, TimeMsg::Frame(100_000));
+        }
+        model.scene().versions.lost.len()
+    };
+    assert_eq!([lost(&[]), lost(&[2])], [2, 2]);
 }
