@@ -6,7 +6,7 @@ use super::traffic::TrafficFact;
 use crate::checked::ExpectOrDefault;
 use crate::limits::{LESSON_LETTERS_MAX, LESSON_SENTENCES_MAX};
 use crate::scenario::format::{FactWord, Value};
-use crate::scenario::{Moment, OpIndex, Place, Scope, write_us};
+use crate::scenario::{Moment, OpIndex, Place, Scope};
 use crate::sim::preview::KeysChoice;
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -222,7 +222,7 @@ fn said(moment: &Moment<'_>, op: OpIndex, what: OfOperation) -> Option<String> {
         OfOperation::Asked => record.asked.last().copied().map(name),
         OfOperation::Took => {
             let took = record.completed_at?.since(record.invoked_at).as_us();
-            Some(write_us(took.div_ceil(1_000) * 1_000))
+            Some(format!("{} ms", took.div_ceil(1_000)))
         }
     }
 }

@@ -98,7 +98,7 @@ pub(crate) fn contents(lessons: usize, practice: usize) -> String {
 }
 
 pub(crate) fn progress(done: usize, of: usize) -> String {
-    if done < of { format!("{done} of {of}") } else { "Done".to_owned() }
+    if done < of { format!("{done} of {of} done") } else { "Done".to_owned() }
 }
 
 pub(crate) fn unfinished(parts: usize) -> String {

@@ -180,6 +180,10 @@ pub(crate) fn in_both() -> Vec<String> {
     owned(["in both groups", "in both", "both"])
 }
 
+pub(crate) fn stood_in(primary: &str) -> Vec<String> {
+    vec![format!("stood in for {primary}"), "stood in".to_owned()]
+}
+
 pub(crate) fn stand_in(primary: &str) -> Vec<String> {
     vec![format!("stand-in for {primary}"), "stand-in".to_owned(), format!("for {primary}")]
 }

@@ -215,7 +215,7 @@ pub fn client_result(result: &ClientResult, what: &str) -> Texts {
         ClientResult::Found(0) => texts(["finds nothing", "nothing"]),
         ClientResult::Found(1) => texts(["reads"]),
         ClientResult::Lost(RequestKind::Delete) => {
-            texts(["deleted, but it's back", "delete lost", "lost"])
+            texts(["told “deleted”, but lost", "delete lost", "lost"])
         }
         ClientResult::Lost(_) => texts(["told “saved”, but lost", "saved, but lost", "lost"]),
         ClientResult::Found(count) => {

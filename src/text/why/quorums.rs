@@ -188,7 +188,7 @@ impl Wording<'_> {
             (Some(Reason::Believed(roll)), Endpoint::Node(by)) => {
                 let belief = log::thinks_down(self.names, by, roll, log::Tense::Past);
                 belief.unwrap_or_else(|| format!("{who} couldn't use that many"))
-                    + ". So it didn't try"
+                    + ". So it refused"
             }
             (Some(Reason::Heard(roll)), _) if roll.present.len() == usize::from(filled) => {
                 format!("{} answered in time", log::only_present(self.names, roll))

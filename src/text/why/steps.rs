@@ -96,7 +96,7 @@ impl Wording<'_> {
                 self.too_few(step, op, (filled, needed), shortfall)
             }
             Fact::TooFewStandIns { needed, .. } => format!(
-                "{who} needed {} nodes, and couldn't find them even with stand-ins. So it didn't try.",
+                "{who} needed {} nodes, and couldn't find them even with stand-ins. So it refused.",
                 count(step, needed)
             ),
             Fact::NoReply(op) if self.ledger.get(op).is_some_and(|it| it.sent.is_none()) => {

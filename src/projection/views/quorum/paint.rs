@@ -286,11 +286,13 @@ impl Painter<'_> {
         }
         let mut members = bands.both().filter_map(|band| band.member(node));
         let counted = members.find(|it| it.replica.is_stand_in()).map(|it| it.replica.primary);
-        let kept = || {
-            world.node(node)?.store().hinted().find(|it| it.1 == self.moment.key.id).map(|it| it.0)
-        };
-        if let Some(primary) = counted.or_else(kept) {
-            notes.push((words::stand_in(world.names().node(primary)), Role::Hued));
+        let hinted = world.node(node).into_iter().flat_map(|it| it.store().hinted());
+        let kept = Vec::from_iter(hinted.filter(|it| it.1 == self.moment.key.id).map(|it| it.0));
+        if let Some(primary) = counted.or(kept.first().copied()) {
+            // Its card may name another replica by now.
+            let is_over = !kept.is_empty() && !kept.contains(&primary);
+            let note = if is_over { words::stood_in } else { words::stand_in };
+            notes.push((note(world.names().node(primary)), Role::Hued));
         }
         // A repair may have changed the card since, so show what the read got from it.
         match bands.read.as_ref().filter(|_| is_current).and_then(|read| read.member(node)) {
