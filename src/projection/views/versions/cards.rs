@@ -57,7 +57,10 @@ pub(in crate::projection::views) fn place(
     let fit = |nodes: &[NodeId]| {
         stage.fit(&DETAILS, 3, |layout, detail| arrange(layout, nodes, detail, least))
     };
-    let (layout, picture) = fit(&holders).or_else(|| fit(&replicas))?;
+    // A clicker can't scroll, so a projector shows the other holders only if they fit.
+    let is_usable = |layout: &Layout| !stage.is_large || layout.size == stage.size;
+    let (layout, picture) =
+        fit(&holders).filter(|it| is_usable(&it.0)).or_else(|| fit(&replicas))?;
     // The history belongs to no side. Only a column of clients reaches up beside it.
     let top =
         layout.clients.iter().map(|it| it.top + it.height / 3).fold(picture.bottom(), i32::min);
