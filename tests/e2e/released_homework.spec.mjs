@@ -35,7 +35,9 @@ test('stored homework resumes for both students, and earns the marks of their ha
   expect(errors).toEqual([]);
 });
 
-for (const [at, { link, elements }] of JSON.parse(read('links.json')).filter((row) => row.elements).entries()) {
+const LINKS = ['links.json', '../5fffe91d/links.json'].flatMap((name) => JSON.parse(read(name)));
+
+for (const [at, { link, elements }] of LINKS.filter((row) => row.elements).entries()) {
   test(`link ${at + 1} opens its page: ${link.split('=')[0]}`, async ({ page }) => {
     await open(page, { fragment: link });
     // A hand-in opens as a receipt, one press from its marks.

@@ -127,6 +127,9 @@ fn a_link_opens_what_it_opened() {
         let practice = model.lesson().and_then(|lesson| lesson.card.practice);
         now["practice"] = practice.map(|it| format!("{:?}", it.kind).to_lowercase()).into();
         now["seed"] = practice.map(|it| it.seed).into();
+        if let Ok(PageLink { opens: Opens::History(text), .. }) = link::read(&plain) {
+            now["history"] = text.into();
+        }
         if let Some(answer) = recorded.get("answer") {
             now["is_right"] = is_right(&mut model, answer).into();
         }

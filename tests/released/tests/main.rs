@@ -1,5 +1,5 @@
-//! Tests compatibility with the releases, commits 6fadd13, 006572b, 479f356a and 7db9626f: their scenario files,
-//! lessons, links, receipts, marks, stored runs, CLI and library API.
+//! Tests compatibility with the releases, commits 6fadd13, 006572b, 479f356a, 7db9626f and 5fffe91d: their
+//! scenario files, lessons, lectures, histories, links, receipts, marks, stored runs, CLI and library API.
 //!
 //! The fixtures in this package were written by or for those commits and must not change. Those of the later
 //! releases have the commit in their path. Later versions may add fields and reword sentences, but must keep
@@ -14,6 +14,7 @@ mod deprecated;
 mod export;
 mod files;
 mod held;
+mod lectures;
 mod lessons;
 mod library;
 mod links;
@@ -44,7 +45,7 @@ fn read_json(name: &str) -> Value {
 
 /// Returns the entries in every release's version of a list.
 fn entries_of(name: &str) -> Vec<Value> {
-    let releases = ["", "006572b/", "479f356a/", "7db9626f/"];
+    let releases = ["", "006572b/", "479f356a/", "7db9626f/", "5fffe91d/"];
     releases.iter().flat_map(|at| entries(&format!("{at}{name}"))).collect()
 }
 

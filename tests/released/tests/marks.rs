@@ -32,6 +32,23 @@ fn hold_marks(folder: &str, options: &[&str]) {
 #[test]
 fn every_lesson_and_kind_of_question_keeps_its_marks() {
     hold_marks("7db9626f/homework", &[]);
+    hold_marks("5fffe91d/homework", &[]);
+}
+
+/// A learning system imports the result, so every byte counts.
+#[test]
+fn a_gradebook_is_filled_in_as_it_was() {
+    let [hand_ins, assignment] = ["5fffe91d/homework/hand-ins", "5fffe91d/homework/assignment.txt"];
+    for (sheet, column) in [("canvas", "Week 5"), ("semicolons", "Mark")] {
+        let gradebook = format!("5fffe91d/gradebook/{sheet}.csv");
+        let marks = ["marks", hand_ins, "--assignment", assignment];
+        let options = ["--gradebook", gradebook.as_str(), "--column", column];
+        let ended = quorumscope(&[marks, options].concat(), "");
+        assert_eq!(ended.code, 0, "{sheet}: {}", ended.complaints);
+        let name = format!("5fffe91d/gradebook/{sheet}-filled.csv");
+        let lines = |text: &str| json!({"lines": Vec::from_iter(text.split('\n'))});
+        hold(&name, &lines(&read(&name)), &lines(&ended.output));
+    }
 }
 
 #[test]

@@ -2,7 +2,7 @@
 //! hand-ins of two students can miss it.
 
 use crate::held::hold;
-use crate::links::open;
+use crate::links::{card, open};
 use crate::read_json;
 use quorumscope::app::{LessonMsg, Model, update};
 use quorumscope::dynamo::hash::md5;
@@ -30,9 +30,24 @@ fn drawn(kind: &str, seed: u32) -> String {
     fields(&file["cluster"], CLUSTER).chain(steps.flat_map(|step| fields(step, STEP))).collect()
 }
 
+/// Returns the clients and requests of a question about consistency. They're in its text, and not in its run.
+fn drawn_history(kind: &str, seed: u32) -> String {
+    let mut model = Model::new();
+    open(&mut model, &format!("practice={kind}&seed={seed}"));
+    let say = card(&model).say.clone().expect("a history");
+    let is_notation =
+        |word: &&str| word.contains(['P', '@']) && word.contains(|it: char| it.is_ascii_digit());
+    let notation = say.split_whitespace().filter(is_notation);
+    notation.flat_map(str::chars).filter(char::is_ascii_alphanumeric).collect()
+}
+
 #[test]
 fn every_generator_draws_the_same_questions() {
-    let name = "7db9626f/results/practice.json";
+    hold_digests("7db9626f/results/practice.json", drawn);
+    hold_digests("5fffe91d/results/practice.json", drawn_history);
+}
+
+fn hold_digests(name: &str, drawn: fn(&str, u32) -> String) {
     let recorded = read_json(name);
     let mut now = json!({});
     for kind in recorded.as_object().expect("a digest for each kind").keys() {

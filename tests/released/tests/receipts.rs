@@ -23,8 +23,8 @@ fn review(link: &str) -> Value {
 
 #[test]
 fn a_receipt_keeps_its_answers_and_its_grade() {
-    let lists = ["006572b/receipts.json", "479f356a/receipts.json", "7db9626f/receipts.json"];
-    for recorded in lists.into_iter().flat_map(entries) {
+    let releases = ["006572b", "479f356a", "7db9626f", "5fffe91d"];
+    for recorded in releases.iter().flat_map(|at| entries(&format!("{at}/receipts.json"))) {
         let now = review(recorded["link"].as_str().expect("a link"));
         hold(recorded["lesson"].as_str().expect("a name"), &recorded["shows"], &now);
     }
