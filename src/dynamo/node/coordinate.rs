@@ -3,6 +3,7 @@
 //! doesn't block all of its keys.
 
 use super::{Coordination, Effects, Env, Node, RequestInFlight, Timer};
+use crate::dynamo::failure_detector::Beliefs;
 use crate::dynamo::ids::{Endpoint, Key, NodeId, OpId};
 use crate::dynamo::message::{
     ClientReply, ClientRequest, Message, Outcome, Part, ReadsFirst, RequestBody,
@@ -11,7 +12,7 @@ use crate::dynamo::note::{Goal, Note};
 use crate::dynamo::policy::{Policy, Topology};
 use crate::dynamo::quorum::level::{Level, Required, Shortfall};
 use crate::dynamo::quorum::plan::{self, Replica};
-use crate::dynamo::quorum::put::Asked;
+use crate::dynamo::quorum::put::{Asked, AskedReplica};
 use crate::dynamo::version::Record;
 use crate::time::SimTime;
 use std::rc::Rc;
@@ -56,7 +57,10 @@ impl Node {
             peer == self.id
                 || (self.volatile.failure_detector.trusts(peer, now) && !but.contains(&peer))
         };
-        let mut plan = plan::plan(&self.view.ring, key, n, policy.stand_ins(), trusts);
+        let ring = &self.view.ring;
+        let is_stand_in = |node: &NodeId| !ring.primaries(key, n).contains(node);
+        let avoided = self.avoided(but.iter().any(is_stand_in));
+        let mut plan = plan::plan_avoiding(ring, key, n, policy.stand_ins(), trusts, avoided);
         if self.leads() && policy.topology == Topology::SingleLeader {
             // A node that hasn't confirmed this leader may have a different write history. It gets no writes
             // until it has the leader's data.
@@ -66,6 +70,13 @@ impl Node {
             plan.insert(0, Replica::own(self.id));
         }
         plan
+    }
+
+    /// Returns the failures that a request steers around once a stand-in has failed it. A node remembers who
+    /// failed until it hears from them (section 4.8.3). If every request retried them all, a long row of dead
+    /// nodes would use up each time-out.
+    fn avoided(&self, has_lost_stand_in: bool) -> Option<&Beliefs> {
+        has_lost_stand_in.then_some(&self.volatile.failure_detector)
     }
 
     /// Returns the reason to refuse a request up front, if any. `able` is the number of available replicas.
@@ -265,7 +276,11 @@ impl Node {
         let n = work.request.counts_by(&cluster.policy).n;
         let (ring, version) = (&work.view.ring, work.view.version);
         let next = if let Some(repeats) = cluster.policy.stand_ins() {
-            plan::next_stand_in(ring, key, n, (silent.primary, repeats), all_asked, trusts)
+            let is_lost =
+                |one: &AskedReplica| one.state == Asked::Silent && one.replica.is_stand_in();
+            let avoided = self.avoided(all_asked.iter().any(is_lost));
+            let wanted = (silent.primary, repeats);
+            plan::next_stand_in_avoiding(ring, key, n, wanted, all_asked, trusts, avoided)
         } else if work.request.reads_from_leader(&cluster.policy) {
             // Only the leader can answer, but the leader may have changed.
             let plan = self.plan_of(env, &work.request);

@@ -3,10 +3,12 @@
 //! `riak_core_apl.erl`, live primaries come first, followed by stand-ins in the order of their primaries.
 //! Riak can pick the same node twice, so losing one machine can lose two copies.
 
+use crate::dynamo::failure_detector::Beliefs;
 use crate::dynamo::ids::{Key, NodeId};
 use crate::dynamo::policy::Repeats;
 use crate::dynamo::quorum::put::AskedReplica;
 use crate::dynamo::ring::Ring;
+use crate::sort::Sorted;
 
 /// The target of a replica request: either a primary or its stand-in.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -37,6 +39,18 @@ pub fn plan(
     stand_ins: Option<Repeats>,
     trusts: impl Fn(NodeId) -> bool,
 ) -> Vec<Replica> {
+    plan_avoiding(ring, key, n, stand_ins, trusts, None)
+}
+
+/// Works like [`plan`], but the peers that have failed in `avoided` are the last choice as stand-ins.
+pub(crate) fn plan_avoiding(
+    ring: &Ring,
+    key: Key,
+    n: u8,
+    stand_ins: Option<Repeats>,
+    trusts: impl Fn(NodeId) -> bool,
+    avoided: Option<&Beliefs>,
+) -> Vec<Replica> {
     let mut plan = Vec::with_capacity(usize::from(n));
     let mut missing = Vec::new();
     for primary in ring.primaries(key, n) {
@@ -48,7 +62,7 @@ pub fn plan(
     }
     if let (Some(repeats), false) = (stand_ins, missing.is_empty()) {
         let healthy = ring.stand_ins(key, n, repeats).filter(|node| trusts(*node));
-        let missing = missing.into_iter().zip(healthy);
+        let missing = missing.into_iter().zip(failed_last(healthy, avoided));
         plan.extend(missing.map(|(primary, holder)| Replica { holder, primary }));
     }
     plan
@@ -64,13 +78,40 @@ pub fn next_stand_in(
     asked: &[AskedReplica],
     trusts: impl Fn(NodeId) -> bool,
 ) -> Option<Replica> {
+    next_stand_in_avoiding(ring, key, n, (primary, repeats), asked, trusts, None)
+}
+
+/// Works like [`next_stand_in`], but the peers that have failed in `avoided` are the last choice.
+pub(crate) fn next_stand_in_avoiding(
+    ring: &Ring,
+    key: Key,
+    n: u8,
+    (primary, repeats): (NodeId, Repeats),
+    asked: &[AskedReplica],
+    trusts: impl Fn(NodeId) -> bool,
+    avoided: Option<&Beliefs>,
+) -> Option<Replica> {
     if repeats == Repeats::Kept {
-        let plan = plan(ring, key, n, Some(repeats), trusts);
+        let plan = plan_avoiding(ring, key, n, Some(repeats), trusts, avoided);
         return plan.into_iter().find(|replica| {
             replica.primary == primary && asked.iter().all(|one| one.replica != *replica)
         });
     }
     let is_free = |node: &NodeId| asked.iter().all(|one| one.replica.holder != *node);
-    let mut rest = ring.walk(key).skip(usize::from(n));
-    rest.find(|node| trusts(*node) && is_free(node)).map(|holder| Replica { holder, primary })
+    let free = ring.walk(key).skip(usize::from(n)).filter(|node| trusts(*node) && is_free(node));
+    failed_last(free, avoided).next().map(|holder| Replica { holder, primary })
+}
+
+/// Moves the nodes whose last attempt failed to the end. The oldest failure comes first among them, so that
+/// successive requests get through all of them.
+fn failed_last(
+    mut nodes: impl Iterator<Item = NodeId>,
+    avoided: Option<&Beliefs>,
+) -> impl Iterator<Item = NodeId> {
+    let mut sorted = Vec::new();
+    if let Some(beliefs) = avoided {
+        sorted.extend(&mut nodes);
+        sorted.order_by_key(|node| beliefs.silent_since(*node));
+    }
+    sorted.into_iter().chain(nodes)
 }
