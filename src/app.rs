@@ -69,6 +69,8 @@ pub(crate) use own_history::HistoryMsg;
 pub use own_ring::OwnRingCard;
 pub use playback::{Playback, Speed};
 #[cfg(target_arch = "wasm32")]
+pub(crate) use runs::earlier::{EarlierRun, EarlierRuns};
+#[cfg(target_arch = "wasm32")]
 pub(crate) use runs::figure::full_page_link;
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) use runs::hand_written::{ReadLink, read_link};

@@ -12,8 +12,10 @@ use crate::checked::narrow;
 
 mod compare_and_set;
 pub(crate) mod consistency;
+pub(crate) mod contrast;
 pub mod durability;
 pub mod findings;
+pub(crate) mod forecast;
 mod history;
 pub mod judge;
 mod linearizable;

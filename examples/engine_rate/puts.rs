@@ -70,6 +70,7 @@ impl Requests {
             client: ClientId(0),
             key: Rc::clone(&target.key),
             via: Some(via),
+            fails_over: false,
             operation: ClientOp::Put {
                 value,
                 context: WriteContext::Last,

@@ -10,8 +10,11 @@ pub struct Draft {
     pub key: Rc<str>,
     /// The cart's items, in insertion order.
     pub items: Vec<Rc<str>>,
-    /// `None` lets the client pick a node.
+    /// The node that the client asks first. `None` lets it pick one at random.
     pub coordinator: Option<u16>,
+    /// Whether the page chose the coordinator, and not the user. Another cluster then gets another.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) is_assigned: bool,
     /// Whether puts require the key to be as the client last saw it, where the system can check that.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) is_conditional: bool,

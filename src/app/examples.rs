@@ -133,6 +133,8 @@ const IN_ORDER: &[LectureScene] = &[
         ..scene("grow", include_str!("../../runs/grow.json"), words::GROW, &[3_000, 9_000])
     },
     NEW_THEN_OLD,
+    scene("figure-3", include_str!("../../runs/figure-3.json"), words::FIGURE_3, &[200, 340])
+        .making(words::FIGURE_3_POINTS),
 ];
 
 const NEW_THEN_OLD: LectureScene = scene(

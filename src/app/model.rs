@@ -126,6 +126,7 @@ impl Model {
         };
         model.name_branch(log::first_branch());
         model.begin_drafts();
+        model.assign_coordinators();
         model
     }
 
@@ -231,6 +232,7 @@ impl Model {
     /// Invalidates the cached scene.
     pub(super) fn changed(&mut self) {
         *self.drawn.get_mut() = None;
+        self.editor.follow_connections(self.history.world());
         self.selection.offers_settings =
             self.first_minute.is_none() && !self.is_in_lesson() && !self.selection.is_figure;
         self.selection.hides_verdict =
@@ -247,6 +249,7 @@ impl Model {
         let mut before = Box::new(Shelved::with_header(header, history, SimTime::ZERO));
         before.selection.view = self.selection.view;
         self.exchange(&mut before);
+        self.assign_coordinators();
         self.history.seek(Cursor(0));
         self.keep_replaced(before, self.history.commands().len());
     }

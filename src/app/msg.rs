@@ -118,7 +118,7 @@ pub enum ClientMsg {
     TypeKey(String),
     AddItem(String),
     RemoveItem(String),
-    /// `None` lets the client pick a node.
+    /// Sets the node that the client asks first. `None` lets it pick one at random.
     ChooseCoordinator(Option<u16>),
     /// Sends one request through this node without changing the draft's coordinator.
     AskOnce(u16, Box<ClientMsg>),
@@ -146,13 +146,14 @@ pub(crate) enum IntentMsg {
 pub(crate) enum NodeMsg {
     /// Deletes the copies that the node no longer owns.
     CleanUp(u16),
+    RestartAll,
     CrashAt(crate::scene::conditions::CrashAt),
 }
 
 /// A change to the nodes, network or policy. Nodes are identified by ID.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ClusterMsg {
-    /// A cleanup, or a crash in the past.
+    /// A cleanup, a restart of all nodes, or a crash in the past.
     #[expect(private_interfaces, reason = "new messages are no promise")]
     Internal(NodeMsg),
     /// Crashes the node: memory and timers are lost, stored data stays.

@@ -1,5 +1,7 @@
 //! Opening, sharing and storing runs, and swapping one for another.
 
+#[cfg(any(test, target_arch = "wasm32"))]
+pub(super) mod earlier;
 mod export;
 pub(super) mod figure;
 pub(super) mod hand_written;

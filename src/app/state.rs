@@ -4,6 +4,7 @@ pub(super) mod editor;
 pub(super) mod export;
 pub(super) mod first_minute;
 pub(super) mod header;
+pub(super) mod hurry;
 pub(super) mod lecture;
 pub(super) mod load;
 pub(super) mod notices;

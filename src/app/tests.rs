@@ -6,10 +6,13 @@ mod branches;
 mod cassandra;
 mod claims;
 mod collar;
+mod conflicts;
+mod coordinators;
 mod copies;
 mod focus;
 mod history;
 mod lecture;
+mod live;
 mod load;
 mod merging;
 mod messages;
@@ -17,7 +20,10 @@ mod puzzles;
 mod seats;
 mod shop;
 mod strip;
+mod textbook;
+mod time_moves_on;
 mod titles;
+mod what_ifs;
 mod wording;
 
 use super::{

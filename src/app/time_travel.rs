@@ -2,6 +2,7 @@
 
 pub(super) mod branches;
 mod bulk;
+mod hurry;
 mod overlay;
 pub(super) mod play;
 mod rounds;

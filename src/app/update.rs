@@ -227,6 +227,7 @@ fn change_cluster(model: &mut Model, msg: ClusterMsg) -> bool {
             model.set_health(node, Command::Cleanup, |is| is == Health::Up)
         }
         ClusterMsg::Internal(super::NodeMsg::CrashAt(crash)) => model.crash_at(crash),
+        ClusterMsg::RESTART_ALL => model.restart_all(),
         ClusterMsg::Wipe(node) => model.wipe(node),
         ClusterMsg::Replace(node) => model.replace_node(node),
         ClusterMsg::Restore { node, text } => model.restore(node, &text),

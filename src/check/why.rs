@@ -80,6 +80,7 @@ pub struct Inquiry {
     /// The write that the explanation is mostly about.
     write: Option<OpId>,
     setting: Option<Setting>,
+    has_untold_delay: bool,
     suspects: Suspects,
     /// `None` until every suspect has been tested.
     steps: Option<Vec<Step>>,
@@ -97,6 +98,7 @@ impl Inquiry {
             suggestions: candidates.suggestions(),
             setting: candidates.setting(),
             write: candidates.write,
+            has_untold_delay: candidates.has_untold_delay,
             suspects: candidates.into_suspects(),
             evidence,
             steps: None,
@@ -122,7 +124,7 @@ impl Inquiry {
     }
 
     /// Returns what is being explained. The reply to a merge that restores items becomes a
-    /// [`Question::Merge`].
+    /// [`Question::Merge`], and a delay becomes its [`Question::Reply`].
     pub fn question(&self) -> Question {
         self.evidence.question
     }
@@ -218,6 +220,15 @@ impl Inquiry {
             self.steps = Some(steps);
         }
         None
+    }
+
+    /// Returns the question about a delay that this explanation leaves out.
+    pub(crate) fn second_question(&self) -> Option<Question> {
+        self.question().op().filter(|_| self.has_untold_delay).map(Question::Delay)
+    }
+
+    pub(crate) fn is_about_delay(&self) -> bool {
+        self.evidence.is_about_delay
     }
 
     /// Returns how long the request in question took, if the explanation is about that too.

@@ -227,7 +227,7 @@ impl SceneCache {
         };
         before.into_iter().for_each(|before| share_stage(&mut stage, before));
         drop(request_view);
-        let changes = [next_trial(world, now), client_card::next_change(&index, world, now)];
+        let changes = [world.next_trial(now), client_card::next_change(&index, world, now)];
         self.index = Some(index);
         StepPicture {
             branch: history.current(),
@@ -374,7 +374,9 @@ fn cards(
     let (world, trace, selected) = (history.world(), history.trace(), selection.node);
     let focus = &extras.focus;
     let is_between_requests = world.next_op().0 <= focus.earlier_requests;
-    let request_view = request_view.filter(|_| !is_between_requests);
+    let is_outdated =
+        |it: &RequestView<'_>| selection.request.is_none() && it.is_old_failure(index, trace);
+    let request_view = request_view.filter(|it| !is_between_requests && !is_outdated(it));
     let coordinators = RequestView::all_coordinators(index, world, trace, request_view);
     let shows_load = selection.view == StageView::Ring && shop::on_stage(history).is_some();
     let shows_all_keys =
@@ -410,10 +412,6 @@ fn request(index: &TraceIndex, world: &World, request_view: &RequestView<'_>) ->
 
 fn flight_paths(prepared: &[Prepared]) -> Rc<[FlightPath]> {
     prepared.iter().filter(|one| !one.is_still()).map(Prepared::flight_path).collect()
-}
-
-fn next_trial(world: &World, time: SimTime) -> Option<SimTime> {
-    world.hosts().iter().filter_map(|host| host.node.failure_detector().next_trial(time)).min()
 }
 
 /// Returns the full log up to the cursor.

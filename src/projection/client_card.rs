@@ -94,7 +94,7 @@ impl ClientCards<'_> {
         if let Some(ended) = client.ended.filter(|ended| is_result && ended.key != self.key) {
             content.result = page::of_other_key(self.world.names().key(ended.key), content.result);
         }
-        let can_merge = client.held.values().any(|held| held.siblings.len() > 1);
+        let can_merge = client.key_to_merge().is_some();
         // The width of the button beside the result, in unscaled CSS pixels.
         let button = match activity {
             Activity::Ended(_, RequestOutcome::Refused) => 72.0,

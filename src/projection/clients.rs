@@ -40,6 +40,7 @@ fn card(index: &TraceIndex, world: &World, selection: &Selection, client: &Clien
         activity: activity(index, client),
         key: Rc::clone(name),
         siblings: held.map_or_else(Vec::new, |held| siblings(index, world, key, held)),
+        can_merge: client.key_to_merge() == Some(key.id),
         has_read: held.is_some(),
         replaces: replaces(world, client, key.id, context.is_empty()),
         context,

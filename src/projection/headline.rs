@@ -34,7 +34,9 @@ impl Headlines<'_> {
                 return Some(headline);
             }
         } else if let Some(pin) = self.index.pins.standing(happened) {
-            return Some(self.of_pin(pin));
+            let headline = self.of_pin(pin);
+            let text = self.with_repeated_node(&headline.text).map_or(headline.text, Into::into);
+            return Some(Headline { text, ..headline });
         }
         let line = steps[..steps.partition_point(|line| line.event < happened)].last()?;
         let question = self.index.pins.subject_at(line.event).and_then(|it| self.question(it));

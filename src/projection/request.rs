@@ -144,6 +144,15 @@ impl<'a> RequestView<'a> {
         found
     }
 
+    /// Returns true if the request failed, and a command has come since.
+    pub(super) fn is_old_failure(&self, index: &TraceIndex, trace: &[TraceEvent]) -> bool {
+        let failure =
+            index.ledger.get(self.operation.request.op).filter(|it| !it.is_acknowledged());
+        let Some(end) = failure.and_then(|it| it.completed_event) else { return false };
+        let mut later = trace.iter().rev().take_while(|event| event.number > end);
+        later.any(|event| matches!(event.kind, TraceKind::Commanded(_)))
+    }
+
     /// Returns this request's coordinators, newest first.
     fn coordinators(&self) -> Vec<Coordinator> {
         let newest_first = self.coordinations.iter().rev();

@@ -64,6 +64,11 @@ pub fn panel(inquiry: &Inquiry, history: &History) -> WhyPanel {
                 can_open: trial.answer.is_some(),
             }
         });
+    let delay = inquiry.second_question().map(|question| Prompt {
+        question,
+        text: words.question(question, inquiry.answer()).into(),
+    });
+    let behind = inquiry.key().map(|key| related(inquiry, key));
     WhyPanel {
         asked: Prompt { question, text: words.asked(inquiry).into() },
         setting: inquiry.setting().map(|setting| words.setting(&setting).into()),
@@ -76,7 +81,7 @@ pub fn panel(inquiry: &Inquiry, history: &History) -> WhyPanel {
             ..light
         },
         alternatives: alternatives.collect(),
-        related: inquiry.key().map(|key| related(inquiry, key)).unwrap_or_default(),
+        related: delay.into_iter().chain(behind.unwrap_or_default()).collect(),
     }
 }
 

@@ -245,4 +245,12 @@ impl Scenario {
     pub fn is_blank(&self) -> bool {
         self.steps.is_empty()
     }
+
+    /// Counts the steps that do something to the cluster.
+    #[cfg(any(test, target_arch = "wasm32"))]
+    pub(crate) fn actions(&self) -> usize {
+        use super::compiled::Task;
+        let acts = |task: &Task| matches!(task, Task::Invoke { .. } | Task::Command(_));
+        self.steps.iter().filter(|step| acts(&step.task)).count()
+    }
 }

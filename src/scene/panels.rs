@@ -28,6 +28,8 @@ pub struct ClientPanel {
     pub context: Vec<ClockEntry>,
     /// The siblings in the last reply.
     pub siblings: Vec<Sibling>,
+    /// Whether the client's last answer was a get's, with siblings.
+    pub(crate) can_merge: bool,
     /// Whether the client has had a reply, even an empty one.
     pub has_read: bool,
     pub replaces: Replaces,

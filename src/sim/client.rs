@@ -66,6 +66,8 @@ pub struct Pending {
     pub tried: Vec<NodeId>,
     /// Whether the command named the coordinator. If so, the client tries no other node.
     pub is_named: bool,
+    /// Whether the command named only the first node to try. The others follow in ring order.
+    pub(crate) fails_over: bool,
     /// Whether any attempt was sent. A sent request may take effect even without a reply.
     pub has_sent: bool,
 }
@@ -101,6 +103,8 @@ pub struct Client {
     pub failure_detector: Beliefs,
     /// The leader named in the last `NotLeader` reply.
     pub leader: Option<NodeId>,
+    /// The latest request that may fail over, and the last node that took it, or else its first choice.
+    pub(crate) connection: Option<(OpId, NodeId)>,
     /// The wall clock's offset in microseconds. A skewed client timestamps its own writes, as Cassandra's
     /// drivers do. Otherwise the coordinator does.
     pub skew_us: i64,
@@ -119,6 +123,7 @@ impl Client {
             ended: None,
             failure_detector: Beliefs::default(),
             leader: None,
+            connection: None,
             skew_us: 0,
             stream: Stream::new(seed, StreamPurpose::Coordinators(id.0)),
         }
@@ -188,6 +193,13 @@ impl Client {
             None => self.narrowed.remove(&key),
         };
         self.held.insert(key, record);
+    }
+
+    /// Returns the key whose siblings the client has just read, if it's idle and its last answer was such a get's.
+    pub(crate) fn key_to_merge(&self) -> Option<KeyId> {
+        let ended = self.ended.filter(|it| it.kind == OpKind::Get && it.outcome == Outcome::Ok)?;
+        let has_siblings = self.held.get(&ended.key)?.siblings.len() > 1;
+        (has_siblings && self.pending.is_empty()).then_some(ended.key)
     }
 
     /// Merges the key's siblings into one cart with all their items (Dynamo section 4.4: an "add to cart" is

@@ -95,6 +95,8 @@ pub struct Invocation {
     pub key: Rc<str>,
     /// The coordinator. If `None`, the client picks one.
     pub via: Option<NodeId>,
+    /// Whether the client goes on to the next node on the ring if it can't connect to `via`.
+    pub fails_over: bool,
     pub operation: ClientOp,
     /// Per-request overrides of the cluster's R or W.
     pub needed: Needed,
@@ -236,6 +238,11 @@ impl Command {
     pub(in crate::sim) fn may_destroy_copies(&self) -> bool {
         self.changes_members()
             || matches!(self, Self::Wipe(..) | Self::Restore(_) | Self::Crash(_) | Self::Cleanup(_))
+    }
+
+    /// Returns true if the command brings nodes back within reach.
+    pub(crate) const fn ends_outage(&self) -> bool {
+        matches!(self, Self::Restart(_) | Self::Resume(_) | Self::Heal | Self::HealEnds(_))
     }
 
     pub(crate) fn changes_members(&self) -> bool {

@@ -4,7 +4,7 @@
 use super::command::Command;
 use super::history::{Cursor, History, Logged};
 use super::port::{Misfit, Port, Rules};
-use super::world::{Health, World};
+use super::world::{Health, RECOVERY_MAX, World};
 use crate::dynamo::ids::{Endpoint, NodeId};
 use crate::time::{SimDuration, SimTime};
 use std::rc::Rc;
@@ -62,6 +62,12 @@ impl Insertion {
         )
     }
 
+    /// Returns the clock that this sets. It holds for the whole run, because a timestamp outlives the clock that
+    /// gave it.
+    pub fn clock(&self) -> Option<Endpoint> {
+        if let Command::Skew(clock, _) = *self.command { Some(clock) } else { None }
+    }
+
     /// Returns true if the other one would never take effect. A policy replaces the whole of the one before it.
     pub fn overrides(&self, other: &Self) -> bool {
         (self.stop, self.nodes) == (other.stop, other.nodes)
@@ -78,7 +84,8 @@ impl Insertion {
                 nodes.iter().map(|node| usize::from(node.0) + 1).max().unwrap_or(0)
             }
             Command::Set(policy) => all.min(policy.quorum.n.into()),
-            Command::Network(_) | Command::Traffic(_) => 0,
+            Command::Skew(Endpoint::Node(node), _) => usize::from(node.0) + 1,
+            Command::Network(_) | Command::Traffic(_) | Command::Skew(..) => 0,
             _ => all,
         };
         Self { stop, command: Rc::clone(&logged.command), nodes }
@@ -113,6 +120,8 @@ pub(crate) struct Variation {
     /// One for each of the original's stops.
     pub stops: Vec<Stop>,
     pub deviations: Vec<Deviation>,
+    /// The time that passed after the inserted restarts and heals, until the cluster had recovered.
+    pub recovery: SimDuration,
     /// How much later than the original it runs.
     delay: SimDuration,
     waiting: Vec<Insertion>,
@@ -127,16 +136,25 @@ impl Variation {
             waiting,
             stops: Vec::new(),
             deviations: Vec::new(),
+            recovery: SimDuration::ZERO,
             delay: SimDuration::ZERO,
         };
+        varied.set_clocks();
         let mut port = Port::new(run, Rules::new(preset, preset), &[]);
         let mut commands = run.commands().iter().peekable();
         for stop in stops {
             while let Some(logged) = commands.next_if(|logged| logged.after < stop.cursor) {
-                varied.repeat(run, logged, &mut port);
+                let is_overruled = matches!(*logged.command, Command::Skew(clock, _)
+                    if insertions.iter().any(|it| it.clock() == Some(clock)));
+                if is_overruled {
+                    // The port keeps its own place in the script.
+                    port.translate(run, &varied.history);
+                } else {
+                    varied.repeat(run, logged, &mut port);
+                }
             }
             let at = varied.reach(&run.world_at(stop.cursor), stop.at);
-            varied.insert(varied.stops.len(), at);
+            let at = varied.insert(varied.stops.len(), at);
             varied.stops.push(Stop { at, cursor: varied.history.cursor() });
         }
         if run.edge_world().is_quiet() {
@@ -180,20 +198,51 @@ impl Variation {
         self.insert(stop, at);
     }
 
-    fn insert(&mut self, stop: usize, at: SimTime) {
+    /// Sets the inserted clocks before anything else happens, unless their node joins later.
+    fn set_clocks(&mut self) {
+        let nodes = self.history.world().hosts().len();
+        let is_due = |it: &mut Insertion| it.clock().is_some() && it.nodes <= nodes;
+        for insertion in self.waiting.extract_if(.., is_due) {
+            self.history.act(SimTime::ZERO, Command::clone(&insertion.command));
+        }
+    }
+
+    /// Applies the insertions that are due, and returns the time at which the run goes on.
+    fn insert(&mut self, stop: usize, mut at: SimTime) -> SimTime {
         while self
             .waiting
             .first()
             .is_some_and(|it| it.stop <= stop && it.nodes <= self.history.world().hosts().len())
         {
             let command = self.waiting.remove(0).command;
-            let hindrance = self.attempt(at, Command::clone(&command));
-            self.deviations.extend(hindrance.map(|hindrance| Deviation {
-                stop,
-                command,
-                hindrance,
-            }));
+            match self.attempt(at, Command::clone(&command)) {
+                Some(hindrance) => self.deviations.push(Deviation { stop, command, hindrance }),
+                None if command.ends_outage() => at = self.recover(at),
+                None => {}
+            }
         }
+        at
+    }
+
+    /// Lets time pass until the cluster has recovered from an outage that ended at `since`. Returns that time.
+    fn recover(&mut self, since: SimTime) -> SimTime {
+        let mut now = since;
+        for _ in 0..WAIT_STEPS_MAX {
+            let world = self.history.world();
+            let is_waiting = world.may_wait_for_recovery() && world.is_recovering(since, now);
+            if !is_waiting || now >= since + RECOVERY_MAX {
+                break;
+            }
+            let limit = since + RECOVERY_MAX;
+            now = world.next_trial(now).map_or(limit, |trial| trial.min(limit));
+            if let Some(next) = self.history.next_at().filter(|next| *next <= now) {
+                now = next;
+                self.history.step();
+            }
+        }
+        self.recovery = self.recovery + now.since(since);
+        self.delay = self.delay + now.since(since);
+        now
     }
 
     fn attempt(&mut self, at: SimTime, command: Command) -> Option<Hindrance> {
@@ -264,7 +313,8 @@ fn hindrance(command: &Command, world: &World) -> Option<Hindrance> {
     };
     let is_done = match command {
         Command::Invoke(request) => {
-            let from = request.via.filter(|node| stopped(*node).is_some())?;
+            let from =
+                request.via.filter(|node| !request.fails_over && stopped(*node).is_some())?;
             let center = |node| world.names().several_centers().map(|all| all.center_of(node));
             let can_serve = |node: &&NodeId| {
                 is(**node, Health::Up)

@@ -26,6 +26,7 @@ mod weight;
 pub use ahead::Ahead;
 pub(crate) use handovers::BegunChange;
 pub(crate) use placement::LastChange;
+pub(crate) use quiet::RECOVERY_MAX;
 
 use super::client::Client;
 use super::faults::Faults;

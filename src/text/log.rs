@@ -26,6 +26,7 @@ mod roll_call;
 mod shop;
 mod shortfall;
 mod updates;
+mod waits;
 
 pub use actions::*;
 // Alias kept for API compatibility.
@@ -52,6 +53,7 @@ pub(crate) use roll_call::*;
 pub(crate) use shop::*;
 pub use shortfall::*;
 pub(crate) use updates::*;
+pub(crate) use waits::*;
 
 use crate::dynamo::message::MessageKind;
 use crate::dynamo::quorum::level::Shortfall;

@@ -11,6 +11,7 @@ mod branches;
 pub(crate) mod carts;
 pub(crate) mod compare;
 pub(crate) mod conditions;
+pub(crate) mod contrast;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod embed;
 pub mod export;

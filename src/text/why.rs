@@ -39,7 +39,8 @@ pub const BACKGROUND_TIP: &str = "Steps with an outlined number only give contex
 pub const BACKGROUND: &str = "background";
 pub const SEARCHING: &str = "Looking for the causes…";
 pub const WHAT_IF: &str = "What would have changed it?";
-pub const WHAT_IF_HELP: &str = "Pick one to see it next to this run.";
+pub const WHAT_IF_HELP: &str =
+    "Each put is replayed with the cart that it had here. Pick one to see it next to this run.";
 pub const TRYING: &str = "trying…";
 pub const UNDECIDED: &str = "too long to replay";
 pub const THIS_RUN: &str = "This run";
@@ -131,6 +132,9 @@ pub struct Wording<'a> {
 impl<'a> Wording<'a> {
     /// Asks an inquiry's question, with the request's duration if that needs explaining too.
     pub(crate) fn asked(self, inquiry: &Inquiry) -> String {
+        if let (true, Some(op)) = (inquiry.is_about_delay(), inquiry.question().op()) {
+            return self.question(Question::Delay(op), inquiry.answer());
+        }
         let question = self.question(inquiry.question(), inquiry.answer());
         match inquiry.long_duration() {
             Some(took)
@@ -162,6 +166,12 @@ impl<'a> Wording<'a> {
                 self.about_outcome(op, *outcome)
             }
             (Question::Reply(op), _) => format!("Why is {} still waiting?", self.client(op)),
+            (Question::Delay(op), _) => {
+                let took =
+                    self.ledger.get(op).and_then(|it| Some(it.completed_at?.since(it.invoked_at)));
+                let took = took.map_or_else(|| "so long".to_owned(), log::length);
+                format!("Why did {} take {took}?", self.request(op))
+            }
             (Question::Clock(op), _) => format!(
                 "Why did {} get the clock {}?",
                 self.request(op),

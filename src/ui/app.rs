@@ -10,8 +10,8 @@ use super::settings::{Settings, store_keys, stored_keys};
 use super::shown::Shown;
 use super::{browser, crash};
 use crate::app::{
-    self, CompareMsg, FileMsg, FirstMinuteMsg, KeyChoice, LessonMsg, LinkDraft, Model, Msg, Panel,
-    PartitionDraft, PracticeMsg, Snapshot, Tab, TimeMsg, ViewMsg,
+    self, CompareMsg, EarlierRuns, FileMsg, FirstMinuteMsg, KeyChoice, LessonMsg, LinkDraft, Model,
+    Msg, Panel, PartitionDraft, PracticeMsg, Snapshot, Tab, TimeMsg, ViewMsg,
 };
 use crate::scene::StandingGroup;
 use crate::text::page::help::ShortcutAction;
@@ -19,13 +19,14 @@ use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
 use notes::{Notes, NotesMsg};
 use std::rc::Rc;
-use wasm_bindgen::JsCast;
-use web_sys::{File, HashChangeEvent};
+use web_sys::File;
 use yew::prelude::*;
 
+mod earlier_runs;
 mod embed;
 mod first_minute;
 mod lesson;
+mod listeners;
 mod notes;
 mod present;
 mod requests;
@@ -71,6 +72,10 @@ pub(crate) enum PageMsg {
     Copied(bool),
     /// The debounce timer for storing the run fired.
     Remember,
+    /// Opens an earlier run, given as its stored text.
+    Reopen(Rc<str>),
+    /// Another tab has written to storage.
+    StorageChanged,
     /// The page is being hidden or unloaded.
     Leave,
     /// The pause after a screen-reader announcement is over.
@@ -92,6 +97,7 @@ struct Callbacks {
     on_settings: Callback<Settings>,
     on_keys: Callback<KeyChoice>,
     on_file: Callback<File>,
+    on_reopen: Callback<Rc<str>>,
     on_help: Callback<()>,
     on_help_close: Callback<()>,
     on_present: Callback<bool>,
@@ -115,6 +121,7 @@ impl Callbacks {
             on_settings: scope.callback(PageMsg::Settings),
             on_keys: scope.callback(PageMsg::Keys),
             on_file: scope.callback(PageMsg::FileChosen),
+            on_reopen: scope.callback(PageMsg::Reopen),
             on_help: scope.callback(|()| PageMsg::Help(true)),
             on_help_close: scope.callback(|()| PageMsg::Help(false)),
             on_present: scope.callback(PageMsg::Present),
@@ -153,6 +160,7 @@ pub(crate) struct App {
     announcement: Rc<str>,
     speech: Option<Timeout>,
     unsaved: Option<(Rc<Snapshot>, Timeout)>,
+    earlier_runs: EarlierRuns,
     storage_failed: bool,
     /// Set while navigating back after leaving the lessons, so that the resulting `hashchange` is ignored.
     goes_back: bool,
@@ -187,9 +195,10 @@ impl Component for App {
             announcement: Rc::from(""),
             speech: None,
             unsaved: None,
+            earlier_runs: EarlierRuns::default(),
             storage_failed: false,
             goes_back: false,
-            _listeners: listeners(context, &keyboard),
+            _listeners: listeners::listen(context, &keyboard),
             keyboard,
         };
         app.show_settings(settings);
@@ -200,6 +209,7 @@ impl Component for App {
         if let Some(answers) = browser::kept_in_tab(requests::ANSWERS) {
             app.model.recall_answers(&answers);
         }
+        app.recall_earlier_runs();
         app.begin(context);
         if present::was_on_before_reload() {
             app.show_presenter_view();
@@ -247,6 +257,11 @@ impl Component for App {
             PageMsg::FileRead(bytes) => self.opened(bytes, context),
             PageMsg::Copied(is_copied) => self.copied(is_copied, context),
             PageMsg::Remember => self.remember(context),
+            PageMsg::Reopen(text) => self.reopen(&text, context),
+            PageMsg::StorageChanged => {
+                self.recall_drafts();
+                self.recall_earlier_runs();
+            }
             PageMsg::Leave => {
                 self.remember(context);
                 if !self.model.is_in_first_minute() && self.figure.is_none() {
@@ -284,43 +299,13 @@ impl Component for App {
     }
 }
 
-/// Registers the keyboard, URL and page lifecycle listeners.
-fn listeners(context: &Context<App>, keyboard: &Rc<Keyboard>) -> Vec<EventListener> {
-    let Some(window) = browser::window() else {
-        return Vec::new();
-    };
-    let scope = context.link().clone();
-    let on_act = Callback::from(move |(act, key)| scope.send_message(PageMsg::Act(act, key)));
-    let mut listeners = keyboard.listen(&window, on_act);
-    let scope = context.link().clone();
-    listeners.push(EventListener::new(&window, "hashchange", move |event| {
-        // Use the event's URL, since the page may have changed the location again.
-        if let Some(event) = event.dyn_ref::<HashChangeEvent>() {
-            scope.send_message(PageMsg::LinkFollowed(event.new_url()));
-        }
-    }));
-    // Store the last action even if the user leaves or reloads right away.
-    let scope = context.link().clone();
-    listeners.push(EventListener::new(&window, "pagehide", move |_| {
-        scope.send_message(PageMsg::Leave);
-    }));
-    // Mobile browsers may kill a hidden page without firing `pagehide`.
-    if let Some(document) = browser::document() {
-        let scope = context.link().clone();
-        listeners.push(EventListener::new(&document, "visibilitychange", move |_| {
-            if browser::is_hidden() {
-                scope.send_message(PageMsg::Leave);
-            }
-        }));
-    }
-    listeners
-}
-
 impl App {
     /// Updates the model and performs its requests.
     fn apply(&mut self, msg: impl Into<Msg>, context: &Context<Self>) {
         let msg = msg.into();
-        self.recall_drafts(&msg);
+        if msg.uses_drafts() {
+            self.recall_drafts();
+        }
         let opens = matches!(msg, Msg::File(FileMsg::OpenText(_) | FileMsg::OpenFile(_)));
         if matches!(msg, Msg::File(_) | Msg::Lesson(_) | Msg::FirstMinute(_)) {
             // The menu's node may not exist in the next run.
@@ -422,7 +407,7 @@ impl App {
         }
     }
 
-    /// Opens the link in the URL, or else the stored run. Lesson links also restore the stored workbench.
+    /// Opens the stored run, and then the link in the URL. Undo leads back from the link's run.
     fn begin(&mut self, context: &Context<Self>) {
         let fragment = browser::fragment();
         if fragment.is_none()
@@ -435,9 +420,10 @@ impl App {
             return self.open(text.clone(), context);
         }
         first_minute::note_visit();
-        let keeps_workbench = fragment.as_deref().is_some_and(app::keeps_workbench);
-        let stored = requests::remembered_run().filter(|_| keeps_workbench || fragment.is_none());
-        for text in stored.into_iter().chain(fragment) {
+        if let Some(stored) = requests::remembered_run() {
+            self.open_stored_run(stored, context);
+        }
+        if let Some(text) = fragment {
             self.open(text, context);
         }
         let shows_run = !self.model.is_in_lesson()

@@ -61,6 +61,8 @@ pub(crate) struct StageProps {
     pub stage: scene::Stage,
     /// The clients and their carts. Set only in the workbench.
     pub clients: Option<Clients>,
+    /// The nodes that a client can ask.
+    pub coordinators: Rc<[scene::NodeName]>,
     pub presents: bool,
     /// The selected node's panel, which lists its anti-entropy peers.
     pub inspected: Option<Rc<NodePanel>>,
@@ -248,6 +250,7 @@ fn controls(props: &StageProps) -> impl Iterator<Item = Html> {
         let style = format!("{};font-size:{}px", node_button::over(glyph.area), px(stage.letters));
         html! {
             <ClientControls key={glyph.id} panel={panel.clone()} draft={draft.clone()} {style} {has_conflict}
+                coordinators={props.coordinators.clone()}
                 on_menu={props.menu.map(|_| props.on_menu.clone())} on_show={&props.on_show} />
         }
     })

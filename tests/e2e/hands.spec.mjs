@@ -16,8 +16,8 @@ async function openCopy(hand, page) {
   await hand.press('put-0');
   await hand.press('step-forward');
   await hand.show('inspect');
-  await hand.press(putsInFlight(page, 'C → D'));
-  await expect(card(page)).toContainText('C → D');
+  await hand.press(putsInFlight(page, 'B → D'));
+  await expect(card(page)).toContainText('B → D');
 }
 
 storyEveryWay('a message is held, released, delayed, duplicated, and delivered at once', async (hand, page) => {
@@ -30,7 +30,7 @@ storyEveryWay('a message is held, released, delayed, duplicated, and delivered a
   await hand.type('delay-field', '0.2 s');
   await expect(end(page)).toHaveText('0.200 s');
   await hand.press('duplicate');
-  await expect(putsInFlight(page, 'C → D')).toHaveCount(2);
+  await expect(putsInFlight(page, 'B → D')).toHaveCount(2);
   await axe(page);
   await targets(page, leastTarget(hand));
   await hand.press('deliver');
@@ -56,14 +56,14 @@ story('dropping a past message keeps the original branch', async (hand, page) =>
   // The second line says that the request has reached its coordinator.
   await hand.press(page.locator('.log-line').nth(1));
   await hand.show('inspect');
-  await expect(card(page)).toContainText('Alice → C');
+  await expect(card(page)).toContainText('Alice → B');
   await axe(page);
   await hand.press('never-happened');
   await messageIs(page, 'lost', 'dropped');
-  await notifies(page, 'information', 'a request never happened', 'Alice', 'C');
+  await notifies(page, 'information', 'a request never happened', 'Alice', 'B');
   await hand.press('branches');
   await expect(page.locator('.branch-name')).toHaveCount(2);
-  await says(page.locator('.branch-name'), 'branches: names without a request', 'Alice', 'C');
+  await says(page.locator('.branch-name'), 'branches: names without a request', 'Alice', 'B');
   await hand.press('branch-0');
   await hand.finish();
   await outcomeIs(page, 'ok');

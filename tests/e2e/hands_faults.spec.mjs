@@ -116,18 +116,18 @@ story('on all links messages are slow, some are lost, and some come twice', asyn
   await hand.press('put-0');
   await hand.press('step-forward');
   await hand.show('inspect');
-  await expect(putsInFlight(page, 'C → D')).toHaveCount(2);
+  await expect(putsInFlight(page, 'B → D')).toHaveCount(2);
 });
 
 storyEveryWay('on one link all messages are lost until it is cleared', async (hand, page) => {
   await hand.open();
   await hand.show('network');
-  await hand.choose('link-from', { label: 'C' });
+  await hand.choose('link-from', { label: 'B' });
   await hand.choose('link-to', { label: 'D' });
   await hand.choose('link-change', { value: LINK_CHANGE.drop });
   await hand.press('link-apply');
   const rule = page.getByTestId('link-rule');
-  await expect(rule).toContainText('C → D');
+  await expect(rule).toContainText('B → D');
   await axe(page);
   await hand.show('client-0');
   await hand.press('put-0');

@@ -224,7 +224,7 @@ test('a clock that is fast, and a leader that is killed', async ({ page }) => {
       await lecturer.key('1');
       await lecturer.key('x');
       await lecturer.click('put-0');
-      await lecturer.see(failed(page));
+      await lecturer.see(card(page, 0).locator('[data-activity=not-leader]'));
       await lecturer.click('node-1');
       await lecturer.act(page.getByTestId('node-menu').getByTestId('promote-1').click());
       await lecturer.see(page.locator('.node.state-up:has(.crown) .name'), 'B');

@@ -68,11 +68,11 @@ test('a message links to its cause, and a past message can be dropped', async ({
   await expect(page.getByTestId('never-happened')).toBeVisible();
   await page.getByTestId('never-happened').click();
   await messageIs(page, 'lost', 'dropped');
-  await notifies(page, 'information', 'a request never happened', 'Alice', 'C');
+  await notifies(page, 'information', 'a request never happened', 'Alice', 'B');
   await says(end(page), 'messages: dropped');
   await page.getByTestId('branches').click();
   await expect(page.locator('.branch-name')).toHaveCount(2);
-  await says(page.locator('.branch-name'), 'branches: names without a request', 'Alice', 'C');
+  await says(page.locator('.branch-name'), 'branches: names without a request', 'Alice', 'B');
 });
 
 test('you are the network: nothing arrives before you deliver it', async ({ page }) => {

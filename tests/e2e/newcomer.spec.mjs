@@ -115,7 +115,7 @@ test('a request is dragged onto the node that is to be asked, or sent from its m
   await expect(logLines(page).filter({ hasText: asks })).toHaveCount(1);
   await expect(page.locator('.version-row')).toHaveCount(1);
   // The choice of node applied to that request only.
-  await expect(page.getByTestId('coordinator-0')).toHaveValue('');
+  await expect(page.getByTestId('coordinator-0')).toHaveValue('1');
   await page.getByTestId('node-4').click();
   await page.getByTestId('node-menu').getByTestId('get-1-through-4').click();
   expect(await routes(page)).toEqual(['Bob > E:under-way']);

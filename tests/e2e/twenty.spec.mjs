@@ -48,12 +48,12 @@ story('a replaced cart is not a sibling', async (hand, page) => {
 story('two simultaneous puts have concurrent clocks', async (hand, page) => {
   await hand.open();
   await ask(hand, page, ALICE, 'put');
-  await hand.choose('coordinator-0', { label: 'B' });
+  await hand.choose('coordinator-0', { label: 'C' });
   await begin(hand, page, ALICE, 'put');
   await ask(hand, page, ALICE, 'put');
   await hand.show('inspect');
   await hasLiveVersions(page, 2);
-  await expect(page.locator('.version-row[data-live=true][data-event="B:2"][data-clock="C:1"]')).toBeVisible();
+  await expect(page.locator('.version-row[data-live=true][data-event="C:2"][data-clock="B:1"]')).toBeVisible();
 });
 
 storyEveryWay('a stale read says so, and leads to the write that it missed', async (hand, page) => {

@@ -79,7 +79,7 @@ test('a dot that is not contiguous with its context is shown separately', async 
     { clock: 'B:1', event: '', live: true },
     { clock: 'C:1', event: 'B:2', live: true },
   ]);
-  await isLabeled(page.locator('.version-row'), 'versions: an event apart, spoken', 'C:1', 'B:1', '+jam −milk', 'Bob', 'B2');
+  await isLabeled(page.locator('.version-row'), 'versions: an event apart, spoken', 'C:1', 'B:1', 'jam', 'Bob', 'B2');
   const drawn = page.locator('.version-row[data-live=true]', { hasText: 'jam' }).locator('> .clock');
   await says(drawn, 'versions: an event apart, drawn', 'B2', 'C1', 'B1');
   const row = page.getByTestId('replicas').locator('.replica-row').first();

@@ -3,6 +3,7 @@ import { expect, test } from '@playwright/test';
 import { sample } from './effort.mjs';
 import { story, storyEveryWay } from './hand.mjs';
 import { axe, open, targets } from './helpers.mjs';
+import { says } from './sentences.mjs';
 import { caseFragment } from './why_cases.mjs';
 
 const STALE = { fragment: caseFragment('stale-reads', 'a lost copy'), calm: true };
@@ -23,6 +24,7 @@ storyEveryWay('a stale read is explained, and compared with R = 2', async (hand,
   await expect(alternatives(page).nth(0)).toHaveAttribute('data-differs', 'true');
   await expect(alternatives(page).last(), 'only changes that help are listed').toHaveAttribute('data-differs', 'true');
   await expect(page.getByTestId('why-lead')).toContainText('eggs');
+  await says(page.locator('.what-if > p'), 'controls: what an alternative replays', 'cart');
 
   await hand.press(alternatives(page).first());
   await expect(page.locator('#comparison-title')).toBeFocused();

@@ -26,7 +26,14 @@ fn put(client: u16, key: &str, item: &str) -> Command {
     let operation =
         ClientOp::Put { value, context: WriteContext::Last, timestamp_us: None, ttl: None };
     let (client, key) = (ClientId(client), Rc::from(key));
-    Command::Invoke(Invocation { client, key, via: None, operation, needed: Needed::default() })
+    Command::Invoke(Invocation {
+        client,
+        key,
+        via: None,
+        fails_over: false,
+        operation,
+        needed: Needed::default(),
+    })
 }
 
 /// Returns a run with `commands` puts and some crashes, at its live edge.

@@ -24,6 +24,7 @@ const TONES: [&[CardTone]; LECTURE.len()] = [
     &[Idle, Idle],
     &[Warning, Idle],
     &[Warning],
+    &[Warning, Idle],
 ];
 const FRAME: TimeMsg = TimeMsg::Frame(100_000);
 

@@ -49,7 +49,14 @@ fn put(item: &str) -> Command {
     let operation =
         ClientOp::Put { value, context: WriteContext::Last, timestamp_us: None, ttl: None };
     let (client, key) = (ClientId(0), Rc::from("k"));
-    Command::Invoke(Invocation { client, key, via: None, operation, needed: Needed::default() })
+    Command::Invoke(Invocation {
+        client,
+        key,
+        via: None,
+        fails_over: false,
+        operation,
+        needed: Needed::default(),
+    })
 }
 
 /// Returns a write every five minutes, with one node down for most of the run.

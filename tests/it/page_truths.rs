@@ -103,11 +103,14 @@ fn another_system_starts_with_new_carts_and_its_own_ring() {
             // Choosing the current system again would keep the default cluster's ring.
             update(&mut model, FileMsg::ChoosePreset("riak"));
         }
-        let carts = model.drafts().to_vec();
+        let carts = |model: &Model| {
+            Vec::from_iter(model.drafts().iter().map(|it| (it.key.clone(), it.items.clone())))
+        };
+        let before = carts(&model);
         update(&mut model, Msg::Client(0, ClientMsg::AddItem("eggs".into())));
         put(&mut model, 0);
         update(&mut model, FileMsg::ChoosePreset(preset));
-        assert_eq!(model.drafts(), carts, "{preset}");
+        assert_eq!(carts(&model), before, "{preset}");
         assert!(!model.notices().is_empty(), "{preset}: it is reported");
         // Any override of the preset would appear in the saved file.
         let file = scenario::parse(&model.saved_run()).expect("a saved run");

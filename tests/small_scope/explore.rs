@@ -293,6 +293,7 @@ fn operation(client: u16, via: u16, operation: ClientOp) -> Command {
         client,
         key: Rc::from(KEY),
         via,
+        fails_over: false,
         operation,
         needed: Needed::default(),
     })

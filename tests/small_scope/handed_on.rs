@@ -97,6 +97,7 @@ impl State {
             client,
             key,
             via,
+            fails_over: false,
             operation,
             needed: Needed::default(),
         }))

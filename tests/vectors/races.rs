@@ -65,7 +65,8 @@ fn ask(world: &mut World, client: ClientId, operation: ClientOp, trace: &mut Tra
     let op = world.next_op();
     let key = Rc::from("x");
     let via = Some(NodeId(u16::from(world.cluster().policy.quorum.n)));
-    let invocation = Invocation { client, key, via, operation, needed: Needed::default() };
+    let invocation =
+        Invocation { client, key, via, fails_over: false, operation, needed: Needed::default() };
     world.apply(world.now(), &Rc::new(Command::Invoke(invocation)), trace);
     while world.clients()[usize::from(client.0)].pending.contains_key(&op) {
         world.step(trace).unwrap();

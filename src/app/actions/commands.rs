@@ -2,6 +2,7 @@
 //! live edge so that the user sees the result.
 
 use crate::app::model::Model;
+use crate::app::state::notices::Topic;
 use crate::app::{MergeChoice, Playback, Tone};
 use crate::checked::{narrow, saturate};
 use crate::dynamo::clock::VectorClock;
@@ -58,7 +59,8 @@ impl Model {
         }
         // Stay paused if the user paused mid-request. Resume if the run was idle, waiting for held messages
         // or stopped by a script.
-        let is_quiet = self.history.world().is_quiet() || self.awaits_delivery();
+        let is_quiet =
+            self.history.world().is_quiet() || self.awaits_delivery() || self.playback.is_holding();
         let stays = self.playback.is_paused() && !is_quiet && !self.is_stopped_by_script();
         let has_room = self.history.is_at_edge() || !self.history.has_all_branches();
         if !self.history.act(self.time, command) {
@@ -72,6 +74,10 @@ impl Model {
         self.time = self.time.max(self.history.world().now());
         self.playback
             .continue_in(if stays { Playback::Paused } else { Playback::Following }, false);
+        self.notices.withdraw(Topic::Time);
+        if !stays {
+            self.await_recovery();
+        }
         true
     }
 
@@ -96,12 +102,26 @@ impl Model {
         }
         self.look_at(Rc::clone(&key));
         let via = self.editor.via(client, self.history.world());
-        let invocation =
-            Invocation { client: ClientId(client), key, via, operation, needed: Needed::default() };
+        // A lesson's move and a request that was dropped on a node mean that very node.
+        let fails_over =
+            via.is_some() && self.editor.coordinator_override.is_none() && !self.is_in_lesson();
+        let op = self.history.world().next_op();
+        let invocation = Invocation {
+            client: ClientId(client),
+            key,
+            via,
+            fails_over,
+            operation,
+            needed: Needed::default(),
+        };
         // Make the inspector show the new request.
         self.selection.request = None;
         self.selection.blind_clients.retain(|blind| *blind != client);
-        self.act(Command::Invoke(invocation))
+        let is_sent = self.act(Command::Invoke(invocation));
+        if is_sent && fails_over {
+            self.editor.await_connection(client, op);
+        }
+        is_sent
     }
 
     pub(in crate::app) fn get(&mut self, client: u16) -> bool {

@@ -11,8 +11,13 @@ impl Model {
         self.editor.begin(self.history.edge_world(), &mut self.selection);
     }
 
+    pub(in crate::app) fn assign_coordinators(&mut self) {
+        self.editor.assign_coordinators(self.history.edge_world());
+    }
+
     pub(in crate::app) fn keep_drafts(&mut self, typed: &[Rc<Draft>]) {
         self.editor.restore(typed, self.history.world(), &mut self.selection);
+        self.editor.reassign_coordinators(self.history.edge_world());
     }
 
     pub(in crate::app) fn type_key(&mut self, client: u16, text: &str) {

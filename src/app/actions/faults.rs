@@ -18,6 +18,13 @@ impl Model {
         self.exists(End::Node(node)) && self.act(Command::Wipe(vec![NodeId(node)], None))
     }
 
+    /// Restarts every member that is down. Returns false if there's none.
+    pub(in crate::app) fn restart_all(&mut self) -> bool {
+        let members = self.history.world().cluster().view.members.iter().copied();
+        let down = Vec::from_iter(members.filter(|node| self.is_down(node.0)));
+        !down.is_empty() && self.act(Command::Restart(down))
+    }
+
     /// Replaces a crashed node with an empty one. Returns false unless the node is a member and down.
     pub(in crate::app) fn replace_node(&mut self, node: u16) -> bool {
         let (id, world) = (NodeId(node), self.history.world());

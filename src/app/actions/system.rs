@@ -95,6 +95,7 @@ impl Model {
         if has_begun {
             // Don't carry carts over from the previous system.
             self.begin_drafts();
+            self.assign_coordinators();
         }
         has_begun
     }

@@ -14,6 +14,8 @@ impl ClientMsg {
 }
 
 impl ClusterMsg {
+    pub(crate) const RESTART_ALL: Self = Self::Internal(NodeMsg::RestartAll);
+
     pub(crate) const fn clean_up(node: u16) -> Self {
         Self::Internal(NodeMsg::CleanUp(node))
     }

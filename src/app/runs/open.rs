@@ -177,6 +177,7 @@ impl Model {
             Opens::Example(name) if QUORUM_LIMITS.iter().any(|example| example.name == name));
         let mut header = Header::of(scenario);
         header.is_quorum_example = is_quorum_example;
+        header.is_opened = true;
         self.replace(header, history);
         self.bookmark = None;
         if let Some(slot) = slot {
@@ -186,6 +187,10 @@ impl Model {
         self.selection.is_figure = link.embeds;
         if let Some(at) = link.at {
             self.seek_to(at);
+            // The end of a recovery leaves no event in the file.
+            if self.time < at && self.outage_ended(at).is_some() {
+                self.run_on_to(at);
+            }
             self.seek_to_cue();
             self.editor.recall_carts(&self.history, self.time);
         }
@@ -263,7 +268,14 @@ impl Model {
     /// Returns a snapshot of the current run.
     pub fn snapshot(&self) -> Snapshot {
         let header = Rc::clone(&self.header);
-        Snapshot { header, log: CommandLog::of(&self.history), time: self.time }
+        let log = CommandLog::of(&self.history);
+        Snapshot { header, log, time: self.time, is_scene: self.is_in_scene() }
+    }
+
+    /// Tells the user where the run is that storing this one has displaced.
+    #[cfg(target_arch = "wasm32")]
+    pub(crate) fn note_kept_run(&mut self) {
+        self.notify(Tone::Information, text::page::workbench::RUN_KEPT);
     }
 
     /// Asks the browser to store the current run.

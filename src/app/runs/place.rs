@@ -2,7 +2,6 @@
 
 use crate::app::Draft;
 use crate::app::model::Model;
-use crate::app::time_travel::play::JUMP_MAX;
 use crate::scenario::json;
 use crate::scene::StageView;
 use crate::time::SimTime;
@@ -27,19 +26,11 @@ impl Model {
     /// Restores the playhead, drafts and view. Ignores invalid text.
     pub(in crate::app) fn return_to(&mut self, text: &str) {
         let Ok(place) = serde_json::from_str::<Place>(text) else { return };
+        self.show_view(place.view.unwrap_or(self.selection.view));
+        self.run_on_to(SimTime(place.at_us));
+        self.seek_to_cue();
         if place.drafts.len() == self.editor.drafts().len() {
             self.keep_drafts(&place.drafts);
         }
-        self.show_view(place.view.unwrap_or(self.selection.view));
-        let at = SimTime(place.at_us);
-        // The stored run ends at its last command, so simulate forward to the playhead.
-        self.history.seek(self.history.edge());
-        for _ in 0..JUMP_MAX {
-            if self.history.next_at().is_none_or(|next| next > at) || !self.history.step() {
-                break;
-            }
-        }
-        self.seek_to(at);
-        self.seek_to_cue();
     }
 }

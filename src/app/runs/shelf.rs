@@ -29,6 +29,7 @@ impl Model {
         self.selection.needs = left.needs;
         self.selection.show_background = left.show_background;
         self.notices.withdraw(Topic::Branches);
+        self.notices.withdraw(Topic::Time);
         self.playback.reset();
         self.name_first_branch();
         self.clear_caches();

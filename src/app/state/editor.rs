@@ -1,5 +1,7 @@
 //! What the user is about to send: each client's draft, and how reads and scripts fill it in.
 
+mod coordinators;
+
 use super::put::WaitingPut;
 use crate::app::Draft;
 use crate::dynamo::ids::{KeyId, NodeId, OpId};
@@ -25,6 +27,8 @@ pub(in crate::app) struct Editor {
     drafts: Vec<Rc<Draft>>,
     /// Each client's pending read. Its reply replaces the draft unless the user edits it first.
     readings: Vec<Option<PendingRead>>,
+    /// Each client's last request that may fail over, since its coordinator was chosen.
+    connecting: Vec<Option<OpId>>,
     /// Overrides the draft's coordinator for the current request.
     pub coordinator_override: Option<NodeId>,
     pub waiting_put: Option<WaitingPut>,
@@ -61,6 +65,7 @@ impl Editor {
             })
             .collect();
         self.readings = vec![None; clients];
+        self.connecting = vec![None; clients];
         selection.blind_clients = Vec::new();
         selection.client_keys = vec![Rc::clone(&key); clients];
         selection.key = key;
@@ -124,22 +129,6 @@ impl Editor {
         if let Some(draft) = self.draft_mut(client) {
             draft.items.retain(|other| other.as_ref() != item);
         }
-    }
-
-    pub fn choose_coordinator(&mut self, client: u16, node: Option<u16>, world: &World) {
-        let nodes = world.hosts().len();
-        let node = node.filter(|node| usize::from(*node) < nodes);
-        if let Some(draft) = self.draft_mut(client) {
-            draft.coordinator = node;
-        }
-    }
-
-    /// Returns the client's coordinator: the one-off override, or else the one in its draft. Returns `None`
-    /// if that node has left.
-    pub fn via(&self, client: u16, world: &World) -> Option<NodeId> {
-        let chosen = self.draft(client)?.coordinator.map(NodeId);
-        let node = self.coordinator_override.or(chosen)?;
-        world.cluster().view.members.binary_search(&node).is_ok().then_some(node)
     }
 
     /// Records that the world's latest operation is a read whose reply will replace the client's draft.

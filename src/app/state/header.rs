@@ -20,6 +20,8 @@ pub(in crate::app) struct Header {
     pub has_own_title: bool,
     /// True if the run was opened as one of the quorum card's examples.
     pub is_quorum_example: bool,
+    /// True if the run came from a link, a file or storage, and not from starting anew.
+    pub is_opened: bool,
     pub preset: &'static str,
     pub setup: Setup,
     /// True if the run was opened with a script.
@@ -35,6 +37,7 @@ impl Header {
             title: scenario.title().to_owned(),
             has_own_title: !scenario.title().is_empty() && !is_default,
             is_quorum_example: false,
+            is_opened: false,
             preset: scenario.preset(),
             setup: scenario.setup().clone(),
             has_script: !scenario.is_blank(),
@@ -75,6 +78,7 @@ impl Header {
             title: "Sandbox".to_owned(),
             has_own_title: false,
             is_quorum_example: false,
+            is_opened: false,
             preset: System::default().name(),
             setup,
             has_script: false,

@@ -4,7 +4,7 @@ use crate::app::examples::{LECTURE, LectureScene};
 use crate::sim::history::{History, Logged};
 use crate::sim::variation::{Deviation, Insertion, Stop};
 use crate::text::page::lecture as words;
-use crate::time::SimTime;
+use crate::time::{SimDuration, SimTime};
 use std::rc::Rc;
 
 /// A scene's or a lesson's place in a teacher's lecture, or among the built-in scenes.
@@ -70,6 +70,10 @@ pub(in crate::app) struct OpenScene {
     /// The lecturer's changes that `script` includes.
     pub changes: Vec<Insertion>,
     pub deviations: Vec<Deviation>,
+    /// The time that the script waits after the lecturer's restarts and heals.
+    pub recovery: SimDuration,
+    /// Says how `script` ends differently from the scene as written.
+    pub contrast: Option<String>,
     /// The end of the current cue.
     pub until: Option<Stop>,
 }
@@ -122,7 +126,7 @@ pub(crate) struct ScenePanel {
     pub state: SceneState,
     /// Set until the first cue plays.
     pub question: Option<Rc<str>>,
-    /// The steps so far that couldn't be played as written.
+    /// The steps so far that couldn't be played as written, and at the end what the changes came to.
     pub remarks: Vec<String>,
     /// Set after a what-if.
     pub way_back: Option<Bookmark>,

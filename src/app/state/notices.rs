@@ -12,6 +12,8 @@ pub(in crate::app) enum Topic {
     Branches,
     /// A practice question must be answered first.
     AnswerFirst,
+    /// How much time passed by itself, or why none did.
+    Time,
 }
 
 #[derive(Debug, Default)]
@@ -19,7 +21,7 @@ pub(in crate::app) struct Notices {
     shown: Vec<Notice>,
     next_id: u32,
     /// The ID of the latest notice about each `Topic`.
-    latest: [Option<u32>; 2],
+    latest: [Option<u32>; 3],
 }
 
 impl Notices {

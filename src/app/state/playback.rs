@@ -1,5 +1,6 @@
 //! Whether and how fast time runs. `time_travel/play.rs` moves the playhead accordingly.
 
+use super::hurry::Hurry;
 use crate::app::{Playback, Speed};
 use crate::checked::narrow;
 use crate::time::SimTime;
@@ -16,6 +17,9 @@ pub(in crate::app) struct PlaybackState {
     /// Whether time advances even though all messages are held.
     ignores_held: bool,
     fast_forward_end: Option<SimTime>,
+    pub hurry: Option<Hurry>,
+    /// Whether playback paused by itself with messages in flight, so that the next action resumes it.
+    is_holding: bool,
 }
 
 impl Default for PlaybackState {
@@ -26,6 +30,8 @@ impl Default for PlaybackState {
             carry: 0,
             ignores_held: false,
             fast_forward_end: None,
+            hurry: None,
+            is_holding: false,
         }
     }
 }
@@ -54,14 +60,27 @@ impl PlaybackState {
         self.set_speed(Speed(self.speed.0.saturating_add_signed(gears)));
     }
 
-    /// Ends any fast-forward and continues in `mode`. With `ignores_held`, time passes the messages that are
-    /// held now.
+    /// Ends any fast-forward or hurry, and continues in `mode`. With `ignores_held`, time passes the messages
+    /// that are held now.
     pub fn continue_in(&mut self, mode: Playback, ignores_held: bool) {
-        (self.mode, self.ignores_held, self.fast_forward_end) = (mode, ignores_held, None);
+        *self =
+            Self { mode, ignores_held, speed: self.speed, carry: self.carry, ..Self::default() };
     }
 
     pub fn pause(&mut self) {
-        (self.mode, self.fast_forward_end) = (Playback::Paused, None);
+        let is_holding = self.is_holding;
+        self.continue_in(Playback::Paused, self.ignores_held);
+        self.is_holding = is_holding;
+    }
+
+    /// Pauses until the next action.
+    pub fn hold(&mut self) {
+        self.pause();
+        self.is_holding = true;
+    }
+
+    pub fn is_holding(&self) -> bool {
+        self.is_holding
     }
 
     /// Pauses and forgets everything but the speed, for another run.
@@ -71,7 +90,8 @@ impl PlaybackState {
 
     /// Starts fast-forwarding to `end` over the next frames.
     pub fn fast_forward(&mut self, end: SimTime) {
-        (self.mode, self.fast_forward_end) = (Playback::Playing, Some(end));
+        self.continue_in(Playback::Playing, self.ignores_held);
+        self.fast_forward_end = Some(end);
     }
 
     /// Converts a frame's real time to simulated microseconds, and keeps the fraction for the next frame.

@@ -93,7 +93,10 @@ impl Model {
             Some(mut story) if story.is_replay || story.beat == Beat::Invite => {
                 self.exchange(&mut story.before)
             }
-            Some(_) => self.remember(),
+            Some(_) => {
+                self.assign_coordinators();
+                self.remember();
+            }
             None => {}
         }
     }

@@ -4,12 +4,15 @@ use crate::app::model::Model;
 use crate::app::runs::open::played;
 use crate::app::state::lecture::{Bookmark, OpenScene, ScenePanel, SceneState, Slot};
 use crate::app::time_travel::branches::command_name;
+use crate::check::contrast::Ending;
+use crate::dynamo::ids::Endpoint;
 use crate::scene::{Focus, LectureCard};
 use crate::sim::command::Command;
 use crate::sim::history::{Cursor, History};
 use crate::sim::variation::{Insertion, Stop, Variation};
-use crate::text::page::lecture as words;
-use crate::time::SimTime;
+use crate::text::log;
+use crate::text::page::{contrast, lecture as words};
+use crate::time::{SimDuration, SimTime};
 use std::rc::Rc;
 
 /// Splits a teacher's own run wherever no client waits: once time has passed, and between a fault and the request
@@ -31,6 +34,16 @@ fn own_cues(run: &History) -> (Vec<Stop>, Vec<Rc<str>>) {
         last = logged.at;
     }
     cues.into_iter().map(|(stop, actions)| (stop, words::cue(&actions).into())).unzip()
+}
+
+/// Returns the moment before the first write that one of these clocks may have stamped.
+fn first_stamped(run: &History, ending: &Ending<'_>, clocks: &[Endpoint]) -> Option<Stop> {
+    let write = ending.ledger.iter().filter(|it| it.is_write()).find(|write| {
+        clocks.contains(&Endpoint::Client(write.client))
+            || write.coordinator.is_some_and(|node| clocks.contains(&node.into()))
+    })?;
+    let requests = run.commands().iter().filter(|it| it.command.request().is_some());
+    requests.map(Stop::before).find(|stop| stop.at >= write.invoked_at)
 }
 
 impl Model {
@@ -61,6 +74,8 @@ impl Model {
             stops,
             changes: Vec::new(),
             deviations: Vec::new(),
+            recovery: SimDuration::ZERO,
+            contrast: None,
             until: None,
         };
         self.show_scene(scene, 0);
@@ -75,14 +90,16 @@ impl Model {
     }
 
     /// Plays the script with the lecturer's changes, from the cue in which they were made. It starts at the first
-    /// cue if the last is over, or if a rule changed: results under the old rule would pass for the new one's.
+    /// cue if the last is over, or if a rule or a clock changed: results under the old one would pass for the new
+    /// one's. A clock's change also replays the first write that it stamped.
     /// Returns false if there's no such change.
     pub(in crate::app) fn vary_scene(&mut self) -> bool {
         self.return_from_visit();
         let is_changed = self.scene_panel().is_some_and(|it| it.state == SceneState::Changed);
         let Some(mut scene) = self.open_scene.take_if(|_| is_changed) else { return false };
         let own = scene.own_commands(&self.history);
-        let has_new_rule = own.iter().any(|it| matches!(*it.command, Command::Set(_)));
+        let has_new_rule =
+            own.iter().any(|it| matches!(*it.command, Command::Set(_) | Command::Skew(..)));
         let cue = scene.cue_at(Stop::before(&own[0])).filter(|_| !has_new_rule).unwrap_or(0);
         scene.changes.iter_mut().for_each(|change| change.stop = change.stop.min(cue));
         for logged in own.iter().filter(|it| Insertion::can_move(&it.command)) {
@@ -91,17 +108,27 @@ impl Model {
             scene.changes.push(change);
         }
         let original = played(self.header.scenario());
-        let Variation { history, stops, deviations, .. } =
+        let Variation { history, stops, deviations, recovery, .. } =
             Variation::play(&original, self.header.preset, &scene.written_stops, &scene.changes);
+        let (before, after) = (Ending::of(&original), Ending::of(&history));
+        let contrast = contrast::line(&before.contrast(&after), &before);
+        let clocks = Vec::from_iter(scene.changes.iter().filter_map(Insertion::clock));
+        let stamped = first_stamped(&history, &after, &clocks);
+        let earlier_start = stamped.filter(|write| cue == 0 && *write < stops[0]);
         let scene = OpenScene {
             script: history.commands().to_vec(),
             stops,
             deviations,
+            recovery,
+            contrast: Some(contrast),
             until: None,
             ..scene
         };
         self.load_history(history);
         self.show_scene(scene, cue);
+        if let Some(start) = earlier_start {
+            self.seek_to_stop(start);
+        }
         if !self.history.is_at_edge() {
             self.play();
         }
@@ -224,6 +251,12 @@ impl Model {
             let remark = words::deviation(self.history.edge_world().names(), deviation);
             remarks.extend((!remarks.contains(&remark)).then_some(remark));
         }
+        if scene.recovery > SimDuration::ZERO && scene.is_on_script(&self.history) {
+            remarks.push(log::recovered_after(scene.recovery));
+        }
+        if state == SceneState::Over {
+            remarks.extend(scene.contrast.clone());
+        }
         let title = match state {
             _ if !scene.changes.is_empty() => words::varied(&slot.untitled),
             SceneState::Over => slot.title.clone(),
@@ -312,6 +345,9 @@ impl Model {
                 self.seek_to_stop(until);
             }
             self.follow_clients();
+        }
+        if is_on_script {
+            self.editor.follow_script(&self.history);
         }
         let playing =
             scene.cue_at(self.here()).filter(|_| is_on_script && !self.playback.is_paused());

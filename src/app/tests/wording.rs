@@ -128,6 +128,7 @@ fn no_node_is_called_a_stand_in_for_work_from_before_a_join() {
 fn an_explanation_draws_only_messages_that_were_tried() {
     let mut model = Model::new();
     update(&mut model, FileMsg::OpenText("preset=dynamo&nodes=5&sloppy=off".to_owned()));
+    update(&mut model, Msg::Client(0, ClientMsg::ChooseCoordinator(Some(3))));
     for msg in
         [ClusterMsg::Crash(1).into(), ClusterMsg::Crash(2).into(), Msg::Client(0, ClientMsg::Put)]
     {

@@ -1,13 +1,14 @@
 //! Moves the playhead through recorded history and advances the simulation at the live edge.
 
 use super::bulk::Bulk;
+use super::hurry;
 use crate::app::model::Model;
 use crate::app::state::playback::GAP_US_MAX;
 use crate::app::{Playback, Speed, Tone};
 use crate::scene::StageView;
 use crate::sim::history::Cursor;
 use crate::sim::trace::TraceKind;
-use crate::sim::world::{Health, Host};
+use crate::sim::world::{Health, Host, RECOVERY_MAX};
 use crate::text::log;
 use crate::time::{SimDuration, SimTime};
 
@@ -46,12 +47,16 @@ impl Model {
         }
         let speed = if self.is_in_first_minute() { FIRST_MINUTE } else { self.playback.speed() };
         let mut left = self.playback.simulated_us(passed_us, speed);
+        if self.hurry_on(SimDuration::from_us(left * hurry::PACE), STEPS_MAX) {
+            return true;
+        }
         // At a thousand steps a second, rounding the time left after each would make the clock slow.
         let real_until =
             self.traffic_pace().map(|pace| self.time + SimDuration::from_us(left * pace));
         for _ in 0..STEPS_MAX {
+            self.follow_hurry();
             // Another cue can begin at the same instant.
-            if self.has_finished_cue() && !self.history.is_at_edge() {
+            if self.playback.is_paused() || self.has_finished_cue() && !self.history.is_at_edge() {
                 break;
             }
             if self.is_over() || self.has_finished_cue() || self.pauses_for_delivery() {
@@ -113,6 +118,9 @@ impl Model {
             self.wait_on(until, OPENED_IN_A_BEAT);
             return;
         }
+        if self.hurry_on(RECOVERY_MAX, JUMP_MAX) {
+            return;
+        }
         if self.traffic_pace().is_some() || self.rounds_pace().is_some() {
             // A beat lasts a second, and traffic and gossip keep their pace.
             return (0..1_000_000 / GAP_US_MAX).for_each(|_| _ = self.frame(GAP_US_MAX));
@@ -122,6 +130,7 @@ impl Model {
         } else if !self.step_on() {
             self.stop();
         }
+        self.follow_hurry();
         for _ in 1..Bulk::of(self.history.world()).map_or(0, |bulk| bulk.steps_a_beat()) {
             let goes_on = !self.playback.is_paused() && Bulk::of(self.history.world()).is_some();
             if !goes_on || !self.step_on() {
@@ -178,7 +187,10 @@ impl Model {
     /// Returns true if the run is idle, ignoring routine gossip.
     pub(in crate::app) fn is_quiet(&self) -> bool {
         let world = self.history.world();
-        let is_idle = world.is_quiet() && !self.is_spreading() && !self.is_performing();
+        let is_idle = world.is_quiet()
+            && !self.is_spreading()
+            && !self.is_performing()
+            && self.playback.hurry.is_none();
         // A lesson's script decides how long the nodes wait.
         self.history.is_at_edge() && is_idle && (self.is_in_lesson() || !self.is_deciding())
     }
@@ -211,9 +223,9 @@ impl Model {
 
     pub(in crate::app) fn play(&mut self) {
         self.playback.continue_in(self.following(), self.awaits_delivery());
+        self.await_recovery();
         if self.is_over() {
-            self.playback.mode = Playback::Paused;
-            self.notify(Tone::Information, log::nothing_to_play());
+            self.await_repair();
         }
     }
 
@@ -254,12 +266,36 @@ impl Model {
         }
         // Stop when a lesson's script ends, even with messages in flight, so that the stage matches its text.
         let was_performing = self.is_performing();
+        self.await_recovery();
         for _ in 0..JUMP_MAX {
-            if self.is_quiet() || was_performing != self.is_performing() || !self.step_on() {
+            self.follow_hurry();
+            let goes_on = match self.playback.hurry {
+                Some(hurry) => self.hurry_one_step(hurry.limit),
+                None => {
+                    !self.is_quiet() && was_performing == self.is_performing() && self.step_on()
+                }
+            };
+            if !goes_on {
                 break;
             }
         }
+        self.pause();
         self.apply_completed_reads();
+    }
+
+    /// Simulates on to `time` and moves the playhead there. A stored run ends at its last command.
+    pub(in crate::app) fn run_on_to(&mut self, time: SimTime) {
+        self.history.seek(self.history.edge());
+        for _ in 0..JUMP_MAX {
+            if self.history.next_at().is_none_or(|next| next > time) {
+                self.time = self.time.max(time);
+                break;
+            }
+            if !self.history.step() {
+                break;
+            }
+        }
+        self.seek_to(time);
     }
 
     pub(in crate::app) fn seek_to(&mut self, time: SimTime) {

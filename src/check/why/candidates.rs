@@ -63,6 +63,8 @@ pub(super) struct Candidates<'a> {
     /// The write whose copies are being traced.
     pub followed: Option<OpId>,
     pub list: Vec<Candidate>,
+    /// Whether a read's delay is left to a second question.
+    pub has_untold_delay: bool,
 }
 
 impl<'a> Candidates<'a> {
@@ -74,10 +76,20 @@ impl<'a> Candidates<'a> {
         let end = end.map_or(run.world.trace_length(), |event| event + 1);
         let policy = history.world_with_events(end).cluster().policy.clone();
         let (write, missed, list) = (None, None, Vec::new());
-        let mut found =
-            Self { history, run, ledger, policy, end, write, missed, followed: None, list };
+        let mut found = Self {
+            history,
+            run,
+            ledger,
+            policy,
+            end,
+            write,
+            missed,
+            followed: None,
+            list,
+            has_untold_delay: false,
+        };
         match run.question {
-            Question::Reply(_) => found.explain_reply(request?),
+            Question::Reply(_) | Question::Delay(_) => found.explain_reply(request?),
             Question::Clock(_) => found.explain_clock(request?),
             Question::Merge(_) => found.explain_merge(request?),
             Question::Replicas(_) | Question::Replica { .. } => found.explain_placement(),

@@ -19,7 +19,9 @@ use std::rc::Rc;
 
 #[derive(Debug)]
 pub(super) struct Evidence {
+    /// A [`Question::Delay`] is kept as the reply that it is about.
     pub question: Question,
+    pub is_about_delay: bool,
     pub key: Option<Key>,
     pub now: SimTime,
     pub world: Rc<World>,
@@ -49,6 +51,10 @@ pub(crate) struct Scripted {
 impl Evidence {
     pub fn new(history: &History, now: SimTime, question: Question) -> Option<Self> {
         let (world, ledger) = (Rc::clone(history.world()), Ledger::of(history.trace()));
+        let (question, is_about_delay) = match question {
+            Question::Delay(op) => (Question::Reply(op), true),
+            other => (other, false),
+        };
         let restored = match question {
             Question::Reply(op) | Question::Merge(op) => {
                 let merge = ledger
@@ -77,7 +83,18 @@ impl Evidence {
             final_answer = question.answer(&ledger, &world, now);
         }
         let (key, script) = (question.key(&ledger, &world), script(history, &ledger));
-        Some(Self { question, key, now, world, ledger, script, answer, final_answer, restored })
+        Some(Self {
+            question,
+            is_about_delay,
+            key,
+            now,
+            world,
+            ledger,
+            script,
+            answer,
+            final_answer,
+            restored,
+        })
     }
 
     /// Returns true if a fork's answer differs from the run's in the way that the question is about.

@@ -45,6 +45,8 @@ pub enum Question {
     CatchUp { node: NodeId, write: OpId },
     /// Why is this node a replica of this key after the last change of members, or why isn't it?
     Replica { node: NodeId, key: Key },
+    /// Why did this read take so long? [`Self::Reply`] answers that too, unless it has siblings to explain.
+    Delay(OpId),
 }
 
 /// The result in a run that a [`Question`] asks about.
@@ -115,6 +117,7 @@ impl Question {
     pub fn op(self) -> Option<OpId> {
         match self {
             Self::Reply(op)
+            | Self::Delay(op)
             | Self::Clock(op)
             | Self::LostWrite(op)
             | Self::LostUpdate(op)
@@ -143,6 +146,7 @@ impl Question {
     pub(super) fn in_fork(mut self, world: &World, op: Option<OpId>) -> Option<Self> {
         match &mut self {
             Self::Reply(own)
+            | Self::Delay(own)
             | Self::Clock(own)
             | Self::LostWrite(own)
             | Self::LostUpdate(own)
@@ -165,7 +169,7 @@ impl Question {
         let request = self.op().and_then(|op| ledger.get(op));
         let is_ok = request.is_some_and(|request| request.outcome == Some(Outcome::Ok));
         Some(match self {
-            Self::Reply(_) if is_ok && request?.kind == OpKind::Get => {
+            Self::Reply(_) | Self::Delay(_) if is_ok && request?.kind == OpKind::Get => {
                 values(request?.record.as_ref())
             }
             Self::LostWrite(write) if is_ok => {
@@ -179,9 +183,11 @@ impl Question {
             Self::Merge(_) if request?.made.is_some() && request?.record.is_some() => {
                 values(request?.record.as_ref())
             }
-            Self::Reply(_) | Self::LostWrite(_) | Self::LostUpdate(_) | Self::Merge(_) => {
-                Answer::Outcome(request?.outcome)
-            }
+            Self::Reply(_)
+            | Self::Delay(_)
+            | Self::LostWrite(_)
+            | Self::LostUpdate(_)
+            | Self::Merge(_) => Answer::Outcome(request?.outcome),
             Self::Missing { .. } if request?.made.is_none() => Answer::Outcome(request?.outcome),
             Self::CatchUp { node, .. } => {
                 let store = request?.stores.iter().rfind(|store| store.node == node)?;

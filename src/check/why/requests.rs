@@ -12,10 +12,24 @@ use crate::sim::ledger::OpRecord;
 use crate::sim::trace::TraceKind;
 use std::rc::Rc;
 
+fn has_read_siblings(request: &OpRecord) -> bool {
+    let has_siblings = |copy: &Rc<Record>| copy.siblings.len() > 1 && !copy.is_deleted();
+    request.is_acknowledged()
+        && !request.is_write()
+        && request.record.as_ref().is_some_and(has_siblings)
+}
+
 impl<'a> Candidates<'a> {
     pub fn explain_reply(&mut self, request: &OpRecord) {
         if self.explain_empty_remove(request).is_some() {
             return;
+        }
+        // The headline of a read with siblings is about the conflict, and so is its explanation.
+        let tells_delay = self.run.is_about_delay || !has_read_siblings(request);
+        if !tells_delay {
+            self.add_longest_wait(request);
+            self.has_untold_delay = self.has(Fact::is_wait);
+            self.list.clear();
         }
         match (request.is_acknowledged(), request.is_write()) {
             _ if self.explain_decision(request) => {}
@@ -26,7 +40,7 @@ impl<'a> Candidates<'a> {
         self.add_empty_delete(request);
         self.add_election(request);
         self.add_split_brain(self.decided_at(request));
-        if request.is_acknowledged() {
+        if request.is_acknowledged() && tells_delay {
             self.add_longest_wait(request);
         }
     }
@@ -125,7 +139,9 @@ impl<'a> Candidates<'a> {
     fn explain_read(&mut self, read: &OpRecord) {
         let (event, needed) = (self.decided_at(read), self.needed(read).unwrap_or(1));
         let copy = read.record.as_ref().filter(|copy| !copy.siblings.is_empty());
-        self.missed = self.missed_by(read, copy.map(Rc::as_ref), self.end);
+        if !self.run.is_about_delay {
+            self.missed = self.missed_by(read, copy.map(Rc::as_ref), self.end);
+        }
         let mut fact = Fact::Answered { needed, behind: Vec::new() };
         let mut tests = self.larger(read);
         match (self.missed, copy) {
@@ -135,15 +151,17 @@ impl<'a> Candidates<'a> {
                     (fact, tests) = (gap, overlaps);
                 }
             }
+            (None, Some(_)) if self.run.is_about_delay => _ = self.add_extra_rounds(read),
             (None, Some(copy)) => {
                 self.add_origins(copy);
                 self.add_earlier_lost_update(read, copy);
                 self.add_own_write(read);
                 let behind = self.behind(read, copy);
                 let newest = copy.siblings.last().and_then(|it| self.ledger.get(it.origin));
-                if let (true, Some(write)) =
-                    (!copy.is_deleted() && self.add_extra_rounds(read), newest)
-                {
+                if let (true, Some(write)) = (
+                    !copy.is_deleted() && !has_read_siblings(read) && self.add_extra_rounds(read),
+                    newest,
+                ) {
                     for node in &behind {
                         self.explain_absence(*node, write, read.invoked_event);
                     }

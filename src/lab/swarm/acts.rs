@@ -164,7 +164,7 @@ fn operation(workload: &Workload, world: &World, dice: &mut Dice) -> Command {
     // A merge uses the cluster's W.
     let needed = needed.filter(|_| !matches!(operation, ClientOp::Merge(_)));
     let needed = needed.map_or_else(Needed::default, Needed::answers);
-    Command::Invoke(Invocation { client, key, via, operation, needed })
+    Command::Invoke(Invocation { client, key, via, fails_over: false, operation, needed })
 }
 
 fn node(world: &World, dice: &mut Dice) -> NodeId {

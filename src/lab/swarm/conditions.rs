@@ -112,7 +112,14 @@ impl Harness {
         let (operation, needed) =
             if dice.percent(65) { (put, Needed::default()) } else { strong_read(&self.world) };
         let via = dice.percent(80).then(|| self.any_node(dice));
-        Command::Invoke(Invocation { client: client.id, key: KEY.into(), via, operation, needed })
+        Command::Invoke(Invocation {
+            client: client.id,
+            key: KEY.into(),
+            via,
+            fails_over: false,
+            operation,
+            needed,
+        })
     }
 
     fn fault(&self, dice: &mut Dice) -> Vec<Command> {

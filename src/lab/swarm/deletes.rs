@@ -51,7 +51,7 @@ impl Harness {
         let via = primaries.first().copied();
         let invocation = |client: ClientId, operation: ClientOp| {
             let (key, needed) = (Rc::clone(name), Needed::default());
-            Command::Invoke(Invocation { client, key, via, operation, needed })
+            Command::Invoke(Invocation { client, key, via, fails_over: false, operation, needed })
         };
         let has_read_nothing =
             self.world.clients().iter().find(|client| client.context(key.id).is_empty());

@@ -236,6 +236,7 @@ impl Harness {
                 client: ClientId(0),
                 key: Rc::clone(name),
                 via: primaries.first().copied(),
+                fails_over: false,
                 operation: ClientOp::Get { contact: None, cells: None },
                 needed: Needed::answers(Level::Count(all)),
             };

@@ -82,6 +82,7 @@ mod tests {
             client: ClientId(0),
             key: "cart".into(),
             via: Some(NodeId(0)),
+            fails_over: false,
             operation: ClientOp::Get { contact: None, cells: None },
             needed: Needed::default(),
         }));

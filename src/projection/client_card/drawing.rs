@@ -19,13 +19,15 @@ pub(super) fn marks(
     let is_shrunk = area.height == layout.units(clients::NAME.1);
     match if is_shrunk { ClientForm::Name } else { layout.client_form } {
         ClientForm::Controls => {
-            // The first line ends with two icon buttons. The cart and its buttons go between the name and the
-            // result.
+            // The first line ends with the coordinator and an icon button. The cart and its buttons go between the
+            // name and the result.
             let first = pen.line(17.0);
-            pen.head(Line { width: first.width - layout.units(50.0), ..first }, name, skew_us);
+            pen.head(Line { width: first.width - layout.units(96.0), ..first }, name, 0);
             let (line, button) = (pen.line(107.0), layout.units(button));
             pen.result(Line { width: line.width - button, ..line }, 13.0, content);
-            pen.detail(pen.line(127.0), content);
+            let last = pen.line(127.0);
+            let rest = if content.why.is_empty() { pen.clock(last, skew_us) } else { last };
+            pen.detail(rest, content);
         }
         ClientForm::Card => {
             // Cards above the cluster are shorter than cards beside it.

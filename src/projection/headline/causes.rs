@@ -5,11 +5,12 @@ use super::Headlines;
 use crate::dynamo::ids::{Endpoint, NodeId, OpId, by_number};
 use crate::dynamo::message::Outcome;
 use crate::dynamo::note::{Note, Reason};
-use crate::dynamo::policy::HintHolder;
+use crate::dynamo::policy::{HintHolder, ReadContacts};
 use crate::dynamo::quorum::level::Shortfall;
+use crate::dynamo::quorum::plan::Replica;
 use crate::projection::messages::role;
 use crate::projection::trace_index::{Pin, RequestRecord};
-use crate::scene::{FlightRole, LostWrite};
+use crate::scene::{FlightRole, LostWrite, RequestKind};
 use crate::sim::flight::Loss;
 use crate::sim::ledger::OpRecord;
 use crate::sim::trace::{TraceKind, find};
@@ -29,7 +30,10 @@ impl<'a> Headlines<'a> {
                     .filter(|_| !self.index.is_transaction(op))
                     .or_else(|| self.with_unreachable_holders(operation, pin));
             }
-            Outcome::Unknown => (None, self.cause_of_time_out(operation, pin.event)),
+            Outcome::Unknown => {
+                let search = self.cause_despite_quorum(operation, pin.event).map(str::to_owned);
+                (None, search.or_else(|| self.cause_of_time_out(operation, pin.event)))
+            }
             Outcome::Unavailable => self.refusal(operation, pin.event),
             Outcome::Refused => return None,
             Outcome::NotLeader => (None, None),
@@ -38,6 +42,59 @@ impl<'a> Headlines<'a> {
         let (first, rest) = page::workbench::split(text);
         let cause = self.dead_leader(operation).or(cause);
         Some(cause.map_or_else(|| text.to_owned(), |cause| format!("{first} {cause}{rest}")))
+    }
+
+    /// Adds that one node gave several of the last request's answers, also if a conflict or a repair has taken that
+    /// request's headline. Otherwise the quorum would seem to have more nodes than are up.
+    pub(super) fn with_repeated_node(self, text: &str) -> Option<String> {
+        let world = self.history.world();
+        self.history.last_command()?.request()?;
+        let request = self.index.ledger.before(world.next_op()).next_back()?;
+        if !request.is_acknowledged() || request.completed_event? >= world.trace_length() {
+            return None;
+        }
+        let answers = &request.told_by;
+        let shares_node = |one: &&Replica| {
+            answers.iter().any(|it| it.holder == one.holder && it.primary != one.primary)
+        };
+        let node = answers.iter().find(shares_node)?.holder;
+        let (first, rest) = page::workbench::split(text);
+        Some(format!("{first} {}{rest}", log::counts_twice(world.names().node(node))))
+    }
+
+    /// Explains the time-out at event `until` if enough nodes were within reach, but others were tried first.
+    fn cause_despite_quorum(self, operation: &RequestRecord, until: u32) -> Option<&'static str> {
+        let (world, request) = (self.history.world(), &operation.request);
+        let policy = &world.cluster().policy;
+        let entry = *operation.asked.last()?;
+        let is_plain = !policy.has_leaders()
+            && !world.is_manual()
+            && request.intent.is_none()
+            && world.names().several_centers().is_none();
+        let required = request.required(policy);
+        let replicas = self.replicas(operation);
+        let within_reach =
+            |nodes: &[NodeId]| nodes.iter().filter(|node| world.can_reach(entry, **node)).count();
+        let usable =
+            if policy.uses_stand_ins() { &world.cluster().view.members[..] } else { &replicas };
+        let has_quorum = within_reach(usable) >= required.answers.into()
+            && within_reach(&replicas) >= required.primaries.into();
+        let is_missed = |node: NodeId| !world.can_reach(entry, node);
+        let events = operation.events.iter().filter(|event| **event <= until);
+        let has_waited =
+            events.filter_map(|event| find(self.history.trace(), *event)).any(|event| match &event
+                .kind
+            {
+                TraceKind::NoConnection(link) => matches!(link.from, Endpoint::Node(_)),
+                TraceKind::Noted(_, Note::Silent { replica, .. }) => is_missed(replica.holder),
+                _ => false,
+            });
+        if !is_plain || !has_quorum || !has_waited || is_missed(entry) {
+            return None;
+        }
+        let is_get = operation.kind() == RequestKind::Get;
+        let asks_few = policy.read_contacts == ReadContacts::Needed && !policy.uses_stand_ins();
+        Some(if is_get && asks_few { log::ASKS_ONE_MORE } else { log::SEARCH_TOOK_TOO_LONG })
     }
 
     /// Tells a stale read why the nodes with the write didn't answer.
@@ -167,6 +224,11 @@ impl<'a> Headlines<'a> {
             } else {
                 log::are_down(&down)
             });
+        }
+        let members = &self.history.world().cluster().view.members;
+        let up = members.iter().filter(|node| !self.is_down(**node)).count();
+        if policy.uses_stand_ins() && up < needed.into() {
+            return Some(log::only_up(up));
         }
         let coordinator = Endpoint::Node(operation.coordinator?);
         let since = &losses[losses.partition_point(|(event, _)| *event < operation.event)..];

@@ -6,6 +6,7 @@ use crate::check::lost_updates::recent_lost_updates;
 use crate::check::why::{has_received, returned_items};
 use crate::checked::narrow;
 use crate::dynamo::ids::{KeyId, NodeId, OpId};
+use crate::dynamo::message::Outcome;
 use crate::dynamo::policy::Versioning;
 use crate::dynamo::value::Value;
 use crate::dynamo::version::{Record, Version};
@@ -88,17 +89,23 @@ impl TraceIndex {
             writes().filter(|other| other.op == write.op).count() > 1
                 || writes().any(|other| other.covers(write))
         });
+        let unconfirmed = careless.and_then(|later| {
+            let own = writes().filter(|it| it.client == later.client && it.op < later.op);
+            ask(own.rev().find(|it| it.outcome == Some(Outcome::Unknown))?.op)
+        });
         let mut nouns = siblings.iter().map(|version| noun(&version.value));
         let first = nouns.next().unwrap_or_default();
         let cause = match (
             twice.and_then(|it| ask(it.op)),
             careless.and_then(|it| Some((it, ask(it.op)?))),
+            unconfirmed,
         ) {
-            (Some(ask), _) => ConflictCause::Retry(ask),
-            (_, Some((write, _))) if write.is_truncated => ConflictCause::Truncated,
-            (_, Some((write, ask))) if write.context.is_empty() => ConflictCause::NoContext(ask),
+            (Some(ask), ..) => ConflictCause::Retry(ask),
+            (_, Some((write, _)), _) if write.is_truncated => ConflictCause::Truncated,
+            (.., Some(ask)) => ConflictCause::Unconfirmed(ask),
+            (_, Some((write, ask)), _) if write.context.is_empty() => ConflictCause::NoContext(ask),
             _ if self.policy.versioning == Versioning::VectorClock => ConflictCause::SharedClock,
-            (_, Some((_, ask))) => ConflictCause::OldContext(ask),
+            (_, Some((_, ask)), _) => ConflictCause::OldContext(ask),
             _ if siblings.len() == 2 && siblings[1].value.is_tombstone() => {
                 return log::conflict_of_delete(node, first);
             }

@@ -1,7 +1,7 @@
 //! Logs anti-entropy exchanges.
 
 use super::{EventContext, TraceIndex};
-use crate::dynamo::ids::NodeId;
+use crate::dynamo::ids::{Endpoint, NodeId};
 use crate::dynamo::message::Message;
 use crate::dynamo::note::Note;
 use crate::limits::KEYS_NAMED_MAX;
@@ -58,13 +58,9 @@ impl TraceIndex {
 }
 
 impl EventContext<'_> {
-    /// Returns true if an anti-entropy message caused this event.
-    pub(super) fn follows_exchange(&self) -> bool {
-        self.cause().is_some_and(|cause| match &cause.kind {
-            TraceKind::Delivered(flight) => {
-                matches!(flight.envelope.message, Message::Compare { .. })
-            }
-            _ => false,
-        })
+    /// Returns the sender of the anti-entropy message that caused this event, if one did.
+    pub(super) fn exchange_peer(&self) -> Option<Endpoint> {
+        let TraceKind::Delivered(flight) = &self.cause()?.kind else { return None };
+        matches!(flight.envelope.message, Message::Compare { .. }).then_some(flight.envelope.from)
     }
 }

@@ -301,21 +301,17 @@ impl TraceIndex {
                 let text = log::hint_stored(node, name, context.node(replica.primary));
                 self.push_landmark(context, Importance::Step, LandmarkKind::HintStored, text);
             }
-            (None, false) if context.follows_exchange() && self.mended_in_bulk.contains(&key) => {
-                self.push_line(context, Importance::Detail, log::mended(node, name));
-            }
-            (None, false) if context.follows_exchange() => {
-                self.push_landmark(
-                    context,
-                    Importance::Step,
-                    LandmarkKind::Repaired,
-                    log::mended(node, name),
-                );
-                self.pin(Subject::CatchUp(replica.holder, key), CardTone::Idle);
-            }
-            (None, false) => {
-                self.push_line(context, Importance::Detail, log::hint_received(node, name));
-            }
+            (None, false) => match context.exchange_peer() {
+                Some(_) if self.mended_in_bulk.contains(&key) => {
+                    self.push_line(context, Importance::Detail, log::mended(node, name));
+                }
+                Some(source) => {
+                    let text = log::mended_by(node, context.names.endpoint(source), name);
+                    self.push_landmark(context, Importance::Step, LandmarkKind::Repaired, text);
+                    self.pin(Subject::CatchUp(replica.holder, key), CardTone::Idle);
+                }
+                None => self.push_line(context, Importance::Detail, log::hint_received(node, name)),
+            },
             (Some(_), false) => {
                 let what = self.newest(key, record);
                 self.push_line(context, Importance::Detail, log::stored(node, name, &what));

@@ -316,5 +316,6 @@ fn short(value: &Value, ancestors: &[&Value]) -> String {
     if added.is_empty() && removed.is_empty() {
         return if ancestors.len() > 1 { log::merged().to_owned() } else { log::value(value) };
     }
-    log::change(&added, &removed)
+    let keeps_nothing = !items.is_empty() && added.len() == items.len() && !removed.is_empty();
+    if keeps_nothing { log::value(value) } else { log::change(&added, &removed) }
 }

@@ -4,6 +4,7 @@
 //! write wins gets two time axes instead.
 
 pub(super) mod cards;
+mod gap;
 mod graph;
 pub(crate) mod lanes;
 mod lineage;

@@ -55,7 +55,7 @@ fn write(scope: &mut Scope<'_>, put: &Put, value: Value, place: &Place<'_>) -> T
     let client = scope.client(put.client.as_deref(), place);
     let key = scope.key(put.key.as_deref(), place);
     text_over_row(scope, &key, &value, place);
-    let via = put.via.as_deref().map(|name| scope.node(name, &place.field("via")));
+    let (via, fails_over) = coordinator(scope, put.via.as_deref(), put.fail_over, place);
     scope.asked_for.insert((client, Rc::clone(&key)));
     let (source, context) = context(scope, put.context.as_ref(), &place.field("context"));
     let ttl = ttl(scope, put, &value, &place.field("ttl"));
@@ -66,8 +66,24 @@ fn write(scope: &mut Scope<'_>, put: &Put, value: Value, place: &Place<'_>) -> T
     };
     let needed = count::of_write(scope, put.w, (put.pw, put.dw), place);
     scope.begin_op(put.id.as_deref(), place);
-    let invocation = Box::new(Invocation { client, key, via, operation, needed });
+    let invocation = Box::new(Invocation { client, key, via, fails_over, operation, needed });
     Task::Invoke { invocation, context: source }
+}
+
+/// Returns the node that a request names, and whether its client fails over.
+pub(super) fn coordinator(
+    scope: &mut Scope<'_>,
+    via: Option<&str>,
+    fail_over: Option<bool>,
+    place: &Place<'_>,
+) -> (Option<NodeId>, bool) {
+    let via = via.map(|name| scope.node(name, &place.field("via")));
+    if via.is_none() && fail_over == Some(false) {
+        let sentence =
+            "a client that picks its node always tries another; name the node with \"via\"";
+        scope.error(&place.field("fail_over"), sentence);
+    }
+    (via, via.is_some() && fail_over == Some(true))
 }
 
 /// Validates a write's optional time to live.
@@ -90,7 +106,7 @@ pub(super) fn get(scope: &mut Scope<'_>, get: &Get, place: &Place<'_>) -> Task {
     let client = scope.client(get.client.as_deref(), place);
     let key = scope.key(get.key.as_deref(), place);
     scope.asked_for.insert((client, Rc::clone(&key)));
-    let via = get.via.as_deref().map(|name| scope.node(name, &place.field("via")));
+    let (via, fails_over) = coordinator(scope, get.via.as_deref(), get.fail_over, place);
     let only = get.contact.as_ref();
     let contact = only.map(|names| scope.nodes(names, &place.field("contact")));
     let cells = get.cells.as_ref().and_then(|names| cells(scope, names, &place.field("cells")));
@@ -103,7 +119,7 @@ pub(super) fn get(scope: &mut Scope<'_>, get: &Get, place: &Place<'_>) -> Task {
         true => ClientOp::SerialGet { cells },
         false => ClientOp::Get { contact, cells },
     };
-    let invocation = Box::new(Invocation { client, key, via, operation, needed });
+    let invocation = Box::new(Invocation { client, key, via, fails_over, operation, needed });
     Task::Invoke { invocation, context: ContextSource::Command }
 }
 
@@ -116,7 +132,7 @@ pub(super) fn merge(scope: &mut Scope<'_>, merge: &Merge, place: &Place<'_>) -> 
             format!("{name} has no versions of \"{key}\" to merge; have {name} get it first");
         scope.problems.warn(place, sentence);
     }
-    let via = merge.via.as_deref().map(|name| scope.node(name, &place.field("via")));
+    let (via, fails_over) = coordinator(scope, merge.via.as_deref(), merge.fail_over, place);
     scope.begin_op(merge.id.as_deref(), place);
     let rule = match (merge.rule, &merge.value) {
         (Some(MergeWord::Union), None) => MergeRule::Union,
@@ -133,7 +149,7 @@ pub(super) fn merge(scope: &mut Scope<'_>, merge: &Merge, place: &Place<'_>) -> 
     };
     let needed = count::of_write(scope, merge.w, (merge.pw, merge.dw), place);
     let operation = ClientOp::Merge(rule);
-    let invocation = Box::new(Invocation { client, key, via, operation, needed });
+    let invocation = Box::new(Invocation { client, key, via, fails_over, operation, needed });
     Some(Task::Invoke { invocation, context: ContextSource::Command })
 }
 

@@ -22,7 +22,8 @@ pub(super) fn item(
 ) -> Task {
     let update = update(scope.name(&given.item, &place.field("item")));
     let needed = count::of_write(scope, given.w, (given.pw, given.dw), place);
-    invoke(scope, update, [&given.id, &given.client, &given.key, &given.via], needed, place)
+    let names = [&given.id, &given.client, &given.key, &given.via];
+    invoke(scope, update, names, given.fail_over, needed, place)
 }
 
 pub(super) fn increment(scope: &mut Scope<'_>, given: &Increment, place: &Place<'_>) -> Task {
@@ -39,13 +40,14 @@ pub(super) fn increment(scope: &mut Scope<'_>, given: &Increment, place: &Place<
         scope.error(&place.field("w"), sentence);
     }
     let names = [&given.id, &given.client, &given.key, &given.via];
-    invoke(scope, Update::Increment(by), names, needed, place)
+    invoke(scope, Update::Increment(by), names, given.fail_over, needed, place)
 }
 
 fn invoke(
     scope: &mut Scope<'_>,
     update: Update,
     [id, client, key, via]: [&Option<String>; 4],
+    fail_over: Option<bool>,
     needed: Needed,
     place: &Place<'_>,
 ) -> Task {
@@ -54,10 +56,10 @@ fn invoke(
     }
     let client = scope.client(client.as_deref(), place);
     let key = scope.key(key.as_deref(), place);
-    let via = via.as_deref().map(|name| scope.node(name, &place.field("via")));
+    let (via, fails_over) = super::request::coordinator(scope, via.as_deref(), fail_over, place);
     scope.begin_op(id.as_deref(), place);
     let operation = ClientOp::Update(update);
-    let invocation = Box::new(Invocation { client, key, via, operation, needed });
+    let invocation = Box::new(Invocation { client, key, via, fails_over, operation, needed });
     Task::Invoke { invocation, context: ContextSource::Command }
 }
 

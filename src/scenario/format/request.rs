@@ -29,6 +29,8 @@ pub struct Put {
     pub value: Option<Value>,
     /// The node that the client sends the request to.
     pub via: Option<String>,
+    /// Whether the client goes on to the next node on the ring if it can't connect to `via`.
+    pub fail_over: Option<bool>,
     /// The versions that this write supersedes: `last` (the client's latest context, the default), `none`, an
     /// operation id or a vector clock.
     pub context: Option<Context>,
@@ -76,6 +78,8 @@ pub struct Get {
     pub key: Option<String>,
     /// The node that the client sends the request to.
     pub via: Option<String>,
+    /// Whether the client goes on to the next node on the ring if it can't connect to `via`.
+    pub fail_over: Option<bool>,
     /// Overrides R, the number of replies to wait for.
     pub r: Option<ReadCount>,
     /// Overrides PR, the number of primaries that must reply.
@@ -104,6 +108,8 @@ pub struct Merge {
     pub key: Option<String>,
     /// The node that the client sends the request to.
     pub via: Option<String>,
+    /// Whether the client goes on to the next node on the ring if it can't connect to `via`.
+    pub fail_over: Option<bool>,
     /// Required: `union` combines the siblings' items, and `keep` writes `value`.
     pub rule: Option<MergeWord>,
     /// The value to write if `rule` is `keep`.

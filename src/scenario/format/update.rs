@@ -24,6 +24,8 @@ pub struct ItemUpdate {
     pub item: String,
     /// The node that the client sends the request to.
     pub via: Option<String>,
+    /// Whether the client goes on to the next node on the ring if it can't connect to `via`.
+    pub fail_over: Option<bool>,
     /// Overrides W, the number of acknowledgments to wait for.
     pub w: Option<WriteCount>,
     /// Overrides PW, the number of primaries that must acknowledge.
@@ -48,6 +50,8 @@ pub struct Increment {
     pub by: Option<i64>,
     /// The node that the client sends the request to.
     pub via: Option<String>,
+    /// Whether the client goes on to the next node on the ring if it can't connect to `via`.
+    pub fail_over: Option<bool>,
     /// Overrides W, the number of acknowledgments to wait for.
     pub w: Option<WriteCount>,
     /// Overrides PW, the number of primaries that must acknowledge.

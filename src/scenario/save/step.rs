@@ -181,7 +181,8 @@ impl Writer<'_> {
     }
 
     fn invoke(self, invocation: &Invocation) -> Action {
-        let Invocation { client, key, via, operation, needed } = invocation;
+        let Invocation { client, key, via, fails_over, operation, needed } = invocation;
+        let fail_over = (*fails_over && via.is_some()).then_some(true);
         let client = Some(self.endpoint(Endpoint::Client(*client)));
         let (key, via) = (Some(key.to_string()), via.map(|via| self.node(via)));
         match operation {
@@ -190,6 +191,7 @@ impl Writer<'_> {
                 client,
                 key,
                 via,
+                fail_over,
                 r: needed.answers.map(ReadCount::of),
                 pr: needed.primaries.map(AmongCount::of),
                 contact: contact.as_ref().map(|nodes| self.nodes(nodes)),
@@ -203,6 +205,7 @@ impl Writer<'_> {
                     key,
                     value: format::Value::of(value),
                     via,
+                    fail_over,
                     context: match context {
                         WriteContext::Last => None,
                         WriteContext::Given(known) if known.is_empty() => {
@@ -222,7 +225,9 @@ impl Writer<'_> {
                 if *value == Value::Tombstone { Action::Delete(put) } else { Action::Put(put) }
             }
             ClientOp::PutIf { .. } | ClientOp::SerialGet { .. } => self.with_intent(invocation),
-            ClientOp::Update(update) => super::update::action(update, [client, key, via], *needed),
+            ClientOp::Update(update) => {
+                super::update::action(update, [client, key, via], fail_over, *needed)
+            }
             ClientOp::Merge(rule) => {
                 let (rule, value) = match rule {
                     MergeRule::Union => (MergeWord::Union, None),
@@ -233,6 +238,7 @@ impl Writer<'_> {
                     client,
                     key,
                     via,
+                    fail_over,
                     rule: Some(rule),
                     value,
                     w: needed.answers.map(WriteCount::of),

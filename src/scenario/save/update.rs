@@ -7,6 +7,7 @@ use crate::scenario::format::{Action, AmongCount, Increment, ItemUpdate, WriteCo
 pub(super) fn action(
     update: &Update,
     [client, key, via]: [Option<String>; 3],
+    fail_over: Option<bool>,
     needed: Needed,
 ) -> Action {
     let (id, w) = (None, needed.answers.map(WriteCount::of));
@@ -15,9 +16,19 @@ pub(super) fn action(
         Update::Add(item) | Update::Remove(item) => item.to_string(),
         Update::Increment(by) => {
             let by = Some(*by);
-            return Action::Increment(Box::new(Increment { id, client, key, by, via, w, pw, dw }));
+            return Action::Increment(Box::new(Increment {
+                id,
+                client,
+                key,
+                by,
+                via,
+                fail_over,
+                w,
+                pw,
+                dw,
+            }));
         }
     };
     let step = if matches!(update, Update::Add(_)) { Action::Add } else { Action::Remove };
-    step(Box::new(ItemUpdate { id, client, key, item, via, w, pw, dw }))
+    step(Box::new(ItemUpdate { id, client, key, item, via, fail_over, w, pw, dw }))
 }

@@ -89,9 +89,12 @@ impl Display for Traffic {
 
 impl Display for Invocation {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Self { client, key, via, operation, needed } = self;
+        let Self { client, key, via, fails_over, operation, needed } = self;
         write!(formatter, "{operation} client={client} key={key:?}")?;
         via.iter().try_for_each(|via| write!(formatter, " via={via}"))?;
+        if *fails_over {
+            formatter.write_str(" fail-over")?;
+        }
         needed.fmt(formatter)
     }
 }

@@ -88,7 +88,10 @@ impl Port {
         // A client of a single leader knows where writes go.
         let leader = world.newest_leader().filter(|_| self.policy.topology != policy.topology);
         let is_follower = |node: &mut NodeId| leader.is_some_and(|leader| leader != *node);
-        misfits.extend(asked.via.take_if(is_follower).map(|_| Misfit::NotLeader));
+        // A first choice is no part of the story, so dropping it needs no remark.
+        if asked.via.take_if(is_follower).is_some() && !std::mem::take(&mut asked.fails_over) {
+            misfits.push(Misfit::NotLeader);
+        }
         Ok(())
     }
 

@@ -18,14 +18,28 @@ use crate::sim::traffic::is_shopper;
 use crate::time::{SimDuration, SimTime};
 use std::rc::Rc;
 
+/// How a client chooses the node to ask.
+#[derive(Clone, Copy)]
+pub(super) enum Target {
+    Any,
+    Only(NodeId),
+    /// Goes on to the next node on the ring if this one fails.
+    First(NodeId),
+}
+
 impl World {
     pub(super) fn invoke(&mut self, invocation: &Invocation, cause: u32, trace: &mut Trace) {
-        let Invocation { client, key, via, operation, needed } = invocation;
+        let Invocation { client, key, via, fails_over, operation, needed } = invocation;
         let key = self.key(key);
         let Some(state) = self.clients.get(usize::from(client.0)) else { return };
         let (op, body) = (OpId(self.next_op), ask(operation, state, key, self.now));
         self.next_op += 1;
-        let how = (*via, *needed, operation.intent().map(Rc::new));
+        let target = match *via {
+            None => Target::Any,
+            Some(node) if *fails_over => Target::First(node),
+            Some(node) => Target::Only(node),
+        };
+        let how = (target, *needed, operation.intent().map(Rc::new));
         self.begin_request((op, *client, key, body), how, cause, trace);
     }
 
@@ -47,18 +61,26 @@ impl World {
     pub(super) fn begin_request(
         &mut self,
         (op, client, key, mut ask): (OpId, ClientId, Key, RequestBody),
-        (via, needed, intent): (Option<NodeId>, Needed, Option<Rc<Intent>>),
+        (target, needed, intent): (Target, Needed, Option<Rc<Intent>>),
         cause: u32,
         trace: &mut Trace,
     ) {
         let now = self.now;
         let kind = OpKind::of(&ask, intent.as_ref().and_then(|intent| intent.update()));
         let retries = self.cluster.policy.client_retry == ClientRetry::Silent;
-        if let (RequestBody::Put { timestamp_us, .. }, true, None) = (&mut ask, retries, via) {
+        let is_named = matches!(target, Target::Only(_));
+        let fails_over = matches!(target, Target::First(_));
+        if retries
+            && !is_named
+            && let RequestBody::Put { timestamp_us, .. } = &mut ask
+        {
             // Otherwise two coordinators could give the same write different timestamps.
             *timestamp_us = timestamp_us.or_else(|| Some(self.client(client)?.wall_clock_us(now)));
         }
-        let asked = via.or_else(|| self.pick(client, kind, &[])).unwrap_or_default();
+        let asked = match target {
+            Target::Any => self.pick(client, kind, &[]).unwrap_or_default(),
+            Target::Only(node) | Target::First(node) => node,
+        };
         let (quorum, attempt, may_have_begun) = (None, 0, false);
         let request =
             ClientRequest { op, client, key, ask, needed, quorum, attempt, may_have_begun, intent };
@@ -70,11 +92,15 @@ impl World {
             invoked_at: now,
             request: Rc::clone(&request),
             tried: Vec::new(),
-            is_named: via.is_some(),
+            is_named,
+            fails_over,
             has_sent: false,
         };
         if let Some(state) = self.client_mut(client) {
             state.pending.insert(op, pending);
+            if fails_over {
+                state.connection = Some((op, asked));
+            }
             if kind != OpKind::Get && !is_shopper(client) {
                 state.written.insert(op);
             }
@@ -100,6 +126,26 @@ impl World {
         })
     }
 
+    /// Returns the nodes that a client may ask, in the order of the key's walk around the ring.
+    pub(crate) fn coordinators_for(&self, client: ClientId, key: Key) -> Vec<NodeId> {
+        let view = &self.cluster.view;
+        let is_near = |node: NodeId| !self.names.are_apart(Endpoint::Client(client), node.into());
+        let mut nodes = Vec::from_iter(view.ring.walk(key));
+        // A node may own no token.
+        let unplaced = Vec::from_iter(view.members.iter().filter(|node| !nodes.contains(node)));
+        nodes.extend(unplaced);
+        nodes.retain(|node| view.serves(*node) && is_near(*node));
+        nodes
+    }
+
+    /// Returns the first untried node that follows the last of `tried`.
+    fn next_on_ring(&self, client: ClientId, key: Key, tried: &[NodeId]) -> Option<NodeId> {
+        let mut nodes = self.coordinators_for(client, key);
+        let last = nodes.iter().position(|node| tried.last() == Some(node));
+        nodes.rotate_left(last.unwrap_or(0));
+        nodes.into_iter().find(|node| !tried.contains(node))
+    }
+
     /// Sends a client's pending request to its chosen node.
     fn ask(&mut self, client: ClientId, op: OpId, cause: u32, trace: &mut Trace) {
         let Some(pending) = self.pending(client, op) else { return };
@@ -115,6 +161,9 @@ impl World {
             && let Some(pending) = state.pending.get_mut(&op)
         {
             pending.has_sent = true;
+            if let Some((_, node)) = state.connection.as_mut().filter(|(latest, _)| *latest == op) {
+                *node = to;
+            }
         }
         let patience = self.reply_timeout(client, op);
         self.schedule(patience, Event::ClientTimeout { client, op, attempt, event: cause });
@@ -242,9 +291,15 @@ impl World {
         let Some(state) = self.client_mut(client) else { return false };
         let Some(pending) = state.pending.get(&op) else { return false };
         let (kind, asked, mut tried) = (pending.kind, pending.asked, pending.tried.clone());
+        let (key, fails_over) = (pending.request.key, pending.fails_over);
         state.failure_detector.suspect(asked, now, Some(until));
         tried.push(asked);
-        let Some(next) = self.pick(client, kind, &tried) else { return false };
+        let next = if fails_over {
+            self.next_on_ring(client, key, &tried)
+        } else {
+            self.pick(client, kind, &tried)
+        };
+        let Some(next) = next else { return false };
         let Some(state) = self.client_mut(client) else { return false };
         let Some(pending) = state.pending.get_mut(&op) else { return false };
         let request = Rc::make_mut(&mut pending.request);

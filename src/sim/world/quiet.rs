@@ -6,7 +6,11 @@ use crate::dynamo::node::{Comparison, Node};
 use crate::dynamo::policy::Topology;
 use crate::sim::flight::Flight;
 use crate::sim::traffic::Shop;
+use crate::time::{SimDuration, SimTime};
 use std::rc::Rc;
+
+/// The longest that the page waits for a cluster to recover.
+pub(crate) const RECOVERY_MAX: SimDuration = SimDuration::from_s(120);
 
 impl World {
     /// Returns true if the cluster is idle: no messages except gossip, and no requests, exchanges,
@@ -31,6 +35,37 @@ impl World {
             let busy = (compares || works) && !self.is_manual();
             !busy && !self.can_hand_off(&host.node) && !self.can_transfer(&host.node)
         })
+    }
+
+    /// Returns true if, at `now`, a running node hasn't noticed that a peer has been within reach since `since`, or
+    /// has a hint that can get home.
+    pub(crate) fn is_recovering(&self, since: SimTime, now: SimTime) -> bool {
+        let needs_heartbeats = self.cluster.policy.judges_by_heartbeats();
+        let doubts = |node: &Node, peer: NodeId| {
+            // Without a fresh heartbeat, the node could still convict a peer that is back.
+            let gossip = node.gossip().filter(|_| needs_heartbeats);
+            let is_unheard = gossip.is_some_and(|it| it.silent_since(peer) < Some(since));
+            (is_unheard || !node.failure_detector().trusts(peer, now))
+                && peer != node.id()
+                && self.can_reach(node.id(), peer)
+        };
+        let members = &self.cluster.view.members;
+        self.hosts.iter().filter(|host| host.health == Health::Up).any(|host| {
+            let is_member = members.binary_search(&host.node.id()).is_ok();
+            (is_member && members.iter().any(|peer| doubts(&host.node, *peer)))
+                || self.can_hand_off(&host.node)
+        })
+    }
+
+    /// Returns true unless traffic or the user's own deliveries set the pace.
+    pub(crate) fn may_wait_for_recovery(&self) -> bool {
+        let has_held = self.faults.holds_all || self.held().next().is_some();
+        !self.is_manual() && !has_held && !self.shop().is_some_and(Shop::is_busy)
+    }
+
+    /// Returns when the next suspicion runs out. No event marks that moment.
+    pub(crate) fn next_trial(&self, now: SimTime) -> Option<SimTime> {
+        self.hosts.iter().filter_map(|host| host.node.failure_detector().next_trial(now)).min()
     }
 
     /// Returns true if the node has something to send that a reachable peer would accept: a hint, a

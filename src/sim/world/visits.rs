@@ -1,5 +1,6 @@
 //! Runs the shop: begins visits, sends the shoppers' requests, and closes at a limit.
 
+use super::ask::Target;
 use super::{Event, World};
 use crate::checked::narrow;
 use crate::dynamo::data_centers::FAR_CLIENT;
@@ -124,7 +125,12 @@ impl World {
         let is_far = self.shop().is_some_and(|shop| shop.reloads_far)
             && matches!(traffic::visit_of(op), Some((_, Phase::Reload)));
         let client = if is_far { FAR_CLIENT } else { client };
-        self.begin_request((op, client, key, body), (None, Needed::default(), None), cause, trace);
+        self.begin_request(
+            (op, client, key, body),
+            (Target::Any, Needed::default(), None),
+            cause,
+            trace,
+        );
     }
 
     /// Ends a step by counting the saved items that went missing in it.

@@ -32,6 +32,10 @@ pub fn mended(node: &str, key: &str) -> String {
     format!("Anti-entropy: {node} gets what it had missed of {key}.")
 }
 
+pub(crate) fn mended_by(node: &str, source: &str, key: &str) -> String {
+    format!("Anti-entropy: {source} repairs {node}'s copy of {key}.")
+}
+
 pub fn exchange_done(node: &str, peer: &str, keys: u32) -> String {
     let what = if keys == 1 { "one key is".to_owned() } else { format!("{keys} keys are") };
     format!("{node} and {peer} finish anti-entropy: {what} repaired.")

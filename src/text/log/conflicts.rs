@@ -12,6 +12,8 @@ pub(crate) enum ConflictCause<'a> {
     Retry(RequestSubject<'a>),
     NoContext(RequestSubject<'a>),
     OldContext(RequestSubject<'a>),
+    /// This request timed out, so its client's next write didn't replace it.
+    Unconfirmed(RequestSubject<'a>),
     /// Several clients wrote this kind of value.
     Unseen(&'a str),
 }
@@ -24,6 +26,9 @@ pub(crate) fn conflict(node: &str, key: &str, siblings: usize, cause: ConflictCa
         (ConflictCause::Retry(ask), _) => format!("{} ran twice", request(ask)),
         (ConflictCause::NoContext(ask), _) => format!("{} carried no context", request(ask)),
         (ConflictCause::OldContext(ask), _) => format!("{} carried an old context", request(ask)),
+        (ConflictCause::Unconfirmed(ask), _) => {
+            format!("{} had timed out, but was stored", request(ask))
+        }
         (ConflictCause::Unseen(noun), 2) => format!("neither writer had seen the other's {noun}"),
         (ConflictCause::Unseen(noun), _) => format!("no writer had seen the others' {noun}s"),
     };

@@ -66,6 +66,14 @@ pub(crate) fn are_down<T: AsRef<str>>(nodes: &[T]) -> String {
     format!("{} {} down.", list(nodes), if nodes.len() == 1 { "is" } else { "are" })
 }
 
+pub(crate) fn only_up(nodes: usize) -> String {
+    match nodes {
+        0 => "No node is up.".to_owned(),
+        1 => "Only 1 node is up.".to_owned(),
+        _ => format!("Only {nodes} nodes are up."),
+    }
+}
+
 pub(crate) fn leader_is_down(leader: &str) -> String {
     format!("The leader, {leader}, is down.")
 }
@@ -103,4 +111,15 @@ pub(crate) fn uncommitted(ask: RequestSubject<'_>, Tally { filled, needed, .. }:
         "Timed out: {filled} of {needed} nodes answered. {} may still commit, or never.",
         ask.of()
     )
+}
+
+/// Explains a time-out although enough nodes were within reach.
+pub(crate) const SEARCH_TOOK_TOO_LONG: &str = "Finding enough live nodes took too long: try again.";
+/// The same for a read that gave up with a live replica unasked.
+pub(crate) const ASKS_ONE_MORE: &str = "A read tries only one spare replica.";
+/// Explains a quorum with fewer nodes than answers.
+pub(crate) const COUNTS_TWICE: &str = "counted more than once";
+
+pub(crate) fn counts_twice(node: &str) -> String {
+    format!("{node} {COUNTS_TWICE}, as a stand-in.")
 }

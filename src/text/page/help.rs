@@ -91,7 +91,7 @@ pub const WORD_MEANINGS: [(&str, &str); 10] = [
     ("Dot", "The boxed entry in a clock. It identifies the write that created this version."),
     (
         "Context",
-        "The clock in a client's last reply, to a get or a put. Its next put replaces the versions that this clock covers.",
+        "The clock of the versions that a client has read or written. Its next put replaces only those.",
     ),
     ("Blind", "A put without a context. It has seen nothing, so it replaces nothing."),
     ("Siblings", "Concurrent versions of one key. A client reads them all and merges them."),

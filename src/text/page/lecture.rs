@@ -89,6 +89,11 @@ pub(crate) const NEW_THEN_OLD: SceneWords = (
     &["Carol gets"],
     "Yes. A quorum only has to meet a write that has finished. Ask: what if R were 3?",
 );
+pub(crate) const FIGURE_3: SceneWords = (
+    "The paper's figure 3",
+    &["Write D3 and D4", "Reconcile as D5"],
+    "Both keep Sx:2 and add their own node's counter, so neither covers the other. Source: Dynamo, section 4.4.",
+);
 
 /// The headline at the end of each cue. `None` keeps the run's own, which already makes the point.
 pub(crate) type Points = &'static [Option<&'static str>];
@@ -108,6 +113,11 @@ pub(crate) const ONE_SEAT_POINTS: Points = &[
 pub(crate) const NEW_THEN_OLD_POINTS: Points = &[Some(
     "Carol got the old cart after Bob had seen the new one. R + W > N, and it's still not linearizable.",
 )];
+
+pub(crate) const FIGURE_3_POINTS: Points = &[
+    Some("D3 and D4 are siblings. Both follow D2, but neither follows the other."),
+    Some("D5 replaces both. Alice had read D3 and D4, so its clock covers theirs."),
+];
 
 pub(crate) const GROW_MEANWHILE: &[&str] = &[
     "The visits have doubled. Watch the queues above the bars.",

@@ -43,7 +43,7 @@ pub(crate) const TERMS: [(&str, &str); 44] = [
     ("sloppy quorum", "a quorum in which stand-ins count"),
     ("leader, follower", "the node that orders writes, and a node that copies them"),
     ("vector clock", "counters that record which writes a version includes"),
-    ("context", "the clock in a client's last reply, without unread siblings"),
+    ("context", "the clock of what a client has read or written; its put replaces only that"),
     ("siblings", "concurrent versions of one key"),
     ("timestamp", "the wall-clock time that orders writes under last write wins"),
     ("tombstone", "the marker that a delete writes"),

@@ -27,7 +27,7 @@ pub(crate) fn title(client: &str, siblings: usize) -> String {
 
 pub(crate) fn reason(client: &str, siblings: usize) -> String {
     let all = if siblings == 2 { "both" } else { "them all" };
-    format!("They came with {client}'s last reply, so this put replaces {all}.")
+    format!("{client} has read or written {all}, so this put replaces {all}.")
 }
 
 pub(crate) fn saves(items: &[Rc<str>]) -> String {

@@ -110,8 +110,8 @@ pub(crate) fn verdict(
             ("Neither follows the other: they're concurrent.".into(), both_ahead)
         }
         VersionRelation::ConcurrentByDots => (
-            "They're concurrent, although one clock is ahead.".into(),
-            format!("The store also records that {other} hadn't seen write {dot}."),
+            "Neither follows the other: they're concurrent.".into(),
+            format!("{other} got a higher number, but never saw write {dot}."),
         ),
         VersionRelation::Truncated => {
             ("By these truncated clocks, neither came first.".into(), both_ahead)
@@ -254,6 +254,15 @@ pub(crate) fn inequality(one: u64, other: u64) -> Vec<String> {
         Ordering::Greater => ">",
     };
     vec![format!("{one} {sign} {other}"), format!("{one}{sign}{other}"), sign.to_owned()]
+}
+
+/// Stands in the place of an inequality where the higher counter has skipped the lower.
+pub(crate) fn never_saw(counter: u64) -> [String; 3] {
+    [format!("never saw {counter}"), format!("{counter} unseen"), "gap".to_owned()]
+}
+
+pub(crate) fn numbers(first: u64, last: u64) -> String {
+    if first == last { first.to_string() } else { format!("{first}–{last}") }
 }
 
 pub(crate) fn more_counters(count: usize) -> [String; 2] {

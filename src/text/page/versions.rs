@@ -161,6 +161,10 @@ pub fn siblings_held(count: usize) -> String {
     format!("{count} siblings from concurrent writes. Merge them:")
 }
 
+pub(crate) fn siblings_to_read(count: usize) -> String {
+    format!("The last reply listed {count} siblings. To merge them, get them first.")
+}
+
 pub fn replaces(replaces: &Replaces) -> Cow<'static, str> {
     match replaces {
         Replaces::Nothing => Cow::Borrowed("No context, so a put replaces nothing."),

@@ -240,3 +240,29 @@ pub const fn see_limit(verdict: QuorumVerdict) -> &'static str {
         }
     }
 }
+
+pub(crate) const EARLIER_RUNS: &str = "Earlier runs";
+pub(crate) const RUN_KEPT: &str =
+    "Your last run is kept: find it under “Earlier runs” in the top right menu.";
+pub(crate) const RESTART_ALL: &str = "Restart all";
+pub(crate) const RESTART_ALL_TIP: &str = "Restarts every node that is down";
+
+pub(crate) fn earlier_run(
+    title: Option<&str>,
+    preset: &str,
+    nodes: usize,
+    actions: usize,
+) -> String {
+    let name =
+        title.map_or_else(|| format!("{}, {nodes} nodes", super::preset(preset).0), str::to_owned);
+    format!("{name}, {actions} {}", if actions == 1 { "action" } else { "actions" })
+}
+
+/// Labels the button that shows a client's coordinator.
+pub(crate) fn via(node: Option<&str>) -> String {
+    format!("via {}", node.unwrap_or("any"))
+}
+
+pub(crate) fn switch_coordinator(via: &str, next: &str) -> String {
+    format!("{via}. Switch to {next}")
+}

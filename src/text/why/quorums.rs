@@ -121,7 +121,7 @@ impl Wording<'_> {
         match shortfall {
             Shortfall::Siblings { most } => {
                 format!(
-                    "The put would have left more than {most} siblings on {who}. A put replaces only the versions that its client has read."
+                    "The put would have left more than {most} siblings on {who}. A put replaces only the versions that its client has read or written."
                 )
             }
             Shortfall::MoreThanN { n, asked } => {

@@ -81,7 +81,7 @@ impl App {
             }
             // Don't store a theme that came from a link, since the user didn't choose it.
             Request::ShowTheme(theme) => self.show_settings(Settings { theme, ..self.settings }),
-            Request::Remember(text) => self.store(&text, context),
+            Request::Remember(text) => self.store(&self.model.snapshot(), &text, context),
             Request::Fetch(file) => fetch(file, context),
             Request::ShowAddress(fragment) if fragment.is_empty() => {
                 self.goes_back = browser::leave_place();
@@ -109,18 +109,19 @@ impl App {
             }
             Request::KEEP_ANSWERS => browser::keep_in_tab(ANSWERS, &self.model.stored_answers()),
             Request::KEEP_DRAFTS => {
-                if !browser::store(DRAFTS, &self.model.desk().write()) {
+                let drafts = self.model.desk().write();
+                if browser::store(DRAFTS, &drafts) {
+                    self.model.recall_drafts(drafts);
+                } else {
                     app::update(&mut self.model, HomeworkMsg::NotStored(teach::NOT_STORED));
                 }
             }
         }
     }
 
-    /// Rereads the drafts if the message needs them. Another tab may have changed them.
-    pub(super) fn recall_drafts(&mut self, msg: &app::Msg) {
-        if msg.uses_drafts()
-            && let Some(stored) = browser::stored(DRAFTS)
-        {
+    /// Rereads the drafts. Another tab may have changed them.
+    pub(super) fn recall_drafts(&mut self) {
+        if let Some(stored) = browser::stored(DRAFTS) {
             self.model.recall_drafts(stored);
         }
     }
@@ -178,18 +179,18 @@ impl App {
     /// Stores the pending run, if any.
     pub(super) fn remember(&mut self, context: &Context<Self>) {
         if let Some((run, _)) = self.unsaved.take() {
-            self.store(&run.text(), context);
+            self.store(&run, &run.text(), context);
         }
     }
 
     /// Writes a run to storage, and warns once if that fails. A frame stores no run.
-    fn store(&mut self, text: &str, context: &Context<Self>) {
+    pub(super) fn store(&mut self, run: &Snapshot, text: &str, context: &Context<Self>) {
         crash::keep_run(text);
         if browser::is_framed() {
             return;
         }
         browser::keep_in_tab(RUN, text);
-        if browser::store(RUN, text) {
+        if self.store_beside_earlier_runs(run, text) {
             // The run has changed since the link was opened, so a reload must not reopen the link.
             // A lecture and a typed history are the exceptions, because the stored run isn't all of them.
             if !self.scene_panel().is_some_and(|it| it.slot.is_in_lecture)

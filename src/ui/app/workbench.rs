@@ -4,11 +4,14 @@
 mod verdicts;
 
 use super::App;
-use crate::app::{Draft, Panel, SceneState, WhyMsg};
-use crate::scene::{ClientPanel, Knob, NodeState, Replaces, Scene, StageView};
+use crate::app::{ClusterMsg, Draft, Panel, SceneState, WhyMsg};
+use crate::scene::{
+    ClientPanel, Knob, MemberStatus, NodeGlyph, NodeState, Replaces, Scene, StageView,
+};
 use crate::text::page::views::Picture;
 use crate::text::page::{self, labels};
 use crate::text::why;
+use crate::ui::components::icons::{Icon, icon};
 use crate::ui::components::{BackToLesson, ReplayOn};
 use crate::ui::components::{
     Caption, ClientCard, ClientName, ClusterCard, CompareButton, CompareCard, FoldButtons,
@@ -54,6 +57,7 @@ impl App {
                     <div class="caption-row">
                         <Caption key="caption" headline={scene.headline.clone()} {watch} {in_past} />
                         { self.why_button(scene) }
+                        { self.restart_all(scene) }
                         { for scene.stage.is_partitioned.then(|| self.heal_all()) }
                         <HoldAllBar key="hand" flights={scene.stage.flights.clone()} holds_all={scene.network.is_yours} />
                     </div>
@@ -94,6 +98,23 @@ impl App {
         html! {
             <button key="why" id={WHY_BUTTON} class="button ask-why" disabled={!has_question} data-testid="ask-why"
                 onclick={self.callbacks.link.sends(WhyMsg::AskAboutStage)}>{ why::WHY }</button>
+        }
+    }
+
+    fn restart_all(&self, scene: &Scene) -> Html {
+        let is_down = |node: &Rc<NodeGlyph>| {
+            node.state == NodeState::Down && node.member_status != MemberStatus::Left
+        };
+        // A scene as written keeps the room for its headline.
+        let is_scripted = self.model.is_in_scene() && self.model.way_back().is_none();
+        let is_offered = scene.stage.nodes.iter().any(is_down) && !is_scripted;
+        let label = page::workbench::RESTART_ALL;
+        html! {
+            <button key="restart" class="button restart-all" hidden={!is_offered} aria-label={label}
+                title={page::workbench::RESTART_ALL_TIP} data-testid="restart-all"
+                onclick={self.callbacks.link.sends(ClusterMsg::RESTART_ALL)}>
+                { icon(Icon::Restart) }<span class="heal-word">{ label }</span>
+            </button>
         }
     }
 
@@ -147,6 +168,8 @@ impl App {
             is_blank: self.is_blank(),
             can_replay: self.model.can_replay(),
             shop: self.model.shop_panel(),
+            earlier_runs: self.earlier_runs.others(),
+            on_reopen: self.callbacks.on_reopen.clone(),
         }
     }
 

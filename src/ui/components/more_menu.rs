@@ -69,11 +69,11 @@ pub(super) fn MoreMenu(props: &MoreMenuProps) -> Html {
 
 pub(super) fn menu_item(
     name: &'static str,
-    title: &'static str,
+    title: impl Into<AttrValue>,
     onclick: Callback<MouseEvent>,
 ) -> Html {
     html! {
-        <button class="menu-item" popovertarget={MENU} popovertargetaction="hide" data-testid={name} {onclick}>{ title }</button>
+        <button class="menu-item" popovertarget={MENU} popovertargetaction="hide" data-testid={name} {onclick}>{ title.into() }</button>
     }
 }
 

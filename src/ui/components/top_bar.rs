@@ -5,7 +5,7 @@ use super::more_menu::{MoreMenu, menu_item};
 use super::scenes::SceneMenu;
 use super::undo::Undo;
 use super::view_switch::{ViewMenu, ViewSwitchProps};
-use crate::app::{FileMsg, LessonMsg, Msg, Panel, RecordMsg, ShopPanel, Tab, TeachMsg};
+use crate::app::{EarlierRun, FileMsg, LessonMsg, Msg, Panel, RecordMsg, ShopPanel, Tab, TeachMsg};
 use crate::scene::{BranchPanel, NetworkPanel, SystemPanel};
 use crate::text::page::{self, export, labels, lesson, link_code, recording, teach, workbench};
 use crate::ui::attributes::aria_bool;
@@ -29,6 +29,8 @@ pub(crate) struct WorkbenchBar {
     /// Whether the run was opened with a script.
     pub can_replay: bool,
     pub shop: ShopPanel,
+    pub earlier_runs: Vec<EarlierRun>,
+    pub on_reopen: Callback<Rc<str>>,
 }
 
 /// What a teacher can make their own from the Share menu.
@@ -97,12 +99,20 @@ fn run_buttons(bar: &WorkbenchBar, link: &AppLink) -> Html {
 fn run_items(bar: &WorkbenchBar, link: &AppLink) -> Html {
     let replay = bar.can_replay && bar.scene.is_none();
     let (label, switch) = bar.shop.switch();
+    let earlier = |run: &EarlierRun| {
+        let text = Rc::clone(&run.text);
+        menu_item("earlier-run", run.label.clone(), bar.on_reopen.reform(move |_| Rc::clone(&text)))
+    };
     html! {
         <>
             { menu_item("menu-shop", label, link.sends(switch)) }
             { menu_item("start-over", labels::START_OVER, link.sends(FileMsg::StartOver)) }
             { for replay.then(|| menu_item("replay", labels::REPLAY, link.sends(FileMsg::Replay))) }
             { menu_item("save-file", labels::SAVE_TIP, link.sends(FileMsg::Save)) }
+            <fieldset class="menu-group earlier-runs" hidden={bar.earlier_runs.is_empty()}>
+                <legend>{ workbench::EARLIER_RUNS }</legend>
+                <div>{ for bar.earlier_runs.iter().map(earlier) }</div>
+            </fieldset>
         </>
     }
 }

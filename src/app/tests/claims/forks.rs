@@ -91,6 +91,7 @@ impl Fork {
             client: ClientId(0),
             key: key.into(),
             via: Some(via),
+            fails_over: false,
             operation: operation.clone(),
             needed: Needed::default(),
         });

@@ -101,7 +101,8 @@ fn every_scene_plays_to_its_end_with_any_quorum_or_dead_node() {
                 "{place}"
             );
             assert_eq!(
-                model.scene_panel().expect("a scene").remarks.is_empty(),
+                model.scene_panel().expect("a scene").remarks
+                    == Vec::from_iter(played.contrast.clone()),
                 played.deviations.is_empty(),
                 "{place}"
             );

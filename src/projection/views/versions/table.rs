@@ -1,5 +1,6 @@
 //! Draws versions as rows with their counters in columns: the compared pair, or on a small stage the history.
 
+use super::gap::Gap;
 use super::lanes;
 use super::lineage::{Entry, Lineage};
 use super::sheet::{NAME, NOTE, Sheet, Slot, Style, VALUE};
@@ -174,7 +175,8 @@ impl<'a> Table<'a> {
         width: f64,
     ) -> Self {
         let pair = lineage.pair.map(|pair| pair.map(|place| lineage.entry(place)));
-        let least = counter_width(sheet, lineage, entries, all);
+        let gaps = entries.iter().filter_map(Gap::of).map(|gap| gap.width(sheet));
+        let least = gaps.fold(counter_width(sheet, lineage, entries, all), f64::max);
         let mut actors = all.to_vec();
         // If some counters must go, keep those that decide the comparison.
         actors.order_by_key(|actor| lead(pair.as_ref(), *actor).is_eq());
@@ -215,7 +217,10 @@ impl<'a> Table<'a> {
         sheet.text(label.column(0.0, taken), Anchor::Start, VALUE.hued(entry.hue()), &[writer]);
         let rest = label.column(taken + 4.0, label.width - taken - 4.0);
         sheet.text(rest, Anchor::Start, Style { weight: 500, ..VALUE }, &entry.values());
-        for (actor, cell) in self.cells(row) {
+        for (actor, mut cell) in self.cells(row) {
+            if let Some(gap) = Gap::of(entry).filter(|gap| gap.actor == actor) {
+                cell = gap.draw(sheet, cell);
+            }
             let count = entry.clock.counter(actor);
             let back =
                 Slot::around(cell.middle(), (cell.width - 3.0).min(40.0), cell.height * 0.76);
@@ -237,10 +242,21 @@ impl<'a> Table<'a> {
     fn leader(&self, actor: Actor) -> Option<&Entry<'a>> {
         let [upper, lower] = self.pair.as_ref()?;
         match lead(self.pair.as_ref(), actor) {
+            _ if self.unseen_counter(actor).is_some() => None,
             Ordering::Greater => Some(upper),
             Ordering::Less => Some(lower),
             Ordering::Equal => None,
         }
+    }
+
+    /// Returns one compared version's counter if it's in the other's gap. Then neither is ahead.
+    fn unseen_counter(&self, actor: Actor) -> Option<u64> {
+        let [upper, lower] = self.pair.as_ref()?;
+        [(upper, lower), (lower, upper)].into_iter().find_map(|(one, other)| {
+            let counter = one.clock.counter(actor);
+            let gap = Gap::of(other).filter(|gap| gap.actor == actor)?;
+            gap.unseen.contains(&counter).then_some(counter)
+        })
     }
 
     /// Says under each counter which of the compared versions is ahead.
@@ -253,6 +269,11 @@ impl<'a> Table<'a> {
         let has_names = writers[0] != writers[1]
             && writers.iter().all(|text| sheet.width(NAME, text) < self.counter - 2.0);
         for (actor, cell) in self.cells(row) {
+            if let Some(counter) = self.unseen_counter(actor) {
+                let style = NAME.hued(Hue::Warning);
+                sheet.text(cell, Anchor::Middle, style, &words::never_saw(counter));
+                continue;
+            }
             let leader = self.leader(actor);
             let style = leader.map_or(NOTE, |leader| NAME.hued(leader.hue()));
             let texts = match leader {

@@ -1,8 +1,8 @@
 //! A client's cart and buttons, at fixed positions over its card on the stage.
 
-use super::{cart, condition, handle, merging, put_and_get, siblings};
+use super::{cart, condition, handle, merging, put_and_get, siblings, target};
 use crate::app::{ClientMsg, DataType, Draft, Msg};
-use crate::scene::{Activity, ClientPanel};
+use crate::scene::{ClientPanel, NodeName};
 use crate::text::page::{self, labels, workbench};
 use crate::ui::components::icons::{Icon, icon};
 use crate::ui::link::use_link;
@@ -11,13 +11,14 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 /// The width of the cart row and the padding per chip, in average characters.
-const ROW: usize = 29;
+const ROW: usize = 25;
 const CHIP: usize = 5;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct ClientControlsProps {
     pub panel: Rc<ClientPanel>,
     pub draft: Rc<Draft>,
+    pub coordinators: Rc<[NodeName]>,
     /// Inline CSS for the card's position and font size.
     pub style: String,
     /// Whether the nodes still have siblings. Another client may have merged them.
@@ -38,7 +39,7 @@ pub(crate) fn ClientControls(props: &ClientControlsProps) -> Html {
     let left_out = items.len() - fitting(items);
     let show = props.on_show.reform(move |_| Shown::Client(client));
     let more = workbench::client_panel(&panel.name);
-    let can_merge = panel.siblings.len() > 1 && !matches!(panel.activity, Activity::Waiting(_));
+    let can_merge = panel.can_merge;
     html! {
         <div class={classes!("client-controls", (can_merge && props.has_conflict).then_some("has-conflict"))} ~style={props.style.clone()} role="group" aria-label={panel.name.clone()}
             aria-description={page::activity(panel.activity).to_string()} data-testid={handle("controls", client)}>
@@ -56,9 +57,12 @@ pub(crate) fn ClientControls(props: &ClientControlsProps) -> Html {
                 }
             </div>
             <div class="controls-merge">{ for can_merge.then(|| siblings::merge(client, workbench::MERGE, &link)).or_else(|| condition::try_again(panel, &link)) }</div>
-            <div class="controls-more">
+            <div class="controls-end">
                 <button class="icon-button controls-delete" hidden={!is_plain} aria-label={labels::DELETE} title={labels::DELETE_TIP}
                     data-testid={handle("delete", client)} onclick={link.sends(Msg::Client(client, ClientMsg::Delete))}>{ icon(Icon::Delete) }</button>
+            </div>
+            <div class="controls-more">
+                { target::stepper(client, props.draft.coordinator, &props.coordinators, &link) }
                 <button id={handle("open-client", client)} class="icon-button" aria-label={more.clone()} title={more}
                     data-testid={handle("open-client", client)} onclick={show}>{ icon(Icon::More) }</button>
             </div>

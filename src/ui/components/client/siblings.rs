@@ -11,15 +11,19 @@ use yew::prelude::*;
 
 pub(super) fn siblings(panel: &ClientPanel, has_merge: bool, link: &AppLink) -> Html {
     let client = panel.id;
+    let can_merge = panel.can_merge && link.offers(MoveWord::Merge);
+    let count = panel.siblings.len();
+    let title =
+        if panel.can_merge { page::siblings_held(count) } else { page::siblings_to_read(count) };
     let carts = panel.siblings.iter().enumerate();
-    let carts = carts.map(|(place, sibling)| sibling_cart(client, place, sibling, link));
+    let carts = carts.map(|(place, sibling)| sibling_cart(client, place, sibling, can_merge, link));
     // A read can return two leaders' diverged copies, but those aren't siblings.
     let has_leader = panel.replaces == Replaces::Anything;
     html! {
         <div key="siblings" class="siblings" data-testid={handle("siblings", client)}>
-            <p class="siblings-title" hidden={has_leader}>{ page::siblings_held(panel.siblings.len()) }</p>
+            <p class="siblings-title" hidden={has_leader}>{ title }</p>
             <div class="siblings-row">{ for carts }</div>
-            { for (has_merge && link.offers(MoveWord::Merge)).then(|| merge(client, labels::MERGE_UNION, link)) }
+            { for (has_merge && can_merge).then(|| merge(client, labels::MERGE_UNION, link)) }
         </div>
     }
 }
@@ -33,7 +37,13 @@ pub(super) fn merge(client: u16, title: &'static str, link: &AppLink) -> Html {
     }
 }
 
-fn sibling_cart(client: u16, place: usize, sibling: &Sibling, link: &AppLink) -> Html {
+fn sibling_cart(
+    client: u16,
+    place: usize,
+    sibling: &Sibling,
+    can_keep: bool,
+    link: &AppLink,
+) -> Html {
     let text = sibling_text(sibling);
     let keep = page::keep_sibling(&sibling.author, &text);
     let onclick = link.sends(Msg::Client(client, ClientMsg::Merge(MergeChoice::Keep(sibling.id))));
@@ -43,7 +53,7 @@ fn sibling_cart(client: u16, place: usize, sibling: &Sibling, link: &AppLink) ->
             <span class="sibling-items" translate="no">{ text }</span>
             { version_clock(&sibling.clock) }
             { time_stamp(sibling) }
-            <button class="button is-small" hidden={!link.offers(MoveWord::Merge)} aria-label={keep} {onclick}>{ labels::KEEP }</button>
+            <button class="button is-small" hidden={!can_keep} aria-label={keep} {onclick}>{ labels::KEEP }</button>
         </div>
     }
 }

@@ -3,7 +3,7 @@
 use super::handle;
 use crate::app::{ClientMsg, Msg};
 use crate::scene::NodeName;
-use crate::text::page::labels;
+use crate::text::page::{labels, workbench};
 use crate::ui::browser;
 use crate::ui::components::choice::{Choice, SelectOption};
 use crate::ui::link::{AppLink, use_link};
@@ -21,12 +21,36 @@ pub(super) fn key_field(client: u16, key: &Rc<str>, link: &AppLink) -> Html {
     }
 }
 
+/// Renders the client's coordinator as a button that moves on to the next node, with the whole list beside it.
+pub(super) fn stepper(
+    client: u16,
+    chosen: Option<u16>,
+    coordinators: &Rc<[NodeName]>,
+    link: &AppLink,
+) -> Html {
+    let at = coordinators.iter().position(|node| Some(node.id) == chosen);
+    let via = workbench::via(at.map(|at| &*coordinators[at].name));
+    let next = coordinators.get(at.map_or(0, |at| at + 1)).or(coordinators.first());
+    let label = next.map(|next| workbench::switch_coordinator(&via, &next.name));
+    let choice = ClientMsg::ChooseCoordinator(next.map(|next| next.id));
+    html! {
+        <div class="via-stepper">
+            <button class="via-next" aria-label={label.clone()} title={label} data-testid={handle("via", client)}
+                onclick={link.sends(Msg::Client(client, choice))}>{ via }</button>
+            <CoordinatorChoice {client} {chosen} coordinators={coordinators.clone()} name="via-list" />
+        </div>
+    }
+}
+
 #[derive(Properties, PartialEq)]
 pub(super) struct CoordinatorChoiceProps {
     pub client: u16,
     /// `None` lets the client pick a node.
     pub chosen: Option<u16>,
     pub coordinators: Rc<[NodeName]>,
+    /// The test ID.
+    #[prop_or("coordinator")]
+    pub name: &'static str,
 }
 
 /// Renders the coordinator selector. A node that has left appears unselected, but rewinding selects it again.
@@ -48,7 +72,7 @@ pub(super) fn CoordinatorChoice(props: &CoordinatorChoiceProps) -> Html {
     html! {
         <label class="via">
             <span class="via-word">{ labels::VIA }</span>
-            <Choice label={labels::COORDINATOR} name={handle("coordinator", client)} {chosen} {options}
+            <Choice label={labels::COORDINATOR} name={handle(props.name, client)} {chosen} {options}
                 {on_choose} />
         </label>
     }

@@ -1,0 +1,100 @@
+//! The node that each client asks. It stays the same until the user or a failed connection changes it, so the same
+//! clicks give the same result.
+
+use super::Editor;
+use crate::dynamo::ids::{NodeId, OpId};
+use crate::dynamo::policy::Topology;
+use crate::sim::client::Client;
+use crate::sim::history::History;
+use crate::sim::world::World;
+use std::rc::Rc;
+
+impl Editor {
+    /// Gives every client a coordinator, as in the workbench.
+    pub fn assign_coordinators(&mut self, world: &World) {
+        self.drafts.iter_mut().for_each(|draft| Rc::make_mut(draft).is_assigned = true);
+        self.reassign_coordinators(world);
+    }
+
+    /// Fits the coordinators that the user didn't choose to this run and the clients' keys.
+    pub fn reassign_coordinators(&mut self, world: &World) {
+        for (draft, client) in self.drafts.iter_mut().zip(world.clients()) {
+            if draft.is_assigned {
+                let node = usual_coordinator(world, client, &draft.key);
+                Rc::make_mut(draft).coordinator = node.map(|node| node.0);
+            }
+        }
+    }
+
+    /// Shows the node of each client's scripted request: the pending one, or else the next, or else the last.
+    pub fn follow_script(&mut self, run: &History) {
+        let (done, ahead) = run.commands().split_at(run.done().len());
+        for (draft, client) in self.drafts.iter_mut().zip(run.world().clients()) {
+            let requests =
+                ahead.iter().chain(done.iter().rev()).filter_map(|it| it.command.request());
+            let named = requests.filter(|it| it.client == client.id).find_map(|it| it.via);
+            let asked = client.pending.values().next_back().map(|it| it.asked).or(named);
+            let node = asked.filter(|_| draft.is_assigned && draft.coordinator.is_some());
+            if let Some(node) = node.filter(|node| draft.coordinator != Some(node.0)) {
+                Rc::make_mut(draft).coordinator = Some(node.0);
+            }
+        }
+    }
+
+    pub fn choose_coordinator(&mut self, client: u16, node: Option<u16>, world: &World) {
+        let nodes = world.hosts().len();
+        let node = node.filter(|node| usize::from(*node) < nodes);
+        if let Some(draft) = self.draft_mut(client) {
+            draft.coordinator = node;
+            draft.is_assigned = false;
+            self.connecting[usize::from(client)] = None;
+        }
+    }
+
+    /// Returns the client's coordinator: the one-off override, or else the one in its draft. Returns `None`
+    /// if that node has left.
+    pub fn via(&self, client: u16, world: &World) -> Option<NodeId> {
+        let chosen = self.draft(client)?.coordinator.map(NodeId);
+        let node = self.coordinator_override.or(chosen)?;
+        world.cluster().view.members.binary_search(&node).is_ok().then_some(node)
+    }
+
+    /// Makes the client stay with the node that takes this request.
+    pub fn await_connection(&mut self, client: u16, op: OpId) {
+        self.connecting[usize::from(client)] = Some(op);
+    }
+
+    /// Moves each client to the node that it has failed over to. That's the client's own knowledge. A client whose
+    /// node has left the ring gets another.
+    pub fn follow_connections(&mut self, world: &World) {
+        let members = &world.cluster().view.members;
+        for ((draft, awaited), client) in
+            self.drafts.iter_mut().zip(&self.connecting).zip(world.clients())
+        {
+            let reached = client.connection.filter(|(op, _)| Some(*op) == *awaited);
+            let Some(mut node) = reached.map(|(_, node)| node).or(draft.coordinator.map(NodeId))
+            else {
+                continue;
+            };
+            if draft.is_assigned && members.binary_search(&node).is_err() {
+                node = usual_coordinator(world, client, &draft.key).unwrap_or(node);
+            }
+            if draft.coordinator != Some(node.0) {
+                Rc::make_mut(draft).coordinator = Some(node.0);
+            }
+        }
+    }
+}
+
+/// Returns the node that the client last reached, or else a replica of its key that its neighbors don't use. A
+/// single leader's clients get none, because their puts and gets go to different nodes.
+fn usual_coordinator(world: &World, client: &Client, key: &str) -> Option<NodeId> {
+    let policy = &world.cluster().policy;
+    if policy.topology == Topology::SingleLeader {
+        return None;
+    }
+    let nodes = world.coordinators_for(client.id, world.names().key_or_unused(key));
+    let reached = client.connection.map(|(_, node)| node).filter(|node| nodes.contains(node));
+    let replicas = usize::from(policy.quorum.n).max(2).min(nodes.len());
+    reached.or_else(|| Some(nodes[usize::from(client.id.0).checked_rem(replicas)?]))
+}

@@ -1,0 +1,221 @@
+//! Plays seeded demos through the page's messages, and judges every request by the textbook alone: a strict quorum
+//! needs W or R live replicas within the client's reach, and a sloppy one that many live nodes.
+
+use super::live::{click, replicas, request, workbench};
+use crate::app::{ClientMsg, ClusterMsg, Model};
+use crate::checked::narrow;
+use crate::dynamo::message::Outcome;
+use crate::dynamo::policy::System;
+use crate::scene::End;
+use crate::sim::random::{Stream, StreamPurpose};
+use crate::text::log;
+use std::collections::BTreeMap;
+
+const DEMOS: u64 = 2_000;
+/// An ordinary run plays one demo in this many.
+const STRIDE: usize = 25;
+const ACTIONS: usize = 24;
+const CLIENTS: usize = 2;
+/// A request that runs out of time while it finds the dead has to succeed by this try.
+const TRIES: usize = 3;
+/// Dynamo finds this many nodes dead within one request's time-out.
+const SMALL_RING: usize = 8;
+
+/// The ways in which a request may differ from the textbook.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum Exception {
+    /// A node finds a dead peer by waiting for it (Dynamo, section 4.8.3), and those waits add up.
+    FindsTheDead,
+    /// One Riak node can stand in for several replicas, and counts once for each (`riak_core_apl:get_apl_ann`).
+    CountsTwice,
+    /// A Cassandra read asks R replicas and at most one more (`AbstractReadExecutor`), and avoids a dead one only
+    /// after its heartbeats have been missing for long enough (`FailureDetector`).
+    AsksOneMore,
+}
+
+impl Exception {
+    /// Returns the part of a headline that gives this reason.
+    const fn reason(self) -> &'static str {
+        match self {
+            Self::FindsTheDead => log::SEARCH_TOOK_TOO_LONG,
+            Self::CountsTwice => log::COUNTS_TWICE,
+            Self::AsksOneMore => log::ASKS_ONE_MORE,
+        }
+    }
+}
+
+/// What the class knows: the settings, and what the lecturer did.
+struct Demo {
+    model: Model,
+    system: System,
+    is_sloppy: bool,
+    r: usize,
+    w: usize,
+    replicas: Vec<usize>,
+    is_alive: Vec<bool>,
+    /// The side of each node, then of each client. All are equal without a partition.
+    sides: Vec<u64>,
+    /// The link and the messages so far, for a failure's report.
+    story: Vec<String>,
+}
+
+impl Demo {
+    fn new(system: System, dice: &mut Stream) -> Self {
+        let nodes = 3 + dice.below(14);
+        // Half of the demos have the usual three replicas.
+        let n = if dice.below(2) == 0 { 3 } else { 1 + dice.below(nodes) };
+        let r = 1 + dice.below(n);
+        let w = 1 + dice.below(n);
+        // Cassandra has no sloppy quorum.
+        let is_sloppy = system != System::Cassandra && dice.below(2) == 0;
+        let sloppy = if is_sloppy { "on" } else { "off" };
+        let link =
+            format!("preset={}&nodes={nodes}&n={n}&r={r}&w={w}&sloppy={sloppy}", system.name());
+        let model = workbench(&link);
+        Self {
+            replicas: replicas(&model).into_iter().map(usize::from).collect(),
+            model,
+            system,
+            is_sloppy,
+            r: narrow(r),
+            w: narrow(w),
+            is_alive: vec![true; narrow(nodes)],
+            sides: vec![0; narrow::<usize>(nodes) + CLIENTS],
+            story: vec![link],
+        }
+    }
+
+    fn send(&mut self, msg: ClusterMsg) {
+        self.story.push(format!("{msg:?}"));
+        click(&mut self.model, msg);
+    }
+
+    fn kill(&mut self, node: usize) {
+        if std::mem::replace(&mut self.is_alive[node], false) {
+            self.send(ClusterMsg::Crash(narrow(node)));
+        }
+    }
+
+    fn restart_one(&mut self, dice: &mut Stream) {
+        let dead = Vec::from_iter((0..self.is_alive.len()).filter(|node| !self.is_alive[*node]));
+        if !dead.is_empty() {
+            let node = dead[pick(dice, dead.len())];
+            self.is_alive[node] = true;
+            self.send(ClusterMsg::Restart(narrow(node)));
+        }
+    }
+
+    fn split_or_heal(&mut self, dice: &mut Stream) {
+        if self.sides.contains(&1) {
+            self.sides.fill(0);
+            return self.send(ClusterMsg::HealPartitions);
+        }
+        let nodes = self.is_alive.len();
+        self.sides.fill_with(|| dice.below(2));
+        // Each side has a node.
+        let first = pick(dice, nodes);
+        self.sides[first] = 0;
+        self.sides[(first + 1) % nodes] = 1;
+        let mut groups = vec![Vec::new(), Vec::new()];
+        for (at, side) in self.sides.iter().enumerate() {
+            let end = match at.checked_sub(nodes) {
+                Some(client) => End::Client(narrow(client)),
+                None => End::Node(narrow(at)),
+            };
+            groups[narrow::<usize>(*side)].push(end);
+        }
+        self.send(ClusterMsg::Partition { groups, one_way: false });
+    }
+
+    /// Counts the live nodes that a client can reach and that may count toward its quorum.
+    fn within_reach(&self, client: usize) -> usize {
+        let side = self.sides[self.is_alive.len() + client];
+        let counts = |node: &usize| self.is_sloppy || self.replicas.contains(node);
+        let nodes = (0..self.is_alive.len()).filter(counts);
+        nodes.filter(|node| self.is_alive[*node] && self.sides[*node] == side).count()
+    }
+
+    fn outcome(&mut self, client: usize, msg: &ClientMsg) -> Outcome {
+        self.story.push(format!("client {client}: {msg:?}"));
+        request(&mut self.model, narrow(client), msg.clone())
+    }
+
+    /// Sends a request, and panics unless it follows the textbook or an exception that the headline names.
+    fn judge(&mut self, client: usize, msg: &ClientMsg) -> Option<Exception> {
+        let is_get = *msg == ClientMsg::Get;
+        let reached = self.within_reach(client);
+        let should_succeed = reached >= if is_get { self.r } else { self.w };
+        let mut excuse = None;
+        for _ in 0..TRIES {
+            let outcome = self.outcome(client, msg);
+            if (outcome == Outcome::Ok) == should_succeed {
+                return excuse;
+            }
+            let is_small = self.is_alive.len() <= SMALL_RING;
+            let exception = match (self.system, outcome) {
+                (System::Dynamo, _) if is_small => None,
+                (System::Riak, Outcome::Ok) if self.is_sloppy && reached > 0 => {
+                    Some(Exception::CountsTwice)
+                }
+                (System::Cassandra, Outcome::Unknown) if is_get => Some(Exception::AsksOneMore),
+                (_, Outcome::Unknown) => Some(Exception::FindsTheDead),
+                _ => None,
+            };
+            let headline = self.model.scene().headline.clone().expect("a headline").text;
+            assert!(
+                exception.is_some_and(|it| headline.contains(it.reason())),
+                "{outcome:?} with {reached} within reach: {headline} {:#?}",
+                self.story
+            );
+            excuse = exception;
+            if excuse != Some(Exception::FindsTheDead) {
+                return excuse;
+            }
+        }
+        panic!("no success in {TRIES} tries: {:#?}", self.story)
+    }
+}
+
+fn pick(dice: &mut Stream, count: usize) -> usize {
+    narrow(dice.below(narrow(count)))
+}
+
+/// Plays the demos, and prints how many requests met each exception.
+fn play(system: System) {
+    let is_thorough = std::env::var_os("QUORUMSCOPE_THOROUGH").is_some();
+    let mut counts = BTreeMap::<Option<Exception>, u32>::new();
+    for seed in (0..DEMOS).step_by(if is_thorough { 1 } else { STRIDE }) {
+        let dice = &mut Stream::new(seed, StreamPurpose::Practice);
+        let mut demo = Demo::new(system, dice);
+        let nodes = demo.is_alive.len();
+        for _ in 0..ACTIONS {
+            match dice.below(16) {
+                0..=1 => demo.kill(demo.replicas[pick(dice, demo.replicas.len())]),
+                2 => demo.kill(pick(dice, nodes)),
+                3 => (0..pick(dice, 2 * nodes)).for_each(|_| demo.kill(pick(dice, nodes))),
+                4..=5 => (0..=pick(dice, 3)).for_each(|_| demo.restart_one(dice)),
+                6 => demo.split_or_heal(dice),
+                roll => {
+                    let msg = if roll < 12 { ClientMsg::Put } else { ClientMsg::Get };
+                    *counts.entry(demo.judge(pick(dice, CLIENTS), &msg)).or_default() += 1;
+                }
+            }
+        }
+    }
+    println!("{system:?}: {counts:?}");
+}
+
+#[test]
+fn dynamo_follows_the_textbook() {
+    play(System::Dynamo);
+}
+
+#[test]
+fn riak_follows_the_textbook() {
+    play(System::Riak);
+}
+
+#[test]
+fn cassandra_follows_the_textbook() {
+    play(System::Cassandra);
+}

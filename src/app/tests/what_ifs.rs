@@ -1,0 +1,76 @@
+//! A scene's what-if ends with what it changed.
+
+use super::lecture::{after_cues, scene_named};
+use super::live::click;
+use crate::app::examples::LECTURE;
+use crate::app::runs::open::played;
+use crate::app::state::lecture::SceneState;
+use crate::app::{ClusterMsg, Model, TimeMsg, update};
+use crate::check::contrast::{Contrast, Ending};
+use crate::check::why::Answer;
+use crate::dynamo::ids::OpId;
+use crate::dynamo::message::Outcome;
+use crate::scene::End;
+use crate::text::page::contrast::line;
+
+/// Plays a scene to its end, and makes a change.
+fn changed(name: &str, change: ClusterMsg) -> Model {
+    let number = scene_named(name);
+    let mut model = after_cues(number, LECTURE[number].labels.len());
+    update(&mut model, change);
+    model
+}
+
+/// Plays the scene with its change, and returns the difference that the card ends with.
+fn ending(mut model: Model) -> Contrast {
+    while model.scene_panel().expect("a scene").state != SceneState::Over {
+        update(&mut model, TimeMsg::Cue);
+    }
+    let original = played(model.header.scenario());
+    let original = Ending::of(&original);
+    let contrast = original.contrast(&Ending::of(&model.history));
+    assert_eq!(
+        model.scene_panel().expect("a scene").remarks.last(),
+        Some(&line(&contrast, &original))
+    );
+    contrast
+}
+
+fn saved_instead_of(before: Outcome) -> Contrast {
+    let answers = [before, Outcome::Ok].map(|it| Answer::Outcome(Some(it)));
+    Contrast::Answer { op: OpId(1), answers }
+}
+
+#[test]
+fn a_larger_w_says_how_much_longer_the_put_took() {
+    let contrast = ending(changed("quorum", ClusterMsg::SetQuorum { n: 3, r: 2, w: 3 }));
+    assert!(matches!(contrast, Contrast::Duration { took: [before, now], .. } if now > before));
+}
+
+#[test]
+fn a_change_without_effect_says_so() {
+    let change = ClusterMsg::SetQuorum { n: 3, r: 2, w: 3 };
+    assert_eq!(ending(changed("fast-clock", change)), Contrast::Same);
+}
+
+#[test]
+fn a_smaller_w_or_a_restart_saves_the_refused_put() {
+    for change in [ClusterMsg::SetQuorum { n: 3, r: 1, w: 2 }, ClusterMsg::Restart(2)] {
+        assert_eq!(ending(changed("write-all", change)), saved_instead_of(Outcome::Unavailable));
+    }
+}
+
+#[test]
+fn a_corrected_clock_replays_the_write_that_it_stamped() {
+    let mut model = changed("fast-clock", ClusterMsg::SetClock { of: End::Node(0), offset_us: 0 });
+    update(&mut model, TimeMsg::Cue);
+    assert_eq!(model.history.world().next_op(), OpId(0), "Alice hasn't put yet");
+    click(&mut model, TimeMsg::Frame(0));
+    assert_eq!(ending(model), Contrast::Loss { op: OpId(1), is_lost: false });
+}
+
+#[test]
+fn a_scene_with_traffic_compares_its_visits() {
+    let contrast = ending(changed("shop", ClusterMsg::SetSloppy(true)));
+    assert!(matches!(contrast, Contrast::Visits(both) if both[1].not_saved < both[0].not_saved));
+}

@@ -1,0 +1,149 @@
+//! Keeps the clock running where a real cluster's would: after an outage, and until the next repair. The time that
+//! passes is ordinary time in the run.
+
+use crate::app::Tone;
+use crate::app::model::Model;
+use crate::app::state::hurry::{Goal, Hurry};
+use crate::app::state::notices::Topic;
+use crate::check::forecast::{Forecast, forecast};
+use crate::dynamo::message::{ExchangeStep, Message};
+use crate::dynamo::note::Note;
+use crate::sim::flight::Flight;
+use crate::sim::trace::{TraceKind, place};
+use crate::sim::world::RECOVERY_MAX;
+use crate::text::log;
+use crate::time::{SimDuration, SimTime};
+
+/// The speed multiplier: 20 simulated seconds take one at the default speed.
+pub(super) const PACE: u64 = 2_000;
+
+impl Model {
+    /// Returns true in the workbench at the live edge. A lesson and the first minute keep their own timing.
+    fn may_hurry(&self) -> bool {
+        self.history.is_at_edge()
+            && !self.is_in_lesson()
+            && !self.is_in_first_minute()
+            && !self.has_cue_ahead()
+            && self.history.world().may_wait_for_recovery()
+    }
+
+    /// Returns when the last outage ended, unless that is too long before `time` to wait for.
+    pub(in crate::app) fn outage_ended(&self, time: SimTime) -> Option<SimTime> {
+        let mut recent =
+            self.history.done().iter().rev().take_while(|it| time < it.at + RECOVERY_MAX);
+        recent.find(|logged| logged.command.ends_outage()).map(|logged| logged.at)
+    }
+
+    /// Makes playback go on if the cluster is recovering from an outage.
+    pub(in crate::app) fn await_recovery(&mut self) {
+        if let Some(since) = self.outage_ended(self.time)
+            && self.may_hurry()
+            && self.history.world().is_recovering(since, self.time)
+        {
+            let limit = since + RECOVERY_MAX;
+            self.playback.hurry = Some(Hurry { goal: Goal::Recovery, since, limit });
+        }
+    }
+
+    /// Makes playback go on to the next repair, or else says why none will come.
+    pub(super) fn await_repair(&mut self) {
+        let world = self.history.world();
+        let coming = if self.may_hurry() { forecast(world) } else { Forecast::NoData };
+        if let Forecast::Within(length) = coming {
+            let goal = Goal::Repair { unread: world.trace_length() };
+            self.playback.hurry = Some(Hurry { goal, since: self.time, limit: self.time + length });
+        } else {
+            self.pause();
+            self.notify_of_time(log::no_repair(coming));
+        }
+    }
+
+    /// Lets up to `length` pass while there's nothing to watch. Returns false if playback should go on at its
+    /// usual pace instead.
+    pub(super) fn hurry_on(&mut self, length: SimDuration, steps_max: u32) -> bool {
+        if self.playback.hurry.is_none() || self.has_something_to_watch() {
+            return false;
+        }
+        let until = self.time + length;
+        for _ in 0..steps_max {
+            self.follow_hurry();
+            if self.playback.hurry.is_none() || self.has_something_to_watch() {
+                break;
+            }
+            if self.time >= until || !self.hurry_one_step(until) {
+                break;
+            }
+        }
+        self.apply_completed_reads();
+        true
+    }
+
+    /// Advances to the next event or expiring suspicion, but not past `until`. Returns false if the run is full.
+    pub(super) fn hurry_one_step(&mut self, until: SimTime) -> bool {
+        let limit = self.playback.hurry.map_or(until, |hurry| hurry.limit.min(until));
+        let trial = self.history.world().next_trial(self.time);
+        let stop = trial.map_or(limit, |trial| trial.min(limit));
+        if self.next_at().is_none_or(|next| next > stop) {
+            self.time = self.time.max(stop);
+        } else if !self.step_on() {
+            self.stop();
+            return false;
+        }
+        true
+    }
+
+    /// Returns true while a client waits, or data is on its way to a node that will get it.
+    fn has_something_to_watch(&self) -> bool {
+        let world = self.history.world();
+        let is_routine = |flight: &Flight| match &flight.envelope.message {
+            Message::Compare { step, .. } => {
+                matches!(step, ExchangeStep::Ask(_) | ExchangeStep::Answer(..))
+            }
+            message => message.kind().is_background() || world.loss_ahead(flight).is_some(),
+        };
+        world.clients().iter().any(|client| !client.pending.is_empty())
+            || world.flights().any(|flight| !is_routine(flight))
+    }
+
+    /// Ends the hurry at its goal or its limit, and says how much time has passed.
+    pub(super) fn follow_hurry(&mut self) {
+        let Some(Hurry { goal, since, limit }) = self.playback.hurry else { return };
+        let (world, passed) = (self.history.world(), self.time.since(since));
+        let text = match goal {
+            Goal::Recovery if !world.is_recovering(since, self.time) => {
+                log::recovered_after(passed)
+            }
+            Goal::Recovery if self.time >= limit => log::not_recovered_after(passed),
+            Goal::Recovery => return,
+            Goal::Repair { unread } if self.has_repaired_since(unread) => {
+                self.playback.hold();
+                log::repaired_after(passed)
+            }
+            Goal::Repair { .. } if self.time >= limit => log::not_repaired_after(passed),
+            Goal::Repair { .. } => {
+                let goal = Goal::Repair { unread: world.trace_length() };
+                self.playback.hurry = Some(Hurry { goal, since, limit });
+                return;
+            }
+        };
+        self.playback.hurry = None;
+        if self.time >= limit {
+            self.playback.hold();
+        }
+        self.notify_of_time(text);
+    }
+
+    fn has_repaired_since(&self, event: u32) -> bool {
+        let trace = self.history.trace();
+        trace[place(trace, event)..].iter().any(|event| match &event.kind {
+            TraceKind::Noted(_, Note::Stored { before, record, .. }) => {
+                before.as_ref().is_none_or(|before| !before.same_as(record))
+            }
+            _ => false,
+        })
+    }
+
+    fn notify_of_time(&mut self, text: String) {
+        self.notices.show_about(Topic::Time, Tone::Information, text.into());
+    }
+}

@@ -1,0 +1,116 @@
+//! Finds what a what-if changed, by comparing its run with the original.
+
+use super::durability::lost_writes;
+use super::why::{Answer, Question, key_of};
+use crate::dynamo::ids::OpId;
+use crate::sim::history::History;
+use crate::sim::ledger::{Ledger, OpRecord};
+use crate::sim::traffic::Totals;
+use crate::sim::world::World;
+use crate::time::SimDuration;
+
+/// A smaller change of a request's duration isn't worth telling.
+const NOTICEABLE: SimDuration = SimDuration::from_ms(1);
+
+/// The difference that matters most. Requests have their numbers in the original, and pairs list it first.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Contrast {
+    /// The first request that ended differently.
+    Answer {
+        op: OpId,
+        answers: [Answer; 2],
+    },
+    /// An acknowledged write that only one of the runs lost.
+    Loss {
+        op: OpId,
+        is_lost: bool,
+    },
+    /// Every request ended the same, and this one's duration changed most.
+    Duration {
+        op: OpId,
+        took: [SimDuration; 2],
+    },
+    /// What became of the shop's visits.
+    Visits(Box<[Totals; 2]>),
+    /// Nobody sent a request, and this many keys have other replicas.
+    Placement(usize),
+    Same,
+}
+
+/// A run at its end.
+pub(crate) struct Ending<'a> {
+    pub world: &'a World,
+    pub ledger: Ledger,
+}
+
+impl<'a> Ending<'a> {
+    pub fn of(run: &'a History) -> Self {
+        Self { world: run.edge_world(), ledger: Ledger::of(run.whole_trace()) }
+    }
+
+    fn answer(&self, op: OpId) -> Answer {
+        Question::Reply(op).answer(&self.ledger, self.world, self.world.now())
+    }
+
+    fn has_lost(&self, write: &OpRecord) -> bool {
+        key_of(self.world, write.key).is_some_and(|key| {
+            lost_writes(&self.ledger, self.world, self.world.now(), key).contains(&write.op)
+        })
+    }
+
+    /// Returns the request that corresponds to one of `original`'s. A skipped step shifts the numbers.
+    fn twin_of(&self, request: &OpRecord, original: &Self) -> Option<&OpRecord> {
+        let is_alike =
+            |other: &&OpRecord| (other.client, other.kind) == (request.client, request.kind);
+        let earlier = original.ledger.before(request.op).filter(is_alike).count();
+        self.ledger.iter().filter(is_alike).nth(earlier)
+    }
+
+    /// Returns how `varied` differs from this run.
+    pub fn contrast(&self, varied: &Self) -> Contrast {
+        if let (Some(before), Some(after)) = (self.world.shop(), varied.world.shop()) {
+            return Contrast::Visits(Box::new([before.totals(), after.totals()]));
+        }
+        let mut pairs = Vec::new();
+        for request in self.ledger.iter() {
+            let twin = varied.twin_of(request, self);
+            let answers =
+                [self.answer(request.op), twin.map_or(Answer::Absent, |it| varied.answer(it.op))];
+            if answers[0] != answers[1] {
+                return Contrast::Answer { op: request.op, answers };
+            }
+            pairs.extend(twin.map(|twin| (request, twin)));
+        }
+        if pairs.is_empty() {
+            return self.placement(varied);
+        }
+        for (request, twin) in pairs.iter().filter(|(request, _)| request.is_write()) {
+            let is_lost = varied.has_lost(twin);
+            if is_lost != self.has_lost(request) {
+                return Contrast::Loss { op: request.op, is_lost };
+            }
+        }
+        let took = |request: &OpRecord| Some(request.completed_at?.since(request.invoked_at));
+        let gap = |took: &[SimDuration; 2]| took[0].as_us().abs_diff(took[1].as_us());
+        let durations =
+            pairs.iter().filter_map(|(one, twin)| Some((one.op, [took(one)?, took(twin)?])));
+        match durations.max_by_key(|(_, took)| gap(took)) {
+            Some((op, took)) if gap(&took) >= NOTICEABLE.as_us() => Contrast::Duration { op, took },
+            _ => Contrast::Same,
+        }
+    }
+
+    fn placement(&self, varied: &Self) -> Contrast {
+        let replicas = |world: &World, key| {
+            world.cluster().view.ring.primaries(key, world.cluster().policy.quorum.n)
+        };
+        let keys = self.world.names().keys();
+        match keys
+            .filter(|(_, key)| replicas(self.world, *key) != replicas(varied.world, *key))
+            .count()
+        {
+            0 => Contrast::Same,
+            moved => Contrast::Placement(moved),
+        }
+    }
+}

@@ -1,0 +1,66 @@
+//! Says whether an idle cluster will repair a replica by itself.
+
+use crate::checked::narrow;
+use crate::dynamo::ids::{Key, NodeId};
+use crate::dynamo::policy::ReadRepair;
+use crate::dynamo::quorum::plan::Replica;
+use crate::sim::world::World;
+use crate::time::SimDuration;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Forecast {
+    NoData,
+    /// Every key's replicas have the same copy, and no hint waits.
+    Agreed,
+    /// The nodes that differ can't reach each other.
+    OutOfReach,
+    /// Anti-entropy is off.
+    OnlyByRead,
+    /// Read repair is off too.
+    Never,
+    /// Anti-entropy will have compared every pair of nodes in this time.
+    Within(SimDuration),
+}
+
+pub(crate) fn forecast(world: &World) -> Forecast {
+    let cluster = world.cluster();
+    let stores = || world.hosts().iter().map(|host| host.node.store());
+    let mut differs = stores().any(|store| store.has_hints());
+    if !differs && stores().all(|store| store.own_count() == 0) {
+        return Forecast::NoData;
+    }
+    for (_, key) in world.names().keys() {
+        let replicas = cluster.view.ring.primaries(key, cluster.policy.quorum.n);
+        for (at, one) in replicas.iter().enumerate() {
+            for other in replicas[..at].iter().filter(|other| !agree(world, key, [*one, **other])) {
+                if world.can_reach(*one, *other) && world.can_reach(*other, *one) {
+                    return repair(world);
+                }
+                differs = true;
+            }
+        }
+    }
+    if differs { Forecast::OutOfReach } else { Forecast::Agreed }
+}
+
+fn agree(world: &World, key: Key, nodes: [NodeId; 2]) -> bool {
+    match nodes.map(|node| world.node(node)?.store().get(key.id, Replica::own(node))) {
+        [Some(one), Some(other)] => one.same_as(other),
+        [None, None] => true,
+        _ => false,
+    }
+}
+
+/// Returns what will repair two replicas that differ and reach each other.
+fn repair(world: &World) -> Forecast {
+    let cluster = world.cluster();
+    match cluster.policy.anti_entropy {
+        // Each round, a node compares with its next peer.
+        Some(round) => {
+            let rounds = narrow::<u64>(cluster.view.members.len()) + 1;
+            Forecast::Within(SimDuration::from_us(round.as_us().saturating_mul(rounds)))
+        }
+        None if cluster.policy.read_repair == ReadRepair::None => Forecast::Never,
+        None => Forecast::OnlyByRead,
+    }
+}

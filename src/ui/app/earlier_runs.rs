@@ -1,0 +1,52 @@
+//! Stores the run without losing the one that was there, and opens those again.
+
+use super::{App, RUN};
+use crate::app::{FileMsg, Snapshot};
+use crate::ui::browser;
+use yew::prelude::*;
+
+/// The storage key for the displaced runs.
+const EARLIER: &str = "quorumscope.earlier";
+
+impl App {
+    pub(super) fn recall_earlier_runs(&mut self) {
+        if let Some(stored) = browser::stored(EARLIER).filter(|_| !browser::is_framed()) {
+            self.earlier_runs.recall(&stored);
+        }
+    }
+
+    /// Returns false if the run couldn't be stored. The oldest runs give way to it.
+    pub(super) fn store_beside_earlier_runs(&mut self, run: &Snapshot, text: &str) -> bool {
+        self.recall_earlier_runs();
+        let before = self.earlier_runs.write();
+        let is_news = self.earlier_runs.make_room(run, text, browser::stored(RUN).as_deref());
+        let mut is_unchanged = before == self.earlier_runs.write();
+        while !((is_unchanged || browser::store(EARLIER, &self.earlier_runs.write()))
+            && browser::store(RUN, text))
+        {
+            if !self.earlier_runs.drop_oldest() {
+                // A run that can never fit mustn't cost the others.
+                browser::store(EARLIER, &before);
+                return false;
+            }
+            is_unchanged = false;
+        }
+        if is_news {
+            self.model.note_kept_run();
+        }
+        true
+    }
+
+    /// Opens the run that this tab or the last one had stored.
+    pub(super) fn open_stored_run(&mut self, text: String, context: &Context<Self>) {
+        self.open(text.clone(), context);
+        self.earlier_runs.adopt(&self.model.snapshot(), &text);
+    }
+
+    /// Makes an earlier run the workbench's again.
+    pub(super) fn reopen(&mut self, text: &str, context: &Context<Self>) {
+        self.remember(context);
+        self.apply(FileMsg::OpenText(text.to_owned()), context);
+        self.store(&self.model.snapshot(), text, context);
+    }
+}

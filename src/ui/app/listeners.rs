@@ -1,0 +1,46 @@
+//! Turns the window's events into the root component's messages.
+
+use super::{App, PageMsg};
+use crate::ui::browser;
+use crate::ui::keyboard::Keyboard;
+use gloo_events::EventListener;
+use std::rc::Rc;
+use wasm_bindgen::JsCast;
+use web_sys::HashChangeEvent;
+use yew::prelude::*;
+
+/// Registers the keyboard, URL, storage and page lifecycle listeners.
+pub(super) fn listen(context: &Context<App>, keyboard: &Rc<Keyboard>) -> Vec<EventListener> {
+    let Some(window) = browser::window() else {
+        return Vec::new();
+    };
+    let scope = context.link().clone();
+    let on_act = Callback::from(move |(act, key)| scope.send_message(PageMsg::Act(act, key)));
+    let mut listeners = keyboard.listen(&window, on_act);
+    let scope = context.link().clone();
+    listeners.push(EventListener::new(&window, "hashchange", move |event| {
+        // Use the event's URL, since the page may have changed the location again.
+        if let Some(event) = event.dyn_ref::<HashChangeEvent>() {
+            scope.send_message(PageMsg::LinkFollowed(event.new_url()));
+        }
+    }));
+    let scope = context.link().clone();
+    listeners.push(EventListener::new(&window, "storage", move |_| {
+        scope.send_message(PageMsg::StorageChanged);
+    }));
+    // Store the last action even if the user leaves or reloads right away.
+    let scope = context.link().clone();
+    listeners.push(EventListener::new(&window, "pagehide", move |_| {
+        scope.send_message(PageMsg::Leave);
+    }));
+    // Mobile browsers may kill a hidden page without firing `pagehide`.
+    if let Some(document) = browser::document() {
+        let scope = context.link().clone();
+        listeners.push(EventListener::new(&document, "visibilitychange", move |_| {
+            if browser::is_hidden() {
+                scope.send_message(PageMsg::Leave);
+            }
+        }));
+    }
+    listeners
+}
