@@ -62,8 +62,8 @@ const WAYS = {
   },
 };
 
-for (const viewport of sample(Object.keys(VIEWPORTS), 'desk', 'phone')) {
-  for (const [way, openSecond] of sample(Object.entries(WAYS), viewport === 'phone' ? 'link' : 'file')) {
+for (const viewport of sample(Object.keys(VIEWPORTS), 'phone')) {
+  for (const [way, openSecond] of sample(Object.entries(WAYS), 'link')) {
     test(`nothing is left of the run before, opened by ${way} on a ${viewport}`, async ({ page, context }) => {
       const errors = errorsOf(page);
       await open(page, { viewport, fragment: link(FIRST) });

@@ -19,7 +19,7 @@ function measure() {
   };
 }
 
-for (const name of sample(NAMES, 'quorum', 'siblings', 'more-nodes')) {
+for (const name of sample(NAMES, 'more-nodes')) {
   test(`${name} has readable text, and shows each question with its picture`, async ({ page }) => {
     await open(page, { viewport: 'phone', fragment: `lesson=${name}`, reducedMotion: 'reduce' });
     for await (const { step, part } of lessonMoments(page)) {

@@ -1,6 +1,7 @@
 // Practice questions: the way in, the keyboard, the address and accessibility.
 
 import { expect, test } from '@playwright/test';
+import { sample } from './effort.mjs';
 import { axe, errorsOf, open, reload } from './helpers.mjs';
 
 test('the keyboard answers each kind, and the address follows', async ({ page }) => {
@@ -38,7 +39,7 @@ test('the keyboard answers each kind, and the address follows', async ({ page })
   expect(errors).toEqual([]);
 });
 
-for (const kind of ['ring', 'clocks', 'quorum', 'partition', 'merkle', 'lww']) {
+for (const kind of sample(['ring', 'clocks', 'quorum', 'partition', 'merkle', 'lww'], 'partition')) {
   test(`on a phone, every answer about ${kind} is in sight`, async ({ page }) => {
     await open(page, { viewport: 'phone', fragment: `practice=${kind}&seed=2672` });
     await expect(page.locator('.answers')).toBeInViewport({ ratio: 0.99 });

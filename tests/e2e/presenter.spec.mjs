@@ -3,7 +3,7 @@
 import { expect, test } from '@playwright/test';
 import decodeQR from 'qr/decode.js';
 import { isPaused } from './checks.mjs';
-import { sample } from './effort.mjs';
+import { sample, THOROUGH } from './effort.mjs';
 import { axe, errorsOf, open, started, targets, THEMES, VIEWPORTS } from './helpers.mjs';
 import { finish, press } from './runs.mjs';
 import { says } from './sentences.mjs';
@@ -90,7 +90,7 @@ test('a blank screen hides everything, and any key or press brings back the same
       await page.keyboard.press(key);
       await expect(blank).toBeVisible();
       expect(await shade()).toBe(color);
-      await axe(page);
+      if (THOROUGH || end === 'u') await axe(page);
       await page.keyboard.press(end);
       await expect(blank).toHaveCount(0);
       await expect(page.getByTestId('now')).toHaveText(now);

@@ -51,7 +51,7 @@ test('a forwarded request shows its route', async ({ page }) => {
   await expect(waits(page).locator('li')).toHaveCount(0);
 });
 
-for (const [place, which] of sample([...['first', 'second', 'third'].entries()], 0, 2)) {
+for (const [place, which] of sample([...['first', 'second', 'third'].entries()], 0)) {
   test(`with the ${which} replica dead a put through each of the other five is ok, and shows how it got through`, async ({ page }) => {
     await open(page);
     const replicas = await primaries(page);

@@ -84,7 +84,8 @@ for (const [view, viewport, fragment] of sample([['workbench', 'projector', 'wor
     for (let gear = 0; gear < 4; gear += 1) await page.keyboard.press('+');
     await press(page, 'scenes');
     await clicks();
-    for (const [name, points] of Object.entries(POINTS)) {
+    // Each scene is reached from the one before, so the sample must start at the first and have no gap.
+    for (const [name, points] of sample(Object.entries(POINTS), 'quorum', 'stale-read', 'write-all', 'vector-clocks')) {
       await press(page, name === 'quorum' ? 'scene-quorum' : 'next-scene');
       await expect(page).toHaveURL(new RegExp(`#example=${name}$`));
       expect(await clicks()).toBe(1);
@@ -157,7 +158,7 @@ test("the clicker's Back key undoes one step, then opens the scene before", asyn
 test('a phone shows every scene without scrolling, upright or sideways', async ({ browser }) => {
   const context = await browser.newContext({ hasTouch: true });
   const page = await context.newPage();
-  for (const viewport of ['phone', 'sideways']) {
+  for (const viewport of sample(['phone', 'sideways'], 'sideways')) {
     await open(page, { viewport, fragment: 'workbench' });
     await press(page, 'scenes');
     for (const item of await page.getByTestId('scenes-menu').getByRole('button').all()) await expect(item).toBeInViewport({ ratio: 1 });
@@ -171,7 +172,7 @@ for (const [width, height] of sample([[1280, 720], [1024, 768], [1920, 1080]], 1
     await open(page, { fragment: 'present=1' });
     await page.setViewportSize({ width, height });
     const { put, siblings, stale, partition, leader } = MOMENTS;
-    for (const link of [put, siblings, stale, partition, leader, ...[5, 7, 8].map((nodes) => opened(crowd(nodes), 2_000_000))]) {
+    for (const link of [put, siblings, stale, partition, leader, ...sample([5, 7, 8], 8).map((nodes) => opened(crowd(nodes), 2_000_000))]) {
       await page.evaluate((hash) => new Promise((done) => {
         addEventListener('hashchange', () => done(), { once: true });
         location.hash = hash;

@@ -45,7 +45,7 @@ test('a node can be killed while the dots move, and the stage keeps its size', a
   expect(await page.getByTestId('stage').boundingBox()).toEqual(before);
 });
 
-for (const [viewport, theme] of sample([['desk', 'light'], ['projector', 'dark'], ['phone', 'light'], ['sideways', 'dark']], 'desk', 'sideways')) {
+for (const [viewport, theme] of sample([['desk', 'light'], ['projector', 'dark'], ['phone', 'light'], ['sideways', 'dark']], 'sideways')) {
   test(`the strip shows failures and fits on a ${viewport}`, async ({ page }) => {
     await open(page, { viewport, theme, fragment, calm: true });
     await expect(page.getByTestId('second-2')).toHaveAttribute('data-worst', 'is-saved');

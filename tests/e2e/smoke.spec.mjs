@@ -5,8 +5,8 @@ import { subPathAddress } from './browser.mjs';
 import { sample } from './effort.mjs';
 import { axe, errorsOf, open, targets, THEMES, VIEWPORTS } from './helpers.mjs';
 
-for (const viewport of sample(Object.keys(VIEWPORTS), 'projector', 'phone')) {
-  for (const theme of sample(THEMES, viewport === 'phone' ? 'dark' : 'light')) {
+for (const viewport of sample(Object.keys(VIEWPORTS), 'phone')) {
+  for (const theme of sample(THEMES, 'dark')) {
     test(`opens on a ${viewport} in ${theme}`, async ({ page }) => {
       const errors = errorsOf(page);
       await open(page, { theme, viewport });

@@ -25,7 +25,7 @@ const LESSON = {
   lesson: { question: 'How large?', minutes: 1, steps: [QUESTION, TASK] },
 };
 
-for (const { window, stage, above_strip: aboveStrip, lesson, presents } of share(STAGES, 0, 2)) {
+for (const { window, stage, above_strip: aboveStrip, lesson, presents } of share(STAGES, 2, STAGES.length)) {
   const [width, height] = window;
   test(`a window of ${width} x ${height}${presents ? ' in the presenter view' : ''} has the stages that are tested`, async ({ page }) => {
     const hasSize = async (size) => {

@@ -1,6 +1,7 @@
 // On a phone, the time controls lie right below the stage, where a swipe cuts the network.
 
 import { expect, test } from '@playwright/test';
+import { sample } from './effort.mjs';
 import { swipe } from './finger.mjs';
 import { open } from './helpers.mjs';
 
@@ -15,7 +16,7 @@ async function openPuzzle(page) {
   return { stage: await page.getByTestId('stage').boundingBox(), slider: await page.getByTestId('seek').boundingBox() };
 }
 
-for (const [where, below] of [['at the edge of the stage', -4], ['on the slider', 20]]) {
+for (const [where, below] of sample([['at the edge of the stage', -4], ['on the slider', 20]], 'on the slider')) {
   test(`a swipe up that starts ${where} cuts the network and keeps the time`, async ({ page }) => {
     const { stage, slider } = await openPuzzle(page);
     const x = slider.x + 20;

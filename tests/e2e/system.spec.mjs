@@ -2,7 +2,7 @@
 
 import { expect, test } from '@playwright/test';
 import { clientIs, logLines, logOutcomes } from './checks.mjs';
-import { sample } from './effort.mjs';
+import { sample, THOROUGH } from './effort.mjs';
 import { errorsOf, open, ownClock, reload } from './helpers.mjs';
 import { finish, press, showSystem } from './runs.mjs';
 import { notifies, says } from './sentences.mjs';
@@ -41,6 +41,7 @@ test('a preset is one press, and its name stands beside the results', async ({ p
     await page.getByTestId(`preset-${name}`).click();
     await systemIs(page, title, quorum);
     await expect(page.getByTestId(`preset-${name}`)).toHaveAttribute('aria-pressed', 'true');
+    if (!THOROUGH && name !== 'mysql') continue;
     await page.getByTestId('close-panel').click();
     // With a single leader, the other nodes refuse writes.
     await (await reveal(page, 'coordinator-0')).selectOption({ value: name === 'mysql' ? '0' : '' });

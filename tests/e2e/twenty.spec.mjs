@@ -243,7 +243,7 @@ const PRESS_AGAIN = {
   },
   keys: (page) => page.keyboard.press('Enter'),
 };
-for (const [way, pressAgain] of Object.entries(PRESS_AGAIN)) {
+for (const [way, pressAgain] of sample(Object.entries(PRESS_AGAIN), 'pointer')) {
   test(`a second press hits the same Get button after the card above grows, ${WAYS[way].title}`, async ({ page }) => {
     const hand = handOf(page, way);
     await hand.open({ viewport: 'projector' });

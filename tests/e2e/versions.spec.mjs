@@ -124,7 +124,7 @@ test("the lecture's walk has the lecture's clocks", async ({ page }) => {
   await axe(page);
 });
 
-for (const [turn, viewport] of ['desk', 'projector', 'phone'].entries()) {
+for (const [turn, viewport] of sample([...['desk', 'projector', 'phone'].entries()], 2)) {
   for (const name of share(['siblings', 'row', 'stale', 'fast-clock', 'shared-clock', 'three-puts'], 2 - turn, 6)) {
     test(`texts of the picture do not overlap and are not cut: ${name}, ${viewport}`, async ({ page }) => {
       const state = STATES.find((one) => one.name === name);
@@ -194,7 +194,7 @@ const WAYS_TO_PUT = {
     await press(page, 'put-1-through-3');
   },
 };
-for (const [way, put] of Object.entries(WAYS_TO_PUT)) {
+for (const [way, put] of sample(Object.entries(WAYS_TO_PUT), 'shortcut', 'node menu')) {
   test(`a put by ${way} asks before it drops a sibling`, async ({ page }) => {
     await open(page);
     await bobHoldsSiblings(page);
@@ -209,7 +209,7 @@ for (const [way, put] of Object.entries(WAYS_TO_PUT)) {
 
 const LOOKS = [['desk', 'light'], ['projector', 'dark'], ['phone', 'dark'], ['sideways', 'light'], ['hall', 'light']];
 
-for (const [viewport, theme] of sample(LOOKS, 'phone', 'hall')) {
+for (const [viewport, theme] of sample(LOOKS, 'phone')) {
   test(`the choice before a put fits, and Escape sends nothing: ${viewport}`, async ({ page }) => {
     await open(page, { viewport, theme, fragment: viewport === 'hall' ? 'workbench&present=1' : '' });
     await bobHoldsSiblings(page);

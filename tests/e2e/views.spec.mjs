@@ -2,20 +2,23 @@
 
 import { expect, test } from '@playwright/test';
 import { nodeIs } from './checks.mjs';
+import { sample } from './effort.mjs';
 import { axe, open } from './helpers.mjs';
 import { kill, press, siblings } from './runs.mjs';
 
 const VIEWS = ['ring', 'quorum', 'versions', 'keys'];
 const stage = (page) => page.getByTestId('stage');
 
-for (const view of VIEWS) {
+for (const view of sample(VIEWS, 'versions')) {
   test(`the ${view} view takes faults, explains and compares`, async ({ page }) => {
     await open(page, { reducedMotion: 'reduce' });
     await siblings(page);
-    await page.getByTestId(`view-${view}`).focus();
-    await page.keyboard.press('Enter');
-    await expect(stage(page)).toHaveAttribute('data-view', view);
-    await expect(page.getByTestId('view-description')).not.toBeEmpty();
+    for (const next of [...VIEWS.filter((other) => other !== view).reverse(), view]) {
+      await page.getByTestId(`view-${next}`).focus();
+      await page.keyboard.press('Enter');
+      await expect(stage(page)).toHaveAttribute('data-view', next);
+      await expect(page.getByTestId('view-description')).not.toBeEmpty();
+    }
     await axe(page);
     await press(page, 'ask-why');
     await expect(page.locator('.cause-mark').first()).toBeVisible();
@@ -54,7 +57,7 @@ test('the presenter view and phones have a switch', async ({ page }) => {
   await expect(stage(page)).toHaveAttribute('data-view', 'ring');
 });
 
-for (const [viewport, fragment] of [['phone', ''], ['sideways', ''], ['projector', ''], ['hall', '&present=1']]) {
+for (const [viewport, fragment] of sample([['phone', ''], ['sideways', ''], ['projector', ''], ['hall', '&present=1']], 'sideways', 'projector')) {
   test(`the switch has room for eight views: ${viewport}`, async ({ browser }) => {
     const page = await browser.newPage({ hasTouch: ['phone', 'sideways'].includes(viewport) });
     await open(page, { viewport, fragment: `example=regions&view=load${fragment}` });

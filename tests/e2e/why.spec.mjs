@@ -50,7 +50,7 @@ story('a node offers its own questions, and acting closes the explanation', asyn
   await expect(page.getByTestId('why')).toHaveCount(0);
 });
 
-for (const [topic, name, question] of [['lost-writes', 'a fast node', 'lost-write'], ['missing', 'a hint on a dead node', 'missing']]) {
+for (const [topic, name, question] of sample([['lost-writes', 'a fast node', 'lost-write'], ['missing', 'a hint on a dead node', 'missing']], 'lost-writes')) {
   story(`Why? picks the surprise after ${name}`, async (hand, page) => {
     await hand.open({ fragment: caseFragment(topic, name), calm: true, reducedMotion: 'reduce' });
     await hand.press('ask-why');
