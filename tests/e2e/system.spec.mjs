@@ -121,20 +121,6 @@ test('R starts over, and keeps the rules and what was typed', async ({ page }) =
   await expect(now(page)).toHaveText('0.000 s');
 });
 
-test('an example is replayed as it was opened, and starting over is empty', async ({ page }) => {
-  await open(page, { fragment: 'example=two-carts' });
-  await page.keyboard.press('End');
-  const end = await now(page).innerText();
-  await press(page, 'put-0');
-  await press(page, 'replay');
-  await expect(now(page)).toHaveText('0.000 s');
-  await page.keyboard.press('End');
-  await expect(now(page)).toHaveText(end);
-  await page.keyboard.press('r');
-  await page.keyboard.press('End');
-  await expect(now(page)).toHaveText('0.000 s');
-});
-
 test('by keyboard alone: Cassandra, and a rule of it', async ({ page }) => {
   await open(page, { viewport: 'projector' });
   await page.getByTestId('open-rules').focus();

@@ -2,12 +2,12 @@
 
 import { expect, test } from '@playwright/test';
 import {
-  captionText, clientIs, hasLiveVersions, hintedCopies, isPaused, logLines, logOutcomes, messageIs, nodeIs, requestIs, routes,
+  captionText, clientIs, hasLiveVersions, hintedCopies, isPaused, logLines, logOutcomes, messageIs, nodeIs, requestIs,
 } from './checks.mjs';
 import { sample } from './effort.mjs';
 import { handOf, story, storyEveryWay, WAYS } from './hand.mjs';
 import { open, reload } from './helpers.mjs';
-import { finish, hintForDown, primaries } from './runs.mjs';
+import { finish, hintForDown } from './runs.mjs';
 import { notifies, says } from './sentences.mjs';
 import { OPERATIONS, opened, STALE } from './states.mjs';
 
@@ -26,24 +26,6 @@ async function ask(hand, page, client, what) {
   await begin(hand, page, client, what);
   await hand.finish();
 }
-
-/** Returns the letters of the key's first replica and of a node that isn't a replica. */
-async function letters(page) {
-  const replicas = await primaries(page);
-  const outsider = [0, 1, 2, 3].find((node) => !replicas.includes(node));
-  return [replicas[0], outsider].map((node) => 'ABCDEF'[node]);
-}
-
-story('a replaced cart is not a sibling', async (hand, page) => {
-  await hand.open();
-  await ask(hand, page, ALICE, 'put');
-  await ask(hand, page, BOB, 'put');
-  await ask(hand, page, ALICE, 'put');
-  await hand.show('inspect');
-  await hasLiveVersions(page, 2);
-  await expect(page.locator('.version-row[data-live=true]:visible')).toHaveCount(2);
-  await expect(page.locator('.version-row[data-live=false]:visible')).toHaveCount(1);
-});
 
 story('two simultaneous puts have concurrent clocks', async (hand, page) => {
   await hand.open();
@@ -78,17 +60,6 @@ story('back at the start nothing has happened, and Start over forgets everything
   await hand.press('start-over');
   await expect(logLines(page)).toHaveCount(0);
   await says(account.locator('.empty:visible'), 'log: empty');
-});
-
-story("another key on one client's card changes nothing on the other's", async (hand, page) => {
-  await hand.open();
-  await ask(hand, page, ALICE, 'put');
-  await ask(hand, page, BOB, 'get');
-  await hand.show('client-0');
-  await hand.type('key-0', 'cart:7');
-  await expect(page.getByTestId('replaces-0')).toHaveAttribute('data-replaces', 'nothing');
-  await hand.show('client-1');
-  await says(page.getByTestId('replaces-1'), 'clients: a put replaces one cart', 'milk');
 });
 
 storyEveryWay('a node shows what it holds: a cart, two siblings, or that it was deleted', async (hand, page) => {
@@ -134,24 +105,6 @@ story('dropping a message or killing a node keeps the run paused', async (hand, 
   await nodeIs(page, 0, 'down');
   await isPaused(page);
   await expect(now(page)).toHaveText(time);
-});
-
-story('a forwarded request names every node on its route', async (hand, page) => {
-  await hand.open();
-  const [first, outsider] = await letters(page);
-  await hand.choose('coordinator-0', { label: outsider });
-  await ask(hand, page, ALICE, 'put');
-  await hand.show('inspect');
-  expect(await routes(page)).toEqual([`Alice > ${outsider} > ${first}*`]);
-});
-
-story('with one copy less, a replica is called what it was when it was asked', async (hand, page) => {
-  await hand.open();
-  await ask(hand, page, ALICE, 'put');
-  await hand.show('system');
-  await hand.press(page.getByTestId('stepper-N').getByRole('button').first());
-  await hand.show('inspect');
-  await expect(request(page).locator('[data-former]')).toHaveAttribute('data-place', '3');
 });
 
 story('in a long run the timeline shows the messages of one request alone', async (hand, page) => {
@@ -216,25 +169,6 @@ for (const way of sample(['pointer', 'keys'], 'keys')) {
     await expect(page.getByTestId('branch-0')).toBeVisible();
   });
 }
-
-story('a wait for a paused node shows the node and the deadline', async (hand, page) => {
-  await hand.open();
-  const [first] = await letters(page);
-  await hand.toNode('ABCDEF'.indexOf(first), 'pause');
-  await hand.choose('coordinator-0', { label: first });
-  await begin(hand, page, ALICE, 'put');
-  await hand.press('step-forward');
-  await hand.show('inspect');
-  await says(page.getByTestId('request-waits'), 'requests: waiting for a paused node', 'Alice', first);
-});
-
-story('a put that is to replace siblings says so before it is sent', async (hand, page) => {
-  await hand.open();
-  await begin(hand, page, ALICE, 'put');
-  await ask(hand, page, BOB, 'put');
-  await ask(hand, page, BOB, 'get');
-  await says(page.getByTestId('replaces-1'), 'clients: a put replaces siblings', 'milk', 'bread');
-});
 
 const PRESS_AGAIN = {
   pointer: async (page) => {

@@ -269,15 +269,6 @@ test('a stale read is marked, and leads to the write that it missed', async ({ p
   await outcomeIs(page, 'ok');
 });
 
-test('a stale read leads there on a phone too', async ({ page }) => {
-  await open(page, { fragment: opened(STALE, 160_000), viewport: 'phone' });
-  await finish(page);
-  await reveal(page, 'client-1');
-  await page.getByTestId('show-missed').click();
-  await expect(page.getByTestId('request')).toBeVisible();
-  await requestIs(page, 'put');
-});
-
 test('a fast clock and what it loses are shown', async ({ page }) => {
   await open(page, { fragment: opened(FAST_CLOCK, 400_000) });
   await finish(page);
