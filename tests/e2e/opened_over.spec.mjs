@@ -73,6 +73,10 @@ for (const viewport of sample(Object.keys(VIEWPORTS), 'phone')) {
       const filled = (await texts(page)).join('\n');
       for (const name of NAMES) expect(filled).toContain(name);
       await openSecond(page);
+      if (viewport === 'phone') {
+        await expect(page.getByTestId('panel-client-0')).toHaveText('Carol');
+        await expect(page.getByTestId('panel-client-1')).toHaveText('Dave');
+      }
       const now = await texts(page);
       for (const name of NAMES) {
         expect(now.filter((text) => text.includes(name)), `${name} is of the run before`).toEqual([]);
@@ -84,10 +88,3 @@ for (const viewport of sample(Object.keys(VIEWPORTS), 'phone')) {
     });
   }
 }
-
-test('the tabs have the names of the run that was opened', async ({ page }) => {
-  await open(page, { viewport: 'phone' });
-  await page.evaluate((fragment) => window.location.replace(`#${fragment}`), link(SECOND));
-  await expect(page.getByTestId('panel-client-0')).toHaveText('Carol');
-  await expect(page.getByTestId('panel-client-1')).toHaveText('Dave');
-});

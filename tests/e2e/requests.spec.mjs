@@ -2,7 +2,7 @@
 // the stage is never half drawn.
 
 import { expect, test } from '@playwright/test';
-import { hasInFlight, messageIs, outcomeIs, routes } from './checks.mjs';
+import { hasInFlight, logLines, messageIs, outcomeIs, routes } from './checks.mjs';
 import { sample } from './effort.mjs';
 import { errorsOf, open } from './helpers.mjs';
 import { choose, finish, kill, press, primaries, step } from './runs.mjs';
@@ -119,17 +119,19 @@ test('a put that waits in a paused node says for whom, and until when', async ({
   await hasInFlight(page, 0);
 });
 
-test('a dropped message never arrives, and is no more in flight', async ({ page }) => {
+test('a dropped message never arrives, is logged, and is no more in flight', async ({ page }) => {
   await open(page);
   await press(page, 'put-0');
   await step(page, 3);
   const inFlight = async () => Number(await page.getByTestId('flights').getAttribute('data-in-flight'));
   const before = await inFlight();
   await page.keyboard.press('m');
+  await expect(page.getByTestId('message-inspector')).toBeVisible();
   await expect(page.getByTestId('message-end')).toHaveText(/^\d+\.\d{3} s$/);
   await page.getByTestId('drop').click();
   await page.keyboard.press('ArrowRight');
   await messageIs(page, 'lost', 'dropped');
+  await says(logLines(page), 'log: a message is dropped');
   await expect(page.getByTestId('drop')).toBeHidden();
   await expect(page.getByTestId('deliver')).toBeHidden();
   expect(before).toBeGreaterThan(1);
@@ -179,7 +181,7 @@ const SLOPPY = {
   ],
 };
 
-test('counted answers still count after a policy change', async ({ page }) => {
+test('a timed-out request keeps its counted and missing answers after the policy and the quorum change', async ({ page }) => {
   await open(page, { fragment: `at=0&run=${encodeURIComponent(JSON.stringify(SLOPPY))}` });
   await page.keyboard.press('End');
   const filled = page.getByTestId('request').locator('.meter-part.is-filled');
@@ -191,16 +193,10 @@ test('counted answers still count after a policy change', async ({ page }) => {
   expect([await filled.count(), await answers.count(), await page.locator('.gauge-text').allInnerTexts()]).toEqual(before);
   await expect(outcome(page)).toHaveAttribute('data-ending', 'too-few');
   await says(page.locator('.request-meaning'), 'requests: a get with too few answers');
-});
-
-test('a timed-out request shows its missing answers after the quorum changes', async ({ page }) => {
-  await open(page, { fragment: `at=0&run=${encodeURIComponent(JSON.stringify(SLOPPY))}` });
-  await page.keyboard.press('End');
   const bars = async () => {
     const parts = page.getByTestId('request').locator('.meter-part');
     return [await parts.count(), await page.getByTestId('request').locator('.meter-part.is-filled').count()];
   };
-  await expect(outcome(page)).toHaveAttribute('data-ending', 'too-few');
   expect(await bars()).toEqual([3, 2]);
   await (await reveal(page, 'stepper-R')).getByRole('button').first().click();
   await expect(page.getByTestId('stepper-R')).toContainText('2');

@@ -18,13 +18,9 @@ for (const viewport of sample(Object.keys(VIEWPORTS), 'phone')) {
   }
 }
 
-test('opens from a folder of a host', async ({ page }) => {
+test('opens from a folder of a host, and tells the benchmark when it can be used', async ({ page }) => {
   const errors = errorsOf(page);
   await open(page, { address: subPathAddress() });
-  expect(errors, 'the browser should report no error').toEqual([]);
-});
-
-test('tells the benchmark when it can be used', async ({ page }) => {
-  await open(page);
   await page.waitForFunction(() => performance.getEntriesByName('quorumscope-ready').length > 0);
+  expect(errors, 'the browser should report no error').toEqual([]);
 });

@@ -2,7 +2,7 @@
 
 import { expect, test } from '@playwright/test';
 import {
-  clientIs, hasConverged, hasLiveVersions, hintedCopies, logLines, logOutcomes, messageIs, outcomeIs, stores,
+  clientIs, hasConverged, hasLiveVersions, hintedCopies, logLines, logOutcomes, outcomeIs, stores,
 } from './checks.mjs';
 import { errorsOf, open } from './helpers.mjs';
 import { reveal } from './places.mjs';
@@ -175,15 +175,4 @@ test('the scrubber and log lines jump to their moments', async ({ page }) => {
   const text = await line.locator('.log-text').innerText();
   await line.click();
   await expect(page.getByTestId('caption')).toContainText(text);
-});
-
-test('dropping a message is logged', async ({ page }) => {
-  await press(page, 'put-0');
-  await step(page, 3);
-  await page.keyboard.press('m');
-  await expect(page.getByTestId('message-inspector')).toBeVisible();
-  await page.getByTestId('drop').click();
-  await page.keyboard.press('ArrowRight');
-  await messageIs(page, 'lost', 'dropped');
-  await says(logLines(page), 'log: a message is dropped');
 });

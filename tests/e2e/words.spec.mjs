@@ -1,7 +1,7 @@
 // Screen readers announce the log's outcomes one at a time, at a limited rate.
 
 import { expect, test } from '@playwright/test';
-import { open, ownClock, started } from './helpers.mjs';
+import { open, ownClock } from './helpers.mjs';
 import { account, finish, kill, press, primaries, siblings } from './runs.mjs';
 import { hold } from './sentences.mjs';
 
@@ -21,6 +21,9 @@ test('one polite announcement an outcome, in the words of the account', async ({
   await ownClock(page);
   await open(page);
   await listen(page);
+  const live = page.locator('[aria-live], [role=status], [role=alert], [role=log]');
+  await expect(live, 'nothing but the live regions speaks by itself').toHaveCount(2);
+  await expect(page.locator('[aria-live=assertive], [role=alert]')).toHaveCount(0);
   const region = page.getByTestId('announcer');
   await expect(region).toHaveAttribute('aria-live', 'polite');
   await press(page, 'put-0');
@@ -63,12 +66,4 @@ test('going back in time announces nothing', async ({ page }) => {
   await page.keyboard.press('Home');
   await page.clock.runFor(10_000);
   expect(await heard(page)).toEqual([]);
-});
-
-test('nothing but the live regions speaks by itself', async ({ page }) => {
-  await open(page);
-  const live = page.locator('[aria-live], [role=status], [role=alert], [role=log]');
-  await expect(live).toHaveCount(2);
-  await expect(page.locator('[aria-live=assertive], [role=alert]')).toHaveCount(0);
-  await started(page);
 });
