@@ -2,7 +2,7 @@
 // and overflow.
 
 import { expect, test } from '@playwright/test';
-import { share } from './effort.mjs';
+import { sample } from './effort.mjs';
 import { axe, errorsOf, open, started, targets, VIEWPORTS } from './helpers.mjs';
 import { STATES } from './states.mjs';
 
@@ -17,11 +17,17 @@ async function fits(page, target) {
   expect(beyond, 'nothing runs out of the screen').toEqual([0, 0]);
 }
 
+/** The states of an ordinary run, on each screen. */
+const USUAL = {
+  desk: ['repair', 'overloaded', 'own-clocks', 'system', 'homework-checklist', 'revision-sheet'],
+  phone: ['siblings', 'in-three-card', 'sixty-operations', 'homework-set', 'homework-paper'],
+};
+
 for (const viewport of ['desk', 'phone']) {
   const isPhone = viewport === 'phone';
   test.describe(isPhone ? 'on a phone' : 'on a desk and a projector', () => {
     test.use({ hasTouch: isPhone, isMobile: isPhone });
-    for (const { name, fragment, steps, fails } of share(STATES, isPhone ? 3 : 0, 4)) {
+    for (const [name, { fragment, steps, fails }] of sample(STATES.map((state) => [state.name, state]), ...USUAL[viewport])) {
       test(`${name} is accessible in both themes`, async ({ page }) => {
         const errors = errorsOf(page);
         // Reduce motion so that colors aren't checked in the middle of a theme transition.

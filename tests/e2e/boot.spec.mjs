@@ -2,6 +2,7 @@
 
 import { chromium, expect, test } from '@playwright/test';
 import { launchOptions, pageAddress } from './browser.mjs';
+import { sample } from './effort.mjs';
 import { axe, started, VIEWPORTS } from './helpers.mjs';
 import { hold, says } from './sentences.mjs';
 import { stateOf } from './states.mjs';
@@ -13,17 +14,21 @@ async function explains(page, cause) {
   hold(`boot: ${cause}`, text.replace(/ \(.*/s, ''));
 }
 
-for (const [part, pattern] of [
+const PARTS = [
   ['wasm', '**/*.wasm'],
   ['JavaScript around it', '**/quorumscope-*.js'],
-]) {
+];
+
+for (const [part, pattern] of sample(PARTS, 'wasm')) {
   test(`says so when the ${part} is missing`, async ({ page }) => {
     await page.route(pattern, (route) => route.fulfill({ status: 404, body: 'not here' }));
     await page.goto('');
     await explains(page, 'the program did not load');
     await axe(page);
   });
+}
 
+for (const [part, pattern] of sample(PARTS, 'JavaScript around it')) {
   test(`says so when the ${part} is blocked`, async ({ page }) => {
     await page.route(pattern, (route) => route.abort('blockedbyclient'));
     await page.goto('');

@@ -3,6 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { clientIs } from './checks.mjs';
+import { sample } from './effort.mjs';
 import { open } from './helpers.mjs';
 import { choose, finish, press } from './runs.mjs';
 
@@ -12,7 +13,7 @@ async function send(page, ...buttons) {
   await finish(page);
 }
 
-for (const preset of ['cassandra', 'dynamodb', 'mysql']) {
+for (const preset of sample(['cassandra', 'dynamodb', 'mysql'], 'cassandra')) {
   test(`with ${preset}, a failed condition offers to try again from the current value`, async ({ page }) => {
     await open(page, { fragment: `preset=${preset}` });
     await press(page, 'conditional-0');

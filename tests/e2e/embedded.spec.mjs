@@ -114,8 +114,9 @@ test("an open course page doesn't keep a new tab from restoring the stored run",
 
 for (const [key, from, to] of sample([['Tab', 'before', 'after'], ['Shift+Tab', 'after', 'before']], 'Tab')) {
   test(`${key} moves into each frame and out again`, async ({ page }) => {
-    await openCourse(page);
-    for (const id of Object.keys(EMBEDS)) {
+    const embeds = Object.fromEntries(sample(Object.entries(EMBEDS), 'lesson', 'first'));
+    await openCourse(page, embeds);
+    for (const id of Object.keys(embeds)) {
       await page.locator(`#${from}-${id}`).focus();
       let stops = 0;
       do {

@@ -2,7 +2,7 @@
 
 import { expect, test } from '@playwright/test';
 import { pageAddress } from './browser.mjs';
-import { share } from './effort.mjs';
+import { sample, share } from './effort.mjs';
 import { axe, errorsOf, open, ownClock, reload, started, targets } from './helpers.mjs';
 import { finish, press } from './runs.mjs';
 
@@ -46,7 +46,7 @@ for (const size of share(SIZES, 0, SIZES.length)) {
     const stage = await page.locator('.stage-room').boundingBox();
     expect(stage.width).toBe(size.width);
     expect(stage.height).toBeGreaterThanOrEqual(270);
-    for (const name of SCENES) {
+    for (const name of sample(SCENES, 'quorum', 'vector-clocks', 'shop', 'regions')) {
       await page.goto(`#embed=1&scene=${name}&at=0`);
       await page.goto(`#embed=1&scene=${name}`);
       await expect(button(page)).toHaveAttribute('data-action', 'cue');

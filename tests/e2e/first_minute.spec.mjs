@@ -43,7 +43,7 @@ test('a first visit has few controls and words, and a click takes effect within 
   expect(fetched.filter((address) => address.endsWith('.json'))).toEqual([]);
 });
 
-for (const [viewport, theme, hasTouch] of sample([['projector', 'light', false], ['phone', 'dark', true], ['sideways', 'light', true]], 'projector', 'phone')) {
+for (const [viewport, theme, hasTouch] of sample([['projector', 'light', false], ['phone', 'dark', true], ['sideways', 'light', true]], 'phone')) {
   test.describe(viewport, () => {
     test.use({ hasTouch });
     test(`the story leads to the lessons by ${hasTouch ? 'touch' : 'keyboard'}`, async ({ page }) => {

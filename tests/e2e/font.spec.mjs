@@ -31,7 +31,7 @@ async function inOtherFonts(page) {
 
 const STATE_NAMES = ['siblings', 'in-three-card', 'branches', 'fast-clock', 'system', 'network', 'help', 'node-menu'];
 
-for (const name of sample(STATE_NAMES, 'siblings', 'fast-clock', 'help')) {
+for (const name of sample(STATE_NAMES, 'siblings', 'help')) {
   test(`the page's own font draws every text: ${name}`, async ({ page }) => {
     const state = stateOf(name);
     await open(page, { fragment: state.fragment });

@@ -48,7 +48,7 @@ test.describe('@split', () => {
     expect(errors).toEqual([]);
   });
 
-  for (const name of sample(NAMES, 'quorum', 'cap', 'how-consistent')) {
+  for (const name of sample(NAMES, 'cap', 'how-consistent')) {
     test(`${name} shows its picture first, and plays its first step without the second part`, async ({ page }) => {
       const requests = [];
       page.on('request', (request) => requests.push(request.url()));

@@ -4,7 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { ROOMS } from './browser.mjs';
 import { isPlaying } from './checks.mjs';
-import { share, THOROUGH } from './effort.mjs';
+import { sample, THOROUGH } from './effort.mjs';
 import { axe, errorsOf, open, targets } from './helpers.mjs';
 import { reveal } from './places.mjs';
 
@@ -71,16 +71,23 @@ const WAYS = {
   },
 };
 
-const SEATS = [['projector', 'keyboard'], ['hall', 'clicker'], ['classroom', 'clicker'], ['phone', 'touch'], ['sideways', 'touch']];
+/** A screen, an input method, and the lessons of an ordinary run. Together, those lessons show every view that lessons use. */
+const SEATS = [
+  ['projector', 'keyboard', 'gossip', 'merging-cart'],
+  ['hall', 'clicker', 'merkle'],
+  ['classroom', 'clicker', 'hot-cart'],
+  ['phone', 'touch', 'how-consistent', 'virtual-nodes'],
+  ['sideways', 'touch', 'deleted-item', 'stale-read'],
+];
 
-for (const [turn, [viewport, way]] of SEATS.entries()) {
+for (const [viewport, way, ...usual] of SEATS) {
   test.describe(viewport, () => {
     test.use({ hasTouch: way === 'touch' });
     test(`lessons work by ${way}: the words fit, the answer is lit, and nothing moves`, async ({ page }) => {
       test.setTimeout(test.info().timeout * LESSONS.length);
       await open(page, { viewport, fragment: ROOMS.includes(viewport) ? 'present=1' : '' });
       const judged = new Set();
-      for (const lesson of share(LESSONS, turn, SEATS.length)) {
+      for (const lesson of sample(LESSONS, ...usual)) {
         await page.evaluate((name) => window.location.replace(`#lesson=${name}`), lesson);
         await expect(card(page)).toHaveAttribute('data-step', '1');
         await expect(page.locator('.stage-room')).toBeInViewport({ ratio: 0.99 });
@@ -145,7 +152,7 @@ function puzzleHasPanel(name) {
   return lesson.puzzle.allow.some((move) => PANEL_MOVES.includes(move));
 }
 
-for (const [turn, [viewport, opens]] of share([...PARTS.entries()], 0, 5)) {
+for (const [turn, [viewport, opens]] of sample([...PARTS.entries()], 5)) {
   const lessons = LESSONS.filter((lesson, at) => lesson === NEEDS_PANELS || (THOROUGH && at % PARTS.length === turn));
   test(`lessons can be finished on a ${viewport} after ${opens} was open`, async ({ page }) => {
     test.setTimeout(test.info().timeout * lessons.length);

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { isPaused, outcomeIs } from './checks.mjs';
-import { sample, share } from './effort.mjs';
+import { sample } from './effort.mjs';
 import { errorsOf, open, ownClock, reload, started, unfold } from './helpers.mjs';
 import { finish, moment, openFile, press, siblings, step } from './runs.mjs';
 import { notifies, says } from './sentences.mjs';
@@ -127,7 +127,7 @@ const BAD = [
   ['nothing where a name should be', run({ ...RUN, clients: [null] }), 'clients[0]'],
 ];
 
-for (const [what, fragment, ...names] of share(BAD, 1, 5)) {
+for (const [what, fragment, ...names] of sample(BAD, 'a run that is no JSON', 'a theme that is none')) {
   test(`a link with ${what} gives one notice that names it, and a page that works`, async ({ page }) => {
     const errors = errorsOf(page);
     await open(page, { fragment });
