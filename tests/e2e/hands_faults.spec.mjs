@@ -2,6 +2,7 @@
 
 import { expect } from '@playwright/test';
 import { captionText, LAW, LINK_CHANGE, logLines, nodeIs, putsInFlight, silentReplicas, stores } from './checks.mjs';
+import { THOROUGH } from './effort.mjs';
 import { story, storyEveryWay } from './hand.mjs';
 import { axe, targets } from './helpers.mjs';
 import { isLabeled, notifies, says } from './sentences.mjs';
@@ -52,51 +53,54 @@ story('a node is cut off from all others, and reached again', async (hand, page)
   await expect(page.getByTestId('partition-tag')).toBeHidden();
 });
 
-storyEveryWay('the clock of a node is set five seconds ahead', async (hand, page) => {
-  await hand.open();
-  const menu = await hand.menuOf(5);
-  await hand.type('clock-node-5', '5 s', menu);
-  await expect(page.locator('.nodes .status')).toContainText([/\+5 s/]);
-  await hand.press('clock-slower-node-5', menu);
-  await expect(page.locator('.nodes .status')).toContainText([/\+4 s/]);
-  await axe(page);
-});
+// An ordinary run has these flows in faults.spec.mjs.
+if (THOROUGH) {
+  storyEveryWay('the clock of a node is set five seconds ahead', async (hand, page) => {
+    await hand.open();
+    const menu = await hand.menuOf(5);
+    await hand.type('clock-node-5', '5 s', menu);
+    await expect(page.locator('.nodes .status')).toContainText([/\+5 s/]);
+    await hand.press('clock-slower-node-5', menu);
+    await expect(page.locator('.nodes .status')).toContainText([/\+4 s/]);
+    await axe(page);
+  });
 
-story('where time-stamps decide, the clock of a client is set too', async (hand, page) => {
-  await hand.open({ fragment: opened({ cluster: { preset: 'cassandra', nodes: 5 }, clients: ['Alice', 'Bob'] }, 0) });
-  await hand.show('client-0');
-  await hand.type('clock-client-0', 'soon');
-  await notifies(page, 'warning', 'an invalid clock offset', 'soon');
-  await axe(page);
-  await hand.type('clock-client-0', '5 s');
-  await expect(page.locator('.clients .clock-offset')).toHaveText(/\+5 s/);
-});
+  story('where time-stamps decide, the clock of a client is set too', async (hand, page) => {
+    await hand.open({ fragment: opened({ cluster: { preset: 'cassandra', nodes: 5 }, clients: ['Alice', 'Bob'] }, 0) });
+    await hand.show('client-0');
+    await hand.type('clock-client-0', 'soon');
+    await notifies(page, 'warning', 'an invalid clock offset', 'soon');
+    await axe(page);
+    await hand.type('clock-client-0', '5 s');
+    await expect(page.locator('.clients .clock-offset')).toHaveText(/\+5 s/);
+  });
 
-storyEveryWay('a partition in three groups is made, healed in part, and as a whole', async (hand, page) => {
-  await hand.open();
-  await hand.show('network');
-  for (const [member, number] of [[2, 2], [3, 2], [4, 3], [5, 3]]) await group(hand, page, member, number);
-  await hand.press('partition-apply');
-  await expect(standing(page)).toHaveCount(3);
-  await axe(page);
-  await targets(page, leastTarget(hand));
-  await hand.press('heal-group-2');
-  await expect(standing(page)).toHaveCount(2);
-  await says(captionText(page), 'log: one group is healed', 'C', 'D');
-  await hand.press('partition-heal-all');
-  await expect(standing(page)).toHaveCount(0);
-});
+  storyEveryWay('a partition in three groups is made, healed in part, and as a whole', async (hand, page) => {
+    await hand.open();
+    await hand.show('network');
+    for (const [member, number] of [[2, 2], [3, 2], [4, 3], [5, 3]]) await group(hand, page, member, number);
+    await hand.press('partition-apply');
+    await expect(standing(page)).toHaveCount(3);
+    await axe(page);
+    await targets(page, leastTarget(hand));
+    await hand.press('heal-group-2');
+    await expect(standing(page)).toHaveCount(2);
+    await says(captionText(page), 'log: one group is healed', 'C', 'D');
+    await hand.press('partition-heal-all');
+    await expect(standing(page)).toHaveCount(0);
+  });
 
-story('a partition one way lets messages through the other way', async (hand, page) => {
-  await hand.open();
-  await hand.show('network');
-  await hand.press('one-way');
-  await group(hand, page, 5, 2);
-  await hand.press('partition-apply');
-  await says(page.getByTestId('standing-2').locator('.standing-reach'), 'network: a group that hears nothing', '1');
-  await hand.press('heal-group-2');
-  await expect(standing(page)).toHaveCount(0);
-});
+  story('a partition one way lets messages through the other way', async (hand, page) => {
+    await hand.open();
+    await hand.show('network');
+    await hand.press('one-way');
+    await group(hand, page, 5, 2);
+    await hand.press('partition-apply');
+    await says(page.getByTestId('standing-2').locator('.standing-reach'), 'network: a group that hears nothing', '1');
+    await hand.press('heal-group-2');
+    await expect(standing(page)).toHaveCount(0);
+  });
+}
 
 story('on all links messages are slow, some are lost, and some come twice', async (hand, page) => {
   await hand.open();

@@ -3,6 +3,7 @@
 // actions, on a fake clock that runs at a human pace.
 
 import { expect, test } from '@playwright/test';
+import { THOROUGH } from './effort.mjs';
 import { errorsOf, open, ownClock } from './helpers.mjs';
 import { reveal } from './places.mjs';
 import { finish, primaries } from './runs.mjs';
@@ -157,38 +158,41 @@ test('quorums: two of three, one of three and a stale read, three of three with 
   });
 });
 
-test('the clocks of the paper, siblings, and their merge', async ({ page }) => {
-  test.slow();
-  const lecturer = await Lecturer.enter(page);
-  const list = page.getByTestId('versions');
-  const holds = (entries) => lecturer.see(list, entries);
-  await scene(lecturer, {
-    begin: async () => {
-      await lecturer.click('open-rules');
-      await lecturer.fill('node-names', 'Sx, Sy, Sz');
-      await lecturer.click('close-panel');
-    },
-    show: async () => {
-      await lecturer.through('put-0', 0);
-      await lecturer.see(saved(page));
-      await finish(page);
-      await holds('Sx:1');
-      await lecturer.through('put-0', 1);
-      await finish(page);
-      await lecturer.click('get-1');
-      await finish(page);
-      await lecturer.through('put-1', 2);
-      await finish(page);
-      await lecturer.through('put-0', 0);
-      await finish(page);
-      await lecturer.see(page.locator('.version-list[data-live="2"]'));
-      for (const clock of ['Sx:2', 'Sy:1', 'Sz:1']) await holds(clock);
-      await lecturer.click('merge-0');
-      await finish(page);
-      await lecturer.see(page.locator('.version-list[data-live="1"]'));
-    },
+// An ordinary run takes the other two lectures.
+if (THOROUGH) {
+  test('the clocks of the paper, siblings, and their merge', async ({ page }) => {
+    test.slow();
+    const lecturer = await Lecturer.enter(page);
+    const list = page.getByTestId('versions');
+    const holds = (entries) => lecturer.see(list, entries);
+    await scene(lecturer, {
+      begin: async () => {
+        await lecturer.click('open-rules');
+        await lecturer.fill('node-names', 'Sx, Sy, Sz');
+        await lecturer.click('close-panel');
+      },
+      show: async () => {
+        await lecturer.through('put-0', 0);
+        await lecturer.see(saved(page));
+        await finish(page);
+        await holds('Sx:1');
+        await lecturer.through('put-0', 1);
+        await finish(page);
+        await lecturer.click('get-1');
+        await finish(page);
+        await lecturer.through('put-1', 2);
+        await finish(page);
+        await lecturer.through('put-0', 0);
+        await finish(page);
+        await lecturer.see(page.locator('.version-list[data-live="2"]'));
+        for (const clock of ['Sx:2', 'Sy:1', 'Sz:1']) await holds(clock);
+        await lecturer.click('merge-0');
+        await finish(page);
+        await lecturer.see(page.locator('.version-list[data-live="1"]'));
+      },
+    });
   });
-});
+}
 
 test('a clock that is fast, and a leader that is killed', async ({ page }) => {
   test.slow();
