@@ -1,4 +1,4 @@
-// What leaves the page: media types of downloads, the size of a canvas, shared links, and the license notices.
+// What leaves the page: the size of a canvas, shared links, and the license notices.
 
 import { pathToFileURL } from 'node:url';
 import { expect, test } from '@playwright/test';
@@ -7,40 +7,11 @@ import { open } from './helpers.mjs';
 import { openHelp } from './runs.mjs';
 import { notifies } from './sentences.mjs';
 
-const TYPES = { json: 'application/json', svg: 'image/svg+xml', txt: 'text/plain', csv: 'text/csv', png: 'image/png' };
-
 async function openExport(page) {
   await page.getByTestId('share').click();
   await page.getByTestId('export').click();
   await expect(page.getByTestId('share-dialog')).toBeVisible();
 }
-
-test('every download has the media type of its name', async ({ page }) => {
-  await open(page, { fragment: 'example=quorum&at=120000', calm: true });
-  await page.evaluate(() => {
-    const create = URL.createObjectURL;
-    URL.createObjectURL = (blob) => {
-      window.lastType = blob.type;
-      return create(blob);
-    };
-  });
-  const endings = new Set();
-  const download = async (button) => {
-    const [file] = await Promise.all([page.waitForEvent('download'), page.getByTestId(button).click()]);
-    const type = file.url().startsWith('data:') ? file.url().slice(5) : await page.evaluate(() => window.lastType);
-    const ending = file.suggestedFilename().split('.').pop();
-    expect(type.split(';')[0], file.suggestedFilename()).toBe(TYPES[ending]);
-    endings.add(ending);
-  };
-  await download('save');
-  await openExport(page);
-  const formats = page.getByTestId('export-format');
-  for (let index = 0; index < (await formats.locator('option').count()); index += 1) {
-    await formats.selectOption({ index });
-    await download('share-action');
-  }
-  expect([...endings].sort()).toEqual(Object.keys(TYPES).sort());
-});
 
 test("the timeline of a large cluster fits iOS's largest canvas", async ({ page }) => {
   await open(page, { fragment: 'nodes=256', calm: true });

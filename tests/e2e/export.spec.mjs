@@ -5,10 +5,11 @@ import { storyEveryWay } from './hand.mjs';
 import { axe, errorsOf, open, targets } from './helpers.mjs';
 
 const RUN = { fragment: 'example=quorum&at=120000', calm: true };
+const TYPES = { json: 'application/json', svg: 'image/svg+xml', txt: 'text/plain', csv: 'text/csv', png: 'image/png' };
 
-async function download(page, press = (id) => page.getByTestId(id).click()) {
+async function download(page, press) {
   const [file] = await Promise.all([page.waitForEvent('download'), press('share-action')]);
-  return { name: file.suggestedFilename(), bytes: await readFile(await file.path()) };
+  return { name: file.suggestedFilename(), bytes: await readFile(await file.path()), url: file.url() };
 }
 
 async function share(page, entry) {
@@ -30,9 +31,26 @@ storyEveryWay('the stage is downloaded as a PNG for a slide', async (hand, page)
   await expect(page.getByTestId('share')).toBeFocused();
 });
 
-test('every format downloads, and the dialog keeps its size and the last choice', async ({ page }) => {
+test('every format downloads with its media type, and the dialog keeps its size and the last choice', async ({ page }) => {
   const errors = errorsOf(page);
   await open(page, RUN);
+  await page.evaluate(() => {
+    const create = URL.createObjectURL;
+    URL.createObjectURL = (blob) => {
+      window.lastType = blob.type;
+      return create(blob);
+    };
+  });
+  const endings = new Set();
+  const typedDownload = async (button) => {
+    const file = await download(page, () => page.getByTestId(button).click());
+    const type = file.url.startsWith('data:') ? file.url.slice(5) : await page.evaluate(() => window.lastType);
+    const ending = file.name.split('.').pop();
+    expect(type.split(';')[0], file.name).toBe(TYPES[ending]);
+    endings.add(ending);
+    return file;
+  };
+  await typedDownload('save');
   await share(page, 'export');
   const [dialog, formats] = [page.getByTestId('share-dialog'), page.getByTestId('export-format')];
   const box = await dialog.boundingBox();
@@ -42,10 +60,11 @@ test('every format downloads, and the dialog keeps its size and the last choice'
   const count = await formats.locator('option').count();
   for (let index = 0; index < count; index += 1) {
     await formats.selectOption({ index });
-    const { name, bytes } = await download(page);
+    const { name, bytes } = await typedDownload('share-action');
     expect(bytes.includes(name.endsWith('.png') ? 'IDAT' : 'Alice'), name).toBe(true);
     expect(await dialog.boundingBox()).toEqual(box);
   }
+  expect([...endings].sort()).toEqual(Object.keys(TYPES).sort());
   await page.keyboard.press('Escape');
   await expect(dialog).toHaveCount(0);
   await share(page, 'export');

@@ -172,19 +172,6 @@ test('the comma and the full stop step only where that was chosen', async ({ pag
   await expect(page.getByTestId('blank')).toBeVisible();
 });
 
-test('keys act again as soon as the help has closed', async ({ page }) => {
-  await open(page);
-  await page.keyboard.press('?');
-  await expect(page.getByTestId('help-dialog')).toBeVisible();
-  // Focus stays in the closed dialog until the next frame, so close it and press the key in one task.
-  await page.evaluate(() => {
-    document.querySelector('[data-testid="help-dialog"]').close();
-    const key = new KeyboardEvent('keydown', { key: '+', bubbles: true, cancelable: true });
-    document.activeElement.dispatchEvent(key);
-  });
-  await expect(page.getByTestId('speed')).toHaveValue('4');
-});
-
 test('the help names every key that acts, and each of them acts', async ({ page }) => {
   await open(page);
   await page.keyboard.press('?');
@@ -214,4 +201,14 @@ test('the help names every key that acts, and each of them acts', async ({ page 
   const before = await lines();
   await page.keyboard.press('Control+z');
   await expect.poll(lines).toBeLessThan(before);
+  // Keys act again as soon as the help has closed.
+  await page.keyboard.press('?');
+  await expect(page.getByTestId('help-dialog')).toBeVisible();
+  // Focus stays in the closed dialog until the next frame, so close it and press the key in one task.
+  await page.evaluate(() => {
+    document.querySelector('[data-testid="help-dialog"]').close();
+    const key = new KeyboardEvent('keydown', { key: '+', bubbles: true, cancelable: true });
+    document.activeElement.dispatchEvent(key);
+  });
+  await expect(page.getByTestId('speed')).toHaveValue('4');
 });

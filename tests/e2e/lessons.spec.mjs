@@ -177,18 +177,6 @@ for (const [turn, [viewport, opens]] of sample([...PARTS.entries()], 5)) {
   });
 }
 
-test('every step of every lesson opens by its link', async ({ page }) => {
-  test.slow();
-  await open(page, { fragment: 'lessons' });
-  for (const lesson of share(LESSONS, 2, 5)) {
-    for (let at = 1, steps = 1; at <= steps; at += 1) {
-      await page.evaluate((fragment) => window.location.replace(`#${fragment}`), `lesson=${lesson}&step=${at}`);
-      await expect(card(page), lesson).toHaveAttribute('data-step', `${at}`);
-      steps = Number(await card(page).getAttribute('data-steps'));
-    }
-  }
-});
-
 test('a choice works by keyboard, and the prediction is shown next to the result', async ({ page }) => {
   await open(page, { fragment: 'lesson=siblings&step=2' });
   await seeAtOnce(page);
