@@ -1,5 +1,5 @@
 //! Compares our linearizability checker with stateright's on the same single-register histories: `cargo bench
-//! --bench checkers`.
+//! -p benches --bench checkers`.
 //!
 //! The histories are built in advance from a sequential order, so both checkers find a linearization.
 //! Stateright doesn't memoize interleavings and can only handle histories with little overlap. Ours is also

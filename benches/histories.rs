@@ -1,4 +1,4 @@
-//! Times the consistency checker: `cargo bench --bench histories [-- FILE...]`.
+//! Times the consistency checker: `cargo bench -p benches --bench histories [-- FILE...]`.
 //!
 //! Without files, it types random histories into the page's model, and times the verdicts with their picture.
 //! Each file is judged by `quorumscope history`, and by stateright's linearizability tester. Both run as child

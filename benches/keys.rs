@@ -1,4 +1,4 @@
-//! Compares the time for 4,000 keys with that for 400: `cargo bench --bench keys`. The two sizes alternate, so
+//! Compares the time for 4,000 keys with that for 400: `cargo bench -p benches --bench keys`. The two sizes alternate, so
 //! machine load affects both equally.
 
 #[path = "../tests/shared/many_keys.rs"]

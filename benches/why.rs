@@ -1,4 +1,4 @@
-//! Times explanations in runs of at least 10,000 events: `cargo bench --bench why`.
+//! Times explanations in runs of at least 10,000 events: `cargo bench -p benches --bench why`.
 
 use quorumscope::check::why::{Inquiry, Question};
 use quorumscope::lab::swarm;

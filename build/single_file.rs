@@ -26,10 +26,10 @@ impl SingleFile {
     /// # Errors
     /// Fails if a file can't be written or Cargo fails. Cargo prints its own reason.
     pub fn write(&self, page: &Path) -> io::Result<()> {
-        let manifest = self.write_packer()?;
+        let manifest = write_packer(&self.root, &self.target.join("pack"))?;
         let packer = |verb| {
             let mut command = self.cargo(verb, &self.host);
-            command.arg("--quiet").arg("--manifest-path").arg(&manifest);
+            command.args(["--quiet", "--bin=pack"]).arg("--manifest-path").arg(&manifest);
             command
         };
         // The wasm takes longer and ends on one core, so let it go first.
@@ -41,21 +41,6 @@ impl SingleFile {
         compiled?;
         let wasm = self.target.join(WASM).join(self.profile).join("quorumscope.wasm");
         run(packer("run").arg("--").arg(wasm).arg(page))
-    }
-
-    /// Sets up `pack.rs` as a package and returns its manifest. It can't be stored as one, because
-    /// `cargo package` leaves out nested packages.
-    fn write_packer(&self) -> io::Result<PathBuf> {
-        let folder = self.target.join("pack");
-        fs::create_dir_all(&folder)?;
-        // `fs::copy` would keep the read-only flag of a vendored source.
-        let copy = |from: &str, to| fs::write(folder.join(to), fs::read(self.root.join(from))?);
-        for name in ["pack.rs", "assemble.rs", "systems_page.rs", "systems_page.html"] {
-            copy(&format!("build/{name}"), name)?;
-        }
-        copy("Cargo.lock", "Cargo.lock")?;
-        copy("build/pack.toml", "Cargo.toml")?;
-        Ok(folder.join("Cargo.toml"))
     }
 
     /// Returns a Cargo command that ignores an outer build's compiler flags and folders.
@@ -71,6 +56,23 @@ impl SingleFile {
             .stdout(io::stderr());
         command
     }
+}
+
+/// Sets up `pack.rs` and `bindgen.rs` as a package in `folder`, and returns its manifest. It can't be stored as one,
+/// because `cargo package` leaves out nested packages.
+///
+/// # Errors
+/// Fails if a file can't be copied.
+pub fn write_packer(root: &Path, folder: &Path) -> io::Result<PathBuf> {
+    fs::create_dir_all(folder)?;
+    // `fs::copy` would keep the read-only flag of a vendored source.
+    let copy = |from: &str, to| fs::write(folder.join(to), fs::read(root.join(from))?);
+    for name in ["pack.rs", "bindgen.rs", "assemble.rs", "systems_page.rs", "systems_page.html"] {
+        copy(&format!("build/{name}"), name)?;
+    }
+    copy("Cargo.lock", "Cargo.lock")?;
+    copy("build/pack.toml", "Cargo.toml")?;
+    Ok(folder.join("Cargo.toml"))
 }
 
 fn run(command: &mut Command) -> io::Result<()> {

@@ -30,6 +30,10 @@ jobs:
         with:
           persist-credentials: false
       - uses: ./.github/actions/tools
+      - name: Keep the compiled dependencies
+        uses: Swatinem/rust-cache@v2
+        with:
+          cache-on-failure: true
       - if: github.event_name == 'push' || github.event_name == 'pull_request'
         run: bash .ci/run
       - if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'

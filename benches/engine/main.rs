@@ -1,11 +1,11 @@
 //! Benchmarks the engine against turmoil, across cluster sizes, and when seeking in a long run: `cargo bench
-//! --bench engine`.
+//! -p benches --bench engine`.
 //!
 //! Both simulators run the same quorum writes (`puts`), measured in messages per second. Ours records a full
 //! trace; turmoil records none. Turmoil runs every host on each 1 ms tick, so its rate depends on latency: 10
 //! ms is the mean in the lessons, and 1 ms is its best case, with a message on every tick. The final
 //! comparison alternates between the two, so machine load affects both equally. Another compares the
-//! shop's traffic with the quorum writes in the same way. To run only those: `cargo bench --bench engine -- none`.
+//! shop's traffic with the quorum writes in the same way. To run only those: `cargo bench -p benches --bench engine -- none`.
 
 mod hosts;
 #[path = "../../examples/engine_rate/puts.rs"]

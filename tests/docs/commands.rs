@@ -91,6 +91,7 @@ fn targets_exist(arguments: &[&str], target: &str) -> bool {
     let (target, rest) = match arguments {
         [] | ["--", ..] => return true,
         ["--release" | "--workspace" | "--doc", rest @ ..] => return targets_exist(rest, target),
+        ["-p", "benches", rest @ ..] => return targets_exist(rest, target),
         ["--lib", rest @ ..] => ("src".to_owned(), rest),
         ["--test", name, rest @ ..] => (format!("tests/{name}"), rest),
         ["--bench", name, rest @ ..] => (format!("benches/{name}"), rest),

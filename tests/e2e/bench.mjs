@@ -475,7 +475,8 @@ const browser = await chromium.launch(launchOptions());
 let failed = false;
 const rows = [];
 const frames = [ofEachBuild(measureFrames), ofEachBuild(measureKeys), ofEachBuild(measureTraffic, 1), ofEachBuild(measureLoad)];
-for (const measure of [measureVisits, measureLessonLink, measureSixNodes, ...frames, measureLongRun, measureWhy, measureCompare, measureScale]) {
+const others = process.env.QUORUMSCOPE_ONLY_LOAD === 'true' ? [] : [measureSixNodes, ...frames, measureLongRun, measureWhy, measureCompare, measureScale];
+for (const measure of [measureVisits, measureLessonLink, ...others]) {
   try {
     rows.push(...(await measure(browser)));
   } catch (error) {

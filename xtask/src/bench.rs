@@ -21,6 +21,9 @@ pub struct Options {
     /// With --page: another build to compare against, in alternating runs
     #[arg(long, value_name = "FOLDER", requires = "page")]
     against: Option<PathBuf>,
+    /// With --page: measure only the load times
+    #[arg(long, requires = "page")]
+    load: bool,
 }
 
 /// Runs the benchmarks.
@@ -45,7 +48,7 @@ pub fn run(options: &Options) -> Result<()> {
         let other = options.against.clone().map(serve).transpose()?;
         let addresses = other.iter().map(|server| server.address("/").into()).collect();
         let (command, _server) = e2e::script("bench.mjs", addresses, site(workspace::dist()))?;
-        command.run()?;
+        command.env("QUORUMSCOPE_ONLY_LOAD", options.load.to_string()).run()?;
     }
     Ok(())
 }

@@ -1,5 +1,6 @@
-//! Finds Chromium or Chrome and its driver. In CI, installs the Debian packages if needed.
+//! Finds Chromium, Chrome or Edge, and its driver. In CI, installs the Debian packages if needed.
 
+use crate::system::System;
 use crate::{process, workspace};
 use anyhow::{Context, Result, bail};
 use duct::cmd;
@@ -8,15 +9,23 @@ use std::path::{Path, PathBuf};
 use std::{env, fs};
 
 /// Executable names to look for on PATH, starting with Debian's.
-const NAMES: [&str; 5] =
-    ["chromium", "chromium-browser", "google-chrome", "google-chrome-stable", "chrome"];
+const NAMES: [&str; 6] = [
+    "chromium",
+    "google-chrome",
+    "google-chrome-stable",
+    "chromium-browser",
+    "chrome",
+    "microsoft-edge",
+];
 
 /// Default install locations on macOS and Windows.
-const PLACES: [&str; 4] = [
+const PLACES: [&str; 6] = [
     "/Applications/Chromium.app/Contents/MacOS/Chromium",
     "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome",
     "C:\\Program Files\\Google\\Chrome\\Application\\chrome.exe",
     "C:\\Program Files (x86)\\Google\\Chrome\\Application\\chrome.exe",
+    "/Applications/Microsoft Edge.app/Contents/MacOS/Microsoft Edge",
+    "C:\\Program Files (x86)\\Microsoft\\Edge\\Application\\msedge.exe",
 ];
 
 /// Debian packages, including the lighter headless shell that the end-to-end tests prefer.
@@ -61,10 +70,13 @@ pub fn program() -> Result<PathBuf> {
     if let Some(program) = find_program()? {
         return Ok(program);
     }
-    install(&PACKAGES)?;
-    find_program()?.context(
-        "Chromium is missing: install Chromium or Chrome, or set CHROMIUM_PATH to its path",
-    )
+    if may_install() {
+        install(&PACKAGES)?;
+    }
+    find_program()?.with_context(|| {
+        let advice = System::here().how_to_get_a_browser();
+        format!("Chromium, Chrome or Edge is missing: {advice}, or set CHROMIUM_PATH to its path")
+    })
 }
 
 /// Finds or installs the browser and its driver.
@@ -72,7 +84,7 @@ pub fn program() -> Result<PathBuf> {
 /// # Errors
 /// Fails with installation instructions if either is missing.
 pub fn with_driver() -> Result<Browser> {
-    if find_driver().is_none() {
+    if find_driver().is_none() && may_install() {
         install(&PACKAGES)?;
     }
     let program = program()?;
@@ -81,6 +93,10 @@ pub fn with_driver() -> Result<Browser> {
          chromium-driver), or set CHROMEDRIVER to its path",
     )?;
     Ok(Browser { program, driver })
+}
+
+fn may_install() -> bool {
+    workspace::in_continuous_integration() && is_root()
 }
 
 /// Returns true when running as root, where Chromium needs `--no-sandbox`.
@@ -116,7 +132,7 @@ fn find_driver() -> Option<PathBuf> {
 /// Fails if apt does. Anywhere else, fails with the command for the user to run.
 pub fn install(packages: &[&str]) -> Result<()> {
     let Some(apt) = process::find("apt-get") else { return Ok(()) };
-    install_with(&apt, packages, workspace::in_continuous_integration() && is_root())
+    install_with(&apt, packages, may_install())
 }
 
 fn install_with(apt: &Path, packages: &[&str], is_allowed: bool) -> Result<()> {

@@ -44,7 +44,7 @@ pub fn run(options: &Options) -> Result<()> {
         return Ok(());
     }
     if options.quick {
-        return build_dist(Build::Preview, || Ok(()));
+        return build_quickly();
     }
     if options.unsplit {
         build_unsplit()?
@@ -84,6 +84,14 @@ pub fn build() -> Result<()> {
             build_unsplit()
         }
     }
+}
+
+/// Builds the preview in `dist/`, for the browser tests.
+///
+/// # Errors
+/// A tool cannot be installed, or the build fails.
+pub fn build_quickly() -> Result<()> {
+    build_dist(Build::Preview, || Ok(()))
 }
 
 fn build_unsplit() -> Result<()> {

@@ -8,6 +8,7 @@ mod browser;
 mod browsers;
 mod budget;
 mod cache;
+mod conda;
 mod dist;
 mod e2e;
 mod hashed;
@@ -36,6 +37,7 @@ mod split;
 mod stages;
 mod styles;
 mod swarm;
+mod system;
 #[path = "../../build/systems_page.rs"]
 mod systems_page;
 mod test;
@@ -60,8 +62,8 @@ enum Command {
     Serve(serve::Options),
     /// Rebuild the page and take a screenshot of a link
     Look(look::Options),
-    /// Run the lints and the fast native tests, and stop at the first failure
-    Quick,
+    /// Run the lints and the fast tests that your changes can affect, and stop at the first failure
+    Quick(quick::Options),
     /// Run the lints and the tests, natively and in a browser
     Test(test::Options),
     /// Repeat only what failed in the last `quick`, `test` or `rerun`
@@ -107,7 +109,7 @@ fn run(command: Command) -> anyhow::Result<bool> {
     match command {
         Command::Serve(options) => serve::run(&options)?,
         Command::Look(options) => look::run(&options)?,
-        Command::Quick => return quick::run(),
+        Command::Quick(options) => return quick::run(&options),
         Command::Test(options) => return test::run(&options),
         Command::Rerun => return rerun::run(),
         Command::E2e(options) => e2e::run(&options)?,

@@ -1,5 +1,6 @@
 //! Finds Node and installs wasm-opt and the end-to-end test dependencies from npm.
 
+use crate::system::System;
 use crate::{cache, pins, process, workspace};
 use anyhow::{Context, Result, bail};
 use duct::{Expression, cmd};
@@ -19,7 +20,7 @@ impl Node {
     /// # Errors
     /// Fails with installation instructions if Node or npm is missing, or Node is too old.
     pub fn find() -> Result<Self> {
-        let wanted = format!("install Node {} or later, with npm", pins::NODE_MAJOR);
+        let wanted = System::here().how_to_get_node();
         let missing = |what: &str| format!("{what} is missing: {wanted}");
         let program = process::find("node").with_context(|| missing("Node"))?;
         let npm = process::find("npm").with_context(|| missing("npm"))?;

@@ -1,14 +1,30 @@
-//! `cargo xtask quick`: runs the lints and the fast native tests, and stops at the first failure.
+//! `cargo xtask quick`: runs the lints and the fast tests that the changed files can affect, and stops at the first
+//! failure.
 
 use crate::stages::{Effort, Failures, Report, Stage};
-use anyhow::Result;
+use crate::workspace;
+use anyhow::{Context, Result};
+use clap::Args;
+use duct::cmd;
+use std::path::Path;
+
+#[derive(Args)]
+pub struct Options {
+    /// Check what has changed since this commit; with no change, every stage runs
+    #[arg(long, value_name = "COMMIT", default_value = "HEAD")]
+    since: String,
+    /// Also build the preview, and run the browser tests on it
+    #[arg(long)]
+    browser: bool,
+}
 
 /// Cheap stages come first, so that most mistakes show within a minute.
-const STAGES: [Stage; 7] = [
+const STAGES: [Stage; 8] = [
     Stage::Format,
     Stage::JavaScript,
     Stage::ClippyNative,
     Stage::ClippyWasm,
+    Stage::Manual,
     Stage::UnitTests,
     Stage::IntegrationTests,
     Stage::PublicPaths,
@@ -17,12 +33,80 @@ const STAGES: [Stage; 7] = [
 /// Returns true if every stage passes.
 ///
 /// # Errors
-/// Fails if the result can't be stored.
-pub fn run() -> Result<bool> {
+/// Fails if git does, or if the result can't be stored.
+pub fn run(options: &Options) -> Result<bool> {
+    let changed = changed_files(&options.since)?;
+    let mut stages = stages_for(&Vec::from_iter(changed.lines()));
+    let unaffected = Vec::from_iter(STAGES.into_iter().filter(|stage| !stages.contains(stage)));
+    if options.browser {
+        stages.extend([Stage::Preview, Stage::EndToEnd]);
+    }
     Failures::forget();
     let mut report = Report::new(Effort::Quick);
-    if let Some(failed) = STAGES.iter().position(|&stage| !report.run(stage)) {
-        report.leave_out(&STAGES[failed + 1..], "after the first failure");
+    if let Some(failed) = stages.iter().position(|&stage| !report.run(stage)) {
+        report.leave_out(&stages[failed + 1..], "after the first failure");
     }
+    report.leave_out(&unaffected, "no changed file affects it");
     report.close()
+}
+
+/// Lists the changed and the new files, one a line.
+fn changed_files(since: &str) -> Result<String> {
+    let git = |words: &[&str]| cmd("git", words).dir(workspace::root()).read();
+    let changed = git(&["diff", "--name-only", "--no-renames", since, "--"])
+        .with_context(|| format!("cannot compare with {since}; give --since a commit"))?;
+    Ok([changed, git(&["ls-files", "--others", "--exclude-standard"])?]
+        .join("\n")
+        .trim()
+        .to_owned())
+}
+
+fn stages_for(files: &[&str]) -> Vec<Stage> {
+    let affected = Vec::from_iter(files.iter().flat_map(|file| affected_by(file)));
+    let mut stages = STAGES.to_vec();
+    stages.retain(|stage| files.is_empty() || affected.contains(&stage));
+    if files.iter().any(|file| file.starts_with("xtask/")) {
+        stages.push(Stage::XtaskTests);
+    }
+    stages
+}
+
+/// Returns the stages that a file can make fail. A file that isn't known here affects all.
+fn affected_by(file: &str) -> &'static [Stage] {
+    use Stage::{
+        ClippyNative, ClippyWasm, Format, IntegrationTests, JavaScript, Manual, UnitTests,
+    };
+    let is_in = |folder| Path::new(file).starts_with(folder);
+    match Path::new(file).extension().and_then(|ending| ending.to_str()) {
+        Some("md" | "png" | "gif") => &[Manual],
+        Some("js" | "mjs") => &[JavaScript],
+        // Native tests read the style sheets, and the page's sources for their layers.
+        Some("css" | "html") => &[IntegrationTests],
+        Some("rs") if is_in("src/ui") => &[Format, ClippyWasm, IntegrationTests],
+        Some("rs") if is_in("xtask") || is_in("benches") => &[Format, ClippyNative, Manual],
+        Some("rs") if is_in("tests/it") => &[Format, ClippyNative, IntegrationTests],
+        Some("json") if is_in("lessons") || is_in("runs") => &[Manual, UnitTests, IntegrationTests],
+        _ => &STAGES,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::Stage::{self, ClippyWasm, Format, IntegrationTests, JavaScript, Manual};
+    use super::{STAGES, stages_for};
+
+    #[test]
+    fn the_changed_files_choose_the_stages() {
+        let cases: [(&[&str], &[Stage]); 6] = [
+            (&["docs/testing.md"], &[Manual]),
+            (&["www/boot.js", "README.md"], &[JavaScript, Manual]),
+            (&["src/ui/app.rs", "www/base.css"], &[Format, ClippyWasm, IntegrationTests]),
+            (&["README.md", "src/dynamo/ring.rs"], &STAGES),
+            (&["Cargo.lock"], &STAGES),
+            (&[], &STAGES),
+        ];
+        for (files, stages) in cases {
+            assert_eq!(stages_for(files), stages, "{files:?}");
+        }
+    }
 }

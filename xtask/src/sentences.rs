@@ -49,8 +49,7 @@ pub fn run(options: &Options) -> Result<()> {
 fn record(options: &Options) -> Result<()> {
     let filters = options.filters.iter().cloned();
     if options.native || options.filters.is_empty() {
-        let words =
-            ["test", "--workspace", "--no-fail-fast", "--test", "it", "--test", "cli", "--"];
+        let words = ["test", "--no-fail-fast", "--test", "it", "--test", "cli", "--"];
         let words = words.map(OsString::from).into_iter().chain(filters.clone());
         rust::cargo(words).env("UPDATE_EXPECTED", "sentences").run()?;
     }

@@ -1,21 +1,16 @@
 //! Serves a folder on localhost, with the headers that docs/deploy.md asks of a host.
 
 use anyhow::{Context, Result, anyhow, bail};
-use axum::body::{Body, Bytes, to_bytes};
-use axum::extract::{Request, State};
-use axum::http::{HeaderValue, Method, StatusCode, header};
-use axum::middleware::{self, Next};
-use axum::response::Response;
-use axum::{Router, serve};
+use percent_encoding::percent_decode_str;
 use std::collections::HashMap;
-use std::io;
-use std::net::{Ipv4Addr, TcpListener};
+use std::io::{BufRead, BufReader, Read, Write};
+use std::net::{Ipv4Addr, TcpListener, TcpStream};
 use std::ops::RangeInclusive;
-use std::path::{Path, PathBuf};
-use std::sync::Arc;
+use std::path::{Component, Path, PathBuf};
+use std::sync::{Arc, Mutex};
 use std::thread::{self, JoinHandle};
-use tokio::sync::Mutex;
-use tower_http::services::ServeDir;
+use std::time::UNIX_EPOCH;
+use std::{fs, io};
 
 /// A strict policy, to make sure the page works on hosts that set one.
 const CONTENT_SECURITY_POLICY: &str = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; \
@@ -40,15 +35,15 @@ impl Site {
         Self { folder, brotli: None, has_inline_scripts: false }
     }
 
-    fn router(self) -> Router {
-        let files = ServeDir::new(self.folder);
-        let mut router =
-            Router::new().nest_service(SUB_PATH, files.clone()).fallback_service(files);
-        if let Some(brotli) = self.brotli {
-            router = router
-                .layer(middleware::from_fn_with_state((brotli, Compressed::default()), compress));
+    /// Returns the file for a URL's path, unless that leads out of the folder.
+    fn file(&self, path: &str) -> Option<PathBuf> {
+        let path = percent_decode_str(path.split('?').next()?).decode_utf8().ok()?;
+        let inside = Path::new(path.strip_prefix(SUB_PATH).or(path.strip_prefix('/'))?);
+        if !inside.components().all(|part| matches!(part, Component::Normal(_))) {
+            return None;
         }
-        router.layer(middleware::from_fn_with_state(self.has_inline_scripts, add_headers))
+        let file = self.folder.join(inside);
+        Some(if file.is_dir() { file.join("index.html") } else { file })
     }
 }
 
@@ -75,11 +70,15 @@ impl Server {
                 format!("no port from {first} to {last} is free; choose another with --port")
             })?;
         let port = listener.local_addr().context("cannot read the server's port")?.port();
-        listener.set_nonblocking(true)?;
-        let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
-        let serving =
-            async { serve(tokio::net::TcpListener::from_std(listener)?, site.router()).await };
-        let thread = thread::spawn(move || runtime.block_on(serving));
+        let host = Arc::new(Host { site, compressed: Mutex::default() });
+        let thread = thread::spawn(move || {
+            for connection in listener.incoming() {
+                let (connection, host) = (connection?, Arc::clone(&host));
+                // An error only means that the browser has gone away.
+                thread::spawn(move || host.answer(&connection));
+            }
+            Ok(())
+        });
         Ok(Self { port, thread })
     }
 
@@ -98,46 +97,91 @@ impl Server {
     }
 }
 
-async fn add_headers(
-    State(has_inline_scripts): State<bool>,
-    request: Request,
-    next: Next,
-) -> Response {
-    let caching = caching(Path::new(request.uri().path()));
-    let mut response = next.run(request).await;
-    let mut set =
-        |name, value| response.headers_mut().insert(name, HeaderValue::from_static(value));
-    set(header::CACHE_CONTROL, caching);
-    set(header::X_CONTENT_TYPE_OPTIONS, "nosniff");
-    if !has_inline_scripts {
-        set(header::CONTENT_SECURITY_POLICY, CONTENT_SECURITY_POLICY);
-    }
-    response
+/// The longest head of a request, in bytes.
+const HEAD_MAX: u64 = 64 * 1024;
+
+struct Host {
+    site: Site,
+    /// Maximum quality takes seconds, which a benchmark must not measure twice.
+    compressed: Mutex<HashMap<PathBuf, Vec<u8>>>,
 }
 
-/// Compressed files by URL path. Maximum quality takes seconds, which a benchmark must not measure twice.
-type Compressed = Arc<Mutex<HashMap<String, Bytes>>>;
+impl Host {
+    /// Answers one request, and closes the connection.
+    fn answer(&self, mut connection: &TcpStream) -> Result<()> {
+        let (mut reader, mut head) = (BufReader::new(connection.take(HEAD_MAX)), Vec::new());
+        while !head.ends_with(b"\r\n\r\n") && reader.read_until(b'\n', &mut head)? > 0 {}
+        let mut headers = [httparse::EMPTY_HEADER; 64];
+        let mut request = httparse::Request::new(&mut headers);
+        request.parse(&head)?;
+        let file = self.site.file(request.path.context("no path")?).unwrap_or_default();
+        let (status, headers, body) = match fs::read(&file) {
+            Ok(content) => {
+                let tag = tag(&file)?;
+                let is_known = request.headers.iter().any(|header| {
+                    header.name.eq_ignore_ascii_case("if-none-match")
+                        && header.value == tag.as_bytes()
+                });
+                match is_known {
+                    true => ("304 Not Modified", self.headers(&file, &tag), Vec::new()),
+                    false => ("200 OK", self.headers(&file, &tag), self.encoded(&file, content)?),
+                }
+            }
+            Err(_) => ("404 Not Found", String::new(), Vec::new()),
+        };
+        let length = body.len();
+        let head = format!(
+            "HTTP/1.1 {status}\r\nconnection: close\r\ncontent-length: {length}\r\n{headers}\r\n"
+        );
+        let body = if request.method == Some("HEAD") { &[] } else { &body[..] };
+        Ok(connection.write_all(&[head.as_bytes(), body].concat())?)
+    }
 
-async fn compress(
-    State((brotli, known)): State<(Brotli, Compressed)>,
-    request: Request,
-    next: Next,
-) -> Result<Response, StatusCode> {
-    let (path, is_get) = (request.uri().path().to_owned(), request.method() == Method::GET);
-    let response = next.run(request).await;
-    if !is_get || response.status() != StatusCode::OK {
-        return Ok(response);
+    fn headers(&self, file: &Path, tag: &str) -> String {
+        let mut headers = vec![
+            ("content-type", content_type(file)),
+            ("cache-control", caching(file)),
+            ("etag", tag),
+            ("x-content-type-options", "nosniff"),
+        ];
+        if !self.site.has_inline_scripts {
+            headers.push(("content-security-policy", CONTENT_SECURITY_POLICY));
+        }
+        if self.site.brotli.is_some() {
+            headers.push(("content-encoding", "br"));
+        }
+        headers.iter().flat_map(|(name, value)| [name, ": ", value, "\r\n"]).collect()
     }
-    let (mut head, body) = response.into_parts();
-    let mut known = known.lock().await;
-    if !known.contains_key(&path) {
-        let failed = StatusCode::INTERNAL_SERVER_ERROR;
-        let plain = to_bytes(body, usize::MAX).await.map_err(|_| failed)?;
-        known.insert(path.clone(), brotli(&plain).map_err(|_| failed)?.into());
+
+    fn encoded(&self, file: &Path, content: Vec<u8>) -> Result<Vec<u8>> {
+        let Some(brotli) = self.site.brotli else { return Ok(content) };
+        let mut known = self.compressed.lock().map_err(|_| anyhow!("compressing has crashed"))?;
+        if !known.contains_key(file) {
+            known.insert(file.to_owned(), brotli(&content)?);
+        }
+        Ok(known[file].clone())
     }
-    head.headers.insert(header::CONTENT_LENGTH, known[&path].len().into());
-    head.headers.insert(header::CONTENT_ENCODING, HeaderValue::from_static("br"));
-    Ok(Response::from_parts(head, Body::from(known[&path].clone())))
+}
+
+/// Returns an `ETag` that changes whenever the file is written.
+fn tag(file: &Path) -> Result<String> {
+    let written = fs::metadata(file)?.modified()?.duration_since(UNIX_EPOCH)?;
+    Ok(format!("\"{}\"", written.as_nanos()))
+}
+
+fn content_type(file: &Path) -> &'static str {
+    match file.extension().and_then(|ending| ending.to_str()) {
+        Some("html") => "text/html; charset=utf-8",
+        Some("css") => "text/css",
+        Some("js" | "mjs") => "text/javascript",
+        Some("json") => "application/json",
+        Some("webmanifest") => "application/manifest+json",
+        Some("wasm") => "application/wasm",
+        Some("svg") => "image/svg+xml",
+        Some("woff2") => "font/woff2",
+        Some("txt") => "text/plain; charset=utf-8",
+        _ => "application/octet-stream",
+    }
 }
 
 /// Returns the `Cache-Control` value. Content-hashed files are immutable, which also lets browsers reuse

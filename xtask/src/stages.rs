@@ -32,11 +32,15 @@ pub enum Stage {
     ClippyWasm,
     JavaScript,
     PublicPaths,
+    /// Plain `cargo test`. The next three are parts of it.
+    NativeTests,
     UnitTests,
     IntegrationTests,
-    DocTests,
+    Manual,
     XtaskTests,
     Page,
+    /// Builds `dist/` incrementally and barely optimized.
+    Preview,
     PageSize,
     Schema,
     EndToEnd,
@@ -44,9 +48,6 @@ pub enum Stage {
     Installed,
     OtherBrowsers,
 }
-
-/// The integration tests that `quick` runs.
-const QUICK_TESTS: [&str; 2] = ["--test=it", "--test=docs"];
 
 /// Filters for the tests that `quick` leaves out. Each takes at least ten seconds of one core.
 const SLOW_TESTS: [&str; 7] = [
@@ -69,9 +70,11 @@ impl Stage {
             Self::PublicPaths => "docs and public paths",
             Self::UnitTests => "unit tests",
             Self::IntegrationTests => "integration tests",
-            Self::DocTests => "doc tests",
+            Self::NativeTests => "cargo test",
+            Self::Manual => "the docs' tests",
             Self::XtaskTests => "xtask's tests",
             Self::Page => "page",
+            Self::Preview => "preview",
             Self::PageSize => "page size",
             Self::Schema => "schema",
             Self::EndToEnd => "end-to-end tests",
@@ -97,12 +100,17 @@ impl Stage {
             Self::ClippyNative | Self::ClippyWasm => self.clippy(effort),
             Self::JavaScript => javascript::check(),
             Self::PublicPaths => api::run(&api::Options::default()),
-            Self::UnitTests | Self::IntegrationTests | Self::DocTests | Self::XtaskTests => {
+            Self::NativeTests
+            | Self::UnitTests
+            | Self::IntegrationTests
+            | Self::Manual
+            | Self::XtaskTests => {
                 let skipped = if effort == Effort::Quick { &SLOW_TESTS[..] } else { &[] };
                 let selection = libtest::selection(only, skipped);
                 libtest::run(&with_effort(self.cargo_test(effort, &selection)), only)
             }
             Self::Page => dist::build(),
+            Self::Preview => dist::build_quickly(),
             Self::PageSize => {
                 sources::require_fresh_dist()?;
                 budget::check_single_file(&dist::single_file_for_tests()?)?;
@@ -116,28 +124,13 @@ impl Stage {
         }
     }
 
-    /// Builds a stage's tests silently, without running them. If that fails, the stage repeats it and
-    /// reports the error.
-    pub fn compile(self, effort: Effort) {
-        let _ = self.cargo_test(effort, &["--no-run"]).stdout_null().stderr_null().run();
-    }
-
     fn cargo_test(self, effort: Effort, rest: &[&str]) -> Expression {
         let is_quick = effort == Effort::Quick;
-        // The commands with `--workspace` pick the same features, and so share their dependencies.
         let targets = match self {
-            Self::IntegrationTests if is_quick => [&["--workspace"], &QUICK_TESTS[..]].concat(),
-            Self::IntegrationTests => vec!["--workspace", "--test=*"],
-            Self::UnitTests if effort == Effort::Thorough => vec!["--workspace", "--lib"],
-            // Unit tests compile the library a second time. Sampled, they're too short for optimizing it to pay.
-            Self::UnitTests => {
-                vec![
-                    "--workspace",
-                    "--lib",
-                    "--config=profile.test.package.quorumscope.opt-level=0",
-                ]
-            }
-            Self::DocTests => vec!["--workspace", "--doc"],
+            Self::NativeTests => Vec::new(),
+            Self::UnitTests => vec!["--lib"],
+            Self::IntegrationTests => vec!["--test=it"],
+            Self::Manual => vec!["--test=docs"],
             // This is how `cargo xtask` itself was just built.
             Self::XtaskTests => vec!["--package=xtask", "--profile=dev"],
             // The page's profile reuses its build, and tests the code as shipped.
@@ -180,7 +173,9 @@ fn format() -> Result<()> {
 /// # Errors
 /// Fails if the build does.
 pub fn program() -> Result<std::path::PathBuf> {
-    Stage::IntegrationTests.cargo_test(Effort::Quick, &["--no-run", "--quiet"]).run()?;
+    // With an example, Cargo picks the same features as for the tests.
+    let targets = ["--bin=quorumscope", "--example=replay"];
+    rust::cargo([&["build", "--quiet", "--profile=test"], &targets[..]].concat()).run()?;
     Ok(std::path::absolute(workspace::scratch()?.with_file_name("debug").join("quorumscope"))?)
 }
 
@@ -193,7 +188,7 @@ fn write_schema() -> Result<()> {
 /// without it or a browser.
 fn wasm_tests(effort: Effort) -> Result<()> {
     rust::ready_for_wasm()?;
-    let runner = tools::WASM_BINDGEN.ready()?.join("wasm-bindgen-test-runner");
+    let runner = tools::WASM_TEST_RUNNER.ready()?.join("wasm-bindgen-test-runner");
     let browser = browser::with_driver()?;
     Stage::WasmTests
         .cargo_test(effort, &[])

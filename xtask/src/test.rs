@@ -1,11 +1,12 @@
 //! `cargo xtask test`: runs all checks and tests.
 
+use crate::node::Node;
 use crate::process::joined;
 use crate::stages::{Effort, Failures, Report, Stage};
-use crate::{dist, rust, workspace};
+use crate::{browser, dist, rust, workspace};
 use anyhow::{Result, bail};
 use clap::Args;
-use std::thread::{self, Scope};
+use std::thread;
 
 #[derive(Args)]
 pub struct Options {
@@ -15,21 +16,24 @@ pub struct Options {
     /// Skip the tests that run in a browser
     #[arg(long)]
     skip_browser: bool,
+    /// Skip what `cargo test` runs, because it has just run
+    #[arg(long, conflicts_with = "native")]
+    after_cargo_test: bool,
     /// Run sampled tests in full, lint the benchmarks, and add the install test and other browsers
     #[arg(long)]
     thorough: bool,
 }
 
-const NATIVE_LINTS: [Stage; 3] = [Stage::Format, Stage::ClippyNative, Stage::PublicPaths];
-const NATIVE_TESTS: [Stage; 4] =
-    [Stage::IntegrationTests, Stage::UnitTests, Stage::DocTests, Stage::XtaskTests];
-const PAGE_CHECKS: [Stage; 3] = [Stage::PageSize, Stage::ClippyWasm, Stage::JavaScript];
+const NATIVE_CHECKS: [Stage; 4] =
+    [Stage::Format, Stage::ClippyNative, Stage::PublicPaths, Stage::XtaskTests];
+const PAGE_CHECKS: [Stage; 4] =
+    [Stage::PageSize, Stage::ClippyWasm, Stage::JavaScript, Stage::Schema];
 const THOROUGH_ONLY: [Stage; 3] = [Stage::WasmTests, Stage::Installed, Stage::OtherBrowsers];
 
 /// Runs the stages and returns true if they all pass.
 ///
 /// # Errors
-/// Fails if `--skip-browser` is used in CI.
+/// Fails at once if Node or a browser is missing, or if `--skip-browser` is used in CI.
 pub fn run(options: &Options) -> Result<bool> {
     if workspace::in_continuous_integration() && options.skip_browser {
         bail!("--skip-browser is not allowed when CI is set");
@@ -39,12 +43,13 @@ pub fn run(options: &Options) -> Result<bool> {
     let mut report = Report::new(effort);
     let in_browser = [&[Stage::EndToEnd], &THOROUGH_ONLY[..]].concat();
     if options.native {
-        run_each(&mut report, &[&NATIVE_LINTS[..], &NATIVE_TESTS].concat());
-        let stages = [&[Stage::Page, Stage::Schema], &PAGE_CHECKS[..], &in_browser].concat();
+        run_each(&mut report, &[&NATIVE_CHECKS[..], &[Stage::NativeTests]].concat());
+        let stages = [&[Stage::Page], &PAGE_CHECKS[..], &in_browser].concat();
         report.leave_out(&stages, "because of --native");
         return report.close();
     }
-    thread::scope(|scope| build_and_test_natively(scope, &mut report, effort));
+    require_tools(options)?;
+    build_and_test_natively(&mut report, options)?;
     if options.skip_browser {
         report.leave_out(&in_browser, "because of --skip-browser");
     } else if !options.thorough {
@@ -59,23 +64,35 @@ pub fn run(options: &Options) -> Result<bool> {
     report.close()
 }
 
-/// Many stages keep only one core busy, so later stages are compiled in the background. If such a build fails,
-/// its stage repeats it and reports the error.
-fn build_and_test_natively<'scope>(
-    scope: &'scope Scope<'scope, '_>,
-    report: &mut Report,
-    effort: Effort,
-) {
+/// Reports everything that is missing, before the long stages.
+fn require_tools(options: &Options) -> Result<()> {
+    let mut missing = Vec::from_iter(Node::find().err());
+    if !options.skip_browser {
+        missing.extend(browser::program().err());
+    }
+    if !missing.is_empty() {
+        let advice = Vec::from_iter(missing.iter().map(|error| format!("{error:#}")));
+        bail!("{}\nPlain `cargo test` needs neither Node nor a browser.", advice.join("\n"));
+    }
+    Ok(())
+}
+
+/// The release build keeps only one core busy, so it runs in the background. If it fails, its stage repeats it and
+/// reports the error.
+fn build_and_test_natively(report: &mut Report, options: &Options) -> Result<()> {
     // Run these first, because concurrent rustup calls conflict.
-    let ready = rust::ready_for_lints().and_then(|()| rust::ready_for_wasm());
-    let page = scope.spawn(|| ready.and_then(|()| dist::prepare()));
-    run_each(report, &NATIVE_LINTS);
-    scope.spawn(move || {
-        Stage::IntegrationTests.compile(effort);
-        Stage::UnitTests.compile(effort);
+    rust::ready_for_lints()?;
+    rust::ready_for_wasm()?;
+    thread::scope(|scope| {
+        let page = scope.spawn(dist::prepare);
+        run_each(report, &NATIVE_CHECKS);
+        if !options.after_cargo_test {
+            report.run(Stage::NativeTests);
+        }
+        report.run_after(Stage::Page, || drop(joined(page)));
     });
-    report.run_after(Stage::Page, || drop(joined(page)));
-    run_each(report, &[&PAGE_CHECKS[..], &NATIVE_TESTS, &[Stage::Schema]].concat());
+    run_each(report, &PAGE_CHECKS);
+    Ok(())
 }
 
 fn run_each(report: &mut Report, stages: &[Stage]) {

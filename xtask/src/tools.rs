@@ -2,13 +2,25 @@
 //! and never replace the user's own.
 
 use crate::progress::Progress;
-use crate::{cache, pins, process};
+use crate::{cache, conda, pins, process, single_file, workspace};
 use anyhow::Result;
 use duct::cmd;
+use std::fs;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-/// A tool that cargo installs.
+/// Where a tool comes from if it can't be downloaded with cargo-binstall.
+#[derive(Clone, Copy)]
+enum Source {
+    /// `cargo install`.
+    Crate,
+    /// conda-forge's package of the same name, or else the crate.
+    CondaForge,
+    /// Our packer has the part of it that we use (`build/bindgen.rs`).
+    Packer,
+}
+
+/// A program that the tasks run.
 pub struct Tool {
     package: &'static str,
     version: &'static str,
@@ -16,18 +28,29 @@ pub struct Tool {
     programs: &'static [&'static str],
     /// The Cargo features that the executables need, separated by commas.
     features: &'static str,
+    source: Source,
 }
 
 /// Bundles the page.
-pub const TRUNK: Tool =
-    Tool { package: "trunk", version: pins::TRUNK, programs: &["trunk"], features: "" };
+pub const TRUNK: Tool = Tool {
+    package: "trunk",
+    version: pins::TRUNK,
+    programs: &["trunk"],
+    features: "",
+    source: Source::CondaForge,
+};
 
-/// Generates the JavaScript bindings and runs wasm tests in a browser.
-pub const WASM_BINDGEN: Tool = Tool {
+/// Generates the JavaScript bindings.
+pub const WASM_BINDGEN: Tool =
+    Tool { programs: &["wasm-bindgen"], source: Source::Packer, ..WASM_TEST_RUNNER };
+
+/// Runs wasm tests in a browser.
+pub const WASM_TEST_RUNNER: Tool = Tool {
     package: "wasm-bindgen-cli",
     version: pins::WASM_BINDGEN,
-    programs: &["wasm-bindgen", "wasm-bindgen-test-runner"],
+    programs: &["wasm-bindgen-test-runner"],
     features: "",
+    source: Source::Crate,
 };
 
 /// Collects the license notices of the page's crates.
@@ -36,6 +59,7 @@ pub const CARGO_ABOUT: Tool = Tool {
     version: pins::CARGO_ABOUT,
     programs: &["cargo-about"],
     features: "cli",
+    source: Source::Crate,
 };
 
 /// Time limit for downloading a prebuilt tool.
@@ -62,9 +86,9 @@ impl Tool {
         }
     }
 
-    /// Returns `package-version`.
+    /// Returns `program-version`.
     pub fn name(&self) -> String {
-        format!("{}-{}", self.package, self.version)
+        format!("{}-{}", self.programs[0], self.version)
     }
 
     /// Installs the tool in the cache and returns its `bin` folder.
@@ -81,7 +105,11 @@ impl Tool {
                 if binstall.is_some_and(|binstall| self.download(&binstall, root)) {
                     return Ok(());
                 }
-                self.compile(root, progress)
+                match self.source {
+                    Source::CondaForge if self.copy_from_conda_forge(root) => Ok(()),
+                    Source::CondaForge | Source::Crate => self.compile(root, progress),
+                    Source::Packer => self.compile_packer(root, progress),
+                }
             },
         )?;
         progress.end(&self.name());
@@ -121,6 +149,33 @@ impl Tool {
         self.runs_in(&root.join("bin"))
     }
 
+    /// Returns true if conda-forge's build runs here.
+    fn copy_from_conda_forge(&self, root: &Path) -> bool {
+        let folder = conda::install(root, &format!("{}={}", self.package, self.version));
+        folder.is_ok_and(|folder| self.copy_programs(&folder, root).is_ok())
+            && self.runs_in(&root.join("bin"))
+    }
+
+    fn compile_packer(&self, root: &Path, progress: &Progress) -> Result<()> {
+        let folder = root.join("pack");
+        single_file::write_packer(&workspace::root(), &folder)?;
+        let cargo = cmd!("cargo", "build", "--bin", self.programs[0], "--target-dir=target")
+            .dir(&folder)
+            .env_remove("CARGO_BUILD_TARGET");
+        progress.run(&self.name(), &cargo)?;
+        self.copy_programs(&folder.join("target/debug"), root)?;
+        Ok(fs::remove_dir_all(folder)?)
+    }
+
+    fn copy_programs(&self, folder: &Path, root: &Path) -> Result<()> {
+        fs::create_dir_all(root.join("bin"))?;
+        for program in self.programs {
+            let file = format!("{program}{}", std::env::consts::EXE_SUFFIX);
+            fs::copy(folder.join(&file), root.join("bin").join(&file))?;
+        }
+        Ok(())
+    }
+
     fn compile(&self, root: &Path, progress: &Progress) -> Result<()> {
         let package = format!("{}@{}", self.package, self.version);
         // We don't need the default features, which add HTTPS downloads. The dev profile compiles minutes
@@ -145,13 +200,18 @@ impl Tool {
 
 #[cfg(all(test, unix))]
 mod tests {
-    use super::Tool;
+    use super::{Source, Tool};
     use std::fs;
     use std::os::unix::fs::PermissionsExt;
     use std::path::{Path, PathBuf};
 
-    const TOOL: Tool =
-        Tool { package: "tool", version: "1.2.3", programs: &["tool"], features: "" };
+    const TOOL: Tool = Tool {
+        package: "tool",
+        version: "1.2.3",
+        programs: &["tool"],
+        features: "",
+        source: Source::Crate,
+    };
 
     /// Creates a fake cargo-binstall.
     fn binstall(folder: &Path, script: &str) -> PathBuf {

@@ -7,7 +7,7 @@
 //! If a recorded result was wrong, list it in `CORRECTED`: in `files.rs` for a scenario file's expectations, and
 //! in `held.rs` for all others.
 //!
-//! Run the tests with `cargo test --workspace --test released`. `cargo xtask api` checks `api.txt`, and
+//! Run the tests with `cargo test --test released`. `cargo xtask api` checks `api.txt`, and
 //! `tests/e2e/installed/released.mjs` runs `serve` and `open`.
 
 mod deprecated;

@@ -8,11 +8,13 @@ use std::io::Write;
 use std::process::{Command, Stdio};
 use std::sync::LazyLock;
 
-/// Cargo's messages about the programs, which `cargo test --workspace` has already built. This package
+/// Cargo's messages about the programs, which `cargo test` has already built. This package
 /// can't have binaries of its own, because `cargo install --git` would find two candidates.
 static BUILT: LazyLock<Vec<Value>> = LazyLock::new(|| {
-    let build = ["build", "--workspace", "--profile=test", "--message-format=json"];
-    let words = [&build[..], &["--bin=quorumscope", "--example=replay"]].concat();
+    let build = ["build", "--profile=test", "--message-format=json"];
+    // With the same packages as `cargo test`, Cargo picks the same features and builds nothing again.
+    let packages = ["--package=quorumscope", "--package=released"];
+    let words = [&build[..], &packages, &["--bin=quorumscope", "--example=replay"]].concat();
     let cargo = ended(env!("CARGO"), &words, "");
     assert_eq!(cargo.code, 0, "{}", cargo.complaints);
     cargo.output.lines().map(|line| serde_json::from_str(line).expect("JSON")).collect()

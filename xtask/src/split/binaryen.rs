@@ -1,7 +1,7 @@
 //! Native Binaryen tools from conda-forge. The npm package lacks wasm-split, and Debian's can't read current
 //! rustc output.
 
-use crate::{cache, pins, process};
+use crate::{cache, conda, pins, process};
 use anyhow::{Context, Result};
 use duct::cmd;
 use std::path::{Path, PathBuf};
@@ -27,13 +27,12 @@ impl Binaryen {
     /// # Errors
     /// Fails if micromamba is missing or the installation fails.
     pub fn ready() -> Result<Self> {
-        let programs = if cfg!(windows) { "env/Library/bin" } else { "env/bin" };
         let root = cache::folder(
             &format!("wasm-split-{}", pins::WASM_SPLIT),
-            |root| process::version(root.join(programs).join("wasm-split")).is_some(),
+            |root| process::version(root.join(conda::PROGRAMS).join("wasm-split")).is_some(),
             install,
         )?;
-        Ok(Self { programs: root.join(programs) })
+        Ok(Self { programs: root.join(conda::PROGRAMS) })
     }
 
     /// Runs a Binaryen tool in `folder`.
@@ -47,12 +46,8 @@ impl Binaryen {
 }
 
 fn install(root: &Path) -> Result<()> {
-    let micromamba = process::find("micromamba")
-        .context("wasm-split is missing: put micromamba on PATH to have it installed")?;
     let package = format!("binaryen={}", pins::WASM_SPLIT);
     println!("Installing {package} for wasm-split (first run only, about 10 s).");
-    let create = ["create", "--quiet", "--yes", "--prefix", "./env", &package];
-    let channel = ["--override-channels", "--channel", "conda-forge"];
-    cmd(micromamba, create.into_iter().chain(channel)).dir(root).run()?;
+    conda::install(root, &package).context("wasm-split is missing")?;
     Ok(())
 }
