@@ -2,6 +2,8 @@
 
 mod classes;
 mod compare;
+#[path = "../shared/effort.rs"]
+mod effort;
 mod export;
 mod files;
 mod gradebook;

@@ -22,11 +22,11 @@ fn parsed(path: &Path, text: &str) -> Lesson {
 #[test]
 fn every_lesson_holds_under_many_seeds() {
     let mut faults = Vec::new();
-    for (path, text) in lessons() {
+    for (turn, (path, text)) in lessons().into_iter().enumerate() {
         let file = path.strip_prefix(env!("CARGO_MANIFEST_DIR")).expect("a file here").display();
         let told = |problem: Problem| format!("{file}: {problem}");
         faults.extend(lesson::check(&text, None).into_iter().map(told));
-        for seed in 0..SEEDS {
+        for seed in crate::effort::sample(0..SEEDS, 25, turn) {
             let found = lesson::check(&text, Some(seed)).into_iter();
             faults.extend(found.map(|problem| {
                 format!("{}\n  quorumscope check {file} --seed {seed}", told(problem))

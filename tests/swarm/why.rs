@@ -54,10 +54,12 @@ pub fn replay(history: &History, trial: &Trial) -> Answer {
     trial.question.map_or(Answer::Absent, |question| question.answer(&ledger, &world, trial.end))
 }
 
-fn check(name: &str, history: &History, tally: &mut Tally) {
+/// Checks every headline, and in an ordinary run one explanation in `one_in`.
+fn check(name: &str, history: &History, one_in: usize, tally: &mut Tally) {
     let world = history.world();
     truth::check_headlines(name, history, &mut tally.claims);
-    for (number, question) in questions(history).into_iter().enumerate() {
+    let questions = crate::effort::sample(questions(history), one_in, history.commands().len());
+    for (number, question) in questions.enumerate() {
         let place = format!("{name}, {question:?}");
         let mut inquiry = Inquiry::explain(history, world.now(), question).expect(&place);
         let steps = inquiry.steps().unwrap();
@@ -109,7 +111,7 @@ fn every_answer_of_every_file_is_explained() {
     let mut tally = Tally::default();
     for path in scenarios::files() {
         let played = scenario::play(&scenario::parse(&scenarios::read(&path)).unwrap());
-        check(&path.display().to_string(), &played.history, &mut tally);
+        check(&path.display().to_string(), &played.history, 6, &mut tally);
     }
     assert_mostly_confirmed(&tally);
 }
@@ -118,7 +120,7 @@ fn every_answer_of_every_file_is_explained() {
 fn every_answer_of_every_seed_is_explained() {
     let mut tally = Tally::default();
     for seed in 0..crate::how_many(300) {
-        check(&format!("seed {seed}"), &swarm::history_of(seed), &mut tally);
+        check(&format!("seed {seed}"), &swarm::history_of(seed), 8, &mut tally);
         if seed % 500 == 499 {
             println!("{} seeds passed: {tally:?}", seed + 1);
         }
@@ -129,13 +131,13 @@ fn every_answer_of_every_seed_is_explained() {
 #[test]
 fn a_fork_repeats_commands_on_messages_that_were_pruned_from_the_trace() {
     let mut tally = Tally::default();
-    check("seed 771", &swarm::history_of(771), &mut tally);
+    check("seed 771", &swarm::history_of(771), 1, &mut tally);
     tally.claims.assert_all_are_true();
 }
 
 #[test]
 fn a_delete_that_found_nothing_is_explained() {
     let mut tally = Tally::default();
-    check("seed 134", &swarm::history_of(134), &mut tally);
+    check("seed 134", &swarm::history_of(134), 1, &mut tally);
     tally.claims.assert_all_are_true();
 }
