@@ -7,11 +7,14 @@
 mod block;
 mod cache;
 mod cargo;
+mod cast;
 mod chip;
 mod client_card;
 mod clients;
 mod clocks;
 pub(crate) mod compare;
+mod curve;
+mod facts;
 mod flights;
 pub(crate) mod headline;
 mod key_count;

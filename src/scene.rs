@@ -8,6 +8,7 @@
 mod badges;
 mod branches;
 mod cards;
+mod cast;
 mod compare;
 pub(crate) mod conditions;
 mod css;
@@ -40,7 +41,9 @@ mod why;
 pub(crate) use crate::stage_view::Chart;
 pub use branches::{BranchPanel, BranchRow};
 pub use cards::*;
+pub(crate) use cast::{Cast, NodeLook, Piece, PowerButton, QuorumResult, Subject};
 pub(crate) use compare::{Measure, SettingCell, SettingsTable};
+pub(crate) use css::polyline;
 pub use css::{point_attr, push_point, px};
 pub use drawing::{Anchor, Area, Label, Mark};
 pub use first_minute::{Beat, FirstMinuteScene};

@@ -5,7 +5,6 @@ mod badges;
 mod branches;
 mod cassandra;
 mod claims;
-mod collar;
 mod conflicts;
 mod coordinators;
 mod copies;

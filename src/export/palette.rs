@@ -102,6 +102,13 @@ impl Palette {
         Color(self.versions[index % self.versions.len()])
     }
 
+    /// Returns the hue of a partition's side.
+    pub fn side(&self, number: u16) -> Color {
+        let [second, fourth, fifth, sixth] = [0, 2, 5, 6].map(|it| self.node(NodeColor(it)));
+        let hues = [sixth, self.warn_line, second, self.repair, fourth, fifth];
+        hues[usize::from(number) % hues.len()]
+    }
+
     /// Returns a message's color, and a dash pattern that identifies its role without color.
     pub fn message(&self, role: FlightRole) -> (Color, &'static [u8]) {
         match role {

@@ -8,8 +8,8 @@ use super::picture::label;
 use super::{Look, Paint, Picture};
 use crate::projection::{SceneCache, Selection, View};
 use crate::scene::{
-    Anchor, Area, Extras, FlightGlyph, FlightShape, FlightStatus, GroupArea, HistoryFocus,
-    LinkFate, NodeColor, Point, Scene, Shape, Size, Stage, StageNeeds,
+    Anchor, Area, Extras, FlightGlyph, FlightShape, FlightStatus, HistoryFocus, LinkFate, Piece,
+    Point, Scene, Shape, Size, Stage, StageNeeds,
 };
 use crate::text::log;
 use crate::time::SimTime;
@@ -61,7 +61,10 @@ fn draw_on(size: Size, scene: &Scene, look: Look) -> Picture {
     drawing.shapes(&stage.drawing.below);
     drawing.shapes(&stage.trips);
     drawing.links();
+    drawing.pieces(&stage.cast.arrows);
     drawing.wires();
+    drawing.pieces(&stage.cast.hub);
+    drawing.shapes(&stage.countdown);
     drawing.shapes(&stage.drawing.above);
     for (flight, place) in stage.flights.iter().zip(&*stage.places) {
         drawing.flight(flight, *place);
@@ -72,7 +75,7 @@ fn draw_on(size: Size, scene: &Scene, look: Look) -> Picture {
     stage
         .clients
         .iter()
-        .for_each(|client| Card::toned(client.tone, colors).draw(&client.marks, &mut out));
+        .for_each(|client| Card::client(client, colors).draw(&client.marks, &mut out));
     out
 }
 
@@ -89,13 +92,16 @@ impl Drawing<'_> {
         }
     }
 
+    fn pieces(&mut self, pieces: &[Piece]) {
+        for piece in pieces {
+            Card::tag(self.colors).draw(&piece.marks, &mut self.out);
+        }
+    }
+
     fn partition(&mut self) {
         let Self { out, stage, colors } = self;
-        let [second, fourth, fifth, sixth] = [6, 2, 5, 0].map(|it| colors.node(NodeColor(it)));
-        let hues = [sixth, colors.warn_line, second, colors.repair, fourth, fifth];
-        let hue = |group: &GroupArea| hues[usize::from(group.number) % hues.len()];
-        for group in stage.groups.iter().chain(stage.collar.iter()) {
-            out.path(&group.path, Paint::solid(colors.tint(hue(group), 12)));
+        for group in stage.groups.iter() {
+            out.path(&group.path, Paint::solid(colors.tint(colors.side(group.number), 12)));
         }
         stage.cuts.iter().for_each(|cut| out.path(&cut.path, Paint::line(colors.warn_line, 20)));
         stage.cuts.iter().for_each(|cut| out.path(&cut.arrows, Paint::line(colors.warn, 30)));
@@ -122,7 +128,8 @@ impl Drawing<'_> {
             let (color, dashes) = colors.message(route.role);
             let (color, [start, end]) = (colors.tint(color, 70), route.ends);
             out.path(&route.wire(), Paint::line(color, 15).dashed(dashes));
-            out.arrowhead(if route.to == end { start } else { route.to }, end, color);
+            let straight = if route.to == end { start } else { route.to };
+            out.arrowhead(route.curve.iter().nth_back(2).copied().unwrap_or(straight), end, color);
         }
     }
 
@@ -130,9 +137,6 @@ impl Drawing<'_> {
     fn tags(&mut self) {
         let Self { out, stage, colors } = self;
         let card = Card::tag(colors);
-        stage
-            .ring_words()
-            .for_each(|label| out.rectangle(label.area.grown(20), 40, Paint::solid(colors.ground)));
         stage.ring_words().for_each(|label| out.text(label, card.ink(label.role)));
         stage.links.iter().for_each(|link| card.draw(&link.word, out));
         stage.partition_tag.iter().for_each(|tag| card.draw(&tag.marks, out));
@@ -140,23 +144,24 @@ impl Drawing<'_> {
 
     fn flight(&mut self, flight: &FlightGlyph, place: Point) {
         let Self { out, stage, colors } = self;
-        let (color, _) = colors.message(flight.role);
+        let color =
+            flight.color.map_or(colors.message(flight.role).0, |it| colors.version(it.0.into()));
         let outline = match flight.status {
+            FlightStatus::Lost if stage.cast.has_cross_at(place) => return,
             FlightStatus::Lost => return out.cross(place, colors.bad),
-            FlightStatus::Flying => Paint::line(color, 20),
-            FlightStatus::Doomed => Paint::line(colors.muted, 20).dashed(&[2, 3]),
+            FlightStatus::Flying | FlightStatus::Doomed => Paint::line(color, 13),
             FlightStatus::Held | FlightStatus::Waiting => Paint::line(color, 20).dashed(&[2, 3]),
         };
-        let paint = outline.filled(colors.ground);
+        let paint = outline.filled(colors.tint(color, 10));
         if flight.shape != FlightShape::Pill {
             return out.disc(place, 50, paint);
         }
         out.rectangle(
             Area::around(place, flight.width, stage.letters * 19 / 10),
-            stage.letters,
+            stage.letters * 9 / 20,
             paint,
         );
-        let ink = flight.color.map_or(colors.ink, |color| colors.version(color.0.into()));
-        out.text(&label(&flight.text, place, Anchor::Middle, stage.letters), ink);
+
+        out.text(&label(&flight.text, place, Anchor::Middle, stage.letters), colors.ink);
     }
 }

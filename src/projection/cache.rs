@@ -2,14 +2,15 @@
 //! only in-flight messages are repositioned.
 
 mod share;
+mod stage;
 
-use super::client_card::ClientCards;
-use super::flights::{Prepared, Preparing, covers_ring_words, is_crowd, make_room, pill_font};
+use super::facts::Facts;
+use super::flights::{Prepared, Preparing, is_crowd, make_room};
 use super::headline::Headlines;
 use super::labels::Labels;
-use super::layout::{Contents, Layout, Sides, tenths};
+use super::layout::{Contents, Layout, Sides};
 use super::live_versions::LiveVersions;
-use super::nodes::{self, NodesDrawing};
+use super::nodes;
 use super::partition::Groups;
 use super::request::RequestView;
 use super::ring::has_ring;
@@ -19,21 +20,22 @@ use super::stale::stale_read;
 use super::timeline::{FoldedTime, TimelineDrawing, TimelineKey, times_of};
 use super::trace_index::TraceIndex;
 use super::view::{Selection, View};
-use super::views::{self, Moment, ViewCache};
+use super::views::{self, Arranged, Moment, ViewCache};
 use super::{
     client_card, clients, message_panel, network, panels, partition, version_graph, waits,
 };
 use crate::check::durability::lost_writes;
 use crate::dynamo::ids::OpId;
 use crate::scene::{
-    ClientGlyph, Extras, FlightGlyph, FlightPath, Headline, LogLine, NodeGlyph, Point,
-    RequestPanel, Scene, Stage, StageView, Timeline,
+    Area, Extras, FlightGlyph, FlightPath, LogLine, Point, RequestPanel, Scene, Stage, StageView,
+    Timeline,
 };
 use crate::sim::history::{BranchId, Cursor, History};
 use crate::sim::ledger::Ledger;
 use crate::sim::world::World;
 use crate::time::SimTime;
 use share::{share_panels, share_stage};
+use stage::{Cards, empty_stage, glyphs};
 use std::rc::Rc;
 
 /// Maximum number of log lines in a scene.
@@ -64,14 +66,15 @@ struct StepPicture {
     /// When this entry expires even if no event occurs, for example because a node is no longer suspected.
     until: Option<SimTime>,
     since: SimTime,
-    layout: Rc<Layout>,
+    arranged: Arranged,
+    /// What the labels of messages may not cover.
+    obstacles: Vec<Area>,
     prepared: Vec<Prepared>,
     cut: Vec<Route>,
     stage: Stage,
     live: LiveVersions,
     lost: Vec<OpId>,
-    /// The view's own headline.
-    headline: Option<Headline>,
+
     has_panels: bool,
 }
 
@@ -134,7 +137,14 @@ impl SceneCache {
         let mut flights: Vec<FlightGlyph> =
             prepared.iter().map(|one| one.flight(selected)).collect();
         let mut places: Vec<Point> = prepared.iter().map(|one| one.place(view.time)).collect();
-        make_room(&mut flights, &places, prepared, view.time);
+        make_room(
+            &mut flights,
+            &places,
+            prepared,
+            step.arranged.layout.stage(),
+            &step.obstacles,
+            view.time,
+        );
         stage.is_crowded = is_crowd(&flights);
         let lost = self.lost(view, &step);
         flights.extend(lost.iter().map(|(one, _)| one.flight(selected)));
@@ -151,11 +161,12 @@ impl SceneCache {
         if let Some(shop) = shop::on_stage(view.history)
             .filter(|shop| shop.is_busy() && stage.view == StageView::Ring)
         {
-            let world = view.history.world();
-            let shows_ring = has_ring(world) && world.names().data_centers.is_none();
-            stage.trips = shop::trips(shop, &step.layout, shows_ring, view.time);
+            stage.trips =
+                shop::trips(shop, &step.arranged.layout, step.arranged.geometry(), view.time);
         }
-        stage.hides_ring_words = covers_ring_words(&stage);
+        if let Some(ring) = &step.arranged.ring {
+            stage.countdown = ring.countdown(view.time);
+        }
         self.flights = Some(Rc::clone(&stage.flights));
         self.step = Some(step);
         stage
@@ -164,69 +175,70 @@ impl SceneCache {
     /// Returns recently lost messages and when they were lost. They fade between steps, so they aren't
     /// cached.
     fn lost(&self, view: &View<'_>, step: &StepPicture) -> Vec<(Prepared, SimTime)> {
-        let StepPicture { layout, cut, .. } = step;
+        let StepPicture { arranged, cut, .. } = step;
+        let layout = &arranged.layout;
+        let ring = arranged.geometry();
         let Some(index) = self.index.as_ref().filter(|_| layout.has_cards()) else {
             return Vec::new();
         };
         let names = view.history.world().names();
-        Preparing { index, names, layout, obstacles: &[], live: &LiveVersions::default(), cut }
-            .lost(view.history, view.time, view.selection)
+        Preparing {
+            index,
+            names,
+            layout,
+            obstacles: &[],
+            live: &LiveVersions::default(),
+            cut,
+            ring,
+        }
+        .lost(view.history, view.time, view.selection)
     }
 
     fn make_step(&mut self, view: &View<'_>, before: Option<&Stage>) -> StepPicture {
         let View { history, time: now, selection } = *view;
-        let (world, trace) = (history.world(), history.trace());
+        let world = history.world();
         let index = self.take_index(history);
         let (groups, contents) = (Groups::of(world), Contents::of(&index, history, selection));
         let blank = Layout::blank(selection, contents, Sides::of(history, &groups));
         let key = world.names().key_or_unused(&selection.key);
-        let request_view = RequestView::of(&index, trace, selection.request);
+
         let versions = LiveVersions::of(&index, world, key)
             .with_clocks(selection.view == StageView::Versions)
             .hiding_clocks(selection.key_alias.is_some());
         let lost_ops = lost_writes(&index.ledger, world, world.now(), key);
         let (live, lost, extras) = (&versions, &lost_ops[..], &self.extras);
         let moment = Moment { index: &index, history, selection, key, live, lost, now, extras };
-        let arranged = views::draw(moment, &blank, &mut self.views);
+        let facts = Rc::new(Facts::of(moment, &groups));
+        let arranged = views::draw(moment, &facts, &groups, &blank, &mut self.views);
         let layout = &*arranged.layout;
         let (mut labels, mut prepared, (mut nodes, mut clients)): (Labels, Vec<Prepared>, Cards) =
             Default::default();
         if layout.has_cards() {
             labels = Labels::of(world, &arranged, &groups);
             let (names, Labels { obstacles, cut, .. }) = (world.names(), &labels);
-            let preparing = Preparing { index: &index, names, layout, obstacles, live, cut };
+            let preparing = Preparing {
+                index: &index,
+                names,
+                layout,
+                obstacles,
+                live,
+                cut,
+                ring: arranged.geometry(),
+            };
             prepared = preparing.all(history, selection);
-            (nodes, clients) = cards(moment, (layout, &groups), request_view.as_ref());
+            (nodes, clients) = glyphs(&arranged, &facts, has_ring(world));
         }
         // Among the bars, a tag would seem to stand between two of them.
         labels.partition.take_if(|_| selection.view == StageView::Load);
         let mut stage = Stage {
-            size: layout.size,
-            overflow: (layout.size.height - selection.stage.height).max(0),
-            has_controls: layout.has_controls(),
-            view: selection.view,
-            drawing: arranged.drawing,
-            band: Rc::clone(&arranged.ring.band),
-            key: arranged.ring.key,
-            middle: labels.middle,
-            hides_ring_words: false,
-            letters: tenths(pill_font(layout).size),
             nodes,
             clients,
             flight_paths: flight_paths(&prepared),
-            is_crowded: false,
-            flights: Rc::from([]),
-            places: Rc::from([]),
-            trips: Rc::from([]),
-            links: Rc::new(labels.links),
-            cuts: Rc::new(labels.cuts),
-            groups: Rc::new(labels.grounds),
-            collar: Rc::new(labels.collar),
             is_partitioned: !groups.all().is_empty(),
-            partition_tag: labels.partition.map(Rc::new),
+            ..empty_stage(selection, &arranged, &mut labels)
         };
         before.into_iter().for_each(|before| share_stage(&mut stage, before));
-        drop(request_view);
+
         let changes = [world.next_trial(now), client_card::next_change(&index, world, now)];
         self.index = Some(index);
         StepPicture {
@@ -236,13 +248,14 @@ impl SceneCache {
             selection: selection.clone(),
             until: changes.into_iter().chain([views::next_change(selection, now)]).flatten().min(),
             since: now,
-            layout: arranged.layout,
+            arranged,
+            obstacles: labels.obstacles,
             prepared,
             cut: labels.cut,
             stage,
             live: versions,
             lost: lost_ops,
-            headline: arranged.headline,
+
             has_panels: false,
         }
     }
@@ -337,6 +350,7 @@ impl StepPicture {
             partition: Rc::new(partition::panel(world, &Groups::of(world), ends)),
             request: request_view.as_ref().map(|request_view| request(index, world, request_view)),
             headline: self
+                .arranged
                 .headline
                 .clone()
                 .or_else(|| Headlines { index, history, key, lost: &versions.lost }.current()),
@@ -362,46 +376,6 @@ impl StepPicture {
             && self.since <= view.time
             && self.selection.differs_in_window_alone(view.selection)
     }
-}
-
-type Cards = (Rc<[Rc<NodeGlyph>]>, Rc<[Rc<ClientGlyph>]>);
-
-fn cards(
-    Moment { index, history, selection, key, live, lost, now, extras }: Moment<'_>,
-    (layout, groups): (&Layout, &Groups),
-    request_view: Option<&RequestView<'_>>,
-) -> Cards {
-    let (world, trace, selected) = (history.world(), history.trace(), selection.node);
-    let focus = &extras.focus;
-    let is_between_requests = world.next_op().0 <= focus.earlier_requests;
-    let is_outdated =
-        |it: &RequestView<'_>| selection.request.is_none() && it.is_old_failure(index, trace);
-    let request_view = request_view.filter(|it| !is_between_requests && !is_outdated(it));
-    let coordinators = RequestView::all_coordinators(index, world, trace, request_view);
-    let shows_load = selection.view == StageView::Ring && shop::on_stage(history).is_some();
-    let shows_all_keys =
-        matches!(selection.view, StageView::Keys | StageView::Repair) && has_ring(world);
-    let shows_no_key =
-        shows_all_keys || matches!(selection.view, StageView::Gossip | StageView::Load);
-    let hides_copies = selection.withheld.is_some_and(|it| it != crate::scene::Withheld::Sides);
-    let (is_blank, no_versions) = (hides_copies || shows_load, LiveVersions::default());
-    let live = if is_blank { &no_versions } else { live };
-    let nodes = NodesDrawing {
-        index,
-        world,
-        layout,
-        key,
-        live,
-        now,
-        selected,
-        coordinators,
-        shows_load,
-        is_lesson: focus.is_lesson,
-        marks_hidden: selection.withheld == Some(crate::scene::Withheld::Value),
-    };
-    let (key, request) = (key.id, selection.request.map(OpId));
-    let clients = ClientCards { index, trace, world, layout, now, key, live, lost, request, focus };
-    (nodes.glyphs(groups, is_blank || shows_no_key), nodes::clients(&clients, groups))
 }
 
 fn request(index: &TraceIndex, world: &World, request_view: &RequestView<'_>) -> Rc<RequestPanel> {

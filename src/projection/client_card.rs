@@ -5,20 +5,26 @@ mod drawing;
 mod in_lesson;
 mod shoppers;
 
+pub(super) use drawing::marks;
 pub(super) use shoppers::shoppers;
 
-use super::layout::Layout;
+use super::clocks;
+use super::facts::ClientRow;
 use super::live_versions::{LiveVersions, Source};
-use super::node_status::reachable;
 use super::nodes::{activity, activity_of, request_kind};
+use super::partition::Groups;
 use super::request::Coordinator;
 use super::trace_index::TraceIndex;
-use crate::dynamo::ids::{KeyId, OpId};
-use crate::dynamo::message::Outcome;
+use super::view::Selection;
+use crate::dynamo::ids::{ClientId, Endpoint, KeyId, OpId};
+use crate::dynamo::message::{Outcome, RequestBody};
 use crate::dynamo::quorum::level::Shortfall;
 use crate::dynamo::value::Value;
 use crate::scene::conditions::seat_number;
-use crate::scene::{Activity, Area, CardTone, Focus, HeldValue, Mark, RequestKind, RequestOutcome};
+use crate::scene::{
+    Activity, Area, CardTone, ClientGlyph, Focus, HeldValue, Order, Point, RequestKind,
+    RequestOutcome, Size,
+};
 use crate::sim::client::{Client, Ended};
 use crate::sim::trace::TraceEvent;
 use crate::sim::world::World;
@@ -28,7 +34,6 @@ use crate::time::{SimDuration, SimTime};
 pub struct ClientCards<'a> {
     pub index: &'a TraceIndex,
     pub world: &'a World,
-    pub layout: &'a Layout,
     pub now: SimTime,
     /// The selected key. `live` has its versions.
     pub key: KeyId,
@@ -36,8 +41,7 @@ pub struct ClientCards<'a> {
     pub trace: &'a [TraceEvent],
     /// Acknowledged writes of that key that no node holds anymore.
     pub lost: &'a [OpId],
-    /// The inspected request.
-    pub request: Option<OpId>,
+    pub selection: &'a Selection,
     pub(crate) focus: &'a Focus,
 }
 
@@ -58,12 +62,13 @@ pub fn next_change(index: &TraceIndex, world: &World, time: SimTime) -> Option<S
     until.filter(|until| *until > time).min()
 }
 
-struct CardText {
-    result: Texts,
-    why: Texts,
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct CardText {
+    pub result: Texts,
+    pub why: Texts,
     /// The values written or read. Hidden if `why` is set.
-    carts: Vec<HeldValue>,
-    tone: CardTone,
+    pub carts: Vec<HeldValue>,
+    pub tone: CardTone,
 }
 
 impl ClientCards<'_> {
@@ -79,29 +84,50 @@ impl ClientCards<'_> {
         until.is_some_and(|until| self.now < until)
     }
 
-    /// Returns the drawing primitives and tone for a client's card.
-    pub fn draw(&self, client: &Client, activity: Activity, area: Area) -> (Vec<Mark>, CardTone) {
-        let name = self.world.names().client(client.id);
-        if let Some(content) = self.in_lesson(client) {
-            return (
-                drawing::marks(self.layout, area, name, &content, client.skew_us, 0.0),
-                content.tone,
-            );
-        }
+    pub(super) fn rows(&self, groups: &Groups) -> Vec<ClientRow> {
+        self.world.clients().iter().map(|client| self.row(client, groups)).collect()
+    }
+
+    fn row(&self, client: &Client, groups: &Groups) -> ClientRow {
+        let activity = self.activity(client);
+        let text = self.in_lesson(client).unwrap_or_else(|| self.latest_result(client, activity));
+        let mut row = plain_row(client.id, self.world.names().client(client.id), activity, text);
+        row.glyph.group = groups.number(Endpoint::Client(client.id));
+        row.glyph.offset_us = client.skew_us;
+        row.button = match activity {
+            Activity::Ended(_, RequestOutcome::Refused) => 72.0,
+            _ if client.key_to_merge().is_some() => 54.0,
+            _ => 0.0,
+        };
+        row.context = self.context(client);
+        row.latest = client.pending.keys().next_back().copied().or(client.ended.map(|it| it.op));
+        row
+    }
+
+    fn latest_result(&self, client: &Client, activity: Activity) -> CardText {
         let mut content = self.content(client, activity);
         self.add_wait(client, &mut content);
         let is_result = client.pending.is_empty() || self.shows_failure(client);
         if let Some(ended) = client.ended.filter(|ended| is_result && ended.key != self.key) {
             content.result = page::of_other_key(self.world.names().key(ended.key), content.result);
         }
-        let can_merge = client.key_to_merge().is_some();
-        // The width of the button beside the result, in unscaled CSS pixels.
-        let button = match activity {
-            Activity::Ended(_, RequestOutcome::Refused) => 72.0,
-            _ if can_merge => 54.0,
-            _ => 0.0,
+        content
+    }
+
+    fn context(&self, client: &Client) -> Option<String> {
+        let has_clocks = matches!(clocks::order(self.world), Order::Events | Order::Clocks);
+        if !has_clocks || self.focus.is_lesson || self.selection.key_alias.is_some() {
+            return None;
+        }
+        let pending = client.pending.values().rfind(|it| it.key == self.key);
+        let context = match pending.map(|it| &it.request.ask) {
+            Some(RequestBody::Put { context, .. }) => context.clone(),
+            _ if self.selection.blind_clients.contains(&client.id.0) => return None,
+            _ => client.context(self.key),
         };
-        (drawing::marks(self.layout, area, name, &content, client.skew_us, button), content.tone)
+        let entries: Vec<String> =
+            clocks::clock(self.world.names(), &context).iter().map(page::clock_entry).collect();
+        (!entries.is_empty()).then(|| entries.join(" "))
     }
 
     fn content(&self, client: &Client, activity: Activity) -> CardText {
@@ -218,11 +244,10 @@ impl ClientCards<'_> {
     /// Explains why a request failed.
     fn why(&self, ended: Ended, kind: RequestKind, outcome: RequestOutcome) -> Texts {
         let coordinator = Coordinator::of(self.index, self.trace, ended.op);
-        let Some(Coordinator { node, gauge, .. }) = coordinator else {
+        let Some(Coordinator { node, gauge, seemed_up, .. }) = coordinator else {
             let has_failed = outcome == RequestOutcome::Unavailable;
             return if has_failed { page::no_connection() } else { Vec::new() };
         };
-        let host = self.world.hosts().get(usize::from(node.0));
         let shortfall = self.index.operations.get(&ended.op).and_then(|it| it.shortfall);
         let is_paxos = shortfall == Some(Shortfall::Majority)
             && self.index.is_transaction(ended.op)
@@ -235,13 +260,7 @@ impl ClientCards<'_> {
                 page::conditions::needs_majority(gauge.needed)
             }
             RequestOutcome::Unknown if is_paxos => page::conditions::no_majority(),
-            RequestOutcome::Unavailable => {
-                let key = self.world.names().key_or_unused(self.world.names().key(ended.key));
-                let cluster = self.world.cluster();
-                let primaries = cluster.view.ring.primaries(key, cluster.policy.quorum.n);
-                let up = host.map(|host| reachable(self.world, host, &primaries));
-                page::needs(gauge.needed, up.filter(|up| *up < gauge.needed))
-            }
+            RequestOutcome::Unavailable => page::needs(gauge.needed, seemed_up),
             RequestOutcome::Unknown if gauge.outcome == RequestOutcome::Unknown => {
                 page::too_few(kind, gauge.filled, gauge.needed)
             }
@@ -252,13 +271,30 @@ impl ClientCards<'_> {
     }
 }
 
+#[expect(deprecated, reason = "fills in released fields")]
+fn plain_row(id: ClientId, name: &str, activity: Activity, text: CardText) -> ClientRow {
+    let glyph = ClientGlyph {
+        id: id.0,
+        name: name.into(),
+        area: Area::default(),
+        marks: Vec::new(),
+        group: None,
+        tone: text.tone,
+        activity,
+        offset_us: 0,
+        place: Point::default(),
+        size: Size::default(),
+    };
+    ClientRow { glyph, text, button: 0.0, context: None, latest: None, waits_for: None }
+}
+
 impl CardText {
     const fn of(result: Texts, tone: CardTone) -> Self {
         Self { result, why: Vec::new(), carts: Vec::new(), tone }
     }
 
     /// Puts a single value into the result, for a card with no line for it.
-    fn in_one_line(&self) -> Self {
+    pub fn in_one_line(&self) -> Self {
         let mut result = self.result.clone();
         if let ([only], CardTone::Good) = (&self.carts[..], self.tone) {
             result.insert(0, page::result_with_value(&result[0], &only.text));

@@ -1,18 +1,21 @@
 //! In-flight messages. Routes and labels are prepared once per step, so each frame only has to interpolate
 //! positions.
 
+mod course;
+
 use super::cargo;
 use super::layout::{Layout, tenths};
 use super::live_versions::LiveVersions;
 use super::messages::{label, role};
-use super::route::{Route, area};
+use super::route::Route;
 use super::trace_index::TraceIndex;
 use super::typeset::Font;
 use super::view::Selection;
+use super::views::Geometry;
 use crate::dynamo::ids::Endpoint;
 use crate::scene::{
     Area, FlightGlyph, FlightLabel, FlightPath, FlightRole, FlightShape, FlightStatus, HeldValue,
-    Point, Stage,
+    Point,
 };
 use crate::sim::flight::{self as sim, Loss};
 use crate::sim::history::History;
@@ -21,6 +24,7 @@ use crate::sim::trace::{TraceKind, find};
 use crate::sim::world::World;
 use crate::text::page::{self, carts};
 use crate::time::{SimDuration, SimTime};
+use course::Course;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
@@ -28,8 +32,8 @@ use std::rc::Rc;
 pub const CROSS: SimDuration = SimDuration::from_ms(15);
 /// A pill's font size, height and horizontal padding, in unscaled CSS pixels.
 const LETTERS: f64 = 12.0;
-const PILL_HEIGHT: f64 = 24.0;
-const PILL_PADDING: f64 = 9.0;
+const PILL_HEIGHT: f64 = 23.0;
+const PILL_PADDING: f64 = 6.0;
 const PILL_WEIGHT: u16 = 600;
 /// The widest pill that shows values, in unscaled CSS pixels.
 const PILL_WIDTH_MAX: f64 = 200.0;
@@ -53,19 +57,18 @@ pub struct Prepared {
     values: Vec<HeldValue>,
     cargo: Option<Rc<str>>,
     role: FlightRole,
-    route: Route,
-    cards: [Area; 2],
+    course: Course,
     /// The longest part of the route where the pill overlaps nothing.
     clear: Option<(f64, f64)>,
     status: FlightStatus,
     behind: u16,
-    /// The thousandths of its journey that `route` stands for.
+    /// The thousandths of its journey that `course` stands for.
     way: u16,
     /// The size of its pill, in tenths of a CSS pixel.
     pill: (i32, i32),
 }
 
-pub struct Preparing<'a> {
+pub(super) struct Preparing<'a> {
     pub index: &'a TraceIndex,
     pub names: &'a Names,
     pub layout: &'a Layout,
@@ -74,6 +77,7 @@ pub struct Preparing<'a> {
     pub live: &'a LiveVersions,
     /// The lines of a partition's cut.
     pub cut: &'a [Route],
+    pub ring: Option<&'a Geometry>,
 }
 
 impl Preparing<'_> {
@@ -82,8 +86,8 @@ impl Preparing<'_> {
         let world = history.world();
         let is_shown = |flight: &&Rc<sim::Flight>| is_shown(flight, history, selection);
         let one = |flight: &Rc<sim::Flight>, status: FlightStatus| match world.loss_ahead(flight) {
-            Some(loss) => self.lose(flight, FlightStatus::Doomed, loss),
-            None => self.one(flight, status),
+            Some(loss) => self.one(flight, FlightStatus::Doomed, Some(loss)),
+            None => self.one(flight, status, None),
         };
         let mut prepared: Vec<Prepared> = world
             .flights()
@@ -95,7 +99,7 @@ impl Preparing<'_> {
                     .stalled()
                     .chain(world.queued())
                     .filter(is_shown)
-                    .map(|flight| self.one(flight, FlightStatus::Waiting)),
+                    .map(|flight| self.one(flight, FlightStatus::Waiting, None)),
             )
             .collect();
         let mut queues: BTreeMap<(Endpoint, Endpoint), u16> = BTreeMap::new();
@@ -114,7 +118,7 @@ impl Preparing<'_> {
         prepared
     }
 
-    fn one(&self, flight: &Rc<sim::Flight>, status: FlightStatus) -> Prepared {
+    fn one(&self, flight: &Rc<sim::Flight>, status: FlightStatus, loss: Option<Loss>) -> Prepared {
         let envelope = &flight.envelope;
         let label = label(self.index, self.names, envelope);
         let text = page::pill(&label, status);
@@ -129,25 +133,11 @@ impl Preparing<'_> {
             to: Rc::clone(self.names.endpoint(envelope.to)),
             label,
             role: role(&envelope.message),
-            route: Route::between(self.layout, envelope.from, envelope.to),
-            cards: [envelope.from, envelope.to].map(|end| area(self.layout, end)),
+            course: self.course(envelope, loss),
             status,
             behind: 0,
-            way: sim::Flight::WHOLE_WAY,
+            way: if loss == Some(Loss::Partition) { flight.way() } else { sim::Flight::WHOLE_WAY },
         }
-    }
-
-    /// A message that a partition blocks gets no further than the cut, or halfway if there's no line to cross.
-    fn lose(&self, flight: &Rc<sim::Flight>, status: FlightStatus, loss: Loss) -> Prepared {
-        let mut lost = self.one(flight, status);
-        if loss == Loss::Partition {
-            lost.route = Route::direct(lost.cards[0], lost.cards[1]);
-            lost.way = flight.way();
-            let crossings = self.cut.iter().filter_map(|line| lost.route.crossing(*line));
-            lost.route.to = lost.route.at(crossings.reduce(f64::min).unwrap_or(0.5));
-            lost.cards[1] = Area::around(lost.route.to.point(), 0, 0);
-        }
-        lost
     }
 
     /// Gives a pill the longest text that its route has room for, and finds where it's readable.
@@ -161,12 +151,10 @@ impl Preparing<'_> {
             this.cargo = (!this.values.is_empty()).then(|| cargo::whole(&this.values).into());
             cargo::texts(&this.label, &this.values)
         };
-        let clear = |pill| this.route.clear_part(pill, self.layout.stage(), self.obstacles);
+        let clear = |pill| this.course.clear_part(pill, self.layout.stage(), self.obstacles);
         let length = |clear: Option<(f64, f64)>| clear.map_or(0.0, |(first, last)| last - first);
         let mut options = Vec::new();
         for text in texts {
-            let text =
-                if this.status == FlightStatus::Doomed { carts::doomed(&text) } else { text };
             let pill = pill_size(self.layout, &text);
             if pill.0 <= self.layout.units(PILL_WIDTH_MAX) {
                 options.extend(clear(pill).map(|clear| (text, pill, Some(clear))));
@@ -197,7 +185,7 @@ impl Preparing<'_> {
             .take_while(|(_, at)| *at + CROSS > time)
             .filter_map(|(event, at)| match &find(trace, *event)?.kind {
                 TraceKind::Lost(flight, loss) if is_shown(flight, history, selection) => {
-                    Some((self.lose(flight, FlightStatus::Lost, *loss), *at))
+                    Some((self.one(flight, FlightStatus::Lost, Some(*loss)), *at))
                 }
                 _ => None,
             })
@@ -213,7 +201,7 @@ fn is_shown(flight: &sim::Flight, history: &History, selection: &Selection) -> b
 
 impl Prepared {
     pub fn place(&self, time: SimTime) -> Point {
-        self.route.at(self.part(time)).point()
+        self.course.at(self.part(time)).point()
     }
 
     /// Returns the fraction of the route traveled. Held messages stop where their pill is readable.
@@ -269,9 +257,7 @@ impl Prepared {
 
     /// Returns the line the message travels along.
     pub fn flight_path(&self) -> FlightPath {
-        let (from, to) = (self.route.from.point(), self.route.to.point());
-        let ends = [self.cards[0].nearest(from), self.cards[1].nearest(to)];
-        FlightPath { id: self.flight.id.0, from, to, ends, role: self.role }
+        self.course.path(self.flight.id.0, self.role)
     }
 }
 
@@ -285,6 +271,8 @@ pub fn make_room(
     flights: &mut [FlightGlyph],
     places: &[Point],
     prepared: &[Prepared],
+    stage: Area,
+    obstacles: &[Area],
     time: SimTime,
 ) {
     if is_crowd(flights) {
@@ -298,7 +286,14 @@ pub fn make_room(
     // The newest message is drawn on top.
     for (at, this) in prepared.iter().enumerate().rev() {
         let (pill, part) = (this.pill_at(places[at]), this.part(time));
-        let is_clear = this.clear.is_some_and(|(first, last)| (first..=last).contains(&part))
+        // A curve can pass several obstacles, and its label opens again after each.
+        let has_room = match this.course {
+            Course::Curved(_) => course::is_clear(pill, stage, obstacles),
+            Course::Straight { .. } => {
+                this.clear.is_some_and(|(first, last)| (first..=last).contains(&part))
+            }
+        };
+        let is_clear = has_room && !flights[at].is_vain_retry()
             && this.status != FlightStatus::Waiting
             // Routine gossip needs a label only if the user has to deliver it.
             && (this.status == FlightStatus::Held || !is_background(&this.flight))
@@ -309,20 +304,6 @@ pub fn make_room(
             flights[at].shape = FlightShape::Disc;
         }
     }
-}
-
-/// Returns true if a message covers the ring's labels. Assumed to be true on a crowded stage.
-pub fn covers_ring_words(stage: &Stage) -> bool {
-    stage.is_crowded
-        || stage.flights.iter().zip(&*stage.places).any(|(flight, place)| {
-            let area = match flight.shape {
-                FlightShape::Pill => Area::around(*place, flight.width, 2 * stage.letters),
-                FlightShape::Disc | FlightShape::Dot => {
-                    Area::around(*place, stage.letters, stage.letters)
-                }
-            };
-            stage.ring_words().any(|word| word.area.meets(area))
-        })
 }
 
 pub fn pill_font(layout: &Layout) -> Font {

@@ -3,8 +3,9 @@
 use super::flights::pill_font;
 use super::layout::{Layout, PointF};
 use super::route::{Route, area};
+use super::views::Arranged;
 use crate::dynamo::ids::Endpoint;
-use crate::scene::{Anchor, Area, LinkFate, LinkMark, Mark, Role, point_attr};
+use crate::scene::{Anchor, Area, FlightRole, LinkFate, LinkMark, Mark, Role, point_attr};
 use crate::sim::faults::{LinkEffect, LinkRule};
 use crate::sim::world::World;
 use crate::text::page;
@@ -20,7 +21,8 @@ const LINKS_MAX: usize = 40;
 const PLACES: [f64; 11] = [0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74, 0.18, 0.82, 0.1, 0.9];
 
 /// Returns the link arrows in rule order. Labels avoid the areas in `taken` and are added to it.
-pub fn marks(world: &World, layout: &Layout, taken: &mut Vec<Area>) -> Vec<LinkMark> {
+pub(super) fn marks(world: &World, arranged: &Arranged, taken: &mut Vec<Area>) -> Vec<LinkMark> {
+    let layout = &*arranged.layout;
     let mut links: Vec<(Endpoint, Endpoint, LinkFate)> = Vec::new();
     for rule in &world.faults().rules {
         let Some(fate) = fate(rule) else { continue };
@@ -33,15 +35,27 @@ pub fn marks(world: &World, layout: &Layout, taken: &mut Vec<Area>) -> Vec<LinkM
         }
     }
     let mark = |((from, to, fate), id): ((Endpoint, Endpoint, LinkFate), u32)| {
-        let (from, to) = (area(layout, from), area(layout, to));
-        let lane = lane(layout, from, to);
-        let route = lane.unwrap_or_else(|| Route::direct(from, to)).aside(ASIDE, GAP);
-        let word = word(layout, fate, taken, route, lane.is_some());
+        let (path, word) = if let Some(geometry) = arranged.geometry() {
+            // The two directions of a link get different lanes.
+            let way = geometry.way(
+                from,
+                to,
+                if from < to { FlightRole::Request } else { FlightRole::Reply },
+            );
+            let mut words =
+                PLACES.iter().map(|part| word(layout, fate, taken, way.piece(*part), true));
+            (way.arrow(HEAD), words.find(|marks| !marks.is_empty()).unwrap_or_default())
+        } else {
+            let [from, to] = [from, to].map(|end| area(layout, end));
+            let lane = lane(layout, from, to);
+            let route = lane.unwrap_or_else(|| Route::direct(from, to)).aside(ASIDE, GAP);
+            (arrow(route), word(layout, fate, taken, route, lane.is_some()))
+        };
         taken.extend(word.iter().filter_map(|mark| match mark {
             Mark::Box { area, .. } => Some(*area),
             _ => None,
         }));
-        LinkMark { id, fate, path: Rc::from(arrow(route)), word }
+        LinkMark { id, fate, path: Rc::from(path), word }
     };
     links.into_iter().zip(0..).map(mark).collect()
 }

@@ -117,7 +117,12 @@ impl LiveVersions {
     }
 
     /// Formats a version. `has_company` is true if its copy holds others too.
-    fn value(&self, source: Source<'_>, version: &Version, has_company: bool) -> HeldValue {
+    pub(super) fn value(
+        &self,
+        source: Source<'_>,
+        version: &Version,
+        has_company: bool,
+    ) -> HeldValue {
         let written = source.index.written(source.key, version).filter(|written| !written.mixed);
         let letter = self.letter(version);
         let is_sibling = has_company || letter.is_some();

@@ -33,6 +33,30 @@ pub struct CardContent<'a> {
     pub load: Option<u32>,
 }
 
+impl<'a> CardContent<'a> {
+    /// Without a ring, every node stores every key, so replica order is irrelevant.
+    pub(super) fn of(row: &'a super::facts::NodeRow, has_ring: bool) -> Self {
+        let node = &row.glyph;
+        let is_up = node.state != crate::scene::NodeState::Down;
+        Self {
+            name: &node.name,
+            holds: &node.holds,
+            more: node.more,
+            status: node.status.as_ref(),
+            kept_for: &node.hints_for,
+            place: if has_ring {
+                node.replica.map(page::ordinal)
+            } else {
+                node.role.leads.then(|| page::leader(is_up).to_owned())
+            },
+            is_ranked: has_ring,
+            leads: node.role.leads,
+            key_count: if row.shows_key_count { node.key_count } else { None },
+            load: row.load,
+        }
+    }
+}
+
 fn status_role(status: &NodeStatus) -> Role {
     match status {
         NodeStatus::Down => Role::StatusBad,
@@ -306,7 +330,7 @@ impl Pen<'_> {
 }
 
 /// Returns the SVG path of the leader's crown.
-fn crown_path(area: Area) -> Rc<str> {
+pub(super) fn crown_path(area: Area) -> Rc<str> {
     let at = |x: i32, y: i32| {
         crate::scene::point_attr(Point {
             x: area.left + area.width * x / 12,

@@ -3,7 +3,6 @@
 use super::live_versions::LiveVersions;
 use super::nodes::{member_status, ring_is_old};
 use super::request::Coordinator;
-use crate::checked::saturate;
 use crate::dynamo::ids::{Endpoint, Key, NodeId};
 use crate::dynamo::message::Message;
 use crate::dynamo::quorum::plan::Replica;
@@ -39,7 +38,12 @@ impl StatusView<'_> {
         let outcome = coordinator.map(|one| one.gauge.outcome);
         if let Some(one) = coordinator {
             match one.gauge.outcome {
-                RequestOutcome::Unavailable => return Some(self.refused(host, one.gauge.needed)),
+                RequestOutcome::Unavailable => {
+                    return Some(NodeStatus::Refused {
+                        needed: one.gauge.needed,
+                        up: one.seemed_up,
+                    });
+                }
                 RequestOutcome::NotLeader => {
                     return Some(NodeStatus::Refused { needed: 0, up: None });
                 }
@@ -81,12 +85,6 @@ impl StatusView<'_> {
         by.map(|(by, _)| Rc::clone(self.world.names().node(*by))).collect()
     }
 
-    /// Builds the status for a refusal, including the number of reachable nodes if it's too low.
-    fn refused(&self, host: &Host, needed: u8) -> NodeStatus {
-        let up = reachable(self.world, host, self.primaries);
-        NodeStatus::Refused { needed, up: Some(up).filter(|up| *up < needed) }
-    }
-
     /// Reports what a replica is missing and whether an update is in flight.
     fn lacks(&self, host: &Host) -> Option<NodeStatus> {
         let id = host.node.id();
@@ -110,15 +108,4 @@ impl StatusView<'_> {
         });
         Some(NodeStatus::Lacks { items, is_coming })
     }
-}
-
-/// Counts the nodes that the coordinator may use for the key and believes are up.
-pub fn reachable(world: &World, coordinator: &Host, primaries: &[NodeId]) -> u8 {
-    let is_sloppy = world.cluster().policy.uses_stand_ins();
-    let members = &world.cluster().view.members;
-    let asked = if is_sloppy { &members[..] } else { primaries };
-    let suspected: Vec<NodeId> =
-        coordinator.node.failure_detector().suspected(world.now()).collect();
-    let up = asked.iter().filter(|node| !suspected.contains(node)).count();
-    saturate(up)
 }

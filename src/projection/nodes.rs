@@ -1,24 +1,22 @@
-//! Nodes, clients and partitions on the stage.
+//! Reads each node's row of the table of facts.
 
-use super::client_card::{ClientCards, shoppers};
-use super::layout::Layout;
+use super::facts::{Copies, NodeRow, StoredCart};
 use super::live_versions::{LiveVersions, Source};
 use super::messages::outcome;
-use super::node_card::{self, CardContent};
 use super::node_status::StatusView;
 use super::partition::Groups;
 use super::request::Coordinator;
 use super::ring::color;
 use super::trace_index::TraceIndex;
 use crate::checked::narrow;
-use crate::dynamo::ids::{Endpoint, Key, NodeId};
+use crate::dynamo::ids::{Endpoint, Key, NodeId, OpId};
 use crate::dynamo::policy::Topology;
 use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::reconcile;
 use crate::dynamo::value::Value;
 use crate::scene::{
-    Activity, ClientGlyph, HeldValue, LeaderRole, MemberStatus, NodeGlyph, NodeName, NodeState,
-    NodeStatus, RequestKind, Size,
+    Activity, Area, HeldValue, LeaderRole, MemberStatus, NodeGlyph, NodeName, NodeState,
+    NodeStatus, Point, RequestKind,
 };
 use crate::sim::client::{Ended, OpKind};
 use crate::sim::flight::Flight;
@@ -114,10 +112,9 @@ pub fn leader_role(world: &World, host: &Host, key: Key) -> LeaderRole {
     }
 }
 
-pub struct NodesDrawing<'a> {
+pub struct NodeReader<'a> {
     pub index: &'a TraceIndex,
     pub world: &'a World,
-    pub layout: &'a Layout,
     pub key: Key,
     pub live: &'a LiveVersions,
     pub now: crate::time::SimTime,
@@ -132,9 +129,9 @@ pub struct NodesDrawing<'a> {
     pub(crate) marks_hidden: bool,
 }
 
-impl NodesDrawing<'_> {
-    /// Draws the cards. Blank ones say nothing about the key: no replica order, no copy and no request.
-    pub fn glyphs(mut self, groups: &Groups, is_blank: bool) -> Rc<[Rc<NodeGlyph>]> {
+impl NodeReader<'_> {
+    /// Blank rows say nothing about the key: no replica order, no copy and no request.
+    pub(super) fn rows(mut self, groups: &Groups, is_blank: bool) -> Vec<NodeRow> {
         let n = self.world.cluster().policy.quorum.n;
         let mut primaries = self.world.cluster().view.ring.primaries(self.key, n);
         if is_blank {
@@ -151,7 +148,38 @@ impl NodesDrawing<'_> {
             suspects: &suspects,
         };
         let hosts = self.world.hosts();
-        hosts.iter().map(|host| Rc::new(self.glyph(host, &view, groups))).collect()
+        let copies = Copies::of(
+            Source { index: self.index, world: self.world, key: self.key.id },
+            self.live,
+        );
+        hosts.iter().map(|host| self.row(self.glyph(host, &view, groups), &copies)).collect()
+    }
+
+    fn row(&self, glyph: NodeGlyph, copies: &Copies<'_>) -> NodeRow {
+        let id = NodeId(glyph.id);
+        let mut carts = copies.carts(id);
+        if self.marks_hidden {
+            let hidden = |value| StoredCart {
+                value,
+                write: OpId(0),
+                is_old: false,
+                is_merge: false,
+                kept_for: Vec::new(),
+            };
+            carts = glyph.holds.iter().cloned().map(hidden).collect();
+        }
+        let has_load = self.shows_load && glyph.state == NodeState::Up;
+        NodeRow {
+            glyph,
+            carts,
+            keeps_for: copies.kept_for(id),
+            hints_for: copies.hints_for(id),
+            asked_for: Vec::new(),
+            coordinates: false,
+            errand: None,
+            load: if has_load { super::shop::load_percent(self.world, id) } else { None },
+            shows_key_count: !self.shows_load && !self.is_lesson,
+        }
     }
 
     /// Returns pairs of (observer, suspected node).
@@ -208,32 +236,13 @@ impl NodesDrawing<'_> {
             status = Some(NodeStatus::UpdatedSince);
         }
         let role = leader_role(self.world, host, self.key);
-        let area = self.layout.nodes.get(usize::from(id.0)).copied().unwrap_or_default();
         let key_count = super::key_count::of(self.world, host);
-        let content = CardContent {
-            key_count: key_count.filter(|_| !self.shows_load && !self.is_lesson),
-            load: (self.shows_load && host.health == Health::Up)
-                .then(|| super::shop::load_percent(self.world, id))
-                .flatten(),
-            name: names.node(id),
-            holds: &holds,
-            more,
-            status: status.as_ref(),
-            kept_for: &hints_for,
-            place: match self.world.cluster().policy.topology {
-                // Every node stores every key, so replica order is irrelevant.
-                Topology::SingleLeader => role.leads.then(|| page::leader(is_up).to_owned()),
-                _ => replica.map(page::ordinal),
-            },
-            is_ranked: super::ring::has_ring(self.world),
-            leads: role.leads,
-        };
         NodeGlyph {
             id: id.0,
             name: Rc::clone(names.node(id)),
             color: color(id),
-            area,
-            marks: node_card::marks(self.layout, area, &content),
+            area: Area::default(),
+            marks: Vec::new(),
             group: groups.number(Endpoint::Node(id)),
             state: state(host.health),
             member_status: member_status(self.world, id),
@@ -250,9 +259,9 @@ impl NodesDrawing<'_> {
             hints_for,
             role,
             selected: self.selected == Some(id.0),
-            place: area.middle(),
-            radius: area.width.min(area.height) / 2,
-            room: area.width,
+            place: Point::default(),
+            radius: 0,
+            room: 0,
         }
     }
 
@@ -352,25 +361,4 @@ pub fn coordinators(world: &World) -> Rc<[NodeName]> {
     let nodes = world.hosts().iter().map(|host| host.node.id());
     let stay = nodes.filter(|node| member_status(world, *node) != MemberStatus::Left);
     stay.map(|node| NodeName { id: node.0, name: Rc::clone(world.names().node(node)) }).collect()
-}
-
-#[expect(deprecated, reason = "fills in released fields")]
-pub fn clients(cards: &ClientCards<'_>, groups: &Groups) -> Rc<[Rc<ClientGlyph>]> {
-    let glyphs = cards.world.clients().iter().zip(&cards.layout.clients).map(|(client, area)| {
-        let activity = cards.activity(client);
-        let (marks, tone) = cards.draw(client, activity, *area);
-        Rc::new(ClientGlyph {
-            id: client.id.0,
-            name: Rc::clone(cards.world.names().client(client.id)),
-            area: *area,
-            marks,
-            group: groups.number(Endpoint::Client(client.id)),
-            tone,
-            activity,
-            offset_us: client.skew_us,
-            place: area.middle(),
-            size: Size { width: area.width, height: area.height },
-        })
-    });
-    glyphs.chain(shoppers(cards).map(Rc::new)).collect()
 }

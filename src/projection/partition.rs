@@ -1,7 +1,6 @@
 //! Computes the groups that network partitions create, for the panel and the stage.
 
 mod areas;
-mod collar;
 mod cut;
 mod steps;
 
@@ -15,8 +14,8 @@ use crate::sort::Sorted;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-pub(super) use areas::{Ground, Split, has_cut_across_ring, has_straight_cut};
-pub(super) use collar::Collar;
+pub(super) use areas::{Ground, Split, clip, ground};
+pub(super) use cut::{arrow, dashes, tag, tag_sizes};
 
 /// Groups of endpoints with identical connectivity. Endpoints unaffected by any cut have no group.
 #[derive(Debug, Default)]
@@ -53,6 +52,19 @@ impl Groups {
 
     pub(crate) fn all(&self) -> &[Vec<Endpoint>] {
         &self.groups
+    }
+
+    /// Returns the pairs of group numbers where the first can't reach the second.
+    pub(super) fn blocked_pairs(&self, faults: &Faults) -> Vec<(u16, u16)> {
+        let mut pairs = Vec::new();
+        for (from, one) in self.groups.iter().zip(1..) {
+            for (to, other) in self.groups.iter().zip(1..) {
+                if faults.blocks(from[0], to[0]) {
+                    pairs.push((one, other));
+                }
+            }
+        }
+        pairs
     }
 
     pub fn number(&self, end: Endpoint) -> Option<u16> {

@@ -2,6 +2,9 @@
 //! up to the cursor.
 
 mod decisions;
+mod quorum;
+
+pub(super) use quorum::{Condition, QuorumProgress};
 
 use super::messages::outcome;
 use super::path::RequestPath;
@@ -10,8 +13,8 @@ use super::trace_index::{RequestRecord, TraceIndex};
 use super::waits;
 use crate::checked::{narrow, saturate};
 use crate::dynamo::ids::{ClientId, NodeId, OpId};
-use crate::dynamo::message::Part;
-use crate::dynamo::note::Note;
+use crate::dynamo::message::{ClientRequest, Part};
+use crate::dynamo::note::{Note, Reason};
 use crate::dynamo::paxos::Phase;
 use crate::dynamo::quorum::level::Shortfall;
 use crate::dynamo::quorum::plan::Replica;
@@ -50,6 +53,12 @@ struct Coordinated {
     phase: Option<Phase>,
     /// Whether a put only reads, because its condition failed.
     only_reads: bool,
+    /// The request with the settings that the node pinned to it. `None` if it refused.
+    request: Option<Rc<ClientRequest>>,
+    began: SimTime,
+    /// The replicas behind `filled`, until the outcome.
+    in_quorum: Vec<Replica>,
+    seemed_up: Option<u8>,
 }
 
 /// A request's current or past coordinator.
@@ -59,6 +68,8 @@ pub struct Coordinator {
     pub node: NodeId,
     pub client: ClientId,
     pub gauge: Gauge,
+    /// How many nodes it believed were up, if it refused because they were too few.
+    pub seemed_up: Option<u8>,
 }
 
 impl Coordinator {
@@ -165,6 +176,7 @@ impl<'a> RequestView<'a> {
                 node,
                 client: self.operation.request.client,
                 gauge,
+                seemed_up: one.seemed_up,
             }
         };
         newest_first.map(coordinator).collect()
@@ -173,7 +185,7 @@ impl<'a> RequestView<'a> {
     fn take(&mut self, event: &TraceEvent) {
         self.path.take(event);
         match &event.kind {
-            TraceKind::Noted(node, note) => self.take_note(event.at, *node, note),
+            TraceKind::Noted(node, note) => self.take_note(event, *node, note),
             TraceKind::Answered(_, reply, true) => {
                 self.ended = outcome(reply.outcome);
                 self.completed = Some(event.at);
@@ -187,12 +199,15 @@ impl<'a> RequestView<'a> {
         }
     }
 
-    fn take_note(&mut self, at: SimTime, node: NodeId, note: &Note) {
+    fn take_note(&mut self, event: &TraceEvent, node: NodeId, note: &Note) {
+        let at = event.at;
         match note {
             Note::Decides(_, decision) => self.take_decision(at, node, &decision.0),
-            Note::Coordinates { part, plan, primaries, needed, writes, .. } => {
+            Note::Coordinates { part, plan, primaries, needed, writes, request } => {
                 self.coordinations.retain(|one| one.node != node || one.phase.is_none());
                 let mut begun = Coordinated::new(node, *part, *needed);
+                begun.request = Some(Rc::clone(request));
+                begun.began = at;
                 begun.only_reads = writes.is_none();
                 begun.primaries = Rc::clone(primaries);
                 begun.ask(plan, at);
@@ -204,6 +219,10 @@ impl<'a> RequestView<'a> {
                 }
                 if let Some(one) = self.by(node) {
                     (one.met, one.filled, one.needed) = (outcome(*how), *filled, *needed);
+                    if let Some(Reason::Believed(call)) = event.reason.as_deref() {
+                        one.seemed_up = Some(saturate(call.present.len()))
+                            .filter(|up| call.needed == *needed && up < needed);
+                    }
                     if *shortfall == Shortfall::Commit {
                         one.phase = Some(Phase::Commit);
                     }
@@ -217,6 +236,7 @@ impl<'a> RequestView<'a> {
                 let own = coordinations.iter_mut().rev().find(|one| one.node == node);
                 if let Some(one) = own {
                     let is_read = one.kind(kind) == RequestKind::Get;
+                    one.follow_count(note);
                     one.take(at, note, is_read, stored);
                 }
             }
@@ -285,6 +305,10 @@ impl Coordinated {
             asked: Vec::new(),
             phase: None,
             only_reads: false,
+            request: None,
+            began: SimTime::ZERO,
+            in_quorum: Vec::new(),
+            seemed_up: None,
         }
     }
 

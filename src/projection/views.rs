@@ -1,5 +1,5 @@
 //! The stage's views. Each is one module whose `draw` places the cards and adds its own shapes. Cards,
-//! messages, links and partitions are then drawn the same way in every view.
+//! messages, links and partitions are then drawn the same way in every view but the ring.
 
 mod gossip;
 mod history;
@@ -15,9 +15,10 @@ mod transaction;
 pub(super) mod versions;
 mod visits;
 
+use super::facts::{Facts, RingFacts};
 use super::layout::Layout;
 use super::live_versions::LiveVersions;
-use super::partition::Ground;
+use super::partition::{Ground, Groups};
 use super::ring::has_ring;
 use super::trace_index::TraceIndex;
 use super::view::Selection;
@@ -27,7 +28,8 @@ use crate::sim::history::History;
 use crate::time::SimTime;
 pub(super) use gossip::next_change;
 pub(crate) use places::nodes_at;
-use ring::{RingCache, RingParts};
+use ring::RingCache;
+pub(super) use ring::{Geometry, RingPicture};
 use std::rc::Rc;
 
 /// One step of a run, as a view sees it.
@@ -51,17 +53,20 @@ pub(super) struct Moment<'a> {
 pub(super) struct Arranged {
     pub layout: Rc<Layout>,
     pub drawing: Rc<Drawing>,
-    /// Empty unless the view shows a ring.
-    pub ring: RingParts,
+    /// The ring draws its own nodes, clients and partition.
+    pub ring: Option<Rc<RingPicture>>,
     pub ground: Ground,
     /// Replaces the run's headline.
     pub headline: Option<Headline>,
 }
 
 impl Arranged {
+    pub fn geometry(&self) -> Option<&Geometry> {
+        self.ring.as_ref().map(|ring| &ring.backdrop.geometry)
+    }
+
     fn new(layout: Layout, drawing: Drawing, ground: Ground) -> Self {
-        let ring = RingParts::none(&layout);
-        Self { ring, layout: layout.into(), drawing: drawing.into(), ground, headline: None }
+        Self { ring: None, layout: layout.into(), drawing: drawing.into(), ground, headline: None }
     }
 }
 
@@ -92,13 +97,20 @@ pub(super) struct ViewCache {
 }
 
 /// Draws the selected view on a blank stage, or the ring if the view can't show this cluster.
-pub(super) fn draw(moment: Moment<'_>, stage: &Layout, cache: &mut ViewCache) -> Arranged {
+pub(super) fn draw(
+    moment: Moment<'_>,
+    facts: &Rc<Facts>,
+    groups: &Groups,
+    stage: &Layout,
+    cache: &mut ViewCache,
+) -> Arranged {
     let world = moment.history.world();
+    let mut ring = || cache.ring.draw(RingFacts::of(moment, facts, groups), facts, stage);
     let drawn = match moment.selection.view {
         StageView::Keys if has_ring(world) => keys::draw(moment, stage),
         StageView::Repair if has_ring(world) => repair::draw(moment, stage),
         StageView::Ring if world.names().data_centers.is_some() => {
-            places::draw(moment, stage, &mut cache.ring)
+            places::draw(moment, stage, &mut ring)
         }
         StageView::Ring if has_ring(world) => None,
         StageView::Ring | StageView::Keys | StageView::Repair => leader::draw(moment, stage),
@@ -113,5 +125,5 @@ pub(super) fn draw(moment: Moment<'_>, stage: &Layout, cache: &mut ViewCache) ->
             Some(chart) => visits::draw(moment, stage, chart),
         },
     };
-    drawn.unwrap_or_else(|| cache.ring.draw(moment, stage))
+    drawn.unwrap_or_else(ring)
 }

@@ -25,6 +25,16 @@ pub fn push_point(text: &mut String, point: Point) {
     push_px(text, point.y);
 }
 
+/// Returns the SVG path through these points.
+pub(crate) fn polyline(points: &[Point]) -> String {
+    let mut path = String::new();
+    for point in points {
+        path.push(if path.is_empty() { 'M' } else { 'L' });
+        push_point(&mut path, *point);
+    }
+    path
+}
+
 fn push_px(text: &mut String, tenths: i32) {
     let size = tenths.unsigned_abs();
     if tenths < 0 {

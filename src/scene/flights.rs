@@ -1,6 +1,6 @@
 //! In-flight messages on the stage.
 
-use super::{Point, RequestKind, RequestOutcome, VersionLetter, push_point};
+use super::{Point, RequestKind, RequestOutcome, VersionLetter, polyline};
 use std::rc::Rc;
 
 pub use crate::dynamo::message::MessageRole as FlightRole;
@@ -15,19 +15,35 @@ pub struct FlightPath {
     /// Where the line touches the two cards. `from` and `to` can be farther out to avoid other cards.
     pub ends: [Point; 2],
     pub role: FlightRole,
+    /// The whole way, if it is curved.
+    pub(crate) curve: Rc<[Point]>,
 }
 
 impl FlightPath {
     /// Returns the line from card to card as an SVG path.
     pub fn wire(&self) -> String {
-        let mut path = String::new();
-        for (command, point) in
-            [('M', self.ends[0]), ('L', self.from), ('L', self.to), ('L', self.ends[1])]
-        {
-            path.push(command);
-            push_point(&mut path, point);
+        if self.curve.is_empty() {
+            return polyline(&[self.ends[0], self.from, self.to, self.ends[1]]);
         }
-        path
+        polyline(&self.curve)
+    }
+
+    /// Returns the way that a message at `place` has come, as an SVG path.
+    pub(crate) fn trail(&self, place: Point) -> String {
+        let away =
+            |at: &usize| (self.curve[*at].x - place.x).abs() + (self.curve[*at].y - place.y).abs();
+        match (0..self.curve.len()).min_by_key(away) {
+            Some(nearest) => polyline(&[&self.curve[..nearest], &[place]].concat()),
+            None => polyline(&[self.from, place]),
+        }
+    }
+}
+
+impl FlightGlyph {
+    /// Returns true for a hint's attempt to reach a node that is still away.
+    pub(crate) fn is_vain_retry(&self) -> bool {
+        self.label == FlightLabel::Handoff
+            && matches!(self.status, FlightStatus::Doomed | FlightStatus::Lost)
     }
 }
 

@@ -1,6 +1,6 @@
 //! How a mark is painted. A new role needs a rule in `www/stage.css` and an arm in `export/stage/roles.rs`.
 
-use super::{Area, Mark};
+use super::{Area, CardTone, Mark};
 use std::rc::Rc;
 
 /// A mark's purpose. Scenes hold its string, which is also its CSS classes.
@@ -84,7 +84,60 @@ pub(crate) enum Role {
     #[strum(serialize = "status is-warning clock-offset")]
     ClockOffset,
 
+    // The cast.
+    Disc,
+    #[strum(serialize = "disc is-replica")]
+    DiscReplica,
+    #[strum(serialize = "disc is-stand-in")]
+    DiscStandIn,
+    #[strum(serialize = "disc is-down")]
+    DiscDown,
+    #[strum(serialize = "disc is-paused")]
+    DiscPaused,
+    #[strum(serialize = "disc is-gone")]
+    DiscLeft,
+    DiscName,
+    #[strum(serialize = "disc-name on-fill")]
+    DiscNameOnFill,
+    #[strum(serialize = "disc-name is-stand-in")]
+    DiscNameStandIn,
+    #[strum(serialize = "disc-name is-down")]
+    DiscNameDown,
+    CoordinatorRing,
+    #[strum(serialize = "chip is-old")]
+    ChipOld,
+    #[strum(serialize = "value is-old")]
+    ValueOld,
+    /// Joins a node to carts that had no room right beside it.
+    Tether,
+    #[strum(serialize = "card client-plate")]
+    ClientPlate,
+    Hub,
+    #[strum(serialize = "hub is-good")]
+    HubGood,
+    #[strum(serialize = "hub is-warning")]
+    HubWarning,
+    #[strum(serialize = "hub is-bad")]
+    HubBad,
+    QuorumSlot,
+    #[strum(serialize = "quorum-slot is-filled")]
+    QuorumSlotFilled,
+    #[strum(serialize = "quorum-slot is-missed")]
+    QuorumSlotMissed,
+    #[strum(serialize = "hop-arrow role-request")]
+    ArrowRequest,
+    #[strum(serialize = "hop-arrow role-reply")]
+    ArrowReply,
+    #[strum(serialize = "hop-arrow role-hint")]
+    ArrowHint,
+    #[strum(serialize = "hop-arrow role-repair")]
+    ArrowRepair,
+    LossMark,
+
     // The ring.
+    RingTrack,
+    KeyWalk,
+    StandInWalk,
     KeyName,
     KeyHash,
     KeptBy,
@@ -101,6 +154,16 @@ pub(crate) enum Role {
 }
 
 impl Role {
+    pub(crate) const fn status(tone: CardTone) -> Self {
+        match tone {
+            CardTone::Idle => Self::StatusIdle,
+            CardTone::Active => Self::StatusActive,
+            CardTone::Good => Self::StatusGood,
+            CardTone::Warning => Self::StatusWarning,
+            CardTone::Bad => Self::StatusBad,
+        }
+    }
+
     pub(crate) fn class(self) -> &'static str {
         self.into()
     }

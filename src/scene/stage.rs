@@ -1,8 +1,8 @@
 //! The stage: the hash ring, the selected key, nodes, clients and in-flight messages.
 
 use super::{
-    Anchor, Area, ClientGlyph, CutLine, Drawing, End, FlightGlyph, FlightPath, GroupArea, Label,
-    LinkMark, NodeColor, NodeGlyph, PartitionTag, Point, Shape, Size, StageView,
+    Anchor, Area, Cast, ClientGlyph, CutLine, Drawing, End, FlightGlyph, FlightPath, GroupArea,
+    Label, LinkMark, NodeColor, NodeGlyph, PartitionTag, Point, Shape, Size, StageView,
 };
 use crate::dynamo::ids::ClientId;
 use crate::sim::traffic::is_shopper;
@@ -24,9 +24,9 @@ pub struct Stage {
     /// The band of virtual nodes. Empty unless the stage shows a ring.
     pub band: Rc<Band>,
     pub key: Option<Rc<KeyMark>>,
-    /// The labels in the middle of the ring. Empty during a partition.
+    /// The words in the ring's hub.
     pub middle: Rc<Vec<Label>>,
-    /// Whether the ring's labels are hidden while a message passes over them.
+    /// Always false, because messages go around the ring's words.
     pub hides_ring_words: bool,
     /// Font size of message labels, in tenths of a CSS pixel.
     pub letters: i32,
@@ -49,8 +49,9 @@ pub struct Stage {
     pub cuts: Rc<Vec<CutLine>>,
     /// Partition groups. Empty if there is no partition.
     pub groups: Rc<Vec<GroupArea>>,
-    /// The grounds under a ring's tokens, which lie on top of `groups`.
-    pub(crate) collar: Rc<Vec<GroupArea>>,
+    pub(crate) cast: Rc<Cast>,
+    /// The hub's rim, which runs down to the time-out. It changes every frame.
+    pub(crate) countdown: Rc<[Shape]>,
     pub partition_tag: Option<Rc<PartitionTag>>,
     /// Whether there is a partition, even in a view without its tag.
     pub(crate) is_partitioned: bool,

@@ -9,6 +9,7 @@ use std::rc::Rc;
 
 mod branches;
 pub(crate) mod carts;
+pub(crate) mod cast;
 pub(crate) mod compare;
 pub(crate) mod conditions;
 pub(crate) mod contrast;

@@ -29,6 +29,8 @@ mod node_button;
 mod node_list;
 mod node_menu;
 mod partition_button;
+mod pieces;
+mod power_buttons;
 mod press;
 mod shapes;
 mod trails;
@@ -45,6 +47,8 @@ pub(crate) use node_button::button_id;
 use node_list::NodeList;
 use node_menu::NodeMenu;
 use partition_button::PartitionButton;
+use pieces::{ArrowLayer, Pieces};
+use power_buttons::PowerButtons;
 use shapes::{Depth, ShapeLayer, StageButtons, TripLayer};
 use trails::TrailLayer;
 
@@ -119,6 +123,7 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
             <div>{ for controls(props) }</div>
             <NodeButtons nodes={props.stage.nodes.clone()} menu={open}
                 chosen={props.chosen.clone()} on_menu={props.on_menu.clone()} />
+            <PowerButtons buttons={props.stage.cast.power_buttons.clone()} nodes={props.stage.nodes.clone()} />
             <StageButtons drawing={props.stage.drawing.clone()} />
             <div class="node-list">{ for list(props) }</div>
             <div class="partition-slot">
@@ -213,26 +218,28 @@ fn picture(stage: &scene::Stage, light: &Spotlight, onclick: Option<Callback<Mou
             <span class="visually-hidden" data-testid="view-description">{ stage.drawing.description.clone() }</span>
             <svg {class} translate="no" viewBox={view_box(stage.size)} aria-hidden="true" {onclick}>
                 <Definitions />
-                <GroupLayer groups={stage.groups.clone()} collar={stage.collar.clone()} cuts={stage.cuts.clone()} />
-                <g class={classes!("ring", light.panels.contains(&LessonPanel::Key).then_some("is-explained"),
-                    stage.hides_ring_words.then_some("hides-words"))}>
+                <GroupLayer groups={stage.groups.clone()} cuts={stage.cuts.clone()} />
+                <g class={classes!("ring", light.panels.contains(&LessonPanel::Key).then_some("is-explained"))}>
                     { shapes(Depth::Below) }
                     <LightLayer light={light.clone()} nodes={stage.nodes.clone()} clients={stage.clients.clone()} />
                     <TripLayer trips={stage.trips.clone()} />
-                    <WireLayer flight_paths={stage.flight_paths.clone()} />
-                    <TrailLayer flights={stage.flights.clone()} places={stage.places.clone()}
+                    <ArrowLayer arrows={stage.cast.arrows.clone()} />
+                    <WireLayer flight_paths={if stage.is_crowded { Rc::default() } else { stage.flight_paths.clone() }} />
+                    <TrailLayer is_crowded={stage.is_crowded} flights={stage.flights.clone()} places={stage.places.clone()}
                         flight_paths={stage.flight_paths.clone()} />
                     <LinkLayer links={stage.links.clone()} />
                     { shapes(Depth::Above) }
+                    <g>{ for has_causes.then(|| causes::arrows(stage, light)) }</g>
+                    <g class="ring-hub"><Pieces pieces={stage.cast.hub.clone()} size={stage.size} /></g>
+                    <g class="countdown">{ for stage.countdown.iter().map(|shape| marks::marks(&shape.marks)) }</g>
                     <g class="ring-middle" data-leads-to={press::TO_KEY}>{ for stage.middle.iter().map(marks::label) }</g>
                 </g>
-                <g>{ for has_causes.then(|| causes::arrows(stage, light)) }</g>
                 <g>{ for has_buttons.then(|| shapes(Depth::Buttons)) }</g>
                 <g>{ for stage.is_crowded.then(|| html! { <DotLayer flights={stage.flights.clone()} places={stage.places.clone()} /> }) }</g>
                 <FlightLayer letters={stage.letters} flights={stage.flights.clone()} places={stage.places.clone()} />
                 <TagLayer tag={stage.partition_tag.clone()} />
                 <LinkWords links={stage.links.clone()} />
-                <NodeLayer size={stage.size} nodes={stage.nodes.clone()} />
+                <NodeLayer size={stage.size} nodes={stage.nodes.clone()} cast={stage.cast.clone()} />
                 <ClientLayer size={stage.size} clients={stage.clients.clone()} />
                 <g>{ for has_causes.then(|| causes::numbers(stage, light)) }</g>
             </svg>
@@ -249,7 +256,7 @@ fn controls(props: &StageProps) -> impl Iterator<Item = Html> {
     clients.zip(&*stage.clients).map(move |((panel, draft), glyph)| {
         let style = format!("{};font-size:{}px", node_button::over(glyph.area), px(stage.letters));
         html! {
-            <ClientControls key={glyph.id} panel={panel.clone()} draft={draft.clone()} {style} {has_conflict}
+            <ClientControls key={glyph.id} panel={panel.clone()} draft={draft.clone()} {style} {has_conflict} card={glyph.area} stage={stage.size}
                 coordinators={props.coordinators.clone()}
                 on_menu={props.menu.map(|_| props.on_menu.clone())} on_show={&props.on_show} />
         }

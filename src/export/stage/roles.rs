@@ -2,7 +2,10 @@
 
 use crate::export::palette::Palette;
 use crate::export::{Color, Paint, Picture};
-use crate::scene::{CardTone, Hue, Mark, MemberStatus, NodeGlyph, NodeState, Role, VersionLetter};
+use crate::scene::{
+    CardTone, ClientGlyph, FlightRole, Hue, Mark, MemberStatus, NodeGlyph, NodeState, Role,
+    VersionLetter,
+};
 
 pub(super) struct Card {
     colors: &'static Palette,
@@ -17,7 +20,12 @@ impl Card {
         Self::toned(CardTone::Warning, colors)
     }
 
-    pub fn toned(tone: CardTone, colors: &'static Palette) -> Self {
+    pub fn client(client: &ClientGlyph, colors: &'static Palette) -> Self {
+        let card = Self::toned(client.tone, colors);
+        Self { hue: client.group.map_or(card.hue, |side| colors.side(side)), ..card }
+    }
+
+    fn toned(tone: CardTone, colors: &'static Palette) -> Self {
         let hue = match tone {
             CardTone::Idle => colors.muted,
             CardTone::Active => colors.accent,
@@ -93,7 +101,7 @@ impl Card {
             Role::Person => Paint::solid(colors.muted),
             Role::Crown if dashes.is_empty() => Paint::solid(colors.warn_line),
             Role::Crown => Paint::line(hue, 10),
-            _ => outline.filled(colors.ground),
+            other => cast_paint(other, colors).unwrap_or_else(|| outline.filled(colors.ground)),
         }
     }
 
@@ -113,8 +121,46 @@ impl Card {
             Role::StatusActive | Role::KeyName => colors.accent,
             Role::StatusGood => colors.good,
             Role::StatusWarning | Role::ClockOffset | Role::TagText | Role::LinkText => colors.warn,
-            Role::StatusBad => colors.bad,
+            Role::StatusBad | Role::DiscNameDown => colors.bad,
+            Role::DiscName | Role::ValueOld => colors.muted,
+            Role::DiscNameOnFill => colors.ground,
+            Role::DiscNameStandIn => colors.warn,
             _ => colors.ink,
         }
     }
+}
+
+/// Returns the paint of a role that has its own color (`www/cast.css`).
+fn cast_paint(role: Role, colors: &Palette) -> Option<Paint> {
+    let outline = |color, width| Paint::line(color, width).filled(colors.ground);
+    let arrow = |role| Paint::line(colors.tint(colors.message(role).0, 62), 17);
+    Some(match role {
+        Role::Disc => outline(colors.muted, 13),
+        Role::DiscReplica => Paint::solid(colors.ink),
+        Role::DiscStandIn => outline(colors.warn_line, 30),
+        Role::DiscDown => {
+            Paint::line(colors.bad, 25).dashed(&[5, 4]).filled(colors.tint(colors.bad, 12))
+        }
+        Role::DiscPaused => Paint::solid(colors.muted),
+        Role::DiscLeft => outline(colors.muted, 13).dashed(&[2, 3]),
+        Role::CoordinatorRing => Paint::line(colors.accent, 25),
+        Role::ChipOld => Paint::solid(colors.tint(colors.muted, 16)),
+        Role::Tether => Paint::line(colors.muted, 10),
+        Role::Hub => outline(colors.tint(colors.muted, 25), 13),
+        Role::HubGood => outline(colors.good, 25),
+        Role::HubWarning => outline(colors.warn_line, 25),
+        Role::HubBad => outline(colors.bad, 25),
+        Role::QuorumSlot => outline(colors.muted, 17).dashed(&[5, 4]),
+        Role::QuorumSlotMissed => outline(colors.bad, 17).dashed(&[5, 4]),
+        Role::QuorumSlotFilled => Paint::solid(colors.good),
+        Role::ArrowRequest => arrow(FlightRole::Request),
+        Role::ArrowReply => arrow(FlightRole::Reply),
+        Role::ArrowHint => arrow(FlightRole::Hint),
+        Role::ArrowRepair => arrow(FlightRole::Repair),
+        Role::LossMark => outline(colors.bad, 17),
+        Role::RingTrack => Paint::solid(colors.tint(colors.muted, 25)),
+        Role::KeyWalk => Paint::solid(colors.tint(colors.accent, 48)),
+        Role::StandInWalk => Paint::solid(colors.warn_line),
+        _ => return None,
+    })
 }

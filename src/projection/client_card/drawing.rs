@@ -1,24 +1,23 @@
 //! Lays out a client's card in one to three lines.
 
 use super::CardText;
+use crate::projection::cast::client::person;
+use crate::projection::facts::ClientRow;
 use crate::projection::layout::{Layout, clients};
 use crate::projection::pen::Pen;
-use crate::scene::{Anchor, Area, CardTone, ClientForm, Mark, Point, Role};
+use crate::scene::{Anchor, Area, ClientForm, Mark, Point, Role};
+use crate::sim::traffic::FIRST_SHOPPER;
 use crate::text::page;
 
-pub(super) fn marks(
-    layout: &Layout,
-    area: Area,
-    name: &str,
-    content: &CardText,
-    skew_us: i64,
-    button: f64,
-) -> Vec<Mark> {
+pub(in crate::projection) fn marks(layout: &Layout, area: Area, row: &ClientRow) -> Vec<Mark> {
+    let ClientRow { text: ref content, button, .. } = *row;
+    let name = &row.glyph.name;
+    let skew_us = row.glyph.offset_us;
     let mut pen = Pen::new(layout, area);
     pen.ground(if area.height > layout.units(40.0) { 12.0 } else { 7.0 });
     let is_shrunk = area.height == layout.units(clients::NAME.1);
     match if is_shrunk { ClientForm::Name } else { layout.client_form } {
-        ClientForm::Controls => {
+        ClientForm::Controls if row.glyph.id != FIRST_SHOPPER.0 => {
             // The first line ends with the coordinator and an icon button. The cart and its buttons go between the
             // name and the result.
             let first = pen.line(17.0);
@@ -29,7 +28,7 @@ pub(super) fn marks(
             let rest = if content.why.is_empty() { pen.clock(last, skew_us) } else { last };
             pen.detail(rest, content);
         }
-        ClientForm::Card => {
+        ClientForm::Controls | ClientForm::Card => {
             // Cards above the cluster are shorter than cards beside it.
             let is_low = area.height < layout.units(70.0);
             let lines = if is_low { [15.0, 33.0, 50.0] } else { [18.0, 38.0, 58.0] };
@@ -85,12 +84,7 @@ impl Pen<'_> {
 
     /// Draws a person icon to distinguish clients from servers. Returns the rest of the line.
     fn person(&mut self, line: Line) -> Line {
-        for (y, width, height) in [(-3.5, 6.0, 6.0), (3.2, 11.0, 5.5)] {
-            let middle =
-                Point { x: line.start.x + self.units(5.5), y: line.start.y + self.units(y) };
-            let area = Area::around(middle, self.units(width), self.units(height));
-            self.marks.push(Role::Person.boxed(area, self.units(3.0)));
-        }
+        self.marks.extend(person(self.layout, line.start));
         line.after(self.units(16.0))
     }
 
@@ -115,13 +109,7 @@ impl Pen<'_> {
     }
 
     fn result(&mut self, line: Line, size: f64, content: &CardText) {
-        let role = match content.tone {
-            CardTone::Idle => Role::StatusIdle,
-            CardTone::Active => Role::StatusActive,
-            CardTone::Good => Role::StatusGood,
-            CardTone::Warning => Role::StatusWarning,
-            CardTone::Bad => Role::StatusBad,
-        };
+        let role = Role::status(content.tone);
         let font = self.font(size, 650);
         self.text(font, &font.fitted(&content.result, line.width), line.start, Anchor::Start, role);
     }

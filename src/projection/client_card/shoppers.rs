@@ -1,15 +1,20 @@
 //! The one card that stands for all shoppers.
 
-use super::{CardText, ClientCards, drawing};
-use crate::projection::layout::Layout;
-use crate::scene::{Activity, CardTone, ClientForm, ClientGlyph, Size};
+use super::{CardText, ClientCards, plain_row};
+use crate::dynamo::ids::OpId;
+use crate::projection::facts::ClientRow;
+use crate::scene::{Activity, CardTone};
 use crate::sim::client::{Client, Ended};
 use crate::sim::traffic::{FIRST_SHOPPER, is_shopper};
 use crate::text::page::shop as words;
 
 /// Returns the inspected request's shopper, as a client that has made only this request.
 fn watched_shopper(cards: &ClientCards<'_>) -> Option<Client> {
-    let request = cards.index.ledger.get(cards.request?).filter(|it| is_shopper(it.client))?;
+    let request = cards
+        .index
+        .ledger
+        .get(OpId(cards.selection.request?))
+        .filter(|it| is_shopper(it.client))?;
     let (op, kind, key) = (request.op, request.kind, request.key);
     let mut shopper = Client::new(request.client, 0);
     match cards.world.pending(request.client, op) {
@@ -23,11 +28,8 @@ fn watched_shopper(cards: &ClientCards<'_>) -> Option<Client> {
     Some(shopper)
 }
 
-/// Draws the card, if the layout has one.
-#[expect(deprecated, reason = "fills in released fields")]
-pub(in crate::projection) fn shoppers(cards: &ClientCards<'_>) -> Option<ClientGlyph> {
-    let ClientCards { world, layout, .. } = *cards;
-    let area = *layout.clients.get(world.clients().len())?;
+pub(in crate::projection) fn shoppers(cards: &ClientCards<'_>) -> ClientRow {
+    let world = cards.world;
     let shopper = watched_shopper(cards);
     let name = shopper.as_ref().map_or(words::SHOPPERS, |it| world.names().client(it.id));
     let activity = shopper.as_ref().map_or(Activity::Idle, |it| cards.activity(it));
@@ -39,22 +41,6 @@ pub(in crate::projection) fn shoppers(cards: &ClientCards<'_>) -> Option<ClientG
             }
             (None, None) => CardText::of(vec![words::CLOSED.to_owned()], CardTone::Idle),
         };
-    let client_form = if layout.client_form == ClientForm::Controls {
-        ClientForm::Card
-    } else {
-        layout.client_form
-    };
-    let layout = Layout { client_form, ..layout.clone() };
-    Some(ClientGlyph {
-        id: FIRST_SHOPPER.0,
-        name: name.into(),
-        area,
-        marks: drawing::marks(&layout, area, name, &content, 0, 0.0),
-        group: None,
-        tone: content.tone,
-        activity,
-        offset_us: 0,
-        place: area.middle(),
-        size: Size { width: area.width, height: area.height },
-    })
+    // Shoppers always count as active.
+    ClientRow { latest: Some(OpId(u32::MAX)), ..plain_row(FIRST_SHOPPER, name, activity, content) }
 }

@@ -54,28 +54,8 @@ fn straight_gap(layout: &Layout) -> Option<Route> {
     (has_clients && across.from.distance(across.to) > GAP).then_some(across)
 }
 
-pub(crate) fn has_straight_cut(layout: &Layout) -> bool {
+fn has_straight_cut(layout: &Layout) -> bool {
     straight_gap(layout).is_some()
-}
-
-/// Returns true if there's one cut, straight or with steps. Between two halves it must cross the ring, or all
-/// tokens would seem to be on one side.
-pub(crate) fn has_cut_across_ring(layout: &Layout) -> bool {
-    let (cards, center) = (cards(layout), layout.center);
-    let first = cards.iter().filter(|it| it.is_node() && it.side == Some(0)).count();
-    let reach = if (2 * first).abs_diff(layout.nodes.len()) <= 1 && layout.nodes.len() > 3 {
-        0.85 * layout.radius
-    } else {
-        f64::MAX
-    };
-    if let Some(gap) = straight_gap(layout) {
-        let (at, (x, y)) = (gap.at(0.5), gap.direction());
-        return ((at.x - center.x) * x + (at.y - center.y) * y).abs() < reach;
-    }
-    let cuts = between_rows(1, &cards, layout.stage()).filter(|_| all_have_sides(layout));
-    cuts.is_some_and(|cuts| {
-        cuts[1].iter().all(|it| (f64::from(it.x) / 10.0 - center.y).abs() < reach)
-    })
 }
 
 /// Stepped grounds fill the stage, so they leave no place for a card that reaches every side.
@@ -92,9 +72,6 @@ pub(crate) struct Split<'a> {
     pub grounds: Vec<GroupArea>,
     /// Empty if the sides are scattered.
     pub cut: Vec<Route>,
-    /// Within this distance of the center, in CSS pixels, `crossings` take the place of the cut.
-    pub(super) ring_radius: f64,
-    pub(super) crossings: Vec<Route>,
 }
 
 /// Returns the shortest line from one card to another.
@@ -172,15 +149,8 @@ fn widest_gap(one: &[Area], other: &[Area]) -> Option<Route> {
 
 impl<'a> Split<'a> {
     pub(crate) fn of(layout: &'a Layout, groups: &'a Groups, ground: Ground) -> Self {
-        let mut split = Self {
-            layout,
-            groups,
-            cards: Vec::new(),
-            grounds: Vec::new(),
-            cut: Vec::new(),
-            ring_radius: 0.0,
-            crossings: Vec::new(),
-        };
+        let mut split =
+            Self { layout, groups, cards: Vec::new(), grounds: Vec::new(), cut: Vec::new() };
         if !groups.all().is_empty() {
             split.cards = cards(layout);
             let top = if let Ground::Columns(top) = ground { top } else { 0 };
@@ -248,25 +218,30 @@ impl<'a> Split<'a> {
         }
     }
 
-    #[expect(deprecated, reason = "fills in released fields")]
-    pub(super) fn add_ground(&mut self, Card { end, area, .. }: Card, corners: &[PointF]) {
-        let Some(number) = self.groups.number(end).filter(|_| !corners.is_empty()) else { return };
-        let corners: Vec<String> =
-            corners.iter().map(|corner| point_attr(corner.point())).collect();
-        let (id, path) = (narrow(self.grounds.len()), format!("M{}z", corners.join("L")).into());
-        let label = Some(Point { y: area.top, ..area.middle() });
-        self.grounds.push(GroupArea {
-            id,
-            number,
-            path,
-            label,
-            is_short: area.width < LABEL_WIDTH,
-        });
+    fn add_ground(&mut self, Card { end, area, .. }: Card, corners: &[PointF]) {
+        if let Some(number) = self.groups.number(end)
+            && !corners.is_empty()
+        {
+            self.grounds.push(ground(self.grounds.len(), number, area, corners));
+        }
+    }
+}
+
+/// Returns a side's ground. `member` is the place of a node or client on it.
+#[expect(deprecated, reason = "fills in released fields")]
+pub(crate) fn ground(id: usize, number: u16, member: Area, corners: &[PointF]) -> GroupArea {
+    let corners: Vec<String> = corners.iter().map(|corner| point_attr(corner.point())).collect();
+    GroupArea {
+        id: narrow(id),
+        number,
+        path: format!("M{}z", corners.join("L")).into(),
+        label: Some(Point { y: member.top, ..member.middle() }),
+        is_short: member.width < LABEL_WIDTH,
     }
 }
 
 /// Cuts off the part of a convex polygon that lies more than `limit` CSS pixels along `line`.
-fn clip(corners: &[PointF], line: Route, limit: f64) -> Vec<PointF> {
+pub(crate) fn clip(corners: &[PointF], line: Route, limit: f64) -> Vec<PointF> {
     let (x, y) = line.direction();
     let beyond = |point: PointF| (point.x - line.from.x) * x + (point.y - line.from.y) * y - limit;
     let mut kept = Vec::new();

@@ -2,7 +2,7 @@
 
 use super::areas::{Card, Split, across};
 use crate::checked::truncate;
-use crate::projection::layout::PointF;
+use crate::projection::layout::{Layout, PointF};
 use crate::projection::route::Route;
 use crate::projection::typeset::Font;
 use crate::scene::{Anchor, Area, CutLine, Mark, PartitionTag, Point, Role, point_attr};
@@ -10,7 +10,7 @@ use crate::sim::world::World;
 use crate::text::page::labels;
 
 /// A dash's length and the distance to the next, in CSS pixels.
-pub(super) const DASH: (f64, f64) = (8.0, 14.0);
+const DASH: (f64, f64) = (8.0, 14.0);
 /// Half the length of an arrow or of a short cut, in the same unit.
 const REACH: f64 = 26.0;
 /// The side of a tag without text, in tenths of a CSS pixel. It's the smallest target that WCAG 2.5.8 allows.
@@ -18,30 +18,71 @@ const SMALL_TAG: i32 = 240;
 /// How much nearer to one side than to another a tag may be, in CSS pixels.
 const OFF_BORDER_MAX: i32 = 8;
 
-fn dashes(lines: &[Route]) -> Vec<Route> {
-    let mut dashes = Vec::new();
+/// Returns the SVG path of dashed lines, without the dashes that would cross `taken`.
+pub(crate) fn dashes(lines: &[Route], taken: &[Area]) -> String {
+    let mut path = String::new();
     for line in lines {
-        let (length, mut gone) = (line.from.distance(line.to), 0.0);
+        let length = line.from.distance(line.to);
+        let mut gone = 0.0;
         while gone < length {
-            dashes.push(Route {
+            let dash = Route {
                 from: line.at(gone / length),
                 to: line.at(length.min(gone + DASH.0) / length),
-            });
+            };
+            if taken.iter().all(|area| dash.part_within(*area).is_none()) {
+                path +=
+                    &format!("M{}L{}", point_attr(dash.from.point()), point_attr(dash.to.point()));
+            }
             gone += DASH.1;
         }
     }
-    dashes
+    path
+}
+
+fn tag_font(layout: &Layout) -> Font {
+    Font { size: (12.5 * layout.scale.max(0.9)).max(layout.least_letters), weight: 700 }
+}
+
+/// Returns the width and height of the tag with its word, and of the one with a cross.
+pub(crate) fn tag_sizes(layout: &Layout) -> [(i32, i32); 2] {
+    let font = tag_font(layout);
+    let line = truncate::<i32>(font.size * 10.0);
+    [(font.width(labels::PARTITION) + line, (2 * line).max(SMALL_TAG)), (SMALL_TAG, SMALL_TAG)]
+}
+
+#[expect(deprecated, reason = "fills in released fields")]
+pub(crate) fn tag(layout: &Layout, area: Area) -> PartitionTag {
+    let (place, is_short) = (area.middle(), area.width == SMALL_TAG);
+    let at = |x: i32, y: i32| point_attr(Point { x: place.x + x, y: place.y + y });
+    let content = match is_short {
+        true => Role::TagCross.path(format!(
+            "M{}L{}M{}L{}",
+            at(-50, -50),
+            at(50, 50),
+            at(50, -50),
+            at(-50, 50)
+        )),
+        false => Mark::Text(tag_font(layout).label(
+            labels::PARTITION,
+            place,
+            Anchor::Middle,
+            Role::TagText,
+        )),
+    };
+    PartitionTag {
+        area,
+        marks: vec![Role::Tag.boxed(area, area.height / 2), content],
+        place,
+        is_short,
+    }
 }
 
 impl Split<'_> {
     /// Returns the tag: inside a ring, or on the cut, or else as near to the center as possible.
-    #[expect(deprecated, reason = "fills in released fields")]
     pub(crate) fn tag(&self, taken: &[Area]) -> Option<PartitionTag> {
         let layout = self.cards.first().map(|_| self.layout)?;
-        let font =
-            Font { size: (12.5 * layout.scale.max(0.9)).max(layout.least_letters), weight: 700 };
-        let (center, line) = (layout.center.point(), truncate::<i32>(font.size * 10.0));
-        let full = (font.width(labels::PARTITION) + line, (2 * line).max(SMALL_TAG));
+        let center = layout.center.point();
+        let [full, small] = tag_sizes(layout);
         let free = |place: Point, (width, height): (i32, i32)| {
             let area = Area::around(place, width, height);
             (layout.stage().contains(area) && !taken.iter().any(|other| other.meets(area)))
@@ -63,7 +104,7 @@ impl Split<'_> {
             let areas = places.filter_map(|place| free(place, size));
             areas.filter(|it| is_ring || self.is_between_sides(it.middle())).min_by_key(distance)
         };
-        let small = (SMALL_TAG, SMALL_TAG);
+
         let area = free(center, full).filter(|_| is_ring).or_else(|| on_cut(full));
         let area = area.or_else(|| on_cut(small));
         let is_scattered = is_ring || self.cut.is_empty();
@@ -74,26 +115,7 @@ impl Split<'_> {
             return None;
         }
         let area = area.unwrap_or_else(|| Area::around(center, SMALL_TAG, SMALL_TAG));
-        let (place, is_short) = (area.middle(), area.width == SMALL_TAG);
-        let at = |x: i32, y: i32| point_attr(Point { x: place.x + x, y: place.y + y });
-        let content = match is_short {
-            true => Role::TagCross.path(format!(
-                "M{}L{}M{}L{}",
-                at(-50, -50),
-                at(50, 50),
-                at(50, -50),
-                at(-50, 50)
-            )),
-            false => {
-                Mark::Text(font.label(labels::PARTITION, place, Anchor::Middle, Role::TagText))
-            }
-        };
-        Some(PartitionTag {
-            area,
-            marks: vec![Role::Tag.boxed(area, area.height / 2), content],
-            place,
-            is_short,
-        })
+        Some(tag(layout, area))
     }
 
     /// Returns true if a place is about as far from another side's cards as from the nearest card.
@@ -119,7 +141,7 @@ impl Split<'_> {
         let is_whole = !self.cut.is_empty()
             && neighbors.all(|(one, next)| faults.blocks(one, next) || faults.blocks(next, one));
         let mut whole = if is_whole { self.cut.clone() } else { Vec::new() };
-        let mut crossings = if is_whole { &self.crossings[..] } else { &[] };
+
         let pairs = (1..=count).flat_map(|one| (one + 1..=count).map(move |other| (one, other)));
         let cut = |((one, other), id): ((usize, usize), u32)| {
             let links = side(one).flat_map(|one| side(other).map(move |other| (one, other)));
@@ -138,19 +160,7 @@ impl Split<'_> {
                 };
             let [from, to] = [-REACH, REACH].map(|aside| line.beside(line.at(0.5), 0.0, aside));
             whole.extend((!is_whole).then_some(Route { from, to }));
-            let mut path = String::new();
-            let is_outside =
-                |it: &Route| it.at(0.5).distance(self.layout.center) >= self.ring_radius;
-            let outside = dashes(&std::mem::take(&mut whole)).into_iter().filter(is_outside);
-            for dash in outside.chain(dashes(std::mem::take(&mut crossings))) {
-                if taken.iter().all(|area| dash.part_within(*area).is_none()) {
-                    path += &format!(
-                        "M{}L{}",
-                        point_attr(dash.from.point()),
-                        point_attr(dash.to.point())
-                    );
-                }
-            }
+            let path = dashes(&std::mem::take(&mut whole), taken);
             Some(CutLine { id, path: path.into(), arrows: arrows.into() })
         };
         pairs.zip(0..).filter_map(cut).collect()
@@ -158,7 +168,7 @@ impl Split<'_> {
 }
 
 /// Returns an arrow across the gap, in the middle of `line`.
-fn arrow(line: Route) -> String {
+pub(crate) fn arrow(line: Route) -> String {
     let length = (line.from.distance(line.to) / 2.0).clamp(5.0, REACH);
     let head = (length * 0.5).min(9.0);
     let at = |ahead: f64, aside: f64| point_attr(line.beside(line.at(0.5), ahead, aside).point());

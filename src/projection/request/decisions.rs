@@ -24,6 +24,7 @@ impl RequestView<'_> {
                     && let Some(phase) = one.phase
                 {
                     one.filled = *filled;
+                    one.in_quorum.push(Replica::own(*from));
                     one.answer(Replica::own(*from), true, |asked| {
                         ReplicaAnswer::vote_for(phase, at.since(asked).as_us())
                     });

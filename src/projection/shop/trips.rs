@@ -2,10 +2,12 @@
 //! request has ended and travels slowly enough to be seen: to the node it asked, then to its cart on the ring.
 
 use crate::checked::narrow;
+use crate::dynamo::ids::Endpoint;
 use crate::projection::layout::{Layout, PointF, tenths};
 use crate::projection::ring::turn;
-use crate::scene::{Area, Hue, Point, Role, Shape, push_point, px};
-use crate::sim::traffic::{Fate, Shop, Trip};
+use crate::projection::views::Geometry;
+use crate::scene::{Area, FlightRole, Hue, Point, Role, Shape, push_point, px};
+use crate::sim::traffic::{FIRST_SHOPPER, Fate, Shop, Trip};
 use crate::time::SimTime;
 use std::rc::Rc;
 
@@ -19,7 +21,7 @@ const RADIUS: f64 = 3.0;
 pub(in crate::projection) fn trips(
     shop: &Shop,
     layout: &Layout,
-    has_ring: bool,
+    geometry: Option<&Geometry>,
     now: SimTime,
 ) -> Rc<[Shape]> {
     // Without a card, the shoppers come from above.
@@ -36,15 +38,22 @@ pub(in crate::projection) fn trips(
         let Some(card) = layout.nodes.get(usize::from(trip.node.0)).filter(|_| gone < 1.0) else {
             continue;
         };
-        let (from, via) = (spot(*door, trip), spot(*card, trip));
-        let first_leg = if has_ring { FIRST_LEG } else { 1.0 };
-        let (place, fate) = if gone < first_leg {
+        let (place, fate) = match geometry {
             // Without a second leg, a dot has to show its fate on the way.
-            (from.towards(via, gone / first_leg), if has_ring { Fate::Saved } else { trip.fate })
-        } else {
-            let cart = layout.at(turn(trip.key.position), layout.radius);
-            let edge = PointF::from(card.nearest(cart.point()));
-            (edge.towards(cart, (gone - first_leg) / (1.0 - first_leg)), trip.fate)
+            None => (spot(*door, trip).towards(spot(*card, trip), gone), trip.fate),
+            Some(geometry) if gone < FIRST_LEG => {
+                let way = geometry.way(
+                    Endpoint::Client(FIRST_SHOPPER),
+                    Endpoint::Node(trip.node),
+                    FlightRole::Request,
+                );
+                let lane = Area::around(way.at(gone / FIRST_LEG).point(), 8 * radius, 8 * radius);
+                (spot(lane, trip), Fate::Saved)
+            }
+            Some(geometry) => {
+                let part = (gone - FIRST_LEG) / (1.0 - FIRST_LEG);
+                (geometry.toward_position(trip.node, turn(trip.key.position), part), trip.fate)
+            }
         };
         let (path, shape) = match fate {
             Fate::Saved => (&mut paths[0], &dot),

@@ -17,6 +17,11 @@ use crate::text::terms::noun;
 use crate::text::why::Wording;
 
 impl TraceIndex {
+    /// Returns true if the write replaced siblings.
+    pub(crate) fn is_merge(&self, write: crate::dynamo::ids::OpId) -> bool {
+        self.mergers.contains(&write)
+    }
+
     /// Compares a node's new copy with the one before.
     pub(super) fn compare(
         &mut self,

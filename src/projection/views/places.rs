@@ -3,7 +3,7 @@
 
 mod seats;
 
-use super::{Arranged, Moment, RingCache};
+use super::{Arranged, Moment};
 use crate::checked::narrow;
 use crate::dynamo::data_centers::{CenterId, DataCenters};
 use crate::projection::layout::Layout;
@@ -40,13 +40,17 @@ pub(crate) fn nodes_at<'a>(
 }
 
 /// Draws the places, or the ring if their cards don't fit.
-pub(super) fn draw(moment: Moment<'_>, stage: &Layout, cache: &mut RingCache) -> Option<Arranged> {
+pub(super) fn draw(
+    moment: Moment<'_>,
+    stage: &Layout,
+    ring: &mut dyn FnMut() -> Arranged,
+) -> Option<Arranged> {
     let (world, selection) = (moment.history.world(), moment.selection);
     let all = world.names().data_centers.as_ref()?;
     let state = State { world, all };
     let buttons = if selection.offers_settings { state.buttons() } else { Vec::new() };
     let Some(seats) = seats::arrange(stage, all, selection.offers_settings) else {
-        let mut ring = cache.draw(moment, stage);
+        let mut ring = ring();
         Rc::make_mut(&mut ring.drawing).place_buttons = buttons;
         return Some(ring);
     };

@@ -1,162 +1,218 @@
-//! The Ring view: tokens on a circle, and the key's walk clockwise until it has met N distinct nodes (Dynamo
-//! paper, section 4.3).
+//! The Ring view: nodes on a circle, the key's walk clockwise until it has met N distinct ones (Dynamo paper,
+//! section 4.3), and a request's quorum in the middle. It draws only from the table of facts.
 
 mod band;
-mod discs;
-mod numbers;
-mod place;
+mod frame;
+mod geometry;
+mod hub;
+mod lanes;
+mod lettering;
+mod outside;
 mod seats;
-mod shop;
-mod trail;
+mod sectors;
+mod shelves;
+mod track;
 mod walk;
-mod words;
 
-use super::sketch::island;
-use super::{Arranged, Memo, Moment};
-use crate::dynamo::ids::{Key, NodeId};
-use crate::dynamo::ring::Ring;
-use crate::dynamo::ring::given::GivenRing;
-use crate::projection::layout::{Layout, tenths};
-use crate::projection::partition::{Collar, Ground};
-use crate::projection::shop::on_stage;
-use crate::scene::{Band, Drawing, KeyMark, Label};
-use crate::sim::world::{Health, Host, World};
-use discs::Discs;
-use shop::ShopFacts;
+pub(in crate::projection) use geometry::Geometry;
+
+use super::{Arranged, Memo};
+use crate::projection::cast::{arrow, client, disc};
+use crate::projection::facts::{Facts, Hop, RingFacts};
+use crate::projection::layout::Layout;
+use crate::projection::partition::Ground;
+use crate::scene::{
+    Area, Band, Cast, ClientGlyph, CutLine, Drawing, GroupArea, Hue, KeyMark, Label, Mark,
+    NodeGlyph, PartitionTag, Piece, PowerButton, Role, Shape, Spot, SpotTarget, Subject,
+};
+use crate::sim::flight::{Flight, Loss};
+use crate::time::SimTime;
+use lettering::Lettering;
+use std::ops::Range;
 use std::rc::Rc;
-use walk::Walk;
+use track::Track;
 
-/// The ring as values, for library users who draw it themselves, and the words in its middle.
-#[derive(Clone, Debug)]
-pub(in crate::projection) struct RingParts {
+/// What few steps change. A ring can have thousands of arcs.
+#[derive(Debug)]
+pub(in crate::projection) struct Backdrop {
+    pub geometry: Geometry,
     pub band: Rc<Band>,
+    pub grounds: Vec<GroupArea>,
+    key: Option<KeyMark>,
+    drawing: Drawing,
+    power_buttons: Rc<[PowerButton]>,
+    /// What nothing may cover, apart from the discs.
+    fixtures: Vec<Area>,
+    /// The clients' ways to the ring, where only messages go.
+    corridors: Vec<Area>,
+}
+
+/// The ring at one step.
+#[derive(Debug)]
+pub(in crate::projection) struct RingPicture {
+    pub backdrop: Rc<Backdrop>,
     pub key: Option<Rc<KeyMark>>,
+    pub nodes: Rc<[Rc<NodeGlyph>]>,
+    pub clients: Rc<[Rc<ClientGlyph>]>,
+    pub cast: Rc<Cast>,
     pub middle: Rc<Vec<Label>>,
-    pub collar: Option<Rc<Collar>>,
+    pub cuts: Vec<CutLine>,
+    pub tag: Option<PartitionTag>,
+    /// What a message's label may not cover.
+    pub obstacles: Vec<Area>,
+    wait: Option<Range<SimTime>>,
 }
 
-impl RingParts {
-    pub(super) fn none(layout: &Layout) -> Self {
-        let band = Band {
-            center: layout.center.point(),
-            radius: tenths(layout.radius),
-            thickness: tenths(layout.thickness),
-            arcs: Vec::new(),
-            owners: Vec::new(),
-            numbers: Vec::new(),
-        };
-        Self { band: Rc::new(band), key: None, middle: Rc::default(), collar: None }
-    }
-}
+type Setting = Rc<(Layout, RingFacts)>;
 
-/// Everything that the picture depends on, besides the layout.
-#[derive(Debug, PartialEq)]
-struct Facts {
-    ring: Rc<Ring>,
-    /// The rings at the branch's two ends, which have the tokens of nodes that have left or are still joining.
-    end_rings: [Rc<Ring>; 2],
-    /// Indexed by node ID.
-    names: Vec<Rc<str>>,
-    key: Key,
-    /// Empty if no key is selected.
-    key_name: Rc<str>,
-    /// The key's position, if the file gave the ring in numbers.
-    key_number: Option<i64>,
-    /// The given ring, if its numbers are shown.
-    numbered: Option<Rc<GivenRing>>,
-    n: u8,
-    /// Whether to hide who owns the key: the walk, the replicas and the colors of the arcs.
-    hides_walk: bool,
-    /// The nodes that keep a copy of the key for a replica.
-    stand_ins: Vec<NodeId>,
-    down: Vec<NodeId>,
-    /// Set if the ring shows the shop's carts instead of one key.
-    shop: Option<ShopFacts>,
-    is_split: bool,
-    /// These take the place of the walk's arrow and of the words in the middle.
-    hops: Vec<trail::Hop>,
-}
-
-impl Facts {
-    fn of(moment @ Moment { history, selection, key, .. }: Moment<'_>) -> Self {
-        let world = history.world();
-        let ring_of = |world: &World| Rc::clone(&world.cluster().view.ring);
-        let has_copy = |host: &&Host| host.node.store().hinted().any(|(_, of, _)| of == key.id);
-        let down = world.hosts().iter().filter(|host| host.health == Health::Down);
-        let shop = on_stage(history).map(|shop| ShopFacts::of(world, shop));
-        let key_name = selection.key_alias.as_ref().unwrap_or(&selection.key);
-        Self {
-            ring: ring_of(world),
-            end_rings: [ring_of(history.beginning()), ring_of(history.edge_world())],
-            names: world.names().nodes.clone(),
-            key,
-            key_name: if shop.is_some() { Rc::default() } else { Rc::clone(key_name) },
-            key_number: world.names().number_at(key.position),
-            numbered: world.names().numbered_ring().filter(|_| shop.is_none()).cloned(),
-            n: world.cluster().policy.quorum.n,
-            hides_walk: selection.withheld == Some(crate::scene::Withheld::Replicas),
-            stand_ins: world.hosts().iter().filter(has_copy).map(|host| host.node.id()).collect(),
-            down: down.map(|host| host.node.id()).collect(),
-            hops: if shop.is_none() && world.faults().cuts.is_empty() {
-                trail::hops(moment)
-            } else {
-                Vec::new()
-            },
-            shop,
-            is_split: !world.faults().cuts.is_empty(),
-        }
-    }
-
-    /// Returns the number of the token with this index, if the ring shows numbers.
-    fn token_number(&self, token: usize) -> Option<i64> {
-        self.numbered.as_ref()?.whole_number_at(self.ring.tokens().get(token)?.position)
-    }
-
-    /// Returns true if some node has several tokens, so a walk can meet it twice.
-    fn has_virtual_nodes(&self) -> bool {
-        let mut is_seen = vec![false; self.names.len()];
-        let mut owners = self.ring.tokens().iter().map(|token| usize::from(token.owner.0));
-        owners.any(|owner| std::mem::replace(&mut is_seen[owner], true))
-    }
-
-    fn name(&self, node: NodeId) -> &Rc<str> {
-        &self.names[usize::from(node.0)]
-    }
-}
-
-/// The last picture. A ring can have thousands of arcs, and few steps change it.
 #[derive(Debug, Default)]
-pub(super) struct RingCache(Memo<(Layout, Facts), Arranged>);
+pub(super) struct RingCache {
+    backdrop: Memo<Setting, Rc<Backdrop>>,
+    picture: Memo<(Setting, Rc<Facts>), Arranged>,
+}
 
 impl RingCache {
-    pub(super) fn draw(&mut self, moment: Moment<'_>, stage: &Layout) -> Arranged {
-        self.0.get((stage.clone(), Facts::of(moment)), |(stage, facts)| draw(facts, stage))
+    pub(super) fn draw(&mut self, ring: RingFacts, facts: &Rc<Facts>, stage: &Layout) -> Arranged {
+        // Only cards are sized and ordered by these.
+        let stage = Layout { contents: Rc::default(), sides: Rc::default(), ..stage.clone() };
+        self.picture.get((Rc::new((stage, ring)), Rc::clone(facts)), |(setting, facts)| {
+            let (stage, ring) = &**setting;
+            draw(
+                &self.backdrop.get(Rc::clone(setting), |_| Rc::new(Backdrop::of(ring, stage))),
+                ring,
+                facts,
+            )
+        })
     }
 }
 
-fn draw(facts: &Facts, stage: &Layout) -> Arranged {
-    let mut layout = place::place(facts, stage);
-    let walk = Walk::of(facts);
-    let discs = Discs::place(facts, &layout, &walk);
-    discs.seat(facts, &mut layout);
-    let mut drawing = Drawing::default();
-    let (rim, has_all) = (1.3 * discs.radius, discs.shown.len() == facts.ring.tokens().len());
-    let tokens = discs.shown.iter().map(|disc| (disc.owner, disc.turn));
-    let collar = Collar::of(&layout, tokens, rim).filter(|_| facts.is_split && has_all);
-    let reach = if collar.is_some() { -rim } else { rim };
-    drawing.below.extend(facts.is_split.then(|| island(&layout, reach)));
-    drawing.below.extend(discs.stems(facts, &layout));
-    drawing.below.extend(band::arcs(facts, &layout, &walk));
-    drawing.below.extend(discs.arrow(&layout, &walk).filter(|_| facts.hops.is_empty()));
-    discs.draw(facts, &layout, &mut drawing);
-    let (key_labels, mut middle) = words::draw(facts, &layout, &walk, &discs, &mut drawing);
-    middle.retain(|_| facts.hops.is_empty());
-    trail::draw(facts, &layout, &discs, &mut drawing);
-    let ring = RingParts {
-        band: Rc::new(band::values(facts, &layout, &walk, &discs)),
-        key: band::key_values(facts, &layout, &walk, &discs, key_labels).map(Rc::new),
-        middle: Rc::new(middle),
-        collar: collar.map(Rc::new),
+impl Backdrop {
+    fn of(facts: &RingFacts, stage: &Layout) -> Self {
+        let geometry = Geometry::of(facts, stage);
+        let track = Track::of(&geometry, facts);
+        let mut drawing = track.draw();
+        let power_buttons =
+            if stage.has_controls() { geometry.power_buttons() } else { Vec::new() };
+        let corridors = geometry.lanes.corridors();
+        let mut fixtures = geometry.layout.clients.clone();
+        fixtures.extend(geometry.frame.banner);
+        fixtures.extend(power_buttons.iter().map(|it| it.area.grown(-it.area.width / 8)));
+        let lettering = Lettering::of(&track);
+        let key_labels = lettering.key_labels(&[&fixtures[..], &corridors].concat());
+        fixtures.extend(lettering.labels.iter().chain(key_labels.first()).map(|label| label.area));
+        fixtures.extend(track.key_dot());
+        if geometry.seats.has_band {
+            fixtures.extend(track.stops.iter().map(|stop| stop.area));
+        }
+        drawing.spots.extend(
+            key_labels.first().map(|name| Spot { area: name.area, target: SpotTarget::Key }),
+        );
+        drawing.above.push(texts(&lettering.labels));
+        Self {
+            band: Rc::new(band::values(&track)),
+            key: band::key_values(&track, key_labels),
+            grounds: geometry.grounds(),
+            drawing,
+            power_buttons: power_buttons.into(),
+            fixtures,
+            corridors,
+            geometry,
+        }
+    }
+}
+
+fn texts(labels: &[Label]) -> Shape {
+    Shape { hue: Hue::Accent, marks: labels.iter().cloned().map(Mark::Text).collect() }
+}
+
+fn draw(backdrop: &Rc<Backdrop>, ring: &RingFacts, facts: &Facts) -> Arranged {
+    let geometry = &backdrop.geometry;
+    let layout = &geometry.layout;
+    let shelves =
+        shelves::draw(geometry, facts, &[&backdrop.fixtures[..], &backdrop.corridors].concat());
+    let hub = geometry.hub(ring, facts);
+    let mut obstacles: Vec<Area> = shelves.iter().flatten().map(|piece| piece.area).collect();
+    let mut key = backdrop.key.clone();
+    let mut drawing = Drawing { description: hub.description.into(), ..backdrop.drawing.clone() };
+    if let Some(KeyMark { labels, .. }) = &mut key {
+        labels.retain(|it| {
+            it.role != Role::KeyHash.class() || !obstacles.iter().any(|area| area.meets(it.area))
+        });
+        obstacles.extend(labels.iter().map(|label| label.area));
+        drawing.above.push(texts(labels));
+    }
+    let rooms = layout.clients.iter().zip(&geometry.client_forms);
+    let clients = facts.clients.iter().zip(rooms).map(|(row, (room, form))| {
+        let (area, marks) = client::draw(layout, facts, row, *room, *form);
+        row.drawn(area, marks)
+    });
+    let clients: Rc<[Rc<ClientGlyph>]> = clients.collect();
+    let cuts = geometry.cuts(ring, &Vec::from_iter(clients.iter().map(|it| it.area)), &obstacles);
+    obstacles.extend(backdrop.fixtures.iter().chain(&layout.nodes));
+    obstacles.extend(hub.words.iter().map(|label| label.area));
+    obstacles.extend(hub.pieces.iter().filter(|it| it.subject != Subject::Hub).map(|it| it.area));
+    let tag = geometry.partition_tag(ring, &[&obstacles[..], &backdrop.corridors].concat());
+    let tag = tag.or_else(|| geometry.partition_tag(ring, &obstacles));
+    obstacles.extend(tag.as_ref().map(|tag| tag.area));
+    let mut cast = Cast {
+        nodes: Vec::new(),
+        arrows: arrows(geometry, &facts.hops).into(),
+        hub: hub.pieces.into(),
+        power_buttons: Rc::clone(&backdrop.power_buttons),
     };
-    Arranged { ring, ..Arranged::new(layout, drawing, Ground::Around) }
+    let mut nodes = Vec::new();
+    for ((row, area), shelf) in facts.nodes.iter().zip(&layout.nodes).zip(shelves) {
+        let pieces = [disc::pieces(layout, *area, row), shelf].concat();
+        nodes.push(row.drawn(*area, pieces.iter().flat_map(|piece| piece.marks.clone()).collect()));
+        cast.nodes.push(pieces.into());
+    }
+    let picture = RingPicture {
+        backdrop: Rc::clone(backdrop),
+        key: key.map(Rc::new),
+        nodes: nodes.into(),
+        clients,
+        cast: Rc::new(cast),
+        middle: Rc::new(hub.words),
+        cuts,
+        tag,
+        obstacles,
+        wait: facts.request.as_ref().and_then(|it| it.wait.clone()),
+    };
+    Arranged {
+        ring: Some(Rc::new(picture)),
+        ..Arranged::new(layout.clone(), drawing, Ground::Around)
+    }
+}
+
+/// Draws the hops. Those that are lost at the same place share a cross, and no arrow runs over one.
+fn arrows(geometry: &Geometry, hops: &[Hop]) -> Vec<Piece> {
+    let mut arrows = Vec::new();
+    let mut crossed: Vec<Piece> = Vec::new();
+    for hop in hops {
+        let Hop { from, to, role, loss, gone } = *hop;
+        let way = match loss {
+            None => geometry.way(from, to, role),
+            Some(Loss::Partition) => geometry.lost_way(from, to, role, Loss::Partition),
+            Some(loss) => geometry
+                .lost_way(from, to, role, loss)
+                .until(f64::from(gone) / f64::from(Flight::WHOLE_WAY)),
+        };
+        let mut piece = arrow::draw(&geometry.layout, hop, &way);
+        if loss.is_some()
+            && !crossed.iter().any(|it| it.area.grown(-it.area.width / 4).meets(piece.area))
+        {
+            crossed.push(piece);
+        } else {
+            piece.marks.truncate(1);
+            arrows.push(piece);
+        }
+    }
+    arrows.extend(crossed);
+    arrows
+}
+
+impl RingPicture {
+    pub fn countdown(&self, now: SimTime) -> Rc<[Shape]> {
+        self.wait.iter().map(|wait| self.backdrop.geometry.countdown(wait, now)).collect()
+    }
 }

@@ -41,8 +41,7 @@ pub(super) fn line(from: Point, to: Point, role: Role) -> Mark {
 }
 
 pub(super) fn polyline(points: impl IntoIterator<Item = Point>, role: Role) -> Mark {
-    let points: Vec<String> = points.into_iter().map(point_attr).collect();
-    role.path(format!("M{}", points.join("L")))
+    role.path(crate::scene::polyline(&Vec::from_iter(points)))
 }
 
 /// Returns a line with an arrowhead at `to`.

@@ -63,6 +63,10 @@ pub(crate) fn version_count(count: usize) -> [String; 2] {
     [format!("{count} versions"), format!("{count} carts")]
 }
 
+pub(crate) fn item_count(count: usize) -> String {
+    log::many(count, "item")
+}
+
 /// Says how many keys a node stores, as in "148 carts".
 pub(crate) fn key_count(count: KeyCount) -> String {
     log::many(count.keys, if count.are_carts { "cart" } else { "key" })
@@ -97,7 +101,7 @@ pub(crate) fn with_clock(values: &str, clock: &str) -> String {
     format!("{values} · {clock}")
 }
 
-pub(crate) fn doomed(text: &str) -> String {
+pub(crate) fn dropped(text: &str) -> String {
     format!("dropped: {text}")
 }
 

@@ -2,8 +2,6 @@
 
 use std::rc::Rc;
 
-pub(crate) const SKIP: &str = "skip";
-pub(crate) const STAND_IN: &str = "stand-in";
 pub(crate) const KEPT_BY: &str = "kept by";
 /// Stands for the replicas while a question asks for them.
 pub(crate) const UNKNOWN: &str = "?";
@@ -88,17 +86,4 @@ pub(crate) enum Errand {
     ReadRepair,
     AntiEntropy,
     Purge,
-}
-
-/// Returns two short lines for the middle of the ring.
-pub(crate) fn errand(errand: Errand, from: &str, nodes: &[&str]) -> [String; 2] {
-    let asked = format!("{from} was asked,");
-    let (what, link) = match errand {
-        Errand::Forward => (asked.as_str(), "passed it to"),
-        Errand::Handoff => ("hinted handoff", "to"),
-        Errand::ReadRepair => ("read repair", "of"),
-        Errand::AntiEntropy => ("anti-entropy", "fixed"),
-        Errand::Purge => ("tombstone", "purged:"),
-    };
-    [what.to_owned(), format!("{link} {}", nodes.join(", "))]
 }

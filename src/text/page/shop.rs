@@ -73,14 +73,8 @@ pub(crate) fn latency(length: SimDuration) -> String {
 }
 
 /// The words in the middle of the ring, the longest first.
-pub(crate) fn visited(count: usize) -> [Vec<String>; 2] {
-    [vec!["shoppers visit".to_owned(), carts(count)], vec![carts(count)]]
-}
-
-/// Replaces [`visited`] if visits to some carts fail.
-pub(crate) fn without_quorum(count: usize) -> [Vec<String>; 2] {
-    let have = if count == 1 { "has" } else { "have" };
-    [vec![carts(count), format!("{have} no quorum")], vec!["no quorum".to_owned()]]
+pub(crate) fn visited(count: usize) -> [String; 2] {
+    ["shoppers visit".to_owned(), carts(count)]
 }
 
 pub(crate) fn describe(all: usize, failing: usize) -> String {

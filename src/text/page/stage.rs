@@ -339,7 +339,7 @@ pub fn node_contents(node: &NodeGlyph) -> String {
 
 pub fn pill(label: &FlightLabel, status: FlightStatus) -> Cow<'static, str> {
     let text = super::flight(label);
-    if status == FlightStatus::Doomed { super::carts::doomed(&text).into() } else { text }
+    if status == FlightStatus::Lost { super::carts::dropped(&text).into() } else { text }
 }
 
 /// Returns the node list's title: the nodes that are down, or the node count if none are.

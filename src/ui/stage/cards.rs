@@ -2,8 +2,9 @@
 
 use super::cuts::group_class;
 use super::marks::marks;
+use super::pieces::Pieces;
 use super::press::{to_client, to_node};
-use crate::scene::{ClientGlyph, MemberStatus, NodeGlyph, Size};
+use crate::scene::{Area, Cast, ClientGlyph, MemberStatus, NodeGlyph, Piece, Size};
 use crate::ui::attributes::{color_class, state_class};
 use crate::ui::hooks::{Glide, use_glide};
 use std::rc::Rc;
@@ -13,11 +14,15 @@ use yew::prelude::*;
 pub(crate) struct NodeLayerProps {
     pub size: Size,
     pub nodes: Rc<[Rc<NodeGlyph>]>,
+    pub cast: Rc<Cast>,
 }
 
 #[component]
 pub(crate) fn NodeLayer(props: &NodeLayerProps) -> Html {
-    let card = |glyph: &Rc<NodeGlyph>| html! { <NodeCard key={glyph.id} size={props.size} glyph={glyph.clone()} /> };
+    let card = |glyph: &Rc<NodeGlyph>| {
+        let pieces = props.cast.nodes.get(usize::from(glyph.id)).cloned();
+        html! { <NodeCard key={glyph.id} size={props.size} glyph={glyph.clone()} {pieces} /> }
+    };
     html! { <g class="nodes">{ for props.nodes.iter().map(card) }</g> }
 }
 
@@ -25,6 +30,8 @@ pub(crate) fn NodeLayer(props: &NodeLayerProps) -> Html {
 struct NodeCardProps {
     size: Size,
     glyph: Rc<NodeGlyph>,
+    /// `None` in a view that draws cards.
+    pieces: Option<Rc<[Piece]>>,
 }
 
 /// Draws a node's card. Re-renders only when that node changes.
@@ -42,7 +49,13 @@ fn NodeCard(props: &NodeCardProps) -> Html {
         (glyph.member_status == MemberStatus::Left).then_some("has-left"),
         glyph.selected.then_some("is-selected"),
     );
-    html! { <g {class} ~style={style} data-leads-to={to_node(glyph.id)}>{ marks(&glyph.marks) }</g> }
+    let drawn = match &props.pieces {
+        Some(pieces) => {
+            html! { <Pieces pieces={pieces.clone()} size={props.size} anchor={glyph.area.middle()} /> }
+        }
+        None => marks(&glyph.marks),
+    };
+    html! { <g {class} ~style={style} data-leads-to={to_node(glyph.id)}>{ drawn }</g> }
 }
 
 #[derive(Properties, PartialEq)]
@@ -66,7 +79,8 @@ struct ClientCardProps {
 #[component]
 fn ClientCard(props: &ClientCardProps) -> Html {
     let glyph = &props.glyph;
-    let Glide { class, style } = use_glide(glyph.area, props.size);
+    // A card that only grows stays where it is.
+    let Glide { class, style } = use_glide(Area { height: 0, ..glyph.area }, props.size);
     let class = classes!("client", class, glyph.tone.class(), glyph.group.map(group_class));
     html! { <g {class} ~style={style} data-leads-to={to_client(glyph.id)}>{ marks(&glyph.marks) }</g> }
 }

@@ -105,7 +105,7 @@ fn preview(stage: &scene::Stage, (from, to): (Point, Point), sides: &[Vec<End>; 
         let class = if is_first { "cut-side pattern-1" } else { "cut-side pattern-2" };
         let Area { left, top, width, height } = glyph.area.grown(50);
         html! {
-            <rect key={glyph.id} {class} x={px(left)} y={px(top)} width={px(width)} height={px(height)} rx="14" />
+            <rect key={glyph.id} {class} x={px(left)} y={px(top)} width={px(width)} height={px(height)} rx={px(if width == height { width / 2 } else { 140 })} />
         }
     };
     let names = sides.each_ref().map(|side| side.iter().map(|end| stage.name(*end)).collect());

@@ -8,7 +8,6 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq)]
 pub(crate) struct GroupLayerProps {
     pub groups: Rc<Vec<GroupArea>>,
-    pub collar: Rc<Vec<GroupArea>>,
     pub cuts: Rc<Vec<CutLine>>,
 }
 
@@ -18,7 +17,7 @@ pub(crate) fn GroupLayer(props: &GroupLayerProps) -> Html {
     html! {
         <g class="groups">
             <g>{ for props.groups.iter().map(|group| ground(group, "group-outline")) }</g>
-            <g>{ for props.groups.iter().chain(props.collar.iter()).map(|group| ground(group, "group-area")) }</g>
+            <g>{ for props.groups.iter().map(|group| ground(group, "group-area")) }</g>
             <g>{ for props.cuts.iter().map(cut) }</g>
         </g>
     }

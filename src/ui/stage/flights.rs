@@ -82,12 +82,17 @@ pub(super) fn is_apart((flight, _): &(&FlightGlyph, &Point)) -> bool {
 
 /// Draws a message as a pill, as a disc if space is tight, or as a cross if it was lost.
 fn flight((flight, place): (&FlightGlyph, &Point)) -> Html {
-    let ink =
-        classes!("pill-text", flight.color.map(|color| classes!("letter", version_class(color))));
-    let cross = if flight.status == FlightStatus::Lost { "M-7 -7L7 7M7 -7L-7 7" } else { "" };
+    let cross = if flight.status == FlightStatus::Lost { "M-4 -4L4 4M4 -4L-4 4" } else { "" };
     let mut class = format!("flight {} {}", role_class(flight.role), fate_class(flight.status));
     if matches!(flight.label, FlightLabel::ClientReply(_, it) if it != RequestOutcome::Ok) {
         class.push_str(" is-failure");
+    }
+    if let Some(color) = flight.color {
+        class.push_str(" has-cart ");
+        class.push_str(version_class(color));
+    }
+    if flight.is_vain_retry() {
+        class.push_str(" is-retry");
     }
     if flight.selected {
         class.push_str(" is-selected");
@@ -97,8 +102,8 @@ fn flight((flight, place): (&FlightGlyph, &Point)) -> Html {
     }
     html! {
         <g key={flight.id} {class} data-message={flight.id.to_string()} transform={translate(*place)}>
-            <rect class="pill" x={px(-flight.width / 2)} y="-0.95em" width={px(flight.width)} height="1.9em" rx="0.95em" />
-            <text class={ink} dy="0.35em">{ flight.text.clone() }</text>
+            <rect class="pill" x={px(-flight.width / 2)} y="-0.95em" width={px(flight.width)} height="1.9em" rx="0.45em" />
+            <text class="pill-text" dy="0.35em">{ flight.text.clone() }</text>
             <path class="lost-cross" d={cross} />
         </g>
     }

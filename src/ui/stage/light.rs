@@ -24,10 +24,13 @@ pub(crate) fn LightLayer(props: &LightLayerProps) -> Html {
 
 fn halo(of: String, card: Area) -> Html {
     // Neighbors can be 7 px apart.
-    let Area { left, top, width, height } =
-        card.grown((card.width / 40).min(card.height / 14).max(35));
+    let Area { left, top, width, height } = card.grown(if card.width == card.height {
+        card.width / 7
+    } else {
+        (card.width / 40).min(card.height / 14).max(35)
+    });
     html! {
         <rect key={of.clone()} class="halo" data-of={of} x={px(left)} y={px(top)} width={px(width)} height={px(height)}
-            rx={px(if width == height { height / 2 } else { card.height / 5 })} />
+            rx={px(if width == height { height / 2 } else { (card.height / 4).min(160) })} />
     }
 }

@@ -2,12 +2,14 @@
 //! kind share a path.
 
 use crate::scene::{FlightGlyph, FlightPath, FlightRole, FlightStatus, Point};
-use crate::ui::attributes::{ROLES, line, role_class};
+use crate::ui::attributes::{ROLES, role_class};
 use std::rc::Rc;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct TrailLayerProps {
+    /// Hundreds of curved trails would hide the ring.
+    pub is_crowded: bool,
     pub flights: Rc<[FlightGlyph]>,
     /// One position per flight.
     pub places: Rc<[Point]>,
@@ -30,10 +32,12 @@ fn ways(props: &TrailLayerProps, role: FlightRole, is_lost: bool) -> String {
     let mut path = String::new();
     for (number, (flight, place)) in props.flights.iter().zip(&*props.places).enumerate() {
         if flight.role == role
+            && !flight.is_vain_retry()
             && (flight.status == FlightStatus::Lost) == is_lost
             && let Some(flight_path) = wire_of(&props.flight_paths, flight.id, number)
+            && (flight_path.curve.is_empty() || !props.is_crowded)
         {
-            line(&mut path, flight_path.from, *place);
+            path += &flight_path.trail(*place);
         }
     }
     path

@@ -1,9 +1,8 @@
 //! Finds the tokens that the key's walk meets. Angles are in turns, clockwise from the top.
 
-use super::Facts;
 use crate::checked::saturate;
-use crate::dynamo::ids::NodeId;
-pub(super) use crate::projection::ring::turn;
+use crate::projection::facts::RingFacts;
+use crate::projection::ring::turn;
 use crate::scene::ArcPart;
 
 #[derive(Debug, Default)]
@@ -15,24 +14,20 @@ pub(super) struct Walk {
     /// What the walk does at each token, from the first to the last replica or stand-in.
     parts: Vec<ArcPart>,
     tokens: usize,
-    pub replicas: Vec<NodeId>,
     /// Whether the file lists the replicas, so that the ring's order doesn't explain them.
     pub is_fixed: bool,
 }
 
 impl Walk {
-    pub fn of(facts: &Facts) -> Self {
-        let Facts { ring, key, .. } = facts;
+    pub fn of(facts: &RingFacts) -> Self {
+        let RingFacts { ring, key, replicas, .. } = facts;
         let tokens = ring.tokens();
         if facts.key_name.is_empty() {
             return Self { tokens: tokens.len(), ..Self::default() };
         }
         let first = ring.first_token(key.position) as usize;
-        let replicas = if facts.hides_walk { Vec::new() } else { ring.primaries(*key, facts.n) };
         let is_fixed = ring.fixed_walk(key.id).is_some();
         let (mut parts, mut met, mut waiting) = (Vec::new(), Vec::new(), facts.stand_ins.clone());
-        // A dead node may still hold a hint, but it stands in for nobody.
-        waiting.retain(|node| !replicas.contains(node) && !facts.down.contains(node));
         waiting.retain(|node| tokens.iter().any(|token| token.owner == *node));
         for owner in tokens.iter().cycle().skip(first).take(tokens.len()).map(|token| token.owner) {
             let is_complete = met.len() == replicas.len();
@@ -51,14 +46,7 @@ impl Walk {
                 ArcPart::Outside
             });
         }
-        Self {
-            begins: Some(turn(key.position)),
-            first,
-            parts,
-            tokens: tokens.len(),
-            replicas,
-            is_fixed,
-        }
+        Self { begins: Some(turn(key.position)), first, parts, tokens: tokens.len(), is_fixed }
     }
 
     /// Returns what the walk does at the token with this index.

@@ -2,9 +2,10 @@
 
 use super::{cart, condition, handle, merging, put_and_get, siblings, target};
 use crate::app::{ClientMsg, DataType, Draft, Msg};
-use crate::scene::{ClientPanel, NodeName};
+use crate::scene::{Area, ClientPanel, NodeName, Size};
 use crate::text::page::{self, labels, workbench};
 use crate::ui::components::icons::{Icon, icon};
+use crate::ui::hooks::use_glide;
 use crate::ui::link::use_link;
 use crate::ui::shown::Shown;
 use std::rc::Rc;
@@ -21,6 +22,9 @@ pub(crate) struct ClientControlsProps {
     pub coordinators: Rc<[NodeName]>,
     /// Inline CSS for the card's position and font size.
     pub style: String,
+    /// The controls glide with their card.
+    pub card: Area,
+    pub stage: Size,
     /// Whether the nodes still have siblings. Another client may have merged them.
     pub has_conflict: bool,
     /// Closes the selected node's panel.
@@ -40,8 +44,9 @@ pub(crate) fn ClientControls(props: &ClientControlsProps) -> Html {
     let show = props.on_show.reform(move |_| Shown::Client(client));
     let more = workbench::client_panel(&panel.name);
     let can_merge = panel.can_merge;
+    let glide = use_glide(Area { height: 0, ..props.card }, props.stage);
     html! {
-        <div class={classes!("client-controls", (can_merge && props.has_conflict).then_some("has-conflict"))} ~style={props.style.clone()} role="group" aria-label={panel.name.clone()}
+        <div class={classes!("client-controls", glide.class, (can_merge && props.has_conflict).then_some("has-conflict"))} ~style={format!("{};{}", props.style, glide.style)} role="group" aria-label={panel.name.clone()}
             aria-description={page::activity(panel.activity).to_string()} data-testid={handle("controls", client)}>
             <div class="controls-cart" role="group" aria-label={labels::CART}>
                 <button class="chip" hidden={left_out == 0} aria-label={workbench::more_items(left_out)} onclick={&show}>{ page::carts::REST }</button>

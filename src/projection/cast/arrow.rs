@@ -1,0 +1,44 @@
+//! The faint arrow that a message leaves. A lost message's ends in a cross.
+
+use super::disc::circle;
+use crate::dynamo::ids::Endpoint;
+use crate::projection::curve::Curve;
+use crate::projection::facts::Hop;
+use crate::projection::layout::Layout;
+use crate::scene::{Area, End, FlightRole, Piece, Point, Role, Subject, polyline};
+use std::rc::Rc;
+
+const HEAD: f64 = 6.5;
+/// The radius of the circle around a cross.
+pub(crate) const CROSS: f64 = 8.0;
+
+/// Draws the arrow. Its area is that of its end.
+pub(crate) fn draw(layout: &Layout, hop: &Hop, curve: &Curve) -> Piece {
+    let role = match hop.role {
+        FlightRole::Request | FlightRole::Gossip => Role::ArrowRequest,
+        FlightRole::Reply => Role::ArrowReply,
+        FlightRole::Hint => Role::ArrowHint,
+        FlightRole::Repair => Role::ArrowRepair,
+    };
+    let tip = curve.at(1.0).point();
+    let area = Area::around(tip, 0, 0).grown(layout.units(CROSS));
+    let marks = if hop.loss.is_some() {
+        let arm = layout.units(0.4 * CROSS);
+        let stroke = |rise: i32| {
+            polyline(&[-1, 1].map(|way| Point { x: tip.x + way * arm, y: tip.y + way * rise }))
+        };
+        let cross = Role::LossMark.path(stroke(arm) + &stroke(-arm));
+        vec![role.path(polyline(&curve.0)), circle(Role::LossMark, area), cross]
+    } else {
+        vec![role.path(curve.arrow(HEAD * layout.scale))]
+    };
+    let [from, to] = [hop.from, hop.to].map(|end| match end {
+        Endpoint::Node(node) => End::Node(node.0),
+        Endpoint::Client(client) => End::Client(client.0),
+    });
+    Piece::new(
+        Subject::Arrow { from, to, is_lost: hop.loss.is_some(), points: Rc::clone(&curve.0) },
+        area,
+        marks,
+    )
+}

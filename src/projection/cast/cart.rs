@@ -1,0 +1,143 @@
+//! A cart: a chip in its version's color, or a gray one if it's old. A sibling's clock is part of its chip.
+
+use super::{GAP_SMALL, TEXT_SMALL};
+use crate::checked::narrow;
+use crate::projection::chip::{CART_LINES_MAX, roles};
+use crate::projection::layout::{Layout, tenths};
+use crate::projection::typeset::Font;
+use crate::scene::{Anchor, Area, HeldValue, Mark, Point, Role, Size};
+use crate::text::page;
+
+/// A chip widens for one item up to this width, rather than cut it.
+const ITEM_MAX: f64 = 110.0;
+
+/// How much of a value a chip lists.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) enum Listing {
+    /// Up to three lines. A longer sibling lists how it differs, and the last line counts the rest.
+    Whole,
+    /// Up to two lines, and for a sibling only how it differs.
+    Difference,
+    /// Only its clock if it has one, and otherwise one line.
+    Least,
+}
+
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct ChipStyle {
+    pub letters: f64,
+    /// Where its lines wrap.
+    pub width: f64,
+    pub listing: Listing,
+    /// Whether the clock stands beside the items, instead of below them.
+    pub is_flat: bool,
+}
+
+/// A measured chip. Its parts are relative to its top left corner.
+#[derive(Clone)]
+pub(crate) struct Chip {
+    pub size: Size,
+    role: Role,
+    corner: i32,
+    lines: Vec<Line>,
+}
+
+#[derive(Clone)]
+struct Line {
+    text: String,
+    font: Font,
+    role: Role,
+    start: Point,
+}
+
+impl Chip {
+    pub fn of(layout: &Layout, value: &HeldValue, is_old: bool, style: ChipStyle) -> Self {
+        let font = layout.font(style.letters, 650);
+        let small = layout.font((style.letters - 1.5).max(TEXT_SMALL), 700);
+        let (role, clock_ink) = if is_old { (Role::ChipOld, Role::Why) } else { roles(value) };
+        let ink = if is_old { Role::ValueOld } else { Role::Value };
+        let padding = Point {
+            x: layout.units(style.letters - 6.5),
+            y: layout.units((style.letters - 8.0) * 0.7),
+        };
+        let room = layout.units(style.width);
+        let items = item_lines(layout, font, value, style);
+        let clock = value.clock.iter().flat_map(|clock| small.lines(clock, room));
+        let clock = clock.take(CART_LINES_MAX + 1).map(str::to_owned).collect();
+        let mut chip =
+            Self { size: Size::default(), role, corner: layout.units(5.5), lines: Vec::new() };
+        chip.write(items, font, ink, padding);
+        let next = match chip.size {
+            Size { width: 0, .. } => padding,
+            Size { width, .. } if style.is_flat => {
+                Point { x: width + layout.units(GAP_SMALL + 1.0), ..padding }
+            }
+            Size { height, .. } => Point { y: height, ..padding },
+        };
+        chip.write(clock, small, clock_ink, next);
+        chip.size =
+            Size { width: chip.size.width + padding.x, height: chip.size.height + padding.y };
+        chip
+    }
+
+    /// Returns a small square in the chip's color, for a node with no room for words.
+    pub fn swatch(self, layout: &Layout) -> Self {
+        let side = layout.units(9.0);
+        Self {
+            size: Size { width: side, height: side },
+            corner: side / 3,
+            lines: Vec::new(),
+            ..self
+        }
+    }
+
+    fn write(&mut self, texts: Vec<String>, font: Font, role: Role, corner: Point) {
+        let pitch = tenths(font.size * 1.17);
+        for (row, text) in texts.into_iter().enumerate() {
+            let top = corner.y + pitch * narrow::<i32>(row);
+            self.size.width = self.size.width.max(corner.x + font.width(&text));
+            self.size.height = self.size.height.max(top + pitch);
+            self.lines.push(Line {
+                text,
+                font,
+                role,
+                start: Point { y: top + pitch / 2, ..corner },
+            });
+        }
+    }
+
+    pub fn area(&self, corner: Point) -> Area {
+        Area { left: corner.x, top: corner.y, width: self.size.width, height: self.size.height }
+    }
+
+    pub fn marks(&self, corner: Point) -> Vec<Mark> {
+        let mut marks = vec![self.role.boxed(self.area(corner), self.corner)];
+        for Line { text, font, role, start } in &self.lines {
+            let at = Point { x: corner.x + start.x, y: corner.y + start.y };
+            marks.push(Mark::Text(font.label(text, at, Anchor::Start, *role)));
+        }
+        marks
+    }
+}
+
+fn item_lines(layout: &Layout, font: Font, value: &HeldValue, style: ChipStyle) -> Vec<String> {
+    let room = layout.units(style.width);
+    if value.items.is_empty() {
+        return vec![page::held(value).into_owned()];
+    }
+    let wrapped = |items: &[std::rc::Rc<str>], most: usize| {
+        let widest = items.iter().take(most).map(|item| font.width(item) + font.width(",")).max();
+        font.cart_lines(items, room.max(widest.unwrap_or(0).min(layout.units(ITEM_MAX))), most)
+    };
+    match style.listing {
+        Listing::Whole if wrapped(&value.items, CART_LINES_MAX + 1).len() <= CART_LINES_MAX => {
+            wrapped(&value.items, CART_LINES_MAX)
+        }
+        Listing::Whole => wrapped(value.telling_items(), CART_LINES_MAX),
+        Listing::Difference => wrapped(value.telling_items(), 2),
+        Listing::Least if value.clock.is_some() => Vec::new(),
+        Listing::Least if value.items.len() > 1 && font.width(&value.text) > room => {
+            vec![page::carts::item_count(value.items.len())]
+        }
+        Listing::Least => vec![font.fitted_version(value, room)],
+    }
+}

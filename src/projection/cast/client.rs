@@ -1,0 +1,202 @@
+//! A client: a card with its name, its last result, the carts of that result, and its context.
+
+use super::cart::{Chip, ChipStyle, Listing};
+use super::{GAP, GAP_SMALL, TEXT, TEXT_LARGE, TEXT_SMALL, slots};
+use crate::projection::facts::{ClientRow, Facts};
+use crate::projection::layout::Layout;
+use crate::scene::{Anchor, Area, CardTone, ClientForm, HeldValue, Mark, Point, Role};
+use crate::text::page::{self, cast as words};
+
+/// The page's cart and buttons end this far below the card's top (`.client-controls` in `www/workbench.css`).
+const CONTROLS_END: f64 = 96.0;
+/// The width of "via" and the menu's button, beside the name.
+const CONTROLS_BESIDE_NAME: f64 = 96.0;
+const LINE: f64 = 15.0;
+
+struct Card<'a> {
+    layout: &'a Layout,
+    /// The space below what has been written.
+    rest: Area,
+    marks: Vec<Mark>,
+}
+
+/// Draws a card from the top of `room`, and only as far down as its contents go. Returns its area and marks.
+pub(in crate::projection) fn draw(
+    layout: &Layout,
+    facts: &Facts,
+    row: &ClientRow,
+    room: Area,
+    form: ClientForm,
+) -> (Area, Vec<Mark>) {
+    let is_roomy = matches!(form, ClientForm::Controls | ClientForm::Card);
+    let across = layout.units(if is_roomy { 10.0 } else { 7.0 });
+    let down = layout.units(if is_roomy { GAP } else { GAP_SMALL });
+    let rest =
+        Area { left: room.left + across, width: room.width - 2 * across, ..room.grown(-down) };
+    let mut card = Card { layout, rest, marks: Vec::new() };
+    card.name(row, form);
+    if form == ClientForm::Controls {
+        card.take(room.top + layout.units(CONTROLS_END) - card.rest.top);
+    }
+    if form != ClientForm::Name {
+        card.result(facts, row, form);
+        card.details(row, is_roomy);
+    }
+    let area = Area { height: (card.rest.top + down - room.top).min(room.height), ..room };
+    card.marks.insert(0, Role::ClientPlate.boxed(area, across));
+    (area, card.marks)
+}
+
+impl Card<'_> {
+    fn take(&mut self, height: i32) -> Area {
+        let line = Area { height, ..self.rest };
+        self.rest.top += height;
+        self.rest.height -= height;
+        line
+    }
+
+    fn name(&mut self, row: &ClientRow, form: ClientForm) {
+        let layout = self.layout;
+        let is_roomy = matches!(form, ClientForm::Controls | ClientForm::Card);
+        let line = self.take(layout.units(if is_roomy { 22.0 } else { 17.0 }));
+        let mut start = Point { x: line.left, ..line.middle() };
+        if form != ClientForm::Name {
+            self.marks.extend(person(layout, start));
+            start.x += layout.units(15.0);
+        }
+        let beside =
+            if form == ClientForm::Controls { layout.units(CONTROLS_BESIDE_NAME) } else { 0 };
+        let font = layout.font(if is_roomy { TEXT_LARGE } else { TEXT }, 700);
+        let name = font.fitted_name(&row.glyph.name, line.right() - start.x - beside);
+        self.marks.push(Mark::Text(font.label(&name, start, Anchor::Start, Role::ClientName)));
+    }
+
+    fn result(&mut self, facts: &Facts, row: &ClientRow, form: ClientForm) {
+        let layout = self.layout;
+        if row.text.tone == CardTone::Idle
+            && row.text.result == page::client_result(&page::ClientResult::Idle, "")
+        {
+            return;
+        }
+        let (height, letters) = match form {
+            ClientForm::Controls => (22.0, TEXT),
+            ClientForm::Card => (18.0, TEXT),
+            _ => (LINE, TEXT_SMALL),
+        };
+        let mut line = self.take(layout.units(height));
+        if form == ClientForm::Controls {
+            line.width -= layout.units(row.button);
+        }
+        if let Some(quorum) = &row.waits_for {
+            let width =
+                layout.units(17.0 * f64::from(quorum.needed.clamp(2, 3))).min(line.width * 2 / 5);
+            line.width -= width;
+            let small =
+                slots::draw(layout, facts, quorum, Area { left: line.right(), width, ..line });
+            self.marks.extend(small.pieces.into_iter().flat_map(|piece| piece.marks));
+            self.marks.extend(small.labels.into_iter().map(Mark::Text));
+        }
+        let font = layout.font(letters, 650);
+        let texts = if form == ClientForm::Row {
+            row.text.in_one_line().result
+        } else {
+            row.text.result.clone()
+        };
+        let start = Point { x: line.left, ..line.middle() };
+        let label = font.label(
+            &font.fitted(&texts, line.width),
+            start,
+            Anchor::Start,
+            Role::status(row.text.tone),
+        );
+        self.marks.push(Mark::Text(label));
+    }
+
+    fn details(&mut self, row: &ClientRow, is_roomy: bool) {
+        if row.text.why.is_empty() {
+            self.carts(&row.text.carts, is_roomy);
+        } else {
+            self.remark(&row.text.why, Role::Why);
+        }
+        if row.glyph.offset_us != 0 {
+            self.remark(&[page::clock_badge(row.glyph.offset_us)], Role::ClockOffset);
+        }
+        if let Some(context) = &row.context {
+            self.remark(&[words::context(context)], Role::Place);
+        }
+    }
+
+    /// Writes the longest wording that fits, if one does.
+    fn remark(&mut self, texts: &[String], role: Role) {
+        let font = self.layout.font(TEXT_SMALL, 550);
+        let height = self.layout.units(LINE);
+        if height <= self.rest.height
+            && let Some(text) = texts.iter().find(|it| font.width(it) <= self.rest.width)
+        {
+            let line = self.take(height);
+            self.marks.push(Mark::Text(font.label(
+                text,
+                Point { x: line.left, ..line.middle() },
+                Anchor::Start,
+                role,
+            )));
+        }
+    }
+
+    /// Draws the carts side by side, in the fullest style that fits. The result has said how many there are.
+    fn carts(&mut self, carts: &[HeldValue], is_roomy: bool) {
+        let layout = self.layout;
+        let gap = layout.units(GAP_SMALL);
+        if !(1..=3).contains(&carts.len()) {
+            return;
+        }
+        let width = f64::from(self.rest.width) / 10.0 / layout.scale / carts.len() as f64 - 10.0;
+        let full = ChipStyle {
+            letters: if is_roomy { TEXT } else { TEXT_SMALL },
+            width,
+            listing: Listing::Whole,
+            is_flat: false,
+        };
+        let small = ChipStyle { letters: TEXT_SMALL, ..full };
+        let short = ChipStyle { listing: Listing::Difference, width: width.max(54.0), ..small };
+        let least = ChipStyle { listing: Listing::Least, ..short };
+        let flat = ChipStyle { is_flat: carts.len() == 1, ..small };
+        let bare: Vec<HeldValue> =
+            carts.iter().map(|it| HeldValue { clock: None, ..it.clone() }).collect();
+        let options = [
+            (carts, flat),
+            (carts, full),
+            (carts, small),
+            (carts, short),
+            (&bare, small),
+            (&bare, short),
+            (carts, least),
+        ];
+        for (carts, style) in options {
+            let chips: Vec<Chip> =
+                carts.iter().map(|cart| Chip::of(layout, cart, false, style)).collect();
+            let width: i32 = chips.iter().map(|chip| chip.size.width + gap).sum();
+            let height = chips.iter().map(|chip| chip.size.height).max().unwrap_or(0) + gap;
+            if width - gap <= self.rest.width && height <= self.rest.height {
+                let line = self.take(height);
+                let mut corner = Point { x: line.left, y: line.top + gap / 3 };
+                for chip in chips {
+                    self.marks.extend(chip.marks(corner));
+                    corner.x += chip.size.width + gap;
+                }
+                return;
+            }
+        }
+    }
+}
+
+/// Returns the icon that tells a client from a node. `start` is the middle of its left edge.
+pub(crate) fn person(layout: &Layout, start: Point) -> [Mark; 2] {
+    [(-3.5, 6.0, 6.0), (3.2, 11.0, 5.5)].map(|(y, width, height)| {
+        let middle = Point { x: start.x + layout.units(5.5), y: start.y + layout.units(y) };
+        Role::Person.boxed(
+            Area::around(middle, layout.units(width), layout.units(height)),
+            layout.units(3.0),
+        )
+    })
+}

@@ -1,0 +1,125 @@
+//! The short note beside a node. It gives each of the disc's states a word.
+
+use crate::projection::facts::{Facts, NodeRow};
+use crate::projection::typeset::Font;
+use crate::scene::{NodeStatus, Role};
+use crate::text::page::{self, Texts, cast as words};
+
+/// One thing to say about a node.
+pub(crate) struct Remark {
+    pub texts: Texts,
+    pub role: Role,
+    /// Whether even the shortest note says it.
+    pub is_essential: bool,
+}
+
+impl Remark {
+    pub fn essential(texts: Texts, role: Role) -> Self {
+        Self { texts, role, is_essential: true }
+    }
+
+    fn optional(texts: Texts, role: Role) -> Self {
+        Self { texts, role, is_essential: false }
+    }
+}
+
+/// Returns a node's remarks, most important first.
+pub(in crate::projection) fn remarks(facts: &Facts, row: &NodeRow) -> Vec<Remark> {
+    let word = |text: &str| vec![text.to_owned()];
+    let node = &row.glyph;
+    let mut remarks = Vec::new();
+    match &node.status {
+        Some(status @ NodeStatus::Down) => {
+            remarks.push(Remark::essential(page::node_status(status), Role::StatusBad))
+        }
+        Some(status @ (NodeStatus::Paused(_) | NodeStatus::Changes(_))) => {
+            remarks.push(Remark::essential(page::node_status(status), Role::StatusWarning));
+        }
+        _ if row.coordinates && !facts.avoids_terms => {
+            remarks.push(Remark::optional(word(words::COORDINATES), Role::StatusActive));
+        }
+        _ => {}
+    }
+    remarks.extend(duty(facts, row).map(|texts| Remark::essential(texts, Role::StatusWarning)));
+    let failed = facts.request.as_ref().filter(|it| it.result.has_failed());
+    if !row.carts.is_empty() && row.carts.iter().all(|cart| cart.is_old) {
+        remarks.push(Remark::essential(word(words::OLD), Role::Status));
+    } else if failed.is_some_and(|it| row.carts.iter().any(|cart| cart.write == it.op)) {
+        remarks.push(Remark::optional(word(words::UNCONFIRMED), Role::StatusWarning));
+    } else if let Some(errand) = row.errand
+        && !facts.avoids_terms
+    {
+        remarks.push(Remark::optional(words::errand(errand), Role::StatusActive));
+    }
+    if node.offset_us != 0 {
+        remarks.push(Remark::optional(vec![page::clock_badge(node.offset_us)], Role::ClockOffset));
+    }
+    if remarks.len() < 2 {
+        remarks.extend(background(facts, row));
+    }
+    remarks
+}
+
+/// Says what a node does for other replicas.
+fn duty(facts: &Facts, row: &NodeRow) -> Option<Texts> {
+    let has_own = row.carts.iter().any(|cart| cart.kept_for.is_empty());
+    if !row.hints_for.is_empty() {
+        Some(words::hint_for(&facts.names(&row.hints_for)))
+    } else if !row.keeps_for.is_empty() {
+        let texts = if has_own { words::hint_for } else { words::kept_for };
+        Some(texts(&facts.names(&row.keeps_for)))
+    } else if !row.asked_for.is_empty() && row.glyph.status != Some(NodeStatus::Down) {
+        Some(words::stands_in_for(&facts.names(&row.asked_for)))
+    } else if row.load.is_some() && !row.glyph.hints_for.is_empty() {
+        Some(page::shop::keeps_for(&row.glyph.hints_for).into())
+    } else {
+        None
+    }
+}
+
+/// Returns what is worth saying about a node when little else is.
+fn background(facts: &Facts, row: &NodeRow) -> Option<Remark> {
+    let node = &row.glyph;
+    if let Some(percent) = row.load {
+        return Some(Remark::optional(page::shop::load(percent).into(), Role::Status));
+    }
+    match &node.status {
+        Some(NodeStatus::Lacks { is_coming: false, .. }) if row.carts.is_empty() => {
+            Some(Remark::optional(vec![words::NO_COPY.to_owned()], Role::Status))
+        }
+        Some(
+            status @ (NodeStatus::AwaitsFollow
+            | NodeStatus::LogsFor(_)
+            | NodeStatus::OldRing
+            | NodeStatus::Suspected(_)
+            | NodeStatus::UpdatedSince),
+        ) if !facts.avoids_terms => {
+            Some(Remark::optional(page::status_of(&node.name, status), Role::StatusWarning))
+        }
+        _ if row.shows_key_count => {
+            Some(Remark::optional(page::carts::key_counts(node.key_count?).into(), Role::Status))
+        }
+        _ => None,
+    }
+}
+
+/// Words the remarks for a width. A neutral one joins the line before it, if that has room.
+pub(crate) fn lines(remarks: &[&Remark], font: Font, room: i32) -> Vec<(String, Role)> {
+    let mut lines: Vec<(String, Role)> = Vec::new();
+    for Remark { texts, role, .. } in remarks {
+        let Some(text) = texts.iter().find(|text| font.width(text) <= room).or(texts.last()) else {
+            continue;
+        };
+        if *role == Role::Status
+            && let Some((last, _)) = lines.last_mut()
+        {
+            let joined = [last.as_str(), text].join(words::BETWEEN_NOTES);
+            if font.width(&joined) <= room {
+                *last = joined;
+                continue;
+            }
+        }
+        lines.push((text.clone(), *role));
+    }
+    lines
+}

@@ -1,0 +1,230 @@
+//! The table of facts: what is true of each node and client at one step. Pictures draw from it, so they can't
+//! disagree. Health and copies come from the world. Roles and counts come from the trace.
+
+mod copies;
+mod hops;
+mod ring;
+
+pub(super) use copies::{Copies, StoredCart};
+pub(super) use hops::Hop;
+pub(super) use ring::{RingFacts, ShopFacts};
+
+use super::client_card::{CardText, ClientCards, shoppers};
+use super::live_versions::LiveVersions;
+use super::nodes::NodeReader;
+use super::partition::Groups;
+use super::request::{QuorumProgress, RequestView};
+use super::ring::has_ring;
+use super::shop;
+use super::views::Moment;
+use crate::dynamo::ids::{NodeId, OpId};
+use crate::scene::{
+    Area, ClientGlyph, Mark, MemberStatus, NodeGlyph, NodeLook, NodeState, Size, StageView,
+    Withheld,
+};
+use crate::sim::command::Command;
+use crate::sim::trace::{TraceKind, place};
+use crate::text::page::ring::Errand;
+use std::rc::Rc;
+
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct Facts {
+    /// Indexed by node ID.
+    pub nodes: Vec<NodeRow>,
+    /// Indexed by client ID. If the branch has traffic, the shoppers come last.
+    pub clients: Vec<ClientRow>,
+    /// The request that the stage is about, from its start until the next action after its end.
+    pub request: Option<QuorumProgress>,
+    /// The messages that a still picture keeps.
+    pub hops: Vec<Hop>,
+    /// Whether the reader has yet to learn the field's terms.
+    pub avoids_terms: bool,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct NodeRow {
+    /// Its health, side and status. It has no place or marks yet.
+    pub glyph: NodeGlyph,
+    /// Its own versions of the key, and then those that it keeps for others.
+    pub carts: Vec<StoredCart>,
+    /// The replicas whose copy of the key it keeps as a stand-in.
+    pub keeps_for: Vec<NodeId>,
+    /// The replicas for which it has a coordinator's hint of the key.
+    pub hints_for: Vec<NodeId>,
+    /// The replicas in whose place the shown request asked it.
+    pub asked_for: Vec<NodeId>,
+    pub coordinates: bool,
+    /// What last happened to it, besides a request's own reads and writes.
+    pub errand: Option<Errand>,
+    /// Its percentage of the traffic's messages.
+    pub load: Option<u32>,
+    pub shows_key_count: bool,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct ClientRow {
+    /// It has no place or marks yet.
+    pub glyph: ClientGlyph,
+    pub text: CardText,
+    /// The width of the button beside its result, in unscaled CSS pixels.
+    pub button: f64,
+    /// The context that its pending put has sent, or else the one that its next put would.
+    pub context: Option<String>,
+    pub latest: Option<OpId>,
+    /// Its pending request, unless that is the shown one.
+    pub waits_for: Option<QuorumProgress>,
+}
+
+impl Facts {
+    pub fn of(moment: Moment<'_>, groups: &Groups) -> Self {
+        let Moment { index, history, selection, key, lost, now, extras, .. } = moment;
+        let world = history.world();
+        let trace = history.trace();
+        let focus = &extras.focus;
+        let mut latest = RequestView::of(index, trace, selection.request);
+        let is_old_failure =
+            |it: &RequestView<'_>| selection.request.is_none() && it.is_old_failure(index, trace);
+        if world.next_op().0 <= focus.earlier_requests
+            || latest.as_ref().is_some_and(is_old_failure)
+        {
+            latest = None;
+        }
+        let shows_load = selection.view == StageView::Ring && shop::on_stage(history).is_some();
+        let hides_copies = shows_load || selection.withheld.is_some_and(|it| it != Withheld::Sides);
+        let is_blank = match selection.view {
+            StageView::Keys | StageView::Repair if has_ring(world) => true,
+            StageView::Gossip | StageView::Load => true,
+            _ => hides_copies,
+        };
+        let no_versions = LiveVersions::default();
+        let live = if hides_copies { &no_versions } else { moment.live };
+        let nodes = NodeReader {
+            index,
+            world,
+            key,
+            live,
+            now,
+            selected: selection.node,
+            coordinators: RequestView::all_coordinators(index, world, trace, latest.as_ref()),
+            shows_load,
+            is_lesson: focus.is_lesson,
+            marks_hidden: selection.withheld == Some(Withheld::Value),
+        };
+        let clients =
+            ClientCards { index, trace, world, now, key: key.id, live, lost, selection, focus };
+        let mut facts = Self {
+            nodes: nodes.rows(groups, is_blank),
+            clients: clients.rows(groups),
+            request: None,
+            hops: Vec::new(),
+            avoids_terms: selection.key_alias.is_some(),
+        };
+        if history.edge_world().shop().is_some() {
+            facts.clients.push(shoppers(&clients));
+        }
+        if !is_blank {
+            let request = latest.map(|it| it.quorum(index, world));
+            facts.request = request.filter(|it| it.key == key.id && is_current(moment, it.op));
+            facts.add_roles(moment);
+        }
+        facts
+    }
+
+    fn add_roles(&mut self, moment: Moment<'_>) {
+        let world = moment.history.world();
+        let story = hops::Story::read(moment, self.request.as_ref());
+        self.hops = story.hops;
+        for (node, errand) in story.errands {
+            self.nodes[usize::from(node.0)].errand = Some(errand);
+        }
+        if let Some(request) = &self.request {
+            if let Some(node) = request.coordinator {
+                self.nodes[usize::from(node.0)].coordinates = true;
+            }
+            for stand_in in &request.stand_ins {
+                self.nodes[usize::from(stand_in.holder.0)].asked_for.push(stand_in.primary);
+            }
+        }
+        let shown = self.request.as_ref().map(|it| it.op);
+        for (row, client) in self.clients.iter_mut().zip(world.clients()) {
+            let other = client.pending.keys().rfind(|op| Some(**op) != shown);
+            let view = other
+                .and_then(|op| RequestView::of(moment.index, moment.history.trace(), Some(op.0)));
+            row.waits_for = view.map(|it| it.quorum(moment.index, world));
+        }
+    }
+
+    pub fn name(&self, node: NodeId) -> &Rc<str> {
+        &self.nodes[usize::from(node.0)].glyph.name
+    }
+
+    pub fn names(&self, nodes: &[NodeId]) -> Vec<Rc<str>> {
+        nodes.iter().map(|node| Rc::clone(self.name(*node))).collect()
+    }
+}
+
+/// Returns true if the request is selected, or nobody has acted since it ended.
+fn is_current(Moment { index, history, selection, .. }: Moment<'_>, op: OpId) -> bool {
+    let is_last_command = history.last_done().is_some_and(|it| it.command.request().is_some());
+    let Some(end) = index.ledger.get(op).and_then(|it| it.completed_event) else { return true };
+    if is_last_command || selection.request == Some(op.0) {
+        return true;
+    }
+    let trace = history.trace();
+    let mut later = trace[place(trace, end)..].iter();
+    !later.any(|event| matches!(&event.kind, TraceKind::Commanded(command) if is_action(command)))
+}
+
+/// Returns false for a command that only moves messages along.
+const fn is_action(command: &Command) -> bool {
+    !matches!(
+        command,
+        Command::Deliver(_)
+            | Command::Drop(_)
+            | Command::Handle(..)
+            | Command::TimeOut(_)
+            | Command::Finish(_)
+            | Command::ReleaseAll
+    )
+}
+
+impl NodeRow {
+    pub fn look(&self) -> NodeLook {
+        match self.glyph.state {
+            _ if self.glyph.member_status == MemberStatus::Left => NodeLook::Left,
+            NodeState::Down => NodeLook::Down,
+            NodeState::Paused => NodeLook::Paused,
+            NodeState::Up if self.glyph.replica.is_some() => NodeLook::Replica,
+            NodeState::Up if self.keeps_for.is_empty() && self.asked_for.is_empty() => {
+                NodeLook::Plain
+            }
+            NodeState::Up => NodeLook::StandIn,
+        }
+    }
+
+    /// Returns true if it has a copy of the key, or should have one.
+    pub fn is_holder(&self) -> bool {
+        self.glyph.replica.is_some() || !self.carts.is_empty()
+    }
+
+    #[expect(deprecated, reason = "fills in released fields")]
+    pub fn drawn(&self, area: Area, marks: Vec<Mark>) -> Rc<NodeGlyph> {
+        let radius = area.width.min(area.height) / 2;
+        Rc::new(NodeGlyph {
+            area,
+            marks,
+            place: area.middle(),
+            radius,
+            room: area.width,
+            ..self.glyph.clone()
+        })
+    }
+}
+
+impl ClientRow {
+    #[expect(deprecated, reason = "fills in released fields")]
+    pub fn drawn(&self, area: Area, marks: Vec<Mark>) -> Rc<ClientGlyph> {
+        let size = Size { width: area.width, height: area.height };
+        Rc::new(ClientGlyph { area, marks, place: area.middle(), size, ..self.glyph.clone() })
+    }
+}

@@ -1,0 +1,130 @@
+//! Reads every copy of one key, and judges which versions are old.
+
+use crate::dynamo::ids::{NodeId, OpId};
+use crate::dynamo::precedence::replaces;
+use crate::dynamo::quorum::plan::Replica;
+use crate::dynamo::reconcile;
+use crate::dynamo::version::{Record, Version};
+use crate::projection::live_versions::{LiveVersions, Source};
+use crate::scene::HeldValue;
+use crate::sort::Sorted;
+use std::rc::Rc;
+
+/// One version on one node.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct StoredCart {
+    pub value: HeldValue,
+    pub write: OpId,
+    /// Whether some node, even a dead one, has a version that replaces it.
+    pub is_old: bool,
+    /// Whether it replaced siblings.
+    pub is_merge: bool,
+    /// The replicas that it's meant for. Empty if it's in the node's own copy.
+    pub kept_for: Vec<NodeId>,
+}
+
+struct Stored<'a> {
+    replica: Replica,
+    record: &'a Rc<Record>,
+    /// A coordinator's hint holds one write, not the whole value.
+    is_hint: bool,
+}
+
+pub(crate) struct Copies<'a> {
+    source: Source<'a>,
+    live: &'a LiveVersions,
+    all: Vec<Stored<'a>>,
+    /// What would remain if all copies met.
+    newest: Vec<Rc<Version>>,
+}
+
+impl<'a> Copies<'a> {
+    pub fn of(source: Source<'a>, live: &'a LiveVersions) -> Self {
+        let Source { world, key, .. } = source;
+        let policy = &world.cluster().policy;
+        let mut all = Vec::new();
+        for host in world.hosts() {
+            let holder = host.node.id();
+            let store = host.node.store();
+            let mut add = |primary, record, is_hint| {
+                all.push(Stored { replica: Replica { holder, primary }, record, is_hint });
+            };
+            if let Some(own) = store.get(key, Replica::own(holder)) {
+                add(holder, own, false);
+            }
+            for (primary, _, record) in store.hinted().filter(|(_, of, _)| *of == key) {
+                add(primary, record, false);
+            }
+            // A leader's log for a follower isn't a hint.
+            if !policy.has_leaders() {
+                for hint in store.hints().iter().filter(|hint| hint.key.id == key) {
+                    add(hint.target, &hint.record, true);
+                }
+            }
+        }
+        let merged =
+            reconcile::of_answers(policy.versioning_of_copies(), all.iter().map(|it| it.record));
+        let newest = merged.map(|it| it.siblings.to_vec()).unwrap_or_default();
+        Self { source, live, all, newest }
+    }
+
+    fn on(&self, node: NodeId) -> impl DoubleEndedIterator<Item = &Stored<'a>> {
+        self.all.iter().filter(move |it| it.replica.holder == node)
+    }
+
+    /// Lists each version once. Only the latest of a coordinator's hints shows, and only if it has no copy.
+    pub fn carts(&self, node: NodeId) -> Vec<StoredCart> {
+        let mut shown: Vec<&Stored<'_>> = self.on(node).filter(|it| !it.is_hint).collect();
+        if shown.is_empty() {
+            shown.extend(self.on(node).next_back());
+        }
+        let mut found: Vec<(&Rc<Version>, StoredCart)> = Vec::new();
+        for copy in shown {
+            for version in &copy.record.siblings {
+                match found.iter_mut().find(|(known, _)| known.same_as(version)) {
+                    Some((_, cart)) if cart.kept_for.is_empty() => {}
+                    Some((_, cart)) => cart.kept_for.push(copy.replica.primary),
+                    None => found.push((version, self.cart(copy, version))),
+                }
+            }
+        }
+        let mut carts: Vec<StoredCart> = found.into_iter().map(|(_, cart)| cart).collect();
+        carts.order_by_key(|cart| (!cart.kept_for.is_empty(), cart.value.color));
+        carts
+    }
+
+    fn cart(&self, copy: &Stored<'_>, version: &Version) -> StoredCart {
+        let policy = &self.source.world.cluster().policy;
+        let mut newest = self.newest.iter();
+        let is_old = if copy.is_hint {
+            newest.any(|it| {
+                replaces(policy.versioning_of_copies(), it, version) && !it.holds_of(version)
+            })
+        } else {
+            !newest.any(|it| it.same_as(version))
+        };
+        let has_rival = !is_old && self.newest.len() > 1 && !policy.has_leaders();
+        let mut value =
+            self.live.value(self.source, version, has_rival || copy.record.siblings.len() > 1);
+        let is_merge = self.source.index.is_merge(version.origin);
+        if is_merge && !is_old {
+            value.clock = self.live.value(self.source, version, true).clock;
+        }
+        let kept_for =
+            if copy.replica.is_stand_in() { vec![copy.replica.primary] } else { Vec::new() };
+        StoredCart { value, write: version.origin, is_old, is_merge, kept_for }
+    }
+
+    pub fn kept_for(&self, node: NodeId) -> Vec<NodeId> {
+        let kept = self.on(node).filter(|it| !it.is_hint && it.replica.is_stand_in());
+        kept.map(|it| it.replica.primary).collect()
+    }
+
+    pub fn hints_for(&self, node: NodeId) -> Vec<NodeId> {
+        let mut targets: Vec<NodeId> =
+            self.on(node).filter(|it| it.is_hint).map(|it| it.replica.primary).collect();
+        targets.order();
+        targets.dedup();
+        targets
+    }
+}

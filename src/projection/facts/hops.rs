@@ -1,0 +1,161 @@
+//! Picks the messages that a still picture keeps: the shown request's, and the repairs since the last action.
+//! Each pair of endpoints keeps only the one that says most.
+
+use crate::dynamo::ids::{Endpoint, NodeId};
+use crate::dynamo::message::{Envelope, Message, MessageKind, Outcome};
+use crate::dynamo::note::Note;
+use crate::projection::messages::role;
+use crate::projection::request::QuorumProgress;
+use crate::projection::views::Moment;
+use crate::scene::FlightRole;
+use crate::sim::flight::{Flight, Loss};
+use crate::sim::trace::{Connection, TraceEvent, TraceKind, find, place};
+use crate::text::page::ring::Errand;
+
+/// The most events that one step reads. Gossip can add any number after a request.
+const EVENTS_MAX: usize = 20_000;
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) struct Hop {
+    pub from: Endpoint,
+    pub to: Endpoint,
+    pub role: FlightRole,
+    pub loss: Option<Loss>,
+    /// How far it got, in thousandths.
+    pub gone: u16,
+}
+
+impl Hop {
+    fn delivered(Envelope { from, to, message, .. }: &Envelope) -> Self {
+        Self { from: *from, to: *to, role: role(message), loss: None, gone: Flight::WHOLE_WAY }
+    }
+
+    fn joins(&self, other: &Self) -> bool {
+        [(other.from, other.to), (other.to, other.from)].contains(&(self.from, self.to))
+    }
+}
+
+#[derive(Default)]
+pub(super) struct Story {
+    pub hops: Vec<Hop>,
+    pub errands: Vec<(NodeId, Errand)>,
+}
+
+impl Story {
+    pub fn read(moment: Moment<'_>, request: Option<&QuorumProgress>) -> Self {
+        let Moment { history, index, extras, .. } = moment;
+        let trace = history.trace();
+        let invoked = request.and_then(|it| index.operations.get(&it.op)).map(|it| it.event);
+        let first = match (
+            invoked.into_iter().chain(extras.focus.first_event).min(),
+            history.last_done(),
+        ) {
+            (Some(event), _) => place(trace, event),
+            (None, Some(action)) => trace.partition_point(|event| event.at < action.at),
+            (None, None) => trace.len(),
+        };
+        let mut story = Self::default();
+        for event in trace[first..].iter().take(EVENTS_MAX) {
+            if let Some(request) = request {
+                story.read_request(moment, request, event);
+            }
+            story.read_repair(moment, event);
+        }
+        story.hops.retain(|hop| hop.from != hop.to && Some(hop.role) != moment.selection.hidden);
+        story
+    }
+
+    fn keep(&mut self, hop: Hop) {
+        self.hops.retain(|other| !other.joins(&hop));
+        self.hops.push(hop);
+    }
+
+    fn read_request(&mut self, moment: Moment<'_>, request: &QuorumProgress, event: &TraceEvent) {
+        let is_own = |flight: &Flight| {
+            let message = &flight.envelope.message;
+            message.op() == Some(request.op) && role(message) != FlightRole::Repair
+        };
+        match &event.kind {
+            TraceKind::Delivered(flight) if is_own(flight) => {
+                let hop = Hop::delivered(&flight.envelope);
+                if let (Message::Request(_), Endpoint::Node(node)) =
+                    (&flight.envelope.message, hop.from)
+                {
+                    self.note(moment, node, Errand::Forward);
+                }
+                if self.is_worth_keeping(&flight.envelope, request) {
+                    self.keep(hop);
+                }
+            }
+            TraceKind::Lost(flight, loss) if is_own(flight) => {
+                let gone = flight.gone_at(event.at);
+                self.keep(Hop { loss: Some(*loss), gone, ..Hop::delivered(&flight.envelope) });
+            }
+            &TraceKind::NoConnection(Connection { from, to, op, .. }) if op == request.op => {
+                let to = Endpoint::Node(to);
+                let is_cut = moment.history.world().faults().blocks(from, to);
+                let loss = Some(if is_cut { Loss::Partition } else { Loss::Down });
+                self.keep(Hop {
+                    from,
+                    to,
+                    role: FlightRole::Request,
+                    loss,
+                    gone: Flight::WHOLE_WAY,
+                });
+            }
+            _ => {}
+        }
+    }
+
+    /// A reply takes its request's place only if it counted.
+    fn is_worth_keeping(&self, envelope: &Envelope, request: &QuorumProgress) -> bool {
+        let hop = Hop::delivered(envelope);
+        match (&envelope.message, hop.from) {
+            (Message::ForwardAck { .. }, _) => false,
+            (Message::Reply(reply), _) => reply.outcome == Outcome::Ok,
+            (_, Endpoint::Node(node)) if hop.role == FlightRole::Reply => {
+                let is_repaired = |it: &Hop| it.joins(&hop) && it.role == FlightRole::Repair;
+                request.conditions.iter().any(|it| it.counted.contains(&node))
+                    && !self.hops.iter().any(is_repaired)
+            }
+            _ => true,
+        }
+    }
+
+    fn read_repair(&mut self, moment: Moment<'_>, event: &TraceEvent) {
+        match &event.kind {
+            TraceKind::Noted(node, Note::Stored { key, .. }) if *key == moment.key.id => {
+                let cause = event.cause.and_then(|cause| find(moment.history.trace(), cause));
+                let Some(flight) = cause.and_then(TraceEvent::flight) else { return };
+                let errand = match flight.envelope.message.kind() {
+                    MessageKind::Handoff if !moment.index.has_log() => Errand::Handoff,
+                    MessageKind::Repair => Errand::ReadRepair,
+                    MessageKind::AntiEntropy | MessageKind::AntiEntropyReply => Errand::AntiEntropy,
+                    _ => return,
+                };
+                if self.note(moment, *node, errand) {
+                    self.keep(Hop::delivered(&flight.envelope));
+                }
+            }
+            TraceKind::Noted(node, Note::Purged { key }) if *key == moment.key.id => {
+                self.note(moment, *node, Errand::Purge);
+            }
+            _ => {}
+        }
+    }
+
+    /// Records an errand. Returns false if a lesson hasn't taught it yet.
+    fn note(&mut self, moment: Moment<'_>, node: NodeId, errand: Errand) -> bool {
+        let focus = &moment.extras.focus;
+        let is_known = match errand {
+            _ if !focus.is_lesson => true,
+            Errand::Forward => focus.known.forwarding,
+            Errand::Handoff => focus.known.handoff,
+            Errand::ReadRepair | Errand::AntiEntropy | Errand::Purge => focus.known.repair,
+        };
+        if is_known {
+            self.errands.push((node, errand));
+        }
+        is_known
+    }
+}

@@ -1,0 +1,168 @@
+//! The facts that few steps change: the tokens, the key's place among them, and the sides of a partition.
+
+use super::{Facts, NodeRow};
+use crate::dynamo::ids::{Key, KeyId, NodeId, Position};
+use crate::dynamo::ring::Ring;
+use crate::dynamo::ring::given::GivenRing;
+use crate::projection::partition::Groups;
+use crate::projection::shop::{Outage, on_stage};
+use crate::projection::views::Moment;
+use crate::scene::{NodeLook, NodeState, Withheld};
+use crate::sim::traffic::Shop;
+use crate::sim::world::World;
+use crate::sort::Sorted;
+use std::cmp::Reverse;
+use std::rc::Rc;
+
+/// How many clients count as active.
+const ACTIVE_MAX: usize = 4;
+
+#[derive(Debug, PartialEq)]
+pub(crate) struct RingFacts {
+    pub ring: Rc<Ring>,
+    /// The rings at the branch's two ends, which have the tokens of nodes that have left or are still joining.
+    pub end_rings: [Rc<Ring>; 2],
+    /// Indexed by node ID.
+    pub names: Vec<Rc<str>>,
+    pub key: Key,
+    /// Empty if no key is selected.
+    pub key_name: Rc<str>,
+    /// The key's position, if the file gave the ring in numbers.
+    pub key_number: Option<i64>,
+    /// The given ring, if its numbers are shown.
+    pub numbered: Option<Rc<GivenRing>>,
+    /// In order of preference. Empty while a question asks for them.
+    pub replicas: Vec<NodeId>,
+    pub stand_ins: Vec<NodeId>,
+    pub holders: Vec<NodeId>,
+    pub down: Vec<NodeId>,
+    /// Indexed by node ID.
+    pub node_sides: Vec<Option<u16>>,
+    /// Indexed like [`Facts::clients`].
+    pub client_sides: Vec<Option<u16>>,
+    /// The indexes of the clients that made the latest requests, in ascending order.
+    pub active_clients: Vec<usize>,
+    pub has_shoppers: bool,
+    /// The pairs of sides where the first can't reach the second.
+    pub blocked: Vec<(u16, u16)>,
+    /// Set if the ring shows the shop's carts instead of one key.
+    pub shop: Option<ShopFacts>,
+}
+
+impl RingFacts {
+    pub(in crate::projection) fn of(moment: Moment<'_>, facts: &Facts, groups: &Groups) -> Self {
+        let Moment { history, selection, key, .. } = moment;
+        let world = history.world();
+        let ring_of = |world: &World| Rc::clone(&world.cluster().view.ring);
+        let those = |is_meant: fn(&NodeRow) -> bool| {
+            facts.nodes.iter().filter(|row| is_meant(row)).map(|row| NodeId(row.glyph.id)).collect()
+        };
+        let mut found = Self {
+            ring: ring_of(world),
+            end_rings: [ring_of(history.beginning()), ring_of(history.edge_world())],
+            names: facts.nodes.iter().map(|row| Rc::clone(&row.glyph.name)).collect(),
+            key,
+            key_name: Rc::default(),
+            key_number: world.names().number_at(key.position),
+            numbered: world.names().numbered_ring().cloned(),
+            replicas: Vec::new(),
+            stand_ins: those(|row| row.look() == NodeLook::StandIn),
+            holders: those(NodeRow::is_holder),
+            down: those(|row| row.glyph.state == NodeState::Down),
+            node_sides: facts.nodes.iter().map(|row| row.glyph.group).collect(),
+            client_sides: facts.clients.iter().map(|row| row.glyph.group).collect(),
+            active_clients: active_clients(facts),
+            has_shoppers: facts.clients.len() > world.clients().len(),
+            blocked: groups.blocked_pairs(world.faults()),
+            shop: on_stage(history).map(|shop| ShopFacts::of(world, shop)),
+        };
+        if found.shop.is_none() {
+            found.key_name = Rc::clone(selection.key_alias.as_ref().unwrap_or(&selection.key));
+        }
+        if !found.key_name.is_empty() && selection.withheld != Some(Withheld::Replicas) {
+            found.replicas = found.ring.primaries(key, world.cluster().policy.quorum.n);
+        }
+        found
+    }
+
+    /// Returns the number of the token with this index, if the ring shows numbers.
+    pub fn token_number(&self, token: usize) -> Option<i64> {
+        self.numbered.as_ref()?.whole_number_at(self.ring.tokens().get(token)?.position)
+    }
+
+    /// Returns true if some node has several tokens, so a walk can meet it twice.
+    pub fn has_virtual_nodes(&self) -> bool {
+        let mut is_seen = vec![false; self.names.len()];
+        let mut owners = self.ring.tokens().iter().map(|token| usize::from(token.owner.0));
+        owners.any(|owner| std::mem::replace(&mut is_seen[owner], true))
+    }
+
+    pub fn name(&self, node: NodeId) -> &Rc<str> {
+        &self.names[usize::from(node.0)]
+    }
+
+    pub fn blocks(&self, from: Option<u16>, to: Option<u16>) -> bool {
+        from.zip(to).is_some_and(|pair| self.blocked.contains(&pair))
+    }
+}
+
+fn active_clients(facts: &Facts) -> Vec<usize> {
+    let mut clients: Vec<usize> = (0..facts.clients.len()).collect();
+    clients.order_by_key(|at| Reverse(facts.clients[*at].latest));
+    clients.truncate(ACTIVE_MAX);
+    clients.order();
+    clients
+}
+
+#[derive(Debug, PartialEq)]
+pub(crate) struct ShopFacts {
+    sides: Vec<Outage>,
+    pub carts: Vec<Key>,
+    /// The latest second whose visits have all ended.
+    pub settled: Option<SettledSecond>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) struct SettledSecond {
+    pub number: u64,
+    pub visits: u32,
+    pub saved: u32,
+}
+
+impl ShopFacts {
+    fn of(world: &World, shop: &Shop) -> Self {
+        let this_second = world.now().as_us() / 1_000_000;
+        let settled = shop.seconds().iter().rfind(|second| {
+            let ended = second.totals.saved + second.totals.not_saved;
+            second.number < this_second && ended > 0 && ended == second.totals.visits
+        });
+        Self {
+            sides: Outage::by_side(world),
+            carts: shop.carts().collect(),
+            settled: settled.map(|it| SettledSecond {
+                number: it.number,
+                visits: it.totals.visits,
+                saved: it.totals.saved,
+            }),
+        }
+    }
+
+    /// Returns true if no side has a quorum for the key.
+    fn fails(&self, ring: &Ring, key: Key) -> bool {
+        self.sides.iter().all(|side| side.fails(ring, key))
+    }
+
+    /// Returns true if no side has a quorum for the range that ends at this token.
+    pub fn fails_before(&self, ring: &Ring, token: usize) -> bool {
+        let position = Position(ring.tokens()[token].position.0.wrapping_sub(1));
+        self.fails(ring, Key { id: KeyId(u32::MAX), position })
+    }
+
+    pub fn failing_carts(&self, ring: &Ring) -> usize {
+        let carts = self.carts.iter().copied();
+        match &self.sides[..] {
+            [whole] => whole.failing(ring, carts),
+            _ => carts.filter(|key| self.fails(ring, *key)).count(),
+        }
+    }
+}

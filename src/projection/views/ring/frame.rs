@@ -1,0 +1,227 @@
+//! Divides the stage among the ring, its hub, the carts around it and the clients. No stored value has a say, so
+//! a new one moves nothing. Lengths are in unscaled CSS pixels, unless a field says otherwise.
+
+use crate::checked::truncate;
+use crate::projection::cast::GAP;
+use crate::projection::facts::RingFacts;
+use crate::projection::layout::{Layout, PointF};
+use crate::scene::{Area, CardForm, ClientForm, Point, Size};
+
+/// The room for carts beside the ring, and above and below it.
+const SHELF_WIDTH: f64 = 76.0;
+const SHELF_HEIGHT: f64 = 58.0;
+/// Carts stand above and below the ring only if that leaves it this radius.
+const ROUND_RADIUS_MIN: f64 = 104.0;
+/// The smallest ring with room for the hub and the lanes inside it.
+const HUB_RING_MIN: f64 = 84.0;
+const HUB_MIN: f64 = 46.0;
+const HUB_SHARE: f64 = 0.43;
+/// The height of the row with the slots, on a stage whose ring is too small for them.
+const BANNER: f64 = 50.0;
+/// A card with controls needs this height for its result.
+const CONTROLS_HEIGHT_MIN: f64 = 142.0;
+/// The size of a client that has no corner.
+pub(super) const BENCH_CARD: PointF = PointF { x: 64.0, y: 23.0 };
+pub(super) const CORNERS: usize = 4;
+
+/// The corners that clients with full cards can take.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(super) enum Corners {
+    All,
+    Top,
+    /// The ring stands to their right.
+    Left,
+}
+
+#[derive(Clone, Debug)]
+pub(super) struct Frame {
+    /// The radii of a full disc and of the hub, in CSS pixels.
+    pub disc: f64,
+    pub hub: f64,
+    /// Whether carts stand only left and right of the ring.
+    pub is_flat: bool,
+    /// The hub's place, if it isn't in the ring.
+    pub banner: Option<Area>,
+    pub corners: Corners,
+    /// In tenths of a CSS pixel.
+    pub card: Size,
+}
+
+/// One way to divide the stage.
+#[derive(Clone, Copy)]
+struct Plan {
+    form: ClientForm,
+    corners: Corners,
+    card: PointF,
+    center: PointF,
+    radius: f64,
+    is_flat: bool,
+    has_banner: bool,
+}
+
+/// Returns the frame, and a layout with the ring's center, radius and scale.
+pub(super) fn divide(facts: &RingFacts, blank: &Layout) -> (Frame, Layout) {
+    let mut layout = Layout { scale: scale(blank), form: CardForm::Dot, ..blank.clone() };
+    if layout.is_large && layout.least_letters == 0.0 {
+        layout.least_letters = 12.0 * layout.scale;
+    }
+    let scale = layout.scale;
+    let unscaled = |length: i32| f64::from(length) / 10.0 / scale;
+    let width = unscaled(layout.size.width);
+    let benched = facts.client_sides.len().saturating_sub(CORNERS);
+    let bench = benched.div_ceil(bench_columns(&layout)) as f64 * (BENCH_CARD.y + GAP);
+    layout.size.height = layout.size.height.max(layout.units(least_height(facts, blank) + bench));
+    let room = PointF { x: width, y: unscaled(layout.size.height) - bench };
+    let plan = plan(facts, room, blank.has_controls());
+    layout.client_form = plan.form;
+    layout.center = PointF { x: plan.center.x * scale, y: plan.center.y * scale };
+    layout.radius = plan.radius * scale;
+    layout.thickness = (plan.radius / 20.0).clamp(4.0, 7.0) * scale;
+    layout.region = Area { height: layout.size.height - layout.units(bench), ..layout.stage() };
+    let hub =
+        if plan.has_banner { 0.25 * plan.radius } else { HUB_MIN.max(HUB_SHARE * plan.radius) };
+    let banner_width = (width - 2.0 * plan.card.x - 4.0 * GAP).min(200.0);
+    let banner_middle =
+        Point { x: layout.size.width / 2, y: layout.units(GAP + plan.card.y / 2.0) };
+    let card = Size { width: layout.units(plan.card.x), height: layout.units(plan.card.y) };
+    let frame = Frame {
+        disc: disc_radius(plan.radius) * scale,
+        hub: hub * scale,
+        is_flat: plan.is_flat,
+        banner: plan
+            .has_banner
+            .then(|| Area::around(banner_middle, layout.units(banner_width), card.height)),
+        corners: plan.corners,
+        card,
+    };
+    (frame, layout)
+}
+
+pub(super) fn bench_columns(layout: &Layout) -> usize {
+    let width = f64::from(layout.size.width) / 10.0 / layout.scale;
+    truncate::<usize>((width - GAP) / (BENCH_CARD.x + GAP)).max(1)
+}
+
+/// Text grows on a large stage, and more so on a projector.
+fn scale(blank: &Layout) -> f64 {
+    let growth = |width: f64, height: f64| {
+        (f64::from(blank.size.width) / width).min(f64::from(blank.size.height) / height) / 10.0
+    };
+    let wanted = if blank.has_controls() {
+        growth(810.0, 470.0).min(1.8)
+    } else if blank.is_large && blank.least_letters == 0.0 {
+        growth(390.0, 380.0)
+    } else {
+        growth(560.0, 430.0).min(1.8)
+    };
+    wanted.max(blank.least_letters / 12.0).max(1.0)
+}
+
+/// A lower stage grows, and scrolls.
+fn least_height(facts: &RingFacts, blank: &Layout) -> f64 {
+    match facts.names.len() {
+        // A clicker can't scroll.
+        _ if blank.is_large => 170.0,
+        _ if facts.numbered.is_some() && facts.has_virtual_nodes() => 300.0,
+        13.. => 300.0,
+        _ if facts.has_shoppers => 170.0,
+        7.. => 245.0,
+        _ if facts.client_sides.len() > 2 => 245.0,
+        _ => 210.0,
+    }
+}
+
+fn disc_radius(ring: f64) -> f64 {
+    (7.0 + 0.1 * ring).clamp(13.0, 22.0)
+}
+
+/// Returns the radius of the ring whose discs reach this far from its center.
+fn radius_within(reach: f64) -> f64 {
+    reach - disc_radius((reach - 7.0) / 1.1)
+}
+
+/// Gives the clients the largest cards that leave the ring room for its hub.
+fn plan(facts: &RingFacts, room: PointF, wants_controls: bool) -> Plan {
+    let least = HUB_RING_MIN
+        + match (facts.has_virtual_nodes(), facts.numbered.is_some()) {
+            (true, true) => 44.0,
+            (true, false) | (false, true) => 12.0,
+            (false, false) => 0.0,
+        };
+    let clients = facts.client_sides.len();
+    let is_pair = clients - usize::from(facts.has_shoppers) <= 2;
+    let half = (room.y - 3.0 * GAP) / 2.0;
+    let mut options = Vec::new();
+    let mut offer = |form, corners, width, height, least: f64| {
+        options.push((around_hub(room, form, corners, PointF { x: width, y: height }), least));
+    };
+    if wants_controls && clients <= CORNERS && half >= CONTROLS_HEIGHT_MIN {
+        let height = half.min(164.0);
+        offer(
+            ClientForm::Controls,
+            Corners::All,
+            178.0,
+            height,
+            if is_pair { least.max(108.0) } else { least },
+        );
+        if is_pair {
+            offer(ClientForm::Controls, Corners::Left, 178.0, height, least);
+        }
+    } else if wants_controls && is_pair {
+        offer(ClientForm::Controls, Corners::Top, 178.0, 164.0, least);
+    }
+    offer(ClientForm::Card, Corners::All, 156.0, half.min(90.0), least.max(112.0));
+    if room.y >= 310.0 || room.x >= 540.0 {
+        offer(ClientForm::Short, Corners::All, 106.0, 60.0, least);
+    }
+    offer(ClientForm::Row, Corners::All, 106.0, 39.0, least);
+    let fitting = options.into_iter().find(|(plan, least)| plan.radius >= *least);
+    fitting.map_or_else(|| under_banner(room, clients), |(plan, _)| plan)
+}
+
+fn around_hub(room: PointF, form: ClientForm, corners: Corners, card: PointF) -> Plan {
+    let left = if corners == Corners::Left { card.x + GAP } else { 0.0 };
+    let center = PointF { x: (left + room.x) / 2.0, y: room.y / 2.0 };
+    let to_card =
+        PointF { x: (center.x - card.x - GAP).max(0.0), y: (center.y - card.y - GAP).max(0.0) };
+    // Carts can stand between two cards only if those are far enough apart.
+    let clearance = match form {
+        _ if to_card.y < SHELF_HEIGHT => SHELF_WIDTH,
+        ClientForm::Controls | ClientForm::Card => 46.0,
+        _ => 14.0,
+    };
+    let across =
+        (room.x - center.x - SHELF_WIDTH).min(to_card.distance(PointF::default()) - clearance);
+    let round = radius_within(center.y - SHELF_HEIGHT);
+    let is_flat = round < ROUND_RADIUS_MIN;
+    let down = if is_flat { radius_within(center.y - GAP) } else { round };
+    Plan {
+        form,
+        corners,
+        card,
+        center,
+        radius: down.min(radius_within(across)),
+        is_flat,
+        has_banner: false,
+    }
+}
+
+fn under_banner(room: PointF, clients: usize) -> Plan {
+    let center = PointF { x: room.x / 2.0, y: (room.y + BANNER) / 2.0 };
+    let card = PointF { x: ((room.x - 160.0) / 2.0).clamp(40.0, 130.0), y: 39.0 };
+    let mut reach = (room.y - center.y - 2.0).min(center.x - SHELF_WIDTH);
+    if clients > 2 {
+        reach =
+            reach.min(center.distance(PointF { x: card.x + GAP, y: room.y - card.y - GAP }) - GAP);
+    }
+    let corners = if clients > 2 { Corners::All } else { Corners::Top };
+    Plan {
+        form: ClientForm::Row,
+        corners,
+        card,
+        center,
+        radius: radius_within(reach).max(36.0),
+        is_flat: true,
+        has_banner: true,
+    }
+}

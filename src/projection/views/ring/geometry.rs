@@ -1,0 +1,176 @@
+//! The places of the discs and the clients. Everything else is drawn around them.
+
+use super::frame::{self, BENCH_CARD, CORNERS, Corners, Frame};
+use super::lanes::Lanes;
+use super::seats::{Seats, shorter_way};
+use super::sectors::Sectors;
+use crate::checked::narrow;
+use crate::projection::cast::GAP;
+use crate::projection::facts::RingFacts;
+use crate::projection::layout::{Layout, PointF, tenths};
+use crate::scene::{Area, ClientForm, PowerButton, Size};
+use std::f64::consts::TAU;
+
+/// The smallest target that WCAG 2.5.8 allows, in CSS pixels.
+const TARGET: f64 = 24.0;
+
+#[derive(Debug)]
+pub(in crate::projection) struct Geometry {
+    /// Its clients are the rooms that their cards may fill.
+    pub(super) layout: Layout,
+    pub(super) frame: Frame,
+    pub(super) seats: Seats,
+    pub(super) sectors: Sectors,
+    pub(super) client_forms: Vec<ClientForm>,
+    pub(super) lanes: Lanes,
+}
+
+#[derive(Clone, Copy, PartialEq)]
+enum Corner {
+    TopLeft,
+    BottomLeft,
+    TopRight,
+    BottomRight,
+}
+
+impl Geometry {
+    pub(super) fn of(facts: &RingFacts, blank: &Layout) -> Self {
+        let (frame, mut layout) = frame::divide(facts, blank);
+        let seats = Seats::of(facts, &frame, &layout);
+        let discs = seats.nodes.iter().map(|seat| {
+            Area::around(layout.at(seat.turn, layout.radius).point(), 0, 0)
+                .grown(tenths(seat.radius))
+        });
+        layout.nodes = discs.collect();
+        let sectors = Sectors::of(facts, &seats);
+        let mut geometry = Self {
+            layout,
+            frame,
+            seats,
+            sectors,
+            client_forms: Vec::new(),
+            lanes: Lanes::default(),
+        };
+        geometry.place_clients(facts);
+        geometry.lanes = Lanes::of(facts, &geometry);
+        geometry
+    }
+
+    /// Returns the part of the stage that belongs to the nodes.
+    pub(super) fn field(&self) -> Area {
+        let region = self.layout.region;
+        let left = if self.frame.corners == Corners::Left {
+            self.frame.card.width + self.layout.units(2.0 * GAP)
+        } else {
+            0
+        };
+        Area { left, width: region.width - left, ..region }
+    }
+
+    /// Returns the distance from the ring's center to an area, in CSS pixels.
+    pub(super) fn distance_to(&self, area: Area) -> f64 {
+        self.layout.center.distance(area.nearest(self.layout.center.point()).into())
+    }
+
+    /// Returns the radius of the circle that has the tokens, in CSS pixels.
+    pub(super) fn token_radius(&self) -> f64 {
+        let inset =
+            if self.seats.has_band { self.frame.disc + 12.0 * self.layout.scale } else { 0.0 };
+        self.layout.radius - inset
+    }
+
+    fn room_in(&self, corner: Corner, Size { width, height }: Size) -> Area {
+        let inner = self.layout.region.grown(-self.layout.units(GAP));
+        let is_left = matches!(corner, Corner::TopLeft | Corner::BottomLeft);
+        let is_top = matches!(corner, Corner::TopLeft | Corner::TopRight);
+        Area {
+            left: if is_left { inner.left } else { inner.right() - width },
+            top: if is_top { inner.top } else { inner.bottom() - height },
+            width,
+            height,
+        }
+    }
+
+    fn place_clients(&mut self, facts: &RingFacts) {
+        let count = facts.client_sides.len();
+        self.client_forms = vec![ClientForm::Name; count];
+        self.layout.clients = vec![Area::default(); count];
+        for (client, corner) in facts.active_clients.iter().zip(self.choose_corners(facts)) {
+            let mut form = self.layout.client_form;
+            let mut size = self.frame.card;
+            if form == ClientForm::Controls && facts.has_shoppers && client + 1 == count {
+                form = ClientForm::Short;
+                size = Size { width: self.layout.units(110.0), height: self.layout.units(60.0) };
+            }
+            self.client_forms[*client] = form;
+            self.layout.clients[*client] = self.room_in(corner, size);
+        }
+        let layout = &mut self.layout;
+        let columns = frame::bench_columns(layout);
+        for (at, client) in (0..count).filter(|it| !facts.active_clients.contains(it)).enumerate() {
+            layout.clients[client] = Area {
+                left: layout.units(GAP + (at % columns) as f64 * (BENCH_CARD.x + GAP)),
+                top: layout.region.bottom()
+                    + layout.units((at / columns) as f64 * (BENCH_CARD.y + GAP)),
+                width: layout.units(BENCH_CARD.x),
+                height: layout.units(BENCH_CARD.y),
+            };
+        }
+    }
+
+    /// Returns a corner for each active client. One moves only if that puts it on its own side.
+    fn choose_corners(&self, facts: &RingFacts) -> [Corner; CORNERS] {
+        use Corner::{BottomLeft, BottomRight, TopLeft, TopRight};
+        let (mut corners, usable) = match self.frame.corners {
+            Corners::All if self.frame.banner.is_some() => {
+                ([TopLeft, TopRight, BottomLeft, BottomRight], CORNERS)
+            }
+            Corners::All => ([TopLeft, BottomLeft, TopRight, BottomRight], CORNERS),
+            Corners::Top => ([TopLeft, TopRight, BottomLeft, BottomRight], 2),
+            Corners::Left => ([TopLeft, BottomLeft, TopRight, BottomRight], 2),
+        };
+        let is_home = |at: usize, corner: Corner| {
+            let side = facts.active_clients.get(at).and_then(|client| facts.client_sides[*client]);
+            side.is_some()
+                && side == self.side_under(self.room_in(corner, self.frame.card).middle())
+        };
+        for at in 0..usable {
+            let suits =
+                |other: &usize| is_home(at, corners[*other]) && !is_home(*other, corners[*other]);
+            let is_taken = |other: &usize| *other < facts.active_clients.len();
+            if !is_home(at, corners[at])
+                && let Some(other) = (0..usable).filter(suits).min_by_key(is_taken)
+            {
+                corners.swap(at, other);
+            }
+        }
+        corners
+    }
+
+    /// Puts a button on the circle beside each disc that has room for one: clockwise, unless the key is there.
+    pub(super) fn power_buttons(&self) -> Vec<PowerButton> {
+        let Self { layout, seats, .. } = self;
+        let side = TARGET.max(18.0 * layout.scale);
+        let circumference = TAU * layout.radius;
+        let mut buttons: Vec<PowerButton> = Vec::new();
+        for (node, seat) in
+            seats.nodes.iter().enumerate().filter(|(_, it)| 2.0 * it.radius >= TARGET + 4.0)
+        {
+            let middle = PointF::from(layout.nodes[node].middle());
+            let to_key = shorter_way(seat.turn, seats.key) * circumference;
+            let is_key_there = !seats.has_band && (0.0..seat.radius + 1.3 * side).contains(&to_key);
+            let turn = seat.turn + if is_key_there { -0.25 } else { 0.25 };
+            let area = Area::around(
+                middle.at_turn(turn, seat.radius + 0.36 * side).point(),
+                tenths(side),
+                tenths(side),
+            );
+            let mut others = layout.nodes.iter().enumerate().filter(|(other, _)| *other != node);
+            let covers = |other: &Area| other.grown(-other.width / 6).meets(area);
+            if !others.any(|(_, disc)| covers(disc)) && !buttons.iter().any(|it| covers(&it.area)) {
+                buttons.push(PowerButton { node: narrow(node), area });
+            }
+        }
+        buttons
+    }
+}

@@ -1,0 +1,290 @@
+//! The ways of messages. One moves evenly in angle while its radius dips toward the hub and back, so it can't leave
+//! the band between the hub and the discs. A client's messages enter that band through a gap between two nodes.
+
+use super::geometry::Geometry;
+use super::seats::{Gap, shorter_way};
+use crate::checked::{narrow, truncate};
+use crate::dynamo::ids::{Endpoint, NodeId};
+use crate::projection::cast::arrow::CROSS;
+use crate::projection::cast::{GAP, GAP_SMALL, disc::HALO};
+use crate::projection::curve::Curve;
+use crate::projection::facts::RingFacts;
+use crate::projection::layout::PointF;
+use crate::scene::{Area, ClientForm, FlightRole, Point};
+use crate::sim::flight::Loss;
+use std::cell::RefCell;
+use std::collections::BTreeMap;
+use std::f64::consts::TAU;
+
+/// The number of straight pieces that stand for one bend.
+const PIECES: u8 = 48;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum Lane {
+    /// Nearer to the hub.
+    Requests,
+    Replies,
+}
+
+/// A client's way from its card to the circle.
+#[derive(Debug)]
+struct Approach {
+    points: Vec<PointF>,
+    /// Where it meets the circle, in turns.
+    gate: f64,
+}
+
+#[derive(Debug, Default)]
+pub(super) struct Lanes {
+    /// Indexed by client, and then by [`Lane`].
+    approaches: Vec<[Approach; 2]>,
+    /// Each client's side of a partition.
+    sides: Vec<Option<u16>>,
+    /// A busy stage asks for the same curves at every step.
+    known: RefCell<BTreeMap<(Endpoint, Endpoint, Lane), Curve>>,
+}
+
+fn parts() -> impl Iterator<Item = f64> {
+    (0..=PIECES).map(|at| f64::from(at) / f64::from(PIECES))
+}
+
+impl Lanes {
+    pub fn of(facts: &RingFacts, geometry: &Geometry) -> Self {
+        let both = |client| [-1.0, 1.0].map(|aside| geometry.approach(facts, client, aside));
+        let approaches = (0..facts.client_sides.len()).map(both).collect();
+        Self { approaches, sides: facts.client_sides.clone(), known: RefCell::default() }
+    }
+
+    /// Returns small boxes that cover the clients' ways outside the ring.
+    pub fn corridors(&self) -> Vec<Area> {
+        let mut boxes = Vec::new();
+        for approach in self.approaches.iter().flatten() {
+            let curve = Curve::through(&approach.points);
+            boxes.extend(curve.0.iter().map(|point| Area::around(*point, 60, 60)));
+        }
+        boxes
+    }
+}
+
+impl Geometry {
+    /// Returns the point at which messages leave a client's card. Those without a corner share one.
+    fn door(&self, client: usize) -> PointF {
+        let layout = &self.layout;
+        let room = layout.clients[client];
+        let center = layout.center.point();
+        let is_top = room.middle().y < center.y;
+        let down = match self.client_forms[client] {
+            ClientForm::Name => {
+                return Point { y: layout.region.bottom() - layout.units(GAP_SMALL), ..center }
+                    .into();
+            }
+            _ if is_top && self.frame.banner.is_some() => {
+                let x = if room.left < center.x {
+                    room.right() - layout.units(12.0)
+                } else {
+                    room.left + layout.units(12.0)
+                };
+                return Point { x, y: room.bottom() + layout.units(GAP_SMALL) }.into();
+            }
+            ClientForm::Controls if !is_top => 108.0,
+            ClientForm::Controls => 40.0,
+            _ if is_top => 17.0,
+            _ => 28.0,
+        };
+        let x = if room.left < center.x { room.right() + 20 } else { room.left - 20 };
+        Point { x, y: room.top + layout.units(down) }.into()
+    }
+
+    /// Picks the gap nearest to a client, if possible on its own side and away from the replicas' carts.
+    fn gate(&self, facts: &RingFacts, client: usize, door: PointF) -> f64 {
+        let side = facts.client_sides[client];
+        let toward = self.layout.turn_of(door);
+        // Beside a flat ring, the carts leave only the top and the bottom free.
+        let wanted = if self.frame.is_flat {
+            toward + 0.7 * shorter_way(2.0 * toward, 0.0) / 2.0
+        } else {
+            toward
+        };
+        let option = |gap: &Gap| {
+            let own = match gap.nodes.map(|node| facts.node_sides[node] == side) {
+                [true, false] => Gap { to: gap.middle(), ..*gap },
+                [false, true] => Gap { from: gap.middle(), ..*gap },
+                _ => *gap,
+            };
+            let turn = own.nearest(own.middle() + shorter_way(own.middle(), wanted), 0.055);
+            let replicas =
+                gap.nodes.iter().filter(|it| facts.replicas.contains(&NodeId(narrow(**it))));
+            let abroad =
+                if side.is_some() && self.sectors.side_at(turn) != side { 0.08 } else { 0.0 };
+            (turn, shorter_way(wanted, turn).abs() + 0.015 * replicas.count() as f64 + abroad)
+        };
+        let best = self
+            .seats
+            .gaps
+            .iter()
+            .map(option)
+            .min_by_key(|(_, cost)| truncate::<i32>(cost * 1_000.0));
+        best.map_or(wanted, |(turn, _)| turn)
+    }
+
+    fn approach(&self, facts: &RingFacts, client: usize, aside: f64) -> Approach {
+        let layout = &self.layout;
+        let door = self.door(client);
+        let gate =
+            self.gate(facts, client, door) + aside * 2.0 * layout.scale / (TAU * layout.radius);
+        let end = layout.at(gate, layout.radius);
+        let mut bounds = layout.region.grown(-layout.units(GAP_SMALL));
+        if let Some(banner) = self.frame.banner {
+            bounds.top += banner.bottom();
+            bounds.height -= banner.bottom();
+        }
+        let reach = (0.45 * door.distance(end)).min(70.0 * layout.scale);
+        let outside = PointF::from(bounds.nearest(layout.at(gate, layout.radius + reach).point()));
+        let level = PointF { x: (door.x + outside.x) / 2.0, ..door };
+        let mut points = Vec::new();
+        if self.client_forms[client] == ClientForm::Name {
+            let card = layout.clients[client];
+            let top = PointF::from(Point { y: card.top, ..card.middle() });
+            points.extend([top, PointF { y: door.y, ..top }]);
+        }
+        // A cubic Bézier curve, which leaves the card level and meets the circle at a right angle.
+        points.extend(parts().map(|part| {
+            let between = level.towards(outside, part);
+            let first = door.towards(level, part).towards(between, part);
+            first.towards(between.towards(outside.towards(end, part), part), part)
+        }));
+        Approach { points, gate }
+    }
+
+    /// Returns how far a way turns: the shorter way around, unless only the other one stays on its side.
+    fn sweep(&self, from: f64, to: f64) -> f64 {
+        let short = shorter_way(from, to);
+        let long = short - short.signum();
+        let crossings = |sweep| self.sectors.crossings(from, sweep);
+        if crossings(short) > 0 && crossings(long) == 0 { long } else { short }
+    }
+
+    fn dip(&self, from: f64, sweep: f64, lane: Lane, part: f64) -> PointF {
+        let layout = &self.layout;
+        let band = layout.radius - self.frame.disc - self.frame.hub;
+        let deepest = self.frame.disc + band * if lane == Lane::Requests { 0.62 } else { 0.3 };
+        let depth = deepest * (0.6 + 2.4 * sweep.abs()).min(1.0);
+        // A long way reaches its lane sooner, to clear the discs that it passes.
+        let slope = libm::pow((2.0 * part - 1.0).abs(), 2.0 + 5.0 * (sweep.abs() - 0.17).max(0.0));
+        layout.at(from + sweep * part, layout.radius - depth * (1.0 - slope))
+    }
+
+    /// Returns a point on the way from a node to a position on the ring, which is in turns from the lowest.
+    pub(in crate::projection) fn toward_position(
+        &self,
+        node: NodeId,
+        position: f64,
+        part: f64,
+    ) -> PointF {
+        let from = self.seats.nodes[usize::from(node.0)].turn;
+        self.dip(from, shorter_way(from, self.turn_of_position(position)), Lane::Replies, part)
+    }
+
+    /// Follows the discs that were pushed aside, so that a position stays between the same two nodes.
+    fn turn_of_position(&self, position: f64) -> f64 {
+        let wanted = position + self.seats.zero;
+        let moved = self.seats.gaps.iter().find_map(|gap| {
+            let [before, after] = gap.nodes.map(|node| self.seats.nodes[node].wanted);
+            let part = (wanted - before).rem_euclid(1.0) / (after - before).rem_euclid(1.0);
+            (part <= 1.0).then_some(gap.from + part * (gap.to - gap.from))
+        });
+        if self.seats.has_band { wanted } else { moved.unwrap_or(wanted) }
+    }
+
+    pub(in crate::projection) fn way(
+        &self,
+        from: Endpoint,
+        to: Endpoint,
+        role: FlightRole,
+    ) -> Curve {
+        let lane = if role == FlightRole::Reply { Lane::Replies } else { Lane::Requests };
+        let [from, to] = [from, to].map(|end| self.drawn_end(end));
+        let mut known = self.lanes.known.borrow_mut();
+        known
+            .entry((from, to, lane))
+            .or_insert_with(|| Curve::through(&self.points(from, to, lane)))
+            .clone()
+    }
+
+    /// All shoppers share the last card.
+    fn drawn_end(&self, end: Endpoint) -> Endpoint {
+        let Endpoint::Client(mut client) = end else { return end };
+        client.0 = client.0.min(narrow(self.lanes.sides.len().saturating_sub(1)));
+        Endpoint::Client(client)
+    }
+
+    fn points(&self, from: Endpoint, to: Endpoint, lane: Lane) -> Vec<PointF> {
+        let layout = &self.layout;
+        // A link's rule can name a node before it joins.
+        let seat =
+            |node: NodeId| self.seats.nodes.get(usize::from(node.0)).copied().unwrap_or_default();
+        let (mut points, last): (Vec<PointF>, NodeId) = match (from, to) {
+            (Endpoint::Node(one), Endpoint::Node(other)) if one == other => (Vec::new(), other),
+            (Endpoint::Node(one), Endpoint::Node(other)) => {
+                let sweep = self.sweep(seat(one).turn, seat(other).turn);
+                (parts().map(|part| self.dip(seat(one).turn, sweep, lane, part)).collect(), other)
+            }
+            (Endpoint::Client(client), Endpoint::Node(node)) => {
+                let Approach { points, gate } =
+                    &self.lanes.approaches[usize::from(client.0)][lane as usize];
+                let sweep = self.sweep(*gate, seat(node).turn);
+                // It begins to turn only once it's through the gate.
+                let late = |part: f64| sweep * part * libm::pow(1.0 - part, 3.0);
+                let inside = parts().map(|part| self.dip(gate - late(part), sweep, lane, part));
+                (points.iter().copied().chain(inside).collect(), node)
+            }
+            (Endpoint::Node(_), Endpoint::Client(_)) => {
+                return self.points(to, from, lane).into_iter().rev().collect();
+            }
+            (Endpoint::Client(_), Endpoint::Client(_)) => return vec![layout.center; 2],
+        };
+        let is_on = |node: NodeId, point: &PointF| {
+            point.distance(layout.at(seat(node).turn, layout.radius))
+                < seat(node).radius + HALO * layout.scale
+        };
+        while points.pop_if(|point| is_on(last, point)).is_some() {}
+        if let Endpoint::Node(first) = from {
+            points.retain(|point| !is_on(first, point));
+        }
+        if points.len() < 2 {
+            return vec![
+                layout.at(
+                    seat(last).turn,
+                    layout.radius - seat(last).radius - GAP * layout.scale
+                );
+                2
+            ];
+        }
+        points
+    }
+
+    /// Returns the way of a message that doesn't arrive. It ends at the cut that blocks it, or else leaves room
+    /// for a cross before its receiver.
+    pub(in crate::projection) fn lost_way(
+        &self,
+        from: Endpoint,
+        to: Endpoint,
+        role: FlightRole,
+        loss: Loss,
+    ) -> Curve {
+        let way = self.way(from, to, role);
+        let last = (1.0 - way.part_for((CROSS - HALO) * self.layout.scale)).max(0.5);
+        if loss != Loss::Partition {
+            return way.until(last);
+        }
+        let [own, other] = [from, to].map(|end| match self.drawn_end(end) {
+            Endpoint::Node(node) => {
+                self.side_under(self.layout.nodes[usize::from(node.0)].middle())
+            }
+            Endpoint::Client(client) => self.lanes.sides[usize::from(client.0)],
+        });
+        let cut =
+            way.find(&|point| self.side_under(point) != own && self.side_under(point) == other);
+        way.until(cut.unwrap_or(last).max(1.0 - last).min(last))
+    }
+}

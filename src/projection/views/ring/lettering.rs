@@ -1,0 +1,167 @@
+//! Writes along the track: the key's name, and on a ring that was typed in numbers, the positions of the tokens and
+//! the key. A tiny ring shows all its positions.
+
+use super::band::hash;
+use super::outside::{Block, Outside};
+use super::seats::shorter_way;
+use super::track::{Stop, Track};
+use crate::dynamo::ring::given::GivenRing;
+use crate::projection::cast::{TEXT, TEXT_SMALL};
+use crate::projection::layout::{PointF, sine_cosine, tenths};
+use crate::projection::ring::turn;
+use crate::projection::typeset::Font;
+use crate::scene::{Anchor, Area, Label, Point, Role, Size};
+use crate::text::page::{self, ranges::short_number};
+
+/// The largest ring that shows every number.
+const TINY_MAX: u128 = 24;
+
+pub(super) struct Lettering<'a> {
+    track: &'a Track<'a>,
+    numbers: Vec<i64>,
+    pub labels: Vec<Label>,
+}
+
+impl<'a> Lettering<'a> {
+    /// Places the numbers that fit, starting with the key's and following its walk.
+    pub fn of(track: &'a Track<'a>) -> Self {
+        let mut lettering = Self { track, numbers: Vec::new(), labels: Vec::new() };
+        let facts = track.facts;
+        let (Some(given), None) = (&facts.numbered, &facts.shop) else { return lettering };
+        let bold = track.geometry.layout.font(TEXT_SMALL, 700);
+        if let Some(number) = track.walk.begins.and(facts.key_number) {
+            lettering.write(number, track.key_turn, bold, Role::Hued);
+        }
+        for stop in &track.stops {
+            if let Some(number) = facts.token_number(stop.token) {
+                lettering.write(number, stop.turn, bold, Role::Ink);
+            }
+        }
+        if given.size() <= TINY_MAX {
+            lettering.fill_in(given);
+        }
+        lettering
+    }
+
+    /// Adds all other numbers or none, because a dial with gaps invites miscounting.
+    fn fill_in(&mut self, given: &GivenRing) {
+        let Track { geometry, facts, stops, .. } = self.track;
+        let step = 1.0 / given.size() as f64;
+        let zero = geometry.seats.zero;
+        let is_in_place = |stop: &Stop| {
+            shorter_way(zero + turn(facts.ring.tokens()[stop.token].position), stop.turn).abs()
+                < 0.75 * step
+        };
+        let before = self.labels.len();
+        let font = geometry.layout.font(TEXT_SMALL, 500);
+        let mut dial = (given.from..=given.to).zip(0..);
+        let is_complete = stops.iter().all(is_in_place)
+            && dial.all(|(number, steps)| {
+                self.write(number, zero + f64::from(steps) * step, font, Role::Muted)
+            });
+        if !is_complete {
+            self.labels.truncate(before);
+        }
+    }
+
+    /// Writes a number once, in the fullest form that fits. Returns false if none does.
+    fn write(&mut self, number: i64, turn: f64, font: Font, role: Role) -> bool {
+        if self.numbers.contains(&number) {
+            return true;
+        }
+        let found = [3, 2]
+            .into_iter()
+            .find_map(|digits| self.beside_track(&short_number(number, digits), turn, font, role));
+        let Some(label) = found else { return false };
+        self.numbers.push(number);
+        self.labels.push(label);
+        true
+    }
+
+    /// Writes just inside the track, or else between a band and the discs.
+    fn beside_track(&self, text: &str, turn: f64, font: Font, role: Role) -> Option<Label> {
+        let geometry = self.track.geometry;
+        let layout = &geometry.layout;
+        let (sine, cosine) = sine_cosine(turn);
+        let depth = sine.abs() * f64::from(font.width(text)) / 10.0 + cosine.abs() * font.size;
+        let outward: &[f64] = if geometry.seats.has_band { &[9.0, 13.0] } else { &[] };
+        let gaps = [-7.0, -11.0].iter().chain(outward).chain(&[-17.0, -22.0, -27.0]);
+        let mut labels = gaps.map(|gap: &f64| {
+            let distance =
+                geometry.token_radius() + gap * layout.scale + gap.signum() * depth / 2.0;
+            font.label(text, layout.at(turn, distance).point(), Anchor::Middle, role)
+        });
+        labels.find(|label| self.is_free(label.area))
+    }
+
+    fn is_free(&self, area: Area) -> bool {
+        let geometry = self.track.geometry;
+        let layout = &geometry.layout;
+        let beads = self.track.stops.iter().map(|stop| stop.area).chain(self.track.key_dot());
+        let mut discs = layout.nodes.iter().map(|disc| disc.grown(layout.units(3.0))).chain(beads);
+        let touches = |disc: Area| {
+            tenths(PointF::from(disc.middle()).distance(area.nearest(disc.middle()).into()))
+                < disc.width / 2 + 10
+        };
+        (geometry.frame.banner.is_some() || geometry.distance_to(area) > geometry.frame.hub + 1.0)
+            && !discs.any(touches)
+            && !self.labels.iter().any(|other| other.area.grown(10).meets(area))
+    }
+
+    /// Returns the key's name, and its hash if there's room. The page shows that only on request.
+    pub fn key_labels(&self, taken: &[Area]) -> Vec<Label> {
+        let Track { geometry, facts, key_turn, .. } = *self.track;
+        let layout = &geometry.layout;
+        let Some(dot) = self.track.key_dot() else { return Vec::new() };
+        let font = layout.font(TEXT, 700);
+        let name = font.fitted_name(&facts.key_name, layout.units(90.0));
+        let small = layout.font(TEXT_SMALL, 500);
+        let position =
+            page::hash(&facts.key_number.map_or_else(|| hash(facts), |number| number.to_string()));
+        let pitch = tenths(1.15 * font.size);
+        let numbers: Vec<Area> = self.labels.iter().map(|label| label.area).collect();
+        let outside = || {
+            let block = Block {
+                size: Size { width: font.width(&name), height: pitch },
+                level: pitch / 2,
+                is_row: false,
+            };
+            let spot =
+                Outside { geometry, around: dot.grown(-dot.width / 4), taken: [taken, &numbers] }
+                    .find(&[block])?;
+            Some(font.label(&name, spot.area.middle(), Anchor::Middle, Role::KeyName))
+        };
+        let inside = || {
+            [0.0, -0.02, -0.04]
+                .into_iter()
+                .find_map(|aside| self.beside_track(&name, key_turn + aside, font, Role::KeyName))
+        };
+        // On a small stage, the carts need the room outside.
+        let label = if geometry.seats.has_band || geometry.frame.banner.is_some() {
+            inside().or_else(outside)
+        } else {
+            outside().or_else(inside)
+        };
+        let Some(label) = label else { return Vec::new() };
+        let center = layout.center.point();
+        let y = label.area.middle().y + if label.area.top < center.y { -pitch } else { pitch };
+        let hash = match label.area.left < center.x {
+            true => small.label(
+                &position,
+                Point { x: label.area.right(), y },
+                Anchor::End,
+                Role::KeyHash,
+            ),
+            false => small.label(
+                &position,
+                Point { x: label.area.left, y },
+                Anchor::Start,
+                Role::KeyHash,
+            ),
+        };
+        let has_room = self.is_free(hash.area)
+            && layout.region.contains(hash.area)
+            && !taken.iter().any(|it| it.meets(hash.area));
+        [label].into_iter().chain(has_room.then_some(hash)).collect()
+    }
+}

@@ -1,0 +1,157 @@
+//! Stands a block right outside a disc. If the stage's edge or a neighbor is in the way, it slides along the ring.
+
+use super::geometry::Geometry;
+use crate::projection::cast::{GAP, GAP_SMALL};
+use crate::projection::layout::{PointF, tenths};
+use crate::scene::{Area, Point, Size};
+
+/// A block slides in steps of this length, and ends up at most this far from its disc, in unscaled CSS pixels.
+const STEP: f64 = 5.0;
+const REACH: f64 = 40.0;
+
+#[derive(Clone, Copy)]
+pub(super) struct Block {
+    pub size: Size,
+    /// The height within it that should be level with the disc's center.
+    pub level: i32,
+    /// Whether its parts stand side by side, which suits the top and the bottom of the ring.
+    pub is_row: bool,
+}
+
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum Flank {
+    Left,
+    Right,
+    Above,
+    Below,
+}
+
+#[derive(Clone, Copy)]
+pub(super) struct Spot {
+    pub area: Area,
+    pub flank: Flank,
+    pub is_row: bool,
+    /// Whether a reader could doubt which disc it belongs to.
+    pub needs_tether: bool,
+}
+
+pub(super) struct Outside<'a> {
+    pub geometry: &'a Geometry,
+    /// The disc.
+    pub around: Area,
+    pub taken: [&'a [Area]; 2],
+}
+
+/// Returns the distance between an area and a disc's edge, in CSS pixels.
+fn clearance(area: Area, disc: Area) -> f64 {
+    PointF::from(disc.middle()).distance(area.nearest(disc.middle()).into())
+        - f64::from(disc.width) / 20.0
+}
+
+impl Outside<'_> {
+    /// Returns the best free spot for any of the blocks.
+    pub fn find(&self, blocks: &[Block]) -> Option<Spot> {
+        let layout = &self.geometry.layout;
+        let middle = PointF::from(self.around.middle());
+        let right = (middle.x - layout.center.x) / layout.radius;
+        let down = (middle.y - layout.center.y) / layout.radius;
+        // How well each flank faces away from the ring. Text reads better beside a disc.
+        let flanks = [
+            (Flank::Right, right + 0.3),
+            (Flank::Left, 0.3 - right),
+            (Flank::Below, down),
+            (Flank::Above, -down),
+        ];
+        let mut best: Option<Spot> = None;
+        let mut least = f64::MAX;
+        for slide in
+            (0..=18).flat_map(|step| [step, -step]).skip(1).map(|step| f64::from(step) * STEP)
+        {
+            for (flank, facing) in flanks.into_iter().filter(|(_, facing)| *facing > 0.05) {
+                for block in blocks {
+                    let suits = blocks.len() == 1
+                        || block.is_row == matches!(flank, Flank::Above | Flank::Below);
+                    let cost =
+                        0.4 * slide.abs() + 20.0 * (1.3 - facing) + if suits { 0.0 } else { 14.0 };
+                    if cost >= least {
+                        continue;
+                    }
+                    let area = self.area(block, flank, layout.units(slide));
+                    if let Some((more, needs_tether)) = self.judge(area)
+                        && cost + more < least
+                    {
+                        least = cost + more;
+                        best = Some(Spot { area, flank, is_row: block.is_row, needs_tether });
+                    }
+                }
+            }
+        }
+        best
+    }
+
+    /// Pushes a block toward a flank until it clears both its disc and the ring.
+    fn area(&self, block: &Block, flank: Flank, slide: i32) -> Area {
+        let layout = &self.geometry.layout;
+        let middle = self.around.middle();
+        let mut area = Area::around(middle, block.size.width, block.size.height);
+        let is_beside = matches!(flank, Flank::Left | Flank::Right);
+        if is_beside {
+            area.top = middle.y - block.level + slide
+        } else {
+            area.left += slide
+        }
+        let disc = (middle, self.around.width / 2 + layout.units(GAP));
+        let ring = (
+            layout.center.point(),
+            tenths(layout.radius + layout.thickness / 2.0) + layout.units(GAP_SMALL),
+        );
+        for (center, radius) in [disc, ring] {
+            let nearest = area.nearest(center);
+            let aside = if is_beside { nearest.y - center.y } else { nearest.x - center.x };
+            if aside.abs() < radius {
+                let out =
+                    tenths((f64::from(radius).powi(2) - f64::from(aside).powi(2)).sqrt() / 10.0);
+                match flank {
+                    Flank::Right => area.left = area.left.max(center.x + out),
+                    Flank::Left => area.left = area.left.min(center.x - out - area.width),
+                    Flank::Below => area.top = area.top.max(center.y + out),
+                    Flank::Above => area.top = area.top.min(center.y - out - area.height),
+                }
+            }
+        }
+        area
+    }
+
+    /// Returns a free area's cost, and whether it needs a tether.
+    fn judge(&self, area: Area) -> Option<(f64, bool)> {
+        let geometry = self.geometry;
+        let layout = &geometry.layout;
+        let own = clearance(area, self.around) / layout.scale;
+        let padded = area.grown(layout.units(GAP_SMALL));
+        if own > REACH
+            || !layout.region.contains(padded)
+            || self.taken.into_iter().flatten().any(|it| it.meets(padded))
+        {
+            return None;
+        }
+        let others = layout.nodes.iter().filter(|disc| **disc != self.around);
+        let neighbor =
+            others.map(|disc| clearance(area, *disc)).fold(f64::MAX, f64::min) / layout.scale;
+        if neighbor < GAP - 1.0 {
+            return None;
+        }
+        let is_doubtful = neighbor < own + GAP;
+        let mut cost = 1.5 * (own - GAP) + if is_doubtful { 30.0 } else { 0.0 };
+        if !geometry.sectors.borders.is_empty() {
+            let is_abroad =
+                |point| geometry.side_under(point) != geometry.side_under(self.around.middle());
+            if is_abroad(area.middle()) {
+                return None;
+            }
+            let corners = [area.left, area.right()]
+                .map(|x| [area.top, area.bottom()].map(|y| Point { x, y }));
+            cost += 25.0 * corners.into_iter().flatten().filter(|it| is_abroad(*it)).count() as f64;
+        }
+        Some((cost, is_doubtful || own > 2.5 * GAP))
+    }
+}

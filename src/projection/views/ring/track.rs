@@ -1,0 +1,270 @@
+//! Draws the circle and the key's walk along it. If nodes have several tokens, these lie on a thin band inside the
+//! discs, where beads name the owners that the walk meets.
+
+use super::band::{along, range, sector};
+use super::geometry::Geometry;
+use super::seats::{FULL_DISCS_MAX, KEY_DOT, clockwise, shorter_way, spread};
+use super::walk::Walk;
+use crate::checked::truncate;
+use crate::dynamo::ids::NodeId;
+use crate::projection::cast::disc::{circle, name};
+use crate::projection::facts::{RingFacts, ShopFacts};
+use crate::projection::layout::tenths;
+use crate::projection::ring::{color, turn};
+use crate::projection::views::sketch::{add, add_dot, island, line, polyline};
+use crate::scene::{ArcPart, Area, Drawing, Hue, Mark, Role, Spot, SpotTarget};
+use std::f64::consts::TAU;
+
+/// A bead's radius, in unscaled CSS pixels.
+const BEAD: f64 = 8.5;
+
+/// A token that has a disc or a bead.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Stop {
+    pub token: usize,
+    pub owner: NodeId,
+    pub part: ArcPart,
+    pub turn: f64,
+    pub area: Area,
+}
+
+pub(super) struct Track<'a> {
+    pub geometry: &'a Geometry,
+    pub facts: &'a RingFacts,
+    pub walk: Walk,
+    /// Clockwise from the key.
+    pub stops: Vec<Stop>,
+    pub key_turn: f64,
+}
+
+impl<'a> Track<'a> {
+    pub fn of(geometry: &'a Geometry, facts: &'a RingFacts) -> Self {
+        let Geometry { layout, seats, .. } = geometry;
+        let walk = Walk::of(facts);
+        let tokens = facts.ring.tokens();
+        let stop = |step: usize| {
+            let token = (walk.first + step) % tokens.len();
+            let owner = tokens[token].owner;
+            let node = usize::from(owner.0);
+            Stop {
+                token,
+                owner,
+                part: walk.part(token),
+                turn: seats.nodes[node].turn,
+                area: layout.nodes[node],
+            }
+        };
+        let stops = (0..tokens.len()).map(stop).collect();
+        let mut track = Self { geometry, facts, walk, stops, key_turn: seats.key };
+        if seats.has_band {
+            track.thread_beads();
+        }
+        track
+    }
+
+    /// Moves the stops onto the band. Only a small typed ring keeps those that the walk doesn't meet.
+    fn thread_beads(&mut self) {
+        let Self { geometry, facts, .. } = *self;
+        let layout = &geometry.layout;
+        let width = (2.0 * BEAD + 1.5) * layout.scale / (TAU * geometry.token_radius());
+        let most = truncate::<usize>(1.0 / width).saturating_sub(1);
+        if facts.numbered.is_none() || self.stops.len() > most {
+            self.stops.retain(|stop| stop.part != ArcPart::Outside);
+        }
+        if self.stops.len() > most {
+            self.stops.retain(|stop| stop.part != ArcPart::Skipped);
+            self.stops.truncate(most);
+        }
+        let mut things = vec![(0.0, 0.8 * width)];
+        for stop in &self.stops {
+            let ahead =
+                clockwise(turn(facts.key.position), turn(facts.ring.tokens()[stop.token].position));
+            // A token at the key's own position may be the last one.
+            let is_last = ahead == 0.0 && stop.token != self.walk.first;
+            things.push((if is_last { 1.0 } else { ahead }, width));
+        }
+        let turns = spread(&things);
+        for (stop, turn) in self.stops.iter_mut().zip(&turns[1..]) {
+            stop.turn = self.key_turn + turn;
+            let middle = layout.at(stop.turn, geometry.token_radius()).point();
+            stop.area = Area::around(middle, 0, 0).grown(layout.units(BEAD));
+        }
+        self.key_turn += turns[0];
+    }
+
+    pub fn key_dot(&self) -> Option<Area> {
+        let layout = &self.geometry.layout;
+        let middle = layout.at(self.key_turn, self.geometry.token_radius()).point();
+        self.walk.begins.map(|_| Area::around(middle, 0, 0).grown(layout.units(KEY_DOT)))
+    }
+
+    /// Returns the angles from the key to the last stop that passes the test.
+    fn arc_to(&self, is_meant: fn(ArcPart) -> bool) -> Option<(f64, f64)> {
+        let last = self.stops.iter().rfind(|stop| is_meant(stop.part))?;
+        (!self.walk.is_fixed)
+            .then(|| (self.key_turn, self.key_turn + clockwise(self.key_turn, last.turn)))
+    }
+
+    pub fn walked(&self) -> Option<(f64, f64)> {
+        self.arc_to(|part| matches!(part, ArcPart::Replica(_)))
+    }
+
+    /// Returns the angles of the range that ends at a token, as drawn.
+    pub fn range(&self, token: usize) -> (f64, f64) {
+        let seats = &self.geometry.seats;
+        let tokens = self.facts.ring.tokens();
+        if seats.has_band || tokens.len() == 1 {
+            let (from, to) = range(&self.facts.ring, token);
+            return (from + seats.zero, to + seats.zero);
+        }
+        let [from, to] = [token + tokens.len() - 1, token]
+            .map(|at| seats.nodes[usize::from(tokens[at % tokens.len()].owner.0)].turn);
+        (from, from + clockwise(from, to))
+    }
+
+    fn arc(&self, turns: (f64, f64), weight: f64) -> String {
+        let layout = &self.geometry.layout;
+        sector(layout, turns, self.geometry.token_radius(), weight * layout.thickness)
+    }
+
+    pub fn draw(&self) -> Drawing {
+        let Geometry { layout, seats, sectors, .. } = self.geometry;
+        let mut drawing = Drawing::default();
+        if sectors.alternate() {
+            drawing.below.push(island(layout, 0.0));
+        }
+        match &self.facts.shop {
+            Some(shop) => self.draw_outages(shop, &mut drawing),
+            None if seats.has_band && !self.facts.replicas.is_empty() => {
+                self.draw_owners(&mut drawing)
+            }
+            None => add(
+                &mut drawing.below,
+                Hue::Neutral,
+                Role::RingTrack.path(self.arc((0.0, 1.0), 1.0)),
+            ),
+        }
+        self.draw_walk(&mut drawing);
+        if seats.has_band {
+            self.draw_beads(&mut drawing);
+        } else if seats.nodes.len() <= FULL_DISCS_MAX {
+            self.draw_ticks(&mut drawing);
+        }
+        if let Some(dot) = self.key_dot() {
+            add(
+                &mut drawing.above,
+                Hue::Accent,
+                circle(Role::Backing, dot.grown(layout.units(1.5))),
+            );
+            add(&mut drawing.above, Hue::Accent, circle(Role::Solid, dot));
+        }
+        let spot = |stop: &Stop| Spot { area: stop.area, target: SpotTarget::Node(stop.owner.0) };
+        drawing.spots = self.stops.iter().map(spot).collect();
+        drawing
+    }
+
+    fn draw_owners(&self, drawing: &mut Drawing) {
+        let mut paths = vec![String::new(); self.facts.names.len()];
+        for (at, token) in self.facts.ring.tokens().iter().enumerate() {
+            paths[usize::from(token.owner.0)] += &self.arc(self.range(at), 0.8);
+        }
+        for (path, owner) in paths.into_iter().zip((0..).map(NodeId)) {
+            let hue = if self.facts.down.contains(&owner) {
+                Hue::Neutral
+            } else {
+                Hue::Node(color(owner))
+            };
+            add(&mut drawing.below, hue, Role::Faint.path(path));
+        }
+    }
+
+    /// Under traffic, the ranges without a quorum are red and thicker.
+    fn draw_outages(&self, shop: &ShopFacts, drawing: &mut Drawing) {
+        let ring = &self.facts.ring;
+        add(&mut drawing.below, Hue::Good, Role::Faint.path(self.arc((0.0, 1.0), 1.0)));
+        let failing = (0..ring.tokens().len()).filter(|at| shop.fails_before(ring, *at));
+        let path: String = failing.map(|at| self.arc(self.range(at), 1.6)).collect();
+        if !path.is_empty() {
+            add(&mut drawing.below, Hue::Bad, Role::Solid.path(path));
+        }
+    }
+
+    fn draw_walk(&self, drawing: &mut Drawing) {
+        let Some((from, to)) = self.walked() else { return };
+        let layout = &self.geometry.layout;
+        let radius = self.geometry.token_radius();
+        let thickness = layout.thickness / (TAU * radius);
+        add(&mut drawing.below, Hue::Accent, Role::KeyWalk.path(self.arc((from, to), 1.35)));
+        // An arrowhead in each wide gap says which way it goes.
+        let ends: Vec<f64> = self
+            .stops
+            .iter()
+            .map(|stop| from + clockwise(from, stop.turn))
+            .filter(|it| *it <= to)
+            .collect();
+        for pair in ends.windows(2).filter(|pair| pair[1] - pair[0] > 13.0 * thickness) {
+            let middle = (pair[0] + pair[1]) / 2.0;
+            let corners = [(-0.4, -0.45), (0.5, 0.0), (-0.4, 0.45), (-0.1, 0.0)];
+            let corners = corners.map(|(ahead, out)| {
+                layout.at(middle + ahead * thickness, radius + out * layout.thickness).point()
+            });
+            add(&mut drawing.below, Hue::Accent, polyline(corners, Role::Backing));
+        }
+        if let Some((_, end)) = self.arc_to(|part| part == ArcPart::StandIn) {
+            let mut dots = String::new();
+            for turn in
+                (1..).map(|step| to + 1.5 * thickness * f64::from(step)).take_while(|it| *it < end)
+            {
+                add_dot(
+                    &mut dots,
+                    layout.at(turn, radius).point(),
+                    tenths(0.42 * layout.thickness),
+                );
+            }
+            add(&mut drawing.below, Hue::Warning, Role::StandInWalk.path(dots));
+        }
+    }
+
+    fn draw_beads(&self, drawing: &mut Drawing) {
+        for stop in &self.stops {
+            let (fill, ink) = match stop.part {
+                ArcPart::Replica(_) => (Role::Solid, Role::OnSolid),
+                ArcPart::Skipped => (Role::Ghost, Role::Hued),
+                ArcPart::StandIn | ArcPart::Outside => (Role::Frame, Role::Hued),
+            };
+            let hue = if stop.part == ArcPart::StandIn {
+                Hue::Warning
+            } else {
+                Hue::Node(color(stop.owner))
+            };
+            add(&mut drawing.above, hue, circle(fill, stop.area));
+            if let Some(label) = name(
+                &self.geometry.layout,
+                self.facts.name(stop.owner),
+                stop.area.grown(stop.area.width / 12),
+                ink,
+            ) {
+                add(&mut drawing.above, hue, Mark::Text(label));
+            }
+        }
+    }
+
+    /// Marks the true place of each token whose disc was pushed off it, and joins the two.
+    fn draw_ticks(&self, drawing: &mut Drawing) {
+        let Geometry { layout, seats, .. } = self.geometry;
+        let inner = layout.radius - 1.4 * layout.thickness;
+        for seat in self.stops.iter().map(|stop| seats.nodes[usize::from(stop.owner.0)]) {
+            let aside = shorter_way(seat.turn, seat.wanted);
+            if aside.abs() * TAU * layout.radius > seat.radius {
+                let [from, to] = [inner, layout.radius + 0.8 * layout.thickness]
+                    .map(|it| layout.at(seat.wanted, it).point());
+                add(&mut drawing.below, Hue::Neutral, line(from, to, Role::ThinLine));
+                add(
+                    &mut drawing.below,
+                    Hue::Neutral,
+                    Role::Tether.path(along(layout, 'M', (seat.turn, seat.turn + aside), inner)),
+                );
+            }
+        }
+    }
+}

@@ -1,0 +1,165 @@
+//! The words on the hub, beside a node and on a client's card. Lists of wordings start with the longest.
+
+use super::Texts;
+use super::ring::Errand;
+use crate::dynamo::paxos::Phase;
+use crate::scene::{NodeState, QuorumResult, RequestKind};
+use crate::text::log;
+use std::rc::Rc;
+
+pub(crate) const COORDINATES: &str = "coordinates";
+pub(crate) const OLD: &str = "old";
+pub(crate) const NO_COPY: &str = "no copy";
+/// A copy of a write whose request failed.
+pub(crate) const UNCONFIRMED: &str = "unconfirmed";
+pub(crate) const BETWEEN_NOTES: &str = " · ";
+
+/// Returns the names of a quorum's two conditions: any answers, and those of primaries.
+pub(crate) const fn condition_names(kind: RequestKind) -> [&'static str; 2] {
+    match kind {
+        RequestKind::Get => ["R", "PR"],
+        _ => ["W", "PW"],
+    }
+}
+
+pub(crate) fn request(client: &str, kind: RequestKind) -> String {
+    log::whose(client, log::verb(kind))
+}
+
+/// Returns "W = 2".
+pub(crate) fn setting(kind: RequestKind, needed: u8) -> String {
+    format!("{} = {needed}", condition_names(kind)[0])
+}
+
+pub(crate) fn needs(amount: &str) -> String {
+    format!("needs {amount}")
+}
+
+fn capitalized(word: &str) -> String {
+    let mut word = word.to_owned();
+    word[..1].make_ascii_uppercase();
+    word
+}
+
+/// Returns the hub's title in one line.
+pub(crate) fn title(kind: RequestKind, phase: Option<Phase>, amount: Option<&str>) -> Texts {
+    let what = capitalized(phase.map_or(log::verb(kind), Phase::name));
+    match amount {
+        Some(amount) if amount.contains('=') => {
+            vec![format!("{what} needs {amount}"), format!("{what}: {amount}"), amount.to_owned()]
+        }
+        Some(amount) => vec![format!("{what} needs {amount}"), needs(amount)],
+        None => vec![what],
+    }
+}
+
+/// Returns the hub's title for someone who knows neither puts nor W.
+pub(crate) fn plain_title(kind: RequestKind, needed: u8) -> Texts {
+    let noun = match (kind, needed) {
+        (RequestKind::Get, 1) => "answer",
+        (RequestKind::Get, _) => "answers",
+        (_, 1) => "copy",
+        _ => "copies",
+    };
+    vec![format!("Needs {needed} {noun}"), format!("Needs {needed}")]
+}
+
+pub(crate) fn count(filled: usize, needed: u8) -> String {
+    format!("{filled} of {needed}")
+}
+
+/// Says how far a pending request has come, under a count of its answers.
+pub(crate) fn without_count(result: QuorumResult) -> &'static str {
+    if result == QuorumResult::Met { "Enough" } else { "Waiting" }
+}
+
+pub(crate) fn result(result: QuorumResult, filled: u8, needed: u8) -> Texts {
+    let texts: &[&str] = match result {
+        QuorumResult::Waiting if filled >= needed => &[without_count(result)],
+        QuorumResult::Waiting | QuorumResult::Met => return vec![count(filled.into(), needed)],
+        QuorumResult::Saved => &["Saved"],
+        QuorumResult::OnlyHinted => &["Saved as a hint", "Hint only"],
+        QuorumResult::Deleted => &["Deleted"],
+        QuorumResult::Found(0) => &["Not found"],
+        QuorumResult::Found(1) => &["Found"],
+        QuorumResult::Found(count) => return vec![format!("{count} siblings")],
+        QuorumResult::Stale => &["Stale read", "Stale"],
+        QuorumResult::ConditionFailed => &["Condition failed", "Not saved"],
+        QuorumResult::TimedOut => &["Timed out"],
+        QuorumResult::NoReply => &["No reply"],
+        QuorumResult::Refused => &["Refused"],
+        QuorumResult::NotLeader => &["Not the leader", "Refused"],
+        QuorumResult::NoConnection => &["No connection", "Not sent"],
+    };
+    texts.iter().map(|text| (*text).to_owned()).collect()
+}
+
+/// Describes the hub for screen readers.
+pub(crate) fn spoken(request: &str, needed: u8, counted: &[Rc<str>], result: &str) -> String {
+    let counted = if counted.is_empty() { "No node".to_owned() } else { log::list(counted) };
+    match needed {
+        0 => format!("{request}: {result}."),
+        _ => format!(
+            "{request} needs {}. {counted} counted: {result}.",
+            log::many(needed.into(), "answer")
+        ),
+    }
+}
+
+pub(crate) fn meant_for(nodes: &[Rc<str>]) -> String {
+    format!("for {}", nodes.join(", "))
+}
+
+pub(crate) fn kept_for(nodes: &[Rc<str>]) -> Texts {
+    vec![format!("kept {}", meant_for(nodes)), meant_for(nodes), "stands in".to_owned()]
+}
+
+pub(crate) fn hint_for(nodes: &[Rc<str>]) -> Texts {
+    vec![format!("hint {}", meant_for(nodes)), "has hints".to_owned()]
+}
+
+pub(crate) fn stands_in_for(nodes: &[Rc<str>]) -> Texts {
+    vec![format!("stands in {}", meant_for(nodes)), "stands in".to_owned()]
+}
+
+pub(crate) fn errand(errand: Errand) -> Texts {
+    let texts = match errand {
+        Errand::Forward => ["forwarded it", "forwarded"],
+        Errand::Handoff => ["by hinted handoff", "by handoff"],
+        Errand::ReadRepair => ["by read repair", "read repair"],
+        Errand::AntiEntropy => ["by anti-entropy", "anti-entropy"],
+        Errand::Purge => ["tombstone purged", "purged"],
+    };
+    texts.map(str::to_owned).into()
+}
+
+pub(crate) fn context(clock: &str) -> String {
+    format!("context {clock}")
+}
+
+/// Returns the line under the share of saved visits.
+pub(crate) fn saved_at(second: u64) -> [String; 2] {
+    [format!("of visits saved at {second} s"), format!("saved at {second} s")]
+}
+
+pub(crate) fn without_quorum(carts: usize) -> Texts {
+    let carts = log::many(carts, "cart");
+    vec![format!("no quorum: {carts}"), format!("{carts} fail")]
+}
+
+pub(crate) fn power_button(node: &str, state: NodeState) -> String {
+    let verb = if state == NodeState::Down { super::labels::RESTART } else { super::labels::KILL };
+    format!("{verb} {node}")
+}
+
+/// Returns ever shorter forms of a name. Similar names usually differ at the end.
+pub(crate) fn abbreviations(name: &str) -> Texts {
+    use unicode_segmentation::UnicodeSegmentation;
+    let start = |count: usize| name.graphemes(true).take(count).collect::<String>();
+    let number = &name[name.trim_end_matches(|it: char| it.is_ascii_digit()).len()..];
+    let last_word = name.rsplit_once(['-', '_', ' ', '.']).map_or("", |(_, last)| last);
+    match if number.is_empty() { last_word } else { number } {
+        "" => vec![start(3), start(2), start(1)],
+        end => vec![start(1) + end, end.to_owned(), start(1)],
+    }
+}
