@@ -277,6 +277,11 @@ impl TraceIndex {
         self.open_outage(node).is_some_and(|outage| outage.state == NodeState::Down)
     }
 
+    /// Returns true unless the node is down or paused. Manual delivery updates even such a node's suspects.
+    fn is_running(&mut self, node: NodeId) -> bool {
+        self.open_outage(node).is_none()
+    }
+
     fn open_outage(&mut self, node: NodeId) -> Option<&mut Outage> {
         let outages = self.outages.get_mut(usize::from(node.0))?;
         outages.last_mut().filter(|outage| outage.to.is_none())

@@ -119,7 +119,7 @@ impl TraceIndex {
             Some(TraceKind::NoConnection(connection)) => connection.from == Endpoint::Node(node),
             _ => false,
         };
-        if !is_logged {
+        if !is_logged && self.is_running(node) {
             let text = log::suspects(context.node(node), context.node(peer));
             self.push_line(context, Importance::Step, text);
             self.set_subject(Subject::Suspicion { node, peer });
