@@ -112,6 +112,10 @@ impl RequestSubject<'_> {
         format!("{}'s {} {preposition} {}", self.client, verb(self.kind), self.key)
     }
 
+    const fn stored_or_read(self) -> &'static str {
+        if matches!(self.kind, RequestKind::Get) { "read" } else { "stored" }
+    }
+
     const fn letter(self, tally: Tally) -> char {
         if tally.reads_first { 'R' } else { quorum_letter(self.kind) }
     }
@@ -300,6 +304,8 @@ pub fn silent(
     };
     let then = match instead {
         Instead::Nobody => String::new(),
+        Instead::StandIn(name) if name == node => ", and stands in itself".to_owned(),
+        Instead::Replica(name) if name == node => ", and uses its own copy instead".to_owned(),
         Instead::StandIn(name) => format!(", and asks {name} to stand in"),
         Instead::Replica(name) => format!(", and asks {name} instead"),
     };
@@ -360,8 +366,9 @@ pub fn quorum_failed(
             format!("{node} refuses {}: it sees too few replicas up to elect a leader.", ask.of())
         }
         (RequestOutcome::Unavailable, Shortfall::Answers) => format!(
-            "{node} refuses {}: it sees fewer than {letter} = {needed} replicas up. Nothing was sent.",
-            ask.of()
+            "{node} refuses {}: it sees fewer than {letter} = {needed} replicas up. Nothing was {}.",
+            ask.of(),
+            ask.stored_or_read()
         ),
         (RequestOutcome::NotLeader, _) => {
             format!("{node} refuses {}: it isn't the leader.", ask.of())
@@ -379,6 +386,25 @@ pub fn stored(node: &str, key: &str, what: &str) -> String {
 
 pub fn repairs<T: AsRef<str>>(node: &str, ask: RequestSubject<'_>, stale: &[T]) -> String {
     format!("{} found stale data on {}: {node} sends the newest versions.", ask.of(), list(stale))
+}
+
+/// Reports a read repair of replicas that had no copy, and of any stale ones.
+pub(crate) fn repairs_missing(
+    node: &str,
+    ask: RequestSubject<'_>,
+    empty: &[String],
+    stale: &[String],
+) -> String {
+    let also = if stale.is_empty() {
+        String::new()
+    } else {
+        format!(", and stale data on {}", list(stale))
+    };
+    format!(
+        "{} found that {} had no copy{also}: {node} sends the newest versions.",
+        ask.of(),
+        list(empty)
+    )
 }
 
 /// Reports that a slow read repair is being extended to replicas the read didn't contact.

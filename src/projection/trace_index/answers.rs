@@ -8,6 +8,7 @@ use crate::dynamo::note::Note;
 use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::version::Record;
 use crate::scene::{Importance, RequestKind};
+use crate::sim::trace::{TraceKind, find};
 use crate::text::log;
 
 impl TraceIndex {
@@ -39,17 +40,41 @@ impl TraceIndex {
             Note::Repairs { op, replicas, current, is_extra } => {
                 self.begin_repair(*op, *current);
                 let Some(named) = self.attach_event(context, *op) else { return };
-                let stale: Vec<_> =
-                    replicas.iter().map(|replica| log::copy_on(context.names, *replica)).collect();
+                let mut empty = Vec::new();
+                let mut stale = Vec::new();
+                for replica in replicas {
+                    if !is_extra && self.had_no_copy(context, *op, *replica) {
+                        empty.push(log::holder(context.names, *replica));
+                    } else {
+                        stale.push(log::copy_on(context.names, *replica));
+                    }
+                }
                 let (node, ask) = (context.node(node), named.ask);
                 let text = match is_extra {
                     true => log::repairs_more(node, ask, &stale),
-                    false => log::repairs(node, ask, &stale),
+                    false if empty.is_empty() => log::repairs(node, ask, &stale),
+                    false => log::repairs_missing(node, ask, &empty, &stale),
                 };
                 self.push_line(context, Importance::Step, text);
             }
             _ => {}
         }
+    }
+
+    /// Returns true if the replica's last answer to a read was empty.
+    fn had_no_copy(&self, context: &EventContext<'_>, op: OpId, asked: Replica) -> bool {
+        let Some(operation) = self.operations.get(&op) else { return false };
+        for event in operation.events.iter().rev().filter_map(|event| find(context.read, *event)) {
+            let TraceKind::Noted(_, note) = &event.kind else { continue };
+            match note {
+                Note::Answered { replica, record, .. } if *replica == asked => {
+                    return record.as_ref().is_none_or(|record| record.siblings.is_empty());
+                }
+                Note::HeardDigest { replica, found, .. } if *replica == asked => return !found,
+                _ => {}
+            }
+        }
+        false
     }
 
     fn on_replica_answer(

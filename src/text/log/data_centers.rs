@@ -62,7 +62,8 @@ pub(crate) fn short_in_center(
     let of = ask.of();
     match is_refusal {
         true => format!(
-            "{node} refuses {of}: it needs {needed} up in {center}, and sees {filled}. Nothing was sent."
+            "{node} refuses {of}: it needs {needed} up in {center}, and sees {filled}. Nothing was {}.",
+            ask.stored_or_read()
         ),
         false => {
             format!("{node} gives up on {of}: it needs {needed} from {center}, and has {filled}.")

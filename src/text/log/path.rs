@@ -23,7 +23,7 @@ pub fn no_connection(from: &str, to: &str, after: SimDuration, suspects: bool) -
     let belief =
         if suspects { format!(" {from} now suspects {to} is down.") } else { String::new() };
     format!(
-        "{from} couldn't connect to {to} within {}, so nothing was sent.{belief}",
+        "{from} couldn't connect to {to} within {}, so this attempt changed nothing.{belief}",
         length(after)
     )
 }

@@ -80,3 +80,11 @@ pub(crate) fn copy_on(names: &Names, replica: Replica) -> String {
         false => names.node(replica.holder).to_string(),
     }
 }
+
+/// Names a replica's node, as in "B", or a stand-in, as in "E (for B)".
+pub(crate) fn holder(names: &Names, replica: Replica) -> String {
+    match replica.is_stand_in() {
+        true => format!("{} (for {})", names.node(replica.holder), names.node(replica.primary)),
+        false => names.node(replica.holder).to_string(),
+    }
+}

@@ -6,8 +6,9 @@ use crate::scene::RequestKind::Internal as Update;
 
 pub fn more_than_n(node: &str, ask: RequestSubject<'_>, n: u8, asked: u8) -> String {
     format!(
-        "{node} refuses {}: it needs {asked} replicas, but N = {n}. Nothing was sent.",
-        ask.of()
+        "{node} refuses {}: it needs {asked} replicas, but N = {n}. Nothing was {}.",
+        ask.of(),
+        ask.stored_or_read()
     )
 }
 
@@ -15,8 +16,9 @@ pub fn too_few_primaries(node: &str, ask: RequestSubject<'_>, filled: u8, needed
     let letter = quorum_letter(ask.kind);
     format!(
         "{node} refuses {}: it sees only {filled} of {needed} primaries up (P{letter} = {needed}). \
-         Stand-ins don't count, so nothing was sent.",
-        ask.of()
+         Stand-ins don't count, so nothing was {}.",
+        ask.of(),
+        ask.stored_or_read()
     )
 }
 
