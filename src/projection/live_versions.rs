@@ -22,7 +22,7 @@ pub struct LiveVersions {
     lettered: Vec<(Rc<Version>, VersionLetter)>,
     /// Whether two leaders took different writes. Such copies aren't siblings: nobody can merge them.
     has_diverged: bool,
-    /// Items common to all stored copies. Cards omit these first when space is tight.
+    /// Items common to all stored copies.
     common: Vec<Rc<str>>,
     /// The other items of those copies.
     disputed: Vec<Rc<str>>,
@@ -148,10 +148,12 @@ impl LiveVersions {
         }
     }
 
-    /// Formats a value without its version, listing its distinguishing items first.
+    /// Formats a value without its version. A cart keeps its order, and a row lists the cells that differ first.
     pub fn bare(&self, value: &Value) -> HeldValue {
         let mut items = items(value);
-        items.order_by_key(|item| self.common.contains(item));
+        if matches!(value, Value::Row(_)) {
+            items.order_by_key(|item| self.common.contains(item));
+        }
         let (text, tombstone) = (Rc::from(log::value(value)), value.is_tombstone());
         HeldValue { text, items, tombstone, ..HeldValue::default() }
     }
