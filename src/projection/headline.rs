@@ -3,6 +3,7 @@
 
 mod causes;
 mod data_centers;
+mod pending;
 mod question;
 mod visit;
 
@@ -33,12 +34,15 @@ impl Headlines<'_> {
             if let Some(headline) = self.of_visit(fate, sample) {
                 return Some(headline);
             }
-        } else if let Some(pin) = self.index.pins.standing(happened) {
+        } else if let Some(pin) = self.index.pins.standing(happened)
+            && !(matches!(pin.subject, Subject::CatchUp(..)) && self.interrupts_request(pin.event))
+        {
             let headline = self.of_pin(pin);
             let text = self.with_repeated_node(&headline.text).map_or(headline.text, Into::into);
             return Some(Headline { text, ..headline });
         }
-        let line = steps[..steps.partition_point(|line| line.event < happened)].last()?;
+        let past = &steps[..steps.partition_point(|line| line.event < happened)];
+        let line = past.iter().rfind(|line| !self.interrupts_request(line.event))?;
         let question = self.index.pins.subject_at(line.event).and_then(|it| self.question(it));
         Some(match self.crashed_leader(line.event) {
             Some(leader) => Headline {
@@ -49,7 +53,9 @@ impl Headlines<'_> {
             },
             None => Headline {
                 has_cure: false,
-                text: line.text.clone(),
+                text: self
+                    .failed_connections(line.event)
+                    .map_or_else(|| line.text.clone(), Into::into),
                 tone: CardTone::Idle,
                 question,
             },

@@ -123,7 +123,7 @@ impl TraceIndex {
         if !self
             .pins
             .standing(u32::MAX)
-            .is_some_and(|pin| matches!(pin.subject, Subject::Request(_)))
+            .is_some_and(|pin| matches!(pin.subject, Subject::Request(_) | Subject::Merge(_)))
         {
             self.pin(subject, CardTone::Idle);
         }

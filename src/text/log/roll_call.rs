@@ -2,7 +2,7 @@
 
 use super::answers::counted;
 use super::{RequestSubject, list};
-use crate::dynamo::ids::NodeId;
+use crate::dynamo::ids::{Endpoint, NodeId};
 use crate::dynamo::note::{Goal, RollCall};
 use crate::dynamo::quorum::plan::Replica;
 use crate::sim::names::Names;
@@ -87,4 +87,16 @@ pub(crate) fn holder(names: &Names, replica: Replica) -> String {
         true => format!("{} (for {})", names.node(replica.holder), names.node(replica.primary)),
         false => names.node(replica.holder).to_string(),
     }
+}
+
+pub(crate) fn connections_failed(
+    names: &Names,
+    ask: RequestSubject<'_>,
+    from: Endpoint,
+    failed: &[NodeId],
+    next: NodeId,
+) -> String {
+    let from = names.endpoint(from);
+    let failed = named(names, failed);
+    format!("{from} couldn't connect to {failed}. {} goes to {} next.", ask.of(), names.node(next))
 }
