@@ -2,6 +2,7 @@
 
 pub(super) mod branches;
 mod bulk;
+mod dead_nodes;
 mod hurry;
 mod overlay;
 pub(super) mod play;

@@ -92,6 +92,9 @@ impl Model {
         if let Some(pace) = self.rounds_pace() {
             return pace;
         }
+        if let Some(search) = self.search() {
+            return search.pace();
+        }
         let world = self.history.world();
         match Bulk::of(world) {
             Some(bulk) => bulk.pace(),
@@ -125,10 +128,18 @@ impl Model {
             // A beat lasts a second, and traffic and gossip keep their pace.
             return (0..1_000_000 / GAP_US_MAX).for_each(|_| _ = self.frame(GAP_US_MAX));
         }
+        let was_connecting = self.is_connecting();
         if self.is_quiet() || self.pauses_for_delivery() {
             self.playback.mode = Playback::Paused;
         } else if !self.step_on() {
             self.stop();
+        }
+        // Failed connections share one beat, as they share one caption.
+        for _ in 0..STEPS_MAX {
+            let goes_on = was_connecting && !self.playback.is_paused() && self.is_connecting();
+            if !goes_on || !self.step_on() {
+                break;
+            }
         }
         self.follow_hurry();
         for _ in 1..Bulk::of(self.history.world()).map_or(0, |bulk| bulk.steps_a_beat()) {

@@ -1,0 +1,82 @@
+//! Speeds up playback while a request only waits for dead nodes. Every message to them, and every retried
+//! hint, would otherwise take seconds on screen.
+
+use super::play::WAITING;
+use crate::app::Model;
+use crate::dynamo::note::Note;
+use crate::projection::CROSS;
+use crate::sim::flight::Loss;
+use crate::sim::trace::{TraceKind, find};
+
+/// The speed multiplier while a request's messages go to further dead nodes.
+const ASKING: u64 = 4;
+/// Connections speed up again after this many, because a large ring can have dozens.
+const FASTER_EVERY: u64 = 4;
+
+/// What the newest request does after it has run into a dead node.
+#[derive(Clone, Copy)]
+pub(super) enum Search {
+    Connecting { attempts: u64 },
+    Asking,
+    Waiting,
+}
+
+impl Search {
+    /// Returns the speed multiplier.
+    pub(super) fn pace(self) -> u64 {
+        match self {
+            Self::Connecting { attempts } => WAITING * attempts.div_ceil(FASTER_EVERY),
+            Self::Asking => ASKING,
+            Self::Waiting => WAITING,
+        }
+    }
+}
+
+impl Model {
+    /// Returns the search for live nodes, unless there's more to watch. Lessons set their own pace.
+    pub(super) fn search(&self) -> Option<Search> {
+        if self.is_in_lesson() || self.is_in_first_minute() {
+            return None;
+        }
+        let world = self.history.world();
+        let op = *world.clients().iter().flat_map(|client| client.pending.keys()).max()?;
+        let mut is_asking = false;
+        for flight in world.flights().filter(|flight| self.shows(flight)) {
+            if world.loss_ahead(flight) != Some(Loss::Down) {
+                return None;
+            }
+            is_asking |= flight.envelope.message.op().is_some();
+        }
+        let trace = self.history.trace();
+        for event in trace.iter().rev().take_while(|event| event.at + CROSS > self.time) {
+            match &event.kind {
+                TraceKind::Lost(flight, Loss::Down) => {
+                    is_asking |= flight.envelope.message.op().is_some()
+                }
+                TraceKind::Lost(..) => return None,
+                _ => {}
+            }
+        }
+        let mut cache = self.cache.borrow_mut();
+        let events = &cache.index(&self.history).operations.get(&op)?.events;
+        let mut attempts = 0;
+        let mut search = None;
+        for event in events.iter().filter_map(|event| find(trace, *event)) {
+            match event.kind {
+                TraceKind::Connects(_) => {
+                    attempts += 1;
+                    search = Some(Search::Connecting { attempts });
+                }
+                TraceKind::NoConnection(_) | TraceKind::Noted(_, Note::Silent { .. }) => {
+                    search = Some(Search::Waiting)
+                }
+                _ => {}
+            }
+        }
+        if is_asking && search.is_some() { Some(Search::Asking) } else { search }
+    }
+
+    pub(super) fn is_connecting(&self) -> bool {
+        matches!(self.search(), Some(Search::Connecting { .. }))
+    }
+}
