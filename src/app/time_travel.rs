@@ -1,5 +1,6 @@
 //! Playback, waiting, undo and branches, and the timeline's window.
 
+mod announcement;
 pub(super) mod branches;
 mod bulk;
 mod dead_nodes;

@@ -4,6 +4,7 @@
 mod activity;
 mod answers;
 mod conflicts;
+mod counted;
 mod data_centers;
 mod decisions;
 mod deletes;

@@ -100,3 +100,12 @@ pub(crate) fn connections_failed(
     let failed = named(names, failed);
     format!("{from} couldn't connect to {failed}. {} goes to {} next.", ask.of(), names.node(next))
 }
+
+pub(crate) const NOT_COORDINATED: &str = "No node began to count a quorum.";
+
+/// Tells screen readers what a request's quorum needed and got.
+pub(crate) fn quorum_result(names: &Names, needed: u8, replicas: &[Replica]) -> String {
+    let holders = Vec::from_iter(replicas.iter().map(|replica| holder(names, *replica)));
+    let only = if (1..usize::from(needed)).contains(&holders.len()) { "only " } else { "" };
+    format!("The quorum needed {needed}, and {only}{} counted.", list(&holders))
+}
