@@ -4,6 +4,7 @@
 mod activity;
 mod answers;
 mod conflicts;
+mod counted;
 mod data_centers;
 mod decisions;
 mod deletes;
@@ -275,6 +276,11 @@ impl TraceIndex {
 
     fn is_down(&mut self, node: NodeId) -> bool {
         self.open_outage(node).is_some_and(|outage| outage.state == NodeState::Down)
+    }
+
+    /// Returns true unless the node is down or paused. Manual delivery updates even such a node's suspects.
+    fn is_running(&mut self, node: NodeId) -> bool {
+        self.open_outage(node).is_none()
     }
 
     fn open_outage(&mut self, node: NodeId) -> Option<&mut Outage> {

@@ -2,7 +2,7 @@
 
 use super::answers::counted;
 use super::{RequestSubject, list};
-use crate::dynamo::ids::NodeId;
+use crate::dynamo::ids::{Endpoint, NodeId};
 use crate::dynamo::note::{Goal, RollCall};
 use crate::dynamo::quorum::plan::Replica;
 use crate::sim::names::Names;
@@ -79,4 +79,33 @@ pub(crate) fn copy_on(names: &Names, replica: Replica) -> String {
         }
         false => names.node(replica.holder).to_string(),
     }
+}
+
+/// Names a replica's node, as in "B", or a stand-in, as in "E (for B)".
+pub(crate) fn holder(names: &Names, replica: Replica) -> String {
+    match replica.is_stand_in() {
+        true => format!("{} (for {})", names.node(replica.holder), names.node(replica.primary)),
+        false => names.node(replica.holder).to_string(),
+    }
+}
+
+pub(crate) fn connections_failed(
+    names: &Names,
+    ask: RequestSubject<'_>,
+    from: Endpoint,
+    failed: &[NodeId],
+    next: NodeId,
+) -> String {
+    let from = names.endpoint(from);
+    let failed = named(names, failed);
+    format!("{from} couldn't connect to {failed}. {} goes to {} next.", ask.of(), names.node(next))
+}
+
+pub(crate) const NOT_COORDINATED: &str = "No node began to count a quorum.";
+
+/// Tells screen readers what a request's quorum needed and got.
+pub(crate) fn quorum_result(names: &Names, needed: u8, replicas: &[Replica]) -> String {
+    let holders = Vec::from_iter(replicas.iter().map(|replica| holder(names, *replica)));
+    let only = if (1..usize::from(needed)).contains(&holders.len()) { "only " } else { "" };
+    format!("The quorum needed {needed}, and {only}{} counted.", list(&holders))
 }
