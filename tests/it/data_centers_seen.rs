@@ -2,17 +2,16 @@
 //! headlines and explanations.
 
 use crate::playing::named;
-use crate::quorum_view::{bands, each_step, selection, selections, stage};
+use crate::quorum_view::{bands, each_step, selection, selections};
 use crate::snapshot;
 use crate::stage_boxes::{faults, texts};
 use quorumscope::check::why::{Change, Fact, Inquiry, Obstacle, Question};
 use quorumscope::dynamo::ids::OpId;
 use quorumscope::dynamo::message::Outcome;
-use quorumscope::dynamo::policy::QuorumCount;
 use quorumscope::dynamo::quorum::level::Level;
 use quorumscope::projection::{Selection, View, scene};
 use quorumscope::scenario;
-use quorumscope::scene::{Scene, Stage, StageAction};
+use quorumscope::scene::{Scene, Stage};
 use quorumscope::sim::history::History;
 use quorumscope::sim::ledger::Ledger;
 use quorumscope::text::why::Wording;
@@ -83,12 +82,6 @@ fn every_stage_has_room_for_each_data_center_in_both_bands() {
                     let labels = said.iter().filter(|it| it.split(':').next() == Some(center));
                     assert_eq!(labels.count(), 2, "{center} on {:?}: {said:?}", stage.size);
                 }
-                assert_eq!(
-                    stage.drawing.buttons.len(),
-                    2 * usize::from(selection.offers_settings),
-                    "{:?}",
-                    stage.size
-                );
             };
             match centers.len() {
                 2 => each_step(&mut history, &selection, check),
@@ -130,11 +123,6 @@ fn each_data_center_shows_what_the_level_needs_there() {
         said.retain(|it| it.starts_with("Frankfurt:") || it.starts_with("Virginia:"));
         assert_eq!(said, expected);
     }
-    let history = write_then_read(("local_quorum", "all"));
-    let stage = stage(&history, &Selection { offers_settings: true, ..selection(&history) });
-    let actions: Vec<_> = stage.drawing.buttons.iter().map(|it| it.action).collect();
-    let set = StageAction::SetLevel;
-    assert_eq!(actions, [set(QuorumCount::W, Level::Quorum), set(QuorumCount::R, Level::LocalOne)]);
 }
 
 /// Reads ask the nearest replicas, so Bob's avoids Alice's quorum whenever the levels allow it.

@@ -5,7 +5,7 @@ use crate::stage_boxes::{STAGES, faults, texts};
 use quorumscope::dynamo::note::Note;
 use quorumscope::projection::{SceneCache, Selection, View, scene};
 use quorumscope::scenario;
-use quorumscope::scene::{Area, Hue, Mark, Shape, Size, Stage, StageAction, StageNeeds, StageView};
+use quorumscope::scene::{Area, Hue, Mark, Shape, Size, Stage, StageNeeds, StageView};
 use quorumscope::sim::client::OpKind;
 use quorumscope::sim::history::{Cursor, History};
 use quorumscope::sim::ledger::{Ledger, OpRecord};
@@ -254,21 +254,6 @@ fn every_stage_shows_both_bands_and_their_overlap() {
             }
         }
     }
-}
-
-#[test]
-fn steppers_change_w_and_r_by_one_within_n() {
-    let actions = |history: &History, offers_settings| {
-        let stage = stage(history, &Selection { offers_settings, ..selection(history) });
-        let enabled = stage.drawing.buttons.iter().filter(|button| button.is_enabled);
-        enabled.map(|button| button.action).collect::<Vec<_>>()
-    };
-    let set = |n, r, w| StageAction::SetQuorum { n, r, w };
-    let three = write_then_read(5, 3);
-    assert_eq!(actions(&three, true), [set(3, 2, 1), set(3, 2, 3), set(3, 1, 2), set(3, 3, 2)]);
-    assert_eq!(actions(&three, false), []);
-    assert_eq!(actions(&write_then_read(3, 2), true), [set(2, 2, 1), set(2, 1, 2)]);
-    assert_eq!(actions(&write_then_read(1, 1), true), []);
 }
 
 #[test]

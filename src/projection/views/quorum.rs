@@ -6,7 +6,6 @@ mod centers;
 mod outline;
 mod paint;
 mod place;
-mod steppers;
 mod verdict;
 
 use super::{Arranged, Moment};
@@ -35,17 +34,11 @@ pub(super) fn draw(moment: Moment<'_>, stage: &Layout) -> Option<Arranged> {
     let others = words::others(&selection.key, row.iter().any(|node| !own.contains(node)));
     let has_centers = world.names().several_centers().is_some();
     let has_links = history.commands().iter().any(|it| matches!(*it.command, Command::Link(_)));
-    let has_steppers = selection.offers_settings;
-    let wanted = Wanted { row: &row, others: &others, has_steppers, has_centers, has_links };
-    let without_steppers = || place::arrange(&stage, Wanted { has_steppers: false, ..wanted });
-    let mut places = place::arrange(&stage, wanted).or_else(without_steppers)?;
+    let wanted = Wanted { row: &row, others: &others, has_centers, has_links };
+    let mut places = place::arrange(&stage, wanted)?;
     places.layout.nodes.truncate(world.hosts().len());
     let mut drawing = Drawing { description, ..Drawing::default() };
     Painter { moment, places: &places, row: &row, bands: &bands }.paint(&verdict, &mut drawing);
-    if let Some(area) = places.steppers {
-        let add = if has_centers { steppers::add_levels } else { steppers::add };
-        add(&places.layout, area, world.cluster().policy.quorum, &mut drawing);
-    }
     Some(Arranged::new(places.layout, drawing, Ground::Columns(0)))
 }
 

@@ -53,11 +53,3 @@ pub(crate) fn next_read(level: Level, missing: Option<&str>) -> String {
         None => format!("At {level}, every read must overlap this group."),
     }
 }
-
-pub(crate) fn setting(letter: char, level: Level) -> String {
-    format!("{letter}: {}", level_name(level))
-}
-
-pub(crate) fn switch(setting: &str, next: Level) -> String {
-    format!("{setting}. Switch to {}", level_name(next))
-}

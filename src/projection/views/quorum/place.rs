@@ -12,7 +12,6 @@ pub(super) struct Wanted<'a> {
     pub row: &'a [NodeId],
     /// The label of the other nodes, longest first.
     pub others: &'a [&'static str],
-    pub has_steppers: bool,
     /// Whether the bars need a second line for the data centers.
     pub has_centers: bool,
     /// Whether the branch has a link with a rule, whose arrow and label go above the cards.
@@ -35,7 +34,6 @@ pub(super) struct Places {
     pub verdict: Area,
     /// The label of the other nodes, and where it starts.
     pub others: Option<(&'static str, Point)>,
-    pub steppers: Option<Area>,
 }
 
 /// Heights in unscaled CSS pixels, and numbers of lines.
@@ -45,23 +43,14 @@ pub(super) struct Spacing {
     /// Room for messages between the write's bar and the cards.
     lane: f64,
     gap: f64,
-    stepper: f64,
     pub note_lines: i32,
     pub verdict_lines: i32,
     pub letters: f64,
 }
 
-const ROOMY: Spacing = Spacing {
-    bar: 32.0,
-    lane: 34.0,
-    gap: 12.0,
-    stepper: 32.0,
-    note_lines: 2,
-    verdict_lines: 2,
-    letters: 14.5,
-};
-const SNUG: Spacing =
-    Spacing { bar: 24.0, lane: 26.0, gap: 5.0, stepper: 26.0, letters: 13.0, ..ROOMY };
+const ROOMY: Spacing =
+    Spacing { bar: 32.0, lane: 34.0, gap: 12.0, note_lines: 2, verdict_lines: 2, letters: 14.5 };
+const SNUG: Spacing = Spacing { bar: 24.0, lane: 26.0, gap: 5.0, letters: 13.0, ..ROOMY };
 const TIGHT: Spacing = Spacing { bar: 21.0, gap: 3.0, note_lines: 1, letters: 12.0, ..SNUG };
 
 /// Lengths in unscaled CSS pixels.
@@ -77,9 +66,6 @@ const LINK_LANE: f64 = 48.0;
 const BAR_LEAST: f64 = 440.0;
 const ARROW: f64 = 26.0;
 const CLIENT: (f64, f64) = (200.0, 62.0);
-/// A touch target's size, and the maximum width of a phone's stage.
-const TOUCH: f64 = 44.0;
-const PHONE: f64 = 500.0;
 /// Below this width, the verdict gets a third line.
 const NARROW: f64 = 320.0;
 
@@ -171,8 +157,7 @@ fn place(
     }
     let others =
         footer.text.map(|text| (text, Point { x: footer.label.left, ..footer.label.middle() }));
-    let (steppers, notes) =
-        (wanted.has_steppers.then_some(footer.steppers), row.bottom() + units(6.0));
+    let notes = row.bottom() + units(6.0);
     Some(Places {
         layout: layout.clone(),
         spacing,
@@ -184,7 +169,6 @@ fn place(
         notes,
         verdict,
         others,
-        steppers,
     })
 }
 /// Returns a card's width and height, and the gap between cards. Returns `None` if the column is too narrow.
@@ -216,17 +200,16 @@ fn split_clients(layout: &mut Layout, write_bar: Area, read_bar: Area) {
     }
 }
 
-/// The nodes outside the row with their label, and the steppers.
+/// The nodes outside the row, with their label.
 #[derive(Default)]
 struct Footer {
     text: Option<&'static str>,
     label: Area,
     discs: Lineup,
-    steppers: Area,
 }
 
 impl Footer {
-    /// Adds these below the bands, on one line if they fit. With data centers the other nodes often coordinate,
+    /// Adds these below the bands. With data centers the other nodes often coordinate,
     /// so they go to the top, where their messages miss the verdict.
     fn around<'a>(
         &'a mut self,
@@ -237,33 +220,21 @@ impl Footer {
     ) -> Option<Block<'a>> {
         let (room, disc, gap) =
             (layout.region.width, layout.units(OTHER_DISC), layout.units(spacing.gap));
-        let is_phone = layout.size.width <= tenths(PHONE);
-        let height = if is_phone { tenths(TOUCH) } else { layout.units(spacing.stepper) };
-        let steppers = match (wanted.has_steppers, wanted.has_centers) {
-            (false, _) => Block::fixed(0, 0),
-            (true, true) => Block::fixed(super::steppers::levels_width(layout), height),
-            (true, false) => Block::fixed(super::steppers::width(layout, height), height),
-        };
-        let steppers = Block::row(0, vec![Block::line(0), steppers.at(&mut self.steppers)]);
         let others =
             (0..).map(NodeId).take(layout.nodes.len()).filter(|node| !wanted.row.contains(node));
         others.for_each(|node| self.discs.add(layout, node.into(), (disc, disc)));
         let (apart, discs) = (disc / 6, self.discs.width(disc / 6));
         if discs <= 0 {
-            return Some(Block::column(gap, vec![bands, steppers]));
+            return Some(Block::column(gap, vec![bands]));
         }
         let indent = |label: &str| layout.font(12.5, 500).width(label) + layout.units(MARGIN);
-        let fitting = |room: i32| wanted.others.iter().find(|it| indent(it) + discs <= room);
-        let beside = fitting(room - steppers.least_width() - gap);
-        let text = *beside.or_else(|| fitting(room)).or(wanted.others.last())?;
+        let fitting = wanted.others.iter().find(|it| indent(it) + discs <= room);
+        let text = *fitting.or(wanted.others.last())?;
         self.text = Some(text);
         let label = Block::fixed(indent(text), disc).at(&mut self.label).at_top();
         let discs = self.discs.block(room - indent(text), apart..=apart, apart);
         let others = Block::row(0, vec![label, discs, Block::line(0)]);
-        let mut parts = match beside {
-            Some(_) => vec![Block::row(gap, vec![others, steppers])],
-            None => vec![others, steppers],
-        };
+        let mut parts = vec![others];
         parts.insert(usize::from(wanted.has_centers), bands);
         Some(Block::column(gap, parts))
     }
