@@ -16,6 +16,7 @@ mod keyboard;
 mod link;
 mod menu;
 mod motion;
+mod screen;
 mod settings;
 mod shown;
 mod stage;

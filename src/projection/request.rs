@@ -425,6 +425,8 @@ impl Coordinated {
         let work = world.node(self.node).and_then(|node| node.work().get(&op));
         let decides = world.node(self.node).is_some_and(|node| node.transaction(op).is_some());
         let works = decides || work.is_some_and(|work| work.part == self.part);
+        let is_skipped = |node: &&NodeId| self.asked.iter().all(|one| one.replica.holder != **node);
+        let named = |node: &NodeId| (node.0, Rc::clone(names.node(*node)), color(*node));
         CoordinationPanel {
             node: Rc::clone(names.node(self.node)),
             color: color(self.node),
@@ -436,6 +438,7 @@ impl Coordinated {
             outcome: self.met,
             forgotten: self.met == RequestOutcome::Pending && !works,
             replicas: self.asked.iter().map(row).collect(),
+            skipped: self.primaries.iter().filter(is_skipped).map(named).collect(),
             phase: self.phase,
         }
     }

@@ -139,6 +139,17 @@ pub struct Tolerance {
 }
 
 impl QuorumPanel {
+    /// Returns false with leaders or data centers, which never use stand-ins.
+    pub(crate) fn can_be_sloppy(&self) -> bool {
+        self.n_by_center.is_empty()
+            && matches!(
+                self.verdict,
+                QuorumVerdict::Overlap { .. }
+                    | QuorumVerdict::SloppyOverlap { .. }
+                    | QuorumVerdict::Gap
+            )
+    }
+
     /// Returns the consistency level names for W and R, or `None` for a plain number.
     pub fn words(&self) -> (Option<&'static str>, Option<&'static str>) {
         let word = |count: QuorumCount| {
@@ -297,6 +308,8 @@ pub struct CoordinationPanel {
     pub forgotten: bool,
     /// The replicas contacted, in ring order.
     pub replicas: Vec<ReplicaProgress>,
+    /// The ID, name and color of each replica that wasn't contacted.
+    pub(crate) skipped: Vec<(u16, Rc<str>, NodeColor)>,
     /// Set while Paxos counts a majority instead of R or W.
     pub(crate) phase: Option<crate::dynamo::paxos::Phase>,
 }

@@ -12,6 +12,7 @@ pub(crate) mod carts;
 pub(crate) mod compare;
 pub(crate) mod conditions;
 pub(crate) mod contrast;
+pub(crate) mod controls;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod embed;
 pub mod export;

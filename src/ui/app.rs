@@ -8,7 +8,7 @@ use super::keyboard::Keyboard;
 use super::link::AppLink;
 use super::settings::{Settings, store_keys, stored_keys};
 use super::shown::Shown;
-use super::{browser, crash};
+use super::{browser, crash, screen};
 use crate::app::{
     self, CompareMsg, EarlierRuns, FileMsg, FirstMinuteMsg, KeyChoice, LessonMsg, LinkDraft, Model,
     Msg, Panel, PartitionDraft, PracticeMsg, Snapshot, Tab, TimeMsg, ViewMsg,
@@ -50,6 +50,10 @@ pub(crate) enum PageMsg {
     Help(bool),
     /// Opens a node's menu. `None` closes it.
     Menu(Option<u16>),
+    /// Closes a node's inspector.
+    CloseNode,
+    /// The window became as small as a phone's, or larger.
+    Resized,
     /// Shows the card for something clicked on the stage.
     Show(Shown),
     LinkDraft(LinkDraft),
@@ -90,6 +94,7 @@ struct Callbacks {
     on_panel: Callback<Panel>,
     on_fold: Callback<Fold>,
     on_menu: Callback<Option<u16>>,
+    on_node_close: Callback<()>,
     on_show: Callback<Shown>,
     on_link_draft: Callback<LinkDraft>,
     on_partition_draft: Callback<PartitionDraft>,
@@ -114,6 +119,7 @@ impl Callbacks {
             on_panel: scope.callback(PageMsg::Panel),
             on_fold: scope.callback(PageMsg::Toggle),
             on_menu: scope.callback(PageMsg::Menu),
+            on_node_close: scope.callback(|()| PageMsg::CloseNode),
             on_show: scope.callback(PageMsg::Show),
             on_link_draft: scope.callback(PageMsg::LinkDraft),
             on_partition_draft: scope.callback(PageMsg::PartitionDraft),
@@ -138,6 +144,7 @@ pub(crate) struct App {
     settings: Settings,
     keyboard: Rc<Keyboard>,
     menu: Option<u16>,
+    is_phone: bool,
     unfolded: Unfolded,
     /// Form input lives here so that it survives hiding the card.
     link_draft: LinkDraft,
@@ -179,6 +186,7 @@ impl Component for App {
             callbacks: Callbacks::new(context),
             settings,
             menu: None,
+            is_phone: screen::is(screen::PHONE),
             unfolded: Unfolded::stored(),
             link_draft: LinkDraft::default(),
             partition_draft: PartitionDraft::default(),
@@ -232,6 +240,8 @@ impl Component for App {
             PageMsg::Toggle(fold) => self.toggle(fold, context),
             PageMsg::Help(is_open) => self.show_help(is_open),
             PageMsg::Menu(node) => self.open_menu(node, context),
+            PageMsg::CloseNode => self.show_actions(None, context),
+            PageMsg::Resized => self.is_phone = screen::is(screen::PHONE),
             PageMsg::Show(shown) => self.show(shown, context),
             PageMsg::LinkDraft(draft) => self.link_draft = draft,
             PageMsg::PartitionDraft(draft) => self.partition_draft = draft,

@@ -12,20 +12,31 @@ pub(crate) enum Fold {
     Timeline,
     /// The timeline takes the stage's space.
     TimelineOnly,
+    Versions,
+    /// A phone's sheet shows all panels.
+    Sheet,
 }
 
 impl Fold {
-    const ALL: [Self; 5] =
-        [Self::Replicas, Self::Messages, Self::Log, Self::Timeline, Self::TimelineOnly];
+    const ALL: [Self; 7] = [
+        Self::Replicas,
+        Self::Messages,
+        Self::Log,
+        Self::Timeline,
+        Self::TimelineOnly,
+        Self::Versions,
+        Self::Sheet,
+    ];
 
     pub(crate) fn name(self) -> &'static str {
-        ["replicas", "messages", "log", "timeline", "timeline-only"][self as usize]
+        ["replicas", "messages", "log", "timeline", "timeline-only", "versions", "sheet"]
+            [self as usize]
     }
 }
 
 /// The set of expanded sections.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
-pub(crate) struct Unfolded([bool; 5]);
+pub(crate) struct Unfolded([bool; 7]);
 
 impl Unfolded {
     pub(crate) fn stored() -> Self {

@@ -1,7 +1,6 @@
 //! Custom hooks for element size, animation frames, media queries, canceling drags, scroll anchoring and
 //! wheel zoom.
 
-mod brief;
 mod escape;
 mod frame;
 mod glide;
@@ -10,7 +9,6 @@ mod size;
 mod steady;
 mod wheel;
 
-pub(crate) use brief::use_brief_opening;
 pub(crate) use escape::use_escape;
 pub(crate) use frame::use_frame;
 pub(crate) use glide::{Glide, use_glide};

@@ -9,7 +9,9 @@ use web_sys::{Element, KeyboardEvent};
 pub(crate) fn on_key(event: &KeyboardEvent) {
     let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
     let Some(target) = target else { return };
-    let Some(menu) = target.closest(".menu, .node-menu").ok().flatten() else { return };
+    let Some(menu) = target.closest(".menu, .node-menu, .short-menu").ok().flatten() else {
+        return;
+    };
     // A node's panel stays open, so leave Home and End for seeking.
     let has_ends = target.tag_name() != "INPUT" && !matches!(menu.matches(".right *"), Ok(true));
     let controls = browser::controls_in(&menu);

@@ -1,8 +1,10 @@
-//! Click targets on the stage that open a card. Nodes, messages and requests use inspectors instead.
+//! Click targets on the stage that open a card. Messages and requests use inspectors instead.
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Shown {
     Client(u16),
+    /// Opens a node's inspector from its short menu.
+    Node(u16),
     /// Opens the Replicas card.
     Key,
     /// Opens the shop's card.

@@ -8,6 +8,7 @@ use super::browser;
 use super::components::ClientControls;
 use super::hooks::{use_media, use_size};
 use super::link::use_link;
+use super::screen::DESK;
 use super::shown::Shown;
 use crate::app::{Draft, LessonMsg, ViewMsg, WhyMsg};
 use crate::scene::{self, ClientPanel, LessonPanel, NodePanel, Size, Spotlight, StageNeeds, px};
@@ -50,9 +51,6 @@ use trails::TrailLayer;
 
 type Clients = (Vec<Rc<ClientPanel>>, Vec<Rc<Draft>>);
 
-/// Matches screens large enough to show client buttons on the stage. Touchscreens and small screens use a
-/// panel instead.
-const DESK: &str = "(not (pointer: coarse)) and (height >= 30rem) and ((width >= 60rem) or ((width >= 45rem) and (orientation: landscape)))";
 /// The ID of an element whose height equals the presenter view's minimum font size.
 const LEAST_LETTERS: &str = "least-letters";
 
@@ -85,7 +83,8 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
     let is_workbench = props.clients.is_some();
     let is_desk = use_media(DESK);
     let room = use_room(is_workbench && is_desk, is_workbench && props.presents, false);
-    let open = if is_workbench { props.inspected.as_ref().map(|node| node.id) } else { props.menu };
+    let has_menu = !is_workbench || (!is_desk && props.inspected.is_none());
+    let open = if has_menu { props.menu } else { props.inspected.as_ref().map(|node| node.id) };
     // A finger never leaves what it touched, so only a mouse points.
     let onpointerover = props.stage.drawing.trees.as_ref().map(|_| {
         link.reads(|event: PointerEvent| {
@@ -96,8 +95,8 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
     let onpointerleave = onpointerover.as_ref().map(|_| link.sends(ViewMsg::PointAtHash(None)));
     // A node's token does what its card does.
     let on_node = use_callback(
-        (link.clone(), props.on_menu.clone(), is_workbench, props.chosen.is_some()),
-        |id, (link, on_menu, is_workbench, is_picking)| match (is_workbench, is_picking) {
+        (link.clone(), props.on_menu.clone(), is_workbench && is_desk, props.chosen.is_some()),
+        |id, (link, on_menu, has_panel, is_picking)| match (has_panel, is_picking) {
             (true, _) => link.inspect(ViewMsg::SelectNode(Some(id))),
             (false, true) => link.send(LessonMsg::ToggleNode(id)),
             (false, false) => on_menu.emit(Some(id)),
@@ -125,7 +124,7 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
                 { for partition_button(props) }
             </div>
             <div>{ for cut.preview }</div>
-            <div class="node-menu-slot">{ for open_menu(props).filter(|_| !is_workbench) }</div>
+            <div class="node-menu-slot">if has_menu { { for open_menu(props) } }</div>
             <p class="stage-passing" hidden={props.passing.is_none()} data-testid="lesson-passing">{ props.passing.clone() }</p>
         </div>
     };
@@ -277,6 +276,7 @@ fn open_menu(props: &StageProps) -> Option<Html> {
     Some(html! {
         <NodeMenu key={glyph.id} glyph={glyph.clone()} panel={panel.cloned()}
             stage_width={stage.size.width} is_partitioned={stage.is_partitioned}
+            on_details={props.clients.is_some().then(|| props.on_show.clone())}
             on_menu={props.on_menu.clone()} />
     })
 }

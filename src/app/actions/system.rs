@@ -7,7 +7,7 @@ use crate::app::model::Model;
 use crate::app::runs::open::played;
 use crate::app::state::header::Header;
 use crate::checked::saturate;
-use crate::dynamo::policy::{Knob, KnobValue, Policy};
+use crate::dynamo::policy::{Knob, KnobValue, Policy, System};
 use crate::projection;
 use crate::scenario::{self, Changes, Scenario};
 use crate::scene::SystemPanel;
@@ -30,6 +30,12 @@ impl Model {
                 panel
             }
         }
+    }
+
+    /// Returns true if W and R are chosen by name. With data centers, a number can't say who must answer.
+    pub(crate) fn has_levels(&self) -> bool {
+        System::named(self.header.preset) == Some(System::Cassandra)
+            || self.history.world().names().data_centers.is_some()
     }
 
     /// Returns what the quorum card says about the real system at the current W.

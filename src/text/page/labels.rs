@@ -190,7 +190,7 @@ pub const TIMELINE_EMPTY: &str = "Each message becomes a line here, from sender 
 pub const LEFT_TABS: &str = "Left column tabs";
 pub const CLIENTS_TAB: &str = "Clients";
 pub const SYSTEM: &str = "System";
-pub const SYSTEM_TIP: &str = "Change the system, N, R and W, the nodes and other rules";
+pub const SYSTEM_TIP: &str = "Change the system, the nodes and other rules";
 pub const PRESET_TIP: &str =
     "Starts a new run with this system's rules and the same nodes and clients";
 pub const PRESETS: &str = "System presets";

@@ -146,7 +146,7 @@ pub fn numbered(number: usize, title: &str) -> String {
     format!("{}. {title}", number + 1)
 }
 
-pub(crate) const VARY: &str = "Play the scene with this change";
+pub(crate) const VARY: &str = "Play this change";
 pub(crate) const ORIGINAL: &str = "Back to the original";
 pub(crate) const BACK_SHORT: &str = "Back";
 pub(crate) const NEXT_PART: &str = "Next part";

@@ -117,7 +117,7 @@ impl App {
             }
             LessonPanel::Quorum => {
                 html! {
-                    <QuorumCard panel={scene.quorum.clone()} caveat={self.model.quorum_caveat()} folds=false>
+                    <QuorumCard panel={scene.quorum.clone()} caveat={self.model.quorum_caveat()}>
                         <PuzzleRules panel={self.model.system()} />
                     </QuorumCard>
                 }

@@ -1,8 +1,8 @@
 //! Turns the window's events into the root component's messages.
 
 use super::{App, PageMsg};
-use crate::ui::browser;
 use crate::ui::keyboard::Keyboard;
+use crate::ui::{browser, screen};
 use gloo_events::EventListener;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
@@ -33,6 +33,12 @@ pub(super) fn listen(context: &Context<App>, keyboard: &Rc<Keyboard>) -> Vec<Eve
     listeners.push(EventListener::new(&window, "pagehide", move |_| {
         scope.send_message(PageMsg::Leave);
     }));
+    if let Some(phone) = browser::media(screen::PHONE) {
+        let scope = context.link().clone();
+        listeners.push(EventListener::new(&phone, "change", move |_| {
+            scope.send_message(PageMsg::Resized);
+        }));
+    }
     // Mobile browsers may kill a hidden page without firing `pagehide`.
     if let Some(document) = browser::document() {
         let scope = context.link().clone();

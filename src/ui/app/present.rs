@@ -1,4 +1,4 @@
-//! The presenter view, which shows the stage, versions and quorum settings at projector size.
+//! The presenter view, which shows the stage, the request and the quorum settings at projector size.
 
 use super::App;
 use crate::app::ScenePanel;

@@ -9,6 +9,7 @@ use crate::app::{
 use crate::scene::NodeState;
 use crate::text::page::help::ShortcutAction;
 use crate::ui::components::{Blank, open_scene, previous_scene, resume_scene};
+use crate::ui::screen;
 use yew::Context;
 
 impl App {
@@ -134,7 +135,14 @@ impl App {
 
     fn selected_node(&self) -> Option<(u16, NodeState)> {
         let scene = self.model.scene();
-        scene.node.as_ref().map(|node| (node.id, node.state))
+        if let Some(node) = &scene.node {
+            return Some((node.id, node.state));
+        }
+        if screen::is(screen::DESK) {
+            return None;
+        }
+        let node = scene.stage.nodes.iter().find(|node| Some(node.id) == self.menu)?;
+        Some((node.id, node.state))
     }
 
     fn kill_or_restart(&self) -> Option<Msg> {
@@ -171,7 +179,7 @@ impl App {
         } else if scene.message.is_some() {
             self.apply(ViewMsg::SelectMessage(None), context);
         } else if scene.node.is_some() {
-            self.open_menu(None, context);
+            self.show_actions(None, context);
             self.apply(ViewMsg::SelectNode(None), context);
         } else if self.model.watched_visit().is_some()
             && matches!(self.model.panel(), Panel::Home | Panel::Cards)

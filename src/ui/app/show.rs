@@ -9,6 +9,7 @@ use crate::ui::components::{
     WHY_TITLE,
 };
 use crate::ui::folds::Fold;
+use crate::ui::screen;
 use crate::ui::shown::Shown;
 use crate::ui::stage::button_id;
 use gloo_timers::callback::Timeout;
@@ -49,7 +50,7 @@ impl App {
             let panel = match shown {
                 Shown::Client(client) => LessonPanel::Client(client),
                 Shown::Key => LessonPanel::Replicas,
-                Shown::Shop => return,
+                Shown::Shop | Shown::Node(_) => return,
                 Shown::Partition | Shown::Links => LessonPanel::Network,
             };
             self.apply(ViewMsg::SelectMessage(None), context);
@@ -61,6 +62,7 @@ impl App {
                     self.unfolded.set(Fold::Replicas, true);
                     Panel::Cards
                 }
+                Shown::Node(node) => return self.show_actions(Some(node), context),
                 Shown::Shop => Panel::Cards,
                 Shown::Partition | Shown::Links => Panel::Network,
             };
@@ -69,6 +71,7 @@ impl App {
         let title = match shown {
             Shown::Client(client) => format!("client-{client}"),
             Shown::Key => "replicas-title".to_owned(),
+            Shown::Node(_) => return,
             Shown::Shop => SHOP_TITLE.to_owned(),
             Shown::Partition => HEAL_ALL.to_owned(),
             Shown::Links => "links-title".to_owned(),
@@ -107,10 +110,14 @@ impl App {
     }
 
     pub(super) fn toggle(&mut self, fold: Fold, context: &Context<Self>) {
-        self.unfolded.set(fold, !self.unfolded.has(fold));
+        if fold != Fold::Sheet {
+            self.unfolded.set(fold, !self.unfolded.has(fold));
+        }
         let title = match fold {
             Fold::Replicas => "replicas-title",
             Fold::Messages => "flights-title",
+            Fold::Versions => "versions-title",
+            Fold::Sheet => return self.toggle_sheet(context),
             Fold::Log => "log-title",
             Fold::Timeline => return self.set_timeline_main(false, context),
             Fold::TimelineOnly => return self.set_timeline_main(self.unfolded.has(fold), context),
@@ -118,8 +125,20 @@ impl App {
         Timeout::new(0, move || browser::reveal(title)).forget();
     }
 
-    /// Shows or hides a node's actions. Lessons use a menu, and the workbench uses a panel.
+    /// Opens or closes a node's menu. Without a mouse or the room, the workbench starts with a short one.
     pub(super) fn open_menu(&mut self, node: Option<u16>, context: &Context<Self>) {
+        if self.model.is_in_lesson() || screen::is(screen::DESK) {
+            return self.show_actions(node, context);
+        }
+        if node.is_some() {
+            self.apply(ViewMsg::SelectNode(None), context);
+        }
+        let closed = std::mem::replace(&mut self.menu, node);
+        focus_actions(node, closed);
+    }
+
+    /// Shows or hides all of a node's actions. Lessons use a menu, and the workbench uses a panel.
+    pub(super) fn show_actions(&mut self, node: Option<u16>, context: &Context<Self>) {
         if node.is_some() && self.model.withheld().is_some() {
             return self.apply(LessonMsg::Practice(PracticeMsg::Peek), context);
         }
@@ -132,14 +151,19 @@ impl App {
         if node.is_some() || !is_in_lesson {
             self.apply(ViewMsg::SelectNode(node), context);
         }
-        // Wait for the render, which may remove the focused element.
-        Timeout::new(0, move || match (browser::element(NODE_ACTIONS), closed) {
-            (Some(actions), _) if node.is_some() => browser::focus_first(&actions),
-            (None, Some(closed)) => browser::focus_if_lost(&button_id(closed)),
-            _ => {}
-        })
-        .forget();
+        focus_actions(node, closed);
     }
+}
+
+/// Moves the focus into the actions of the opened node, or back to the closed one.
+fn focus_actions(opened: Option<u16>, closed: Option<u16>) {
+    // Wait for the render, which may remove the focused element.
+    Timeout::new(0, move || match (browser::element(NODE_ACTIONS), closed) {
+        (Some(actions), _) if opened.is_some() => browser::focus_first(&actions),
+        (None, Some(closed)) => browser::focus_if_lost(&button_id(closed)),
+        _ => {}
+    })
+    .forget();
 }
 
 /// Scrolls to the new selection's inspector after it renders.

@@ -98,7 +98,7 @@ impl App {
     }
 
     pub(super) fn rules(&self) -> Html {
-        html! { <RulesCard key="rules" panel={self.model.system()} /> }
+        html! { <RulesCard key="rules" panel={self.model.system()} has_bar={!self.model.is_in_lesson()} /> }
     }
 
     pub(super) fn page_view(&self, scene: &Scene, lesson: Option<&LessonScene>) -> Html {

@@ -1,6 +1,7 @@
-//! The workbench: headline, stage, side column and timeline. The column keeps its width when empty so that
-//! the stage doesn't shift when a card appears.
+//! The workbench: headline, stage, quorum bar, side column and timeline. The column keeps its width when
+//! empty so that the stage doesn't shift when a card appears.
 
+mod sheet;
 mod verdicts;
 
 use super::App;
@@ -16,10 +17,10 @@ use crate::ui::components::{BackToLesson, ReplayOn};
 use crate::ui::components::{
     Caption, ClientCard, ClientName, ClusterCard, CompareButton, CompareCard, FoldButtons,
     HoldAllBar, KeysCard, LoadCard, MessageInspector, NodeInspector, Notices, OwnClocks,
-    OwnHistory, OwnRing, PanelSwitch, PlacesCard, QuorumCard, RepairCard, ReplicasCard,
-    RequestCard, SceneCard, SceneMenu, ShopCard, Side, SystemCard, Transport, VersionList,
-    ViewMenu, ViewSwitch, ViewSwitchProps, WHY_BUTTON, WaitingList, WatchButton, WhyCard,
-    WorkbenchBar, own_history_button, panel_button,
+    OwnHistory, OwnRing, PanelSwitch, PlacesCard, QuorumBar, QuorumDetails, RepairCard,
+    ReplicasCard, RequestCard, SceneCard, SceneMenu, ShopCard, Side, SystemCard, Transport,
+    VersionList, ViewMenu, ViewSwitch, ViewSwitchProps, WHY_BUTTON, WaitingList, WatchButton,
+    WhyCard, WorkbenchBar, own_history_button, panel_button,
 };
 use crate::ui::folds::Fold;
 use crate::ui::stage::overflow_style;
@@ -47,10 +48,12 @@ impl App {
             });
         let has_stage = !self.is_timeline_main();
         let has_timeline = self.unfolded.has(Fold::Timeline) && !self.presents;
+        let folded = self.folded_client(scene);
+        let has_tabs = folded.is_none() && (!scene.stage.has_controls || !has_stage);
         html! {
             <div key="workbench" class="page workbench" ~style={overflow_style(&scene.stage)} data-panel={panel.name()} data-presents={self.presents.then_some("")}
                 data-in-scene={self.model.is_in_scene().then_some("")} data-tone={scene.headline.as_ref().map(|headline| headline.tone.class())}
-                data-explains={self.model.why().map(|_| "")}
+                data-explains={self.model.why().map(|_| "")} data-folded={folded.map(|_| "")}
                 data-blank={self.is_blank().then_some("")}>
                 { if self.presents { self.presenter_bar() } else { self.top_bar() } }
                 <main class="middle" aria-label={labels::STAGE}>
@@ -62,6 +65,7 @@ impl App {
                         <HoldAllBar key="hand" flights={scene.stage.flights.clone()} holds_all={scene.network.is_yours} />
                     </div>
                     { self.page_view(scene, None) }
+                    <QuorumBar panel={scene.quorum.clone()} has_levels={self.model.has_levels()} is_phone={self.is_phone} />
                 </main>
                 // The playback controls come first so that keyboard users don't have to tab through the log.
                 <section class="time" aria-label={labels::TIME}>
@@ -75,8 +79,12 @@ impl App {
                     <div>{ for (has_stage && !self.presents).then(|| html! { <ViewSwitch ..self.views() /> }) }</div>
                     <div>{ for lecture.map(|panel| html! { <SceneCard {panel} /> }) }</div>
                     <div>{ for self.has_left_lesson().then(|| html! { <BackToLesson /> }) }</div>
-                    <div>{ for (!scene.stage.has_controls || !has_stage).then(|| self.panel_switch(scene, panel)) }</div>
-                    { self.side(scene, panel) }
+                    <div>{ for has_tabs.then(|| self.panel_switch(scene, panel)) }</div>
+                    if let Some(client) = folded {
+                        { self.folded_sheet(scene, client) }
+                    } else {
+                        { self.side(scene, panel) }
+                    }
                     <Notices notices={self.model.notices().to_vec()} />
                     <VerdictsCard lines={self.model.verdicts()} {panel}
                         has_room={scene.stage.has_controls && scene.node.is_none() && scene.message.is_none() && !self.presents} />
@@ -187,8 +195,7 @@ impl App {
     }
 
     fn presenter_bar(&self) -> Html {
-        let system = self.model.system();
-        let label = page::badge(system.preset, system.quorum, system.mode, 0);
+        let label = page::controls::system(self.model.system().preset, 0);
         html! {
             <header class="presenter-bar">
                 <SceneMenu shown={self.model.lecture().map(|card| card.number)} />
@@ -242,7 +249,7 @@ impl App {
                     <NodeInspector panel={scene.node.clone()}
                         prompts={scene.node.as_ref().map(|node| self.model.prompts(node.id)).unwrap_or_default()}
                         is_partitioned={scene.stage.is_partitioned}
-                        on_menu={&self.callbacks.on_menu} />
+                        presents={self.presents} on_close={&self.callbacks.on_node_close} />
                     <MessageInspector panel={scene.message.clone()} />
                     <div class="cards">{ for scene.clients.iter().zip(self.model.drafts()).map(client) }</div>
                     <div class="cards">{ for settings }</div>
@@ -255,7 +262,7 @@ impl App {
                     </div>
                     <div class="cards" hidden={!has_cards}>{ self.cards(scene) }</div>
                 </Side>
-                <FoldButtons unfolded={self.unfolded} is_offered={has_cards && !self.presents && !self.is_blank()}
+                <FoldButtons unfolded={self.unfolded} is_offered={has_cards && !self.is_blank()} presents={self.presents}
                     on_fold={&self.callbacks.on_fold} />
             </>
         }
@@ -265,7 +272,7 @@ impl App {
         html! {
             <key="all-rules">
                 <SystemCard panel={self.model.system()}><ReplayOn presets={self.model.other_systems()} /></SystemCard>
-                <QuorumCard panel={scene.quorum.clone()} caveat={self.model.quorum_caveat()} folds=true />
+                <QuorumDetails panel={scene.quorum.clone()} caveat={self.model.quorum_caveat()} has_levels={self.model.has_levels()} />
                 <ClusterCard panel={self.model.system()} />
                 { self.rules() }
             </>
@@ -274,31 +281,20 @@ impl App {
 
     /// Renders the cards that have content or that the user expanded.
     fn cards(&self, scene: &Scene) -> Html {
-        // Among hundreds of keys, one key's versions matter only once a client has asked for it.
-        let has_versions = !scene.versions.versions.is_empty()
-            && (scene.request.is_some() || !self.shows_keys(scene));
-        let waiting = html! { <WaitingList flights={scene.stage.flights.clone()} holds_all={scene.network.is_yours} /> };
-        let list = has_versions.then(|| html! { <VersionList panel={scene.versions.clone()} /> });
-        let shop = self.shop_card(scene);
-        if self.presents {
-            return html! {
-                <key="room"><div class="cards">{ for list }</div><div class="cards">{ for shop }</div></>
-            };
-        }
-        let is_open = |fold| self.unfolded.has(fold);
-        // Lecture scenes lead with the version list, which an audience can read from a distance.
-        let is_scene = self.model.is_in_scene();
+        let has_versions = self.unfolded.has(Fold::Versions) && !scene.versions.versions.is_empty();
+        let has_request = scene.request.is_some() && self.model.scene_question().is_none();
+        let is_open = |fold| self.unfolded.has(fold) && !self.presents;
+        // An audience can't scroll, so the list that the lecturer asked for comes first.
+        let has_audience = self.presents || self.model.is_in_scene();
+        let versions =
+            || html! { <VersionList panel={scene.versions.clone()} is_detailed={!has_audience} /> };
+        let waiting = || html! { <WaitingList flights={scene.stage.flights.clone()} holds_all={scene.network.is_yours} /> };
         let cards = [
-            shop,
-            list.filter(|_| is_scene),
-            Some(waiting),
-            scene
-                .request
-                .as_ref()
-                .filter(|_| self.model.scene_question().is_none())
-                .map(|panel| html! { <RequestCard panel={panel.clone()} /> }),
-            (has_versions && !is_scene)
-                .then(|| html! { <VersionList panel={scene.versions.clone()} is_detailed=true /> }),
+            self.shop_card(scene),
+            (has_versions && has_audience).then(versions),
+            (!self.presents).then(waiting),
+            has_request.then(|| html! { <RequestCard panel={scene.request.clone()} /> }),
+            (has_versions && !has_audience).then(versions),
             is_open(Fold::Replicas)
                 .then(|| html! { <ReplicasCard panel={scene.replicas.clone()} /> }),
             is_open(Fold::Log).then(|| self.event_log(scene)),
@@ -309,7 +305,7 @@ impl App {
             .into_iter()
             .enumerate()
             .filter_map(|(slot, card)| card.map(|card| html! { <key={slot}>{ card }</> }));
-        html! { <key="desk">{ for slots }</> }
+        slots.collect()
     }
 
     fn shop_card(&self, scene: &Scene) -> Option<Html> {
@@ -339,6 +335,12 @@ impl App {
             ClientName { id, name, siblings, is_stale: panel.stale.is_some() }
         };
         let clients: Vec<ClientName> = scene.clients.iter().map(name).collect();
-        html! { <PanelSwitch {clients} {shown} on_choose={&self.callbacks.on_panel} /> }
+        let is_folded = self.folded_client(scene).is_some();
+        let can_fold = self.is_phone && !is_folded && !clients.is_empty();
+        html! {
+            <PanelSwitch {clients} {shown} {is_folded} on_choose={&self.callbacks.on_panel}>
+                { for can_fold.then(|| self.fold_button()) }
+            </PanelSwitch>
+        }
     }
 }

@@ -16,11 +16,13 @@ mod cart;
 mod condition;
 mod controls;
 mod merging;
+mod sheet;
 mod siblings;
 mod target;
 
 use ask::AskButton;
 pub(crate) use controls::ClientControls;
+pub(crate) use sheet::ClientSheet;
 use target::CoordinatorChoice;
 
 #[derive(Properties, PartialEq)]

@@ -17,8 +17,9 @@ pub(crate) struct NodeInspectorProps {
     pub panel: Option<Rc<NodePanel>>,
     pub prompts: Vec<Prompt>,
     pub is_partitioned: bool,
-    /// Closes the panel.
-    pub on_menu: Callback<Option<u16>>,
+    /// The presenter view leaves out rare actions and the ring's statistics.
+    pub presents: bool,
+    pub on_close: Callback<()>,
 }
 
 #[component]
@@ -71,15 +72,15 @@ fn node_card(node: &NodePanel, props: &NodeInspectorProps, link: &AppLink) -> Ht
                 <h2 class="card-title">{ page::node_title(&node.name) }</h2>
                 <span {class} title={page::node_state_since(state, node.since)}>{ page::node_state(state) }</span>
                 <span class="spring"></span>
-                <button class="icon-button" aria-label={labels::CLOSE} onclick={props.on_menu.reform(|_| None)}>{ icon(Icon::Close) }</button>
+                <button class="icon-button" aria-label={labels::CLOSE} onclick={props.on_close.reform(|_| ())}>{ icon(Icon::Close) }</button>
             </div>
             <div id={NODE_ACTIONS} class="node-menu" role="group" aria-label={page::node_title(name)} data-testid="node-menu"
                 onkeydown={|event| menu::on_key(&event)}>
-                { node_actions(&target, props.is_partitioned, link) }
+                { node_actions(&target, props.is_partitioned, props.presents, link) }
             </div>
             { prompts(&props.prompts, link) }
             <dl class="facts">
-                { node_facts(node) }
+                { node_facts(node, props.presents) }
                 { for rare_node_facts(node) }
             </dl>
         </section>
@@ -87,7 +88,7 @@ fn node_card(node: &NodePanel, props: &NodeInspectorProps, link: &AppLink) -> Ht
 }
 
 /// Renders the usual rows: ranges, ring share, ring version, keys, hints or log entries, and suspects.
-fn node_facts(node: &NodePanel) -> Html {
+fn node_facts(node: &NodePanel, presents: bool) -> Html {
     let keys = node.keys.iter().map(|(key, siblings)| page::stored_key(key, *siblings));
     let keys = match node.key_count {
         Some(count) => text(page::carts::key_count(count)),
@@ -109,7 +110,9 @@ fn node_facts(node: &NodePanel) -> Html {
     let kept_for = if node.has_log { labels::NODE_LOG } else { labels::NODE_HINTS };
     html! {
         <>
-            { for ring.into_iter().filter(|_| node.has_ring) }
+            if node.has_ring && !presents {
+                { for ring }
+            }
             { fact(labels::NODE_KEYS, keys) }
             { fact(kept_for, listed(hints, labels::NODE_NO_HINTS)) }
             { fact(labels::NODE_SUSPECTS, listed(suspects, labels::NODE_NO_SUSPECTS)) }

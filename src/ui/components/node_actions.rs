@@ -39,7 +39,27 @@ struct NodeAction {
     msg: ClusterMsg,
 }
 
-pub(crate) fn node_actions(target: &Target<'_>, is_partitioned: bool, link: &AppLink) -> Html {
+/// Renders the few actions of a touchscreen's menu, with Kill or Restart first.
+pub(crate) fn common_actions(target: &Target<'_>, is_partitioned: bool, link: &AppLink) -> Html {
+    let mut actions = run_actions(target);
+    for action in &mut actions {
+        action.title = page::controls::on_node(&action.title, target.name).into();
+    }
+    actions.push(network_action(target.id, is_partitioned));
+    actions.into_iter().map(|action| button(target.id, action, link)).collect()
+}
+
+/// The moves that the presenter view leaves out.
+const RARE: [MoveWord; 5] =
+    [MoveWord::Replace, MoveWord::Wipe, MoveWord::Compact, MoveWord::Leave, MoveWord::Restore];
+
+pub(crate) fn node_actions(
+    target: &Target<'_>,
+    is_partitioned: bool,
+    presents: bool,
+    link: &AppLink,
+) -> Html {
+    let offers = |word| link.offers(word) && !(presents && RARE.contains(&word));
     let is_down = target.state == NodeState::Down;
     let is_gone = is_down && target.member_status.may_leave();
     let actions = run_actions(target)
@@ -49,10 +69,11 @@ pub(crate) fn node_actions(target: &Target<'_>, is_partitioned: bool, link: &App
         .chain(target.can_clean_up.then(|| clean_up(target.id)))
         .chain(leader_actions(target))
         .chain(target.member_status.may_leave().then(|| leave(target.id)));
-    let actions: Vec<NodeAction> = actions.filter(|action| link.offers(action.word)).collect();
+    let actions: Vec<NodeAction> = actions.filter(|action| offers(action.word)).collect();
     let has_clock = link.offers(MoveWord::Skew);
-    let can_restore = is_down && link.offers(MoveWord::Restore);
+    let can_restore = is_down && offers(MoveWord::Restore);
     let can_ask = !target.clients.is_empty()
+        && !presents
         && [MoveWord::Put, MoveWord::Get, MoveWord::Add, MoveWord::Increment]
             .into_iter()
             .any(|word| link.offers(word));

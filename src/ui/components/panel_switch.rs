@@ -52,7 +52,11 @@ pub(crate) struct ClientName {
 pub(crate) struct PanelSwitchProps {
     pub clients: Vec<ClientName>,
     pub shown: Panel,
+    /// Whether only the clients get tabs.
+    pub is_folded: bool,
     pub on_choose: Callback<Panel>,
+    /// Goes after the tabs.
+    pub children: Html,
 }
 
 #[component]
@@ -62,10 +66,13 @@ pub(crate) fn PanelSwitch(props: &PanelSwitchProps) -> Html {
         let news = page::client_news(client.siblings, client.is_stale);
         tab(props, Panel::Client(client.id), client.name.clone(), news)
     });
+    if props.is_folded {
+        return html! { <nav class="client-switch" aria-label={page::controls::CLIENTS}>{ for clients }</nav> };
+    }
     let fixed = Panel::FIXED;
     let fixed = fixed.into_iter().map(|(panel, title)| tab(props, panel, title, String::new()));
     html! {
-        <nav class="panel-switch" aria-label={labels::PANELS}>{ for clients.chain(fixed) }</nav>
+        <nav class="panel-switch" aria-label={labels::PANELS}><>{ for clients.chain(fixed) }</>{ props.children.clone() }</nav>
     }
 }
 

@@ -1,4 +1,8 @@
-//! The quorum card: steppers for N, R and W, and the resulting guarantee.
+//! The controls for N, R and W: a card in lessons, and a bar with a card of details in the workbench.
+
+mod bar;
+
+pub(crate) use bar::QuorumBar;
 
 use super::CompareButton;
 use super::choice::{Choice, SelectOption};
@@ -6,9 +10,8 @@ use super::icons::{Icon, icon};
 use crate::app::examples::quorum_limit;
 use crate::app::{ClusterMsg, FileMsg, MoveWord, Panel, Rule, ViewMsg};
 use crate::scene::{CountRow, LeaderRisk, QuorumCount, QuorumPanel, QuorumVerdict};
-use crate::text::page::{self, labels, workbench};
+use crate::text::page::{self, controls, labels, workbench};
 use crate::ui::attributes::aria_bool;
-use crate::ui::hooks::use_brief_opening;
 use crate::ui::link::{AppLink, use_link};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -18,8 +21,6 @@ pub(crate) struct QuorumCardProps {
     pub panel: Rc<QuorumPanel>,
     /// How the real system differs at this W.
     pub caveat: Option<&'static str>,
-    /// Whether the sloppy quorum switch and the R + W explanation are collapsible. False in lessons.
-    pub folds: bool,
     /// The rules that a puzzle offers.
     #[prop_or_default]
     pub children: Html,
@@ -29,46 +30,49 @@ pub(crate) struct QuorumCardProps {
 pub(crate) fn QuorumCard(props: &QuorumCardProps) -> Html {
     let link = use_link();
     let panel = &props.panel;
-    let fold = use_brief_opening((panel.n, panel.r, panel.w));
-    let has_centers = !panel.n_by_center.is_empty();
-    // Leaders and data centers never use stand-ins.
-    let has_switch = !has_centers
-        && matches!(
-            panel.verdict,
-            QuorumVerdict::Overlap { .. }
-                | QuorumVerdict::SloppyOverlap { .. }
-                | QuorumVerdict::Gap
-        );
-    let title = if has_switch { workbench::promises(panel.sloppy) } else { workbench::READ_RULE };
-    let promises = html! {
-        <>{ for (has_switch && link.offer.has_sloppy_switch).then(|| sloppy_switch(panel.sloppy, &link)) }{ verdict(panel.verdict, props.caveat) }</>
-    };
-    let rest = match props.folds {
-        false => {
-            html! { <>{ promises }{ for link.offers(MoveWord::Join).then(|| add_node(&link)) }</> }
-        }
-        true => html! {
-            <>
-                { tolerance(panel) }
-                <details ref={fold} class="counts" data-testid="promises">
-                    <summary data-testid="unfold-promises">{ title }</summary>
-                    { promises }
-                    { see_limit(panel.verdict, &link) }
-                </details>
-                { for (!has_centers).then(|| counts(panel, &link)) }
-            </>
-        },
-    };
+    html! {
+        <section class="card quorum-card" aria-labelledby="quorum-title" data-testid="quorum">
+            <div class="card-head"><h2 id="quorum-title" class="card-title">{ labels::QUORUM }</h2></div>
+            { if panel.n_by_center.is_empty() { steppers(panel, &link) } else { levels(panel, &link) } }
+            if panel.can_be_sloppy() && link.offer.has_sloppy_switch {
+                { sloppy_switch(labels::SLOPPY, panel.sloppy, &link) }
+            }
+            { verdict(panel.verdict, props.caveat) }
+            if link.offers(MoveWord::Join) {
+                { add_node(&link) }
+            }
+            { props.children.clone() }
+        </section>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct QuorumDetailsProps {
+    pub panel: Rc<QuorumPanel>,
+    /// How the real system differs at this W.
+    pub caveat: Option<&'static str>,
+    /// Whether the bar already offers the named levels of W and R.
+    pub has_levels: bool,
+}
+
+/// Renders what the bar has no room for: tolerated failures, the guarantee's limits and the rarer counts.
+#[component]
+pub(crate) fn QuorumDetails(props: &QuorumDetailsProps) -> Html {
+    let link = use_link();
+    let panel = &props.panel;
     html! {
         <section class="card quorum-card" aria-labelledby="quorum-title" data-testid="quorum">
             <div class="card-head">
                 <h2 id="quorum-title" class="card-title">{ labels::QUORUM }</h2>
                 <span class="spring"></span>
-                { for props.folds.then(|| html! { <CompareButton /> }) }
+                <CompareButton />
             </div>
-            { if has_centers { levels(panel, &link) } else { steppers(panel, &link) } }
-            { rest }
-            { props.children.clone() }
+            { tolerance(panel) }
+            { verdict(panel.verdict, props.caveat) }
+            { see_limit(panel.verdict, &link) }
+            if panel.n_by_center.is_empty() {
+                { counts(panel, props.has_levels, &link) }
+            }
         </section>
     }
 }
@@ -111,28 +115,44 @@ fn tolerance(panel: &QuorumPanel) -> Html {
 }
 
 fn steppers(panel: &QuorumPanel, link: &AppLink) -> Html {
-    let (n, r, w) = (panel.n, panel.r, panel.w);
-    let (writes, reads) = panel.words();
-    let (writes, reads) = (writes.unwrap_or(labels::W_MEANING), reads.unwrap_or(labels::R_MEANING));
-    // R and W can't exceed the number of replicas.
-    let most = panel.answers_most;
-    let copies = |n: u8| ClusterMsg::SetQuorum { n, r: r.min(n), w: w.min(n) };
     html! {
         <div class="steppers" hidden={!link.offers(MoveWord::Set)}>
-            { match panel.is_n_fixed {
-                _ if !link.offer.has_rule(Rule::N) => Html::default(),
-                    true => fixed("N", labels::N_IS_ALL, n),
-                    false => stepper("N", labels::N_MEANING, (n, panel.n_most), link, copies),
-                }
-            }
-            if link.offer.has_rule(Rule::R) { { stepper("R", reads, (r, most), link, |r| ClusterMsg::SetQuorum { n, r, w }) } }
-            if link.offer.has_rule(Rule::W) { { stepper("W", writes, (w, most), link, |w| ClusterMsg::SetQuorum { n, r, w }) } }
+            if link.offer.has_rule(Rule::N) { { copies_stepper(panel, link) } }
+            if link.offer.has_rule(Rule::R) { { answer_stepper(QuorumCount::R, panel, link) } }
+            if link.offer.has_rule(Rule::W) { { answer_stepper(QuorumCount::W, panel, link) } }
         </div>
     }
 }
 
+fn copies_stepper(panel: &QuorumPanel, link: &AppLink) -> Html {
+    if panel.is_n_fixed || !panel.n_by_center.is_empty() {
+        let meaning = if panel.is_n_fixed { labels::N_IS_ALL } else { labels::N_MEANING };
+        return fixed("N", meaning, controls::copies(panel));
+    }
+    // R and W can't exceed the number of replicas.
+    let to = |n: u8| ClusterMsg::SetQuorum { n, r: panel.r.min(n), w: panel.w.min(n) };
+    stepper("N", labels::N_MEANING, (panel.n, panel.n_most), link, to)
+}
+
+/// Renders the stepper of W or R.
+fn answer_stepper(count: QuorumCount, panel: &QuorumPanel, link: &AppLink) -> Html {
+    let QuorumPanel { n, r, w, answers_most: most, .. } = *panel;
+    let (writes, reads) = panel.words();
+    if count == QuorumCount::W {
+        let meaning = writes.unwrap_or(labels::W_MEANING);
+        stepper("W", meaning, (w, most), link, |w| ClusterMsg::SetQuorum { n, r, w })
+    } else {
+        let meaning = reads.unwrap_or(labels::R_MEANING);
+        stepper("R", meaning, (r, most), link, |r| ClusterMsg::SetQuorum { n, r, w })
+    }
+}
+
+fn is_w_or_r(row: &CountRow) -> bool {
+    matches!(row.count, QuorumCount::W | QuorumCount::R)
+}
+
 /// Renders a read-only number in place of a stepper.
-fn fixed(letter: &'static str, meaning: &'static str, value: u8) -> Html {
+fn fixed(letter: &'static str, meaning: &'static str, value: String) -> Html {
     html! {
         <div class="stepper" role="group" aria-label={letter} data-testid={format!("fixed-{letter}")}>
             <span class="stepper-name">
@@ -174,12 +194,13 @@ fn stepper(
 }
 
 /// Renders the named levels and primary counts, expanded if any are in use. A single leader needs none.
-fn counts(panel: &QuorumPanel, link: &AppLink) -> Html {
-    let is_open = panel.counts.iter().any(CountRow::is_special);
+fn counts(panel: &QuorumPanel, has_levels: bool, link: &AppLink) -> Html {
+    let rows = panel.counts.iter().filter(|row| !(has_levels && is_w_or_r(row)));
+    let is_open = rows.clone().any(CountRow::is_special);
     html! {
         <details class="counts" open={is_open} hidden={panel.is_n_fixed && !is_open} data-testid="counts">
-            <summary>{ labels::COUNTS }</summary>
-            <ul>{ for panel.counts.iter().map(|row| count(row, false, link)) }</ul>
+            <summary>{ if has_levels { controls::RARE_COUNTS } else { labels::COUNTS } }</summary>
+            <ul>{ for rows.map(|row| count(row, false, link)) }</ul>
         </details>
     }
 }
@@ -201,6 +222,16 @@ fn levels(panel: &QuorumPanel, link: &AppLink) -> Html {
 
 fn count(row: &CountRow, has_capitals: bool, link: &AppLink) -> Html {
     let (letters, meaning) = page::quorum_count_name(row.count);
+    html! {
+        <li key={letters} class={classes!("count", row.is_special().then_some("is-changed"))}>
+            <span><b>{ letters }</b>{ " " }<span class="muted">{ meaning }</span></span>
+            { level_choice(row, has_capitals, link) }
+        </li>
+    }
+}
+
+fn level_choice(row: &CountRow, has_capitals: bool, link: &AppLink) -> Html {
+    let (letters, _) = page::quorum_count_name(row.count);
     let options = row.choices.iter().enumerate().map(|(place, choice)| SelectOption {
         value: place.to_string().into(),
         text: match page::count_choice(*choice) {
@@ -216,21 +247,18 @@ fn count(row: &CountRow, has_capitals: bool, link: &AppLink) -> Html {
         }
     };
     html! {
-        <li key={letters} class={classes!("count", row.is_special().then_some("is-changed"))}>
-            <span><b>{ letters }</b>{ " " }<span class="muted">{ meaning }</span></span>
-            <Choice label={letters} name={format!("count-{letters}")} chosen={chosen.to_string()}
-                options={options.collect::<Vec<_>>()} {on_choose} />
-        </li>
+        <Choice label={letters} name={format!("count-{letters}")} chosen={chosen.to_string()}
+            options={options.collect::<Vec<_>>()} {on_choose} />
     }
 }
 
-fn sloppy_switch(is_sloppy: bool, link: &AppLink) -> Html {
+fn sloppy_switch(title: &'static str, is_sloppy: bool, link: &AppLink) -> Html {
     let onclick = link.sends(ClusterMsg::SetSloppy(!is_sloppy));
     html! {
         <button class="switch" role="switch" aria-checked={aria_bool(is_sloppy)} data-testid="sloppy"
-            {onclick}>
+            title={labels::SLOPPY_MEANING} {onclick}>
             <span class="switch-words">
-                <b>{ labels::SLOPPY }</b>
+                <b>{ title }</b>
                 <span class="muted">{ labels::SLOPPY_MEANING }</span>
             </span>
             <span class="switch-track" aria-hidden="true"></span>

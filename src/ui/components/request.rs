@@ -5,7 +5,7 @@ use super::data::variant;
 use super::stale::stale_note;
 use super::why::why_button;
 use crate::scene::{
-    AskedPart, CoordinationPanel, Hop, HopChain, HopEnd, ReplicaAnswer, ReplicaProgress,
+    AskedPart, CoordinationPanel, Hop, HopChain, HopEnd, NodeColor, ReplicaAnswer, ReplicaProgress,
     RequestEnding, RequestOutcome, RequestPanel, Wait, conditions::Vote,
 };
 use crate::text::page::{self, labels};
@@ -78,7 +78,7 @@ fn head(panel: &RequestPanel) -> Html {
     };
     html! {
         <div class="card-head">
-            <h2 class="card-title">{ page::request_kind(panel.kind) }</h2>
+            <h2 class="card-title">{ page::controls::request(panel) }</h2>
             <span class="mono" translate="no">{ panel.key.clone() }</span>
             <span class="spring"></span>
             <span {class} data-testid="request-outcome" data-outcome={outcome}
@@ -123,16 +123,18 @@ fn stop(number: usize, hop: &Hop, link: &AppLink) -> Html {
 
 /// Renders one coordinator's progress. `is_one` means it is the request's only coordinator.
 fn coordination(number: usize, one: &CoordinationPanel, is_one: bool, link: &AppLink) -> Html {
-    let segment = |index: u8| {
-        let class = classes!("meter-part", (index < one.filled).then_some("is-filled"));
-        html! { <i key={index} {class}></i> }
+    let skipped = |(id, name, color): &(u16, Rc<str>, NodeColor)| {
+        html! {
+            <li class="skipped-row">{ pip_button(*id, name, *color, link) }{ page::controls::NOT_ASKED }</li>
+        }
     };
     html! {
-        <div key={number} class={one.forgotten.then_some("is-forgotten")}>
+        <div key={number} class={one.forgotten.then_some("is-forgotten")} data-testid="coordination"
+            data-needed={one.needed.to_string()} data-filled={one.filled.min(one.needed).to_string()}>
             <p class="coordination-head" hidden={!page::says_who(one, is_one)}>
                 { page::coordination(one) }
             </p>
-            <div class="meter" aria-hidden="true">{ for (0..one.needed).map(segment) }</div>
+            <ul hidden={one.skipped.is_empty()}>{ for one.skipped.iter().map(skipped) }</ul>
             <ul class="asked">{ for one.replicas.iter().enumerate().map(|(number, replica)| asked(number, replica, link)) }</ul>
         </div>
     }
@@ -161,10 +163,10 @@ fn asked(number: usize, replica: &ReplicaProgress, link: &AppLink) -> Html {
     };
     html! {
         <li key={number} class="asked-row" data-place={place} data-former={is_former.then_some("")}
-            data-late={replica.is_late.then_some("")}>
+            data-stands-in={matches!(replica.part, AskedPart::StandsInFor(_)).then_some("")} data-late={replica.is_late.then_some("")}>
             { pip_button(replica.id, &replica.node, replica.color, link) }
-            <span class="asked-part">{ page::replica_part(replica) }</span>
             <span {class}>{ page::answer(replica.answer) }</span>
+            <span class="asked-part">{ page::replica_part(replica) }</span>
         </li>
     }
 }

@@ -3,7 +3,7 @@
 use super::icons::{Icon, icon};
 use crate::app::Panel;
 use crate::scene::{ClientPanel, RequestPanel, VersionsPanel};
-use crate::text::page::{labels, workbench};
+use crate::text::page::{controls, labels, workbench};
 use crate::ui::attributes::aria_bool;
 use crate::ui::folds::{Fold, Unfolded};
 use crate::ui::hooks::use_scroll_anchor;
@@ -52,6 +52,7 @@ pub(crate) fn Side(props: &SideProps) -> Html {
 pub(crate) struct FoldButtonsProps {
     pub unfolded: Unfolded,
     pub is_offered: bool,
+    pub presents: bool,
     pub on_fold: Callback<Fold>,
 }
 
@@ -65,9 +66,12 @@ pub(crate) fn FoldButtons(props: &FoldButtonsProps) -> Html {
     };
     html! {
         <div class="fold-buttons" role="group" aria-label={workbench::SHOW} hidden={!props.is_offered}>
-            { button(Fold::Replicas, labels::REPLICAS) }
-            { button(Fold::Log, labels::LOG) }
-            { button(Fold::Messages, workbench::MESSAGES) }
+            { button(Fold::Versions, controls::CLOCKS) }
+            if !props.presents {
+                { button(Fold::Replicas, labels::REPLICAS) }
+                { button(Fold::Log, labels::LOG) }
+                { button(Fold::Messages, workbench::MESSAGES) }
+            }
         </div>
     }
 }

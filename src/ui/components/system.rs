@@ -62,11 +62,19 @@ pub(crate) fn ClusterCard(props: &SystemCardProps) -> Html {
     }
 }
 
+#[derive(Properties, PartialEq)]
+pub(crate) struct RulesCardProps {
+    pub panel: Rc<SystemPanel>,
+    /// Whether the quorum bar is on screen, with its sloppy switch.
+    pub has_bar: bool,
+}
+
 /// Renders every policy knob except N, R and W.
 #[component]
-pub(crate) fn RulesCard(props: &SystemCardProps) -> Html {
+pub(crate) fn RulesCard(props: &RulesCardProps) -> Html {
     let link = use_link();
     let panel = &props.panel;
+    let rows = panel.knobs.iter().filter(|row| !(props.has_bar && row.knob == Knob::QuorumMode));
     html! {
         <section class="card rules-card" aria-labelledby="rules-title" data-testid="rules"
             data-changes={panel.changes.to_string()}>
@@ -77,7 +85,7 @@ pub(crate) fn RulesCard(props: &SystemCardProps) -> Html {
             </div>
             <p class="system-about" data-testid="preset-about">{ (panel.changes > 0).then_some(labels::UNCHANGED) }{ page::preset(panel.preset).1 }</p>
             <ul class="knobs">
-                { for panel.knobs.iter().map(|row| html! {
+                { for rows.map(|row| html! {
                     <KnobLine key={row.knob.name()} row={row.clone()} preset={panel.preset} />
                 }) }
             </ul>

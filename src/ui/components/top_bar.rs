@@ -118,12 +118,12 @@ fn run_items(bar: &WorkbenchBar, link: &AppLink) -> Html {
 }
 
 fn panel_buttons(bar: &WorkbenchBar, on_panel: &Callback<Panel>) -> Html {
-    let SystemPanel { preset, quorum, mode, changes, .. } = *bar.system;
+    let SystemPanel { preset, changes, .. } = *bar.system;
     // Don't count changes made by a lecture scene as user changes.
     let changes = if bar.scene.is_some() { 0 } else { changes };
     html! {
         <>
-            { panel_button(Panel::Rules, page::badge(preset, quorum, mode, changes), bar.panel, on_panel) }
+            { panel_button(Panel::Rules, page::controls::system(preset, changes), bar.panel, on_panel) }
             { panel_button(Panel::Network, workbench::network(&bar.network, bar.is_partitioned), bar.panel, on_panel) }
         </>
     }

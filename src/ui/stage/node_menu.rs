@@ -1,12 +1,15 @@
-//! A node's pop-up menu in lessons. It takes focus, and closes on blur, on Escape or after an action.
+//! A node's pop-up menu, in lessons and on touchscreens. It takes focus, and closes on blur, on Escape or
+//! after an action.
 
 use super::node_button::over;
 use crate::scene::{NodeGlyph, NodePanel};
 use crate::text::page;
 use crate::ui::browser;
-use crate::ui::components::{NODE_ACTIONS, Target, node_actions};
+use crate::ui::components::icons::{Icon, icon};
+use crate::ui::components::{NODE_ACTIONS, Target, common_actions, node_actions};
 use crate::ui::link::use_link;
 use crate::ui::menu;
+use crate::ui::shown::Shown;
 use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
@@ -20,6 +23,8 @@ pub(crate) struct NodeMenuProps {
     pub panel: Option<Rc<NodePanel>>,
     pub stage_width: i32,
     pub is_partitioned: bool,
+    /// Opens the node's inspector. If set, the menu has only the common actions.
+    pub on_details: Option<Callback<Shown>>,
     pub on_menu: Callback<Option<u16>>,
 }
 
@@ -29,8 +34,17 @@ pub(crate) fn NodeMenu(props: &NodeMenuProps) -> Html {
     let menu = use_node_ref();
     let glyph = &props.glyph;
     let title = AttrValue::from(page::node_title(&glyph.name));
-    let is_left = glyph.area.right() + MENU_ROOM > props.stage_width;
-    let class = classes!("node-menu", is_left.then_some("is-left"));
+    let class = if props.on_details.is_some() {
+        classes!(
+            "short-menu",
+            (2 * glyph.area.middle().x > props.stage_width).then_some("opens-left")
+        )
+    } else {
+        classes!(
+            "node-menu",
+            (glyph.area.right() + MENU_ROOM > props.stage_width).then_some("is-left")
+        )
+    };
     let panel = props.panel.as_deref();
     let clients = panel.map_or(&[][..], |panel| &panel.clients);
     let peers = panel.map_or(&[][..], |panel| &panel.fellows);
@@ -39,12 +53,19 @@ pub(crate) fn NodeMenu(props: &NodeMenuProps) -> Html {
     let target =
         Target { id, name, offset_us, state, member_status, role, can_clean_up, clients, peers };
     html! {
-        <div ref={menu.clone()} id={NODE_ACTIONS} {class} ~style={over(glyph.area)} role="group"
+        <div ref={menu.clone()} id={NODE_ACTIONS} {class} ~style={over(glyph.area)} role="group" tabindex="-1"
             aria-label={title.clone()} data-testid="node-menu"
             onclick={props.on_menu.reform(|_| None)} onkeydown={on_key(&props.on_menu)}
             onfocusout={on_focus_out(menu, &props.on_menu)}>
-            <span class="node-menu-title">{ title }</span>
-            { node_actions(&target, props.is_partitioned, &link) }
+            if let Some(on_details) = &props.on_details {
+                { common_actions(&target, props.is_partitioned, &link) }
+                <button class="button is-small" data-testid="node-details" onclick={on_details.reform(move |_| Shown::Node(id))}>
+                    { icon(Icon::More) }{ page::workbench::DETAILS }
+                </button>
+            } else {
+                <span class="node-menu-title">{ title }</span>
+                { node_actions(&target, props.is_partitioned, false, &link) }
+            }
         </div>
     }
 }

@@ -1,0 +1,94 @@
+//! The words of the quorum bar, a phone's sheet and a node's short menu.
+
+use crate::scene::{LeaderRisk, QuorumPanel, QuorumVerdict};
+
+pub(crate) const BAR: &str = "Quorum settings";
+pub(crate) const MORE_SETTINGS: &str = "More quorum settings";
+pub(crate) const CLASSICS: &str = "Classic settings";
+pub(crate) const RARE_COUNTS: &str = "PW, PR, DW";
+pub(crate) const SLOPPY: &str = "Sloppy";
+pub(crate) const CLIENTS: &str = "Clients";
+pub(crate) const CLOCKS: &str = "Clocks";
+pub(crate) const NOT_ASKED: &str = "not asked";
+pub(crate) const LESS: &str = "Fewer controls";
+
+/// Returns the name, W and R of each classic setting for `n` copies.
+pub(crate) const fn classics(n: u8) -> [(&'static str, u8, u8); 3] {
+    let majority = n / 2 + 1;
+    [("Majorities", majority, majority), ("Fastest", 1, 1), ("Write all, read one", n, 1)]
+}
+
+pub(crate) fn setting(w: u8, r: u8) -> String {
+    format!("W = {w}, R = {r}")
+}
+
+/// Returns N, as a sum if each data center has its own.
+pub(crate) fn copies(panel: &QuorumPanel) -> String {
+    let each: Vec<String> = panel.n_by_center.iter().map(u8::to_string).collect();
+    if each.is_empty() { panel.n.to_string() } else { each.join("+") }
+}
+
+/// Says in one line what a read is guaranteed to see.
+pub(crate) fn guarantee(panel: &QuorumPanel) -> &'static str {
+    // Under ANY or a larger DW, the sum of the numbers on screen doesn't decide.
+    let exceeds_n = panel.r.saturating_add(panel.w) > panel.n;
+    match panel.verdict {
+        QuorumVerdict::Overlap { .. } if exceeds_n => "R + W > N: reads overlap saved writes.",
+        QuorumVerdict::Overlap { .. }
+        | QuorumVerdict::LeaderOverlap { risk: LeaderRisk::Outage, .. } => {
+            "Reads overlap saved writes."
+        }
+        QuorumVerdict::SloppyOverlap { .. } if exceeds_n => {
+            "With stand-ins, R + W > N is no guarantee."
+        }
+        QuorumVerdict::SloppyOverlap { .. } => "With stand-ins, a read can miss a saved write.",
+        QuorumVerdict::Gap if !exceeds_n => "R + W ≤ N: a read can miss a saved write.",
+        QuorumVerdict::ByDataCenter { everywhere: true, .. } => {
+            "Reads overlap every data center's saved writes."
+        }
+        QuorumVerdict::ByDataCenter { locally: true, .. } => {
+            "A read can miss another data center's write."
+        }
+        QuorumVerdict::Gap | QuorumVerdict::ByDataCenter { .. } => "A read can miss a saved write.",
+        QuorumVerdict::LeaderOverlap { risk: LeaderRisk::SemiSyncTimeout, .. } => {
+            "Reads overlap writes until semi-sync times out."
+        }
+        QuorumVerdict::LeaderOverlap { risk: LeaderRisk::Failover, .. } => {
+            "Reads overlap saved writes until a failover."
+        }
+        QuorumVerdict::LeaderReads { risk: LeaderRisk::Outage } => {
+            "Reads ask the leader, which has its saved writes."
+        }
+        QuorumVerdict::LeaderReads { .. } => "Reads ask the leader. A failover can lose writes.",
+        QuorumVerdict::FollowerReads => "A read from a follower can miss a saved write.",
+    }
+}
+
+/// Labels the button that opens the system's panel.
+pub(crate) fn system(preset: &str, changes: usize) -> String {
+    let name = super::preset(preset).0;
+    match changes {
+        0 => name.to_owned(),
+        1 => format!("{name} · 1 change"),
+        _ => format!("{name} · {changes} changes"),
+    }
+}
+
+/// Returns the accessible name of the button that unfolds a phone's sheet.
+pub(crate) fn more(verdicts: usize) -> String {
+    match verdicts {
+        0 => "More controls".to_owned(),
+        1 => "More controls, and 1 verdict".to_owned(),
+        _ => format!("More controls, and {verdicts} verdicts"),
+    }
+}
+
+/// Labels an action with its node, as in "Kill B".
+pub(crate) fn on_node(action: &str, node: &str) -> String {
+    format!("{action} {node}")
+}
+
+/// Names a request, as in "Alice's put".
+pub(crate) fn request(panel: &crate::scene::RequestPanel) -> String {
+    format!("{}'s {}", panel.client, super::request_kind(panel.kind).to_ascii_lowercase())
+}
