@@ -71,7 +71,7 @@ fn own_cart(panel: &ClientPanel, draft: &Draft, link: &AppLink) -> Html {
 
 fn read_siblings(panel: &ClientPanel, versions: &VersionsPanel) -> Html {
     let chip = |sibling: &Sibling| {
-        let version = versions.versions.iter().find(|version| version.id == sibling.id);
+        let version = versions.versions.iter().find(|version| version.op == Some(sibling.id));
         let color = version.and_then(|version| version.letter).map(version_class);
         let shares_clock = sibling.clock.entries.is_empty() && sibling.clock.event.is_none();
         html! {
