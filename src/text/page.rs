@@ -13,6 +13,7 @@ pub(crate) mod cast;
 pub(crate) mod compare;
 pub(crate) mod conditions;
 pub(crate) mod contrast;
+pub(crate) mod controls;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod embed;
 pub mod export;
