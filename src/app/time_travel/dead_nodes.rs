@@ -10,6 +10,8 @@ use crate::sim::trace::{TraceKind, find};
 
 /// The speed multiplier while a request's messages go to further dead nodes.
 const ASKING: u64 = 4;
+/// The same while it waits for a time-out.
+const TIMING_OUT: u64 = 3 * WAITING;
 /// Connections speed up again after this many, because a large ring can have dozens.
 const FASTER_EVERY: u64 = 4;
 
@@ -27,7 +29,7 @@ impl Search {
         match self {
             Self::Connecting { attempts } => WAITING * attempts.div_ceil(FASTER_EVERY),
             Self::Asking => ASKING,
-            Self::Waiting => WAITING,
+            Self::Waiting => TIMING_OUT,
         }
     }
 }
