@@ -3,6 +3,7 @@
 
 mod badges;
 mod branches;
+mod captions;
 mod cassandra;
 mod claims;
 mod collar;
