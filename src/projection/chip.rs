@@ -39,8 +39,7 @@ impl Pen<'_> {
         self.font(NOTE, 600)
     }
 
-    /// Wraps a value for a chip. Where it's too long, a sibling lists how it differs, and a cart begins with
-    /// the items that tell it from other copies.
+    /// Wraps a value for a chip. Where it's too long, a sibling lists how it differs.
     pub(crate) fn value_lines(&self, value: &HeldValue, width: i32, most: usize) -> Vec<String> {
         let (font, room) = (self.font(12.0, 600), width - 2 * self.units(WRAPPED_PADDING));
         let whole = page::held(value);

@@ -1,6 +1,7 @@
 //! The request inspector. Reconstructs a request's path, replica responses and quorum progress from the trace
 //! up to the cursor.
 
+mod announcement;
 mod decisions;
 mod quorum;
 

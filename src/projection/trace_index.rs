@@ -4,7 +4,6 @@
 mod activity;
 mod answers;
 mod conflicts;
-mod counted;
 mod data_centers;
 mod decisions;
 mod deletes;

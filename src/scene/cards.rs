@@ -132,7 +132,7 @@ pub struct NodeGlyph {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct HeldValue {
     pub text: Rc<str>,
-    /// Its items, with the distinguishing ones first.
+    /// A cart's items in their written order, or a row's cells with the distinguishing ones first.
     pub items: Vec<Rc<str>>,
     /// How it differs from its siblings, as in "+eggs". Empty unless they have items in common.
     pub(crate) difference: Vec<Rc<str>>,

@@ -96,18 +96,18 @@ pub(crate) enum Role {
     DiscPaused,
     #[strum(serialize = "disc is-gone")]
     DiscLeft,
+    #[strum(serialize = "name disc-name")]
     DiscName,
-    #[strum(serialize = "disc-name on-fill")]
+    #[strum(serialize = "name disc-name on-fill")]
     DiscNameOnFill,
-    #[strum(serialize = "disc-name is-stand-in")]
+    #[strum(serialize = "name disc-name is-stand-in")]
     DiscNameStandIn,
-    #[strum(serialize = "disc-name is-down")]
+    #[strum(serialize = "name disc-name is-down")]
     DiscNameDown,
     CoordinatorRing,
     #[strum(serialize = "chip is-old")]
     ChipOld,
-    #[strum(serialize = "value is-old")]
-    ValueOld,
+
     /// Joins a node to carts that had no room right beside it.
     Tether,
     #[strum(serialize = "card client-plate")]

@@ -380,7 +380,7 @@ impl App {
     fn announce(&mut self, context: &Context<Self>) {
         match self.model.first_minute() {
             Some(scene) => self.announcer.tell([scene.headline, scene.detail].join(" ").into()),
-            None => self.announcer.listen(&self.model.scene().account),
+            None => self.announcer.listen(&self.model),
         }
         if let Some(lesson) = self.model.lesson() {
             self.announcer.tell(lesson.card.heard.clone());

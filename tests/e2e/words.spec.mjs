@@ -16,6 +16,8 @@ async function listen(page) {
   });
 }
 const heard = (page) => page.evaluate(() => window.heard);
+/** What follows the log's words when a request's result is announced. */
+const QUORUM = / The quorum needed 2, and .+ counted\.$/;
 
 test('one polite announcement an outcome, in the words of the account', async ({ page }) => {
   await ownClock(page);
@@ -30,8 +32,10 @@ test('one polite announcement an outcome, in the words of the account', async ({
   await page.clock.runFor(30_000);
   const sentences = (await heard(page)).map((one) => one.text);
   expect(sentences).toHaveLength(1);
-  hold('log: a put is acknowledged', sentences[0]);
-  expect(await account(page)).toContain(sentences[0]);
+  expect(sentences[0]).toMatch(QUORUM);
+  const result = sentences[0].replace(QUORUM, '');
+  hold('log: a put is acknowledged', result);
+  expect(await account(page)).toContain(result);
 });
 
 test('outcomes in a rush are announced at least a second and a half apart', async ({ page }) => {
@@ -51,7 +55,7 @@ test('outcomes in a rush are announced at least a second and a half apart', asyn
     expect(one.at - all[index].at).toBeGreaterThanOrEqual(1_500);
   }
   const told = await account(page);
-  for (const one of all) expect(told).toContain(one.text);
+  for (const one of all) expect(told).toContain(one.text.replace(QUORUM, ''));
   const texts = all.map((one) => one.text);
   expect(new Set(texts).size, 'nothing is said twice').toBe(texts.length);
 });

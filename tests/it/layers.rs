@@ -185,6 +185,22 @@ fn the_protocol_gains_no_branches_for_manual_delivery() {
 }
 
 #[test]
+fn the_ring_and_the_cast_draw_only_from_the_table_of_facts() {
+    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("src/projection");
+    let mut files = ["views/ring", "cast"].map(|folder| rust_files(&root.join(folder))).concat();
+    files.retain(|file| {
+        !file.strip_prefix(&root).expect("a subfolder").to_string_lossy().contains("tests")
+    });
+    files.push(root.join("views/ring.rs"));
+    for file in files {
+        let text = std::fs::read_to_string(&file).expect("a text");
+        for word in [".store()", "Health::", ".primaries(", "World", "Moment", "TraceIndex"] {
+            assert!(!text.contains(word), "{} uses {word}", file.display());
+        }
+    }
+}
+
+#[test]
 fn an_import_against_the_layers_is_seen() {
     let cases = [
         ("sim/a.rs", "use crate::dynamo::ids;\nuse super::world;\n// use crate::app;", 0),

@@ -6,11 +6,12 @@
 use crate::app_lessons::{card, open};
 use crate::scenarios::{files_of, read};
 use crate::snapshot;
+use crate::stage_boxes::{is_disc, shelf};
 use quorumscope::app::{LessonMsg, Model, TimeMsg, ViewMsg, update};
 use quorumscope::scenario;
 use quorumscope::scene::{
-    ArcPart, Area, FlightRole, Hue, Label, Mark, NodeColor, NodeState, Onward, Point, Scene, Size,
-    Stage, StageView, VersionsPanel, point_attr, px,
+    Area, FlightRole, Hue, Label, Mark, NodeColor, NodeGlyph, NodeState, Onward, Point, Scene,
+    Size, Stage, StageView, VersionsPanel, point_attr, px,
 };
 use serde::Deserialize;
 use std::collections::{BTreeMap, BTreeSet};
@@ -48,6 +49,10 @@ fn play(lesson: &str, recipe: &Recipe) -> (Model, BTreeSet<(String, String)>) {
         .any(|view| recipe.parts.contains_key(*view))
     {
         update(&mut model, ViewMsg::ShowView(StageView::Ring));
+        // On a low stage, every cart stands beside its disc.
+        if recipe.stage.is_none() && model.scene().stage.key.is_some() {
+            update(&mut model, ViewMsg::ResizeStage(Size { width, height: 3_400 }));
+        }
     }
     let mut requests = BTreeSet::new();
     while card(&model).onward != Onward::Next {
@@ -65,6 +70,21 @@ fn play(lesson: &str, recipe: &Recipe) -> (Model, BTreeSet<(String, String)>) {
         }
     }
     (model, requests)
+}
+
+/// Returns a box of a card's proportions around a disc, its carts and its note.
+fn around_shelf(node: &NodeGlyph) -> Area {
+    let edge =
+        |of: fn(Area) -> i32| shelf(&node.marks).map(of).fold(of(node.area.grown(50)), i32::max);
+    let left = -edge(|it| -it.left);
+    let top = -edge(|it| -it.top);
+    let tight =
+        Area { left, top, width: edge(Area::right) - left, height: edge(Area::bottom) - top };
+    Area::around(
+        tight.middle(),
+        tight.width.max(3 * node.area.width).max(2 * tight.height),
+        tight.height,
+    )
 }
 
 fn hue(color: NodeColor) -> String {
@@ -157,27 +177,16 @@ impl Recipes {
     }
 
     fn ring(&self, stage: &Stage) -> (Area, String) {
-        let (band, key) = (&stage.band, stage.key.as_ref().expect("a key on the ring"));
-        let mut out = String::new();
-        for arc in &band.arcs {
-            let opacity = if matches!(arc.part, ArcPart::Replica(_)) { 1.0 } else { 0.4 };
-            let (path, color, width) = (&arc.path, hue(arc.color), px(band.thickness));
-            out += &format!(
-                "<path d='{path}' stroke='{color}' stroke-width='{width}' opacity='{opacity}'/>\n"
-            );
-        }
-        out += &format!("<path d='{}' stroke='var(--accent)' stroke-width='2.5'/>\n", key.walk);
-        out += &disc(key.place, band.thickness * 12 / 10, "var(--accent)");
-        for shape in &stage.drawing.above {
-            if let (Hue::Node(color), [Mark::Box { area, .. }, Mark::Text(name)]) =
-                (shape.hue, &shape.marks[..])
-            {
-                out += &disc(area.middle(), area.width / 2, &hue(color));
-                out += &self.label(&Label { role: "number-text", ..name.clone() });
-            }
-        }
-        out.extend(stage.middle.iter().map(|label| self.label(label)));
-        let size = 2 * band.radius + 5 * band.thickness;
+        let band = &stage.band;
+        let mut out = self.card(
+            "color='var(--accent)'",
+            &Vec::from_iter(
+                stage.drawing.marks().filter(|it| !matches!(it, Mark::Text(_))).cloned(),
+            ),
+        );
+        out.extend(stage.nodes.iter().map(|node| self.card("", &node.marks[..2])));
+
+        let size = 2 * band.radius + stage.nodes[0].area.width;
         (Area::around(band.center, size, size), out)
     }
 
@@ -370,6 +379,9 @@ impl Recipes {
     fn part(&self, name: &str, scene: &Scene) -> (Area, String) {
         let stage = &scene.stage;
         if let Some(node) = stage.nodes.iter().find(|node| *node.name == *name) {
+            if is_disc(&node.marks) {
+                return (around_shelf(node), self.card("", &node.marks));
+            }
             let attributes = match node.state {
                 NodeState::Up => format!("color='{}'", hue(node.color)),
                 _ => "color='var(--line-3)' stroke-dasharray='5 4'".to_owned(),

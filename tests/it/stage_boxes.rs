@@ -75,10 +75,16 @@ impl<'a> Part<'a> {
     }
 
     fn meets(&self, other: &Self) -> bool {
-        let (a, b) = (self.area.middle(), other.area.middle());
-        let apart = || f64::from(a.x - b.x).hypot(f64::from(a.y - b.y));
-        let reach = f64::from(self.area.width + other.area.width) / 2.0;
-        self.area.meets(other.area) && !(self.is_disc && other.is_disc && apart() >= reach)
+        // A disc is its middle, grown by its radius.
+        let core = |part: &Self| match part.is_disc {
+            true => (Area::around(part.area.middle(), 0, 0), part.area.width / 2),
+            false => (part.area, 0),
+        };
+        let [(one, first), (two, second)] = [self, other].map(core);
+        let a = one.nearest(two.middle());
+        let b = two.nearest(a);
+        let apart = f64::from(a.x - b.x).hypot(f64::from(a.y - b.y));
+        self.area.meets(other.area) && (first + second == 0 || apart < f64::from(first + second))
     }
 }
 
@@ -99,6 +105,23 @@ fn boxes(marks: &[Mark]) -> impl Iterator<Item = Area> {
     marks.iter().filter_map(|mark| match mark {
         Mark::Box { area, .. } => Some(*area),
         Mark::Text(_) | Mark::Path { .. } => None,
+    })
+}
+
+pub fn is_disc(marks: &[Mark]) -> bool {
+    matches!(marks.first(), Some(Mark::Box { role, .. }) if role.starts_with("disc"))
+}
+
+/// Returns the areas of the carts and the note beside a disc.
+pub fn shelf(marks: &[Mark]) -> impl Iterator<Item = Area> {
+    marks.iter().filter_map(|mark| match mark {
+        Mark::Box { area, role, .. } if role.starts_with("chip") => Some(*area),
+        Mark::Text(Label { area, role, .. })
+            if role.starts_with("status") || *role == "keepers" =>
+        {
+            Some(*area)
+        }
+        _ => None,
     })
 }
 
@@ -168,7 +191,13 @@ pub fn faults(stage: &Stage) -> Vec<String> {
     let clients = stage.clients.iter().map(|client| (&client.name, client.area, &client.marks));
     let mut parts: Vec<Part> = Vec::new();
     for (name, area, marks) in nodes.chain(clients) {
-        faults.extend(faults_of_card(name, area, marks));
+        if is_disc(marks) {
+            // Its carts and its note stand beside it.
+            faults.extend(faults_of_card(name, whole, marks));
+            parts.extend(shelf(marks).map(|area| Part::new("a cart or note of", name, area)));
+        } else {
+            faults.extend(faults_of_card(name, area, marks));
+        }
         // A square area means that the card is drawn as a dot.
         parts.push(Part {
             is_disc: area.width == area.height,
@@ -433,9 +462,9 @@ fn every_number_of_nodes_and_clients_has_room() {
 }
 
 #[test]
-fn desktops_have_full_cards_for_eighteen_nodes_and_phones_small_ones_for_the_replicas_of_twelve() {
+fn eighteen_discs_on_a_desktop_and_the_replicas_of_twelve_on_a_phone_are_large_enough_to_press() {
     let holds = |node: &quorumscope::scene::NodeGlyph, least: i32| node.area.height >= least;
-    for ((stage, _, needs), nodes, least) in [(STAGES[0], 18, 600), (STAGES[2], 12, 340)] {
+    for ((stage, _, needs), nodes, least) in [(STAGES[0], 18, 340), (STAGES[2], 12, 340)] {
         let mut model = Model::new();
         update(&mut model, crate::clusters::of_nodes(nodes));
         update(&mut model, ViewMsg::FitStage(stage, needs));

@@ -71,7 +71,8 @@ fn a_version_has_the_same_color_on_nodes_clients_and_messages() {
         let of_clients: Vec<_> =
             stage.clients.iter().flat_map(|client| chips(&client.marks)).collect();
         assert_eq!((chips(&node.marks), 2), (of_clients.clone(), of_clients.len()));
-        assert_eq!(said(&node.marks, "letter"), ["Alice", "Bob"]);
+        let clocks = node.holds.iter().map(|it| it.clock.as_deref().expect("a clock"));
+        assert_eq!(said(&node.marks, "letter").join(" "), Vec::from_iter(clocks).join(" "));
     }
 }
 
@@ -101,7 +102,7 @@ fn a_reason_stays_when_the_coordinator_dies_later() {
 }
 
 #[test]
-fn every_card_of_a_growing_cluster_shows_its_name() {
+fn every_replica_of_a_growing_cluster_shows_its_name() {
     let (mut model, mut cards) = (Model::new(), 0);
     while model.scene().stage.nodes.len() < 64 {
         update(&mut model, ClusterMsg::AddNode);
@@ -110,8 +111,8 @@ fn every_card_of_a_growing_cluster_shows_its_name() {
             update(&mut model, ViewMsg::FitStage(size, needs));
             update(&mut model, ViewMsg::Enlarge(is_large));
             let scene = model.scene();
-            // Dots are round, and may be too small for a name.
-            for node in scene.stage.nodes.iter().filter(|node| node.area.width > node.area.height) {
+            // Other nodes may be dots.
+            for node in scene.stage.nodes.iter().filter(|node| node.replica.is_some()) {
                 assert_eq!(said(&node.marks, "name"), [&*node.name], "{size:?}");
                 cards += 1;
             }

@@ -187,7 +187,8 @@ fn announcements_name_as_many_nodes_as_the_engine_counted() {
                 }
             }
             let Some(filled) = reported else { continue };
-            let named = index.final_count(trace, request.op).expect("a count").counted.len();
+            let named =
+                index.final_count(&model.history, request.op).expect("a count").counted.len();
             checked += 1;
             if named != usize::from(filled) {
                 wrong.push(format!("{}, {}: {named}, not {filled}", path.display(), request.op));

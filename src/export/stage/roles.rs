@@ -122,7 +122,7 @@ impl Card {
             Role::StatusGood => colors.good,
             Role::StatusWarning | Role::ClockOffset | Role::TagText | Role::LinkText => colors.warn,
             Role::StatusBad | Role::DiscNameDown => colors.bad,
-            Role::DiscName | Role::ValueOld => colors.muted,
+            Role::DiscName => colors.muted,
             Role::DiscNameOnFill => colors.ground,
             Role::DiscNameStandIn => colors.warn,
             _ => colors.ink,

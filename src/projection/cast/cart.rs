@@ -54,7 +54,7 @@ impl Chip {
         let font = layout.font(style.letters, 650);
         let small = layout.font((style.letters - 1.5).max(TEXT_SMALL), 700);
         let (role, clock_ink) = if is_old { (Role::ChipOld, Role::Why) } else { roles(value) };
-        let ink = if is_old { Role::ValueOld } else { Role::Value };
+
         let padding = Point {
             x: layout.units(style.letters - 6.5),
             y: layout.units((style.letters - 8.0) * 0.7),
@@ -65,7 +65,7 @@ impl Chip {
         let clock = clock.take(CART_LINES_MAX + 1).map(str::to_owned).collect();
         let mut chip =
             Self { size: Size::default(), role, corner: layout.units(5.5), lines: Vec::new() };
-        chip.write(items, font, ink, padding);
+        chip.write(items, font, Role::Value, padding);
         let next = match chip.size {
             Size { width: 0, .. } => padding,
             Size { width, .. } if style.is_flat => {

@@ -11,6 +11,8 @@ mod outside;
 mod seats;
 mod sectors;
 mod shelves;
+#[cfg(test)]
+mod tests;
 mod track;
 mod walk;
 

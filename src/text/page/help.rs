@@ -19,7 +19,7 @@ pub enum PictureMark {
     /// The ring.
     Band,
     Skipped,
-    /// A replica's position in the preference list.
+    /// A node's place in a quorum.
     Place,
     /// A replica of the key.
     Keeper,
@@ -48,25 +48,31 @@ pub enum PictureMark {
 }
 
 pub const MARK_MEANINGS: [(PictureMark, &str); 10] = [
-    (PictureMark::Band, "A token on the hash ring. Its node owns the arc that ends there."),
     (
-        PictureMark::Place,
-        "A filled token: one of the first N distinct nodes clockwise from the key.",
+        PictureMark::Band,
+        "The key's place on the hash ring, and its walk clockwise to the first N distinct nodes.",
     ),
-    (PictureMark::Skipped, "A token marked “skip”: its node is already a replica."),
     (
         PictureMark::Keeper,
-        "A filled name: this node stores the key. 1st, 2nd and so on give the replicas' order on the ring.",
+        "A filled disc: a replica of the key. A blue circle marks the request's coordinator.",
     ),
     (
         PictureMark::Other,
-        "An outlined name: this node doesn't store the key, but can handle requests.",
+        "An outlined disc: not a replica of the key. It turns amber while it stands in for one.",
     ),
+    (PictureMark::Down, "A dashed outline: the node is down. The data on its disk is safe."),
     (PictureMark::Leader, "A crown: this node is the key's leader."),
-    (PictureMark::Down, "A dashed card: the node is down. The data on its disk is safe."),
+    (
+        PictureMark::Place,
+        "One slot for each answer that a request needs, filled with the nodes that counted.",
+    ),
+    (
+        PictureMark::Skipped,
+        "A dashed token: the walk skips it, because its node is already a replica.",
+    ),
     (
         PictureMark::Versions,
-        "Two concurrent versions. Each names its writer if there's room, and keeps its color for life.",
+        "Two siblings. Each version has its own color, and turns gray when it's old.",
     ),
     (PictureMark::Lost, "A message that never arrives."),
     (PictureMark::Messages, "Messages, from the top: request, reply, hint, repair, gossip."),

@@ -1,7 +1,8 @@
 //! Announces outcomes and faults to screen readers, at most one every 1.5 seconds so that they don't
 //! interrupt each other.
 
-use crate::scene::{Importance, LogLine};
+use crate::app::Model;
+use crate::scene::Importance;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -55,7 +56,9 @@ impl Announcer {
     }
 
     /// Queues new outcomes from the log.
-    pub(crate) fn listen(&mut self, lines: &[LogLine]) {
+    pub(crate) fn listen(&mut self, model: &Model) {
+        let scene = model.scene();
+        let lines = &scene.account;
         let outcomes = || lines.iter().rev().filter(|line| line.importance == Importance::Outcome);
         let latest = outcomes().next().map(|line| line.event);
         // Don't announce anything when rewinding.
@@ -65,7 +68,7 @@ impl Announcer {
                 .take(WAITING_MAX)
                 .filter(|line| heard.is_none_or(|heard| line.event > heard));
             let before = self.waiting.len();
-            self.waiting.extend(fresh.map(|line| line.text.clone()));
+            self.waiting.extend(fresh.map(|line| model.announcement(line)));
             self.waiting[before..].reverse();
             let late = self.waiting.len().saturating_sub(WAITING_MAX);
             self.waiting.drain(..late);

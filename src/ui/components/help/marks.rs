@@ -13,23 +13,20 @@ pub(super) fn picture(mark: PictureMark) -> Html {
 fn drawing(mark: PictureMark) -> Html {
     match mark {
         PictureMark::Band => html! {
-            <g class="hue-0"><rect class="faint" y="17" width="40" height="6" />{ token("frame", "hued") }</g>
+            <g class="hue-accent"><rect class="key-walk" x="8" y="17" width="32" height="6" /><circle class="solid" cx="8" cy="20" r="6" /></g>
         },
-        PictureMark::Skipped => html! { <g class="hue-2">{ token("frame", "hued") }</g> },
-        PictureMark::Place | PictureMark::Replica => {
-            html! { <g class="hue-2">{ token("solid", "on-solid") }</g> }
+        PictureMark::Skipped => html! { <g class="hue-2">{ token("ghost", "hued") }</g> },
+        PictureMark::Place | PictureMark::Gauge => {
+            token("quorum-slot is-filled", "disc-name on-fill")
         }
-        PictureMark::Keeper => card("node is-keeper hue-1", html! {}),
-        PictureMark::Other
-        | PictureMark::Gauge
-        | PictureMark::Hint
-        | PictureMark::Paused
-        | PictureMark::Suspected => card("node hue-1", html! {}),
-        PictureMark::Leader => card(
-            "node is-keeper hue-0",
-            html! { <path class="crown" d="M25 25L24 16L28 19L31 14L34 19L38 16L37 25z" /> },
-        ),
-        PictureMark::Down => card("node state-down", html! {}),
+        PictureMark::Keeper | PictureMark::Replica => token("disc is-replica", "disc-name on-fill"),
+        PictureMark::Other | PictureMark::Hint | PictureMark::Paused | PictureMark::Suspected => {
+            token("disc", "disc-name")
+        }
+        PictureMark::Leader => {
+            html! { <path class="crown" d="M14 25L13 16L17 19L20 14L23 19L27 16L26 25z" /> }
+        }
+        PictureMark::Down => token("disc is-down", "disc-name is-down"),
         PictureMark::Versions => html! {
             <>
                 <rect class="chip version-0" x="5" y="5" width="30" height="13" rx="4" />
@@ -44,18 +41,7 @@ fn drawing(mark: PictureMark) -> Html {
 fn token(disc: &'static str, letter: &'static str) -> Html {
     html! {
         <g class="token" transform="translate(20 20)">
-            <circle class={disc} r="10" /><text class={letter} dy="0.35em">{ "C" }</text>
-        </g>
-    }
-}
-
-/// Draws a miniature node card.
-fn card(class: &'static str, beside: Html) -> Html {
-    html! {
-        <g {class}>
-            <rect class="card" x="1" y="6" width="38" height="28" rx="7" />
-            <rect class="name-back" x="6" y="12" width="16" height="16" rx="8" />
-            { beside }
+            <circle class={disc} r="13" /><text class={letter} dy="0.35em">{ "C" }</text>
         </g>
     }
 }

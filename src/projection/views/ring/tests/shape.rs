@@ -1,0 +1,56 @@
+//! Checks that the marks can be read, and that messages keep to their lanes.
+
+use crate::projection::layout::PointF;
+use crate::projection::route::Route;
+use crate::scene::{Area, Label, Mark, Point, Stage, Subject};
+
+pub fn faults(stage: &Stage) -> Vec<&'static str> {
+    let cast = &stage.cast;
+    let pieces = cast.nodes.iter().flat_map(|it| it.iter());
+    let shelved: Vec<Area> = pieces
+        .filter(|it| matches!(it.subject, Subject::Cart { .. } | Subject::Note))
+        .map(|it| it.area)
+        .collect();
+    let arrows = cast.arrows.iter().filter_map(|it| match &it.subject {
+        Subject::Arrow { points, .. } => Some(points),
+        _ => None,
+    });
+    let ways: Vec<_> = arrows.chain(stage.flight_paths.iter().map(|it| &it.curve)).collect();
+    let crosses = |area: &Area| {
+        let mut steps = ways.iter().flat_map(|way| way.windows(2));
+        steps.any(|ends| {
+            Route { from: ends[0].into(), to: ends[1].into() }.part_within(*area).is_some()
+        })
+    };
+    let hub = cast.hub[0].area;
+    let is_in_hub = |point: &Point| match hub.width == hub.height {
+        true => PointF::from(*point).distance(hub.middle().into()) < f64::from(hub.width) / 20.0,
+        false => hub.nearest(*point) == *point,
+    };
+    let texts = texts(stage);
+    let whole = Area { left: 0, top: 0, width: stage.size.width, height: stage.size.height };
+    let cards = stage.clients.iter().map(|it| it.area);
+    let checks = [
+        (shelved.iter().any(crosses), "a message crosses a cart or a note"),
+        (ways.iter().any(|way| way.iter().any(is_in_hub)), "a message enters the hub"),
+        (texts.iter().any(|it| it.size < 110), "a text is under 11 px"),
+        (texts.iter().any(|it| !whole.contains(it.area)), "a text leaves the stage"),
+        (overlap(&Vec::from_iter(texts.iter().map(|it| it.area))), "texts overlap"),
+        (overlap(&Vec::from_iter(cards.chain(shelved))), "carts, notes or clients overlap"),
+    ];
+    checks.into_iter().filter(|(is_wrong, _)| *is_wrong).map(|(_, fault)| fault).collect()
+}
+
+fn overlap(areas: &[Area]) -> bool {
+    areas.iter().enumerate().any(|(at, one)| areas[..at].iter().any(|other| one.meets(*other)))
+}
+
+fn texts(stage: &Stage) -> Vec<&Label> {
+    let nodes = stage.nodes.iter().flat_map(|it| &it.marks);
+    let clients = stage.clients.iter().flat_map(|it| &it.marks);
+    let slots = stage.cast.hub.iter().flat_map(|it| &it.marks);
+    let marks = nodes.chain(clients).chain(slots).chain(stage.drawing.marks());
+    let labels =
+        marks.filter_map(|mark| if let Mark::Text(label) = mark { Some(label) } else { None });
+    labels.chain(stage.ring_words()).collect()
+}
