@@ -153,11 +153,16 @@ impl Model {
         }))
     }
 
-    /// Returns the scene's stage without computing its panels.
+    /// Returns the first minute's stage, without computing a scene's panels.
     #[cfg(target_arch = "wasm32")]
     pub(crate) fn stage(&self) -> crate::scene::Stage {
         let view = View { history: &self.history, time: self.time, selection: &self.selection };
-        self.cache.borrow_mut().stage(&view)
+        use crate::scene::{Extras, Focus};
+        // The first put only sets the scene.
+        let focus = Focus { earlier_requests: 1, ..Focus::default() };
+        let mut cache = self.cache.borrow_mut();
+        cache.show(Extras { focus, ..Extras::default() });
+        cache.stage(&view)
     }
 
     pub fn drafts(&self) -> &[Rc<Draft>] {

@@ -42,8 +42,10 @@ pub(super) fn marks(world: &World, arranged: &Arranged, taken: &mut Vec<Area>) -
                 to,
                 if from < to { FlightRole::Request } else { FlightRole::Reply },
             );
+            let hub = geometry.hub_area();
+            let taken = [&taken[..], &[hub.grown(-hub.height / 12)]].concat();
             let mut words =
-                PLACES.iter().map(|part| word(layout, fate, taken, way.piece(*part), true));
+                PLACES.iter().map(|part| word(layout, fate, &taken, way.piece(*part), false));
             (way.arrow(HEAD), words.find(|marks| !marks.is_empty()).unwrap_or_default())
         } else {
             let [from, to] = [from, to].map(|end| area(layout, end));

@@ -107,6 +107,9 @@ pub(crate) enum Role {
     CoordinatorRing,
     #[strum(serialize = "chip is-old")]
     ChipOld,
+    /// A value that is no single version.
+    #[strum(serialize = "chip is-unversioned")]
+    ChipPlain,
 
     /// Joins a node to carts that had no room right beside it.
     Tether,

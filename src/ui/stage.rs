@@ -115,7 +115,7 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
     let drawn = use_node_ref();
     let cut = use_cut_drawing(&drawn, &props.stage);
     let stage = html! {
-        <div ref={drawn} class="stage" ~style={overflow_style(&props.stage)} data-testid="stage" data-view={props.stage.view.name()} onpointerdown={cut.on_down}
+        <div ref={drawn} class={stage_class(&props.stage)} ~style={overflow_style(&props.stage)} data-testid="stage" data-view={props.stage.view.name()} onpointerdown={cut.on_down}
             onpointermove={cut.on_move} onpointerup={cut.on_up} onpointercancel={cut.on_cancel} {onpointerover} {onpointerleave}>
             { picture(&props.stage, &props.light, Some(on_press)) }
             <span id={LEAST_LETTERS}></span>
@@ -134,6 +134,10 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
         </div>
     };
     in_room(room, &props.stage, stage)
+}
+
+fn stage_class(stage: &scene::Stage) -> Classes {
+    classes!("stage", (!stage.cast.nodes.is_empty()).then_some("has-discs"))
 }
 
 /// Wraps a stage in the element that is measured. A stage that outgrows it scrolls, by keyboard too.
@@ -160,7 +164,7 @@ pub(crate) struct PlainStageProps {
 pub(crate) fn PlainStage(props: &PlainStageProps) -> Html {
     let room = use_room(false, false, false);
     let drawn = html! {
-        <div class="stage is-plain" ~style={overflow_style(&props.stage)} data-testid="stage" data-view={props.stage.view.name()}>
+        <div class={classes!(stage_class(&props.stage), "is-plain")} ~style={overflow_style(&props.stage)} data-testid="stage" data-view={props.stage.view.name()}>
             { picture(&props.stage, &props.light, None) }
             <div>{ for props.on_node.iter().map(|on_node| node_button::plain_buttons(&props.stage.nodes, on_node)) }</div>
         </div>
@@ -199,7 +203,7 @@ pub(crate) struct ForkStageProps {
 #[component]
 pub(crate) fn ForkStage(props: &ForkStageProps) -> Html {
     let room = use_room(false, false, true);
-    let drawn = html! { <div class="stage" ~style={overflow_style(&props.stage)}>{ picture(&props.stage, &props.light, None) }</div> };
+    let drawn = html! { <div class={stage_class(&props.stage)} ~style={overflow_style(&props.stage)}>{ picture(&props.stage, &props.light, None) }</div> };
     in_room(room, &props.stage, drawn)
 }
 

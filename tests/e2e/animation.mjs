@@ -77,9 +77,7 @@ async function watch(holdMs) {
 }
 
 await record(600);
-await click(page.getByTestId(`node-${VICTIM}`));
-await record(400);
-await click(page.getByTestId('node-menu').getByTestId(`kill-${VICTIM}`));
+await click(page.getByTestId(`power-${VICTIM}`));
 await watch(900);
 for (const [name, holdMs] of [['put-0', 1_200], ['put-1', 800], ['get-0', 1_800], ['merge-0', 2_500]]) {
   await click(page.getByTestId(name));

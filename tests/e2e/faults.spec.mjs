@@ -89,8 +89,7 @@ for (const viewport of sample(['projector', 'phone'], 'phone')) {
       await refuses(page, 'one-group');
       await part(page, [2, 2, 2]);
       await expect(standing(page)).toHaveCount(3);
-      // One ground for each card, and one for each side's tokens.
-      await expect(page.locator('.group-area')).toHaveCount(3 + (await page.locator('.node.in-group, .client.in-group').count()));
+      await expect(page.locator('.group-area')).toHaveCount(3);
       await expect(page.getByTestId('partition-tag')).toBeVisible();
       await refuses(page, 'apart-already');
       await expect(page.getByTestId('standing-2')).toContainText('C, D');

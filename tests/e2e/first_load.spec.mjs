@@ -72,7 +72,7 @@ test.describe('without a freeze @split', () => {
       const button = page.locator('[data-stands-for=node-2]');
       await expect(button).toBeVisible();
       await axe(page);
-      const [drawn, pressed] = [await card.boundingBox(), await button.boundingBox()];
+      const [drawn, pressed] = [await card.locator('.disc').boundingBox(), await button.boundingBox()];
       for (const side in drawn) expect(Math.abs(drawn[side] - pressed[side]), side).toBeLessThan(8);
       await button.click();
       await expect(status(page)).not.toBeEmpty();

@@ -16,7 +16,7 @@ async function copyPage() {
     button.removeAttribute('style');
   }
   // Cards that aren't gliding have an empty one, and this stage fits its room.
-  for (const card of copy.querySelectorAll('[style=""], .stage')) card.removeAttribute('style');
+  for (const card of copy.querySelectorAll('[style=""], .stage, .enters')) card.removeAttribute('style');
   if (copy.querySelector('[style]')) throw new Error('the first picture has a style attribute');
   const html = copy.outerHTML.replaceAll('data-testid=', 'data-stands-for=');
   // Unlike a template, a data block is parsed only if it is used.

@@ -35,7 +35,7 @@ for (const viewport of sample(['desk', 'projector', 'phone'], 'projector')) {
     await finish(page);
     await expect(page.locator(`.replica-row[data-holder="${first}"] .sibling-line`)).toContainClass('is-tombstone');
     await says(page.locator('.node').nth(first).locator('.value'), `stage: a deleted cart on a ${viewport}`);
-    await expect(page.locator('.node .letter'), "one version doesn't name its writer").toHaveCount(0);
+    await expect(page.locator('.node .letter'), 'a version without siblings shows no clock').toHaveCount(0);
   });
 }
 
@@ -83,7 +83,7 @@ test('long names are cut within what they name, and still differ', async ({ page
       return inner.left < outer.left - 1 || inner.right > outer.right + 1;
     };
     const texts = [
-      ...[...document.querySelectorAll('.stage-picture .node')].map((node) => [node.querySelector('.name'), node.querySelector('.name-back')]),
+      ...[...document.querySelectorAll('.stage-picture .node')].map((node) => [node.querySelector('.name'), node.querySelector('.disc')]),
       ...[...document.querySelectorAll('.stage-picture .client')].flatMap((client) => [...client.querySelectorAll(':scope > text')].map((text) => [text, client.querySelector('rect')])),
     ];
     return texts.filter(([text, around]) => wider(text, around)).map(([text]) => text.textContent);

@@ -19,11 +19,11 @@ const threeNodes = (r, w) => ({
 
 /** Each view's run, the time at which it makes its point, and the window's height if it needs its own. */
 const VIEWS = {
-  // The next three nodes clockwise store the key.
+  // A put reaches its quorum with one of the key's three replicas down.
   ring: {
-    ms: 200,
+    ms: 290,
     cluster: { nodes: 6, ring: { from: 0, to: 359 }, positions: { [key]: 25 } },
-    script: [put('0ms', 'Alice', 'B', ['milk']), get('100ms', 'Bob', 'D')],
+    script: [put('0ms', 'Alice', 'B', ['milk']), { at: '100ms', crash: ['B'] }, put('100ms', 'Alice', 'C', ['milk', 'eggs'])],
   },
   // The write's quorum and the read's share one node.
   quorum: {

@@ -36,7 +36,7 @@ test('cards glide from where they were', async ({ page }) => {
   await open(page);
   const card = page.locator('.nodes .node').nth(2);
   const middle = async () => {
-    const { x, y, width, height } = await card.locator('.card').boundingBox();
+    const { x, y, width, height } = await card.locator('.card, .disc').boundingBox();
     return [x + width / 2, y + height / 2];
   };
   const before = await middle();

@@ -135,7 +135,7 @@ fn cast_paint(role: Role, colors: &Palette) -> Option<Paint> {
     let outline = |color, width| Paint::line(color, width).filled(colors.ground);
     let arrow = |role| Paint::line(colors.tint(colors.message(role).0, 62), 17);
     Some(match role {
-        Role::Disc => outline(colors.muted, 13),
+        Role::Disc | Role::ChipPlain => outline(colors.muted, 13),
         Role::DiscReplica => Paint::solid(colors.ink),
         Role::DiscStandIn => outline(colors.warn_line, 30),
         Role::DiscDown => {

@@ -53,7 +53,11 @@ impl Chip {
     pub fn of(layout: &Layout, value: &HeldValue, is_old: bool, style: ChipStyle) -> Self {
         let font = layout.font(style.letters, 650);
         let small = layout.font((style.letters - 1.5).max(TEXT_SMALL), 700);
-        let (role, clock_ink) = if is_old { (Role::ChipOld, Role::Why) } else { roles(value) };
+        let (role, clock_ink) = match value.color {
+            _ if is_old => (Role::ChipOld, Role::Why),
+            None => (Role::ChipPlain, Role::Why),
+            Some(_) => roles(value),
+        };
 
         let padding = Point {
             x: layout.units(style.letters - 6.5),

@@ -79,7 +79,7 @@ impl Card<'_> {
             return;
         }
         let (height, letters) = match form {
-            ClientForm::Controls => (22.0, TEXT),
+            ClientForm::Controls => (24.0, TEXT),
             ClientForm::Card => (18.0, TEXT),
             _ => (LINE, TEXT_SMALL),
         };
@@ -164,7 +164,7 @@ impl Card<'_> {
         let bare: Vec<HeldValue> =
             carts.iter().map(|it| HeldValue { clock: None, ..it.clone() }).collect();
         let options = [
-            (carts, flat),
+            (carts, if bare == carts { full } else { flat }),
             (carts, full),
             (carts, small),
             (carts, short),

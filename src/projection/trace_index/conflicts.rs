@@ -17,8 +17,14 @@ use crate::text::terms::noun;
 use crate::text::why::Wording;
 
 impl TraceIndex {
+    /// Returns the color of a write's version, once a coordinator has made it.
+    pub(crate) fn color_of(&self, write: OpId) -> Option<crate::scene::VersionLetter> {
+        let request = self.ledger.get(write)?;
+        Some(self.written(request.key, request.written.as_ref()?)?.letter)
+    }
+
     /// Returns true if the write replaced siblings.
-    pub(crate) fn is_merge(&self, write: crate::dynamo::ids::OpId) -> bool {
+    pub(crate) fn is_merge(&self, write: OpId) -> bool {
         self.mergers.contains(&write)
     }
 

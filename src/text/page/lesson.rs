@@ -48,7 +48,7 @@ pub const WHY: &str = "Why?";
 pub const WHY_TIP: &str = "Highlights the events that led to this answer";
 pub const NUMBER: &str = "Your number";
 pub const CLOCK: &str = "Set a counter for each node";
-pub const NODES: &str = "Pick them here, or click their cards";
+pub const NODES: &str = "Pick them here, or in the picture";
 pub const ANSWERS_GIVEN: &str = "Answers";
 pub const ANSWERS: &str = "Your answer";
 

@@ -9,7 +9,7 @@ use crate::sim::world::World;
 use crate::text::log;
 use crate::text::why::{Wording, moment};
 
-pub const FIRST_STEP: &str = "Put a cart, or click a node to break it.";
+pub const FIRST_STEP: &str = "Put a cart, or kill a node.";
 pub const MORE: &str = "More";
 pub const DETAILS: &str = "Details";
 pub const SHOW: &str = "Show";

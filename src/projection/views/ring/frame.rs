@@ -9,9 +9,9 @@ use crate::scene::{Area, CardForm, ClientForm, Point, Size};
 
 /// The room for carts beside the ring, and above and below it.
 const SHELF_WIDTH: f64 = 76.0;
-const SHELF_HEIGHT: f64 = 58.0;
+const SHELF_HEIGHT: f64 = 63.0;
 /// Carts stand above and below the ring only if that leaves it this radius.
-const ROUND_RADIUS_MIN: f64 = 104.0;
+const ROUND_RADIUS_MIN: f64 = 102.0;
 /// The smallest ring with room for the hub and the lanes inside it.
 const HUB_RING_MIN: f64 = 84.0;
 const HUB_MIN: f64 = 46.0;
@@ -186,7 +186,7 @@ fn around_hub(room: PointF, form: ClientForm, corners: Corners, card: PointF) ->
         PointF { x: (center.x - card.x - GAP).max(0.0), y: (center.y - card.y - GAP).max(0.0) };
     // Carts can stand between two cards only if those are far enough apart.
     let clearance = match form {
-        _ if to_card.y < SHELF_HEIGHT => SHELF_WIDTH,
+        _ if to_card.y < 56.0 => SHELF_WIDTH,
         ClientForm::Controls | ClientForm::Card => 46.0,
         _ => 14.0,
     };

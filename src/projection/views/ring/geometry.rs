@@ -64,7 +64,8 @@ impl Geometry {
         } else {
             0
         };
-        Area { left, width: region.width - left, ..region }
+        let top = self.frame.banner.map_or(0, |it| it.bottom() + self.layout.units(GAP) / 2);
+        Area { left, top, width: region.width - left, height: region.height - top }
     }
 
     /// Returns the distance from the ring's center to an area, in CSS pixels.
@@ -152,6 +153,12 @@ impl Geometry {
         let Self { layout, seats, .. } = self;
         let side = TARGET.max(18.0 * layout.scale);
         let circumference = TAU * layout.radius;
+        // Between close neighbors, it would be unclear whose button it is.
+        let aside = if circumference < 4.8 * self.frame.disc * seats.nodes.len() as f64 {
+            0.15
+        } else {
+            0.24
+        };
         let mut buttons: Vec<PowerButton> = Vec::new();
         for (node, seat) in
             seats.nodes.iter().enumerate().filter(|(_, it)| 2.0 * it.radius >= TARGET + 4.0)
@@ -159,9 +166,9 @@ impl Geometry {
             let middle = PointF::from(layout.nodes[node].middle());
             let to_key = shorter_way(seat.turn, seats.key) * circumference;
             let is_key_there = !seats.has_band && (0.0..seat.radius + 1.3 * side).contains(&to_key);
-            let turn = seat.turn + if is_key_there { -0.25 } else { 0.25 };
+            let turn = seat.turn + if is_key_there { -aside } else { aside };
             let area = Area::around(
-                middle.at_turn(turn, seat.radius + 0.36 * side).point(),
+                middle.at_turn(turn, seat.radius + 0.3 * side).point(),
                 tenths(side),
                 tenths(side),
             );

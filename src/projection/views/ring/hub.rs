@@ -76,7 +76,7 @@ impl Geometry {
         hub
     }
 
-    fn hub_area(&self) -> Area {
+    pub(in crate::projection) fn hub_area(&self) -> Area {
         self.frame.banner.unwrap_or_else(|| {
             Area::around(self.layout.center.point(), 0, 0).grown(tenths(self.frame.hub))
         })
@@ -89,7 +89,7 @@ impl Geometry {
 
     /// Returns the hub's free width, `reach` above or below its middle.
     fn chord(&self, reach: i32) -> i32 {
-        let radius = self.frame.hub - GAP_SMALL * self.layout.scale;
+        let radius = self.frame.hub * 0.92;
         tenths(2.0 * (radius.powi(2) - (f64::from(reach) / 10.0).powi(2)).max(0.0).sqrt())
     }
 
@@ -140,7 +140,10 @@ impl Geometry {
             let (labels, all_fit) =
                 self.write(lines, Area::around(room.middle(), room.width, self.height(lines)));
             written = labels;
-            if all_fit && self.height(lines) <= room.height {
+            let is_even = written
+                .windows(2)
+                .all(|pair| pair[0].role != pair[1].role || pair[0].size == pair[1].size);
+            if all_fit && is_even && self.height(lines) <= room.height {
                 break;
             }
         }
@@ -248,8 +251,7 @@ impl Geometry {
             let height = layout.units(self.hub_zoom() * if rows > 1 { 35.0 } else { 26.0 });
             let down = (self.height(&title) - self.height(&result)) / 2;
             let middle = Point { y: column.middle().y + down, ..column.middle() };
-            let width = self.chord(down.abs() + if rows > 1 { height * 3 / 4 } else { height / 4 })
-                - layout.units(GAP_SMALL);
+            let width = self.chord(down.abs() + if rows > 1 { height * 3 / 4 } else { height / 4 });
             let between =
                 if request.needed == 0 { 0 } else { height + layout.units(GAP * self.hub_zoom()) };
             (Area::around(middle, width, height), between)

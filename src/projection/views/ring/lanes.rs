@@ -48,6 +48,13 @@ fn parts() -> impl Iterator<Item = f64> {
     (0..=PIECES).map(|at| f64::from(at) / f64::from(PIECES))
 }
 
+/// Rises from 0 to 1 and falls back. A long way reaches its lane sooner, to clear the discs that it passes.
+fn dip(sweep: f64, part: f64) -> f64 {
+    let square = (2.0 * part - 1.0).powi(2);
+    let steepness = (3.0 * (sweep.abs() - 0.17)).clamp(0.0, 1.0);
+    1.0 - square * (1.0 - steepness + steepness * square)
+}
+
 impl Lanes {
     pub fn of(facts: &RingFacts, geometry: &Geometry) -> Self {
         let both = |client| [-1.0, 1.0].map(|aside| geometry.approach(facts, client, aside));
@@ -116,7 +123,7 @@ impl Geometry {
                 gap.nodes.iter().filter(|it| facts.replicas.contains(&NodeId(narrow(**it))));
             let abroad =
                 if side.is_some() && self.sectors.side_at(turn) != side { 0.08 } else { 0.0 };
-            (turn, shorter_way(wanted, turn).abs() + 0.015 * replicas.count() as f64 + abroad)
+            (turn, shorter_way(wanted, turn).abs() + 0.008 * replicas.count() as f64 + abroad)
         };
         let best = self
             .seats
@@ -140,14 +147,16 @@ impl Geometry {
         }
         let reach = (0.45 * door.distance(end)).min(70.0 * layout.scale);
         let outside = PointF::from(bounds.nearest(layout.at(gate, layout.radius + reach).point()));
-        let level = PointF { x: (door.x + outside.x) / 2.0, ..door };
+        let halfway = door.towards(outside, 0.5);
+        let is_steep = (outside.y - door.y).abs() > 1.5 * (outside.x - door.x).abs();
+        let level = if is_steep { halfway } else { PointF { y: door.y, ..halfway } };
         let mut points = Vec::new();
         if self.client_forms[client] == ClientForm::Name {
             let card = layout.clients[client];
             let top = PointF::from(Point { y: card.top, ..card.middle() });
             points.extend([top, PointF { y: door.y, ..top }]);
         }
-        // A cubic Bézier curve, which leaves the card level and meets the circle at a right angle.
+        // A cubic Bézier curve, which meets the circle at a right angle.
         points.extend(parts().map(|part| {
             let between = level.towards(outside, part);
             let first = door.towards(level, part).towards(between, part);
@@ -164,14 +173,25 @@ impl Geometry {
         if crossings(short) > 0 && crossings(long) == 0 { long } else { short }
     }
 
-    fn dip(&self, from: f64, sweep: f64, lane: Lane, part: f64) -> PointF {
-        let layout = &self.layout;
-        let band = layout.radius - self.frame.disc - self.frame.hub;
-        let deepest = self.frame.disc + band * if lane == Lane::Requests { 0.62 } else { 0.3 };
-        let depth = deepest * (0.6 + 2.4 * sweep.abs()).min(1.0);
-        // A long way reaches its lane sooner, to clear the discs that it passes.
-        let slope = libm::pow((2.0 * part - 1.0).abs(), 2.0 + 5.0 * (sweep.abs() - 0.17).max(0.0));
-        layout.at(from + sweep * part, layout.radius - depth * (1.0 - slope))
+    /// Returns how far inside the circle a way gets. `share` is its place across the band: 0 at the discs, 1 at the hub.
+    fn depth(&self, sweep: f64, share: f64) -> f64 {
+        let radius = self.layout.radius;
+        let outer = self.frame.disc.max(radius - self.token_radius() + GAP * self.layout.scale);
+        let deepest = outer + share * (radius - outer - self.frame.hub).max(0.0);
+        deepest * (0.5 + 2.1 * sweep.abs()).min(1.0)
+    }
+
+    fn between_nodes(&self, from: f64, sweep: f64, lane: Lane, part: f64) -> PointF {
+        let depth = self.depth(sweep, if lane == Lane::Requests { 0.54 } else { 0.24 });
+        self.layout.at(from + sweep * part, self.layout.radius - depth * dip(sweep, part))
+    }
+
+    /// A client's way goes straight through its gate before it turns, and runs nearer to the hub than the nodes' ways.
+    fn inside_gate(&self, gate: f64, sweep: f64, lane: Lane, part: f64) -> PointF {
+        let depth = self.depth(sweep, if lane == Lane::Requests { 0.82 } else { 0.68 });
+        let turned = part * part * (1.6 - 0.6 * part);
+        let dip = dip(if part < 0.5 { 0.0 } else { sweep }, part);
+        self.layout.at(gate + sweep * turned, self.layout.radius - depth * dip)
     }
 
     /// Returns a point on the way from a node to a position on the ring, which is in turns from the lowest.
@@ -182,7 +202,12 @@ impl Geometry {
         part: f64,
     ) -> PointF {
         let from = self.seats.nodes[usize::from(node.0)].turn;
-        self.dip(from, shorter_way(from, self.turn_of_position(position)), Lane::Replies, part)
+        self.between_nodes(
+            from,
+            shorter_way(from, self.turn_of_position(position)),
+            Lane::Replies,
+            part,
+        )
     }
 
     /// Follows the discs that were pushed aside, so that a position stays between the same two nodes.
@@ -227,15 +252,18 @@ impl Geometry {
             (Endpoint::Node(one), Endpoint::Node(other)) if one == other => (Vec::new(), other),
             (Endpoint::Node(one), Endpoint::Node(other)) => {
                 let sweep = self.sweep(seat(one).turn, seat(other).turn);
-                (parts().map(|part| self.dip(seat(one).turn, sweep, lane, part)).collect(), other)
+                (
+                    parts()
+                        .map(|part| self.between_nodes(seat(one).turn, sweep, lane, part))
+                        .collect(),
+                    other,
+                )
             }
             (Endpoint::Client(client), Endpoint::Node(node)) => {
                 let Approach { points, gate } =
                     &self.lanes.approaches[usize::from(client.0)][lane as usize];
                 let sweep = self.sweep(*gate, seat(node).turn);
-                // It begins to turn only once it's through the gate.
-                let late = |part: f64| sweep * part * libm::pow(1.0 - part, 3.0);
-                let inside = parts().map(|part| self.dip(gate - late(part), sweep, lane, part));
+                let inside = parts().map(|part| self.inside_gate(*gate, sweep, lane, part));
                 (points.iter().copied().chain(inside).collect(), node)
             }
             (Endpoint::Node(_), Endpoint::Client(_)) => {

@@ -172,7 +172,7 @@ impl Geometry {
         }
         let is_free = |area: &Area| {
             layout.region.contains(area.grown(20))
-                && !taken.iter().any(|it| it.meets(area.grown(10)))
+                && !taken.iter().any(|it| it.meets(area.grown(area.width / 14)))
         };
         let [full, small] = tag_sizes(layout);
         let find = |(width, height), least: f64| {
