@@ -12,6 +12,7 @@ use crate::ui::menu;
 use std::rc::Rc;
 use yew::prelude::*;
 
+const GUARANTEE: &str = "guarantee";
 const MENU: &str = "quorum-menu";
 
 #[derive(Properties, PartialEq)]
@@ -32,7 +33,7 @@ pub(crate) fn QuorumBar(props: &QuorumBarProps) -> Html {
         if props.has_levels { level(row, &link) } else { answer_stepper(row.count, panel, &link) }
     });
     html! {
-        <div class="quorum-bar" role="group" aria-label={words::BAR} data-testid="quorum-bar">
+        <div class="quorum-bar" role="group" aria-label={words::BAR} aria-describedby={GUARANTEE} data-testid="quorum-bar">
             <div class="quorum-row">
                 { copies_stepper(panel, &link) }
                 { for answers }
@@ -61,7 +62,7 @@ fn switch_and_guarantee(title: &'static str, panel: &QuorumPanel, link: &AppLink
             if panel.can_be_sloppy() {
                 { sloppy_switch(title, panel.sloppy, link) }
             }
-            <p class="guarantee" aria-live="polite" data-testid="guarantee" data-verdict={variant(panel.verdict)}>
+            <p id={GUARANTEE} class="guarantee" data-testid="guarantee" data-verdict={variant(panel.verdict)}>
                 { words::guarantee(panel) }
             </p>
         </>
