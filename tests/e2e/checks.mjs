@@ -77,3 +77,12 @@ export const routes = (page) =>
 
 /** Finds the names of the replicas that never answered the selected request. */
 export const silentReplicas = (page) => page.locator('.asked-row:has(.tag-wait) .pip');
+
+/** Returns how many answers the selected request's last coordinator needs, and how many have counted. */
+export const quorumCount = (page) =>
+  page.getByTestId('coordination').evaluateAll((all) => ['needed', 'filled'].map((name) => Number(all.at(-1)?.dataset[name] ?? 0)));
+
+/** Asserts the N, R and W that the quorum bar shows. */
+export async function quorumIs(page, n, r, w) {
+  await expect(page.getByTestId('quorum-bar').locator('output, option:checked')).toHaveText([n, w, r].map(String));
+}

@@ -27,6 +27,9 @@ async function refuses(page, problem) {
 
 async function menuOf(page, node) {
   await page.getByTestId(`node-${node}`).click();
+  await page.getByTestId('node-menu').waitFor();
+  const details = page.getByTestId('node-details');
+  if (await details.isVisible()) await details.click();
   return page.getByTestId('node-menu');
 }
 

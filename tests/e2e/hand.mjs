@@ -119,9 +119,10 @@ export function handOf(page, way) {
       await reveal(page, INSIDE[part] ?? part, hand.press);
     },
 
-    /** Opens the menu of a node on the stage, and returns it. */
+    /** Opens all of a node's actions, and returns them. */
     async menuOf(node) {
       await hand.press(`node-${node}`);
+      if (way === 'touch' && (await page.locator('.workbench').count())) await hand.press('node-details');
       const menu = page.getByTestId('node-menu');
       await expect(menu).toBeVisible();
       return menu;

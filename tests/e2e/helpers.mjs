@@ -16,7 +16,7 @@ const clocked = new WeakSet();
  * Opens the page and waits for the app to start.
  * `viewport` is a key of SCREENS and `theme` one of THEMES. `fragment` defaults to the workbench; `bare`
  * omits it, which shows the intro to a new visitor.
- * Replicas, log, messages and timeline are unfolded, because tests read them; `calm` leaves them folded.
+ * All cards, the timeline and a phone's sheet are unfolded, because tests read them; `calm` leaves them folded.
  * Playback is frozen, so the run moves only by steps and jumps, however slow the machine is. To test
  * playback, use a fake clock (`ownClock`) or real time (`plays`).
  */
@@ -45,7 +45,7 @@ export async function unfold(page, lanes = true) {
     } catch {
       // Blank pages and sandboxed frames have no storage.
     }
-  }, `replicas messages log ${lanes ? 'timeline' : ''}`);
+  }, `versions sheet replicas messages log ${lanes ? 'timeline' : ''}`);
 }
 
 /** Waits for the app to replace the loading text. */

@@ -122,8 +122,6 @@ test('quorums: two of three, one of three and a stale read, three of three with 
     most: 1,
   });
   const replica = (await primaries(page))[2];
-  // N, R and W stay open beside the stage for the next two scenes.
-  await lecturer.click('open-rules');
   await scene(lecturer, {
     begin: async () => {
       await lecturer.key('r');

@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
-import { isPaused, outcomeIs } from './checks.mjs';
+import { isPaused, outcomeIs, quorumIs } from './checks.mjs';
 import { sample } from './effort.mjs';
 import { errorsOf, open, ownClock, reload, started, unfold } from './helpers.mjs';
 import { finish, moment, openFile, press, siblings, step } from './runs.mjs';
@@ -98,7 +98,8 @@ for (const mark of sample(['#', '?'], '?')) {
   test(`a link written by hand opens its cluster after ${mark}`, async ({ page }) => {
     await open(page, { bare: true, address: `./${mark}preset=cassandra&nodes=5&n=3&r=1&w=1` });
     await expect(page.locator('.nodes .node')).toHaveCount(5);
-    await expect(page.getByTestId('open-rules')).toHaveText(/Cassandra.*3.*1.*1/);
+    await expect(page.getByTestId('open-rules')).toContainText('Cassandra');
+    await quorumIs(page, 3, 1, 1);
     await expect(notices(page)).toHaveCount(0);
   });
 }

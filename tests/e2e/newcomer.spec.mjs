@@ -1,7 +1,7 @@
 // Regression tests for usability problems that no other spec covers.
 
 import { expect, test } from '@playwright/test';
-import { logLines, routes } from './checks.mjs';
+import { logLines, quorumIs, routes } from './checks.mjs';
 import { axe, errorsOf, open, started } from './helpers.mjs';
 import { finish, press, primaries, siblings } from './runs.mjs';
 import { hold, says } from './sentences.mjs';
@@ -128,14 +128,15 @@ test('R, W and what is asked of primaries are set in words, and shown in them', 
   await page.getByTestId('count-R').selectOption({ label: 'quorum' });
   await page.getByTestId('count-W').selectOption({ label: 'all' });
   await page.getByTestId('count-PW').selectOption({ label: '2' });
-  await expect(page.getByTestId('open-rules')).toContainText('N 3 · R quorum · W all');
+  await quorumIs(page, 3, 2, 3);
   await expect(page.getByTestId('stepper-R')).toContainText('quorum');
   await says(logLines(page).last(), 'log: quorums in words', 'quorum', 'all', 'PW', '2', '3');
   await (await reveal(page, 'stepper-N')).getByRole('button').last().click();
   await expect(page.getByTestId('stepper-W')).toContainText('all');
   await expect(page.getByTestId('stepper-W').locator('output')).toHaveText('4');
   await page.reload();
-  await expect(page.getByTestId('open-rules')).toContainText('N 4 · R quorum · W all');
+  await quorumIs(page, 4, 3, 4);
+  await expect(page.getByTestId('stepper-R')).toContainText('quorum');
   await reveal(page, 'counts');
   // These fields appear without a click, because plain numbers can't express their values.
   await expect(page.getByTestId('count-PW')).toBeVisible();
@@ -145,11 +146,10 @@ test.describe('on a phone', () => {
   test.use({ hasTouch: true, isMobile: true });
 
   test('siblings are visible without scrolling, and the tab indicates them', async ({ page }) => {
-    await open(page, { viewport: 'phone' });
+    await open(page, { viewport: 'phone', calm: true });
     await siblings(page);
     await says(page.getByTestId('panel-client-0').locator('.tag'), 'clients: siblings on a tab', '2');
-    if (!(await page.getByTestId('client-0').isVisible())) await page.getByTestId('panel-client-0').click();
-    for (const cart of await page.getByTestId('siblings-0').locator('.sibling-items').all()) {
+    for (const cart of await page.getByTestId('siblings-0').getByRole('listitem').all()) {
       await expect(cart).toBeInViewport({ ratio: 1 });
     }
     await expect(page.getByTestId('merge-0')).toBeInViewport({ ratio: 0.9 });

@@ -134,7 +134,7 @@ test('the presenter view leaves the ring and time, large, and a reload stays in 
   const now = await page.getByTestId('now').innerText();
   await page.keyboard.press('v');
   await expect(page.getByTestId('present-end')).toBeVisible();
-  for (const part of ['.top-bar', '.request-card', '.log-card']) await expect(page.locator(part)).toBeHidden();
+  for (const part of ['.top-bar', '.log-card']) await expect(page.locator(part)).toBeHidden();
   const small = await page.evaluate(() =>
     [...document.querySelectorAll('.stage-picture text, .caption-text, .transport .button, .flight-count, .timeline *')]
       .filter((text) => text.textContent.trim() && text.checkVisibility({ visibilityProperty: true }))

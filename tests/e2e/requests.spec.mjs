@@ -2,7 +2,7 @@
 // the stage is never half drawn.
 
 import { expect, test } from '@playwright/test';
-import { hasInFlight, logLines, messageIs, outcomeIs, routes } from './checks.mjs';
+import { hasInFlight, logLines, messageIs, outcomeIs, quorumCount, routes } from './checks.mjs';
 import { sample } from './effort.mjs';
 import { errorsOf, open } from './helpers.mjs';
 import { choose, finish, kill, press, primaries, step } from './runs.mjs';
@@ -184,23 +184,18 @@ const SLOPPY = {
 test('a timed-out request keeps its counted and missing answers after the policy and the quorum change', async ({ page }) => {
   await open(page, { fragment: `at=0&run=${encodeURIComponent(JSON.stringify(SLOPPY))}` });
   await page.keyboard.press('End');
-  const filled = page.getByTestId('request').locator('.meter-part.is-filled');
   const answers = page.getByTestId('request').locator('.tag-good');
-  const before = [await filled.count(), await answers.count(), await page.locator('.gauge-text').allInnerTexts()];
-  expect(before[0]).toBe(2);
+  const before = [await quorumCount(page), await answers.count(), await page.locator('.gauge-text').allInnerTexts()];
+  expect(before[0]).toEqual([3, 2]);
   await press(page, 'sloppy');
   await expect(page.getByTestId('sloppy')).toHaveAttribute('aria-checked', 'false');
-  expect([await filled.count(), await answers.count(), await page.locator('.gauge-text').allInnerTexts()]).toEqual(before);
+  expect([await quorumCount(page), await answers.count(), await page.locator('.gauge-text').allInnerTexts()]).toEqual(before);
   await expect(outcome(page)).toHaveAttribute('data-ending', 'too-few');
   await says(page.locator('.request-meaning'), 'requests: a get with too few answers');
-  const bars = async () => {
-    const parts = page.getByTestId('request').locator('.meter-part');
-    return [await parts.count(), await page.getByTestId('request').locator('.meter-part.is-filled').count()];
-  };
-  expect(await bars()).toEqual([3, 2]);
+  expect(await quorumCount(page)).toEqual([3, 2]);
   await (await reveal(page, 'stepper-R')).getByRole('button').first().click();
   await expect(page.getByTestId('stepper-R')).toContainText('2');
-  expect(await bars()).toEqual([3, 2]);
+  expect(await quorumCount(page)).toEqual([3, 2]);
   await expect(outcome(page)).toHaveAttribute('data-ending', 'too-few');
 });
 

@@ -89,6 +89,8 @@ for (const [view, viewport, fragment] of sample([['workbench', 'projector', 'wor
       await press(page, name === 'quorum' ? 'scene-quorum' : 'next-scene');
       await expect(page).toHaveURL(new RegExp(`#example=${name}$`));
       expect(await clicks()).toBe(1);
+      // The points are read from the list of clocks, which stays open.
+      if (name === 'quorum') await press(page, 'unfold-versions').then(clicks);
       await says(page.locator('.caption-text'), `scenes: ${name}, what to watch`);
       for (const [cue, point] of points.entries()) {
         await press(page, 'cue');

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { share } from './effort.mjs';
-import { open } from './helpers.mjs';
+import { nextFrame, open } from './helpers.mjs';
 import { crowd, opened } from './states.mjs';
 
 const STAGES = JSON.parse(readFileSync(new URL('stage-sizes.json', import.meta.url), 'utf8'));
@@ -29,6 +29,7 @@ for (const { window, stage, above_strip: aboveStrip, lesson, presents } of share
   const [width, height] = window;
   test(`a window of ${width} x ${height}${presents ? ' in the presenter view' : ''} has the stages that are tested`, async ({ page }) => {
     const hasSize = async (size) => {
+      await nextFrame(page);
       const box = await page.getByTestId('stage').boundingBox();
       // A two-line headline makes the stage slightly smaller.
       const off = Math.max(Math.abs(box.width - size[0]), Math.abs(box.height - size[1]));
@@ -37,7 +38,9 @@ for (const { window, stage, above_strip: aboveStrip, lesson, presents } of share
     await open(page, { calm: true, fragment: presents ? 'present=1' : '' });
     await page.setViewportSize({ width, height });
     await hasSize(stage);
-    await page.getByTestId('shop-switch').click();
+    const isInMenu = await page.getByTestId('shop-switch').isHidden();
+    if (isInMenu) await page.getByTestId('more').click();
+    await page.getByTestId(isInMenu ? 'menu-shop' : 'shop-switch').click();
     await page.getByTestId('strip').waitFor();
     await hasSize(aboveStrip);
     await page.evaluate((fragment) => location.assign(`#${fragment}`), opened(LESSON, 0));

@@ -1,9 +1,7 @@
 // The core user flows, tested with pointer input against the production build.
 
 import { expect, test } from '@playwright/test';
-import {
-  clientIs, hasConverged, hasLiveVersions, hintedCopies, logLines, logOutcomes, outcomeIs, stores,
-} from './checks.mjs';
+import { clientIs, hasConverged, hasLiveVersions, hintedCopies, logLines, logOutcomes, outcomeIs, quorumCount, stores } from './checks.mjs';
 import { errorsOf, open } from './helpers.mjs';
 import { reveal } from './places.mjs';
 import {
@@ -37,11 +35,10 @@ test('a put fills its quorum, answer by answer', async ({ page }) => {
   await press(page, 'put-0');
   await step(page, 2);
   await expect(page.locator('.flight')).not.toHaveCount(0);
-  const filled = page.getByTestId('request').locator('.meter-part.is-filled');
   const words = new Set();
   const seen = await stepped(page, async () => {
     words.add(await outcome(page).textContent());
-    return `${await outcome(page).getAttribute('data-outcome')} ${await filled.count()}`;
+    return `${await outcome(page).getAttribute('data-outcome')} ${(await quorumCount(page))[1]}`;
   });
   expect(seen.slice(-3)).toEqual(['pending 1', 'pending 2', 'ok 2']);
   hold('requests: a quorum fills', [...words].join('\n'));

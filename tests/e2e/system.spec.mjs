@@ -1,7 +1,7 @@
 // Cluster settings: presets, rules, names and starting over.
 
 import { expect, test } from '@playwright/test';
-import { clientIs, logLines, logOutcomes } from './checks.mjs';
+import { clientIs, logLines, logOutcomes, quorumIs } from './checks.mjs';
 import { sample, THOROUGH } from './effort.mjs';
 import { errorsOf, open, ownClock, reload } from './helpers.mjs';
 import { finish, press, showSystem } from './runs.mjs';
@@ -16,7 +16,8 @@ const now = (page) => page.getByTestId('now');
 /** Asserts the preset, its N/R/W, and how many rules differ from the preset. */
 async function systemIs(page, preset, quorum, changes = 0) {
   await expect(page.getByTestId('rules')).toHaveAttribute('data-changes', String(changes));
-  await says(badge(page), `system: ${preset} ${quorum}, ${changes} changed`, preset, quorum);
+  await says(badge(page), `system: ${preset} ${quorum}, ${changes} changed`, preset);
+  await quorumIs(page, ...quorum.match(/\d+/g));
 }
 
 let errors;
@@ -113,7 +114,8 @@ test('R starts over, and keeps the rules and what was typed', async ({ page }) =
   await expect(now(page)).not.toHaveText('0.000 s');
   await page.keyboard.press('r');
   await expect(now(page)).toHaveText('0.000 s');
-  await says(badge(page), 'system: Dynamo 3/2/1, 1 changed', 'Dynamo', 'N 3 · R 2 · W 1');
+  await says(badge(page), 'system: Dynamo 3/2/1, 1 changed', 'Dynamo');
+  await quorumIs(page, 3, 2, 1);
   await expect(page.locator('.notice.is-information')).toHaveCount(1);
   await press(page, 'put-0');
   await finish(page);
@@ -165,7 +167,8 @@ for (const [name, width, height] of sample([
       await expect(target).toBeInViewport({ ratio: 1 });
       await target.click({ trial: true });
     }
-    const panel = await page.getByTestId('client-0').boundingBox();
+    await page.keyboard.press('Escape');
+    const panel = await (await reveal(page, 'client-0')).boundingBox();
     expect(panel.height, 'the card is not squeezed').toBeGreaterThan(120);
   });
 }

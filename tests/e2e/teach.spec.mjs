@@ -64,7 +64,6 @@ for (const [fault, code] of [['damaged', pack('{"version": 1, "lecture": []}').s
 test('the clicker plays a scene with R = 3, and goes back to the original', async ({ page }) => {
   await open(page, { fragment: 'example=stale-read&present=1', viewport: 'hall', calm: true });
   await click(page, 2);
-  await press(page, 'open-rules');
   for (let r = 1; r < 3; r += 1) await page.getByTestId('stepper-R').getByRole('button').last().click();
   await expect(page.getByTestId('scene')).toHaveAttribute('data-state', 'changed');
   await click(page, 2);

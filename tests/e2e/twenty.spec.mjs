@@ -163,7 +163,7 @@ for (const way of sample(['pointer', 'keys'], 'keys')) {
     const before = await width();
     await hand.press('more');
     await hand.press('present');
-    await expect(page.getByTestId('request')).toBeHidden();
+    await expect(page.getByTestId('replicas')).toBeHidden();
     await expect.poll(width).toBeGreaterThan(before);
     await hand.press('branches');
     await expect(page.getByTestId('branch-0')).toBeVisible();

@@ -7,7 +7,6 @@ test('the quorum card opens a stale read that can be explained', async ({ page }
   await open(page, { calm: true });
   await expect(page.getByTestId('verdicts')).toHaveCount(0);
   await page.locator('#open-rules').click();
-  await page.getByTestId('unfold-promises').click();
   await page.getByTestId('see-limit').click();
   await expect(page.getByTestId('finding')).toHaveAttribute('data-kind', 'stale-read');
   await page.getByTestId('why-finding').click();

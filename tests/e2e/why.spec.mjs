@@ -12,6 +12,8 @@ const asks = (page, question) => expect(page.getByTestId('why')).toHaveAttribute
 
 storyEveryWay('a stale read is explained, and compared with R = 2', async (hand, page) => {
   await hand.open(STALE);
+  // An explanation unfolds a phone's sheet, which takes its room from the stage.
+  if (hand.way === 'touch') await hand.press('sheet-more');
   const now = await page.getByTestId('now').textContent();
   const stage = await page.getByTestId('stage').boundingBox();
   await hand.press('ask-why');

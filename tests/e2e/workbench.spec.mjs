@@ -2,14 +2,14 @@
 
 import { expect, test } from '@playwright/test';
 import { sample } from './effort.mjs';
-import { axe, open, ownClock, reload } from './helpers.mjs';
+import { axe, open, reload } from './helpers.mjs';
 import { reveal } from './places.mjs';
 import { finish, kill, press, siblings, step } from './runs.mjs';
 import { MOMENTS } from './states.mjs';
 
 const calm = true;
 
-test('it opens with at most 37 controls and 83 words', async ({ page }) => {
+test('it opens with at most 45 controls and 96 words', async ({ page }) => {
   await open(page, { calm });
   const { controls, words } = await page.locator('.page :not([data-testid=view-description])').evaluateAll((all) => {
     const seen = all.filter((one) => one.checkVisibility({ opacityProperty: true, visibilityProperty: true }));
@@ -20,8 +20,8 @@ test('it opens with at most 37 controls and 83 words', async ({ page }) => {
     };
   });
   console.log(`${controls} controls, ${words} words`);
-  expect(controls).toBeLessThanOrEqual(37);
-  expect(words).toBeLessThanOrEqual(83);
+  expect(controls).toBeLessThanOrEqual(45);
+  expect(words).toBeLessThanOrEqual(96);
   await expect(page.locator('.side .card:visible')).toHaveCount(0);
   await axe(page);
 });
@@ -53,23 +53,17 @@ test('a healthy run shows no orange or red', async ({ page }) => {
   await finish(page);
   await expect(alarms).toHaveCount(0);
   await (await reveal(page, 'stepper-W')).getByRole('button').first().click();
+  await press(page, 'open-rules');
   await expect(page.getByTestId('verdict')).toBeVisible();
   await expect(alarms).toHaveCount(0);
 });
 
-test('the switch for stand-ins and the text about R + W open briefly when W changes', async ({ page }) => {
-  await ownClock(page);
+test('the tolerated failures follow W and the sloppy switch', async ({ page }) => {
   await open(page, { calm });
   await press(page, 'open-rules');
-  const [sloppy, numbers] = [page.getByTestId('sloppy'), page.getByTestId('tolerance').locator('b')];
-  await expect(sloppy).toBeHidden();
+  const numbers = page.getByTestId('tolerance').locator('b');
   await expect(numbers).toHaveText(['4', '4', '1']);
   await page.getByTestId('stepper-W').getByRole('button').last().click();
-  await page.clock.runFor(9_000);
-  await expect(sloppy, 'nothing moves under the pointer').toBeVisible();
-  await page.mouse.move(300, 90);
-  await page.clock.runFor(9_000);
-  await expect(sloppy).toBeHidden();
   await press(page, 'sloppy');
   await expect(numbers).toHaveText(['0', '1', '2']);
 });

@@ -1,0 +1,162 @@
+// The quorum bar, a phone's sheet, the menu at a node, and the presenter's controls.
+
+import { expect, test } from '@playwright/test';
+import { quorumIs } from './checks.mjs';
+import { axe, errorsOf, nextFrame, open, targets } from './helpers.mjs';
+import { finish, press, siblings } from './runs.mjs';
+import { says } from './sentences.mjs';
+import { MOMENTS } from './states.mjs';
+
+const calm = true;
+const STEPPERS = ['stepper-N', 'stepper-W', 'stepper-R'];
+const stageBox = (page) => page.locator('.stage-room').boundingBox();
+
+async function inSight(page, ...names) {
+  for (const name of names) await expect(page.getByTestId(name)).toBeInViewport({ ratio: 0.99 });
+}
+
+test('the bar sets the quorum, says what it guarantees, and moves nothing', async ({ page }) => {
+  await open(page, { calm, viewport: 'projector' });
+  const guarantee = page.getByTestId('guarantee');
+  const before = await stageBox(page);
+  await says(guarantee, 'system: the guarantee of a sloppy quorum');
+  await page.getByTestId('sloppy').click();
+  for (const [classic, r, w, verdict] of [[1, 1, 1, 'gap'], [2, 1, 3, 'overlap'], [0, 2, 2, 'overlap']]) {
+    await press(page, `classic-${classic}`);
+    await quorumIs(page, 3, r, w);
+    await expect(guarantee).toHaveAttribute('data-verdict', verdict);
+    await says(guarantee, `system: the guarantee of a strict ${verdict}`);
+    expect(await stageBox(page)).toEqual(before);
+  }
+  await press(page, 'shop-switch');
+  for (const view of await page.locator('.view-switch button').all()) {
+    await view.click();
+    await inSight(page, ...STEPPERS, 'sloppy', 'guarantee');
+  }
+  await page.getByTestId('stepper-W').getByRole('button').last().click();
+  await quorumIs(page, 3, 2, 3);
+});
+
+test('the bar offers what each system has, once', async ({ page }) => {
+  await open(page, { calm });
+  const bar = page.getByTestId('quorum-bar');
+  const before = await bar.boundingBox();
+  for (const [preset, controls, verdict] of [
+    ['riak', [...STEPPERS, 'sloppy'], 'sloppy-overlap'],
+    ['dynamodb', STEPPERS, 'follower-reads'],
+    ['mysql', ['fixed-N', 'stepper-W', 'stepper-R'], 'follower-reads'],
+    ['cassandra', ['stepper-N', 'count-W', 'count-R', 'sloppy'], 'overlap'],
+  ]) {
+    await press(page, `preset-${preset}`);
+    await inSight(page, ...controls);
+    await expect(bar.getByTestId(/^(stepper|fixed|count|sloppy)/)).toHaveCount(controls.length);
+    await expect(page.getByTestId('guarantee')).toHaveAttribute('data-verdict', verdict);
+    expect(await bar.boundingBox()).toEqual(before);
+  }
+  await page.getByTestId('count-W').selectOption({ label: 'ANY' });
+  await page.getByTestId('count-R').selectOption({ label: 'ALL' });
+  await says(page.getByTestId('guarantee'), 'system: the guarantee of ANY and ALL');
+  await press(page, 'classic-1');
+  await quorumIs(page, 3, 1, 1);
+});
+
+test('the side column shows the request, and the clocks only when asked', async ({ page }) => {
+  await open(page, { calm, fragment: MOMENTS.siblings });
+  await expect(page.locator('.side .card:visible')).toHaveClass([/request-card/]);
+  await press(page, 'unfold-versions');
+  await inSight(page, 'versions');
+});
+
+test('the request lists a replica that it skipped', async ({ page }) => {
+  await open(page, { calm });
+  await press(page, 'preset-cassandra');
+  await press(page, 'close-panel');
+  await press(page, 'get-0');
+  await finish(page);
+  await expect(page.locator('.asked-row')).toHaveCount(2);
+  await expect(page.locator('.skipped-row')).toHaveCount(1);
+});
+
+for (const viewport of ['hall', 'desk']) {
+  test(`the presenter view has the controls and no rare actions: ${viewport}`, async ({ page }) => {
+    await open(page, { calm, viewport, fragment: 'present=1' });
+    await press(page, 'node-1');
+    await press(page, 'kill-1');
+    await inSight(page, ...STEPPERS, 'sloppy', 'guarantee', 'controls-0', 'controls-1', 'restart-1', 'play');
+    await expect(page.getByTestId(/^(leave|replace|wipe|restore)-/)).toHaveCount(0);
+    expect((await stageBox(page)).height).toBeGreaterThan(0.8 * page.viewportSize().height);
+    await axe(page);
+  });
+}
+
+test('the keyboard works the short menu and the sheet, and keeps its place', async ({ page }) => {
+  await open(page, { calm, viewport: 'phone' });
+  const leadsTo = async (key, name) => {
+    await page.keyboard.press(key);
+    await expect(page.getByTestId(name)).toBeFocused();
+  };
+  await page.getByTestId('node-1').focus();
+  await leadsTo('Enter', 'kill-1');
+  await leadsTo('Enter', 'node-1');
+  await leadsTo('Enter', 'restart-1');
+  await leadsTo('End', 'node-details');
+  await leadsTo('Enter', 'restart-1');
+  await expect(page.getByTestId('node-inspector')).toBeVisible();
+  await leadsTo('Escape', 'node-1');
+  await page.getByTestId('sheet-more').focus();
+  await leadsTo('Enter', 'sheet-less');
+  await leadsTo('Enter', 'sheet-more');
+});
+
+test.describe('on a phone', () => {
+  test.use({ hasTouch: true, isMobile: true });
+
+  for (const [width, height, least, theme] of [[390, 664, 395, 'light'], [360, 560, 300, 'dark'], [750, 342, 245, 'light']]) {
+    test(`the stage, the quorum and a merge fit ${width} x ${height}`, async ({ page }) => {
+      const errors = errorsOf(page);
+      await open(page, { calm, theme, viewport: 'phone' });
+      await page.setViewportSize({ width, height });
+      await nextFrame(page);
+      const before = await stageBox(page);
+      expect(before.height).toBeGreaterThanOrEqual(least);
+      const fits = async (...names) => {
+        await inSight(page, ...STEPPERS, 'panel-client-1', 'put-0', 'get-0', 'play', ...names);
+        expect(await stageBox(page)).toEqual(before);
+        expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBe(height);
+        await targets(page, 44);
+        await axe(page);
+      };
+      await fits('add-item-0');
+      await siblings(page);
+      await expect(page.getByTestId('siblings-0').getByRole('listitem')).toHaveText([/:1/, /:1/]);
+      await fits('merge-0', 'siblings-0', 'step-back');
+      await page.getByTestId('merge-0').tap();
+      await finish(page);
+      await expect(page.getByTestId('sheet').locator('.chip-text')).toHaveCount(2);
+      await page.getByTestId('quorum-more').tap();
+      await inSight(page, 'sloppy', 'guarantee');
+      await page.keyboard.press('Escape');
+      await page.getByTestId('sheet-more').tap();
+      await inSight(page, 'coordinator-0');
+      expect(errors).toEqual([]);
+    });
+  }
+
+  test('a tap on a node opens a short menu, with Kill or Restart first', async ({ page }) => {
+    await open(page, { calm, viewport: 'phone' });
+    const first = page.getByTestId('node-menu').getByRole('button').first();
+    for (const [node, name] of [...'ABCDEF'].entries()) {
+      await page.getByTestId(`node-${node}`).tap();
+      await inSight(page, 'node-menu');
+      await expect(first).toHaveAccessibleName(`Kill ${name}`);
+      await first.tap();
+    }
+    await page.getByTestId('node-1').tap();
+    await expect(first).toHaveAccessibleName('Restart B');
+    await axe(page);
+    await page.getByTestId('node-details').tap();
+    await expect(page.getByTestId('replace-1')).toBeVisible();
+    await page.getByTestId('sheet-less').tap();
+    await inSight(page, 'sheet');
+  });
+});
