@@ -2,7 +2,7 @@
 //! headlines and explanations.
 
 use crate::playing::named;
-use crate::quorum_view::{bands, each_step, selection, selections};
+use crate::quorum_view::{bands, each_step, selection, selections, stage};
 use crate::snapshot;
 use crate::stage_boxes::{faults, texts};
 use quorumscope::check::why::{Change, Fact, Inquiry, Obstacle, Question};
