@@ -139,17 +139,6 @@ pub struct Tolerance {
 }
 
 impl QuorumPanel {
-    /// Returns false with leaders or data centers, which never use stand-ins.
-    pub(crate) fn can_be_sloppy(&self) -> bool {
-        self.n_by_center.is_empty()
-            && matches!(
-                self.verdict,
-                QuorumVerdict::Overlap { .. }
-                    | QuorumVerdict::SloppyOverlap { .. }
-                    | QuorumVerdict::Gap
-            )
-    }
-
     /// Returns the consistency level names for W and R, or `None` for a plain number.
     pub fn words(&self) -> (Option<&'static str>, Option<&'static str>) {
         let word = |count: QuorumCount| {

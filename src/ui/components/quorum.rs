@@ -16,6 +16,19 @@ use crate::ui::link::{AppLink, use_link};
 use std::rc::Rc;
 use yew::prelude::*;
 
+impl QuorumPanel {
+    /// Returns false with leaders or data centers, which never use stand-ins.
+    fn can_be_sloppy(&self) -> bool {
+        self.n_by_center.is_empty()
+            && matches!(
+                self.verdict,
+                QuorumVerdict::Overlap { .. }
+                    | QuorumVerdict::SloppyOverlap { .. }
+                    | QuorumVerdict::Gap
+            )
+    }
+}
+
 #[derive(Properties, PartialEq)]
 pub(crate) struct QuorumCardProps {
     pub panel: Rc<QuorumPanel>,
