@@ -17,6 +17,7 @@ mod load;
 mod merging;
 mod messages;
 mod puzzles;
+mod ring;
 mod seats;
 mod shop;
 mod strip;

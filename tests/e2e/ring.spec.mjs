@@ -1,4 +1,4 @@
-// The ring's buttons and motion. What its marks say is tested natively, in src/projection/views/ring/tests.rs.
+// The ring's buttons and motion. What its marks say is tested natively, in src/app/tests/ring.rs.
 
 import { expect, test } from '@playwright/test';
 import { nodeIs } from './checks.mjs';

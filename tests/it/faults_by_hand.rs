@@ -103,7 +103,7 @@ fn a_partition_in_three_stands_until_it_is_healed_in_part_and_whole() {
     snapshot::sentence("network: a group cut off from two others", &reach, &["2", "3"]);
     assert!(scene.stage.partition_tag.is_some());
     let areas: Vec<u16> = scene.stage.groups.iter().map(|area| area.number).collect();
-    assert_eq!(areas, [1, 1, 2, 2, 3, 3, 1, 1], "one under each node, then one under each client");
+    assert_eq!(areas, [2, 3, 1], "one sector for each side, from the first cut");
     assert!(scene.stage.cuts.iter().all(|cut| cut.arrows.is_empty()));
     let members = |number: usize| {
         let members = &scene.partition.groups[number - 1].members;
@@ -128,7 +128,7 @@ fn a_one_way_partition_has_a_description_and_arrows() {
     snapshot::sentence("network: a group that hears nothing", &reach, &["1"]);
     let arrows: Vec<usize> =
         scene.stage.cuts.iter().map(|cut| cut.arrows.matches('M').count()).collect();
-    assert_eq!(arrows, [2], "one arrow of two lines across the gap");
+    assert_eq!(arrows, [2, 2], "an arrow of two lines across each of the two cuts");
 }
 
 #[test]

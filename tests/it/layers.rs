@@ -188,9 +188,6 @@ fn the_protocol_gains_no_branches_for_manual_delivery() {
 fn the_ring_and_the_cast_draw_only_from_the_table_of_facts() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("src/projection");
     let mut files = ["views/ring", "cast"].map(|folder| rust_files(&root.join(folder))).concat();
-    files.retain(|file| {
-        !file.strip_prefix(&root).expect("a subfolder").to_string_lossy().contains("tests")
-    });
     files.push(root.join("views/ring.rs"));
     for file in files {
         let text = std::fs::read_to_string(&file).expect("a text");

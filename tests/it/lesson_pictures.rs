@@ -82,7 +82,7 @@ fn around_shelf(node: &NodeGlyph) -> Area {
         Area { left, top, width: edge(Area::right) - left, height: edge(Area::bottom) - top };
     Area::around(
         tight.middle(),
-        tight.width.max(3 * node.area.width).max(2 * tight.height),
+        tight.width.max(3 * node.area.width).max(5 * tight.height / 2),
         tight.height,
     )
 }

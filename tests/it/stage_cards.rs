@@ -44,7 +44,15 @@ fn a_failure_shows_its_whole_reason_on_every_stage() {
             update(&mut model, ViewMsg::FitStage(size, needs));
             update(&mut model, ViewMsg::Enlarge(is_large));
             let alice = &model.scene().stage.clients[0];
-            let why = said(&alice.marks, "why").concat();
+            let stage = &model.scene().stage;
+            let mut why = said(&alice.marks, "why").concat();
+            // A phone's card leaves the numbers to the hub, and to the note on the coordinator.
+            if size.width < 6_000 {
+                let hub: String = stage.ring_words().map(|it| &*it.text).collect();
+                let coordinator = &stage.nodes[usize::from(replica(2))];
+                let filled = coordinator.gauge.as_ref().expect("a count").filled;
+                why = format!("{hub} {filled} {}", said(&coordinator.marks, "status").concat());
+            }
             assert_eq!(alice.tone, tone);
             assert!(
                 why.contains('3') && why.contains('2') && !why.contains('…'),

@@ -51,7 +51,7 @@ pub fn has_clean_cut(stage: &Stage) -> bool {
 }
 
 #[test]
-fn half_of_the_ring_and_its_client_are_one_cut_away_from_the_rest() {
+fn half_of_the_ring_is_one_cut_away_from_the_rest() {
     let lessons = stages(|row| vec![row.lesson[0]]).into_iter();
     let lessons = lessons.map(|(size, is_large, _)| (size, is_large, StageNeeds::default()));
     let mut wrong = Vec::new();
@@ -69,9 +69,10 @@ fn half_of_the_ring_and_its_client_are_one_cut_away_from_the_rest() {
                 ClusterMsg::Partition { groups: vec![side(0), side(1)], one_way: false },
             );
             let stage = &model.scene().stage;
-            // On a phone, the cut may step behind the ring.
-            let is_stepped = size.width < 6_000 && stage.groups.len() == 2;
-            if !(has_clean_cut(stage) || is_stepped) || !faults(stage).is_empty() {
+            // A client's card has its side's tint, and needs no corner of that side.
+            let discs = Stage { clients: [].into(), ..stage.clone() };
+            let has_tints = stage.clients.iter().map(|it| it.group).eq([Some(1), Some(2)]);
+            if !has_clean_cut(&discs) || !has_tints || !faults(stage).is_empty() {
                 wrong.push(format!("from node {first} on {size:?}: {:?}", faults(stage)));
             }
         }

@@ -35,6 +35,9 @@ pub(in crate::projection) fn remarks(facts: &Facts, row: &NodeRow) -> Vec<Remark
         Some(status @ (NodeStatus::Paused(_) | NodeStatus::Changes(_))) => {
             remarks.push(Remark::essential(page::node_status(status), Role::StatusWarning));
         }
+        Some(status @ NodeStatus::Refused { up: Some(_), .. }) if row.coordinates => {
+            remarks.push(Remark::essential(page::node_status(status), Role::StatusBad));
+        }
         _ if row.coordinates && !facts.avoids_terms => {
             remarks.push(Remark::optional(word(words::COORDINATES), Role::StatusActive));
         }
@@ -111,7 +114,8 @@ pub(crate) fn lines(remarks: &[&Remark], font: Font, room: i32) -> Vec<(String, 
             continue;
         };
         if *role == Role::Status
-            && let Some((last, _)) = lines.last_mut()
+            && let Some((last, Role::StatusBad | Role::StatusWarning | Role::Status)) =
+                lines.last_mut()
         {
             let joined = [last.as_str(), text].join(words::BETWEEN_NOTES);
             if font.width(&joined) <= room {

@@ -11,8 +11,6 @@ mod outside;
 mod seats;
 mod sectors;
 mod shelves;
-#[cfg(test)]
-mod tests;
 mod track;
 mod walk;
 

@@ -145,7 +145,8 @@ fn plan(facts: &RingFacts, room: PointF, wants_controls: bool) -> Plan {
     let least = HUB_RING_MIN
         + match (facts.has_virtual_nodes(), facts.numbered.is_some()) {
             (true, true) => 44.0,
-            (true, false) | (false, true) => 12.0,
+            (true, false) => 2.0,
+            (false, true) => 12.0,
             (false, false) => 0.0,
         };
     let clients = facts.client_sides.len();

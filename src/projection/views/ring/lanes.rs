@@ -2,7 +2,7 @@
 //! the band between the hub and the discs. A client's messages enter that band through a gap between two nodes.
 
 use super::geometry::Geometry;
-use super::seats::{Gap, shorter_way};
+use super::seats::{FULL_DISCS_MAX, Gap, shorter_way};
 use crate::checked::{narrow, truncate};
 use crate::dynamo::ids::{Endpoint, NodeId};
 use crate::projection::cast::arrow::CROSS;
@@ -18,6 +18,8 @@ use std::f64::consts::TAU;
 
 /// The number of straight pieces that stand for one bend.
 const PIECES: u8 = 48;
+/// The distance from a disc's edge to the middle of its carts, in unscaled CSS pixels.
+const SHELF_REACH: f64 = 34.0;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Lane {
@@ -57,7 +59,11 @@ fn dip(sweep: f64, part: f64) -> f64 {
 
 impl Lanes {
     pub fn of(facts: &RingFacts, geometry: &Geometry) -> Self {
-        let both = |client| [-1.0, 1.0].map(|aside| geometry.approach(facts, client, aside));
+        let apart = 2.0 * geometry.layout.scale / (TAU * geometry.layout.radius);
+        let both = |client| {
+            let gate = geometry.gate(facts, client);
+            [gate - apart, gate + apart].map(|gate| geometry.approach(client, gate))
+        };
         let approaches = (0..facts.client_sides.len()).map(both).collect();
         Self { approaches, sides: facts.client_sides.clone(), known: RefCell::default() }
     }
@@ -103,12 +109,12 @@ impl Geometry {
     }
 
     /// Picks the gap nearest to a client, if possible on its own side and away from the replicas' carts.
-    fn gate(&self, facts: &RingFacts, client: usize, door: PointF) -> f64 {
+    fn gate(&self, facts: &RingFacts, client: usize) -> f64 {
         let side = facts.client_sides[client];
-        let toward = self.layout.turn_of(door);
+        let toward = self.layout.turn_of(self.door(client));
         // Beside a flat ring, the carts leave only the top and the bottom free.
         let wanted = if self.frame.is_flat {
-            toward + 0.7 * shorter_way(2.0 * toward, 0.0) / 2.0
+            toward + 0.5 * shorter_way(2.0 * toward, 0.0) / 2.0
         } else {
             toward
         };
@@ -119,26 +125,57 @@ impl Geometry {
                 _ => *gap,
             };
             let turn = own.nearest(own.middle() + shorter_way(own.middle(), wanted), 0.055);
-            let replicas =
-                gap.nodes.iter().filter(|it| facts.replicas.contains(&NodeId(narrow(**it))));
             let abroad =
                 if side.is_some() && self.sectors.side_at(turn) != side { 0.08 } else { 0.0 };
-            (turn, shorter_way(wanted, turn).abs() + 0.008 * replicas.count() as f64 + abroad)
+            (
+                turn,
+                shorter_way(wanted, turn).abs()
+                    + self.hindrance(facts, &self.approach(client, turn).points)
+                    + abroad,
+            )
         };
+        let faces =
+            |gap: &Gap| shorter_way(toward, gap.middle()).abs() - (gap.to - gap.from) / 2.0 < 0.14;
         let best = self
             .seats
             .gaps
             .iter()
+            .filter(|gap| faces(gap))
             .map(option)
             .min_by_key(|(_, cost)| truncate::<i32>(cost * 1_000.0));
         best.map_or(wanted, |(turn, _)| turn)
     }
 
-    fn approach(&self, facts: &RingFacts, client: usize, aside: f64) -> Approach {
+    /// Returns what a client's way would cost the nodes, in turns: it takes the room where their carts would stand.
+    fn hindrance(&self, facts: &RingFacts, way: &[PointF]) -> f64 {
+        let layout = &self.layout;
+        let mut sum = 0.0;
+        for (node, seat) in self.seats.nodes.iter().enumerate() {
+            let is_replica = facts.replicas.contains(&NodeId(narrow(node)));
+            if !is_replica && facts.names.len() > FULL_DISCS_MAX {
+                continue;
+            }
+            let disc = PointF::from(layout.nodes[node].middle());
+            let outward = if self.frame.is_flat {
+                0.25_f64.copysign(disc.x - layout.center.x)
+            } else {
+                seat.turn
+            };
+            let shelf = disc.at_turn(outward, seat.radius + SHELF_REACH * layout.scale);
+            let nearest =
+                |place: PointF| way.iter().map(|it| it.distance(place)).fold(f64::MAX, f64::min);
+            let overlap = (1.0 - nearest(shelf) / (SHELF_REACH * layout.scale)).max(0.0);
+            sum += overlap * if is_replica { 0.3 } else { 0.15 };
+            if nearest(disc) < seat.radius {
+                sum += 0.1;
+            }
+        }
+        sum
+    }
+
+    fn approach(&self, client: usize, gate: f64) -> Approach {
         let layout = &self.layout;
         let door = self.door(client);
-        let gate =
-            self.gate(facts, client, door) + aside * 2.0 * layout.scale / (TAU * layout.radius);
         let end = layout.at(gate, layout.radius);
         let mut bounds = layout.region.grown(-layout.units(GAP_SMALL));
         if let Some(banner) = self.frame.banner {
@@ -188,7 +225,10 @@ impl Geometry {
 
     /// A client's way goes straight through its gate before it turns, and runs nearer to the hub than the nodes' ways.
     fn inside_gate(&self, gate: f64, sweep: f64, lane: Lane, part: f64) -> PointF {
-        let depth = self.depth(sweep, if lane == Lane::Requests { 0.82 } else { 0.68 });
+        // Right beside its gate, a node needs only a shallow hook.
+        let hook = (0.4 + 3.5 * sweep.abs()).min(1.0);
+        let depth = (hook * self.depth(sweep, if lane == Lane::Requests { 0.82 } else { 0.68 }))
+            .max(self.frame.disc);
         let turned = part * part * (1.6 - 0.6 * part);
         let dip = dip(if part < 0.5 { 0.0 } else { sweep }, part);
         self.layout.at(gate + sweep * turned, self.layout.radius - depth * dip)
@@ -302,8 +342,10 @@ impl Geometry {
     ) -> Curve {
         let way = self.way(from, to, role);
         let last = (1.0 - way.part_for((CROSS - HALO) * self.layout.scale)).max(0.5);
-        if loss != Loss::Partition {
-            return way.until(last);
+        match loss {
+            Loss::Chance | Loss::Dropped => return way,
+            Loss::Down | Loss::Overload => return way.until(last),
+            Loss::Partition => {}
         }
         let [own, other] = [from, to].map(|end| match self.drawn_end(end) {
             Endpoint::Node(node) => {

@@ -126,9 +126,13 @@ impl<'a> Lettering<'a> {
                 level: pitch / 2,
                 is_row: false,
             };
-            let spot =
-                Outside { geometry, around: dot.grown(-dot.width / 4), taken: [taken, &numbers] }
-                    .find(&[block])?;
+            let spot = Outside {
+                geometry,
+                around: dot.grown(-dot.width / 4),
+                taken: [taken, &numbers],
+                reach: 22.0,
+            }
+            .find(&[block])?;
             Some(font.label(&name, spot.area.middle(), Anchor::Middle, Role::KeyName))
         };
         let inside = || {
@@ -137,7 +141,9 @@ impl<'a> Lettering<'a> {
                 .find_map(|aside| self.beside_track(&name, key_turn + aside, font, Role::KeyName))
         };
         // On a small stage, the carts need the room outside.
-        let label = if geometry.seats.has_band || geometry.frame.banner.is_some() {
+        let label = if geometry.seats.has_band
+            || layout.size.width < layout.units(480.0) && geometry.frame.is_flat
+        {
             inside().or_else(outside)
         } else {
             outside().or_else(inside)

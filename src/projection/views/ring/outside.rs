@@ -5,9 +5,8 @@ use crate::projection::cast::{GAP, GAP_SMALL};
 use crate::projection::layout::{PointF, tenths};
 use crate::scene::{Area, Point, Size};
 
-/// A block slides in steps of this length, and ends up at most this far from its disc, in unscaled CSS pixels.
+/// A block slides in steps of this length, in unscaled CSS pixels.
 const STEP: f64 = 5.0;
-const REACH: f64 = 40.0;
 
 #[derive(Clone, Copy)]
 pub(super) struct Block {
@@ -40,6 +39,8 @@ pub(super) struct Outside<'a> {
     /// The disc.
     pub around: Area,
     pub taken: [&'a [Area]; 2],
+    /// How far from its disc a block may end up, in unscaled CSS pixels.
+    pub reach: f64,
 }
 
 /// Returns the distance between an area and a disc's edge, in CSS pixels.
@@ -65,9 +66,9 @@ impl Outside<'_> {
         let mut best: Option<Spot> = None;
         let mut least = f64::MAX;
         for slide in
-            (0..=18).flat_map(|step| [step, -step]).skip(1).map(|step| f64::from(step) * STEP)
+            (0..=22).flat_map(|step| [step, -step]).skip(1).map(|step| f64::from(step) * STEP)
         {
-            for (flank, facing) in flanks.into_iter().filter(|(_, facing)| *facing > 0.05) {
+            for (flank, facing) in flanks.into_iter().filter(|(_, facing)| *facing > -0.3) {
                 for block in blocks {
                     let suits = blocks.len() == 1
                         || block.is_row == matches!(flank, Flank::Above | Flank::Below);
@@ -128,7 +129,7 @@ impl Outside<'_> {
         let layout = &geometry.layout;
         let own = clearance(area, self.around) / layout.scale;
         let padded = area.grown(layout.units(GAP_SMALL));
-        if own > REACH
+        if own > self.reach
             || !layout.region.contains(padded)
             || self.taken.into_iter().flatten().any(|it| it.meets(padded))
         {

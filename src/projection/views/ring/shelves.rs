@@ -40,12 +40,14 @@ impl Style {
 }
 
 /// The fullest comes first.
-const STYLES: [Style; 11] = [
+const STYLES: [Style; 13] = [
     style(TEXT_LARGE, 124.0, Listing::Whole, 3),
     style(TEXT, 92.0, Listing::Whole, 3),
     style(TEXT_SMALL, 60.0, Listing::Whole, 3),
     style(TEXT_SMALL, 120.0, Listing::Whole, 3).flat(),
+    style(TEXT_SMALL, 60.0, Listing::Whole, 3).brief(),
     style(TEXT_SMALL, 40.0, Listing::Whole, 3).brief(),
+    style(TEXT_SMALL, 120.0, Listing::Whole, 3).brief().flat(),
     style(TEXT_SMALL, 60.0, Listing::Difference, 3).brief(),
     style(TEXT_SMALL, 90.0, Listing::Difference, 2).brief().flat(),
     style(TEXT_SMALL, 80.0, Listing::Least, 2).brief(),
@@ -53,6 +55,9 @@ const STYLES: [Style; 11] = [
     style(TEXT_SMALL, 50.0, Listing::Least, 1).brief(),
     style(TEXT_SMALL, 0.0, Listing::Least, 0).brief(),
 ];
+
+/// How many orders of the holders are tried in one style.
+const TRIES_MAX: usize = 3;
 
 struct Shelf {
     chips: Vec<Chip>,
@@ -80,19 +85,29 @@ pub(super) fn draw(geometry: &Geometry, facts: &Facts, taken: &[Area]) -> Vec<Ve
         let others: Vec<Area> = others.filter_map(|it| Some(it.placed.as_ref()?.1.area)).collect();
         let tenant = &mut tenants[at];
         let Some(shelf) = Shelf::of(layout, facts, tenant, *style) else { return false };
+        // Smaller type is better than a long tether, but that is better than leaving something out.
+        let reach = if style.is_brief { 75.0 } else { 22.0 };
         let outside =
-            Outside { geometry, around: layout.nodes[tenant.node], taken: [&others, taken] };
+            Outside { geometry, around: layout.nodes[tenant.node], taken: [&others, taken], reach };
         let Some(spot) = outside.find(&shelf.sizes()) else { return false };
         tenant.placed = Some((shelf, spot));
         true
     };
-    let holders: Vec<usize> =
+    let mut holders: Vec<usize> =
         (0..tenants.len()).filter(|at| !tenants[*at].row.carts.is_empty()).collect();
     // On a narrow stage, few shelves could keep the largest type.
     let styles = &STYLES[usize::from(layout.size.width < layout.units(480.0))..];
     let shared = styles.iter().position(|style| {
-        tenants.iter_mut().for_each(|it| it.placed = None);
-        holders.iter().all(|at| place(&mut tenants, *at, style))
+        // One that finds no room goes first in another try.
+        for _ in 0..holders.len().clamp(1, TRIES_MAX) {
+            tenants.iter_mut().for_each(|it| it.placed = None);
+            match holders.iter().position(|at| !place(&mut tenants, *at, style)) {
+                None => return true,
+                Some(stuck) if stuck > 0 && style.is_brief => holders[..=stuck].rotate_right(1),
+                Some(_) => break,
+            }
+        }
+        false
     });
     for style in styles[..shared.unwrap_or(styles.len())].iter().rev() {
         for at in &holders {

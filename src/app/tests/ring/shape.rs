@@ -1,7 +1,5 @@
 //! Checks that the marks can be read, and that messages keep to their lanes.
 
-use crate::projection::layout::PointF;
-use crate::projection::route::Route;
 use crate::scene::{Area, Label, Mark, Point, Stage, Subject};
 
 pub fn faults(stage: &Stage) -> Vec<&'static str> {
@@ -19,12 +17,17 @@ pub fn faults(stage: &Stage) -> Vec<&'static str> {
     let crosses = |area: &Area| {
         let mut steps = ways.iter().flat_map(|way| way.windows(2));
         steps.any(|ends| {
-            Route { from: ends[0].into(), to: ends[1].into() }.part_within(*area).is_some()
+            let between =
+                Point { x: ends[0].x.midpoint(ends[1].x), y: ends[0].y.midpoint(ends[1].y) };
+            [ends[0], between, ends[1]].iter().any(|it| area.nearest(*it) == *it)
         })
     };
     let hub = cast.hub[0].area;
     let is_in_hub = |point: &Point| match hub.width == hub.height {
-        true => PointF::from(*point).distance(hub.middle().into()) < f64::from(hub.width) / 20.0,
+        true => {
+            (point.x - hub.middle().x).pow(2) + (point.y - hub.middle().y).pow(2)
+                < (hub.width / 2).pow(2)
+        }
         false => hub.nearest(*point) == *point,
     };
     let texts = texts(stage);

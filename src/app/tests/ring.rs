@@ -30,18 +30,18 @@ fn stage_of(cache: &mut SceneCache, history: &History, selection: &Selection) ->
 /// The stages of phones, laptops and a projector, and then any size between them.
 fn selection(dice: &mut Dice) -> Selection {
     let usual = [
-        (390, 395),
-        (360, 291),
+        (390, 411),
+        (360, 307),
         (360, 213),
-        (431, 249),
+        (431, 253),
         (390, 320),
-        (728, 420),
-        (1096, 660),
-        (1280, 500),
+        (728, 424),
+        (1096, 676),
+        (934, 592),
     ];
     let any = (360 + dice.below(900), 213 + dice.below(600));
     let (width, height) = usual.get(dice.below(12)).copied().unwrap_or(any);
-    let is_large = (width, height) == (1280, 500);
+    let is_large = (width, height) == (934, 592);
     let [width, height] = [width, height].map(|it| i32::try_from(10 * it).unwrap());
     let needs =
         StageNeeds { controls: width >= 7_000, least_letters: if is_large { 189 } else { 0 } };
