@@ -2,8 +2,8 @@
 
 use crate::app::{FileMsg, LessonMsg, Model, ViewMsg, update};
 use crate::scene::{CardTone, Label, LessonPart, Mark, Onward, Size};
-use crate::text::page::ring::{Errand, errand};
-use crate::text::page::{merging, version_view};
+use crate::text::page::ring::Errand;
+use crate::text::page::{cast, merging, version_view};
 
 /// Opens a step on a phone's stage.
 pub(super) fn at_step(name: &str, step: u32) -> Model {
@@ -105,17 +105,25 @@ fn a_merge_names_the_item_that_it_brought_back() {
 
 #[test]
 fn the_ring_says_how_a_copy_arrived() {
-    for (name, step, texts) in [
-        ("repair", 1, errand(Errand::Handoff, "D", &["C"])),
-        ("repair", 3, errand(Errand::ReadRepair, "B", &["C"])),
-        ("repair", 5, errand(Errand::AntiEntropy, "A", &["C"])),
-        ("deleted-item", 5, errand(Errand::Purge, "A", &["A", "B"])),
-        ("any-node", 2, errand(Errand::Forward, "E", &["A"])),
+    for (name, step, errand, nodes) in [
+        ("repair", 1, Errand::Handoff, "C"),
+        ("repair", 3, Errand::ReadRepair, "C"),
+        ("repair", 5, Errand::AntiEntropy, "C"),
+        ("deleted-item", 5, Errand::Purge, "AB"),
+        ("any-node", 2, Errand::Forward, "E"),
     ] {
-        let count = |model: &Model| {
-            labels(model).iter().filter(|it| texts.contains(&it.text.to_string())).count()
+        let says_it = |mark: &Mark| matches!(mark, Mark::Text(it) if cast::errand(errand).contains(&it.text.to_string()));
+        let noted = |model: &Model| -> String {
+            let scene = model.scene();
+            scene
+                .stage
+                .nodes
+                .iter()
+                .filter(|it| it.marks.iter().any(says_it))
+                .map(|it| &*it.name)
+                .collect()
         };
         let model = at_step(name, step);
-        assert_eq!([count(&model), count(&played(model))], [0, 2], "{name} {step}");
+        assert_eq!([noted(&model), noted(&played(model))], ["", nodes], "{name} {step}");
     }
 }

@@ -52,7 +52,7 @@ pub(in crate::projection) fn remarks(facts: &Facts, row: &NodeRow) -> Vec<Remark
     } else if let Some(errand) = row.errand
         && !facts.avoids_terms
     {
-        remarks.push(Remark::optional(words::errand(errand), Role::StatusActive));
+        remarks.push(Remark::essential(words::errand(errand), Role::StatusActive));
     }
     if node.offset_us != 0 {
         remarks.push(Remark::optional(vec![page::clock_badge(node.offset_us)], Role::ClockOffset));
