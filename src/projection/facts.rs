@@ -54,8 +54,8 @@ pub(super) struct NodeRow {
     /// The replicas in whose place the shown request asked it.
     pub asked_for: Vec<NodeId>,
     pub coordinates: bool,
-    /// What last happened to it, besides a request's own reads and writes.
-    pub errand: Option<Errand>,
+    /// What has happened to it, besides a request's own reads and writes.
+    pub errands: Vec<Errand>,
     /// Its percentage of the traffic's messages.
     pub load: Option<u32>,
     pub shows_key_count: bool,
@@ -135,7 +135,10 @@ impl Facts {
         let story = hops::Story::read(moment, self.request.as_ref());
         self.hops = story.hops;
         for (node, errand) in story.errands {
-            self.nodes[usize::from(node.0)].errand = Some(errand);
+            let errands = &mut self.nodes[usize::from(node.0)].errands;
+            if !errands.contains(&errand) {
+                errands.push(errand);
+            }
         }
         if let Some(request) = &self.request {
             if let Some(node) = request.coordinator {

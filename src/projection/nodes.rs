@@ -176,7 +176,7 @@ impl NodeReader<'_> {
             hints_for: copies.hints_for(id),
             asked_for: Vec::new(),
             coordinates: false,
-            errand: None,
+            errands: Vec::new(),
             load: if has_load { super::shop::load_percent(self.world, id) } else { None },
             shows_key_count: !self.shows_load && !self.is_lesson,
         }

@@ -220,6 +220,7 @@ impl<'a> RequestView<'a> {
                 }
                 if let Some(one) = self.by(node) {
                     (one.met, one.filled, one.needed) = (outcome(*how), *filled, *needed);
+                    one.in_quorum.truncate((*filled).into());
                     if let Some(Reason::Believed(call)) = event.reason.as_deref() {
                         one.seemed_up = Some(saturate(call.present.len()))
                             .filter(|up| call.needed == *needed && up < needed);

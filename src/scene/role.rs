@@ -98,7 +98,7 @@ pub(crate) enum Role {
     DiscLeft,
     #[strum(serialize = "name disc-name")]
     DiscName,
-    #[strum(serialize = "name disc-name on-fill")]
+    #[strum(serialize = "name disc-name on-disc")]
     DiscNameOnFill,
     #[strum(serialize = "name disc-name is-stand-in")]
     DiscNameStandIn,

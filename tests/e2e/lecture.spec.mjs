@@ -29,9 +29,9 @@ const failed = (page) => card(page, 0).locator('[data-activity=unavailable], [da
 
 /** Drives the page and counts the actions. */
 class Lecturer {
-  static async enter(page) {
+  static async enter(page, viewport = 'projector') {
     await ownClock(page);
-    await open(page, { viewport: 'projector' });
+    await open(page, { viewport });
     return new Lecturer(page);
   }
 
@@ -194,7 +194,8 @@ if (THOROUGH) {
 
 test('a clock that is fast, and a leader that is killed', async ({ page }) => {
   test.slow();
-  const lecturer = await Lecturer.enter(page);
+  // Above an open timeline, a smaller window has no room for buttons on the cards beside a leader.
+  const lecturer = await Lecturer.enter(page, 'hall');
   await scene(lecturer, {
     begin: async () => {
       await lecturer.click('open-rules');

@@ -26,6 +26,7 @@ for (const viewport of sample(['desk', 'projector', 'phone'], 'projector')) {
     await finish(page);
     const [first] = await primaries(page);
     expect((await held(page))[first]).toEqual(['milk']);
+    await expect(page.locator('.node .letter'), 'a version without siblings shows no clock').toHaveCount(0);
     await press(page, 'put-1');
     await finish(page);
     expect((await held(page))[first], 'a chip a sibling').toEqual(['milk', 'bread']);
@@ -35,7 +36,7 @@ for (const viewport of sample(['desk', 'projector', 'phone'], 'projector')) {
     await finish(page);
     await expect(page.locator(`.replica-row[data-holder="${first}"] .sibling-line`)).toContainClass('is-tombstone');
     await says(page.locator('.node').nth(first).locator('.value'), `stage: a deleted cart on a ${viewport}`);
-    await expect(page.locator('.node .letter'), 'a version without siblings shows no clock').toHaveCount(0);
+    await expect(page.locator('.node .letter'), 'the version that replaced the siblings shows its clock').toHaveCount(3);
   });
 }
 

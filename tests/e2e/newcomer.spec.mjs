@@ -85,9 +85,9 @@ test('a line across the ring parts the cluster; Escape ends it', async ({ page }
   await open(page, { viewport: 'projector' });
   const stage = await page.getByTestId('stage').boundingBox();
   const draw = async () => {
-    await page.mouse.move(stage.x + stage.width * 0.8, stage.y + 12);
+    await page.mouse.move(stage.x + stage.width * 0.62, stage.y + 4);
     await page.mouse.down();
-    await page.mouse.move(stage.x + stage.width * 0.5, stage.y + stage.height - 8, { steps: 6 });
+    await page.mouse.move(stage.x + stage.width * 0.45, stage.y + stage.height - 8, { steps: 6 });
     await previewsCut(page);
   };
   await draw();

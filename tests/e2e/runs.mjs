@@ -99,7 +99,13 @@ export async function moment(page) {
     said[name] = await page.getByTestId(name).allInnerTexts();
   }
   // Compare the SVG markup, which is accurate to a tenth of a pixel.
-  said.stage = await page.locator('.stage-picture').innerHTML();
+  said.stage = await page.locator('.stage-picture').evaluate((picture) => {
+    // Where a piece came from isn't part of the moment.
+    const still = picture.cloneNode(true);
+    for (const piece of still.querySelectorAll('[data-piece], [data-piece] > g')) ['class', 'style'].forEach((name) => piece.removeAttribute(name));
+    for (const outline of still.querySelectorAll('.merges')) outline.remove();
+    return still.innerHTML;
+  });
   said.lanes = await page.locator('.timeline-picture').first().innerHTML();
   return said;
 }

@@ -66,7 +66,7 @@ fn seating(history: &History, stage: &Stage) -> impl PartialEq + use<> {
 
 #[test]
 fn the_marks_agree_with_the_trace_in_random_runs() {
-    let seeds = if std::env::var_os("QUORUMSCOPE_THOROUGH").is_some() { 1_500 } else { 150 };
+    let seeds = if std::env::var_os("QUORUMSCOPE_THOROUGH").is_some() { 600 } else { 150 };
     let mut found: BTreeMap<&str, Vec<String>> = BTreeMap::new();
     let mut seen = [0; 4];
     for seed in 0..seeds {

@@ -49,10 +49,10 @@ pub(in crate::projection) fn remarks(facts: &Facts, row: &NodeRow) -> Vec<Remark
         remarks.push(Remark::essential(word(words::OLD), Role::Status));
     } else if failed.is_some_and(|it| row.carts.iter().any(|cart| cart.write == it.op)) {
         remarks.push(Remark::optional(word(words::UNCONFIRMED), Role::StatusWarning));
-    } else if let Some(errand) = row.errand
-        && !facts.avoids_terms
-    {
-        remarks.push(Remark::essential(words::errand(errand), Role::StatusActive));
+    } else if !facts.avoids_terms {
+        remarks.extend(
+            row.errands.iter().map(|it| Remark::essential(words::errand(*it), Role::StatusActive)),
+        );
     }
     if node.offset_us != 0 {
         remarks.push(Remark::optional(vec![page::clock_badge(node.offset_us)], Role::ClockOffset));

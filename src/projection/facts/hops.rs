@@ -12,7 +12,7 @@ use crate::sim::flight::{Flight, Loss};
 use crate::sim::trace::{Connection, TraceEvent, TraceKind, find, place};
 use crate::text::page::ring::Errand;
 
-/// The most events that one step reads. Gossip can add any number after a request.
+/// The most events that one step reads outside a lesson. Gossip can add any number after a request.
 const EVENTS_MAX: usize = 20_000;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -55,7 +55,9 @@ impl Story {
             (None, None) => trace.len(),
         };
         let mut story = Self::default();
-        for event in trace[first..].iter().take(EVENTS_MAX) {
+        for event in
+            trace[first..].iter().take(if extras.focus.is_lesson { usize::MAX } else { EVENTS_MAX })
+        {
             if let Some(request) = request {
                 story.read_request(moment, request, event);
             }

@@ -125,9 +125,10 @@ fn least_height(facts: &RingFacts, blank: &Layout) -> f64 {
         _ if facts.numbered.is_some() && facts.has_virtual_nodes() => 300.0,
         13.. => 300.0,
         _ if facts.has_shoppers => 170.0,
+        _ if facts.client_sides.len() > 3 => 300.0,
         7.. => 245.0,
         _ if facts.client_sides.len() > 2 => 245.0,
-        _ => 210.0,
+        _ => 170.0,
     }
 }
 
@@ -185,14 +186,15 @@ fn around_hub(room: PointF, form: ClientForm, corners: Corners, card: PointF) ->
     let center = PointF { x: (left + room.x) / 2.0, y: room.y / 2.0 };
     let to_card =
         PointF { x: (center.x - card.x - GAP).max(0.0), y: (center.y - card.y - GAP).max(0.0) };
+    // On a narrow projector, buttons on the cards matter more than unwrapped carts.
+    let shelf = if corners == Corners::Left && room.x < 560.0 { 62.0 } else { SHELF_WIDTH };
     // Carts can stand between two cards only if those are far enough apart.
     let clearance = match form {
-        _ if to_card.y < 56.0 => SHELF_WIDTH,
+        _ if to_card.y < 56.0 => shelf,
         ClientForm::Controls | ClientForm::Card => 46.0,
         _ => 14.0,
     };
-    let across =
-        (room.x - center.x - SHELF_WIDTH).min(to_card.distance(PointF::default()) - clearance);
+    let across = (room.x - center.x - shelf).min(to_card.distance(PointF::default()) - clearance);
     let round = radius_within(center.y - SHELF_HEIGHT);
     let is_flat = round < ROUND_RADIUS_MIN;
     let down = if is_flat { radius_within(center.y - GAP) } else { round };

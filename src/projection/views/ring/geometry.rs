@@ -7,7 +7,7 @@ use super::sectors::Sectors;
 use crate::checked::narrow;
 use crate::projection::cast::GAP;
 use crate::projection::facts::RingFacts;
-use crate::projection::layout::{Layout, PointF, tenths};
+use crate::projection::layout::{Layout, PointF, sine_cosine, tenths};
 use crate::scene::{Area, ClientForm, PowerButton, Size};
 use std::f64::consts::TAU;
 
@@ -167,8 +167,11 @@ impl Geometry {
             let to_key = shorter_way(seat.turn, seats.key) * circumference;
             let is_key_there = !seats.has_band && (0.0..seat.radius + 1.3 * side).contains(&to_key);
             let turn = seat.turn + if is_key_there { -aside } else { aside };
+            // The disc is a button too, and must keep a whole target uncovered.
+            let (sine, cosine) = sine_cosine(turn);
+            let least = (TARGET + 1.0 + side / 2.0 - seat.radius) / sine.abs().max(cosine.abs());
             let area = Area::around(
-                middle.at_turn(turn, seat.radius + 0.3 * side).point(),
+                middle.at_turn(turn, least.max(seat.radius + 0.3 * side)).point(),
                 tenths(side),
                 tenths(side),
             );

@@ -162,6 +162,13 @@ impl Geometry {
             _ => ring.key_name.to_string(),
         };
         let [kept_by, names] = page::kept_by(&subject, &replicas);
+        if facts.avoids_terms {
+            let lines = vec![
+                Line::caption(vec![ring::KEPT_BY.to_owned()]),
+                Line::strong(names, Role::Keepers),
+            ];
+            return Hub { words: self.write_fullest(&[lines]), ..Hub::default() };
+        }
         let is_fixed = ring.ring.fixed_walk(ring.key.id).is_some();
         let captions = if count > 1 && !is_fixed && self.seats.has_band {
             ring::distinct_captions(&subject, count)

@@ -83,12 +83,15 @@ impl Geometry {
         if sectors.borders.is_empty() {
             add(sectors.only, 0, &whole);
         }
+        // The gap between two sectors mustn't swallow a dot.
+        let inset = self
+            .seats
+            .nodes
+            .iter()
+            .map(|it| it.radius / 3.0)
+            .fold(GAP_SMALL * layout.scale, f64::min);
         let without = |polygon: &[PointF], turn: f64| {
-            clip(
-                polygon,
-                Route { from: layout.center, to: layout.at(turn, 100.0) },
-                -GAP_SMALL * layout.scale,
-            )
+            clip(polygon, Route { from: layout.center, to: layout.at(turn, 100.0) }, -inset)
         };
         for (first, last) in sectors.borders.iter().zip(sectors.borders.iter().cycle().skip(1)) {
             let after_first = without(&whole, first.turn - 0.25);

@@ -17,9 +17,9 @@ fn drawing(mark: PictureMark) -> Html {
         },
         PictureMark::Skipped => html! { <g class="hue-2">{ token("ghost", "hued") }</g> },
         PictureMark::Place | PictureMark::Gauge => {
-            token("quorum-slot is-filled", "disc-name on-fill")
+            token("quorum-slot is-filled", "disc-name on-disc")
         }
-        PictureMark::Keeper | PictureMark::Replica => token("disc is-replica", "disc-name on-fill"),
+        PictureMark::Keeper | PictureMark::Replica => token("disc is-replica", "disc-name on-disc"),
         PictureMark::Other | PictureMark::Hint | PictureMark::Paused | PictureMark::Suspected => {
             token("disc", "disc-name")
         }
