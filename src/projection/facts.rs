@@ -205,6 +205,11 @@ impl NodeRow {
         }
     }
 
+    /// Returns true if its carts aren't all meant for the same replicas.
+    pub fn has_mixed_carts(&self) -> bool {
+        self.carts.windows(2).any(|pair| pair[0].kept_for != pair[1].kept_for)
+    }
+
     /// Returns true if it has a copy of the key, or should have one.
     pub fn is_holder(&self) -> bool {
         self.glyph.replica.is_some() || !self.carts.is_empty()

@@ -207,7 +207,7 @@ fn replicas(count: u8) -> String {
 pub fn agreement(agreement: Agreement) -> &'static str {
     match agreement {
         Agreement::Nothing => "nothing stored",
-        Agreement::Converged => "in sync",
+        Agreement::Converged => "live copies agree",
         Agreement::Diverged => "diverged",
     }
 }

@@ -6,7 +6,7 @@ mod truth;
 
 use crate::projection::{SceneCache, Selection, View};
 use crate::scenario;
-use crate::scene::{NodeLook, NodeStatus, Piece, Size, Stage, StageNeeds, Subject};
+use crate::scene::{Mark, NodeLook, NodeStatus, Piece, Size, Stage, StageNeeds, Subject};
 use crate::sim::history::{Cursor, History};
 use runs::Dice;
 use serde_json::{Value, json};
@@ -37,11 +37,11 @@ fn selection(dice: &mut Dice) -> Selection {
         (390, 320),
         (728, 424),
         (1096, 676),
-        (934, 592),
+        (934, 574),
     ];
     let any = (360 + dice.below(900), 213 + dice.below(600));
     let (width, height) = usual.get(dice.below(12)).copied().unwrap_or(any);
-    let is_large = (width, height) == (934, 592);
+    let is_large = (width, height) == (934, 574);
     let [width, height] = [width, height].map(|it| i32::try_from(10 * it).unwrap());
     let needs =
         StageNeeds { controls: width >= 7_000, least_letters: if is_large { 189 } else { 0 } };
@@ -189,4 +189,18 @@ fn a_later_crash_leaves_a_refusals_count_alone() {
     let selection = Selection { key: KEY.into(), request: Some(0), ..Selection::default() };
     let stage = stage_of(&mut SceneCache::default(), &history, &selection);
     assert_eq!(stage.nodes[0].status, Some(NodeStatus::Refused { needed: 3, up: Some(2) }));
+}
+
+#[test]
+fn an_old_copy_of_the_same_cart_shows_its_clock() {
+    let wait = json!({"advance": "400ms"});
+    let (_, stage) =
+        six_nodes(json!([put("B", &["milk"]), wait, {"crash": ["C"]}, put("B", &["milk"]), wait]));
+    for (node, clock) in [(1, "B:2"), (2, "B:1")] {
+        let mut marks = stage.nodes[node].marks.iter();
+        assert!(
+            marks.any(|it| matches!(it, Mark::Text(label) if *label.text == *clock)),
+            "{clock}"
+        );
+    }
 }

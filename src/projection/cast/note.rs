@@ -43,17 +43,17 @@ pub(in crate::projection) fn remarks(facts: &Facts, row: &NodeRow) -> Vec<Remark
         }
         _ => {}
     }
-    remarks.extend(duty(facts, row).map(|texts| Remark::essential(texts, Role::StatusWarning)));
     let failed = facts.request.as_ref().filter(|it| it.result.has_failed());
     if !row.carts.is_empty() && row.carts.iter().all(|cart| cart.is_old) {
         remarks.push(Remark::essential(word(words::OLD), Role::Status));
     } else if failed.is_some_and(|it| row.carts.iter().any(|cart| cart.write == it.op)) {
-        remarks.push(Remark::optional(word(words::UNCONFIRMED), Role::StatusWarning));
+        remarks.push(Remark::optional(word(words::KEPT_ANYWAY), Role::StatusWarning));
     } else if !facts.avoids_terms {
         remarks.extend(
             row.errands.iter().map(|it| Remark::essential(words::errand(*it), Role::StatusActive)),
         );
     }
+    remarks.extend(duty(facts, row).map(|texts| Remark::essential(texts, Role::StatusWarning)));
     if node.offset_us != 0 {
         remarks.push(Remark::optional(vec![page::clock_badge(node.offset_us)], Role::ClockOffset));
     }
@@ -68,6 +68,9 @@ fn duty(facts: &Facts, row: &NodeRow) -> Option<Texts> {
     let has_own = row.carts.iter().any(|cart| cart.kept_for.is_empty());
     if !row.hints_for.is_empty() {
         Some(words::hint_for(&facts.names(&row.hints_for)))
+    } else if row.has_mixed_carts() {
+        // Each cart says whom it's for.
+        None
     } else if !row.keeps_for.is_empty() {
         let texts = if has_own { words::hint_for } else { words::kept_for };
         Some(texts(&facts.names(&row.keeps_for)))
@@ -89,6 +92,14 @@ fn background(facts: &Facts, row: &NodeRow) -> Option<Remark> {
     match &node.status {
         Some(NodeStatus::Lacks { is_coming: false, .. }) if row.carts.is_empty() => {
             Some(Remark::optional(vec![words::NO_COPY.to_owned()], Role::Status))
+        }
+        // A partition's sides explain themselves.
+        Some(NodeStatus::Lacks { is_coming: false, .. })
+            if node.group.is_none()
+                && !facts.avoids_terms
+                && row.carts.iter().any(|it| it.value.letter.is_some()) =>
+        {
+            Some(Remark::optional(words::LACKS_A_SIBLING.map(str::to_owned).into(), Role::Status))
         }
         Some(
             status @ (NodeStatus::AwaitsFollow

@@ -107,7 +107,11 @@ impl<'a> Copies<'a> {
         let mut value =
             self.live.value(self.source, version, has_rival || copy.record.siblings.len() > 1);
         let is_merge = self.source.index.is_merge(version.origin);
-        if is_merge && !is_old {
+        // Only their clocks tell two versions of the same cart apart.
+        let mut stored =
+            self.all.iter().filter(|it| !it.is_hint).flat_map(|it| &it.record.siblings);
+        let has_twin = stored.any(|it| it.origin != version.origin && it.value == version.value);
+        if has_twin || is_merge && !is_old {
             value.clock = self.live.value(self.source, version, true).clock;
         }
         let kept_for =

@@ -27,7 +27,7 @@ pub(crate) fn conflict(node: &str, key: &str, siblings: usize, cause: ConflictCa
         (ConflictCause::NoContext(ask), _) => format!("{} carried no context", request(ask)),
         (ConflictCause::OldContext(ask), _) => format!("{} carried an old context", request(ask)),
         (ConflictCause::Unconfirmed(ask), _) => {
-            format!("{} had timed out, but was stored", request(ask))
+            format!("{}'s earlier {} timed out, but was stored", ask.client, super::verb(ask.kind))
         }
         (ConflictCause::Unseen(noun), 2) => format!("neither writer had seen the other's {noun}"),
         (ConflictCause::Unseen(noun), _) => format!("no writer had seen the others' {noun}s"),

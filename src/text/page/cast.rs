@@ -11,7 +11,8 @@ pub(crate) const COORDINATES: &str = "coordinates";
 pub(crate) const OLD: &str = "old";
 pub(crate) const NO_COPY: &str = "no copy";
 /// A copy of a write whose request failed.
-pub(crate) const UNCONFIRMED: &str = "unconfirmed";
+pub(crate) const KEPT_ANYWAY: &str = "kept anyway";
+pub(crate) const LACKS_A_SIBLING: [&str; 2] = ["lacks a sibling", "behind"];
 pub(crate) const BETWEEN_NOTES: &str = " · ";
 
 /// Returns the names of a quorum's two conditions: any answers, and those of primaries.

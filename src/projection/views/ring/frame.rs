@@ -11,7 +11,7 @@ use crate::scene::{Area, CardForm, ClientForm, Point, Size};
 const SHELF_WIDTH: f64 = 76.0;
 const SHELF_HEIGHT: f64 = 63.0;
 /// Carts stand above and below the ring only if that leaves it this radius.
-const ROUND_RADIUS_MIN: f64 = 102.0;
+const ROUND_RADIUS_MIN: f64 = 96.0;
 /// The smallest ring with room for the hub and the lanes inside it.
 const HUB_RING_MIN: f64 = 84.0;
 const HUB_MIN: f64 = 46.0;

@@ -2,7 +2,7 @@
 //! the key. A tiny ring shows all its positions.
 
 use super::band::hash;
-use super::outside::{Block, Outside};
+use super::outside::{Block, Outside, Reach};
 use super::seats::shorter_way;
 use super::track::{Stop, Track};
 use crate::dynamo::ring::given::GivenRing;
@@ -130,7 +130,7 @@ impl<'a> Lettering<'a> {
                 geometry,
                 around: dot.grown(-dot.width / 4),
                 taken: [taken, &numbers],
-                reach: 22.0,
+                reach: Reach::Near,
             }
             .find(&[block])?;
             Some(font.label(&name, spot.area.middle(), Anchor::Middle, Role::KeyName))

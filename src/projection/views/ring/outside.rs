@@ -34,13 +34,21 @@ pub(super) struct Spot {
     pub needs_tether: bool,
 }
 
+/// How far from its disc a block may end up.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum Reach {
+    /// Close by, and no closer to another node.
+    Near,
+    /// At the end of a tether.
+    Far,
+}
+
 pub(super) struct Outside<'a> {
     pub geometry: &'a Geometry,
     /// The disc.
     pub around: Area,
     pub taken: [&'a [Area]; 2],
-    /// How far from its disc a block may end up, in unscaled CSS pixels.
-    pub reach: f64,
+    pub reach: Reach,
 }
 
 /// Returns the distance between an area and a disc's edge, in CSS pixels.
@@ -128,8 +136,9 @@ impl Outside<'_> {
         let geometry = self.geometry;
         let layout = &geometry.layout;
         let own = clearance(area, self.around) / layout.scale;
+        let reach = if self.reach == Reach::Near { 22.0 } else { 75.0 };
         let padded = area.grown(layout.units(GAP_SMALL));
-        if own > self.reach
+        if own > reach
             || !layout.region.contains(padded)
             || self.taken.into_iter().flatten().any(|it| it.meets(padded))
         {
@@ -138,7 +147,7 @@ impl Outside<'_> {
         let others = layout.nodes.iter().filter(|disc| **disc != self.around);
         let neighbor =
             others.map(|disc| clearance(area, *disc)).fold(f64::MAX, f64::min) / layout.scale;
-        if neighbor < GAP - 1.0 {
+        if neighbor < GAP - 1.0 || self.reach == Reach::Near && neighbor < own {
             return None;
         }
         let is_doubtful = neighbor < own + GAP;

@@ -155,18 +155,21 @@ impl Geometry {
         cuts
     }
 
-    /// Puts the tag on a border, as far out as there's room. Without one, it goes beside a client that is cut off.
+    /// Puts the tag on a border, if possible just beyond the carts. Without one, it goes beside a client that is cut off.
     pub(super) fn partition_tag(&self, facts: &RingFacts, taken: &[Area]) -> Option<PartitionTag> {
         facts.blocked.first()?;
         let layout = &self.layout;
         let mut places = Vec::new();
-        for step in (-8..=10).rev() {
+        for step in (0..=10).rev().chain(11..=20).chain((-8..0).rev()) {
             let distance = layout.radius + f64::from(step) * 6.0 * layout.scale;
             places
                 .extend(self.sectors.borders.iter().map(|it| layout.at(it.turn, distance).point()));
         }
         for (card, side) in layout.clients.iter().zip(&facts.client_sides) {
-            if side.is_some() && *side != self.side_under(card.middle()) {
+            if self.sectors.borders.is_empty()
+                && side.is_some()
+                && *side != self.side_under(card.middle())
+            {
                 let inward = if card.top < layout.center.point().y { 1 } else { -1 };
                 let below =
                     |step| card.middle().y + inward * (card.height / 2 + layout.units(18.0) * step);

@@ -2,7 +2,7 @@
 //! counted.
 
 use super::geometry::Geometry;
-use super::outside::{Block, Flank, Outside, Spot};
+use super::outside::{Block, Flank, Outside, Reach, Spot};
 use crate::checked::narrow;
 use crate::projection::cast::cart::{Chip, ChipStyle, Listing};
 use crate::projection::cast::note::{self, Remark};
@@ -86,7 +86,7 @@ pub(super) fn draw(geometry: &Geometry, facts: &Facts, taken: &[Area]) -> Vec<Ve
         let tenant = &mut tenants[at];
         let Some(shelf) = Shelf::of(layout, facts, tenant, *style) else { return false };
         // Smaller type is better than a long tether, but that is better than leaving something out.
-        let reach = if style.is_brief { 75.0 } else { 22.0 };
+        let reach = if style.is_brief { Reach::Far } else { Reach::Near };
         let outside =
             Outside { geometry, around: layout.nodes[tenant.node], taken: [&others, taken], reach };
         let Some(spot) = outside.find(&shelf.sizes()) else { return false };
@@ -156,7 +156,7 @@ impl<'a> Tenant<'a> {
 /// Where a node's carts differ in more than their versions, each chip says how.
 fn annotated(facts: &Facts, row: &NodeRow, cart: &StoredCart) -> HeldValue {
     let mut parts: Vec<String> = cart.value.clock.iter().map(|clock| clock.to_string()).collect();
-    if !cart.kept_for.is_empty() && row.carts.iter().any(|other| other.kept_for != cart.kept_for) {
+    if !cart.kept_for.is_empty() && row.has_mixed_carts() {
         parts.push(words::meant_for(&facts.names(&cart.kept_for)));
     }
     if cart.is_old && row.carts.iter().any(|other| !other.is_old) {
