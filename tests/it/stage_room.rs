@@ -70,7 +70,8 @@ fn half_of_the_ring_is_one_cut_away_from_the_rest() {
             );
             let stage = &model.scene().stage;
             // A client's card has its side's tint, and needs no corner of that side.
-            let discs = Stage { clients: [].into(), ..stage.clone() };
+            let mut discs = stage.clone();
+            discs.clients = [].into();
             let has_tints = stage.clients.iter().map(|it| it.group).eq([Some(1), Some(2)]);
             if !has_clean_cut(&discs) || !has_tints || !faults(stage).is_empty() {
                 wrong.push(format!("from node {first} on {size:?}: {:?}", faults(stage)));
