@@ -46,8 +46,8 @@ fn a_failure_shows_its_whole_reason_on_every_stage() {
             let alice = &model.scene().stage.clients[0];
             let stage = &model.scene().stage;
             let mut why = said(&alice.marks, "why").concat();
-            // A phone's card leaves the numbers to the hub, and to the note on the coordinator.
-            if size.width < 6_000 {
+            // A small card leaves the numbers to the hub, and to the note on the coordinator.
+            if !stage.has_controls {
                 let hub: String = stage.ring_words().map(|it| &*it.text).collect();
                 let coordinator = &stage.nodes[usize::from(replica(2))];
                 let filled = coordinator.gauge.as_ref().expect("a count").filled;

@@ -160,8 +160,10 @@ impl Geometry {
             0.24
         };
         let mut buttons: Vec<PowerButton> = Vec::new();
+        // Nodes that have shrunk stand too close together.
+        let least_radius = (TARGET / 2.0 + 2.0).max(0.8 * self.frame.disc);
         for (node, seat) in
-            seats.nodes.iter().enumerate().filter(|(_, it)| 2.0 * it.radius >= TARGET + 4.0)
+            seats.nodes.iter().enumerate().filter(|(_, it)| it.radius >= least_radius)
         {
             let middle = PointF::from(layout.nodes[node].middle());
             let to_key = shorter_way(seat.turn, seats.key) * circumference;

@@ -2,6 +2,7 @@
 //! the band between the hub and the discs. A client's messages enter that band through a gap between two nodes.
 
 use super::geometry::Geometry;
+use super::outside::{Block, Outside, Reach};
 use super::seats::{FULL_DISCS_MAX, Gap, shorter_way};
 use crate::checked::{narrow, truncate};
 use crate::dynamo::ids::{Endpoint, NodeId};
@@ -10,7 +11,7 @@ use crate::projection::cast::{GAP, GAP_SMALL, disc::HALO};
 use crate::projection::curve::Curve;
 use crate::projection::facts::RingFacts;
 use crate::projection::layout::PointF;
-use crate::scene::{Area, ClientForm, FlightRole, Point};
+use crate::scene::{Area, ClientForm, FlightRole, Point, Size};
 use crate::sim::flight::Loss;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -57,6 +58,11 @@ fn dip(sweep: f64, part: f64) -> f64 {
     1.0 - square * (1.0 - steepness + steepness * square)
 }
 
+/// Returns small boxes that cover a way.
+fn corridor(way: &[PointF]) -> Vec<Area> {
+    Curve::through(way).0.iter().map(|point| Area::around(*point, 60, 60)).collect()
+}
+
 impl Lanes {
     pub fn of(facts: &RingFacts, geometry: &Geometry) -> Self {
         let apart = 2.0 * geometry.layout.scale / (TAU * geometry.layout.radius);
@@ -70,12 +76,7 @@ impl Lanes {
 
     /// Returns small boxes that cover the clients' ways outside the ring.
     pub fn corridors(&self) -> Vec<Area> {
-        let mut boxes = Vec::new();
-        for approach in self.approaches.iter().flatten() {
-            let curve = Curve::through(&approach.points);
-            boxes.extend(curve.0.iter().map(|point| Area::around(*point, 60, 60)));
-        }
-        boxes
+        self.approaches.iter().flatten().flat_map(|it| corridor(&it.points)).collect()
     }
 }
 
@@ -112,8 +113,8 @@ impl Geometry {
     fn gate(&self, facts: &RingFacts, client: usize) -> f64 {
         let side = facts.client_sides[client];
         let toward = self.layout.turn_of(self.door(client));
-        // Beside a flat ring, the carts leave only the top and the bottom free.
-        let wanted = if self.frame.is_flat {
+        // A flat ring of few nodes has wide gaps at its top and bottom, where no carts stand.
+        let wanted = if self.frame.is_flat && self.seats.nodes.len() <= 6 {
             toward + 0.5 * shorter_way(2.0 * toward, 0.0) / 2.0
         } else {
             toward
@@ -166,11 +167,30 @@ impl Geometry {
                 |place: PointF| way.iter().map(|it| it.distance(place)).fold(f64::MAX, f64::min);
             let overlap = (1.0 - nearest(shelf) / (SHELF_REACH * layout.scale)).max(0.0);
             sum += overlap * if is_replica { 0.3 } else { 0.15 };
+            if is_replica
+                && nearest(disc) < 3.0 * SHELF_REACH * layout.scale
+                && !self.leaves_room(way, node)
+            {
+                sum += 0.4;
+            }
             if nearest(disc) < seat.radius {
                 sum += 0.1;
             }
         }
         sum
+    }
+
+    /// Returns true if a cart of three lines can still stand right beside the node.
+    fn leaves_room(&self, way: &[PointF], node: usize) -> bool {
+        let layout = &self.layout;
+        let size = Size { width: layout.units(82.0), height: layout.units(48.0) };
+        let outside = Outside {
+            geometry: self,
+            around: layout.nodes[node],
+            taken: [&layout.clients, &corridor(way)],
+            reach: Reach::Near,
+        };
+        outside.find(&[Block { size, level: size.height / 2, is_row: false }]).is_some()
     }
 
     fn approach(&self, client: usize, gate: f64) -> Approach {

@@ -21,17 +21,33 @@ struct Style {
     chip: ChipStyle,
     /// More carts than this are counted. With 0, each is a square without words.
     carts: usize,
-    /// Whether the note has only its essential remarks.
-    is_brief: bool,
+    note: NoteLength,
+}
+
+#[derive(Clone, Copy, PartialEq)]
+enum NoteLength {
+    Full,
+    /// Only the essential remarks.
+    Brief,
+    /// The disc's and the carts' own looks have to do.
+    Silent,
 }
 
 const fn style(letters: f64, width: f64, listing: Listing, carts: usize) -> Style {
-    Style { chip: ChipStyle { letters, width, listing, is_flat: false }, carts, is_brief: false }
+    Style {
+        chip: ChipStyle { letters, width, listing, is_flat: false },
+        carts,
+        note: NoteLength::Full,
+    }
 }
 
 impl Style {
     const fn brief(self) -> Self {
-        Self { is_brief: true, ..self }
+        Self { note: NoteLength::Brief, ..self }
+    }
+
+    const fn silent(self) -> Self {
+        Self { note: NoteLength::Silent, ..self }
     }
 
     const fn flat(self) -> Self {
@@ -40,16 +56,19 @@ impl Style {
 }
 
 /// The fullest comes first.
-const STYLES: [Style; 13] = [
+const STYLES: [Style; 16] = [
     style(TEXT_LARGE, 124.0, Listing::Whole, 3),
     style(TEXT, 92.0, Listing::Whole, 3),
     style(TEXT_SMALL, 60.0, Listing::Whole, 3),
     style(TEXT_SMALL, 120.0, Listing::Whole, 3).flat(),
     style(TEXT_SMALL, 60.0, Listing::Whole, 3).brief(),
     style(TEXT_SMALL, 40.0, Listing::Whole, 3).brief(),
-    style(TEXT_SMALL, 120.0, Listing::Whole, 3).brief().flat(),
+    style(TEXT_SMALL, 92.0, Listing::Whole, 3).brief(),
+    style(TEXT_SMALL, 130.0, Listing::Whole, 3).brief().flat(),
     style(TEXT_SMALL, 60.0, Listing::Difference, 3).brief(),
     style(TEXT_SMALL, 90.0, Listing::Difference, 2).brief().flat(),
+    style(TEXT_SMALL, 60.0, Listing::Difference, 2).silent(),
+    style(TEXT_SMALL, 90.0, Listing::Difference, 2).silent().flat(),
     style(TEXT_SMALL, 80.0, Listing::Least, 2).brief(),
     style(TEXT_SMALL, 50.0, Listing::Least, 2).brief(),
     style(TEXT_SMALL, 50.0, Listing::Least, 1).brief(),
@@ -86,7 +105,7 @@ pub(super) fn draw(geometry: &Geometry, facts: &Facts, taken: &[Area]) -> Vec<Ve
         let tenant = &mut tenants[at];
         let Some(shelf) = Shelf::of(layout, facts, tenant, *style) else { return false };
         // Smaller type is better than a long tether, but that is better than leaving something out.
-        let reach = if style.is_brief { Reach::Far } else { Reach::Near };
+        let reach = if style.note == NoteLength::Full { Reach::Near } else { Reach::Far };
         let outside =
             Outside { geometry, around: layout.nodes[tenant.node], taken: [&others, taken], reach };
         let Some(spot) = outside.find(&shelf.sizes()) else { return false };
@@ -103,7 +122,9 @@ pub(super) fn draw(geometry: &Geometry, facts: &Facts, taken: &[Area]) -> Vec<Ve
             tenants.iter_mut().for_each(|it| it.placed = None);
             match holders.iter().position(|at| !place(&mut tenants, *at, style)) {
                 None => return true,
-                Some(stuck) if stuck > 0 && style.is_brief => holders[..=stuck].rotate_right(1),
+                Some(stuck) if stuck > 0 && style.note != NoteLength::Full => {
+                    holders[..=stuck].rotate_right(1)
+                }
                 Some(_) => break,
             }
         }
@@ -186,8 +207,12 @@ impl Shelf {
         let hidden = carts.len() - shelf.chips.len();
         let more = (hidden > 0)
             .then(|| Remark::essential(page::more_rows(narrow(hidden), true), Role::Status));
-        let remarks =
-            more.iter().chain(&tenant.remarks).filter(|it| it.is_essential || !style.is_brief);
+        let is_said = |remark: &&Remark| match style.note {
+            NoteLength::Full => true,
+            NoteLength::Brief => remark.is_essential,
+            NoteLength::Silent => false,
+        };
+        let remarks = more.iter().chain(tenant.remarks.iter().filter(is_said));
         shelf.note =
             note::lines(&Vec::from_iter(remarks), font, layout.units(style.chip.width + 8.0));
         (!shelf.chips.is_empty() || !shelf.note.is_empty()).then_some(shelf)
