@@ -113,8 +113,10 @@ impl Geometry {
     fn gate(&self, facts: &RingFacts, client: usize) -> f64 {
         let side = facts.client_sides[client];
         let toward = self.layout.turn_of(self.door(client));
-        // A flat ring of few nodes has wide gaps at its top and bottom, where no carts stand.
-        let wanted = if self.frame.is_flat && self.seats.nodes.len() <= 6 {
+        // No carts stand above or below a low ring, so a way in costs least there.
+        let prefers_poles =
+            self.frame.banner.is_some() || self.frame.is_flat && self.seats.nodes.len() <= 6;
+        let wanted = if prefers_poles {
             toward + 0.5 * shorter_way(2.0 * toward, 0.0) / 2.0
         } else {
             toward
