@@ -189,8 +189,6 @@ impl Preparing<'_> {
                 }
                 _ => None,
             })
-            // On the ring, a cross belongs to the shown request's story.
-            .filter(|(lost, _)| self.ring.is_none() || lost.label != FlightLabel::Handoff)
             .collect()
     }
 }

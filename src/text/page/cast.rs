@@ -145,7 +145,7 @@ pub(crate) fn saved_at(second: u64) -> [String; 2] {
 
 pub(crate) fn without_quorum(carts: usize) -> Texts {
     let carts = log::many(carts, "cart");
-    vec![format!("no quorum: {carts}"), format!("{carts} fail")]
+    vec![format!("no quorum: {carts}"), "no quorum".to_owned()]
 }
 
 pub(crate) fn power_button(node: &str, state: NodeState) -> String {

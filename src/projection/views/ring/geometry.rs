@@ -112,7 +112,7 @@ impl Geometry {
             layout.clients[client] = Area {
                 left: layout.units(GAP + (at % columns) as f64 * (BENCH_CARD.x + GAP)),
                 top: layout.region.bottom()
-                    + layout.units((at / columns) as f64 * (BENCH_CARD.y + GAP)),
+                    + layout.units(GAP - 1.0 + (at / columns) as f64 * (BENCH_CARD.y + GAP)),
                 width: layout.units(BENCH_CARD.x),
                 height: layout.units(BENCH_CARD.y),
             };

@@ -89,7 +89,7 @@ impl Geometry {
         let is_top = room.middle().y < center.y;
         let down = match self.client_forms[client] {
             ClientForm::Name => {
-                return Point { y: layout.region.bottom() - layout.units(GAP_SMALL), ..center }
+                return Point { y: layout.region.bottom() + layout.units(GAP_SMALL), ..center }
                     .into();
             }
             _ if is_top && self.frame.banner.is_some() => {
@@ -186,10 +186,12 @@ impl Geometry {
     fn leaves_room(&self, way: &[PointF], node: usize) -> bool {
         let layout = &self.layout;
         let size = Size { width: layout.units(82.0), height: layout.units(48.0) };
+        let mut fixtures = layout.clients.clone();
+        fixtures.extend(self.frame.banner);
         let outside = Outside {
             geometry: self,
             around: layout.nodes[node],
-            taken: [&layout.clients, &corridor(way)],
+            taken: [&fixtures, &corridor(way)],
             reach: Reach::Near,
         };
         outside.find(&[Block { size, level: size.height / 2, is_row: false }]).is_some()

@@ -41,6 +41,8 @@ pub(super) enum Reach {
     Near,
     /// At the end of a tether.
     Far,
+    /// Wherever there is room, rather than lose a clock.
+    Anywhere,
 }
 
 pub(super) struct Outside<'a> {
@@ -136,7 +138,11 @@ impl Outside<'_> {
         let geometry = self.geometry;
         let layout = &geometry.layout;
         let own = clearance(area, self.around) / layout.scale;
-        let reach = if self.reach == Reach::Near { 22.0 } else { 75.0 };
+        let reach = match self.reach {
+            Reach::Near => 22.0,
+            Reach::Far => 75.0,
+            Reach::Anywhere => f64::MAX,
+        };
         let padded = area.grown(layout.units(GAP_SMALL));
         if own > reach
             || !layout.region.contains(padded)

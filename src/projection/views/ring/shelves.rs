@@ -56,7 +56,7 @@ impl Style {
 }
 
 /// The fullest comes first.
-const STYLES: [Style; 16] = [
+const STYLES: [Style; 18] = [
     style(TEXT_LARGE, 124.0, Listing::Whole, 3),
     style(TEXT, 92.0, Listing::Whole, 3),
     style(TEXT_SMALL, 60.0, Listing::Whole, 3),
@@ -71,6 +71,8 @@ const STYLES: [Style; 16] = [
     style(TEXT_SMALL, 90.0, Listing::Difference, 2).silent().flat(),
     style(TEXT_SMALL, 80.0, Listing::Least, 2).brief(),
     style(TEXT_SMALL, 50.0, Listing::Least, 2).brief(),
+    style(TEXT_SMALL, 130.0, Listing::Least, 2).silent(),
+    style(TEXT_SMALL, 64.0, Listing::Least, 2).silent(),
     style(TEXT_SMALL, 50.0, Listing::Least, 1).brief(),
     style(TEXT_SMALL, 0.0, Listing::Least, 0).brief(),
 ];
@@ -105,7 +107,11 @@ pub(super) fn draw(geometry: &Geometry, facts: &Facts, taken: &[Area]) -> Vec<Ve
         let tenant = &mut tenants[at];
         let Some(shelf) = Shelf::of(layout, facts, tenant, *style) else { return false };
         // Smaller type is better than a long tether, but that is better than leaving something out.
-        let reach = if style.note == NoteLength::Full { Reach::Near } else { Reach::Far };
+        let reach = match (style.note, style.chip.listing) {
+            (NoteLength::Full, _) => Reach::Near,
+            (NoteLength::Silent, Listing::Least) => Reach::Anywhere,
+            _ => Reach::Far,
+        };
         let outside =
             Outside { geometry, around: layout.nodes[tenant.node], taken: [&others, taken], reach };
         let Some(spot) = outside.find(&shelf.sizes()) else { return false };
@@ -131,8 +137,11 @@ pub(super) fn draw(geometry: &Geometry, facts: &Facts, taken: &[Area]) -> Vec<Ve
         false
     });
     for style in styles[..shared.unwrap_or(styles.len())].iter().rev() {
-        for at in &holders {
-            place(&mut tenants, *at, style);
+        let mut stuck = holders.clone();
+        stuck.retain(|at| !place(&mut tenants, *at, style));
+        // A neighbor that has just changed its shape may have made room.
+        for at in stuck {
+            place(&mut tenants, at, style);
         }
     }
     for at in (0..tenants.len()).filter(|at| !holders.contains(at)) {
