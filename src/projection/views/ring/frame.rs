@@ -174,6 +174,8 @@ fn plan(facts: &RingFacts, room: PointF, wants_controls: bool) -> Plan {
     }
     offer(ClientForm::Card, Corners::All, 156.0, half.min(90.0), least.max(112.0));
     if room.y >= 310.0 || room.x >= 540.0 {
+        // A band of tokens needs the room more than the cards need their third line.
+        let least = if facts.has_virtual_nodes() { least.max(100.0) } else { least };
         offer(ClientForm::Short, Corners::All, 106.0, 60.0, least);
     }
     offer(ClientForm::Row, Corners::All, 106.0, 39.0, least);

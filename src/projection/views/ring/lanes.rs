@@ -152,6 +152,8 @@ impl Geometry {
     /// Returns what a client's way would cost the nodes, in turns: it takes the room where their carts would stand.
     fn hindrance(&self, facts: &RingFacts, way: &[PointF]) -> f64 {
         let layout = &self.layout;
+        // Right under the slots' row, no way in could leave that much room.
+        let is_cramped = self.frame.banner.is_some() && self.seats.nodes.len() > 6;
         let mut sum = 0.0;
         for (node, seat) in self.seats.nodes.iter().enumerate() {
             let is_replica = facts.replicas.contains(&NodeId(narrow(node)));
@@ -170,6 +172,7 @@ impl Geometry {
             let overlap = (1.0 - nearest(shelf) / (SHELF_REACH * layout.scale)).max(0.0);
             sum += overlap * if is_replica { 0.3 } else { 0.15 };
             if is_replica
+                && !is_cramped
                 && nearest(disc) < 3.0 * SHELF_REACH * layout.scale
                 && !self.leaves_room(way, node)
             {
