@@ -41,7 +41,7 @@ pub(super) enum Reach {
     Near,
     /// At the end of a tether.
     Far,
-    /// Wherever there is room, rather than lose a clock.
+    /// Wherever there is room, rather than lose a clock or cut a short cart.
     Anywhere,
 }
 
@@ -94,6 +94,36 @@ impl Outside<'_> {
                         least = cost + more;
                         best = Some(Spot { area, flank, is_row: block.is_row, needs_tether });
                     }
+                }
+            }
+        }
+        if best.is_none() && self.reach == Reach::Anywhere {
+            self.nearest_free(blocks.first()?)
+        } else {
+            best
+        }
+    }
+
+    /// Returns the free spot nearest to the disc, anywhere outside the ring.
+    fn nearest_free(&self, block: &Block) -> Option<Spot> {
+        let layout = &self.geometry.layout;
+        let step = layout.units(STEP);
+        let steps = |length: i32| (0..length / step).map(move |at| at * step);
+        let Size { width, height } = block.size;
+        let mut best = None;
+        let mut least = f64::MAX;
+        for left in steps(layout.region.width - width) {
+            for top in steps(layout.region.height - height) {
+                let area = Area { left, top, width, height };
+                let distance = clearance(area, self.around);
+                let is_outside = self.geometry.distance_to(area) > layout.radius + layout.thickness;
+                if is_outside
+                    && (GAP * layout.scale..least).contains(&distance)
+                    && self.judge(area).is_some()
+                {
+                    let flank = if left < self.around.left { Flank::Left } else { Flank::Right };
+                    least = distance;
+                    best = Some(Spot { area, flank, is_row: block.is_row, needs_tether: true });
                 }
             }
         }

@@ -7,6 +7,7 @@ use crate::checked::narrow;
 use crate::projection::cast::cart::{Chip, ChipStyle, Listing};
 use crate::projection::cast::note::{self, Remark};
 use crate::projection::cast::{GAP_SMALL, TEXT, TEXT_LARGE, TEXT_SMALL, disc};
+use crate::projection::chip::CART_LINES_MAX;
 use crate::projection::facts::{Facts, NodeRow, StoredCart};
 use crate::projection::layout::{Layout, PointF, tenths};
 use crate::projection::route::Route;
@@ -42,6 +43,21 @@ const fn style(letters: f64, width: f64, listing: Listing, carts: usize) -> Styl
 }
 
 impl Style {
+    /// Smaller type is better than a long tether, but that is better than leaving something out.
+    fn adapted_to(mut self, carts: &[StoredCart]) -> (Self, Reach) {
+        let is_short = matches!(carts, [only] if only.value.difference.is_empty() && only.value.items.len() <= CART_LINES_MAX);
+        let reach = match (self.note, self.chip.listing) {
+            (NoteLength::Full, _) => Reach::Near,
+            (_, Listing::Difference) if is_short => {
+                self.chip.listing = Listing::Whole;
+                Reach::Anywhere
+            }
+            (NoteLength::Silent, Listing::Least) => Reach::Anywhere,
+            _ => Reach::Far,
+        };
+        (self, reach)
+    }
+
     const fn brief(self) -> Self {
         Self { note: NoteLength::Brief, ..self }
     }
@@ -105,13 +121,8 @@ pub(super) fn draw(geometry: &Geometry, facts: &Facts, taken: &[Area]) -> Vec<Ve
         let others = tenants.iter().filter(|it| it.node != tenants[at].node);
         let others: Vec<Area> = others.filter_map(|it| Some(it.placed.as_ref()?.1.area)).collect();
         let tenant = &mut tenants[at];
-        let Some(shelf) = Shelf::of(layout, facts, tenant, *style) else { return false };
-        // Smaller type is better than a long tether, but that is better than leaving something out.
-        let reach = match (style.note, style.chip.listing) {
-            (NoteLength::Full, _) => Reach::Near,
-            (NoteLength::Silent, Listing::Least) => Reach::Anywhere,
-            _ => Reach::Far,
-        };
+        let (style, reach) = style.adapted_to(&tenant.row.carts);
+        let Some(shelf) = Shelf::of(layout, facts, tenant, style) else { return false };
         let outside =
             Outside { geometry, around: layout.nodes[tenant.node], taken: [&others, taken], reach };
         let Some(spot) = outside.find(&shelf.sizes()) else { return false };
