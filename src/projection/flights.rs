@@ -320,7 +320,8 @@ pub fn pill_size(layout: &Layout, text: &str) -> (i32, i32) {
 #[deprecated(note = "the stage scales its pills; use their sizes from the scene")]
 #[doc(hidden)]
 pub fn pill_width(text: &str) -> i32 {
-    Font { size: LETTERS, weight: PILL_WEIGHT }.width(text) + tenths(2.0 * PILL_PADDING)
+    const RELEASED_PADDING: f64 = 9.0;
+    Font { size: LETTERS, weight: PILL_WEIGHT }.width(text) + tenths(2.0 * RELEASED_PADDING)
 }
 
 fn is_background(flight: &sim::Flight) -> bool {

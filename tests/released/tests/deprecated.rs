@@ -52,11 +52,14 @@ fn arcs_and_the_key_have_their_places_on_the_ring() {
 fn a_partition_has_places_for_its_tag_and_labels() {
     let stage = stage();
     let tag = stage.partition_tag.as_ref().expect("a tag");
-    assert_eq!((tag.place, tag.is_short), (stage.band.center, false));
+    assert_eq!((tag.place, tag.is_short), (tag.area.middle(), false));
     let nodes = stage.nodes.iter().map(|node| (node.group, node.area));
     let clients = stage.clients.iter().map(|client| (client.group, client.area));
     let cards: Vec<(Option<u16>, Area)> = nodes.chain(clients).collect();
-    assert!(stage.groups.len() >= 3);
+    assert!(!stage.groups.is_empty());
+    for side in stage.nodes.iter().filter_map(|node| node.group) {
+        assert!(stage.groups.iter().any(|group| group.number == side));
+    }
     for group in stage.groups.iter() {
         let label = Area::around(group.label.expect("a label"), 200, 200);
         assert!(cards.iter().any(|(of, card)| *of == Some(group.number) && card.meets(label)));

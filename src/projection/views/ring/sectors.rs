@@ -77,7 +77,10 @@ impl Geometry {
             if let Some(side) = side
                 && !polygon.is_empty()
             {
-                grounds.push(ground(grounds.len(), side, layout.nodes[node], polygon));
+                // A sector has more room for a label than its first disc.
+                let disc = layout.nodes[node];
+                let room = Area::around(disc.middle(), 3 * disc.width, disc.height);
+                grounds.push(ground(grounds.len(), side, room, polygon));
             }
         };
         if sectors.borders.is_empty() {
