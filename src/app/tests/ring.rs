@@ -108,7 +108,7 @@ fn the_marks_agree_with_the_trace_in_random_runs() {
     assert!(seen.iter().all(|count| *count > seeds), "the runs are too tame: {seen:?}");
 }
 
-/// Plays a script on six evenly spaced nodes, of which B, C and D keep the cart.
+/// Plays a script on six evenly spaced nodes. B, C and D keep the cart.
 fn six_nodes(script: Value) -> (History, Stage) {
     let cluster = json!({"preset": "dynamo", "nodes": 6, "ring": {"from": 0, "to": 119}, "positions": {KEY: 10}});
     at_end(

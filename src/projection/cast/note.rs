@@ -69,7 +69,7 @@ fn duty(facts: &Facts, row: &NodeRow) -> Option<Texts> {
     if !row.hints_for.is_empty() {
         Some(words::hint_for(&facts.names(&row.hints_for)))
     } else if row.has_mixed_carts() {
-        // Each cart says whom it's for.
+        // Each cart names its replica.
         None
     } else if !row.keeps_for.is_empty() {
         let texts = if has_own { words::hint_for } else { words::kept_for };
