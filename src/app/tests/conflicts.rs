@@ -95,4 +95,7 @@ fn a_put_after_a_timed_out_one_names_it_as_the_sibling() {
         *headline(&model),
         log::conflict(node, key, 2, log::ConflictCause::Unconfirmed(put))
     );
+    let resolved = log::own_siblings_replaced(put, 2);
+    request(&mut model, ALICE, ClientMsg::Put);
+    assert_eq!(*headline(&model), resolved);
 }

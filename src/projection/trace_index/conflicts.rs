@@ -62,8 +62,14 @@ impl TraceIndex {
             return;
         };
         let (op, restored) = (merge.op, returned_items(&self.ledger, merge));
+        let is_own = |write| self.ledger.get(write).is_some_and(|it| it.client == merge.client);
+        let wrote_all = before.is_some_and(|it| it.siblings.iter().all(|it| is_own(it.origin)));
+        let previous =
+            self.ledger.before(op).rfind(|it| it.client == merge.client && it.key == key);
+        let needed_no_get = wrote_all && previous.is_some_and(|it| it.is_write());
         let Some(named) = self.attach_event(context, op) else { return };
         let text = match restored.is_empty() {
+            true if needed_no_get => log::own_siblings_replaced(named.ask, had),
             true => log::conflict_merged(context.node(node), named.ask, narrow::<u32>(had)),
             false => log::merged_and_restored(named.ask, had, &restored),
         };

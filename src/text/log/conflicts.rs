@@ -62,6 +62,13 @@ pub fn conflict_merged(node: &str, ask: RequestSubject<'_>, siblings: u32) -> St
     format!("Resolved: {node} has one version again. {} replaces {siblings} siblings.", ask.of())
 }
 
+pub(crate) fn own_siblings_replaced(ask: RequestSubject<'_>, siblings: usize) -> String {
+    let client = ask.client;
+    format!(
+        "Resolved without a get. {client} wrote the {siblings} siblings, so the last put's reply gave {client} their context."
+    )
+}
+
 pub(crate) fn merged_and_restored(
     ask: RequestSubject<'_>,
     siblings: usize,
