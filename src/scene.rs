@@ -43,7 +43,7 @@ pub use branches::{BranchPanel, BranchRow};
 pub use cards::*;
 pub(crate) use cast::{Cast, NodeLook, Piece, PowerButton, QuorumResult, Subject};
 pub(crate) use compare::{Measure, SettingCell, SettingsTable};
-pub(crate) use css::polyline;
+pub(crate) use css::{curved_line, polyline};
 pub use css::{point_attr, push_point, px};
 pub use drawing::{Anchor, Area, Label, Mark};
 pub use first_minute::{Beat, FirstMinuteScene};

@@ -3,7 +3,7 @@
 use super::layout::PointF;
 use super::route::Route;
 use crate::checked::truncate;
-use crate::scene::{Point, polyline};
+use crate::scene::{Point, curved_line, polyline};
 use std::rc::Rc;
 
 /// The distance between two points, in CSS pixels. At this length, the corners between them don't show.
@@ -86,6 +86,6 @@ impl Curve {
     pub fn arrow(&self, head: f64) -> String {
         let last = self.piece(1.0);
         let barb = |side: f64| last.beside(last.to, -head, 0.5 * head * side).point();
-        polyline(&self.0) + &polyline(&[barb(1.0), last.to.point(), barb(-1.0)])
+        curved_line(&self.0) + &polyline(&[barb(1.0), last.to.point(), barb(-1.0)])
     }
 }

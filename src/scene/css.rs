@@ -25,6 +25,32 @@ pub fn push_point(text: &mut String, point: Point) {
     push_px(text, point.y);
 }
 
+/// Like [`polyline`], but leaves out the points that change the line by less than a quarter of a pixel. Trails are
+/// written and parsed on every frame.
+pub(crate) fn curved_line(points: &[Point]) -> String {
+    let mut kept = Vec::new();
+    let mut last = 0;
+    for (at, point) in points.iter().enumerate() {
+        let is_needed =
+            |next: &Point| is_off_line(points[(last + at).div_ceil(2)], points[last], *next);
+        if at == 0 || at - last == SKIPPED_MAX || points.get(at + 1).is_none_or(is_needed) {
+            kept.push(*point);
+            last = at;
+        }
+    }
+    polyline(&kept)
+}
+
+/// Only the middle of a skipped stretch is checked, so a longer one could hide an S-bend.
+const SKIPPED_MAX: usize = 8;
+
+fn is_off_line(point: Point, from: Point, to: Point) -> bool {
+    let across = to.x - from.x;
+    let down = to.y - from.y;
+    let area = (point.x - from.x) * down - (point.y - from.y) * across;
+    2 * area.abs() > 5 * across.abs().max(down.abs())
+}
+
 /// Returns the SVG path through these points.
 pub(crate) fn polyline(points: &[Point]) -> String {
     let mut path = String::new();

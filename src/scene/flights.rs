@@ -1,6 +1,6 @@
 //! In-flight messages on the stage.
 
-use super::{Point, RequestKind, RequestOutcome, VersionLetter, polyline};
+use super::{Point, RequestKind, RequestOutcome, VersionLetter, curved_line, polyline};
 use std::rc::Rc;
 
 pub use crate::dynamo::message::MessageRole as FlightRole;
@@ -25,7 +25,7 @@ impl FlightPath {
         if self.curve.is_empty() {
             return polyline(&[self.ends[0], self.from, self.to, self.ends[1]]);
         }
-        polyline(&self.curve)
+        curved_line(&self.curve)
     }
 
     /// Returns the way that a message at `place` has come, as an SVG path.
@@ -33,7 +33,7 @@ impl FlightPath {
         let away =
             |at: &usize| (self.curve[*at].x - place.x).abs() + (self.curve[*at].y - place.y).abs();
         match (0..self.curve.len()).min_by_key(away) {
-            Some(nearest) => polyline(&[&self.curve[..nearest], &[place]].concat()),
+            Some(nearest) => curved_line(&[&self.curve[..nearest], &[place]].concat()),
             None => polyline(&[self.from, place]),
         }
     }

@@ -26,6 +26,7 @@ mod knob;
 mod light;
 mod links;
 mod marks;
+mod moving;
 mod node_button;
 mod node_list;
 mod node_menu;
@@ -50,7 +51,7 @@ use node_menu::NodeMenu;
 use partition_button::PartitionButton;
 use pieces::{ArrowLayer, Pieces};
 use power_buttons::PowerButtons;
-use shapes::{Depth, ShapeLayer, StageButtons, TripLayer};
+use shapes::{Countdown, Depth, ShapeLayer, StageButtons, TripLayer};
 use trails::TrailLayer;
 
 type Clients = (Vec<Rc<ClientPanel>>, Vec<Rc<Draft>>);
@@ -58,7 +59,7 @@ type Clients = (Vec<Rc<ClientPanel>>, Vec<Rc<Draft>>);
 /// The ID of an element whose height equals the presenter view's minimum font size.
 const LEAST_LETTERS: &str = "least-letters";
 
-#[derive(Properties, PartialEq)]
+#[derive(Clone, Properties, PartialEq)]
 pub(crate) struct StageProps {
     pub stage: scene::Stage,
     /// The clients and their carts. Set only in the workbench.
@@ -83,6 +84,11 @@ pub(crate) struct StageProps {
 
 #[component]
 pub(crate) fn Stage(props: &StageProps) -> Html {
+    moving::provide(&props.stage, &|stage| html! { <StillStage {stage} ..props.clone() /> })
+}
+
+#[component]
+fn StillStage(props: &StageProps) -> Html {
     let link = use_link();
     let is_workbench = props.clients.is_some();
     let is_desk = use_media(DESK);
@@ -165,7 +171,7 @@ pub(crate) fn PlainStage(props: &PlainStageProps) -> Html {
     let room = use_room(false, false, false);
     let drawn = html! {
         <div class={classes!(stage_class(&props.stage), "is-plain")} ~style={overflow_style(&props.stage)} data-testid="stage" data-view={props.stage.view.name()}>
-            { picture(&props.stage, &props.light, None) }
+            { moving::provide(&props.stage, &|still| picture(&still, &props.light, None)) }
             <div>{ for props.on_node.iter().map(|on_node| node_button::plain_buttons(&props.stage.nodes, on_node)) }</div>
         </div>
     };
@@ -203,7 +209,7 @@ pub(crate) struct ForkStageProps {
 #[component]
 pub(crate) fn ForkStage(props: &ForkStageProps) -> Html {
     let room = use_room(false, false, true);
-    let drawn = html! { <div class={stage_class(&props.stage)} ~style={overflow_style(&props.stage)}>{ picture(&props.stage, &props.light, None) }</div> };
+    let drawn = html! { <div class={stage_class(&props.stage)} ~style={overflow_style(&props.stage)}>{ moving::provide(&props.stage, &|still| picture(&still, &props.light, None)) }</div> };
     in_room(room, &props.stage, drawn)
 }
 
@@ -225,21 +231,20 @@ fn picture(stage: &scene::Stage, light: &Spotlight, onclick: Option<Callback<Mou
                 <g class={classes!("ring", light.panels.contains(&LessonPanel::Key).then_some("is-explained"))}>
                     { shapes(Depth::Below) }
                     <LightLayer light={light.clone()} nodes={stage.nodes.clone()} clients={stage.clients.clone()} />
-                    <TripLayer trips={stage.trips.clone()} />
+                    <TripLayer />
                     <ArrowLayer arrows={stage.cast.arrows.clone()} />
                     <WireLayer flight_paths={if stage.is_crowded { Rc::default() } else { stage.flight_paths.clone() }} />
-                    <TrailLayer is_crowded={stage.is_crowded} flights={stage.flights.clone()} places={stage.places.clone()}
-                        flight_paths={stage.flight_paths.clone()} />
+                    <TrailLayer />
                     <LinkLayer links={stage.links.clone()} />
                     { shapes(Depth::Above) }
                     <g>{ for has_causes.then(|| causes::arrows(stage, light)) }</g>
                     <g class="ring-hub"><Pieces pieces={stage.cast.hub.clone()} size={stage.size} /></g>
-                    <g class="countdown">{ for stage.countdown.iter().map(|shape| marks::marks(&shape.marks)) }</g>
+                    <Countdown />
                     <g class="ring-middle" data-leads-to={press::TO_KEY}>{ for stage.middle.iter().map(marks::label) }</g>
                 </g>
                 <g>{ for has_buttons.then(|| shapes(Depth::Buttons)) }</g>
-                <g>{ for stage.is_crowded.then(|| html! { <DotLayer flights={stage.flights.clone()} places={stage.places.clone()} /> }) }</g>
-                <FlightLayer letters={stage.letters} flights={stage.flights.clone()} places={stage.places.clone()} />
+                <g>{ for stage.is_crowded.then(|| html! { <DotLayer /> }) }</g>
+                <FlightLayer letters={stage.letters} />
                 <TagLayer tag={stage.partition_tag.clone()} />
                 <LinkWords links={stage.links.clone()} />
                 <NodeLayer size={stage.size} nodes={stage.nodes.clone()} cast={stage.cast.clone()} />

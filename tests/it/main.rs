@@ -85,6 +85,7 @@ mod stage_cards;
 mod stage_data;
 mod stage_room;
 mod stale;
+mod styles;
 mod system;
 mod timeline;
 mod tolerance;

@@ -5,7 +5,7 @@ use crate::dynamo::ids::Endpoint;
 use crate::projection::curve::Curve;
 use crate::projection::facts::Hop;
 use crate::projection::layout::Layout;
-use crate::scene::{Area, End, FlightRole, Piece, Point, Role, Subject, polyline};
+use crate::scene::{Area, End, FlightRole, Piece, Point, Role, Subject, curved_line, polyline};
 use std::rc::Rc;
 
 const HEAD: f64 = 6.5;
@@ -28,7 +28,7 @@ pub(crate) fn draw(layout: &Layout, hop: &Hop, curve: &Curve) -> Piece {
             polyline(&[-1, 1].map(|way| Point { x: tip.x + way * arm, y: tip.y + way * rise }))
         };
         let cross = Role::LossMark.path(stroke(arm) + &stroke(-arm));
-        vec![role.path(polyline(&curve.0)), circle(Role::LossMark, area), cross]
+        vec![role.path(curved_line(&curve.0)), circle(Role::LossMark, area), cross]
     } else {
         vec![role.path(curve.arrow(HEAD * layout.scale))]
     };

@@ -156,7 +156,7 @@ fn Footer(props: &FooterProps) -> Html {
         html! {
             <p class="strip-latency">
                 <span>{ words::PUT }{ " " }<i></i>{ words::TYPICAL }{ " " }<b translate="no">{ typical }</b></span>{ " " }
-                <span><i></i><span class="is-long">{ long }</span><span class="is-short">{ short }</span>{ " " }<b translate="no">{ p99 }</b></span>
+                <span class="strip-slowest"><i></i><span class="is-long">{ long }</span><span class="is-short">{ short }</span>{ " " }<b translate="no">{ p99 }</b></span>
             </p>
         }
     });

@@ -84,7 +84,7 @@ pub(crate) fn ThinTransport(props: &ThinTransportProps) -> Html {
 fn unfold(is_unfolded: bool, onclick: Callback<MouseEvent>) -> Html {
     html! {
         <button class="button is-quiet unfold" aria-expanded={aria_bool(is_unfolded)} aria-label={page::lesson::TIMELINE}
-            data-testid="unfold-timeline" {onclick}><span>{ page::lesson::TIMELINE }</span></button>
+            data-testid="unfold-timeline" {onclick}><span class="unfold-word">{ page::lesson::TIMELINE }</span></button>
     }
 }
 

@@ -1,27 +1,21 @@
 //! Draws messages as dots on a crowded stage. All dots of one role share a path, because moving a thousand
 //! elements per frame is too slow.
 
+use super::moving::{Moving, use_moving};
 use crate::app::ViewMsg;
 use crate::scene::{FlightGlyph, FlightRole, FlightShape, Point};
 use crate::ui::attributes::{ROLES, dot, role_class};
 use crate::ui::browser;
 use crate::ui::link::use_link;
-use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
-#[derive(Properties, PartialEq)]
-pub(crate) struct DotLayerProps {
-    pub flights: Rc<[FlightGlyph]>,
-    /// One position per flight.
-    pub places: Rc<[Point]>,
-}
-
 /// Draws the dots. A click selects the nearest message.
 #[component]
-pub(crate) fn DotLayer(props: &DotLayerProps) -> Html {
+pub(crate) fn DotLayer() -> Html {
+    let moving = &use_moving();
     let link = use_link();
-    let all = (props.flights.clone(), props.places.clone());
+    let all = (moving.flights.clone(), moving.places.clone());
     let onclick = use_callback((link, all), |event: MouseEvent, (link, (flights, places))| {
         let pressed = place_of(&event).and_then(|place| nearest(flights, places, place));
         if let Some(id) = pressed {
@@ -30,14 +24,15 @@ pub(crate) fn DotLayer(props: &DotLayerProps) -> Html {
     });
     let dots = |role: &FlightRole| {
         let class = classes!("dots", role_class(*role));
-        html! { <path {class} d={path(props, *role)} /> }
+        html! { <path {class} d={path(moving, *role)} /> }
     };
     html! { <g {onclick}>{ for ROLES.iter().map(dots) }</g> }
 }
 
-fn path(props: &DotLayerProps, role: FlightRole) -> String {
+fn path(moving: &Moving, role: FlightRole) -> String {
     let mut path = String::new();
-    for (_, place) in dots(&props.flights, &props.places).filter(|(flight, _)| flight.role == role)
+    for (_, place) in
+        dots(&moving.flights, &moving.places).filter(|(flight, _)| flight.role == role)
     {
         dot(&mut path, *place);
     }

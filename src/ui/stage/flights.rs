@@ -1,6 +1,7 @@
 //! Draws messages and their paths. Both re-render only when a message appears or disappears.
 
 use super::flight_positions::FlightPositions;
+use super::moving::use_moving;
 use crate::app::ViewMsg;
 use crate::scene::{
     FlightGlyph, FlightLabel, FlightPath, FlightShape, FlightStatus, Point, RequestOutcome, px,
@@ -31,9 +32,6 @@ fn flight_path(flight_path: &FlightPath) -> Html {
 pub(crate) struct FlightLayerProps {
     /// The font size, in tenths of a CSS pixel.
     pub letters: i32,
-    pub flights: Rc<[FlightGlyph]>,
-    /// One position per flight.
-    pub places: Rc<[Point]>,
 }
 
 /// Renders the messages when the list changes, and moves them with `FlightPositions` in between.
@@ -42,7 +40,9 @@ pub(crate) fn FlightLayer(props: &FlightLayerProps) -> Html {
     let layer = use_node_ref();
     let positions = use_mut_ref(FlightPositions::default);
     let shown = layer.clone();
-    let (flights, places) = (props.flights.clone(), props.places.clone());
+    let moving = use_moving();
+    let flights = moving.flights.clone();
+    let places = moving.places.clone();
     let drawn_at = use_memo(flights.clone(), |_| places.clone());
     use_effect_with((flights.clone(), places), move |(flights, places)| {
         if let Some(layer) = shown.cast::<Element>() {

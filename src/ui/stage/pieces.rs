@@ -48,7 +48,7 @@ fn offset(from: Point, to: Point) -> String {
 #[component]
 pub(super) fn Pieces(props: &PiecesProps) -> Html {
     let PiecesProps { pieces, size, anchor } = props;
-    let before = use_mut_ref(|| None::<Rc<[Piece]>>).replace(Some(Rc::clone(pieces)));
+    let before = Before(use_mut_ref(|| None).replace(Some(Rc::clone(pieces))));
     let piece = |(at, piece): (usize, &Piece)| {
         html! { <PieceView key={identity(pieces, at)} piece={piece.clone()} size={*size} anchor={*anchor} before={before.clone()} /> }
     };
@@ -60,17 +60,27 @@ struct PieceViewProps {
     piece: Piece,
     size: Size,
     anchor: Point,
-    /// The previous picture's pieces. In the first picture, nothing moves.
-    before: Option<Rc<[Piece]>>,
+    before: Before,
+}
+
+/// The previous picture's pieces. In the first picture, nothing moves.
+#[derive(Clone)]
+struct Before(Option<Rc<[Piece]>>);
+
+/// A piece reads them only when it appears, so they are no reason to render it again.
+impl PartialEq for Before {
+    fn eq(&self, _: &Self) -> bool {
+        true
+    }
 }
 
 #[component]
 fn PieceView(props: &PieceViewProps) -> Html {
     let Piece { subject, area, origin, .. } = &props.piece;
     let entrance =
-        use_memo((), |()| props.before.as_ref().and(*origin).map(|it| offset(it, area.middle())));
+        use_memo((), |()| props.before.0.as_ref().and(*origin).map(|it| offset(it, area.middle())));
     let merged = use_memo((), |()| {
-        merged_siblings(&props.piece, props.before.as_deref().unwrap_or_default())
+        merged_siblings(&props.piece, props.before.0.as_deref().unwrap_or_default())
     });
     // Only carts make way for each other. A note's words change in place.
     let place = match subject {

@@ -2,6 +2,7 @@
 
 use super::knob::knob;
 use super::marks::marks;
+use super::moving::MovingShapes;
 use super::node_button::over;
 use super::press::{TO_DOTS, TO_KEY, to_hash, to_node};
 use crate::app::{ClusterMsg, HistoryMsg, LoadMsg, Msg, ViewMsg, WhyMsg};
@@ -38,14 +39,16 @@ pub(super) fn ShapeLayer(props: &ShapeLayerProps) -> Html {
     html! { <g class="view-drawing">{ shapes }</g> }
 }
 
-#[derive(Properties, PartialEq)]
-pub(super) struct TripLayerProps {
-    pub trips: Rc<[Shape]>,
+#[component]
+pub(super) fn TripLayer() -> Html {
+    let moving: Rc<MovingShapes> = use_context().unwrap_or_default();
+    html! { <g class="view-drawing trips">{ for moving.trips.iter().map(shape) }</g> }
 }
 
 #[component]
-pub(super) fn TripLayer(props: &TripLayerProps) -> Html {
-    html! { <g class="view-drawing trips">{ for props.trips.iter().map(shape) }</g> }
+pub(super) fn Countdown() -> Html {
+    let moving: Rc<MovingShapes> = use_context().unwrap_or_default();
+    html! { <g class="countdown">{ for moving.countdown.iter().map(|it| marks(&it.marks)) }</g> }
 }
 
 fn shape(shape: &Shape) -> Html {

@@ -1,26 +1,17 @@
 //! Draws a trail behind each message to show its direction. Trails change every frame, so all trails of one
 //! kind share a path.
 
-use crate::scene::{FlightGlyph, FlightPath, FlightRole, FlightStatus, Point};
+use super::moving::{Moving, use_moving};
+use crate::scene::{FlightPath, FlightRole, FlightStatus};
 use crate::ui::attributes::{ROLES, role_class};
-use std::rc::Rc;
 use yew::prelude::*;
 
-#[derive(Properties, PartialEq)]
-pub(crate) struct TrailLayerProps {
-    /// Hundreds of curved trails would hide the ring.
-    pub is_crowded: bool,
-    pub flights: Rc<[FlightGlyph]>,
-    /// One position per flight.
-    pub places: Rc<[Point]>,
-    pub flight_paths: Rc<[FlightPath]>,
-}
-
 #[component]
-pub(crate) fn TrailLayer(props: &TrailLayerProps) -> Html {
+pub(crate) fn TrailLayer() -> Html {
+    let moving = &use_moving();
     let kinds = ROLES.into_iter().flat_map(|role| [(role, false), (role, true)]);
     let trails = kinds.enumerate().filter_map(|(key, (role, is_lost))| {
-        let path = Some(ways(props, role, is_lost)).filter(|path| !path.is_empty())?;
+        let path = Some(ways(moving, role, is_lost)).filter(|path| !path.is_empty())?;
         let class = format!("trail {}{}", role_class(role), if is_lost { " is-lost" } else { "" });
         Some(html! { <path {key} {class} d={path} /> })
     });
@@ -28,14 +19,15 @@ pub(crate) fn TrailLayer(props: &TrailLayerProps) -> Html {
 }
 
 /// Builds the SVG path for all messages with this role and loss status.
-fn ways(props: &TrailLayerProps, role: FlightRole, is_lost: bool) -> String {
+fn ways(moving: &Moving, role: FlightRole, is_lost: bool) -> String {
     let mut path = String::new();
-    for (number, (flight, place)) in props.flights.iter().zip(&*props.places).enumerate() {
+    for (number, (flight, place)) in moving.flights.iter().zip(&*moving.places).enumerate() {
         if flight.role == role
             && !flight.is_vain_retry()
             && (flight.status == FlightStatus::Lost) == is_lost
-            && let Some(flight_path) = wire_of(&props.flight_paths, flight.id, number)
-            && (flight_path.curve.is_empty() || !props.is_crowded)
+            && let Some(flight_path) = wire_of(&moving.flight_paths, flight.id, number)
+            // Hundreds of curved trails would hide the picture.
+            && (flight_path.curve.is_empty() || !moving.is_crowded)
         {
             path += &flight_path.trail(*place);
         }

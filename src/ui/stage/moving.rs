@@ -1,0 +1,45 @@
+//! What moves between two steps. It reaches its layers as a context, so a frame renders nothing else of the stage.
+
+use crate::scene::{FlightGlyph, FlightPath, Point, Shape, Stage};
+use std::mem::take;
+use std::rc::Rc;
+use yew::prelude::*;
+
+#[derive(Default, PartialEq)]
+pub(super) struct Moving {
+    /// One position per flight.
+    pub places: Rc<[Point]>,
+    pub flights: Rc<[FlightGlyph]>,
+    pub flight_paths: Rc<[FlightPath]>,
+    pub is_crowded: bool,
+}
+
+/// A view's own moving shapes.
+#[derive(Default, PartialEq)]
+pub(super) struct MovingShapes {
+    pub trips: Rc<[Shape]>,
+    pub countdown: Rc<[Shape]>,
+}
+
+/// Calls `draw` with the stage's still parts, and provides the rest.
+pub(super) fn provide(stage: &Stage, draw: &dyn Fn(Stage) -> Html) -> Html {
+    let mut still = stage.clone();
+    let moving = Moving {
+        places: take(&mut still.places),
+        flights: take(&mut still.flights),
+        flight_paths: Rc::clone(&still.flight_paths),
+        is_crowded: still.is_crowded,
+    };
+    let shapes =
+        MovingShapes { trips: take(&mut still.trips), countdown: take(&mut still.countdown) };
+    html! {
+        <ContextProvider<Rc<Moving>> context={Rc::new(moving)}>
+            <ContextProvider<Rc<MovingShapes>> context={Rc::new(shapes)}>{ draw(still) }</ContextProvider<Rc<MovingShapes>>>
+        </ContextProvider<Rc<Moving>>>
+    }
+}
+
+#[hook]
+pub(super) fn use_moving() -> Rc<Moving> {
+    use_context().unwrap_or_default()
+}
