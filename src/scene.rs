@@ -41,7 +41,9 @@ mod why;
 pub(crate) use crate::stage_view::Chart;
 pub use branches::{BranchPanel, BranchRow};
 pub use cards::*;
-pub(crate) use cast::{Cast, NodeLook, Piece, PowerButton, QuorumResult, Subject};
+pub(crate) use cast::{
+    Cast, NodeLook, OTHER_REQUESTS_ROW, Piece, PowerButton, QuorumResult, Subject,
+};
 pub(crate) use compare::{Measure, SettingCell, SettingsTable};
 pub(crate) use css::{curved_line, polyline};
 pub use css::{point_attr, push_point, px};

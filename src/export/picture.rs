@@ -29,15 +29,20 @@ pub struct Paint {
     pub stroke: Option<(Color, i32)>,
     /// Alternating dash and gap lengths in pixels. Empty for a solid line.
     pub dashes: &'static [u8],
+    /// Whether what is behind the fill shows through it.
+    pub(crate) is_translucent: bool,
 }
 
 impl Paint {
+    /// The opacity of a translucent fill.
+    pub(crate) const TINT: f64 = 0.14;
+
     pub(super) fn solid(color: Color) -> Self {
-        Self { fill: Some(color), stroke: None, dashes: &[] }
+        Self { fill: Some(color), stroke: None, dashes: &[], is_translucent: false }
     }
 
     pub(super) fn line(color: Color, width: i32) -> Self {
-        Self { fill: None, stroke: Some((color, width)), dashes: &[] }
+        Self { fill: None, stroke: Some((color, width)), dashes: &[], is_translucent: false }
     }
 
     pub(super) fn filled(self, color: Color) -> Self {

@@ -36,6 +36,9 @@ fn element(figure: &Figure) -> String {
 
 fn attributes(paint: &Paint) -> String {
     let mut out = paint.fill.map(|color| format!(" fill=\"{color}\"")).unwrap_or_default();
+    if paint.is_translucent {
+        out += &format!(" fill-opacity=\"{}\"", Paint::TINT);
+    }
     if let Some((color, width)) = paint.stroke {
         out += &format!(" stroke=\"{color}\" stroke-width=\"{}\"", px(width));
     }

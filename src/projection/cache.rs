@@ -7,20 +7,19 @@ mod stage;
 use super::facts::Facts;
 use super::flights::{Prepared, Preparing, is_crowd, make_room};
 use super::headline::Headlines;
-use super::labels::Labels;
-use super::layout::{Contents, Layout, Sides};
+use super::layout::Layout;
+use super::links;
 use super::live_versions::LiveVersions;
 use super::nodes;
 use super::partition::Groups;
+use super::picture::Picture;
 use super::request::RequestView;
-use super::ring::has_ring;
-use super::route::Route;
 use super::shop::{self, StripCache};
 use super::stale::stale_read;
 use super::timeline::{FoldedTime, TimelineDrawing, TimelineKey, times_of};
 use super::trace_index::TraceIndex;
 use super::view::{Selection, View};
-use super::views::{self, Arranged, Moment, ViewCache};
+use super::views::{self, Moment, ViewCache};
 use super::{
     client_card, clients, message_panel, network, panels, partition, version_graph, waits,
 };
@@ -35,7 +34,8 @@ use crate::sim::ledger::Ledger;
 use crate::sim::world::World;
 use crate::time::SimTime;
 use share::{share_panels, share_stage};
-use stage::{Cards, empty_stage, glyphs};
+use stage::still_stage;
+use std::ops::Range;
 use std::rc::Rc;
 
 /// Maximum number of log lines in a scene.
@@ -66,11 +66,12 @@ struct StepPicture {
     /// When this entry expires even if no event occurs, for example because a node is no longer suspected.
     until: Option<SimTime>,
     since: SimTime,
-    arranged: Arranged,
+    picture: Rc<Picture>,
+    /// From the shown request's start to its time-out, while it waits.
+    wait: Option<Range<SimTime>>,
     /// What the labels of messages may not cover.
     obstacles: Vec<Area>,
     prepared: Vec<Prepared>,
-    cut: Vec<Route>,
     stage: Stage,
     live: LiveVersions,
     lost: Vec<OpId>,
@@ -137,16 +138,11 @@ impl SceneCache {
         let mut flights: Vec<FlightGlyph> =
             prepared.iter().map(|one| one.flight(selected)).collect();
         let mut places: Vec<Point> = prepared.iter().map(|one| one.place(view.time)).collect();
-        make_room(
-            &mut flights,
-            &places,
-            prepared,
-            step.arranged.layout.stage(),
-            &step.obstacles,
-            view.time,
-        );
+        make_room(&mut flights, &places, prepared, step.picture.layout().stage(), &step.obstacles);
         stage.is_crowded = is_crowd(&flights);
-        let lost = self.lost(view, &step);
+        let mut lost = self.lost(view, &step);
+        // A retry leaves nothing behind, unless a lesson is playing it.
+        lost.retain(|(one, _)| self.extras.focus.is_lesson || !one.flight(None).is_vain_retry());
         flights.extend(lost.iter().map(|(one, _)| one.flight(selected)));
         places.extend(lost.iter().map(|(one, at)| one.place(*at)));
         if !lost.is_empty() {
@@ -161,11 +157,15 @@ impl SceneCache {
         if let Some(shop) = shop::on_stage(view.history)
             .filter(|shop| shop.is_busy() && stage.view == StageView::Ring)
         {
-            stage.trips =
-                shop::trips(shop, &step.arranged.layout, step.arranged.geometry(), view.time);
+            stage.trips = shop::trips(
+                shop,
+                step.picture.layout(),
+                step.picture.ring().map(|it| &it.geometry),
+                view.time,
+            );
         }
-        if let Some(ring) = &step.arranged.ring {
-            stage.countdown = ring.countdown(view.time);
+        if let (Some(ring), Some(wait)) = (step.picture.ring(), &step.wait) {
+            stage.countdown = [ring.geometry.countdown(wait, view.time)].into();
         }
         self.flights = Some(Rc::clone(&stage.flights));
         self.step = Some(step);
@@ -175,10 +175,8 @@ impl SceneCache {
     /// Returns recently lost messages and when they were lost. They fade between steps, so they aren't
     /// cached.
     fn lost(&self, view: &View<'_>, step: &StepPicture) -> Vec<(Prepared, SimTime)> {
-        let StepPicture { arranged, cut, .. } = step;
-        let layout = &arranged.layout;
-        let ring = arranged.geometry();
-        let Some(index) = self.index.as_ref().filter(|_| layout.has_cards()) else {
+        let layout = step.picture.layout();
+        let Some(index) = self.index.as_ref().filter(|_| !layout.nodes.is_empty()) else {
             return Vec::new();
         };
         let names = view.history.world().names();
@@ -188,8 +186,7 @@ impl SceneCache {
             layout,
             obstacles: &[],
             live: &LiveVersions::default(),
-            cut,
-            ring,
+            ways: step.picture.ways(),
         }
         .lost(view.history, view.time, view.selection)
     }
@@ -198,8 +195,8 @@ impl SceneCache {
         let View { history, time: now, selection } = *view;
         let world = history.world();
         let index = self.take_index(history);
-        let (groups, contents) = (Groups::of(world), Contents::of(&index, history, selection));
-        let blank = Layout::blank(selection, contents, Sides::of(history, &groups));
+        let groups = Groups::of(world);
+        let blank = Layout::blank(selection, history);
         let key = world.names().key_or_unused(&selection.key);
 
         let versions = LiveVersions::of(&index, world, key)
@@ -209,34 +206,25 @@ impl SceneCache {
         let (live, lost, extras) = (&versions, &lost_ops[..], &self.extras);
         let moment = Moment { index: &index, history, selection, key, live, lost, now, extras };
         let facts = Rc::new(Facts::of(moment, &groups));
-        let arranged = views::draw(moment, &facts, &groups, &blank, &mut self.views);
-        let layout = &*arranged.layout;
-        let (mut labels, mut prepared, (mut nodes, mut clients)): (Labels, Vec<Prepared>, Cards) =
-            Default::default();
-        if layout.has_cards() {
-            labels = Labels::of(world, &arranged, &groups);
-            let (names, Labels { obstacles, cut, .. }) = (world.names(), &labels);
-            let preparing = Preparing {
+        let picture = views::draw(moment, &facts, &blank, &mut self.views);
+        let mut stage = still_stage(selection, &picture);
+        stage.is_partitioned = !groups.all().is_empty();
+        let mut obstacles = picture.obstacles.clone();
+        let mut prepared = Vec::new();
+        if !picture.nodes.is_empty() {
+            stage.links = Rc::new(links::marks(world, &picture, &mut obstacles));
+            let ways = picture.ways();
+            prepared = Preparing {
                 index: &index,
-                names,
-                layout,
-                obstacles,
+                names: world.names(),
+                layout: ways.layout(),
+                obstacles: &obstacles,
                 live,
-                cut,
-                ring: arranged.geometry(),
-            };
-            prepared = preparing.all(history, selection);
-            (nodes, clients) = glyphs(&arranged, &facts, has_ring(world));
+                ways,
+            }
+            .all(history, selection);
+            stage.flight_paths = flight_paths(&prepared);
         }
-        // Among the bars, a tag would seem to stand between two of them.
-        labels.partition.take_if(|_| selection.view == StageView::Load);
-        let mut stage = Stage {
-            nodes,
-            clients,
-            flight_paths: flight_paths(&prepared),
-            is_partitioned: !groups.all().is_empty(),
-            ..empty_stage(selection, &arranged, &mut labels)
-        };
         before.into_iter().for_each(|before| share_stage(&mut stage, before));
 
         let changes = [world.next_trial(now), client_card::next_change(&index, world, now)];
@@ -248,10 +236,10 @@ impl SceneCache {
             selection: selection.clone(),
             until: changes.into_iter().chain([views::next_change(selection, now)]).flatten().min(),
             since: now,
-            arranged,
-            obstacles: labels.obstacles,
+            picture,
+            wait: facts.request.as_ref().and_then(|it| it.wait.clone()),
+            obstacles,
             prepared,
-            cut: labels.cut,
             stage,
             live: versions,
             lost: lost_ops,
@@ -350,7 +338,7 @@ impl StepPicture {
             partition: Rc::new(partition::panel(world, &Groups::of(world), ends)),
             request: request_view.as_ref().map(|request_view| request(index, world, request_view)),
             headline: self
-                .arranged
+                .picture
                 .headline
                 .clone()
                 .or_else(|| Headlines { index, history, key, lost: &versions.lost }.current()),

@@ -1,6 +1,6 @@
 //! What a message carries, as texts for its pill and its arrow.
 
-use super::chip::gist;
+use super::cast::cart::CART_LINES_MAX;
 use super::live_versions::{LiveVersions, Source};
 use super::messages::label;
 use super::trace_index::TraceIndex;
@@ -83,4 +83,13 @@ pub(crate) fn arrow_texts(index: &TraceIndex, world: &World, envelope: &Envelope
     let mut texts = texts(&label, &values);
     texts.push(page::flight(&label).into_owned());
     texts
+}
+
+/// Returns the shortest text that still tells a version from its siblings. A short cart stays whole.
+fn gist(value: &HeldValue) -> String {
+    match value.telling_items() {
+        items if items.len() > CART_LINES_MAX => carts::counted_items(items, 1),
+        _ if value.difference.is_empty() => page::held(value).into_owned(),
+        items => items.join(", "),
+    }
 }

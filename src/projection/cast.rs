@@ -6,6 +6,7 @@ pub(super) mod cart;
 pub(super) mod client;
 pub(super) mod disc;
 pub(super) mod note;
+pub(super) mod shelf;
 pub(super) mod slots;
 
 /// The gap between parts of one thing, and between two things.

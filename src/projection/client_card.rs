@@ -1,11 +1,9 @@
 //! The content of a client's card: its name and the result of its last request, with the cart or the reason
 //! for failure.
 
-mod drawing;
 mod in_lesson;
 mod shoppers;
 
-pub(super) use drawing::marks;
 pub(super) use shoppers::shoppers;
 
 use super::clocks;
@@ -116,7 +114,13 @@ impl ClientCards<'_> {
 
     fn context(&self, client: &Client) -> Option<String> {
         let has_clocks = matches!(clocks::order(self.world), Order::Events | Order::Clocks);
-        if !has_clocks || self.focus.is_lesson || self.selection.key_alias.is_some() {
+        let is_untaught =
+            self.focus.is_lesson && self.selection.view != crate::scene::StageView::Versions;
+        if !has_clocks
+            || is_untaught
+            || self.selection.withheld.is_some()
+            || self.selection.key_alias.is_some()
+        {
             return None;
         }
         let pending = client.pending.values().rfind(|it| it.key == self.key);
@@ -204,6 +208,20 @@ impl ClientCards<'_> {
 
     /// Describes a stale read: the items it missed and who wrote them.
     fn stale(&self, client: &Client, ended: Ended) -> CardText {
+        // No replica is behind if the missed write is gone from all of them.
+        let lost = self
+            .index
+            .stale
+            .get(&ended.op)
+            .map(|it| it.missed.write)
+            .filter(|it| self.lost.contains(it));
+        if let Some(write) = lost.and_then(|it| self.index.ledger.get(it)) {
+            let result = match write.client == client.id {
+                true => page::client_result(&ClientResult::Lost(request_kind(write.kind)), ""),
+                false => page::cast::lacks_lost_write(self.world.names().client(write.client)),
+            };
+            return CardText::of(result, CardTone::Warning);
+        }
         let read = self.read(client, ended);
         let why = self.index.stale.get(&ended.op).and_then(|stale| {
             let write = stale.missed.write;

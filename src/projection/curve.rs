@@ -13,6 +13,16 @@ const STEP: f64 = 6.0;
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Curve(pub Rc<[Point]>);
 
+/// Returns points along a cubic Bézier curve.
+pub(crate) fn bezier([start, first, second, end]: [PointF; 4]) -> impl Iterator<Item = PointF> {
+    (0..=48).map(move |at| {
+        let part = f64::from(at) / 48.0;
+        let between = first.towards(second, part);
+        let early = start.towards(first, part).towards(between, part);
+        early.towards(between.towards(second.towards(end, part), part), part)
+    })
+}
+
 impl Curve {
     /// Follows a line of at least two points at constant speed.
     pub fn through(points: &[PointF]) -> Self {

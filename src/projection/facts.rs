@@ -3,10 +3,13 @@
 
 mod copies;
 mod hops;
+mod reading;
 mod ring;
+pub(super) mod stored;
 
 pub(super) use copies::{Copies, StoredCart};
 pub(super) use hops::Hop;
+pub(super) use reading::Reading;
 pub(super) use ring::{RingFacts, ShopFacts};
 
 use super::client_card::{CardText, ClientCards, shoppers};
@@ -14,13 +17,12 @@ use super::live_versions::LiveVersions;
 use super::nodes::NodeReader;
 use super::partition::Groups;
 use super::request::{QuorumProgress, RequestView};
-use super::ring::has_ring;
 use super::shop;
 use super::views::Moment;
 use crate::dynamo::ids::{NodeId, OpId};
 use crate::scene::{
-    Area, ClientGlyph, Mark, MemberStatus, NodeGlyph, NodeLook, NodeState, Size, StageView,
-    Withheld,
+    Area, ClientGlyph, Mark, MemberStatus, NodeGlyph, NodeLook, NodeState, QuorumResult, Size,
+    StageView, Withheld,
 };
 use crate::sim::command::Command;
 use crate::sim::trace::{TraceKind, place};
@@ -33,6 +35,10 @@ pub(super) struct Facts {
     pub nodes: Vec<NodeRow>,
     /// Indexed by client ID. If the branch has traffic, the shoppers come last.
     pub clients: Vec<ClientRow>,
+    /// The key's replicas, in order of preference.
+    pub replicas: Vec<NodeId>,
+    /// The pairs of sides where the first can't reach the second.
+    pub blocked: Vec<(u16, u16)>,
     /// The request that the stage is about, from its start until the next action after its end.
     pub request: Option<QuorumProgress>,
     /// The messages that a still picture keeps.
@@ -92,8 +98,7 @@ impl Facts {
         let shows_load = selection.view == StageView::Ring && shop::on_stage(history).is_some();
         let hides_copies = shows_load || selection.withheld.is_some_and(|it| it != Withheld::Sides);
         let is_blank = match selection.view {
-            StageView::Keys | StageView::Repair if has_ring(world) => true,
-            StageView::Gossip | StageView::Load => true,
+            StageView::Keys | StageView::Repair | StageView::Gossip | StageView::Load => true,
             _ => hides_copies,
         };
         let no_versions = LiveVersions::default();
@@ -115,6 +120,8 @@ impl Facts {
         let mut facts = Self {
             nodes: nodes.rows(groups, is_blank),
             clients: clients.rows(groups),
+            replicas: stored::replicas(world, key),
+            blocked: groups.blocked_pairs(world.faults()),
             request: None,
             hops: Vec::new(),
             avoids_terms: selection.key_alias.is_some(),
@@ -126,6 +133,14 @@ impl Facts {
             let request = latest.map(|it| it.quorum(index, world));
             facts.request = request.filter(|it| it.key == key.id && is_current(moment, it.op));
             facts.add_roles(moment);
+        }
+        // The Versions view's own picture has the clocks.
+        if selection.view == StageView::Versions {
+            facts
+                .nodes
+                .iter_mut()
+                .flat_map(|row| &mut row.carts)
+                .for_each(|cart| cart.value.clock = None);
         }
         facts
     }
@@ -141,7 +156,9 @@ impl Facts {
             }
         }
         if let Some(request) = &self.request {
-            if let Some(node) = request.coordinator {
+            if let Some(node) = request.coordinator
+                && request.result != QuorumResult::NotLeader
+            {
                 self.nodes[usize::from(node.0)].coordinates = true;
             }
             for stand_in in &request.stand_ins {
@@ -155,6 +172,14 @@ impl Facts {
                 .and_then(|op| RequestView::of(moment.index, moment.history.trace(), Some(op.0)));
             row.waits_for = view.map(|it| it.quorum(moment.index, world));
         }
+    }
+
+    pub fn row(&self, node: NodeId) -> &NodeRow {
+        &self.nodes[usize::from(node.0)]
+    }
+
+    pub fn is_down(&self, node: NodeId) -> bool {
+        self.row(node).glyph.state == NodeState::Down
     }
 
     pub fn name(&self, node: NodeId) -> &Rc<str> {

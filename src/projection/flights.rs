@@ -1,17 +1,15 @@
 //! In-flight messages. Routes and labels are prepared once per step, so each frame only has to interpolate
 //! positions.
 
-mod course;
-
 use super::cargo;
+use super::curve::Curve;
 use super::layout::{Layout, tenths};
 use super::live_versions::LiveVersions;
 use super::messages::{label, role};
-use super::route::Route;
 use super::trace_index::TraceIndex;
 use super::typeset::Font;
 use super::view::Selection;
-use super::views::Geometry;
+use super::ways::Ways;
 use crate::dynamo::ids::Endpoint;
 use crate::scene::{
     Area, FlightGlyph, FlightLabel, FlightPath, FlightRole, FlightShape, FlightStatus, HeldValue,
@@ -24,7 +22,6 @@ use crate::sim::trace::{TraceKind, find};
 use crate::sim::world::World;
 use crate::text::page::{self, carts};
 use crate::time::{SimDuration, SimTime};
-use course::Course;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
@@ -57,7 +54,7 @@ pub struct Prepared {
     values: Vec<HeldValue>,
     cargo: Option<Rc<str>>,
     role: FlightRole,
-    course: Course,
+    course: Curve,
     /// The longest part of the route where the pill overlaps nothing.
     clear: Option<(f64, f64)>,
     status: FlightStatus,
@@ -75,9 +72,7 @@ pub(super) struct Preparing<'a> {
     /// Areas that pills must not cover.
     pub obstacles: &'a [Area],
     pub live: &'a LiveVersions,
-    /// The lines of a partition's cut.
-    pub cut: &'a [Route],
-    pub ring: Option<&'a Geometry>,
+    pub ways: &'a dyn Ways,
 }
 
 impl Preparing<'_> {
@@ -121,6 +116,7 @@ impl Preparing<'_> {
     fn one(&self, flight: &Rc<sim::Flight>, status: FlightStatus, loss: Option<Loss>) -> Prepared {
         let envelope = &flight.envelope;
         let label = label(self.index, self.names, envelope);
+        let role = role(&envelope.message);
         let text = page::pill(&label, status);
         Prepared {
             pill: pill_size(self.layout, &text),
@@ -132,8 +128,11 @@ impl Preparing<'_> {
             from: Rc::clone(self.names.endpoint(envelope.from)),
             to: Rc::clone(self.names.endpoint(envelope.to)),
             label,
-            role: role(&envelope.message),
-            course: self.course(envelope, loss),
+            role,
+            course: match loss {
+                None => self.ways.way(envelope.from, envelope.to, role),
+                Some(loss) => self.ways.lost_way(envelope.from, envelope.to, role, loss),
+            },
             status,
             behind: 0,
             way: if loss == Some(Loss::Partition) { flight.way() } else { sim::Flight::WHOLE_WAY },
@@ -151,7 +150,11 @@ impl Preparing<'_> {
             this.cargo = (!this.values.is_empty()).then(|| cargo::whole(&this.values).into());
             cargo::texts(&this.label, &this.values)
         };
-        let clear = |pill| this.course.clear_part(pill, self.layout.stage(), self.obstacles);
+        let clear = |(width, height)| {
+            this.course.longest_run(&|point| {
+                has_room(Area::around(point, width, height), self.layout.stage(), self.obstacles)
+            })
+        };
         let length = |clear: Option<(f64, f64)>| clear.map_or(0.0, |(first, last)| last - first);
         let mut options = Vec::new();
         for text in texts {
@@ -257,7 +260,15 @@ impl Prepared {
 
     /// Returns the line the message travels along.
     pub fn flight_path(&self) -> FlightPath {
-        self.course.path(self.flight.id.0, self.role)
+        let ends = [0.0, 1.0].map(|part| self.course.at(part).point());
+        FlightPath {
+            id: self.flight.id.0,
+            from: ends[0],
+            to: ends[1],
+            ends,
+            role: self.role,
+            curve: Rc::clone(&self.course.0),
+        }
     }
 }
 
@@ -266,14 +277,13 @@ pub fn is_crowd(flights: &[FlightGlyph]) -> bool {
     flights.len() > PILLS_MAX
 }
 
-/// Shrinks messages that would overlap a card or another pill. The selected message keeps its pill.
+/// Shrinks messages that would overlap a disc, a text or another pill. The selected message keeps its pill.
 pub fn make_room(
     flights: &mut [FlightGlyph],
     places: &[Point],
     prepared: &[Prepared],
     stage: Area,
     obstacles: &[Area],
-    time: SimTime,
 ) {
     if is_crowd(flights) {
         for flight in flights.iter_mut().filter(|flight| !flight.selected) {
@@ -285,15 +295,8 @@ pub fn make_room(
     let mut pills: Vec<Area> = Vec::new();
     // The newest message is drawn on top.
     for (at, this) in prepared.iter().enumerate().rev() {
-        let (pill, part) = (this.pill_at(places[at]), this.part(time));
-        // A curve can pass several obstacles, and its label opens again after each.
-        let has_room = match this.course {
-            Course::Curved(_) => course::is_clear(pill, stage, obstacles),
-            Course::Straight { .. } => {
-                this.clear.is_some_and(|(first, last)| (first..=last).contains(&part))
-            }
-        };
-        let is_clear = has_room && !flights[at].is_vain_retry()
+        let pill = this.pill_at(places[at]);
+        let is_clear = has_room(pill, stage, obstacles) && !flights[at].is_vain_retry()
             && this.status != FlightStatus::Waiting
             // Routine gossip needs a label only if the user has to deliver it.
             && (this.status == FlightStatus::Held || !is_background(&this.flight))
@@ -306,14 +309,18 @@ pub fn make_room(
     }
 }
 
+fn has_room(label: Area, stage: Area, obstacles: &[Area]) -> bool {
+    stage.contains(label) && !obstacles.iter().any(|other| other.meets(label))
+}
+
 pub fn pill_font(layout: &Layout) -> Font {
-    Font { size: LETTERS * layout.scale, weight: PILL_WEIGHT }
+    Font { size: LETTERS * layout.client_scale(), weight: PILL_WEIGHT }
 }
 
 /// Returns the width and height of a pill with this text, in tenths of a CSS pixel.
 pub fn pill_size(layout: &Layout, text: &str) -> (i32, i32) {
     let width = pill_font(layout).width(text) + layout.units(2.0 * PILL_PADDING);
-    (width, layout.units(PILL_HEIGHT))
+    (width, tenths(PILL_HEIGHT * layout.client_scale()))
 }
 
 /// Returns the width of an unscaled pill with this text, in tenths of a CSS pixel.

@@ -1,23 +1,22 @@
-//! Where the cards are on the stage. A view starts from a blank layout, and tries its levels of detail until one
-//! fits. Floats are rounded before they reach the scene.
+//! Where the discs and the clients are on the stage. A view starts from a blank layout, and tries its levels of
+//! detail until one fits. Floats are rounded before they reach the scene.
 
 pub(super) mod clients;
-mod contents;
 mod fit;
 mod lineup;
-pub(super) mod nodes;
-mod sides;
+mod rank;
+
+pub(crate) use clients::Strip;
+pub(crate) use lineup::Lineup;
+pub(crate) use rank::{Rank, STALL_WITH_BUTTON, Stall};
 
 use super::typeset::Font;
 use super::view::Selection;
 use crate::checked::truncate;
-use crate::scene::{Area, CardForm, ClientForm, Point, Size};
-pub(crate) use clients::Strip;
-pub(crate) use contents::{Contents, Need};
-pub(crate) use lineup::Lineup;
-pub(crate) use sides::{Sides, client_end, node_end};
+use crate::dynamo::ids::Endpoint;
+use crate::scene::{Area, ClientForm, Point, Size};
+use crate::sim::history::History;
 use std::f64::consts::TAU;
-use std::rc::Rc;
 
 /// A point in CSS pixels.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
@@ -32,23 +31,33 @@ pub struct Layout {
     /// Taller than the page's room if the view's data needs that.
     pub size: Size,
     pub may_grow: bool,
-    pub contents: Rc<Contents>,
-    pub sides: Rc<Sides>,
+    pub has_shoppers: bool,
+    /// Whether any client's messages are drawn. Otherwise the shoppers' card is only a caption.
+    pub has_senders: bool,
+    /// Whether nodes get power buttons where there is room.
+    pub is_desk: bool,
     /// Whether the stage is on a projector.
     pub is_large: bool,
     /// Scale factor for cards and their text.
     pub scale: f64,
     /// Minimum font size, in CSS pixels.
     pub least_letters: f64,
-    pub form: CardForm,
-    /// Indexed by node ID.
+    /// The scale of clients' controls, which is the same in every view.
+    pub controls_scale: f64,
+    /// The discs, by node ID.
     pub nodes: Vec<Area>,
+    /// By node ID. Outside the ring, a node without a stall is only a disc.
+    pub stalls: Vec<Option<Stall>>,
+    /// The height for messages above a row of discs. With 0, they go straight from disc to disc.
+    pub headroom: i32,
+    /// Whether the discs stand around `center`, with arrows between them.
+    pub is_circle: bool,
     pub client_form: ClientForm,
     /// Indexed by client ID. If the branch has traffic, the shoppers' card comes last.
     pub clients: Vec<Area>,
     /// The space that the clients leave for the nodes.
     pub region: Area,
-    /// Center of the ring. In every view, a message that would pass behind a card detours toward this point.
+    /// Center of the ring.
     pub center: PointF,
     /// Radius of the middle of the band.
     pub radius: f64,
@@ -62,34 +71,51 @@ pub(super) const LETTERS_LEAST: f64 = 11.0;
 /// Minimum stage width and height, in tenths of a CSS pixel.
 const STAGE_MIN: i32 = 1_600;
 impl Layout {
-    /// Returns a stage whose cards have no places yet.
-    pub(crate) fn blank(selection: &Selection, contents: Contents, sides: Sides) -> Self {
+    /// Returns a stage on which nothing has a place yet.
+    pub(crate) fn blank(selection: &Selection, history: &History) -> Self {
         let Selection { stage, needs, is_large, .. } = *selection;
-        Self {
+        let edge = history.edge_world();
+        let nodes = history.world().hosts().len();
+        let has_shoppers = edge.shop().is_some();
+        let blank = Self {
             size: Size { width: stage.width.max(STAGE_MIN), height: stage.height.max(STAGE_MIN) },
             may_grow: false,
+            has_shoppers,
+            has_senders: !edge.clients().is_empty() || history.watched().is_some(),
+            is_desk: needs.controls,
             is_large,
             scale: 1.0,
             least_letters: f64::from(needs.least_letters) / 10.0,
-            form: CardForm::Count,
-            nodes: vec![Area::default(); contents.needs.len()],
+            controls_scale: 1.0,
+            nodes: vec![Area::default(); nodes],
+            stalls: vec![None; nodes],
+            headroom: 0,
+            is_circle: false,
             client_form: if needs.controls { ClientForm::Controls } else { ClientForm::Card },
-            clients: vec![
-                Area::default();
-                contents.is_idle.len() + usize::from(contents.has_shoppers)
-            ],
+            clients: vec![Area::default(); edge.clients().len() + usize::from(has_shoppers)],
             region: Area::default(),
             center: PointF::default(),
             radius: 0.0,
             thickness: 0.0,
-            contents: contents.into(),
-            sides: sides.into(),
-        }
+        };
+        Self { controls_scale: blank.full_scale(), ..blank }
     }
 
-    /// Returns false for a view that shows no servers.
-    pub(crate) fn has_cards(&self) -> bool {
-        !self.nodes.is_empty()
+    /// Returns a node's disc or a client's room. All shoppers share the last.
+    pub(crate) fn area(&self, end: Endpoint) -> Area {
+        let area = match end {
+            Endpoint::Node(node) => self.nodes.get(usize::from(node.0)),
+            Endpoint::Client(client) => {
+                self.clients.get(usize::from(client.0)).or(self.clients.last())
+            }
+        };
+        // A link's rule can name a node before it joins.
+        area.copied().unwrap_or_else(|| Area::around(self.region.middle(), 0, 0))
+    }
+
+    /// Returns the scale of the clients and their messages.
+    pub(crate) fn client_scale(&self) -> f64 {
+        if self.has_controls() { self.controls_scale } else { self.scale }
     }
 
     pub(crate) fn has_controls(&self) -> bool {
@@ -118,6 +144,11 @@ impl Layout {
     /// Returns a font scaled to the stage, no smaller than the layout's minimum.
     pub fn font(&self, size: f64, weight: u16) -> Font {
         Font { size: (size * self.scale).max(self.least_letters).max(LETTERS_LEAST), weight }
+    }
+
+    /// The inverse of [`Self::units`].
+    pub fn unscaled(&self, tenths: i32) -> f64 {
+        f64::from(tenths) / 10.0 / self.scale
     }
 
     /// Scales a length in CSS pixels and converts it to tenths.

@@ -1,4 +1,4 @@
-//! Picks the status line for a node's card. The most severe status wins.
+//! Picks a node's status. The most severe status wins.
 
 use super::live_versions::LiveVersions;
 use super::nodes::{member_status, ring_is_old};

@@ -26,7 +26,7 @@ use crate::text::{log, page};
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-/// Maximum number of siblings listed on a card.
+/// Maximum number of siblings in a glyph's `holds`.
 const NAMED_MAX: usize = 2;
 
 pub const fn state(health: Health) -> NodeState {

@@ -204,7 +204,7 @@ pub fn node(world: &World, key: Key, node: u16) -> Option<NodePanel> {
         clients: clients(world, id),
         fellows: peers(world, id),
         #[cfg(not(target_arch = "wasm32"))]
-        tree: super::tree::tree(world, id),
+        tree: super::released::tree::tree(world, id),
         #[cfg(target_arch = "wasm32")]
         tree: None,
     })

@@ -1,8 +1,7 @@
 //! Computes the groups that network partitions create, for the panel and the stage.
 
-mod areas;
 mod cut;
-mod steps;
+mod grounds;
 
 use super::nodes::coordinators;
 use crate::checked::narrow;
@@ -14,8 +13,8 @@ use crate::sort::Sorted;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-pub(super) use areas::{Ground, Split, clip, ground};
 pub(super) use cut::{arrow, dashes, tag, tag_sizes};
+pub(super) use grounds::{Split, clip, ground};
 
 /// Groups of endpoints with identical connectivity. Endpoints unaffected by any cut have no group.
 #[derive(Debug, Default)]

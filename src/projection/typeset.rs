@@ -122,6 +122,15 @@ impl Font {
     }
 }
 
+/// Returns the x coordinate at which a text with this anchor goes.
+pub(crate) fn anchored<T: Copy>(anchor: Anchor, [left, middle, right]: [T; 3]) -> T {
+    match anchor {
+        Anchor::Start => left,
+        Anchor::Middle => middle,
+        Anchor::End => right,
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -2,9 +2,6 @@
 //!
 //! Native builds also lay the list out as a graph, for library users. The page never draws that graph.
 
-#[cfg(not(target_arch = "wasm32"))]
-mod place;
-
 use super::clocks::{clock, order, time_stamp, version_clock};
 use super::live_versions::LiveVersions;
 use super::ring::color;
@@ -26,16 +23,16 @@ use std::rc::Rc;
 const SHOWN_MAX: usize = 8;
 
 /// A version and its index among all versions of the key.
-type NumberedVersion<'a> = (usize, &'a WrittenVersion);
+pub(super) type NumberedVersion<'a> = (usize, &'a WrittenVersion);
 
 /// The inputs for a key's graph.
-struct Lineage<'a> {
+pub(super) struct Lineage<'a> {
     index: &'a TraceIndex,
-    world: &'a World,
+    pub(super) world: &'a World,
     key: Key,
     live: &'a LiveVersions,
     /// The versions up to the cursor, in order of first appearance.
-    all: &'a [WrittenVersion],
+    pub(super) all: &'a [WrittenVersion],
     lost: &'a [OpId],
 }
 
@@ -97,11 +94,11 @@ impl<'a> Lineage<'a> {
     }
 
     /// Returns the live version if there is one, and otherwise the original.
-    fn drawn<'b>(&'b self, written: &'b WrittenVersion) -> &'b Version {
+    pub(super) fn drawn<'b>(&'b self, written: &'b WrittenVersion) -> &'b Version {
         self.live_version(written).unwrap_or(&written.version)
     }
 
-    fn is_live(&self, written: &WrittenVersion) -> bool {
+    pub(super) fn is_live(&self, written: &WrittenVersion) -> bool {
         self.live_version(written).is_some()
     }
 
@@ -110,11 +107,11 @@ impl<'a> Lineage<'a> {
     }
 
     /// Returns true if the live siblings share a single vector clock.
-    fn shares_clock(&self) -> bool {
+    pub(super) fn shares_clock(&self) -> bool {
         order(self.world) == Order::Clocks && self.siblings().len() > 1
     }
 
-    fn replaces(&self, one: &Version, other: &Version) -> bool {
+    pub(super) fn replaces(&self, one: &Version, other: &Version) -> bool {
         replaces(self.world.cluster().policy.versioning_of_copies(), one, other)
     }
 

@@ -1,16 +1,17 @@
-//! The stage's views. Each is one module whose `draw` places the cards and adds its own shapes. Cards,
-//! messages, links and partitions are then drawn the same way in every view but the ring.
+//! The stage's views. Each is one module whose `draw` gives the cast its places, and adds its own shapes.
 
+mod footer;
 mod gossip;
 mod history;
 mod keys;
 mod leader;
 mod load;
+mod notice;
 mod places;
 mod quorum;
 mod repair;
 mod ring;
-mod sketch;
+mod sheet;
 mod transaction;
 pub(super) mod versions;
 mod visits;
@@ -18,18 +19,19 @@ mod visits;
 use super::facts::{Facts, RingFacts};
 use super::layout::Layout;
 use super::live_versions::LiveVersions;
-use super::partition::{Ground, Groups};
+use super::picture::{Arranged, Picture};
 use super::ring::has_ring;
 use super::trace_index::TraceIndex;
 use super::view::Selection;
 use crate::dynamo::ids::{Key, OpId};
-use crate::scene::{Chart, Drawing, Extras, Headline, StageView};
+use crate::scene::{Chart, Extras, StageView};
 use crate::sim::history::History;
+use crate::text::page::view_limits as words;
 use crate::time::SimTime;
 pub(super) use gossip::next_change;
 pub(crate) use places::nodes_at;
 use ring::RingCache;
-pub(super) use ring::{Geometry, RingPicture};
+pub(super) use ring::{Backdrop, Geometry};
 use std::rc::Rc;
 
 /// One step of a run, as a view sees it.
@@ -46,28 +48,6 @@ pub(super) struct Moment<'a> {
     /// The playhead. A view that reads it must say when its picture expires, as [`next_change`] does.
     pub now: SimTime,
     pub extras: &'a Extras,
-}
-
-/// A view's result.
-#[derive(Clone, Debug)]
-pub(super) struct Arranged {
-    pub layout: Rc<Layout>,
-    pub drawing: Rc<Drawing>,
-    /// The ring draws its own nodes, clients and partition.
-    pub ring: Option<Rc<RingPicture>>,
-    pub ground: Ground,
-    /// Replaces the run's headline.
-    pub headline: Option<Headline>,
-}
-
-impl Arranged {
-    pub fn geometry(&self) -> Option<&Geometry> {
-        self.ring.as_ref().map(|ring| &ring.backdrop.geometry)
-    }
-
-    fn new(layout: Layout, drawing: Drawing, ground: Ground) -> Self {
-        Self { ring: None, layout: layout.into(), drawing: drawing.into(), ground, headline: None }
-    }
 }
 
 /// The last result of a function, and its input.
@@ -96,34 +76,44 @@ pub(super) struct ViewCache {
     history: history::HistoryCache,
 }
 
-/// Draws the selected view on a blank stage, or the ring if the view can't show this cluster.
+/// Draws the selected view on a blank stage.
 pub(super) fn draw(
     moment: Moment<'_>,
     facts: &Rc<Facts>,
-    groups: &Groups,
     stage: &Layout,
     cache: &mut ViewCache,
-) -> Arranged {
+) -> Rc<Picture> {
     let world = moment.history.world();
-    let mut ring = || cache.ring.draw(RingFacts::of(moment, facts, groups), facts, stage);
     let drawn = match moment.selection.view {
-        StageView::Keys if has_ring(world) => keys::draw(moment, stage),
-        StageView::Repair if has_ring(world) => repair::draw(moment, stage),
         StageView::Ring if world.names().data_centers.is_some() => {
-            places::draw(moment, stage, &mut ring)
+            places::draw(moment, facts, stage)
         }
-        StageView::Ring if has_ring(world) => None,
-        StageView::Ring | StageView::Keys | StageView::Repair => leader::draw(moment, stage),
-        StageView::Quorum => {
-            transaction::draw(moment, stage).or_else(|| quorum::draw(moment, stage))
+        StageView::Ring if has_ring(world) => {
+            return cache.ring.draw(RingFacts::of(moment, facts), facts, stage);
         }
-        StageView::Versions => versions::draw(moment, stage),
-        StageView::Gossip => gossip::draw(moment, stage),
-        StageView::History => Some(history::draw(moment, stage, &mut cache.history)),
+        StageView::Ring => leader::draw(moment, facts, stage),
+        StageView::Keys if !has_ring(world) => {
+            Some(notice::draw(stage, words::LEADER_HAS_ALL_KEYS))
+        }
+        StageView::Keys => keys::draw(moment, stage),
+        StageView::Repair if !has_ring(world) => {
+            Some(notice::draw(stage, words::LEADER_HAS_NO_TREES))
+        }
+        StageView::Repair if facts.nodes.len() < 2 => {
+            Some(notice::draw(stage, words::NOTHING_TO_COMPARE))
+        }
+        StageView::Repair => repair::draw(moment, stage),
+        StageView::Quorum => match transaction::stories(moment) {
+            Some(stories) => transaction::draw(moment, facts, stage, &stories),
+            None => quorum::draw(moment, facts, stage),
+        },
+        StageView::Versions => versions::draw(moment, facts, stage),
+        StageView::Gossip => gossip::draw(moment, facts, stage),
+        StageView::History => Some(history::draw(moment, facts, stage, &mut cache.history)),
         StageView::Load => match moment.extras.focus.chart {
             None | Some(Chart::Load) => load::draw(moment, stage, &mut cache.load),
             Some(chart) => visits::draw(moment, stage, chart),
         },
     };
-    drawn.unwrap_or_else(ring)
+    Rc::new(Picture::of(drawn.unwrap_or_else(|| notice::draw(stage, words::TOO_NARROW)), facts))
 }

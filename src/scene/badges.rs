@@ -24,7 +24,13 @@ impl Stage {
         };
         let first = card.left + (2 * radius).min(card.width / 2);
         let last = (card.right() - radius / 2 - length).max(first);
-        let rows = [card.top - radius / 2, card.bottom() + radius * 2 / 3, card.top, card.bottom()];
+        let rows = [
+            card.top - radius / 2,
+            card.bottom() + radius * 2 / 3,
+            card.top,
+            card.bottom(),
+            card.bottom() + radius,
+        ];
         let along = rows
             .into_iter()
             .flat_map(|y| (0..=8).map(move |at| Point { x: first + (last - first) * at / 8, y }));

@@ -5,7 +5,7 @@ use super::{
 };
 use std::rc::Rc;
 
-/// A node card's level of detail.
+/// A node card's level of detail. The stage draws discs, and doesn't use it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CardForm {
     /// Name, two versions, status and position in the preference list.
@@ -33,7 +33,7 @@ pub enum ClientForm {
     Dot,
 }
 
-/// A node card's status line. Only the first that applies is shown; the node panel has the rest.
+/// A node's status. Only the first that applies is shown; the node panel has the rest.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum NodeStatus {
     Down,

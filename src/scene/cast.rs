@@ -46,6 +46,9 @@ pub(crate) enum Subject {
     },
 }
 
+/// The row of slots that belong to a request other than the shown one.
+pub(crate) const OTHER_REQUESTS_ROW: u8 = u8::MAX;
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum NodeLook {
     /// Not a replica of the key.
@@ -57,7 +60,7 @@ pub(crate) enum NodeLook {
     Left,
 }
 
-/// A stage's pieces. Empty in a view that draws cards.
+/// A stage's pieces.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Cast {
     /// Indexed by node ID. A node's glyph has the same marks, in one list.

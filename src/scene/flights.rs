@@ -12,19 +12,16 @@ pub struct FlightPath {
     pub id: u64,
     pub from: Point,
     pub to: Point,
-    /// Where the line touches the two cards. `from` and `to` can be farther out to avoid other cards.
+    /// The same as `from` and `to`.
     pub ends: [Point; 2],
     pub role: FlightRole,
-    /// The whole way, if it is curved.
+    /// The whole way.
     pub(crate) curve: Rc<[Point]>,
 }
 
 impl FlightPath {
-    /// Returns the line from card to card as an SVG path.
+    /// Returns the line from sender to recipient as an SVG path.
     pub fn wire(&self) -> String {
-        if self.curve.is_empty() {
-            return polyline(&[self.ends[0], self.from, self.to, self.ends[1]]);
-        }
         curved_line(&self.curve)
     }
 

@@ -37,6 +37,8 @@ pub(crate) struct Focus {
     pub hides_tail: bool,
     /// Whether a scene's cue has yet to show what merging the copies gives.
     pub hides_merge: bool,
+    /// Whether a practice question is about two clocks, so the Versions view shows only their counters.
+    pub compares_clocks: bool,
 }
 
 /// The mechanisms that the lesson has named so far, so that the picture may name them too.

@@ -17,6 +17,10 @@ pub(crate) enum Role {
     Ghost,
     /// A translucent, outlined box. Overlapping washes show through each other.
     Wash,
+    /// A translucent fill without an outline.
+    Tint,
+    /// A fill so pale that an old cart's gray shows on it.
+    Rack,
     /// A pale fill.
     Soft,
     /// A full fill, also for arrowheads.
@@ -36,17 +40,12 @@ pub(crate) enum Role {
     /// Text on a `Solid` box.
     OnSolid,
 
-    // Cards.
-    Card,
-    /// A card that is only a disc.
-    #[strum(serialize = "card name-back")]
-    DotCard,
-    NameBack,
-    Name,
+    // The cast.
     Crown,
     Person,
     ClientName,
-    Chip,
+    /// A client's context, on the versions that it covers.
+    Pin,
     #[strum(serialize = "chip version-0")]
     Chip0,
     #[strum(serialize = "chip version-1")]
@@ -65,9 +64,6 @@ pub(crate) enum Role {
     #[strum(serialize = "letter version-3")]
     Letter3,
     Value,
-    PlaceBack,
-    #[strum(serialize = "place on-badge")]
-    PlaceOnBadge,
     Place,
     Why,
     Status,
@@ -84,7 +80,6 @@ pub(crate) enum Role {
     #[strum(serialize = "status is-warning clock-offset")]
     ClockOffset,
 
-    // The cast.
     Disc,
     #[strum(serialize = "disc is-replica")]
     DiscReplica,

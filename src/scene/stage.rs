@@ -50,6 +50,8 @@ pub struct Stage {
     /// Partition groups. Empty if there is no partition.
     pub groups: Rc<Vec<GroupArea>>,
     pub(crate) cast: Rc<Cast>,
+    /// False for the pictures of a leader and of data centers, which take its place.
+    pub(crate) is_ring: bool,
     /// The hub's rim, which runs down to the time-out. It changes every frame.
     pub(crate) countdown: Rc<[Shape]>,
     pub partition_tag: Option<Rc<PartitionTag>>,

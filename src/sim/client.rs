@@ -280,6 +280,6 @@ impl Client {
     }
 }
 
-fn covers(context: &VectorClock, version: &Version) -> bool {
+pub(crate) fn covers(context: &VectorClock, version: &Version) -> bool {
     version.dot.map_or_else(|| context.descends(&version.context), |dot| context.contains(dot))
 }

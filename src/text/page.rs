@@ -61,6 +61,7 @@ pub mod timeline;
 mod trees;
 pub(crate) mod version_view;
 mod versions;
+pub(crate) mod view_limits;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod views;
 pub(crate) mod visit;

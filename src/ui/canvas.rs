@@ -44,7 +44,9 @@ pub(crate) fn paint(canvas: &HtmlCanvasElement, picture: &Picture) -> Result<(),
 fn shape(context: &CanvasRenderingContext2d, path: &Path2d, paint: &Paint) -> Result<(), JsValue> {
     if let Some(color) = paint.fill {
         context.set_fill_style_str(&color.to_string());
+        context.set_global_alpha(if paint.is_translucent { Paint::TINT } else { 1.0 });
         context.fill_with_path_2d(path);
+        context.set_global_alpha(1.0);
     }
     if let Some((color, width)) = paint.stroke {
         let dashes: Array = paint.dashes.iter().copied().map(JsValue::from).collect();

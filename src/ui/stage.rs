@@ -15,6 +15,7 @@ use crate::scene::{self, ClientPanel, LessonPanel, NodePanel, Size, Spotlight, S
 use std::rc::Rc;
 use yew::prelude::*;
 
+mod backdrop;
 mod cards;
 mod causes;
 mod cut_drawing;
@@ -37,6 +38,7 @@ mod press;
 mod shapes;
 mod trails;
 
+use backdrop::Backdrop;
 use cards::{ClientLayer, NodeLayer};
 use cut_drawing::use_cut_drawing;
 use cuts::{GroupLayer, TagLayer};
@@ -66,6 +68,8 @@ pub(crate) struct StageProps {
     pub clients: Option<Clients>,
     /// The nodes that a client can ask.
     pub coordinators: Rc<[scene::NodeName]>,
+    /// Whether the key has siblings.
+    pub has_conflict: bool,
     pub presents: bool,
     /// The selected node's panel, which lists its anti-entropy peers.
     pub inspected: Option<Rc<NodePanel>>,
@@ -143,7 +147,7 @@ fn StillStage(props: &StageProps) -> Html {
 }
 
 fn stage_class(stage: &scene::Stage) -> Classes {
-    classes!("stage", (!stage.cast.nodes.is_empty()).then_some("has-discs"))
+    classes!("stage", stage.is_ring.then_some("is-ring"))
 }
 
 /// Wraps a stage in the element that is measured. A stage that outgrows it scrolls, by keyboard too.
@@ -215,6 +219,9 @@ pub(crate) fn ForkStage(props: &ForkStageProps) -> Html {
 
 fn picture(stage: &scene::Stage, light: &Spotlight, onclick: Option<Callback<MouseEvent>>) -> Html {
     let (has_causes, has_buttons) = (!light.causes.is_empty(), onclick.is_some());
+    let sides = || html! { <GroupLayer groups={stage.groups.clone()} cuts={stage.cuts.clone()} /> };
+    // A column's fill would change a side's tint.
+    let is_under_sides = stage.view == scene::StageView::Quorum;
     let shapes = |depth| html! { <ShapeLayer drawing={stage.drawing.clone()} {depth} /> };
     let class = classes!(
         "stage-picture",
@@ -227,22 +234,25 @@ fn picture(stage: &scene::Stage, light: &Spotlight, onclick: Option<Callback<Mou
             <span class="visually-hidden" data-testid="view-description">{ stage.drawing.description.clone() }</span>
             <svg {class} translate="no" viewBox={view_box(stage.size)} aria-hidden="true" {onclick}>
                 <Definitions />
-                <GroupLayer groups={stage.groups.clone()} cuts={stage.cuts.clone()} />
-                <g class={classes!("ring", light.panels.contains(&LessonPanel::Key).then_some("is-explained"))}>
-                    { shapes(Depth::Below) }
-                    <LightLayer light={light.clone()} nodes={stage.nodes.clone()} clients={stage.clients.clone()} />
-                    <TripLayer />
-                    <ArrowLayer arrows={stage.cast.arrows.clone()} />
-                    <WireLayer flight_paths={if stage.is_crowded { Rc::default() } else { stage.flight_paths.clone() }} />
-                    <TrailLayer />
-                    <LinkLayer links={stage.links.clone()} />
-                    { shapes(Depth::Above) }
-                    <g>{ for has_causes.then(|| causes::arrows(stage, light)) }</g>
-                    <g class="ring-hub"><Pieces pieces={stage.cast.hub.clone()} size={stage.size} /></g>
-                    <Countdown />
-                    <g class="ring-middle" data-leads-to={press::TO_KEY}>{ for stage.middle.iter().map(marks::label) }</g>
-                </g>
-                <g>{ for has_buttons.then(|| shapes(Depth::Buttons)) }</g>
+                <Backdrop nodes={stage.nodes.clone()} size={stage.size} is_ring={stage.is_ring}>
+                    if !is_under_sides { { sides() } }
+                    <g class={classes!("ring", light.panels.contains(&LessonPanel::Key).then_some("is-explained"))}>
+                        { shapes(Depth::Below) }
+                        if is_under_sides { { sides() } }
+                        <LightLayer light={light.clone()} nodes={stage.nodes.clone()} clients={stage.clients.clone()} />
+                        <TripLayer />
+                        <ArrowLayer arrows={stage.cast.arrows.clone()} />
+                        <WireLayer flight_paths={if stage.is_crowded { Rc::default() } else { stage.flight_paths.clone() }} />
+                        <TrailLayer />
+                        <LinkLayer links={stage.links.clone()} />
+                        { shapes(Depth::Above) }
+                        <g>{ for has_causes.then(|| causes::arrows(stage, light)) }</g>
+                        <g class="ring-hub"><Pieces pieces={stage.cast.hub.clone()} size={stage.size} /></g>
+                        <Countdown />
+                        <g class="ring-middle" data-leads-to={press::TO_KEY}>{ for stage.middle.iter().map(marks::label) }</g>
+                    </g>
+                    <g>{ for has_buttons.then(|| shapes(Depth::Buttons)) }</g>
+                </Backdrop>
                 <g>{ for stage.is_crowded.then(|| html! { <DotLayer /> }) }</g>
                 <FlightLayer letters={stage.letters} />
                 <TagLayer tag={stage.partition_tag.clone()} />
@@ -257,8 +267,7 @@ fn picture(stage: &scene::Stage, light: &Spotlight, onclick: Option<Callback<Mou
 
 fn controls(props: &StageProps) -> impl Iterator<Item = Html> {
     let stage = &props.stage;
-    let has_conflict =
-        stage.nodes.iter().flat_map(|node| &node.holds).any(|one| one.letter.is_some());
+    let has_conflict = props.has_conflict;
     let clients = props.clients.iter().filter(|_| stage.has_controls);
     let clients = clients.flat_map(|(panels, drafts)| panels.iter().zip(drafts));
     clients.zip(&*stage.clients).map(move |((panel, draft), glyph)| {

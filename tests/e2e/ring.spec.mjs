@@ -1,4 +1,4 @@
-// The ring's buttons and motion. What its marks say is tested natively, in src/app/tests/ring.rs.
+// The ring's buttons and motion. What its marks say is tested natively, in src/app/tests/cast.rs.
 
 import { expect, test } from '@playwright/test';
 import { nodeIs } from './checks.mjs';
@@ -37,3 +37,26 @@ for (const [reducedMotion, start] of [['no-preference', '.coordinator-ring'], ['
     }
   });
 }
+
+test('the keyboard kills a node in the Quorum view, whose slots fill like the hub', async ({ page }) => {
+  await open(page, { calm: true });
+  await press(page, 'view-quorum');
+  await page.getByRole('button', { name: 'Kill C', exact: true }).press('Enter');
+  await page.getByTestId('put-0').press('Enter');
+  await finish(page);
+  await expect(answers(page)).toHaveText(['B', 'D']);
+  await axe(page);
+  await press(page, 'view-versions');
+  await axe(page);
+});
+
+test('in another view a disc starts from its old place, and the shapes wait for it', async ({ page }) => {
+  await open(page, { calm: true, reducedMotion: 'no-preference' });
+  const disc = page.locator('.node .disc').nth(1);
+  const middle = ({ x, y, width, height }) => [x + width / 2, y + height / 2];
+  const [x, y] = middle(await disc.boundingBox());
+  await holdAnimations(page);
+  await press(page, 'view-quorum');
+  await expect(page.locator('.stage-picture > g:has(.tint)')).toHaveCSS('opacity', '0');
+  expect(middle(await disc.boundingBox())).toEqual([expect.closeTo(x, 0), expect.closeTo(y, 0)]);
+});

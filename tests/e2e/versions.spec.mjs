@@ -132,7 +132,7 @@ for (const [turn, viewport] of sample([...['desk', 'projector', 'phone'].entries
       await state.steps(page);
       const faults = () => page.evaluate(async () => {
         // Cards glide to their places when the view changes.
-        await Promise.allSettled(document.getAnimations().filter((one) => one instanceof CSSTransition).map((one) => one.finished));
+        await Promise.allSettled(document.getAnimations().map((one) => one.finished));
         const texts = [...document.querySelectorAll('.stage-picture text, .view-drawing text')];
         const boxes = texts.filter((text) => text.textContent && text.checkVisibility())
           .map((text) => ({ said: text.textContent, box: text.getBoundingClientRect(), of: text.closest('.view-drawing') }));

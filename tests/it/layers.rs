@@ -235,3 +235,13 @@ fn parts_of_the_model_do_not_depend_on_the_model() {
         assert!(!words(code).iter().any(|word| word.ends_with("Model")), "{}", file.display());
     }
 }
+
+#[test]
+fn views_leave_stores_health_and_placement_to_the_table_of_facts() {
+    for file in rust_files(&Path::new(env!("CARGO_MANIFEST_DIR")).join("src/projection/views")) {
+        let text = std::fs::read_to_string(&file).expect("a text");
+        for reading in [".store()", ".copy_in_use(", ".health", "Health::", ".primaries("] {
+            assert!(!text.contains(reading), "{} has {reading}", file.display());
+        }
+    }
+}

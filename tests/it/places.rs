@@ -125,6 +125,7 @@ fn cards_are_grouped_by_place_and_every_action_is_offered_at_every_size() {
         let mut model = with(Places::TwoRegions);
         update(&mut model, ViewMsg::FitStage(size, needs));
         update(&mut model, ViewMsg::Enlarge(is_large));
+        assert!(put_succeeds(&mut model, 0));
         for groups in [&["ABCDEF", "GHIJKL"][..], &["AD", "BE", "CF", "GJ", "HK", "IL"]] {
             for (at, one) in groups.iter().enumerate() {
                 let meets = |other: &&str| around(&model, one).meets(around(&model, other));
@@ -132,12 +133,8 @@ fn cards_are_grouped_by_place_and_every_action_is_offered_at_every_size() {
             }
         }
         assert!(
-            model
-                .scene()
-                .stage
-                .nodes
-                .iter()
-                .all(|node| node.replica.is_none() || node.area.height >= 340),
+            model.scene().stage.nodes.iter().all(|node| node.replica.is_none()
+                || crate::stage_boxes::texts(&node.marks).any(|it| &*it.text == "milk")),
             "values show on {size:?}"
         );
         let places = (0..6).map(Rack).chain([DataCenter(0), DataCenter(1)]);

@@ -173,7 +173,7 @@ fn an_open_question_hides_what_the_answered_one_explains() {
     let telltales = [
         ("ring", &["clockwise", "skip"][..]),
         ("clocks", &["came first", "ahead", "sibling", "replaced", "current", "<", ">"]),
-        ("quorum", &["overlap", "confirmed", "answered"]),
+        ("quorum", &["overlap", "in both", "confirmed", "answered"]),
     ];
     for (kind, telltales) in telltales {
         for seed in 0..40 {
@@ -242,9 +242,9 @@ fn a_quorum_question_hides_its_unknown_and_then_plays_at_the_limit() {
         let scene = model.scene();
         let down = scene.stage.nodes.iter().filter(|node| node.state == NodeState::Down).count();
         assert_eq!(scene.request.as_ref().map(|it| it.outcome), Some(RequestOutcome::Ok), "{seed}");
-        let shown = words_of(&scene.stage);
+        let notes = scene.stage.nodes.iter().flat_map(|node| texts(&node.marks));
         let is_note = |text: &&str| ["in both groups", "in both", "both"].contains(text);
-        let shared = shown.split(" | ").filter(is_note).count();
+        let shared = notes.map(|it| &*it.text).filter(is_note).count();
         match ask.contains("smallest") {
             true => assert_eq!(shared, 1, "{seed}"),
             false => assert_eq!(down.to_string(), answer, "{seed}"),

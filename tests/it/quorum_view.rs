@@ -42,11 +42,11 @@ pub fn each_step(
     }
 }
 
-/// Returns the nodes whose cards lie inside the outline of the write's band and of the read's.
+/// Returns the nodes whose discs lie inside the outline of the write's band and of the read's.
 pub fn bands(stage: &Stage) -> [BTreeSet<u16>; 2] {
     let mut found = [BTreeSet::new(), BTreeSet::new()];
     for mark in stage.drawing.marks() {
-        let Mark::Path { path, role: "line" | "dashed-line" } = mark else { continue };
+        let Mark::Path { path, role: "tint" } = mark else { continue };
         // Each rounded corner is a curve whose control point is the sharp corner.
         let corners = path.split('Q').skip(1).map(|curve| {
             let mut numbers =
@@ -203,7 +203,7 @@ fn nothing_moves_or_overlaps_in_the_scenes() {
                 let at =
                     format!("{} at {:?} on {:?}", path.display(), history.cursor(), stage.size);
                 assert_eq!(faults(stage), [""; 0], "{at}");
-                let clients = stage.clients.iter().map(|client| client.area);
+                let clients = stage.clients.iter().map(|client| Area { height: 0, ..client.area });
                 let cards: Vec<Area> =
                     stage.nodes.iter().map(|it| it.area).chain(clients).collect();
                 let members = history.world().cluster().view.version;

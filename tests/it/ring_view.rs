@@ -114,11 +114,12 @@ fn a_leader_is_above_its_followers_and_each_log_shows_what_the_node_applied() {
     assert!(stage.band.arcs.is_empty());
     let cards: Vec<Area> = stage.nodes.iter().map(|node| node.area).collect();
     assert!(cards[1..].iter().all(|follower| follower.top > cards[0].bottom()));
+    let nearest = |to: Point| {
+        cards.iter().min_by_key(|it| it.middle().x.abs_diff(to.x) + it.middle().y.abs_diff(to.y))
+    };
     let entries = |card: &Area| {
         let near = stage.drawing.marks().filter_map(|mark| match mark {
-            Mark::Text(label) if card.grown(label.area.height).meets(label.area) => {
-                label.text.parse().ok()
-            }
+            Mark::Text(label) if nearest(label.place) == Some(card) => label.text.parse().ok(),
             _ => None,
         });
         near.collect::<Vec<u64>>()

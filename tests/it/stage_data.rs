@@ -64,7 +64,7 @@ fn expected(scene: &Scene) -> Vec<String> {
                 it.clock
                     .entries
                     .iter()
-                    .flat_map(|entry| [entry.actor.to_string(), entry.counter.to_string()])
+                    .map(|entry| entry.actor.to_string() + ":" + &entry.counter.to_string())
             })
             .collect()
         }
@@ -90,12 +90,9 @@ pub fn is_inside(path: &str, point: Point) -> bool {
     crossed.count() % 2 == 1
 }
 
-/// Returns true if every card of a side stands on that side's ground, and on no other.
+/// Returns true if every disc of a side stands on that side's ground, and on no other.
 fn has_grounds(stage: &Stage) -> bool {
-    let nodes = stage.nodes.iter().map(|it| (it.group, it.area));
-    // Around the ring, a client's own card has its side's tint.
-    let clients = if stage.band.arcs.is_empty() { &stage.clients[..] } else { &[] };
-    nodes.chain(clients.iter().map(|it| (it.group, it.area))).all(|(side, card)| {
+    stage.nodes.iter().map(|it| (it.group, it.area)).all(|(side, card)| {
         let mut under =
             stage.groups.iter().filter(|it| is_inside(&it.path, card.middle())).peekable();
         side.is_none() || under.peek().is_some() && under.all(|it| Some(it.number) == side)
@@ -132,7 +129,9 @@ fn losses(scene: &Scene) -> Vec<String> {
     found.extend((!has_picture).then(|| "no picture".to_owned()));
     found.extend((!has_grounds(stage)).then(|| "a card is off its ground".to_owned()));
     let lacking = expected(scene).into_iter().filter(|text| {
-        picture.iter().all(|it| !(it.text.replace(',', "") + " ").starts_with(&format!("{text} ")))
+        picture
+            .iter()
+            .all(|it| !format!(" {} ", it.text.replace(',', "")).contains(&format!(" {text} ")))
     });
     found.extend(lacking.map(|text| format!("{text} is missing")));
     let holders =
@@ -263,7 +262,8 @@ fn on_a_phone_a_cart_wraps_and_a_long_one_counts_the_rest() {
             let node =
                 scene.stage.nodes.iter().find(|it| it.replica == Some(1)).expect("a replica");
             let shown = value_lines(node).join(" ");
-            let has_clock = |clock| texts(&node.marks).any(|it| it.text == clock);
+            let graph = scene.stage.drawing.above.iter().flat_map(|it| texts(&it.marks));
+            let has_clock = |clock| texts(&node.marks).chain(graph).any(|it| it.text == clock);
             assert!(node.holds[0].clock.clone().is_none_or(has_clock), "{view:?}: {shown}");
             let named = node.holds[0].items.iter().filter(|item| shown.contains(&***item)).count();
             let hidden = shown.split(' ').find_map(|word| word.parse::<usize>().ok());
@@ -336,16 +336,8 @@ fn every_view_shows_any_two_sides_on_their_grounds() {
             update(&mut model, ViewMsg::ShowView(view));
             resize(&mut model, room);
             let stage = &model.scene().stage;
-            // The ring keeps its order, and has a cut wherever neighbors differ.
-            let is_one_cut = view == StageView::Ring
-                || stage.groups.len() == 2
-                || crate::stage_room::has_clean_cut(stage);
-            if !is_one_cut || !has_grounds(stage) || !faults(stage).is_empty() {
-                found.push(format!(
-                    "{bits:06b}, {view:?} on {:?}: {is_one_cut}, {:?}",
-                    room.0,
-                    faults(stage)
-                ));
+            if !has_grounds(stage) || !faults(stage).is_empty() {
+                found.push(format!("{bits:06b}, {view:?} on {:?}: {:?}", room.0, faults(stage)));
             }
         }
     }

@@ -11,7 +11,7 @@ use std::path::Path;
 const FIRST_PART: usize = 490_000;
 
 /// The same for the part that a lesson's first step needs besides.
-const LESSON_PART: usize = 585_000;
+const LESSON_PART: usize = 575_000;
 
 /// The limit for wasm, JavaScript, styles, HTML and the font combined. Opening a link or a saved run needs
 /// all of them. It leaves out the lessons' cards, since only a lesson link loads one.

@@ -19,7 +19,7 @@ impl Model {
             .filter(|open| self.is_in_lesson() && open.exercise.is_none());
         match open {
             Some(open) => open.focus(&self.history),
-            None => self.scene_focus(),
+            None => Focus { compares_clocks: self.practices_order(), ..self.scene_focus() },
         }
     }
 

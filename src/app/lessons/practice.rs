@@ -48,6 +48,10 @@ impl Model {
         self.practiced().filter(|(open, _)| !open.is_over()).map(|(_, it)| it.withheld)
     }
 
+    pub(super) fn practices_order(&self) -> bool {
+        self.practiced().is_some_and(|(_, it)| it.withheld == Withheld::Order)
+    }
+
     /// Returns true, and says so, if a practice question is open. An action could change or reveal its answer.
     pub(super) fn must_answer_first(&mut self) -> bool {
         let is_open = self.withheld().is_some() || self.awaits_first_answer();

@@ -66,6 +66,10 @@ fn two_puts_through_one_node_show_the_gap_and_no_inequality() {
         update(&mut model, Msg::Client(client, ClientMsg::AddItem(item.to_owned())));
         request(&mut model, client, ClientMsg::Put);
     }
+    for sibling in &model.scene().stage.drawing.buttons[1..] {
+        let crate::scene::StageAction::CompareVersion(id) = sibling.action else { continue };
+        update(&mut model, ViewMsg::CompareVersion(id));
+    }
     let scene = model.scene();
     let marks = scene.stage.drawing.above.iter().flat_map(|group| group.marks.iter());
     let texts: Vec<&str> = marks

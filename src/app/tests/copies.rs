@@ -5,7 +5,7 @@ use crate::app::{FileMsg, Model, TimeMsg, ViewMsg, update};
 use crate::dynamo::note::Note;
 use crate::scene::{Mark, Size, StageView};
 use crate::sim::trace::TraceKind;
-use crate::text::page::version_view::{AFTER_OTHERS, Fate, fate, raised};
+use crate::text::page::version_view::{Fate, after_others, fate, raised};
 
 fn after(script: &str) -> Model {
     let file = format!(
@@ -65,7 +65,13 @@ fn a_jump_of_several_writes_is_not_drawn_as_one() {
     update(&mut model, ViewMsg::ShowView(StageView::Versions));
     let count =
         |texts: &[&str]| labels(&model).iter().filter(|it| texts.contains(&&*it.text)).count();
-    assert_eq!((count(&AFTER_OTHERS), count(&[&raised("A", true)[0]])), (1, 1));
+    assert_eq!(
+        (
+            count(&Vec::from_iter(after_others("Bob").iter().map(String::as_str))),
+            count(&[&raised("Alice", "A")[0]])
+        ),
+        (1, 1)
+    );
 }
 
 #[test]

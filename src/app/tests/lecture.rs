@@ -94,12 +94,12 @@ fn a_scene_makes_its_point_only_while_it_is_as_written() {
 fn siblings_without_room_show_what_differs() {
     let mut model = after_cues(scene_named("vector-clocks"), 1);
     let projector = StageNeeds { controls: true, least_letters: 189 };
-    for (width, needs, expected) in [
-        (9_600, projector, ["milk, tea, eggs", "milk, tea, jam"]),
-        (3_600, StageNeeds::default(), ["+eggs", "+jam"]),
+    for (width, height, needs, expected) in [
+        (9_600, 5_320, projector, ["milk, tea, eggs", "milk, tea, jam"]),
+        (3_600, 2_600, StageNeeds::default(), ["+eggs", "+jam"]),
     ] {
         update(&mut model, ViewMsg::Enlarge(needs == projector));
-        update(&mut model, ViewMsg::FitStage(Size { width, height: 5_320 }, needs));
+        update(&mut model, ViewMsg::FitStage(Size { width, height }, needs));
         for node in model.scene().stage.nodes.iter() {
             let shows = |text: &str| {
                 node.marks.iter().any(|mark| matches!(mark, Mark::Text(it) if &*it.text == text))
@@ -167,12 +167,14 @@ fn with_stand_ins(view: StageView) -> Model {
 }
 
 #[test]
-fn the_versions_view_gives_a_card_to_each_node_with_a_copy() {
+fn the_versions_view_shows_the_cart_of_each_node_with_a_copy() {
     let model = with_stand_ins(StageView::Versions);
     let scene = model.scene();
     let holders = Vec::from_iter(scene.stage.nodes.iter().filter(|it| !it.holds.is_empty()));
     assert!(holders.len() > 3);
-    assert!(holders.iter().all(|it| it.area.width > it.area.height));
+    assert!(holders.iter().all(|it| {
+        it.marks.iter().any(|mark| matches!(mark, Mark::Text(label) if label.role == "value"))
+    }));
 }
 
 #[test]
@@ -292,7 +294,7 @@ fn a_node_without_a_majority_wears_no_crown() {
 #[test]
 fn a_follower_in_the_second_row_has_an_arrow() {
     let mut model = Model::new();
-    update(&mut model, ViewMsg::ResizeStage(Size { width: 9_000, height: 5_000 }));
+    update(&mut model, ViewMsg::ResizeStage(Size { width: 4_000, height: 5_000 }));
     open(&mut model, "preset=mysql&nodes=8".to_owned());
     let stage = &model.scene().stage;
     assert!(stage.nodes[7].area.top > stage.nodes[1].area.bottom());

@@ -11,8 +11,6 @@ pub(super) struct Card {
     colors: &'static Palette,
     hue: Color,
     dashes: &'static [u8],
-    /// Whether it has the heavy outline and filled name of a replica.
-    is_replica: bool,
 }
 
 impl Card {
@@ -33,7 +31,7 @@ impl Card {
             CardTone::Warning => colors.warn_line,
             CardTone::Bad => colors.bad,
         };
-        Self { colors, hue, dashes: &[], is_replica: false }
+        Self { colors, hue, dashes: &[] }
     }
 
     pub fn shape(hue: Hue, colors: &'static Palette) -> Self {
@@ -46,7 +44,7 @@ impl Card {
             Hue::Warning => colors.warn,
             Hue::Bad => colors.bad,
         };
-        Self { colors, hue, dashes: &[], is_replica: false }
+        Self { colors, hue, dashes: &[] }
     }
 
     pub fn node(node: &NodeGlyph, colors: &'static Palette) -> Self {
@@ -56,7 +54,7 @@ impl Card {
             NodeState::Paused => (colors.node(node.color), &[12, 4]),
             NodeState::Up => (colors.node(node.color), &[]),
         };
-        Self { colors, hue, dashes, is_replica: node.replica.is_some() }
+        Self { colors, hue, dashes }
     }
 
     pub fn draw(&self, marks: &[Mark], out: &mut Picture) {
@@ -72,14 +70,13 @@ impl Card {
     }
 
     fn paint(&self, role: &str) -> Paint {
-        let Self { colors, hue, dashes, is_replica } = *self;
-        let outline = Paint::line(hue, if is_replica { 30 } else { 13 }).dashed(dashes);
-        let behind_name = if is_replica { hue } else { colors.ground };
+        let Self { colors, hue, dashes } = *self;
+
         let chip = |index| {
             let color = colors.version(index);
             Paint::line(color, 12).filled(colors.tint(color, 10))
         };
-        match role.parse().unwrap_or(Role::Card) {
+        match role.parse().unwrap_or(Role::ClientPlate) {
             Role::Panel => Paint::line(colors.tint(colors.muted, 45), 13).filled(colors.ground),
             Role::Frame => Paint::line(hue, 20).filled(colors.ground),
             Role::Ghost => Paint::line(hue, 15).dashed(&[5, 4]).filled(colors.ground),
@@ -88,12 +85,11 @@ impl Card {
             Role::Soft => Paint::solid(colors.tint(hue, 16)),
             Role::Faint => Paint::solid(colors.tint(hue, 30)),
             Role::Backing => Paint::solid(colors.ground),
-            Role::Solid | Role::PlaceBack => Paint::solid(hue),
+            Role::Tint => Paint { is_translucent: true, ..Paint::solid(hue) },
+            Role::Rack => Paint::solid(colors.tint(hue, 8)),
+            Role::Solid => Paint::solid(hue),
             Role::ThinLine => Paint::line(hue, 13),
             Role::DashedLine => Paint::line(hue, 20).dashed(&[5, 4]),
-            Role::DotCard => outline.filled(behind_name),
-            Role::NameBack => Paint::line(hue, 13).filled(behind_name),
-            Role::Chip => Paint::solid(colors.tint(colors.muted, 16)),
             Role::Chip0 => chip(0),
             Role::Chip1 => chip(1),
             Role::Chip2 => chip(2),
@@ -101,7 +97,8 @@ impl Card {
             Role::Person => Paint::solid(colors.muted),
             Role::Crown if dashes.is_empty() => Paint::solid(colors.warn_line),
             Role::Crown => Paint::line(hue, 10),
-            other => cast_paint(other, colors).unwrap_or_else(|| outline.filled(colors.ground)),
+            other => cast_paint(other, colors)
+                .unwrap_or_else(|| Paint::line(hue, 13).filled(colors.ground)),
         }
     }
 
@@ -114,8 +111,7 @@ impl Card {
             Role::Letter1 => colors.version(1),
             Role::Letter2 => colors.version(2),
             Role::Letter3 => colors.version(3),
-            Role::Name if !self.is_replica => self.hue,
-            Role::Name | Role::OnSolid | Role::PlaceOnBadge => colors.ground,
+            Role::OnSolid => colors.ground,
             Role::Muted | Role::Status | Role::StatusIdle => colors.muted,
             Role::Place | Role::Why | Role::KeptBy => colors.muted,
             Role::StatusActive | Role::KeyName => colors.accent,
@@ -136,7 +132,7 @@ fn cast_paint(role: Role, colors: &Palette) -> Option<Paint> {
     let arrow = |role| Paint::line(colors.tint(colors.message(role).0, 62), 17);
     Some(match role {
         Role::Disc | Role::ChipPlain => outline(colors.muted, 13),
-        Role::DiscReplica => Paint::solid(colors.ink),
+        Role::DiscReplica | Role::Pin => Paint::solid(colors.ink),
         Role::DiscStandIn => outline(colors.warn_line, 30),
         Role::DiscDown => {
             Paint::line(colors.bad, 25).dashed(&[5, 4]).filled(colors.tint(colors.bad, 12))

@@ -101,7 +101,7 @@ pub(super) fn question(draw: &mut Draw) -> Draft {
             "say": words::say(&lanes),
             "ask": words::ASK,
             "measure": {"consistency": {"history": format!("initial: 0\n{}", lanes.join("\n"))}},
-            "others": STARTS.map(|(answer, word, _)| mistake(word, words::because(answer, right))),
+            "others": STARTS.map(|(answer, word, _)| mistake(word, &words::because(answer, right))),
             "after": words::after(right, &Vec::from_iter(order.into_iter().map(named))),
         }),
     }

@@ -42,8 +42,8 @@ fn share_all<T: PartialEq>(new: &mut [Rc<T>], old: &[Rc<T>]) {
 fn share_list<T: PartialEq>(new: &mut Rc<[Rc<T>]>, old: &Rc<[Rc<T>]>) {
     if **new == **old {
         *new = Rc::clone(old);
-    } else if let Some(new) = Rc::get_mut(new) {
-        share_all(new, old);
+    } else {
+        share_all(Rc::make_mut(new), old);
     }
 }
 

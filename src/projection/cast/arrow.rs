@@ -5,7 +5,9 @@ use crate::dynamo::ids::Endpoint;
 use crate::projection::curve::Curve;
 use crate::projection::facts::Hop;
 use crate::projection::layout::Layout;
+use crate::projection::ways::Ways;
 use crate::scene::{Area, End, FlightRole, Piece, Point, Role, Subject, curved_line, polyline};
+use crate::sim::flight::{Flight, Loss};
 use std::rc::Rc;
 
 const HEAD: f64 = 6.5;
@@ -13,7 +15,7 @@ const HEAD: f64 = 6.5;
 pub(crate) const CROSS: f64 = 8.0;
 
 /// Draws the arrow. Its area is that of its end.
-pub(crate) fn draw(layout: &Layout, hop: &Hop, curve: &Curve) -> Piece {
+fn draw(layout: &Layout, hop: &Hop, curve: &Curve) -> Piece {
     let role = match hop.role {
         FlightRole::Request | FlightRole::Gossip => Role::ArrowRequest,
         FlightRole::Reply => Role::ArrowReply,
@@ -41,4 +43,31 @@ pub(crate) fn draw(layout: &Layout, hop: &Hop, curve: &Curve) -> Piece {
         area,
         marks,
     )
+}
+
+/// Draws the hops. Those that are lost at the same place share a cross, and no arrow runs over one.
+pub(in crate::projection) fn draw_all(ways: &dyn Ways, hops: &[Hop]) -> Vec<Piece> {
+    let mut arrows = Vec::new();
+    let mut crossed: Vec<Piece> = Vec::new();
+    for hop in hops {
+        let Hop { from, to, role, loss, gone } = *hop;
+        let way = match loss {
+            None => ways.way(from, to, role),
+            Some(Loss::Partition) => ways.lost_way(from, to, role, Loss::Partition),
+            Some(loss) => ways
+                .lost_way(from, to, role, loss)
+                .until(f64::from(gone) / f64::from(Flight::WHOLE_WAY)),
+        };
+        let mut piece = draw(ways.layout(), hop, &way);
+        if loss.is_some()
+            && !crossed.iter().any(|it| it.area.grown(-it.area.width / 4).meets(piece.area))
+        {
+            crossed.push(piece);
+        } else {
+            piece.marks.truncate(1);
+            arrows.push(piece);
+        }
+    }
+    arrows.extend(crossed);
+    arrows
 }

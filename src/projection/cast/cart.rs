@@ -2,14 +2,23 @@
 
 use super::{GAP_SMALL, TEXT_SMALL};
 use crate::checked::narrow;
-use crate::projection::chip::{CART_LINES_MAX, roles};
 use crate::projection::layout::{Layout, tenths};
 use crate::projection::typeset::Font;
-use crate::scene::{Anchor, Area, HeldValue, Mark, Point, Role, Size};
+use crate::scene::{Anchor, Area, HeldValue, Mark, Point, Role, Size, VersionLetter};
 use crate::text::page;
 
 /// A chip widens for one item up to this width, rather than cut it.
 const ITEM_MAX: f64 = 110.0;
+
+pub(crate) const CART_LINES_MAX: usize = 3;
+
+/// The roles of each color's chip and of its clock.
+const COLORS: [(Role, Role); 4] = [
+    (Role::Chip0, Role::Letter0),
+    (Role::Chip1, Role::Letter1),
+    (Role::Chip2, Role::Letter2),
+    (Role::Chip3, Role::Letter3),
+];
 
 /// How much of a value a chip lists.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -30,6 +39,22 @@ pub(crate) struct ChipStyle {
     pub listing: Listing,
     /// Whether the clock stands beside the items, instead of below them.
     pub is_flat: bool,
+}
+
+impl ChipStyle {
+    /// Returns the style of a whole cart in a chip of at most this width.
+    pub fn within(width: f64, letters: f64) -> Self {
+        Self {
+            letters,
+            width: width - 2.0 * side_padding(letters) - 0.3,
+            listing: Listing::Whole,
+            is_flat: false,
+        }
+    }
+}
+
+fn side_padding(letters: f64) -> f64 {
+    letters - 6.5
 }
 
 /// A measured chip. Its parts are relative to its top left corner.
@@ -56,11 +81,11 @@ impl Chip {
         let (role, clock_ink) = match value.color {
             _ if is_old => (Role::ChipOld, Role::Why),
             None => (Role::ChipPlain, Role::Why),
-            Some(_) => roles(value),
+            Some(VersionLetter(at)) => COLORS[usize::from(at) % COLORS.len()],
         };
 
         let padding = Point {
-            x: layout.units(style.letters - 6.5),
+            x: layout.units(side_padding(style.letters)),
             y: layout.units((style.letters - 8.0) * 0.7),
         };
         let room = layout.units(style.width);
@@ -137,6 +162,9 @@ fn item_lines(layout: &Layout, font: Font, value: &HeldValue, style: ChipStyle) 
             wrapped(&value.items, CART_LINES_MAX)
         }
         Listing::Whole => wrapped(value.telling_items(), CART_LINES_MAX),
+        Listing::Difference if value.items.len() <= value.difference.len() => {
+            wrapped(&value.items, 2)
+        }
         Listing::Difference => wrapped(value.telling_items(), 2),
         Listing::Least if value.clock.is_some() => Vec::new(),
         Listing::Least if value.items.len() > 1 && font.width(&value.text) > room => {

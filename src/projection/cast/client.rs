@@ -12,6 +12,9 @@ const CONTROLS_END: f64 = 96.0;
 /// The width of "via" and the menu's button, beside the name.
 const CONTROLS_BESIDE_NAME: f64 = 96.0;
 const LINE: f64 = 15.0;
+/// The heights of the wide cards, whose result stands beside the name. The second has a line for the carts.
+pub(crate) const ONE_LINE: f64 = 24.0;
+pub(crate) const TWO_LINES: f64 = 45.0;
 
 struct Card<'a> {
     layout: &'a Layout,
@@ -34,12 +37,17 @@ pub(in crate::projection) fn draw(
     let rest =
         Area { left: room.left + across, width: room.width - 2 * across, ..room.grown(-down) };
     let mut card = Card { layout, rest, marks: Vec::new() };
-    card.name(row, form);
+    if form == ClientForm::Dot {
+        return (room, vec![Role::ClientPlate.boxed(room, down)]);
+    }
+    let is_wide = matches!(form, ClientForm::Row | ClientForm::Short)
+        && room.height <= layout.units(if form == ClientForm::Row { ONE_LINE } else { TWO_LINES });
+    let after_name = card.name(row, form, is_wide);
     if form == ClientForm::Controls {
         card.take(room.top + layout.units(CONTROLS_END) - card.rest.top);
     }
     if form != ClientForm::Name {
-        card.result(facts, row, form);
+        card.result(facts, row, form, is_wide.then_some(after_name));
         card.details(row, is_roomy);
     }
     let area = Area { height: (card.rest.top + down - room.top).min(room.height), ..room };
@@ -55,23 +63,35 @@ impl Card<'_> {
         line
     }
 
-    fn name(&mut self, row: &ClientRow, form: ClientForm) {
+    /// Returns the rest of the line.
+    fn name(&mut self, row: &ClientRow, form: ClientForm, shares_line: bool) -> Area {
         let layout = self.layout;
         let is_roomy = matches!(form, ClientForm::Controls | ClientForm::Card);
         let line = self.take(layout.units(if is_roomy { 22.0 } else { 17.0 }));
         let mut start = Point { x: line.left, ..line.middle() };
-        if form != ClientForm::Name {
-            self.marks.extend(person(layout, start));
+        if form != ClientForm::Name && !(shares_line && line.width < layout.units(130.0)) {
+            self.marks.extend(person(layout, start, Role::Person));
             start.x += layout.units(15.0);
         }
-        let beside =
-            if form == ClientForm::Controls { layout.units(CONTROLS_BESIDE_NAME) } else { 0 };
+        let beside = match form {
+            ClientForm::Controls => layout.units(CONTROLS_BESIDE_NAME),
+            _ if shares_line => line.width * 2 / 5,
+            _ => 0,
+        };
         let font = layout.font(if is_roomy { TEXT_LARGE } else { TEXT }, 700);
         let name = font.fitted_name(&row.glyph.name, line.right() - start.x - beside);
         self.marks.push(Mark::Text(font.label(&name, start, Anchor::Start, Role::ClientName)));
+        let left = start.x + font.width(&name) + layout.units(GAP);
+        Area { left, width: line.right() - left, ..line }
     }
 
-    fn result(&mut self, facts: &Facts, row: &ClientRow, form: ClientForm) {
+    fn result(
+        &mut self,
+        facts: &Facts,
+        row: &ClientRow,
+        form: ClientForm,
+        beside_name: Option<Area>,
+    ) {
         let layout = self.layout;
         if row.text.tone == CardTone::Idle
             && row.text.result == page::client_result(&page::ClientResult::Idle, "")
@@ -83,11 +103,13 @@ impl Card<'_> {
             ClientForm::Card => (18.0, TEXT),
             _ => (LINE, TEXT_SMALL),
         };
-        let mut line = self.take(layout.units(height));
+        let mut line = beside_name.unwrap_or_else(|| self.take(layout.units(height)));
         if form == ClientForm::Controls {
             line.width -= layout.units(row.button);
         }
-        if let Some(quorum) = &row.waits_for {
+        if let Some(quorum) = &row.waits_for
+            && line.width >= layout.units(80.0)
+        {
             let width =
                 layout.units(17.0 * f64::from(quorum.needed.clamp(2, 3))).min(line.width * 2 / 5);
             line.width -= width;
@@ -191,10 +213,10 @@ impl Card<'_> {
 }
 
 /// Returns the icon that tells a client from a node. `start` is the middle of its left edge.
-pub(crate) fn person(layout: &Layout, start: Point) -> [Mark; 2] {
+pub(crate) fn person(layout: &Layout, start: Point, role: Role) -> [Mark; 2] {
     [(-3.5, 6.0, 6.0), (3.2, 11.0, 5.5)].map(|(y, width, height)| {
         let middle = Point { x: start.x + layout.units(5.5), y: start.y + layout.units(y) };
-        Role::Person.boxed(
+        role.boxed(
             Area::around(middle, layout.units(width), layout.units(height)),
             layout.units(3.0),
         )

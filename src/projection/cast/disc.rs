@@ -1,8 +1,7 @@
 //! A node: one disc, whose fill and outline say what it is to the key.
 
 use crate::projection::facts::NodeRow;
-use crate::projection::layout::{LETTERS_LEAST, Layout};
-use crate::projection::node_card::crown_path;
+use crate::projection::layout::{LETTERS_LEAST, Layout, PointF, sine_cosine, tenths};
 use crate::projection::typeset::Font;
 use crate::scene::{Anchor, Area, Label, Mark, NodeLook, Piece, Point, Role, Subject};
 use crate::text::page::cast as words;
@@ -10,21 +9,23 @@ use crate::text::page::cast as words;
 /// How far a coordinator's circle stands off its disc.
 pub(crate) const HALO: f64 = 3.5;
 
+/// The smallest target that WCAG 2.5.8 allows, in CSS pixels.
+pub(crate) const TARGET: f64 = 24.0;
+
+/// Returns the place of a disc's power button, `turn` turns clockwise from its top.
+pub(crate) fn power_button(layout: &Layout, disc: Area, turn: f64) -> Area {
+    let side = TARGET.max(18.0 * layout.scale);
+    let radius = f64::from(disc.width) / 20.0;
+    // The disc is a button too, and must keep a whole target uncovered.
+    let (sine, cosine) = sine_cosine(turn);
+    let least = (TARGET + 1.0 + side / 2.0 - radius) / sine.abs().max(cosine.abs());
+    let middle = PointF::from(disc.middle()).at_turn(turn, least.max(radius + 0.3 * side));
+    Area::around(middle.point(), tenths(side), tenths(side))
+}
+
 pub(in crate::projection) fn pieces(layout: &Layout, area: Area, row: &NodeRow) -> Vec<Piece> {
     let look = row.look();
-    let (fill, ink) = match look {
-        NodeLook::Plain => (Role::Disc, Role::DiscName),
-        NodeLook::Replica => (Role::DiscReplica, Role::DiscNameOnFill),
-        NodeLook::StandIn => (Role::DiscStandIn, Role::DiscNameStandIn),
-        NodeLook::Down => (Role::DiscDown, Role::DiscNameDown),
-        NodeLook::Paused => (Role::DiscPaused, Role::DiscNameOnFill),
-        NodeLook::Left => (Role::DiscLeft, Role::DiscName),
-    };
-    let is_bystander =
-        look == NodeLook::Plain && !row.coordinates && area.width > layout.units(28.0);
-    let drawn = if is_bystander { area.grown(-area.width / 14) } else { area };
-    let mut marks = vec![circle(fill, drawn)];
-    marks.extend(name(layout, &row.glyph.name, area, ink).map(Mark::Text));
+    let mut marks = marks(layout, area, row);
     if row.glyph.role.leads {
         let top = Point { y: area.top + area.height / 16, ..area.middle() };
         marks.push(Role::Crown.path(crown_path(Area::around(
@@ -45,6 +46,25 @@ pub(in crate::projection) fn pieces(layout: &Layout, area: Area, row: &NodeRow) 
     pieces
 }
 
+/// Draws only the disc and its name. A lane or a column can have that as its label.
+pub(in crate::projection) fn marks(layout: &Layout, area: Area, row: &NodeRow) -> Vec<Mark> {
+    let look = row.look();
+    let (fill, ink) = match look {
+        NodeLook::Plain => (Role::Disc, Role::DiscName),
+        NodeLook::Replica => (Role::DiscReplica, Role::DiscNameOnFill),
+        NodeLook::StandIn => (Role::DiscStandIn, Role::DiscNameStandIn),
+        NodeLook::Down => (Role::DiscDown, Role::DiscNameDown),
+        NodeLook::Paused => (Role::DiscPaused, Role::DiscNameOnFill),
+        NodeLook::Left => (Role::DiscLeft, Role::DiscName),
+    };
+    let is_bystander =
+        look == NodeLook::Plain && !row.coordinates && area.width > layout.units(28.0);
+    let drawn = if is_bystander { area.grown(-area.width / 14) } else { area };
+    let mut marks = vec![circle(fill, drawn)];
+    marks.extend(name(layout, &row.glyph.name, area, ink).map(Mark::Text));
+    marks
+}
+
 pub(crate) fn circle(role: Role, area: Area) -> Mark {
     role.boxed(area, area.height / 2)
 }
@@ -63,4 +83,17 @@ pub(crate) fn name(layout: &Layout, name: &str, disc: Area, role: Role) -> Optio
         Some(font.label(text, disc.middle(), Anchor::Middle, role))
     };
     fitted(name).or_else(|| words::abbreviations(name).iter().find_map(|text| fitted(text)))
+}
+
+/// Returns the SVG path of the leader's crown.
+fn crown_path(area: Area) -> String {
+    let at = |x: i32, y: i32| {
+        crate::scene::point_attr(Point {
+            x: area.left + area.width * x / 12,
+            y: area.top + area.height * y / 12,
+        })
+    };
+    let corners = [(1, 12), (0, 2), (4, 6), (6, 0), (8, 6), (12, 2), (11, 12)];
+    let corners: Vec<String> = corners.into_iter().map(|(x, y)| at(x, y)).collect();
+    format!("M{}z", corners.join("L"))
 }

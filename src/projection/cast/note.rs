@@ -6,6 +6,7 @@ use crate::scene::{NodeStatus, Role};
 use crate::text::page::{self, Texts, cast as words};
 
 /// One thing to say about a node.
+#[derive(Clone, Debug)]
 pub(crate) struct Remark {
     pub texts: Texts,
     pub role: Role,
@@ -18,7 +19,7 @@ impl Remark {
         Self { texts, role, is_essential: true }
     }
 
-    fn optional(texts: Texts, role: Role) -> Self {
+    pub fn optional(texts: Texts, role: Role) -> Self {
         Self { texts, role, is_essential: false }
     }
 }
@@ -37,6 +38,9 @@ pub(in crate::projection) fn remarks(facts: &Facts, row: &NodeRow) -> Vec<Remark
         }
         Some(status @ NodeStatus::Refused { up: Some(_), .. }) if row.coordinates => {
             remarks.push(Remark::essential(page::node_status(status), Role::StatusBad));
+        }
+        _ if node.role.leads => {
+            remarks.push(Remark::optional(word(page::leader(true)), Role::StatusActive))
         }
         _ if row.coordinates && !facts.avoids_terms => {
             remarks.push(Remark::optional(word(words::COORDINATES), Role::StatusActive));

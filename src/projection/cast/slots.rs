@@ -3,6 +3,7 @@
 use super::disc::{circle, name};
 use super::{GAP_SMALL, TEXT_SMALL};
 use crate::checked::narrow;
+use crate::dynamo::ids::NodeId;
 use crate::projection::facts::Facts;
 use crate::projection::layout::Layout;
 use crate::projection::request::{Condition, QuorumProgress};
@@ -16,7 +17,7 @@ const SLOTS_MAX: u8 = 5;
 /// The smallest slot that can hold a letter.
 pub(crate) const DIAMETER_MIN: f64 = 15.0;
 
-#[derive(Default)]
+#[derive(Clone, Debug, Default)]
 pub(crate) struct Slots {
     pub pieces: Vec<Piece>,
     /// The rows' names, and the counts that replace long rows.
@@ -69,29 +70,50 @@ pub(in crate::projection) fn draw(
                 Role::KeptBy,
             ));
         }
-        let Some(areas) = row_of(layout, condition, line) else {
-            slots.count(layout, &words::count(condition.counted.len(), condition.needed), line);
-            continue;
-        };
-        for (at, area) in areas.into_iter().enumerate() {
-            let node = condition.counted.get(at);
-            let role = match node {
-                Some(_) => Role::QuorumSlotFilled,
-                None if quorum.result.has_failed() => Role::QuorumSlotMissed,
-                None => Role::QuorumSlot,
-            };
-            let letter =
-                node.and_then(|it| name(layout, facts.name(*it), area, Role::DiscNameOnFill));
-            let marks = [circle(role, area)].into_iter().chain(letter.map(Mark::Text)).collect();
-            let mut piece =
-                Piece::new(Subject::Slot { row, node: node.map(|it| it.0) }, area, marks);
-            // An answer counts when it reaches the coordinator, so it goes to its slot from there.
-            piece.origin =
-                node.and(quorum.coordinator).map(|it| layout.nodes[usize::from(it.0)].middle());
-            slots.pieces.push(piece);
-        }
+        slots.add_row(layout, facts, condition, line, Tally::of(quorum, row));
     }
     slots
+}
+
+/// What a row of slots belongs to.
+#[derive(Clone, Copy, Default)]
+pub(crate) struct Tally {
+    pub row: u8,
+    pub has_failed: bool,
+    /// An answer counts when it reaches the coordinator, so it goes to its slot from there.
+    pub coordinator: Option<NodeId>,
+}
+
+impl Tally {
+    pub fn of(quorum: &QuorumProgress, row: u8) -> Self {
+        Self { row, has_failed: quorum.result.has_failed(), coordinator: quorum.coordinator }
+    }
+}
+
+/// Returns the width that a row takes in a line of this height.
+pub(crate) fn row_width(layout: &Layout, needed: u8, height: i32) -> i32 {
+    if needed > SLOTS_MAX { layout.units(52.0) } else { i32::from(needed) * (height * 8 / 7) }
+}
+
+pub(in crate::projection) fn slot(
+    layout: &Layout,
+    facts: &Facts,
+    node: Option<NodeId>,
+    area: Area,
+    tally: Tally,
+) -> Piece {
+    let role = match node {
+        Some(_) => Role::QuorumSlotFilled,
+        None if tally.has_failed => Role::QuorumSlotMissed,
+        None => Role::QuorumSlot,
+    };
+    let letter = node.and_then(|it| name(layout, facts.name(it), area, Role::DiscNameOnFill));
+    Piece {
+        subject: Subject::Slot { row: tally.row, node: node.map(|it| it.0) },
+        area,
+        marks: [circle(role, area)].into_iter().chain(letter.map(Mark::Text)).collect(),
+        origin: node.and(tally.coordinator).map(|it| layout.area(it.into()).middle()),
+    }
 }
 
 fn row_of(layout: &Layout, condition: &Condition, line: Area) -> Option<Vec<Area>> {
@@ -107,6 +129,27 @@ fn row_of(layout: &Layout, condition: &Condition, line: Area) -> Option<Vec<Area
 }
 
 impl Slots {
+    pub(in crate::projection) fn add_row(
+        &mut self,
+        layout: &Layout,
+        facts: &Facts,
+        condition: &Condition,
+        line: Area,
+        tally: Tally,
+    ) {
+        let Some(areas) = row_of(layout, condition, line) else {
+            return self.count(
+                layout,
+                &words::count(condition.counted.len(), condition.needed),
+                line,
+            );
+        };
+        for (at, area) in areas.into_iter().enumerate() {
+            let node = condition.counted.get(at).copied();
+            self.pieces.push(slot(layout, facts, node, area, tally));
+        }
+    }
+
     fn count(&mut self, layout: &Layout, text: &str, room: Area) {
         let large = layout.font(18.0, 700);
         let fits = large.width(text) <= room.width && room.height >= layout.units(20.0);

@@ -4,7 +4,6 @@ use super::{Facts, NodeRow};
 use crate::dynamo::ids::{Key, KeyId, NodeId, Position};
 use crate::dynamo::ring::Ring;
 use crate::dynamo::ring::given::GivenRing;
-use crate::projection::partition::Groups;
 use crate::projection::shop::{Outage, on_stage};
 use crate::projection::views::Moment;
 use crate::scene::{NodeLook, NodeState, Withheld};
@@ -50,7 +49,7 @@ pub(crate) struct RingFacts {
 }
 
 impl RingFacts {
-    pub(in crate::projection) fn of(moment: Moment<'_>, facts: &Facts, groups: &Groups) -> Self {
+    pub(in crate::projection) fn of(moment: Moment<'_>, facts: &Facts) -> Self {
         let Moment { history, selection, key, .. } = moment;
         let world = history.world();
         let ring_of = |world: &World| Rc::clone(&world.cluster().view.ring);
@@ -73,14 +72,14 @@ impl RingFacts {
             client_sides: facts.clients.iter().map(|row| row.glyph.group).collect(),
             active_clients: active_clients(facts),
             has_shoppers: facts.clients.len() > world.clients().len(),
-            blocked: groups.blocked_pairs(world.faults()),
+            blocked: facts.blocked.clone(),
             shop: on_stage(history).map(|shop| ShopFacts::of(world, shop)),
         };
         if found.shop.is_none() {
             found.key_name = Rc::clone(selection.key_alias.as_ref().unwrap_or(&selection.key));
         }
         if !found.key_name.is_empty() && selection.withheld != Some(Withheld::Replicas) {
-            found.replicas = found.ring.primaries(key, world.cluster().policy.quorum.n);
+            found.replicas.clone_from(&facts.replicas);
         }
         found
     }

@@ -3,16 +3,10 @@
 use super::{Layout, MARGIN};
 use crate::projection::block::Block;
 
-/// Text starts to grow on a stage larger than these, in CSS pixels.
-const LAPTOP: (f64, f64) = (740.0, 470.0);
-const LAPTOP_WITH_CONTROLS: (f64, f64) = (860.0, 470.0);
-const PROJECTOR: (f64, f64) = (400.0, 340.0);
-/// Doesn't apply to a projector.
-const SCALE_MAX: f64 = 1.6;
 /// The usual font size at scale 1, in CSS pixels.
 const LETTERS: f64 = 12.0;
 
-/// Places the cards at the level of detail with this index, and returns whether they fit.
+/// Places everything at the level of detail with this index, and returns whether they fit.
 type Place<'a> = dyn FnMut(&mut Layout, usize) -> bool + 'a;
 
 impl Layout {
@@ -37,6 +31,9 @@ impl Layout {
         let mut attempt = |scale, at, may_grow| {
             let mut layout = Self { scale, may_grow, ..self.clone() };
             layout.region = layout.stage().grown(-layout.units(MARGIN));
+            if layout.has_controls() {
+                layout.seat_controls()?;
+            }
             place(&mut layout, at).then_some(layout)
         };
         let [least, wanted, largest] = self.scales();
@@ -58,15 +55,25 @@ impl Layout {
         }
     }
 
+    /// Text grows on a large stage, and more so on a projector.
+    pub(crate) fn full_scale(&self) -> f64 {
+        let growth = |width: f64, height: f64| {
+            (f64::from(self.size.width) / width).min(f64::from(self.size.height) / height) / 10.0
+        };
+        let wanted = if self.is_desk {
+            growth(810.0, 470.0).min(1.8)
+        } else if self.is_large && self.least_letters == 0.0 {
+            growth(390.0, 380.0)
+        } else {
+            growth(560.0, 430.0).min(1.8)
+        };
+        wanted.max(self.least_letters / LETTERS).max(1.0)
+    }
+
     /// Returns the least scale, the one that matters more than detail, and the largest.
     fn scales(&self) -> [f64; 3] {
-        let ((width, height), most) = match (self.is_large, self.has_controls()) {
-            (true, _) => (PROJECTOR, f64::MAX),
-            (false, true) => (LAPTOP_WITH_CONTROLS, SCALE_MAX),
-            (false, false) => (LAPTOP, SCALE_MAX),
-        };
-        let grown = (f64::from(self.size.width) / width).min(f64::from(self.size.height) / height);
-        let (least, largest) = ((self.least_letters / LETTERS).max(1.0), (grown / 10.0).min(most));
+        let least = (self.least_letters / LETTERS).max(1.0);
+        let largest = self.full_scale();
         let is_free = self.is_large && self.least_letters == 0.0;
         [least, if is_free { least.max(0.9 * largest) } else { least }, largest]
     }
@@ -79,8 +86,6 @@ impl Layout {
     }
 
     pub(crate) fn grow(&mut self, by: i32) {
-        let below = self.clients.iter_mut().filter(|card| card.top >= self.region.bottom());
-        below.for_each(|card| card.top += by);
         self.size.height += by;
         self.region.height += by;
     }

@@ -1,25 +1,35 @@
-//! Cards in rows that wrap, with each side of a partition together.
+//! Nodes in rows that wrap.
 
 use super::Layout;
 use crate::checked::narrow;
-use crate::dynamo::ids::Endpoint;
+use crate::dynamo::ids::NodeId;
 use crate::projection::block::Block;
 use crate::scene::Area;
 use std::ops::RangeInclusive;
 
 #[derive(Default)]
-pub(crate) struct Lineup(Vec<(Endpoint, Area)>);
+pub(crate) struct Lineup(pub Vec<(NodeId, Area)>);
 
 impl Lineup {
-    pub(crate) fn add(&mut self, layout: &Layout, end: Endpoint, (width, height): (i32, i32)) {
-        let side = |end| layout.sides.side(end).unwrap_or(u16::MAX);
-        let at = self.0.partition_point(|(other, _)| side(*other) <= side(end));
-        self.0.insert(at, (end, Area { left: 0, top: 0, width, height }));
+    pub(crate) fn add(&mut self, node: NodeId, width: i32, height: i32) {
+        self.0.push((node, Area { left: 0, top: 0, width, height }));
+    }
+
+    /// Lines up all nodes but these, as discs. They shrink before they take a third row.
+    pub(crate) fn of_others(layout: &Layout, shown: &[NodeId], room: i32) -> Self {
+        let count = narrow::<i32>(layout.nodes.len() - shown.len());
+        let gap = layout.units(4.0);
+        let disc = (2 * room / (count + 2) - gap).clamp(2 * gap, layout.units(26.0));
+        let mut all = Self::default();
+        for node in (0..).map(NodeId).take(layout.nodes.len()).filter(|it| !shown.contains(it)) {
+            all.add(node, disc, disc);
+        }
+        all
     }
 
     /// Returns the width of a single row.
     pub(crate) fn width(&self, gap: i32) -> i32 {
-        self.0.iter().map(|(_, card)| card.width + gap).sum::<i32>() - gap
+        self.0.iter().map(|(_, place)| place.width + gap).sum::<i32>() - gap
     }
 
     /// Describes rows no wider than `room`, `down` apart. A single row spreads out as far as `gaps` allows.
@@ -27,25 +37,22 @@ impl Lineup {
         let spread = (room - self.width(0)) / (narrow::<i32>(self.0.len()) - 1).max(1);
         let gap = spread.clamp(*gaps.start(), *gaps.end());
         let (mut rows, mut row, mut free) = (Vec::new(), Vec::new(), room);
-        for (_, card) in &mut self.0 {
-            if card.width > free {
+        for (_, place) in &mut self.0 {
+            if place.width > free {
                 rows.push(Block::row(gap, std::mem::take(&mut row)));
                 free = room;
             }
-            free -= card.width + gap;
-            row.push(Block::fixed(card.width, card.height).at(card));
+            free -= place.width + gap;
+            row.push(Block::fixed(place.width, place.height).at(place).at_top());
         }
         rows.push(Block::row(gap, row));
         Block::column(down, rows)
     }
 
-    /// Copies the arranged cards into the layout.
+    /// Copies the arranged discs into the layout.
     pub(crate) fn seat(&self, layout: &mut Layout) {
-        for (end, card) in &self.0 {
-            match end {
-                Endpoint::Node(node) => layout.nodes[usize::from(node.0)] = *card,
-                Endpoint::Client(client) => layout.clients[usize::from(client.0)] = *card,
-            }
+        for (node, disc) in &self.0 {
+            layout.nodes[usize::from(node.0)] = *disc;
         }
     }
 }

@@ -18,7 +18,6 @@ const VERDICT_ROUNDS: u64 = 50;
 #[derive(Clone, Copy, Debug)]
 pub(in crate::projection) struct Watcher {
     pub node: NodeId,
-    pub health: Health,
     pub suspects: bool,
     /// Whether a script's `suspect` step, and not its detector, is why.
     pub is_told: bool,
@@ -83,15 +82,7 @@ impl Silence {
             let near = wait.map_or(unmeasured, |(_, near)| near.min(1_000));
             let waited = wait.map(|(waited, _)| waited);
             let will_retry = !suspects && beliefs.silent_since(subject).is_some();
-            Watcher {
-                node: node.id(),
-                health: host.health,
-                suspects,
-                is_told,
-                will_retry,
-                waited,
-                near,
-            }
+            Watcher { node: node.id(), suspects, is_told, will_retry, waited, near }
         };
         Self { subject, watchers: watchers(world, subject).map(watcher).collect() }
     }

@@ -6,6 +6,7 @@ use crate::dynamo::ids::Endpoint;
 use crate::projection::layout::{Layout, PointF, tenths};
 use crate::projection::ring::turn;
 use crate::projection::views::Geometry;
+use crate::projection::ways::Ways;
 use crate::scene::{Area, FlightRole, Hue, Point, Role, Shape, push_point, px};
 use crate::sim::traffic::{FIRST_SHOPPER, Fate, Shop, Trip};
 use crate::time::SimTime;

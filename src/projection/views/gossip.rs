@@ -2,20 +2,21 @@
 //! sections 4.8.1 and 4.8.3).
 
 mod change;
+mod circle;
 mod failure;
+mod painter;
 mod place;
-mod sheet;
 mod switches;
 
 use super::{Arranged, Moment};
+use crate::projection::facts::Facts;
 use crate::projection::layout::Layout;
 use crate::projection::news::{Silence, Spread, Topic, period};
-use crate::projection::partition::Ground;
 use crate::projection::view::Selection;
-use crate::scene::{Hue, Role, StageView};
+use crate::scene::{Role, StageView};
 use crate::text::page::gossip as words;
 use crate::time::SimTime;
-use sheet::Sheet;
+use painter::Painter;
 
 /// How often the waits are redrawn between events, in simulated microseconds.
 const REDRAW_US: u64 = 100_000;
@@ -26,36 +27,33 @@ pub(in crate::projection) fn next_change(selection: &Selection, now: SimTime) ->
     (selection.view == StageView::Gossip).then(next)
 }
 
-pub(super) fn draw(moment: Moment<'_>, stage: &Layout) -> Option<Arranged> {
+pub(super) fn draw(moment: Moment<'_>, facts: &Facts, stage: &Layout) -> Option<Arranged> {
     let Moment { history, selection, now, .. } = moment;
     let world = history.world();
     // The picture mustn't depend on the frame in which it was drawn.
     let now = world.now().max(SimTime(now.as_us() / REDRAW_US * REDRAW_US));
     let (layout, places) = place::place(stage, history.edge_world().hosts().len())?;
-    let mut sheet = Sheet::new(&layout, places, world, selection.hides_verdict);
-    // The panel lists both sides of a partition, so it stands on neither's ground.
-    let (panel, margin) = (sheet.places.panel, layout.units(5.0));
-    sheet.add(Hue::Neutral, Role::Backing.boxed(panel.grown(margin), margin));
+    let mut painter = Painter::new(&layout, places, world, facts, selection.hides_verdict);
     let topic = Topic::of(history);
     if selection.offers_settings {
-        switches::draw(&mut sheet, topic, !selection.needs.controls);
+        switches::draw(&mut painter, topic, !selection.needs.controls);
     }
-    sheet.calls(history.trace(), now);
+    painter.calls(history.trace(), now);
     match topic {
-        Topic::Nothing => idle(&mut sheet, selection.offers_settings),
+        Topic::Nothing => idle(&mut painter, selection.offers_settings),
         Topic::Change => {
-            Spread::of(history, now).iter().for_each(|spread| change::draw(&mut sheet, spread));
+            Spread::of(history, now).iter().for_each(|spread| change::draw(&mut painter, spread));
         }
-        Topic::Failure(node) => failure::draw(&mut sheet, &Silence::of(history, node, now)),
+        Topic::Failure(node) => failure::draw(&mut painter, &Silence::of(history, node, now)),
     }
-    let drawing = sheet.finish();
-    Some(Arranged::new(layout, drawing, Ground::Columns(0)))
+    let drawing = painter.finish();
+    Some(Arranged::new(layout, drawing))
 }
 
-fn idle(sheet: &mut Sheet<'_>, can_act: bool) {
-    let rule = if period(sheet.world).is_some() { words::CALLS } else { words::NO_GOSSIP };
-    sheet.heading(&[words::IDLE_TITLE.to_owned()], &rule.map(str::to_owned));
+fn idle(painter: &mut Painter<'_>, can_act: bool) {
+    let rule = if period(painter.world).is_some() { words::CALLS } else { words::NO_GOSSIP };
+    painter.heading(&[words::IDLE_TITLE.to_owned()], &rule.map(str::to_owned));
     let text = if can_act { words::INVITATION } else { words::IDLE };
     let texts = [text, words::IDLE].map(str::to_owned);
-    sheet.paragraph(sheet.layout.font(14.0, 550), &texts, sheet.places.panel, Role::Ink);
+    painter.paragraph(painter.layout.font(14.0, 550), &texts, painter.places.panel, Role::Ink);
 }

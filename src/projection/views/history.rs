@@ -1,5 +1,5 @@
 //! The History view: a lane for each client, a bar for each request, and a ladder of guarantees. It has no
-//! cards and no messages.
+//! discs and no messages.
 
 mod axis;
 mod bars;
@@ -13,8 +13,8 @@ use super::{Arranged, Memo, Moment};
 use crate::check::consistency::{LADDER, RunHistory};
 use crate::check::why::Question;
 use crate::dynamo::ids::{KeyId, OpId};
+use crate::projection::facts::Facts;
 use crate::projection::layout::Layout;
-use crate::projection::partition::Ground;
 use crate::scene::{CardTone, Drawing, Guarantee, Headline, HistoryAction};
 use crate::sim::history::BranchId;
 use crate::sim::ledger::OpRecord;
@@ -47,7 +47,7 @@ struct Subject {
 }
 
 impl Subject {
-    fn of(moment: Moment<'_>, cache: &mut HistoryCache) -> Self {
+    fn of(moment: Moment<'_>, facts: &Facts, cache: &mut HistoryCache) -> Self {
         let focus = &moment.extras.history;
         let mut replicas = None;
         let (bars, mut rows) = match &focus.typed {
@@ -58,7 +58,7 @@ impl Subject {
             }
             None => {
                 let run = cache.run(moment);
-                let bars = Bars::of_run(moment, &run);
+                let bars = Bars::of_run(moment, facts, &run);
                 let rows = proof::of_run(moment, &run, &bars);
                 if !focus.rungs.is_empty() && !focus.rungs.iter().copied().any(ladder::is_model) {
                     replicas = Replicas::of(moment, &run);
@@ -181,19 +181,33 @@ impl HistoryCache {
     }
 }
 
-pub(super) fn draw(moment: Moment<'_>, stage: &Layout, cache: &mut HistoryCache) -> Arranged {
-    let subject = Subject::of(moment, cache);
-    let stage = Layout { nodes: Vec::new(), clients: Vec::new(), ..stage.without_controls() };
+pub(super) fn draw(
+    moment: Moment<'_>,
+    facts: &Facts,
+    stage: &Layout,
+    cache: &mut HistoryCache,
+) -> Arranged {
+    let subject = Subject::of(moment, facts, cache);
+    // A typed history has nothing to do with the run's clients.
+    let stage = if moment.extras.history.typed.is_some() {
+        stage.without_controls()
+    } else {
+        stage.clone()
+    };
+    let stage = Layout { nodes: Vec::new(), ..stage };
     let mut drawing = Drawing { description: subject.description().into(), ..Drawing::default() };
     let fitted = subject
         .selections()
         .into_iter()
         .find_map(|shown| place::place(&stage, &subject, &shown, &moment.extras.history));
-    let layout = fitted.map_or(stage, |(layout, parts)| {
+    let mut layout = fitted.map_or(stage.without_controls(), |(layout, parts)| {
         ladder::draw(&layout, &subject, &parts.rungs, &mut drawing);
         paint::draw(&layout, &subject, &parts, &mut drawing);
         replicas::draw(&layout, &subject, &parts, &mut drawing);
         layout
     });
-    Arranged { headline: subject.headline(), ..Arranged::new(layout, drawing, Ground::Columns(0)) }
+    // The lanes name the clients, so only their controls stay.
+    layout.clients.truncate(layout.first_plain_client());
+    layout.has_shoppers = false;
+    Arranged { headline: subject.headline(), ..Arranged::new(layout, drawing) }
 }

@@ -9,10 +9,8 @@ mod middle;
 mod place;
 mod story;
 
-use super::sketch::island;
 use super::{Arranged, Moment};
 use crate::projection::layout::Layout;
-use crate::projection::partition::Ground;
 use crate::scene::Drawing;
 use crate::sim::preview::Placed;
 use story::Story;
@@ -30,9 +28,6 @@ pub(super) fn draw(moment: Moment<'_>, stage: &Layout) -> Option<Arranged> {
         !selection.offers_settings && (story.by_modulo.is_some() || story.with_one_token.is_some());
     let (layout, chart) = place::place(stage, rows, needs_note)?;
     let mut drawing = Drawing::default();
-    drawing.below.extend(
-        history.world().faults().cuts.first().map(|_| island(&layout, place::RIM * layout.scale)),
-    );
     // Lessons are about all keys, so they don't single one out.
     let current = placed.keys.iter().position(|key| key.id == moment.key.id);
     let current = current.filter(|_| selection.offers_settings);
@@ -42,8 +37,5 @@ pub(super) fn draw(moment: Moment<'_>, stage: &Layout) -> Option<Arranged> {
     middle::draw(&story, &layout, current, moment.extras.focus.is_lesson, &mut drawing);
     bars::draw(&story, &layout, &chart, &mut drawing);
     drawing.description = story.description().into();
-    Some(Arranged {
-        headline: story.headline(moment),
-        ..Arranged::new(layout, drawing, Ground::Rows)
-    })
+    Some(Arranged { headline: story.headline(moment), ..Arranged::new(layout, drawing) })
 }

@@ -1,172 +1,169 @@
 //! The picture of a single leader, which hashes nothing: the leader above its followers, each with its log.
 
-use super::sketch::{arrow, line};
+use super::sheet::{arrow, polyline, take_top};
 use super::{Arranged, Moment};
-use crate::checked::saturate;
+use crate::checked::{narrow, saturate};
 use crate::dynamo::ids::NodeId;
-use crate::dynamo::store::Store;
 use crate::projection::block::{ALL, Block};
-use crate::projection::layout::{Layout, Lineup, Strip, node_end};
-use crate::projection::partition::Ground;
-use crate::projection::ring::color;
-use crate::scene::{Anchor, Area, CardForm, Drawing, Hue, Mark, Point, Role, Shape};
+use crate::projection::cast::shelf::Flank;
+use crate::projection::facts::{Facts, stored};
+use crate::projection::layout::{Layout, Lineup, Stall, Strip};
+use crate::scene::{Anchor, Area, Drawing, Hue, Mark, Point, Role, Shape};
 use crate::text::page::ring::{self as words, LogState};
 
-/// Card forms and their widths in unscaled CSS pixels, largest first.
-const CARDS: [(CardForm, f64); 7] = [
-    (CardForm::Card, 178.0),
-    (CardForm::Card, 150.0),
-    (CardForm::Card, 120.0),
-    (CardForm::Small, 116.0),
-    (CardForm::Small, 88.0),
-    (CardForm::Small, 64.0),
-    (CardForm::Count, 56.0),
-];
-/// In a larger cluster, the logs alone may show who is behind.
-const NODES_MAX: usize = 12;
-/// The height of a log, the space between cards, and the least and most space for messages, in the same unit.
-const LOG: f64 = 24.0;
-const GAP: f64 = 8.0;
-const BETWEEN: (f64, f64) = (34.0, 130.0);
+/// The height of a log. Like all sizes here, it's in unscaled CSS pixels.
+const LOG: f64 = 22.0;
+/// The least and the greatest width of a follower's stall. A wide one has its cart beside the disc.
+const STALL: (f64, f64) = (68.0, 200.0);
+const WIDE_STALL: f64 = 150.0;
+/// The least and the most space for messages.
+const BETWEEN: (f64, f64) = (22.0, 110.0);
 
-pub(super) fn draw(moment: Moment<'_>, stage: &Layout) -> Option<Arranged> {
+#[derive(Clone, Copy)]
+struct Detail {
+    strip: Strip,
+    disc: f64,
+    shelf: f64,
+}
+
+const DETAILS: [Detail; 5] = [
+    Detail { strip: Strip::Left, disc: 42.0, shelf: 60.0 },
+    Detail { strip: Strip::Short, disc: 38.0, shelf: 60.0 },
+    Detail { strip: Strip::Short, disc: 32.0, shelf: 48.0 },
+    Detail { strip: Strip::Line, disc: 32.0, shelf: 48.0 },
+    Detail { strip: Strip::Line, disc: 26.0, shelf: 45.0 },
+];
+
+pub(super) fn draw(moment: Moment<'_>, facts: &Facts, stage: &Layout) -> Option<Arranged> {
     let world = moment.history.world();
     let leader = world.newest_leader().unwrap_or(NodeId(0));
-    let first = world.cluster().view.ring.walk(moment.key).next().unwrap_or(leader);
+    let first = facts.replicas.first().copied().unwrap_or(leader);
     // A promoted node trades places with the first leader, and the others stay.
-    let mut order = Vec::from_iter(0..stage.nodes.len());
+    let mut order: Vec<NodeId> = (0..).map(NodeId).take(stage.nodes.len()).collect();
     order.swap(first.0.into(), leader.0.into());
     order[..=first.0.into()].rotate_right(1);
-    let details = CARDS.map(|card| [(card, true), (card, false)]);
-    let (layout, ()) =
-        stage.fit(details.as_flattened(), 1, |layout, (card, has_full_clients)| {
-            let strips = if has_full_clients { layout.full_strips() } else { &[Strip::Line] };
-            *layout =
-                strips.iter().find_map(|strip| place(layout.clone(), &order, card, *strip))?;
-            Some(())
-        })?;
-    let (mut drawing, mut sentences) = (Drawing::default(), Vec::new());
-    let (leading, top) = (world.node(leader)?, layout.nodes[order[0]]);
-    let end = position(leading.store());
-    for (host, card) in world.hosts().iter().zip(&layout.nodes) {
-        let (id, store) = (host.node.id(), host.node.store());
-        let own = position(store);
-        let state = match store.writes_beyond(leading.store()) {
-            _ if id == leader => LogState::Leads,
-            0 if own < end => LogState::Behind(end - own),
-            0 => LogState::UpToDate,
-            extra => LogState::Diverged(extra),
-        };
-        sentences.push(words::log_description(world.names().node(id), own, state));
-        let height = layout.units(LOG);
-        let y = if id == leader { card.top - height } else { card.bottom() };
-        drawing.above.extend(log(&layout, Area { top: y, height, ..*card }, id, (own, state)));
+    let (layout, logs) = stage.fit(&DETAILS, 2, |layout, detail| place(layout, &order, detail))?;
+    let mut drawing = Drawing::default();
+    let mut sentences = Vec::new();
+    for (host, room) in world.hosts().iter().zip(logs) {
+        let id = host.node.id();
+        let (position, state) = stored::log(&host.node, world.node(leader)?);
+        sentences.push(words::log_description(facts.name(id), position, state));
+        drawing.above.extend(log(&layout, room, position, state));
         if id != leader && !host.node.leads() {
-            let marks = replication_arrow(&layout, top, *card).unwrap_or_default();
-            drawing.below.push(Shape { hue: Hue::Neutral, marks });
+            drawing.below.push(replication_arrow(&layout, &order, id));
         }
     }
     drawing.description = sentences.join(" ").into();
-    Some(Arranged::new(layout, drawing, Ground::Columns(0)))
+    Some(Arranged::new(layout, drawing))
 }
 
-/// Returns an arrow from the leader's card. It reaches a lower row through a gap between the cards above, if
-/// there is one.
-fn replication_arrow(layout: &Layout, leader: Area, card: Area) -> Option<Vec<Mark>> {
-    let above = layout.nodes.iter().filter(|it| (leader.bottom()..card.top).contains(&it.top));
-    let clear = layout.units(3.0);
-    let gaps = above.clone().flat_map(|it| [it.left - clear, it.right() + clear]);
-    let is_open = |x: &i32| {
-        (card.left + 3 * clear..card.right() - 3 * clear).contains(x)
-            && above.clone().all(|it| !(it.left..=it.right()).contains(x))
+/// An arrow to a lower row passes between the stalls above it.
+fn replication_arrow(layout: &Layout, order: &[NodeId], follower: NodeId) -> Shape {
+    let gap = layout.units(5.0);
+    let [leader, disc] = [order[0], follower].map(|it| layout.area(it.into()));
+    let from = Point { y: leader.bottom() + gap, ..leader.middle() };
+    let first = layout.ground(order[1].0.into());
+    let marks = if disc.top < first.bottom() {
+        arrow(layout, from, Point { y: disc.top - gap, ..disc.middle() }, Role::ThinLine).into()
+    } else {
+        let x = first.left + (disc.middle().x + gap - first.left) / first.width * first.width;
+        let bend = Point { x, y: disc.top - 3 * gap };
+        let mut marks = vec![polyline([from, Point { x, y: first.top }, bend], Role::ThinLine)];
+        marks.extend(arrow(layout, bend, disc.grown(gap / 2).nearest(bend), Role::ThinLine));
+        marks
     };
-    let x = gaps.chain([card.middle().x]).filter(is_open);
-    let x = x.min_by_key(|x| x.abs_diff(card.middle().x))?;
-    let from = leader.nearest(Point { x: (leader.middle().x * 3 + x) / 4, y: leader.bottom() });
-    let to = Point { x, y: card.top - clear };
-    let Some(row) = above.map(|it| it.top).min() else {
-        return Some(arrow(layout, from, to, Role::ThinLine).into());
+    Shape { hue: Hue::Neutral, marks }
+}
+
+/// Puts the first node of `order` above the others. Returns the rooms of the logs, by node ID.
+fn place(layout: &mut Layout, order: &[NodeId], detail: Detail) -> Option<Vec<Area>> {
+    layout.seat_clients(detail.strip)?;
+    let [log, disc, shelf, gap] = [LOG, detail.disc, detail.shelf, 6.0].map(|it| layout.units(it));
+    let room = layout.region.width;
+    let width = (room / narrow::<i32>(order.len() - 1).max(1))
+        .clamp(layout.units(STALL.0), layout.units(STALL.1));
+    let is_low = layout.region.height < 2 * (shelf + disc + log);
+    let (flank, height) = if is_low && width >= layout.units(WIDE_STALL) {
+        (Flank::Right, shelf)
+    } else {
+        (Flank::Below, disc + gap + shelf)
     };
-    let bend = Point { x, y: row - clear };
-    let [down, head] = arrow(layout, bend, to, Role::ThinLine);
-    Some(vec![line(from, bend, Role::ThinLine), down, head])
-}
-
-/// Returns the position of the newest log entry that a node has applied.
-fn position(store: &Store) -> u64 {
-    store.own().map(|(_, record)| record.log_position).max().unwrap_or(0)
-}
-
-/// Puts the first node of `order` above the others.
-fn place(
-    mut layout: Layout,
-    order: &[usize],
-    (form, width): (CardForm, f64),
-    strip: Strip,
-) -> Option<Layout> {
-    layout.seat_clients_by_side(strip)?;
-    let [gap, log, least, most] = [GAP, LOG, BETWEEN.0, BETWEEN.1].map(|it| layout.units(it));
-    let (card, room, mut followers) =
-        (layout.card_size(form, width), layout.region.width, Lineup::default());
-    order[1..].iter().for_each(|node| followers.add(&layout, node_end(*node), card));
-    let needs_values = order.len() <= NODES_MAX && !layout.contents.has_shoppers;
-    if form == CardForm::Count && needs_values || width > 120.0 && followers.width(gap) > room {
-        return None;
-    }
-    let [mut top, mut between] = [Area::default(); 2];
+    let mut followers = Lineup::default();
+    order[1..].iter().for_each(|node| followers.add(*node, width, height + log));
+    let mut top = Area::default();
+    let mut between = Area::default();
     let rows = vec![
-        Block::line(log),
-        Block::fixed(card.0, card.1).at(&mut top),
-        Block::leaf(0..=ALL, least..=most).at(&mut between),
-        followers.block(room, gap..=9 * gap, log + gap),
-        Block::line(log),
+        Block::leaf(0..=layout.units(2.0 * STALL.1), shelf..=shelf).at(&mut top),
+        Block::leaf(0..=ALL, layout.units(BETWEEN.0)..=layout.units(BETWEEN.1)).at(&mut between),
+        followers.block(room, 0..=0, 2 * gap),
     ];
     layout.arrange(Block::column(0, rows))?;
-    followers.seat(&mut layout);
-    layout.nodes[order[0]] = top;
-    Some(Layout { form, center: between.middle().into(), ..layout })
+    layout.headroom = between.height;
+    let mut logs = vec![Area::default(); order.len()];
+    for (node, area) in followers.0 {
+        layout.seat_in_stall(node, area, disc, flank);
+        logs[usize::from(node.0)] =
+            take_top(&mut layout.stalls[usize::from(node.0)].as_mut()?.shelf, log);
+    }
+    // The leader has its log on the left and its cart on the right, so that messages leave freely below it.
+    let seat = Area::around(Point { y: top.bottom() - disc / 2, ..top.middle() }, disc, disc);
+    let beside = (top.width - disc) / 2 - gap;
+    let leader = usize::from(order[0].0);
+    layout.nodes[leader] = seat;
+    layout.stalls[leader] = Some(Stall {
+        ground: top.grown(gap * 2 / 3),
+        shelf: Area { left: seat.right() + gap, width: beside, ..top },
+        flank: Flank::Right,
+    });
+    let width = (beside - 3 * gap).min(layout.units(STALL.1 / 2.0));
+    logs[leader] =
+        Area { left: seat.left - 4 * gap - width, ..Area::around(seat.middle(), width, log) };
+    Some(logs)
 }
 
 /// Draws the newest entries of a node's log as numbered boxes, and how it compares with the leader's.
-fn log(
-    layout: &Layout,
-    room: Area,
-    node: NodeId,
-    (position, state): (u64, LogState),
-) -> [Shape; 3] {
-    let (plain, bold) = (layout.font(12.0, 500), layout.font(12.0, 650));
-    let (y, gap) = (room.middle().y, layout.units(3.0));
-    let entry_width = |entry: u64| bold.width(&entry.to_string()) + 3 * gap;
-    let note = words::log_note(state);
-    let note =
-        note.iter().find(|text| bold.width(text) + entry_width(position) + gap <= room.width);
-    let note =
-        note.map(|text| bold.label(text, Point { x: room.right(), y }, Anchor::End, Role::Hued));
-    let right = note.as_ref().map_or(room.right(), |note| note.area.left - gap);
+fn log(layout: &Layout, room: Area, position: u64, state: LogState) -> [Shape; 2] {
+    let plain = layout.font(12.0, 500);
+    let bold = layout.font(12.0, 650);
+    let gap = layout.units(3.0);
+    let pitch = bold.width(&position.to_string()) + 7 * gap / 2;
+    let mut free = room.width - if position == 0 { 0 } else { pitch };
+    let note = words::log_note(state).into_iter().find(|text| bold.width(text) + gap <= free);
+    free -= note.as_ref().map_or(0, |text| bold.width(text) + gap);
     let titles: &[&str] =
         if position == 0 { &[words::EMPTY_LOG, words::LOG] } else { &[words::LOG] };
-    let reserved = if position == 0 { 0 } else { entry_width(position) + gap };
-    let title = titles.iter().find(|text| room.left + plain.width(text) + reserved <= right);
-    let title =
-        title.map(|text| plain.label(text, Point { x: room.left, y }, Anchor::Start, Role::Muted));
-    let mut left = title.as_ref().map_or(room.left, |title| title.area.right() + gap);
-    let width = entry_width(position);
-    let fitting = saturate::<u64>((right - left + gap / 2) / (width + gap / 2));
-    let mut entries = Vec::new();
-    for entry in position.saturating_sub(fitting) + 1..=position {
-        let area = Area::around(Point { x: left + width / 2, y }, width, room.height - 2 * gap);
-        entries.push(Role::Solid.boxed(area, gap));
-        entries.push(Mark::Text(bold.label(
+    let title = titles.iter().find(|text| plain.width(text) + gap <= free);
+    let indent = title.map_or(0, |text| plain.width(text) + gap);
+    let older = saturate::<u64>((free - indent) / pitch).min(position.saturating_sub(1));
+    let mut at = Point {
+        x: room.left + (free - indent - pitch * narrow::<i32>(older)) / 2,
+        ..room.middle()
+    };
+    let mut marks = Vec::from_iter(
+        title.map(|text| Mark::Text(plain.label(text, at, Anchor::Start, Role::Muted))),
+    );
+    at.x += indent;
+    for entry in (position - older).max(1)..=position {
+        let area = Area::around(
+            Point { x: at.x + pitch / 2, ..at },
+            pitch - gap / 2,
+            room.height - 3 * gap / 2,
+        );
+        marks.push(Role::Solid.boxed(area, gap));
+        marks.push(Mark::Text(bold.label(
             &entry.to_string(),
             area.middle(),
             Anchor::Middle,
             Role::OnSolid,
         )));
-        left += width + gap / 2;
+        at.x += pitch;
     }
+    let note = note.map(|text| {
+        Mark::Text(bold.label(&text, Point { x: at.x + gap, ..at }, Anchor::Start, Role::Hued))
+    });
     [
-        Shape { hue: Hue::Neutral, marks: title.into_iter().map(Mark::Text).collect() },
-        Shape { hue: Hue::Node(color(node)), marks: entries },
-        Shape { hue: Hue::Warning, marks: note.into_iter().map(Mark::Text).collect() },
+        Shape { hue: Hue::Neutral, marks },
+        Shape { hue: Hue::Warning, marks: note.into_iter().collect() },
     ]
 }

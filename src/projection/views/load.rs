@@ -5,13 +5,12 @@ mod bars;
 mod columns;
 mod plot;
 
+use super::sheet::{take_top, text};
 use super::{Arranged, Memo, Moment};
 use crate::projection::block::{ALL, Block};
-use crate::projection::layout::{Layout, Strip, node_end};
+use crate::projection::layout::{Layout, Strip};
 use crate::projection::load::{load, scored};
-use crate::projection::partition::Ground;
-use crate::projection::typeset::Font;
-use crate::scene::{Anchor, Area, Drawing, Hue, Load, Mark, Point, Role, Shape};
+use crate::scene::{Area, Drawing, Hue, Load, Mark, Shape};
 use crate::text::page::{load as words, scale};
 use bars::Chart;
 use columns::Columns;
@@ -68,11 +67,11 @@ struct Places {
 pub(super) struct LoadCache(Memo<(Layout, Wanted), Option<(Layout, Places)>>);
 
 fn place(layout: &mut Layout, wanted: Wanted, detail: Detail) -> Option<Places> {
-    if !layout.contents.has_senders && (wanted.is_narrated || !detail.has_footer) {
+    if !layout.has_senders && (wanted.is_narrated || !detail.has_footer) {
         layout.clients.clear();
     }
-    layout.seat_clients(Strip::Line, false)?;
-    let mut places = Places { own: Columns::with_cards(), ..Places::default() };
+    layout.seat_clients(Strip::Line)?;
+    let mut places = Places { own: Columns::with_discs(), ..Places::default() };
     let pair =
         |is_stacked: bool, parts| match is_stacked || layout.region.width < layout.units(WIDE) {
             true => Block::column(layout.units(4.0), parts),
@@ -106,7 +105,7 @@ pub(super) fn draw(moment: Moment<'_>, stage: &Layout, cache: &mut LoadCache) ->
         stage.fit(&DETAILS, 1, |layout, detail| place(layout, wanted, detail))
     };
     let (mut layout, Places { own: mut columns, twin: mut of_twin, plot: room }) =
-        cache.0.get((stage.without_controls(), wanted), fit)?;
+        cache.0.get((stage.clone(), wanted), fit)?;
     let (own, mut drawing) =
         (if has_score { scored(history, focus) } else { load(history) }, Drawing::default());
     let mut description = words::description(&own);
@@ -139,40 +138,19 @@ pub(super) fn draw(moment: Moment<'_>, stage: &Layout, cache: &mut LoadCache) ->
         story(&own),
         &mut drawing,
     );
-    for (at, node) in (0..).zip(layout.sides.order(layout.nodes.len(), node_end)) {
-        layout.nodes[node] = columns.name(at);
+    for (at, disc) in (0..).zip(&mut layout.nodes) {
+        *disc = columns.name(at);
     }
     // Messages between the discs pass in front of the bars.
-    layout.center = columns.bars.middle().into();
+    layout.headroom = columns.bars.height.min(layout.units(50.0));
     drawing.description = format!("{}{description}", drawing.description).into();
-    Some(Arranged::new(layout, drawing, Ground::Columns(0)))
-}
-
-/// Takes a strip off the top of an area.
-fn take_top(area: &mut Area, height: i32) -> Area {
-    let taken = Area { height, ..*area };
-    (area.top, area.height) = (area.top + height, area.height - height);
-    taken
+    Some(Arranged::new(layout, drawing))
 }
 
 /// Takes a strip off the bottom of an area.
 fn take_bottom(area: &mut Area, height: i32) -> Area {
     area.height -= height;
     Area { top: area.bottom(), height, ..*area }
-}
-
-/// Returns the first of these texts that fits into `area`.
-fn text(
-    font: Font,
-    texts: &[impl AsRef<str>],
-    area: Area,
-    anchor: Anchor,
-    role: Role,
-) -> Option<Mark> {
-    let fits = |text: &&str| font.width(text) <= area.width && area.height > 0;
-    let text = texts.iter().map(AsRef::as_ref).find(fits)?;
-    let x = super::sketch::anchored(anchor, [area.left, area.middle().x, area.right()]);
-    Some(Mark::Text(font.label(text, Point { x, ..area.middle() }, anchor, role)))
 }
 
 fn paint(drawing: &mut Drawing, hue: Hue, marks: impl IntoIterator<Item = Mark>) {

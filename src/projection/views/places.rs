@@ -1,4 +1,4 @@
-//! The picture of a cluster with data centers, which takes the ring's place: the cards grouped by rack, and the
+//! The picture of a cluster with data centers, which takes the ring's place: the nodes grouped by rack, and the
 //! long link between the data centers.
 
 mod seats;
@@ -6,16 +6,18 @@ mod seats;
 use super::{Arranged, Moment};
 use crate::checked::narrow;
 use crate::dynamo::data_centers::{CenterId, DataCenters};
+use crate::dynamo::ids::NodeId;
+use crate::projection::facts::{Facts, stored};
 use crate::projection::layout::Layout;
 use crate::projection::nodes::member_status;
-use crate::projection::partition::Ground;
 use crate::projection::typeset::Font;
 use crate::scene::{
     Anchor, Area, Drawing, Hue, Mark, MemberStatus, Place, PlaceAction, PlaceButton, Point, Role,
     Shape, StageAction, StageButton,
 };
-use crate::sim::world::{Health, Host, World};
+use crate::sim::world::{Host, World};
 use crate::text::page::places as words;
+use crate::text::page::view_limits::TOO_NARROW;
 use seats::{Band, Seats};
 use std::rc::Rc;
 
@@ -39,20 +41,21 @@ pub(crate) fn nodes_at<'a>(
     })
 }
 
-/// Draws the places, or the ring if their cards don't fit.
-pub(super) fn draw(
-    moment: Moment<'_>,
-    stage: &Layout,
-    ring: &mut dyn FnMut() -> Arranged,
-) -> Option<Arranged> {
+pub(super) fn draw(moment: Moment<'_>, facts: &Facts, stage: &Layout) -> Option<Arranged> {
     let (world, selection) = (moment.history.world(), moment.selection);
     let all = world.names().data_centers.as_ref()?;
-    let state = State { world, all };
+    let state = State { world, facts, all };
     let buttons = if selection.offers_settings { state.buttons() } else { Vec::new() };
-    let Some(seats) = seats::arrange(stage, all, selection.offers_settings) else {
-        let mut ring = ring();
-        Rc::make_mut(&mut ring.drawing).place_buttons = buttons;
-        return Some(ring);
+    // Under traffic, every node has a share to show.
+    let holders = if stage.has_shoppers {
+        (0..).map(NodeId).take(facts.nodes.len()).collect()
+    } else {
+        stored::holders(moment, facts)
+    };
+    let Some(seats) = seats::arrange(stage, all, &holders, selection.offers_settings) else {
+        let mut notice = super::notice::draw(stage, TOO_NARROW);
+        notice.drawing.place_buttons = buttons;
+        return Some(notice);
     };
     let mut painter =
         Painter { state, seats: &seats, buttons: &buttons, drawing: Drawing::default() };
@@ -61,12 +64,13 @@ pub(super) fn draw(
     if drawing.buttons.len() < buttons.len() {
         drawing.place_buttons = buttons;
     }
-    Some(Arranged::new(seats.layout, drawing, Ground::Around))
+    Some(Arranged::new(seats.layout, drawing))
 }
 
 #[derive(Clone, Copy)]
 struct State<'a> {
     world: &'a World,
+    facts: &'a Facts,
     all: &'a DataCenters,
 }
 
@@ -76,7 +80,7 @@ impl State<'_> {
     }
 
     fn is_down(self, place: Place) -> bool {
-        nodes_at(self.world, self.all, place).all(|host| host.health == Health::Down)
+        nodes_at(self.world, self.all, place).all(|host| self.facts.is_down(host.node.id()))
     }
 
     /// Returns true if none of the data center's nodes reaches a node elsewhere.
@@ -133,7 +137,7 @@ struct Painter<'a> {
 
 impl Painter<'_> {
     fn paint(&mut self) {
-        let (State { world, all }, seats) = (self.state, self.seats);
+        let (State { world, all, .. }, seats) = (self.state, self.seats);
         let (layout, mut description) = (&seats.layout, String::new());
         for ((id, center), Band { area, mut title }) in
             (0..).zip(&all.centers).zip(seats.bands.iter().copied())
@@ -167,7 +171,8 @@ impl Painter<'_> {
             {
                 let (place, name) = (Place::Rack(narrow(rack)), &all.racks[rack].name);
                 let hue = if self.state.is_down(place) { Hue::Bad } else { Hue::Neutral };
-                self.add(hue, Role::Soft.boxed(area, corner * 3 / 4));
+                let role = if world.faults().cuts.is_empty() { Role::Rack } else { Role::ThinLine };
+                self.add(hue, role.boxed(area, corner * 3 / 4));
                 self.button(&mut title, self.state.power(place), "");
                 self.text(&mut title, layout.font(12.0, 500), name, (Role::Muted, hue));
                 let nodes: Vec<&str> = nodes_at(world, all, place)

@@ -11,13 +11,11 @@ mod window;
 use super::{Arranged, Moment};
 use crate::dynamo::ids::Key;
 use crate::projection::layout::Layout;
-use crate::projection::partition::Ground;
 use crate::scene::{Drawing, ShownTrees, TreePlace};
 use pair::Pair;
 use std::rc::Rc;
 use window::Window;
 
-/// Returns `None` if the cluster has only one node.
 pub(super) fn draw(moment: Moment<'_>, stage: &Layout) -> Option<Arranged> {
     let pair = Pair::of(moment)?;
     let (window, choice) = (Window::of(&pair), moment.selection.repair);
@@ -27,7 +25,7 @@ pub(super) fn draw(moment: Moment<'_>, stage: &Layout) -> Option<Arranged> {
     let (layout, parts) = place::place(stage, pair.nodes, window.levels.len())?;
     let mut drawing = Drawing::default();
     trees::draw(&pair, &window, pointed, (&layout, &parts), &mut drawing);
-    carts::draw(&pair, pointed, (&layout, &parts), &mut drawing);
+    carts::draw(moment, &pair, pointed, (&layout, &parts), &mut drawing);
     story::draw(&pair, &window, pointed, (&layout, &parts), &mut drawing);
     let key = key_to_change(&pair, pinned.unwrap_or_default(), moment.key);
     drawing.trees = Some(Rc::new(ShownTrees {
@@ -38,8 +36,8 @@ pub(super) fn draw(moment: Moment<'_>, stage: &Layout) -> Option<Arranged> {
         key: key.map(|key| Rc::clone(pair.key_name(key))),
         right_has_key: key.is_some_and(|key| pair.copy(1, key).is_some()),
     }));
-    let ground = Ground::Columns(parts.trees[0].bottom());
-    Some(Arranged { headline: story::headline(&pair), ..Arranged::new(layout, drawing, ground) })
+
+    Some(Arranged { headline: story::headline(&pair), ..Arranged::new(layout, drawing) })
 }
 
 /// Returns the selected key if the hash covers it, and otherwise the first that it does cover.

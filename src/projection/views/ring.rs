@@ -16,19 +16,17 @@ mod walk;
 
 pub(in crate::projection) use geometry::Geometry;
 
-use super::{Arranged, Memo};
-use crate::projection::cast::{arrow, client, disc};
-use crate::projection::facts::{Facts, Hop, RingFacts};
+use super::Memo;
+use crate::projection::cast::{arrow, client};
+use crate::projection::facts::{Facts, RingFacts};
 use crate::projection::layout::Layout;
-use crate::projection::partition::Ground;
+use crate::projection::partition::Split;
+use crate::projection::picture::{self, Picture};
 use crate::scene::{
-    Area, Band, Cast, ClientGlyph, CutLine, Drawing, GroupArea, Hue, KeyMark, Label, Mark,
-    NodeGlyph, PartitionTag, Piece, PowerButton, Role, Shape, Spot, SpotTarget, Subject,
+    Area, Band, Cast, ClientGlyph, Drawing, GroupArea, Hue, KeyMark, Label, Mark, PowerButton,
+    Role, Shape, Spot, SpotTarget, Subject,
 };
-use crate::sim::flight::{Flight, Loss};
-use crate::time::SimTime;
 use lettering::Lettering;
-use std::ops::Range;
 use std::rc::Rc;
 use track::Track;
 
@@ -47,41 +45,26 @@ pub(in crate::projection) struct Backdrop {
     corridors: Vec<Area>,
 }
 
-/// The ring at one step.
-#[derive(Debug)]
-pub(in crate::projection) struct RingPicture {
-    pub backdrop: Rc<Backdrop>,
-    pub key: Option<Rc<KeyMark>>,
-    pub nodes: Rc<[Rc<NodeGlyph>]>,
-    pub clients: Rc<[Rc<ClientGlyph>]>,
-    pub cast: Rc<Cast>,
-    pub middle: Rc<Vec<Label>>,
-    pub cuts: Vec<CutLine>,
-    pub tag: Option<PartitionTag>,
-    /// What a message's label may not cover.
-    pub obstacles: Vec<Area>,
-    wait: Option<Range<SimTime>>,
-}
-
 type Setting = Rc<(Layout, RingFacts)>;
 
 #[derive(Debug, Default)]
 pub(super) struct RingCache {
     backdrop: Memo<Setting, Rc<Backdrop>>,
-    picture: Memo<(Setting, Rc<Facts>), Arranged>,
+    picture: Memo<(Setting, Rc<Facts>), Rc<Picture>>,
 }
 
 impl RingCache {
-    pub(super) fn draw(&mut self, ring: RingFacts, facts: &Rc<Facts>, stage: &Layout) -> Arranged {
-        // Only cards are sized and ordered by these.
-        let stage = Layout { contents: Rc::default(), sides: Rc::default(), ..stage.clone() };
-        self.picture.get((Rc::new((stage, ring)), Rc::clone(facts)), |(setting, facts)| {
+    pub(super) fn draw(
+        &mut self,
+        ring: RingFacts,
+        facts: &Rc<Facts>,
+        stage: &Layout,
+    ) -> Rc<Picture> {
+        self.picture.get((Rc::new((stage.clone(), ring)), Rc::clone(facts)), |(setting, facts)| {
             let (stage, ring) = &**setting;
-            draw(
-                &self.backdrop.get(Rc::clone(setting), |_| Rc::new(Backdrop::of(ring, stage))),
-                ring,
-                facts,
-            )
+            let backdrop =
+                self.backdrop.get(Rc::clone(setting), |_| Rc::new(Backdrop::of(ring, stage)));
+            Rc::new(draw(&backdrop, ring, facts))
         })
     }
 }
@@ -125,7 +108,7 @@ fn texts(labels: &[Label]) -> Shape {
     Shape { hue: Hue::Accent, marks: labels.iter().cloned().map(Mark::Text).collect() }
 }
 
-fn draw(backdrop: &Rc<Backdrop>, ring: &RingFacts, facts: &Facts) -> Arranged {
+fn draw(backdrop: &Rc<Backdrop>, ring: &RingFacts, facts: &Facts) -> Picture {
     let geometry = &backdrop.geometry;
     let layout = &geometry.layout;
     let shelves =
@@ -156,63 +139,20 @@ fn draw(backdrop: &Rc<Backdrop>, ring: &RingFacts, facts: &Facts) -> Arranged {
     obstacles.extend(tag.as_ref().map(|tag| tag.area));
     let mut cast = Cast {
         nodes: Vec::new(),
-        arrows: arrows(geometry, &facts.hops).into(),
+        arrows: arrow::draw_all(geometry, &facts.hops).into(),
         hub: hub.pieces.into(),
         power_buttons: Rc::clone(&backdrop.power_buttons),
     };
-    let mut nodes = Vec::new();
-    for ((row, area), shelf) in facts.nodes.iter().zip(&layout.nodes).zip(shelves) {
-        let pieces = [disc::pieces(layout, *area, row), shelf].concat();
-        nodes.push(row.drawn(*area, pieces.iter().flat_map(|piece| piece.marks.clone()).collect()));
-        cast.nodes.push(pieces.into());
-    }
-    let picture = RingPicture {
-        backdrop: Rc::clone(backdrop),
+    Picture {
+        setting: picture::Setting::Ring(Rc::clone(backdrop)),
+        drawing: Rc::new(drawing),
         key: key.map(Rc::new),
-        nodes: nodes.into(),
+        nodes: picture::add_nodes(&mut cast, layout, facts, shelves),
         clients,
         cast: Rc::new(cast),
         middle: Rc::new(hub.words),
-        cuts,
-        tag,
+        split: Split { grounds: backdrop.grounds.clone(), cuts, tag },
         obstacles,
-        wait: facts.request.as_ref().and_then(|it| it.wait.clone()),
-    };
-    Arranged {
-        ring: Some(Rc::new(picture)),
-        ..Arranged::new(layout.clone(), drawing, Ground::Around)
-    }
-}
-
-/// Draws the hops. Those that are lost at the same place share a cross, and no arrow runs over one.
-fn arrows(geometry: &Geometry, hops: &[Hop]) -> Vec<Piece> {
-    let mut arrows = Vec::new();
-    let mut crossed: Vec<Piece> = Vec::new();
-    for hop in hops {
-        let Hop { from, to, role, loss, gone } = *hop;
-        let way = match loss {
-            None => geometry.way(from, to, role),
-            Some(Loss::Partition) => geometry.lost_way(from, to, role, Loss::Partition),
-            Some(loss) => geometry
-                .lost_way(from, to, role, loss)
-                .until(f64::from(gone) / f64::from(Flight::WHOLE_WAY)),
-        };
-        let mut piece = arrow::draw(&geometry.layout, hop, &way);
-        if loss.is_some()
-            && !crossed.iter().any(|it| it.area.grown(-it.area.width / 4).meets(piece.area))
-        {
-            crossed.push(piece);
-        } else {
-            piece.marks.truncate(1);
-            arrows.push(piece);
-        }
-    }
-    arrows.extend(crossed);
-    arrows
-}
-
-impl RingPicture {
-    pub fn countdown(&self, now: SimTime) -> Rc<[Shape]> {
-        self.wait.iter().map(|wait| self.backdrop.geometry.countdown(wait, now)).collect()
+        headline: None,
     }
 }

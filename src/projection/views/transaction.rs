@@ -1,34 +1,39 @@
 //! The Quorum view of a Paxos transaction: one lane for each client and node, and one column for each round
-//! trip. A rival gets its own row of columns below the lanes. The cards stay at the bottom, as in the Versions
+//! trip. A rival gets its own row of columns below the lanes. The nodes stay at the bottom, as in the Versions
 //! view.
 
 mod caption;
 mod paint;
 mod rounds;
 
-use super::versions::cards;
-use super::versions::sheet::Sheet;
+use super::footer;
+use super::sheet::Sheet;
 use super::{Arranged, Moment};
+use crate::projection::facts::Facts;
 use crate::projection::layout::Layout;
 use crate::sim::client::OpKind;
 use crate::sim::ledger::OpRecord;
 use crate::sort::Sorted;
 use rounds::Story;
 
-/// Returns `None` unless the inspected request, or else the key's last write or serial read, uses Paxos.
-pub(super) fn draw(moment: Moment<'_>, stage: &Layout) -> Option<Arranged> {
-    let stories = stories(moment)?;
-    let (layout, room, ground) =
-        cards::place(moment, stage, &|_| paint::least_height(moment, &stories))?;
-    let caption = caption::of(moment, &stories);
+pub(super) fn draw(
+    moment: Moment<'_>,
+    facts: &Facts,
+    stage: &Layout,
+    stories: &[Story<'_>],
+) -> Option<Arranged> {
+    let (layout, room) =
+        footer::place(moment, facts, stage, &|_| paint::least_height(moment, stories))?;
+    let caption = caption::of(moment, stories);
     let mut sheet = Sheet::new(&layout, room);
-    paint::paint(&mut sheet, moment, &stories, &caption);
-    let drawing = sheet.finish(caption::description(moment, &stories, &caption));
-    Some(Arranged::new(layout, drawing, ground))
+    paint::paint(&mut sheet, moment, facts, stories, &caption);
+    let drawing = sheet.finish(caption::description(moment, stories, &caption));
+    Some(Arranged::new(layout, drawing))
 }
 
-/// Picks the transaction to show and its rival, in the order they began.
-fn stories(moment: Moment<'_>) -> Option<Vec<Story<'_>>> {
+/// Picks the transaction to show and its rival, in the order they began. Returns `None` unless the inspected
+/// request, or else the key's last write or serial read, uses Paxos.
+pub(super) fn stories(moment: Moment<'_>) -> Option<Vec<Story<'_>>> {
     let Moment { index, history, selection, .. } = moment;
     if !history.beginning().cluster().policy.offers.paxos {
         return None;

@@ -1,71 +1,95 @@
-//! The Versions view: the key's history above, and the cards below, so that no message crosses the picture.
+//! The Versions view: the key's history above the cluster.
 //!
-//! A history is drawn as boxes with a comparison below them. Where boxes don't fit, it becomes one table. Last
-//! write wins gets two time axes instead.
+//! A history is a graph, with a pin on what each client has read. Last write wins gets two time axes instead.
 
-pub(super) mod cards;
 mod gap;
 mod graph;
 pub(crate) mod lanes;
 mod lineage;
 mod merging;
+mod pins;
 mod seat;
-pub(super) mod sheet;
 mod table;
 mod times;
 mod verdict;
 
-use super::{Arranged, Moment};
+use super::sheet::{NOTE, Sheet, Slot};
+use super::{Arranged, Moment, footer};
+use crate::projection::facts::Facts;
 use crate::projection::layout::Layout;
 use crate::scene::{Anchor, Area, Drawing, Order};
 use crate::text::page::{labels, version_view as words};
+use graph::Graph;
 use lineage::Lineage;
-use sheet::{NOTE, Sheet, Slot};
 use verdict::Comparison;
 
 /// The least height for a picture above the verdict, in unscaled CSS pixels.
-const HEIGHT_LEAST: f64 = 104.0;
-/// The preferred size of a picture with few parts, in the same unit. On a larger sheet, its text grows.
-const SPARSE: (f64, f64) = (520.0, 300.0);
-const ZOOM_MAX: f64 = 1.4;
+const HEIGHT_LEAST: f64 = 110.0;
+/// The preferred size of a picture, in the same unit. On a larger sheet, its text grows.
+const SPARSE: (f64, f64) = (520.0, 280.0);
+const ZOOM_MAX: f64 = 1.3;
 
-pub(super) fn draw(moment: Moment<'_>, stage: &Layout) -> Option<Arranged> {
-    let least = HEIGHT_LEAST.max(table::least_height(stage.contents.most_siblings()));
-    let (layout, room, ground) =
-        cards::place(moment, stage, &|width| least + verdict::height(width))?;
-    let drawing = picture(moment, &layout, room);
-    Some(Arranged::new(layout, drawing, ground))
+pub(super) fn draw(moment: Moment<'_>, facts: &Facts, stage: &Layout) -> Option<Arranged> {
+    let lineage = Lineage::of(moment, facts);
+    let least = HEIGHT_LEAST.max(match lineage.order {
+        _ if moment.index.ledger.is_merging(moment.key.id) => 0.0,
+        Order::Time => times::least_height(&lineage),
+        _ => graph::least_height(&lineage),
+    });
+    let (layout, room) =
+        footer::place(moment, facts, stage, &|width| least + below_graph(&lineage, width))?;
+    let drawing = picture(lineage, &layout, room, least);
+    Some(Arranged { has_arrows: true, ..Arranged::new(layout, drawing) })
 }
 
-fn picture(moment: Moment<'_>, layout: &Layout, room: Area) -> Drawing {
+fn below_graph(lineage: &Lineage<'_>, width: f64) -> f64 {
+    if lineage.compares_counters() {
+        table::comparison_height(width)
+    } else {
+        verdict::height(width)
+    }
+}
+
+fn picture(lineage: Lineage<'_>, layout: &Layout, room: Area, least: f64) -> Drawing {
+    let Lineage { moment, facts, .. } = lineage;
     let Slot { width, height, .. } = Sheet::new(layout, room).whole();
-    let zoom = (width / SPARSE.0).min(height / SPARSE.1).clamp(1.0, ZOOM_MAX);
+    let wanted = SPARSE.1.max(least + below_graph(&lineage, SPARSE.0));
+    let zoom = (width / SPARSE.0).min(height / wanted).clamp(1.0, ZOOM_MAX);
     let zoomed = Layout { scale: layout.scale * zoom, ..layout.clone() };
     let blank = || Sheet::new(&zoomed, room);
-    if let Some(drawing) = merging::draw(moment, blank()).or_else(|| seat::draw(moment, blank())) {
+    if let Some(drawing) =
+        merging::draw(moment, facts, blank()).or_else(|| seat::draw(moment, blank()))
+    {
         return drawing;
     }
-    let lineage = Lineage::of(moment);
-    let comparison = match moment.selection.hides_verdict {
-        true => Comparison::default(),
-        false => Comparison::of_merge(&lineage).unwrap_or_else(|| Comparison::of(&lineage)),
-    };
-    let is_sparse = lineage.order == Order::Time || moment.selection.withheld.is_some();
-    let mut sheet = Sheet::new(if is_sparse { &zoomed } else { layout }, room);
+    let mut sheet = blank();
     let whole = sheet.whole();
     if moment.selection.withheld.is_some() {
         let description = table::draw_unjudged(&mut sheet, lineage);
         return sheet.finish(description);
     }
-    if lineage.written == 0 {
+    let comparison = match moment.selection.hides_verdict || lineage.written == 0 {
+        true => Comparison::default(),
+        false if moment.extras.focus.compares_clocks => Comparison::of(&lineage),
+        false => Comparison::of_merge(&lineage).unwrap_or_else(|| Comparison::of(&lineage)),
+    };
+    if moment.extras.focus.compares_clocks {
+        table::draw_comparison(&mut sheet, whole, &lineage, &comparison);
+    } else if lineage.written == 0 && !lineage.readings.iter().any(|it| it.is_writing) {
         let slot = whole.band(whole.height / 2.0 - 8.0, 16.0);
         sheet.text(slot, Anchor::Middle, NOTE, &[labels::VERSIONS_EMPTY, words::EMPTY]);
     } else if lineage.order == Order::Time {
         times::draw(&mut sheet, &lineage, &comparison);
-    } else if let Some(graph) = graph::Graph::fit(&sheet, &lineage) {
-        graph.draw(&mut sheet, &lineage, &comparison);
     } else {
-        table::draw_history(&mut sheet, &lineage, &comparison);
+        let below = below_graph(&lineage, whole.width);
+        let graph = Graph::fit(&sheet, &lineage, whole.band(0.0, whole.height - below));
+        graph.draw(&mut sheet, &lineage);
+        let room = whole.band(graph.room.bottom(), below);
+        if lineage.compares_counters() {
+            table::draw_comparison(&mut sheet, room, &lineage, &comparison);
+        } else {
+            comparison.draw(&mut sheet, room);
+        }
     }
     sheet.finish(describe(&lineage, &comparison))
 }
@@ -80,6 +104,11 @@ fn describe(lineage: &Lineage<'_>, comparison: &Comparison) -> String {
     let listed = lineage.window(DESCRIBED_MAX);
     let mut parts = Vec::from_iter(words::earlier(lineage.left_out(&listed)));
     parts.extend(listed.iter().filter(|entry| entry.is_written).map(|entry| lineage.spoken(entry)));
+    for reading in lineage.readings.iter().filter(|it| !it.versions.is_empty()) {
+        let values: Vec<String> =
+            reading.versions.iter().map(|it| crate::text::log::value(&it.value)).collect();
+        parts.push(words::context_covers(&reading.client, &values));
+    }
     let versions = parts.join(". ");
     format!("{versions}. {} {}", comparison.title, comparison.reason)
 }

@@ -4,13 +4,11 @@
 mod fates;
 mod latency;
 
-use super::versions::sheet::{NOTE, Sheet, Slot, Style, VALUE};
+use super::sheet::{NOTE, Sheet, Slot, Style, VALUE};
 use super::{Arranged, Moment};
 use crate::checked::truncate;
 use crate::dynamo::ids::NodeId;
-use crate::projection::block::{ALL, Block};
-use crate::projection::layout::{Layout, Lineup, Strip, node_end};
-use crate::projection::partition::Ground;
+use crate::projection::layout::Layout;
 use crate::scene::{Anchor, Area, Chart, Hue, Role};
 use crate::sim::command::Command;
 use crate::sim::traffic::{Shop, Totals};
@@ -30,7 +28,7 @@ struct Opening {
 }
 
 pub(super) fn draw(moment: Moment<'_>, stage: &Layout, chart: Chart) -> Option<Arranged> {
-    let (layout, room) = stage.without_controls().fit(&[()], 1, |layout, ()| place(layout))?;
+    let (layout, room) = stage.fit(&[()], 1, |layout, ()| place(layout))?;
     let mut sheet = Sheet::new(&layout, room);
     let (whole, focus) = (sheet.whole().inset(4.0, 0.0), &moment.extras.focus);
     let openings = openings(
@@ -65,26 +63,15 @@ pub(super) fn draw(moment: Moment<'_>, stage: &Layout, chart: Chart) -> Option<A
         _ => axis.legend(&mut sheet, footer),
     }
     let drawing = sheet.finish(description.join(" "));
-    Some(Arranged::new(layout, drawing, Ground::Columns(room.bottom())))
+    Some(Arranged::new(layout, drawing))
 }
 
 /// Lines the nodes up below the panels, and returns the panels' room.
 fn place(layout: &mut Layout) -> Option<Area> {
-    if !layout.contents.has_senders {
+    if !layout.has_senders {
         layout.clients.clear();
     }
-    layout.seat_clients(Strip::Line, false)?;
-    let (mut room, mut discs) = (Area::default(), Lineup::default());
-    let [disc, gap, least] = [24.0, 4.0, 2.0 * PANEL.0 + LINE].map(|it| layout.units(it));
-    (0..layout.nodes.len()).for_each(|node| discs.add(layout, node_end(node), (disc, disc)));
-    let rows = vec![
-        Block::leaf(0..=ALL, least..=ALL).at(&mut room),
-        discs.block(layout.region.width, gap..=3 * gap, gap),
-    ];
-    layout.arrange(Block::column(gap, rows))?;
-    discs.seat(layout);
-    layout.center = room.middle().into();
-    Some(room)
+    super::notice::above_discs(layout, 2.0 * PANEL.0 + LINE)
 }
 
 fn awaited(sheet: &mut Sheet<'_>, body: Slot) -> Vec<String> {

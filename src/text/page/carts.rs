@@ -26,11 +26,6 @@ pub(crate) fn counted_items<T: AsRef<str>>(items: &[T], kept: usize) -> String {
     first_items(items, kept, &format!("{comma}{} more", items.len() - kept))
 }
 
-/// Lists the items that two siblings share, where each shows only how it differs.
-pub(crate) fn in_both(items: &[&str]) -> [String; 2] {
-    [format!("both: {}", items.join(", ")), format!("{} shared", items.len())]
-}
-
 fn first_items<T: AsRef<str>>(items: &[T], kept: usize, rest: &str) -> String {
     let shown: Vec<&str> = items.iter().take(kept).map(AsRef::as_ref).collect();
     shown.join(", ") + if kept < items.len() { rest } else { "" }
@@ -56,11 +51,6 @@ pub(crate) fn described(cart: &HeldValue) -> String {
     let writer = cart.writer.as_ref().map(|writer| format!(" {}", super::written_by(writer)));
     let clock = cart.clock.as_ref().map(|clock| format!(" ({clock})"));
     format!("{}{}{}", super::held(cart), writer.unwrap_or_default(), clock.unwrap_or_default())
-}
-
-/// Labels a card that has no room for its versions.
-pub(crate) fn version_count(count: usize) -> [String; 2] {
-    [format!("{count} versions"), format!("{count} carts")]
 }
 
 pub(crate) fn item_count(count: usize) -> String {

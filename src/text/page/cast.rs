@@ -164,3 +164,8 @@ pub(crate) fn abbreviations(name: &str) -> Texts {
         end => vec![start(1) + end, end.to_owned(), start(1)],
     }
 }
+
+/// Describes a read that misses a write which no node has anymore.
+pub(crate) fn lacks_lost_write(writer: &str) -> Texts {
+    vec![format!("{writer}'s write is lost"), "write lost".to_owned(), "lost".to_owned()]
+}

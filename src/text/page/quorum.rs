@@ -6,9 +6,9 @@ use crate::sim::names::Names;
 use crate::text::log::list;
 use std::fmt;
 
-pub(crate) const NO_WRITE: &str = "No write yet";
+pub(crate) const NO_WRITE: &str = "No put yet";
 pub(crate) const ALREADY_STORED: &str = "Stored earlier";
-pub(crate) const NO_READ: &str = "No read yet";
+pub(crate) const NO_READ: &str = "No get yet";
 /// Sentences count more nodes than this instead of naming them.
 const NAMED_MAX: usize = 4;
 /// The longest value that a sentence quotes, in characters.
@@ -112,28 +112,16 @@ fn owned<const N: usize>(texts: [&str; N]) -> Vec<String> {
     texts.map(str::to_owned).to_vec()
 }
 
-/// Labels the nodes below the row. If the row has stand-ins, these aren't the only nodes that aren't replicas.
-pub(crate) fn others(key: &str, has_stand_ins: bool) -> [&'static str; 2] {
-    if has_stand_ins {
-        return ["Other nodes:", "Others:"];
-    }
-    let is_cart = key.starts_with("cart");
-    [
-        if is_cart { "Not replicas of this cart:" } else { "Not replicas of this key:" },
-        "Not replicas:",
-    ]
-}
-
 pub(crate) fn level(letter: char, level: u8) -> String {
     format!("{letter} = {level}")
 }
 
 pub(crate) fn upcoming(client: &str, is_read: bool) -> Vec<String> {
-    vec![format!("{client}'s next {}", if is_read { "read" } else { "write" }), client.to_owned()]
+    vec![format!("{client}'s next {}", if is_read { "get" } else { "put" }), client.to_owned()]
 }
 
 pub(crate) fn any_read() -> Vec<String> {
-    owned(["The next read", "Next read"])
+    owned(["The next get", "Next get"])
 }
 
 pub(crate) fn unknown_level(letter: char) -> String {
@@ -144,32 +132,8 @@ pub(crate) fn needs(letter: char, value: u8, needed: u8) -> String {
     if needed == value { level(letter, value) } else { format!("needs {needed}") }
 }
 
-pub(crate) fn heading(
-    request: Request<'_>,
-    (progress, members): (Progress, &[&str]),
-    value: Option<&str>,
-    is_past: bool,
-) -> Vec<String> {
-    let (client, noun) = (request.client, request.noun());
-    let short = if is_past { format!("{client}'s earlier {noun}") } else { request.to_string() };
-    let long = value.map_or_else(|| short.clone(), |value| format!("{short} of “{value}”"));
-
-    let with = |long_how: &str, how: &str| {
-        let (long, medium) = (format!("{long} {long_how}"), format!("{short} {long_how}"));
-        vec![long, medium, format!("{client}: {how}"), how.to_owned()]
-    };
-    match progress {
-        Progress::Refused(_) => with("was refused", "refused"),
-        Progress::Unsent => with("reached no node", super::NOT_SENT),
-        Progress::TimedOut => with("timed out", "timed out"),
-        Progress::Waiting => with("is waiting", "waiting"),
-        Progress::Met if members.is_empty() => vec![long, short, client.to_owned()],
-        Progress::Met => {
-            let who = format!("{} {}", subject(members), request.verb());
-            let (whole, medium) = (format!("{who} {long}"), format!("{who} {short}"));
-            vec![whole, long, medium, short, client.to_owned()]
-        }
-    }
+pub(crate) fn earlier_get(client: &str) -> String {
+    format!("{client}'s earlier get")
 }
 
 pub(crate) fn counted_times(times: usize) -> Vec<String> {
@@ -184,20 +148,8 @@ pub(crate) fn stood_in(primary: &str) -> Vec<String> {
     vec![format!("stood in for {primary}"), "stood in".to_owned()]
 }
 
-pub(crate) fn stand_in(primary: &str) -> Vec<String> {
-    vec![format!("stand-in for {primary}"), "stand-in".to_owned(), format!("for {primary}")]
-}
-
 pub(crate) fn not_a_replica() -> Vec<String> {
     owned(["not a replica"])
-}
-
-pub(crate) fn cut_off(from: &[&str]) -> Vec<String> {
-    vec![format!("cut off from {}", nodes(from)), format!("cut from {}", from.join(", "))]
-}
-
-pub(crate) fn down() -> Vec<String> {
-    owned(["down"])
 }
 
 fn plain(values: &[String]) -> String {
@@ -209,23 +161,15 @@ fn plain(values: &[String]) -> String {
 }
 
 pub(crate) fn sent(values: &[String]) -> Vec<String> {
-    vec![format!("sent {}", plain(values)), plain(values)]
-}
-
-pub(crate) fn sent_before_change(values: &[String]) -> Vec<String> {
     vec![
-        format!("still had {}", plain(values)),
-        format!("had {}", plain(values)),
+        format!("had sent {}", plain(values)),
+        format!("sent {}", plain(values)),
         "changed since".to_owned(),
     ]
 }
 
 pub(crate) fn sent_digest() -> Vec<String> {
     owned(["sent a digest", "digest"])
-}
-
-pub(crate) fn holds(values: &[String]) -> Vec<String> {
-    vec![format!("has {}", plain(values)), plain(values)]
 }
 
 /// Returns a read's result as the object of a sentence.

@@ -33,29 +33,6 @@ pub(crate) fn status_of(node: &str, status: &NodeStatus) -> Texts {
     named.into_iter().chain(node_status(status)).collect()
 }
 
-/// Says whose hints are stuck on a node that is down.
-pub(crate) fn down_with_hints(kept_for: &[Rc<str>]) -> Texts {
-    let (down, all) = (node_state(NodeState::Down), log::list(kept_for));
-    let stuck = [
-        format!("{down}, with a copy for {all}"),
-        format!("{down}, copy for {all}"),
-        format!("{down}, {all}'s hint"),
-    ];
-    stuck.into_iter().filter(|_| !kept_for.is_empty()).chain([down.to_owned()]).collect()
-}
-
-/// A replica's card shows its own copy, which may differ from the hint.
-pub(crate) fn also_keeps_for(nodes: &[Rc<str>]) -> Texts {
-    let all = log::list(nodes);
-    texts([
-        format!("also keeps a hint for {all}"),
-        format!("+ a hint for {all}"),
-        format!("+ hint for {all}"),
-        "+ hint".to_owned(),
-        "hint".to_owned(),
-    ])
-}
-
 pub fn node_status(status: &NodeStatus) -> Texts {
     match status {
         NodeStatus::Down => texts([node_state(NodeState::Down)]),
@@ -145,7 +122,7 @@ fn lacks(items: &[Rc<str>], is_coming: bool) -> Texts {
             format!("awaits {all}"),
             "behind".to_owned(),
         ]),
-        ([], false) => texts(["lacks a write", "behind"]),
+        ([], false) => texts(["older version", "behind"]),
         (_, false) => texts([format!("lacks {all}"), "behind".to_owned()]),
     }
 }
@@ -164,10 +141,6 @@ pub fn ordinal(number: u8) -> String {
         3 => "3rd".to_owned(),
         _ => format!("{number}th"),
     }
-}
-
-pub(crate) fn nth_replica(ordinal: &str) -> String {
-    format!("{ordinal} replica")
 }
 
 /// Returns the label that a single leader shows instead of an ordinal.

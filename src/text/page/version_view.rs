@@ -9,7 +9,7 @@ use std::rc::Rc;
 pub(crate) const EMPTY: &str = "No versions yet.";
 pub(crate) const ONLY_VERSION: &str = "There's only one version so far.";
 pub(crate) const COMPARE: [&str; 2] = ["Compare counter by counter", "Compare"];
-pub(crate) const HISTORY: [&str; 2] = ["Versions and their writers", "Versions"];
+pub(crate) const UNWRITTEN: &str = "?";
 pub(crate) const CLOCKS: [&str; 2] = ["Versions and their clocks", "Clocks"];
 pub(crate) const SAME: &str = "same";
 pub(crate) const REAL_TIME: &str = "What really happened";
@@ -168,7 +168,7 @@ pub(crate) fn returned(item: &str, remover: &str) -> (String, String) {
     )
 }
 
-/// Capitalizes a sentence that starts with a name from [`by_place`]. Clients' names keep their case.
+/// Capitalizes a sentence that starts with a name from [`BY_AGE`]. Clients' names keep their case.
 fn capitalized(sentence: String) -> String {
     sentence.strip_prefix("the ").map(|rest| format!("The {rest}")).unwrap_or(sentence)
 }
@@ -190,13 +190,15 @@ pub(crate) fn by_value(value: &str) -> String {
     format!("“{value}”")
 }
 
-/// Names two versions by the order in which the picture lists them.
-pub(crate) const fn by_place(order: Order) -> [&'static str; 2] {
-    match order {
-        Order::Events | Order::Clocks => ["the upper one", "the lower one"],
-        Order::Time | Order::Leader | Order::Arrival => ["the older one", "the newer one"],
+/// Returns an empty name unless vector clocks order the versions.
+pub(crate) fn by_clock(order: Order, clock: Option<&str>) -> String {
+    match (order, clock) {
+        (Order::Events | Order::Clocks, Some(clock)) => format!("[{clock}]"),
+        _ => String::new(),
     }
 }
+
+pub(crate) const BY_AGE: [&str; 2] = ["the older one", "the newer one"];
 
 pub(crate) fn earlier(count: usize) -> Option<String> {
     match count {
@@ -206,17 +208,12 @@ pub(crate) fn earlier(count: usize) -> Option<String> {
     }
 }
 
-/// Heads a list that leaves versions out. A bare count would seem to describe the listed ones.
-pub(crate) fn hidden(count: usize) -> Option<[String; 2]> {
-    Some([format!("{} hidden", earlier(count)?), format!("{count} older hidden")])
-}
-
 /// Returns the line above the graph.
 pub(crate) fn captions(order: Order, left_out: usize, has_pair: bool) -> [String; 2] {
     let arrows = match order {
         Order::Leader => "Arrows follow the leader's log.",
         Order::Arrival => "Arrows show what a write overwrote.",
-        _ => "Each write raises one counter.",
+        _ => "A pin marks what a client has seen.",
     };
     match earlier(left_out) {
         Some(earlier) => [format!("{earlier} not shown. {arrows}"), earlier],
@@ -225,12 +222,58 @@ pub(crate) fn captions(order: Order, left_out: usize, has_pair: bool) -> [String
     }
 }
 
-pub(crate) const AFTER_OTHERS: [&str; 2] = ["after other writes", "much later"];
+pub(crate) fn after_others(writer: &str) -> Vec<String> {
+    vec![
+        format!("{writer}, after other writes"),
+        format!("{writer}, much later"),
+        "much later".to_owned(),
+    ]
+}
 
 /// Says whose counter a write raised.
-pub(crate) fn raised(actor: &str, is_node: bool) -> [String; 2] {
-    let how = if is_node { "saved via" } else { "counted for" };
-    [format!("{how} {actor}: +1"), format!("{actor}: +1")]
+pub(crate) fn raised(writer: &str, actor: &str) -> Vec<String> {
+    vec![format!("{writer}: {actor} adds 1"), format!("{writer}: {actor} +1"), writer.to_owned()]
+}
+
+pub(crate) fn whose_put(client: &str) -> [String; 2] {
+    [format!("{client}'s put"), client.to_owned()]
+}
+
+/// How a client came to know the versions under its pin.
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) enum Knowledge {
+    Read,
+    Wrote,
+    /// In several ways, or through an earlier reply.
+    Seen,
+}
+
+pub(crate) const PIN_LENGTHS: usize = 4;
+
+pub(crate) fn pin(
+    clients: &[&str],
+    knowledge: Knowledge,
+    spans_two: bool,
+) -> [String; PIN_LENGTHS] {
+    let names = clients.join(", ");
+    let has = if clients.len() == 1 { "has" } else { "have" };
+    let both = if spans_two { " both" } else { "" };
+    let (long, short) = match knowledge {
+        Knowledge::Read => (format!("{has} read"), "read"),
+        Knowledge::Wrote => ("wrote".to_owned(), "wrote"),
+        Knowledge::Seen => (format!("{has} seen"), "saw"),
+    };
+    let least = match clients {
+        [only] => super::cast::abbreviations(only).swap_remove(0),
+        _ => clients.len().to_string(),
+    };
+    [format!("{names} {long}{both}"), format!("{names} {short}{both}"), names, least]
+}
+
+/// Describes a pin for screen readers.
+pub(crate) fn context_covers(client: &str, values: &[String]) -> String {
+    let values: Vec<String> = values.iter().map(|it| by_value(it)).collect();
+    format!("{client}'s context covers {}", log::list(&values))
 }
 
 pub(crate) const ALREADY_STORED: &str = "already stored";

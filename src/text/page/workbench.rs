@@ -197,7 +197,7 @@ pub fn finding(
             format!("{}'s merge brought back “{}”.", client_of(op, words), items.join(", ")),
         ),
         Finding::ImpossibleOrder(_) => {
-            ("Impossible order", format!("{}. No single machine would do that.", act(op)))
+            ("Not linearizable", format!("{}. No single machine would do that.", act(op)))
         }
     }
 }

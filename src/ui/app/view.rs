@@ -108,7 +108,7 @@ impl App {
                 <Stage stage={scene.stage.clone()} inspected={scene.node.clone()} menu={self.menu}
                     clients={lesson.is_none().then(|| (scene.clients.clone(), self.model.drafts().to_vec()))}
                     coordinators={scene.coordinators.clone()}
-                    presents={self.presents}
+                    has_conflict={scene.versions.live > 1} presents={self.presents}
                     light={lesson.map(|lesson| lesson.light.clone()).or_else(|| Some(self.model.why()?.light.clone())).unwrap_or_default()}
                     chosen={lesson.and_then(|lesson| lesson.card.chosen_nodes())}
                     passing={lesson.and_then(|lesson| lesson.passing.clone())}

@@ -1,11 +1,11 @@
-//! Node and client cards.
+//! The nodes, and the clients' cards.
 
 use super::cuts::group_class;
 use super::marks::marks;
 use super::pieces::Pieces;
 use super::press::{to_client, to_node};
 use crate::scene::{Area, Cast, ClientGlyph, MemberStatus, NodeGlyph, Piece, Size};
-use crate::ui::attributes::{color_class, state_class};
+use crate::ui::attributes::state_class;
 use crate::ui::hooks::{Glide, use_glide};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -20,41 +20,34 @@ pub(crate) struct NodeLayerProps {
 #[component]
 pub(crate) fn NodeLayer(props: &NodeLayerProps) -> Html {
     let card = |glyph: &Rc<NodeGlyph>| {
-        let pieces = props.cast.nodes.get(usize::from(glyph.id)).cloned();
-        html! { <NodeCard key={glyph.id} size={props.size} glyph={glyph.clone()} {pieces} /> }
+        let pieces = props.cast.nodes.get(usize::from(glyph.id)).cloned().unwrap_or_default();
+        html! { <NodeView key={glyph.id} size={props.size} glyph={glyph.clone()} {pieces} /> }
     };
     html! { <g class="nodes">{ for props.nodes.iter().map(card) }</g> }
 }
 
 #[derive(Properties, PartialEq)]
-struct NodeCardProps {
+struct NodeViewProps {
     size: Size,
     glyph: Rc<NodeGlyph>,
-    /// `None` in a view that draws cards.
-    pieces: Option<Rc<[Piece]>>,
+    pieces: Rc<[Piece]>,
 }
 
-/// Draws a node's card. Re-renders only when that node changes.
+/// Draws a node. Re-renders only when that node changes.
 #[component]
-fn NodeCard(props: &NodeCardProps) -> Html {
+fn NodeView(props: &NodeViewProps) -> Html {
     let glyph = &props.glyph;
     let Glide { class, style } = use_glide(glyph.area, props.size);
     let class = classes!(
         "node",
         class,
-        color_class(glyph.color),
         state_class(glyph.state),
         glyph.replica.map(|_| "is-keeper"),
         glyph.group.map(group_class),
         (glyph.member_status == MemberStatus::Left).then_some("has-left"),
         glyph.selected.then_some("is-selected"),
     );
-    let drawn = match &props.pieces {
-        Some(pieces) => {
-            html! { <Pieces pieces={pieces.clone()} size={props.size} anchor={glyph.area.middle()} /> }
-        }
-        None => marks(&glyph.marks),
-    };
+    let drawn = html! { <Pieces pieces={props.pieces.clone()} size={props.size} anchor={glyph.area.middle()} /> };
     html! { <g {class} ~style={style} data-leads-to={to_node(glyph.id)}>{ drawn }</g> }
 }
 

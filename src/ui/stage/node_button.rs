@@ -1,4 +1,4 @@
-//! HTML buttons over the node cards. Click, tap, right-click, long press and Enter all open the node's menu.
+//! HTML buttons over the discs. Click, tap, right-click, long press and Enter all open the node's menu.
 //! While a lesson asks for nodes, the buttons select them instead.
 
 use crate::app::LessonMsg;

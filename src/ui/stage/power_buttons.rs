@@ -4,7 +4,6 @@ use super::node_button::over;
 use crate::app::{ClusterMsg, MoveWord};
 use crate::scene::{MemberStatus, NodeGlyph, NodeState, PowerButton};
 use crate::text::page::cast;
-use crate::ui::components::icons::{Icon, icon};
 use crate::ui::link::use_link;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -17,23 +16,42 @@ pub(super) struct PowerButtonsProps {
 
 #[component]
 pub(super) fn PowerButtons(props: &PowerButtonsProps) -> Html {
-    let link = use_link();
-    let button = |&PowerButton { node: id, area }: &PowerButton| {
-        let node = props.nodes.get(usize::from(id))?;
-        let is_down = node.state == NodeState::Down;
-        let (word, msg) = if is_down {
-            (MoveWord::Restart, ClusterMsg::Restart(id))
-        } else {
-            (MoveWord::Crash, ClusterMsg::Crash(id))
-        };
-        if node.member_status == MemberStatus::Left || !link.offers(word) {
-            return None;
-        }
-        let label = cast::power_button(&node.name, node.state);
-        Some(html! {
-            <button key={id} class={classes!("power-button", is_down.then_some("is-off"))} ~style={over(area)} aria-label={label.clone()}
-                title={label} data-testid={format!("power-{id}")} onclick={link.sends(msg)}>{ icon(Icon::Kill) }</button>
-        })
+    let button = |button: &PowerButton| {
+        let node = props
+            .nodes
+            .get(usize::from(button.node))
+            .filter(|it| it.member_status != MemberStatus::Left)?;
+        Some(
+            html! { <Switch key={button.node} button={*button} name={node.name.clone()} state={node.state} /> },
+        )
     };
     html! { <div>{ for props.buttons.iter().filter_map(button) }</div> }
+}
+
+/// Under traffic a node's glyph changes on every frame, but these don't.
+#[derive(Properties, PartialEq)]
+struct SwitchProps {
+    button: PowerButton,
+    name: Rc<str>,
+    state: NodeState,
+}
+
+#[component]
+fn Switch(props: &SwitchProps) -> Html {
+    let link = use_link();
+    let PowerButton { node: id, area } = props.button;
+    let is_down = props.state == NodeState::Down;
+    let (word, msg) = if is_down {
+        (MoveWord::Restart, ClusterMsg::Restart(id))
+    } else {
+        (MoveWord::Crash, ClusterMsg::Crash(id))
+    };
+    if !link.offers(word) {
+        return Html::default();
+    }
+    let label = cast::power_button(&props.name, props.state);
+    html! {
+        <button class={classes!("power-button", is_down.then_some("is-off"))} ~style={over(area)} aria-label={label.clone()}
+            title={label} data-testid={format!("power-{id}")} onclick={link.sends(msg)}></button>
+    }
 }

@@ -27,7 +27,7 @@ fn ways(moving: &Moving, role: FlightRole, is_lost: bool) -> String {
             && (flight.status == FlightStatus::Lost) == is_lost
             && let Some(flight_path) = wire_of(&moving.flight_paths, flight.id, number)
             // Hundreds of curved trails would hide the picture.
-            && (flight_path.curve.is_empty() || !moving.is_crowded)
+            && !moving.is_crowded
         {
             path += &flight_path.trail(*place);
         }

@@ -1,12 +1,12 @@
 //! Draws a change of members: who knows it, who told whom, and the count by round.
 
-use super::place::{LETTERS, take_top};
-use super::sheet::{Sheet, stroke};
+use super::painter::{Painter, stroke};
+use super::place::LETTERS;
 use crate::checked::narrow;
 use crate::dynamo::ids::NodeId;
 use crate::projection::news::{Spread, Way};
 use crate::projection::route::Route;
-use crate::projection::views::sketch::{HEAD, arrowhead};
+use crate::projection::views::sheet::{HEAD, arrowhead, take_top};
 use crate::scene::{Anchor, Area, Hue, Role};
 use crate::text::page::gossip as words;
 
@@ -18,66 +18,66 @@ const COLUMNS_MAX: u64 = 10;
 /// In a larger cluster, only the latest round has arrows.
 const ARROWS_MAX: usize = 32;
 
-pub(super) fn draw(sheet: &mut Sheet<'_>, spread: &Spread<'_>) {
+pub(super) fn draw(painter: &mut Painter<'_>, spread: &Spread<'_>) {
     let wanted = spread.change.wanted;
-    let names = |nodes: &[NodeId]| Vec::from_iter(nodes.iter().map(|node| sheet.name(*node)));
+    let names = |nodes: &[NodeId]| Vec::from_iter(nodes.iter().map(|node| painter.name(*node)));
     let titles = words::change_title(&names(&wanted.joins), &names(&wanted.leaves));
     let rule = match spread.way {
         Way::Gossip => words::BY_GOSSIP,
         Way::Broadcast => words::BY_BROADCAST,
         Way::AtOnce => words::AT_ONCE,
     };
-    sheet.heading(&titles, &rule.map(str::to_owned));
+    painter.heading(&titles, &rule.map(str::to_owned));
     for listener in &spread.listeners {
         let node = listener.node;
         if let Some(teller) = listener.told_by {
             let is_latest = listener.round == Some(spread.round);
             if is_latest || spread.listeners.len() <= ARROWS_MAX {
-                arrow(sheet, teller, node, is_latest);
+                arrow(painter, teller, node, is_latest);
             }
         }
-        sheet.caption_outage(node);
+        painter.caption_outage(node);
         if !listener.knows {
-            sheet.caption(node, &[words::NOT_YET], Hue::Neutral);
+            painter.caption(node, &[words::NOT_YET], Hue::Neutral);
             continue;
         }
-        sheet.halo(node, NEWS);
+        painter.halo(node, NEWS);
         let caption = match (wanted.joins.contains(&node), wanted.leaves.contains(&node)) {
             (true, _) => words::JOINS,
             (_, true) => words::LEAVES,
             _ => words::KNOWS,
         };
-        sheet.caption(node, &[caption], NEWS);
+        painter.caption(node, &[caption], NEWS);
     }
-    let room = sheet.count(&words::know(spread.knowing(), spread.listeners.len()), NEWS);
+    let room = painter.count(&words::know(spread.knowing(), spread.listeners.len()), NEWS);
     if spread.way == Way::AtOnce {
-        let font = sheet.layout.font(LETTERS, 500);
-        return sheet.paragraph(font, &[words::NO_ROUNDS.to_owned()], room, Role::Muted);
+        let font = painter.layout.font(LETTERS, 500);
+        return painter.paragraph(font, &[words::NO_ROUNDS.to_owned()], room, Role::Muted);
     }
-    chart(sheet, spread, room);
+    chart(painter, spread, room);
 }
 
 /// Draws who told whom. The latest round's arrows are heavier.
-fn arrow(sheet: &mut Sheet<'_>, from: NodeId, to: NodeId, is_latest: bool) {
-    let (line, scale) = (sheet.between(from, to), sheet.layout.scale);
+fn arrow(painter: &mut Painter<'_>, from: NodeId, to: NodeId, is_latest: bool) {
+    let (line, scale) = (painter.between(from, to), painter.layout.scale);
     // Dots are smaller than an arrowhead.
-    let has_head = sheet.disc(to).width >= sheet.layout.units(HEAD);
+    let has_head = painter.disc(to).width >= painter.layout.units(HEAD);
     let neck = line.beside(line.to, if has_head { (1.0 - HEAD) * scale } else { 0.0 }, 0.0);
     let half_width = if is_latest { 1.5 } else { 0.8 } * if has_head { scale } else { 0.3 };
-    sheet.add(NEWS, stroke(Route { to: neck, ..line }, half_width, Role::Solid));
+    painter.add(NEWS, stroke(Route { to: neck, ..line }, half_width, Role::Solid));
     if has_head {
-        sheet.add(NEWS, arrowhead(sheet.layout, line.from, line.to));
+        painter.add(NEWS, arrowhead(painter.layout, line.from, line.to));
     }
 }
 
-fn chart(sheet: &mut Sheet<'_>, spread: &Spread<'_>, mut room: Area) {
-    let (layout, line) = (sheet.layout, sheet.line_height());
+fn chart(painter: &mut Painter<'_>, spread: &Spread<'_>, mut room: Area) {
+    let (layout, line) = (painter.layout, painter.line_height());
     let (small, bold) = (layout.font(LETTERS, 500), layout.font(LETTERS + 1.0, 700));
     let (muted, ink) = ((Hue::Neutral, Role::Muted), (Hue::Neutral, Role::Ink));
-    sheet.line(small, &words::BY_ROUND, take_top(&mut room, line), Anchor::Start, muted);
+    painter.line(small, &words::BY_ROUND, take_top(&mut room, line), Anchor::Start, muted);
     let rounds = (0..spread.round.min(COLUMNS_MAX - 1)).chain([spread.round]);
     let counts: Vec<(u64, usize)> = rounds.map(|round| (round, spread.known_by(round))).collect();
-    sheet.description += &words::rounds(&counts);
+    painter.description += &words::rounds(&counts);
     let (columns, tallest) =
         (narrow::<i32>(counts.len().max(COLUMNS_LEAST)), room.height - 2 * line);
     if tallest <= 0 {
@@ -92,17 +92,17 @@ fn chart(sheet: &mut Sheet<'_>, spread: &Spread<'_>, mut room: Area) {
             width: width * 4 / 5,
             height,
         };
-        sheet.add(Hue::Neutral, Role::Soft.boxed(bar(tallest), layout.units(3.0)));
+        painter.add(Hue::Neutral, Role::Soft.boxed(bar(tallest), layout.units(3.0)));
         let (round, count) = match counts.get(narrow::<usize>(at)) {
             Some((round, count)) => (*round, Some(*count)),
             None => (narrow(at), None),
         };
-        sheet.line(small, &[&round.to_string()], column, Anchor::Middle, muted);
+        painter.line(small, &[&round.to_string()], column, Anchor::Middle, muted);
         let Some(count) = count else { continue };
         let height =
             (tallest * narrow::<i32>(count) / narrow::<i32>(spread.listeners.len().max(1))).max(10);
-        sheet.add(NEWS, Role::Solid.boxed(bar(height), layout.units(3.0)));
+        painter.add(NEWS, Role::Solid.boxed(bar(height), layout.units(3.0)));
         let above = Area { top: foot - height - line, ..column };
-        sheet.line(bold, &[&count.to_string()], above, Anchor::Middle, ink);
+        painter.line(bold, &[&count.to_string()], above, Anchor::Middle, ink);
     }
 }

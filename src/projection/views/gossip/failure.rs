@@ -1,14 +1,11 @@
 //! Draws a failure: what each node believes, how long it has waited, and how near it is to giving up.
 
-use super::place::{LETTERS, take_top};
-use super::sheet::Sheet;
+use super::painter::Painter;
+use super::place::LETTERS;
 use crate::checked::narrow;
 use crate::projection::news::{Silence, Watcher, detector};
-use crate::projection::nodes::state;
-use crate::projection::ring::color;
-use crate::projection::views::sketch::line;
+use crate::projection::views::sheet::{line, take_top};
 use crate::scene::{Anchor, Area, Hue, NodeState, Point, Role};
-use crate::sim::world::Health;
 use crate::text::log;
 use crate::text::page::{self, gossip as words};
 use crate::time::SimDuration;
@@ -18,19 +15,19 @@ const SUSPICION: Hue = Hue::Warning;
 const ROW_MAX: f64 = 30.0;
 const TIME: f64 = 46.0;
 
-pub(super) fn draw(sheet: &mut Sheet<'_>, silence: &Silence) {
-    let (world, subject) = (sheet.world, silence.subject);
-    let name = sheet.name(subject);
-    let is_down = world.hosts()[usize::from(subject.0)].health == Health::Down;
+pub(super) fn draw(painter: &mut Painter<'_>, silence: &Silence) {
+    let (world, subject) = (painter.world, silence.subject);
+    let name = painter.name(subject);
+    let is_down = painter.facts.is_down(subject);
     let rule = match silence.watchers.iter().find(|it| it.is_told) {
-        Some(told) => words::told(sheet.name(told.node)),
+        Some(told) => words::told(painter.name(told.node)),
         None => words::rule(detector(world), name),
     };
-    sheet.heading(&words::failure_title(name, is_down), &rule);
-    sheet.caption_outage(subject);
+    painter.heading(&words::failure_title(name, is_down), &rule);
+    painter.caption_outage(subject);
     match silence.watchers.iter().all(|watcher| world.can_reach(watcher.node, subject)) {
-        true => sheet.caption(subject, &[page::node_state(NodeState::Up)], Hue::Good),
-        false => sheet.caption(subject, &[words::CUT_OFF], Hue::Bad),
+        true => painter.caption(subject, &[page::node_state(NodeState::Up)], Hue::Good),
+        false => painter.caption(subject, &[words::CUT_OFF], Hue::Bad),
     }
     for watcher in &silence.watchers {
         let (verb, hue) = match watcher.suspects {
@@ -39,71 +36,75 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, silence: &Silence) {
             false => (words::TRUSTS, Hue::Neutral),
         };
         if watcher.suspects {
-            sheet.halo(watcher.node, hue);
+            painter.halo(watcher.node, hue);
         }
-        sheet.caption_outage(watcher.node);
-        sheet.caption(watcher.node, &[&format!("{verb} {name}"), verb], hue);
+        painter.caption_outage(watcher.node);
+        painter.caption(watcher.node, &[&format!("{verb} {name}"), verb], hue);
     }
     let count = silence.suspecting();
     let hue = if count > 0 { SUSPICION } else { Hue::Neutral };
-    let room = sheet.count(&words::suspect(count, silence.watchers.len(), name), hue);
-    rows(sheet, silence, room);
+    let room = painter.count(&words::suspect(count, silence.watchers.len(), name), hue);
+    rows(painter, silence, room);
 }
 
-fn rows(sheet: &mut Sheet<'_>, silence: &Silence, mut room: Area) {
-    let (layout, muted) = (sheet.layout, (Hue::Neutral, Role::Muted));
+fn rows(painter: &mut Painter<'_>, silence: &Silence, mut room: Area) {
+    let (layout, muted) = (painter.layout, (Hue::Neutral, Role::Muted));
     let (small, bold) = (layout.font(LETTERS, 500), layout.font(LETTERS, 700));
-    let header = take_top(&mut room, sheet.line_height());
+    let header = take_top(&mut room, painter.line_height());
     let count = narrow::<i32>(silence.watchers.len());
     let pitch = room.height.checked_div(count).unwrap_or(0).min(layout.units(ROW_MAX));
     if pitch <= 0 {
         return;
     }
     let limit = small.width(words::LIMIT) + layout.units(6.0);
-    let [long, short] = words::waited_for(sheet.name(silence.subject));
+    let [long, short] = words::waited_for(painter.name(silence.subject));
     let left = Area { width: header.width - limit, ..header };
-    sheet.line(small, &[&long, &short], left, Anchor::Start, muted);
-    sheet.line(small, &[words::LIMIT], header, Anchor::End, (SUSPICION, Role::Hued));
+    painter.line(small, &[&long, &short], left, Anchor::Start, muted);
+    painter.line(small, &[words::LIMIT], header, Anchor::End, (SUSPICION, Role::Hued));
     let has_words = f64::from(pitch) >= bold.size * 10.5;
-    let widest = silence.watchers.iter().map(|it| bold.width(sheet.name(it.node))).max();
+    let widest = silence.watchers.iter().map(|it| bold.width(painter.name(it.node))).max();
     let names = (widest.unwrap_or(0) + layout.units(5.0)).min(room.width / 3);
     let names = if has_words { names } else { 0 };
     let (top, edge) = (room.top, room.right() - layout.units(1.0));
     for watcher in &silence.watchers {
         let row = take_top(&mut room, pitch);
-        let ink = (Hue::Node(color(watcher.node)), Role::Hued);
-        let name = bold.fitted_name(sheet.name(watcher.node), names - layout.units(4.0));
+        let ink = (Hue::Neutral, Role::Ink);
+        let name = bold.fitted_name(painter.name(watcher.node), names - layout.units(4.0));
         if has_words && !name.is_empty() {
-            sheet.line(bold, &[&name], row, Anchor::Start, ink);
+            painter.line(bold, &[&name], row, Anchor::Start, ink);
         }
-        bar(sheet, watcher, Area { left: row.left + names, width: edge - row.left - names, ..row });
+        bar(
+            painter,
+            watcher,
+            Area { left: row.left + names, width: edge - row.left - names, ..row },
+        );
     }
     let [from, to] = [top, room.top].map(|y| Point { x: edge, y });
-    sheet.add(SUSPICION, line(from, to, Role::Line));
+    painter.add(SUSPICION, line(from, to, Role::Line));
 }
 
 /// Draws one node's wait as a bar that is full when the node gives up.
-fn bar(sheet: &mut Sheet<'_>, watcher: &Watcher, row: Area) {
-    let layout = sheet.layout;
+fn bar(painter: &mut Painter<'_>, watcher: &Watcher, row: Area) {
+    let layout = painter.layout;
     let (font, corner) = (layout.font(LETTERS, 600), layout.units(3.0));
     let track = Area::around(row.middle(), row.width, row.height - row.height / 7);
     let filled = Area { width: track.width * narrow::<i32>(watcher.near) / 1_000, ..track };
-    sheet.add(Hue::Neutral, Role::Soft.boxed(track, corner));
+    painter.add(Hue::Neutral, Role::Soft.boxed(track, corner));
     let is_over = watcher.suspects && filled == track;
     if filled.width > 0 {
         let role = if is_over { Role::Solid } else { Role::Faint };
-        sheet.add(SUSPICION, role.boxed(filled, corner));
+        painter.add(SUSPICION, role.boxed(filled, corner));
     }
     let inside = Area::around(row.middle(), row.width - layout.units(10.0), row.height);
     let ink = (Hue::Neutral, if is_over { Role::OnSolid } else { Role::Ink });
     match watcher.waited {
-        _ if watcher.health == Health::Down => {
-            let down = page::node_state(state(watcher.health));
-            sheet.line(font, &[down], inside, Anchor::Start, (Hue::Bad, Role::Hued));
+        _ if painter.facts.is_down(watcher.node) => {
+            let down = page::node_state(NodeState::Down);
+            painter.line(font, &[down], inside, Anchor::Start, (Hue::Bad, Role::Hued));
         }
         Some(waited) => {
             let waited = log::length(SimDuration::from_ms(waited.as_us() / 1_000));
-            sheet.line(font, &[&waited], inside, Anchor::Start, ink);
+            painter.line(font, &[&waited], inside, Anchor::Start, ink);
         }
         None if is_over => {}
         None => {
@@ -113,12 +114,12 @@ fn bar(sheet: &mut Sheet<'_>, watcher: &Watcher, row: Area) {
                 Watcher { will_retry: true, .. } => words::WILL_RETRY,
                 _ => words::NOT_WAITING,
             };
-            sheet.line(font, &texts, inside, Anchor::Start, (ink.0, Role::Muted));
+            painter.line(font, &texts, inside, Anchor::Start, (ink.0, Role::Muted));
         }
     }
     if is_over {
         let time = if watcher.waited.is_some() { layout.units(TIME) } else { 0 };
         let rest = Area { left: inside.left + time, width: inside.width - time, ..inside };
-        sheet.line(font, &[words::GAVE_UP], rest, Anchor::End, ink);
+        painter.line(font, &[words::GAVE_UP], rest, Anchor::End, ink);
     }
 }

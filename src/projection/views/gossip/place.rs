@@ -1,11 +1,11 @@
 //! Divides the stage into a heading, a circle of discs and a panel. Nothing moves when the topic changes.
 
+use super::circle::{Placed, discs};
 use crate::checked::narrow;
 use crate::projection::block::{ALL, Block};
-use crate::projection::layout::nodes::{Placed, discs};
-use crate::projection::layout::{Layout, PointF, Strip, node_end, tenths};
+use crate::projection::layout::{Layout, PointF, Strip, tenths};
 use crate::projection::typeset::Font;
-use crate::scene::{Area, CardForm, Point};
+use crate::scene::{Area, Point};
 /// The view's smallest font size, and the height of a line in it. All sizes here are in unscaled CSS pixels.
 pub(super) const LETTERS: f64 = 12.0;
 pub(super) const LINE: f64 = 16.0;
@@ -13,7 +13,7 @@ pub(super) const TITLE: f64 = 25.0;
 /// The length of the longest rule under the title.
 const RULE: f64 = 560.0;
 const HALO: f64 = 5.0;
-const DISC_MAX: f64 = 32.0;
+const DISC_MAX: f64 = 38.0;
 const CIRCLE_LEAST: f64 = 180.0;
 /// The panel keeps a readable row for this many nodes.
 const ROWS_MAX: usize = 12;
@@ -36,18 +36,11 @@ pub(super) fn caption_font(layout: &Layout) -> Font {
     layout.font(LETTERS, 650)
 }
 
-/// Cuts `height` off the top of `room` and returns it.
-pub(super) fn take_top(room: &mut Area, height: i32) -> Area {
-    let taken = Area { height: height.min(room.height), ..*room };
-    *room = Area { top: taken.bottom(), height: room.height - taken.height, ..*room };
-    taken
-}
-
 pub(super) fn place(stage: &Layout, count: usize) -> Option<(Layout, Places)> {
     let is_wide = stage.size.height * 10 <= stage.size.width * 13;
     let details = [(is_wide, true), (true, true), (true, false), (false, false)];
-    stage.without_controls().fit(&details, 1, |layout, (is_beside, has_long_rule)| {
-        layout.seat_clients(Strip::Line, false)?;
+    stage.fit(&details, 1, |layout, (is_beside, has_long_rule)| {
+        layout.seat_clients(Strip::Line)?;
         let [mut title, mut rule, mut circle, mut panel] = [Area::default(); 4];
         let (units, room) = (|length| layout.units(length), layout.region);
         let lines = if has_long_rule { units(RULE) / room.width + 1 } else { 1 };
@@ -64,8 +57,11 @@ pub(super) fn place(stage: &Layout, count: usize) -> Option<(Layout, Places)> {
             )
             .at(&mut panel),
         ];
-        let both =
-            if is_beside { Block::row(units(12.0), both) } else { Block::column(units(6.0), both) };
+        let both = if is_beside {
+            Block::row(units(if layout.is_desk { 22.0 } else { 12.0 }), both)
+        } else {
+            Block::column(units(6.0), both)
+        };
         let all = vec![
             Block::line(units(TITLE)).at(&mut title),
             Block::line(lines * units(LINE)).at(&mut rule),
@@ -85,31 +81,17 @@ fn seat(layout: &mut Layout, circle: Area, count: usize) -> (i32, Vec<Area>) {
     let (discs, captions) = with_captions.unwrap_or_else(|| {
         (discs(circle.grown(-halo), count, DISC_MAX * layout.scale), Vec::new())
     });
-    let gap = match discs.cards[..] {
+    let gap = match discs.areas[..] {
         [one, next, ..] => {
             tenths(PointF::from(one.middle()).distance(next.middle().into())) - one.width
         }
         _ => 2 * halo,
     };
-    // The circle turns until the far side of a partition is on the right.
-    let (mut by_node, mut order) = (vec![0; count], layout.sides.order(count, node_end));
-    let near =
-        order.partition_point(|it| layout.sides.side(node_end(*it)).unwrap_or(u16::MAX) == 0);
-    if let Some(first) = order.get(near).copied().filter(|_| near > 0) {
-        let before = order[..near].partition_point(|it| *it < first);
-        order[..near].rotate_left(before);
-        order.rotate_left(near);
-        order.rotate_right(
-            (3 * count + 2 * near + if count.is_multiple_of(4) { 1 } else { 3 }) / 4 % count,
-        );
-    }
-    order.into_iter().zip(0..).for_each(|(node, seat)| by_node[node] = seat);
-    layout.nodes.iter_mut().zip(&by_node).for_each(|(card, seat)| *card = discs.cards[*seat]);
-    (layout.form, layout.center, layout.radius) = (CardForm::Dot, discs.center, discs.radius);
-    (
-        (gap / 2).clamp(halo / 3, halo),
-        by_node.iter().filter_map(|seat| captions.get(*seat).copied()).collect(),
-    )
+    layout.nodes.iter_mut().zip(&discs.areas).for_each(|(node, disc)| *node = *disc);
+    layout.is_circle = true;
+    layout.center = discs.center;
+    layout.radius = discs.radius;
+    ((gap / 2).clamp(halo / 3, halo), captions)
 }
 
 /// Places the discs with a caption outside each, or returns `None` if a caption would cover something.
@@ -118,14 +100,14 @@ fn captioned(layout: &Layout, room: Area, count: usize, width: f64) -> Option<(P
     let inner = Area::around(room.middle(), room.width - 2 * halo, room.height - 2 * (line + halo));
     let discs = discs(inner, count, DISC_MAX * layout.scale);
     let mut captions: Vec<Area> = Vec::new();
-    for disc in &discs.cards {
+    for disc in &discs.areas {
         let (middle, center) = (disc.middle(), room.middle());
         let beyond = disc.height / 2 + halo + line / 2 + 1;
         let y = if middle.y <= center.y + 1 { middle.y - beyond } else { middle.y + beyond };
         let outward = (middle.x - center.x) * width / inner.height.min(inner.width).max(1) * 2 / 3;
         let x = (middle.x + outward).min(room.right() - width / 2).max(room.left + width / 2);
         let caption = Area::around(Point { x, y }, width, line);
-        let is_covered = discs.cards.iter().any(|other| other.grown(halo / 2).meets(caption))
+        let is_covered = discs.areas.iter().any(|other| other.grown(halo / 2).meets(caption))
             || captions.iter().any(|other| other.meets(caption));
         if is_covered || !room.grown(halo).contains(caption) {
             return None;

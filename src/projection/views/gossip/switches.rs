@@ -1,12 +1,12 @@
 //! The buttons that give this view something to show: a new node, and the settings that it depends on.
 
+use super::painter::Painter;
 use super::place::LETTERS;
-use super::sheet::Sheet;
 use crate::checked::saturate;
 use crate::dynamo::policy::{Detector, Knob, KnobValue};
 use crate::projection::layout::tenths;
 use crate::projection::news::{Topic, period};
-use crate::projection::views::sketch::line;
+use crate::projection::views::sheet::line;
 use crate::scene::{Anchor, Area, Hue, Mark, Point, Role, Shape, StageAction, StageButton};
 use crate::text::page::gossip as words;
 use crate::time::SimDuration;
@@ -16,10 +16,10 @@ const TOUCH: f64 = 44.0;
 /// In unscaled CSS pixels.
 const BUTTON: f64 = 32.0;
 
-pub(super) fn draw(sheet: &mut Sheet<'_>, topic: Topic, is_touched: bool) {
-    let (cluster, layout) = (sheet.world.cluster(), sheet.layout);
+pub(super) fn draw(painter: &mut Painter<'_>, topic: Topic, is_touched: bool) {
+    let (cluster, layout) = (painter.world.cluster(), painter.layout);
     let mut buttons: Vec<(&[&str], Option<bool>, StageAction)> = Vec::new();
-    if period(sheet.world).is_some() {
+    if period(painter.world).is_some() {
         if topic != Topic::Change {
             let is_on = cluster.policy.detector == Detector::Phi;
             let other = KnobValue::Word(if is_on { Detector::Lazy } else { Detector::Phi }.into());
@@ -45,25 +45,25 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, topic: Topic, is_touched: bool) {
         Topic::Change => 110.0,
         Topic::Failure(_) => 140.0,
     });
-    let room = saturate::<usize>((sheet.places.panel.height - least) / height);
+    let room = saturate::<usize>((painter.places.panel.height - least) / height);
     // It goes at the bottom, where it stays when the other buttons change.
     if room > buttons.len() {
         buttons.insert(0, (&[words::ADD_NODE], None, StageAction::AddNode));
     }
     for (texts, is_pressed, action) in buttons.into_iter().take(room) {
-        add(sheet, height, texts, is_pressed, action);
+        add(painter, height, texts, is_pressed, action);
     }
 }
 
 /// Takes a button's room from the bottom of the panel. One that toggles gets a check box.
 fn add(
-    sheet: &mut Sheet<'_>,
+    painter: &mut Painter<'_>,
     height: i32,
     texts: &[&str],
     is_pressed: Option<bool>,
     action: StageAction,
 ) {
-    let (layout, panel) = (sheet.layout, &mut sheet.places.panel);
+    let (layout, panel) = (painter.layout, &mut painter.places.panel);
     panel.height -= height;
     let area = Area { top: panel.bottom(), height, ..*panel };
     let face = Area::around(area.middle(), area.width, layout.units(BUTTON - 6.0));
@@ -81,7 +81,7 @@ fn add(
     let font = layout.font(LETTERS, 600);
     let text = font.fitted(texts, face.right() - layout.units(4.0) - at.x);
     marks.push(Mark::Text(font.label(&text, at, Anchor::Start, Role::Ink)));
-    sheet.drawing.buttons.push(StageButton {
+    painter.drawing.buttons.push(StageButton {
         area,
         label: texts[0].into(),
         face: vec![Shape { hue: Hue::Accent, marks }],

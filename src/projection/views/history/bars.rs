@@ -7,13 +7,14 @@ use crate::checked::narrow;
 use crate::dynamo::ids::{Endpoint, NodeId, OpId};
 use crate::dynamo::message::Outcome;
 use crate::dynamo::value::Value;
+use crate::projection::facts::Facts;
 use crate::projection::partition::Groups;
 use crate::scene::{HistoryAction, Hue, VersionLetter};
 use crate::sim::client::OpKind;
 use crate::sim::command::{ClientOp, Command, Invocation};
 use crate::sim::ledger::OpRecord;
 use crate::sim::names::Names;
-use crate::sim::world::{Health, World};
+use crate::sim::world::World;
 use crate::sort::Sorted;
 use crate::text::page::history::{self as words, Said};
 use crate::text::{history, log};
@@ -139,7 +140,7 @@ impl Bars {
         }
     }
 
-    pub fn of_run(moment: Moment<'_>, run: &RunHistory) -> Self {
+    pub fn of_run(moment: Moment<'_>, facts: &Facts, run: &RunHistory) -> Self {
         let (world, focus) = (moment.history.world(), &moment.extras.focus);
         let names = world.names();
         let keys = run.ops.iter().map(|op| &**names.key(op.key));
@@ -188,16 +189,16 @@ impl Bars {
             has_idle_lanes: (!focus.is_lesson || focus.is_puzzle)
                 && names.clients.len() <= IDLE_LANES_MAX,
             has_times: true,
-            faults: faults(world, &groups).collect(),
+            faults: faults(world, facts, &groups).collect(),
             remark: (run.is_narrowed.then(|| words::only_key(&moment.selection.key)))
                 .or_else(|| world.shop().map(|_| words::WITHOUT_SHOP.to_owned())),
         }
     }
 }
 
-fn faults(world: &World, groups: &Groups) -> impl Iterator<Item = String> {
+fn faults(world: &World, facts: &Facts, groups: &Groups) -> impl Iterator<Item = String> {
     let name = |node: NodeId| &**world.names().node(node);
-    let down = world.hosts().iter().filter(|host| host.health == Health::Down);
+    let down = world.hosts().iter().filter(|host| facts.is_down(host.node.id()));
     let down = Vec::from_iter(down.map(|host| name(host.node.id())));
     let nodes = |group: &Vec<Endpoint>| {
         let nodes = group.iter().filter_map(|end| match end {

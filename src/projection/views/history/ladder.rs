@@ -5,7 +5,7 @@ use super::proof::Row;
 use crate::checked::narrow;
 use crate::projection::layout::Layout;
 use crate::projection::typeset::Font;
-use crate::projection::views::sketch::{add, line};
+use crate::projection::views::sheet::{add, line};
 use crate::scene::{
     Anchor, Area, Drawing, Guarantee, HistoryAction, Hue, Mark, Point, Role, RungChoice,
     StageAction, StageButton,

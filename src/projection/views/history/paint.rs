@@ -6,7 +6,7 @@ use crate::check::consistency::{Consistency, Link};
 use crate::checked::narrow;
 use crate::projection::layout::Layout;
 use crate::projection::typeset::Font;
-use crate::projection::views::sketch::{add, arrow, line, polyline};
+use crate::projection::views::sheet::{add, arrow, line, polyline};
 use crate::scene::{
     Anchor, Area, BarEnd, Drawing, Guarantee, Handle, HistoryAction, Hue, Label, Mark, Point, Role,
     Shape, StageAction, StageButton,
@@ -263,11 +263,19 @@ impl Painter<'_> {
         let ((times, sides), (later_times, later_sides)) =
             (self.ends(self.area(from)?), self.ends(self.area(to)?));
         if sides == later_sides {
-            let (tail, tip) = (times[1], later_times[0] - inset / 4);
-            let [tail, tip] = (tip - tail >= inset)
-                .then(|| [tail, tip].map(|it| self.point(it, sides[0].midpoint(sides[1]))))?;
-            let marks = arrow(layout, tail, tip, Role::Line).into();
-            self.drawing.below.push(Shape { hue: Hue::Warning, marks });
+            let tip = later_times[0] - inset / 8;
+            if tip <= times[0] {
+                return None;
+            }
+            // Between close neighbors, the arrow begins on the first bar.
+            let is_close = tip - times[1] < 3 * inset / 2;
+            let tail = times[1].min(tip - 3 * inset / 2);
+            let [tail, tip] = [tail, tip].map(|it| self.point(it, sides[0].midpoint(sides[1])));
+            let shapes = if is_close { &mut self.drawing.above } else { &mut self.drawing.below };
+            shapes.push(Shape {
+                hue: Hue::Warning,
+                marks: arrow(layout, tail, tip, Role::Line).into(),
+            });
             return Some(());
         }
         let (forward, clear) = (usize::from(sides[0] < later_sides[0]), layout.units(3.0));

@@ -7,7 +7,7 @@ use super::Subject;
 use super::place::{self, Parts};
 use crate::checked::narrow;
 use crate::projection::layout::Layout;
-use crate::projection::views::sketch::{add, arrow};
+use crate::projection::views::sheet::{add, arrow};
 use crate::scene::{Anchor, Area, Drawing, Hue, Mark, Point, Role, Shape};
 use crate::sort::Sorted;
 use crate::text::page::history as words;

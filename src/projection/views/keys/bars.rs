@@ -5,10 +5,11 @@ use super::story::Story;
 use crate::checked::{ExpectOrDefault, truncate};
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::ring::spread::Spread;
-use crate::projection::layout::{LETTERS_LEAST, Layout, node_end};
+use crate::projection::cast::disc;
+use crate::projection::layout::Layout;
 use crate::projection::ring::color;
 use crate::projection::typeset::Font;
-use crate::projection::views::sketch::line;
+use crate::projection::views::sheet::{line, text};
 use crate::scene::{Anchor, Area, Copies, Drawing, Hue, LoadBar, Mark, Point, Role, Shape};
 use crate::text::page::keys as words;
 
@@ -54,7 +55,13 @@ pub(super) fn draw(story: &Story<'_>, layout: &Layout, chart: &Chart, drawing: &
         drawing.bars.push(LoadBar { node: node.0, keys: *load });
     }
     let titles = words::bars_title(placed.choice.copies);
-    let mut marks = Vec::from_iter(text(layout.font(13.0, 650), &titles, chart.title, Role::Muted));
+    let mut marks = Vec::from_iter(text(
+        layout.font(13.0, 650),
+        &titles,
+        chart.title,
+        Anchor::Start,
+        Role::Muted,
+    ));
     if story.fair_share > 0 {
         marks.extend(columns.fair_share(story));
     }
@@ -148,29 +155,20 @@ impl<'a> Columns<'a> {
         }
         let hue = if is_down { Hue::Neutral } else { Hue::Node(color(node)) };
         drawing.below.push(Shape { hue, marks });
-        // A node that only the preview has lacks a card.
+        // A node that only the preview has isn't in the cast.
         if usize::from(node.0) >= layout.nodes.len() {
-            let (disc, name) = (self.chart.disc(row), story.name(node));
-            let size = (f64::from(disc.width) * 0.046).min(LETTERS * layout.scale);
-            let font = Font { size: size.max(LETTERS_LEAST), weight: 700 };
-            let mut marks = vec![Role::Solid.boxed(disc, disc.width / 2)];
-            if size >= 8.0 && font.width(name) <= disc.width * 4 / 5 {
-                marks.push(Mark::Text(font.label(
-                    name,
-                    disc.middle(),
-                    Anchor::Middle,
-                    Role::OnSolid,
-                )));
-            }
+            let area = self.chart.disc(row);
+            let mut marks = vec![disc::circle(Role::Disc, area)];
+            marks
+                .extend(disc::name(layout, story.name(node), area, Role::DiscName).map(Mark::Text));
             drawing.above.push(Shape { hue, marks });
         }
     }
 
     /// Returns a dashed line through each column of bars, and one label.
     fn fair_share(&self, story: &Story<'_>) -> Vec<Mark> {
-        let order = self.layout.sides.order(story.loads.len(), node_end);
-        let (rows, fair) =
-            (Vec::from_iter(order.iter().map(|it| self.chart.rows[*it])), story.fair_share);
+        let rows = &self.chart.rows[..story.loads.len()];
+        let fair = story.fair_share;
         let ends = rows.chunk_by(|one, next| one.left == next.left).map(|column| {
             let x = self.bar(column[0], fair).right();
             [Point { x, y: column[0].top }, Point { x, y: column[column.len() - 1].bottom() }]
@@ -193,12 +191,6 @@ fn count_font(layout: &Layout) -> Font {
     layout.font(13.0, 650)
 }
 
-/// Returns the first text that fits, at the left of `area`.
-fn text(font: Font, texts: &[impl AsRef<str>], area: Area, role: Role) -> Option<Mark> {
-    let text = texts.iter().map(AsRef::as_ref).find(|text| font.width(text) <= area.width)?;
-    Some(Mark::Text(font.label(text, Point { x: area.left, ..area.middle() }, Anchor::Start, role)))
-}
-
 /// Returns the box that compares the picture with hash mod N or one token per node, or counts leftovers.
 fn note(story: &Story<'_>, layout: &Layout, note: Area) -> Option<Shape> {
     let (title, counts) = match (&story.with_one_token, story.all_leftovers()) {
@@ -217,8 +209,14 @@ fn note(story: &Story<'_>, layout: &Layout, note: Area) -> Option<Shape> {
         |top| Area { left: note.left + padding, top, width: note.width - 2 * padding, height };
     let marks = vec![
         Role::Panel.boxed(note, padding),
-        text(layout.font(LETTERS, 500), &title, row(note.middle().y - height), Role::Muted)?,
-        text(layout.font(14.0, 700), &counts, row(note.middle().y), Role::Hued)?,
+        text(
+            layout.font(LETTERS, 500),
+            &title,
+            row(note.middle().y - height),
+            Anchor::Start,
+            Role::Muted,
+        )?,
+        text(layout.font(14.0, 700), &counts, row(note.middle().y), Anchor::Start, Role::Hued)?,
     ];
     Some(Shape { hue: Hue::Warning, marks })
 }

@@ -1,8 +1,8 @@
-//! Divides the stage between the ring and the bars. Each node's card becomes the disc at the start of its bar.
+//! Divides the stage between the ring and the bars. Each node's disc stands at the start of its bar.
 
 use crate::checked::narrow;
 use crate::projection::block::Block;
-use crate::projection::layout::{Layout, Strip, node_end};
+use crate::projection::layout::{Layout, Strip};
 use crate::scene::{Area, Point};
 
 /// The view's smallest font size. Like all sizes below, it's in unscaled CSS pixels.
@@ -42,18 +42,14 @@ struct Detail {
 
 pub(super) fn place(stage: &Layout, rows: usize, needs_note: bool) -> Option<(Layout, Chart)> {
     let (is_wide, mut details) = (stage.size.height * 10 <= stage.size.width * 11, Vec::new());
-    // A partition's cut runs across one column.
-    let most = if stage.sides.is_split() && narrow::<i32>(rows) <= ROWS_MAX / 2 { 1 } else { 3 };
-    for (columns, has_note) in (1..=most).flat_map(|it| [(it, true), (it, needs_note)]) {
+    for (columns, has_note) in (1..=3).flat_map(|it| [(it, true), (it, needs_note)]) {
         details.extend([is_wide, !is_wide].map(|is_beside| Detail {
             has_note,
             columns,
             is_beside,
         }));
     }
-    stage
-        .without_controls()
-        .fit(&details, 1, |layout, detail| Chart::place(layout, narrow(rows), detail))
+    stage.fit(&details, 1, |layout, detail| Chart::place(layout, narrow(rows), detail))
 }
 
 impl Chart {
@@ -66,7 +62,7 @@ impl Chart {
         count: i32,
         Detail { has_note, columns, is_beside }: Detail,
     ) -> Option<Self> {
-        layout.seat_clients(Strip::Line, true)?;
+        layout.seat_clients(Strip::Line)?;
         let (mut chart, [mut ring, mut bars, mut note]) = (Self::default(), [Area::default(); 3]);
         let [line, least, column, widest] =
             [LINE, RING_LEAST, COLUMN_LEAST, 400.0].map(|it| layout.units(it));
@@ -86,7 +82,13 @@ impl Chart {
         // Messages between the nodes travel left of the discs.
         let both = vec![
             Block::column(0, dots),
-            Block::row(0, vec![Block::fixed(line, 0), Block::column(0, rows)]),
+            Block::row(
+                0,
+                vec![
+                    Block::fixed(line + if layout.is_desk { line / 2 } else { 0 }, 0),
+                    Block::column(0, rows),
+                ],
+            ),
         ];
         layout.arrange(if is_beside { Block::row(0, both) } else { Block::column(0, both) })?;
         let outer = f64::from(ring.width.min(ring.height)) / 20.0 - RIM * layout.scale;
@@ -110,7 +112,7 @@ impl Chart {
         let (width, pitch) = ((room.width + gap) / columns, room.height / deep(columns));
         self.disc = (pitch - (pitch / 25).max(1)).min(layout.units(DISC_MAX)).min(width / 2);
         self.rows = vec![room; narrow(count)];
-        for (node, at) in layout.sides.order(narrow(count), node_end).into_iter().zip(0..) {
+        for (node, at) in (0..).zip(0..count) {
             let (left, top) =
                 (room.left + at / deep(columns) * width, room.top + at % deep(columns) * pitch);
             self.rows[node] = Area { left, top, width: width - gap, height: pitch };

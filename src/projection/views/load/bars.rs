@@ -3,10 +3,11 @@
 use super::columns::{Columns, DOTS_IN_A_ROW};
 use super::{LETTERS, paint, text};
 use crate::checked::narrow;
-use crate::projection::layout::{Layout, node_end};
-use crate::projection::views::sketch::add_dot;
-use crate::scene::Focus;
-use crate::scene::{Anchor, Area, Drawing, Hue, Load, Mark, NodeLoad, Point, Role, point_attr, px};
+use crate::projection::layout::Layout;
+use crate::projection::views::sheet::add_dots;
+use crate::scene::{
+    Anchor, Area, Drawing, Focus, Hue, Load, Mark, NodeLoad, Point, Role, point_attr, px,
+};
 use crate::sort::Sorted;
 use crate::text::page::load as words;
 use std::cmp::Reverse;
@@ -72,8 +73,7 @@ impl Chart<'_> {
     }
 
     fn nodes(&self) -> impl Iterator<Item = (i32, &NodeLoad)> {
-        let order = self.layout.sides.order(self.load.nodes.len(), node_end);
-        (0..).zip(order.into_iter().map(|node| &self.load.nodes[node]))
+        (0..).zip(&self.load.nodes)
     }
 
     /// Returns the bottom of a bar, up to this many thousandths.
@@ -109,11 +109,12 @@ impl Chart<'_> {
             let dots = (node.waiting * most).div_ceil(node.queue_limit.max(most)).min(most);
             let middle = self.columns.bar(at).middle().x;
             let path = if node.is_full { &mut long } else { &mut short };
-            for dot in 0..narrow::<i32>(dots) {
+            let place = |dot: i32| {
                 let x = middle + (dot % DOTS_IN_A_ROW - DOTS_IN_A_ROW / 2) * pitch;
                 let y = queue.bottom() - dot / DOTS_IN_A_ROW * pitch - pitch / 2;
-                add_dot(path, Point { x, y }, pitch * 2 / 5);
-            }
+                Point { x, y }
+            };
+            add_dots(path, &Vec::from_iter((0..narrow(dots)).map(place)), pitch * 2 / 5);
             let arm = (dropped.height / 4).min(self.columns.bar_width / 3);
             if node.dropped > 0 && arm > 0 {
                 let corner = point_attr(Point { x: middle - arm, y: dropped.middle().y - arm });
@@ -124,7 +125,7 @@ impl Chart<'_> {
         paint(drawing, Hue::Warning, [Role::Solid.path(long), Role::Line.path(crosses)]);
     }
 
-    /// Writes what is special about a node below it, and its name unless it has a card.
+    /// Writes what is special about a node below it, and its name unless it has a disc.
     fn draw_names(&self, drawing: &mut Drawing) {
         let (columns, mut marks, mut taken) = (self.columns, Vec::new(), Vec::<Area>::new());
         // Where tags compete for room, the busier node keeps its own.
@@ -132,7 +133,7 @@ impl Chart<'_> {
         nodes.order_by_key(|(_, node)| Reverse((node.leads, node.keeps_hot_cart, node.busy())));
         for (at, node) in nodes {
             let (font, name) = (self.layout.font(LETTERS + 1.0, 700), columns.name(at));
-            if !columns.has_cards {
+            if !columns.has_discs {
                 marks.extend(text(
                     font,
                     &[&node.name],

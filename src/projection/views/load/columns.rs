@@ -31,15 +31,15 @@ pub(super) struct Columns {
     pub footer: Area,
     /// The width of the words beside the rows, if there is room for them.
     pub key: Option<i32>,
-    /// Whether the nodes' cards stand below the bars.
-    pub has_cards: bool,
+    /// Whether the nodes' discs stand below the bars.
+    pub has_discs: bool,
     pitch: i32,
     pub bar_width: i32,
 }
 
 impl Columns {
-    pub(crate) fn with_cards() -> Self {
-        Self { has_cards: true, ..Self::default() }
+    pub(crate) fn with_discs() -> Self {
+        Self { has_discs: true, ..Self::default() }
     }
 
     pub(crate) fn block(&mut self, layout: &Layout, detail: Detail, has_title: bool) -> Block<'_> {
@@ -53,9 +53,9 @@ impl Columns {
             row((1.0, 3.0)),
             Block::leaf(0..=ALL, layout.units(detail.bars)..=ALL).at(&mut self.bars),
             row((2.0, 4.0)),
-            row(if self.has_cards { DISC } else { (TAG, LINE) }).at(&mut self.names),
+            row(if self.has_discs { DISC } else { (TAG, LINE) }).at(&mut self.names),
             row((TAG, LINE)).at(&mut self.tags),
-            caption(detail.has_footer && self.has_cards).at(&mut self.footer),
+            caption(detail.has_footer && self.has_discs).at(&mut self.footer),
         ];
         Block::column(0, rows)
     }
@@ -79,7 +79,7 @@ impl Columns {
         Area { left, width: self.bar_width, ..self.bars }
     }
 
-    /// Returns the square below a bar, for its node's card or name.
+    /// Returns the square below a bar, for its node's disc or name.
     pub fn name(&self, column: i32) -> Area {
         let side = self.names.height.min(self.pitch - self.pitch / 14);
         Area::around(self.cell(self.names, column).middle(), side, side)

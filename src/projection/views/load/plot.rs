@@ -4,7 +4,7 @@ use super::{LETTERS, LINE, paint, take_bottom, take_top, text};
 use crate::check::scale::SIZES;
 use crate::checked::narrow;
 use crate::projection::layout::Layout;
-use crate::projection::views::sketch::polyline;
+use crate::projection::views::sheet::polyline;
 use crate::scene::{
     Anchor, Area, Drawing, Hue, Mark, Point, Role, ScaleLine, ScalePlot, ScalePoint, StageAction,
     StageButton,

@@ -8,6 +8,7 @@ use crate::dynamo::quorum::counting::Counting;
 use crate::dynamo::quorum::level::{Required, Shortfall};
 use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::version::Record;
+use crate::projection::request::{QuorumProgress, RequestView};
 use crate::sim::client::OpKind;
 use crate::sim::ledger::OpRecord;
 use crate::sim::trace::{TraceKind, find};
@@ -25,6 +26,8 @@ pub(super) struct Band<'a> {
     pub record: &'a OpRecord,
     /// The nodes that counted, in order of arrival. Answers after the coordinator's decision don't.
     pub members: Vec<Member<'a>>,
+    /// What its slots show.
+    pub quorum: QuorumProgress,
     /// The request's W or R.
     pub level: u8,
     /// Differs from `level` during a change of members, or once a leader stops waiting for followers.
@@ -76,7 +79,7 @@ impl<'a> Bands<'a> {
         let reads = || begun().filter(|it| it.kind == OpKind::Get && !index.is_transaction(it.op));
         // A delete that found nothing wrote nothing, but that's unknown until it ends.
         let is_open = |it: &OpRecord| it.completed_event.is_none_or(|event| event >= now);
-        // A write that was refused in an earlier step of a lesson explains no card.
+        // A write that was refused in an earlier step of a lesson explains no copy.
         let is_moot = |it: &OpRecord| {
             moment.extras.focus.is_earlier(it.op) && it.outcome == Some(Outcome::Unavailable)
         };
@@ -173,7 +176,9 @@ impl<'a> Band<'a> {
         let (centers, client) = (world.names().several_centers(), Endpoint::Client(record.client));
         let counting =
             operation.counting.or(Counting::of(centers, request, &world.cluster().policy, client));
-        Some(Self { record, members, level, needed, progress, counting, ended })
+        let quorum =
+            RequestView::of(moment.index, trace, Some(record.op.0))?.quorum(moment.index, world);
+        Some(Self { record, members, quorum, level, needed, progress, counting, ended })
     }
 
     pub fn member(&self, node: NodeId) -> Option<&Member<'a>> {

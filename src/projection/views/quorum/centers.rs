@@ -1,14 +1,15 @@
 //! Splits the bands by data center. Each gets its name and its own count, in line with its replicas.
 
 use super::super::Moment;
-use super::super::sketch::line;
+use super::super::sheet::line;
 use super::band::Band;
 use super::paint::{Painter, Side};
-use crate::checked::narrow;
 use crate::dynamo::data_centers::DataCenters;
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::quorum::counting::Counting;
-use crate::scene::{Anchor, Hue, Mark, Point, Role, Shape};
+use crate::projection::cast::slots;
+use crate::projection::request::Condition;
+use crate::scene::{Anchor, Area, Hue, Mark, Point, Role, Shape};
 use crate::text::page::quorum_centers::{self as words, Share};
 
 /// Returns what a request needs and has in one data center.
@@ -51,13 +52,12 @@ pub(super) fn next_read(
 impl Painter<'_> {
     /// Returns each data center in the row, with the left and right edge of its columns.
     fn groups(&self, all: &DataCenters) -> Vec<(u8, i32, i32)> {
-        let (mut groups, half) = (Vec::<(u8, i32, i32)>::new(), self.places.column / 2);
-        // A node that joins later has no card yet, but its column is reserved.
-        let first = self.places.write_bar.middle().x - half * (narrow::<i32>(self.row.len()) - 1);
-        for (node, x) in self.row.iter().zip((0..).map(|at| first + at * self.places.column)) {
+        let mut groups: Vec<(u8, i32, i32)> = Vec::new();
+        for node in self.row {
+            let column = self.layout.ground(node.0.into());
             match groups.last_mut() {
-                Some(last) if last.0 == all.center_of(*node) => last.2 = x + half,
-                _ => groups.push((all.center_of(*node), x - half, x + half)),
+                Some(last) if last.0 == all.center_of(*node) => last.2 = column.right(),
+                _ => groups.push((all.center_of(*node), column.left, column.right())),
             }
         }
         groups
@@ -67,7 +67,7 @@ impl Painter<'_> {
     pub(super) fn borders(&self) -> Option<Shape> {
         let groups = self.groups(self.moment.history.world().names().several_centers()?);
         let (write, read) = (self.places.write_bar, self.places.read_bar);
-        let (top, bottom) = (write.top + self.places.heading, read.bottom() - self.places.heading);
+        let (top, bottom) = (write.bottom() - self.places.centers, read.top + self.places.centers);
         let border = |&(_, x, _): &(u8, i32, i32)| {
             line(Point { x, y: top }, Point { x, y: bottom }, Role::ThinLine)
         };
@@ -75,32 +75,49 @@ impl Painter<'_> {
     }
 
     /// Draws the line of a bar that names the data centers and counts their answers.
-    pub(super) fn shares(&self, side: Side, band: Option<&Band<'_>>) -> Vec<Mark> {
-        let Some(all) = self.moment.history.world().names().several_centers() else {
-            return Vec::new();
-        };
-        let (layout, bar) = (&self.places.layout, self.bar(side));
-        let (font, gap) = (layout.font(12.0, 650), layout.units(4.0));
-        let inset = (bar.height - self.places.heading) / 2 + gap / 2;
+    pub(super) fn write_shares(&mut self, side: Side, band: Option<&Band<'_>>) {
+        let Some(all) = self.moment.history.world().names().several_centers() else { return };
+        let layout = self.layout;
+        let bar = self.bar(side);
+        let font = layout.font(12.0, 650);
+        let gap = layout.units(4.0);
+        let inset = (self.places.centers + gap) / 2;
         let y = if side == Side::Write { bar.bottom() - inset } else { bar.top + inset };
         let mut marks = Vec::new();
         for (center, left, right) in self.groups(all) {
             let share = band.map_or(Share::Unused, |band| share(all, band, center));
-            let room = right - left - gap;
+            let room = right - left - 2 * gap;
             let text = font.fitted(&words::share(all.name(center), share), room);
-            let (width, mut end) = (font.width(&text), left.midpoint(right));
-            end += width / 2;
-            if let Share::Needs { filled, needed } = share {
-                let slots = (filled, needed.into());
-                let taken = self.slots_width(slots, room - width - 2 * gap);
+            let width = font.width(&text);
+            let mut end = left.midpoint(right) + width / 2;
+            let diameter = self.places.centers - gap;
+            if let Share::Needs { needed, .. } = share
+                && let taken = slots::row_width(layout, needed, diameter) + gap
+                && width + taken <= room
+            {
                 end -= taken / 2;
-                self.add_slots(&mut marks, Point { x: end + taken, y }, slots, taken);
+                let members = band.iter().flat_map(|it| &it.members).map(|it| it.replica.holder);
+                let counted = members.filter(|node| all.center_of(*node) == center).collect();
+                let line =
+                    Area::around(Point { x: end + (taken + gap) / 2, y }, taken - gap, diameter);
+                let tally = self.tally(band, center);
+                self.slots.add_row(
+                    layout,
+                    self.facts,
+                    &Condition { name: None, needed, counted },
+                    line,
+                    tally,
+                );
             }
-            let is_muted = matches!(share, Share::Ignored(_) | Share::Unused);
-            let role = if is_muted { Role::Muted } else { Role::Hued };
-            let label = font.label(&text, Point { x: end, y }, Anchor::End, role);
-            marks.extend((width <= room).then_some(Mark::Text(label)));
+            let role = if matches!(share, Share::Ignored(_) | Share::Unused) {
+                Role::Muted
+            } else {
+                Role::Ink
+            };
+            if width <= room {
+                marks.push(Mark::Text(font.label(&text, Point { x: end, y }, Anchor::End, role)));
+            }
         }
-        marks
+        self.drawing.above.push(Shape { hue: Hue::Neutral, marks });
     }
 }

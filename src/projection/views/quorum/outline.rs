@@ -1,4 +1,4 @@
-//! The shape of a band: a bar along the row that reaches around the cards that counted, and only those.
+//! The shape of a band: a bar along the row, with a column for each node that counted.
 
 use crate::projection::layout::PointF;
 use crate::scene::{Area, Point, point_attr};

@@ -5,12 +5,12 @@ use super::band::{Answer, Band, Bands, Member};
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::message::{MessageKind, Outcome};
 use crate::dynamo::version::Record;
-use crate::scene::Hue;
+use crate::projection::facts::Facts;
+use crate::scene::{Hue, NodeState};
 use crate::sim::client::OpKind;
 use crate::sim::ledger::OpRecord;
 use crate::sim::names::Names;
 use crate::sim::trace::find;
-use crate::sim::world::Health;
 use crate::sort::Sorted;
 use crate::text::log;
 use crate::text::page::quorum::{self as words, Finding, NextRead, Progress, Request};
@@ -22,7 +22,7 @@ pub(super) struct Conclusion {
 }
 
 impl Conclusion {
-    pub fn of(moment: Moment<'_>, bands: &Bands<'_>) -> Self {
+    pub fn of(moment: Moment<'_>, facts: &Facts, bands: &Bands<'_>) -> Self {
         let names = moment.history.world().names();
         let (hue, sentences) = match (&bands.write, &bands.read) {
             _ if moment.selection.key.is_empty() => (Hue::Neutral, words::no_key()),
@@ -34,9 +34,9 @@ impl Conclusion {
                 status(names, write)
             }
             (None, None) => (Hue::Neutral, words::no_request()),
-            (Some(write), None) => write_alone(moment, write),
+            (Some(write), None) => write_alone(moment, facts, write),
             (Some(write), Some(read)) if bands.is_read_first() => {
-                let (hue, mut sentences) = write_alone(moment, write);
+                let (hue, mut sentences) = write_alone(moment, facts, write);
                 sentences.truncate(1);
                 sentences.push(words::read_first(request(names, read)));
                 (hue, sentences)
@@ -105,10 +105,10 @@ fn read_alone(names: &Names, read: &Band<'_>) -> (Hue, Vec<String>) {
     (hue, sentences)
 }
 
-fn write_alone(moment: Moment<'_>, write: &Band<'_>) -> (Hue, Vec<String>) {
+fn write_alone(moment: Moment<'_>, facts: &Facts, write: &Band<'_>) -> (Hue, Vec<String>) {
     let world = moment.history.world();
     let (hue, mut sentences) = status(world.names(), write);
-    let (policy, replicas) = (&world.cluster().policy, super::replicas(world, moment.key));
+    let (policy, replicas) = (&world.cluster().policy, &facts.replicas);
     let counted = replicas.iter().filter(|node| write.has(**node)).count();
     // A leader, or the only replica, leaves a read no choice of nodes.
     let has_choice = replicas.len() > 1 && !policy.has_leaders();
@@ -116,14 +116,14 @@ fn write_alone(moment: Moment<'_>, write: &Band<'_>) -> (Hue, Vec<String>) {
     match write.progress {
         Progress::Met if sentences.len() == 1 && counted > 0 && has_choice => {
             let r = policy.quorum.r.of(policy.quorum.n);
-            let is_up = |node: &&NodeId| world.hosts()[usize::from(node.0)].health == Health::Up;
+            let is_up = |node: &&NodeId| facts.row(**node).glyph.state == NodeState::Up;
             let next = match policy.uses_stand_ins() {
                 false if replicas.iter().filter(is_up).count() < r.into() => NextRead::TooFewUp,
                 _ if counted + usize::from(r) <= replicas.len() => NextRead::CanMiss,
                 true => NextRead::StandInsMiss,
                 false => NextRead::MustOverlap,
             };
-            let by_center = super::centers::next_read(moment, write, &replicas);
+            let by_center = super::centers::next_read(moment, write, replicas);
             sentences.push(by_center.unwrap_or_else(|| words::next_read(r, replicas.len(), next)));
         }
         Progress::TimedOut if !write.members.is_empty() => sentences.push(words::not_undone()),

@@ -4,11 +4,18 @@ use super::pair::Pair;
 use super::place::{LETTERS, LINE, Parts};
 use crate::checked::narrow;
 use crate::dynamo::ids::Key;
+use crate::projection::cast::cart::{Chip, ChipStyle};
+use crate::projection::cast::{GAP_SMALL, TEXT_SMALL};
+use crate::projection::facts::Copies;
 use crate::projection::layout::Layout;
+use crate::projection::live_versions::{LiveVersions, Source};
+use crate::projection::views::Moment;
+use crate::projection::views::sheet::{take_top, text};
 use crate::scene::{Anchor, Area, Drawing, Hue, Mark, Point, Role, Shape, TreePlace};
 use crate::text::page::repair as words;
 
 pub(super) fn draw(
+    moment: Moment<'_>,
     pair: &Pair<'_>,
     pointed: Option<TreePlace>,
     (layout, parts): (&Layout, &Parts),
@@ -33,9 +40,55 @@ pub(super) fn draw(
         let mut marks = vec![back.boxed(area, layout.units(9.0))];
         // A list of all carts counts only this replica's.
         let own = keys.iter().filter(|key| hue != Hue::Neutral || pair.copy(side, **key).is_some());
-        marks.extend(lines(pair, side, &Vec::from_iter(own.copied()), layout, area));
+        let own: Vec<Key> = own.copied().collect();
+        marks.extend(
+            chips(moment, pair, side, &own, layout, area)
+                .unwrap_or_else(|| lines(pair, side, &own, layout, area)),
+        );
         drawing.above.push(Shape { hue, marks });
     }
+}
+
+/// Draws a single cart as in the other views, below its name. Returns `None` for a list, or if there is no room.
+fn chips(
+    moment: Moment<'_>,
+    pair: &Pair<'_>,
+    side: usize,
+    keys: &[Key],
+    layout: &Layout,
+    area: Area,
+) -> Option<Vec<Mark>> {
+    let [key] = *keys else { return None };
+    let gap = layout.units(GAP_SMALL);
+    let mut room = area.grown(-gap);
+    let name = text(
+        layout.font(LETTERS, 500),
+        &[pair.key_name(key)],
+        take_top(&mut room, layout.units(LINE)),
+        Anchor::Middle,
+        Role::Muted,
+    )?;
+    let live = LiveVersions::of(moment.index, pair.world, key);
+    let mut carts =
+        Copies::of(Source { index: moment.index, world: pair.world, key: key.id }, &live)
+            .carts(pair.nodes[side]);
+    carts.retain(|cart| cart.kept_for.is_empty());
+    let letters = if carts.first()?.value.clock.is_some() { TEXT_SMALL } else { LETTERS };
+    let style = ChipStyle::within(layout.unscaled(room.width), letters);
+    let chips: Vec<Chip> =
+        carts.iter().map(|cart| Chip::of(layout, &cart.value, cart.is_old, style)).collect();
+    let width = chips.iter().map(|chip| chip.size.width + gap).sum::<i32>() - gap;
+    let mut left = room.middle().x - width / 2;
+    let mut marks = vec![name];
+    for chip in chips {
+        let corner = Point { x: left, y: room.middle().y - chip.size.height / 2 };
+        if !room.contains(chip.area(corner)) {
+            return None;
+        }
+        marks.extend(chip.marks(corner));
+        left += chip.size.width + gap;
+    }
+    Some(marks)
 }
 
 /// Lists the carts that fit, and counts the others. A single or a long cart wraps below its name.

@@ -4,8 +4,8 @@ use crate::dynamo::ids::{Key, KeyId, NodeId};
 use crate::dynamo::merkle::{MerkleTree, Shape, TreeQuestion};
 use crate::dynamo::node::{Comparison, Node};
 use crate::dynamo::note::Note;
-use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::version::Record;
+use crate::projection::facts::stored;
 use crate::projection::views::Moment;
 use crate::scene::{TreeFound, TreePlace};
 use crate::sim::command::Command;
@@ -72,8 +72,7 @@ impl<'a> Pair<'a> {
 
     /// Returns what a replica stores now, which may be newer than its snapshot.
     pub(super) fn copy(&self, side: usize, key: Key) -> Option<&'a Rc<Record>> {
-        let node = self.nodes[side];
-        self.world.node(node)?.store().get(key.id, Replica::own(node))
+        stored::own_copy(self.world, self.nodes[side], key.id)
     }
 
     /// Returns a replica's hash. A hash that the peer has sent stays, even if the peer then loses its snapshot.

@@ -4,8 +4,8 @@
 use crate::checked::narrow;
 use crate::dynamo::ids::NodeId;
 use crate::projection::block::{ALL, Block};
-use crate::projection::layout::{Layout, Lineup, client_end, clients};
-use crate::scene::{Area, ClientForm};
+use crate::projection::layout::{Layout, Lineup, Strip};
+use crate::scene::Area;
 
 /// The view's smallest font size. Like all sizes below, it's in unscaled CSS pixels.
 pub(super) const LETTERS: f64 = 12.0;
@@ -18,8 +18,6 @@ const DISC: f64 = 28.0;
 /// The least width for messages, and the width of a list of carts.
 const LANE: f64 = 104.0;
 const LIST: f64 = 190.0;
-/// A client's card of this width holds any result.
-const CLIENT: f64 = 124.0;
 /// The least height of a tree's level, and what its signs and captions add.
 const LEVEL: f64 = 26.0;
 const AROUND_LEVELS: f64 = 26.0;
@@ -35,30 +33,32 @@ pub(super) struct Parts {
 }
 
 pub(super) fn place(stage: &Layout, pair: [NodeId; 2], levels: usize) -> Option<(Layout, Parts)> {
-    let mut stage = stage.without_controls();
-    if stage.sides.side(pair[0].into()) > stage.sides.side(pair[1].into()) {
-        stage.sides = stage.sides.reversed().into();
-    }
     stage.fit(&[true, false], 1, |layout, has_note| {
+        layout.seat_clients(Strip::Line)?;
         let [title, line, gap, disc, lane, list] =
             [TITLE, LINE, GAP, DISC, LANE, LIST].map(|it| layout.units(it));
-        let (mut parts, mut others, room) =
-            (Parts::default(), others(layout, pair), layout.region.width);
-        let (mut discs, [mut note, mut between]) = ([Area::default(); 2], [Area::default(); 2]);
+        let (mut parts, mut others, room) = (
+            Parts::default(),
+            Lineup::of_others(layout, &pair, layout.region.width),
+            layout.region.width,
+        );
+        let mut discs = [Area::default(); 2];
+        let mut note = Area::default();
         let level = layout.units(if has_note { 1.1 * LEVEL } else { LEVEL });
         let heights =
             narrow::<i32>(levels) * level + layout.units(AROUND_LEVELS)..=layout.units(TREES_MAX);
         let trees = parts.trees.each_mut().map(|it| Block::leaf(0..=ALL, heights.clone()).at(it));
         let [left, right] = discs.each_mut().map(|it| Block::fixed(disc, disc).at(it));
-        let replicas =
-            Block::row(0, vec![left, Block::leaf(lane..=room / 3, 1..=1).at(&mut between), right]);
+        let replicas = Block::row(0, vec![left, Block::leaf(lane..=room / 3, 1..=1), right]);
+        // A power button stands left of a disc.
+        let apart = if layout.is_desk { 6 * gap } else { gap };
         let beside =
-            Some((room - replicas.least_width()) / 2 - gap).filter(|it| *it >= list * 4 / 5);
+            Some((room - replicas.least_width()) / 2 - apart).filter(|it| *it >= list * 4 / 5);
         let width = list.min(beside.unwrap_or(room / 2 - gap));
         let [left, right] =
-            parts.lists.each_mut().map(|it| Block::fixed(width, 3 * line + gap).at(it));
+            parts.lists.each_mut().map(|it| Block::fixed(width, 3 * line + 2 * gap).at(it));
         let replicas = match beside.is_some() {
-            true => Block::row(gap, vec![left, replicas, right]),
+            true => Block::row(apart, vec![left, replicas, right]),
             false => Block::column(gap / 2, vec![replicas, Block::row(2 * gap, vec![left, right])]),
         };
         let air = |least| Block::leaf(0..=ALL, least..=4 * gap);
@@ -70,27 +70,12 @@ pub(super) fn place(stage: &Layout, pair: [NodeId; 2], levels: usize) -> Option<
             air(gap),
             replicas,
             air(gap),
-            others.block(room, gap..=2 * gap, gap),
+            others.block(room, gap..=9 * gap, gap),
         ];
         layout.arrange(Block::column(0, rows))?;
         others.seat(layout);
         pair.iter().zip(discs).for_each(|(node, disc)| layout.nodes[usize::from(node.0)] = disc);
-        layout.center = between.middle().into();
+
         Some(Parts { note: has_note.then_some(note), ..parts })
     })
-}
-
-/// Lines up the clients and the nodes that aren't compared. Their discs shrink before they take a third row.
-fn others(layout: &mut Layout, pair: [NodeId; 2]) -> Lineup {
-    let (mut all, room, gap) = (Lineup::default(), layout.region.width, layout.units(GAP));
-    let nodes = narrow::<i32>(layout.nodes.len()) - 2;
-    let disc = (2 * room / (nodes + 2) - gap).clamp(2 * gap, layout.name_size().1);
-    let share = (room - nodes * (disc + gap)) / narrow::<i32>(layout.clients.len()).max(1) - gap;
-    let width = share.clamp(layout.units(CLIENT), layout.units(clients::ROW.0));
-    layout.client_form = ClientForm::Row;
-    (0..layout.clients.len())
-        .for_each(|id| all.add(layout, client_end(id), (width, layout.units(clients::ROW.1))));
-    let ids = (0..).map(NodeId).take(layout.nodes.len()).filter(|node| !pair.contains(node));
-    ids.for_each(|node| all.add(layout, node.into(), (disc, disc)));
-    all
 }

@@ -6,10 +6,9 @@ use super::window::Window;
 use crate::checked::narrow;
 use crate::dynamo::merkle::EMPTY;
 use crate::projection::layout::Layout;
-use crate::projection::ring::color;
 use crate::projection::route::Route;
 use crate::projection::typeset::Font;
-use crate::projection::views::sketch::line;
+use crate::projection::views::sheet::line;
 use crate::scene::{
     Anchor, Area, Drawing, Hue, Mark, Point, Role, Shape, Spot, SpotTarget, TreeFound, TreePlace,
     point_attr,
@@ -243,11 +242,8 @@ impl Tree<'_> {
         let carts = self.pair.own_keys(self.side, TreePlace::default()).count();
         let texts = words::heading(self.pair.name(self.side), carts);
         let text = font.fitted(&texts, root.left - gap - self.room.left);
-        let label = font.label(&text, Point { x, ..root.middle() }, anchor, Role::Hued);
-        Some(Shape {
-            hue: Hue::Node(color(self.pair.nodes[self.side])),
-            marks: vec![Mark::Text(label)],
-        })
+        let label = font.label(&text, Point { x, ..root.middle() }, anchor, Role::Ink);
+        Some(Shape { hue: Hue::Neutral, marks: vec![Mark::Text(label)] })
     }
 
     /// Returns the ground behind everything that a hash covers.

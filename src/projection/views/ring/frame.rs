@@ -4,8 +4,9 @@
 use crate::checked::truncate;
 use crate::projection::cast::GAP;
 use crate::projection::facts::RingFacts;
+use crate::projection::layout::clients::{CONTROLS, CONTROLS_HEIGHT_MIN};
 use crate::projection::layout::{Layout, PointF};
-use crate::scene::{Area, CardForm, ClientForm, Point, Size};
+use crate::scene::{Area, ClientForm, Point, Size};
 
 /// The room for carts beside the ring, and above and below it.
 const SHELF_WIDTH: f64 = 76.0;
@@ -18,8 +19,6 @@ const HUB_MIN: f64 = 46.0;
 const HUB_SHARE: f64 = 0.43;
 /// The height of the row with the slots, on a stage whose ring is too small for them.
 const BANNER: f64 = 50.0;
-/// A card with controls needs this height for its result.
-const CONTROLS_HEIGHT_MIN: f64 = 142.0;
 /// The size of a client that has no corner.
 pub(super) const BENCH_CARD: PointF = PointF { x: 64.0, y: 23.0 };
 pub(super) const CORNERS: usize = 4;
@@ -61,7 +60,7 @@ struct Plan {
 
 /// Returns the frame, and a layout with the ring's center, radius and scale.
 pub(super) fn divide(facts: &RingFacts, blank: &Layout) -> (Frame, Layout) {
-    let mut layout = Layout { scale: scale(blank), form: CardForm::Dot, ..blank.clone() };
+    let mut layout = Layout { scale: blank.full_scale(), ..blank.clone() };
     if layout.is_large && layout.least_letters == 0.0 {
         layout.least_letters = 12.0 * layout.scale;
     }
@@ -100,21 +99,6 @@ pub(super) fn divide(facts: &RingFacts, blank: &Layout) -> (Frame, Layout) {
 pub(super) fn bench_columns(layout: &Layout) -> usize {
     let width = f64::from(layout.size.width) / 10.0 / layout.scale;
     truncate::<usize>((width - GAP) / (BENCH_CARD.x + GAP)).max(1)
-}
-
-/// Text grows on a large stage, and more so on a projector.
-fn scale(blank: &Layout) -> f64 {
-    let growth = |width: f64, height: f64| {
-        (f64::from(blank.size.width) / width).min(f64::from(blank.size.height) / height) / 10.0
-    };
-    let wanted = if blank.has_controls() {
-        growth(810.0, 470.0).min(1.8)
-    } else if blank.is_large && blank.least_letters == 0.0 {
-        growth(390.0, 380.0)
-    } else {
-        growth(560.0, 430.0).min(1.8)
-    };
-    wanted.max(blank.least_letters / 12.0).max(1.0)
 }
 
 /// A lower stage grows, and scrolls.
@@ -158,19 +142,19 @@ fn plan(facts: &RingFacts, room: PointF, wants_controls: bool) -> Plan {
         options.push((around_hub(room, form, corners, PointF { x: width, y: height }), least));
     };
     if wants_controls && clients <= CORNERS && half >= CONTROLS_HEIGHT_MIN {
-        let height = half.min(164.0);
+        let height = half.min(CONTROLS.y);
         offer(
             ClientForm::Controls,
             Corners::All,
-            178.0,
+            CONTROLS.x,
             height,
             if is_pair { least.max(108.0) } else { least },
         );
         if is_pair {
-            offer(ClientForm::Controls, Corners::Left, 178.0, height, least);
+            offer(ClientForm::Controls, Corners::Left, CONTROLS.x, height, least);
         }
     } else if wants_controls && is_pair {
-        offer(ClientForm::Controls, Corners::Top, 178.0, 164.0, least);
+        offer(ClientForm::Controls, Corners::Top, CONTROLS.x, CONTROLS.y, least);
     }
     offer(ClientForm::Card, Corners::All, 156.0, half.min(90.0), least.max(112.0));
     if room.y >= 310.0 || room.x >= 540.0 {

@@ -6,13 +6,11 @@ use super::seats::{Seats, shorter_way};
 use super::sectors::Sectors;
 use crate::checked::narrow;
 use crate::projection::cast::GAP;
+use crate::projection::cast::disc::{TARGET, power_button};
 use crate::projection::facts::RingFacts;
-use crate::projection::layout::{Layout, PointF, sine_cosine, tenths};
+use crate::projection::layout::{Layout, tenths};
 use crate::scene::{Area, ClientForm, PowerButton, Size};
 use std::f64::consts::TAU;
-
-/// The smallest target that WCAG 2.5.8 allows, in CSS pixels.
-const TARGET: f64 = 24.0;
 
 #[derive(Debug)]
 pub(in crate::projection) struct Geometry {
@@ -165,18 +163,10 @@ impl Geometry {
         for (node, seat) in
             seats.nodes.iter().enumerate().filter(|(_, it)| it.radius >= least_radius)
         {
-            let middle = PointF::from(layout.nodes[node].middle());
             let to_key = shorter_way(seat.turn, seats.key) * circumference;
             let is_key_there = !seats.has_band && (0.0..seat.radius + 1.3 * side).contains(&to_key);
             let turn = seat.turn + if is_key_there { -aside } else { aside };
-            // The disc is a button too, and must keep a whole target uncovered.
-            let (sine, cosine) = sine_cosine(turn);
-            let least = (TARGET + 1.0 + side / 2.0 - seat.radius) / sine.abs().max(cosine.abs());
-            let area = Area::around(
-                middle.at_turn(turn, least.max(seat.radius + 0.3 * side)).point(),
-                tenths(side),
-                tenths(side),
-            );
+            let area = power_button(layout, layout.nodes[node], turn);
             let mut others = layout.nodes.iter().enumerate().filter(|(other, _)| *other != node);
             let covers = |other: &Area| other.grown(-other.width / 6).meets(area);
             if !others.any(|(_, disc)| covers(disc)) && !buttons.iter().any(|it| covers(&it.area)) {

@@ -76,7 +76,7 @@ impl Geometry {
         hub
     }
 
-    pub(in crate::projection) fn hub_area(&self) -> Area {
+    pub(super) fn hub_area(&self) -> Area {
         self.frame.banner.unwrap_or_else(|| {
             Area::around(self.layout.center.point(), 0, 0).grown(tenths(self.frame.hub))
         })
@@ -282,7 +282,7 @@ impl Geometry {
     }
 
     /// Draws the part of the hub's rim that stands for the time left.
-    pub(super) fn countdown(&self, wait: &Range<SimTime>, now: SimTime) -> Shape {
+    pub(in crate::projection) fn countdown(&self, wait: &Range<SimTime>, now: SimTime) -> Shape {
         let whole = wait.end.since(wait.start).as_us().max(1);
         let left = wait.end.since(now.min(wait.end)).as_us().min(whole) as f64 / whole as f64;
         let thickness = GAP_SMALL * self.layout.scale;

@@ -2,17 +2,17 @@
 //! the band between the hub and the discs. A client's messages enter that band through a gap between two nodes.
 
 use super::geometry::Geometry;
-use super::outside::{Block, Outside, Reach};
+use super::outside::{Outside, Reach};
 use super::seats::{FULL_DISCS_MAX, Gap, shorter_way};
 use crate::checked::{narrow, truncate};
 use crate::dynamo::ids::{Endpoint, NodeId};
-use crate::projection::cast::arrow::CROSS;
+use crate::projection::cast::shelf::Block;
 use crate::projection::cast::{GAP, GAP_SMALL, disc::HALO};
-use crate::projection::curve::Curve;
+use crate::projection::curve::{Curve, bezier};
 use crate::projection::facts::RingFacts;
-use crate::projection::layout::PointF;
+use crate::projection::layout::{Layout, PointF};
+use crate::projection::ways::Ways;
 use crate::scene::{Area, ClientForm, FlightRole, Point, Size};
-use crate::sim::flight::Loss;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::f64::consts::TAU;
@@ -220,12 +220,8 @@ impl Geometry {
             let top = PointF::from(Point { y: card.top, ..card.middle() });
             points.extend([top, PointF { y: door.y, ..top }]);
         }
-        // A cubic Bézier curve, which meets the circle at a right angle.
-        points.extend(parts().map(|part| {
-            let between = level.towards(outside, part);
-            let first = door.towards(level, part).towards(between, part);
-            first.towards(between.towards(outside.towards(end, part), part), part)
-        }));
+        // It meets the circle at a right angle.
+        points.extend(bezier([door, level, outside, end]));
         Approach { points, gate }
     }
 
@@ -288,21 +284,6 @@ impl Geometry {
         if self.seats.has_band { wanted } else { moved.unwrap_or(wanted) }
     }
 
-    pub(in crate::projection) fn way(
-        &self,
-        from: Endpoint,
-        to: Endpoint,
-        role: FlightRole,
-    ) -> Curve {
-        let lane = if role == FlightRole::Reply { Lane::Replies } else { Lane::Requests };
-        let [from, to] = [from, to].map(|end| self.drawn_end(end));
-        let mut known = self.lanes.known.borrow_mut();
-        known
-            .entry((from, to, lane))
-            .or_insert_with(|| Curve::through(&self.points(from, to, lane)))
-            .clone()
-    }
-
     /// All shoppers share the last card.
     fn drawn_end(&self, end: Endpoint) -> Endpoint {
         let Endpoint::Client(mut client) = end else { return end };
@@ -357,31 +338,30 @@ impl Geometry {
         }
         points
     }
+}
 
-    /// Returns the way of a message that doesn't arrive. It ends at the cut that blocks it, or else leaves room
-    /// for a cross before its receiver.
-    pub(in crate::projection) fn lost_way(
-        &self,
-        from: Endpoint,
-        to: Endpoint,
-        role: FlightRole,
-        loss: Loss,
-    ) -> Curve {
-        let way = self.way(from, to, role);
-        let last = (1.0 - way.part_for((CROSS - HALO) * self.layout.scale)).max(0.5);
-        match loss {
-            Loss::Chance | Loss::Dropped => return way,
-            Loss::Down | Loss::Overload => return way.until(last),
-            Loss::Partition => {}
-        }
+impl Ways for Geometry {
+    fn way(&self, from: Endpoint, to: Endpoint, role: FlightRole) -> Curve {
+        let lane = if role == FlightRole::Reply { Lane::Replies } else { Lane::Requests };
+        let [from, to] = [from, to].map(|end| self.drawn_end(end));
+        let mut known = self.lanes.known.borrow_mut();
+        known
+            .entry((from, to, lane))
+            .or_insert_with(|| Curve::through(&self.points(from, to, lane)))
+            .clone()
+    }
+
+    fn layout(&self) -> &Layout {
+        &self.layout
+    }
+
+    fn cut(&self, from: Endpoint, to: Endpoint, way: &Curve) -> Option<f64> {
         let [own, other] = [from, to].map(|end| match self.drawn_end(end) {
             Endpoint::Node(node) => {
                 self.side_under(self.layout.nodes[usize::from(node.0)].middle())
             }
             Endpoint::Client(client) => self.lanes.sides[usize::from(client.0)],
         });
-        let cut =
-            way.find(&|point| self.side_under(point) != own && self.side_under(point) == other);
-        way.until(cut.unwrap_or(last).max(1.0 - last).min(last))
+        way.find(&|point| self.side_under(point) != own && self.side_under(point) == other)
     }
 }

@@ -2,10 +2,11 @@
 //! the key. A tiny ring shows all its positions.
 
 use super::band::hash;
-use super::outside::{Block, Outside, Reach};
+use super::outside::{Outside, Reach};
 use super::seats::shorter_way;
 use super::track::{Stop, Track};
 use crate::dynamo::ring::given::GivenRing;
+use crate::projection::cast::shelf::Block;
 use crate::projection::cast::{TEXT, TEXT_SMALL};
 use crate::projection::layout::{PointF, sine_cosine, tenths};
 use crate::projection::ring::turn;

@@ -1,38 +1,13 @@
 //! Stands a block right outside a disc. If the stage's edge or a neighbor is in the way, it slides along the ring.
 
 use super::geometry::Geometry;
+use crate::projection::cast::shelf::{Block, Flank, Spot};
 use crate::projection::cast::{GAP, GAP_SMALL};
 use crate::projection::layout::{PointF, tenths};
 use crate::scene::{Area, Point, Size};
 
 /// A block slides in steps of this length, in unscaled CSS pixels.
 const STEP: f64 = 5.0;
-
-#[derive(Clone, Copy)]
-pub(super) struct Block {
-    pub size: Size,
-    /// The height within it that should be level with the disc's center.
-    pub level: i32,
-    /// Whether its parts stand side by side, which suits the top and the bottom of the ring.
-    pub is_row: bool,
-}
-
-#[derive(Clone, Copy, PartialEq)]
-pub(super) enum Flank {
-    Left,
-    Right,
-    Above,
-    Below,
-}
-
-#[derive(Clone, Copy)]
-pub(super) struct Spot {
-    pub area: Area,
-    pub flank: Flank,
-    pub is_row: bool,
-    /// Whether a reader could doubt which disc it belongs to.
-    pub needs_tether: bool,
-}
 
 /// How far from its disc a block may end up.
 #[derive(Clone, Copy, PartialEq)]

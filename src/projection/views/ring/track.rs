@@ -11,7 +11,7 @@ use crate::projection::cast::disc::{circle, name};
 use crate::projection::facts::{RingFacts, ShopFacts};
 use crate::projection::layout::tenths;
 use crate::projection::ring::{color, turn};
-use crate::projection::views::sketch::{add, add_dot, island, line, polyline};
+use crate::projection::views::sheet::{add, add_dot, island, line, polyline};
 use crate::scene::{ArcPart, Area, Drawing, Hue, Mark, Role, Spot, SpotTarget};
 use std::f64::consts::TAU;
 

@@ -2,10 +2,10 @@
 
 use super::Moment;
 use super::rounds::Story;
-use crate::dynamo::ids::{NodeId, OpId};
+use crate::dynamo::ids::OpId;
 use crate::dynamo::message::Outcome;
 use crate::dynamo::paxos::{Phase, writer_of};
-use crate::dynamo::version::Record;
+use crate::projection::facts::stored::unfinished_on;
 use crate::projection::voters::voters;
 use crate::text::page::conditions as words;
 use crate::time::SimDuration;
@@ -13,12 +13,6 @@ use crate::time::SimDuration;
 pub(super) fn client_of(moment: Moment<'_>, op: OpId) -> &str {
     let names = moment.history.world().names();
     moment.index.ledger.get(op).map_or("", |record| names.client(record.client))
-}
-
-/// Returns the update that a node has accepted, but not seen committed.
-pub(super) fn unfinished_on(moment: Moment<'_>, node: NodeId) -> Option<&Record> {
-    let acceptor = moment.history.world().node(node)?.store().acceptor(moment.key.id)?;
-    acceptor.unfinished().map(AsRef::as_ref)
 }
 
 /// Returns how a request ended for its client and how long it took, as of the cursor.

@@ -9,15 +9,16 @@ use crate::checked::narrow;
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::message::Outcome;
 use crate::dynamo::paxos::Phase;
-use crate::projection::ring::color;
+use crate::projection::cast::disc;
+use crate::projection::cast::slots::{self, Tally};
+use crate::projection::facts::{Facts, stored};
 use crate::projection::trace_index::End;
-use crate::projection::views::versions::sheet::{NAME, NOTE, Sheet, Slot, Style, VALUE};
+use crate::projection::views::sheet::{NAME, NOTE, Sheet, Slot, Style, VALUE};
 use crate::scene::conditions::CrashAt;
 use crate::scene::{Anchor, Hue, Role, StageAction};
 use crate::sim::client::OpKind;
 use crate::sim::ledger::OpRecord;
 use crate::sim::trace::{TraceKind, find};
-use crate::sim::world::Health;
 use crate::sort::Sorted;
 use crate::text::page::conditions::{self as words, Topic};
 use crate::time::SimTime;
@@ -76,6 +77,7 @@ impl Grid {
 struct Painter<'a, 'b> {
     sheet: &'a mut Sheet<'b>,
     moment: Moment<'a>,
+    facts: &'a Facts,
     grid: Grid,
     /// The number of trace events up to the cursor.
     now: u32,
@@ -84,9 +86,9 @@ struct Painter<'a, 'b> {
 
 /// Returns the nodes that need a lane: coordinators that aren't replicas, then the replicas.
 fn nodes(moment: Moment<'_>, stories: &[Story<'_>]) -> Vec<NodeId> {
-    let (cluster, names) = (moment.history.world().cluster(), moment.history.edge_world().names());
+    let names = moment.history.edge_world().names();
     let key = names.key_or_unused(&moment.selection.key);
-    let mut nodes = cluster.view.ring.primaries(key, cluster.policy.quorum.n);
+    let mut nodes = stored::replicas(moment.history.world(), key);
     nodes.order();
     for (story, at) in stories.iter().zip(0..) {
         for node in story.rounds.iter().map(|it| it.node).chain(story.record.asked.last().copied())
@@ -107,6 +109,7 @@ pub(super) fn least_height(moment: Moment<'_>, stories: &[Story<'_>]) -> f64 {
 pub(super) fn paint(
     sheet: &mut Sheet<'_>,
     moment: Moment<'_>,
+    facts: &Facts,
     stories: &[Story<'_>],
     caption: &str,
 ) {
@@ -146,7 +149,7 @@ pub(super) fn paint(
     let top = (whole.height - height) / 2.0;
     let grid = Grid { whole, nodes, left, column, right, top, heading, pitch, buttons };
     let now = moment.history.world().trace_length();
-    let mut painter = Painter { sheet, moment, grid, now, is_pair };
+    let mut painter = Painter { sheet, moment, facts, grid, now, is_pair };
     let sided = || stories.iter().zip([false, true]);
     sided().for_each(|(story, is_second)| painter.columns(story, is_second));
     painter.lanes(stories);
@@ -199,7 +202,7 @@ impl Painter<'_, '_> {
             let band = self.band((round.left, round.right), is_second);
             self.sheet.boxed(band, 8.0, Role::Soft, hue);
             self.heading(band, (round.phase, topic), hue, is_second);
-            self.slots(band, round, hue, is_second);
+            self.slots(band, round, is_second);
         }
         let last = begun.last();
         let is_over = last.is_some_and(|it| it.rival(self.now).is_some() || it.inherited.is_some());
@@ -249,34 +252,39 @@ impl Painter<'_, '_> {
     }
 
     /// Draws one slot for each answer that the round trip needs, on its client's lane.
-    fn slots(&mut self, band: Slot, round: &Round<'_>, hue: Hue, is_second: bool) {
-        let step = ((band.width - 8.0) / f64::from(round.needed.max(1))).min(SLOT + 5.0);
+    fn slots(&mut self, band: Slot, round: &Round<'_>, is_second: bool) {
+        let step = ((band.width - 8.0) / f64::from(round.needed.max(1)))
+            .min(0.6 * self.grid.pitch + 1.0)
+            .min(20.0);
+        let mut counted = round.answers(self.now).filter(|it| it.rival.is_none()).map(|it| it.from);
+        let tally = Tally { has_failed: round.rival(self.now).is_some(), ..Tally::default() };
         for at in 0..round.needed {
             let x = band.right() - 4.0 - step * (f64::from(round.needed - at) - 0.5);
-            let size = SLOT.min(step - 1.0);
+            let size = step - 2.0;
             let slot = Slot::around((x, self.grid.client(is_second)), size, size);
-            let role = if at < round.filled(self.now) { Role::Solid } else { Role::Frame };
-            self.sheet.boxed(slot, size / 2.0, role, hue);
+            let piece = slots::slot(
+                self.sheet.layout,
+                self.facts,
+                counted.next(),
+                self.sheet.area(slot),
+                tally,
+            );
+            self.sheet.cast(piece.marks);
         }
     }
 
     fn lanes(&mut self, stories: &[Story<'_>]) {
-        let (world, left, right) = (self.moment.history.world(), self.grid.left, self.grid.right);
+        let Grid { left, right, .. } = self.grid;
         let label = |y| Slot { left: 0.0, top: y - LINE / 2.0, width: left - 4.0, height: LINE };
         let width = self.grid.whole.width - right - 8.0;
         let note = |y| Slot { left: right + 8.0, width, ..label(y) };
         for node in self.grid.nodes.clone() {
             let (y, size) = (self.grid.node(node), (self.grid.pitch - 2.0).min(26.0));
-            let is_down = world.hosts()[usize::from(node.0)].health == Health::Down;
+            let is_down = self.facts.is_down(node);
             let line = if is_down { Role::DashedLine } else { Role::ThinLine };
             self.sheet.line(&[(left, y), (right, y)], line, Hue::Neutral);
-            let name = world.names().node(node);
-            let wide = (self.sheet.width(NAME, name) + 8.0).clamp(size, left - 4.0);
-            let disc = Slot::around(label(y).middle(), wide, size);
-            let (role, text) =
-                if is_down { (Role::Ghost, Role::Muted) } else { (Role::Solid, Role::OnSolid) };
-            self.sheet.boxed(disc, size / 2.0, role, Hue::Node(color(node)));
-            self.sheet.text(disc, Anchor::Middle, Style { role: text, ..NAME }, &[&**name]);
+            let area = self.sheet.area(Slot::around(label(y).middle(), size, size));
+            self.sheet.cast(disc::marks(self.sheet.layout, area, self.facts.row(node)));
         }
         for (story, is_second) in stories.iter().zip([false, true]) {
             let y = self.grid.client(is_second);

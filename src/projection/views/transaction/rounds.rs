@@ -17,7 +17,7 @@ const ROUNDS_MAX: usize = 9;
 pub(super) const LEAD: f64 = 0.4;
 const APART: f64 = 0.2;
 
-pub(super) struct Story<'a> {
+pub(crate) struct Story<'a> {
     pub record: &'a OpRecord,
     pub rounds: Vec<Round<'a>>,
     /// The number of all its round trips, including those that aren't shown.
@@ -32,7 +32,7 @@ pub(super) struct Story<'a> {
     pub pause: Option<SimDuration>,
 }
 
-pub(super) struct Round<'a> {
+pub(crate) struct Round<'a> {
     pub node: NodeId,
     pub phase: Phase,
     pub ballot: Ballot,
@@ -55,7 +55,7 @@ pub(super) struct Round<'a> {
 }
 
 #[derive(Clone, Copy)]
-pub(super) struct Answer {
+pub(crate) struct Answer {
     pub event: u32,
     pub from: NodeId,
     /// Set for a rejection.

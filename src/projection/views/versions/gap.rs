@@ -1,8 +1,8 @@
 //! Draws the numbers that a counter skipped: earlier writes through the same node that the writer never saw.
 
 use super::lineage::Entry;
-use super::sheet::{Sheet, Slot, VALUE};
 use crate::dynamo::clock::Actor;
+use crate::projection::views::sheet::{Sheet, Slot, VALUE};
 use crate::scene::{Anchor, Hue, Role};
 use crate::text::page::version_view as words;
 use std::ops::Range;

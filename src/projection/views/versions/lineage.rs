@@ -1,7 +1,6 @@
 //! The key's versions on the whole branch, and what the engine says about them at the cursor.
 
 use super::Moment;
-use super::sheet::{NOTE, Sheet, Slot, Style};
 use crate::checked::narrow;
 use crate::dynamo::clock::{Actor, Dot, VectorClock};
 use crate::dynamo::message::Outcome;
@@ -9,10 +8,13 @@ use crate::dynamo::policy::Versioning;
 use crate::dynamo::precedence::replaces;
 use crate::dynamo::version::Version;
 use crate::projection::clocks::{clock_entry, order, time_stamp, version_clock};
+use crate::projection::facts::{Facts, Reading, stored};
+use crate::projection::live_versions::Source;
 use crate::projection::trace_index::WrittenVersion;
-use crate::scene::{ClockEntry, Hue, Order};
+use crate::projection::views::sheet::{NOTE, Sheet, Slot, Style};
+use crate::scene::{HeldValue, Hue, Order};
 use crate::sim::ledger::OpRecord;
-use crate::sim::world::{Health, World};
+use crate::sim::world::World;
 use crate::sort::Sorted;
 use crate::text::log;
 use crate::text::page::{self, version_view as words, version_view::Fate};
@@ -25,6 +27,9 @@ const IDLE_COUNTERS_MAX: usize = 4;
 
 pub(super) struct Lineage<'a> {
     pub moment: Moment<'a>,
+    pub facts: &'a Facts,
+    /// Each client's context. Empty without clocks.
+    pub readings: Vec<Reading>,
     pub world: &'a World,
     pub order: Order,
     pub versioning: Versioning,
@@ -36,6 +41,8 @@ pub(super) struct Lineage<'a> {
     /// The live versions, each with its place in `all`.
     live: Vec<(usize, &'a Version)>,
     picked: Vec<usize>,
+    /// The places of the versions that have a pin.
+    pinned: Vec<usize>,
     /// The places of the compared versions, in ascending order.
     pub pair: Option<[usize; 2]>,
 }
@@ -54,7 +61,7 @@ pub(super) struct Entry<'a> {
 }
 
 impl<'a> Lineage<'a> {
-    pub fn of(moment: Moment<'a>) -> Self {
+    pub fn of(moment: Moment<'a>, facts: &'a Facts) -> Self {
         let Moment { index, key, .. } = moment;
         let world: &World = moment.history.world();
         let order = order(world);
@@ -68,8 +75,23 @@ impl<'a> Lineage<'a> {
         let written = all.partition_point(|(_, one)| one.event < world.trace_length());
         let versioning = world.cluster().policy.versioning_of_copies();
         let (live, picked, pair) = (Vec::new(), Vec::new(), None);
-        let mut lineage =
-            Self { moment, world, order, versioning, all, written, live, picked, pair };
+        let readers =
+            if matches!(order, Order::Events | Order::Clocks) { world.clients() } else { &[] };
+        let readings = readers.iter().map(|client| Reading::of(moment, client)).collect();
+        let mut lineage = Self {
+            moment,
+            facts,
+            readings,
+            pinned: Vec::new(),
+            world,
+            order,
+            versioning,
+            all,
+            written,
+            live,
+            picked,
+            pair,
+        };
         let placed = |live: &'a Rc<Version>| {
             let found = index.written(key.id, live)?;
             let place =
@@ -80,6 +102,12 @@ impl<'a> Lineage<'a> {
         let picks = moment.selection.compared.iter();
         lineage.picked =
             picks.filter_map(|id| (0..written).find(|place| lineage.id(*place) == *id)).collect();
+        let read = lineage.readings.iter().flat_map(|it| &it.versions);
+        lineage.pinned = read
+            .filter_map(|read| {
+                lineage.all[..written].iter().rposition(|(_, it)| it.version.same_as(read))
+            })
+            .collect();
         lineage.pair = lineage.choose_pair();
         lineage
     }
@@ -120,6 +148,25 @@ impl<'a> Lineage<'a> {
             .count()
     }
 
+    /// Returns true once the user has picked two versions that have counters.
+    pub fn compares_counters(&self) -> bool {
+        self.picked.len() == 2 && matches!(self.order, Order::Events | Order::Clocks)
+    }
+
+    pub fn is_picked(&self, entry: &Entry<'_>) -> bool {
+        self.picked.contains(&entry.place)
+    }
+
+    /// Returns a version as its chip shows it.
+    pub fn cart(&self, entry: &Entry<'_>) -> HeldValue {
+        let source =
+            Source { index: self.moment.index, world: self.world, key: self.moment.key.id };
+        let cart = self.moment.live.value(source, entry.version, false);
+        let [whole, change] = entry.values();
+        let difference = if whole == change { Vec::new() } else { vec![change.into()] };
+        HeldValue { color: Some(entry.written.letter), difference, ..cart }
+    }
+
     fn was_merged(&self, place: usize) -> bool {
         let [(live, _)] = self.live[..] else { return false };
         let parents = &self.all[live].1.parents;
@@ -139,7 +186,13 @@ impl<'a> Lineage<'a> {
     pub fn window(&self, most: usize) -> Vec<Entry<'a>> {
         let mut places: Vec<usize> = (0..self.count().min(most.max(self.written))).collect();
         places.order_by_key(|at| {
-            Reverse((self.is_compared(*at), self.is_live(*at), self.was_merged(*at), *at))
+            Reverse((
+                self.is_compared(*at),
+                self.is_live(*at),
+                self.was_merged(*at),
+                self.pinned.contains(at),
+                *at,
+            ))
         });
         places.truncate(most);
         places.order();
@@ -181,14 +234,14 @@ impl<'a> Lineage<'a> {
 
     /// Returns true if a node that is down holds such a version.
     fn has_down_node(&self, is_meant: &dyn Fn(&Version) -> bool) -> bool {
-        let key = self.moment.key.id;
-        let mut down = self.world.hosts().iter().filter(|host| host.health == Health::Down);
-        down.any(|host| {
-            let store = host.node.store();
-            let hinted = store.hinted().filter(|it| it.1 == key).map(|it| it.2);
-            let copies = self.world.copy_in_use(&host.node, key).into_iter().chain(hinted);
-            copies.flat_map(|copy| &copy.siblings).any(|held| is_meant(held))
-        })
+        let down = self
+            .world
+            .hosts()
+            .iter()
+            .map(|host| host.node.id())
+            .filter(|node| self.facts.is_down(*node));
+        let copies = down.flat_map(|node| stored::copies(self.world, node, self.moment.key.id));
+        copies.flat_map(|copy| &copy.siblings).any(|held| is_meant(held))
     }
 
     /// Returns true if an earlier write's timestamp beats this version. The checker stops counting such a write
@@ -252,9 +305,9 @@ impl<'a> Lineage<'a> {
         }
         let used = entries.iter().flat_map(|entry| entry.clock.entries());
         let mut actors: Vec<Actor> = used.map(|entry| entry.actor).collect();
-        let cluster = self.world.cluster();
-        let replicas = cluster.view.ring.primaries(self.moment.key, cluster.policy.quorum.n);
-        let mut wider: Vec<Actor> = replicas.into_iter().map(|node| Actor::Node(node, 0)).collect();
+
+        let mut wider: Vec<Actor> =
+            self.facts.replicas.iter().map(|node| Actor::Node(*node, 0)).collect();
         wider.extend(&actors);
         for list in [&mut actors, &mut wider] {
             list.order();
@@ -264,14 +317,12 @@ impl<'a> Lineage<'a> {
         if counts_nodes && wider.len() <= IDLE_COUNTERS_MAX { wider } else { actors }
     }
 
-    /// Returns an actor's name and color.
-    pub fn actor(&self, actor: Actor) -> (Rc<str>, Hue) {
-        let ClockEntry { actor, color, .. } = clock_entry(self.world.names(), actor, 0);
-        (actor, color.map_or(Hue::Accent, Hue::Node))
+    pub fn actor(&self, actor: Actor) -> Rc<str> {
+        clock_entry(self.world.names(), actor, 0).actor
     }
 
     pub fn dot(&self, dot: Dot) -> String {
-        page::clock_event(&self.actor(dot.actor).0, dot.counter)
+        page::clock_event(&self.actor(dot.actor), dot.counter)
     }
 
     /// Says which writes the counters include although the writer hadn't seen them.
@@ -290,7 +341,7 @@ impl<'a> Lineage<'a> {
     /// Makes `slot` the button that picks a version.
     pub fn offer(&self, sheet: &mut Sheet<'_>, slot: Slot, entry: &Entry<'_>) {
         let label = words::compare(&self.spoken(entry));
-        sheet.button(slot, self.id(entry.place), label, self.picked.contains(&entry.place));
+        sheet.button(slot, self.id(entry.place), label, self.is_picked(entry));
     }
 }
 
@@ -314,8 +365,8 @@ impl Entry<'_> {
         if short.len() < value.len() { [value, short] } else { [value.clone(), value] }
     }
 
-    pub fn raised(&self, actor: Actor) -> bool {
-        self.version.dot.is_some_and(|dot| dot.actor == actor)
+    pub fn is_old(&self) -> bool {
+        matches!(self.fate, Fate::Replaced | Fate::Lost | Fate::Outdated)
     }
 
     pub fn fate_style(&self) -> Style {

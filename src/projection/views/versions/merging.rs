@@ -6,14 +6,14 @@ mod columns;
 mod tags;
 
 use super::Moment;
-use super::sheet::{NOTE, Sheet, Slot, Style, VALUE};
 use crate::check::merging::{Updates, surviving};
 use crate::dynamo::crdt::{Crdt, DataType};
 use crate::dynamo::ids::NodeId;
+use crate::projection::facts::{Facts, stored};
 use crate::projection::merging::Side;
+use crate::projection::views::sheet::{NOTE, Sheet, Slot, Style, VALUE};
 use crate::scene::{Anchor, Drawing, Hue, Role};
 use crate::sim::names::Names;
-use crate::sim::world::Health;
 use crate::sort::Sorted;
 use crate::text::page::merging as words;
 use std::rc::Rc;
@@ -41,7 +41,7 @@ struct Copies<'a> {
 }
 
 /// Draws the key if it's a set or a counter.
-pub(super) fn draw(moment: Moment<'_>, mut sheet: Sheet<'_>) -> Option<Drawing> {
+pub(super) fn draw(moment: Moment<'_>, facts: &Facts, mut sheet: Sheet<'_>) -> Option<Drawing> {
     let until = moment.history.world().trace_length();
     let data_type = moment.index.ledger.data_type(moment.key.id, until);
     if data_type == DataType::Plain {
@@ -50,9 +50,9 @@ pub(super) fn draw(moment: Moment<'_>, mut sheet: Sheet<'_>) -> Option<Drawing> 
     let whole = sheet.whole();
     let whole =
         Slot::around(whole.middle(), whole.width.min(WIDTH_MAX), whole.height).inset(2.0, 1.0);
-    let description = match (Copies::of(moment, data_type), data_type) {
+    let description = match (Copies::of(moment, facts, data_type), data_type) {
         (Some(copies), DataType::Set) => tags::draw(&mut sheet, whole, &copies),
-        (Some(copies), _) => columns::draw(&mut sheet, whole, &copies, moment),
+        (Some(copies), _) => columns::draw(&mut sheet, whole, &copies, moment, facts),
         (None, _) => {
             paragraph(
                 &mut sheet,
@@ -67,16 +67,15 @@ pub(super) fn draw(moment: Moment<'_>, mut sheet: Sheet<'_>) -> Option<Drawing> 
 }
 
 /// Returns the key's different copies, each with its holders.
-fn held(moment: Moment<'_>) -> Vec<Side> {
+fn held(moment: Moment<'_>, facts: &Facts) -> Vec<Side> {
     let (world, key) = (moment.history.world(), moment.key.id);
     let mut sides: Vec<Side> = Vec::new();
     for host in world.hosts() {
         let node = host.node.id();
-        if host.health == Health::Down && !world.cluster().view.members.contains(&node) {
+        if facts.is_down(node) && !world.cluster().view.members.contains(&node) {
             continue;
         }
-        let hinted = host.node.store().hinted().filter(|(_, of, _)| *of == key);
-        for copy in world.copy_in_use(&host.node, key).into_iter().chain(hinted.map(|it| it.2)) {
+        for copy in stored::copies(world, node, key) {
             let Some(state) = &copy.crdt else { continue };
             let last = copy.siblings.last().and_then(|it| moment.index.ledger.get(it.origin));
             match sides.iter_mut().find(|side| side.state == *state) {
@@ -97,10 +96,10 @@ fn merge_of(sides: &[Side]) -> Option<Rc<Crdt>> {
 }
 
 impl<'a> Copies<'a> {
-    fn of(moment: Moment<'a>, data_type: DataType) -> Option<Self> {
+    fn of(moment: Moment<'a>, facts: &Facts, data_type: DataType) -> Option<Self> {
         let (world, key) = (moment.history.world(), moment.key.id);
         let updates = Updates { ledger: &moment.index.ledger, key, until: world.trace_length() };
-        let all = held(moment);
+        let all = held(moment, facts);
         let merged = match world.cluster().policy.has_leaders() {
             true => surviving(world, world.now(), key)?.crdt.clone()?,
             false => merge_of(&all)?,

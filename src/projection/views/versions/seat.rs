@@ -1,10 +1,10 @@
 //! The Versions view of a seat under a leader: who has it, and what each client asked and heard.
 
 use super::Moment;
-use super::sheet::{NOTE, Sheet, Slot, Style, VALUE};
 use crate::checked::truncate;
 use crate::dynamo::message::Outcome;
 use crate::dynamo::version::Record;
+use crate::projection::views::sheet::{NOTE, Sheet, Slot, Style, VALUE};
 use crate::scene::conditions::seat_number;
 use crate::scene::{Anchor, Drawing, Hue, Role};
 use crate::sim::client::OpKind;

@@ -1,21 +1,26 @@
-//! Draws last write wins: the writes in real order above, and in timestamp order below. A wrong clock makes their
-//! lines cross. Both axes space the writes evenly, because the gaps range from microseconds to hours.
+//! Draws last write wins: the writes in real order above, and in timestamp order below. Both axes have one scale,
+//! so only a wrong clock's line slants. It spaces the times evenly, because the gaps range from microseconds to hours.
 
 use super::lineage::{Entry, Lineage, made_at};
-use super::sheet::{NAME, NOTE, Sheet, Slot, Style, VALUE};
-use super::table::value_width;
 use super::verdict::{self, Comparison};
-use crate::checked::{saturate, truncate};
+use crate::checked::saturate;
 use crate::dynamo::ids::Endpoint;
 use crate::dynamo::message::RequestBody;
-use crate::scene::{Anchor, Hue, Role};
+use crate::projection::cast::cart::{Chip, ChipStyle, Listing};
+use crate::projection::cast::{TEXT, TEXT_SMALL};
+use crate::projection::views::sheet::{NAME, NOTE, Sheet, Slot, Style, VALUE};
+use crate::scene::{Anchor, HeldValue, Hue, Role};
+use crate::sort::Sorted;
 use crate::text::page::version_view as words;
 use crate::time::SimTime;
 
 const WIDTH_MAX: f64 = 760.0;
 const SHOWN_MAX: usize = 6;
-/// The least width for one write.
-const COLUMN: f64 = 112.0;
+/// The least width for one time.
+const COLUMN: f64 = 72.0;
+/// The height of a cart, and the distance between the lines of writes that share a time.
+const CART: f64 = 22.0;
+const APART: f64 = 9.0;
 /// The least and greatest height of a line of text.
 const LINE: (f64, f64) = (15.0, 26.0);
 /// The greatest distance between the axes.
@@ -35,8 +40,9 @@ pub(super) fn real_time_us(lineage: &Lineage<'_>, entry: &Entry<'_>) -> Option<i
     lineage.request(entry).map(made_at).map(microseconds)
 }
 
-/// Says who stamped a version and how far off the timestamp is, unless it's right.
-fn offset(lineage: &Lineage<'_>, entry: &Entry<'_>) -> Option<String> {
+/// Says who stamped a version and how far off the timestamp is, unless it's right. Also returns that offset in
+/// microseconds.
+fn offset(lineage: &Lineage<'_>, entry: &Entry<'_>) -> Option<(String, i64)> {
     let (world, request) = (lineage.world, lineage.request(entry)?);
     let ask = &lineage.moment.index.operations.get(&request.op)?.request.ask;
     let (by, at, skew_us) = if matches!(ask, RequestBody::Put { timestamp_us: Some(_), .. }) {
@@ -49,7 +55,8 @@ fn offset(lineage: &Lineage<'_>, entry: &Entry<'_>) -> Option<String> {
     let offset_us = entry.version.timestamp_us.checked_sub(at)?;
     let is_skew = offset_us.abs_diff(skew_us) < OFFSET_LEAST_US;
     let (name, shown) = (world.names().endpoint(by), if is_skew { skew_us } else { offset_us });
-    (shown.unsigned_abs() >= OFFSET_LEAST_US).then(|| words::offset(name, shown, is_skew))
+    (shown.unsigned_abs() >= OFFSET_LEAST_US)
+        .then(|| (words::offset(name, shown, is_skew), offset_us))
 }
 
 /// A write and its place on both axes.
@@ -58,6 +65,8 @@ struct Write<'a> {
     real_us: Option<i64>,
     /// The columns for the real time and for the timestamp.
     columns: [Slot; 2],
+    /// How many earlier writes share each of those.
+    levels: [f64; 2],
 }
 
 pub(super) fn draw(sheet: &mut Sheet<'_>, lineage: &Lineage<'_>, comparison: &Comparison) {
@@ -68,14 +77,23 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, lineage: &Lineage<'_>, comparison: &Co
     let height = whole.height.min(below + 5.0 * line + BETWEEN_MAX);
     let whole = Slot::around(whole.middle(), width, height);
     let picture = whole.band(0.0, height - below - (line - LINE.0));
-    let column = COLUMN.max(value_width(sheet, &lineage.window(SHOWN_MAX)) + 12.0);
-    let entries = lineage.window(truncate::<usize>(width / column).clamp(2, SHOWN_MAX));
+    let fits = |entries: &Vec<Entry<'_>>| {
+        let times = positions(lineage, entries);
+        let is_crowded = |axis: usize| {
+            times.iter().any(|one| times.iter().filter(|it| it[axis] == one[axis]).count() > 2)
+        };
+        distinct(&times).len() as f64 * COLUMN <= width && !is_crowded(0) && !is_crowded(1)
+    };
+    let entries = (3..=SHOWN_MAX)
+        .rev()
+        .map(|most| lineage.window(most))
+        .find(fits)
+        .unwrap_or_else(|| lineage.window(2));
     let writes = place(lineage, &entries, picture.column(0.0, width - 10.0));
-    let rim = 2.0 * line + PILL / 2.0;
-    let is_tall = picture.height >= 2.0 * rim + line + 3.0 * PILL;
-    let stacks = is_tall && writes.iter().any(|write| write.is_too_wide(sheet));
-    let axes =
-        [picture.top + rim + if stacks { line } else { 0.0 }, picture.top + picture.height - rim];
+    let rows = |axis: usize| 1.0 + writes.iter().map(|it| it.levels[axis]).fold(0.0, f64::max);
+    let lower = picture.bottom() - line - rows(1) * LINE.0 - PILL / 2.0 - 2.0;
+    let cart = ((lower - picture.top - line - 3.5 * PILL) / rows(0)).clamp(CART, 2.4 * CART);
+    let axes = [picture.top + line + rows(0) * cart + PILL / 2.0, lower];
     let earlier = words::earlier(lineage.left_out(&entries)).unwrap_or_default();
     let titles = picture.column(TITLE_INDENT, width - TITLE_INDENT);
     let (head, title) = (titles.band(0.0, line), Style { role: Role::Muted, ..VALUE });
@@ -100,96 +118,158 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, lineage: &Lineage<'_>, comparison: &Co
             Entry { is_compared: true, .. } => Role::Line,
             _ => Role::ThinLine,
         };
-        sheet.line(&[0.0, 1.0].map(|part| write.along(axes, part)), role, write.entry.hue());
+        sheet.line(
+            &[0.0, 1.0].map(|part| write.along(axes, part)),
+            role,
+            if write.entry.fate == words::Fate::Replaced {
+                Hue::Neutral
+            } else {
+                write.entry.hue()
+            },
+        );
     }
     for write in written() {
-        write.draw(sheet, (axes, line), decimals);
-        write.name(sheet, lineage, (axes[0], line), stacks);
+        write.draw(sheet, axes, decimals);
+        write.name(sheet, lineage, axes[0], cart);
     }
     if let Some((text, hue)) = offsets(sheet, lineage, written(), axes) {
         let taken = sheet.width(title, words::STAMPS) + 8.0;
         sheet.text(foot.column(taken, foot.width - taken), Anchor::End, NAME.hued(hue), &[text]);
     }
-    let panel = whole.band(height - below, below);
-    if !comparison.title.is_empty() {
-        sheet.boxed(panel, 10.0, Role::Panel, Hue::Neutral);
-        comparison.draw(sheet, panel.inset(PADDING, PADDING / 2.0));
+    comparison.draw(sheet, whole.band(height - below, below).inset(PADDING, PADDING / 2.0));
+}
+
+/// Returns where each write is on the two axes, in microseconds. A right clock's timestamp stands at its real time,
+/// unless the slight difference matters for the order.
+fn positions(lineage: &Lineage<'_>, entries: &[Entry<'_>]) -> Vec<[i64; 2]> {
+    let stamp = |at: usize| entries[at].version.timestamp_us;
+    let position = |entry: &Entry<'_>| {
+        let real = real_time_us(lineage, entry).unwrap_or(i64::MIN);
+        [real, real.saturating_add(offset(lineage, entry).map_or(0, |(_, us)| us))]
+    };
+    let mut all: Vec<[i64; 2]> = entries.iter().map(position).collect();
+    let pairs = || (0..entries.len()).flat_map(|one| (0..one).map(move |other| [one, other]));
+    while let Some(pair) = pairs()
+        .find(|&[one, other]| all[one][1].cmp(&all[other][1]) != stamp(one).cmp(&stamp(other)))
+    {
+        pair.into_iter().for_each(|at| all[at][1] = stamp(at));
     }
+    all
+}
+
+fn distinct(positions: &[[i64; 2]]) -> Vec<i64> {
+    let mut times = positions.concat();
+    times.order();
+    times.dedup();
+    times
+}
+
+/// Returns the least height of the axes and their labels. Writes that share a time stand above each other.
+pub(super) fn least_height(lineage: &Lineage<'_>) -> f64 {
+    let all = positions(lineage, &lineage.window(SHOWN_MAX));
+    let rows = |axis: usize| {
+        if (0..all.len()).any(|at| all[..at].iter().any(|it| it[axis] == all[at][axis])) {
+            2.0
+        } else {
+            1.0
+        }
+    };
+    (2.0 + rows(1)) * LINE.0 + rows(0) * CART + 2.0 * PILL + 12.0
 }
 
 fn place<'a>(lineage: &Lineage<'_>, entries: &'a [Entry<'a>], room: Slot) -> Vec<Write<'a>> {
-    let width = room.width / entries.len().max(2) as f64;
-    let real = |entry: &Entry<'_>| (real_time_us(lineage, entry), entry.place);
-    // Equal timestamps go in the order of the tiebreak.
-    let stamped = |entry: &Entry<'_>| {
-        let beaten = entries.iter().filter(|other| lineage.precedes(other, entry)).count();
-        (entry.version.timestamp_us, beaten, entry.place)
+    let all = positions(lineage, entries);
+    let times = distinct(&all);
+    let x = |time: i64| {
+        room.left
+            + room.width * (times.partition_point(|it| *it < time) as f64 + 0.5)
+                / times.len() as f64
     };
-    let stamps: Vec<_> = entries.iter().map(stamped).collect();
-    let write = |(entry, own): (&'a Entry<'a>, &(i64, usize, usize))| {
-        let ranks = [
-            entries.iter().filter(|other| real(other) < real(entry)).count(),
-            stamps.iter().filter(|other| *other < own).count(),
-        ];
-        let columns = ranks.map(|rank| room.column(width * rank as f64, width).inset(3.0, 0.0));
-        Write { entry, real_us: real(entry).0, columns }
+    let write = |(at, entry): (usize, &'a Entry<'a>)| {
+        let columns = [0, 1].map(|axis| {
+            let own = x(all[at][axis]);
+            let others = all
+                .iter()
+                .filter(|it| it[axis] != all[at][axis])
+                .map(|it| (x(it[axis]) - own).abs());
+            let width = others.fold(2.0 * (own - room.left).min(room.right() - own), f64::min);
+            Slot::around((own, 0.0), width - 6.0, 0.0)
+        });
+        let levels = [0, 1]
+            .map(|axis| all[..at].iter().filter(|it| it[axis] == all[at][axis]).count() as f64);
+        Write { entry, real_us: real_time_us(lineage, entry), columns, levels }
     };
-    entries.iter().zip(&stamps).map(write).collect()
+    entries.iter().enumerate().map(write).collect()
 }
 
 impl Write<'_> {
     /// Returns a point on the line from the real time to the timestamp.
     fn along(&self, [upper, lower]: [f64; 2], part: f64) -> (f64, f64) {
-        let [from, to] = self.columns.map(|column| column.middle().0);
+        let [from, to] = self
+            .columns
+            .map(|column| column.middle().0 + APART * self.levels[0].max(self.levels[1]));
         let (top, bottom) = (upper + PILL / 2.0, lower - PILL / 2.0);
         (from + (to - from) * part, top + (bottom - top) * part)
     }
 
-    fn draw(&self, sheet: &mut Sheet<'_>, (axes, line): ([f64; 2], f64), decimals: u32) {
+    fn draw(&self, sheet: &mut Sheet<'_>, axes: [f64; 2], decimals: u32) {
         let (entry, [_, stamped]) = (self.entry, self.columns);
         let times = [self.real_us, Some(entry.version.timestamp_us)];
-        for ((column, y), time) in self.columns.into_iter().zip(axes).zip(times) {
-            let text = time.map_or(words::AT_START.to_owned(), |us| words::seconds(us, decimals));
+        for axis in (0..2).filter(|axis| self.levels[*axis] == 0.0) {
+            let column = self.columns[axis];
+            let y = axes[axis];
+            let text =
+                times[axis].map_or(words::AT_START.to_owned(), |us| words::seconds(us, decimals));
             let width = (sheet.width(NAME, &text) + 14.0).min(column.width);
             let pill = Slot::around((column.middle().0, y), width, PILL);
-            let (back, ink) = match entry.is_compared {
-                true => (Role::Solid, Role::OnSolid),
-                false => (Role::Frame, Role::Hued),
-            };
-            sheet.boxed(pill, PILL / 2.0, back, entry.hue());
-            let style = Style { role: ink, hue: entry.hue(), ..NAME };
-            sheet.text(pill.inset(3.0, 0.0), Anchor::Middle, style, &[text]);
+            sheet.boxed(pill, PILL / 2.0, Role::Panel, Hue::Neutral);
+            sheet.text(pill.inset(3.0, 0.0), Anchor::Middle, NAME, &[text]);
         }
-        let below = Slot { top: axes[1] + PILL / 2.0, height: line, ..stamped };
+        let below = Slot {
+            top: axes[1] + PILL / 2.0 + 2.0 + self.levels[1] * LINE.0,
+            height: LINE.0,
+            ..stamped
+        };
         let outcomes = words::outcomes(&entry.value(), &entry.written.author, entry.fate);
-        sheet.text(below, Anchor::Middle, Style { size: 13.0, ..entry.fate_style() }, &outcomes);
+        sheet.text(below, Anchor::Middle, entry.fate_style(), &outcomes);
     }
 
-    fn names(&self) -> [String; 2] {
-        let writer = words::writer(&self.entry.written.author);
-        self.entry.values().map(|value| format!("{writer} {value}"))
-    }
-
-    fn is_too_wide(&self, sheet: &Sheet<'_>) -> bool {
-        sheet.width(VALUE, &self.names()[0]) > self.columns[0].width
-    }
-
-    /// Writes the writer and the value above the axis of real time, on two lines if `stacks`.
-    fn name(
-        &self,
-        sheet: &mut Sheet<'_>,
-        lineage: &Lineage<'_>,
-        (axis, line): (f64, f64),
-        stacks: bool,
-    ) {
-        let (entry, style) = (self.entry, VALUE.hued(self.entry.hue()));
-        let above = Slot { top: axis - PILL / 2.0 - line, height: line, ..self.columns[0] };
-        if stacks {
-            sheet.text(above.band(-line, line), Anchor::Middle, style, &[&entry.written.author]);
+    /// Draws the cart above the axis of real time, with its writer if there is room.
+    fn name(&self, sheet: &mut Sheet<'_>, lineage: &Lineage<'_>, axis: f64, height: f64) {
+        let entry = self.entry;
+        let room = Slot {
+            top: axis - PILL / 2.0 - height * (self.levels[0] + 1.0),
+            height,
+            ..self.columns[0]
+        };
+        let bare = HeldValue { clock: None, ..lineage.cart(entry) };
+        let signed = HeldValue { clock: Some(entry.written.author.clone()), ..bare.clone() };
+        let small = ChipStyle::within(room.width, TEXT_SMALL);
+        let short = ChipStyle { listing: Listing::Difference, ..small };
+        let least = ChipStyle { listing: Listing::Least, ..small };
+        let options = [
+            (&signed, ChipStyle::within(room.width, TEXT)),
+            (&signed, small),
+            (&signed, ChipStyle { is_flat: true, ..small }),
+            (&bare, small),
+            (&signed, short),
+            (&bare, short),
+            (&bare, least),
+            (&signed, least),
+        ];
+        for (cart, style) in options {
+            let chip = Chip::of(sheet.layout, cart, entry.fate == words::Fate::Replaced, style);
+            let slot = sheet.chip_slot(&chip, room.middle());
+            if slot.width <= room.width && slot.height <= room.height - 3.0 {
+                sheet.chip(&chip, Slot { top: room.bottom() - 3.0 - slot.height, ..slot });
+                break;
+            }
         }
-        let texts = [self.names(), entry.values()];
-        sheet.text(above, Anchor::Middle, style, texts[usize::from(stacks)..].as_flattened());
-        lineage.offer(sheet, Slot { height: line + PILL, ..above }, entry);
+        lineage.offer(
+            sheet,
+            Slot { top: room.top - 2.0 * self.levels[0], height: height + 2.0, ..room },
+            entry,
+        );
     }
 }
 
@@ -204,7 +284,7 @@ fn offsets<'a>(
     let mut taken: Vec<Slot> = Vec::new();
     let mut left_over = None;
     for write in writes {
-        let Some(text) = offset(lineage, write.entry) else { continue };
+        let Some((text, _)) = offset(lineage, write.entry) else { continue };
         let width = sheet.width(NAME, &text) + 12.0;
         // Stay away from the middle, where two lines cross.
         let places = [0.22, 0.78].map(|part| Slot::around(write.along(axes, part), width, PILL));

@@ -1,13 +1,13 @@
 //! Says which of two versions came first, and why. The engine's precedence rules decide.
 
 use super::lineage::{Entry, Lineage};
-use super::sheet::{NOTE, Sheet, Slot, Style, VALUE};
 use super::times::real_time_us;
 use crate::checked::truncate;
 use crate::dynamo::clock::Relation;
 use crate::dynamo::policy::Versioning;
 use crate::dynamo::version::Version;
 use crate::projection::trace_index::WrittenVersion;
+use crate::projection::views::sheet::{NOTE, Sheet, Slot, Style, VALUE};
 use crate::scene::{Anchor, Hue, Order, Role};
 use crate::text::page::version_view::{self as words, VersionRelation};
 use std::rc::Rc;
@@ -49,7 +49,7 @@ impl Comparison {
         let ahead = |one: &Entry<'_>, other: &Entry<'_>| -> Vec<Rc<str>> {
             let own = one.clock.entries().iter();
             let own = own.filter(|own| own.counter > other.clock.counter(own.actor));
-            own.map(|own| lineage.actor(own.actor).0).collect()
+            own.map(|own| lineage.actor(own.actor)).collect()
         };
         let dot = one.version.dot.map(|dot| lineage.dot(dot)).unwrap_or_default();
         let (title, reason) =
@@ -116,18 +116,20 @@ impl Comparison {
     }
 }
 
-/// Names two versions by their writers, or else by their values, or else by their places in the picture.
+/// Names two versions by their writers, or else by their values, or else by their clocks.
 fn names(lineage: &Lineage<'_>, pair: &[Entry<'_>; 2]) -> [String; 2] {
     let has_writers = pair.iter().all(|entry| lineage.request(entry).is_some());
     let choices = [
         pair.each_ref().map(|entry| words::by_writer(&entry.written.author)),
         pair.each_ref().map(|entry| words::by_value(&entry.value())),
+        pair.each_ref()
+            .map(|entry| words::by_clock(lineage.order, lineage.cart(entry).clock.as_deref())),
     ];
     let is_clear = |[one, other]: &[String; 2]| {
         one != other && one.chars().count() + other.chars().count() <= words::NAMES_MAX
     };
     let found = choices.into_iter().skip(usize::from(!has_writers)).find(is_clear);
-    found.unwrap_or_else(|| words::by_place(lineage.order).map(str::to_owned))
+    found.unwrap_or_else(|| words::BY_AGE.map(str::to_owned))
 }
 
 /// Returns the verdict, and whether its first version is `other`.

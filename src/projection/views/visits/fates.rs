@@ -1,6 +1,6 @@
 //! Draws one mark for each visit, sorted by what became of it.
 
-use super::super::versions::sheet::{Sheet, Slot, VALUE};
+use super::super::sheet::{Sheet, Slot, VALUE};
 use super::{LINE, Opening};
 use crate::scene::{Anchor, Hue, Role};
 use crate::sim::traffic::Totals;

@@ -1,6 +1,6 @@
 //! Draws each request as a dot on a time axis, with the median and the 99th percentile.
 
-use super::super::versions::sheet::{NAME, NOTE, Sheet, Slot, Style, VALUE};
+use super::super::sheet::{NAME, NOTE, Sheet, Slot, Style, VALUE};
 use super::{LINE, Opening};
 use crate::checked::truncate;
 use crate::scene::{Anchor, Hue, Role};

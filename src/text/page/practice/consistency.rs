@@ -9,9 +9,14 @@ pub(crate) fn say(lanes: &[String]) -> String {
 }
 
 /// Returns the feedback for an answer that is wrong. `None` stands for no model.
-pub(crate) fn because(answer: Option<Consistency>, right: Option<Consistency>) -> &'static str {
-    let is_too_strong = answer.is_some_and(|answer| right.is_none_or(|right| answer < right));
-    if is_too_strong { "That model doesn't hold." } else { "A stronger model holds." }
+pub(crate) fn because(answer: Option<Consistency>, right: Option<Consistency>) -> String {
+    match answer {
+        Some(model) if right.is_none_or(|right| model < right) => {
+            let name = crate::text::history::name(model);
+            format!("{name} consistency doesn't hold here.")
+        }
+        _ => "A stronger model holds.".to_owned(),
+    }
 }
 
 /// Shows the working: why the next stronger model fails, and why this one holds.

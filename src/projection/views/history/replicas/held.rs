@@ -6,6 +6,7 @@ use crate::dynamo::message::Outcome;
 use crate::dynamo::note::Note;
 use crate::dynamo::reconcile;
 use crate::dynamo::version::Record;
+use crate::projection::facts::stored;
 use crate::projection::views::Moment;
 use crate::sim::command::Command;
 use crate::sim::ledger::OpRecord;
@@ -76,9 +77,9 @@ impl Replicas {
     /// Returns `None` for several keys, or if a copy changed without a trace, as it does when a disk is wiped.
     pub fn of(moment: Moment<'_>, run: &RunHistory) -> Option<Self> {
         let (world, key) = (moment.history.world(), run.ops.first()?.key);
-        let (cluster, now) = (world.cluster(), world.trace_length());
+        let now = world.trace_length();
         let place = world.names().key_or_unused(world.names().key(key));
-        let nodes = cluster.view.ring.primaries(place, cluster.policy.quorum.n);
+        let nodes = stored::replicas(world, place);
         if nodes.len() > STRIPS_MAX || run.ops.iter().any(|op| op.key != key) {
             return None;
         }
@@ -126,9 +127,7 @@ impl Replicas {
                 found.answers.extend(sent.map(|it| Answer { request, strip, event: it.number }));
             }
         }
-        let is_true = |one: &Followed| {
-            world.node(one.node).and_then(|it| world.copy_in_use(it, key)) == one.copy.as_ref()
-        };
+        let is_true = |one: &Followed| stored::own_copy(world, one.node, key) == one.copy.as_ref();
         all.iter().all(is_true).then_some(found)
     }
 

@@ -1,10 +1,11 @@
 //! Writes each attempt's ballot and its end, the proposals that replicas still hold, and the time between requests.
 
-use super::super::caption::{client_of, unfinished_on};
+use super::super::caption::client_of;
 use super::super::rounds::{LEAD, Round, Story, number};
 use super::{LINE, Painter, hue_of};
 use crate::dynamo::paxos::{Phase, writer_of};
-use crate::projection::views::versions::sheet::{NAME, NOTE, Slot};
+use crate::projection::facts::stored::unfinished_on;
+use crate::projection::views::sheet::{NAME, NOTE, Slot};
 use crate::scene::conditions::seat_number;
 use crate::scene::{Anchor, Hue, Role};
 use crate::text::page::conditions::{self as words, AttemptEnd};

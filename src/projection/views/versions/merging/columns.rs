@@ -2,14 +2,15 @@
 //! instead, so it gets a row for each increment.
 
 use super::super::Moment;
-use super::super::sheet::{NAME, NOTE, Sheet, Slot, Style, VALUE};
 use super::{CONTRAST, Copies, LINE, heading, paragraph};
 use crate::check::merging::Fault;
 use crate::checked::truncate;
 use crate::dynamo::clock::Actor;
 use crate::dynamo::crdt::counter::{Counter, CounterRule};
 use crate::dynamo::ids::NodeId;
-use crate::projection::ring::color;
+use crate::projection::cast::disc;
+use crate::projection::facts::Facts;
+use crate::projection::views::sheet::{NAME, NOTE, Sheet, Slot, Style, VALUE};
 use crate::scene::{Anchor, Hue, Role};
 use crate::sort::Sorted;
 use crate::text::log;
@@ -50,6 +51,7 @@ pub(super) fn draw(
     room: Slot,
     copies: &Copies<'_>,
     moment: Moment<'_>,
+    facts: &Facts,
 ) -> String {
     let Some(counter) = copies.merged.counter() else { return String::new() };
     let (title, remark) = verdict(copies, counter).filter(|_| !copies.is_withheld).unzip();
@@ -61,7 +63,7 @@ pub(super) fn draw(
         }
         _ => {
             let most = truncate::<usize>(room.width * 0.5 / COLUMN).max(2);
-            (column_table(copies, counter, &actors(moment, counter), most), words::COUNTER_RULE)
+            (column_table(copies, counter, &actors(facts, counter), most), words::COUNTER_RULE)
         }
     };
     let notes = table.rows.iter().filter(|row| row.note.is_some()).count() as f64 * LINE;
@@ -73,7 +75,7 @@ pub(super) fn draw(
     let row = ((room.height - below - height(0.0)) / table.rows.len() as f64).clamp(ROW.0, ROW.1);
     let key = copies.names.key(moment.key.id);
     let spoken: Vec<String> = table.rows.iter().map(|row| table.spoken(row)).collect();
-    table.draw(sheet, room, row, key);
+    table.draw(sheet, facts, room, row, key);
     paragraph(sheet, room.band(height(row), room.height - height(row)), Anchor::Start, &remark);
     let all = title.into_iter().chain(spoken).chain(remark.into_iter().map(|(_, text)| text));
     all.collect::<Vec<_>>().join(" ")
@@ -102,10 +104,8 @@ fn verdict(copies: &Copies<'_>, counter: &Counter) -> Option<(String, Option<Str
 }
 
 /// Returns the actors that have counted, and the replicas that haven't.
-fn actors(moment: Moment<'_>, counter: &Counter) -> Vec<Actor> {
-    let cluster = moment.history.world().cluster();
-    let replicas = cluster.view.ring.primaries(moment.key, cluster.policy.quorum.n);
-    let idle = replicas.into_iter().map(|node| Actor::Node(node, 0));
+fn actors(facts: &Facts, counter: &Counter) -> Vec<Actor> {
+    let idle = facts.replicas.iter().map(|node| Actor::Node(*node, 0));
     let mut actors: Vec<Actor> = counter.columns().map(|(actor, _)| actor).collect();
     actors.extend(idle.filter(|actor| counter.column(*actor).version == 0));
     actors
@@ -197,7 +197,7 @@ fn log_table(copies: &Copies<'_>, most: usize) -> Table {
 }
 
 impl Table {
-    fn draw(&self, sheet: &mut Sheet<'_>, room: Slot, row: f64, key: &str) {
+    fn draw(&self, sheet: &mut Sheet<'_>, facts: &Facts, room: Slot, row: f64, key: &str) {
         let inner = room.inset(10.0, 0.0);
         let (label, total) = (inner.width * 0.3, inner.width * 0.15);
         let (equals, count) = (14.0, self.rows.first().map_or(1, |row| row.cells.len()));
@@ -207,12 +207,16 @@ impl Table {
         let last = |line: Slot| line.column(inner.width - total, total);
         let head = inner.band(0.0, HEAD - 4.0);
         for (at, (name, node)) in self.heads.iter().enumerate() {
-            let hue = node.map_or(Hue::Neutral, |node| Hue::Node(color(node)));
             node.iter().for_each(|node| sheet.node_spot(cell(head, at), node.0));
-            let width = (sheet.width(NAME, name) + 10.0).max(head.height).min(pitch - 2.0);
-            let disc = Slot::around(cell(head, at).middle(), width, head.height);
-            sheet.boxed(disc, head.height / 2.0, Role::Solid, hue);
-            sheet.text(disc, Anchor::Middle, Style { role: Role::OnSolid, hue, ..NAME }, &[name]);
+            match node.and_then(|it| facts.nodes.get(usize::from(it.0))) {
+                // A node that lost its disk counts under a longer name.
+                Some(row) if *row.glyph.name == **name => {
+                    let area =
+                        sheet.area(Slot::around(cell(head, at).middle(), head.height, head.height));
+                    sheet.cast(disc::marks(sheet.layout, area, row));
+                }
+                _ => sheet.text(cell(head, at), Anchor::Middle, NAME, &[name]),
+            }
         }
         sheet.text(last(head), Anchor::Middle, Style { weight: 600, ..NOTE }, &[key]);
         let (size, gap) = ((row * 0.44).clamp(13.0, 18.0), (row / 7.0).floor());

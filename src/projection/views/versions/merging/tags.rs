@@ -1,12 +1,11 @@
 //! Draws a set's copies as lists of items with their tags, and says why each disputed item stays or goes.
 
-use super::super::sheet::{NAME, NOTE, Sheet, Slot, Style, VALUE};
 use super::{CONTRAST, Copies, LINE, REASON, heading, paragraph};
 use crate::checked::truncate;
-use crate::dynamo::clock::{Actor, Dot};
+use crate::dynamo::clock::Dot;
 use crate::dynamo::crdt::Crdt;
 use crate::projection::merging::{Decision, Fate, decisions, point};
-use crate::projection::ring::color;
+use crate::projection::views::sheet::{NAME, NOTE, Sheet, Slot, Style, VALUE};
 use crate::scene::{Anchor, Hue, Role};
 use crate::sort::Sorted;
 use crate::text::page::merging as words;
@@ -231,14 +230,9 @@ impl Row {
             if at.width - width < least {
                 break;
             }
-            let hue = if let Actor::Node(node, _) = tag.actor {
-                Hue::Node(color(node))
-            } else {
-                Hue::Neutral
-            };
             let chip = at.column(at.width - width, width).inset(0.0, 2.0);
-            sheet.boxed(chip, 5.0, Role::Soft, hue);
-            sheet.text(chip, Anchor::Middle, NAME.hued(hue), &[text]);
+            sheet.boxed(chip, 5.0, Role::Soft, Hue::Neutral);
+            sheet.text(chip, Anchor::Middle, NAME, &[text]);
             at.width -= width + 3.0;
         }
         let style = if self.is_removed { Style { role: Role::Muted, ..VALUE } } else { VALUE };

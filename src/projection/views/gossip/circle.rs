@@ -1,24 +1,14 @@
-//! A node card's height, and the places of nodes that stand on circles as plain discs.
+//! Stands discs on one or more circles.
 
-use super::{PointF, tenths};
-use crate::scene::{Area, CardForm};
+use crate::projection::layout::{PointF, tenths};
+use crate::scene::Area;
 use std::f64::consts::TAU;
 
-/// Returns a card's least height in unscaled CSS pixels.
-pub const fn height(form: CardForm) -> f64 {
-    match form {
-        CardForm::Card => 64.0,
-        CardForm::Small => 38.0,
-        CardForm::Count | CardForm::Dot => 26.0,
-    }
-}
-
-/// The positions of the node cards and the ring.
 #[derive(Clone, Debug)]
 pub struct Placed {
-    pub cards: Vec<Area>,
+    pub areas: Vec<Area>,
     pub center: PointF,
-    /// Of the largest circle that is clear of the cards, in CSS pixels.
+    /// Of the largest circle that is clear of the discs, in CSS pixels.
     pub radius: f64,
 }
 
@@ -40,10 +30,10 @@ pub(crate) fn discs(room: Area, count: usize, most: f64) -> Placed {
     let (size, slots) = (size(circles).min(most), count.next_multiple_of(circles));
     // A disc at the very left or right would have no room for a caption.
     let first = if count.is_multiple_of(4) { 0.5 } else { 0.0 };
-    let cards = (0..count).map(|node| {
+    let areas = (0..count).map(|node| {
         let distance = half - size * (0.5 + 1.15 * (node % circles) as f64);
         let place = center.at_turn((first + node as f64) / slots as f64, distance);
         Area::around(place.point(), tenths(size), tenths(size))
     });
-    Placed { cards: cards.collect(), center, radius: half - size * 1.15 * circles as f64 }
+    Placed { areas: areas.collect(), center, radius: half - size * 1.15 * circles as f64 }
 }

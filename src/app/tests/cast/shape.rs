@@ -1,6 +1,6 @@
 //! Checks that the marks can be read, and that messages keep to their lanes.
 
-use crate::scene::{Area, Label, Mark, Point, Stage, Subject};
+use crate::scene::{Area, Label, Mark, Point, Stage, StageView, Subject};
 
 pub fn faults(stage: &Stage) -> Vec<&'static str> {
     let cast = &stage.cast;
@@ -22,7 +22,9 @@ pub fn faults(stage: &Stage) -> Vec<&'static str> {
             [ends[0], between, ends[1]].iter().any(|it| area.nearest(*it) == *it)
         })
     };
-    let hub = cast.hub[0].area;
+    // Between racks, and between rows of followers, messages pass behind the carts.
+    let has_lanes = stage.is_ring || stage.view != StageView::Ring;
+    let hub = cast.hub.first().map(|it| it.area).unwrap_or_default();
     let is_in_hub = |point: &Point| match hub.width == hub.height {
         true => {
             (point.x - hub.middle().x).pow(2) + (point.y - hub.middle().y).pow(2)
@@ -34,8 +36,11 @@ pub fn faults(stage: &Stage) -> Vec<&'static str> {
     let whole = Area { left: 0, top: 0, width: stage.size.width, height: stage.size.height };
     let cards = stage.clients.iter().map(|it| it.area);
     let checks = [
-        (shelved.iter().any(crosses), "a message crosses a cart or a note"),
-        (ways.iter().any(|way| way.iter().any(is_in_hub)), "a message enters the hub"),
+        (has_lanes && shelved.iter().any(crosses), "a message crosses a cart or a note"),
+        (
+            stage.is_ring && ways.iter().any(|way| way.iter().any(is_in_hub)),
+            "a message enters the hub",
+        ),
         (texts.iter().any(|it| it.size < 110), "a text is under 11 px"),
         (texts.iter().any(|it| !whole.contains(it.area)), "a text leaves the stage"),
         (overlap(&Vec::from_iter(texts.iter().map(|it| it.area))), "texts overlap"),

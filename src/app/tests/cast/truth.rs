@@ -4,7 +4,7 @@ use super::KEY;
 use crate::dynamo::ids::{ClientId, Endpoint, NodeId};
 use crate::dynamo::note::Note;
 use crate::dynamo::quorum::plan::Replica;
-use crate::scene::{Mark, NodeLook, Piece, Point, Stage, Subject};
+use crate::scene::{Mark, NodeLook, Piece, Point, Stage, StageView, Subject};
 use crate::sim::history::History;
 use crate::sim::ledger::Ledger;
 use crate::sim::trace::TraceKind;
@@ -16,8 +16,15 @@ pub const UNMARKED_STAND_IN: &str = "a stand-in isn't marked";
 
 pub fn faults(history: &History, stage: &Stage) -> Vec<&'static str> {
     let world = history.world();
-    let mut checks =
-        vec![(slots_agree(history, stage), WRONG_SLOT), (sides_agree(world, stage), WRONG_SIDE)];
+    let has_slots = stage.is_ring || stage.view == StageView::Quorum;
+    let is_about_key =
+        matches!(stage.view, StageView::Ring | StageView::Quorum | StageView::Versions);
+    let has_discs = stage.view != StageView::History;
+    let mut checks = vec![
+        (!has_slots || slots_agree(history, stage), WRONG_SLOT),
+        (!has_discs || sides_agree(world, stage), WRONG_SIDE),
+        (!has_discs || stage.cast.nodes.len() == world.hosts().len(), "a node is missing"),
+    ];
     let key = world.names().key_or_unused(KEY);
     let replicas = world.cluster().view.ring.primaries(key, world.cluster().policy.quorum.n);
     for (at, (host, pieces)) in world.hosts().iter().zip(&stage.cast.nodes).enumerate() {
@@ -28,14 +35,20 @@ pub fn faults(history: &History, stage: &Stage) -> Vec<&'static str> {
             is_up && !replicas.contains(&id) && host.node.store().hinted().next().is_some();
         let carts: Vec<&Piece> =
             pieces.iter().filter(|it| matches!(it.subject, Subject::Cart { .. })).collect();
+        checks.push((is(NodeLook::Down) != is_up, "a node's health is wrong"));
+        if !is_about_key {
+            continue;
+        }
         checks.extend([
-            (is(NodeLook::Down) != is_up, "a node's health is wrong"),
             (is(NodeLook::Replica) == (is_up && replicas.contains(&id)), "a replica isn't marked"),
             (is(NodeLook::StandIn) || !stands_in, UNMARKED_STAND_IN),
             (carts.is_empty() != holds_a_copy(world, at), "a holder isn't marked"),
         ]);
         let own = host.node.store().get(key.id, Replica::own(id));
-        if let Some(copy) = own.filter(|it| it.siblings.len() == 2 && stage.nodes.len() <= 6) {
+        // The Versions view has the clocks in its graph.
+        if let Some(copy) = own.filter(|it| it.siblings.len() == 2 && stage.nodes.len() <= 6)
+            && stage.view != StageView::Versions
+        {
             let shows_clock = |version: &std::rc::Rc<crate::dynamo::version::Version>| {
                 let is_its = |it: &&&Piece| matches!(it.subject, Subject::Cart { write, .. } if write == version.origin.0);
                 let counter = version.dot.map(|dot| dot.counter.to_string()).unwrap_or_default();

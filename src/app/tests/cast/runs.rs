@@ -76,3 +76,15 @@ fn partition(dice: &mut Dice, nodes: &[String], clients: &[&str]) -> Value {
     }
     json!({"partition": sides[..2]})
 }
+
+/// Sometimes returns the same nodes with a single leader, or in two data centers.
+pub fn without_ring(dice: &mut Dice, cluster: &Value) -> Option<Value> {
+    let nodes = cluster["nodes"].as_array().filter(|it| (4..=13).contains(&it.len()))?;
+    let (east, west) = nodes.split_at(nodes.len() / 2);
+    let centers = json!({"East": {"n": 2, "racks": {"one": east[..1], "two": east[1..]}}, "West": {"n": 2, "racks": {"one": west}}});
+    match dice.below(4) {
+        0 => Some(json!({"preset": "mysql", "nodes": nodes})),
+        1 => Some(json!({"preset": "cassandra", "nodes": nodes, "data_centers": centers})),
+        _ => None,
+    }
+}

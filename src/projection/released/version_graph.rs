@@ -1,10 +1,10 @@
 //! Lays out the version graph in columns sized to their text. Each version appears to the right of those it
 //! supersedes, with siblings stacked. Clocks are wrapped, never truncated.
 
-use super::{Lineage, NumberedVersion};
 use crate::checked::narrow;
 use crate::projection::clocks::order;
 use crate::projection::trace_index::WrittenVersion;
+use crate::projection::version_graph::{Lineage, NumberedVersion};
 use crate::scene::{Order, Point, Size, VersionGlyph, VersionsPanel, point_attr};
 use crate::text::page;
 use std::rc::Rc;
@@ -31,7 +31,7 @@ struct GraphPlan {
 impl Lineage<'_> {
     /// Places the panel's versions, which are `shown`, and adds their arrows. It widens a panel that is too
     /// narrow, and never drops a version.
-    pub(super) fn laid_out(
+    pub(in crate::projection) fn laid_out(
         &self,
         panel: VersionsPanel,
         shown: &[NumberedVersion<'_>],

@@ -1,28 +1,31 @@
 //! Draws the parts that every topic has. A text that doesn't fit is left out.
 
-use super::place::{LETTERS, LINE, Places, TITLE, caption_font, take_top};
+use super::place::{LETTERS, LINE, Places, TITLE, caption_font};
 use crate::checked::narrow;
 use crate::dynamo::ids::{Endpoint, NodeId};
 use crate::dynamo::message::MessageKind;
+use crate::projection::facts::Facts;
 use crate::projection::layout::{Layout, PointF, tenths};
 use crate::projection::news::period;
-use crate::projection::nodes::{member_status, state};
-use crate::projection::route::{Route, area};
+use crate::projection::nodes::member_status;
+use crate::projection::route::Route;
 use crate::projection::typeset::Font;
-use crate::projection::views::sketch;
-use crate::scene::{Anchor, Area, Drawing, Hue, Mark, MemberStatus, Point, Role, point_attr};
+use crate::projection::views::sheet;
+use crate::projection::views::sheet::take_top;
+use crate::scene::{Anchor, Area, Drawing, Hue, Mark, MemberStatus, NodeState, Role, point_attr};
 use crate::sim::trace::{TraceEvent, TraceKind};
-use crate::sim::world::{Health, World};
+use crate::sim::world::World;
 use crate::text::page::{self, gossip as words};
 use crate::time::SimTime;
 
 /// The calls of a larger cluster would fill the circle.
 const CALLERS_MAX: usize = 32;
 
-pub(super) struct Sheet<'a> {
+pub(super) struct Painter<'a> {
     pub layout: &'a Layout,
     pub places: Places,
     pub world: &'a World,
+    pub facts: &'a Facts,
     pub drawing: Drawing,
     pub description: String,
     /// Whether the rule could answer a lesson's open question.
@@ -31,11 +34,17 @@ pub(super) struct Sheet<'a> {
     captioned: Vec<bool>,
 }
 
-impl<'a> Sheet<'a> {
-    pub fn new(layout: &'a Layout, places: Places, world: &'a World, hides_rule: bool) -> Self {
+impl<'a> Painter<'a> {
+    pub fn new(
+        layout: &'a Layout,
+        places: Places,
+        world: &'a World,
+        facts: &'a Facts,
+        hides_rule: bool,
+    ) -> Self {
         let (drawing, description) = (Drawing::default(), String::new());
         let captioned = vec![false; world.hosts().len()];
-        Self { layout, places, world, drawing, description, hides_rule, captioned }
+        Self { layout, places, world, facts, drawing, description, hides_rule, captioned }
     }
 
     pub fn name(&self, node: NodeId) -> &'a str {
@@ -43,7 +52,7 @@ impl<'a> Sheet<'a> {
     }
 
     pub fn add(&mut self, hue: Hue, mark: Mark) {
-        sketch::add(&mut self.drawing.below, hue, mark);
+        sheet::add(&mut self.drawing.below, hue, mark);
     }
 
     /// Writes the first text that fits on one line of `room`.
@@ -55,14 +64,8 @@ impl<'a> Sheet<'a> {
         anchor: Anchor,
         ink: (Hue, Role),
     ) {
-        let fits = |text: &&&str| font.width(text) <= room.width;
-        let Some(text) = texts.iter().find(fits) else { return };
-        let x = sketch::anchored(anchor, [room.left, room.middle().x, room.right()]);
-        if tenths(font.size * 1.05) <= room.height {
-            self.add(
-                ink.0,
-                Mark::Text(font.label(text, Point { x, ..room.middle() }, anchor, ink.1)),
-            );
+        if let Some(mark) = sheet::text(font, texts, room, anchor, ink.1) {
+            self.add(ink.0, mark);
         }
     }
 
@@ -108,12 +111,12 @@ impl<'a> Sheet<'a> {
     }
 
     pub fn disc(&self, node: NodeId) -> Area {
-        area(self.layout, Endpoint::Node(node))
+        self.layout.area(node.into())
     }
 
     pub fn halo(&mut self, node: NodeId, hue: Hue) {
         let halo = self.disc(node).grown(self.places.halo);
-        self.add(hue, Role::Solid.boxed(halo, halo.width / 2));
+        self.add(hue, Role::Faint.boxed(halo, halo.width / 2));
     }
 
     /// Writes a node's caption, unless it has one.
@@ -128,9 +131,9 @@ impl<'a> Sheet<'a> {
 
     /// Captions a node that is down or paused.
     pub fn caption_outage(&mut self, node: NodeId) {
-        let health = self.world.hosts()[usize::from(node.0)].health;
-        if health != Health::Up {
-            self.caption(node, &[page::node_state(state(health))], Hue::Bad);
+        let state = self.facts.row(node).glyph.state;
+        if state != NodeState::Up {
+            self.caption(node, &[page::node_state(state)], Hue::Bad);
         }
     }
 

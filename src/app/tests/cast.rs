@@ -1,12 +1,15 @@
-//! Compares the ring's marks with the trace and the nodes' stores, over seeded random runs and stage sizes.
+//! Compares every view's marks with the trace and the nodes' stores, over seeded random runs and stage sizes.
 
 mod runs;
 mod shape;
 mod truth;
+mod views;
 
 use crate::projection::{SceneCache, Selection, View};
 use crate::scenario;
-use crate::scene::{Mark, NodeLook, NodeStatus, Piece, Size, Stage, StageNeeds, Subject};
+use crate::scene::{
+    Mark, NodeLook, NodeStatus, Piece, Size, Stage, StageNeeds, StageView, Subject,
+};
 use crate::sim::history::{Cursor, History};
 use runs::Dice;
 use serde_json::{Value, json};
@@ -59,30 +62,43 @@ fn seating(history: &History, stage: &Stage) -> impl PartialEq + use<> {
     let holds = |node: usize| {
         stage.nodes[node].replica.is_some() || truth::holds_a_copy(history.world(), node)
     };
+    let follows_holders = stage.nodes.len() > 12 || !stage.is_ring;
     let holders: Vec<bool> =
-        (0..stage.nodes.len()).map(|node| stage.nodes.len() > 12 && holds(node)).collect();
-    (Rc::clone(&history.world().cluster().view.ring), holders)
+        (0..stage.nodes.len()).map(|node| follows_holders && holds(node)).collect();
+    // Many siblings make the graph above the nodes higher.
+    let siblings = if stage.view == StageView::Versions {
+        stage.drawing.buttons.iter().map(|it| Rc::clone(&it.label)).collect()
+    } else {
+        Vec::new()
+    };
+    let pair = stage.drawing.trees.as_ref().map(|it| it.pair);
+    (
+        Rc::clone(&history.world().cluster().view.ring),
+        holders,
+        if siblings.len() > 2 { siblings } else { Vec::new() },
+        pair,
+    )
 }
 
-#[test]
-fn the_marks_agree_with_the_trace_in_random_runs() {
-    let seeds = if std::env::var_os("QUORUMSCOPE_THOROUGH").is_some() { 600 } else { 150 };
-    let mut found: BTreeMap<&str, Vec<String>> = BTreeMap::new();
-    let mut seen = [0; 4];
-    for seed in 0..seeds {
-        let mut dice = Dice::new(seed);
-        let file = runs::file(&mut dice);
-        let mut history = play(&file);
-        let selection = selection(&mut dice);
+/// The faults of many runs, and how often each kind of moment was checked.
+#[derive(Default)]
+struct Survey {
+    faults: BTreeMap<String, Vec<String>>,
+    seen: [u64; 4],
+}
+
+impl Survey {
+    fn check(&mut self, history: &mut History, selection: &Selection, run: &str) {
         let mut cache = SceneCache::default();
         let mut before = None;
         let mut first_steps = BTreeMap::new();
-        for step in (0..=history.edge().0).step_by(1 + history.edge().0 as usize / 60) {
+        let steps = if selection.view == StageView::Ring { 60 } else { 24 };
+        for step in (0..=history.edge().0).step_by(1 + history.edge().0 as usize / steps) {
             history.seek(Cursor(step));
-            let stage = stage_of(&mut cache, &history, &selection);
-            let mut faults = [truth::faults(&history, &stage), shape::faults(&stage)].concat();
+            let stage = stage_of(&mut cache, history, selection);
+            let mut faults = [truth::faults(history, &stage), shape::faults(&stage)].concat();
             let now =
-                (seating(&history, &stage), Vec::from_iter(stage.nodes.iter().map(|it| it.area)));
+                (seating(history, &stage), Vec::from_iter(stage.nodes.iter().map(|it| it.area)));
             if before.is_some_and(|(seating, discs)| now.0 == seating && now.1 != discs) {
                 faults.push("a disc moved");
             }
@@ -96,16 +112,45 @@ fn the_marks_agree_with_the_trace_in_random_runs() {
                 stage.is_partitioned,
                 stage.nodes.iter().any(|it| it.holds.len() == 2),
             ];
-            seen.iter_mut().zip(cases).for_each(|(count, is_case)| *count += u64::from(is_case));
+            self.seen
+                .iter_mut()
+                .zip(cases)
+                .for_each(|(count, is_case)| *count += u64::from(is_case));
         }
         for (fault, step) in first_steps {
-            let place =
-                format!("seed {seed}, step {step}, {:?}, {}", selection.stage, file["cluster"]);
-            found.entry(fault).or_default().push(place);
+            let place = format!(
+                "step {step} on {} x {} of {run}",
+                selection.stage.width / 10,
+                selection.stage.height / 10
+            );
+            self.faults.entry(format!("{:?}: {fault}", selection.view)).or_default().push(place);
         }
     }
-    assert!(found.is_empty(), "{found:#?}");
-    assert!(seen.iter().all(|count| *count > seeds), "the runs are too tame: {seen:?}");
+}
+
+#[test]
+fn the_marks_agree_with_the_trace_in_random_runs() {
+    use StageView::{Gossip, Keys, Load, Quorum, Repair, Ring, Versions};
+    let seeds = if std::env::var_os("QUORUMSCOPE_THOROUGH").is_some() { 600 } else { 150 };
+    let mut survey = Survey::default();
+    for seed in 0..seeds {
+        let mut dice = Dice::new(seed);
+        let mut file = runs::file(&mut dice);
+        let mut history = play(&file);
+        let selection = selection(&mut dice);
+        let name = |file: &Value| format!("seed {seed}, {}", file["cluster"]);
+        let other = [Keys, Repair, Gossip, Load, StageView::History][dice.below(5)];
+        for view in [Ring, Quorum, Versions, other] {
+            survey.check(&mut history, &Selection { view, ..selection.clone() }, &name(&file));
+        }
+        if let Some(cluster) = runs::without_ring(&mut dice, &file["cluster"]) {
+            file["cluster"] = cluster;
+            survey.check(&mut play(&file), &selection, &name(&file));
+        }
+    }
+    let Survey { faults, seen } = survey;
+    assert!(faults.is_empty(), "{faults:#?}");
+    assert!(seen.iter().all(|count| *count > 2 * seeds), "the runs are too tame: {seen:?}");
 }
 
 /// Plays a script on six evenly spaced nodes. B, C and D keep the cart.

@@ -1,0 +1,197 @@
+//! What the views have in common, and what the Versions view says about contexts and clocks.
+
+use crate::app::tests::live::{ALICE, BOB, replicas, request, workbench};
+use crate::app::{
+    ClientMsg, ClusterMsg, FileMsg, LessonMsg, MergeChoice, Model, Msg, ViewMsg, update,
+};
+use crate::scene::{Area, End, Hue, Mark, Role, Size, StageNeeds, StageView};
+
+fn versions(link: &str, width: i32, height: i32) -> Model {
+    let mut model = workbench(link);
+    update(&mut model, ViewMsg::ResizeStage(Size { width, height }));
+    update(&mut model, ViewMsg::ShowView(StageView::Versions));
+    model
+}
+
+fn boxes(model: &Model, wanted: Role) -> Vec<Area> {
+    let area = |mark: &Mark| match mark {
+        Mark::Box { area, role, .. } if *role == wanted.class() => Some(*area),
+        _ => None,
+    };
+    model.scene().stage.drawing.marks().filter_map(area).collect()
+}
+
+/// Returns the versions that a client's pin is stuck into, by the order in which they were written.
+fn pinned(model: &Model, client: &str) -> Vec<usize> {
+    let drawing = &model.scene().stage.drawing;
+    let name = |mark: &Mark| match mark {
+        Mark::Text(label) if label.role == Role::OnSolid.class() && label.text.contains(client) => {
+            Some(label.area)
+        }
+        _ => None,
+    };
+    let parts = boxes(model, Role::Pin);
+    let touching = |others: Vec<Area>| {
+        parts.iter().copied().filter(|it| others.iter().any(|other| other.meets(*it))).collect()
+    };
+    let pin: Vec<Area> = touching(touching(drawing.marks().filter_map(name).collect()));
+    (0..drawing.buttons.len())
+        .filter(|at| pin.iter().any(|it| it.grown(5).meets(drawing.buttons[*at].area)))
+        .collect()
+}
+
+#[test]
+fn pins_follow_the_contexts_through_a_fork_and_a_merge() {
+    for (width, height) in [(3_900, 4_110), (10_960, 6_760)] {
+        let mut model = versions("nodes=3", width, height);
+        let pins = |model: &Model| ["Alice", "Bob"].map(|client| pinned(model, client));
+        request(&mut model, ALICE, ClientMsg::Put);
+        assert_eq!(pins(&model), [vec![0], vec![]]);
+        request(&mut model, BOB, ClientMsg::Get);
+        request(&mut model, ALICE, ClientMsg::Put);
+        assert_eq!(pins(&model), [vec![1], vec![0]]);
+        request(&mut model, BOB, ClientMsg::Put);
+        assert_eq!(pins(&model), [vec![1], vec![2]]);
+        request(&mut model, ALICE, ClientMsg::Get);
+        assert_eq!(pins(&model), [vec![1, 2], vec![2]]);
+        request(&mut model, ALICE, ClientMsg::Merge(MergeChoice::Union));
+        assert_eq!(pins(&model), [vec![3], vec![2]]);
+
+        // Bob's put grows from his sibling, so it stands in the merge's generation.
+        update(&mut model, Msg::Client(BOB, ClientMsg::Put));
+        let merge = model.scene().stage.drawing.buttons[3].area;
+        assert!(
+            matches!(boxes(&model, Role::Ghost)[..], [put] if put.left == merge.left && put.top != merge.top)
+        );
+    }
+}
+
+#[test]
+fn only_a_wrong_clocks_line_slants() {
+    let mut model = versions("preset=cassandra&nodes=3", 8_000, 6_000);
+    update(&mut model, ClusterMsg::SetClock { of: End::Client(ALICE), offset_us: 5_000_000 });
+    for client in [BOB, ALICE, BOB] {
+        request(&mut model, client, ClientMsg::Put);
+    }
+    let slant = |mark: &Mark| {
+        let Mark::Path { path, .. } = mark else { return None };
+        let [_, from, _, to, _] = Vec::from_iter(path.split(['M', 'L', ' ']))[..] else {
+            return None;
+        };
+        Some(from != to)
+    };
+    assert_eq!(
+        Vec::from_iter(model.scene().stage.drawing.marks().filter_map(slant)),
+        [false, true, false]
+    );
+}
+
+#[test]
+fn equal_timestamps_stand_together() {
+    let mut model = versions("preset=cassandra&nodes=3", 8_000, 6_000);
+    for client in [ALICE, BOB] {
+        update(&mut model, ClusterMsg::SetClock { of: End::Client(client), offset_us: 5_000_000 });
+    }
+    update(&mut model, Msg::Client(ALICE, ClientMsg::Put));
+    request(&mut model, BOB, ClientMsg::Put);
+    let scene = model.scene();
+    assert_eq!(scene.stage.drawing.buttons.len(), 2);
+    let stamps = scene
+        .stage
+        .drawing
+        .marks()
+        .filter(|it| matches!(it, Mark::Text(label) if label.text.starts_with("5.0")));
+    assert_eq!(stamps.count(), 1);
+}
+
+#[test]
+fn a_clients_controls_have_one_place_in_every_view() {
+    use StageView::{Gossip, History, Keys, Load, Quorum, Repair, Ring, Versions};
+    for (width, height, least_letters) in
+        [(10_960, 6_760, 0), (7_280, 4_240, 0), (9_340, 5_740, 189)]
+    {
+        let mut first = None;
+        for link in ["workbench", "preset=mysql"] {
+            let mut model = workbench(link);
+            request(&mut model, ALICE, ClientMsg::Put);
+            update(
+                &mut model,
+                ViewMsg::FitStage(
+                    Size { width, height },
+                    StageNeeds { controls: true, least_letters },
+                ),
+            );
+            update(&mut model, ViewMsg::Enlarge(least_letters > 0));
+            for view in [Ring, Quorum, Versions, Keys, Repair, Gossip, Load, History] {
+                update(&mut model, ViewMsg::ShowView(view));
+                let stage = &model.scene().stage;
+                assert!(stage.has_controls, "{link}, {view:?} at {width}");
+                let places: Vec<i32> = stage
+                    .clients
+                    .iter()
+                    .flat_map(|it| [it.area.left, it.area.top, it.area.width])
+                    .collect();
+                let on_ring = first.get_or_insert_with(|| places.clone());
+                assert_eq!(*on_ring, places, "{link}, {view:?} at {width}");
+                assert_eq!(stage.is_ring, view == Ring && link == "workbench");
+            }
+        }
+    }
+}
+
+#[test]
+fn a_context_that_cannot_cover_its_own_write_stays_on_what_was_read() {
+    let mut model = versions("nodes=3", 8_000, 6_000);
+    let alices = model.drafts()[0].coordinator;
+    update(&mut model, Msg::Client(BOB, ClientMsg::ChooseCoordinator(alices)));
+    for (client, message) in [
+        (ALICE, ClientMsg::Put),
+        (BOB, ClientMsg::Get),
+        (ALICE, ClientMsg::Put),
+        (BOB, ClientMsg::Put),
+    ] {
+        request(&mut model, client, message);
+    }
+    assert_eq!(pinned(&model, "Bob"), [0]);
+}
+
+#[test]
+fn every_border_between_two_sides_in_a_row_is_dashed() {
+    let mut model = workbench("nodes=3");
+    update(&mut model, ViewMsg::ShowView(StageView::Quorum));
+    let row = replicas(&model);
+    let groups = vec![vec![End::Node(row[0]), End::Node(row[2])], vec![End::Node(row[1])]];
+    update(&mut model, ClusterMsg::Partition { groups, one_way: false });
+    let scene = model.scene();
+    let mut places = Vec::from_iter(
+        scene.stage.cuts[0].path.split('M').skip(1).map(|dash| dash.split(' ').next()),
+    );
+    places.dedup();
+    assert_eq!(places.len(), 2);
+}
+
+#[test]
+fn a_circle_of_requests_has_all_four_arrows_on_a_phone() {
+    let mut model = Model::new();
+    update(&mut model, ViewMsg::ResizeStage(Size { width: 3_900, height: 2_800 }));
+    update(&mut model, FileMsg::OpenText("practice=consistency&seed=1142".to_owned()));
+    while model.withheld().is_some() {
+        update(&mut model, LessonMsg::Onward);
+    }
+    let drawing = &model.scene().stage.drawing;
+    let marks = drawing
+        .below
+        .iter()
+        .chain(&drawing.above)
+        .filter(|it| it.hue == Hue::Warning)
+        .flat_map(|it| &it.marks);
+    assert_eq!(marks.filter(|it| matches!(it, Mark::Path { role: "solid", .. })).count(), 4);
+}
+
+#[test]
+fn a_client_that_is_cut_off_alone_gets_a_cut() {
+    let mut model = versions("nodes=3", 8_000, 6_000);
+    let groups = vec![vec![End::Client(ALICE)], (0..3).map(End::Node).collect()];
+    update(&mut model, ClusterMsg::Partition { groups, one_way: true });
+    assert!(!model.scene().stage.cuts[0].arrows.is_empty());
+}

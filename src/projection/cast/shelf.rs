@@ -1,0 +1,255 @@
+//! A node's shelf: its carts and its note. Carts wrap, then show what differs, then are counted.
+
+mod fitted;
+
+pub(in crate::projection) use fitted::Shelves;
+
+use super::cart::{CART_LINES_MAX, Chip, ChipStyle};
+use super::note::{self, Remark};
+use super::{GAP_SMALL, TEXT, disc};
+use crate::checked::narrow;
+use crate::projection::facts::{Facts, NodeRow, StoredCart};
+use crate::projection::layout::{Layout, PointF, tenths};
+use crate::projection::route::Route;
+use crate::projection::typeset::{Font, anchored};
+use crate::scene::{Anchor, Area, HeldValue, Mark, Piece, Point, Role, Size, Subject, polyline};
+use crate::text::page::{self, cast as words};
+
+/// In a larger cluster, only nodes with news spell out a name that their disc abbreviates.
+const NAMED_MAX: usize = 12;
+
+/// One way to write a shelf.
+#[derive(Clone, Copy)]
+pub(crate) struct Style {
+    pub chip: ChipStyle,
+    /// More carts than this are counted. With 0, each is a square without words.
+    pub carts: usize,
+    pub note: NoteLength,
+}
+
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) enum NoteLength {
+    Full,
+    /// Only the essential remarks.
+    Brief,
+    /// The disc's and the carts' own looks have to do.
+    Silent,
+}
+
+impl Style {
+    pub const fn brief(self) -> Self {
+        Self { note: NoteLength::Brief, ..self }
+    }
+
+    pub const fn silent(self) -> Self {
+        Self { note: NoteLength::Silent, ..self }
+    }
+
+    pub const fn flat(self) -> Self {
+        Self { chip: ChipStyle { is_flat: true, ..self.chip }, ..self }
+    }
+}
+
+#[derive(Clone, Copy)]
+pub(crate) struct Block {
+    pub size: Size,
+    /// The height within it that should be level with the disc's center.
+    pub level: i32,
+    /// Whether its parts stand side by side, which suits the top and the bottom of the ring.
+    pub is_row: bool,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) enum Flank {
+    Left,
+    Right,
+    Above,
+    Below,
+}
+
+#[derive(Clone, Copy)]
+pub(crate) struct Spot {
+    pub area: Area,
+    pub flank: Flank,
+    pub is_row: bool,
+    /// Whether a reader could doubt which disc it belongs to.
+    pub needs_tether: bool,
+}
+
+pub(in crate::projection) struct Shelf {
+    chips: Vec<Chip>,
+    note: Vec<(String, Role)>,
+    font: Font,
+    gap: i32,
+}
+
+/// Returns true for carts that are never cut to fewer lines.
+pub(crate) fn is_one_short_cart(carts: &[StoredCart]) -> bool {
+    matches!(carts, [only] if only.value.difference.is_empty() && only.value.items.len() <= CART_LINES_MAX)
+}
+
+/// Returns a node's remarks, after its name if the disc has no room for that.
+pub(in crate::projection) fn remarks(layout: &Layout, facts: &Facts, row: &NodeRow) -> Vec<Remark> {
+    let name = &row.glyph.name;
+    let written = disc::name(layout, name, layout.nodes[usize::from(row.glyph.id)], Role::DiscName);
+    let mut remarks = note::remarks(facts, row);
+    let has_news = row.is_holder() || row.coordinates || remarks.iter().any(|it| it.is_essential);
+    if written.is_none() && !has_news {
+        return Vec::new();
+    }
+    if written.is_none_or(|label| label.text != *name)
+        && (has_news || facts.nodes.len() <= NAMED_MAX)
+    {
+        let texts =
+            [120.0, 60.0].map(|room| layout.font(TEXT, 650).fitted_name(name, layout.units(room)));
+        remarks.insert(0, Remark::essential(texts.into(), Role::Keepers));
+    }
+    remarks
+}
+
+/// Where a node's carts differ in more than their versions, each chip says how.
+fn annotated(facts: &Facts, row: &NodeRow, cart: &StoredCart) -> HeldValue {
+    let mut parts: Vec<String> = cart.value.clock.iter().map(|clock| clock.to_string()).collect();
+    if !cart.kept_for.is_empty() && row.has_mixed_carts() {
+        parts.push(words::meant_for(&facts.names(&cart.kept_for)));
+    }
+    if cart.is_old && row.carts.iter().any(|other| !other.is_old) {
+        parts.push(words::OLD.to_owned());
+    }
+    HeldValue {
+        clock: (!parts.is_empty()).then(|| parts.join(words::BETWEEN_NOTES).into()),
+        ..cart.value.clone()
+    }
+}
+
+impl Shelf {
+    /// Returns `None` if the style leaves nothing to show.
+    pub fn of(
+        layout: &Layout,
+        facts: &Facts,
+        row: &NodeRow,
+        remarks: &[Remark],
+        style: Style,
+    ) -> Option<Self> {
+        let carts = &row.carts;
+        let chip = |cart: &StoredCart| {
+            Chip::of(layout, &annotated(facts, row, cart), cart.is_old, style.chip)
+        };
+        let font = layout.font(style.chip.letters.min(TEXT), 650);
+        let mut shelf =
+            Self { chips: Vec::new(), note: Vec::new(), font, gap: layout.units(GAP_SMALL) };
+        if style.carts == 0 {
+            shelf.chips = carts.iter().take(2).map(|cart| chip(cart).swatch(layout)).collect();
+            return Some(shelf);
+        }
+        shelf.chips = carts.iter().take(style.carts).map(chip).collect();
+        let hidden = carts.len() - shelf.chips.len();
+        let more = (hidden > 0)
+            .then(|| Remark::essential(page::more_rows(narrow(hidden), true), Role::Status));
+        let is_said = |remark: &&Remark| match style.note {
+            NoteLength::Full => true,
+            NoteLength::Brief => remark.is_essential,
+            NoteLength::Silent => false,
+        };
+        let remarks = more.iter().chain(remarks.iter().filter(is_said));
+        shelf.note =
+            note::lines(&Vec::from_iter(remarks), font, layout.units(style.chip.width + 8.0));
+        (!shelf.chips.is_empty() || !shelf.note.is_empty()).then_some(shelf)
+    }
+
+    fn pitch(&self) -> i32 {
+        tenths(self.font.size * 1.2)
+    }
+
+    fn carts_size(&self, is_row: bool) -> Size {
+        let mut size = Size::default();
+        for (at, chip) in self.chips.iter().enumerate() {
+            let gap = if at == 0 { 0 } else { self.gap };
+            size = if is_row {
+                Size {
+                    width: size.width + gap + chip.size.width,
+                    height: size.height.max(chip.size.height),
+                }
+            } else {
+                Size {
+                    width: size.width.max(chip.size.width),
+                    height: size.height + gap + chip.size.height,
+                }
+            };
+        }
+        size
+    }
+
+    /// Returns its shapes: with the carts in a column, and if there are several, in a row.
+    pub fn sizes(&self) -> Vec<Block> {
+        let note_width = self.note.iter().map(|(text, _)| self.font.width(text)).max().unwrap_or(0);
+        let note_height = self.pitch() * narrow::<i32>(self.note.len());
+        let block = |is_row| {
+            let carts = self.carts_size(is_row);
+            let gap = if carts.height > 0 && note_height > 0 { self.gap / 2 } else { 0 };
+            let size = Size {
+                width: carts.width.max(note_width),
+                height: carts.height + gap + note_height,
+            };
+            // The carts stay level with the disc when a note comes or goes.
+            Block { size, level: carts.height.max(self.pitch().min(size.height)) / 2, is_row }
+        };
+        [false, true].into_iter().take(self.chips.len().max(1)).map(block).collect()
+    }
+
+    pub fn pieces(&self, layout: &Layout, row: &NodeRow, disc: Area, spot: Spot) -> Vec<Piece> {
+        let Spot { area, flank, is_row, needs_tether } = spot;
+        let anchor = match flank {
+            Flank::Right => Anchor::Start,
+            Flank::Left => Anchor::End,
+            Flank::Above | Flank::Below => Anchor::Middle,
+        };
+        let left = |width: i32| {
+            anchored(anchor, [area.left, area.middle().x - width / 2, area.right() - width])
+        };
+        let carts = self.carts_size(is_row);
+        let note_height = self.pitch() * narrow::<i32>(self.note.len());
+        let (carts_top, note_top) = match flank {
+            Flank::Above => (area.bottom() - carts.height, area.top),
+            _ => (area.top, area.bottom() - note_height),
+        };
+        let mut pieces = Vec::new();
+        let mut next = Point { x: left(carts.width), y: carts_top };
+        for (chip, cart) in self.chips.iter().zip(&row.carts) {
+            let corner = if is_row {
+                Point { y: carts_top, ..next }
+            } else {
+                Point { x: left(chip.size.width), ..next }
+            };
+            let subject =
+                Subject::Cart { write: cart.write.0, is_old: cart.is_old, is_merge: cart.is_merge };
+            let area = chip.area(corner);
+            pieces.push(Piece {
+                subject,
+                area,
+                marks: chip.marks(corner),
+                origin: Some(disc.middle()),
+            });
+            next = Point { x: area.right() + self.gap, y: area.bottom() + self.gap };
+        }
+        for ((text, role), at) in self.note.iter().zip(0..) {
+            let start = Point { x: left(0), y: note_top + self.pitch() * at + self.pitch() / 2 };
+            let label = self.font.label(text, start, anchor, *role);
+            pieces.push(Piece::new(Subject::Note, label.area, vec![Mark::Text(label)]));
+        }
+        let middle = PointF::from(disc.middle());
+        let way_to = |piece: &Piece| Route {
+            from: middle,
+            to: piece.area.grown(self.gap / 2).nearest(disc.middle()).into(),
+        };
+        if needs_tether
+            && let Some(nearest) =
+                pieces.iter_mut().min_by_key(|it| tenths(middle.distance(way_to(it).to)))
+        {
+            let way = way_to(nearest);
+            let start = way.beside(middle, f64::from(disc.width) / 20.0 + layout.scale, 0.0);
+            nearest.marks.push(Role::Tether.path(polyline(&[start.point(), way.to.point()])));
+        }
+        pieces
+    }
+}

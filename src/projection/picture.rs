@@ -1,0 +1,201 @@
+//! One step's picture: a view's own shapes, and the cast on the places that the view gave it.
+
+use super::cast::note::Remark;
+use super::cast::shelf::{Flank, Shelves};
+use super::cast::slots::Slots;
+use super::cast::{arrow, client, disc};
+use super::facts::{Facts, Hop};
+use super::layout::Layout;
+use super::partition::Split;
+use super::views::Backdrop;
+use super::ways::{Arcs, Ways};
+use crate::checked::narrow;
+use crate::dynamo::ids::{Endpoint, NodeId};
+use crate::scene::{
+    Area, Cast, ClientForm, ClientGlyph, Drawing, Headline, KeyMark, Label, Mark, NodeGlyph, Piece,
+    PowerButton,
+};
+use std::rc::Rc;
+
+#[derive(Debug)]
+pub(super) struct Picture {
+    pub setting: Setting,
+    pub drawing: Rc<Drawing>,
+    pub key: Option<Rc<KeyMark>>,
+    pub nodes: Rc<[Rc<NodeGlyph>]>,
+    pub clients: Rc<[Rc<ClientGlyph>]>,
+    pub cast: Rc<Cast>,
+    /// The words around the slots.
+    pub middle: Rc<Vec<Label>>,
+    pub split: Split,
+    /// What a message's label may not cover.
+    pub obstacles: Vec<Area>,
+    /// Replaces the run's headline.
+    pub headline: Option<Headline>,
+}
+
+#[derive(Debug)]
+pub(super) enum Setting {
+    Ring(Rc<Backdrop>),
+    Open(Arcs),
+}
+
+/// What a view other than the ring has laid out and drawn.
+pub(super) struct Arranged {
+    pub layout: Layout,
+    pub drawing: Drawing,
+    pub slots: Slots,
+    /// Additions to the nodes' notes.
+    pub remarks: Vec<(NodeId, Remark)>,
+    /// Whether the shown request's messages leave arrows.
+    pub has_arrows: bool,
+    pub headline: Option<Headline>,
+}
+
+impl Arranged {
+    pub fn new(layout: Layout, drawing: Drawing) -> Self {
+        Self {
+            layout,
+            drawing,
+            slots: Slots::default(),
+            remarks: Vec::new(),
+            has_arrows: false,
+            headline: None,
+        }
+    }
+}
+
+impl Picture {
+    pub fn of(arranged: Arranged, facts: &Rc<Facts>) -> Self {
+        let Arranged { layout, drawing, slots, remarks, has_arrows, headline } = arranged;
+        let arcs = Arcs { layout: Rc::new(layout), facts: Rc::clone(facts) };
+        let layout = &*arcs.layout;
+        let shelves = Shelves { layout, facts, remarks: &remarks }.draw();
+        let mut obstacles = solid_parts(&drawing);
+        obstacles.extend(shelves.iter().flatten().chain(&slots.pieces).map(|it| it.area));
+        obstacles.extend(slots.labels.iter().map(|it| it.area));
+        obstacles.extend(&layout.clients);
+        let power_buttons = power_buttons(layout, &obstacles);
+        obstacles.extend(power_buttons.iter().map(|it| it.area));
+        obstacles.extend(&layout.nodes);
+        let split = Split::behind_nodes(layout, facts, &obstacles);
+        obstacles.extend(split.tag.as_ref().map(|it| it.area));
+        // A client's way crosses the picture, and its card says how the request ended.
+        let is_kept = |hop: &Hop| {
+            has_arrows
+                && (hop.loss.is_some()
+                    || matches!((hop.from, hop.to), (Endpoint::Node(_), Endpoint::Node(_))))
+        };
+        let hops: Vec<Hop> = facts.hops.iter().copied().filter(is_kept).collect();
+        let mut cast = Cast {
+            nodes: Vec::new(),
+            arrows: arrow::draw_all(&arcs, &hops).into(),
+            hub: slots.pieces.into(),
+            power_buttons: power_buttons.into(),
+        };
+        Self {
+            drawing: Rc::new(drawing),
+            key: None,
+            nodes: add_nodes(&mut cast, layout, facts, shelves),
+            clients: clients(layout, facts),
+            cast: Rc::new(cast),
+            middle: Rc::new(slots.labels),
+            split,
+            obstacles,
+            headline,
+            setting: Setting::Open(arcs),
+        }
+    }
+
+    pub fn ways(&self) -> &dyn Ways {
+        match &self.setting {
+            Setting::Ring(ring) => &ring.geometry,
+            Setting::Open(arcs) => arcs,
+        }
+    }
+
+    pub fn layout(&self) -> &Layout {
+        self.ways().layout()
+    }
+
+    pub fn ring(&self) -> Option<&Backdrop> {
+        if let Setting::Ring(ring) = &self.setting { Some(ring) } else { None }
+    }
+}
+
+/// Adds each disc and its shelf to the cast, and returns the nodes' glyphs.
+pub(super) fn add_nodes(
+    cast: &mut Cast,
+    layout: &Layout,
+    facts: &Facts,
+    shelves: Vec<Vec<Piece>>,
+) -> Rc<[Rc<NodeGlyph>]> {
+    let mut nodes = Vec::new();
+    for ((row, area), shelf) in facts.nodes.iter().zip(&layout.nodes).zip(shelves) {
+        let mut pieces = disc::pieces(layout, *area, row);
+        pieces.extend(shelf);
+        nodes.push(row.drawn(*area, pieces.iter().flat_map(|piece| piece.marks.clone()).collect()));
+        cast.nodes.push(pieces.into());
+    }
+    nodes.into()
+}
+
+fn clients(layout: &Layout, facts: &Facts) -> Rc<[Rc<ClientGlyph>]> {
+    let scaled = Layout { scale: layout.client_scale(), ..layout.clone() };
+    let mut glyphs = Vec::new();
+    for (row, room) in facts.clients.iter().zip(&layout.clients) {
+        let (area, marks) = if layout.has_controls() && glyphs.len() == layout.named_clients() {
+            client::draw(layout, facts, row, *room, ClientForm::Row)
+        } else {
+            client::draw(&scaled, facts, row, *room, layout.client_form)
+        };
+        glyphs.push(row.drawn(area, marks));
+    }
+    glyphs.into()
+}
+
+/// Puts a button beside each disc that has room for one. Nodes without a stall get one only if all nodes do.
+fn power_buttons(layout: &Layout, taken: &[Area]) -> Vec<PowerButton> {
+    let mut buttons = Vec::new();
+    if !layout.is_desk {
+        return buttons;
+    }
+    let mut is_crowded = false;
+    for (node, own) in layout.nodes.iter().enumerate() {
+        let is_right = layout.is_circle && own.left > layout.center.point().x;
+        let area = disc::power_button(layout, *own, if is_right { 0.25 } else { 0.75 });
+        // Between close neighbors, it would be unclear whose button it is.
+        let is_unclear = layout.nodes.iter().any(|other| {
+            other != own
+                && other.meets(Area::around(area.middle(), area.width * 3 / 2, area.height))
+        });
+        // Beside another node's carts, too.
+        let is_foreign = layout.stalls[node]
+            .is_some_and(|it| it.flank == Flank::Right && area.middle().x < it.ground.left);
+        let is_free = !is_foreign
+            && layout.stage().contains(area)
+            && !taken.iter().any(|other| other.meets(area.grown(-area.width / 8)));
+        if is_free && !is_unclear && f64::from(own.width) >= 10.0 * disc::TARGET {
+            buttons.push(PowerButton { node: narrow(node), area });
+        } else {
+            is_crowded = true;
+        }
+    }
+    buttons.retain(|it| !is_crowded || layout.stalls[usize::from(it.node)].is_some());
+    buttons
+}
+
+/// Returns the parts of a view that nothing may cover: its texts, its buttons and its upper boxes.
+fn solid_parts(drawing: &Drawing) -> Vec<Area> {
+    let mut parts: Vec<Area> = drawing.buttons.iter().map(|button| button.area).collect();
+    for (shapes, is_above) in [(&drawing.below, false), (&drawing.above, true)] {
+        for mark in shapes.iter().flat_map(|shape| &shape.marks) {
+            match mark {
+                Mark::Text(label) => parts.push(label.area),
+                Mark::Box { area, .. } if is_above => parts.push(*area),
+                Mark::Box { .. } | Mark::Path { .. } => {}
+            }
+        }
+    }
+    parts
+}

@@ -1,0 +1,81 @@
+//! Stands the cluster below a picture, so that no message crosses it: the clients, room for messages, and the nodes
+//! in a row. Sizes are in unscaled CSS pixels.
+
+use super::Moment;
+use crate::projection::block::{ALL, Block};
+use crate::projection::cast::shelf::{Flank, Shelves};
+use crate::projection::facts::{Facts, stored};
+use crate::projection::layout::{Layout, Rank, STALL_WITH_BUTTON, Strip};
+use crate::scene::Area;
+
+/// A projector's stalls don't grow, so they have room for three lines from the start.
+const PROJECTED_SHELF: f64 = 47.0;
+const DISC: f64 = 28.0;
+/// A narrower column has its carts below the disc.
+const BESIDE_MIN: f64 = 112.0;
+
+#[derive(Clone, Copy)]
+struct Detail {
+    strip: Strip,
+    headroom: f64,
+    shelf: f64,
+    /// The height that the picture must keep.
+    picture: f64,
+}
+
+const DETAILS: [Detail; 5] = [
+    Detail { strip: Strip::Left, headroom: 40.0, shelf: 66.0, picture: 270.0 },
+    Detail { strip: Strip::Short, headroom: 32.0, shelf: 64.0, picture: 260.0 },
+    Detail { strip: Strip::Line, headroom: 28.0, shelf: 64.0, picture: 220.0 },
+    Detail { strip: Strip::Line, headroom: 20.0, shelf: 52.0, picture: 196.0 },
+    Detail { strip: Strip::Line, headroom: 16.0, shelf: 38.0, picture: 0.0 },
+];
+
+/// Returns the layout, and the area left for the picture. `least` gives the picture's least height for a width.
+pub(super) fn place(
+    moment: Moment<'_>,
+    facts: &Facts,
+    stage: &Layout,
+    least: &dyn Fn(f64) -> f64,
+) -> Option<(Layout, Area)> {
+    let holders = stored::holders(moment, facts);
+    let (mut layout, picture) = stage.fit(&DETAILS, 3, |layout, detail| {
+        let whole = layout.region;
+        layout.seat_clients(detail.strip)?;
+        let strip = layout.region.top - whole.top;
+        layout.region = Area { top: whole.top, height: whole.height, ..layout.region };
+        let room = layout.region.width;
+        let mut rank = Rank::of(layout, &holders);
+        let least = least(layout.unscaled(room)).max(detail.picture);
+        let [gap, disc, headroom, shelf, least] =
+            [4.0, DISC, detail.headroom, detail.shelf, least].map(|it| layout.units(it));
+        let shelf = if layout.is_large { shelf.max(layout.units(PROJECTED_SHELF)) } else { shelf };
+        let beside =
+            if layout.is_desk && !layout.is_large { STALL_WITH_BUTTON } else { BESIDE_MIN };
+        let (flank, height) = if rank.pitch >= layout.units(beside) {
+            (Flank::Right, shelf)
+        } else {
+            (Flank::Below, disc + gap + shelf)
+        };
+        let [mut picture, mut clients, mut row] = [Area::default(); 3];
+        let rows = vec![
+            Block::leaf(0..=ALL, least..=ALL).at(&mut picture),
+            Block::line(gap / 2),
+            Block::line(strip).at(&mut clients),
+            rank.above.block(room, gap..=9 * gap, gap),
+            Block::line(headroom),
+            Block::line(height).at(&mut row),
+        ];
+        layout.arrange(Block::column(0, rows))?;
+        layout.headroom = headroom;
+        rank.seat(layout, row, disc, flank);
+        if strip > 0 {
+            let first = layout.first_plain_client();
+            layout.clients[first..].iter_mut().for_each(|card| card.top += clients.top - whole.top);
+        }
+        (rank.pitch >= gap).then_some(picture)
+    })?;
+    let lacking = Shelves { layout: &layout, facts, remarks: &[] }.lacking_height();
+    layout.deepen_stalls(lacking);
+    Some((layout, picture))
+}

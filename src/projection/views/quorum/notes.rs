@@ -1,0 +1,60 @@
+//! What the Quorum view adds to a node's note.
+
+use super::band::{Answer, Band, Bands};
+use super::verdict::values;
+use crate::dynamo::ids::NodeId;
+use crate::projection::cast::note::Remark;
+use crate::projection::facts::{Facts, stored};
+use crate::projection::views::Moment;
+use crate::scene::Role;
+use crate::text::page::quorum as words;
+
+pub(super) fn remarks(
+    moment: Moment<'_>,
+    facts: &Facts,
+    bands: &Bands<'_>,
+    row: &[NodeId],
+) -> Vec<(NodeId, Remark)> {
+    let mut remarks = Vec::new();
+    let read = if bands.is_read_first() { None } else { bands.read.as_ref() };
+    for &node in row {
+        let mut add = |remark| remarks.push((node, remark));
+        let own = facts.row(node);
+        if read.is_some() && bands.shared().any(|member| member.replica.holder == node) {
+            add(Remark::essential(words::in_both(), Role::Keepers));
+        }
+        // In a small cluster, a replica can also stand in for another.
+        let answers =
+            |band: &Band<'_>| band.members.iter().filter(|it| it.replica.holder == node).count();
+        if let Some(times @ 2..) = bands.both().map(answers).max() {
+            add(Remark::essential(words::counted_times(times), Role::StatusWarning));
+        }
+        let stood_in =
+            bands.both().filter_map(|band| band.member(node)).find(|it| it.replica.is_stand_in());
+        match stood_in.map(|it| it.replica.primary) {
+            Some(primary)
+                if own.keeps_for.contains(&primary) || own.asked_for.contains(&primary) => {}
+            Some(primary) => {
+                add(Remark::optional(words::stood_in(facts.name(primary)), Role::StatusWarning))
+            }
+            None if facts.replicas.contains(&node)
+                || own.is_holder()
+                || !own.asked_for.is_empty() => {}
+            None => add(Remark::optional(words::not_a_replica(), Role::Status)),
+        }
+        match read.and_then(|it| it.member(node)).map(|it| it.answer) {
+            Some(Answer::Digest) => add(Remark::optional(words::sent_digest(), Role::Keepers)),
+            // A repair may have changed the copy since, so say what the read got from it.
+            Some(Answer::Copy(sent)) => {
+                let copies = stored::copies(moment.history.world(), node, moment.key.id);
+                if copies.iter().all(|now| values(Some(now)) != values(sent))
+                    && (sent.is_some() || !copies.is_empty())
+                {
+                    add(Remark::essential(words::sent(&values(sent)), Role::Keepers));
+                }
+            }
+            None => {}
+        }
+    }
+    remarks
+}
