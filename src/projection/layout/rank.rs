@@ -9,7 +9,7 @@ use crate::projection::cast::{GAP, GAP_SMALL};
 use crate::scene::{Area, Point};
 
 /// The other nodes leave the row rather than make a holder's column much narrower than the first of these.
-const COLUMN_MIN: f64 = 72.0;
+const COLUMN_MIN: f64 = 75.0;
 const COLUMN_MAX: f64 = 190.0;
 /// The column of a node that holds nothing, and what a power button adds to it.
 const NARROW: f64 = 33.0;

@@ -12,7 +12,8 @@ use crate::scene::Area;
 const PROJECTED_SHELF: f64 = 47.0;
 const DISC: f64 = 28.0;
 /// A narrower column has its carts below the disc.
-const BESIDE_MIN: f64 = 112.0;
+const BESIDE_MIN: f64 = 114.0;
+const PROJECTED_BESIDE_MIN: f64 = 122.0;
 
 #[derive(Clone, Copy)]
 struct Detail {
@@ -50,8 +51,13 @@ pub(super) fn place(
         let [gap, disc, headroom, shelf, least] =
             [4.0, DISC, detail.headroom, detail.shelf, least].map(|it| layout.units(it));
         let shelf = if layout.is_large { shelf.max(layout.units(PROJECTED_SHELF)) } else { shelf };
-        let beside =
-            if layout.is_desk && !layout.is_large { STALL_WITH_BUTTON } else { BESIDE_MIN };
+        let beside = if layout.is_large {
+            PROJECTED_BESIDE_MIN
+        } else if layout.is_desk {
+            STALL_WITH_BUTTON
+        } else {
+            BESIDE_MIN
+        };
         let (flank, height) = if rank.pitch >= layout.units(beside) {
             (Flank::Right, shelf)
         } else {

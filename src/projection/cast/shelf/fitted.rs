@@ -90,8 +90,18 @@ impl Shelves<'_> {
         remarks.retain(|it| it.texts.iter().any(|text| smallest.width(text) <= room));
         for (at, style) in styles(row, layout.unscaled(room)).into_iter().enumerate().skip(first) {
             let shelf = Shelf::of(layout, facts, row, &remarks, style)?;
+            // A long item takes the stall's margins rather than be left out.
+            let may_overhang =
+                stall.flank == Flank::Below && at + 1 >= TYPE_SIZES && !style.chip.is_flat;
+            let most = |block: &Block| {
+                if may_overhang && !block.is_row {
+                    room.max(stall.ground.width - layout.units(2.0))
+                } else {
+                    room
+                }
+            };
             if let Some(block) =
-                shelf.sizes().into_iter().find(|it| it.size.width <= room && accepts(at, *it))
+                shelf.sizes().into_iter().find(|it| it.size.width <= most(it) && accepts(at, *it))
             {
                 return Some(Candidate { style: at, shelf, block });
             }
