@@ -64,5 +64,17 @@ for (const [index, { screen, ticks, reducedMotion = null }] of MANNERS.entries()
     writeFileSync(join(folder, `${index}-${start}.profile`), Buffer.from(profile.split(',')));
   }
 }
+// A resize with messages in flight gives their layer two reasons to render, and Yew drops one of them.
+await page.setViewportSize(SCREENS.desk);
+await page.emulateMedia({ reducedMotion: null });
+await page.goto(pageAddress());
+await page.locator('[data-boot]').waitFor({ state: 'detached' });
+await page.evaluate(() => document.querySelector('[data-testid=node-1]').click());
+for (const size of ODD_SIZES) {
+  await page.setViewportSize(size);
+  await page.evaluate(() => window.advance(2));
+}
+if ((await page.locator('.flight').count()) === 0) throw new Error('no message was in flight during the resizes');
+writeFileSync(join(folder, 'resized.profile'), Buffer.from((await page.evaluate(readProfile)).split(',')));
 writeFileSync(join(folder, 'pictures.html'), await firstPictures(browser));
 await browser.close();
