@@ -190,6 +190,7 @@ pub(super) struct VerdictClaim {
     /// The key's initial value, if specified. `Some(None)` means it had no value.
     pub initial: Option<Option<dynamo::value::Value>>,
     pub linearizable: Option<bool>,
+    pub sequential: Option<bool>,
     pub regular: Option<bool>,
     pub stale_reads: Option<Amount>,
     pub lost_acknowledged_writes: Option<Amount>,
@@ -199,6 +200,7 @@ pub(super) struct VerdictClaim {
 impl VerdictClaim {
     pub fn can_fail(&self) -> bool {
         self.linearizable.is_some()
+            || self.sequential.is_some()
             || self.regular.is_some()
             || self.stale_reads.is_some()
             || self.lost_acknowledged_writes.is_some()

@@ -186,17 +186,21 @@ fn verdict(scope: &mut Scope<'_>, given: &Verdict, place: &Place<'_>) -> Option<
         let initial = initial.as_ref();
         initial.map(|given| value(given, &place.field("initial"), scope.problems))
     });
+    if given.sequential.is_some() && given.initial.is_some() {
+        scope.error(place, "\"sequential\" starts from the seeded value; remove \"initial\"");
+    }
     let lost = given.lost_acknowledged_writes;
     let verdict = VerdictClaim {
         initial,
         linearizable: given.linearizable,
+        sequential: given.sequential,
         regular: given.regular,
         stale_reads: amount(scope, given.stale_reads, &place.field("stale_reads")),
         lost_acknowledged_writes: amount(scope, lost, &place.field("lost_acknowledged_writes")),
         lost_updates: amount(scope, given.lost_updates, &place.field("lost_updates")),
     };
     if !verdict.can_fail() {
-        let sentence = "this checks nothing; add at least one of linearizable, regular, \
+        let sentence = "this checks nothing; add at least one of linearizable, sequential, regular, \
             stale_reads, lost_acknowledged_writes, lost_updates";
         scope.error(place, sentence);
         return None;

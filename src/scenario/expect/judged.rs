@@ -3,6 +3,7 @@
 use super::Observed;
 use super::comparison::FieldComparison;
 use super::operations::described;
+use crate::check::consistency::{Consistency, RunHistory, Unfit};
 use crate::check::{OperationId, SessionGuarantees, Verdict};
 use crate::dynamo::ids::{ClientId, OpId};
 use crate::scenario::format::{Amount, Session};
@@ -10,6 +11,27 @@ use crate::sim::ledger::OpRecord;
 
 pub(super) const NO_REGISTER: &str = "this only applies to plain values; for a set or a counter, check \
     stale_reads and lost_acknowledged_writes in a verdict";
+
+/// Judges one key with the checker behind the History view.
+pub(super) fn sequential(
+    run: Observed<'_>,
+    key: &str,
+    expected: bool,
+    comparison: &mut FieldComparison,
+) {
+    let id = run.world().names().key_or_unused(key).id;
+    let rungs = RunHistory::of(run.history(), &|it| it == id, None).rungs;
+    match rungs.map(|rungs| rungs[Consistency::Sequential as usize].holds()) {
+        Ok(Some(holds)) => comparison.of("sequential", &holds, Some(&expected)),
+        Ok(None) | Err(Unfit::TooLong) => {
+            comparison.leave_undecided(true);
+            comparison.fail("sequential isn't decided: there are too many orders to try");
+        }
+        Err(_) => {
+            comparison.fail("sequential doesn't apply: the key doesn't act as one plain value")
+        }
+    }
+}
 
 pub(super) fn session(
     run: Observed<'_>,

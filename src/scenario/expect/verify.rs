@@ -187,6 +187,9 @@ fn verdict(run: Observed<'_>, key: &str, claim: &VerdictClaim, comparison: &mut 
     }
     let linearizable = verdict.linearizability.holds();
     comparison.of("linearizable", &linearizable, claim.linearizable.as_ref());
+    if let Some(expected) = claim.sequential {
+        judged::sequential(run, key, expected, comparison);
+    }
     comparison.of("regular", &verdict.regularity.holds(), claim.regular.as_ref());
     comparison.amount("stale_reads", counts.stale_reads.into(), claim.stale_reads);
     let lost = counts.lost_acknowledged_writes.into();

@@ -278,6 +278,8 @@ pub struct Verdict {
     pub initial: Option<Nullable<Value>>,
     /// Whether the key's history is linearizable.
     pub linearizable: Option<bool>,
+    /// Whether the key's history is sequentially consistent. Fails either way if a read returned siblings.
+    pub sequential: Option<bool>,
     /// Whether every read returned the latest completed write or a concurrent one.
     pub regular: Option<bool>,
     /// The number of reads that missed an acknowledged write.
