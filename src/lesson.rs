@@ -22,8 +22,12 @@ mod consistency;
 mod estimate;
 mod keys;
 mod predict;
+mod press;
 mod puzzle;
+mod recap;
 mod run;
+mod shows;
+mod stop;
 mod table;
 mod text;
 mod traffic;
@@ -35,15 +39,19 @@ pub use check::check;
 pub use compile::parse;
 pub use estimate::Estimate;
 pub use predict::{Choice, Prediction};
+pub(crate) use press::Press;
 pub use puzzle::{Judgment, Missing};
 pub(crate) use puzzle::{Rule, TestCase, move_of};
+pub(crate) use recap::Recap;
 pub use run::LessonRun;
 /// A backward-compatible alias for [`LessonRun`].
 pub use run::LessonRun as Stand;
+pub(crate) use stop::DecidingMessage;
 pub use text::Text;
 
 use crate::dynamo::ids::{ClientId, NodeId};
 use crate::scenario::format::MoveWord;
+use crate::scenario::format::ShowWord;
 use crate::scenario::{self, Claims, OpIndex, Scenario, Script};
 use crate::stage_view::{Chart, RungWord, StageView};
 use answer::Measure;
@@ -65,6 +73,7 @@ pub struct Lesson {
     puzzle: Option<Puzzle>,
     point: Option<Text>,
     pub(crate) table: Option<table::Table>,
+    pub(crate) recap: Option<Recap>,
     /// Whether the Load view shows the run's twin with one leader.
     has_twin: bool,
     /// Whether the seed was overridden. If so, checks ignore the parts marked `fixed_seed`.
@@ -80,6 +89,12 @@ pub struct Step {
     chart: Option<Chart>,
     rungs: Option<Vec<RungWord>>,
     keys: StepKeys,
+    shows: Option<Vec<ShowWord>>,
+    pub(crate) press: Option<Press>,
+    pub(crate) stop: Option<stop::Stop>,
+    pub(crate) is_twist: bool,
+    /// The name of a lesson to link to.
+    pub(crate) see: Option<String>,
     /// The things to highlight.
     pub look: Vec<Look>,
     /// Speaker notes.
@@ -175,7 +190,9 @@ pub struct Puzzle {
     names: Vec<String>,
     /// The author's feedback for each expectation. If empty, the checkers' messages are used.
     pub(crate) not_yet: Vec<Text>,
-    near_misses: Vec<Script>,
+    pub(crate) near_misses: Vec<Script>,
+    mistakes: Vec<puzzle::Mistake>,
+    shows: Vec<ShowWord>,
 }
 
 /// Something that a step highlights.
@@ -233,17 +250,6 @@ impl Lesson {
     /// Returns what to remember, for the last screen.
     pub(crate) fn point(&self) -> Option<&Text> {
         self.point.as_ref()
-    }
-
-    /// Returns true if a step up to index `part` uses `word`.
-    pub(crate) fn has_said(&self, word: &str, part: usize) -> bool {
-        self.steps.iter().take(part + 1).any(|step| {
-            let asks = match &step.act {
-                Act::Ask(Question { text, .. }) | Act::You(Task { text, .. }) => Some(text),
-                Act::Tell | Act::Do(_) => None,
-            };
-            step.say.iter().chain(asks).chain(&step.after).any(|text| text.has_word(word))
-        })
     }
 
     /// Replaces the random seed.

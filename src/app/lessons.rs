@@ -9,6 +9,7 @@ mod detour;
 mod first_key;
 mod focus;
 mod hand_in;
+mod hold;
 pub(crate) mod homework;
 mod kept;
 mod lecture;
@@ -16,7 +17,9 @@ mod light;
 mod offer;
 mod open;
 mod pace;
+mod pad;
 mod panels;
+mod perform;
 pub(crate) mod plan;
 mod practice;
 mod puzzle;
@@ -81,6 +84,10 @@ impl Model {
 
     pub fn is_in_lesson(&self) -> bool {
         self.lessons.tab == Tab::Lessons && self.lessons.open.is_some()
+    }
+
+    fn shown_lesson(&self) -> Option<&OpenLesson> {
+        if self.is_in_lesson() { self.lessons.open.as_deref() } else { None }
     }
 
     pub(crate) fn has_shelved_lesson(&self) -> bool {

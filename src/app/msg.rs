@@ -343,6 +343,7 @@ pub enum LessonMsg {
     Back,
     /// Restarts the current step.
     Again,
+    SkipTwist,
     /// Continues in the workbench with a copy of the run.
     GoFreely,
     /// Turns speaker mode (notes and audience votes) on or off.

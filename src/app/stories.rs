@@ -2,3 +2,5 @@
 
 mod first_minute;
 mod scene;
+
+pub(in crate::app) use scene::own_cues;

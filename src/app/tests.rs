@@ -10,6 +10,7 @@ mod claims;
 mod conflicts;
 mod coordinators;
 mod copies;
+mod course;
 mod focus;
 mod history;
 mod lecture;

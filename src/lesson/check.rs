@@ -46,6 +46,14 @@ impl Lesson {
                 let performance = run.play(self, setup);
                 inspection.performed(&performance, setup, &run, place, "setup");
             }
+            if let Some(stop) = &step.stop
+                && step
+                    .script()
+                    .and_then(|script| stop.find(self, script, &run.moment(self)))
+                    .is_none()
+            {
+                inspection.fault(&place.field("stop"), "no such message flies while this step plays; check \"from\", \"to\" and \"op\"");
+            }
             match &step.act {
                 Act::Tell => {}
                 Act::Do(script) => {
@@ -63,6 +71,11 @@ impl Lesson {
             && !(is_reseeded && puzzle.fixed_seed.is_some())
         {
             inspection.solve(self, puzzle, &place.field("puzzle"));
+        }
+        if let Some(recap) = &self.recap {
+            let mut run = self.beginning();
+            let performance = run.play(self, &recap.setup);
+            inspection.performed(&performance, &recap.setup, &run, &place.field("recap"), "setup");
         }
         inspection.faults
     }

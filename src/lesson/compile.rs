@@ -4,9 +4,11 @@ mod measure;
 mod puzzle;
 
 use super::keys::StepKeys;
+use super::stop::Stop;
 use super::table;
 use super::text::Text;
 use super::{Act, Lesson, Look, Other, OtherSource, Puzzle, Question, Step, Task};
+use super::{Press, Recap};
 use crate::checked::saturate;
 use crate::dynamo::ids::Endpoint;
 use crate::limits::{LESSON_HIGHLIGHTS_MAX, LESSON_MINUTES_MAX};
@@ -33,7 +35,8 @@ pub fn parse(text: &str) -> Result<Lesson, Problem> {
 pub(super) fn read(text: &str) -> Result<(Option<Lesson>, Vec<Problem>), Problem> {
     let (scenario, lesson, problems) = scenario::read_lesson(text, compile)?;
     let lesson = lesson.flatten().map(|told| {
-        let LessonBody { question, minutes, needs, steps, puzzle, point, table, has_twin } = told;
+        let LessonBody { question, minutes, needs, steps, puzzle, point, table, recap, has_twin } =
+            told;
         Lesson {
             scenario,
             question,
@@ -43,6 +46,7 @@ pub(super) fn read(text: &str) -> Result<(Option<Lesson>, Vec<Problem>), Problem
             puzzle,
             point,
             table,
+            recap,
             has_twin,
             is_reseeded: false,
         }
@@ -59,6 +63,7 @@ struct LessonBody {
     puzzle: Option<Puzzle>,
     point: Option<Text>,
     table: Option<table::Table>,
+    recap: Option<Recap>,
     has_twin: bool,
 }
 
@@ -70,6 +75,8 @@ fn compile(scope: &mut Scope<'_>, parts: LessonParts<'_>) -> Option<LessonBody> 
     // The point follows the puzzle's run, so it can't see the steps either.
     let point = parts.head.as_ref().and_then(|head| head.point.as_deref());
     let point = point.map(|text| Text::brief(text, scope, &place.field("point")));
+    let recap = parts.head.as_ref().and_then(|head| head.recap.as_ref());
+    let recap = recap.map(|given| Recap::compile(scope, given, &place.field("recap")));
     let all = &place.field("steps");
     let mut steps = Vec::with_capacity(parts.steps.len());
     for (at, step) in parts.steps.iter().enumerate() {
@@ -100,6 +107,7 @@ fn compile(scope: &mut Scope<'_>, parts: LessonParts<'_>) -> Option<LessonBody> 
         puzzle,
         point,
         table,
+        recap,
     })
 }
 
@@ -123,11 +131,6 @@ fn step(
     let note = note.map(|note| Text::read(note, scope, &place.field("note")));
     // The `if` steps of wrong answers run before `do`, so compile them first.
     let others = given.others.as_deref().unwrap_or_default();
-    if given.others.is_some() && others.is_empty() {
-        let sentence = "a question needs a wrong answer, such as {\"answer\": \"unavailable\", \
-                        \"because\": \"One node is down.\"}";
-        scope.error(&place.field("others"), sentence);
-    }
     let changed = others.iter().enumerate().map(|(at, other)| {
         let place = &place.field("others");
         changed(scope, other, &place.item(at))
@@ -141,26 +144,17 @@ fn step(
             Some(scope.played_until(script, play.as_ref(), &place.field("play")))
         }
     };
+    let press = if given.press == Some(true) {
+        Press::compile(scope, script.as_ref(), &place.field("press"))
+    } else {
+        None
+    };
     let look = look(scope, given.look.as_deref().unwrap_or_default(), &place.field("look"));
     let act = match (asked, you) {
         (Some(text), _) => {
             let script = script.unwrap_or_else(|| scope.script(&[], place));
             let measure = measure(scope, given.measure.as_ref()?, &place.field("measure"))?;
-            let mut wrong = Vec::with_capacity(others.len());
-            for (at, (other, changed)) in others.iter().zip(changed).enumerate() {
-                let place = place.field("others");
-                let place = &place.item(at);
-                let because = Text::brief(&other.because, scope, &place.field("because"));
-                let source = match (changed, &other.answer) {
-                    (Some(script), _) => Some(OtherSource::Changed(script)),
-                    (None, Some(given)) => {
-                        let answer = literal(scope, &measure, given, &place.field("answer"));
-                        answer.map(OtherSource::Given)
-                    }
-                    (None, None) => None,
-                };
-                wrong.extend(source.map(|source| Other { source, because }));
-            }
+            let wrong = wrong_answers(scope, &measure, others, changed, place);
             let number = saturate::<u16>(number);
             Act::Ask(Question { text, script, measure, others: wrong, number })
         }
@@ -169,12 +163,51 @@ fn step(
     };
     let after = given.after.as_deref();
     let after = after.map(|text| Text::brief(text, scope, &place.field("after")));
-    let (view, chart, fixed_seed) = (given.view, given.chart, given.fixed_seed.clone());
-    let (keys, rungs) = (StepKeys::compile(scope, given, place), given.rungs.clone());
-    Some(
-        Step { say, view, chart, rungs, keys, look, note, setup, act, after, fixed_seed }
-            .reading_its_keys(),
-    )
+    let step = Step {
+        say,
+        view: given.view,
+        chart: given.chart,
+        rungs: given.rungs.clone(),
+        keys: StepKeys::compile(scope, given, place),
+        shows: given.shows.clone(),
+        press,
+        stop: given.stop.as_ref().map(|stop| Stop::compile(scope, stop, &place.field("stop"))),
+        is_twist: given.twist == Some(true),
+        see: given.see.clone(),
+        look,
+        note,
+        setup,
+        act,
+        after,
+        fixed_seed: given.fixed_seed.clone(),
+    };
+    Some(step.reading_its_keys())
+}
+
+/// `changed` has the compiled `if` steps of each answer.
+fn wrong_answers(
+    scope: &mut Scope<'_>,
+    measure: &super::Measure,
+    others: &[OtherAnswer],
+    changed: Vec<Option<Script>>,
+    place: &Place<'_>,
+) -> Vec<Other> {
+    let mut wrong = Vec::with_capacity(others.len());
+    for (at, (other, changed)) in others.iter().zip(changed).enumerate() {
+        let place = place.field("others");
+        let place = &place.item(at);
+        let because = Text::brief(&other.because, scope, &place.field("because"));
+        let source = match (changed, &other.answer) {
+            (Some(script), _) => Some(OtherSource::Changed(script)),
+            (None, Some(given)) => {
+                let answer = literal(scope, measure, given, &place.field("answer"));
+                answer.map(OtherSource::Given)
+            }
+            (None, None) => None,
+        };
+        wrong.extend(source.map(|source| Other { source, because }));
+    }
+    wrong
 }
 
 /// Compiles a step that asks the learner to act.
@@ -244,6 +277,11 @@ fn check_field_combinations(scope: &mut Scope<'_>, given: &LessonStep, place: &P
             let sentence = format!("\"{head}\" also needs \"{name}\": {}", needed_for(name));
             scope.error(&place.field(head), sentence);
         }
+    }
+    if others.as_ref().is_some_and(Vec::is_empty) {
+        let sentence = "a question needs a wrong answer, such as {\"answer\": \"unavailable\", \
+                        \"because\": \"One node is down.\"}";
+        scope.error(&place.field("others"), sentence);
     }
     if is_acted && (script.is_some() || given.play.is_some()) {
         let sentence = "the learner acts in this step; move scripted actions to a separate step";

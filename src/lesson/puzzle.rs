@@ -5,6 +5,7 @@ use super::{Lesson, Puzzle};
 use crate::dynamo::crdt::Update;
 use crate::dynamo::policy::Knob;
 use crate::dynamo::value::Value;
+use crate::scenario::Claims;
 use crate::scenario::format::{Amount, Bounds, MoveWord};
 use crate::scenario::{Moment, Script};
 use crate::sim::command::{ClientOp, Command};
@@ -28,6 +29,15 @@ pub struct Missing {
     pub told: Option<String>,
     /// Its place among the puzzle's expectations.
     pub(crate) index: usize,
+    /// Whether `told` is about this very attempt.
+    pub(crate) is_mistake: bool,
+}
+
+/// A wrong idea, and why it fails.
+#[derive(Clone, Debug)]
+pub(super) struct Mistake {
+    pub signs: Claims,
+    pub say: super::Text,
 }
 
 /// A setting that a puzzle can offer.
@@ -72,9 +82,10 @@ impl Puzzle {
         let findings = moment.findings(&self.expect);
         let has_names = findings.len() == self.names.len();
         let failed = findings.into_iter().enumerate().filter(|(_, finding)| !finding.held);
-        let still: Vec<Missing> = failed
+        let mut still: Vec<Missing> = failed
             .map(|(at, finding)| Missing {
                 index: at,
+                is_mistake: false,
                 found: match self.names.get(at).filter(|_| has_names) {
                     Some(name) => format!("{name}: {}", finding.found),
                     None => finding.found,
@@ -82,6 +93,13 @@ impl Puzzle {
                 told: self.not_yet.get(at).map(|sentence| sentence.fill(moment)),
             })
             .collect();
+        let was_made = |it: &&Mistake| moment.findings(&it.signs).iter().all(|sign| sign.held);
+        if let Some(first) = still.first_mut()
+            && let Some(mistake) = self.mistakes.iter().find(was_made)
+        {
+            first.told = Some(mistake.say.fill(moment));
+            first.is_mistake = true;
+        }
         Judgment { is_solved: still.is_empty(), still }
     }
 

@@ -4,8 +4,11 @@ use super::answer::Measure;
 use super::consistency::HistoryMeasure;
 use super::{Act, Lesson, Look, Question, Step};
 use crate::check::consistency::{Consistency, Judged, LADDER};
+use crate::dynamo::ids::NodeId;
 use crate::scenario::Script;
 use crate::scenario::format::TrafficWord;
+use crate::sim::ledger::Ledger;
+use crate::sort::Sorted;
 use crate::stage_view::{Chart, RungWord, StageView};
 use std::rc::Rc;
 
@@ -40,6 +43,22 @@ impl Lesson {
         view.unwrap_or_default()
     }
 
+    /// Returns the nodes that store or answer anything in the steps, if a step draws them in a row.
+    pub(crate) fn holders(&self) -> Vec<NodeId> {
+        let has_row = |part| matches!(self.view(part), StageView::Quorum | StageView::Versions);
+        let mut holders = Vec::new();
+        if self.lists_shown() && (0..self.steps.len()).any(has_row) {
+            let run = self.begin(self.steps.len());
+            for request in Ledger::of(run.history.trace()).iter() {
+                holders.extend(request.stores.iter().map(|it| it.node));
+                holders.extend(request.answered.iter().map(|it| it.holder));
+            }
+        }
+        holders.order();
+        holders.dedup();
+        holders
+    }
+
     fn history_measure(&self, part: usize) -> Option<&HistoryMeasure> {
         match &self.steps.get(part)?.act {
             Act::Ask(Question { measure: Measure::Consistency(measure), .. }) => Some(measure),
@@ -69,11 +88,6 @@ impl Lesson {
         let scripts = self.steps.iter().flat_map(|step| step.setup.iter().chain(step.script()));
         let mut commands = scripts.flat_map(Script::commands);
         commands.any(|it| it.request().is_some_and(|request| *request.key == *key))
-    }
-
-    /// Returns true if some step says how long a request took.
-    pub(crate) fn is_about_waiting(&self) -> bool {
-        self.steps.iter().flat_map(|step| &step.after).any(super::Text::has_duration)
     }
 
     pub(crate) fn chart(&self, part: usize) -> Option<Chart> {

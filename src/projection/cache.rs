@@ -29,6 +29,7 @@ use crate::scene::{
     Area, Extras, FlightGlyph, FlightPath, LogLine, Point, RequestPanel, Scene, Stage, StageView,
     Timeline,
 };
+use crate::scene::{Omissions, Omit};
 use crate::sim::history::{BranchId, Cursor, History};
 use crate::sim::ledger::Ledger;
 use crate::sim::world::World;
@@ -134,7 +135,8 @@ impl SceneCache {
             before => self.make_step(view, before.as_ref().map(|step| &step.stage)),
         };
         let mut stage = step.stage.clone();
-        let (prepared, selected) = (&step.prepared, view.selection.message);
+        let prepared = &step.prepared;
+        let selected = view.selection.message.or(self.extras.focus.deciding);
         let mut flights: Vec<FlightGlyph> =
             prepared.iter().map(|one| one.flight(selected)).collect();
         let mut places: Vec<Point> = prepared.iter().map(|one| one.place(view.time)).collect();
@@ -187,6 +189,8 @@ impl SceneCache {
             obstacles: &[],
             live: &LiveVersions::default(),
             ways: step.picture.ways(),
+            omitted: self.extras.focus.omitted,
+            deciding: None,
         }
         .lost(view.history, view.time, view.selection)
     }
@@ -204,7 +208,9 @@ impl SceneCache {
             .hiding_clocks(selection.key_alias.is_some());
         let lost_ops = lost_writes(&index.ledger, world, world.now(), key);
         let (live, lost, extras) = (&versions, &lost_ops[..], &self.extras);
-        let moment = Moment { index: &index, history, selection, key, live, lost, now, extras };
+        let omitted = self.omitted(selection);
+        let moment =
+            Moment { index: &index, history, selection, key, live, lost, now, extras, omitted };
         let facts = Rc::new(Facts::of(moment, &groups));
         let picture = views::draw(moment, &facts, &blank, &mut self.views);
         let mut stage = still_stage(selection, &picture);
@@ -221,6 +227,8 @@ impl SceneCache {
                 obstacles: &obstacles,
                 live,
                 ways,
+                omitted,
+                deciding: extras.focus.deciding,
             }
             .all(history, selection);
             stage.flight_paths = flight_paths(&prepared);
@@ -246,6 +254,13 @@ impl SceneCache {
 
             has_panels: false,
         }
+    }
+
+    fn omitted(&self, selection: &Selection) -> Omissions {
+        let mut omitted = self.extras.focus.omitted;
+        omitted.add_if(Omit::Verdict, selection.hides_verdict);
+        omitted.answer = selection.withheld;
+        omitted
     }
 
     /// Takes the index out of the cache and brings it up to date.

@@ -20,10 +20,12 @@ use super::request::{QuorumProgress, RequestView};
 use super::shop;
 use super::views::Moment;
 use crate::dynamo::ids::{NodeId, OpId};
+use crate::scene::Omit;
 use crate::scene::{
     Area, ClientGlyph, Mark, MemberStatus, NodeGlyph, NodeLook, NodeState, QuorumResult, Size,
     StageView, Withheld,
 };
+use crate::scene::{NodeStatus, Omissions};
 use crate::sim::command::Command;
 use crate::sim::trace::{TraceKind, place};
 use crate::text::page::ring::Errand;
@@ -96,7 +98,8 @@ impl Facts {
             latest = None;
         }
         let shows_load = selection.view == StageView::Ring && shop::on_stage(history).is_some();
-        let hides_copies = shows_load || selection.withheld.is_some_and(|it| it != Withheld::Sides);
+        let hides_copies =
+            shows_load || moment.omitted.answer.is_some_and(|it| it != Withheld::Sides);
         let is_blank = match selection.view {
             StageView::Keys | StageView::Repair | StageView::Gossip | StageView::Load => true,
             _ => hides_copies,
@@ -113,7 +116,7 @@ impl Facts {
             coordinators: RequestView::all_coordinators(index, world, trace, latest.as_ref()),
             shows_load,
             is_lesson: focus.is_lesson,
-            marks_hidden: selection.withheld == Some(Withheld::Value),
+            marks_hidden: moment.omitted.answer == Some(Withheld::Value),
         };
         let clients =
             ClientCards { index, trace, world, now, key: key.id, live, lost, selection, focus };
@@ -134,6 +137,7 @@ impl Facts {
             facts.request = request.filter(|it| it.key == key.id && is_current(moment, it.op));
             facts.add_roles(moment);
         }
+        facts.omit(moment.omitted, selection.view);
         // The Versions view's own picture has the clocks.
         if selection.view == StageView::Versions {
             facts
@@ -143,6 +147,20 @@ impl Facts {
                 .for_each(|cart| cart.value.clock = None);
         }
         facts
+    }
+
+    fn omit(&mut self, omitted: Omissions, view: StageView) {
+        if omitted.has(Omit::Quorum) && view == StageView::Ring {
+            self.request = None;
+        }
+        for row in &mut self.nodes {
+            row.coordinates &= !omitted.has(Omit::Coordinator);
+            if omitted.has(Omit::Suspicion)
+                && matches!(row.glyph.status, Some(NodeStatus::Suspected(_)))
+            {
+                row.glyph.status = None;
+            }
+        }
     }
 
     fn add_roles(&mut self, moment: Moment<'_>) {

@@ -15,6 +15,7 @@ use crate::scene::{
     Area, FlightGlyph, FlightLabel, FlightPath, FlightRole, FlightShape, FlightStatus, HeldValue,
     Point,
 };
+use crate::scene::{Omissions, Omit};
 use crate::sim::flight::{self as sim, Loss};
 use crate::sim::history::History;
 use crate::sim::names::Names;
@@ -59,6 +60,8 @@ pub struct Prepared {
     clear: Option<(f64, f64)>,
     status: FlightStatus,
     behind: u16,
+    /// Whether a lesson holds playback at this message.
+    is_deciding: bool,
     /// The thousandths of its journey that `course` stands for.
     way: u16,
     /// The size of its pill, in tenths of a CSS pixel.
@@ -73,13 +76,15 @@ pub(super) struct Preparing<'a> {
     pub obstacles: &'a [Area],
     pub live: &'a LiveVersions,
     pub ways: &'a dyn Ways,
+    pub omitted: Omissions,
+    pub deciding: Option<u64>,
 }
 
 impl Preparing<'_> {
     /// Prepares the messages that are in flight, held or unread at the cursor.
     pub fn all(&self, history: &History, selection: &Selection) -> Vec<Prepared> {
         let world = history.world();
-        let is_shown = |flight: &&Rc<sim::Flight>| is_shown(flight, history, selection);
+        let is_shown = |flight: &&Rc<sim::Flight>| self.is_shown(flight, history, selection);
         let one = |flight: &Rc<sim::Flight>, status: FlightStatus| match world.loss_ahead(flight) {
             Some(loss) => self.one(flight, FlightStatus::Doomed, Some(loss)),
             None => self.one(flight, status, None),
@@ -113,6 +118,14 @@ impl Preparing<'_> {
         prepared
     }
 
+    fn is_shown(&self, flight: &sim::Flight, history: &History, selection: &Selection) -> bool {
+        let message = &flight.envelope.message;
+        history.shows(message)
+            && (selection.show_background || !is_background(flight))
+            && selection.hidden != Some(role(message))
+            && !(message.kind().is_read_repair() && self.omitted.has(Omit::RepairMessages))
+    }
+
     fn one(&self, flight: &Rc<sim::Flight>, status: FlightStatus, loss: Option<Loss>) -> Prepared {
         let envelope = &flight.envelope;
         let label = label(self.index, self.names, envelope);
@@ -135,6 +148,7 @@ impl Preparing<'_> {
             },
             status,
             behind: 0,
+            is_deciding: self.deciding == Some(flight.id.0),
             way: if loss == Some(Loss::Partition) { flight.way() } else { sim::Flight::WHOLE_WAY },
         }
     }
@@ -187,19 +201,13 @@ impl Preparing<'_> {
             .rev()
             .take_while(|(_, at)| *at + CROSS > time)
             .filter_map(|(event, at)| match &find(trace, *event)?.kind {
-                TraceKind::Lost(flight, loss) if is_shown(flight, history, selection) => {
+                TraceKind::Lost(flight, loss) if self.is_shown(flight, history, selection) => {
                     Some((self.one(flight, FlightStatus::Lost, Some(*loss)), *at))
                 }
                 _ => None,
             })
             .collect()
     }
-}
-
-fn is_shown(flight: &sim::Flight, history: &History, selection: &Selection) -> bool {
-    history.shows(&flight.envelope.message)
-        && (selection.show_background || !is_background(flight))
-        && selection.hidden != Some(role(&flight.envelope.message))
 }
 
 impl Prepared {
@@ -212,7 +220,9 @@ impl Prepared {
         let gone = self.flight.gone_at(time).saturating_sub(self.behind * QUEUE);
         let part = f64::from(gone.min(self.way)) / f64::from(self.way.max(1));
         match self.clear {
-            Some((first, last)) if self.status == FlightStatus::Held => part.clamp(first, last),
+            Some((first, last)) if self.status == FlightStatus::Held || self.is_deciding => {
+                part.clamp(first, last)
+            }
             _ => part,
         }
     }
@@ -292,7 +302,11 @@ pub fn make_room(
         }
         return;
     }
+    let selected = flights.iter().position(|flight| flight.selected);
     let mut pills: Vec<Area> = Vec::new();
+    if let Some(at) = selected {
+        pills.push(prepared[at].pill_at(places[at]));
+    }
     // The newest message is drawn on top.
     for (at, this) in prepared.iter().enumerate().rev() {
         let pill = this.pill_at(places[at]);

@@ -24,6 +24,7 @@ use super::ring::has_ring;
 use super::trace_index::TraceIndex;
 use super::view::Selection;
 use crate::dynamo::ids::{Key, OpId};
+use crate::scene::Omissions;
 use crate::scene::{Chart, Extras, StageView};
 use crate::sim::history::History;
 use crate::text::page::view_limits as words;
@@ -48,6 +49,8 @@ pub(super) struct Moment<'a> {
     /// The playhead. A view that reads it must say when its picture expires, as [`next_change`] does.
     pub now: SimTime,
     pub extras: &'a Extras,
+    /// Combines the selection's and the lesson's.
+    pub omitted: Omissions,
 }
 
 /// The last result of a function, and its input.

@@ -38,9 +38,9 @@ pub use fault::{Belief, Heal, Link, OneWay, Partition, Replace, Restore, Skew, S
 pub use forms::field_names;
 pub use given::Nullable;
 pub use lesson::{
-    CountedWord, FactWord, KeysShown, KeysWord, Landmark, Lesson, LessonStep, ModelWord, MoveWord,
-    OfHistory, OfTwo, OtherAnswer, PartMoved, PartOfRing, PlayUntil, Prediction, PredictionForm,
-    Puzzle, QuorumWord, TrafficWord,
+    CountedWord, FactWord, KeysShown, KeysWord, Landmark, Lesson, LessonStep, Mistake, ModelWord,
+    MoveWord, OfHistory, OfTwo, OtherAnswer, PartMoved, PartOfRing, PlayUntil, Prediction,
+    PredictionForm, Puzzle, QuorumWord, Recap, ShowWord, Stop, TrafficWord,
 };
 pub use manual::{
     AllMessages, AntiEntropy, Delay, Deliver, Drop, Finish, Follow, Handoff, HeldMessages,

@@ -1,7 +1,7 @@
 //! What a lesson's step is about. The stage shows that, instead of the last step's result.
 
-use super::{HistoryFocus, Load, ScalePlot};
-use crate::dynamo::ids::OpId;
+use super::{HistoryFocus, Load, Omissions, ScalePlot};
+use crate::dynamo::ids::{NodeId, OpId};
 use crate::sim::command::{Command, Invocation};
 use crate::sim::traffic::{LatencyGoal, Traffic};
 use crate::stage_view::Chart;
@@ -23,30 +23,21 @@ pub(crate) struct Focus {
     pub is_lesson: bool,
     /// The commands that the step has yet to issue.
     pub upcoming: Vec<Command>,
-    pub is_puzzle: bool,
     /// The number of requests before the step's setup.
     pub earlier_requests: u32,
     /// The first trace event after that setup, or after a puzzle's board.
     pub first_event: Option<u32>,
-    pub known: KnownWords,
+    pub omitted: Omissions,
+    /// The ID of the message at which playback holds.
+    pub deciding: Option<u64>,
+    /// The nodes that hold a copy in any step. Each has its place from the first step on.
+    pub holders: Vec<NodeId>,
     /// Whether a client's card says how long its request took.
     pub shows_waits: bool,
     pub chart: Option<Chart>,
     pub goal: Option<LatencyGoal>,
-    /// Whether a question is about to ask for the latest 99th percentile.
-    pub hides_tail: bool,
-    /// Whether a scene's cue has yet to show what merging the copies gives.
-    pub hides_merge: bool,
     /// Whether a practice question is about two clocks, so the Versions view shows only their counters.
     pub compares_clocks: bool,
-}
-
-/// The mechanisms that the lesson has named so far, so that the picture may name them too.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) struct KnownWords {
-    pub forwarding: bool,
-    pub handoff: bool,
-    pub repair: bool,
 }
 
 impl Focus {

@@ -108,6 +108,7 @@ pub struct LessonRow {
     pub chapter: Option<Rc<str>>,
     /// The exam's words for what it teaches.
     pub(crate) terms: Vec<Rc<str>>,
+    pub(crate) is_core: bool,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -132,6 +133,10 @@ pub struct LessonScene {
     pub panel: Option<LessonPanel>,
     /// Whether the timeline is expanded.
     pub has_diagram: bool,
+    /// Takes the place of the panels.
+    pub(crate) pad: Option<Rc<super::Pad>>,
+    /// Whether any step has N, R or W above its stage.
+    pub(crate) has_counts: bool,
 }
 
 /// The highlighted elements. The rest of the page isn't dimmed.
@@ -217,6 +222,23 @@ pub struct LessonCard {
     pub is_nudged: bool,
     /// Set if the lesson is a practice question.
     pub practice: Option<super::PracticeCard>,
+    pub(crate) invitation: Option<Invitation>,
+    /// What the deciding message does, while playback holds there.
+    pub(crate) held: Option<Rc<str>>,
+    pub(crate) may_skip: bool,
+    /// The name and title of the lesson that this step links to.
+    pub(crate) see: Option<(Rc<str>, Rc<str>)>,
+    /// What to see in the picture that sums up a course.
+    pub(crate) recap: Vec<Rc<str>>,
+}
+
+/// Asks the learner to start a step's script.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Invitation {
+    pub sentence: Rc<str>,
+    pub button: Rc<str>,
+    /// The node whose power button does the same.
+    pub node: Option<u16>,
 }
 
 impl LessonCard {
@@ -269,6 +291,8 @@ pub enum Onward {
     ShowMe,
     /// Returns to the lesson list.
     ToList,
+    /// Continues playback that has stopped midway.
+    PlayOn,
 }
 
 /// The input for answering a question.
@@ -351,6 +375,8 @@ pub struct PuzzleCard {
     pub moves_most: u32,
     /// A description of the allowed moves.
     pub allowed: Rc<str>,
+    /// With a pad, the page explains only the moves that its buttons don't.
+    pub(crate) in_menu: Option<Rc<str>>,
     /// Whether in-flight messages could still change the result.
     pub is_checking: bool,
     /// Unmet goals. Empty when solved or while checking.
@@ -368,6 +394,8 @@ pub struct PuzzleCard {
     /// The hints requested so far.
     pub hints: Vec<Rc<str>>,
     pub has_more_hints: bool,
+    /// The index of the hint that the learner has asked for since their last move.
+    pub(crate) fresh_hint: Option<usize>,
 }
 
 /// The summary at the end of a lesson.

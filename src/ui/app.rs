@@ -214,9 +214,7 @@ impl Component for App {
         if let Some(progress) = browser::stored(requests::PROGRESS) {
             app.apply(LessonMsg::RecallProgress(progress), context);
         }
-        if let Some(answers) = browser::kept_in_tab(requests::ANSWERS) {
-            app.model.recall_answers(&answers);
-        }
+        app.recall_answers();
         app.recall_earlier_runs();
         app.begin(context);
         if present::was_on_before_reload() {
@@ -271,6 +269,7 @@ impl Component for App {
             PageMsg::StorageChanged => {
                 self.recall_drafts();
                 self.recall_earlier_runs();
+                self.recall_answers();
             }
             PageMsg::Leave => {
                 self.remember(context);
@@ -419,7 +418,7 @@ impl App {
 
     /// Opens the stored run, and then the link in the URL. Undo leads back from the link's run.
     fn begin(&mut self, context: &Context<Self>) {
-        let fragment = browser::fragment();
+        let fragment = browser::fragment().or_else(requests::unfinished_lesson);
         if fragment.is_none()
             && first_minute::is_first_visit()
             && requests::remembered_run().is_none()

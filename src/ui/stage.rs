@@ -84,6 +84,8 @@ pub(crate) struct StageProps {
     pub chosen: Option<Rc<[u16]>>,
     /// The caption shown while a lesson fast-forwards.
     pub passing: Option<Rc<str>>,
+    #[prop_or_default]
+    pub invitation: Option<scene::Invitation>,
 }
 
 #[component]
@@ -131,7 +133,7 @@ fn StillStage(props: &StageProps) -> Html {
             <span id={LEAST_LETTERS}></span>
             <div>{ for controls(props) }</div>
             <NodeButtons nodes={props.stage.nodes.clone()} menu={open}
-                chosen={props.chosen.clone()} on_menu={props.on_menu.clone()} />
+                chosen={props.chosen.clone()} invitation={props.invitation.clone()} on_menu={props.on_menu.clone()} />
             <PowerButtons buttons={props.stage.cast.power_buttons.clone()} nodes={props.stage.nodes.clone()} />
             <StageButtons drawing={props.stage.drawing.clone()} />
             <div class="node-list">{ for list(props) }</div>

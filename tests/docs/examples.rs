@@ -4,7 +4,7 @@ use crate::commands::quorumscope;
 use crate::pages::{Block, check, exists, sources};
 use quorumscope::app::{FileMsg, Model, update};
 use quorumscope::link::{self, Opens};
-use quorumscope::scenario::format::{Clock, Latency, Prediction, Step, Value};
+use quorumscope::scenario::format::{Clock, Latency, Mistake, Prediction, Step, Value};
 use serde::de::DeserializeOwned;
 
 #[test]
@@ -49,7 +49,7 @@ fn is_scenario_part(json: &str) -> bool {
     fn is<T: DeserializeOwned>(json: &str) -> bool {
         serde_json::from_str::<T>(json).is_ok()
     }
-    [is::<Step>, is::<Prediction>, is::<Latency>, is::<Value>, is::<Clock>]
+    [is::<Step>, is::<Prediction>, is::<Latency>, is::<Value>, is::<Clock>, is::<Mistake>]
         .iter()
         .any(|is| is(json))
 }

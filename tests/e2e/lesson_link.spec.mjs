@@ -42,13 +42,13 @@ test.describe('@split', () => {
     await standIn(page).dblclick();
     await expect(status(page)).not.toBeEmpty();
     await release();
-    await expect(onward(page)).toHaveAttribute('data-does', 'next');
-    expect(await page.evaluate(() => window.offered)).toEqual(['play', 'skip-ahead', 'next']);
+    await expect(onward(page)).toHaveAttribute('data-does', 'play-on');
+    expect(await page.evaluate(() => window.offered)).toEqual(['play', 'skip-ahead', 'play-on']);
     expect((await onward(page).boundingBox()).y).toBeCloseTo(before.y, -1);
     expect(errors).toEqual([]);
   });
 
-  for (const name of sample(NAMES, 'cap', 'how-consistent')) {
+  for (const name of sample(NAMES, 'cap', 'quorum', 'how-consistent')) {
     test(`${name} shows its picture first, and plays its first step without the second part`, async ({ page }) => {
       const requests = [];
       page.on('request', (request) => requests.push(request.url()));
@@ -63,7 +63,7 @@ test.describe('@split', () => {
       await expect(picture(page)).toHaveText(drawn);
       await onward(page).click();
       // A step that begins with a question asks for a guess first.
-      const hasEnded = async () => (await page.evaluate(() => window.offered)).includes('next') || page.getByTestId('lesson-nudge').isVisible();
+      const hasEnded = async () => (await page.evaluate(() => window.offered)).some((does) => ['next', 'play-on'].includes(does)) || page.getByTestId('lesson-nudge').isVisible();
       await expect.poll(hasEnded).toBe(true);
       expect(await page.evaluate(blockedCalls)).toEqual([]);
       await releaseSecond();
@@ -80,7 +80,7 @@ test.describe('@split', () => {
     await expect(picture(page).first()).toBeVisible();
     await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
     await release();
-    await expect(onward(page)).toHaveAttribute('data-does', 'next');
+    await expect(onward(page)).toHaveAttribute('data-does', 'play-on');
     expect(await page.evaluate(blockedCalls)).toEqual([]);
   });
 

@@ -60,11 +60,9 @@ test('the path starts at the first lesson, and moves on when that is done', asyn
   await expect(rows(page).first()).toHaveClass(/is-done/);
   await expect(rows(page).nth(1)).toHaveAttribute('aria-current', 'step');
   await axe(page);
-  // The shortest path contains only the tour, so it is already complete.
-  await page.locator('.path-bar .segment').nth(1).click();
-  await expect(rows(page)).toHaveCount(1);
-  await expect(page.getByTestId('chapter').getByRole('heading')).toHaveCount(0);
-  await expect(page.getByTestId('path-next')).toBeHidden();
+  await expect(page.getByTestId('chapter').nth(1).getByTestId('lesson-row')).toHaveCount(8);
+  const minutes = CATALOG.slice(1, 9).reduce((sum, lesson) => sum + lesson.minutes, 0);
+  await expect(page.getByTestId('chapter-time').nth(1)).toContainText(String(minutes));
 });
 
 test('a lesson is made of a run with menus, saved, and opened by its address', async ({ page }) => {

@@ -6,7 +6,6 @@ import { ROOMS } from './browser.mjs';
 import { isPlaying } from './checks.mjs';
 import { sample, THOROUGH } from './effort.mjs';
 import { axe, errorsOf, open, targets } from './helpers.mjs';
-import { reveal } from './places.mjs';
 
 const LESSONS = readdirSync(new URL('../../lessons', import.meta.url)).flatMap((file) => file.match(/^(.*)\.json$/)?.[1] ?? []);
 /** Enough presses to finish any lesson. */
@@ -162,7 +161,7 @@ for (const [turn, [viewport, opens]] of sample([...PARTS.entries()], 5)) {
       await page.evaluate((name) => window.location.assign(`#lesson=${name}`), lesson);
       await expect(card(page)).toBeVisible();
       for (let press = 0, here = await part(page); press < PRESSES_MAX && here !== 'ends'; press += 1, here = await part(page)) {
-        if (here === 'puzzles' && puzzleHasPanel(lesson)) await expect(page.getByTestId('lesson-panel').locator('.card')).toBeVisible();
+        if (here === 'puzzles' && puzzleHasPanel(lesson)) await expect(page.getByTestId('lesson-panel').locator('button:visible, select:visible').first()).toBeVisible();
         const merge = page.getByTestId('merge-0');
         if (here === 'acts' && (await merge.count())) {
           await merge.click();
@@ -223,8 +222,8 @@ test('a puzzle is solved by hand, and its receipt shows the answers and replays 
   await isRight(page);
   for (let press = 0; press < PRESSES_MAX && (await part(page)) !== 'puzzles'; press += 1) await page.keyboard.press('PageDown');
   for (const [client, request, via] of [[0, 'put', 'Sz'], [1, 'get', 'Sz'], [0, 'put', 'Sy'], [1, 'put', 'Sx']]) {
-    await page.getByTestId(`panel-client-${client}`).click();
-    await (await reveal(page, `coordinator-${client}`)).selectOption({ label: via });
+    const coordinator = page.getByTestId(`via-${client}`);
+    while (!(await coordinator.innerText()).endsWith(via)) await coordinator.click();
     const button = page.getByTestId(`${request}-${client}`);
     const place = await button.boundingBox();
     await button.click();

@@ -82,7 +82,7 @@ for (const file of FILES) {
     await expect(rows.first()).toBeVisible();
     await expect(rows.locator('.tag:visible')).toHaveCount(Object.keys(shows.progress).length);
     for (const lesson of Object.keys(shows.progress)) {
-      const row = rows.filter({ has: page.locator(`a[href="#lesson=${lesson}"]`) });
+      const row = rows.filter({ has: page.locator(`a[href^="#lesson=${lesson}"]`) });
       await expect(row.locator('.tag')).toBeVisible();
     }
     expect(errors, 'the browser should report no error').toEqual([]);

@@ -6,7 +6,9 @@ use quorumscope::app::{
     ClientMsg, ClusterMsg, FileMsg, LessonFile, LessonMsg, Listed, MergeChoice, Model, Msg,
     RecordField, RecordMsg, Request, Tab, TimeMsg, Tone, update,
 };
-use quorumscope::scene::{AnswerForm, LessonCard, LessonList, LessonPart, PuzzleCard, Reveal};
+use quorumscope::scene::{
+    AnswerForm, LessonCard, LessonList, LessonPart, Onward, PuzzleCard, Reveal,
+};
 use quorumscope::{lesson, link};
 use std::rc::Rc;
 
@@ -38,15 +40,22 @@ pub fn card(model: &Model) -> Rc<LessonCard> {
     Rc::clone(&model.lesson().expect("a lesson on the stage").card)
 }
 
-/// Advances time until playback stops.
+/// Advances time until playback stops, and plays on wherever it holds.
 pub fn watch(model: &mut Model) {
     for _ in 0..FRAMES_MAX {
+        play_on(model);
         if !model.is_moving() {
             return;
         }
         update(model, TimeMsg::Frame(100_000));
     }
     panic!("{} never finishes step {}", model.title(), card(model).step);
+}
+
+pub fn play_on(model: &mut Model) {
+    if model.lesson().is_some_and(|lesson| lesson.card.onward == Onward::PlayOn) {
+        update(model, LessonMsg::Onward);
+    }
 }
 
 pub fn onward(model: &mut Model) {

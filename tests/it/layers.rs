@@ -245,3 +245,13 @@ fn views_leave_stores_health_and_placement_to_the_table_of_facts() {
         }
     }
 }
+
+#[test]
+fn views_ask_what_is_omitted_and_not_who_is_watching() {
+    for file in rust_files(&Path::new(env!("CARGO_MANIFEST_DIR")).join("src/projection/views")) {
+        let text = std::fs::read_to_string(&file).expect("a text");
+        for switch in [".is_lesson", ".hides_verdict", ".withheld"] {
+            assert!(!text.contains(switch), "{} has {switch}", file.display());
+        }
+    }
+}

@@ -180,5 +180,9 @@ fn the_stage_does_not_answer_a_question_about_two_clocks() {
     let answered = model.scene().stage.drawing.clone();
     update(&mut model, LessonMsg::GoFreely);
     assert_ne!(asked, answered);
-    assert_eq!(answered, model.scene().stage.drawing, "the workbench hides nothing");
+    assert_eq!(
+        answered.description,
+        model.scene().stage.drawing.description,
+        "the workbench hides nothing"
+    );
 }

@@ -86,7 +86,7 @@ impl Model {
         // Under traffic the run is never idle, wherever the clicker has left it.
         let is_busy_scene = self.open_scene.is_some() && self.traffic_pace().is_some();
         // Undo pauses, but a puzzle's next move has to play.
-        let is_after_undo = !self.undone.is_empty() && self.focus().is_puzzle;
+        let is_after_undo = !self.undone.is_empty() && self.is_in_puzzle();
         self.selection.message.is_none()
             && (is_busy_scene || is_after_undo || self.is_at_scene_stop() || self.is_at_step_end())
     }
@@ -136,6 +136,7 @@ impl Model {
         if let Some(is_sent) = self.put_update(client) {
             return is_sent;
         }
+        self.vary_cart(client);
         let Some(draft) = self.editor.draft(client) else { return false };
         let value = Value::cart(draft.items.iter().map(AsRef::as_ref));
         self.write(client, value)

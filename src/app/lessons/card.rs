@@ -4,12 +4,17 @@ use super::board::PuzzleStatus;
 use super::open::{Answered, OpenLesson, Part, ScriptState};
 use crate::app::Model;
 use crate::checked::narrow;
+use crate::dynamo::ids::NodeId;
 use crate::homework::spoken::spoken;
+use crate::lesson::Press;
 use crate::lesson::{Act, Missing, Step, Text};
 use crate::scenario::Moment;
+use crate::scenario::format::MoveWord;
+use crate::scene::Invitation;
 use crate::scene::{
     HandsRow, LessonCard, LessonEnd, LessonPart, LessonScene, PuzzleCard, Reveal, TaskCard,
 };
+use crate::scene::{Pad, PadButton};
 use crate::text::page::lesson as words;
 use std::rc::Rc;
 
@@ -17,6 +22,7 @@ impl Model {
     pub(super) fn lesson_scene(&self, open: &OpenLesson) -> LessonScene {
         let moment = self.described_moment(open);
         let fill = |text: &Text| Rc::from(text.fill(&moment));
+        let recap = if open.has_recap { open.lesson.recap.as_ref() } else { None };
         let (say, asks): (Option<Rc<str>>, Option<Rc<str>>) = match open.part() {
             Part::Step(step) => {
                 let asks = match &step.act {
@@ -28,6 +34,7 @@ impl Model {
             }
             _ if open.review.is_some() => (None, None),
             Part::Puzzle(puzzle) => (None, Some(fill(&puzzle.goal))),
+            Part::End if open.has_recap => (None, recap.map(|it| fill(&it.title))),
             Part::End => {
                 (Some(words::ended(open.counted_from()).into()), open.lesson.point().map(fill))
             }
@@ -36,13 +43,20 @@ impl Model {
         let part = self.lesson_part(open, &moment);
         let light = self.spotlight(open, &part);
         let outdated = words::outdated(&open.outdated).map(Rc::from);
+        let step = open.lesson.steps().get(open.at);
+        let held = open.hold.message().and_then(|_| Some(fill(&step?.stop.as_ref()?.say)));
         let card = LessonCard {
             title: open.lesson.title().into(),
             step: if open.review.is_some() { 1 } else { narrow(open.at + 1) },
             steps: narrow(open.parts()),
             is_speaking: open.is_speaking,
             note,
-            heard: heard(&[&say, &asks, &outdated], &part),
+            heard: held.clone().unwrap_or_else(|| heard(&[&say, &asks, &outdated], &part)),
+            held,
+            invitation: open.press().map(|press| self.invitation(press)),
+            may_skip: open.may_skip(),
+            see: step.and_then(|it| self.lessons.catalog.titled(it.see.as_deref()?)),
+            recap: recap.iter().flat_map(|it| &it.lines).map(fill).collect(),
             say,
             asks,
             outdated,
@@ -64,7 +78,29 @@ impl Model {
             uses,
             panel,
             has_diagram: open.has_diagram,
+            pad: if open.review.is_some() { None } else { open.pad.clone() },
+            has_counts: open.has_counts(),
         }
+    }
+
+    fn invitation(&self, press: &Press) -> Invitation {
+        let names = self.history.world().names();
+        // The script may add the node before it kills it.
+        let name = |node: &NodeId| names.nodes.get(usize::from(node.0)).map_or("", AsRef::as_ref);
+        let (button, sentence, node) = match press {
+            Press::Request(request) => {
+                let button = words::send(&request.operation);
+                let sentence = words::press_as(names.client(request.client), &button);
+                (button, sentence, None)
+            }
+            Press::Kill(node) => {
+                (words::switch(name(node), false), words::press_power(name(node)), Some(node.0))
+            }
+            Press::Restart(node) => {
+                (words::switch(name(node), true), words::press_power(name(node)), Some(node.0))
+            }
+        };
+        Invitation { sentence: sentence.into(), button: button.into(), node }
     }
 
     /// Returns the table that the open lesson ends with, if it's at its end.
@@ -125,15 +161,26 @@ impl Model {
                     Some(PuzzleStatus::Known(judgment)) => &judgment.still[..],
                     Some(PuzzleStatus::Checking) | None => &[],
                 };
+                let can_go_on =
+                    !puzzle.has_tests() && self.moves_made() < usize::from(puzzle.moves);
                 let hints = puzzle.hints.iter().take(open.hints);
                 LessonPart::Puzzles(PuzzleCard {
                     moves: narrow(self.moves_made()),
                     moves_most: puzzle.moves.into(),
                     allowed: words::allowed(puzzle.allow.iter().map(Into::into)).into(),
+                    in_menu: open.pad.as_deref().map(|pad| menu_moves(pad, &puzzle.allow)),
                     is_checking: matches!(verdict, Some(PuzzleStatus::Checking)),
                     is_shown: open.is_shown && open.is_over(),
                     still: still.iter().map(missing).collect(),
-                    met: still.first().filter(|_| !puzzle.has_tests()).map_or(0, |next| next.index),
+                    met: still
+                        .first()
+                        .filter(|next| can_go_on && !next.is_mistake)
+                        .map_or(0, |next| next.index),
+                    fresh_hint: if open.is_hint_fresh {
+                        (open.hints - 1).checked_rem(puzzle.hints.len())
+                    } else {
+                        None
+                    },
                     goals: puzzle.not_yet.len(),
                     test: open.test().map(|test| test.title().into()),
                     is_solved: board.is_some_and(|board| board.is_solved()),
@@ -209,6 +256,11 @@ impl Model {
     }
 }
 
+fn menu_moves(pad: &Pad, allowed: &[MoveWord]) -> Rc<str> {
+    let moves = allowed.iter().filter(|word| super::pad::is_in_menu(pad, **word));
+    words::in_menu(moves.map(Into::into), pad.buttons.contains(&PadButton::Forget)).into()
+}
+
 /// Returns the text that follows a step's script.
 fn explanation(open: &OpenLesson, step: &Step, moment: &Moment<'_>) -> Option<Rc<str>> {
     match open.is_off_script() {
@@ -235,9 +287,11 @@ fn heard(texts: &[&Option<Rc<str>>], part: &LessonPart) -> Rc<str> {
         LessonPart::Puzzles(PuzzleCard { is_solved: true, after, .. }) => {
             words::solved(after.as_deref()).into()
         }
-        LessonPart::Puzzles(PuzzleCard { test: Some(test), still, .. }) => {
-            Rc::clone(still.first().unwrap_or(test))
+        LessonPart::Puzzles(PuzzleCard { fresh_hint: Some(at), hints, .. }) => {
+            Rc::clone(&hints[*at])
         }
+        LessonPart::Puzzles(PuzzleCard { still, .. }) if !still.is_empty() => Rc::clone(&still[0]),
+        LessonPart::Puzzles(PuzzleCard { test: Some(test), .. }) => Rc::clone(test),
         LessonPart::Tells { after, is_over: true } => join(&[after]).into(),
         _ => join(texts).into(),
     }

@@ -76,16 +76,16 @@ fn numbered(lessons: &[Listed]) -> impl Iterator<Item = (&Listed, String)> {
     })
 }
 
-/// The lessons on the one-lecture path.
+/// The core course.
 const LECTURE: [&str; 8] = [
     "one-leader",
     "ring",
     "any-node",
     "quorum",
     "stale-read",
+    "clock-skew",
     "vector-clocks",
     "siblings",
-    "hinted-handoff",
 ];
 const TOUR: &str = "tour";
 
@@ -136,8 +136,14 @@ impl Catalog {
     pub(super) fn cure_for(&self, name: &str) -> Option<(Rc<str>, Rc<str>)> {
         let Self::There(listed) = self else { return None };
         let cure = listed.iter().find(|one| *one.name == *name)?.cure.as_ref()?;
-        let cure = listed.iter().find(|one| one.name == *cure)?;
-        Some((Rc::clone(&cure.name), Rc::clone(&cure.title)))
+        self.titled(cure)
+    }
+
+    /// Returns a listed lesson's name and title.
+    pub(super) fn titled(&self, name: &str) -> Option<(Rc<str>, Rc<str>)> {
+        let Self::There(listed) = self else { return None };
+        let one = listed.iter().find(|one| *one.name == *name)?;
+        Some((Rc::clone(&one.name), Rc::clone(&one.title)))
     }
 
     /// Builds the list for display.
@@ -160,6 +166,7 @@ impl Catalog {
             question: Rc::clone(&one.question),
             minutes: one.minutes,
             terms: one.terms.clone(),
+            is_core: is_on(LessonPath::OneLecture, &one.name),
             needs: one.needs.iter().map(title).collect(),
             progress: progress.of(&one.name),
             is_next: next == Some(&*one.name),

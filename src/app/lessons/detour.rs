@@ -1,5 +1,6 @@
 //! Moves that no step asked for. They can change a step's result, which its text then no longer explains.
 
+use super::hold::Hold;
 use super::open::{OpenLesson, Part, ScriptState};
 use crate::app::Model;
 use crate::lesson::{Act, Step};
@@ -15,10 +16,14 @@ pub(super) struct Detour {
 impl Model {
     /// Notes that the learner made a move.
     pub(in crate::app) fn note_lesson_move(&mut self) {
+        if let Some(open) = &mut self.lessons.open {
+            open.is_hint_fresh = false;
+        }
         if self.is_in_lesson()
             && let Some(open) = &mut self.lessons.open
             && matches!(open.part(), Part::Step(step) if !matches!(step.act, Act::You(_)))
         {
+            open.hold = Hold::default();
             open.detour.get_or_insert(Detour { began_in: open.at, changes_result: false });
         }
     }

@@ -5,7 +5,9 @@ use crate::app::Model;
 use crate::checked::narrow;
 use crate::lesson::Act;
 use crate::scenario::Script;
+use crate::scenario::format::ShowWord;
 use crate::scene::{Focus, Guarantee, HistoryFocus, RungChoice};
+use crate::scene::{Omissions, Omit};
 use crate::sim::command::Command;
 use crate::sim::history::History;
 use std::rc::Rc;
@@ -23,6 +25,10 @@ impl Model {
         }
     }
 
+    pub(in crate::app) fn hides_repairs(&self) -> bool {
+        self.shown_lesson().is_some_and(OpenLesson::hides_repairs)
+    }
+
     pub(in crate::app) fn lesson_history(&self) -> Option<HistoryFocus> {
         let OpenLesson { lesson, at, .. } =
             self.lessons.open.as_deref().filter(|_| self.is_in_lesson())?;
@@ -34,7 +40,7 @@ impl Model {
             typed: lesson.typed_history(*at),
             rungs: rungs(*at).collect(),
             fresh: rungs(*at).filter(is_fresh).collect(),
-            has_caption: true,
+            has_caption: lesson.shows(ShowWord::Sentences, *at, true),
             is_editable: false,
         })
     }
@@ -66,21 +72,24 @@ impl Model {
 impl OpenLesson {
     fn focus(&self, history: &History) -> Focus {
         let (lesson, at) = (&self.lesson, self.at);
-        let hides_tail = lesson.asks_tail(at + 1) || lesson.asks_tail(at) && !self.is_over();
         let focus = Focus {
             is_lesson: true,
-            shows_waits: lesson.is_about_waiting(),
-            known: self.offer.known,
+            shows_waits: self.shows(ShowWord::Waits),
+            omitted: self.omitted(),
+            deciding: self.hold.message(),
+            holders: self.holders.clone(),
             chart: lesson.chart(at),
-            hides_tail,
             ..Focus::default()
         };
+        if self.has_recap {
+            return focus;
+        }
         let Part::Step(step) = self.part() else {
             let first_event =
                 self.begun.get(&lesson.steps().len()).map(|run| run.history.world().trace_length());
             return Focus {
                 first_event,
-                is_puzzle: true,
+
                 goal: lesson.puzzle().and_then(|it| it.latency_goal()),
                 ..focus
             };
@@ -105,6 +114,37 @@ impl OpenLesson {
             first_event: Some(begun.world().trace_length()),
             ..focus
         }
+    }
+
+    fn omitted(&self) -> Omissions {
+        let mut omitted = Omissions::default();
+        for (part, word) in [
+            (Omit::Sentences, ShowWord::Sentences),
+            (Omit::Quorum, ShowWord::Quorum),
+            (Omit::Coordinator, ShowWord::Coordinator),
+            (Omit::Suspicion, ShowWord::Suspicion),
+            (Omit::Forwarding, ShowWord::Forwarding),
+            (Omit::Handoff, ShowWord::Handoff),
+            (Omit::Repair, ShowWord::Repair),
+        ] {
+            omitted.add_if(part, !self.shows(word));
+        }
+        let is_step = matches!(self.part(), Part::Step(_));
+        for part in [Omit::Outlook, Omit::PlainPuts, Omit::Meetings] {
+            omitted.add_if(part, !is_step);
+        }
+        let asks_tail =
+            self.lesson.asks_tail(self.at + 1) || self.lesson.asks_tail(self.at) && !self.is_over();
+        omitted.add_if(Omit::Tail, asks_tail);
+        omitted.add_if(Omit::RepairMessages, self.hides_repairs());
+        omitted.add_if(Omit::IdleClients, is_step);
+        omitted.add_if(Omit::EarlierRequests, true);
+        omitted.add_if(Omit::Panels, true);
+        omitted
+    }
+
+    fn hides_repairs(&self) -> bool {
+        self.lesson.lists_shown() && !self.shows(ShowWord::Repair)
     }
 
     /// Counts the requests before the step's script that belong to its picture: those of its setup. A step that

@@ -37,7 +37,8 @@ impl Model {
         }
         self.lessons.requests.push(Request::ShowAddress(slot.link.clone()));
         self.lessons.slot = Some(slot);
-        self.show_step();
+        // A lesson that is open already didn't know its slot, and may have resumed an answer.
+        self.begin_at(step);
     }
 
     /// Returns the open lesson's place in a lecture.

@@ -1,5 +1,5 @@
-//! Chooses a step's highlights: first its `look` targets, then the nodes and clients in its answer, and
-//! those that its author names in `after`.
+//! Chooses a step's highlights: first its `look` targets, then the nodes and clients in its answer. A lesson
+//! without `shows` also highlights those that its author names in `after`.
 
 use super::open::{OpenLesson, Part};
 use super::panels::panel;
@@ -16,6 +16,9 @@ impl Model {
             return why.light.clone();
         }
         let mut light = Spotlight::default();
+        if open.hold.message().is_some() {
+            return light;
+        }
         let Part::Step(step) = open.part() else {
             // Keep the key highlighted during the puzzle if most steps focused on the ring.
             let steps = open.lesson.steps();
@@ -46,7 +49,11 @@ impl Model {
         let named = |names: &[Rc<str>], looked_at: &[u16]| -> Vec<u16> {
             let is_named = |(id, name): &(u16, &Rc<str>)| {
                 answered.is_some_and(|answered| involves(&answered.was, asker, name))
-                    || mentions(after, name, looked_at.contains(id))
+                    || if open.lesson.lists_shown() {
+                        looked_at.contains(id)
+                    } else {
+                        mentions(after, name, looked_at.contains(id))
+                    }
             };
             (0..).zip(names).filter(is_named).map(|(id, _)| id).collect()
         };

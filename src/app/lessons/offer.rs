@@ -4,8 +4,8 @@ use super::open::{OpenLesson, Part, ScriptState};
 use crate::app::Model;
 use crate::dynamo::policy::Knob;
 use crate::lesson::{Act, Rule, Step};
-use crate::scenario::format::MoveWord;
-use crate::scene::{Chart, KnownWords, StageView};
+use crate::scenario::format::{MoveWord, ShowWord};
+use crate::scene::{Chart, StageView};
 
 /// The controls and terms that the page may show. The default shows everything.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -21,7 +21,6 @@ pub struct Offer {
     pub has_sloppy_switch: bool,
     /// Whether the lesson has said what a strict or a sloppy quorum is.
     knows_mode: bool,
-    pub(super) known: KnownWords,
     pub(crate) has_conditions: bool,
     /// Whether a serial get is in sight even while the client's puts have no condition.
     pub(crate) features_serial_get: bool,
@@ -36,7 +35,7 @@ impl Default for Offer {
             has_context: true,
             has_sloppy_switch: true,
             knows_mode: true,
-            known: KnownWords { forwarding: true, handoff: true, repair: true },
+
             has_conditions: true,
             features_serial_get: false,
         }
@@ -115,31 +114,42 @@ impl OpenLesson {
         }
     }
 
+    /// Returns true if any step has N, R or W above its stage. The others then keep that line free.
+    pub(super) fn has_counts(&self) -> bool {
+        let lesson = &self.lesson;
+        let has_any = |part| {
+            let is_listed = [ShowWord::N, ShowWord::R, ShowWord::W]
+                .into_iter()
+                .any(|it| lesson.shows(it, part, true));
+            (is_listed || lesson.view(part) == StageView::Quorum)
+                && lesson.chart(part).is_none_or(|it| it == Chart::Load)
+        };
+        lesson.lists_shown() && (0..self.parts()).any(has_any)
+    }
+
     /// Returns the settings that the open puzzle names.
     pub(super) fn rules(&self) -> &[Rule] {
         if let Part::Puzzle(puzzle) = self.part() { &puzzle.rules } else { &[] }
     }
 
-    /// Offers the allowed moves. A built-in lesson shows a term only after using it, but a teacher's own
-    /// lesson may build on terms from class.
+    pub(super) fn shows(&self, word: ShowWord) -> bool {
+        self.lesson.shows(word, self.at, !self.name.is_empty())
+    }
+
+    /// Offers the allowed moves, and the terms that the lesson has introduced.
     pub(super) fn choose_offer(&mut self) {
-        let knows = |word| self.name.is_empty() || self.lesson.has_said(word, self.at);
         let is_about_counts = self.lesson.view(self.at) == StageView::Quorum;
         let bits = |words: &[MoveWord]| words.iter().fold(0, |all, word| all | bit(*word));
         self.offer = Offer {
             rules: self.rules().iter().fold(0, |all, rule| all | rule_bit(*rule)),
             moves: self.allowed_moves().map_or(u64::MAX, bits),
-            counts: ["N", "R", "W"].map(|letter| is_about_counts || knows(letter)),
-            has_context: knows("context"),
-            has_sloppy_switch: knows("sloppy"),
-            knows_mode: knows("sloppy") || knows("strict"),
-            known: KnownWords {
-                forwarding: knows("forwarded"),
-                handoff: knows("handoff"),
-                repair: knows("repair"),
-            },
-            has_conditions: knows("condition"),
-            features_serial_get: self.lesson.has_said("serial", self.at),
+            counts: [ShowWord::N, ShowWord::R, ShowWord::W]
+                .map(|count| is_about_counts || self.shows(count)),
+            has_context: self.shows(ShowWord::Context),
+            has_sloppy_switch: self.shows(ShowWord::Sloppy),
+            knows_mode: self.shows(ShowWord::Sloppy) || self.shows(ShowWord::Strict),
+            has_conditions: self.shows(ShowWord::Condition),
+            features_serial_get: self.shows(ShowWord::Serial),
         };
         if self.offer.rules != 0 {
             self.offer.has_sloppy_switch = self.offer.names(Rule::Knob(Knob::QuorumMode));

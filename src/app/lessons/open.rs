@@ -2,16 +2,20 @@
 
 use super::board::Board;
 use super::detour::Detour;
+use super::hold::Hold;
 use super::homework::Task;
 use super::offer::Offer;
 use crate::app::LessonMsg;
 use crate::app::state::run::Shelved;
+use crate::dynamo::ids::NodeId;
 use crate::dynamo::ids::OpId;
 use crate::homework::answer::AnswerDraft;
 use crate::homework::practice::Exercise;
 use crate::homework::receipt::Receipt;
+use crate::lesson::Press;
 use crate::lesson::{self, Act, Answer, Lesson, LessonRun, Prediction, Step, Text};
 use crate::scenario::{self, Performance, Problem, Script};
+use crate::scene::Pad;
 use crate::scene::{LessonPanel, LessonReview, Onward};
 use crate::sim::history::{BranchId, Cursor, History};
 use crate::time::SimTime;
@@ -41,6 +45,12 @@ pub(super) struct OpenLesson {
     pub operations: Vec<OpId>,
     pub script_state: ScriptState,
     pub detour: Option<Detour>,
+    pub hold: Hold,
+    pub pad: Option<Rc<Pad>>,
+    /// The nodes that hold a copy in any step.
+    pub holders: Vec<NodeId>,
+    /// Whether the stage shows the course's summary.
+    pub has_recap: bool,
     pub draft: AnswerDraft,
     pub prediction: Option<Prediction>,
     /// Whether `prediction` comes from `described`. Then moving in time needs no new one.
@@ -73,6 +83,8 @@ pub(super) struct OpenLesson {
     pub has_missed: bool,
     /// The number of hints requested in this part.
     pub hints: usize,
+    /// Whether the learner has asked for a hint since their last move.
+    pub is_hint_fresh: bool,
     /// The run's position at the last evaluation, and whether it was idle.
     pub judged: Option<((BranchId, Cursor), bool)>,
 }
@@ -110,7 +122,12 @@ impl OpenLesson {
         let open = Self {
             name: name.into(),
             text: scenario::as_json(text)?.into(),
+            holders: lesson.holders(),
             lesson,
+            hold: Hold::default(),
+            pad: None,
+            has_recap: false,
+            is_hint_fresh: false,
             exercise: None,
             task: None,
             at: 0,
@@ -197,6 +214,7 @@ impl OpenLesson {
         match (&self.script_state, self.part()) {
             _ if self.review.is_some() => Onward::Next,
             (_, Part::End) => Onward::ToList,
+            _ if self.hold.is_on => Onward::PlayOn,
             (ScriptState::Plays(..), _) => Onward::SkipAhead,
             _ if self.test().is_some_and(|test| !test.is_over()) => Onward::SkipAhead,
             _ if self.board.as_ref().is_some_and(Board::is_checking) => Onward::SkipAhead,
@@ -218,6 +236,21 @@ impl OpenLesson {
             Onward::ShowMe => false,
             _ => true,
         }
+    }
+
+    /// Returns the button that starts the step's script, until it's pressed.
+    pub(super) fn press(&self) -> Option<&Press> {
+        match (self.part(), &self.script_state) {
+            (Part::Step(step), ScriptState::Ready) if self.review.is_none() => step.press.as_ref(),
+            _ => None,
+        }
+    }
+
+    pub(super) fn may_skip(&self) -> bool {
+        matches!(self.part(), Part::Step(step) if step.is_twist)
+            && self.task.is_none()
+            && (matches!(self.script_state, ScriptState::Ready)
+                || self.prediction.is_none() && !self.is_over())
     }
 
     pub(super) fn script(&self) -> Option<Script> {
@@ -256,7 +289,10 @@ impl OpenLesson {
                 self.panel = Some(panel);
             }
             LessonMsg::ShowDiagram(is_shown) => self.has_diagram = is_shown,
-            LessonMsg::Hint => self.hints += 1,
+            LessonMsg::Hint => {
+                self.hints += 1;
+                self.is_hint_fresh = true;
+            }
             _ => {}
         }
     }
@@ -268,6 +304,8 @@ impl OpenLesson {
         self.draft = AnswerDraft::default();
         self.prediction = None;
         self.board = None;
+        self.hold = Hold::default();
+        self.is_hint_fresh = false;
         self.hands = Vec::new();
         self.outdated = Vec::new();
         self.review = None;

@@ -84,7 +84,7 @@ impl Model {
     }
 
     /// Returns true if the learner may act while messages are in flight.
-    fn is_learners_turn(&self) -> bool {
+    pub(super) fn is_learners_turn(&self) -> bool {
         let Some(open) = &self.lessons.open else { return false };
         match (&open.script_state, open.part()) {
             _ if open.review.is_some() => false,

@@ -1,13 +1,19 @@
 //! A teacher's lecture: scenes, lessons and runs in order. A link or a file holds all of it.
 
 use crate::app::examples::{LECTURE, meant_example};
+use crate::app::runs::open::played;
 use crate::app::state::lecture::Slot;
+use crate::app::stories::own_cues;
 use crate::limits::{LECTURE_PARTS_MAX, SCENARIO_BYTES_MAX};
 use crate::link::{self, LinkFault, TeachingPage};
 use crate::scenario::{self, json};
+use crate::sim::command::Command;
+use crate::sim::variation::Stop;
 use crate::text::page::{lecture, teach as words};
 use serde::{Deserialize, Serialize};
 use serde_json::value::RawValue;
+use std::cell::OnceCell;
+use std::rc::Rc;
 
 /// The scenes of the lecture in `docs/teaching.md`.
 const READY_MADE: [&str; 7] =
@@ -31,6 +37,38 @@ pub(crate) struct PlanPart {
     pub title: String,
     pub question: String,
     pub note: String,
+    /// How many of a run's cues are over when it opens on its question.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub question_after: Option<usize>,
+    #[serde(skip)]
+    cues: OnceCell<Cues>,
+}
+
+/// The places in a teacher's run where the question can go.
+#[derive(Clone, Debug, Default)]
+struct Cues {
+    labels: Vec<Rc<str>>,
+    /// The first cue that follows a write.
+    first_with_data: Option<usize>,
+}
+
+impl Cues {
+    fn of(source: &Source) -> Option<Self> {
+        let Source::Run(file) = source else { return None };
+        let run = played(&scenario::parse(file.get()).ok()?);
+        let (stops, labels) = own_cues(&run);
+        let first_with_data = run.commands().iter().find_map(|logged| {
+            let written = Stop::before(logged);
+            match &*logged.command {
+                Command::Seed(_) | Command::Fill(_) => stops.iter().position(|it| *it >= written),
+                Command::Invoke(request) if !request.operation.is_read() => {
+                    stops.iter().position(|it| *it > written)
+                }
+                _ => None,
+            }
+        });
+        Some(Self { labels, first_with_data })
+    }
 }
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -46,13 +84,28 @@ pub(crate) enum Source {
 pub(crate) enum PartEdit {
     Title(String),
     Question(String),
+    QuestionAfter(usize),
     Note(String),
     SwapWithNext,
 }
 
 impl PlanPart {
+    /// Places a run's question after its first write, so that it doesn't open on an empty cluster.
     pub fn new(plays: Source, title: &str) -> Self {
-        Self { plays, title: title.to_owned(), question: String::new(), note: String::new() }
+        let cues = Cues::of(&plays).unwrap_or_default();
+        Self {
+            plays,
+            title: title.to_owned(),
+            question: String::new(),
+            note: String::new(),
+            question_after: cues.first_with_data,
+            cues: OnceCell::from(cues),
+        }
+    }
+
+    /// Returns the labels of a run's cues. Other parts have none.
+    pub fn cue_labels(&self) -> &[Rc<str>] {
+        &self.cues.get_or_init(|| Cues::of(&self.plays).unwrap_or_default()).labels
     }
 
     /// Returns the index of the built-in scene.
@@ -151,14 +204,17 @@ impl LecturePlan {
         let link = |at: usize| format!("{whole}&part={}", at + 1);
         let typed = |text: &str| Some(text.trim()).filter(|it| !it.is_empty()).map(Into::into);
         let next = self.parts.get(at + 1);
+        let untitled = lecture::untitled(at, self.parts.len(), true);
+        let is_untitled = words::is_default_title(part.title());
         Ok(Slot {
             link: link(at),
-            title: lecture::numbered(at, part.title()),
-            untitled: lecture::untitled(at, self.parts.len(), true),
+            title: if is_untitled { untitled.clone() } else { lecture::numbered(at, part.title()) },
+            untitled,
             scene: part.scene(),
             is_in_lecture: true,
             question: typed(&part.question),
             note: typed(&part.note),
+            setup_cues: part.question_after.unwrap_or(0),
             previous: at.checked_sub(1).map(link),
             next: next.map(|_| link(at + 1)),
             next_title: next.map(|next| lecture::numbered(at + 1, next.title())),
@@ -169,6 +225,7 @@ impl LecturePlan {
         match (edit, self.parts.get_mut(at..)) {
             (PartEdit::Title(text), Some([part, ..])) => part.title = text,
             (PartEdit::Question(text), Some([part, ..])) => part.question = text,
+            (PartEdit::QuestionAfter(cues), Some([part, ..])) => part.question_after = Some(cues),
             (PartEdit::Note(text), Some([part, ..])) => part.note = text,
             (PartEdit::SwapWithNext, Some([part, next, ..])) => std::mem::swap(part, next),
             _ => {}

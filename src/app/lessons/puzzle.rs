@@ -4,7 +4,7 @@ use super::board::{Board, PuzzleStatus};
 use super::open::Part;
 use crate::app::{Model, Tone};
 use crate::dynamo::value::Value;
-use crate::lesson::move_of;
+use crate::lesson::{Judgment, move_of};
 use crate::sim::command::{ClientOp, Command};
 use crate::text::page::lesson as words;
 
@@ -34,6 +34,10 @@ impl Model {
                 }
             }
         }
+    }
+
+    pub(in crate::app) fn is_in_puzzle(&self) -> bool {
+        self.shown_lesson().is_some_and(|open| open.board.is_some())
     }
 
     pub(super) fn moves_made(&self) -> usize {
@@ -87,8 +91,10 @@ impl Model {
         let (Some(open), Some(moment)) = (&self.lessons.open, self.moment()) else { return };
         let (Part::Puzzle(puzzle), Some(board)) = (open.part(), &open.board) else { return };
         let foreseen = board.foreseen.as_ref().filter(|(moves, _)| *moves == after);
+        let was_judged = board.is_known() && foreseen.is_some() && moves > 0;
         // Rewinding doesn't change the verdict.
-        let is_settled = board.is_known() && (!is_at_edge || foreseen.is_some() && !is_quiet);
+        let is_settled = board.is_known()
+            && (!is_at_edge || foreseen.is_some() && !is_quiet && board.is_solved());
         if open.is_shown || is_settled && moves > 0 {
             return;
         }
@@ -99,10 +105,16 @@ impl Model {
             None => puzzle.foresee(&open.lesson, &moment),
         });
         drop(moment);
-        let verdict = match &judgment {
-            Some(judgment) if foreseen.as_ref() == Some(judgment) => {
+        let is_held = self.playback.is_holding();
+        // Held at a reply, the reason may still change, but "not yet" stays true.
+        let agree = |now: &Judgment, later: &Judgment| {
+            now == later || is_held && !now.is_solved && !later.is_solved
+        };
+        let verdict = match (&judgment, &foreseen) {
+            (Some(judgment), Some(later)) if agree(judgment, later) => {
                 Some(PuzzleStatus::Known(judgment.clone()))
             }
+            _ if was_judged => return,
             _ => (moves > 0).then_some(PuzzleStatus::Checking),
         };
         let Some(board) = self.lessons.open.as_mut().and_then(|open| open.board.as_mut()) else {
@@ -122,5 +134,6 @@ impl Model {
         }
         self.keep_attempt();
         self.keep_answers();
+        self.show_step();
     }
 }

@@ -1,15 +1,14 @@
-//! Navigates between lesson steps and plays their scripts on the stage.
+//! Navigates between lesson steps.
 
 use super::board::Board;
-use super::open::{Answered, OpenLesson, Part, ScriptState};
+use super::open::{OpenLesson, Part, ScriptState};
 use super::puzzle_test::PuzzleTest;
-use crate::app::{LessonMsg, Model, Playback, Request};
+use crate::app::{LessonMsg, Model, Request};
 use crate::checked::{narrow, saturate};
 use crate::lesson::{Act, LessonRun, Step};
 use crate::link;
-use crate::scenario::{Moment, Script};
+use crate::scenario::Moment;
 use crate::scene::Onward;
-use crate::time::SimTime;
 use std::rc::Rc;
 
 impl Model {
@@ -26,6 +25,7 @@ impl Model {
             LessonMsg::Onward => self.onward(),
             LessonMsg::Back => self.back(),
             LessonMsg::Again => self.again(),
+            LessonMsg::SkipTwist => self.skip_twist(),
             LessonMsg::CopyReceipt => self.copy_receipt(),
             other => {
                 if let Some(open) = &mut self.lessons.open {
@@ -45,6 +45,7 @@ impl Model {
         let run = open.lesson.begin(at);
         self.load_run(run);
         self.enter(at);
+        self.resume_part();
     }
 
     /// Returns the link to the current step.
@@ -80,7 +81,7 @@ impl Model {
         }
         let is_further = match open.part() {
             // Linking to the end or viewing the solution doesn't complete a lesson.
-            Part::End if open.has_finished() => {
+            Part::Puzzle(_) | Part::End if open.has_finished() => {
                 lessons.progress.finish(&open.name);
                 true
             }
@@ -101,6 +102,7 @@ impl Model {
         }
         match open.onward() {
             Onward::SkipAhead => self.skip_ahead(),
+            Onward::PlayOn => self.play(),
             Onward::Play | Onward::Reveal => self.perform(),
             Onward::ShowMe => self.show_how(),
             Onward::Next => self.go_on(),
@@ -148,6 +150,15 @@ impl Model {
         let at = open.at;
         self.begin_part(at);
         self.autoplay();
+    }
+
+    fn skip_twist(&mut self) {
+        if let Some(open) = &self.lessons.open
+            && open.may_skip()
+        {
+            self.begin_part(open.at + 1);
+            self.autoplay();
+        }
     }
 
     fn begin_part(&mut self, at: usize) {
@@ -204,7 +215,7 @@ impl Model {
 
     /// Moves to the live edge. A script may end with a wait after its last event, and rewinding mustn't
     /// shorten that wait.
-    fn return_to_step_end(&mut self) {
+    pub(super) fn return_to_step_end(&mut self) {
         self.return_to_described();
         if !self.history.is_at_edge() {
             self.jump_to_end();
@@ -226,7 +237,12 @@ impl Model {
 
     /// Starts the step's script if it needs no input.
     fn autoplay(&mut self) {
-        if self.lessons.open.as_ref().is_some_and(|open| open.onward() == Onward::Play) {
+        if self
+            .lessons
+            .open
+            .as_ref()
+            .is_some_and(|open| open.onward() == Onward::Play && open.press().is_none())
+        {
             self.perform();
         }
     }
@@ -247,7 +263,13 @@ impl Model {
         let Some(open) = &mut self.lessons.open else { return };
         open.at = at;
         open.forget_part();
+        open.has_recap = matches!(open.part(), Part::End)
+            && open.lesson.recap.is_some()
+            && open.task.is_none()
+            && open.receipt.is_none()
+            && self.lessons.slot.is_none();
         open.choose_offer();
+        open.pad = open.choose_pad().map(Rc::new);
         let lesson = Rc::clone(&open.lesson);
         let board = match open.part() {
             Part::Puzzle(puzzle) => Some(lesson.board(puzzle)),
@@ -256,6 +278,7 @@ impl Model {
         self.show_view(lesson.view(at));
         self.selection.keys = lesson.keys(at, false);
         self.selection.compared.clear();
+        self.show_recap();
         if let Some(board) = board {
             self.load_run(board);
             self.begin_moves();
@@ -279,11 +302,23 @@ impl Model {
         }
         self.look_ahead();
         self.prepare_drafts();
+        self.prepare_coordinators();
         self.predict();
         if let Some(open) = &mut self.lessons.open {
             open.fill_in_received(self.history.world());
         }
         self.show_step();
+    }
+
+    fn show_recap(&mut self) {
+        if let Some(open) = &self.lessons.open
+            && let Some(recap) = &open.lesson.recap
+            && open.has_recap
+        {
+            let view = recap.view;
+            self.load_run(recap.run(&open.lesson));
+            self.show_view(view);
+        }
     }
 
     /// Returns the current moment, with the lesson's operation names resolved.
@@ -293,7 +328,7 @@ impl Model {
     }
 
     /// Computes the question's answers from the moment at which its script would start.
-    fn predict(&mut self) {
+    pub(super) fn predict(&mut self) {
         let Some(open) = &self.lessons.open else { return };
         let Part::Step(Step { act: Act::Ask(question), .. }) = open.part() else { return };
         let mut prediction = open.lesson.predict(question, &self.described_moment(open));
@@ -308,155 +343,11 @@ impl Model {
     }
 
     /// Predicts again if the learner has changed the run. With traffic, that's too slow for every frame.
-    fn update_prediction(&mut self) {
+    pub(super) fn update_prediction(&mut self) {
         let holds =
             |open: &OpenLesson| open.is_predicted_as_described && self.described(open).is_some();
         if !self.lessons.open.as_deref().is_some_and(holds) {
             self.predict();
-        }
-    }
-
-    /// Starts the part's script at the live edge.
-    pub(super) fn perform(&mut self) {
-        self.pause();
-        self.return_to_step_end();
-        self.predict();
-        self.keep_attempt();
-        if let Some(script) = self.lessons.open.as_ref().and_then(|open| open.script()) {
-            self.play_script(&script);
-        }
-    }
-
-    pub(super) fn play_script(&mut self, script: &Script) {
-        let Some(open) = &mut self.lessons.open else { return };
-        let (history, operations) = (&mut self.history, &open.operations);
-        let performance = open.lesson.perform(script, history, self.time, operations);
-        open.script_state = ScriptState::Plays(Box::new(performance), history.current());
-        self.selection.request = None;
-        self.playback.mode = Playback::Following;
-        self.perform_until(Some(self.time));
-    }
-
-    /// Returns true if a lesson script is driving the run.
-    pub(in crate::app) fn is_performing(&self) -> bool {
-        let open = self.lessons.open.as_ref().filter(|_| self.is_in_lesson());
-        let plays = |branch| branch == self.history.current() && self.history.is_at_edge();
-        open.is_some_and(
-            |open| matches!(open.script_state, ScriptState::Plays(_, branch) if plays(branch)),
-        )
-    }
-
-    /// Returns the time of the next event in the running script.
-    pub(in crate::app) fn next_performed(&self) -> Option<SimTime> {
-        match &self.lessons.open.as_ref()?.script_state {
-            ScriptState::Plays(performance, _) => performance.next_at(&self.history),
-            _ => None,
-        }
-    }
-
-    /// Advances the script to `until`, or to its end if `None`.
-    pub(in crate::app) fn perform_until(&mut self, until: Option<SimTime>) {
-        let Some(open) = &mut self.lessons.open else { return };
-        let ScriptState::Plays(performance, _) = &mut open.script_state else { return };
-        let is_over = performance.go_on(&mut self.history, until.unwrap_or(SimTime(u64::MAX)))
-            // Stop waiting if no events are left.
-            || performance.next_at(&self.history).is_none();
-        let now = self.history.world().now().max(performance.now());
-        let reached = until.filter(|_| !is_over).unwrap_or(now);
-        self.time = self.time.max(now).max(reached);
-        open.operations = performance.operations().to_vec();
-        self.follow_clients();
-        if is_over {
-            self.end_performance();
-        }
-    }
-
-    pub(super) fn skip_ahead(&mut self) {
-        if !self.history.is_at_edge() {
-            self.jump_to_end();
-        }
-        let board = self.lessons.open.as_ref().and_then(|open| open.board.as_ref());
-        if self.is_performing() {
-            self.perform_until(None);
-        } else if board.is_some_and(Board::is_checking) {
-            self.jump_to_end();
-        }
-        self.skip_test();
-    }
-
-    /// Pauses, then records the learner's answer and the actual result.
-    fn end_performance(&mut self) {
-        self.playback.mode = Playback::Paused;
-        if self.continue_test() {
-            return;
-        }
-        let Some(open) = &mut self.lessons.open else { return };
-        self.selection.keys = open.lesson.keys(open.at, true);
-        let (history, operations) = (self.history.aside(), open.operations.clone());
-        open.described = Some(LessonRun { history, at: self.time, operations });
-        let world = self.history.world();
-        if let Part::Step(Step { act: Act::Ask(question), .. }) = open.part()
-            && let Some(prediction) = &open.prediction
-        {
-            let moment = open.lesson.moment(&self.history, self.time, &open.operations);
-            let said = open.draft.answer(prediction.form, world);
-            let was = question.outcome(prediction, &moment);
-            open.answers.insert(open.at, Answered { said, was });
-        }
-        open.judge_detour();
-        open.script_state = ScriptState::Over;
-        if open.answers.contains_key(&open.at) {
-            self.keep_answers();
-        }
-        self.lesson_changed();
-    }
-
-    /// Re-evaluates the current question, task or puzzle if the run has changed.
-    pub(in crate::app) fn follow_lesson(&mut self) {
-        // This runs on every frame, so return early in the workbench.
-        if !self.is_in_lesson() {
-            return;
-        }
-        let now = (self.history.current(), self.history.cursor());
-        let is_quiet = self.is_quiet();
-        let Some(open) = &mut self.lessons.open else { return };
-        match open.script_state {
-            // Branching abandons the script.
-            ScriptState::Plays(_, branch) if branch != now.0 => {
-                open.script_state = ScriptState::Ready
-            }
-            ScriptState::Plays(..) | ScriptState::Over => return,
-            _ if open.judged == Some((now, is_quiet)) => return,
-            _ => {}
-        }
-        open.judged = Some((now, is_quiet));
-        match open.part() {
-            Part::Step(Step { act: Act::Ask(_), .. }) => self.update_prediction(),
-            Part::Step(Step { act: Act::You(_), .. }) if is_quiet => self.judge_task(),
-            Part::Puzzle(puzzle) if puzzle.has_tests() => self.test_moves(is_quiet),
-            Part::Puzzle(_) => self.judge_moves(is_quiet),
-            _ => return,
-        }
-        self.lesson_changed();
-    }
-
-    /// Checks whether the learner has completed the task. Doesn't advance to the next step.
-    fn judge_task(&mut self) {
-        let (Some(open), Some(moment)) = (&self.lessons.open, self.moment()) else { return };
-        let Part::Step(Step { act: Act::You(task), .. }) = open.part() else { return };
-        let is_done = open.lesson.is_done(task, &moment);
-        drop(moment);
-        if !is_done {
-            let acts = self.history.done().len();
-            if let Some(open) = &mut self.lessons.open {
-                let before = open.begun.get(&open.at).map_or(acts, |run| run.history.done().len());
-                open.has_missed = acts > before;
-            }
-            return;
-        }
-        if let Some(open) = &mut self.lessons.open {
-            open.script_state = ScriptState::Over;
-            self.selection.keys = open.lesson.keys(open.at, true);
         }
     }
 }

@@ -20,6 +20,8 @@ pub(crate) struct Slot {
     /// The teacher's own words.
     pub question: Option<Rc<str>>,
     pub note: Option<Rc<str>>,
+    /// How many cues of a teacher's run are over when it opens on its question.
+    pub setup_cues: usize,
     /// The links to its neighbors.
     pub previous: Option<String>,
     pub next: Option<String>,
@@ -39,6 +41,7 @@ impl Slot {
             is_in_lecture: false,
             question: None,
             note: None,
+            setup_cues: 0,
             previous: number.checked_sub(1).and_then(link),
             next: link(number + 1),
             next_title: title(number + 1),

@@ -6,6 +6,7 @@ use crate::app::state::lecture::{Bookmark, OpenScene, ScenePanel, SceneState, Sl
 use crate::app::time_travel::branches::command_name;
 use crate::check::contrast::Ending;
 use crate::dynamo::ids::Endpoint;
+use crate::scene::Omit;
 use crate::scene::{Focus, LectureCard};
 use crate::sim::command::Command;
 use crate::sim::history::{Cursor, History};
@@ -17,7 +18,7 @@ use std::rc::Rc;
 
 /// Splits a teacher's own run wherever no client waits: once time has passed, and between a fault and the request
 /// that meets it. Its first settings need no cue.
-fn own_cues(run: &History) -> (Vec<Stop>, Vec<Rc<str>>) {
+pub(in crate::app) fn own_cues(run: &History) -> (Vec<Stop>, Vec<Rc<str>>) {
     use Command::{Capacity, Fill, Link, Network, Seed, Set, Skew};
     let is_setting = |it: &Command| {
         matches!(it, Set(_) | Network(_) | Seed(_) | Fill(_) | Link(_) | Skew(..) | Capacity(..))
@@ -62,7 +63,11 @@ impl Model {
                     self.header.scenario().about(),
                 )
             }
-            None => (own_cues(run), words::OWN_QUESTION),
+            None => {
+                let (mut stops, mut labels) = own_cues(run);
+                let first = slot.setup_cues.min(stops.len().saturating_sub(1));
+                ((stops.split_off(first), labels.split_off(first)), words::OWN_QUESTION)
+            }
         };
         stops.push(Stop::at_edge(run));
         let scene = OpenScene {
@@ -181,7 +186,8 @@ impl Model {
 
     /// While the question is open, the stage shows the requests that it asks about, and not those of the setup.
     pub(in crate::app) fn scene_focus(&self) -> Focus {
-        let focus = Focus { hides_merge: self.has_cue_ahead(), ..Focus::default() };
+        let mut focus = Focus::default();
+        focus.omitted.add_if(Omit::Merge, self.has_cue_ahead());
         let stops = self.asking_scene().map(|scene| &scene.stops[..]);
         let Some([from, to, ..]) = stops else { return focus };
         let cue =

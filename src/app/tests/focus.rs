@@ -96,10 +96,10 @@ fn a_merge_names_the_item_that_it_brought_back() {
     for (step, (title, _)) in
         [(4, version_view::merged("Alice", 2)), (6, version_view::returned("milk", "Bob"))]
     {
-        assert!(
-            labels(&played(at_step("siblings", step))).iter().any(|it| *it.text == title),
-            "{title}"
-        );
+        let mut model = played(at_step("siblings", step));
+        assert!(labels(&model).iter().all(|it| *it.text != title), "the lesson narrates alone");
+        update(&mut model, LessonMsg::GoFreely);
+        assert!(labels(&model).iter().any(|it| *it.text == title), "{title}");
     }
 }
 

@@ -239,3 +239,17 @@ fn a_move_after_undo_plays() {
     update(&mut model, Msg::Client(0, ClientMsg::Get));
     assert!(!model.playback.is_paused());
 }
+
+#[test]
+fn a_session_guarantee_that_held_is_not_shown_as_a_promise() {
+    let drawn = labels(&played(at_step("my-change", 6)));
+    assert_eq!(drawn.iter().filter(|it| &*it.text == "held here").count(), 2);
+    assert!(drawn.iter().all(|it| &*it.text != "yes"));
+}
+
+#[test]
+fn a_wrong_answer_names_the_model_that_fails() {
+    use crate::check::consistency::Consistency::{Causal, Sequential};
+    let told = crate::text::page::practice::consistency::because(Some(Sequential), Some(Causal));
+    assert!(told.starts_with("Sequential"), "{told}");
+}

@@ -136,7 +136,11 @@ impl Learner {
 
     /// Plays while `goes_on` is true and the run is moving.
     fn play(&mut self, goes_on: impl Fn(&Model) -> bool) {
-        while self.model.is_moving() && goes_on(&self.model) {
+        let holds = |model: &Model| card(model).onward == crate::scene::Onward::PlayOn;
+        while (self.model.is_moving() || holds(&self.model)) && goes_on(&self.model) {
+            if holds(&self.model) {
+                update(&mut self.model, LessonMsg::Onward);
+            }
             update(&mut self.model, TimeMsg::Frame(FRAME_US));
             self.look();
         }
@@ -334,6 +338,8 @@ fn the_main_button_reaches_a_verdict_while_playback_is_paused() {
     learner.act(ClusterMsg::Compare { node: 0, peer: 1 });
     update(&mut learner.model, TimeMsg::Pause);
     assert_eq!(verdict(&puzzle(&learner.model)), Verdict::Checking);
+    update(&mut learner.model, LessonMsg::Onward);
+    assert!(learner.model.is_moving());
     update(&mut learner.model, LessonMsg::Onward);
     assert_eq!(verdict(&puzzle(&learner.model)), Verdict::NotYet);
 }

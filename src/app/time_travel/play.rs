@@ -168,12 +168,16 @@ impl Model {
             next.into_iter().for_each(|next| self.perform_until(Some(next)));
             return next.is_some();
         }
+        let first_event = self.history.world().trace_length();
         let stepped = self.history.step();
         if stepped {
             self.time = self.history.world().now();
         }
         if !self.playback.is_paused() {
             self.playback.mode = self.following();
+            if self.is_in_lesson() {
+                self.hold_at_reply(first_event);
+            }
         }
         stepped
     }

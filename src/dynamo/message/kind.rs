@@ -117,6 +117,10 @@ message_kinds! {
 }
 
 impl MessageKind {
+    pub(crate) const fn is_read_repair(self) -> bool {
+        matches!(self, Self::Repair | Self::RepairAck)
+    }
+
     /// The released name of `is_immediate_if_manual`.
     #[doc(hidden)]
     pub const fn is_at_once_by_hand(self) -> bool {

@@ -1,6 +1,7 @@
 //! Compiles a puzzle. Each attempt gets a separate scope.
 
 use super::require_non_empty;
+use crate::lesson::puzzle::Mistake;
 use crate::lesson::text::Text;
 use crate::lesson::{Puzzle, Rule};
 use crate::scenario::format::{self, Action, Expect, MoveWord, PlayUntil, Step};
@@ -59,6 +60,8 @@ pub(super) fn puzzle(
         let expect = expect?;
         Some(Puzzle {
             chart: given.chart,
+            shows: given.shows.clone().unwrap_or_default(),
+            mistakes: mistakes(scope, given, &place.field("mistakes")),
             rungs: given.rungs.clone(),
             rules: rules(scope, given, &place.field("rules")),
             tests: tests(scope, given, expect.trial_scripts(0).len(), &place.field("tests")),
@@ -77,6 +80,15 @@ pub(super) fn puzzle(
             near_misses,
         })
     })
+}
+
+fn mistakes(scope: &mut Scope<'_>, given: &format::Puzzle, place: &Place<'_>) -> Vec<Mistake> {
+    let mistake = |(at, given): (usize, &format::Mistake)| {
+        let place = &place.item(at);
+        let say = Text::brief(&given.say, scope, &place.field("say"));
+        Some(Mistake { signs: scope.claims(&given.signs, &place.field("if"))?, say })
+    };
+    given.mistakes.iter().flatten().enumerate().filter_map(mistake).collect()
 }
 
 fn rules(scope: &mut Scope<'_>, given: &format::Puzzle, place: &Place<'_>) -> Vec<Rule> {

@@ -101,7 +101,11 @@ impl<'a> Copies<'a> {
                 replaces(policy.versioning_of_copies(), it, version) && !it.holds_of(version)
             })
         } else {
-            !newest.any(|it| it.same_as(version))
+            // A delete that loses by its timestamp changes a row, but not its cart.
+            !newest.any(|it| {
+                it.same_as(version)
+                    || it.row.is_some() && it.origin == version.origin && it.value == version.value
+            })
         };
         let has_rival = !is_old && self.newest.len() > 1 && !policy.has_leaders();
         let mut value =

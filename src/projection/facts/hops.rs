@@ -8,6 +8,7 @@ use crate::projection::messages::role;
 use crate::projection::request::QuorumProgress;
 use crate::projection::views::Moment;
 use crate::scene::FlightRole;
+use crate::scene::Omit;
 use crate::sim::flight::{Flight, Loss};
 use crate::sim::trace::{Connection, TraceEvent, TraceKind, find, place};
 use crate::text::page::ring::Errand;
@@ -148,13 +149,11 @@ impl Story {
 
     /// Records an errand. Returns false if a lesson hasn't taught it yet.
     fn note(&mut self, moment: Moment<'_>, node: NodeId, errand: Errand) -> bool {
-        let focus = &moment.extras.focus;
-        let is_known = match errand {
-            _ if !focus.is_lesson => true,
-            Errand::Forward => focus.known.forwarding,
-            Errand::Handoff => focus.known.handoff,
-            Errand::ReadRepair | Errand::AntiEntropy | Errand::Purge => focus.known.repair,
-        };
+        let is_known = !moment.omitted.has(match errand {
+            Errand::Forward => Omit::Forwarding,
+            Errand::Handoff => Omit::Handoff,
+            Errand::ReadRepair | Errand::AntiEntropy | Errand::Purge => Omit::Repair,
+        });
         if is_known {
             self.errands.push((node, errand));
         }

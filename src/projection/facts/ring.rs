@@ -78,7 +78,7 @@ impl RingFacts {
         if found.shop.is_none() {
             found.key_name = Rc::clone(selection.key_alias.as_ref().unwrap_or(&selection.key));
         }
-        if !found.key_name.is_empty() && selection.withheld != Some(Withheld::Replicas) {
+        if !found.key_name.is_empty() && moment.omitted.answer != Some(Withheld::Replicas) {
             found.replicas.clone_from(&facts.replicas);
         }
         found

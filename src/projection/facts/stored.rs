@@ -31,6 +31,7 @@ pub(in crate::projection) fn holders(moment: Moment<'_>, facts: &Facts) -> Vec<N
             holders.push(node);
         }
     };
+    moment.extras.focus.holders.iter().copied().for_each(&mut add);
     for world in [history.beginning(), edge, history.world()] {
         replicas(world, key).into_iter().for_each(&mut add);
     }

@@ -33,7 +33,7 @@ pub(super) fn draw(moment: Moment<'_>, facts: &Facts, stage: &Layout) -> Option<
     // The picture mustn't depend on the frame in which it was drawn.
     let now = world.now().max(SimTime(now.as_us() / REDRAW_US * REDRAW_US));
     let (layout, places) = place::place(stage, history.edge_world().hosts().len())?;
-    let mut painter = Painter::new(&layout, places, world, facts, selection.hides_verdict);
+    let mut painter = Painter::new(&layout, places, world, facts, moment.omitted);
     let topic = Topic::of(history);
     if selection.offers_settings {
         switches::draw(&mut painter, topic, !selection.needs.controls);

@@ -15,6 +15,7 @@ use crate::check::why::Question;
 use crate::dynamo::ids::{KeyId, OpId};
 use crate::projection::facts::Facts;
 use crate::projection::layout::Layout;
+use crate::scene::Omit;
 use crate::scene::{CardTone, Drawing, Guarantee, Headline, HistoryAction};
 use crate::sim::history::BranchId;
 use crate::sim::ledger::OpRecord;
@@ -68,12 +69,12 @@ impl Subject {
         };
         rows.retain(|row| focus.rungs.is_empty() || focus.rungs.contains(&row.guarantee));
         let fresh = focus.fresh.clone();
-        let is_about_partition = !moment.extras.focus.is_puzzle
+        let is_about_partition = !moment.omitted.has(Omit::Outlook)
             && focus.rungs.iter().copied().filter(|it| ladder::is_model(*it)).count()
                 == LADDER.len()
             && (1..bars.clients.len())
                 .any(|other| (0..other).any(|one| bars.are_apart(one, other)));
-        if moment.selection.hides_verdict || !bars.has_results {
+        if moment.omitted.has(Omit::Verdict) || !bars.has_results {
             rows.iter_mut().for_each(|row| row.answer = Answer::Hidden);
             return Self { bars, rows, chosen: None, fresh, replicas, is_about_partition };
         }
@@ -153,7 +154,10 @@ impl Subject {
 }
 
 impl HistoryCache {
-    fn run(&mut self, Moment { index, history, key, extras, .. }: Moment<'_>) -> Rc<RunHistory> {
+    fn run(
+        &mut self,
+        Moment { index, history, key, extras, omitted, .. }: Moment<'_>,
+    ) -> Rc<RunHistory> {
         let (until, focus) = (history.world().trace_length(), &extras.focus);
         let ops = || index.ledger.iter().filter(|op| op.invoked_event < until);
         let changes = |op: &OpRecord| {
@@ -162,7 +166,7 @@ impl HistoryCache {
         };
         // A lesson's step is about the keys of its own requests. An empty list means all.
         let mut keys = Vec::new();
-        if focus.is_lesson && focus.earlier_requests > 0 {
+        if omitted.has(Omit::EarlierRequests) && focus.earlier_requests > 0 {
             let upcoming = focus
                 .upcoming_requests()
                 .map(|it| history.world().names().key_or_unused(&it.key).id);

@@ -12,20 +12,22 @@ mod story;
 use super::{Arranged, Moment};
 use crate::projection::layout::Layout;
 use crate::scene::Drawing;
+use crate::scene::Omit;
 use crate::sim::preview::Placed;
 use story::Story;
 
 pub(super) fn draw(moment: Moment<'_>, stage: &Layout) -> Option<Arranged> {
     let Moment { history, selection, .. } = moment;
     let mut placed = Placed::of(history, selection.keys);
-    placed.change.take_if(|_| selection.hides_verdict || placed.keys.is_empty());
+    placed.change.take_if(|_| moment.omitted.has(Omit::Verdict) || placed.keys.is_empty());
     let story = Story::of(&placed, moment);
     // One spare row keeps the bars in place when a node is added.
     let rows = history.edge_world().hosts().len().max(history.beginning().hosts().len() + 1);
     let rows = rows.max(placed.names.len());
-    // The workbench's headline repeats the note.
-    let needs_note =
-        !selection.offers_settings && (story.by_modulo.is_some() || story.with_one_token.is_some());
+    // The workbench's headline repeats the note. A lesson keeps its room, so that no disc moves.
+    let needs_note = moment.omitted.has(Omit::Sentences)
+        || !selection.offers_settings
+            && (story.by_modulo.is_some() || story.with_one_token.is_some());
     let (layout, chart) = place::place(stage, rows, needs_note)?;
     let mut drawing = Drawing::default();
     // Lessons are about all keys, so they don't single one out.
@@ -34,7 +36,7 @@ pub(super) fn draw(moment: Moment<'_>, stage: &Layout) -> Option<Arranged> {
     band::draw(&story, &layout, &mut drawing);
     let looks = dots::draw(&story, &layout, current, &mut drawing);
     legend::draw(&story, &looks, (&layout, chart.legend), &mut drawing);
-    middle::draw(&story, &layout, current, moment.extras.focus.is_lesson, &mut drawing);
+    middle::draw(&story, &layout, current, moment.omitted.has(Omit::Panels), &mut drawing);
     bars::draw(&story, &layout, &chart, &mut drawing);
     drawing.description = story.description().into();
     Some(Arranged { headline: story.headline(moment), ..Arranged::new(layout, drawing) })

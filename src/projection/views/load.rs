@@ -10,6 +10,7 @@ use super::{Arranged, Memo, Moment};
 use crate::projection::block::{ALL, Block};
 use crate::projection::layout::{Layout, Strip};
 use crate::projection::load::{load, scored};
+use crate::scene::Omit;
 use crate::scene::{Area, Drawing, Hue, Load, Mark, Shape};
 use crate::text::page::{load as words, scale};
 use bars::Chart;
@@ -115,7 +116,7 @@ pub(super) fn draw(moment: Moment<'_>, stage: &Layout, cache: &mut LoadCache) ->
     }
     let is_split = !history.world().faults().cuts.is_empty();
     let story = |load: &Load| {
-        let is_told = load.has_capacity() && !selection.hides_verdict;
+        let is_told = load.has_capacity() && !moment.omitted.has(Omit::Verdict);
         // The workbench's headline already says what becomes of the visits.
         let reason = is_told.then(|| words::reason(load, is_narrated && !has_score));
         if is_split { Some(words::split()) } else { reason }

@@ -16,6 +16,7 @@ use crate::projection::cast::slots::Slots;
 use crate::projection::facts::{Facts, stored};
 use crate::projection::layout::Layout;
 use crate::scene::Drawing;
+use crate::scene::Omit;
 use band::Bands;
 use paint::Painter;
 use verdict::Conclusion;
@@ -25,7 +26,8 @@ pub(super) fn draw(moment: Moment<'_>, facts: &Facts, stage: &Layout) -> Option<
     let verdict = Conclusion::of(moment, facts, &bands);
     let row = stored::holders(moment, facts);
     let has_centers = moment.history.world().names().several_centers().is_some();
-    let (mut layout, mut places) = place::arrange(stage, &row, has_centers)?;
+    let (mut layout, mut places) =
+        place::arrange(stage, &row, has_centers, !moment.omitted.has(Omit::Sentences))?;
     let remarks = notes::remarks(moment, facts, &bands, &row);
     let lacking = Shelves { layout: &layout, facts, remarks: &remarks }.lacking_height();
     layout.deepen_stalls(lacking);

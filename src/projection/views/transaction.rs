@@ -11,6 +11,7 @@ use super::sheet::Sheet;
 use super::{Arranged, Moment};
 use crate::projection::facts::Facts;
 use crate::projection::layout::Layout;
+use crate::scene::Omit;
 use crate::sim::client::OpKind;
 use crate::sim::ledger::OpRecord;
 use crate::sort::Sorted;
@@ -26,7 +27,8 @@ pub(super) fn draw(
         footer::place(moment, facts, stage, &|_| paint::least_height(moment, stories))?;
     let caption = caption::of(moment, stories);
     let mut sheet = Sheet::new(&layout, room);
-    paint::paint(&mut sheet, moment, facts, stories, &caption);
+    let written = if moment.omitted.has(Omit::Sentences) { "" } else { &caption };
+    paint::paint(&mut sheet, moment, facts, stories, written);
     let drawing = sheet.finish(caption::description(moment, stories, &caption));
     Some(Arranged::new(layout, drawing))
 }
@@ -43,9 +45,9 @@ pub(super) fn stories(moment: Moment<'_>) -> Option<Vec<Story<'_>>> {
     let now = history.world().trace_length();
     let all = || index.ledger.iter().filter(|it| it.key == key);
     // A puzzle keeps its proposals in view, to show that plain requests pass them by.
-    let is_puzzle = moment.extras.focus.is_puzzle;
+    let shows_puts = !moment.omitted.has(Omit::PlainPuts);
     let matters =
-        |it: &&OpRecord| index.is_transaction(it.op) || it.kind != OpKind::Get && !is_puzzle;
+        |it: &&OpRecord| index.is_transaction(it.op) || it.kind != OpKind::Get && shows_puts;
     let begun = || all().filter(|it| it.invoked_event < now);
     let chosen = selection.request.and_then(|op| begun().find(|it| it.op.0 == op));
     let shown = chosen.or_else(|| begun().rfind(matters)).or_else(|| all().find(matters))?;

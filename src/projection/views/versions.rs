@@ -17,6 +17,7 @@ use super::sheet::{NOTE, Sheet, Slot};
 use super::{Arranged, Moment, footer};
 use crate::projection::facts::Facts;
 use crate::projection::layout::Layout;
+use crate::scene::Omit;
 use crate::scene::{Anchor, Area, Drawing, Order};
 use crate::text::page::{labels, version_view as words};
 use graph::Graph;
@@ -45,8 +46,11 @@ pub(super) fn draw(moment: Moment<'_>, facts: &Facts, stage: &Layout) -> Option<
 fn below_graph(lineage: &Lineage<'_>, width: f64) -> f64 {
     if lineage.compares_counters() {
         table::comparison_height(width)
-    } else {
+    } else if lineage.moment.index.ledger.is_merging(lineage.moment.key.id) {
+        // Sets and counters use this room for their rows.
         verdict::height(width)
+    } else {
+        verdict::room(lineage, width)
     }
 }
 
@@ -64,11 +68,11 @@ fn picture(lineage: Lineage<'_>, layout: &Layout, room: Area, least: f64) -> Dra
     }
     let mut sheet = blank();
     let whole = sheet.whole();
-    if moment.selection.withheld.is_some() {
+    if moment.omitted.answer.is_some() {
         let description = table::draw_unjudged(&mut sheet, lineage);
         return sheet.finish(description);
     }
-    let comparison = match moment.selection.hides_verdict || lineage.written == 0 {
+    let comparison = match moment.omitted.has(Omit::Verdict) || lineage.written == 0 {
         true => Comparison::default(),
         false if moment.extras.focus.compares_clocks => Comparison::of(&lineage),
         false => Comparison::of_merge(&lineage).unwrap_or_else(|| Comparison::of(&lineage)),

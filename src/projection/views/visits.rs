@@ -9,6 +9,7 @@ use super::{Arranged, Moment};
 use crate::checked::truncate;
 use crate::dynamo::ids::NodeId;
 use crate::projection::layout::Layout;
+use crate::scene::Omit;
 use crate::scene::{Anchor, Area, Chart, Hue, Role};
 use crate::sim::command::Command;
 use crate::sim::traffic::{Shop, Totals};
@@ -53,7 +54,12 @@ pub(super) fn draw(moment: Moment<'_>, stage: &Layout, chart: Chart) -> Option<A
         let figures = match chart {
             _ if totals.visits == 0 => awaited(&mut sheet, body),
             Chart::Visits => fates::draw(&mut sheet, body, totals, each),
-            _ => axis.draw(&mut sheet, body, totals, focus.hides_tail && at + 1 == openings.len()),
+            _ => axis.draw(
+                &mut sheet,
+                body,
+                totals,
+                moment.omitted.has(Omit::Tail) && at + 1 == openings.len(),
+            ),
         };
         description.push(format!("{}: {}.", title[0], figures.join(", ")));
     }

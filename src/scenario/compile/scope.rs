@@ -321,7 +321,7 @@ impl<'a> Scope<'a> {
         ClientId(0)
     }
 
-    pub(super) fn endpoint(&mut self, name: &str, place: &Place<'_>) -> Endpoint {
+    pub(crate) fn endpoint(&mut self, name: &str, place: &Place<'_>) -> Endpoint {
         let endpoint = self.find_endpoint(name);
         endpoint.unwrap_or_else(|| {
             if !self.unread.cluster && !self.unread.clients {

@@ -3,13 +3,15 @@
 mod keys;
 mod prediction;
 mod puzzle;
+mod staging;
 
 pub use keys::{KeysShown, KeysWord};
 pub use prediction::{
     CountedWord, FactWord, ModelWord, OfHistory, OfTwo, OtherAnswer, PartMoved, PartOfRing,
     Prediction, PredictionForm, QuorumWord, TrafficWord,
 };
-pub use puzzle::{MoveWord, Puzzle};
+pub use puzzle::{Mistake, MoveWord, Puzzle};
+pub use staging::{Recap, ShowWord, Stop};
 
 use super::expect::{Expect, forms, steps};
 use super::given::given;
@@ -48,6 +50,8 @@ pub struct Lesson<S = Vec<LessonStep>, P = Puzzle> {
     pub point: Option<String>,
     /// A table that takes the stage's place on the last screen. The first row and column are headings.
     pub table: Option<Vec<Vec<String>>>,
+    /// A picture that sums up a course, for the last screen of its last lesson.
+    pub recap: Option<Recap>,
 }
 
 /// A lesson step. It needs `say`, `ask` or `you`.
@@ -66,6 +70,8 @@ pub struct LessonStep {
     pub you: Option<String>,
     /// The view of the stage, from this step until another step changes it.
     pub view: Option<StageView>,
+    /// What the page shows from this step on. If any step has this list, the page leaves out what isn't listed yet.
+    pub shows: Option<Vec<ShowWord>>,
     /// What the Load view draws, without the traffic strip. It holds until another step changes it.
     pub chart: Option<Chart>,
     /// The rungs that the History view shows, until another step changes them. Default: all.
@@ -89,6 +95,14 @@ pub struct LessonStep {
     pub script: Option<Vec<Step>>,
     /// How long to keep playing after `do`. Default: `idle`.
     pub play: Option<PlayUntil>,
+    /// Whether the learner starts `do`, with a button for its first request, crash or restart.
+    pub press: Option<bool>,
+    /// The message at which playback holds until the learner goes on.
+    pub stop: Option<Stop>,
+    /// Whether the learner may skip this step. Homework still asks it.
+    pub twist: Option<bool>,
+    /// A listed lesson to link to, by file name without `.json`.
+    pub see: Option<String>,
     /// The text shown when the step has finished.
     pub after: Option<String>,
     /// What `ask` asks about. The simulator computes the right answer from it.

@@ -71,8 +71,14 @@ pub(crate) enum Answer {
     Hidden,
 }
 
-pub(crate) const fn answer(answer: Answer) -> &'static str {
+pub(crate) const fn answer(guarantee: Guarantee, answer: Answer) -> &'static str {
     match answer {
+        // A plain yes would read as a promise of the store.
+        Answer::Yes
+            if matches!(guarantee, Guarantee::ReadYourWrites | Guarantee::MonotonicReads) =>
+        {
+            "held here"
+        }
         Answer::Yes => "yes",
         Answer::No => "no",
         Answer::Undecided => "not decided",
@@ -82,7 +88,7 @@ pub(crate) const fn answer(answer: Answer) -> &'static str {
 }
 
 pub(crate) fn rung_button(guarantee: Guarantee, says: Answer) -> String {
-    format!("{}: {}", rung(guarantee)[0], answer(says))
+    format!("{}: {}", rung(guarantee)[0], answer(guarantee, says))
 }
 
 pub(crate) fn ordered(model: Consistency) -> String {
@@ -272,7 +278,12 @@ pub(crate) fn lagged(held: &str) -> Vec<String> {
 
 /// Describes a leader's copy while the write still waits for its quorum.
 pub(crate) fn unconfirmed(held: &str) -> Vec<String> {
-    vec![format!("{held}, hidden until confirmed"), format!("{held}, hidden"), "hidden".to_owned()]
+    vec![
+        format!("{held}, not confirmed yet"),
+        format!("{held}, unconfirmed"),
+        format!("{held}?"),
+        "?".to_owned(),
+    ]
 }
 
 pub(crate) fn found(value: &str) -> String {

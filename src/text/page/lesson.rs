@@ -1,9 +1,12 @@
 //! Labels for the lesson player. Lesson content is in `lessons/`.
 
+use super::labels;
 use crate::dynamo::message::Outcome;
 use crate::dynamo::quorum::level::Level;
 use crate::scene::{LessonEnd, LessonPath, LessonProgress, Onward, ReviewRow};
 use crate::sim::client::OpKind;
+use crate::sim::command::ClientOp;
+use crate::text::log;
 use crate::time::SimDuration;
 
 pub const WORKBENCH: &str = "Workbench";
@@ -57,6 +60,13 @@ pub const AFTER: &str = "After";
 pub const EQUAL: &str = "They're the same";
 pub const CONCURRENT: &str = "Neither: they're concurrent";
 
+pub(crate) const TWIST: &str = "An optional twist";
+pub(crate) const SKIP_TWIST: &str = "Skip it";
+pub(crate) const STEP: &str = "Step";
+pub(crate) const TIME_STOPPED: &str = "Time has stopped.";
+pub(crate) const MOVE_OR_PLAY: &str = "Make your next move, or play on.";
+pub(crate) const CUT: &str = "Cut off";
+pub(crate) const CUT_NODES: &str = "The nodes to cut off";
 pub const PUZZLE: &str = "puzzle";
 pub const HINT: &str = "Hint";
 pub const MISSED: &str = "That's not it yet.";
@@ -117,7 +127,7 @@ pub fn minutes(minutes: u32) -> String {
 
 /// Lists a lesson's prerequisites.
 pub fn after(titles: &[std::rc::Rc<str>]) -> String {
-    format!("after {}", titles.join(", "))
+    format!("builds on {}", titles.join(", "))
 }
 
 /// Describes a request's outcome from the client's point of view.
@@ -166,11 +176,45 @@ pub fn onward(onward: Onward) -> &'static str {
     match onward {
         Onward::Next => "Next",
         Onward::Play => "Play",
+        Onward::PlayOn => "Play on",
         Onward::SkipAhead => "Skip ahead",
         Onward::Reveal => "See what happens",
         Onward::ShowMe => "Show me",
         Onward::ToList => "All lessons",
     }
+}
+
+/// Labels the button that sends a step's request.
+pub(crate) fn send(operation: &ClientOp) -> String {
+    match operation {
+        ClientOp::Put { value, .. } if value.is_tombstone() => labels::DELETE.to_owned(),
+        ClientOp::Put { value, .. } | ClientOp::PutIf { value, .. } => {
+            format!("Put {}", log::value(value))
+        }
+        ClientOp::Get { .. } | ClientOp::SerialGet { .. } => labels::GET.to_owned(),
+        ClientOp::Merge(_) => labels::MERGE_UNION.to_owned(),
+        ClientOp::Update(_) => "Update".to_owned(),
+    }
+}
+
+pub(crate) fn switch(node: &str, turns_on: bool) -> String {
+    format!("{} {node}", if turns_on { labels::RESTART } else { labels::KILL })
+}
+
+pub(crate) fn press_as(client: &str, button: &str) -> String {
+    format!("You're {client}. Press “{button}”.")
+}
+
+pub(crate) fn press_power(node: &str) -> String {
+    format!("Your turn: press {node}'s power button.")
+}
+
+pub(crate) fn see(title: &str) -> String {
+    format!("More on this: {title}")
+}
+
+pub(crate) fn switch_key(key: &str, next: &str) -> String {
+    format!("{key}: switch to {next}")
 }
 
 pub fn nudge(onward: Onward) -> &'static str {
@@ -328,6 +372,23 @@ fn move_name(step: &str) -> String {
 
 /// Lists a puzzle's allowed moves, given their scenario step names.
 pub fn allowed<'a>(moves: impl Iterator<Item = &'a str>) -> String {
+    format!("You can: {}", move_names(moves).join(" · "))
+}
+
+pub(crate) fn in_menu<'a>(moves: impl Iterator<Item = &'a str>, has_forget: bool) -> String {
+    let names = move_names(moves).join(", or to ").replace(" a node", " it");
+    let mut sentences = Vec::new();
+    if !names.is_empty() {
+        sentences.push(format!("Tap a node to {names}."));
+    }
+    if has_forget {
+        sentences
+            .push("Forget drops a client's context, as if it had never read the cart.".to_owned());
+    }
+    sentences.join(" ")
+}
+
+fn move_names<'a>(moves: impl Iterator<Item = &'a str>) -> Vec<String> {
     let mut moves: Vec<String> = moves.map(move_name).collect();
     // Neighbors share their object, as in "kill or restart a node".
     moves.dedup_by(|next, before| {
@@ -340,7 +401,7 @@ pub fn allowed<'a>(moves: impl Iterator<Item = &'a str>) -> String {
         *before = format!("{} or {next}", verbs.replace(" or ", ", "));
         true
     });
-    format!("You can: {}", moves.join(" · "))
+    moves
 }
 
 pub(crate) fn anti_entropy(node: &str, peer: &str) -> String {

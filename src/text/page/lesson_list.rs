@@ -36,3 +36,7 @@ pub fn resume_address(name: &str, progress: LessonProgress) -> String {
     let step = if let LessonProgress::Begun(step) = progress { step } else { 1 };
     format!("{}&step={step}", super::lesson::address(name))
 }
+
+pub(crate) fn length(minutes: u32) -> String {
+    format!("about {}", super::lesson::minutes(minutes))
+}

@@ -129,7 +129,8 @@ fn lacks(items: &[Rc<str>], is_coming: bool) -> Texts {
 
 /// Labels the versions or cells that don't fit on a card.
 pub fn more_rows(count: u32, are_versions: bool) -> Texts {
-    let long = are_versions.then(|| format!("{count} more versions"));
+    let long =
+        are_versions.then(|| format!("{count} more version{}", if count == 1 { "" } else { "s" }));
     long.into_iter().chain([format!("{count}{MORE}")]).collect()
 }
 

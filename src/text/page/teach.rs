@@ -36,6 +36,7 @@ pub(crate) const LESSON: &str = "Lesson";
 pub(crate) const OWN_RUN: &str = "Your run";
 pub(crate) const OWN_LESSON: &str = "Your lesson";
 pub(crate) const QUESTION: &str = "Question for the class";
+pub(crate) const QUESTION_PLACE: &str = "Open and ask before";
 pub(crate) const NOTE: &str = "Speaker note";
 pub(crate) const UP: &str = "Up";
 pub(crate) const DOWN: &str = "Down";
@@ -89,4 +90,9 @@ pub(crate) fn own_run(actions: &[String]) -> String {
         [only] => format!("{OWN_RUN}: {only}"),
         [first, .., last] => format!("{OWN_RUN}: from {first} to {last}"),
     }
+}
+
+/// Returns true for a title that the teacher didn't write. Stored lectures hold those of [`own_run`] as plain text.
+pub(crate) fn is_default_title(title: &str) -> bool {
+    title.strip_prefix(OWN_RUN).is_some_and(|rest| rest.is_empty() || rest.starts_with(": "))
 }

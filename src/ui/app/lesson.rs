@@ -3,14 +3,16 @@
 
 use super::App;
 use crate::app::{ClusterMsg, LessonMsg, MoveWord};
-use crate::scene::{LessonPanel, LessonPart, LessonScene, NodeState, Scene};
+use crate::scene::{LessonPanel, LessonPart, LessonScene, NodeState, Pad, Scene};
 use crate::text::page::{labels, lesson as words, with_mode};
 use crate::ui::attributes::aria_bool;
 use crate::ui::components::{
-    ClientCard, HoldAllBar, LessonCard, LessonNav, MessageInspector, Notices, PuzzleRules,
-    QuorumCard, ReplicasCard, RequestCard, ThinTransport, WaitingList, WhyCard, part_name,
+    ClientCard, ClientPad, CutRow, HoldAllBar, LessonCard, LessonNav, MessageInspector, Notices,
+    PuzzleRules, QuorumCard, ReplicasCard, RequestCard, ThinTransport, WaitingList, WhyCard,
+    part_name,
 };
 use crate::ui::stage::overflow_style;
+use std::rc::Rc;
 
 use yew::prelude::*;
 
@@ -33,17 +35,20 @@ impl App {
         let may_heal = !has_table && !is_question && offer.has(MoveWord::Heal);
         html! {
             <div key="lesson" class="page lesson-page" ~style={overflow} data-lesson={part_name(&lesson.card.part)}
-                data-presents={self.presents.then_some("")} data-has-panel={lesson.panel.map(|_| "")}
+                data-presents={self.presents.then_some("")} data-has-panel={(lesson.panel.is_some() && lesson.pad.is_none()).then_some("")}
+                data-has-pad={lesson.pad.is_some().then_some("")} data-holds={lesson.card.held.is_some().then_some("")}
                 data-practice={lesson.card.practice.map(|practice| practice.kind.name())}>
                 { self.top_bar() }
                 <div class="lesson-side">
-                    <LessonCard card={lesson.card.clone()} {task} {lead} note={self.note_on_page(&lesson.card)}>{ for self.anti_entropy(scene, lesson) }</LessonCard>
+                    <LessonCard card={lesson.card.clone()} {task} {lead} note={self.note_on_page(&lesson.card)}>
+                        if lesson.pad.is_none() { { for self.anti_entropy(scene, lesson) } }
+                    </LessonCard>
                     <div class="lesson-why-slot">{ for self.model.why().map(|panel| html! { <WhyCard {panel} /> }) }</div>
                     { self.side_panel(scene, lesson) }
                 </div>
                 <LessonNav card={lesson.card.clone()} is_playing={self.model.is_moving()} {task} onward={self.model.onward_in_lecture()}>{ self.speaker_tool(&lesson.card) }</LessonNav>
                 <main class="lesson-stage" aria-label={labels::STAGE}>
-                    <div class="lesson-strip" hidden={has_table && !self.presents}>
+                    <div class={classes!("lesson-strip", lesson.has_counts.then_some("has-counts"))} hidden={has_table && !self.presents}>
                         <p key="quorum" class="lesson-quorum" data-testid="lesson-quorum">{ (!has_table).then(|| with_mode(counts, self.model.lesson_mode())) }</p>
                         { for (scene.stage.is_partitioned && may_heal).then(|| self.heal_all()) }
                         <HoldAllBar key="hand" flights={scene.stage.flights.clone()} holds_all={scene.network.is_yours} />
@@ -79,6 +84,11 @@ impl App {
     /// Renders the step's panel, or the message inspector if a message is selected.
     fn side_panel(&self, scene: &Scene, lesson: &LessonScene) -> Html {
         let has_message = scene.message.is_some();
+        if let Some(pad) = &lesson.pad
+            && !has_message
+        {
+            return self.pad(pad, scene, lesson);
+        }
         let tab = |panel: &LessonPanel| {
             let (id, title) = name(*panel, scene);
             html! {
@@ -100,6 +110,28 @@ impl App {
             <aside class="lesson-panel" tabindex="0" hidden={card.is_none()} aria-label={labels::PANELS} data-testid="lesson-panel">
                 <div class="lesson-tabs" hidden={has_message || lesson.uses.len() < 2}>{ for lesson.uses.iter().map(tab) }</div>
                 <div class="lesson-cards">{ for card }</div>
+            </aside>
+        }
+    }
+
+    fn pad(&self, pad: &Rc<Pad>, scene: &Scene, lesson: &LessonScene) -> Html {
+        let clients = scene.clients.iter().zip(self.model.drafts());
+        let rows = clients.filter(|(panel, _)| pad.clients.contains(&panel.id)).map(|(panel, draft)| {
+            html! {
+                <ClientPad key={panel.id} pad={pad.clone()} panel={panel.clone()} draft={draft.clone()}
+                    coordinators={scene.coordinators.clone()} />
+            }
+        });
+        html! {
+            <aside class="pad" aria-label={labels::PANELS} data-testid="lesson-panel">
+                if pad.has_settings {
+                    { self.panel_card(LessonPanel::Quorum, scene) }
+                }
+                if pad.has_cut {
+                    <CutRow nodes={scene.coordinators.clone()} is_partitioned={scene.stage.is_partitioned} />
+                }
+                { for rows }
+                { for self.anti_entropy(scene, lesson) }
             </aside>
         }
     }

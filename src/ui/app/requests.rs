@@ -22,6 +22,16 @@ const FILE_LARGEST_BYTES: u64 = 8 * 1024 * 1024;
 /// The storage key for the playhead and drafts, and the URL fragment they belong to.
 const PLACE: &str = "quorumscope.place";
 
+/// The storage key for the link to the lesson that is under way. It's empty once the learner has left it.
+const LESSON: &str = "quorumscope.lesson";
+
+/// Returns the link that a new tab opens if its address has none.
+pub(super) fn unfinished_lesson() -> Option<String> {
+    let link = browser::stored(LESSON)?;
+    let is_new_tab = browser::kept_in_tab(PLACE).is_none() && !browser::is_framed();
+    (is_new_tab && !link.is_empty()).then_some(link)
+}
+
 /// Stores the playhead and drafts for this tab.
 pub(super) fn keep_place(place: &str) {
     browser::keep_in_tab(PLACE, &format!("{}\n{place}", browser::fragment().unwrap_or_default()));
@@ -65,6 +75,28 @@ fn fetch(file: LessonFile, context: &Context<App>) {
 }
 
 impl App {
+    pub(super) fn recall_answers(&mut self) {
+        // Earlier releases kept them in the tab.
+        if let Some(answers) = browser::stored(ANSWERS).or(browser::kept_in_tab(ANSWERS)) {
+            self.model.recall_answers(&answers);
+        }
+    }
+
+    fn show_address(&mut self, fragment: &str) {
+        if fragment.is_empty() {
+            self.goes_back = browser::leave_place();
+        } else if browser::fragment().is_some_and(|text| app::opens_lessons(&text)) {
+            browser::enter_depth(self.model.page_depth(), fragment);
+        } else {
+            browser::enter_place(fragment);
+        }
+        // Anything stored, even an empty link, would end a first visit.
+        let link = self.model.unfinished_lesson().unwrap_or_default();
+        if !browser::is_framed() && link != browser::stored(LESSON).unwrap_or_default() {
+            browser::store(LESSON, &link);
+        }
+    }
+
     pub(super) fn perform(&mut self, request: Request, context: &Context<Self>) {
         match request {
             Request::CopyLink(fragment) => self.copy_link(&fragment, context),
@@ -83,17 +115,7 @@ impl App {
             Request::ShowTheme(theme) => self.show_settings(Settings { theme, ..self.settings }),
             Request::Remember(text) => self.store(&self.model.snapshot(), &text, context),
             Request::Fetch(file) => fetch(file, context),
-            Request::ShowAddress(fragment) if fragment.is_empty() => {
-                self.goes_back = browser::leave_place();
-            }
-            Request::ShowAddress(fragment) => {
-                let is_in_lessons =
-                    browser::fragment().is_some_and(|text| app::opens_lessons(&text));
-                match is_in_lessons {
-                    true => browser::enter_depth(self.model.page_depth(), &fragment),
-                    false => browser::enter_place(&fragment),
-                }
-            }
+            Request::ShowAddress(fragment) => self.show_address(&fragment),
             // If storage is blocked, progress lasts only until the page closes.
             Request::KeepProgress(text) => {
                 // Another tab or frame may have stored more since this one started.
@@ -107,7 +129,10 @@ impl App {
                     app::update(&mut self.model, HomeworkMsg::NotStored(homework::NOT_STORED));
                 }
             }
-            Request::KEEP_ANSWERS => browser::keep_in_tab(ANSWERS, &self.model.stored_answers()),
+            Request::KEEP_ANSWERS => {
+                self.model.merge_answers(&browser::stored(ANSWERS).unwrap_or_default());
+                browser::store(ANSWERS, &self.model.stored_answers());
+            }
             Request::KEEP_DRAFTS => {
                 let drafts = self.model.desk().write();
                 if browser::store(DRAFTS, &drafts) {

@@ -2,6 +2,7 @@
 
 use super::App;
 use crate::app::{ClusterMsg, FileMsg, Tab, WatchedVisit};
+use crate::scene::Onward;
 use crate::scene::{LessonScene, Scene};
 use crate::text::page::{labels, link_code, notes};
 use crate::ui::components::homework::homework;
@@ -111,6 +112,7 @@ impl App {
                     has_conflict={scene.versions.live > 1} presents={self.presents}
                     light={lesson.map(|lesson| lesson.light.clone()).or_else(|| Some(self.model.why()?.light.clone())).unwrap_or_default()}
                     chosen={lesson.and_then(|lesson| lesson.card.chosen_nodes())}
+                    invitation={lesson.filter(|it| it.card.onward == Onward::Play).and_then(|it| it.card.invitation.clone())}
                     passing={lesson.and_then(|lesson| lesson.passing.clone())}
                     on_menu={&self.callbacks.on_menu} on_show={&self.callbacks.on_show} />
             },

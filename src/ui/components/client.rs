@@ -16,12 +16,14 @@ mod cart;
 mod condition;
 mod controls;
 mod merging;
+mod pad;
 mod sheet;
 mod siblings;
 mod target;
 
 use ask::AskButton;
 pub(crate) use controls::ClientControls;
+pub(crate) use pad::ClientPad;
 pub(crate) use sheet::ClientSheet;
 use target::CoordinatorChoice;
 

@@ -1,6 +1,7 @@
 //! A lesson's card (progress, text and inputs) and the fixed navigation below it.
 
 mod answer;
+mod cut;
 mod ending;
 mod list;
 mod practice;
@@ -12,13 +13,15 @@ mod review;
 use super::data::variant;
 use super::homework::task_bar;
 use super::icons::{Icon, icon};
+use crate::app::LessonMsg;
 use crate::app::homework::TaskStatus;
-use crate::app::{LessonMsg, TimeMsg};
+use crate::scene::Onward;
 use crate::scene::{LessonCard as Card, LessonPart, TaskCard};
-use crate::text::page::{homework, labels, lesson as words, practice as practice_words};
+use crate::text::page::{homework, lesson as words, practice as practice_words};
 use crate::ui::attributes::aria_bool;
 use crate::ui::link::{AppLink, use_link};
 use answer::AnswerFields;
+pub(crate) use cut::CutRow;
 use ending::ending;
 pub(crate) use list::Lessons;
 use puzzle::puzzle;
@@ -65,7 +68,7 @@ pub(crate) fn LessonCard(props: &LessonCardProps) -> Html {
             data-part={part_name(&card.part)} data-step={card.step.to_string()} data-steps={card.steps.to_string()}>
             { props.task.map(|status| task_bar(status, &link)) }
             { match (card.practice, props.task) {
-                (None, _) => progress(card),
+                (None, _) => progress(card, &link),
                 (Some(it), None) => practice::head(it, &card.title, &link),
                 (Some(_), Some(_)) => html! { <h2 class="lesson-step">{ card.title.clone() }</h2> },
             } }
@@ -74,8 +77,20 @@ pub(crate) fn LessonCard(props: &LessonCardProps) -> Html {
                 data-testid="lesson-say">{ card.say.as_deref().map(words::unbroken) }</p>
             <p class="lesson-asks" hidden={card.asks.is_none()} data-testid="lesson-asks">{ card.asks.as_deref().map(words::unbroken) }</p>
             <p class="lesson-outdated" hidden={card.outdated.is_none()} data-testid="lesson-outdated">{ card.outdated.clone() }</p>
+            if let Some(held) = &card.held {
+                <p class="lesson-held" data-testid="lesson-held">{ words::unbroken(held) }</p>
+            }
+            if let (Some(invitation), Onward::Play) = (&card.invitation, card.onward) {
+                <p class="lesson-invitation" data-testid="lesson-invitation">{ invitation.sentence.clone() }</p>
+            }
+            if !card.recap.is_empty() {
+                <ul class="lesson-recap" data-testid="lesson-recap">{ for card.recap.iter().map(|line| html! { <li>{ words::unbroken(line) }</li> }) }</ul>
+            }
             <div class="lesson-moves">{ props.children.clone() }</div>
             <div class="lesson-part">{ part(card, props.task.is_some(), &link) }</div>
+            if let (Some((name, title)), None) = (&card.see, props.task) {
+                <a class="text-button lesson-see" href={words::address(name)} data-testid="see-lesson">{ words::see(title) }</a>
+            }
             { for props.note.clone() }
         </section>
     }
@@ -89,13 +104,15 @@ pub(crate) struct LessonToolProps {
     pub tip: &'static str,
     #[prop_or_default]
     pub is_pressed: Option<bool>,
+    #[prop_or_default]
+    pub disabled: bool,
     pub onclick: Callback<MouseEvent>,
 }
 
 #[component]
 pub(crate) fn LessonTool(props: &LessonToolProps) -> Html {
     html! {
-        <button class="lesson-tool" title={props.tip} aria-pressed={props.is_pressed.map(aria_bool)}
+        <button class={classes!("lesson-tool", props.name)} disabled={props.disabled} title={props.tip} aria-pressed={props.is_pressed.map(aria_bool)}
             data-testid={props.name} onclick={&props.onclick}>
             { icon(props.picture) }{ props.label }
         </button>
@@ -132,33 +149,38 @@ pub(crate) fn LessonNav(props: &LessonNavProps) -> Html {
         ),
         None => (words::onward(card.onward), words::nudge(card.onward), words::BACK_TIP),
     };
+    let back = || tool("lesson-back", Icon::Back, words::BACK, back_tip, LessonMsg::Back);
     let has_more = use_state(|| false);
     let on_more = Callback::from({
         let has_more = has_more.clone();
         move |_| has_more.set(!*has_more)
     });
-    let (picture, label) =
-        if props.is_playing { (Icon::Pause, labels::PAUSE) } else { (Icon::Play, labels::PLAY) };
     let is_last = props.task.is_some_and(|task| task.is_last);
     let onward = if is_last { homework::TO_CHECKLIST } else { props.onward.unwrap_or(onward) };
+    let onward = card.invitation.as_ref().map_or(onward, |it| &it.button);
+    // In a puzzle, the next move matters more than playing on.
+    let is_primary = card.is_ready
+        && (card.onward == Onward::Next || !matches!(card.part, LessonPart::Puzzles(_)));
     let nudge = props.task.and_then(|task| task.warning).unwrap_or(nudge);
     html! {
         <nav class={classes!("lesson-nav", has_more.then_some("has-more"))} aria-label={words::CARD}>
             <p class="lesson-nudge" hidden={!card.is_nudged} data-testid="lesson-nudge">{ nudge }</p>
-            <button id={ONWARD} class={classes!("button", "lesson-onward", card.is_ready.then_some("is-primary"))}
+            <button id={ONWARD} class={classes!("button", "lesson-onward", is_primary.then_some("is-primary"))}
                 data-testid="lesson-onward" data-does={variant(card.onward)} onclick={link.sends(LessonMsg::Onward)}>
                 { onward }
             </button>
             <div class="lesson-tools">
-                { tool("lesson-back", Icon::Back, words::BACK, back_tip, LessonMsg::Back) }
-                // A puzzle has its own button to start again, and some need good timing.
-                if matches!(card.part, LessonPart::Puzzles(_)) {
-                    <LessonTool name="lesson-pause" {picture} {label} tip={label} onclick={link.sends(TimeMsg::TogglePlay)} />
+                if let LessonPart::Puzzles(state) = &card.part {
+                    { puzzle::tools(state, props.is_playing, &link) }
                 } else {
+                    { back() }
                     { tool("lesson-again", Icon::Restart, words::AGAIN, words::AGAIN_TIP, LessonMsg::Again) }
                 }
                 <LessonTool name="lesson-more" picture={Icon::More} label={words::MORE} tip={words::MORE_TIP}
                     is_pressed={*has_more} onclick={on_more} />
+                if matches!(card.part, LessonPart::Puzzles(_)) {
+                    { back() }
+                }
                 { props.children.clone() }
                 { tool("lesson-free", Icon::Fork, words::GO_FREELY, words::GO_FREELY_TIP, LessonMsg::GoFreely) }
             </div>
@@ -180,13 +202,19 @@ pub(crate) fn part_name(part: &LessonPart) -> &'static str {
 }
 
 /// Draws one dash for each step.
-fn progress(card: &Card) -> Html {
+fn progress(card: &Card, link: &AppLink) -> Html {
     let dash = |step: u32| html! { <i key={step} class={(step <= card.step).then_some("is-reached")}></i> };
     html! {
         <div class="lesson-place">
             <h2 class="visually-hidden">{ card.title.clone() }</h2>
             <span class="lesson-dashes" aria-hidden="true">{ for (1..=card.steps).map(dash) }</span>
-            <span class="lesson-step" data-testid="lesson-step">{ match card.part {
+            if card.may_skip {
+                <span class="lesson-twist">
+                    { words::TWIST }
+                    <button class="text-button" data-testid="skip-twist" onclick={link.sends(LessonMsg::SkipTwist)}>{ words::SKIP_TWIST }</button>
+                </span>
+            }
+            <span class="lesson-step" hidden={card.may_skip} data-testid="lesson-step">{ match card.part {
                 LessonPart::Reviews(_) => words::RECEIPT_OPEN.to_owned(),
                 LessonPart::Puzzles(_) => words::PUZZLE.to_owned(),
                 _ => words::step(card.step, card.steps),
@@ -204,10 +232,12 @@ fn part(card: &Card, is_homework: bool, link: &AppLink) -> Html {
                 { after.clone() }
             </p>
         },
-        LessonPart::Asks(form) => html! { <AnswerFields form={form.clone()} step={card.step} /> },
+        LessonPart::Asks(form) => {
+            html! { <AnswerFields form={form.clone()} step={card.step} submits={card.invitation.is_none()} /> }
+        }
         LessonPart::Reveals(told) => reveal(told, card.practice.is_some(), link),
         LessonPart::Acts(card) => task(card, link),
-        LessonPart::Puzzles(card) => puzzle(card, link),
+        LessonPart::Puzzles(state) => puzzle(state, card.onward == Onward::PlayOn, link),
         // Its checklist takes the place of the next lesson and the receipt.
         LessonPart::Ends(_) if is_homework => Html::default(),
         LessonPart::Ends(end) => ending(end, link),

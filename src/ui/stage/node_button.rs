@@ -2,6 +2,7 @@
 //! While a lesson asks for nodes, the buttons select them instead.
 
 use crate::app::LessonMsg;
+use crate::scene::Invitation;
 use crate::scene::{Area, NodeGlyph, px};
 use crate::text::page::{self, labels};
 use crate::ui::attributes::aria_bool;
@@ -16,12 +17,25 @@ pub(crate) struct NodeButtonsProps {
     pub menu: Option<u16>,
     /// The selected nodes, while a question asks the learner to pick nodes.
     pub chosen: Option<Rc<[u16]>>,
+    pub invitation: Option<Invitation>,
     pub on_menu: Callback<Option<u16>>,
 }
 
 #[component]
 pub(crate) fn NodeButtons(props: &NodeButtonsProps) -> Html {
+    let link = use_link();
     let item = |glyph: &Rc<NodeGlyph>| {
+        // The whole disc is the power button's target.
+        if let Some(invitation) = props.invitation.as_ref().filter(|it| it.node == Some(glyph.id)) {
+            return html! {
+                <li key={glyph.id}>
+                    <button class="node-button is-invited" ~style={over(glyph.area)} aria-label={invitation.button.clone()}
+                        data-testid={format!("power-{}", glyph.id)} onclick={link.sends(LessonMsg::Onward)}>
+                        <span class="power-button"></span>
+                    </button>
+                </li>
+            };
+        }
         html! {
             <li key={glyph.id}>
                 <NodeButton glyph={glyph.clone()} is_open={props.menu == Some(glyph.id)}

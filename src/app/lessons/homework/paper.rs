@@ -7,7 +7,7 @@ use crate::checked::narrow;
 use crate::export;
 use crate::homework::practice::Exercise;
 use crate::lesson::Act;
-use crate::scene::{AnswerForm, LessonPart, Scene, Size};
+use crate::scene::{AnswerForm, LessonPart, Scene, Size, StageView};
 use crate::text::page::{self, homework, paper as words};
 use std::rc::Rc;
 
@@ -89,6 +89,7 @@ fn questions(name: &str, text: &str, exercise: Option<Exercise>) -> Vec<PaperQue
     model.close_lesson();
     model.show_opened(open, run, 1);
     let (mut questions, mut story) = (Vec::new(), Vec::new());
+    let mut asked = Vec::new();
     let last = lesson.steps().iter().rposition(|step| matches!(step.act, Act::Ask(_)));
     for at in 0..last.map_or(0, |last| last + 1) {
         model.begin_at(narrow(at + 1));
@@ -103,14 +104,14 @@ fn questions(name: &str, text: &str, exercise: Option<Exercise>) -> Vec<PaperQue
                 format!("({})", page::badge(system.preset, system.quorum, system.mode, 0)).into(),
             );
         }
-        // The headline would go into the picture's title, and may tell the answer.
-        let picture = matches!(card.part, LessonPart::Asks(_))
-            .then(|| export::svg(&Scene { headline: None, ..Scene::clone(&model.scene()) }));
+        let picture = matches!(card.part, LessonPart::Asks(_)).then(|| model.paper_picture(&asked));
+        let first_command = model.history.done().len();
         model.perform();
         model.skip_ahead();
         let Some(played) = model.paper_card() else { break };
         match (&card.part, &played.part) {
             (LessonPart::Asks(form), LessonPart::Reveals(reveal)) => {
+                asked.extend(first_command..model.history.done().len());
                 let (options, blank) = match form {
                     AnswerForm::Choice(all) => (all.iter().map(|it| it.text.clone()).collect(), ""),
                     AnswerForm::Nodes(_) => (Vec::new(), words::NODES),
@@ -139,9 +140,58 @@ fn questions(name: &str, text: &str, exercise: Option<Exercise>) -> Vec<PaperQue
 }
 
 impl Model {
+    /// Draws the open question. `asked` indexes the commands that earlier questions played.
+    fn paper_picture(&mut self, asked: &[usize]) -> String {
+        let view = self.selection.view;
+        // The ring shows the same copies, but not how an earlier request ended.
+        if view == StageView::Quorum && self.has_band_of(asked) {
+            self.selection.view = StageView::Ring;
+            self.changed();
+        }
+        // The headline would go into the picture's title, and may tell the answer.
+        let picture = export::svg(&Scene { headline: None, ..Scene::clone(&self.scene()) });
+        self.selection.view = view;
+        self.changed();
+        picture
+    }
+
+    /// Returns true if the Quorum view keeps the band of one of these commands. An upcoming write replaces both
+    /// bands, and an upcoming read only the read's.
+    fn has_band_of(&self, commands: &[usize]) -> bool {
+        let key = &self.selection.key;
+        let focus = self.extras().focus;
+        let is_upcoming = |is_read: bool| {
+            focus.upcoming_requests().any(|it| it.key == *key && it.operation.is_read() == is_read)
+        };
+        let has_last = |is_read: bool| {
+            let last = self.history.done().iter().rposition(|logged| {
+                let request = logged.command.request();
+                request.is_some_and(|it| it.key == *key && it.operation.is_read() == is_read)
+            });
+            last.is_some_and(|at| commands.contains(&at))
+        };
+        let keeps_read = has_last(true) && !is_upcoming(true);
+        !is_upcoming(false) && (has_last(false) || keeps_read)
+    }
+
     fn paper_card(&self) -> Option<Rc<crate::scene::LessonCard>> {
         let open =
             self.lessons.open.as_ref().filter(|open| matches!(open.part(), Part::Step(_)))?;
         Some(self.lesson_scene(open).card)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::questions;
+
+    #[test]
+    fn a_picture_does_not_say_how_an_earlier_questions_put_ended() {
+        let all = questions("quorum", include_str!("../../../../lessons/quorum.json"), None);
+        let picture = all[2].picture.to_lowercase();
+        assert!(picture.contains("eggs"), "the copies still show");
+        for result in ["timed out", "gave up", "2 of 3"] {
+            assert!(!picture.contains(result), "{result}");
+        }
     }
 }

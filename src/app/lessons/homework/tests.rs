@@ -72,7 +72,10 @@ impl Browser {
                     self.stored = self.model.stored_homework();
                 }
                 Request::KEEP_DRAFTS => self.drafts = self.model.desk().write(),
-                Request::KEEP_ANSWERS => self.answers = self.model.stored_answers(),
+                Request::KEEP_ANSWERS => {
+                    self.model.merge_answers(&self.answers);
+                    self.answers = self.model.stored_answers();
+                }
                 Request::ShowAddress(address) => self.address = address,
                 _ => {}
             }

@@ -195,3 +195,21 @@ fn a_client_that_is_cut_off_alone_gets_a_cut() {
     update(&mut model, ClusterMsg::Partition { groups, one_way: true });
     assert!(!model.scene().stage.cuts[0].arrows.is_empty());
 }
+
+#[test]
+fn two_clocks_keep_their_rows_after_the_answer() {
+    let is_alice_above = |model: &Model| {
+        let labels = crate::app::tests::focus::labels(model);
+        let top =
+            |name: &str| labels.iter().find(|it| it.text.starts_with(name)).expect(name).area.top;
+        top("Alice") < top("Bob")
+    };
+    let mut model = Model::new();
+    update(&mut model, ViewMsg::ResizeStage(Size { width: 3_900, height: 2_800 }));
+    update(&mut model, FileMsg::OpenText("practice=clocks&seed=6673".to_owned()));
+    assert!(is_alice_above(&model));
+    while model.withheld().is_some() {
+        update(&mut model, LessonMsg::Onward);
+    }
+    assert!(is_alice_above(&model));
+}

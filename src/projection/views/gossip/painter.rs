@@ -13,6 +13,7 @@ use crate::projection::typeset::Font;
 use crate::projection::views::sheet;
 use crate::projection::views::sheet::take_top;
 use crate::scene::{Anchor, Area, Drawing, Hue, Mark, MemberStatus, NodeState, Role, point_attr};
+use crate::scene::{Omissions, Omit};
 use crate::sim::trace::{TraceEvent, TraceKind};
 use crate::sim::world::World;
 use crate::text::page::{self, gossip as words};
@@ -28,8 +29,7 @@ pub(super) struct Painter<'a> {
     pub facts: &'a Facts,
     pub drawing: Drawing,
     pub description: String,
-    /// Whether the rule could answer a lesson's open question.
-    hides_rule: bool,
+    omitted: Omissions,
     /// The nodes that have a caption, by ID.
     captioned: Vec<bool>,
 }
@@ -40,11 +40,11 @@ impl<'a> Painter<'a> {
         places: Places,
         world: &'a World,
         facts: &'a Facts,
-        hides_rule: bool,
+        omitted: Omissions,
     ) -> Self {
         let (drawing, description) = (Drawing::default(), String::new());
         let captioned = vec![false; world.hosts().len()];
-        Self { layout, places, world, facts, drawing, description, hides_rule, captioned }
+        Self { layout, places, world, facts, drawing, description, omitted, captioned }
     }
 
     pub fn name(&self, node: NodeId) -> &'a str {
@@ -91,11 +91,15 @@ impl<'a> Painter<'a> {
         let title = font.fitted(titles, room.width);
         self.line(font, &[&title], room, Anchor::Start, (Hue::Neutral, Role::Ink));
         self.description.clone_from(&titles[0]);
-        if !self.hides_rule {
+        // The rule could answer a lesson's open question.
+        if self.omitted.has(Omit::Verdict) {
+            return;
+        }
+        if !self.omitted.has(Omit::Sentences) {
             let font = self.layout.font(LETTERS + 0.5, 500);
             self.paragraph(font, rules, self.places.rule, Role::Muted);
-            self.description = format!("{} {}", self.description, rules[0]);
         }
+        self.description = format!("{} {}", self.description, rules[0]);
     }
 
     /// Writes the picture's one count at the top of the panel, and returns the rest of the panel.

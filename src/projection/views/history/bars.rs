@@ -9,6 +9,7 @@ use crate::dynamo::message::Outcome;
 use crate::dynamo::value::Value;
 use crate::projection::facts::Facts;
 use crate::projection::partition::Groups;
+use crate::scene::Omit;
 use crate::scene::{HistoryAction, Hue, VersionLetter};
 use crate::sim::client::OpKind;
 use crate::sim::command::{ClientOp, Command, Invocation};
@@ -153,14 +154,14 @@ impl Bars {
         let bar = |(op, request): (&OpRecord, &Request)| {
             let asked = op.asked.last().filter(|_| split.is_some_and(|it| it.at <= op.invoked_at));
             let is_void = request.access == Access::OpenRead;
-            let can_ask = op.outcome.is_some() && !moment.selection.hides_verdict;
+            let can_ask = op.outcome.is_some() && !moment.omitted.has(Omit::Verdict);
             let end = op.completed_event.filter(|_| is_void || request.is_answered());
             // A step's script may wait for this reply before it sends the requests to come.
             let is_awaited = op.outcome.is_none()
                 && focus.upcoming_requests().next().is_some()
                 && focus.first_event.is_some_and(|first| first <= op.invoked_event);
             // A lesson lists no versions beside the picture, so each value can have a color of its own.
-            let color = match focus.is_lesson {
+            let color = match moment.omitted.has(Omit::Panels) {
                 true => color(&run.requests, request),
                 false => version_color(moment, &run.ops, op),
             };
@@ -186,7 +187,7 @@ impl Bars {
             has_results: run.ops.iter().any(|op| op.outcome.is_some())
                 && focus.upcoming_requests().next().is_none(),
             clients: names.clients.iter().map(ToString::to_string).collect(),
-            has_idle_lanes: (!focus.is_lesson || focus.is_puzzle)
+            has_idle_lanes: !moment.omitted.has(Omit::IdleClients)
                 && names.clients.len() <= IDLE_LANES_MAX,
             has_times: true,
             faults: faults(world, facts, &groups).collect(),

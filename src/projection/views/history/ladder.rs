@@ -85,10 +85,10 @@ fn reached(rows: &[Row]) -> Option<usize> {
 }
 
 /// Shares a row's width evenly. In a lesson, the reached rung takes what the others can spare, for its meaning.
-fn widths(layout: &Layout, group: &[Row], width: i32, is_lesson: bool) -> Vec<i32> {
+fn widths(layout: &Layout, group: &[Row], width: i32, stresses_reached: bool) -> Vec<i32> {
     let (gap, count) = (layout.units(GAP), narrow::<i32>(group.len()));
     let even = vec![(width + gap) / count - gap; group.len()];
-    let Some(at) = reached(group).filter(|_| is_lesson) else { return even };
+    let Some(at) = reached(group).filter(|_| stresses_reached) else { return even };
     let name = |row: &Row| name_font(layout).width(words::rung(row.guarantee)[0]) + 2 * gap;
     let mut tight = Vec::from_iter(group.iter().map(name));
     tight[at] += width + gap - count * gap - tight.iter().sum::<i32>();
@@ -105,14 +105,19 @@ fn meaning_font(layout: &Layout) -> Font {
 }
 
 /// Returns each rung's area, at the right or at the foot of `body`.
-pub(super) fn place(layout: &Layout, subject: &Subject, body: Area, is_lesson: bool) -> Vec<Area> {
+pub(super) fn place(
+    layout: &Layout,
+    subject: &Subject,
+    body: Area,
+    stresses_reached: bool,
+) -> Vec<Area> {
     let (rows, note) = (&subject.rows, note_height(layout, subject));
     let (count, number) = (narrow::<i32>(rows.len()), narrow::<i32>(groups(rows).count()));
     let [column, high, gap] = [COLUMN, HIGH, GAP].map(|it| layout.units(it));
     let mut areas = Vec::new();
     for (group, at) in groups(rows).zip(0..) {
         let mut left = body.left;
-        for width in widths(layout, group, body.width, is_lesson) {
+        for width in widths(layout, group, body.width, stresses_reached) {
             areas.push(if is_column(layout) {
                 let (room, row) =
                     (body.height - number * 2 * gap - 2 * note, narrow::<i32>(areas.len()));
@@ -200,7 +205,8 @@ fn write_limits(layout: &Layout, areas: &[Area], drawing: &mut Drawing) {
 }
 
 fn write(layout: &Layout, (row, is_reached): (&Row, bool), area: Area, drawing: &mut Drawing) {
-    let ([name, meaning], answer) = (words::rung(row.guarantee), words::answer(row.answer));
+    let [name, meaning] = words::rung(row.guarantee);
+    let answer = words::answer(row.guarantee, row.answer);
     let (hue, role) = match row.answer {
         Answer::Yes => (Hue::Good, Role::Hued),
         Answer::No => (Hue::Warning, Role::Hued),
@@ -224,7 +230,7 @@ fn write(layout: &Layout, (row, is_reached): (&Row, bool), area: Area, drawing: 
     let has_meaning = area.height >= layout.units(HIGH - GAP);
     let (left, y) = (area.left + padding, if has_meaning { -step } else { 0 });
     text(layout.font(13.0, 700), name, (left, y), Anchor::Start, Role::Ink);
-    let size = if row.answer == Answer::Undecided { 11.0 } else { 13.5 };
+    let size = if answer.contains(' ') { 11.0 } else { 13.5 };
     text(layout.font(size, 700), answer, (area.right() - padding, y), Anchor::End, role);
     if has_meaning {
         text(meaning_font(layout), meaning, (left, step), Anchor::Start, Role::Muted);

@@ -132,6 +132,18 @@ impl Painter<'_> {
                 let at = Point { x: self.layout.region.left, ..from };
                 self.text(font, words::PARTITION, (at, Anchor::Start), (Hue::Bad, Role::Hued));
                 from.x = at.x + font.width(words::PARTITION) + self.layout.units(4.0);
+            } else if let Some((_, head)) = parts.names.first() {
+                let names = self
+                    .subject
+                    .bars
+                    .clients
+                    .iter()
+                    .map(|it| place::name_font(self.layout).width(it));
+                let between = tracks[1][0].x - tracks[0][0].x - names.max().unwrap_or(0);
+                if font.width(words::PARTITION) + self.layout.units(8.0) <= between {
+                    let at = Point { y: head.middle().y, ..from };
+                    self.text(font, words::PARTITION, (at, Anchor::Middle), (Hue::Bad, Role::Hued));
+                }
             }
             add(&mut self.drawing.below, Hue::Bad, line(from, to, Role::DashedLine));
         }

@@ -20,9 +20,13 @@ const GAP: f64 = 8.0;
 const LABEL_MAX: f64 = 230.0;
 /// The least and the largest width of a column of bars, and that of the time axis beside them.
 const COLUMN: (f64, f64) = (64.0, 200.0);
+/// A column with more room leaves it to the arrows between its bars and the next.
+const BAR_WIDE: f64 = 124.0;
 const GUTTER: f64 = 26.0;
 /// The least and the largest space between two rows of bars.
 const BETWEEN: (f64, f64) = (14.0, 46.0);
+
+const NARROW: f64 = 480.0;
 
 /// What a bar has room for.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -163,11 +167,22 @@ pub(super) fn place(
             caption: rows(caption, whole.top, layout.units(CAPTION_LINE)),
             remarks: rows(remarks, body.top + narrow::<i32>(faults.len()) * line, line),
             faults: rows(faults, body.top, line),
-            rungs: ladder::place(layout, subject, body, focus.has_caption),
+            rungs: ladder::place(
+                layout,
+                subject,
+                body,
+                focus.has_caption || !focus.rungs.is_empty(),
+            ),
             has_knobs,
             ..lanes.place(layout, room)
         })
     };
+    // Some histories of three clients fit a phone only downward, and a lesson keeps one direction.
+    let is_narrated = !focus.rungs.is_empty() && !focus.has_caption;
+    if is_narrated && subject.bars.clients.len() > 2 && stage.size.width < stage.units(NARROW) {
+        let downward = Vec::from_iter(DETAILS.into_iter().filter(|it| it.0 == Time::Down));
+        return stage.fit(&downward, 1, attempt);
+    }
     let with_replicas =
         subject.replicas.as_ref().and_then(|_| stage.fit(&WITH_REPLICAS, 1, attempt));
     with_replicas.or_else(|| stage.fit(&DETAILS, 1, attempt))
@@ -183,6 +198,8 @@ struct Lanes {
     head: i32,
     length: i32,
     thickness: i32,
+    /// The space between two columns of bars.
+    between: i32,
     /// The part of the height that is for the replicas.
     foot: i32,
     height: i32,
@@ -202,7 +219,13 @@ impl Lanes {
         let ((tracks, of_bar), font) = (axis::tracks(&bars, lanes), label_font(layout));
         let [gap, line, padding, gutter] = [GAP, LINE, PADDING, GUTTER].map(|it| layout.units(it));
         let count = narrow::<i32>(tracks.len()).max(1);
-        let column = ((width - gutter) / count).min(layout.units(COLUMN.1)) - 2 * gap;
+        let pitch = ((width - gutter) / count).min(layout.units(COLUMN.1));
+        let widest = bars
+            .iter()
+            .map(|bar| font.width(&bar.label()) + padding + gap)
+            .fold(layout.units(BAR_WIDE), i32::max);
+        let between = (pitch - widest).clamp(2 * gap, layout.units(BETWEEN.1));
+        let column = pitch - between;
         let room = if is_upright { column - padding - gap / 2 } else { layout.units(LABEL_MAX) };
         let written = |(bar, at): (&&Bar, &usize)| PlacedBar::of(layout, bar, *at, texts, room);
         let placed = Vec::from_iter(bars.iter().zip(shown).map(written));
@@ -229,13 +252,20 @@ impl Lanes {
                 (head, thickness, count * (thickness + layout.units(BETWEEN.0)) + foot + line)
             }
         };
-        let fits = if is_upright {
-            column + 2 * gap >= layout.units(COLUMN.0)
-        } else {
-            head + length <= width
-        };
+        let fits =
+            if is_upright { pitch >= layout.units(COLUMN.0) } else { head + length <= width };
         let bars = placed.into_iter().zip(stretches).collect();
-        fits.then_some(Self { is_upright, bars, tracks, head, length, thickness, foot, height })
+        fits.then_some(Self {
+            is_upright,
+            bars,
+            tracks,
+            head,
+            length,
+            thickness,
+            between,
+            foot,
+            height,
+        })
     }
 
     fn place(self, layout: &Layout, room: Area) -> Parts {
@@ -244,7 +274,7 @@ impl Lanes {
         let count = narrow::<i32>(self.tracks.len()).max(1);
         // Both are measured from the room's corner: along the time axis, and across it.
         let (along, pitch, first) = match is_upright {
-            true => (room.height - gap, thickness + 2 * gap, gutter + gap),
+            true => (room.height - gap, thickness + self.between, gutter + self.between / 2),
             false => {
                 let height = room.height - foot - line;
                 let pitch = (height / count).min(thickness + layout.units(BETWEEN.1));

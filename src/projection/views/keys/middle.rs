@@ -16,7 +16,7 @@ pub(super) fn draw(
     story: &Story<'_>,
     layout: &Layout,
     current: Option<usize>,
-    is_lesson: bool,
+    names_tokens: bool,
     drawing: &mut Drawing,
 ) {
     let (placed, small) = (story.placed, layout.font(LETTERS, 500));
@@ -47,7 +47,7 @@ pub(super) fn draw(
     let y = above - big.size * 0.55 - small.size * 0.8;
     if placed.choice.is_preview() {
         let modulo = words::modulo(placed.members.nodes.len());
-        let tags = match placed.choice.tokens.filter(|_| is_lesson) {
+        let tags = match placed.choice.tokens.filter(|_| names_tokens) {
             _ if placed.choice.is_modulo => vec![modulo],
             Some(tokens) => words::if_tokens(tokens.into(), placed.members.nodes.len()).into(),
             None => vec![words::PREVIEW.to_owned()],

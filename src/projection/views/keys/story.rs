@@ -6,6 +6,7 @@ use crate::dynamo::ids::NodeId;
 use crate::dynamo::membership::RingVersion;
 use crate::dynamo::ring::spread::Moved;
 use crate::projection::shop;
+use crate::scene::Omit;
 use crate::scene::{CardTone, Copies, Headline, KeysChoice};
 use crate::sim::command::Command;
 use crate::sim::history::History;
@@ -42,10 +43,7 @@ pub(super) struct Story<'a> {
 }
 
 impl<'a> Story<'a> {
-    pub(super) fn of(
-        placed: &'a Placed<'a>,
-        Moment { history, selection, extras, .. }: Moment<'_>,
-    ) -> Self {
+    pub(super) fn of(placed: &'a Placed<'a>, Moment { history, omitted, .. }: Moment<'_>) -> Self {
         let names = |nodes: &[NodeId]| nodes.iter().map(|node| name(placed, *node)).collect();
         let (choice, cluster) = (placed.choice, placed.world.cluster());
         let tense = match cluster.view.is_settled() {
@@ -60,7 +58,7 @@ impl<'a> Story<'a> {
         let resizes = moves.as_ref().is_some_and(|it| it.joins.is_empty() != it.leaves.is_empty());
         let mut down = placed.members.nodes.clone();
         down.retain(|node| placed.is_down(*node));
-        let has_outage = !down.is_empty() && !placed.keys.is_empty() && !selection.hides_verdict;
+        let has_outage = !down.is_empty() && !placed.keys.is_empty() && !omitted.has(Omit::Verdict);
         let reaches = if has_outage { reaches(placed) } else { Vec::new() };
         let worst = reaches.iter().copied().max().filter(|it| *it != Reach::Replicas);
         let outage = has_outage.then(|| Outage {
@@ -74,16 +72,16 @@ impl<'a> Story<'a> {
         });
         let has_tokens = choice.tokens > Some(1) && !choice.is_modulo && moves.is_none();
         let one_token = || Placed::of(history, KeysChoice { tokens: Some(1), ..choice }).loads();
-        let counts_carts = extras.focus.is_lesson && choice.copies == Copies::All;
+        let counts_carts = omitted.has(Omit::Panels) && choice.copies == Copies::All;
         let own_outage =
-            (extras.focus.is_lesson && has_outage && choice.tokens.is_some()).then(|| {
+            (omitted.has(Omit::Panels) && has_outage && choice.tokens.is_some()).then(|| {
                 let own = Placed::of(history, KeysChoice { tokens: None, ..choice });
                 (0..own.keys.len()).filter(|at| own.lacks_quorum(*at)).count()
             });
         Self {
             own_outage,
             counts_carts,
-            missing: missing(placed).filter(|_| !selection.hides_verdict),
+            missing: missing(placed).filter(|_| !omitted.has(Omit::Verdict)),
             with_one_token: (has_tokens && outage.is_none() && !placed.keys.is_empty())
                 .then(one_token),
             placed,

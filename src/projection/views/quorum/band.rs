@@ -9,6 +9,7 @@ use crate::dynamo::quorum::level::{Required, Shortfall};
 use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::version::Record;
 use crate::projection::request::{QuorumProgress, RequestView};
+use crate::scene::Omit;
 use crate::sim::client::OpKind;
 use crate::sim::ledger::OpRecord;
 use crate::sim::trace::{TraceKind, find};
@@ -116,7 +117,7 @@ impl<'a> Bands<'a> {
         let band = |record| Band::of(moment, record);
         let bands = Self { write: write.and_then(band), read: read.and_then(band) };
         let is_beside_the_point =
-            moment.extras.focus.is_lesson && chosen.is_none() && bands.is_read_first();
+            moment.omitted.has(Omit::EarlierRequests) && chosen.is_none() && bands.is_read_first();
         Self { read: bands.read.filter(|_| !is_beside_the_point), write: bands.write }
     }
 

@@ -11,6 +11,7 @@ use crate::projection::facts::stored;
 use crate::projection::nodes::request_kind;
 use crate::projection::request::Condition;
 use crate::projection::views::sheet::text;
+use crate::scene::Omit;
 use crate::scene::conditions::seat_number;
 use crate::scene::{
     Anchor, Area, Hue, Mark, OTHER_REQUESTS_ROW, Point, QuorumResult, RequestKind, Role, Shape,
@@ -98,14 +99,14 @@ impl Painter<'_> {
             self.row.iter().any(|node| stored::own_copy(world, *node, moment.key.id).is_some());
         let titles = match upcoming(moment, is_read) {
             Some(client) => words::upcoming(client, is_read),
-            None if is_read && moment.extras.focus.is_lesson => words::any_read(),
+            None if is_read && moment.omitted.has(Omit::EarlierRequests) => words::any_read(),
             None if is_read => vec![words::NO_READ.to_owned()],
             None if is_stored => vec![words::ALREADY_STORED.to_owned()],
             None => vec![words::NO_WRITE.to_owned()],
         };
         let mut heading = Heading { titles, ..Heading::default() };
         let (letter, level) = if is_read { ('R', quorum.r) } else { ('W', quorum.w) };
-        match (moment.selection.withheld, side) {
+        match (moment.omitted.answer, side) {
             (Some(Withheld::W), Side::Write) | (Some(Withheld::R), Side::Read) => {
                 heading.level = words::unknown_level(letter)
             }

@@ -42,6 +42,7 @@ pub(super) fn arrange(
     stage: &Layout,
     row: &[NodeId],
     has_centers: bool,
+    has_verdict: bool,
 ) -> Option<(Layout, Places)> {
     stage.fit(&DETAILS, 2, |layout, detail| {
         layout.seat_clients(detail.strip)?;
@@ -61,7 +62,13 @@ pub(super) fn arrange(
                 layout.units(24.0) + places.centers..=layout.units(40.0) + places.centers,
             )
         };
-        let lines = if room < layout.units(NARROW) { 3.0 } else { 2.0 };
+        let lines = if !has_verdict {
+            0.0
+        } else if room < layout.units(NARROW) {
+            3.0
+        } else {
+            2.0
+        };
         let [mut air, mut discs, mut shelves] = [Area::default(); 3];
         let below_others = if rank.above.0.is_empty() { 0 } else { gap };
         let rows = vec![

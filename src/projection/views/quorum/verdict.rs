@@ -6,6 +6,7 @@ use crate::dynamo::ids::NodeId;
 use crate::dynamo::message::{MessageKind, Outcome};
 use crate::dynamo::version::Record;
 use crate::projection::facts::Facts;
+use crate::scene::Omit;
 use crate::scene::{Hue, NodeState};
 use crate::sim::client::OpKind;
 use crate::sim::ledger::OpRecord;
@@ -26,10 +27,10 @@ impl Conclusion {
         let names = moment.history.world().names();
         let (hue, sentences) = match (&bands.write, &bands.read) {
             _ if moment.selection.key.is_empty() => (Hue::Neutral, words::no_key()),
-            _ if moment.selection.withheld.is_some() => (Hue::Neutral, words::meaning()),
-            (None, None) if moment.selection.hides_verdict => (Hue::Neutral, Vec::new()),
+            _ if moment.omitted.answer.is_some() => (Hue::Neutral, words::meaning()),
+            (None, None) if moment.omitted.has(Omit::Verdict) => (Hue::Neutral, Vec::new()),
             (Some(write), None)
-                if moment.selection.hides_verdict || moment.extras.focus.is_puzzle =>
+                if moment.omitted.has(Omit::Verdict) || moment.omitted.has(Omit::Outlook) =>
             {
                 status(names, write)
             }

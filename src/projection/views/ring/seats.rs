@@ -58,7 +58,8 @@ impl Seats {
     pub fn of(facts: &RingFacts, frame: &Frame, layout: &Layout) -> Self {
         let has_band = facts.has_virtual_nodes();
         let count = facts.names.len();
-        let wanted = if has_band {
+        // While most nodes have one token, each disc stays beside its first.
+        let wanted = if has_band && facts.ring.tokens().len() > count + count / 3 {
             (0..count).map(|at| at as f64 / count as f64).collect()
         } else {
             token_turns(facts)

@@ -7,6 +7,7 @@ use crate::dynamo::message::Outcome;
 use crate::dynamo::paxos::{Phase, writer_of};
 use crate::projection::facts::stored::unfinished_on;
 use crate::projection::voters::voters;
+use crate::scene::Omit;
 use crate::text::page::conditions as words;
 use crate::time::SimDuration;
 
@@ -29,7 +30,7 @@ pub(super) fn of(moment: Moment<'_>, stories: &[Story<'_>]) -> String {
         let stuck = stories.iter().find_map(|story| abandoned(moment, story));
         stuck.or(of_rival).or_else(of_own)
     };
-    let point = (!moment.selection.hides_verdict).then(point).flatten();
+    let point = (!moment.omitted.has(Omit::Verdict)).then(point).flatten();
     let point = point.unwrap_or_else(|| words::RULE.to_owned());
     match stories.last().and_then(|story| voters_of(moment, story)) {
         Some(voters) => format!("{point} {voters}"),

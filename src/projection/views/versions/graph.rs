@@ -9,6 +9,7 @@ use crate::projection::curve::bezier;
 use crate::projection::facts::Reading;
 use crate::projection::layout::PointF;
 use crate::projection::views::sheet::{NAME, NOTE, Sheet, Slot, Style};
+use crate::scene::Omit;
 use crate::scene::{Anchor, Hue, Role};
 use crate::text::page::is_setup;
 use crate::text::page::version_view::{self as words, Fate};
@@ -208,12 +209,13 @@ impl<'a> Graph<'a> {
     pub fn draw(&self, sheet: &mut Sheet<'_>, lineage: &Lineage<'_>) {
         let Family { entries, puts, parents, .. } = &self.family;
         if let Some(legend) = self.legend {
-            sheet.text(
-                legend,
-                Anchor::Middle,
-                NOTE,
-                &words::captions(lineage.order, lineage.left_out(entries), lineage.pair.is_some()),
-            );
+            let left_out = lineage.left_out(entries);
+            let texts = if lineage.moment.omitted.has(Omit::Sentences) {
+                Vec::from_iter(words::earlier(left_out))
+            } else {
+                words::captions(lineage.order, left_out, lineage.pair.is_some()).into()
+            };
+            sheet.text(legend, Anchor::Middle, NOTE, &texts);
         }
         let written = || entries.iter().enumerate().filter(|(_, entry)| entry.is_written);
         let mut taken = self.boxes.clone();
@@ -366,14 +368,21 @@ impl<'a> Graph<'a> {
         };
         let beside =
             Slot { left: cart.right() + 7.0, top: cart.middle().1 - CAPTION / 2.0, ..below };
+        // It keeps to the side that no arrow comes from.
+        let has_parent_below = parents[at].iter().any(|it| self.boxes[*it].top > cart.top);
+        let top = if has_parent_below { cart.top - 2.0 } else { cart.bottom() - CAPTION + 2.0 };
+        let before = Slot { left: cart.left - below.width - 5.0, top, ..below };
         let is_drawn = |child: usize| {
             entries.get(child).is_some_and(|it| it.is_written)
                 || puts.iter().any(|it| it.0 == child)
         };
         let has_arrow =
             (0..parents.len()).any(|child| parents[child].contains(&at) && is_drawn(child));
-        if let Some(slot) =
-            [beside, below].into_iter().skip(has_arrow.into()).find(|it| self.is_free(*it, taken))
+        if let Some(slot) = [beside, below, before]
+            .into_iter()
+            .filter(|it| it.left >= self.room.left && it.top >= self.room.top)
+            .skip(has_arrow.into())
+            .find(|it| self.is_free(*it, taken))
         {
             sheet.text(slot, Anchor::Start, entry.fate_style(), &[word]);
             taken.push(slot);

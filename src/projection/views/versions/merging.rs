@@ -12,6 +12,7 @@ use crate::dynamo::ids::NodeId;
 use crate::projection::facts::{Facts, stored};
 use crate::projection::merging::Side;
 use crate::projection::views::sheet::{NOTE, Sheet, Slot, Style, VALUE};
+use crate::scene::Omit;
 use crate::scene::{Anchor, Drawing, Hue, Role};
 use crate::sim::names::Names;
 use crate::sort::Sorted;
@@ -38,6 +39,7 @@ struct Copies<'a> {
     is_concurrent: bool,
     /// Whether a lesson is about to ask for the result.
     is_withheld: bool,
+    has_sentences: bool,
 }
 
 /// Draws the key if it's a set or a counter.
@@ -108,10 +110,10 @@ impl<'a> Copies<'a> {
         let meetings = moment.index.merges.get(&key).map_or(&[][..], |it| &it.meetings);
         // A question starts from the merged copy, not from the last step's merge. A puzzle is about the copies now.
         let focus = &moment.extras.focus;
-        let since = focus.first_event.filter(|_| moment.selection.hides_verdict).unwrap_or(0);
-        let meeting = meetings
-            .iter()
-            .rfind(|it| (since..updates.until).contains(&it.event) && !focus.is_puzzle);
+        let since = focus.first_event.filter(|_| moment.omitted.has(Omit::Verdict)).unwrap_or(0);
+        let meeting = meetings.iter().rfind(|it| {
+            (since..updates.until).contains(&it.event) && !moment.omitted.has(Omit::Meetings)
+        });
         let is_behind = |one: &Side| {
             all.iter().any(|it| it.state != one.state && it.state.includes(&one.state))
         };
@@ -121,14 +123,18 @@ impl<'a> Copies<'a> {
         }
         let is_concurrent = sides.len() > 1;
         sides.extend(behind.into_iter().next().filter(|_| !is_concurrent));
-        sides.iter_mut().filter(|_| focus.is_puzzle).for_each(|side| side.client = None);
+        sides
+            .iter_mut()
+            .filter(|_| moment.omitted.has(Omit::Meetings))
+            .for_each(|side| side.client = None);
         sides.order_by_key(|side| side.client);
         let most = if data_type == DataType::Set { 2 } else { 3 };
         if sides.len() > most {
             let state = merge_of(&sides.split_off(most - 1))?;
             sides.push(Side { state, nodes: Vec::new(), client: None });
         }
-        let is_withheld = moment.selection.hides_verdict || focus.hides_merge && !has_merged;
+        let is_withheld =
+            moment.omitted.has(Omit::Verdict) || moment.omitted.has(Omit::Merge) && !has_merged;
         Some(Self {
             names: world.names(),
             updates,
@@ -137,6 +143,7 @@ impl<'a> Copies<'a> {
             has_merged,
             is_concurrent,
             is_withheld,
+            has_sentences: !moment.omitted.has(Omit::Sentences),
         })
     }
 

@@ -72,7 +72,7 @@ struct Write<'a> {
 pub(super) fn draw(sheet: &mut Sheet<'_>, lineage: &Lineage<'_>, comparison: &Comparison) {
     let whole = sheet.whole();
     let width = whole.width.min(WIDTH_MAX);
-    let below = verdict::height(width - 2.0 * PADDING) + PADDING;
+    let below = verdict::room(lineage, width - 2.0 * PADDING) + PADDING;
     let line = ((whole.height - below) / 11.0).clamp(LINE.0, LINE.1);
     let height = whole.height.min(below + 5.0 * line + BETWEEN_MAX);
     let whole = Slot::around(whole.middle(), width, height);

@@ -8,6 +8,7 @@ use crate::dynamo::policy::Versioning;
 use crate::dynamo::version::Version;
 use crate::projection::trace_index::WrittenVersion;
 use crate::projection::views::sheet::{NOTE, Sheet, Slot, Style, VALUE};
+use crate::scene::Omit;
 use crate::scene::{Anchor, Hue, Order, Role};
 use crate::text::page::version_view::{self as words, VersionRelation};
 use std::rc::Rc;
@@ -21,6 +22,11 @@ pub(super) fn height(width: f64) -> f64 {
         300.0.. => 3.0,
         _ => 5.0,
     }
+}
+
+/// Returns the height below a picture, which is none if a lesson does the talking.
+pub(super) fn room(lineage: &Lineage<'_>, width: f64) -> f64 {
+    if lineage.moment.omitted.has(Omit::Sentences) { 0.0 } else { height(width) }
 }
 
 /// The verdict on the compared pair, in words.

@@ -37,6 +37,10 @@ pub struct Puzzle {
     /// Feedback for failed checks: one sentence per entry of `against`, or of `expect` if there is no
     /// `against`. Default: the checker's own message.
     pub not_yet: Option<Vec<String>>,
+    /// Feedback for particular attempts. The first that applies takes the place of `not_yet`.
+    pub mistakes: Option<Vec<Mistake>>,
+    /// What the page shows besides what the steps have listed.
+    pub shows: Option<Vec<super::ShowWord>>,
     /// Setup steps that run after the script and before the first move.
     #[schemars(schema_with = "steps")]
     pub board: Option<Vec<Step>>,
@@ -60,6 +64,21 @@ pub struct Puzzle {
     pub near_misses: Option<Vec<Vec<Step>>>,
     /// Explains why this only works with the file's seed. If set, `check --seed` ignores its failures.
     pub fixed_seed: Option<String>,
+}
+
+/// A wrong idea, and why it fails.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[serde(
+    deny_unknown_fields,
+    expecting = "an object such as {\"if\": [{\"nodes_down\": 1}], \"say\": \"A dead node keeps its token.\"}"
+)]
+pub struct Mistake {
+    /// Expectations that all hold after such an attempt.
+    #[serde(rename = "if")]
+    #[schemars(schema_with = "forms")]
+    pub signs: Vec<Expect>,
+    /// Why the attempt fails.
+    pub say: String,
 }
 
 /// A kind of move, named after its script action.

@@ -28,17 +28,28 @@ pub(super) fn stepper(
     coordinators: &Rc<[NodeName]>,
     link: &AppLink,
 ) -> Html {
+    html! {
+        <div class="via-stepper">
+            { next_coordinator(client, chosen, coordinators, link) }
+            <CoordinatorChoice {client} {chosen} coordinators={coordinators.clone()} name="via-list" />
+        </div>
+    }
+}
+
+pub(super) fn next_coordinator(
+    client: u16,
+    chosen: Option<u16>,
+    coordinators: &[NodeName],
+    link: &AppLink,
+) -> Html {
     let at = coordinators.iter().position(|node| Some(node.id) == chosen);
     let via = workbench::via(at.map(|at| &*coordinators[at].name));
     let next = coordinators.get(at.map_or(0, |at| at + 1)).or(coordinators.first());
     let label = next.map(|next| workbench::switch_coordinator(&via, &next.name));
     let choice = ClientMsg::ChooseCoordinator(next.map(|next| next.id));
     html! {
-        <div class="via-stepper">
-            <button class="via-next" aria-label={label.clone()} title={label} data-testid={handle("via", client)}
-                onclick={link.sends(Msg::Client(client, choice))}>{ via }</button>
-            <CoordinatorChoice {client} {chosen} coordinators={coordinators.clone()} name="via-list" />
-        </div>
+        <button class="via-next" aria-label={label.clone()} title={label} data-testid={handle("via", client)}
+            onclick={link.sends(Msg::Client(client, choice))}>{ via }</button>
     }
 }
 

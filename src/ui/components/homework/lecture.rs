@@ -7,7 +7,7 @@ use crate::app::plan::{LecturePlan, PartEdit, PlanPart};
 use crate::app::{Listed, TeachMsg};
 use crate::text::page::{homework, lecture, recording, teach as words};
 use crate::ui::browser;
-use crate::ui::components::choice::SelectOption;
+use crate::ui::components::choice::{Choice, SelectOption};
 use crate::ui::link::AppLink;
 use yew::prelude::*;
 
@@ -74,8 +74,30 @@ fn part(at: usize, part: &PlanPart, count: usize, link: &AppLink) -> Html {
             </div>
             { part.is_own_run().then(|| field(homework::TITLE, "part-title", &part.title, part.title(), PartEdit::Title)) }
             { field(words::QUESTION, "part-question", &part.question, &question, PartEdit::Question) }
+            { question_place(at, part, link) }
             { field(words::NOTE, "part-note", &part.note, note, PartEdit::Note) }
         </section>
+    }
+}
+
+fn question_place(at: usize, part: &PlanPart, link: &AppLink) -> Html {
+    let labels = part.cue_labels();
+    if labels.len() < 2 {
+        return Html::default();
+    }
+    let options = Vec::from_iter(labels.iter().enumerate().map(|(cue, label)| SelectOption {
+        value: cue.to_string().into(),
+        text: lecture::numbered(cue, label).into(),
+    }));
+    let chosen = part.question_after.unwrap_or(0).min(labels.len() - 1).to_string();
+    let on_choose = link.reads(move |cue: String| {
+        Some(TeachMsg::EditPart(at, PartEdit::QuestionAfter(cue.parse().ok()?)).into())
+    });
+    html! {
+        <label class="recording-field">
+            <span>{ words::QUESTION_PLACE }</span>
+            <Choice label={words::QUESTION_PLACE} name="part-question-place" {options} {chosen} {on_choose} />
+        </label>
     }
 }
 

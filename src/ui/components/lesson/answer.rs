@@ -14,6 +14,8 @@ use yew::prelude::*;
 pub(crate) struct AnswerFieldsProps {
     pub form: AnswerForm,
     pub step: u32,
+    /// Whether choosing an option also plays the step.
+    pub submits: bool,
 }
 
 #[component]
@@ -25,7 +27,7 @@ pub(crate) fn AnswerFields(props: &AnswerFieldsProps) -> Html {
         AnswerForm::Choice(options) => html! {
             <fieldset {key} class="answers">
                 <legend class="visually-hidden">{ words::ANSWERS }</legend>
-                { for (0..).zip(options).map(|(place, one)| option(place, one, &link)) }
+                { for (0..).zip(options).map(|(place, one)| option(place, one, props.submits, &link)) }
             </fieldset>
         },
         AnswerForm::Nodes(nodes) => html! {
@@ -44,12 +46,14 @@ pub(crate) fn AnswerFields(props: &AnswerFieldsProps) -> Html {
     }
 }
 
-/// Renders an option that submits on click, with its audience votes.
-fn option(place: u8, option: &AnswerOption, link: &AppLink) -> Html {
+/// Renders an option, with its audience votes.
+fn option(place: u8, option: &AnswerOption, submits: bool, link: &AppLink) -> Html {
     let sender = link.clone();
     let onclick = move |_| {
         sender.send(LessonMsg::Choose(place));
-        sender.send(LessonMsg::Onward);
+        if submits {
+            sender.send(LessonMsg::Onward);
+        }
     };
     html! {
         <div key={place} class="answer-option">

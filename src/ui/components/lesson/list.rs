@@ -3,11 +3,10 @@
 use super::practice;
 use super::record::recording;
 use crate::app::LessonMsg;
-use crate::scene::{LessonList, LessonPath, LessonProgress, LessonRow};
+use crate::scene::{LessonList, LessonProgress, LessonRow};
 use crate::text::page::lesson as words;
 use crate::text::page::lesson_list as list_words;
 use crate::text::page::recording as recording_words;
-use crate::ui::attributes::aria_bool;
 use crate::ui::browser::{self, address_of};
 use crate::ui::components::homework;
 use crate::ui::components::icons::{Icon, icon};
@@ -81,30 +80,14 @@ fn content(list: &LessonList, link: &AppLink) -> Html {
                 <button class="button is-primary" onclick={link.sends(LessonMsg::TryAgain)}>{ words::TRY_AGAIN }</button>
             </div>
         },
-        LessonList::There { path, rows } => html! {
+        LessonList::There { rows, .. } => html! {
             <>
-                <div class="path-bar">{ progress(rows) }{ paths(*path, link) }</div>
-                { for rows.chunk_by(|_, next| next.chapter.is_none()).map(|it| chapter(it, &rows[0])) }
+                <div class="path-bar">{ progress(rows) }</div>
+                { for rows.chunk_by(|_, next| next.chapter.is_none()).map(|it| chapter(it, &rows[0], rows.iter().any(|row| row.is_core))) }
                 <div id={PRACTICE} class="after-lessons" tabindex="-1">{ practice::entry() }</div>
             </>
         },
         LessonList::Recording(panel) => recording(panel, link),
-    }
-}
-
-fn paths(shown: LessonPath, link: &AppLink) -> Html {
-    let path = |path: LessonPath| {
-        html! {
-            <button key={words::path(path)} class="segment" aria-pressed={aria_bool(path == shown)}
-                onclick={link.sends(LessonMsg::ChoosePath(path))}>
-                { words::path(path) }
-            </button>
-        }
-    };
-    html! {
-        <div class="segments" role="group" aria-label={words::PATHS}>
-            { for LessonPath::ALL.into_iter().map(path) }
-        </div>
     }
 }
 
@@ -128,12 +111,14 @@ fn done(rows: &[LessonRow]) -> String {
 }
 
 /// Renders a chapter's lessons. A list without chapters is one group without a heading.
-fn chapter(rows: &[LessonRow], first: &LessonRow) -> Html {
+fn chapter(rows: &[LessonRow], first: &LessonRow, has_core: bool) -> Html {
+    let is_extra = has_core && !rows.iter().any(|row| row.is_core);
     let title = rows.first().and_then(|row| row.chapter.clone());
     html! {
-        <section class="chapter" data-testid="chapter">
+        <section class={classes!("chapter", is_extra.then_some("is-extra"))} data-testid="chapter">
             <div class="chapter-head" hidden={title.is_none()}>
                 <h3>{ title }</h3>
+                <span data-testid="chapter-time">{ list_words::length(rows.iter().map(|row| row.minutes).sum()) }</span>
                 <span>{ done(rows) }</span>
             </div>
             <ol class="path">{ for rows.iter().map(|row| stop(row, row.name == first.name)) }</ol>
@@ -148,6 +133,10 @@ fn stop(row: &LessonRow, is_first: bool) -> Html {
         classes!("path-stop", is_done.then_some("is-done"), row.is_next.then_some("is-next"));
     let tag = if is_done { "tag tag-good" } else { "tag tag-wait" };
     let progress = words::progress(row.progress);
+    let href = match row.progress {
+        LessonProgress::Begun(_) => list_words::resume_address(&row.name, row.progress),
+        _ => words::address(&row.name),
+    };
     html! {
         <li key={&*row.name} {class} data-testid="lesson-row" aria-current={row.is_next.then_some("step")}>
             <div class="path-line" aria-hidden="true">
@@ -157,7 +146,7 @@ fn stop(row: &LessonRow, is_first: bool) -> Html {
                 <svg class="path-picture" aria-hidden="true"><use href={address_of(PICTURES) + &row.name} /></svg>
                 <div class="path-words">
                     <p class="path-head">
-                        <a class="path-link" href={words::address(&row.name)}>{ row.title.clone() }</a>
+                        <a class="path-link" {href}>{ row.title.clone() }</a>
                         <span class="path-next" hidden={!row.is_next}>{ list_words::next(row.progress, is_first) }</span>
                         <span class={tag} hidden={progress.is_none()}>{ progress }</span>
                     </p>

@@ -1,34 +1,48 @@
 //! Shows a puzzle's move count, unmet goals and hints.
 
+use super::LessonTool;
+use crate::app::TimeMsg;
 use crate::app::{BranchMsg, LessonMsg};
 use crate::scene::PuzzleCard;
+use crate::text::page::labels;
 use crate::text::page::lesson as words;
 use crate::ui::components::icons::{Icon, icon};
 use crate::ui::link::AppLink;
 use std::rc::Rc;
 use yew::prelude::*;
 
-pub(super) fn puzzle(card: &PuzzleCard, link: &AppLink) -> Html {
-    let line = |(key, text): (usize, &Rc<str>)| html! { <li {key}>{ text.clone() }</li> };
-    let is_fresh = card.moves == 0;
-    let is_dead_end = card.moves >= card.moves_most && !card.still.is_empty();
+pub(super) fn tools(card: &PuzzleCard, is_playing: bool, link: &AppLink) -> Html {
+    let (picture, label) =
+        if is_playing { (Icon::Pause, labels::PAUSE) } else { (Icon::Play, labels::PLAY) };
     html! {
         <>
-            <div class="row">
+            <LessonTool name="puzzle-undo" picture={Icon::Undo} label={words::UNDO} tip={words::UNDO}
+                disabled={card.moves == 0} onclick={link.sends(BranchMsg::Undo)} />
+            <LessonTool name="lesson-pause" {picture} {label} tip={label} onclick={link.sends(TimeMsg::TogglePlay)} />
+            <LessonTool name="puzzle-step" picture={Icon::Forward} label={words::STEP} tip={labels::STEP_FORWARD}
+                onclick={link.sends(TimeMsg::StepForward)} />
+            <LessonTool name="puzzle-hint" picture={Icon::Hint} label={words::HINT} tip={words::HINT}
+                disabled={!card.has_more_hints && card.hints.is_empty()} onclick={link.sends(LessonMsg::Hint)} />
+        </>
+    }
+}
+
+pub(super) fn puzzle(card: &PuzzleCard, is_stopped: bool, link: &AppLink) -> Html {
+    let line = |(key, text): (usize, &Rc<str>)| html! { <li {key} class={(card.fresh_hint == Some(key)).then_some("is-fresh")}>{ text.clone() }</li> };
+    html! {
+        <>
+            <div class="puzzle-count">
                 <b class="puzzle-moves" data-testid="puzzle-moves">{ words::moves(card.moves, card.moves_most) }</b>
-                <button class="button is-small" disabled={is_fresh} data-testid="puzzle-undo"
-                    onclick={link.sends(BranchMsg::Undo)}>{ words::UNDO }</button>
-                <button class={classes!("button", "is-small", is_dead_end.then_some("is-primary"))} disabled={is_fresh} data-testid="puzzle-again"
+                <span class="puzzle-test" hidden={!is_stopped} data-testid="puzzle-stopped">{ words::TIME_STOPPED }</span>
+                <button class="text-button lesson-why" hidden={card.moves == 0} data-testid="puzzle-again"
                     onclick={link.sends(LessonMsg::Again)}>{ words::BOARD_AGAIN }</button>
-                <button class="button is-small" hidden={!card.has_more_hints} data-testid="puzzle-hint"
-                    onclick={link.sends(LessonMsg::Hint)}>{ words::HINT }</button>
             </div>
-            <div class="puzzle-state">
-                <p class="puzzle-allowed" hidden={card.is_solved || card.test.is_some()} data-testid="puzzle-allowed">{ card.allowed.clone() }</p>
+            <div class={classes!("puzzle-state", card.fresh_hint.map(|_| "is-under-hint"))}>
+                <p class="puzzle-allowed" hidden={card.is_solved || card.test.is_some()} data-testid="puzzle-allowed">{ card.in_menu.as_ref().unwrap_or(&card.allowed).clone() }</p>
                 <p class="puzzle-test" hidden={card.test.is_none()} data-testid="puzzle-test">{ card.test.as_deref().map(words::unbroken) }</p>
                 <p class="puzzle-solved" hidden={!card.is_solved} data-testid="puzzle-solved">{ words::solved(card.after.as_deref()) }</p>
                 <p class="puzzle-still" hidden={!card.is_shown} data-testid="puzzle-shown">{ words::SOLUTION_SHOWN }</p>
-                <p class="puzzle-still" hidden={!card.is_checking || card.test.is_some()} data-testid="puzzle-checking">{ words::CHECKING }</p>
+                <p class="puzzle-still" hidden={!card.is_checking || card.test.is_some()} data-testid="puzzle-checking">{ if is_stopped { words::MOVE_OR_PLAY } else { words::CHECKING } }</p>
                 <div class="puzzle-still" hidden={card.still.is_empty()} data-testid="puzzle-still">
                     <b class="puzzle-met" hidden={card.met == 0 || card.goals == 0} data-testid="puzzle-met">
                         { icon(Icon::Check) }{ words::met(card.met, card.goals) }{ " " }

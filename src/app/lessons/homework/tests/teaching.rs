@@ -29,6 +29,10 @@ impl Browser {
         teacher
     }
 
+    fn hall(&mut self) -> Self {
+        Self::at(&self.model.lessons.desk.lecture().unwrap().link().unwrap())
+    }
+
     fn lesson_file(&mut self) -> String {
         let form = self.model.lessons.desk.lesson().expect("the form");
         form.checked().unwrap_or_else(|| panic!("{:?}", form.panel().faults))
@@ -92,6 +96,7 @@ fn an_own_run_plays_cue_by_cue_as_it_was_recorded() {
     let mut teacher = Browser::with_a_run();
     let recorded = teacher.model.history.fingerprint_when_over();
     teacher.send(TeachMsg::AddShown);
+    teacher.send(TeachMsg::EditPart(0, PartEdit::QuestionAfter(0)));
     teacher.send(TeachMsg::AddLesson { name: "ring".into(), title: String::new() });
     teacher.send(TeachMsg::EditPart(0, PartEdit::SwapWithNext));
     let mut hall = Browser::at(&teacher.model.lessons.desk.lecture().unwrap().link().unwrap());
@@ -177,4 +182,33 @@ fn a_run_that_is_added_during_a_request_ends_with_its_reply() {
     let hall = Browser::at(&teacher.model.lessons.desk.lecture().unwrap().link().unwrap());
     assert_eq!(hall.model.history.commands().len(), 4);
     assert!(hall.model.history.edge_world().clients().iter().all(|it| it.pending.is_empty()));
+}
+
+#[test]
+fn an_own_run_opens_where_the_teacher_placed_its_question() {
+    let mut teacher = Browser::with_a_run();
+    teacher.send(TeachMsg::AddShown);
+    assert_eq!(teacher.hall().model.history.done().len(), 1, "the first put is over");
+    for (place, done) in [(0, 0), (2, 2), (99, 2)] {
+        teacher.send(TeachMsg::EditPart(0, PartEdit::QuestionAfter(place)));
+        teacher.reload();
+        let hall = teacher.hall();
+        assert_eq!(hall.model.history.done().len(), done);
+        assert!(hall.model.scene_question().is_some());
+    }
+    assert_eq!(teacher.model.lessons.desk.lecture().unwrap().parts[0].cue_labels().len(), 3);
+}
+
+#[test]
+fn the_class_sees_no_default_title() {
+    let mut teacher = Browser::with_a_run();
+    teacher.send(TeachMsg::AddShown);
+    let default = crate::text::page::teach::own_run(&["Alice's put".to_owned()]);
+    for (title, shown) in
+        [(default.as_str(), "Part 1 of 1"), ("", "Part 1 of 1"), ("Mine", "1. Mine")]
+    {
+        teacher.send(TeachMsg::EditPart(0, PartEdit::Title(title.to_owned())));
+        let hall = teacher.hall();
+        assert_eq!(hall.model.scene_panel().unwrap().slot.title, shown);
+    }
 }

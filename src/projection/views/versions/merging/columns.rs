@@ -69,14 +69,18 @@ pub(super) fn draw(
     let notes = table.rows.iter().filter(|row| row.note.is_some()).count() as f64 * LINE;
     let height = |row: f64| HEAD + notes + row * table.rows.len() as f64;
     let used = room.height.min(46.0 + height(ROW.1) + LINE + 4.0);
-    let room = room.inset(0.0, (room.height - used) / 2.0);
-    let room = heading(sheet, room, height(ROW.0 + 4.0) + LINE, title.as_deref(), &rule);
+    let mut room = room.inset(0.0, (room.height - used) / 2.0);
+    if copies.has_sentences {
+        room = heading(sheet, room, height(ROW.0 + 4.0) + LINE, title.as_deref(), &rule);
+    }
     let below = if room.height >= height(ROW.0) + LINE { LINE + 4.0 } else { 0.0 };
     let row = ((room.height - below - height(0.0)) / table.rows.len() as f64).clamp(ROW.0, ROW.1);
     let key = copies.names.key(moment.key.id);
     let spoken: Vec<String> = table.rows.iter().map(|row| table.spoken(row)).collect();
     table.draw(sheet, facts, room, row, key);
-    paragraph(sheet, room.band(height(row), room.height - height(row)), Anchor::Start, &remark);
+    if copies.has_sentences {
+        paragraph(sheet, room.band(height(row), room.height - height(row)), Anchor::Start, &remark);
+    }
     let all = title.into_iter().chain(spoken).chain(remark.into_iter().map(|(_, text)| text));
     all.collect::<Vec<_>>().join(" ")
 }

@@ -116,8 +116,12 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, room: Slot, copies: &Copies<'_>) -> St
     let used = room.height.min(
         46.0 + if is_stacked { 2.0 * height(most) + 3.0 * GAP } else { height(most) + 5.0 * LINE },
     );
-    let room =
-        heading(sheet, room.inset(0.0, (room.height - used) / 2.0), needed, title.as_deref(), rule);
+    let mut room = room.inset(0.0, (room.height - used) / 2.0);
+    if copies.has_sentences {
+        room = heading(sheet, room, needed, title.as_deref(), rule);
+    } else if !is_stacked {
+        room = room.inset(0.0, (room.height - height(most) - 3.0 * LINE).max(0.0) / 2.0);
+    }
     let (boxes, below) = match &lists[..] {
         [_, _, _] if is_stacked => stack(sheet, room, &lists),
         _ => line_up(sheet, room, lists.len(), most),
@@ -125,7 +129,9 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, room: Slot, copies: &Copies<'_>) -> St
     for (list, at) in lists.iter().zip(boxes) {
         list.draw(sheet, at, copies, &is_disputed);
     }
-    paragraph(sheet, below, Anchor::Start, &reasons);
+    if copies.has_sentences {
+        paragraph(sheet, below, Anchor::Start, &reasons);
+    }
     let spoken = lists.iter().map(|list| list.spoken(copies));
     let all = title.into_iter().chain(spoken).chain(reasons.into_iter().map(|(_, text)| text));
     all.collect::<Vec<_>>().join(" ")

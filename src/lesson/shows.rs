@@ -1,0 +1,59 @@
+//! Decides what a lesson has introduced so far.
+
+use super::{Act, Lesson, Question, Task, Text};
+use crate::scenario::format::ShowWord;
+
+impl Lesson {
+    /// Returns true if the lesson lists what it shows. Its prose then has no effect on the picture.
+    pub(crate) fn lists_shown(&self) -> bool {
+        self.steps.iter().any(|step| step.shows.is_some())
+    }
+
+    /// Returns true if the part at this index shows `word`. Without lists, a teacher's own lesson may build on
+    /// terms from class, and a catalog's lesson shows a term once its prose has used it.
+    pub(crate) fn shows(&self, word: ShowWord, part: usize, is_in_catalog: bool) -> bool {
+        if part >= self.steps.len() && self.puzzle.iter().any(|it| it.shows.contains(&word)) {
+            return true;
+        }
+        if self.lists_shown() {
+            return self
+                .steps
+                .iter()
+                .take(part + 1)
+                .flat_map(|step| &step.shows)
+                .any(|list| list.contains(&word));
+        }
+        let term = match word {
+            ShowWord::Quorum
+            | ShowWord::Coordinator
+            | ShowWord::Suspicion
+            | ShowWord::Sentences => return true,
+            ShowWord::Waits => {
+                return self.steps.iter().flat_map(|step| &step.after).any(Text::has_duration);
+            }
+            ShowWord::Serial => return self.has_said("serial", part),
+            ShowWord::N => "N",
+            ShowWord::R => "R",
+            ShowWord::W => "W",
+            ShowWord::Strict => "strict",
+            ShowWord::Sloppy => "sloppy",
+            ShowWord::Forwarding => "forwarded",
+            ShowWord::Handoff => "handoff",
+            ShowWord::Repair => "repair",
+            ShowWord::Context => "context",
+            ShowWord::Condition => "condition",
+        };
+        !is_in_catalog || self.has_said(term, part)
+    }
+
+    /// Returns true if a step up to index `part` uses `word`.
+    pub(crate) fn has_said(&self, word: &str, part: usize) -> bool {
+        self.steps.iter().take(part + 1).any(|step| {
+            let asks = match &step.act {
+                Act::Ask(Question { text, .. }) | Act::You(Task { text, .. }) => Some(text),
+                Act::Tell | Act::Do(_) => None,
+            };
+            step.say.iter().chain(asks).chain(&step.after).any(|text| text.has_word(word))
+        })
+    }
+}
