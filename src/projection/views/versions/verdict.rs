@@ -24,7 +24,7 @@ pub(super) fn height(width: f64) -> f64 {
     }
 }
 
-/// Returns the height below a picture, which is none if a lesson does the talking.
+/// Returns the height for the verdict, or 0 if a lesson omits it.
 pub(super) fn room(lineage: &Lineage<'_>, width: f64) -> f64 {
     if lineage.moment.omitted.has(Omit::Sentences) { 0.0 } else { height(width) }
 }
