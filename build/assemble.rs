@@ -31,13 +31,25 @@ pub fn page(root: &Path, bindings: &Path) -> Result<String> {
 
 /// Returns the two tags that `www/boot.js` starts the program from.
 fn program(bindings: &Path) -> Result<String> {
-    let glue = link("program-glue", &data("text/javascript", &bindings.join("quorumscope.js"))?);
+    let glue = inline_module(&read(&bindings.join("quorumscope.js"))?);
     let wasm = fs::read(bindings.join("quorumscope_bg.wasm")).context("cannot read the wasm")?;
     let wasm =
         BASE64_STANDARD.encode(miniz_oxide::deflate::compress_to_vec_zlib(&stripped(&wasm)?, 6));
     Ok(format!(
         "{glue}<meta name=\"program-wasm\" data-compression=\"deflate\" content=\"data:;base64,{wasm}\">\n"
     ))
+}
+
+/// Canvas's files may run inline scripts, but none from a data URL. An inline module can't be imported, so it leaves
+/// wasm-bindgen's entry point on its own tag.
+fn inline_module(glue: &str) -> String {
+    format!(
+        "<script type=\"module\" id=\"program-glue\">{glue}
+const ownTag = document.getElementById('program-glue');
+ownTag.program = {{ default: __wbg_init }};
+ownTag.dispatchEvent(new Event('quorumscope-evaluated'));
+</script>\n"
+    )
 }
 
 /// Drops the custom sections, such as the functions' names. A section is an id byte, a LEB128 size and the content.

@@ -125,7 +125,8 @@ const boot = () => {
   if (linked) message.textContent = message.textContent.replace('Loading.', `Loading ${LINKED[linked]}.`);
 
   // Ignore errors from extensions and other scripts.
-  const isOurs = (error, file) => error instanceof WebAssembly.RuntimeError || file === glue.href;
+  const [glueFile] = (glue.href ?? location.href).split('#');
+  const isOurs = (error, file) => error instanceof WebAssembly.RuntimeError || file?.split('#')[0] === glueFile;
   addEventListener('error', (event) => {
     if (event.error && isOurs(event.error, event.filename)) stopped(event.error);
   });
@@ -170,7 +171,13 @@ const boot = () => {
   const start = (program) =>
     program.startInParts?.({ response, canDraw, isFirstVisit, hasStoredNothing }) ??
     canDraw.then(() => program.default({ module_or_path: response }));
-  Promise.all([import(glue.href).then(start), response])
+  // The single file has the module inline (build/assemble.rs).
+  const inlined = async () => {
+    if (!glue.program) await new Promise((resolve) => glue.addEventListener('quorumscope-evaluated', resolve));
+    return glue.program;
+  };
+  const program = glue.href ? import(glue.href) : inlined();
+  Promise.all([program.then(start), response])
     .catch((error) => {
       console.error(error);
       if (window.lastRun || window.lastWords) return stopped(error);

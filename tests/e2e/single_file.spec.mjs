@@ -25,3 +25,15 @@ test('the single file saves a run and shows the systems page without loading any
   expect(requests.filter((url) => !/^(blob|data):/.test(url))).toEqual([address]);
   expect(errors).toEqual([]);
 });
+
+test('the single file runs where only inline scripts are allowed', async ({ page, baseURL }) => {
+  const policy = "default-src 'self' 'unsafe-inline' data: blob:; script-src 'self' 'unsafe-eval' 'unsafe-inline'";
+  const address = `${baseURL}course-file.html`;
+  await page.route(address, (route) => route.fulfill({ path: singleFile(), headers: { 'Content-Security-Policy': policy } }));
+  const errors = errorsOf(page);
+  await open(page, { address });
+  await page.getByTestId('put-0').click();
+  await page.getByTestId('to-end').click();
+  await outcomeIs(page, 'ok');
+  expect(errors).toEqual([]);
+});
