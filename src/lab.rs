@@ -2,6 +2,8 @@
 //! and examples.
 
 #[cfg(test)]
+mod frontier_tests;
+#[cfg(test)]
 mod ladder_tests;
 pub mod pbs;
 // The page doesn't run swarm tests.

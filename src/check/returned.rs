@@ -47,11 +47,10 @@ pub(super) fn returned(ledger: &Ledger, read: &OpRecord) -> Option<Returned<OpId
         is_made(delete) && ledger.is_forgotten(delete, end) && !values().any(undoes)
     };
     // Seeds and refused requests aren't part of a history, but their versions replace writes too.
+    let others: Vec<&Rc<Version>> =
+        versions.iter().filter(|it| ledger.get(it.origin).is_none_or(was_refused)).collect();
     let is_replaced_by_other = |write: &OpRecord| {
-        versions.iter().any(|version| {
-            ledger.get(version.origin).is_none_or(was_refused)
-                && write.dots().any(|dot| version.context.contains(dot))
-        })
+        others.iter().any(|version| write.dots().any(|dot| version.context.contains(dot)))
     };
     // A delete that found nothing is acknowledged without a version. A duplicate may write one later.
     let wrote_nothing = |write: &OpRecord| {

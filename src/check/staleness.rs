@@ -144,6 +144,9 @@ pub(crate) fn missed_in_history(
     if ledger.is_merging(read.key) {
         return super::merging::missed_by(ledger, read);
     }
+    if siblings::shows_frontier(ledger, read) {
+        return None;
+    }
     if let Some(returned) = returned(ledger, read) {
         return siblings::missed_write(ledger, read, &returned);
     }

@@ -2,6 +2,7 @@
 //! it, so they see the same history.
 
 mod decision;
+mod frontier;
 mod initial;
 mod notes;
 mod resolution;
@@ -230,6 +231,8 @@ impl OpRecord {
 pub struct Ledger {
     ops: BTreeMap<OpId, OpRecord>,
     initial: initial::InitialData,
+    /// See [`Self::frontier`].
+    frontiers: BTreeMap<KeyId, Vec<OpId>>,
     /// The adds, removes and increments of each key.
     updates: BTreeMap<KeyId, Vec<OpId>>,
     /// The key and trace event of each tombstone's removal from a node.
@@ -291,6 +294,9 @@ impl Ledger {
                 let mut record = begin(request, number, event.at);
                 record.asked.push(*node);
                 record.is_partial |= self.initial.note_request(request.op);
+                if record.kind != OpKind::Get {
+                    self.frontiers.entry(record.key).or_default().push(record.op);
+                }
                 self.ops.insert(request.op, record);
             }
             TraceKind::Answered(_, reply, true) => {
@@ -298,6 +304,7 @@ impl Ledger {
                 if let Some(record) = self.ops.get_mut(&reply.op) {
                     record.record = reply.record.clone();
                 }
+                self.advance_frontier(reply.op);
             }
             TraceKind::Sent(flight) => {
                 if let Message::Request(request) = &flight.envelope.message

@@ -10,7 +10,7 @@ use crate::check::returned::Returned;
 use crate::check::table::{Read, Table};
 use crate::dynamo::clock::VectorClock;
 use crate::dynamo::ids::OpId;
-use crate::sim::ledger::{Ledger, OpRecord};
+use crate::sim::ledger::{Ledger, OpRecord, Resolution};
 use crate::sort::Sorted;
 
 /// Judges each read by the rule of the store that answered it.
@@ -43,6 +43,24 @@ fn by_value(table: &Table<'_>, relation: &Supersession, read: &Read<'_>) -> Retu
         versions: sources.collect(),
         implied: table.sources(read, None).rev().filter(|delete| !is_undone(*delete)).collect(),
     }
+}
+
+/// Returns true if the key keeps siblings, and the reply accounts for each acknowledged write in its frontier.
+/// Those replace all other writes, so [`missed_write`] would find nothing.
+pub(super) fn shows_frontier(ledger: &Ledger, read: &OpRecord) -> bool {
+    let versions = read.record.as_ref().map_or(&[][..], |copy| &copy.siblings);
+    let is_returned = |write: &OpRecord| versions.iter().any(|it| it.origin == write.op);
+    let is_replaced = |write: &OpRecord| {
+        let mut writers = versions.iter().filter_map(|version| ledger.get(version.origin));
+        write.dot.is_some()
+            && writers.any(|by| by.is_write() && !was_refused(by) && by.covers(write))
+    };
+    let is_accounted_for = |write: &OpRecord| {
+        let is_register = write.made.is_some() && write.resolution != Some(Resolution::Siblings);
+        !is_register && (!write.is_acknowledged() || is_returned(write) || is_replaced(write))
+    };
+    versions.iter().all(|version| version.dot.is_some())
+        && ledger.frontier(read.key).filter(|op| op.is_write()).all(is_accounted_for)
 }
 
 /// Returns the newest write that was acknowledged before `read` began and that its reply doesn't account for.
