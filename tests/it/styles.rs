@@ -1,4 +1,4 @@
-//! Keeps the styles cheap to apply.
+//! Keeps the styles cheap to apply, and working in Safari.
 
 use std::fs;
 
@@ -28,6 +28,18 @@ fn a_rule_with_has_names_its_subject() {
         }
     }
     assert!(unnamed.is_empty(), "{unnamed:#?}");
+}
+
+#[test]
+fn user_select_has_the_prefix_that_safari_needs() {
+    for entry in fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/www")).unwrap() {
+        let path = entry.unwrap().path();
+        if path.extension().is_some_and(|it| it == "css") {
+            let styles = fs::read_to_string(&path).unwrap();
+            let prefixed = styles.matches("-webkit-user-select:").count();
+            assert_eq!(styles.matches(" user-select:").count(), prefixed, "{}", path.display());
+        }
+    }
 }
 
 fn without_arguments(selectors: &str) -> String {
