@@ -39,6 +39,8 @@ pub(crate) use crate::dynamo::crdt::DataType;
 #[cfg(target_arch = "wasm32")]
 pub(crate) use crate::lesson::Rule;
 pub use crate::scenario::format::MoveWord;
+#[cfg(target_arch = "wasm32")]
+pub(crate) use crate::sim::names::without_overrides;
 pub(crate) use actions::updates::UpdateMsg;
 #[cfg(target_arch = "wasm32")]
 pub(crate) use actions::updates::usual_item;

@@ -15,6 +15,7 @@ mod source;
 mod why;
 
 use crate::scenario::{self, parse_time};
+use crate::sim::names::without_overrides;
 use crate::text::{self, program};
 use crate::time::SimTime;
 use clap::{Parser, Subcommand};
@@ -149,7 +150,7 @@ impl CommandOutput {
 
     fn print(mut self) -> ExitCode {
         let output = std::mem::take(&mut self.output);
-        self.print_with(output.as_bytes())
+        self.print_with(without_overrides(&output).as_bytes())
     }
 
     /// Prints bytes in any encoding, in place of the output.
@@ -161,7 +162,7 @@ impl CommandOutput {
             self = self.unwritten(&error);
         }
         // Ignore errors on stderr, since there is nowhere left to report them.
-        let _ = stderr().write_all(self.diagnostics.as_bytes());
+        let _ = stderr().write_all(without_overrides(&self.diagnostics).as_bytes());
         ExitCode::from(self.code)
     }
 }

@@ -39,8 +39,8 @@ pub use compile::{Scope, letter_name};
 pub use compiled::{Claims, Scenario, Script};
 pub use document::{decode, text_of};
 pub use duration::{SignedDuration, parse_time, read_share, read_signed_us, read_us, write_us};
-pub(crate) use error::did_you_mean;
 pub use error::{Problem, ProblemKind, unknown};
+pub(crate) use error::{did_you_mean, nearest_names};
 pub use expect::{Finding, Observed, OpIndex};
 pub use place::Place;
 pub use play::{
@@ -48,6 +48,7 @@ pub use play::{
     play_within,
 };
 pub use read::LessonParts;
+pub(crate) use read::read_as;
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) use report::traffic::LatencyReport;
 pub use report::{Report, report};
@@ -56,6 +57,7 @@ pub use save::{save, saved, try_save, try_written_for_people, written_for_people
 #[cfg(not(target_arch = "wasm32"))]
 pub use schema::schema;
 pub(crate) use setting::Setting;
+pub(crate) use written::EmbeddedFile;
 
 use document::WrittenText;
 use error::Problems;
@@ -148,7 +150,10 @@ pub fn problem_at(
     kind: ProblemKind,
     sentence: impl Into<String>,
 ) -> Problem {
-    let problem = Problem::new(kind, place.path(), sentence);
+    located(text, Problem::new(kind, place.path(), sentence))
+}
+
+fn located(text: &str, problem: Problem) -> Problem {
     match WrittenText::read(text) {
         Ok(text) => text.document().locate(problem),
         Err(_) => problem,

@@ -31,12 +31,7 @@ fn written(
     base: Option<&str>,
 ) -> Result<CommandOutput, LoadError> {
     let source = Source::read(file)?;
-    let scenario = source.scenario()?;
-    // Use the page's memory limit so that the fingerprints match.
-    let history = scenario::play_within(&scenario, RUN_BYTES_MAX).history;
-    let fingerprint = history.fingerprint();
-    let json = scenario::as_json(&source.text).unwrap_or_else(|_| source.text.as_str().into());
-    let plain = link::write(&without_spaces(&json), at, Some(fingerprint));
+    let plain = if source.is_lecture() { to_lecture(&source, at)? } else { to_run(&source, at)? };
     let fragment = utf8_percent_encode(&plain, ENCODED);
     let output = match base {
         Some(base) => {
@@ -46,6 +41,23 @@ fn written(
         None => format!("{fragment}\n"),
     };
     Ok(CommandOutput { output, ..CommandOutput::default() })
+}
+
+fn to_run(source: &Source, at: Option<SimTime>) -> Result<String, LoadError> {
+    let scenario = source.scenario()?;
+    // Use the page's memory limit so that the fingerprints match.
+    let history = scenario::play_within(&scenario, RUN_BYTES_MAX).history;
+    let fingerprint = history.fingerprint();
+    let json = scenario::as_json(&source.text).unwrap_or_else(|_| source.text.as_str().into());
+    Ok(link::write(&without_spaces(&json), at, Some(fingerprint)))
+}
+
+fn to_lecture(source: &Source, at: Option<SimTime>) -> Result<String, LoadError> {
+    let link = source.lecture_link()?;
+    Ok(match at {
+        Some(at) => format!("{link}&at={}", at.as_us()),
+        None => link,
+    })
 }
 
 /// Removes whitespace outside of JSON strings.

@@ -8,7 +8,7 @@ use crate::text::program;
 use std::path::Path;
 
 /// The index of built-in lessons.
-const LISTED: &str = include_str!("../../www/lessons.json");
+pub(super) const LISTED: &str = include_str!("../../www/lessons.json");
 
 /// Reports unknown prerequisites, and a lesson that requires itself.
 pub(super) fn problems(source: &Source) -> Vec<Problem> {

@@ -1,12 +1,12 @@
-//! Loads a scenario from a file, standard input or a link.
+//! Loads a scenario or a lecture from a file, standard input or a link.
 
 use super::needs;
 use crate::app::examples::meant_example;
+use crate::app::plan::LecturePlan;
 use crate::app::{ReadLink, read_link};
 use crate::lesson;
 use crate::limits::{FILE_BYTES_MAX, SCENARIO_BYTES_MAX};
-use crate::link::TeachingLink;
-use crate::link::{LinkFault, Opens};
+use crate::link::{LinkFault, Opens, TeachingLink, TeachingPage};
 use crate::scenario::{self, Problem, ProblemKind, Scenario};
 use crate::text::program;
 use percent_encoding::percent_decode_str;
@@ -64,14 +64,45 @@ impl Source {
     /// Parses the scenario, or returns all its errors.
     pub fn scenario(&self) -> Result<Scenario, LoadError> {
         scenario::parse(&self.text).map_err(|_| {
+            if self.is_lecture() {
+                return self.refusal(program::NO_RUN_BUT_A_LECTURE.to_owned());
+            }
             let mut problems = in_order(scenario::check(&self.text));
             problems.retain(|problem| problem.kind() == ProblemKind::Error);
             LoadError { name: self.name.clone(), why: Why::Faults(problems) }
         })
     }
 
+    pub fn is_lecture(&self) -> bool {
+        LecturePlan::is_meant(&self.text)
+    }
+
+    /// Returns the link that opens the lecture, or all its errors.
+    pub fn lecture_link(&self) -> Result<String, LoadError> {
+        let mut problems = self.problems(None);
+        problems.retain(|problem| problem.kind() == ProblemKind::Error);
+        if !problems.is_empty() {
+            return Err(LoadError { name: self.name.clone(), why: Why::Faults(problems) });
+        }
+        let link = LecturePlan::parse(&self.text).and_then(|plan| plan.link());
+        let link = link.map_err(|why| self.refusal(why))?;
+        Ok(match self.link.as_ref().map(|read| &read.link.opens) {
+            Some(Opens::Internal(TeachingLink { part: Some(part), .. })) => {
+                format!("{link}&part={part}")
+            }
+            _ => link,
+        })
+    }
+
+    fn refusal(&self, sentence: String) -> LoadError {
+        LoadError { name: self.name.clone(), why: Why::Unread(sentence) }
+    }
+
     /// Returns all problems in line order. Also plays a lesson, using `seed` if given.
     pub fn problems(&self, seed: Option<u64>) -> Vec<Problem> {
+        if self.is_lecture() {
+            return in_order(LecturePlan::check(&self.text, needs::LISTED, seed));
+        }
         let mut problems = lesson::check(&self.text, seed);
         problems.extend(needs::problems(self));
         in_order(problems)
@@ -106,6 +137,9 @@ impl Source {
             Opens::Lessons | Opens::Lesson { .. } | Opens::Practice { .. } | Opens::Receipt(_) => {
                 return Err(refuse(program::NO_RUN_BUT_A_LESSON.to_owned()));
             }
+            Opens::Internal(TeachingLink { page: TeachingPage::Lecture, code, .. }) => {
+                LecturePlan::from_code(code).map_err(refuse)?.text()
+            }
             Opens::Internal(TeachingLink { .. }) => {
                 return Err(refuse(program::NO_RUN_BUT_HOMEWORK.to_owned()));
             }
@@ -119,7 +153,7 @@ impl Source {
 
 /// Returns true if the argument looks like a link.
 fn is_link(argument: &str) -> bool {
-    let names = ["run=", "z=", "example=", "at=", "fp=", "theme=", "preset=", "nodes="];
+    let names = ["run=", "z=", "example=", "lecture=", "at=", "fp=", "theme=", "preset=", "nodes="];
     argument.contains('#') || names.iter().any(|name| argument.starts_with(name))
 }
 

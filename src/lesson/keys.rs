@@ -8,7 +8,7 @@ use crate::dynamo::ids::NodeId;
 use crate::dynamo::ring::spread::Copies;
 use crate::limits::{NODES_MAX, VIRTUAL_NODES_MAX};
 use crate::scenario::format::{KeysShown, KeysWord, LessonStep};
-use crate::scenario::{Observed, Place, Scope};
+use crate::scenario::{Observed, Place, Scope, nearest_names};
 use crate::sim::preview::KeysChoice;
 use crate::sim::preview::Placed;
 use serde::Deserialize;
@@ -142,7 +142,7 @@ pub(super) enum KeysFact {
 impl KeysFact {
     pub(super) fn named(name: &str) -> Result<Self, String> {
         name.parse().map_err(|_| {
-            let known = <Self as strum::VariantNames>::VARIANTS.join(", ");
+            let known = nearest_names(name, <Self as strum::VariantNames>::VARIANTS);
             format!("unknown placeholder {{keys.{name}}}; the keys have {known}")
         })
     }

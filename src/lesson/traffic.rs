@@ -3,8 +3,8 @@
 use super::answer::Answer;
 use super::estimate::Estimate;
 use super::keys::{share_literal, times_literal};
-use crate::scenario::Observed;
 use crate::scenario::format::TrafficWord;
+use crate::scenario::{Observed, nearest_names};
 use crate::sim::traffic::{Percentiles, Totals};
 use crate::time::SimDuration;
 use serde_json::Value;
@@ -88,7 +88,7 @@ pub(super) enum TrafficFact {
 impl TrafficFact {
     pub(super) fn named(name: &str) -> Result<Self, String> {
         name.parse().map_err(|_| {
-            let known = <Self as strum::VariantNames>::VARIANTS.join(", ");
+            let known = nearest_names(name, <Self as strum::VariantNames>::VARIANTS);
             format!("unknown placeholder {{traffic.{name}}}; the traffic has {known}")
         })
     }

@@ -11,7 +11,7 @@ use super::place::{Path, Segment};
 use super::words::field_name;
 use crate::checked::ExpectOrDefault;
 use crate::limits::{FIELDS_MAX, SCENARIO_BYTES_MAX};
-use crate::sim::names::composed;
+use crate::sim::names::{composed, without_overrides};
 use serde::Deserialize;
 use serde::de::{DeserializeSeed, Deserializer, Error, MapAccess, SeqAccess, Visitor};
 use serde_json::value::RawValue;
@@ -43,6 +43,10 @@ impl<'a> WrittenText<'a> {
                 format!("the file has {} bytes; the limit is {SCENARIO_BYTES_MAX}", written.len());
             return Err(Problem::new(ProblemKind::Error, Path::default(), sentence));
         }
+        Self::read_any_size(written)
+    }
+
+    pub fn read_any_size(written: &'a str) -> Result<Self, Problem> {
         let text = Self { written, json: Cow::Borrowed(written), moved: Vec::new() };
         match inspect(written) {
             Ok(()) => return Ok(text),
@@ -280,7 +284,7 @@ impl<'de> Visitor<'de> for &Inspection<'_, 'de> {
         let mut names = BTreeSet::new();
         while let Some(raw) = map.next_key::<&'de RawValue>()? {
             let name: String = serde_json::from_str(raw.get()).map_err(M::Error::custom)?;
-            if !names.insert(composed(&name).into_owned()) {
+            if !names.insert(composed(&without_overrides(&name)).into_owned()) {
                 self.duplicate.set(Some(raw.get()));
                 return Err(M::Error::custom("duplicate field"));
             }

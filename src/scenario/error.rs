@@ -2,10 +2,12 @@
 
 use super::place::{Path, Place};
 use super::words::is_blank;
+use crate::sort::Sorted;
+use std::borrow::Borrow;
 use std::fmt;
 
 /// The maximum number of names listed in a message.
-const NAMES_SHOWN: usize = 60;
+const NAMES_SHOWN: usize = 10;
 /// The maximum number of problems kept per file.
 const PROBLEMS_MAX: usize = 100;
 
@@ -53,6 +55,14 @@ impl Problem {
     pub(super) fn at(mut self, (line, column): (usize, usize)) -> Self {
         (self.line, self.column) = (line, column);
         self
+    }
+
+    /// Moves a problem of an embedded file to its `place` in the outer file, `text`.
+    #[cfg(not(target_arch = "wasm32"))]
+    pub(crate) fn embedded_in(self, text: &str, place: &Place<'_>) -> Self {
+        let mut path = place.path();
+        path.0.extend(self.path.0);
+        super::located(text, Self { path, line: 0, column: 0, ..self })
     }
 
     pub fn kind(&self) -> ProblemKind {
@@ -132,17 +142,42 @@ impl Problems {
     }
 }
 
-/// Returns the message for an unknown name, with the valid names and the closest match.
+/// Returns the message for an unknown name, with the nearest valid names and the closest match.
 pub fn unknown(what: &str, name: &str, known: &[&str]) -> String {
-    let shown = &known[..known.len().min(NAMES_SHOWN)];
-    let more = if known.len() > shown.len() { ", ..." } else { "" };
     let plural = if what == "node or client" { "nodes and clients" } else { &format!("{what}s") };
-    if shown.is_empty() {
+    if known.is_empty() {
         return format!("unknown {what} \"{name}\"; there are no {plural}");
     }
-    let names = shown.join(", ");
+    let names = nearest_names(name, known);
     let meant = did_you_mean(name, known);
-    format!("unknown {what} \"{name}\"; the {plural} are {names}{more}{meant}")
+    format!("unknown {what} \"{name}\"; the {plural} are {names}{meant}")
+}
+
+/// Lists the first few names, and counts the rest.
+pub(super) fn first_names<T: Borrow<str>>(names: &[T]) -> String {
+    if names.len() <= NAMES_SHOWN {
+        return names.join(", ");
+    }
+    format!("{} and {} more", names[..NAMES_SHOWN].join(", "), names.len() - NAMES_SHOWN)
+}
+
+/// Lists the known names. If there are too many, those most like `name` come first.
+pub(crate) fn nearest_names(name: &str, known: &[&str]) -> String {
+    if known.len() <= NAMES_SHOWN {
+        return first_names(known);
+    }
+    let name = name.to_lowercase();
+    let mut ranked = Vec::new();
+    for other in known {
+        let lower = other.to_lowercase();
+        // Edits per 100 bytes. A plain count would favor short names, such as `n`.
+        let distance =
+            100 * strsim::osa_distance(&name, &lower) / name.len().max(lower.len()).max(1);
+        ranked.push((distance, *other));
+    }
+    ranked.order_by_key(|(distance, _)| *distance);
+    let names: Vec<&str> = ranked.into_iter().map(|(_, other)| other).collect();
+    first_names(&names)
 }
 
 /// Returns a message suffix that suggests the closest name, or an empty string.

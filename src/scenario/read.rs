@@ -1,7 +1,7 @@
 //! Deserializes a file. The cluster, the network, the clients and each step are read separately, so an error
 //! in one doesn't hide errors in the others.
 
-use super::document::{Document, fields, is_named, items};
+use super::document::{Document, WrittenText, fields, is_named, items};
 use super::error::{Problem, ProblemKind, Problems};
 use super::format::{Cluster, File, Lesson, LessonStep, Network, Puzzle, Step};
 use super::place::{Place, Segment};
@@ -74,6 +74,15 @@ pub(super) fn read<'a>(document: Document<'a>, problems: &mut Problems) -> Parts
         lesson: None,
     };
     Parts { head, steps, unread, lesson }
+}
+
+/// Reads another kind of file, with a scenario's accepted variations and messages. The caller limits its size.
+pub(crate) fn read_as<T: DeserializeOwned>(text: &str) -> Result<T, Problem> {
+    let text = WrittenText::read_any_size(text)?;
+    let document = text.document();
+    let reader = FileReader { document, problems: &mut Problems::default() };
+    T::deserialize(WrittenValue { text: document.text(), place: Place::Root, is_strict: false })
+        .map_err(|error| document.locate(reader.problem(error)))
 }
 
 impl LessonParts<'_> {

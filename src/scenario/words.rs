@@ -2,6 +2,7 @@
 //! numbers. Ambiguous input doesn't match.
 
 use crate::checked::truncate;
+use crate::sim::names::is_direction_control;
 use serde::{Deserialize, Deserializer};
 use std::borrow::Cow;
 
@@ -17,6 +18,7 @@ pub(super) fn narrow(letter: char) -> char {
 /// Returns true for a zero-width character.
 pub(super) fn is_invisible(letter: char) -> bool {
     matches!(letter, '\u{ad}' | '\u{200b}'..='\u{200f}' | '\u{2060}'..='\u{2064}' | '\u{feff}')
+        || is_direction_control(letter)
 }
 
 /// Returns true for whitespace and zero-width characters.

@@ -7,7 +7,7 @@ use super::document::{fields, items};
 use super::place::{Path, Place};
 use super::words::{Number, is_grouped, is_one_name, known_word, number, truth};
 use crate::checked::ExpectOrDefault;
-use crate::sim::names::composed;
+use crate::sim::names::{composed, without_overrides};
 use key::WrittenKey;
 use serde::de::value::StrDeserializer;
 use serde::de::{
@@ -26,6 +26,10 @@ pub(super) struct WrittenValue<'a, 'p> {
     /// Accepts only the spelling that the schema describes.
     pub is_strict: bool,
 }
+
+/// The unread JSON of a file inside another. [`WrittenValue`] knows this type by its name.
+#[derive(serde::Deserialize)]
+pub(crate) struct EmbeddedFile(pub String);
 
 /// Fields that hold stored data. They aren't normalized, because their bytes affect the run's fingerprint.
 const DATA: [&str; 5] = ["value", "values", "cells", "initial", "answer"];
@@ -134,7 +138,10 @@ impl<'a> WrittenValue<'a, '_> {
         match fields(self.text) {
             Some(fields) => Opened::Object(fields),
             // The document was already validated as JSON.
-            None => Opened::Scalar(serde_json::from_str(self.text).unwrap_or_default()),
+            None => Opened::Scalar(match serde_json::from_str(self.text).unwrap_or_default() {
+                Value::String(text) if !text.is_ascii() => Value::String(without_overrides(&text)),
+                other => other,
+            }),
         }
     }
 
@@ -229,9 +236,12 @@ impl<'de> Deserializer<'de> for WrittenValue<'_, '_> {
 
     fn deserialize_newtype_struct<V: Visitor<'de>>(
         self,
-        _: &'static str,
+        name: &'static str,
         visitor: V,
     ) -> Result<V::Value, ReadError> {
+        if name == "EmbeddedFile" {
+            return visitor.visit_newtype_struct(StrDeserializer::new(self.text));
+        }
         visitor.visit_newtype_struct(self)
     }
 
@@ -353,6 +363,7 @@ impl<'a, 'de, I: Iterator<Item = (String, &'a str)>> MapAccess<'de> for Fields<'
     ) -> Result<Option<K::Value>, ReadError> {
         self.next = self.fields.next();
         let Some((name, _)) = &self.next else { return Ok(None) };
+        let name = &without_overrides(name);
         seed.deserialize(WrittenKey { name, place: &self.place, is_strict: self.is_strict })
             .map(Some)
     }

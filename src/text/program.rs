@@ -36,7 +36,9 @@ pub const SCHEMA: &str = "Print the JSON Schema of scenario files, for editors";
 pub const NO_RUN_BUT_A_LESSON: &str = "this link opens a lesson in the browser; pass the lesson's \
     file instead, such as lessons/tour.json";
 #[cfg(not(target_arch = "wasm32"))]
-pub(crate) const NO_RUN_BUT_HOMEWORK: &str = "this link is a lecture or homework; open it in the browser, or save hand-ins as files for quorumscope marks";
+pub(crate) const NO_RUN_BUT_HOMEWORK: &str = "this link is homework or a teaching tool; open it in the browser, or save hand-ins as files for quorumscope marks";
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) const NO_RUN_BUT_A_LECTURE: &str = "this is a lecture, not a single run; play it with quorumscope open, or test it with quorumscope check";
 pub const STANDARD_INPUT: &str = "standard input";
 pub const THE_LINK: &str = "the link";
 pub const NO_FILE: &str = "no such file; pass a file name, or a link that starts with # or run=";

@@ -8,6 +8,7 @@ pub(crate) use address::{
     whole_link,
 };
 
+use crate::app::without_overrides;
 use crate::checked::truncate;
 use crate::export::media_type;
 use crate::scene::Point;
@@ -323,10 +324,10 @@ pub(crate) fn show_dialog(id: &str, open: bool) {
     }
 }
 
-/// Returns the value of the event's `input` or `select` element.
+/// Returns the value of the event's `input`, `textarea` or `select` element.
 pub(crate) fn value_of(event: &Event) -> String {
     let value = event.target().map(|target| target.unchecked_into::<HtmlInputElement>().value());
-    value.unwrap_or_default()
+    without_overrides(&value.unwrap_or_default())
 }
 
 pub(crate) fn is_checked(event: &Event) -> bool {
@@ -335,14 +336,14 @@ pub(crate) fn is_checked(event: &Event) -> bool {
 
 /// Returns an input's value if it is mounted.
 pub(crate) fn text_in(field: &NodeRef) -> Option<String> {
-    field.cast::<HtmlInputElement>().map(|field| field.value())
+    field.cast::<HtmlInputElement>().map(|field| without_overrides(&field.value()))
 }
 
 /// Clears the form's only input and returns its trimmed text, if any.
 pub(crate) fn taken_from_form(event: &Event) -> Option<String> {
     let form: Element = event.target()?.unchecked_into();
     let field: HtmlInputElement = form.query_selector("input").ok()??.unchecked_into();
-    let text = field.value().trim().to_string();
+    let text = without_overrides(&field.value()).trim().to_string();
     field.set_value("");
     (!text.is_empty()).then_some(text)
 }

@@ -1,12 +1,15 @@
 //! A teacher's lecture: scenes, lessons and runs in order. A link or a file holds all of it.
 
+#[cfg(not(target_arch = "wasm32"))]
+mod check;
+
 use crate::app::examples::{LECTURE, meant_example};
 use crate::app::runs::open::played;
 use crate::app::state::lecture::Slot;
 use crate::app::stories::own_cues;
 use crate::limits::{LECTURE_PARTS_MAX, SCENARIO_BYTES_MAX};
 use crate::link::{self, LinkFault, TeachingPage};
-use crate::scenario::{self, json};
+use crate::scenario::{self, EmbeddedFile, json};
 use crate::sim::command::Command;
 use crate::sim::variation::Stop;
 use crate::text::page::{lecture, teach as words};
@@ -20,7 +23,7 @@ const READY_MADE: [&str; 7] =
     ["failover", "quorum", "stale-read", "write-all", "partition", "vector-clocks", "fast-clock"];
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
+#[serde(deny_unknown_fields, expecting = "an object")]
 pub(crate) struct LecturePlan {
     version: u32,
     #[serde(default)]
@@ -31,7 +34,7 @@ pub(crate) struct LecturePlan {
 
 #[serde_with::apply(String => #[serde(default, skip_serializing_if = "String::is_empty")])]
 #[derive(Clone, Debug, Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
+#[serde(deny_unknown_fields, expecting = "an object")]
 pub(crate) struct PlanPart {
     pub plays: Source,
     pub title: String,
@@ -72,12 +75,37 @@ impl Cues {
 }
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
+#[serde(rename_all = "snake_case", try_from = "WrittenSource")]
 pub(crate) enum Source {
     Scene(String),
     Lesson(String),
     Run(Box<RawValue>),
     OwnLesson(Box<RawValue>),
+}
+
+/// A part's `plays`, before it's known to have exactly one field.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields, expecting = "an object such as {\"scene\": \"quorum\"}")]
+struct WrittenSource {
+    scene: Option<String>,
+    lesson: Option<String>,
+    run: Option<EmbeddedFile>,
+    own_lesson: Option<EmbeddedFile>,
+}
+
+impl TryFrom<WrittenSource> for Source {
+    type Error = String;
+
+    fn try_from(written: WrittenSource) -> Result<Self, String> {
+        let raw = |file: EmbeddedFile| RawValue::from_string(file.0).map_err(|it| it.to_string());
+        match (written.scene, written.lesson, written.run, written.own_lesson) {
+            (Some(name), None, None, None) => Ok(Self::Scene(name)),
+            (None, Some(name), None, None) => Ok(Self::Lesson(name)),
+            (None, None, Some(file), None) => raw(file).map(Self::Run),
+            (None, None, None, Some(file)) => raw(file).map(Self::OwnLesson),
+            _ => Err(words::ONE_SOURCE.to_owned()),
+        }
+    }
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -150,7 +178,7 @@ impl Default for LecturePlan {
 
 impl LecturePlan {
     pub fn is_meant(text: &str) -> bool {
-        text.contains("\"lecture\"") && scenario::has_field(text, "lecture")
+        scenario::has_field(text, "lecture")
     }
 
     /// Decodes a lecture from a link. An empty code means the ready-made lecture.
@@ -169,7 +197,7 @@ impl LecturePlan {
 
     pub fn parse(text: &str) -> Result<Self, String> {
         let plan: Self =
-            serde_json::from_str(text).map_err(|error| words::not_a_lecture(&error.to_string()))?;
+            scenario::read_as(text).map_err(|error| words::not_a_lecture(&error.to_string()))?;
         if plan.version != 1 {
             return Err(words::NEWER.to_owned());
         }

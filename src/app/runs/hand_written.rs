@@ -5,6 +5,7 @@ use crate::limits::LINK_SETTINGS_MAX;
 use crate::link::{self, LinkFault, Opens, PageLink};
 use crate::scenario::{self, Setting};
 use crate::scene::PracticeKind;
+use crate::sim::names::without_overrides;
 use crate::sort::Sorted;
 use crate::text::link as words;
 
@@ -19,6 +20,7 @@ pub(crate) struct ReadLink {
 /// # Errors
 /// Returns the reason if there is nothing to open.
 pub(crate) fn read_link(text: &str) -> Result<ReadLink, String> {
+    let text = &without_overrides(text);
     match link::read(text) {
         Ok(link) if link.opens != Opens::Nothing => Ok(with_advice(link, Vec::new())),
         Ok(_) | Err(LinkFault::NoRun) => read_settings(text),

@@ -130,8 +130,8 @@ fn count(scope: &mut Scope<'_>, given: &format::Prediction, place: &Place<'_>) -
             let kind = given.kind.as_deref();
             let known =
                 kind.map(|name| MessageKind::ALL.into_iter().find(|kind| kind.name() == name));
-            if known == Some(None) {
-                let names = MessageKind::ALL.map(MessageKind::name).join(", ");
+            if let (Some(kind), Some(None)) = (kind, known) {
+                let names = scenario::nearest_names(kind, &MessageKind::ALL.map(MessageKind::name));
                 let sentence = format!("unknown message kind; the kinds are {names}");
                 scope.error(&place.field("kind"), sentence);
             }

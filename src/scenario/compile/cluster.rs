@@ -13,7 +13,7 @@ use crate::limits::{
     CLIENTS_MAX, NODES_MAX, PARTITIONS_MAX, PARTITIONS_MIN, PERIOD_US_MIN, RUN_US_MAX,
     VIRTUAL_NODES_MAX,
 };
-use crate::scenario::error::{Problems, unknown};
+use crate::scenario::error::{Problems, first_names, unknown};
 use crate::scenario::format::{Cluster, File, FileForm, Nodes, PlacementWord};
 use crate::scenario::place::Place;
 use crate::scenario::wording::{several_names, unknown_word};
@@ -327,7 +327,7 @@ fn preference(
 /// Returns the error message for a name that isn't a node.
 pub(super) fn no_node(names: &Names, name: &str) -> String {
     if names.clients.iter().any(|client| client.as_ref() == name) {
-        return format!("\"{name}\" is a client; the nodes are {}", names.nodes.join(", "));
+        return format!("\"{name}\" is a client; the nodes are {}", first_names(&names.nodes));
     }
     let known: Vec<&str> = names.nodes.iter().map(AsRef::as_ref).collect();
     unknown("node", name, &known)

@@ -8,7 +8,7 @@ use crate::dynamo::ids::{ClientId, Endpoint, NodeId};
 use crate::dynamo::policy::Policy;
 use crate::dynamo::ring::Ring;
 use crate::limits::{KEYS_MAX, NAME_BYTES_MAX};
-use crate::scenario::error::{Problems, unknown};
+use crate::scenario::error::{Problems, first_names, unknown};
 use crate::scenario::expect::{OpIndex, Watched};
 use crate::scenario::format::{Action, Cluster, Shop, Step};
 use crate::scenario::place::Place;
@@ -300,7 +300,7 @@ impl<'a> Scope<'a> {
             if clients.len() != 1 && !self.unread.clients {
                 let sentence = match clients.as_slice() {
                     [] => "the file has no clients; add \"clients\": [\"Alice\"]".to_owned(),
-                    _ => format!("\"client\" is missing; the clients are {}", listed(clients)),
+                    _ => format!("\"client\" is missing; the clients are {}", first_names(clients)),
                 };
                 self.error(place, sentence);
             }
@@ -310,7 +310,7 @@ impl<'a> Scope<'a> {
             return ClientId(at);
         }
         let sentence = if at_of(&self.names.nodes, name).is_some() {
-            format!("\"{name}\" is a node; the clients are {}", listed(clients))
+            format!("\"{name}\" is a node; the clients are {}", first_names(clients))
         } else {
             let known: Vec<&str> = clients.iter().map(AsRef::as_ref).collect();
             unknown("client", name, &known)
@@ -393,8 +393,4 @@ fn at_of(names: &[Rc<str>], name: &str) -> Option<u16> {
     let name = composed(name);
     let found = names.iter().position(|known| **known == *name);
     found.and_then(|at| u16::try_from(at).ok())
-}
-
-fn listed(names: &[Rc<str>]) -> String {
-    names.join(", ")
 }

@@ -197,6 +197,11 @@ impl<'de> FromJson<'de> for RunUntil {
         (word == "idle").then_some(Self::Idle(Idle::Idle))
     }
 
+    fn from_spelling(text: &str) -> Option<Self> {
+        let time = SimDuration::from_text(text).or_else(|| SimDuration::from_spelling(text))?;
+        Some(Self::Until(Until { time: Some(time), ..Until::default() }))
+    }
+
     fn from_object<M: MapAccess<'de>>(fields: M) -> Option<Result<Self, M::Error>> {
         let fields = MapAccessDeserializer::new(fields);
         Some(Deserialize::deserialize(fields).map(Self::Until))

@@ -53,6 +53,8 @@ pub(crate) const PLAY: &str = "Play the lecture";
 pub(crate) const NO_PARTS: &str = "This lecture is empty. Add a scene, a lesson or a run.";
 pub(crate) const DAMAGED: &str =
     "This lecture's link is damaged or cut off. Copy the whole link again, or open its file.";
+pub(crate) const ONE_SOURCE: &str =
+    "\"plays\" needs exactly one of scene, lesson, run and own_lesson";
 pub(crate) const NEWER: &str =
     "This lecture isn't in format version 1. Open it in a newer Quorumscope.";
 pub(crate) const NOT_EDITABLE: &str =

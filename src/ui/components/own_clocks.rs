@@ -8,7 +8,6 @@ use crate::ui::attributes::aria_bool;
 use crate::ui::browser;
 use crate::ui::link::{AppLink, use_link};
 use gloo_timers::callback::Timeout;
-use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 const TITLE_ID: &str = "own-clocks-title";
@@ -37,9 +36,8 @@ pub(crate) struct OwnClocksProps {
 #[component]
 pub(crate) fn OwnClocks(OwnClocksProps { form }: &OwnClocksProps) -> Html {
     let link = use_link();
-    let oninput = link.reads(|event: InputEvent| {
-        Some(ClocksMsg::Type(event.target_dyn_into::<HtmlTextAreaElement>()?.value()).into())
-    });
+    let oninput =
+        link.reads(|event: InputEvent| Some(ClocksMsg::Type(browser::value_of(&event)).into()));
     let onsubmit = link.reads(|event: SubmitEvent| {
         event.prevent_default();
         Timeout::new(0, || browser::reveal_end(RESULT_ID)).forget();

@@ -8,7 +8,6 @@ use crate::ui::browser;
 use crate::ui::link::{AppLink, use_link};
 use gloo_timers::callback::Timeout;
 use std::rc::Rc;
-use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 const TITLE_ID: &str = "own-ring-title";
@@ -33,9 +32,8 @@ pub(crate) struct OwnRingProps {
 #[component]
 pub(crate) fn OwnRing(OwnRingProps { card }: &OwnRingProps) -> Html {
     let link = use_link();
-    let oninput = link.reads(|event: InputEvent| {
-        Some(FileMsg::TypeRing(event.target_dyn_into::<HtmlTextAreaElement>()?.value()).into())
-    });
+    let oninput =
+        link.reads(|event: InputEvent| Some(FileMsg::TypeRing(browser::value_of(&event)).into()));
     let onsubmit = link.reads(|event: SubmitEvent| {
         event.prevent_default();
         Timeout::new(0, || browser::reveal_end(RESULT_ID)).forget();

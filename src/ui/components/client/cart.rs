@@ -30,7 +30,7 @@ pub(super) fn item_field(client: u16, link: &AppLink) -> Html {
     });
     let onchange = link.reads(move |event: Event| {
         let field: HtmlInputElement = event.target_dyn_into()?;
-        let text = field.value();
+        let text = browser::value_of(&event);
         field.set_value("");
         Some(add(text))
     });
