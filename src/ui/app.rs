@@ -169,6 +169,8 @@ pub(crate) struct App {
     unsaved: Option<(Rc<Snapshot>, Timeout)>,
     earlier_runs: EarlierRuns,
     storage_failed: bool,
+    /// Whether the user was told that a lesson's answers can't be stored.
+    answers_unstored: bool,
     /// Set while navigating back after leaving the lessons, so that the resulting `hashchange` is ignored.
     goes_back: bool,
     _listeners: Vec<EventListener>,
@@ -205,6 +207,7 @@ impl Component for App {
             unsaved: None,
             earlier_runs: EarlierRuns::default(),
             storage_failed: false,
+            answers_unstored: false,
             goes_back: false,
             _listeners: listeners::listen(context, &keyboard),
             keyboard,

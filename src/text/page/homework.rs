@@ -2,6 +2,7 @@
 
 use super::practice;
 use crate::scene::PracticeKind;
+use crate::sim::names::without_overrides;
 
 pub(crate) const HOMEWORK: &str = "Homework";
 pub(crate) const ENTRY: &str = "Set it with one link, print it, and mark the class at once.";
@@ -47,6 +48,11 @@ pub(crate) const KEPT_HERE: &str =
 pub(crate) const HAND_IN: &str = "Hand in";
 pub(crate) const HAND_IN_ABOUT: &str =
     "Give your teacher the file or the link. The page sends nothing itself.";
+pub(crate) const HAND_IN_FILE: &str =
+    "Give your teacher the file. Forms and email can cut off a link this long.";
+pub(crate) const FRAMED: &str =
+    "Do this homework in its own tab. Inside another page, your browser may lose your answers.";
+pub(crate) const OWN_TAB: &str = "Open in a new tab";
 pub(crate) const SAVE: &str = "Save the file";
 pub(crate) const HAND_IN_LINK: &str = "Link to hand in";
 pub(crate) const CHECKLIST: &str = "Checklist";
@@ -121,7 +127,7 @@ pub(crate) fn hand_in_file(title: &str, student: &str, link: &str) -> String {
 }
 
 pub(crate) fn receipt(student: &str) -> String {
-    format!("A receipt of {student}'s work")
+    format!("A receipt of {}'s work", without_overrides(student))
 }
 
 pub(crate) fn recorded(answers: usize, has_solution: bool) -> String {

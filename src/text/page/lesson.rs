@@ -21,6 +21,9 @@ pub const PATHS: &str = "How much time you have";
 pub const COMING: &str = "Loading the lessons…";
 pub const LIST_FAILED: &str = "Couldn't load the lessons. Check your connection.";
 pub const TRY_AGAIN: &str = "Try again";
+#[cfg(target_arch = "wasm32")]
+pub(crate) const NOT_STORED: &str =
+    "This browser can't store your answers. You'll lose them if you reload or close the page.";
 
 pub const CARD: &str = "Lesson";
 pub const BACK: &str = "Back";

@@ -3,7 +3,7 @@
 use super::{App, PageMsg, RUN};
 use crate::app::homework::HomeworkMsg;
 use crate::app::{self, BrowserFailure, FileMsg, LessonFile, LessonMsg, Request, Snapshot, Tab};
-use crate::text::page::{homework, teach};
+use crate::text::page::{homework, lesson, teach};
 use crate::ui::components::Shared;
 use crate::ui::components::homework::HOMEWORK;
 use crate::ui::settings::Settings;
@@ -131,7 +131,11 @@ impl App {
             }
             Request::KEEP_ANSWERS => {
                 self.model.merge_answers(&browser::stored(ANSWERS).unwrap_or_default());
-                browser::store(ANSWERS, &self.model.stored_answers());
+                let is_stored = browser::store(ANSWERS, &self.model.stored_answers());
+                if !is_stored && !self.answers_unstored {
+                    self.answers_unstored = true;
+                    app::update(&mut self.model, HomeworkMsg::NotStored(lesson::NOT_STORED));
+                }
             }
             Request::KEEP_DRAFTS => {
                 let drafts = self.model.desk().write();

@@ -1,12 +1,15 @@
 //! A student's checklist, and handing in.
 
 use super::{HOMEWORK, button, head, link_field, save};
-use crate::app::homework::{Checklist, ChecklistItem, HandInReceipt, HomeworkMsg};
+use crate::app::homework::{Checklist, ChecklistItem, HandInReceipt, HomeworkMsg, TeachingPage};
 use crate::text::page::homework as words;
 use crate::ui::browser;
 use crate::ui::link::{AppLink, use_link};
 use gloo_events::EventListener;
 use yew::prelude::*;
+
+/// The longest link to recommend, in characters. Microsoft Forms takes 4,000, and some mail programs far fewer.
+const SAFE_LINK_MAX: usize = 2000;
 
 pub(super) fn checklist(list: &Checklist<'_>, link: &AppLink) -> Html {
     let next = list.items.iter().position(|item| item.done < item.of);
@@ -15,6 +18,9 @@ pub(super) fn checklist(list: &Checklist<'_>, link: &AppLink) -> Html {
         <>
             { head(words::title(&list.assignment.title), &list.assignment.contents()) }
             <OtherTabs />
+            if browser::is_framed() {
+                { own_tab(list) }
+            }
             if list.student.is_empty() {
                 { name_form(link) }
             } else {
@@ -31,6 +37,25 @@ pub(super) fn checklist(list: &Checklist<'_>, link: &AppLink) -> Html {
     }
 }
 
+/// Asks the student to leave a frame. Safari discards a frame's storage, and Chrome hides it from other tabs.
+fn own_tab(list: &Checklist<'_>) -> Html {
+    // Only the hand-in's link takes answers along.
+    let fragment = if list.items.iter().any(|item| item.done > 0) {
+        list.hand_in.clone()
+    } else {
+        TeachingPage::Assignment.link(&list.assignment.code())
+    };
+    html! {
+        <section class="card">
+            <p><b>{ words::FRAMED }</b></p>
+            <div class="row">
+                <a class="button is-primary" href={browser::whole_link(&fragment)} target="_blank" rel="noopener"
+                    data-testid="own-tab">{ words::OWN_TAB }</a>
+            </div>
+        </section>
+    }
+}
+
 fn name_form(link: &AppLink) -> Html {
     let onsubmit = link.reads(|event: SubmitEvent| {
         event.prevent_default();
@@ -41,7 +66,7 @@ fn name_form(link: &AppLink) -> Html {
             <h3><label for="student-name">{ words::STUDENT }</label></h3>
             <div class="homework-link">
                 <input id="student-name" class="field" required=true maxlength="100" autocomplete="off" data-testid="student-name" />
-                <button class="button is-primary">{ words::START }</button>
+                <button class={classes!("button", (!browser::is_framed()).then_some("is-primary"))}>{ words::START }</button>
             </div>
             <p class="muted">{ words::STUDENT_ABOUT }</p>
         </form>
@@ -70,11 +95,13 @@ fn hand_in(list: &Checklist<'_>, link: &AppLink) -> Html {
     let (name, text) =
         (words::file_name(title, student, "txt"), words::hand_in_file(title, student, &address));
     let unfinished = list.items.iter().filter(|item| item.done < item.of).count();
+    let is_long = address.len() > SAFE_LINK_MAX;
+    let advice = if is_long { words::HAND_IN_FILE } else { words::HAND_IN_ABOUT };
     let sender = link.clone();
     html! {
         <section class="card">
             <h3>{ words::HAND_IN }</h3>
-            <p>{ words::unfinished(unfinished) }{ " " }{ words::HAND_IN_ABOUT }</p>
+            <p data-testid="hand-in-advice" data-long={is_long.to_string()}>{ words::unfinished(unfinished) }{ " " }{ advice }</p>
             <div class="row">
                 <button class={classes!("button", (unfinished == 0).then_some("is-primary"))} data-testid="hand-in"
                     onclick={move |_| save(&name, &text, &sender)}>{ words::SAVE }</button>
