@@ -52,6 +52,14 @@ pub(crate) struct HistoryForm {
     drag: Option<BTreeMap<u64, i32>>,
 }
 
+/// How the typed text was understood.
+pub(crate) struct Reading {
+    pub summary: String,
+    /// Each client's requests. It's empty if that would only repeat the text.
+    pub lanes: Vec<String>,
+    pub notes: Vec<String>,
+}
+
 impl HistoryForm {
     fn type_text(&mut self, text: String) {
         match notation::read(&text) {
@@ -114,6 +122,18 @@ impl HistoryForm {
 
     pub fn link(&self) -> String {
         link::to_history(&self.text)
+    }
+
+    pub fn reading(&self) -> Option<Reading> {
+        if self.problem.is_some() {
+            return None;
+        }
+        let history = &self.judged.as_ref()?.history;
+        let mut lanes = words::lanes(history, &|_| true);
+        if lanes.iter().all(|lane| self.text.lines().any(|it| it.trim() == lane)) {
+            lanes.clear();
+        }
+        Some(Reading { summary: words::summary(history), lanes, notes: words::notes(history) })
     }
 
     /// Returns a heading for each open read, and the values that each model allows it.

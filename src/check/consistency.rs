@@ -102,7 +102,7 @@ impl Judged {
     /// Names the choices for which a model gives this verdict.
     pub fn values(&self, choices: &[Choice], model: Consistency, holds: Option<bool>) -> Vec<&str> {
         let meant = choices.iter().filter(|it| it.holds[model as usize] == holds);
-        meant.map(|it| &*self.history.values[it.value]).collect()
+        meant.map(|it| self.history.value(self.history.requests[it.read].key, it.value)).collect()
     }
 }
 

@@ -24,9 +24,11 @@ pub(super) fn history(file: &str, json: bool) -> CommandOutput {
 }
 
 impl Judged {
-    /// Begins with what was understood, because pasting can move a bar's columns.
+    /// Begins with what was understood. That part is itself a history.
     fn lines(&self) -> Vec<String> {
-        let mut lines = words::lanes(&self.history, &|_| true);
+        let mut lines =
+            vec![format!("# {}", words::summary(&self.history)), words::written(&self.history)];
+        lines.extend(words::notes(&self.history).iter().map(|note| format!("# {note}")));
         let mut add = |heading, details: Vec<String>| {
             lines.extend([String::new(), heading]);
             lines.extend(details.iter().map(|it| format!("  {it}")));
@@ -56,6 +58,10 @@ impl Judged {
             |it| json!({"client": client(it.client), "request": words::request(&self.history, it)}),
         );
         let mut report = json!({"requests": Value::from_iter(requests)});
+        for (key, start) in self.history.keys.iter().zip(&self.history.starts) {
+            report["initial"][key] = json!(start.value);
+        }
+        report["notes"] = json!(words::notes(&self.history));
         for (at, rung) in self.rungs.iter().enumerate() {
             let verdict = &mut report[FIELDS[at]];
             *verdict = json!({"holds": rung.holds(), "why": words::reason(LADDER[at], rung)});

@@ -1,15 +1,15 @@
 //! The notation of histories, and the words of `quorumscope history`.
 
 use crate::check::consistency::notation::{self, ClientName, TypedHistory};
-use crate::check::consistency::{
-    Access, Choice, Consistency, Doubt, INITIAL, Judged, Request, Span,
-};
+use crate::check::consistency::{Access, Choice, Consistency, Doubt, Judged, Request, Span};
 
 #[cfg(not(target_arch = "wasm32"))]
 mod program;
+mod reading;
 
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) use program::*;
+pub(crate) use reading::{notes, start_advice, summary, written};
 
 pub(crate) fn client(history: &TypedHistory, client: usize) -> String {
     match &history.clients[client] {
@@ -19,15 +19,14 @@ pub(crate) fn client(history: &TypedHistory, client: usize) -> String {
 }
 
 /// Writes a value, in quotes unless it's one word.
-fn value(history: &TypedHistory, value: usize) -> String {
-    let text = &history.values[value];
-    let is_word = text.chars().all(|it| it.is_alphanumeric() || "_.-".contains(it));
-    if is_word && !text.ends_with(['.', '-']) { text.clone() } else { format!("\"{text}\"") }
+fn quoted(value: &str) -> String {
+    if notation::needs_quotes(value) { format!("\"{value}\"") } else { value.to_owned() }
 }
 
 /// Writes a request in the notation, without its times.
 pub(crate) fn access(history: &TypedHistory, request: &Request) -> String {
-    let (key, value) = (&history.keys[request.key], |it| value(history, it));
+    let key = &history.keys[request.key];
+    let value = |it| quoted(history.value(request.key, it));
     let swap = |from, to, result| format!("CAS({key},{},{}){result}", value(from), value(to));
     match request.access {
         Access::Write(written) => format!("W({key}){}", value(written)),
@@ -92,22 +91,6 @@ pub(crate) fn lanes(history: &TypedHistory, is_shown: &dyn Fn(usize) -> bool) ->
         (!own.is_empty()).then(|| format!("{}: {}", client(history, number), own.join(" ")))
     };
     (0..history.clients.len()).filter_map(lane).collect()
-}
-
-/// Writes a whole history, so that it reads back the same.
-pub(crate) fn written(history: &TypedHistory) -> String {
-    let mut lines = lanes(history, &|_| true);
-    let says_initial = notation::read(&lines.join("\n")).is_ok_and(|read| {
-        let initial = |of: &TypedHistory| {
-            let found = of.requests.iter().filter(|it| it.access.value() == Some(INITIAL)).count();
-            (found, of.values[INITIAL].clone())
-        };
-        initial(&read) == initial(history)
-    });
-    if !says_initial {
-        lines.insert(0, format!("initial: {}", value(history, INITIAL)));
-    }
-    lines.join("\n")
 }
 
 pub(crate) fn open_read(history: &TypedHistory, read: usize) -> String {

@@ -20,6 +20,8 @@ fn histories_step_down_the_ladder() {
         ("A: Wx1 Ry0\nB: Wy1 Rx0", json!([false, false, true, true])),
         ("A: Wx1\nB: Rx1 Wy1\nC: Ry1 Rx0", json!([false, false, false, true])),
         ("A: Wx1@0-2 Rx0@2-3", json!([false, false, false, false])),
+        ("initially x=1, y=2\nR1(x)1 -> R2(y)2", json!([null, true, true, true])),
+        ("initially x=1, y=2\nR1(x)2 R1(y)2", json!([false, false, false, false])),
         ("A: CAS(x,0,1)true\nB: CAS(x,0,2)true", json!([false, false, null, null])),
     ] {
         let report = judged(history);
@@ -41,6 +43,17 @@ fn an_open_read_lists_what_each_model_allows() {
     let report = judged("A: Wx1@0 Wx2@1\nB: Rx1@1 Rx?@5");
     let allowed = MODELS.map(|it| &report[it]["open_reads"][0]["allowed"]);
     assert_eq!(json!(allowed), json!([["2"], ["1", "2"], ["1", "2"], ["1", "2"]]));
+}
+
+#[test]
+fn a_doubt_about_the_text_is_noted() {
+    assert!(judged("A: WX1 Rx0")["notes"].to_string().contains('X'));
+    let history = "initial: lamb=off\nA: R(lamp)off";
+    let report = judged(history);
+    assert_eq!(report["initial"], json!({"lamp": "nil"}));
+    for said in [report["notes"].to_string(), piped(&["history", "-"], history).output] {
+        assert!(said.contains("initial: off") && said.contains("lamb"), "{said}");
+    }
 }
 
 #[test]

@@ -31,6 +31,10 @@ test('the ladder follows a tap, the arrow keys and a drag, and a reload keeps th
   await page.mouse.up();
   await expect(linearizable(page, 'yes')).toBeVisible();
 
+  await text.fill('W1(x)a -> R2(x)a');
+  await expect(page.getByTestId('history-reading').getByRole('listitem')).toHaveText(['P1: W(x)a', 'P2: R(x)a']);
+
+  await text.fill(example);
   const unfinished = `${await text.inputValue()} R(`;
   await text.fill(unfinished);
   await expect(page.getByTestId('own-history-problem')).toContainText('3');

@@ -116,6 +116,23 @@ fn a_mistake_keeps_the_text_and_the_last_picture() {
 }
 
 #[test]
+fn the_card_shows_how_the_text_was_read() {
+    let reading = |text| typed(text).own_history().expect("the card").reading();
+    let numbered = reading("W1(x)on -> R2(x)off").expect("a history");
+    assert_eq!(numbered.lanes, ["P1: W(x)on", "P2: R(x)off"]);
+    assert!(numbered.summary.contains('2') && numbered.notes[0].contains("initial: off"));
+    assert!(reading(NEW_THEN_OLD).is_some_and(|it| it.lanes.is_empty() && it.notes.is_empty()));
+    assert!(reading("W1(x").is_none());
+}
+
+#[test]
+fn an_edit_keeps_each_start_value() {
+    let mut model = typed("initially y=7\nA: Wx1 Rx0 Ry7");
+    update(&mut model, HistoryMsg::NextValue(1));
+    assert_eq!(text(&model), "initial: x=0, y=7\nA: W(x)1 R(x)1 R(y)7");
+}
+
+#[test]
 fn a_link_opens_the_same_text() {
     for own in [NEW_THEN_OLD, "A & B: W(x)\"<b>#%\" R(x)?", "unfinished: W(", "C1: |--Wx1--|"] {
         let link = typed(own).own_history().expect("the card").link();

@@ -1,15 +1,28 @@
-//! Reads a history as courses write it, with one line for each client (`docs/cli.md`).
+//! Reads a history as courses write it (`docs/cli.md`).
+//!
+//! Nothing typed is ignored. A `Cursor` moves only past what a rule uses, or past known filler, and what's left of
+//! a line is an error. `line` collects a `Draft`. Clients, keys and start values depend on the whole text, so they
+//! are settled afterward.
 
+mod call;
+mod clients;
+mod cursor;
 mod error;
 mod line;
+mod name;
+mod start;
+mod times;
 
-use super::{Access, INITIAL, Request};
-use crate::check::consistency::{CLIENTS_MAX, REQUESTS_MAX};
-pub(crate) use line::is_comment;
-use line::{Line, Written};
+use super::{INITIAL, Request};
+use call::Call;
+pub(crate) use cursor::{is_comment, needs_quotes};
+use error::Place;
+pub(crate) use error::{Mistake, NotationError};
+use line::Draft;
+pub(crate) use start::Start;
 
-/// The words for "no value", with logic's bottom sign. Only the first is ever shown.
-const NOTHING: [&str; 4] = ["nil", "\u{22a5}", "null", "none"];
+/// The key of a history that names none.
+const REGISTER: &str = "x";
 
 /// Requests, and the names behind their numbers.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -17,7 +30,12 @@ pub(crate) struct TypedHistory {
     pub requests: Vec<Request>,
     pub clients: Vec<ClientName>,
     pub keys: Vec<String>,
+    /// The entry for [`INITIAL`] isn't used, because each key has its own.
     pub values: Vec<String>,
+    /// One for each key.
+    pub starts: Vec<Start>,
+    /// The clients and start values that the text names, but no request uses.
+    pub unused: Vec<String>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -26,65 +44,42 @@ pub(crate) enum ClientName {
     Line(usize),
 }
 
-#[derive(Debug, PartialEq, Eq)]
-pub(crate) struct NotationError {
-    /// Counts from 1.
-    pub line: usize,
-    /// The rest of the line, from the request that is wrong.
-    pub found: String,
-    pub mistake: Mistake,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Mistake {
-    Empty,
-    NotARequest,
-    NoValue,
-    Condition,
-    OpenBar,
-    Times,
-    MixedTimes,
-    Initial,
-    TooManyRequests,
-    TooManyClients,
+impl TypedHistory {
+    pub fn value(&self, key: usize, value: usize) -> &str {
+        if value == INITIAL { &self.starts[key].value } else { &self.values[value] }
+    }
 }
 
 pub(crate) fn read(text: &str) -> Result<TypedHistory, NotationError> {
-    let (mut history, mut initial) = (TypedHistory::default(), None);
-    let text = text.replace("\r\n", "\n").replace(['\u{feff}', '\u{200b}'], "");
-    // The initial value gets its name at the end.
-    history.values.push(String::new());
-    for (number, text) in (1..).zip(text.split(['\n', '\r'])) {
-        let error = |found: &str, mistake| NotationError {
-            line: number,
-            found: found.trim().to_owned(),
-            mistake,
-        };
-        let mut line = Line::new(text);
-        let name = line.name();
-        if name.is_some_and(|it| ["initial", "initially"].contains(&&*it.to_lowercase())) {
-            let value =
-                line.only_value().map(plain).filter(|it| initial.is_none_or(|old| old == *it));
-            initial = Some(value.ok_or_else(|| error(text, Mistake::Initial))?);
-            continue;
-        }
-        while let Some(found) = line.rest() {
-            let client =
-                name.map_or(ClientName::Line(number), |it| ClientName::Given(it.to_owned()));
-            line.request()
-                .and_then(|it| history.add(client, &it))
-                .map_err(|it| error(found, it))?;
-        }
-    }
-    if history.requests.is_empty() {
-        return Err(NotationError { line: 1, found: String::new(), mistake: Mistake::Empty });
-    }
-    history.settle_initial(initial);
-    Ok(history)
+    let text = cursor::cleaned(text);
+    Draft::read(&text).and_then(|draft| settle(&draft)).map_err(|error| error.diagnosed(&text))
 }
 
-fn plain(value: &str) -> &str {
-    if NOTHING.iter().any(|it| it.eq_ignore_ascii_case(value)) { NOTHING[0] } else { value }
+fn settle(draft: &Draft<'_>) -> Result<TypedHistory, NotationError> {
+    if draft.entries.is_empty() {
+        return Err(Place { line: 1, found: "" }.error(Mistake::Empty));
+    }
+    let calls = || draft.entries.iter().map(|it| &it.call);
+    let register =
+        calls().any(Call::is_keyless).then(|| draft.starts.only_key().unwrap_or(REGISTER));
+    let mut history = TypedHistory { values: vec![String::new()], ..TypedHistory::default() };
+    let owners = clients::settle(draft, &mut history)?;
+    for (entry, client) in draft.entries.iter().zip(owners) {
+        let call = &entry.call;
+        if call.may_be_word && !calls().any(|it| it.confirms(call)) {
+            return Err(entry.place.error(Mistake::NotARequest));
+        }
+        let (key, access) = call
+            .meaning(register, &mut |it| number(&mut history.values, start::plain(it).to_owned()))
+            .map_err(|it| entry.place.error(it))?;
+        if call.span.is_some() != draft.entries[0].call.span.is_some() {
+            return Err(entry.place.error(Mistake::MixedTimes));
+        }
+        let key = number(&mut history.keys, key.to_owned());
+        history.requests.push(Request { client, key, access, span: call.span });
+    }
+    draft.starts.settle(&mut history);
+    Ok(history)
 }
 
 fn number<T: PartialEq>(known: &mut Vec<T>, name: T) -> usize {
@@ -94,44 +89,7 @@ fn number<T: PartialEq>(known: &mut Vec<T>, name: T) -> usize {
     })
 }
 
-impl TypedHistory {
-    fn add(&mut self, client: ClientName, written: &Written<'_>) -> Result<(), Mistake> {
-        let access = written.access(|value| number(&mut self.values, plain(value).to_owned()))?;
-        let (client, key) =
-            (number(&mut self.clients, client), number(&mut self.keys, written.key.to_owned()));
-        self.requests.push(Request { client, key, access, span: written.span });
-        if self.requests[0].span.is_some() != written.span.is_some() {
-            Err(Mistake::MixedTimes)
-        } else if self.requests.len() > REQUESTS_MAX {
-            Err(Mistake::TooManyRequests)
-        } else if self.clients.len() > CLIENTS_MAX {
-            Err(Mistake::TooManyClients)
-        } else {
-            Ok(())
-        }
-    }
-
-    /// Without a stated initial value, it's a 0 or nil that nobody wrote to the key.
-    fn settle_initial(&mut self, stated: Option<&str>) {
-        let writes = Vec::from_iter(self.requests.iter().map(|it| (it.key, it.access.written())));
-        let mut name = stated;
-        for Request { key, access, .. } in &mut self.requests {
-            let values = match access {
-                Access::Write(value) | Access::Read(value) => vec![value],
-                Access::Swap { from, to } => vec![from, to],
-                Access::FailedSwap { from, .. } => vec![from],
-                Access::OpenRead => Vec::new(),
-            };
-            for value in values {
-                let text = &*self.values[*value];
-                let is_implied =
-                    ["0", NOTHING[0]].contains(&text) && !writes.contains(&(*key, Some(*value)));
-                if stated.map_or(is_implied, |it| it == text) {
-                    name.get_or_insert(text);
-                    *value = INITIAL;
-                }
-            }
-        }
-        self.values[INITIAL] = name.unwrap_or(NOTHING[0]).to_owned();
-    }
+/// Returns true if the list has this word, in any letter case.
+fn is_among(word: &str, list: &[&str]) -> bool {
+    list.iter().any(|it| it.eq_ignore_ascii_case(word))
 }

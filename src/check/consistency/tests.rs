@@ -1,5 +1,6 @@
 //! Checks the verdicts and their proofs against the definitions, by trying every order.
 
+mod notations;
 mod reading;
 
 use super::{

@@ -2,7 +2,7 @@
 //! changes that keep the answer, so all five are equally likely, and all histories have the same size.
 
 use super::draw::{CLIENTS, Draft, Draw, mistake};
-use crate::check::consistency::notation::{ClientName, TypedHistory};
+use crate::check::consistency::notation::{ClientName, Start, TypedHistory};
 use crate::check::consistency::{
     Access, Consistency, INITIAL, PAGE_STEPS_MAX, Request, Rung, Span, judge, strongest,
 };
@@ -81,6 +81,8 @@ pub(super) fn question(draw: &mut Draw) -> Draft {
         clients: (1..=LANES).map(|number| ClientName::Given(format!("P{number}"))).collect(),
         keys: ["x", "y"].map(str::to_owned).into(),
         values: VALUES.map(str::to_owned).into(),
+        starts: vec![Start { value: VALUES[INITIAL].to_owned(), is_stated: true }; 2],
+        unused: Vec::new(),
     };
     let order = match &judge(&typed.requests, PAGE_STEPS_MAX)[Consistency::Sequential as usize] {
         Rung::Holds(orders) => orders[0].requests.clone(),

@@ -1,6 +1,6 @@
 //! The card for typing a history from a book or an exam.
 
-use crate::app::own_history::HistoryForm;
+use crate::app::own_history::{HistoryForm, Reading};
 use crate::app::{HistoryMsg, Panel, ViewMsg};
 use crate::text::page::history::labels;
 use crate::ui::attributes::aria_bool;
@@ -22,6 +22,16 @@ pub(crate) fn own_history_button(link: &AppLink) -> Html {
         Some(HistoryMsg::Open.into())
     });
     html! { <button id={BUTTON_ID} class="button is-small" data-testid={BUTTON_ID} {onclick}>{ labels::OPEN }</button> }
+}
+
+fn reading(Reading { summary, lanes, notes }: Reading) -> Html {
+    html! {
+        <div data-testid="history-reading">
+            <p>{ summary }</p>
+            <ul translate="no">{ for lanes.into_iter().map(|lane| html! { <li>{ lane }</li> }) }</ul>
+            { for notes.into_iter().map(|note| html! { <p><b>{ note }</b></p> }) }
+        </div>
+    }
 }
 
 #[derive(Properties, PartialEq)]
@@ -62,6 +72,7 @@ pub(crate) fn OwnHistory(OwnHistoryProps { form }: &OwnHistoryProps) -> Html {
                 aria-invalid={aria_bool(form.problem.is_some())} aria-describedby="own-history-problem"
                 data-testid="own-history-text" />
             <p id="own-history-problem" class="own-ring-problem" role="status" data-testid="own-history-problem">{ form.problem.clone() }</p>
+            { form.reading().map(reading).unwrap_or_default() }
             <div translate="no" data-testid="open-reads">{ for form.open_reads().into_iter().map(open_read) }</div>
             <label for="own-history-text">{ labels::PROMPT }</label>
             <p>{ labels::TIP }</p>

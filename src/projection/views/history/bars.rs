@@ -115,7 +115,8 @@ impl Bars {
             // Without times, each client's requests simply follow each other.
             let turn = 2 * all[..at].iter().filter(|it| it.client == request.client).count() as u64;
             let key = (typed.keys.len() > 1).then(|| &*typed.keys[request.key]);
-            let value = request.access.value().map_or(words::UNKNOWN, |it| &typed.values[it]);
+            let value =
+                request.access.value().map_or(words::UNKNOWN, |it| typed.value(request.key, it));
             let is_read = matches!(request.access, Access::Read(_) | Access::OpenRead);
             Bar {
                 client: request.client,
@@ -137,7 +138,7 @@ impl Bars {
             has_results: !all.is_empty(),
             has_idle_lanes: false,
             faults: Vec::new(),
-            remark: None,
+            remark: if is_editable { history::start_advice(typed) } else { None },
         }
     }
 

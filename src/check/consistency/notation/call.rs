@@ -1,0 +1,290 @@
+//! Reads one request, in any of its spellings.
+
+use super::cursor::{Cursor, FILLER_WORDS, QUOTES};
+use super::{Mistake, is_among};
+use crate::check::consistency::{Access, Span};
+
+const SUCCESSES: [&str; 6] = ["ok", "true", "ack", "done", "success", "void"];
+const FAILURES: [&str; 5] = ["false", "error", "fail", "failed", "failure"];
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Verb {
+    Write,
+    Read,
+    Swap,
+}
+
+/// A word comes before its own prefix.
+const VERBS: [(&str, Verb); 10] = [
+    ("writes", Verb::Write),
+    ("write", Verb::Write),
+    ("set", Verb::Write),
+    ("put", Verb::Write),
+    ("w", Verb::Write),
+    ("reads", Verb::Read),
+    ("read", Verb::Read),
+    ("get", Verb::Read),
+    ("r", Verb::Read),
+    ("cas", Verb::Swap),
+];
+
+/// A request as it was typed.
+pub(super) struct Call<'a> {
+    verb: Verb,
+    /// The client's number, as in "W1(x)a".
+    pub number: Option<u64>,
+    /// The key comes first, unless the history has none.
+    arguments: Vec<&'a str>,
+    result: Option<&'a str>,
+    pub span: Option<Span>,
+    /// "Week 3" and "Rel(L)" only look like requests to the keys "eek" and "el".
+    pub may_be_word: bool,
+}
+
+fn is_number(text: &str) -> bool {
+    text.parse::<i64>().is_ok()
+}
+
+impl<'a> Call<'a> {
+    /// Returns true if it only makes sense without a key, like "put(5)" and "get()".
+    pub fn is_keyless(&self) -> bool {
+        match (self.verb, &self.arguments[..]) {
+            (_, []) => true,
+            (Verb::Read, [_]) if self.is_unanswered() => false,
+            (Verb::Read | Verb::Write, [only]) => is_number(only) && self.result.is_none(),
+            (Verb::Swap, [from, _]) => is_number(from),
+            _ => false,
+        }
+    }
+
+    pub fn has_value(&self) -> bool {
+        self.arguments.len() > 1 || self.result.is_some() || self.is_keyless()
+    }
+
+    /// Returns true if this shows that the other's key is really one.
+    pub fn confirms(&self, other: &Self) -> bool {
+        self.arguments.first() == other.arguments.first()
+            && (!self.may_be_word || self.verb != other.verb)
+    }
+
+    fn is_unanswered(&self) -> bool {
+        self.span.is_some_and(|it| it.reply.is_none())
+    }
+
+    /// Returns its key and what it did. `register` is the key in a history that names none.
+    pub fn meaning(
+        &self,
+        register: Option<&'a str>,
+        number: &mut dyn FnMut(&str) -> usize,
+    ) -> Result<(&'a str, Access), Mistake> {
+        let parts = [register.as_slice(), &self.arguments, self.result.as_slice()].concat();
+        let (key, values) = parts.split_first().ok_or(Mistake::NoValue)?;
+        match self.access(values, number) {
+            Ok(access) => Ok((key, access)),
+            Err(_) if register.is_some() && self.meaning(None, number).is_ok() => {
+                Err(Mistake::MixedKeys)
+            }
+            Err(mistake) => Err(mistake),
+        }
+    }
+
+    fn access(
+        &self,
+        values: &[&str],
+        number: &mut dyn FnMut(&str) -> usize,
+    ) -> Result<Access, Mistake> {
+        match (self.verb, values) {
+            (Verb::Read, ["?"]) => Ok(Access::OpenRead),
+            (Verb::Read, []) if self.is_unanswered() => Ok(Access::OpenRead),
+            (Verb::Read, [_]) if self.is_unanswered() => Err(Mistake::Times),
+            (Verb::Read, [value]) => Ok(Access::Read(number(value))),
+            (Verb::Write, ["?", ..]) => Err(Mistake::NoValue),
+            (Verb::Write, [value]) => Ok(Access::Write(number(value))),
+            (Verb::Write, [value, result]) if is_among(result, &SUCCESSES) => {
+                Ok(Access::Write(number(value)))
+            }
+            (Verb::Write, [_, result]) if is_among(result, &FAILURES) => Err(Mistake::FailedWrite),
+            (Verb::Read | Verb::Write, _) => Err(Mistake::NoValue),
+            (Verb::Swap, [from, to, result @ ..]) if *from != "?" && *to != "?" => {
+                let from = number(from);
+                let to = number(to);
+                match (result, self.is_unanswered()) {
+                    ([] | ["?"], true) => Ok(Access::Swap { from, to }),
+                    ([it], false) if is_among(it, &SUCCESSES) => Ok(Access::Swap { from, to }),
+                    ([it], false) if is_among(it, &FAILURES) => Ok(Access::FailedSwap { from, to }),
+                    _ => Err(Mistake::Condition),
+                }
+            }
+            (Verb::Swap, _) => Err(Mistake::Condition),
+        }
+    }
+}
+
+impl<'a> Cursor<'a> {
+    /// Reads a request without its times. It `is_expected` after a name or inside a bar, where a title can't be.
+    pub fn call(&mut self, is_expected: bool) -> Option<Call<'a>> {
+        let object = self.attempt(Self::object);
+        let start = *self;
+        let verb = self.verb()?;
+        let is_spelled_out = start.until(*self).len() > 1;
+        let number = self.attempt(Self::client_number);
+        let arguments = Vec::from_iter(object);
+        let mut call =
+            Call { verb, number, arguments, result: None, span: None, may_be_word: false };
+        let joined = self.word().trim_start_matches('_');
+        let letters = joined.chars().filter(|it| it.is_alphabetic()).count();
+        call.may_be_word = letters > 1 || letters == 1 && is_spelled_out;
+        let has_brackets = self.rest.starts_with(['(', '['])
+            || joined.is_empty() && self.rest.trim_start().starts_with('(');
+        if has_brackets {
+            call.arguments.extend(Some(joined).filter(|it| !it.is_empty()));
+            self.brackets(&mut call.arguments)?;
+        } else if joined.is_empty() {
+            self.skip_spaces();
+            // "W1 R1" has no key called R.
+            if number.is_some() && self.is_at_numbered_verb() {
+                return None;
+            }
+            let word = self.word();
+            self.bare_key(word, &mut call)?;
+        } else {
+            self.bare_key(joined, &mut call)?;
+            if is_expected && (call.has_value() || self.rest.trim_start().starts_with(['=', '?'])) {
+                call.may_be_word = false;
+            }
+        }
+        // In Herlihy and Wing's "W(0) A", the word is a client.
+        let takes_word = has_brackets && !call.has_value();
+        call.result = self.attempt(|it| it.result(&call, takes_word));
+        (has_brackets || call.result.is_some() || !call.arguments.is_empty()).then_some(call)
+    }
+
+    /// Reads the key of "x.write(1)".
+    fn object(&mut self) -> Option<&'a str> {
+        if self.is_at_short_form() || !self.rest.starts_with(char::is_alphabetic) {
+            return None;
+        }
+        let key = self.word();
+        self.rest = self.rest.strip_prefix('.')?;
+        self.is_at_brackets().then_some(key)
+    }
+
+    pub fn verb(&mut self) -> Option<Verb> {
+        VERBS.iter().find(|(word, _)| self.eat(word)).map(|it| it.1)
+    }
+
+    fn is_at_numbered_verb(mut self) -> bool {
+        self.verb().is_some() && self.client_number().is_some()
+    }
+
+    /// Reads "1", or TeX's "_1" and "_{1}".
+    fn client_number(&mut self) -> Option<u64> {
+        let opening = self.take_while(|it| "_{".contains(it));
+        let number = self.digits().parse().ok()?;
+        (!opening.contains('{') || self.eat("}")).then_some(number)
+    }
+
+    fn brackets(&mut self, arguments: &mut Vec<&'a str>) -> Option<()> {
+        let close = if self.eat("(") { ")" } else { self.eat("[").then_some("]")? };
+        if self.eat(close) {
+            return Some(());
+        }
+        // A key may have spaces and punctuation.
+        let mut first = self.take_while(|it| !"(),=→\u{2190}".contains(it) && !close.contains(it));
+        if self.rest.starts_with('=') {
+            first = first.trim_end_matches(':');
+        }
+        first = first.trim_matches(|it: char| it.is_whitespace() || QUOTES.contains(&it));
+        arguments.push(Some(first).filter(|it| !it.is_empty())?);
+        while !self.eat(close) {
+            if !(self.eat(",") || self.arrow() || self.equals()) {
+                return None;
+            }
+            self.skip_spaces();
+            arguments.push(self.value()?);
+        }
+        Some(())
+    }
+
+    /// Splits the "x1" of "Wx1" into key and value, unless the value follows, as in "W x1=5".
+    fn bare_key(self, word: &'a str, call: &mut Call<'a>) -> Option<()> {
+        let mut ahead = self;
+        let value_follows = if ahead.arrow() {
+            let is_read = call.verb == Verb::Read;
+            is_read && !ahead.is_at_short_name() && !ahead.is_at_verb() && ahead.is_at_value()
+        } else if ahead.equals() {
+            !ahead.is_at_request() && ahead.is_at_value()
+        } else {
+            ahead.is_at_number() && !ahead.is_at_short_name()
+        };
+        match word.find(|it: char| it.is_ascii_digit()) {
+            Some(digit) if digit > 0 && !value_follows => {
+                let (key, value) = word.split_at(digit);
+                if !value.bytes().all(|it| it.is_ascii_digit()) {
+                    return None;
+                }
+                call.arguments.extend([key, value]);
+            }
+            _ if word.is_empty() => {}
+            _ => call.arguments.push(word),
+        }
+        Some(())
+    }
+
+    /// An arrow leads either to the result, or to the next request.
+    fn result(&mut self, call: &Call<'_>, takes_word: bool) -> Option<&'a str> {
+        let has_arrow = self.arrow();
+        let has_sign = has_arrow || self.equals();
+        let is_apart = has_arrow || !has_sign && self.rest.starts_with(char::is_whitespace);
+        self.skip_spaces();
+        if is_apart && (self.is_at_request() || self.is_at_short_name()) {
+            return None;
+        }
+        let is_number = self.is_at_number();
+        let value = self.value()?;
+        let is_outcome = is_among(value, &SUCCESSES) || is_among(value, &FAILURES);
+        let is_word = takes_word && !is_among(value, &FILLER_WORDS);
+        let fits = call.arguments.len() < 2 && (has_sign || !is_apart || is_word);
+        (fits || is_outcome || is_number).then_some(value)
+    }
+
+    fn is_at_verb(mut self) -> bool {
+        self.is_at_request() || self.verb().is_some()
+    }
+
+    fn is_at_value(mut self) -> bool {
+        self.skip_spaces();
+        self.value().is_some()
+    }
+
+    fn is_at_number(self) -> bool {
+        self.rest.trim_start().starts_with(|it: char| it.is_ascii_digit() || it == '?')
+    }
+
+    /// Returns true at "W(" and "W1(".
+    pub fn is_at_brackets(mut self) -> bool {
+        if self.verb().is_none() {
+            return false;
+        }
+        self.attempt(Self::client_number);
+        self.rest.starts_with(['(', '['])
+    }
+
+    /// Returns true at "Wx1", "Wx(" and "Rx?".
+    pub fn is_at_short_form(self) -> bool {
+        let key = self.rest.strip_prefix(['W', 'w', 'R', 'r']);
+        let value = key.and_then(|it| it.strip_prefix(char::is_alphabetic));
+        value.is_some_and(|it| it.starts_with(|it: char| it.is_ascii_digit() || "(?=".contains(it)))
+    }
+
+    /// Returns true at a request that can't be mistaken for a word.
+    pub fn is_at_request(mut self) -> bool {
+        self.skip_spaces();
+        self.is_at_brackets() || self.is_at_short_form() || self.object().is_some()
+    }
+}
+
+pub(super) fn has_request(text: &str) -> bool {
+    let mut words = text.split(|it: char| !it.is_alphanumeric() && !"_{}(?".contains(it));
+    words.any(|it| Cursor::new(it).is_at_request())
+}

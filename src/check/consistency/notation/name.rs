@@ -1,0 +1,136 @@
+//! Tells a client's name from a request, a title and a list's number.
+
+use super::call::has_request;
+use super::cursor::{Cursor, is_filler};
+use super::error::EVENT_WORDS;
+use super::is_among;
+
+/// These begin like requests: "Writer1" isn't a write of 1.
+const ROLES: [&str; 4] = ["reader", "writer", "replica", "worker"];
+const TITLES: [&str; 8] =
+    ["h", "history", "execution", "schedule", "example", "exercise", "figure", "question"];
+
+fn first_word(name: &str) -> &str {
+    Cursor::new(name).take_while(char::is_alphabetic)
+}
+
+/// Returns true if it could name the whole history.
+pub(super) fn is_title(name: &str) -> bool {
+    is_among(first_word(name), &TITLES) || name.split_whitespace().count() > 2
+}
+
+impl<'a> Cursor<'a> {
+    /// Skips "1.", "2)", "(3)", "a)" and "+", and a line's number before a name.
+    pub fn list_mark(&mut self) -> Option<()> {
+        if self.eat("+ ") {
+            return Some(());
+        }
+        self.eat("step ");
+        let has_bracket = self.eat("(") || self.eat("[");
+        let mark = self.word();
+        let is_number = mark.parse::<u64>().is_ok();
+        let has_end = self.eat(")") || self.eat(".") || has_bracket && self.eat("]");
+        let is_mark = match (is_number, has_end) {
+            (true, true) => self.digits().is_empty(),
+            (true, false) | (false, true) => {
+                let is_short =
+                    is_number || mark.len() == 1 || mark.chars().all(|it| "ivx".contains(it));
+                is_short && self.rest.starts_with(char::is_whitespace) && self.is_at_short_name()
+            }
+            (false, false) => false,
+        };
+        is_mark.then_some(())
+    }
+
+    /// Reads the name that begins a line. With a colon, it may be almost any text.
+    pub fn first_name(&mut self) -> Option<&'a str> {
+        self.attempt(Self::long_name).or_else(|| self.attempt(Self::bare_name))
+    }
+
+    fn long_name(&mut self) -> Option<&'a str> {
+        let (name, rest) = self.rest.split_once(':')?;
+        let name = name.trim_end_matches(is_filler);
+        let is_one_word = name.chars().all(char::is_alphanumeric);
+        // "t1 P1" and "t2 P1" aren't two clients.
+        let has_time = name.split_once(char::is_whitespace).is_some_and(|(first, _)| {
+            first.strip_prefix(['t', '@']).is_some_and(|it| it.parse::<u64>().is_ok())
+        });
+        if name.is_empty()
+            || has_time
+            || name.contains(['|', '=', '#', ';'])
+            || name.contains("//")
+            || rest.starts_with('=')
+            || !is_one_word && has_request(name)
+        {
+            return None;
+        }
+        self.rest = rest;
+        Some(name)
+    }
+
+    /// Without a colon, it has to look like a name, and a request has to follow.
+    fn bare_name(&mut self) -> Option<&'a str> {
+        let start = *self;
+        let first = self.word();
+        let is_request = start.is_at_whole_request() && !is_among(first_word(first), &ROLES);
+        let mut verb = Self::new(first);
+        let lacks_value = verb.verb().is_some() && verb.digits().is_empty() && verb.rest.len() <= 1;
+        let is_role = is_among(first, &ROLES);
+        if first.is_empty()
+            || is_request
+            || lacks_value && !is_role
+            || is_among(first, &EVENT_WORDS)
+        {
+            return None;
+        }
+        if !self.after_filler().is_at_whole_request() {
+            self.attempt(Self::name_suffix);
+        }
+        let name = start.until(*self);
+        let is_prose = name.len() > 1 && name.chars().all(char::is_lowercase);
+        let is_apart = self.rest.starts_with("  ") || self.rest.starts_with('\t');
+        self.eat("= ");
+        let next = self.after_filler();
+        (next.is_at_bar() || next.is_at_whole_request() && (is_apart || !is_prose)).then_some(name)
+    }
+
+    fn is_at_whole_request(mut self) -> bool {
+        self.is_at_request() || self.call(true).is_some_and(|it| it.has_value())
+    }
+
+    /// Reads a name within a line, such as "P2:" or "| Client B:".
+    pub fn short_name(&mut self) -> Option<&'a str> {
+        self.take_while(|it| it.is_whitespace() || "|/".contains(it));
+        let start = *self;
+        if self.is_at_request() || self.word().is_empty() {
+            return None;
+        }
+        // In "R(x) -> on B: W(x)off", only B is the name.
+        let kinds = ["client", "process", "processor", "thread", "peer", "node", "user", "p"];
+        if is_among(start.until(*self), &kinds) || is_among(start.until(*self), &ROLES) {
+            self.attempt(Self::name_suffix);
+        }
+        let name = start.until(*self);
+        if self.eat(":=") || !self.eat(":") {
+            return None;
+        }
+        // "Rx: 1" is a read.
+        let is_read = Self::new(name).verb().is_some() && {
+            let mut next = self.after_filler();
+            !(next.is_at_end() || next.is_at_bar() || next.is_at_request() || next.verb().is_some())
+        };
+        (!is_read).then_some(name)
+    }
+
+    pub fn is_at_short_name(mut self) -> bool {
+        self.short_name().is_some()
+    }
+
+    /// Reads the rest of "Client A", "Peer 12" or "Process P1".
+    fn name_suffix(&mut self) -> Option<()> {
+        self.rest = self.rest.strip_prefix(' ')?;
+        let word = self.word();
+        let letters = word.chars().filter(|it| !it.is_ascii_digit()).count();
+        (!word.is_empty() && letters <= 1).then_some(())
+    }
+}
