@@ -42,7 +42,6 @@
 //!   Because Alice put “milk”.
 //!   Replicas of cart: A, B and C. A was down.
 //!   1. Alice put “milk”. (0 ms)
-//!   2. With R = 2, the answers from B and C were enough. (131 ms)
 //! ```
 //!
 //! A script can also `delete`, `merge`, `restart`, `pause`, `partition`, `heal`, `join`, `leave` and `expect`. Set

@@ -9,6 +9,7 @@ mod action;
 mod aftermath;
 mod alternatives;
 mod candidates;
+mod cells;
 mod change;
 mod conflicts;
 mod data_centers;
@@ -54,6 +55,7 @@ pub(crate) use step::Counted;
 pub use step::{Cargo, Fact, Obstacle, Step};
 
 use crate::dynamo::ids::{Key, OpId};
+use crate::dynamo::version::Record;
 use crate::sim::history::History;
 use crate::sim::ledger::Ledger;
 use crate::sim::world::World;
@@ -80,7 +82,8 @@ pub struct Inquiry {
     /// The write that the explanation is mostly about.
     write: Option<OpId>,
     setting: Option<Setting>,
-    has_untold_delay: bool,
+    /// The request whose delay is left to a second question.
+    untold_delay: Option<OpId>,
     suspects: Suspects,
     /// `None` until every suspect has been tested.
     steps: Option<Vec<Step>>,
@@ -93,12 +96,12 @@ impl Inquiry {
     /// Asks about the run up to its cursor. Returns `None` if the subject doesn't exist at `now`.
     pub fn new(history: &History, now: SimTime, question: Question) -> Option<Self> {
         let evidence = Evidence::new(history, now, question)?;
-        let candidates = Candidates::find(history, &evidence)?;
+        let mut candidates = Candidates::find(history, &evidence)?;
         Some(Self {
             suggestions: candidates.suggestions(),
             setting: candidates.setting(),
             write: candidates.write,
-            has_untold_delay: candidates.has_untold_delay,
+            untold_delay: candidates.untold_delay(),
             suspects: candidates.into_suspects(),
             evidence,
             steps: None,
@@ -224,7 +227,29 @@ impl Inquiry {
 
     /// Returns the question about a delay that this explanation leaves out.
     pub(crate) fn second_question(&self) -> Option<Question> {
-        self.question().op().filter(|_| self.has_untold_delay).map(Question::Delay)
+        self.untold_delay.map(Question::Delay)
+    }
+
+    /// Returns the copy that was read, or that the node in question holds.
+    pub(crate) fn copy(&self) -> Option<&Record> {
+        match self.question() {
+            Question::Copy { node, key } => Some(question::held_copy(self.world(), node, key)?),
+            other => self.ledger().get(other.op()?)?.record.as_deref(),
+        }
+    }
+
+    /// Returns true if a step tells of a partition between the coordinators of these writes.
+    pub(crate) fn were_separated(&self, writes: [OpId; 2]) -> bool {
+        let [Some(one), Some(other)] = writes.map(|op| self.ledger().get(op)?.coordinator) else {
+            return false;
+        };
+        let mut cuts = self.steps().into_iter().flatten().filter(|it| it.fact.is_separation());
+        // `add_separation` adds its places in pairs.
+        cuts.any(|step| {
+            step.moments.chunks(2).any(|pair| {
+                one != other && pair.iter().all(|it| it.0 == one.into() || it.0 == other.into())
+            })
+        })
     }
 
     pub(crate) fn is_about_delay(&self) -> bool {

@@ -45,8 +45,24 @@ struct Report {
     setting: Option<Rc<str>>,
     explanation: Vec<Step>,
     changes: Vec<Change>,
+    delay: Option<Delay>,
     #[serde(skip)]
     has_visits: bool,
+}
+
+/// The page's second question, about a slow request, with its answer in one sentence.
+#[derive(Debug, Serialize)]
+struct Delay {
+    question: Rc<str>,
+    lead: Rc<str>,
+}
+
+impl Delay {
+    fn after(first: &Inquiry, history: &History, now: SimTime) -> Option<Self> {
+        let inquiry = Inquiry::explain(history, now, first.second_question()?)?;
+        let panel = why::panel(&inquiry, history);
+        Some(Self { question: panel.asked.text, lead: panel.lead? })
+    }
 }
 
 #[derive(Debug, Serialize)]
@@ -160,6 +176,7 @@ fn explain(history: &History, now: SimTime, ledger: &Ledger, request: Option<&Op
             inquiry.advance(history, u32::MAX);
         }
         report.add_explanation(&inquiry, why::panel(&inquiry, history));
+        report.delay = Delay::after(&inquiry, history, now);
     }
     report
 }
@@ -214,6 +231,7 @@ impl Report {
                 None => Some(words::NOTHING_TO_EXPLAIN.to_owned()),
             },
             section(WHAT_IF, changes),
+            self.delay.as_ref().map(|it| format!("{}\n  {}", it.question, it.lead)),
         ];
         parts.into_iter().flatten().collect::<Vec<_>>().join("\n\n") + "\n"
     }

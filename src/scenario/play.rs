@@ -352,6 +352,9 @@ impl Runner<'_> {
             *context =
                 WriteContext::Given(known.map(|record| record.clock.clone()).unwrap_or_default());
             self.check_context(*op, *value == Value::Tombstone, step);
+            if let Some(source) = self.observed().op(*op).map(|it| it.op) {
+                self.history.name_context(invocation.clone(), source);
+            }
         }
         self.script.ops.push(self.history.world().next_op());
         self.command(Command::Invoke(invocation));

@@ -7,6 +7,7 @@ mod aside;
 mod branch;
 mod branches;
 mod checkpoints;
+mod contexts;
 mod excerpt;
 mod openings;
 mod undo;
@@ -22,6 +23,7 @@ use super::world::World;
 use crate::limits::{CHECKPOINTS_SHARE, RUN_BYTES_MAX, RUN_EVENTS_MAX, RUN_STEPS_MAX};
 use crate::time::SimTime;
 use branch::Branch;
+use contexts::NamedContexts;
 use excerpt::Excerpt;
 use std::rc::Rc;
 
@@ -66,6 +68,7 @@ pub struct History {
     max_bytes: u64,
     max_steps: u64,
     excerpt: Option<Excerpt>,
+    contexts: NamedContexts,
 }
 
 impl History {
@@ -86,6 +89,7 @@ impl History {
             max_bytes: RUN_BYTES_MAX,
             max_steps: RUN_STEPS_MAX,
             excerpt: None,
+            contexts: NamedContexts::new(),
         }
     }
 

@@ -256,7 +256,7 @@ impl<'a> Wording<'a> {
             (_, Answer::Outcome(Some(Outcome::Ok))) => "succeeds",
             (_, Answer::Outcome(Some(Outcome::Unknown))) => "times out",
             (_, Answer::Outcome(Some(Outcome::Unavailable))) => "refused",
-            (_, Answer::Outcome(Some(Outcome::NotLeader))) => "refused by a follower",
+            (_, Answer::Outcome(Some(Outcome::NotLeader))) => "refused: not the leader",
             (_, Answer::Outcome(Some(Outcome::Refused))) if self.is_update(question) => {
                 "nothing to remove"
             }

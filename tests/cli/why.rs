@@ -111,3 +111,28 @@ fn an_empty_run_has_no_question() {
     let report = parsed(&piped(&["why", "-", "--json"], r#"{"version": 1}"#));
     assert_eq!([&report["headline"], &report["question"]], [&Value::Null; 2]);
 }
+
+#[test]
+fn a_slow_put_that_loses_an_update_gets_both_questions() {
+    let file = json!({"version": 1, "clients": ["Alice", "Bob"],
+        "cluster": {"preset": "cassandra", "nodes": 3}, "network": {"latency": {"fixed": "5ms"}},
+        "script": [
+            {"put": {"client": "Alice", "via": "A", "value": ["milk"]}},
+            {"after": "1s", "link": {"from": "A", "to": "B", "delay": "200ms"}},
+            {"put": {"client": "Bob", "via": "A", "value": ["eggs"], "w": 3}},
+            {"advance": "1s"}]});
+    let report = parsed(&piped(&["why", "-", "--json", "--op", "o1"], &file.to_string()));
+    assert_eq!(report["question_kind"], "lost-update");
+    assert!(report["delay"]["lead"].as_str().unwrap().contains("205 ms"), "{report}");
+}
+
+#[test]
+fn the_log_does_not_deny_answers_that_did_not_count() {
+    let log = quorumscope(&["run", "tests/explained/not-found-does-not-count.json"]).output;
+    assert!(!log.contains("0 of 3"), "{log}");
+    snapshot::sentence(
+        "why-program: the log of a read short of R",
+        log.split("\n\n").find(|it| it.contains("R = 3")).unwrap(),
+        &["not found"],
+    );
+}

@@ -152,7 +152,8 @@ fn durations_name_their_longest_wait() {
     check("waits");
 }
 
-/// Each file in `tests/explained` lists the kinds of step that its last request must get, in its `about`.
+/// Each file in `tests/explained` lists the kinds of step that its last request must get, in its `about`. A kind
+/// can follow "no", "cause" or "background".
 #[test]
 fn a_client_hears_about_what_it_expected() {
     let mut wrong = Vec::new();
@@ -167,9 +168,11 @@ fn a_client_hears_about_what_it_expected() {
             &inquiry.to_string(),
             &[],
         );
-        let told = Vec::from_iter(
-            inquiry.steps().unwrap().iter().map(|step| cause(step, inquiry.world().names())),
-        );
+        let told = Vec::from_iter(inquiry.steps().unwrap().iter().flat_map(|step| {
+            let kind = cause(step, inquiry.world().names());
+            let role = if step.is_background() { "background" } else { "cause" };
+            [format!("{role} {kind}"), kind]
+        }));
         let file: Value = serde_json::from_str(&text).unwrap();
         for claim in file["about"].as_str().unwrap().split(", ") {
             let (is_wanted, start) =

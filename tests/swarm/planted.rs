@@ -151,6 +151,14 @@ fn is_refuted(step: &Step, all: &[Step]) -> bool {
         && !all.iter().any(is_about_time)
 }
 
+/// A question about siblings asks for their number.
+fn differs(answer: &Answer, other: &Answer) -> bool {
+    match (answer, other) {
+        (Answer::Values(all), Answer::Values(others)) if all.len() > 1 => all.len() != others.len(),
+        _ => answer != other,
+    }
+}
+
 #[test]
 fn an_action_that_changes_the_answer_is_named() {
     let (mut wrong, mut played_count, mut decisive) = (Vec::new(), 0, 0);
@@ -168,13 +176,13 @@ fn an_action_that_changes_the_answer_is_named() {
             |step: &Step| part.names.iter().any(|it| words.step(step).to_lowercase().contains(it));
         played_count += 1;
         decisive += u64::from(answer != usual);
-        if answer != usual && !steps.iter().any(names) {
+        if differs(&answer, &usual) && !steps.iter().any(names) {
             wrong.push(format!("seed {seed} doesn't name {}:\n{text}\n{with}", part.json));
         }
         for step in steps {
             let trial = step.proof.as_ref().map(|proof| inquiry.trial(proof).unwrap());
             if is_refuted(step, steps)
-                || trial.is_some_and(|it| crate::why::replay(&run.history, it) == answer)
+                || trial.is_some_and(|it| !differs(&answer, &crate::why::replay(&run.history, it)))
             {
                 wrong.push(format!("seed {seed} blames “{}”:\n{text}\n{with}", words.step(step)));
             }

@@ -63,8 +63,6 @@ pub(super) struct Candidates<'a> {
     /// The write whose copies are being traced.
     pub followed: Option<OpId>,
     pub list: Vec<Candidate>,
-    /// Whether a read's delay is left to a second question.
-    pub has_untold_delay: bool,
 }
 
 impl<'a> Candidates<'a> {
@@ -76,18 +74,8 @@ impl<'a> Candidates<'a> {
         let end = end.map_or(run.world.trace_length(), |event| event + 1);
         let policy = history.world_with_events(end).cluster().policy.clone();
         let (write, missed, list) = (None, None, Vec::new());
-        let mut found = Self {
-            history,
-            run,
-            ledger,
-            policy,
-            end,
-            write,
-            missed,
-            followed: None,
-            list,
-            has_untold_delay: false,
-        };
+        let mut found =
+            Self { history, run, ledger, policy, end, write, missed, followed: None, list };
         match run.question {
             Question::Reply(_) | Question::Delay(_) => found.explain_reply(request?),
             Question::Clock(_) => found.explain_clock(request?),

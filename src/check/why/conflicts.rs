@@ -1,9 +1,9 @@
 //! The facts behind siblings, and behind the put that merges them.
 
-use super::candidates::Candidates;
+use super::candidates::{Candidate, Candidates};
 use super::evidence::{basis, removed_items, returned_items};
 use super::versions::WRITERS_MAX;
-use super::{Change, Fact, Finding, Rule};
+use super::{Change, Fact, Finding, Question, Rule};
 use crate::dynamo::clock::VectorClock;
 use crate::dynamo::ids::Endpoint;
 use crate::dynamo::note::Note;
@@ -40,8 +40,13 @@ impl Candidates<'_> {
         if !copy.siblings.iter().all(|sibling| version.has_seen(sibling)) {
             return;
         }
+        let known = self.list.len();
         self.add_siblings(&copy.siblings);
         let returned = returned_items(self.ledger, merge);
+        if returned.is_empty() && self.run.question != Question::Merge(merge.op) {
+            // The conflict is over, so only a fork can show that its causes still matter.
+            self.list.iter_mut().skip(known).for_each(Candidate::mark_as_background);
+        }
         for write in copy.siblings.iter().filter_map(|version| self.ledger.get(version.origin)) {
             if removed_items(self.ledger, write).iter().any(|item| returned.contains(item)) {
                 self.remove_write(write.op);

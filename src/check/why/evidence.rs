@@ -46,6 +46,8 @@ pub(crate) struct Scripted {
     pub flight: Option<Rc<Flight>>,
     /// The request whose reply it came right after.
     pub after: Option<OpId>,
+    /// The request that it named as its context.
+    pub context_source: Option<OpId>,
 }
 
 impl Evidence {
@@ -56,7 +58,7 @@ impl Evidence {
             other => (other, false),
         };
         let restored = match question {
-            Question::Reply(op) | Question::Merge(op) => {
+            Question::Reply(op) | Question::Merge(op) if !is_about_delay => {
                 let merge = ledger
                     .get(op)
                     .filter(|it| it.is_acknowledged() || question == Question::Merge(op));
@@ -107,7 +109,18 @@ impl Evidence {
             Answer::Outcome(outcome) if self.answer == Answer::Outcome(Some(Outcome::Refused)) => {
                 *outcome == Some(Outcome::Ok)
             }
-            _ => *answer != self.answer && *answer != self.final_answer,
+            _ => !self.is_alike(answer, &self.answer) && !self.is_alike(answer, &self.final_answer),
+        }
+    }
+
+    /// "Why 2 siblings?" asks about their number, whatever they hold.
+    fn is_alike(&self, one: &Answer, other: &Answer) -> bool {
+        let counts = matches!(self.question, Question::Reply(_) | Question::Copy { .. });
+        match (one, other) {
+            (Answer::Values(one), Answer::Values(other)) if counts && one.len() > 1 => {
+                one.len() == other.len()
+            }
+            _ => one == other,
         }
     }
 
@@ -156,7 +169,11 @@ fn script(history: &History, ledger: &Ledger) -> Vec<Scripted> {
         };
         let (command, at, event) = (Rc::clone(command), event.at, event.number);
         let after = replies.range((at, 0)..(at, event)).next_back().map(|(_, op)| *op);
-        script.push(Scripted { event, at, command, op, flight, after });
+        let context_source = match (op, &*command) {
+            (Some(op), Command::Invoke(write)) => history.context_source(op, write),
+            _ => None,
+        };
+        script.push(Scripted { event, at, command, op, flight, after, context_source });
     }
     script
 }

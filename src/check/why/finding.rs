@@ -32,6 +32,18 @@ pub(crate) enum Finding {
     ExpiredByClock(OpId),
     /// This write's TTL had run out, but the store deletes expired values only later.
     ExpiredButKept(OpId),
+    /// The place answered a read with `older`, which lost to a write that had expired.
+    HiddenByExpired { older: OpId, expired: OpId },
+    /// A row shows only the `kept` cells of `write`. In the `lost` ones, `winner` has a later timestamp.
+    CellsOutranked { write: OpId, winner: OpId, lost: Vec<Rc<str>>, kept: Vec<Rc<str>> },
+    /// The places answered "not found", which didn't count, and the read ended short of R.
+    Uncounted {
+        needed: u8,
+        /// Whether `basic_quorum` ended it while enough replicas were left.
+        is_early: bool,
+    },
+    /// The place acknowledged a write at level ANY that no replica had confirmed.
+    HintCounted,
     /// The place read the key before a delete, and found no value.
     NothingToDelete,
     /// The places could have answered a read that had no speculative retry left.

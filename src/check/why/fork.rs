@@ -1,5 +1,6 @@
 //! Replays a run with one change, from the last moment that the change leaves alone.
 
+mod basis;
 mod start;
 
 use super::aftermath::{Aftermath, fit_contact};
@@ -237,7 +238,12 @@ impl Fork {
         let slowed = (self.change.slowed_request().or(awaited))
             .filter(|op| visit_of(*op).is_none() && had_ended(op));
         let basis = next.and_then(|next| self.basis(next, run));
-        let wait = slowed.into_iter().chain(basis).find_map(|op| self.move_toward_end(op, run));
+        let source = next.and_then(|next| next.context_source).filter(had_ended);
+        let wait = slowed
+            .into_iter()
+            .chain(basis)
+            .chain(source)
+            .find_map(|op| self.move_toward_end(op, run));
         match (wait, next, asked) {
             (Some(wait), ..) => (Some(wait), Some(at)),
             (None, Some(next), _) => (Some(Move::Replay(next)), None),
@@ -245,22 +251,6 @@ impl Fork {
                 (self.move_toward_end(op, run).filter(|_| had_ended(&op)), None)
             }
             (None, None, None) => (self.move_toward_quiet(run), None),
-        }
-    }
-
-    /// Returns the request whose result a write builds on, and so has to wait for.
-    fn basis(&self, next: &Scripted, run: &Evidence) -> Option<OpId> {
-        let write = run.ledger.get(next.op?).filter(|it| it.is_write())?;
-        match self.change {
-            // Only a later timestamp shows that a writer came later.
-            Change::ReadFirst { write: op, other, .. } if op == write.op => {
-                (!run.world.cluster().policy.has_clocks()).then_some(other)
-            }
-            _ => {
-                let last = run.ledger.before(write.op).rfind(|it| it.client == write.client)?;
-                let had_ended = last.completed_event.is_some_and(|end| end < next.event);
-                (had_ended && !last.is_write() && last.is_acknowledged()).then_some(last.op)
-            }
         }
     }
 
@@ -328,7 +318,8 @@ impl Fork {
 
     /// Returns a command of the run with the fork's numbers, unless its subject is absent here.
     fn translate(&self, scripted: &Scripted) -> Option<Command> {
-        let command = self.change.edit(scripted.event, scripted.op, &scripted.command)?;
+        let command =
+            self.change.edit(scripted.event, scripted.op, &self.with_context(scripted))?;
         let mut command = self.absentees.edit(self.aftermath.edit(scripted.event, command)?)?;
         match &mut command {
             Command::Restart(nodes) => {

@@ -140,7 +140,7 @@ impl Candidates<'_> {
 
     /// Adds where a write's timestamp came from, unless that was a correct clock. `matters` says whether a
     /// clock's offset is bound to be part of the story.
-    fn add_clock(&mut self, write: &OpRecord, matters: impl Fn(i64) -> bool) {
+    pub fn add_clock(&mut self, write: &OpRecord, matters: impl Fn(i64) -> bool) {
         let (client, command) = (Endpoint::Client(write.client), self.run.command_of(write.op));
         if let Some(Command::Invoke(request)) = command.map(|one| &*one.command)
             && let ClientOp::Put { timestamp_us: Some(_), .. } = request.operation

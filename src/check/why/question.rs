@@ -45,7 +45,7 @@ pub enum Question {
     CatchUp { node: NodeId, write: OpId },
     /// Why is this node a replica of this key after the last change of members, or why isn't it?
     Replica { node: NodeId, key: Key },
-    /// Why did this read take so long? [`Self::Reply`] answers that too, unless it has siblings to explain.
+    /// Why did this request take so long? [`Self::Reply`] answers that too, unless it has more to explain.
     Delay(OpId),
 }
 

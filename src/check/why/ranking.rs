@@ -7,8 +7,10 @@ use super::relevance::Bearing;
 use super::search::{overlapping, tried};
 use super::settings::Origin;
 use super::step::Standing;
-use super::{Answer, BACKGROUND_MAX, Cargo, Change, Fact, Question, STEPS_MAX, Step, Trial};
-use crate::dynamo::message::Outcome;
+use super::{
+    Answer, BACKGROUND_MAX, Cargo, Change, Fact, Obstacle, Question, STEPS_MAX, Step, Trial,
+};
+use crate::dynamo::message::{MessageKind, Outcome};
 use crate::sim::command::{ClientOp, Command, Invocation};
 use crate::sort::Sorted;
 use crate::time::SimDuration;
@@ -190,6 +192,7 @@ impl Candidate {
             (_, fact) if fact.is_wait() => Rank::Wait,
             _ if !self.step.is_background() => Rank::Cause,
             (_, Fact::Acknowledged { .. }) => Rank::Cause,
+            (_, Fact::Received { .. }) => Rank::Fault,
             (_, fact) if fact.bearing() != Bearing::Context => Rank::Fault,
             _ => Rank::Background,
         }
@@ -209,6 +212,8 @@ fn most_telling(
         facts.retain(|it| it.step.fact != Fact::OverlappingFaults);
     }
     facts.iter_mut().for_each(|it| it.step.withdraw_unproven_blame());
+    let all = Vec::from_iter(facts.iter().map(|it| it.step.clone()));
+    facts.retain(|it| !is_filler(&it.step, &all));
     // The question names its own request anyway.
     let is_known =
         |it: &Candidate| matches!(it.step.fact, Fact::Wrote(op) if question == Question::Reply(op));
@@ -253,6 +258,25 @@ fn most_telling(
         (step.event, step.fact.bearing() == Bearing::Decision && step.reason().is_some())
     });
     steps
+}
+
+/// Returns true for background that goes without saying, or that another step implies.
+fn is_filler(step: &Step, all: &[Step]) -> bool {
+    let is_implied_by = |other: &Step| match (&step.fact, &other.fact) {
+        (Fact::Answered { behind, .. }, _) => behind.is_empty(),
+        (Fact::Wrote(op), fact) => !other.is_background() && fact.names_request(*op),
+        (Fact::Acknowledged { write, .. }, Fact::Unseen { write: unseen, .. }) => write == unseen,
+        (Fact::Unreached { obstacle: Obstacle::Partition, .. }, fact) => fact.is_separation(),
+        (Fact::Hinted { targets }, Fact::Received { kind: MessageKind::Handoff, .. }) => {
+            targets.iter().all(|node| other.places.contains(&(*node).into()))
+        }
+        // A lost update doesn't depend on the way that the put took.
+        (Fact::Hinted { .. } | Fact::Received { .. }, Fact::Unseen { .. }) => {
+            !other.is_background()
+        }
+        _ => false,
+    };
+    step.is_background() && all.iter().filter(|other| other.fact != step.fact).any(is_implied_by)
 }
 
 /// Drops a starting value if a later change of that setting is named, which gives the value too.

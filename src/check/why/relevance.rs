@@ -108,11 +108,15 @@ impl Finding {
             | Self::AheadOfLeader(_)
             | Self::Unrepaired { .. }
             | Self::NothingToDelete
+            | Self::Uncounted { .. }
+            | Self::HintCounted
             | Self::PendingReplica(_) => Bearing::Decision,
             Self::Waited { .. }
             | Self::ExtraRounds { .. }
             | Self::ReusedCount(_)
             | Self::Leftover
+            | Self::HiddenByExpired { .. }
+            | Self::CellsOutranked { .. }
             | Self::NotAsked
             | Self::Detached(_)
             | Self::ExpiredByClock(_)

@@ -26,11 +26,6 @@ impl<'a> Candidates<'a> {
         }
         // The headline of a read with siblings is about the conflict, and so is its explanation.
         let tells_delay = self.run.is_about_delay || !has_read_siblings(request);
-        if !tells_delay {
-            self.add_longest_wait(request);
-            self.has_untold_delay = self.has(Fact::is_wait);
-            self.list.clear();
-        }
         match (request.is_acknowledged(), request.is_write()) {
             _ if self.explain_decision(request) => {}
             (true, false) => self.explain_read(request),
@@ -97,7 +92,11 @@ impl<'a> Candidates<'a> {
         let (event, needed) = (self.decided_at(write), self.needed(write).unwrap_or(1));
         self.write = Some(write.op);
         let copy = write.record.as_ref().filter(|copy| copy.siblings.len() > 1);
-        copy.into_iter().for_each(|copy| self.add_origins(copy));
+        if let Some(copy) = copy
+            && !self.run.is_about_delay
+        {
+            self.add_origins(copy);
+        }
         if !self.has(|fact| matches!(fact, Fact::Concurrent { write: of, .. } if *of == write.op)) {
             self.add_write(write.op);
         }
@@ -110,7 +109,15 @@ impl<'a> Candidates<'a> {
         for replica in &write.told_by {
             self.add(event, replica.holder, fact.clone(), tests.clone());
         }
+        if let Some(coordinator) = write.coordinator
+            && write.told_by.is_empty()
+            && !write.hinted.is_empty()
+            && write.condition().is_none()
+        {
+            self.add(event, coordinator, Finding::HintCounted.into(), []);
+        }
         match write.update() {
+            _ if self.run.is_about_delay => {}
             Some(_) => _ = self.add_effect(write),
             None => self.add_overwrite(write, None),
         }
@@ -153,15 +160,19 @@ impl<'a> Candidates<'a> {
             }
             (None, Some(_)) if self.run.is_about_delay => _ = self.add_extra_rounds(read),
             (None, Some(copy)) => {
+                self.add_hidden_cells(read, copy);
+                let hides_cells = self
+                    .has(|fact| matches!(fact.finding(), Some(Finding::HiddenByExpired { .. })));
+                let is_plain = !hides_cells && !copy.is_deleted() && !has_read_siblings(read);
                 self.add_origins(copy);
                 self.add_earlier_lost_update(read, copy);
                 self.add_own_write(read);
                 let behind = self.behind(read, copy);
                 let newest = copy.siblings.last().and_then(|it| self.ledger.get(it.origin));
-                if let (true, Some(write)) = (
-                    !copy.is_deleted() && !has_read_siblings(read) && self.add_extra_rounds(read),
-                    newest,
-                ) {
+                if is_plain
+                    && self.add_extra_rounds(read)
+                    && let Some(write) = newest
+                {
                     for node in &behind {
                         self.explain_absence(*node, write, read.invoked_event);
                     }
@@ -183,12 +194,38 @@ impl<'a> Candidates<'a> {
             self.add_failed_writes(read);
         }
         self.add_withholding(read);
+        if copy.is_none() && self.add_uncounted(read, needed) {
+            return;
+        }
         let fact = self.explain_lead(read).or_else(|| self.role_in_read(read)).unwrap_or(fact);
         let is_current = self.missed.is_none() && matches!(fact, Fact::FromFollower { .. });
         let fact = if is_current { Finding::FromFollower.into() } else { fact };
         for replica in &read.told_by {
             self.add(event, replica.holder, fact.clone(), tests.clone());
         }
+    }
+
+    /// Adds that a read ended short of R, because "not found" didn't count. Returns whether it did.
+    fn add_uncounted(&mut self, read: &OpRecord, needed: u8) -> bool {
+        let event = self.decided_at(read);
+        let is_short =
+            |note: &Note| matches!(note, Note::QuorumMet { filled, .. } if *filled < needed);
+        if self.policy.notfound_ok || !self.notes(event..event + 1).any(|it| is_short(it.2)) {
+            return false;
+        }
+        let empty = self.notes(read.invoked_event..event).filter_map(|(.., note)| match note {
+            Note::Answered { op, replica, record: None, .. } if *op == read.op => {
+                Some(replica.holder)
+            }
+            _ => None,
+        });
+        let empty = Vec::from_iter(empty);
+        let left = usize::from(self.n_for(read)).saturating_sub(empty.len());
+        let is_early = self.policy.basic_quorum && left >= usize::from(needed);
+        for node in &empty {
+            self.add(event, *node, Finding::Uncounted { needed, is_early }.into(), []);
+        }
+        !empty.is_empty()
     }
 
     fn explain_miss(&mut self, read: &OpRecord, write: &OpRecord) {
@@ -198,6 +235,9 @@ impl<'a> Candidates<'a> {
             self.explain_absence(replica.holder, write, self.read_at(read, replica.holder));
         }
         self.add_leftovers(read, write);
+        if let Some(copy) = &read.record {
+            self.add_outranked_cells(write, copy);
+        }
         self.add_future_replicas(event);
         if let Some(state) = read.record.as_ref().and_then(|copy| copy.crdt.as_ref()) {
             self.add_amounts(state);

@@ -95,7 +95,10 @@ impl Adjustment {
             (Parameter::Count(R), Fact::Answered { .. })
             | (
                 Parameter::Count(W),
-                Fact::Acknowledged { .. } | Fact::Stored { .. } | Fact::Confirmed { .. },
+                Fact::Acknowledged { .. }
+                | Fact::Stored { .. }
+                | Fact::Confirmed { .. }
+                | Fact::Internal(super::Finding::HintCounted),
             )
             | (Parameter::Count(R | W), Fact::NoOverlap { .. }) => self.origin == Origin::Setup,
             (

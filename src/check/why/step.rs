@@ -152,6 +152,11 @@ impl Fact {
         matches!(self, Self::Acknowledged { .. } | Self::Unacknowledged(_))
     }
 
+    /// Returns true if a partition lay between the coordinators of conflicting writes.
+    pub(crate) fn is_separation(&self) -> bool {
+        matches!(self, Self::Commanded(it) if matches!(**it, Command::Partition(_) | Command::Cut(..)))
+    }
+
     pub(crate) fn is_wait(&self) -> bool {
         match self {
             Self::Internal(Finding::Waited { .. } | Finding::ExtraRounds { .. }) => true,
@@ -187,7 +192,10 @@ impl Fact {
             Self::Internal(Finding::Merging(ref fact)) => fact.request() == Some(request),
             Self::Concurrent { write, other }
             | Self::Internal(
-                Finding::Truncated { write, other } | Finding::ReadMissed { write, read: other },
+                Finding::Truncated { write, other }
+                | Finding::CellsOutranked { write, winner: other, .. }
+                | Finding::HiddenByExpired { older: write, expired: other }
+                | Finding::ReadMissed { write, read: other },
             )
             | Self::OlderTimestamp { write, winner: other }
             | Self::Overwritten { write, winner: other }

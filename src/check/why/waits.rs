@@ -3,7 +3,7 @@
 use super::candidates::{Candidates, Relevance};
 use super::finding::{Deciding, Finding, Wait};
 use super::{Fact, Question};
-use crate::dynamo::ids::{Endpoint, NodeId, by_number};
+use crate::dynamo::ids::{Endpoint, NodeId, OpId, by_number};
 use crate::dynamo::message::Message;
 use crate::dynamo::note::{DecisionStep, Note};
 use crate::sim::flight::Flight;
@@ -53,11 +53,38 @@ impl<'a> Candidates<'a> {
         Some(())
     }
 
+    /// Returns the request in question if it was slow and no fact says why. A lost update is about two requests.
+    pub fn untold_delay(&mut self) -> Option<OpId> {
+        let (Question::Reply(op)
+        | Question::LostUpdate(op)
+        | Question::LostWrite(op)
+        | Question::Merge(op)) = self.run.question
+        else {
+            return None;
+        };
+        if self.run.is_about_delay || self.has(Fact::is_wait) {
+            return None;
+        }
+        let told = std::mem::take(&mut self.list);
+        let put = told.iter().find_map(|it| match it.step.fact {
+            Fact::Unseen { put, .. } if self.run.question == Question::LostUpdate(op) => Some(put),
+            _ => None,
+        });
+        let slow = put.into_iter().chain([op]).find(|op| {
+            if let Some(request) = self.ledger.get(*op).filter(|it| it.is_acknowledged()) {
+                self.add_longest_wait(request);
+            }
+            self.has(Fact::is_wait)
+        });
+        self.list = told;
+        slow
+    }
+
     /// Returns false for a stale read or a long story, which are more pressing than a duration.
     fn has_room_for_wait(&self) -> bool {
         let all = self.list.iter();
         let told = all.filter(|it| it.relevance == Relevance::Shown && !it.step.is_background());
-        self.missed.is_none() && told.count() <= OTHER_CAUSES_MAX
+        self.run.is_about_delay || self.missed.is_none() && told.count() <= OTHER_CAUSES_MAX
     }
 
     /// Returns true if a message between nodes that took this long would be slow.

@@ -7,6 +7,7 @@ use crate::dynamo::ids::{NodeId, OpId};
 use crate::dynamo::message::{MessageKind, Outcome, RequestBody};
 use crate::dynamo::note::{DecisionStep, Note, Restart};
 use crate::dynamo::paxos::{Phase, writer_of};
+use crate::dynamo::quorum::level::Level;
 use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::value::Value;
 use crate::sim::job::JobStep;
@@ -51,6 +52,36 @@ impl<'a> Witness<'a> {
                 let [own, other] = [world.node(self.node()?)?, world.node(leader)?];
                 own.leadership().is_detached()
                     && matches!(*self.note()?, Note::Detaches { leader: of, writes } if of == other.id() && writes > 0)
+            }
+            Finding::HiddenByExpired { older, expired } => {
+                let RequestBody::Put { ttl, .. } = run.request(expired)?.ask else { return None };
+                let answer = self.carrier()?;
+                ttl.is_some()
+                    && answer.from == self.place
+                    && answer.message.record()?.to_row().standing().contains(&older)
+                    && run.result(self.asked()?)?.to_row().standing().contains(&expired)
+            }
+            Finding::CellsOutranked { write, winner, ref lost, ref kept } => {
+                let row = run.result(self.asked()?)?.to_row();
+                let own = run.versions(write).next()?.timestamp_us;
+                let mut lost = lost.iter().map(|name| &row.cells()[name]);
+                lost.all(|cell| cell.origin == winner && cell.timestamp_us > own)
+                    && kept.iter().all(|name| row.cells()[name].origin == write)
+            }
+            Finding::Uncounted { needed, is_early } => {
+                let world = self.world();
+                let policy = &world.cluster().policy;
+                let mut answers = run
+                    .delivered(self.asked()?, self.event)
+                    .filter(|it| it.message.kind() == MessageKind::GetReply);
+                !policy.notfound_ok
+                    && (policy.basic_quorum || !is_early)
+                    && self.quorum(self.asked()?)? == needed
+                    && answers.any(|it| it.from == self.place && it.message.record().is_none())
+            }
+            Finding::HintCounted => {
+                run.request(self.asked()?)?.level(&self.world().cluster().policy) == Level::Any
+                    && matches!(self.note()?, Note::QuorumMet { filled: 0, .. })
             }
             Finding::NothingToDelete => {
                 let Note::HasRead { op, record } = self.note()? else { return None };

@@ -145,6 +145,9 @@ impl TraceIndex {
             false if is_decided && named.tally.needed == 0 => {
                 log::conditions::skips_commit_wait(context.node(node), named.ask)
             }
+            false if self.lacks_values(&named) => {
+                log::settles_for_not_found(context.node(node), named.ask, named.tally)
+            }
             false => log::quorum_met(context.node(node), named.ask, named.tally),
         };
         self.push_landmark(context, Importance::Step, LandmarkKind::QuorumMet, text);
@@ -200,6 +203,9 @@ impl TraceIndex {
                     context.center(center),
                     (filled, needed),
                 )
+            }
+            (message::Outcome::Unknown, Shortfall::Answers) if self.lacks_values(&named) => {
+                log::values_missing(by, named.ask, tally)
             }
             _ => log::quorum_failed(by, named.ask, outcome(how), tally, shortfall),
         };

@@ -129,8 +129,17 @@ impl TraceIndex {
             {
                 log::uncommitted(named.ask, tally)
             }
+            (_, Outcome::Unknown, Some(Shortfall::Answers)) if self.lacks_values(named) => {
+                log::ended_without_values(named.ask, tally)
+            }
             _ => log::ended(named.ask, outcome(reply.outcome), tally),
         }
+    }
+
+    /// Returns true if a read is short of R, and its tally leaves out the replicas that answered "not found".
+    pub(super) fn lacks_values(&self, named: &Named<'_>) -> bool {
+        let log::Tally { filled, needed, mends, .. } = named.tally;
+        !self.policy.notfound_ok && named.ask.kind == RequestKind::Get && !mends && filled < needed
     }
 
     /// Returns true if a request failed with all its answers, because its leader needed a majority too.

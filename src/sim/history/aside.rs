@@ -42,6 +42,7 @@ impl History {
             max_bytes: self.max_bytes,
             max_steps: self.max_steps,
             excerpt: None,
+            contexts: self.contexts.clone(),
         }
     }
 

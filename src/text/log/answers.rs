@@ -94,6 +94,23 @@ pub(super) fn too_few_answers(ask: RequestSubject<'_>, tally: Tally, nodes: &str
     }
 }
 
+pub(crate) fn settles_for_not_found(node: &str, ask: RequestSubject<'_>, tally: Tally) -> String {
+    format!(
+        "Too few replicas found a value for R = {}: {node} can tell {} “not found”.",
+        tally.needed, ask.client
+    )
+}
+
+pub(crate) fn values_missing(node: &str, ask: RequestSubject<'_>, tally: Tally) -> String {
+    let Tally { filled, needed, .. } = tally;
+    format!("{node} gives up on {}: {filled} of {needed} sent a value (R = {needed}).", ask.of())
+}
+
+pub(crate) fn ended_without_values(ask: RequestSubject<'_>, tally: Tally) -> String {
+    let Tally { filled, needed, .. } = tally;
+    format!("Timed out: {filled} of {needed} nodes sent a value. {} failed.", ask.of())
+}
+
 pub fn gave_up(ask: RequestSubject<'_>, node: &str, after: SimDuration) -> String {
     let start = format!("Timed out: no answer from {node} in {}", length(after));
     match ask.kind {

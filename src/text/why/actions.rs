@@ -73,7 +73,7 @@ impl Wording<'_> {
                 format!("{request} would fail as unavailable")
             }
             (_, Answer::Outcome(Some(Outcome::NotLeader))) => {
-                format!("a follower would refuse {request}")
+                format!("{request} would go to a node that isn't the leader")
             }
             (_, Answer::Outcome(Some(Outcome::Refused))) if self.is_update(question) => {
                 format!("{request} would find nothing to remove")
@@ -98,15 +98,12 @@ impl Wording<'_> {
         }
     }
 
-    /// Names a few siblings by their values, because their number may be the same as in the run.
+    /// Names a few siblings by their values.
     pub(super) fn spelled_out(self, question: Question, answer: &Answer) -> String {
         match answer {
             Answer::Values(all) if (2..=3).contains(&all.len()) => {
                 let values = log::list(&Vec::from_iter(all.iter().map(quoted)));
                 format!("the {} {values}", self.terms().versions)
-            }
-            Answer::Values(all) if all.len() > 3 => {
-                format!("a different set of {}", self.values(all))
             }
             _ => self.answer(question, answer),
         }

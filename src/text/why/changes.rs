@@ -154,6 +154,11 @@ impl Wording<'_> {
             return UNDECIDED.to_owned();
         };
         let result = self.verdict(inquiry, trial, answer) + &self.condition(question, trial);
+        if let Change::ReadFirst { write, other, .. } = trial.change
+            && inquiry.were_separated([write, other])
+        {
+            return format!("{result}, but the partition was in the way");
+        }
         let is_about_node =
             matches!((question, answer), (Question::Missing { .. }, Answer::Holds(_)));
         let is_told = |op| question.op() == Some(op) && !is_about_node;

@@ -89,8 +89,9 @@ impl Wording<'_> {
         }
     }
 
-    /// Says what a command did to the data on `who`.
-    pub(super) fn commanded(self, who: &str, command: &Command) -> String {
+    /// Says what a command did to the data on a step's places.
+    pub(super) fn commanded(self, step: &Step, command: &Command) -> String {
+        let who = self.ends(&step.places);
         match *command {
             Command::Seed(ref seed) => format!("{who} started with {}.", quoted(&seed.value)),
             Command::Fill(_) => format!("{who} started with a copy of this cart."),
@@ -101,8 +102,8 @@ impl Wording<'_> {
                     moment(disks.as_of)
                 )
             }
-            Command::Partition(_) | Command::Cut(..) => {
-                format!("The partition separated {who}, the nodes that took the two writes.")
+            Command::Partition(_) | Command::Cut(..) if step.places.len() == 2 => {
+                format!("The partition separated {who}.")
             }
             Command::Skew(_, us) => {
                 let by = log::length(SimDuration::from_us(us.unsigned_abs()));

@@ -59,7 +59,7 @@ impl Wording<'_> {
                 self.actions(all, 1)
             ),
             Finding::Truncated { write, other } => format!(
-                "{} followed {}, but the clock limit erased that from its clock. Both were kept as siblings.",
+                "{} followed {}, but the clock limit erased that from its clock.",
                 self.written(*write),
                 self.written(*other)
             ),
@@ -88,6 +88,31 @@ impl Wording<'_> {
                 "The TTL of {} had run out. Reads still return it until it's deleted, much later.",
                 self.written(*op)
             ),
+            Finding::HiddenByExpired { older, expired } => format!(
+                "{who} still had {}. But {} is newer, and an expired write hides older ones like a tombstone.",
+                self.written(*older),
+                self.written(*expired)
+            ),
+            Finding::CellsOutranked { write, winner, lost, kept } => format!(
+                "Each cell keeps its latest timestamp. {} has the later one for {}, so {} set only {}.",
+                self.written(*winner),
+                log::list(lost),
+                self.request(*write),
+                log::list(kept)
+            ),
+            Finding::Uncounted { needed, is_early } => {
+                let end = if *is_early {
+                    "With basic_quorum, a majority of those ends the read"
+                } else {
+                    "Too few replicas were left to reach the quorum"
+                };
+                format!(
+                    "With notfound_ok off, “not found” from {who} didn't count toward R = {needed}. {end}."
+                )
+            }
+            Finding::HintCounted => {
+                "No replica had confirmed it, but ANY counts a hint.".to_owned()
+            }
             Finding::NothingToDelete => {
                 format!("{who} read the key first and found no value, so the delete wrote nothing.")
             }
@@ -101,14 +126,14 @@ impl Wording<'_> {
                 "While members change, a write also waits for the future replica. That raised W to {needed}."
             ),
             Finding::FromFollower => {
-                format!("The {} heard only from {who}, a follower.", self.terms().reads[1])
+                format!("The {} heard only from {who}, not the leader.", self.terms().reads[1])
             }
             Finding::ReusedCount(op) => format!(
                 "{who} had forgotten its counter, so it gave {} a count that was already used.",
                 self.written(*op)
             ),
             Finding::AheadOfLeader(leader) => format!(
-                "The read heard only from {who}, a follower that is ahead of the leader, {}.",
+                "The read heard only from {who}, which is ahead of the leader, {}.",
                 self.names.node(*leader)
             ),
         }

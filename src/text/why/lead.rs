@@ -41,7 +41,7 @@ enum Ending {
 impl Wording<'_> {
     /// Returns `None` until the explanation is complete.
     pub(crate) fn lead(self, inquiry: &Inquiry) -> Option<String> {
-        let (steps, question) = (inquiry.steps()?, inquiry.question());
+        let steps = inquiry.steps()?;
         let causes = || steps.iter().filter(|step| !step.is_background());
         let mut origins = Vec::from_iter(causes().filter_map(|step| self.origin(step, inquiry)));
         let best = (0..origins.len()).max_by_key(|at| origins[*at].0);
@@ -50,7 +50,7 @@ impl Wording<'_> {
         let earlier = origins.into_iter().filter(|it| it.0 >= Origin::Fault).max_by_key(|it| it.0);
         let is_design = origin.as_ref().is_some_and(|it| it.0 == Origin::Design);
         let ending = |step: &Step| {
-            let (rank, gist) = self.ending(step, question)?;
+            let (rank, gist) = self.ending(step, inquiry)?;
             // A design explains a value, and a wait doesn't add to that.
             let is_timely = (!step.fact.is_wait() || inquiry.long_duration().is_some())
                 && !(is_design && rank == Ending::Wait);
@@ -60,6 +60,11 @@ impl Wording<'_> {
         let ending = steps.iter().filter_map(ending).max_by_key(|it| it.0);
         if let (Some((_, first)), Some((_, second)), None) = (&earlier, &origin, &ending) {
             return Some(format!("Because {}, and then {}.", clause(first), clause(second)));
+        }
+        let is_plain = origin.as_ref().is_none_or(|it| it.0 == Origin::Write)
+            && ending.as_ref().is_none_or(|it| it.0 == Ending::Routine);
+        if is_plain && let Some(detour) = self.detour(steps, inquiry) {
+            return Some(detour);
         }
         Some(match (origin, ending) {
             (Some((Origin::Write, only)), Some((Ending::Routine, _)))
@@ -72,6 +77,20 @@ impl Wording<'_> {
             }
             (None, None) => self.step(causes().next_back().or(steps.last())?),
         })
+    }
+
+    /// Tells how a write came to a node that had missed it. The answer is the same without that, but it's the news.
+    fn detour(self, steps: &[Step], inquiry: &Inquiry) -> Option<String> {
+        let arrival = steps
+            .iter()
+            .rfind(|it| matches!(it.fact, Fact::Received { .. } | Fact::Repaired(_)))?;
+        let miss = steps.iter().find(|it| {
+            matches!(it.fact, Fact::Unreached { cargo: Cargo::Copy | Cargo::Tombstone, .. })
+                && it.places.contains(&arrival.places[0])
+        })?;
+        let did = self.did(self.ledger.get(miss.write?)?);
+        let (_, arrived) = self.ending(arrival, inquiry)?;
+        Some(format!("Because {did}, which {} missed until {arrived}.", self.ends(&arrival.places)))
     }
 
     #[expect(clippy::too_many_lines, reason = "a table with one arm for each kind")]
@@ -99,7 +118,7 @@ impl Wording<'_> {
                 let is_initial = matches!(**command, Command::Seed(_) | Command::Fill(_));
                 return Some((
                     if is_initial { Origin::Write } else { Origin::Root },
-                    self.commanded(&who, command),
+                    self.commanded(step, command),
                 ));
             }
             Fact::Internal(Finding::Action(action, otherwise)) => {
@@ -147,9 +166,16 @@ impl Wording<'_> {
                 self.cargo(step)
             ),
             Fact::HintDropped { target, fate } => hint_dropped(&who, node(*target), *fate),
-            Fact::Unseen { put, items, .. } => {
-                format!("{} wrote without having seen “{}”", self.client(*put), items.join(", "))
+            Fact::Unseen { put, write, items } => {
+                let place =
+                    if inquiry.were_separated([*put, *write]) { " behind a partition" } else { "" };
+                format!(
+                    "{} wrote{place} without having seen “{}”",
+                    self.client(*put),
+                    items.join(", ")
+                )
             }
+            Fact::Internal(Finding::HintCounted) => format!("ANY counts the hint that {who} kept"),
             Fact::Internal(Finding::ReusedCount(_)) => format!("{who} had forgotten its counter"),
             Fact::Internal(Finding::ExpiredButKept(_)) => {
                 "an expired value stays until it's deleted".to_owned()
@@ -175,7 +201,8 @@ impl Wording<'_> {
     }
 
     #[expect(clippy::too_many_lines, reason = "a table with one arm for each kind")]
-    fn ending(self, step: &Step, question: Question) -> Option<(Ending, String)> {
+    fn ending(self, step: &Step, inquiry: &Inquiry) -> Option<(Ending, String)> {
+        let question = inquiry.question();
         let who = self.ends(&step.places);
         let decision = match step.fact {
             Fact::Answered { .. } | Fact::FromLeader { .. } => {
@@ -184,7 +211,7 @@ impl Wording<'_> {
             Fact::FromFollower { .. } => {
                 return Some((
                     Ending::Routine,
-                    format!("the read heard only from {who}, a follower"),
+                    format!("the read heard only from {who}, not the leader"),
                 ));
             }
             Fact::NoOverlap { .. } => format!("the read heard only from {who}"),
@@ -225,7 +252,7 @@ impl Wording<'_> {
             }
             Fact::NoReply(_) => format!("{who} got no reply"),
             Fact::NotLeader if self.ledger.get(question.op()?)?.is_write() => {
-                format!("{who}, a follower, takes no writes")
+                format!("{who} wasn't the leader")
             }
             Fact::Unconfirmed => format!("{who} couldn't confirm that it was still the leader"),
             Fact::NeverWritten => "no write of this key had been stored".to_owned(),
@@ -247,7 +274,7 @@ impl Wording<'_> {
                     format!("it waited for {who}, in another data center"),
                 ));
             }
-            _ => return Some((Ending::Surprise, self.surprise(&who, step)?)),
+            _ => return Some((Ending::Surprise, self.surprise(&who, step, inquiry)?)),
         };
         Some((Ending::Decision, decision))
     }
@@ -257,7 +284,7 @@ impl Wording<'_> {
         match (shortfall, self.names.data_centers.as_ref()) {
             (Shortfall::Answers, _) if roll.goal != Goal::Forward && filled < roll.needed => {
                 let answers = if roll.needed == 1 { "answer" } else { "answers" };
-                format!("{who} needed {} {answers} but got {filled} in time", roll.needed)
+                format!("{who} needed {} {answers} but counted {filled}", roll.needed)
             }
             (Shortfall::Primaries { filled, needed }, _) => {
                 format!("{who} needed {needed} of the key's own replicas but heard from {filled}")
@@ -270,13 +297,18 @@ impl Wording<'_> {
         }
     }
 
-    fn surprise(self, who: &str, step: &Step) -> Option<String> {
+    fn surprise(self, who: &str, step: &Step, inquiry: &Inquiry) -> Option<String> {
         Some(match step.fact {
-            Fact::Concurrent { write, other } => format!(
-                "{} wasn't based on {}, so both were kept",
-                self.written(write),
-                self.written(other)
-            ),
+            Fact::Concurrent { write, other } => {
+                let of_all = inquiry.copy().and_then(|copy| self.unrelated(copy));
+                of_all.unwrap_or_else(|| {
+                    format!(
+                        "{} wasn't based on {}, and became its sibling",
+                        self.written(write),
+                        self.written(other)
+                    )
+                })
+            }
             Fact::OlderTimestamp { write, winner } => format!(
                 "{} beat {} under last write wins",
                 self.written(winner),
@@ -311,6 +343,16 @@ impl Wording<'_> {
             Finding::Queue { .. } if step.fact.is_wait() => self.finding(who, step, finding),
             Finding::ExtraRounds { .. } => {
                 "the read needed extra round trips for copies that differed".to_owned()
+            }
+            Finding::HiddenByExpired { expired, .. } => format!(
+                "the TTL of {} ran out, and it still hides older data on {who}",
+                self.written(*expired)
+            ),
+            Finding::CellsOutranked { winner, lost, .. } => {
+                format!("{} has the later timestamp for {}", self.written(*winner), log::list(lost))
+            }
+            Finding::Uncounted { .. } => {
+                return Some((Ending::Routine, format!("{who} answered “not found”")));
             }
             Finding::NothingToDelete => format!("{who} found nothing to delete"),
             Finding::Unrepaired { .. } => "the read's repair wasn't confirmed in time".to_owned(),

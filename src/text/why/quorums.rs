@@ -51,7 +51,7 @@ impl Wording<'_> {
             self.ledger.get(write).is_some_and(|it| it.resolution == Some(Resolution::Leader));
         match &by[..] {
             [leader] if has_leader => format!(
-                "{what} was acknowledged once {} had it. Replication was asynchronous: no follower had to confirm.",
+                "{what} was acknowledged once {} had it. Replication was asynchronous.",
                 self.names.node(*leader)
             ),
             [] => format!(
@@ -92,18 +92,15 @@ impl Wording<'_> {
         let who = self.ends(places);
         let mut current = places.to_vec();
         current.retain(|end| !behind.iter().any(|node| *end == (*node).into()));
-        match (places.len(), &current[..]) {
-            (1, _) => format!("With R = {needed}, {who}'s answer was enough."),
-            (_, []) => {
-                format!("With R = {needed}, the read combined the different answers of {who}.")
-            }
-            _ if current == places => {
-                format!("With R = {needed}, the answers from {who} were enough.")
-            }
-            _ => format!(
+        if places.len() == 1 || current == places {
+            format!("With R = {needed}, the read heard from {who}.")
+        } else if current.is_empty() {
+            format!("With R = {needed}, the read combined the different answers of {who}.")
+        } else {
+            format!(
                 "With R = {needed}, {who} answered, and {} had the newest data.",
                 self.ends(&current)
-            ),
+            )
         }
     }
 

@@ -46,7 +46,7 @@ impl Wording<'_> {
         let quorum = |needed| write_quorum(step.counted, needed);
         match step.fact {
             Fact::Internal(ref finding) => self.finding(who, step, finding),
-            Fact::Commanded(ref command) => self.commanded(who, command),
+            Fact::Commanded(ref command) => self.commanded(step, command),
             Fact::Without(rule) => without(who, rule),
             Fact::OverlappingFaults => {
                 "Several faults overlapped, so fixing one wouldn't have been enough.".to_owned()
@@ -183,10 +183,9 @@ impl Wording<'_> {
             Fact::FromLeader { .. } => {
                 format!("The read heard only from {who}, which acted as leader.")
             }
-            Fact::FromFollower { leader } => format!(
-                "The {weak} heard only from {who}, a follower that can lag behind {}.",
-                node(leader)
-            ),
+            Fact::FromFollower { leader } => {
+                format!("The {weak} heard only from {who}, not from the leader, {}.", node(leader))
+            }
             Fact::Elected { old } => {
                 format!("{who} was elected leader by a majority, in place of {}.", node(old))
             }

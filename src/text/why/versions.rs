@@ -1,10 +1,11 @@
 //! The sentences of an explanation that are about writes: what they carried, and which of them won.
 
-use super::{Wording, clock, quoted};
-use crate::check::why::{has_received, last_read, removed_items, returned_items};
+use super::{Wording, clock, quoted, value_or_none};
+use crate::check::why::{has_received, removed_items, returned_items};
 use crate::dynamo::clock::VectorClock;
 use crate::dynamo::ids::{OpId, by_number};
 use crate::dynamo::message::Outcome;
+use crate::dynamo::version::{Record, Version};
 use crate::sim::ledger::{OpRecord, Resolution};
 use crate::text::log;
 use crate::text::page::{actor_name, time_stamp};
@@ -105,31 +106,43 @@ impl Wording<'_> {
         let (did, unseen) = (self.did(write), self.written(other));
         let has_seen = is_own || has_received(self.ledger, write, other);
         match (has_seen, write.context.is_empty()) {
-            (true, true) => format!(
-                "{did} with no context, so it couldn't replace {unseen}. Both were kept as siblings."
-            ),
+            (true, true) => format!("{did} with no context, so it couldn't replace {unseen}."),
             (true, false) => format!(
-                "{did} with the context {}, which doesn't cover {unseen}. Both were kept as siblings.",
+                "{did} with the context {}, which doesn't cover {unseen}.",
                 self.context(write)
             ),
-            (false, true) => format!(
-                "{did} without having seen {unseen}. The write carried no context, so both were kept as siblings."
-            ),
+            (false, true) => format!("{did} with no context, without having seen {unseen}."),
             (false, false) => format!(
-                "{did} without having seen {unseen}. Its context, the clock {}, doesn't include that write, so both were kept as siblings.",
+                "{did} without having seen {unseen}. Its context, {}, doesn't cover that write.",
                 self.context(write)
             ),
         }
     }
 
+    /// Says why a copy has three or more siblings, if no version's context covers another version.
+    pub(super) fn unrelated(self, copy: &Record) -> Option<String> {
+        let all = &copy.siblings;
+        let is_unrelated = |one: &Rc<Version>| {
+            let mut others = all.iter().filter(|other| !Rc::ptr_eq(one, other));
+            self.ledger.get(one.origin).is_none_or(|write| !write.is_truncated)
+                && others.all(|other| other.origin != one.origin && !one.has_seen(other))
+        };
+        if all.len() < 3 || !all.iter().all(is_unrelated) {
+            return None;
+        }
+        Some(format!("none of the {} writes was based on another", all.len()))
+    }
+
     pub(super) fn unseen(self, put: &OpRecord, write: OpId, items: &[Rc<str>]) -> String {
         let (did, owner, items) = (self.did(put), self.client(write), items.join(", "));
-        let how = if last_read(self.ledger, put).is_none() {
-            "without reading first, and so never saw"
-        } else {
-            "without ever having seen"
-        };
-        format!("{did} {how} {owner}'s “{items}”.{}", Self::aside(put))
+        // The put was made, so its check found what it expected.
+        let check =
+            put.condition().map(|it| format!(" Its check found {}.", value_or_none(it.expected())));
+        format!(
+            "{did} without having seen {owner}'s “{items}”.{}{}",
+            check.unwrap_or_default(),
+            Self::aside(put)
+        )
     }
 
     /// Returns the sentence of the verdict on a lost update.
@@ -196,7 +209,7 @@ impl Wording<'_> {
         let ttl = write.ttl.map(|ttl| format!(" of {}", log::length(ttl))).unwrap_or_default();
         let written = self.written(write.op);
         match cells {
-            [] => format!("{written} expired, because its TTL{ttl} ran out."),
+            [] => format!("{written} expired after its TTL{ttl}."),
             [cell] => format!(
                 "The cell {cell} expired, because its TTL{ttl} ran out. Each cell has its own."
             ),

@@ -1,0 +1,38 @@
+//! What a write builds on in a fork.
+
+use super::Fork;
+use crate::check::why::Change;
+use crate::check::why::evidence::{Evidence, Scripted};
+use crate::dynamo::ids::OpId;
+use crate::sim::command::{ClientOp, Command, WriteContext};
+
+impl Fork {
+    /// Returns the request whose result a write builds on, and so has to wait for.
+    pub(super) fn basis(&self, next: &Scripted, run: &Evidence) -> Option<OpId> {
+        let write = run.ledger.get(next.op?).filter(|it| it.is_write())?;
+        match self.change {
+            // Only a later timestamp shows that a writer came later.
+            Change::ReadFirst { write: op, other, .. } if op == write.op => {
+                (!run.world.cluster().policy.has_clocks()).then_some(other)
+            }
+            _ => {
+                let last = run.ledger.before(write.op).rfind(|it| it.client == write.client)?;
+                let had_ended = last.completed_event.is_some_and(|end| end < next.event);
+                (had_ended && !last.is_write() && last.is_acknowledged()).then_some(last.op)
+            }
+        }
+    }
+
+    /// Gives a named context the clock that its request got in the fork. Without that reply, the write is blind.
+    pub(super) fn with_context(&self, scripted: &Scripted) -> Command {
+        let mut command = Command::clone(&scripted.command);
+        if let Some(source) = scripted.context_source
+            && let Command::Invoke(write) = &mut command
+            && let ClientOp::Put { context, .. } = &mut write.operation
+        {
+            let reply = self.ops.get(&source).and_then(|op| self.ledger.get(*op)?.record.as_ref());
+            *context = WriteContext::Given(reply.map(|it| it.clock.clone()).unwrap_or_default());
+        }
+        command
+    }
+}

@@ -1,0 +1,31 @@
+//! Remembers which request a script named as a write's context. The command holds only that request's clock, but a
+//! fork has to look the clock up again.
+
+use super::History;
+use crate::dynamo::ids::OpId;
+use crate::sim::command::Invocation;
+use std::rc::Rc;
+
+pub(super) type NamedContexts = Vec<Rc<NamedContext>>;
+
+#[derive(Debug)]
+pub(super) struct NamedContext {
+    op: OpId,
+    /// Another branch can give the same number to another request.
+    write: Invocation,
+    source: OpId,
+}
+
+impl History {
+    /// Notes that the next request, `write`, takes its context from the reply to `source`.
+    pub(crate) fn name_context(&mut self, write: Invocation, source: OpId) {
+        let op = self.here.next_op();
+        self.contexts.push(Rc::new(NamedContext { op, write, source }));
+    }
+
+    /// Returns the request that a write named as its context.
+    pub(crate) fn context_source(&self, op: OpId, write: &Invocation) -> Option<OpId> {
+        let named = self.contexts.iter().rfind(|it| it.op == op && it.write == *write)?;
+        Some(named.source)
+    }
+}
