@@ -95,9 +95,16 @@ pub(crate) const PRACTICE_QUESTIONS_MAX: u8 = 20;
 pub(crate) const STUDENT_LETTERS_MAX: usize = 100;
 /// One file that a student hands in. It may be a document with pictures.
 pub(crate) const HAND_IN_BYTES_MAX: u64 = 10_000_000;
-/// The links that are tried in one such file, which may hold a whole class, and the damaged ones among them.
-pub(crate) const LINKS_PER_FILE_MAX: usize = 10_000;
-pub(crate) const DAMAGED_LINKS_MAX: usize = 128;
+/// The links in one file that the teacher gives, which may hold a whole class.
+pub(crate) const LINKS_PER_FILE_MAX: usize = 50_000;
+/// The cells of such a file's sheets, without empty rows. A text that many cells share counts for each.
+pub(crate) const CELL_BYTES_MAX: usize = 50_000_000;
+/// Its documents' XML and its emails' bodies. A million formatted empty rows can take 300 MB.
+pub(crate) const DECODED_BYTES_MAX: u64 = 500_000_000;
+/// Its messages and their parts.
+pub(crate) const MAIL_PARTS_MAX: usize = 100_000;
+/// Parts of an email inside each other. Forwarding as an attachment adds two levels.
+pub(crate) const MAIL_DEPTH_MAX: u8 = 32;
 
 /// A zip of hand-ins, with the pictures that stay packed.
 pub(crate) const PACKED_BYTES_MAX: u64 = 500_000_000;
@@ -105,7 +112,7 @@ pub(crate) const PACKED_BYTES_MAX: u64 = 500_000_000;
 /// What is unpacked from such a zip, including the zips inside it, or from one file's links.
 pub(crate) const ARCHIVE_BYTES_MAX: u64 = 100_000_000;
 pub(crate) const ARCHIVE_FILES_MAX: usize = 10_000;
-/// A learning system's zip, a student's zip in it, and a Word file in that.
+/// A learning system's zip, a student's zip in it, and one more. Word files and workbooks don't count.
 pub(crate) const ARCHIVE_DEPTH_MAX: u8 = 3;
 /// The approximate memory budget for a run's traces and checkpoints, enough for several hundred thousand
 /// active steps. Idle steps are eventually pruned.

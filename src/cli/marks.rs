@@ -6,7 +6,7 @@ use crate::homework::gradebook::Gradebook;
 use crate::homework::{Assignment, Library, inbox::Submission, marking::Marking};
 use crate::scenario::did_you_mean;
 use crate::text::page::gradebook;
-use crate::text::page::marks::{self as words, program};
+use crate::text::page::marks::program;
 use percent_encoding::percent_decode_str;
 use std::collections::BTreeSet;
 use std::fs;
@@ -44,8 +44,10 @@ fn print_gradebook(path: &Path, column: &str, options: &Options) -> Result<ExitC
     let column = sheet
         .column(column)
         .ok_or_else(|| refusal("--column", gradebook::program::no_column(column, &titles)))?;
-    let filled = sheet.fill(column, &marked(options)?);
-    let mut lines = [vec![filled.summary], filled.warnings].concat();
+    let marking = marked(options)?;
+    let filled = sheet.fill(column, &marking);
+    let mut lines = vec![format!("{} {}", filled.summary, marking.summary())];
+    lines.extend(filled.warnings.iter().map(|line| line.replace(char::is_control, " ")));
     for (title, list) in
         [(gradebook::UNMATCHED, filled.unmatched), (gradebook::UNMARKED, filled.unmarked)]
     {
@@ -84,13 +86,8 @@ fn marked(options: &Options) -> Result<Marking, LoadError> {
 }
 
 fn table(marking: &Marking) -> CommandOutput {
-    let noted = marking.rows.iter().filter(|row| !row.notes.is_empty()).count();
-    let diagnostics = match (marking.files(), noted) {
-        (0, _) => format!("{}\n", program::NO_FILES),
-        (_, 0) => String::new(),
-        (files, _) => format!("{}.\n", words::summary(files, noted)),
-    };
-    CommandOutput { output: marking.csv(), diagnostics, code: 0 }
+    let summary = if marking.is_empty() { program::NO_FILES.to_owned() } else { marking.summary() };
+    CommandOutput { output: marking.csv(), diagnostics: summary + "\n", code: 0 }
 }
 
 fn built_in(name: &str) -> Option<&'static str> {
@@ -124,7 +121,8 @@ fn collect(path: &Path, name: &str, visited: &mut BTreeSet<PathBuf>, files: &mut
     let read = match fs::metadata(path) {
         Ok(about) if about.is_dir() => fs::read_dir(path).ok().map(|entries| {
             if fs::canonicalize(path).is_ok_and(|folder| visited.insert(folder)) {
-                for entry in entries.flatten() {
+                for entry in entries {
+                    let Ok(entry) = entry else { return vec![Submission::failed(name)] };
                     let name = format!("{name}/{}", entry.file_name().to_string_lossy());
                     collect(&entry.path(), &name, visited, files);
                 }

@@ -1,25 +1,27 @@
 //! Fills in one column of a learning system's exported gradebook.
 
+mod matching;
+
 use super::marking::{MarkedRow, Marking};
-use super::roster::{Heading, Issuer, Roster, name_words};
+use super::roster::{Heading, Issuer, Roster, is_number};
 use super::sheet::{Row, Sheet, whole};
 use crate::limits::HAND_IN_BYTES_MAX;
-use crate::sim::names::unaccented;
 use crate::text::page::gradebook as words;
-use std::collections::BTreeSet;
+use matching::{Index, Match};
 
-/// Canvas gives each column's maximum in a row with this name, and Moodle in a column.
-const MAXIMUM_ROW: &str = "Points Possible";
 const MAXIMUM_COLUMN: &str = "Maximum Grade";
-/// Blackboard and Brightspace put it after these words in the column's title.
-const MAXIMUM_PREFIXES: [&str; 2] = ["Total Pts:", "MaxPoints:"];
+/// Brightspace appends this to a column's title.
+const POINTS_SUFFIX: &str = " Points Grade";
+/// Cells without a mark. Blackboard writes the words for work that waits for one.
+const NO_MARK: [&str; 5] = ["", "-", "needs grading", "needs marking", "in progress"];
 
 #[derive(Debug)]
 pub(crate) struct Gradebook {
     sheet: Sheet,
     roster: Roster,
-    /// Each student's row index, and the words of their name.
-    students: Vec<(usize, BTreeSet<String>)>,
+    /// The indexes of the header's row and the students' rows.
+    header: usize,
+    students: Vec<usize>,
 }
 
 #[derive(Debug, Default)]
@@ -33,6 +35,12 @@ pub(crate) struct Filled {
     pub unmarked: Vec<String>,
 }
 
+impl Filled {
+    fn leave_out(&mut self, row: &MarkedRow, why: &str) {
+        self.unmatched.push(words::unmatched(&row.student, &row.file, why));
+    }
+}
+
 impl Gradebook {
     /// Reads a CSV file, or says what to give instead.
     pub fn read(bytes: &[u8]) -> Result<Self, &'static str> {
@@ -42,80 +50,68 @@ impl Gradebook {
         {
             return Err(words::NOT_CSV);
         }
-        let sheet = Sheet::read(bytes);
-        let roster = Roster::find(&sheet.rows).ok_or(words::NO_NAMES)?;
-        let header = &sheet.rows[roster.header];
-        let is_student = |row: &Row| {
-            let is_named = roster
-                .headings
-                .iter()
-                .zip(&row.cells)
-                .any(|(heading, cell)| heading.is_some() && !cell.is_empty());
-            is_named
-                && !roster.name(row).eq_ignore_ascii_case(MAXIMUM_ROW)
-                && row.cells != header.cells
-        };
-        let rows =
-            sheet.rows.iter().enumerate().skip(roster.header + 1).filter(|it| is_student(it.1));
-        let students = rows.map(|(at, row)| (at, name_words(&roster.name(row)))).collect();
-        let gradebook = Self { sheet, roster, students };
+        let sheet = Sheet::read(bytes).ok_or(words::TOO_MANY_CELLS)?;
+        let roster = Roster::find(&sheet.rows, sheet.rows.len());
+        let header = roster.header.ok_or(words::NO_NAMES)?;
+        if !roster.names_students() {
+            return Err(words::NO_NAMES);
+        }
+        let students = students(&sheet.rows, &roster);
+        let gradebook = Self { sheet, roster, header, students };
         gradebook.columns().next().ok_or(words::NO_FREE_COLUMN)?;
         Ok(gradebook)
     }
 
     /// Lists the columns that may take marks, with their indexes.
     pub fn columns(&self) -> impl Iterator<Item = (usize, &str)> {
-        let titles =
-            self.sheet.rows[self.roster.header].cells.iter().map(String::as_str).enumerate();
-        titles.filter(|(at, title)| !title.is_empty() && self.roster.headings[*at].is_none())
+        let titles = self.sheet.rows[self.header].cells.iter().map(String::as_str).enumerate();
+        // A remark such as "late" looks like a username.
+        titles.filter(|(at, title)| {
+            !title.is_empty() && matches!(self.roster.headings[*at], None | Some(Heading::OtherId))
+        })
     }
 
     /// Finds the only column with this title. It may lack what a system appends, as in "Week 3 (812)".
     pub fn column(&self, name: &str) -> Option<usize> {
-        let matching = |part: fn(&str) -> &str| {
-            let is_meant = |title| part(title).trim().to_lowercase() == name.trim().to_lowercase();
-            Vec::from_iter(self.columns().filter(|it| is_meant(it.1)).map(|it| it.0))
-        };
-        let short = matching(|title| title.rsplit_once(['(', '[', '<']).map_or(title, |it| it.0));
-        match (&matching(|title| title)[..], &short[..]) {
-            ([only], _) | ([], [only]) => Some(*only),
-            _ => None,
+        fn short(title: &str) -> &str {
+            title
+                .rsplit_once(['(', '[', '<', '\u{ff08}', '\u{ff3b}'])
+                .map_or(title, |it| it.0)
+                .trim()
         }
+        let forms: [fn(&str) -> &str; 3] =
+            [str::trim, short, |title| title.rsplit_once(POINTS_SUFFIX).map_or(title, |it| it.0)];
+        let name = name.trim().to_lowercase();
+        for form in forms {
+            let mut meant = self.columns().filter(|(_, title)| form(title).to_lowercase() == name);
+            if let Some((at, _)) = meant.next() {
+                return meant.next().is_none().then_some(at);
+            }
+        }
+        None
     }
 
     pub fn fill(&self, column: usize, marking: &Marking) -> Filled {
-        let (mut filled, mut numbers, mut replaced) = (Filled::default(), Vec::new(), Vec::new());
-        let mut handed_in = vec![Vec::new(); self.sheet.rows.len()];
-        let mut leave_out = |row: &MarkedRow, why: &str| {
-            filled.unmatched.push(words::unmatched(&row.student, &row.file, why))
-        };
-        for row in
-            marking.rows.iter().filter(|row| !row.student.is_empty() || row.total().is_some())
-        {
-            match self.candidates(row)[..] {
-                _ if row.total().is_none() => leave_out(row, &row.note()),
-                [] => leave_out(row, words::NOBODY),
-                [only] => handed_in[only].push(row),
-                _ => leave_out(row, words::NAMESAKES),
-            }
-        }
-        for (at, _) in &self.students {
-            let (rows, student) = (&handed_in[*at], &self.sheet.rows[*at]);
+        let mut filled = Filled::default();
+        let handed_in = self.assign(column, &marking.rows, &mut filled);
+        let mut numbers = Vec::new();
+        let mut replaced = Vec::new();
+        for &at in &self.students {
+            let rows = &handed_in[at];
             let agree = |pair: &[&MarkedRow]| {
                 (0..pair[0].parts.len()).all(|part| pair[0].marks(part) == pair[1].marks(part))
             };
-            match rows.first().and_then(|row| row.total()).filter(|_| rows.windows(2).all(agree)) {
-                Some((marks, _)) => {
-                    let old = student.cell(column);
-                    if !matches!(old, "" | "-") && whole(old) != marks.to_string() {
-                        replaced
-                            .push((words::student(&self.roster.name(student), student.line), old));
+            match rows.first().and_then(|row| row.total()) {
+                Some((marks, _)) if rows.windows(2).all(agree) => {
+                    let old = self.sheet.rows[at].cell(column);
+                    if !NO_MARK.contains(&&*old.to_lowercase()) && whole(old) != marks.to_string() {
+                        replaced.push((self.student(at), old));
                     }
-                    numbers.push((*at, marks));
+                    numbers.push((at, marks));
                 }
-                None => {
-                    rows.iter().for_each(|row| leave_out(row, words::SEVERAL));
-                    filled.unmarked.push(words::student(&self.roster.name(student), student.line));
+                _ => {
+                    rows.iter().for_each(|row| filled.leave_out(row, words::SEVERAL));
+                    filled.unmarked.push(self.student(at));
                 }
             }
         }
@@ -128,67 +124,92 @@ impl Gradebook {
         Filled { file: self.sheet.with_numbers(column, &numbers), summary, ..filled }
     }
 
-    /// Returns the rows that the surest clue points to.
-    fn candidates(&self, MarkedRow { sender, student, .. }: &MarkedRow) -> Vec<usize> {
-        let roster = &self.roster;
-        let having = |fits: &dyn Fn(&Row) -> bool| {
-            Vec::from_iter(
-                self.students.iter().map(|it| it.0).filter(|at| fits(&self.sheet.rows[*at])),
-            )
-        };
-        // Where the sheet has this system's ids, a namesake with another id is somebody else.
-        if sender.issuer != Issuer::Other
-            && !having(&|row| roster.issued(row, sender.issuer).is_some()).is_empty()
-        {
-            return having(&|row| {
-                roster
-                    .issued(row, sender.issuer)
-                    .is_some_and(|id| id.eq_ignore_ascii_case(&sender.id))
-            });
+    /// Returns the hand-ins for each row of the sheet, and lists every other one as left out.
+    fn assign<'a>(
+        &self,
+        column: usize,
+        rows: &'a [MarkedRow],
+        filled: &mut Filled,
+    ) -> Vec<Vec<&'a MarkedRow>> {
+        let index = Index::new(self, column, rows);
+        let mut handed_in = vec![Vec::new(); self.sheet.rows.len()];
+        let mut doubtful = Vec::new();
+        for row in rows {
+            match index.find(row) {
+                _ if row.total().is_none() => filled.leave_out(row, &row.note()),
+                Match::Student(at) => handed_in[at].push(row),
+                Match::OnlyName(at) => {
+                    handed_in[at].push(row);
+                    doubtful.push((self.student(at), row.file.as_str()));
+                }
+                Match::Group(members) => members.iter().for_each(|at| handed_in[*at].push(row)),
+                Match::Nobody => filled.leave_out(row, words::NOBODY),
+                Match::Namesakes => filled.leave_out(row, words::NAMESAKES),
+                Match::Conflict => filled.leave_out(row, words::CONFLICT),
+            }
+            if row.has_more_attempts() {
+                filled.warnings.push(words::unmatched(&row.student, &row.file, &row.note()));
+            }
         }
-        let has_numbers = roster.headings.contains(&Some(Heading::StudentNumber));
-        let by_id = |id: &str| {
-            having(&|row| {
-                let plain = roster.cells(row, Heading::RecordId).filter(|_| !has_numbers);
-                roster.ids(row).chain(plain).any(|it| it.eq_ignore_ascii_case(id))
-            })
-        };
-        let by_name = |name: &str| {
-            let name = name_words(name);
-            Vec::from_iter(
-                self.students.iter().filter(|it| it.1 == name && !name.is_empty()).map(|it| it.0),
-            )
-        };
-        let plain = |name: &str| name_words(&unaccented(name));
-        let by_plain_name = |name: &str| {
-            let name = plain(name);
-            having(&|row| !name.is_empty() && plain(&roster.name(row)) == name)
-        };
-        let own_id = if sender.issuer == Issuer::Other { by_id(&sender.id) } else { Vec::new() };
-        let clues = [own_id, by_id(student), by_name(&sender.name), by_name(student)];
-        let last_clues = [&sender.name, student].into_iter().map(|name| by_plain_name(name));
-        clues.into_iter().chain(last_clues).find(|rows| !rows.is_empty()).unwrap_or_default()
+        if !doubtful.is_empty() {
+            filled.warnings.push(words::only_by_name(&doubtful));
+        }
+        handed_in
     }
 
-    /// Returns the column's maximum, if the sheet states it.
-    fn maximum(&self, column: usize) -> Option<&str> {
-        let (rows, roster) = (&self.sheet.rows, &self.roster);
-        let title = rows[roster.header].cell(column);
-        let in_title = MAXIMUM_PREFIXES
-            .iter()
-            .find_map(|it| title.split_once(it)?.1.trim().split([' ', ']', '>']).next());
-        let in_row = || {
-            Some(
-                rows.iter()
-                    .find(|row| roster.name(row).eq_ignore_ascii_case(MAXIMUM_ROW))?
-                    .cell(column),
-            )
-        };
-        let in_column = || Some(rows[self.students.first()?.0].cell(self.column(MAXIMUM_COLUMN)?));
-        in_title
-            .or_else(in_row)
-            .or_else(in_column)
-            .map(whole)
-            .filter(|it| it.starts_with(|it: char| it.is_ascii_digit()))
+    fn student(&self, at: usize) -> String {
+        let row = &self.sheet.rows[at];
+        words::student(&self.roster.name(row), row.line)
     }
+
+    fn is_moodles(&self) -> bool {
+        let first = self.students.first().map(|at| &self.sheet.rows[*at]);
+        first.is_some_and(|row| self.roster.issued(row, Issuer::Moodle).is_some())
+    }
+
+    /// Returns the column's maximum, if the sheet states it. Each system has its own place, in every language.
+    fn maximum(&self, column: usize) -> Option<&str> {
+        let rows = &self.sheet.rows;
+        let first = *self.students.first()?;
+        let title = rows[self.header].cell(column);
+        // Blackboard's "[Total Pts: 20 Score]", and Brightspace's "<Numeric MaxPoints:20>".
+        let in_title = title.rsplit_once(['[', '<']).and_then(|(_, details)| {
+            details.split([' ', '\u{a0}', ':', '\u{ff1a}', ']', '>']).skip(1).find_map(amount)
+        });
+        // Canvas's "Points Possible", and Google Classroom's "Points".
+        let in_row = rows[self.header + 1..first].iter().find_map(|row| amount(row.cell(column)));
+        // Moodle's "Maximum Grade", and Gradescope's "TITLE - Max Points".
+        let is_next = self.is_moodles()
+            || rows[self.header].cell(column + 1).starts_with(&format!("{title} - "));
+        let beside = self.column(MAXIMUM_COLUMN).or(is_next.then_some(column + 1));
+        let in_column = beside
+            .and_then(|beside| self.students.iter().find_map(|at| amount(rows[*at].cell(beside))));
+        in_title.or(in_row).or(in_column)
+    }
+}
+
+/// Returns a cell that is one number, without a fraction of zeros.
+fn amount(cell: &str) -> Option<&str> {
+    let number = whole(cell);
+    number.splitn(2, ['.', ',']).all(is_number).then_some(number)
+}
+
+fn students(rows: &[Row], roster: &Roster) -> Vec<usize> {
+    let has = |heading| roster.headings.contains(&Some(heading));
+    let has_id = |row: &Row| {
+        !roster.ids(row).is_empty() || roster.cells(row, Heading::RecordId).next().is_some()
+    };
+    let first_id = (roster.body()..rows.len()).find(|at| has_id(&rows[*at])).unwrap_or_default();
+    let is_student = |at: &usize| {
+        let row = &rows[*at];
+        let cells = roster.headings.iter().zip(&row.cells);
+        let named = cells.filter(|(heading, cell)| heading.is_some() && !cell.is_empty()).count();
+        // Above the students, systems label rows of dates and maxima in a column of names.
+        let is_half_a_name = has(Heading::LastName) || !roster.name(row).contains(' ');
+        let has_maxima = has(Heading::RecordId) && row.cells.iter().any(|it| amount(it).is_some());
+        let is_label =
+            *at < first_id && named == 1 && row.filled() > 1 && (is_half_a_name || has_maxima);
+        named > 0 && !is_label && !roster.is_decoration(row, rows)
+    };
+    (roster.body()..rows.len()).filter(is_student).collect()
 }

@@ -1,29 +1,41 @@
 //! Reads files as people hand them in: links in any text, in sheets, emails, Word files and zips.
+//!
+//! Each reader returns [`Found`], which is never empty and can't shrink, or else a [`Cause`] that gets a row. So every
+//! input ends as work, as a side file or as unread.
 
 mod archive;
-mod class;
+mod cause;
+mod document;
+mod found;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod fuzz;
 mod links;
+mod list;
+mod mail;
+mod markup;
+mod table;
 mod workbook;
 
+pub(super) use cause::Cause;
 pub(super) use links::unpacked;
 
 use super::receipt::Receipt;
-use super::roster::{Issuer, Sender};
+use super::roster::{Issuer, Sender, names_agree};
 use super::sheet::{Encoding, Sheet};
-use super::work::HandIn;
+use super::work::{HandIn, same_name};
 use crate::limits::{ARCHIVE_DEPTH_MAX, HAND_IN_BYTES_MAX, PACKED_BYTES_MAX};
-use crate::link::TeachingPage;
-use crate::text::page::marks::notes;
 use archive::Budget;
+use found::Found;
 use links::LinkReader;
-use mail_parser::{MessageParser, MimeHeaders};
 
-/// Zips that are one document, not a folder.
-const DOCUMENTS: [&str; 5] = ["docx", "odt", "xlsx", "ods", "pptx"];
 const PICTURES: [&str; 12] =
     ["jpg", "jpeg", "png", "heic", "heif", "gif", "webp", "tif", "tiff", "bmp", "mp4", "mov"];
+/// How a PDF begins, and Office's files from before 2007.
+const OTHER_FORMATS: [&[u8]; 2] = [b"%PDF", b"\xd0\xcf\x11\xe0"];
+/// Each row copies its path, so a longer one is cut.
+const PATH_LETTERS_MAX: usize = 1_000;
 
-/// One file, or one student's row in it, and what that holds.
+/// One file, part of a message, row or link, and what that holds.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Submission {
     /// Its path, starting with the file, folder or zip that the teacher gave.
@@ -39,61 +51,85 @@ pub(super) enum Content {
     /// More than one if a student has several attempts.
     HandIns(Vec<HandIn>),
     Receipts(Vec<Receipt>),
-    /// Holds the note that says why.
-    Unread(String),
-    Picture,
-    /// Blackboard's record of an attempt, without a link.
+    Unread(Cause),
+    /// Something that only accompanies work, such as an email's greeting. It's counted, but gets no row.
     SideFile,
-    /// A file that macOS or Windows adds to a folder.
-    SystemFile,
 }
 
 impl Content {
     pub fn is_work(&self) -> bool {
         matches!(self, Self::HandIns(_) | Self::Receipts(_))
     }
+
+    /// Returns true if it was read to its end, and has no link of any kind.
+    pub fn is_blank(&self) -> bool {
+        matches!(self, Self::Unread(Cause::NoLink | Cause::Empty))
+    }
+
+    /// Returns the name that the student typed.
+    pub fn student(&self) -> Option<&str> {
+        let Self::HandIns(all) = self else { return None };
+        Some(&all.first()?.work.student)
+    }
+
+    /// Returns a text that only equal work shares.
+    fn key(&self) -> String {
+        match self {
+            Self::HandIns(all) => all.iter().flat_map(serde_json::to_string).collect(),
+            Self::Receipts(all) => all.iter().flat_map(serde_json::to_string).collect(),
+            Self::Unread(_) | Self::SideFile => String::new(),
+        }
+    }
 }
 
 impl Submission {
-    /// Returns one submission for each file in a zip, and for each student in a file.
+    /// Returns everything in a file, which is at least one submission.
     pub(crate) fn read(file: &str, bytes: &[u8]) -> Vec<Self> {
-        Inbox::default().read(file, bytes, 0)
+        Inbox::default().read(file, bytes, Depth::default()).into_vec()
     }
 
     /// Returns the submission of a file that's too large to read, if it is.
     pub(crate) fn if_too_large(file: &str, bytes: u64) -> Option<Self> {
-        (bytes > PACKED_BYTES_MAX)
-            .then(|| Self::new(file, Content::Unread(notes::archive_too_large())))
+        (bytes > PACKED_BYTES_MAX).then(|| Self::unopened(file, Cause::TooLargeToOpen))
     }
 
     pub(crate) fn holds_work(text: &str) -> bool {
-        Inbox::default().content(text).is_work()
+        LinkReader::default().read(text).iter().any(|link| link.content.is_work())
     }
 
     /// Returns the first hand-in in a text.
     pub(crate) fn hand_in(text: &str) -> Option<HandIn> {
-        if let Content::HandIns(all) = Inbox::default().content(text) {
-            all.into_iter().next()
-        } else {
-            None
-        }
+        LinkReader::default().read(text).into_iter().find_map(|link| match link.content {
+            Content::HandIns(mut all) => all.pop(),
+            _ => None,
+        })
     }
 
     pub(crate) fn failed(file: &str) -> Self {
-        Self::new(file, Content::Unread(notes::NOT_READ.to_owned()))
+        Self::unopened(file, Cause::NotOpened)
+    }
+
+    fn unopened(file: &str, cause: Cause) -> Self {
+        let sender = Sender::of_path(file).or_else(|| Sender::in_canvas(file_name(file)));
+        Self { sender: sender.unwrap_or_default(), ..Self::new(file, Content::Unread(cause)) }
     }
 
     fn new(file: &str, content: Content) -> Self {
-        let sender =
-            Sender::of_path(file).filter(|_| content != Content::SystemFile).unwrap_or_default();
-        Self { file: file.to_owned(), line: None, sender, content }
+        Self { file: file.to_owned(), line: None, sender: Sender::default(), content }
     }
 
     /// Returns the file's name without its folders and extension.
     pub(super) fn stem(&self) -> &str {
-        let name = self.file.rsplit('/').next().unwrap_or_default();
+        let name = file_name(&self.file);
         name.rsplit_once('.').filter(|(stem, _)| !stem.is_empty()).map_or(name, |(stem, _)| stem)
     }
+}
+
+/// How many containers enclose a file.
+#[derive(Clone, Copy, Default)]
+struct Depth {
+    zips: u8,
+    mail_parts: u8,
 }
 
 /// Reads one file that the teacher gave, with everything inside it, within one set of limits.
@@ -104,149 +140,122 @@ struct Inbox {
 }
 
 impl Inbox {
-    fn read(&mut self, file: &str, bytes: &[u8], depth: u8) -> Vec<Submission> {
-        let content = if is_system_file(file) {
-            Content::SystemFile
-        } else if is_picture(file) {
-            Content::Picture
-        } else if archive::is_zip(bytes) {
-            match self.read_zip(file, bytes, depth) {
-                Ok(found) => return found,
-                Err(note) => Content::Unread(note),
-            }
-        } else if let Some(found) = self.read_mail(file, bytes, depth) {
-            return found;
-        } else if bytes.len() as u64 > HAND_IN_BYTES_MAX {
-            Content::Unread(notes::file_too_large())
-        } else {
-            return self.read_text(file, bytes);
+    fn read(&mut self, file: &str, bytes: &[u8], depth: Depth) -> Found {
+        let mut found =
+            self.open(file, bytes, depth).unwrap_or_else(|cause| Found::unread(file, cause));
+        let is_outer_zip = !file.contains('/') && extension(file) == "zip";
+        let sender = match Sender::of_record(file, bytes).or_else(|| Sender::of_path(file)) {
+            None if !is_outer_zip => canvas_sender(file, &found),
+            sender => sender,
         };
-        vec![Submission::new(file, content)]
+        if let Some(sender) = sender {
+            found.iter_mut().for_each(|it| it.sender.clone_from(&sender));
+        }
+        found
     }
 
-    fn read_zip(&mut self, file: &str, bytes: &[u8], depth: u8) -> Result<Vec<Submission>, String> {
-        if depth >= ARCHIVE_DEPTH_MAX {
-            return Err(notes::TOO_DEEP.to_owned());
+    fn open(&mut self, file: &str, bytes: &[u8], depth: Depth) -> Result<Found, Cause> {
+        if is_system_file(file) {
+            Ok(Submission::new(file, Content::SideFile).into())
+        } else if is_picture(file) {
+            Err(Cause::Picture)
+        } else if archive::is_zip(bytes) {
+            self.read_zip(file, bytes, depth)
+        } else if mail::is_mailbox(bytes) {
+            Ok(self.read_mailbox(file, bytes, depth))
+        } else if mail::is_mail(bytes) {
+            Ok(self.read_message(file, bytes, depth))
+        } else {
+            self.read_text(file, bytes)
         }
-        let entries = archive::entries(bytes, &mut self.budget)?;
-        let mut found = Vec::new();
-        if DOCUMENTS.contains(&&*extension(file)) {
-            for rows in workbook::sheets(&entries) {
-                found.extend(self.read_rows(file, &rows).into_iter().flatten());
-            }
-            if found.is_empty() {
-                let texts = entries
-                    .iter()
-                    .filter(|it| it.name.ends_with(".xml") || it.name.ends_with(".rels"));
-                let text = texts.filter_map(|it| it.bytes().ok()).collect::<Vec<_>>().concat();
-                found = class::by_student(file, self.content(&String::from_utf8_lossy(&text)));
-            }
-            return Ok(found);
+    }
+
+    fn read_zip(&mut self, file: &str, bytes: &[u8], depth: Depth) -> Result<Found, Cause> {
+        let entries = archive::entries(bytes)?;
+        if document::is_document(file, &entries) {
+            return Ok(self.read_document(file, &entries));
         }
-        for entry in entries {
-            let file = format!("{file}/{}", entry.name);
+        if depth.zips >= ARCHIVE_DEPTH_MAX {
+            return Err(Cause::ZipTooDeep);
+        }
+        self.budget.unpack(&entries)?;
+        let depth = Depth { zips: depth.zips + 1, ..depth };
+        Ok(Found::each(file, &entries, |entry| {
+            let path = inside(file, &entry.name);
             match entry.bytes() {
-                Ok(bytes) => found.extend(self.read(&file, &bytes, depth + 1)),
-                Err(note) => found.push(Submission::new(&file, Content::Unread(note))),
+                Ok(bytes) => self.read(&path, &bytes, depth),
+                Err(cause) => Submission::unopened(&path, cause).into(),
             }
-        }
-        Ok(found)
+        }))
     }
 
-    /// Reads each part of an email as a file. Returns `None` unless it's an email with work in it.
-    fn read_mail(&mut self, file: &str, bytes: &[u8], depth: u8) -> Option<Vec<Submission>> {
-        let mut head =
-            bytes.split(|byte| *byte == b'\n').take_while(|line| !line.trim_ascii().is_empty());
-        if depth >= ARCHIVE_DEPTH_MAX
-            || !head
-                .any(|line| line.get(..8).is_some_and(|it| it.eq_ignore_ascii_case(b"content-")))
-        {
-            return None;
+    fn read_text(&mut self, file: &str, bytes: &[u8]) -> Result<Found, Cause> {
+        if bytes.len() as u64 > HAND_IN_BYTES_MAX {
+            return Err(Cause::TextTooLarge);
         }
-        let mail = MessageParser::new().parse(bytes)?;
-        let mut found: Vec<Submission> = Vec::new();
-        for part in &mail.parts {
-            let path = part
-                .attachment_name()
-                .map_or_else(|| file.to_owned(), |name| format!("{file}/{name}"));
-            let mut inside = self.read(&path, part.contents(), depth + 1);
-            // The plain text, the HTML and an attachment often hold the same link.
-            inside.retain(|it| {
-                it.content.is_work() && found.iter().all(|known| known.content != it.content)
-            });
-            found.extend(inside);
-        }
-        if let ([only], Some(from)) = (&mut found[..], mail.from().and_then(|it| it.first()))
-            && only.sender == Sender::default()
-            && matches!(only.content, Content::Receipts(_))
-        {
-            only.sender = Sender::new(
-                Issuer::Other,
-                from.name().unwrap_or_default(),
-                from.address().unwrap_or_default(),
-            );
-        }
-        Some(found).filter(|found| !found.is_empty())
-    }
-
-    fn read_text(&mut self, file: &str, bytes: &[u8]) -> Vec<Submission> {
         // Links are ASCII, so without its zeros even UTF-32 shows them.
         let text = Encoding::decode(bytes).0.replace('\0', "");
-        if let Some(sender) = Sender::of_side_file(file, &text) {
-            let content = match self.content(&text) {
-                Content::Unread(note) if note == notes::NO_LINK => Content::SideFile,
-                content => content,
-            };
-            return vec![Submission { sender, ..Submission::new(file, content) }];
+        if OTHER_FORMATS.iter().any(|it| bytes.starts_with(it)) && !links::has_link(&text) {
+            return Err(Cause::OtherFormat);
         }
-        let has_link = ["handin", "receipt"].iter().any(|name| text.contains(name));
-        let rows = (has_link && !text.contains("</a>") || extension(file) == "csv")
-            .then(|| Sheet::read(bytes).rows);
-        let class = rows.and_then(|rows| self.read_rows(file, &rows));
-        class.unwrap_or_else(|| class::by_student(file, self.content(&text)))
+        if !is_sheet(file) && document::is_html(&text) {
+            return self.read_plain(file, &document::html_text(&text)?);
+        }
+        self.read_plain(file, &text)
     }
 
-    fn content(&mut self, text: &str) -> Content {
-        let hand_ins = self.links.unpack(text, TeachingPage::HandIn.name());
-        let read: Vec<_> = hand_ins.iter().flatten().filter_map(|it| HandIn::parse(it)).collect();
-        let receipts =
-            if read.is_empty() { self.links.unpack(text, "receipt") } else { Vec::new() };
-        if self.links.is_spent() {
-            return Content::Unread(notes::archive_too_large());
+    fn read_plain(&mut self, file: &str, text: &str) -> Result<Found, Cause> {
+        if !links::has_link(text) {
+            return Err(Cause::without_link(text));
         }
-        if !read.is_empty() {
-            return Content::HandIns(read);
-        }
-        let read: Vec<_> = receipts.iter().flatten().filter_map(|it| Receipt::parse(it)).collect();
-        if !read.is_empty() {
-            return Content::Receipts(read);
-        }
-        let note = if !hand_ins.is_empty() || !receipts.is_empty() {
-            notes::DAMAGED
-        } else if text.contains("#assignment=") {
-            notes::ASSIGNMENT_LINK
-        } else if text.contains("#lesson=") {
-            notes::LESSON_LINK
-        } else if text.contains("fp=") {
-            notes::RUN_LINK
-        } else if text.trim().is_empty() {
-            notes::EMPTY
-        } else {
-            notes::NO_LINK
-        };
-        Content::Unread(note.to_owned())
+        let sheet = Sheet::read(text.as_bytes()).ok_or(Cause::TooManyCells)?;
+        let table = self.read_table(file, &sheet.rows, is_sheet(file));
+        Ok(table.unwrap_or_else(|| self.read_list(file, text)))
     }
+}
+
+/// Reads a file's name as Canvas's, unless what it holds speaks against that. `cs_101_2026_hw1` has the same form.
+fn canvas_sender(file: &str, found: &[Submission]) -> Option<Sender> {
+    let sender = Sender::in_canvas(file_name(file))?;
+    let names_another = |it: &Submission| match it.sender.issuer {
+        Issuer::List => !file.contains('/') && it.line.is_some(),
+        _ => true,
+    };
+    let is_confirmed =
+        found.iter().filter_map(|it| it.content.student()).any(|it| names_agree(&sender.name, it));
+    let is_class =
+        has_several_names(found.iter().map(|it| &it.content)) || found.iter().any(names_another);
+    (is_confirmed || !is_class).then_some(sender)
+}
+
+pub(super) fn has_several_names<'a>(contents: impl Iterator<Item = &'a Content>) -> bool {
+    let mut names = contents.filter_map(Content::student).map(same_name);
+    names.next().is_some_and(|first| names.any(|name| name != first))
+}
+
+fn inside(file: &str, name: &str) -> String {
+    format!("{file}/{name}").chars().take(PATH_LETTERS_MAX).collect()
+}
+
+fn file_name(path: &str) -> &str {
+    path.rsplit('/').next().unwrap_or_default()
 }
 
 fn extension(file: &str) -> String {
     file.rsplit_once('.').unwrap_or_default().1.to_ascii_lowercase()
 }
 
+fn is_sheet(file: &str) -> bool {
+    matches!(&*extension(file), "csv" | "tsv")
+}
+
 fn is_picture(file: &str) -> bool {
     PICTURES.contains(&&*extension(file))
 }
 
+/// Returns true for what macOS, Windows and office programs add to a folder.
 fn is_system_file(file: &str) -> bool {
-    let name = file.rsplit('/').next().unwrap_or_default();
-    name.starts_with("._") || matches!(name, ".DS_Store" | "Thumbs.db" | "desktop.ini")
+    let name = file_name(file);
+    ["._", "~$", ".~lock."].iter().any(|start| name.starts_with(start))
+        || matches!(name, ".DS_Store" | "Thumbs.db" | "desktop.ini")
 }

@@ -1,6 +1,7 @@
 //! Marks a pile of files, one at a time. The page and the program share it, so they write the same table.
 
 mod part;
+mod pile;
 mod table;
 
 pub(crate) use part::MarkedPart;
@@ -14,13 +15,10 @@ use crate::homework::answer_key::AnswerKey;
 use crate::homework::receipt::Receipt;
 use crate::homework::revisions;
 use crate::limits::ASSIGNED_LESSONS_MAX;
-use crate::sort::{Gather, Sorted};
 use crate::text::page::marks::{self as words, notes};
+use pile::Pile;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
-
-/// Moodle gives this name to the text of every student, each in a folder of their own.
-const MOODLE_TEXT: &str = "onlinetext";
 
 /// How the marking knows what was set.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -38,8 +36,7 @@ pub(crate) enum Origin {
 pub(crate) struct Marking {
     pub assignment: Assignment,
     pub origin: Origin,
-    /// Sorted by path, so that the order of dropping doesn't matter.
-    files: Vec<Submission>,
+    pile: Pile,
     /// One for each lesson so far, with its title. `None` if the teacher's copy is missing.
     keys: Vec<Option<(String, AnswerKey)>>,
     /// One for each file so far.
@@ -61,11 +58,11 @@ pub(crate) struct MarkedRow {
 }
 
 impl Marking {
-    pub(crate) fn new(mut files: Vec<Submission>, given: Option<Assignment>) -> Self {
-        drop_extras(&mut files);
-        files.order_by_key(|it| (it.content == Content::SystemFile, it.file.clone()));
-        let (assignment, origin) = given.map_or_else(|| guess(&files), |it| (it, Origin::Given));
-        Self { assignment, origin, files, ..Self::default() }
+    pub(crate) fn new(files: Vec<Submission>, given: Option<Assignment>) -> Self {
+        let pile = Pile::new(files);
+        let (assignment, origin) =
+            given.map_or_else(|| guess(&pile.listed), |it| (it, Origin::Given));
+        Self { assignment, origin, pile, ..Self::default() }
     }
 
     pub(crate) fn given(&self) -> Option<&Assignment> {
@@ -74,19 +71,13 @@ impl Marking {
 
     pub(crate) fn set(&mut self, given: Option<Assignment>) {
         if self.given() != given.as_ref() {
-            *self = Self::new(std::mem::take(&mut self.files), given);
+            *self = Self::new(std::mem::take(&mut self.pile).with(Vec::new()), given);
         }
     }
 
     /// Adds the files that weren't dropped before, and starts again.
-    pub(crate) fn add_new(&mut self, mut files: Vec<Submission>) {
-        let is_known = |new: &Submission| {
-            self.files
-                .iter()
-                .any(|it| (&it.file, it.line, &it.content) == (&new.file, new.line, &new.content))
-        };
-        files.retain(|file| !is_known(file));
-        files.append(&mut self.files);
+    pub(crate) fn add_new(&mut self, files: Vec<Submission>) {
+        let files = std::mem::take(&mut self.pile).with(files);
         *self = Self::new(files, self.given().cloned());
     }
 
@@ -99,17 +90,22 @@ impl Marking {
         *self = Self::new(Vec::new(), self.given().cloned());
     }
 
+    pub(crate) fn is_empty(&self) -> bool {
+        self.pile.listed.is_empty() && self.pile.skipped.is_empty()
+    }
+
+    /// Returns how many rows there will be.
     pub(crate) fn files(&self) -> usize {
-        self.files.len()
+        self.pile.listed.len()
     }
 
     pub(crate) fn is_done(&self) -> bool {
-        self.rows.len() == self.files.len()
+        self.rows.len() == self.pile.listed.len()
     }
 
     /// Solves one lesson, or marks one file once all are solved.
     pub(crate) fn work(&mut self, library: &mut Library) {
-        let Some(submission) = self.files.get(self.rows.len()) else { return };
+        let Some(submission) = self.pile.listed.get(self.rows.len()) else { return };
         if let Some(lesson) = self.assignment.lessons.get(self.keys.len()) {
             library.add_own(&self.assignment);
             let key = library.copy(lesson).map(|copy| {
@@ -123,28 +119,17 @@ impl Marking {
         let identity = match &submission.content {
             Content::HandIns(hand_ins) => self.mark_hand_in(hand_ins, &mut row),
             Content::Receipts(receipts) => {
-                row.student = self.student(submission);
+                row.student = self.pile.student(submission);
                 self.mark_receipts(receipts, &mut row);
                 let work: Vec<String> = receipts.iter().filter_map(Receipt::link).collect();
                 Some((digest(&work.concat()), notes::same_work as fn(&str) -> String))
             }
-            Content::Unread(note) => {
-                row.student = self.student(submission);
-                row.notes.push(note.clone());
+            Content::Unread(cause) => {
+                row.student = self.pile.student(submission);
+                row.notes.push(cause.note());
                 None
             }
-            content @ (Content::Picture | Content::SideFile) => {
-                row.student = self.student(submission);
-                row.notes.push(
-                    if *content == Content::Picture { notes::PICTURE } else { notes::NO_LINK }
-                        .to_owned(),
-                );
-                None
-            }
-            Content::SystemFile => {
-                row.notes.push(notes::SYSTEM_FILE.to_owned());
-                None
-            }
+            Content::SideFile => None,
         };
         if let Some((identity, note)) = identity {
             match self.seen.get(&identity) {
@@ -153,29 +138,6 @@ impl Marking {
             }
         }
         self.rows.push(row);
-    }
-
-    /// Names a student after the sender, or else the file. Where every folder has a file of that name, the folder
-    /// tells them apart.
-    fn student(&self, submission: &Submission) -> String {
-        let Submission { sender, line, .. } = submission;
-        let known = [&sender.name, &sender.id].into_iter().find(|it| !it.is_empty());
-        if let Some(name) = known.cloned().or(line.map(words::line)) {
-            return name;
-        }
-        let stem = submission.stem();
-        let folder = |it: &Submission| it.file.rsplit('/').nth(1).map(str::to_owned);
-        let is_namesake = |other: &Submission| {
-            other.stem() == stem
-                && folder(other) != folder(submission)
-                && other.content != submission.content
-        };
-        match folder(submission) {
-            Some(folder) if stem == MOODLE_TEXT || self.files.iter().any(is_namesake) => {
-                format!("{folder}/{stem}")
-            }
-            _ => stem.to_owned(),
-        }
     }
 
     /// Marks a file's first hand-in. Returns what a duplicate would share with it, and the note for that.
@@ -199,11 +161,15 @@ impl Marking {
             let answers = work.practice.get(kind.name());
             row.parts.push(Some(MarkedPart::of_practice(kind, count, &work.student, answers)));
         }
-        let identity = match &row.sender {
-            Sender { id, .. } if !id.is_empty() => format!("id {}", same_name(id)),
-            Sender { name, .. } if !name.is_empty() => format!("student {}", same_name(name)),
-            _ => format!("student {}", same_name(&work.student)),
-        };
+        let Sender { name, issuer, .. } = &row.sender;
+        let identity = same_name(&match row.sender.id() {
+            "" if name.is_empty() => format!("student {}", work.student),
+            "" => format!("student {name}"),
+            // A tutor may forward everyone's work, and a group may have a participant's number.
+            id if *issuer == Issuer::Mail => format!("id {id} {}", work.student),
+            id if issuer.is_learning_system() => format!("id {id} {name}"),
+            id => format!("id {id}"),
+        });
         Some((identity, notes::same_student))
     }
 
@@ -254,26 +220,6 @@ impl Marking {
     }
 }
 
-/// Removes the pictures and side files of students who handed in more. A side file first names its attempt's files.
-fn drop_extras(files: &mut Vec<Submission>) {
-    let is_side_file =
-        |it: &&Submission| it.sender.issuer == Issuer::Blackboard && !it.sender.name.is_empty();
-    for side in Vec::from_iter(files.iter().filter(is_side_file).cloned()) {
-        let attempt = side.file.trim_end_matches(".txt");
-        files
-            .iter_mut()
-            .filter(|it| it.file.starts_with(attempt))
-            .for_each(|it| it.sender.clone_from(&side.sender));
-    }
-    for extra in [Content::SideFile, Content::Picture] {
-        let others: BTreeSet<String> =
-            files.iter().filter(|it| it.content != extra).map(|it| it.sender.id.clone()).gather();
-        files.retain(|it| {
-            it.content != extra || it.sender.id.is_empty() || !others.contains(&it.sender.id)
-        });
-    }
-}
-
 /// What two files share if one is a duplicate, and the note that names the first.
 type Duplicate = (String, fn(&str) -> String);
 
@@ -296,7 +242,7 @@ fn guess(files: &[Submission]) -> (Assignment, Origin) {
                 lessons
                     .extend(receipts.iter().filter(|it| it.text.is_none()).map(|it| &*it.lesson));
             }
-            Content::Unread(_) | Content::Picture | Content::SideFile | Content::SystemFile => {}
+            Content::Unread(_) | Content::SideFile => {}
         }
     }
     if let Some((_, assignment)) = votes.into_values().max_by_key(|(count, _)| *count) {

@@ -1,134 +1,96 @@
 //! Finds out who a student is, from a learning system's paths or a sheet's columns.
 
+mod heading;
+mod names;
+mod sender;
+
+pub(super) use heading::{Heading, is_address};
+pub(super) use names::{name_key, names_agree, words};
+pub(super) use sender::{Issuer, Sender};
+
 use super::sheet::{Row, whole};
-use crate::sim::names::composed;
-use std::collections::BTreeSet;
 
-/// Who issued an id. The same number means different people in different systems.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(super) enum Issuer {
-    Moodle,
-    Canvas,
-    Blackboard,
-    /// A form or an email.
-    #[default]
-    Other,
-}
+/// How many rows may be the header.
+const TOP_ROWS: usize = 100;
+/// What spreadsheets and learning systems call the rows that aren't students.
+const LABELS: [&str; 12] = [
+    "total",
+    "totals",
+    "grand total",
+    "subtotal",
+    "sum",
+    "average",
+    "class average",
+    "mean",
+    "median",
+    "date",
+    "points",
+    "points possible",
+];
+/// A Canvas quiz's export has these titles, and its column `id` is the student's.
+const QUIZ_TITLES: [&str; 2] = ["sis_id", "section_id"];
 
-/// Who handed something in. Both texts may be empty.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Sender {
-    pub name: String,
-    pub id: String,
-    pub(super) issuer: Issuer,
-}
-
-fn is_number(text: &str) -> bool {
+pub(super) fn is_number(text: &str) -> bool {
     !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit())
-}
-
-impl Sender {
-    pub(super) fn new(issuer: Issuer, name: &str, id: &str) -> Self {
-        Self { name: name.trim().to_owned(), id: id.trim().to_owned(), issuer }
-    }
-
-    /// Reads the outermost name that a learning system wrote. Students choose the names inside it.
-    pub(super) fn of_path(path: &str) -> Option<Self> {
-        let find = |read: fn(&str) -> Option<Self>| path.split('/').find_map(read);
-        let is_marked = |name: &str| Self::in_moodle(name).or_else(|| Self::in_blackboard(name));
-        find(is_marked).or_else(|| find(Self::in_canvas))
-    }
-
-    /// Reads `NAME_ID_assignsubmission_…` (`mod/assign/classes/downloader.php`).
-    fn in_moodle(file: &str) -> Option<Self> {
-        let (name, id) = file.split_once("_assignsubmission_")?.0.rsplit_once('_')?;
-        is_number(id).then(|| Self::new(Issuer::Moodle, &name.replace('_', " "), id))
-    }
-
-    /// Reads `TITLE_USERNAME_attempt_DATE…`.
-    fn in_blackboard(file: &str) -> Option<Self> {
-        let (start, date) = file.split_once("_attempt_")?;
-        let is_dated = date.get(..Self::DATE.len())?.split('-').all(is_number);
-        Some(Self::new(Issuer::Blackboard, "", start.rsplit_once('_')?.1)).filter(|_| is_dated)
-    }
-
-    const DATE: &str = "YYYY-MM-DD-hh-mm-ss";
-
-    /// Reads the file that Blackboard adds to each attempt, which begins `Name: Ada Quill (aquill)`.
-    pub(super) fn of_side_file(path: &str, text: &str) -> Option<Self> {
-        let is_side_file = path.split_once("_attempt_")?.1.get(Self::DATE.len()..) == Some(".txt");
-        let of_path = Self::of_path(path).filter(|_| is_side_file)?;
-        let named = || {
-            text.lines().next()?.split_once(':')?.1.trim_end().strip_suffix(')')?.rsplit_once('(')
-        };
-        Some(named().map_or(of_path, |(name, id)| Self::new(Issuer::Blackboard, name, id)))
-    }
-
-    /// Reads `name_[LATE_]ID_FILEID_FILE`, or `…_ID_text.html` or `…_ID_link.html` (`lib/content_zipper.rb`).
-    fn in_canvas(file: &str) -> Option<Self> {
-        let parts = Vec::from_iter(file.split('_').filter(|it| !it.eq_ignore_ascii_case("late")));
-        let (name, id) = match parts[..] {
-            [name, id, "text.html" | "link.html"] => (name, id),
-            // A date such as `week_2026_10_05` has no file id that long.
-            [name, id, file_id, _, ..] if is_number(file_id) && file_id.len() > 2 => (name, id),
-            _ => return None,
-        };
-        let is_slug = !is_number(name) && !name.contains(|it: char| it.is_uppercase() || it == ' ');
-        (is_slug && is_number(id)).then(|| Self::new(Issuer::Canvas, name, id))
-    }
-}
-
-/// What a column says about a student. The ids come in the order of preference.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Heading {
-    StudentNumber,
-    Username,
-    Email,
-    /// A number of the system that wrote the sheet. In a form, it only counts the responses.
-    RecordId,
-    FullName,
-    FirstName,
-    LastName,
-}
-
-impl Heading {
-    fn of(title: &str) -> Option<Self> {
-        let letters: String =
-            composed(title).to_lowercase().chars().filter(|it| it.is_alphanumeric()).collect();
-        Some(match letters.trim_start_matches("whatis").trim_start_matches("your") {
-            "idnumber" | "studentid" | "studentnumber" | "sisuserid" | "orgdefinedid"
-            | "matrikelnummer" | "idnummer" => Self::StudentNumber,
-            "username" | "userid" | "login" | "sisloginid" | "benutzername" | "anmeldename" => {
-                Self::Username
-            }
-            "email" | "emailaddress" | "emailadresse" | "adressedecourriel" => Self::Email,
-            "id" | "identifier" | "identifiant" | "identificador" | "kennung" => Self::RecordId,
-            "name" | "fullname" | "student" | "studentname" | "vollständigername"
-            | "nomcomplet" | "nombrecompleto" => Self::FullName,
-            "firstname" | "givenname" | "vorname" | "prénom" | "nombre" => Self::FirstName,
-            "lastname" | "surname" | "familyname" | "nachname" | "nom" | "nomdefamille"
-            | "apellidos" => Self::LastName,
-            _ => return None,
-        })
-    }
 }
 
 /// A sheet's header, and the columns that name students.
 #[derive(Debug)]
 pub(super) struct Roster {
     /// The index of the header's row. Titles may stand above it.
-    pub header: usize,
+    pub header: Option<usize>,
+    pub has_known_title: bool,
     pub headings: Vec<Option<Heading>>,
+    is_quiz: bool,
 }
 
 impl Roster {
-    pub fn find(rows: &[Row]) -> Option<Self> {
-        let read = |(header, row): (usize, &Row)| Self {
-            header,
-            headings: row.cells.iter().map(|it| Heading::of(it)).collect(),
-        };
-        let known = |it: &Self| it.headings.iter().flatten().count();
-        rows.iter().enumerate().rev().map(read).filter(|it| known(it) > 0).max_by_key(known)
+    /// Looks for the header above the row with the index `end`.
+    pub fn find(rows: &[Row], end: usize) -> Self {
+        let top = &rows[..end.min(TOP_ROWS)];
+        let width = rows.iter().take(TOP_ROWS).map(Row::filled).max().unwrap_or_default();
+        let known =
+            |at: &usize| top[*at].cells.iter().filter_map(|it| Heading::of_title(it)).count();
+        let is_record = |row: &Row| row.cells.iter().any(|it| is_address(it) || is_number(it));
+        // One known word in a student's row, such as the role "Student", doesn't make a header.
+        let is_titled = |at: &usize| known(at) > usize::from(*at > 0 && is_record(&top[*at]));
+        let titled = (0..top.len()).rev().filter(is_titled).max_by_key(known);
+        let first_wide =
+            top.iter().position(|row| row.filled() > 1 && 3 * row.filled() >= 2 * width);
+        let header = titled.or(first_wide.filter(|at| !is_record(&top[*at])));
+        let titles = header.map_or(&[][..], |at| &rows[at].cells);
+        let mut headings = Vec::from_iter(titles.iter().map(|it| Heading::of_title(it)));
+        if header.is_none() {
+            headings.resize(rows.get(end).map_or(0, |row| row.cells.len()), None);
+        }
+        let is_quiz = titles.iter().any(|it| QUIZ_TITLES.contains(&it.as_str()));
+        let mut roster = Self { header, has_known_title: titled.is_some(), headings, is_quiz };
+        let body = &rows[roster.body()..];
+        heading::infer(&mut roster.headings, body);
+        roster
+    }
+
+    /// Returns the index of the first row below the header.
+    pub fn body(&self) -> usize {
+        self.header.map_or(0, |at| at + 1)
+    }
+
+    pub fn names_students(&self) -> bool {
+        self.headings.iter().any(Option::is_some)
+    }
+
+    /// Returns true for a repeated header, a row of totals or units, or a Markdown rule or fence.
+    pub fn is_decoration(&self, row: &Row, rows: &[Row]) -> bool {
+        let mut cells = row.cells.iter().filter(|it| it.contains(char::is_alphanumeric));
+        let Some(first) = cells.clone().next() else { return true };
+        let name = self.name(row);
+        let is_label = LABELS.contains(&&*words(first).join(" "))
+            && (name.is_empty() || name == *first)
+            && !row.cells.iter().any(|it| is_address(it));
+        is_label
+            || first.starts_with("```")
+            || self.header.is_some_and(|at| rows[at].cells == row.cells)
+            || cells.all(|it| it.starts_with(['(', '[']) && it.ends_with([')', ']']))
     }
 
     pub fn cells<'a>(&self, row: &'a Row, heading: Heading) -> impl Iterator<Item = &'a str> {
@@ -137,7 +99,8 @@ impl Roster {
     }
 
     pub fn name(&self, row: &Row) -> String {
-        let cell = |heading| self.cells(row, heading).next();
+        // A name may itself be the hyperlink, whose target the cell holds too.
+        let cell = |heading| self.cells(row, heading).next()?.split(" (http").next();
         match [Heading::FirstName, Heading::LastName, Heading::FullName].map(cell) {
             [Some(first), Some(last), _] => format!("{first} {last}"),
             // Beside a first name, "Name" can mean the last one.
@@ -146,36 +109,49 @@ impl Roster {
         }
     }
 
-    /// Returns the ids that a student would know.
-    pub fn ids<'a>(&self, row: &'a Row) -> impl Iterator<Item = &'a str> {
+    /// Returns the ids that a student would know, the best first.
+    pub fn ids<'a>(&self, row: &'a Row) -> Vec<&'a str> {
+        let mut ids = Vec::from_iter(self.cells(row, Heading::StudentNumber));
+        ids.extend(self.cells(row, Heading::Username));
         // Microsoft Forms writes "anonymous" for a missing address.
-        let addresses = self.cells(row, Heading::Email).filter(|it| it.contains('@'));
-        let ids = self.cells(row, Heading::StudentNumber).chain(self.cells(row, Heading::Username));
-        // Brightspace writes "#aquill".
-        ids.map(|id| whole(id.trim_start_matches('#'))).chain(addresses)
+        ids.extend(self.cells(row, Heading::Email).filter(|it| it.contains('@')));
+        ids.extend(self.cells(row, Heading::OtherId));
+        for heading in [Heading::FullName, Heading::RecordId] {
+            ids.extend(self.cells(row, heading).filter(|it| is_address(it)));
+        }
+        ids.retain(|id| id.contains(char::is_alphanumeric));
+        // Brightspace writes "#aquill", and spreadsheets put an apostrophe before digits that are text.
+        ids.into_iter().map(|id| whole(id.trim_start_matches(['#', '\'']))).collect()
+    }
+
+    /// Returns the student in a row of a form.
+    pub fn sender(&self, row: &Row) -> Sender {
+        let mut ids = self.ids(row);
+        let mut issuer = Issuer::Form;
+        match self.cells(row, Heading::RecordId).next().map(whole) {
+            Some(id) if self.is_quiz => {
+                ids.insert(0, id);
+                issuer = Issuer::Canvas;
+            }
+            // A count of responses stays below the row's line.
+            Some(id)
+                if heading::is_long_id(id) && !id.parse().is_ok_and(|it: usize| it < row.line) =>
+            {
+                ids.push(id)
+            }
+            _ => {}
+        }
+        Sender::new(issuer, &self.name(row), &ids)
     }
 
     /// Returns the id that this system's paths would have for the row.
     pub fn issued<'a>(&self, row: &'a Row, issuer: Issuer) -> Option<&'a str> {
         let record = self.cells(row, Heading::RecordId).next().map(whole);
         match issuer {
-            // "Participant 501", in any language.
-            Issuer::Moodle => {
-                let id = record.filter(|it| !is_number(it))?;
-                id.rsplit(|it: char| !it.is_ascii_digit()).next().filter(|it| is_number(it))
-            }
+            Issuer::Moodle => heading::participant(record?),
             Issuer::Canvas => record.filter(|it| is_number(it)),
             Issuer::Blackboard => self.cells(row, Heading::Username).next(),
-            Issuer::Other => None,
+            _ => None,
         }
     }
-}
-
-/// Returns the form in which "Quill, Ada" equals "ada quill".
-pub(super) fn name_words(name: &str) -> BTreeSet<String> {
-    let name = composed(name).to_lowercase();
-    name.split(|it: char| !it.is_alphanumeric())
-        .filter(|it| !it.is_empty())
-        .map(str::to_owned)
-        .collect()
 }

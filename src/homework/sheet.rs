@@ -1,5 +1,6 @@
 //! Reads CSV as spreadsheets and learning systems write it, and changes cells without touching another byte.
 
+use crate::limits::CELL_BYTES_MAX;
 use csv_core::{ReadFieldResult, ReaderBuilder};
 use std::ops::Range;
 
@@ -7,6 +8,8 @@ use std::ops::Range;
 const SEPARATORS: [u8; 4] = *b"|\t;,";
 /// How many rows decide the separator.
 const SAMPLE: usize = 40;
+/// About what a cell takes in memory besides its text.
+const CELL_OVERHEAD_BYTES: usize = 48;
 /// The letters of Windows-1252 from byte 128 to 159. Its other bytes are their own code points.
 const WINDOWS: [u16; 32] = [
     0x20ac, 0x81, 0x201a, 0x192, 0x201e, 0x2026, 0x2020, 0x2021, 0x2c6, 0x2030, 0x160, 0x2039,
@@ -75,6 +78,10 @@ impl Row {
         Self { line, cells, spans: Vec::new() }
     }
 
+    pub fn filled(&self) -> usize {
+        self.cells.iter().filter(|cell| !cell.is_empty()).count()
+    }
+
     pub fn cell(&self, column: usize) -> &str {
         self.cells.get(column).map_or("", String::as_str)
     }
@@ -85,21 +92,27 @@ pub(super) struct Sheet {
     text: String,
     encoding: Encoding,
     separator: u8,
+    /// Without the empty ones.
     pub rows: Vec<Row>,
 }
 
 impl Sheet {
-    pub fn read(bytes: &[u8]) -> Self {
+    /// Returns `None` if the cells would take too much memory.
+    pub fn read(bytes: &[u8]) -> Option<Self> {
         let (text, encoding) = Encoding::decode(bytes);
+        let has_text = |line: &&str| line.bytes().any(|it| !SEPARATORS.contains(&it) && it > b' ');
+        let sample: String =
+            text.split_inclusive(['\n', '\r']).filter(has_text).take(10 * SAMPLE).collect();
         // The right separator gives the most rows the same number of cells.
         let fit = |separator: &u8| {
-            let widths =
-                Vec::from_iter(rows(&text, *separator, SAMPLE).iter().map(|row| row.cells.len()));
+            let widths = Vec::from_iter(
+                rows(&sample, *separator, SAMPLE)?.iter().map(|row| row.cells.len()),
+            );
             let alike = |width: &usize| (widths.iter().filter(|it| *it == width).count(), *width);
             widths.iter().filter(|width| **width > 1).map(alike).max()
         };
         let separator = SEPARATORS.into_iter().max_by_key(fit).unwrap_or(b',');
-        Self { rows: rows(&text, separator, usize::MAX), text, encoding, separator }
+        Some(Self { rows: rows(&text, separator, usize::MAX)?, text, encoding, separator })
     }
 
     /// Returns the file with numbers in one column. `numbers` has their rows' indexes, in ascending order.
@@ -127,12 +140,17 @@ pub(super) fn whole(number: &str) -> &str {
     number.trim_end_matches('0').strip_suffix(['.', ',']).unwrap_or(number)
 }
 
-fn rows(text: &str, separator: u8, most: usize) -> Vec<Row> {
+pub(super) fn cell_bytes(text: &str) -> usize {
+    text.len() + CELL_OVERHEAD_BYTES
+}
+
+fn rows(text: &str, separator: u8, most: usize) -> Option<Vec<Row>> {
     let mut reader = ReaderBuilder::new().delimiter(separator).build();
     let (mut rows, mut row, mut cell) = (Vec::new(), Row::default(), vec![0; text.len() + 1]);
     let mut start = text.len() - text.trim_start_matches('\u{feff}').len();
     let (mut end, mut length, mut line, mut counted) = (start, 0, 1, 0);
     let line_end = if text.contains('\n') { '\n' } else { '\r' };
+    let mut room = CELL_BYTES_MAX;
     while rows.len() < most {
         let (result, read, written) =
             reader.read_field(&text.as_bytes()[end..], &mut cell[length..]);
@@ -153,11 +171,19 @@ fn rows(text: &str, separator: u8, most: usize) -> Vec<Row> {
             end - 1
         };
         row.spans.push(start..last);
-        row.cells.push(String::from_utf8_lossy(&cell[..length]).trim().to_owned());
+        let value = String::from_utf8_lossy(&cell[..length]).trim().to_owned();
+        room = room.checked_sub(cell_bytes(&value))?;
+        row.cells.push(value);
         (start, length) = (end, 0);
-        rows.extend(record_end.then(|| std::mem::take(&mut row)));
+        if record_end && row.filled() > 0 {
+            rows.push(std::mem::take(&mut row));
+        } else if record_end {
+            room += row.cells.len() * CELL_OVERHEAD_BYTES;
+            row.cells.clear();
+            row.spans.clear();
+        }
     }
-    rows
+    Some(rows)
 }
 
 #[cfg(test)]
@@ -173,7 +199,7 @@ mod tests {
             let bytes = Vec::from_iter(
                 (0..dice.below(30)).map(|_| BYTES[dice.below(BYTES.len() as u64) as usize]),
             );
-            let sheet = Sheet::read(&bytes);
+            let sheet = Sheet::read(&bytes).unwrap();
             assert_eq!(sheet.with_numbers(0, &[]), bytes);
             let cells = |bytes: &[u8]| -> Vec<Vec<Vec<u8>>> {
                 let mut builder = csv::ReaderBuilder::new();
@@ -184,7 +210,8 @@ mod tests {
                     .from_reader(bytes);
                 reader
                     .into_byte_records()
-                    .map(|row| row.unwrap().iter().map(Vec::from).collect())
+                    .map(|row| row.unwrap().iter().map(Vec::from).collect::<Vec<_>>())
+                    .filter(|row| !row.concat().trim_ascii().is_empty())
                     .collect()
             };
             let mut expected = cells(&bytes);

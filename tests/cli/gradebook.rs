@@ -134,3 +134,62 @@ fn a_wrong_sheet_or_column_is_refused() {
         );
     }
 }
+
+#[test]
+fn an_id_counts_only_where_the_names_agree() {
+    let moodle = "Tunniste,Nimi,Ryhmä,Mark\nOsallistuja7,Ann Lee,Red,§\nOsallistuja8,Bo Li,Blue,\n";
+    let canvas = "Student,ID,Mark\n\"Lee, Ann\",7,§\n\"Li, Bo\",8,\n";
+    let plain = "Name,SID,Email,Mark\nAnn Lee,1007,a@example.org,§\nBo Li,1008,b@example.org,\n";
+    let nobody = &plain.replace('§', "");
+    let form = |start: &str| format!("{start},{}", by("x"));
+    for (sheet, path, text) in [
+        (
+            &*format!("{moodle}Osallistuja9,Cy Ray,Red,§\n"),
+            "Red_8_assignsubmission_file/a",
+            by("x"),
+        ),
+        (moodle, "Green_8_assignsubmission_file/a", by("Ann Lee")),
+        (moodle, "Red-Ann Lee_7_assignsubmission_file/a", by("x")),
+        (moodle, "Osallistuja_7_assignsubmission_file/a", by("x")),
+        (canvas, "cs_8_2026_hw/leeann_7_7001_a.txt", by("x")),
+        (canvas, "cs_8_2026_hw.txt", by("Ann Lee")),
+        ("Username,Mark\nray,\nd_ray,§", "Lab_d_ray_attempt_2026-10-05-09-15-02_a", by("x")),
+        (canvas, "quiz.csv", form("id,sis_id,Answer\n7,")),
+        (plain, "form.csv", form("Matricola,Posta,Risposta\n9999,A@example.org")),
+        (plain, "a.eml", format!("From: a@example.org\n\n{}", by("x"))),
+        (plain, "8-1 - Ann Lee - Oct 5, 2026 915 AM - a.txt", by("x")),
+        (nobody, "friend.eml", format!("From: b@example.org\n\n{}", by("Ann Lee"))),
+        (nobody, "mistyped.csv", form("Name,SID,Link\nAnn Lee,1008")),
+        (nobody, "namesake.csv", form("Name,SID,Link\nAnn Lee,1009")),
+    ] {
+        fill("agreement", sheet, "Mark", |it| it.into(), &[(path, text)]);
+    }
+}
+
+#[test]
+fn a_maximum_is_found_in_any_language_and_only_students_count() {
+    for sheet in [
+        "Identificador,Nombre completo,Lab,Máxima\nParticipante7,Ann Lee,§,\"50,00\"",
+        "Estudiante,ID,Lab (9)\nPuntos posibles,,50\n\"Lee, Ann\",7,§",
+        "Name,SID,Lab,Lab - Max Points\nAnn Lee,7,§,50.0",
+        "Cognome,Nome,Posta,Lab\nData,,,5.10.2026\nPunti,,,50\nLee,Ann,a@example.org,§",
+        "Name,Lab Points Grade <Numeric MaxPoints:50 Weight:5>\nAnn Lee,§",
+        "```\nName,Lab [Puntos totales: 50 Puntuación] |4\n(text),(points)\nAnn Lee,§\nTotal,0\n```",
+    ] {
+        let said = fill("maximum", sheet, "Lab", |it| it.into(), &[("a", by("Ann Lee"))]);
+        assert!(said.contains("50") && said.lines().count() == 2, "{sheet}: {said}");
+    }
+}
+
+#[test]
+fn work_that_waits_for_a_mark_is_no_value_to_replace() {
+    for (old, warns) in [("Needs Grading", false), ("Exempt", true)] {
+        let paths = [
+            written("waits.txt", &by("Ann")),
+            written("waits.csv", &format!("Name,Lab\nAnn,{old}")),
+        ];
+        let [work, book] = paths.each_ref().map(|it| it.to_string_lossy());
+        let ended = quorumscope(&["marks", &work, "--gradebook", &book, "--column", "Lab"]);
+        assert_eq!((&*ended.output, ended.complaints.contains(old)), ("Name,Lab\nAnn,4", warns));
+    }
+}

@@ -1,5 +1,6 @@
 //! Tests the CLI binary on files, links and pipes.
 
+mod accounts;
 mod classes;
 mod compare;
 #[path = "../shared/effort.rs"]
@@ -8,16 +9,21 @@ mod export;
 mod files;
 mod gradebook;
 mod history;
+mod lectures;
 mod marks;
 mod mistakes;
+mod mixed_classes;
 mod output;
 mod scale;
 #[path = "../shared/scenarios.rs"]
 mod scenarios;
 #[path = "../shared/snapshot.rs"]
 mod snapshot;
+mod typed_text;
 mod usage;
 mod why;
+#[path = "../shared/zip.rs"]
+mod zip;
 
 use std::io::Write;
 use std::path::PathBuf;

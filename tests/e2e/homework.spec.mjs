@@ -61,6 +61,7 @@ test('a teacher sets homework, two students do it, and page and program write th
   await page.goto(link.replace(/#.*/, '#marks'));
   await page.getByTestId('marks-files').setInputFiles(files);
   await expect(page.getByTestId('marks-row')).toHaveCount(2);
+  await expect(page.getByTestId('marks-summary'), 'all, marked, skipped and unread').toHaveText(/^2\D+2\D+0\D+0\D+$/);
   const csv = readFileSync(await saved(page, 'marks-save', info.outputPath('marks.csv')));
   expect(csv.toString().split('\r\n')).toEqual([
     '\ufeffstudent,file,write-all,practice-quorum,total,out_of,note',

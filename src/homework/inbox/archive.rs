@@ -1,10 +1,15 @@
 //! Lists and unpacks the files in a zip, within limits.
 
-use super::is_picture;
+use super::markup::{Scanner, Visitor};
+use super::{Cause, is_picture};
 use crate::checked::saturate;
-use crate::limits::{ARCHIVE_BYTES_MAX, ARCHIVE_FILES_MAX, HAND_IN_BYTES_MAX};
-use crate::text::page::marks::notes;
+use crate::homework::sheet::cell_bytes;
+use crate::limits::{
+    ARCHIVE_BYTES_MAX, ARCHIVE_FILES_MAX, CELL_BYTES_MAX, DECODED_BYTES_MAX, MAIL_PARTS_MAX,
+};
 use miniz_oxide::inflate::decompress_to_vec_with_limit;
+use miniz_oxide::inflate::stream::{InflateState, inflate};
+use miniz_oxide::{DataFormat, MZFlush, MZStatus};
 use rawzip::extra_fields::ExtraFieldId;
 use rawzip::{CompressionMethod, ZipArchive, ZipFileHeaderRecord};
 use std::borrow::Cow;
@@ -15,12 +20,59 @@ const CP437: &str = "ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜ¢£�
 const SHARP_S: u8 = 225;
 /// Info-ZIP's Unicode name follows a version byte and a checksum.
 const UNICODE_NAME_AT: usize = 5;
+/// How much XML is unpacked at a time.
+const CHUNK_BYTES: usize = 32_768;
 
-/// What a zip, with the zips inside it, has used so far.
-#[derive(Clone, Copy, Default)]
+/// What a file, with everything inside it, has used so far. What is refused uses nothing.
+#[derive(Default)]
 pub(super) struct Budget {
     bytes: u64,
     files: usize,
+    decoded_bytes: u64,
+    cell_bytes: usize,
+    mail_parts: usize,
+}
+
+impl Budget {
+    /// Refuses a zip by the sizes that it states, before anything is unpacked.
+    pub fn unpack(&mut self, entries: &[Entry<'_>]) -> Result<(), Cause> {
+        let sizes = entries.iter().filter(|it| !is_picture(&it.name)).map(Entry::cost);
+        let bytes = sizes.fold(self.bytes, u64::saturating_add);
+        if bytes > ARCHIVE_BYTES_MAX || self.files + entries.len() > ARCHIVE_FILES_MAX {
+            return Err(Cause::ZipTooLarge);
+        }
+        self.bytes = bytes;
+        self.files += entries.len();
+        Ok(())
+    }
+
+    pub fn decode(&mut self, bytes: u64) -> Result<(), Cause> {
+        if bytes > DECODED_BYTES_MAX - self.decoded_bytes {
+            return Err(Cause::TooMuchToDecode);
+        }
+        self.decoded_bytes += bytes;
+        Ok(())
+    }
+
+    pub fn split_mail(&mut self, parts: usize) -> Result<(), Cause> {
+        if self.mail_parts + parts > MAIL_PARTS_MAX {
+            return Err(Cause::TooManyMailParts);
+        }
+        self.mail_parts += parts;
+        Ok(())
+    }
+
+    /// Fails if this many copies of a cell wouldn't fit.
+    pub fn check_copies(&self, text: &str, copies: usize) -> Result<(), Cause> {
+        let fits = cell_bytes(text).saturating_mul(copies) <= CELL_BYTES_MAX - self.cell_bytes;
+        if fits { Ok(()) } else { Err(Cause::TooManyCells) }
+    }
+
+    pub fn keep_cell(&mut self, text: &str) -> Result<(), Cause> {
+        self.check_copies(text, 1)?;
+        self.cell_bytes += cell_bytes(text);
+        Ok(())
+    }
 }
 
 pub(super) struct Entry<'a> {
@@ -30,47 +82,52 @@ pub(super) struct Entry<'a> {
     method: CompressionMethod,
     /// The unpacked size that the zip states.
     size: u64,
+    checksum: u32,
 }
 
 pub(super) fn is_zip(bytes: &[u8]) -> bool {
     bytes.starts_with(b"PK\x03\x04") || bytes.starts_with(b"PK\x05\x06")
 }
 
-/// Lists a zip's files. It refuses a zip by the sizes that it states, before anything is unpacked.
-pub(super) fn entries<'a>(zip: &'a [u8], budget: &mut Budget) -> Result<Vec<Entry<'a>>, String> {
-    let archive = ZipArchive::from_slice(zip).map_err(|_| notes::DAMAGED_ZIP)?;
-    let (mut entries, mut used) = (Vec::new(), *budget);
+pub(super) fn entries(zip: &[u8]) -> Result<Vec<Entry<'_>>, Cause> {
+    let archive = ZipArchive::from_slice(zip).map_err(|_| Cause::DamagedZip)?;
+    let mut entries = Vec::new();
     for record in archive.entries() {
-        let record = record.map_err(|_| notes::DAMAGED_ZIP)?;
+        let record = record.map_err(|_| Cause::DamagedZip)?;
         if record.is_dir() {
             continue;
         }
-        let (name, size) = (name(&record), record.uncompressed_size_hint());
-        if !is_picture(&name) {
-            used.bytes = used.bytes.saturating_add(size.max(record.compressed_size_hint()));
+        if entries.len() == ARCHIVE_FILES_MAX {
+            return Err(Cause::ZipTooLarge);
         }
-        used.files += 1;
-        if used.bytes > ARCHIVE_BYTES_MAX || used.files > ARCHIVE_FILES_MAX {
-            return Err(notes::archive_too_large());
-        }
-        let entry = archive.get_entry(record.wayfinder()).ok();
-        let range =
-            entry.filter(|_| !record.flags().is_encrypted()).map(|it| it.compressed_data_range());
-        let packed = range.and_then(|(from, to)| zip.get(saturate::<usize>(from)..saturate(to)));
-        entries.push(Entry { name, packed, method: record.compression_method(), size });
+        let packed = match archive.get_entry(record.wayfinder()) {
+            Ok(entry) if !record.flags().is_encrypted() => {
+                let (from, to) = entry.compressed_data_range();
+                zip.get(saturate::<usize>(from)..saturate(to))
+            }
+            _ => None,
+        };
+        entries.push(Entry {
+            name: name(&record),
+            packed,
+            method: record.compression_method(),
+            size: record.uncompressed_size_hint(),
+            checksum: record.crc32(),
+        });
     }
-    *budget = used;
-    if entries.is_empty() { Err(notes::EMPTY.to_owned()) } else { Ok(entries) }
+    Ok(entries)
 }
 
 impl Entry<'_> {
+    /// Returns how many bytes unpacking goes through.
+    pub fn cost(&self) -> u64 {
+        self.size.max(self.packed.unwrap_or_default().len() as u64)
+    }
+
     /// Unpacks the file, but never beyond its stated size. A picture stays packed, and counts as empty.
-    pub fn bytes(&self) -> Result<Cow<'_, [u8]>, String> {
+    pub fn bytes(&self) -> Result<Cow<'_, [u8]>, Cause> {
         if is_picture(&self.name) {
             return Ok(Cow::default());
-        }
-        if self.size > HAND_IN_BYTES_MAX && !self.name.to_ascii_lowercase().ends_with(".zip") {
-            return Err(notes::file_too_large());
         }
         let bytes = self.packed.and_then(|packed| match self.method {
             CompressionMethod::STORE => Some(Cow::Borrowed(packed)),
@@ -80,8 +137,31 @@ impl Entry<'_> {
             _ => None,
         });
         bytes
-            .filter(|it| it.len() as u64 == self.size)
-            .ok_or_else(|| notes::NOT_UNPACKED.to_owned())
+            .filter(|it| it.len() as u64 == self.size && rawzip::crc32(it) == self.checksum)
+            .ok_or(Cause::NotUnpacked)
+    }
+
+    /// Visits the XML in the file, without ever holding all of it.
+    pub fn scan(&self, visit: &mut Visitor<'_>) -> Result<(), Cause> {
+        let mut scanner = Scanner::default();
+        if let (CompressionMethod::DEFLATE, Some(mut packed)) = (self.method, self.packed) {
+            let mut state = InflateState::new_boxed(DataFormat::Raw);
+            let mut chunk = vec![0; CHUNK_BYTES];
+            let mut left = self.size;
+            loop {
+                let step = inflate(&mut state, packed, &mut chunk, MZFlush::None);
+                let status = step.status.map_err(|_| Cause::DamagedDocument)?;
+                packed = &packed[step.bytes_consumed..];
+                left = left.checked_sub(step.bytes_written as u64).ok_or(Cause::DamagedDocument)?;
+                scanner.feed(&chunk[..step.bytes_written], visit)?;
+                if status == MZStatus::StreamEnd || step.bytes_consumed + step.bytes_written == 0 {
+                    break;
+                }
+            }
+        } else {
+            scanner.feed(&self.bytes()?, visit)?;
+        }
+        if scanner.finish(visit)? { Ok(()) } else { Err(Cause::DamagedDocument) }
     }
 }
 

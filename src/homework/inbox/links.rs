@@ -1,10 +1,19 @@
 //! Finds links in text that mail programs, editors and learning systems have changed.
 
-use crate::limits::{ARCHIVE_BYTES_MAX, DAMAGED_LINKS_MAX, LINK_PACKED_MAX, LINKS_PER_FILE_MAX};
-use crate::link;
+use super::{Cause, Content};
+use crate::checked::saturate;
+use crate::homework::receipt::Receipt;
+use crate::homework::work::HandIn;
+use crate::limits::{ARCHIVE_BYTES_MAX, LINK_PACKED_MAX, LINKS_PER_FILE_MAX, SCENARIO_BYTES_MAX};
+use base64::prelude::{BASE64_URL_SAFE_NO_PAD, Engine};
+use miniz_oxide::inflate::decompress_to_vec_with_limit;
 
-/// An equals sign: plain, in quoted-printable mail, in a redirecting link and in HTML.
-const EQUALS: [&str; 7] = ["=", "=3d", "%3d", "%253d", "&#61;", "&#x3d;", "&equals;"];
+const HAND_IN: &str = "handin";
+const WORK: [&str; 2] = [HAND_IN, "receipt"];
+/// An equals sign: plain, in quoted-printable mail and after its soft break, in a redirecting link and in HTML.
+const EQUALS: [&str; 8] = ["=", "=3d", "==3d", "%3d", "%253d", "&#61;", "&#x3d;", "&equals;"];
+/// Line breaks, with mail's soft breaks and quoting. Any of them can split a link's name.
+const BREAKS: [&[u8]; 5] = [b"=\r", b"=\n", b"\n> ", b"\r", b"\n"];
 /// What may stand in the middle of a code, with the letter that it means.
 const ESCAPES: [(&str, &str); 13] = [
     ("%2D", "-"),
@@ -22,62 +31,155 @@ const ESCAPES: [(&str, &str); 13] = [
     ("&shy;", ""),
 ];
 
-/// Returns the different texts that the links called `name` hold. `None` stands for damaged links.
-pub(in crate::homework) fn unpacked(text: &str, name: &str) -> Vec<Option<String>> {
-    LinkReader::default().unpack(text, name)
+/// A link to work, whole or not.
+pub(super) struct Link {
+    /// The offset of its name in the text.
+    pub at: usize,
+    pub content: Content,
 }
 
-/// Counts the bytes that links have unpacked to.
-#[derive(Default)]
-pub(super) struct LinkReader(u64);
+/// A link's name in a text, with an equals sign after it.
+struct Mention<'a> {
+    at: usize,
+    name: &'a str,
+    /// From the sign up to the next mention.
+    rest: &'a str,
+}
 
-impl LinkReader {
-    /// A file is read twice, row by row and as a whole.
-    pub fn is_spent(&self) -> bool {
-        self.0 > 2 * ARCHIVE_BYTES_MAX
+impl Mention<'_> {
+    /// Returns the code as far as nothing interrupts it.
+    fn start(&self) -> &str {
+        let sign = EQUALS.iter().filter_map(|sign| length_of(sign, self.rest.as_bytes())).max();
+        let code = &self.rest[sign.unwrap_or_default()..];
+        code.split(|it: char| !it.is_ascii_alphanumeric() && !"-_".contains(it))
+            .next()
+            .unwrap_or(code)
     }
 
-    /// Works like [`unpacked`], until the limit is spent.
-    pub fn unpack(&mut self, text: &str, name: &str) -> Vec<Option<String>> {
-        let (mut found, joined) = (Vec::new(), without_breaks(text));
-        self.search(text, name, &mut found);
-        if joined.len() < text.len() {
-            self.search(&joined, name, &mut found);
+    /// Returns true if the two are one hyperlink's target and its visible text, which is often shortened. Classmates'
+    /// codes can begin alike, so only a bracket may stand between them.
+    fn is_paired_with(&self, next: &Self) -> bool {
+        let gap = self.rest;
+        let is_bracketed = gap.matches(['(', ')', '<', '>', '"']).count() == 1;
+        // Mail programs may wrap the line before a target's opening bracket.
+        let is_one_line = !gap.contains(['\r', '\n']) || gap.contains('<');
+        is_bracketed
+            && is_one_line
+            && gap.split_whitespace().count() <= 2
+            && (self.start().starts_with(next.start()) || next.start().starts_with(self.start()))
+    }
+}
+
+/// Returns how many bytes `word` takes at the start of `text`, in any case and across breaks.
+fn length_of(word: &str, text: &[u8]) -> Option<usize> {
+    let mut at = 0;
+    for letter in word.bytes() {
+        while text.get(at)?.to_ascii_lowercase() != letter {
+            at += BREAKS.iter().find(|it| text[at..].starts_with(it))?.len();
         }
-        found
+        at += 1;
     }
+    Some(at)
+}
 
-    fn search(&mut self, text: &str, name: &str, found: &mut Vec<Option<String>>) {
-        let lower = text.to_ascii_lowercase();
-        let signs = |at: usize| {
-            Vec::from_iter(EQUALS.into_iter().filter(|sign| lower[at..].starts_with(sign)))
-        };
-        let starts = lower.match_indices(name).map(|(at, _)| at + name.len());
-        let mut starts =
-            starts.filter(|at| !signs(*at).is_empty()).take(LINKS_PER_FILE_MAX).peekable();
-        let mut damaged = 0;
-        while let Some(at) =
-            starts.next().filter(|_| damaged < DAMAGED_LINKS_MAX && !self.is_spent())
-        {
-            let end = starts.peek().copied().unwrap_or(text.len());
-            let unpack = |sign: &str| link::unpack(&code(text.get(at + sign.len()..end)?)).ok();
-            let text = signs(at).into_iter().filter_map(unpack).find(|it| it.starts_with('{'));
-            damaged += usize::from(text.is_none());
-            self.0 += text.as_ref().map_or(0, |it| it.len() as u64);
-            if !found.contains(&text) {
-                found.push(text);
+/// Finds the first mention from the offset `from` on. Its rest runs to the end of the text.
+fn next_mention<'a>(text: &'a str, names: &[&'a str], from: usize) -> Option<Mention<'a>> {
+    let bytes = text.as_bytes();
+    for (at, byte) in bytes.iter().enumerate().skip(from) {
+        for name in names {
+            if name.as_bytes()[0] == byte.to_ascii_lowercase()
+                && let Some(length) = length_of(name, &bytes[at..])
+                && EQUALS.iter().any(|sign| length_of(sign, &bytes[at + length..]).is_some())
+            {
+                return Some(Mention { at, name, rest: &text[at + length..] });
             }
         }
     }
+    None
 }
 
-/// Removes tags, line breaks and the soft breaks of quoted-printable mail. Any of them can split a link's name.
-fn without_breaks(text: &str) -> String {
-    let mut parts = text.split('<');
-    let first = parts.next();
-    let plain: String =
-        first.into_iter().chain(parts.map(|it| it.split_once('>').map_or(it, |it| it.1))).collect();
-    plain.replace('\r', "").replace("=\n", "").replace("\n> ", "").replace('\n', "")
+fn mentions<'a>(text: &'a str, names: &'a [&'a str]) -> impl Iterator<Item = Mention<'a>> {
+    let mut next = next_mention(text, names, 0);
+    std::iter::from_fn(move || {
+        let mention = next.take()?;
+        let start = text.len() - mention.rest.len();
+        next = next_mention(text, names, start);
+        let end = next.as_ref().map_or(text.len(), |it| it.at);
+        Some(Mention { rest: &text[start..end], ..mention })
+    })
+}
+
+/// Returns true if the text has a link to work, even a damaged one.
+pub(super) fn has_link(text: &str) -> bool {
+    next_mention(text, &WORK, 0).is_some()
+}
+
+/// Returns the texts that the links called `name` hold. `None` stands for a damaged link.
+pub(in crate::homework) fn unpacked(text: &str, name: &str) -> Vec<Option<String>> {
+    let mut reader = LinkReader::default();
+    mentions(text, &[name]).map(|it| reader.unpack(&it).ok()).collect()
+}
+
+/// Counts links, and the bytes that they have unpacked to.
+#[derive(Default)]
+pub(super) struct LinkReader {
+    links: usize,
+    bytes: u64,
+}
+
+impl LinkReader {
+    /// Returns every link to work. Past the limit, the last one stands for the rest.
+    pub fn read(&mut self, text: &str) -> Vec<Link> {
+        let mut links: Vec<Link> = Vec::new();
+        let mut unpaired: Option<Mention<'_>> = None;
+        for mention in mentions(text, &WORK) {
+            let content = self.content(&mention).unwrap_or_else(Content::Unread);
+            let link = Link { at: mention.at, content };
+            if link.content == Content::Unread(Cause::TooManyLinks) {
+                links.push(link);
+                break;
+            }
+            let is_pair = unpaired.take().is_some_and(|it| it.is_paired_with(&mention));
+            match links.last_mut() {
+                Some(last) if is_pair && !last.content.is_work() => last.content = link.content,
+                Some(last)
+                    if is_pair && (!link.content.is_work() || link.content == last.content) => {}
+                _ => {
+                    links.push(link);
+                    unpaired = Some(mention);
+                }
+            }
+        }
+        links
+    }
+
+    fn content(&mut self, mention: &Mention<'_>) -> Result<Content, Cause> {
+        let json = self.unpack(mention)?;
+        let content = if mention.name == HAND_IN {
+            HandIn::parse(&json).map(|it| Content::HandIns(vec![it]))
+        } else {
+            Receipt::parse(&json).map(|it| Content::Receipts(vec![it]))
+        };
+        content.ok_or(Cause::DamagedLink)
+    }
+
+    fn unpack(&mut self, mention: &Mention<'_>) -> Result<String, Cause> {
+        self.links += 1;
+        if self.links > LINKS_PER_FILE_MAX || self.bytes > ARCHIVE_BYTES_MAX {
+            return Err(Cause::TooManyLinks);
+        }
+        let signs = EQUALS.iter().filter_map(|sign| length_of(sign, mention.rest.as_bytes()));
+        let mut texts = signs.filter_map(|length| self.inflate(&code(&mention.rest[length..])));
+        texts.find(|it| it.starts_with('{')).ok_or(Cause::DamagedLink)
+    }
+
+    /// Works like `link::unpack`, but also counts what a damaged code inflates to before it fails.
+    fn inflate(&mut self, code: &str) -> Option<String> {
+        let packed = BASE64_URL_SAFE_NO_PAD.decode(code).ok()?;
+        let inflated = decompress_to_vec_with_limit(&packed, saturate(SCENARIO_BYTES_MAX));
+        self.bytes += inflated.as_ref().unwrap_or_else(|error| &error.output).len() as u64;
+        String::from_utf8(inflated.ok()?).ok()
+    }
 }
 
 /// Returns the code at the start of `text`, across line breaks, quoting and tags. It may run on into the words

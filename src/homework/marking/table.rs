@@ -44,6 +44,10 @@ impl MarkedRow {
         self.parts.get(part)?.as_ref().map(MarkedPart::marks)
     }
 
+    pub(crate) fn has_more_attempts(&self) -> bool {
+        self.notes.iter().any(|note| note == words::notes::SEVERAL)
+    }
+
     pub(crate) fn note(&self) -> String {
         let notes =
             self.notes.iter().enumerate().filter(|(at, it)| !self.notes[..*at].contains(it));
@@ -52,6 +56,13 @@ impl MarkedRow {
 }
 
 impl Marking {
+    /// Counts everything that went in.
+    pub(crate) fn summary(&self) -> String {
+        let marked = self.rows.iter().filter(|row| row.total().is_some()).count();
+        let noted = self.rows.iter().filter(|row| !row.notes.is_empty()).count();
+        words::summary(marked, self.pile.skipped.len(), self.rows.len() - marked, noted)
+    }
+
     /// Returns the names of the parts. No two columns share one.
     pub(crate) fn columns(&self) -> Vec<String> {
         let lessons =
@@ -73,8 +84,7 @@ impl Marking {
     }
 
     fn sender_columns(&self) -> &'static [&'static str] {
-        let is_named = |row: &MarkedRow| !row.sender.id.is_empty() || !row.sender.name.is_empty();
-        if self.rows.iter().any(is_named) { &SENDER } else { &[] }
+        if self.rows.iter().any(|row| row.sender.is_known()) { &SENDER } else { &[] }
     }
 
     /// Returns the table as CSV (RFC 4180). A cell is empty where nothing was marked.
@@ -91,7 +101,7 @@ impl Marking {
             line.extend(numbers.map(|it| it.map(|it| it.to_string()).unwrap_or_default()));
             line.push(text(&row.note()));
             line.extend(
-                [text(&row.sender.id), text(&row.sender.name)].into_iter().take(sender.len()),
+                [text(row.sender.id()), text(&row.sender.name)].into_iter().take(sender.len()),
             );
             lines.push(line);
         }

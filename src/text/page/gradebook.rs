@@ -17,6 +17,10 @@ pub(crate) const NO_NAMES: &str =
     "No column of this sheet names the students. Call one Name, Student ID, Username or Email.";
 pub(crate) const NO_FREE_COLUMN: &str =
     "This sheet has no column for marks. Add one with a title, such as Week 3.";
+pub(crate) const TOO_MANY_CELLS: &str =
+    "This sheet has too many cells. Export fewer columns, to stay well under a million cells.";
+pub(crate) const CONFLICT: &str =
+    "Its ids and names don't point to the same student. Enter this mark yourself.";
 pub(crate) const NOBODY: &str = "Nobody in the gradebook matches.";
 pub(crate) const NAMESAKES: &str = "Several students in the gradebook match.";
 pub(crate) const SEVERAL: &str =
@@ -44,6 +48,13 @@ pub(crate) fn other_maximum(theirs: &str, ours: usize) -> String {
 pub(crate) fn replaced(cells: &[(String, &str)]) -> String {
     let each = Vec::from_iter(cells.iter().map(|(student, old)| format!("{student} had {old}")));
     format!("This replaces another value in {}: {}.", counted(cells.len(), "cell"), each.join("; "))
+}
+
+/// Takes each student with the hand-in's path.
+pub(crate) fn only_by_name(students: &[(String, &str)]) -> String {
+    let each =
+        Vec::from_iter(students.iter().map(|(student, file)| format!("{student} for {file}")));
+    format!("These match by name, but not by id or address. Check them: {}.", each.join("; "))
 }
 
 pub(crate) fn file_name(original: &str) -> String {

@@ -38,11 +38,22 @@ pub(crate) fn progress(done: usize, of: usize) -> String {
     format!("Marked {done} of {}…", counted(of, "row"))
 }
 
-pub(crate) fn summary(files: usize, noted: usize) -> String {
+pub(crate) fn summary(marked: usize, skipped: usize, unread: usize, noted: usize) -> String {
+    let items = counted(marked + skipped + unread, "item");
+    let skipped = counted(skipped, "side file");
+    let counts = format!("{items}: {marked} marked, {skipped} skipped, {unread} unread.");
     match noted {
-        0 => counted(files, "row"),
-        _ => format!("{}, {noted} with a note", counted(files, "row")),
+        0 => counts,
+        _ => format!("{counts} {} with a note.", counted(noted, "row")),
     }
+}
+
+pub(crate) fn message(number: usize) -> String {
+    format!("message {number}")
+}
+
+pub(crate) fn sheet(number: usize) -> String {
+    format!("sheet {number}")
 }
 
 pub(crate) fn score(marks: usize, out_of: usize) -> String {
@@ -76,24 +87,29 @@ pub(crate) const fn puzzle(is_solved: bool) -> &'static str {
 /// The last column. Notes are ASCII, so that only names can make the CSV need a byte order mark.
 pub(crate) mod notes {
     use super::counted;
-    use crate::limits::{ARCHIVE_BYTES_MAX, ARCHIVE_FILES_MAX, HAND_IN_BYTES_MAX};
+    use crate::limits::{
+        ARCHIVE_BYTES_MAX, ARCHIVE_DEPTH_MAX, ARCHIVE_FILES_MAX, CELL_BYTES_MAX, DECODED_BYTES_MAX,
+        HAND_IN_BYTES_MAX, LINKS_PER_FILE_MAX, MAIL_DEPTH_MAX, MAIL_PARTS_MAX, PACKED_BYTES_MAX,
+    };
 
     pub(crate) const NO_LINK: &str = "Unreadable: no hand-in or receipt link in this file.";
     pub(crate) const EMPTY: &str = "Unreadable: the file is empty.";
-    pub(crate) const DAMAGED: &str =
-        "Unreadable: the link is cut off, damaged or from a newer version. Ask for it again.";
+    pub(crate) const DAMAGED: &str = "Unreadable: the link is cut off, damaged or from a newer version. Ask for the file under Hand in.";
     pub(crate) const ASSIGNMENT_LINK: &str = "Unreadable: this is the assignment's link, without answers. Ask for the file under Hand in.";
     pub(crate) const LESSON_LINK: &str = "Unreadable: this is a lesson's link, without answers. Ask for the link to the results, at the lesson's end.";
     pub(crate) const RUN_LINK: &str =
         "Not marked: this links to a run in the workbench. Open it to see the student's work.";
-    pub(crate) const PICTURE: &str = "Skipped: pictures aren't read.";
+    pub(crate) const PICTURE: &str =
+        "Not marked: pictures aren't read. Ask for the file under Hand in.";
     pub(crate) const NOT_READ: &str = "Unreadable: couldn't open the file.";
     pub(crate) const DAMAGED_ZIP: &str = "Unreadable: the zip is damaged. Download it again.";
     pub(crate) const NOT_UNPACKED: &str =
         "Unreadable: damaged, locked or packed in an unusual way. Unpack the zip yourself.";
-    pub(crate) const TOO_DEEP: &str =
-        "Unreadable: too many zips inside each other. Unpack this one yourself.";
-    pub(crate) const SYSTEM_FILE: &str = "Not a hand-in: the operating system added this file.";
+    pub(crate) const DAMAGED_MAIL: &str =
+        "Unreadable: part of this email is cut off or damaged. Save it again.";
+    pub(crate) const DAMAGED_DOCUMENT: &str =
+        "Unreadable: part of this document is cut off or damaged. Save it again.";
+    pub(crate) const OTHER_FORMAT: &str = "Unreadable: PDFs and old or locked Office files aren't read. Ask for the file under Hand in.";
     pub(crate) const SEVERAL: &str = "The file has several attempts. Only the first is marked.";
     pub(crate) const NEEDS_COPY: &str = "A lesson that isn't built in is marked only against your copy. Give the assignment's link.";
     pub(crate) const OTHER_COPY: &str = "Not marked: the receipt's lesson differs from your copy.";
@@ -103,6 +119,52 @@ pub(crate) mod notes {
         let megabytes = ARCHIVE_BYTES_MAX / 1_000_000;
         format!(
             "Refused: too large. The limit for a zip is {megabytes} MB unpacked and {ARCHIVE_FILES_MAX} files. Unpack it, and give its folder."
+        )
+    }
+
+    pub(crate) fn too_large_to_open() -> String {
+        let megabytes = PACKED_BYTES_MAX / 1_000_000;
+        format!(
+            "Refused: too large. The limit for a zip or a mailbox is {megabytes} MB. Unpack or split it."
+        )
+    }
+
+    pub(crate) fn too_much_to_decode() -> String {
+        let megabytes = DECODED_BYTES_MAX / 1_000_000;
+        format!(
+            "Refused: too large. The limit for one file's documents and emails is {megabytes} MB unpacked. Split it."
+        )
+    }
+
+    pub(crate) fn too_many_cells() -> String {
+        let megabytes = CELL_BYTES_MAX / 1_000_000;
+        format!(
+            "Refused: too many cells. The limit for one file's sheets is {megabytes} MB in memory. Split it."
+        )
+    }
+
+    pub(crate) fn too_many_links() -> String {
+        let megabytes = ARCHIVE_BYTES_MAX / 1_000_000;
+        format!(
+            "Not read from here on: the limit for one file is {LINKS_PER_FILE_MAX} links, with {megabytes} MB unpacked. Split it."
+        )
+    }
+
+    pub(crate) fn too_many_mail_parts() -> String {
+        format!(
+            "Refused: the limit for one file is {MAIL_PARTS_MAX} emails and parts of them. Split it."
+        )
+    }
+
+    pub(crate) fn zip_too_deep() -> String {
+        format!(
+            "Unreadable: too many zips inside each other. The limit is {ARCHIVE_DEPTH_MAX}. Unpack this one yourself."
+        )
+    }
+
+    pub(crate) fn mail_too_deep() -> String {
+        format!(
+            "Unreadable: this email is nested too deeply. The limit is {MAIL_DEPTH_MAX} levels. Save its attachment yourself."
         )
     }
 
@@ -154,7 +216,7 @@ pub(crate) mod notes {
 pub(crate) mod program {
     pub(crate) const ABOUT: &str =
         "Mark homework hand-ins and lesson receipts, and print the marks as CSV";
-    pub(crate) const AFTER_HELP: &str = "Every file gets a row, and so does each student in a sheet. Names aren't verified, and the page can show any answer.\n\
+    pub(crate) const AFTER_HELP: &str = "Each hand-in gets a row, and so does anything unread. Names aren't verified, and the page can show any answer.\n\
         A zip may hold 10000 files and 100 MB unpacked besides pictures, and a hand-in 10 MB.";
     pub(crate) const PATHS: &str = "Files, folders or zips";
     pub(crate) const ASSIGNMENT: &str = "What was set: the assignment's link, or one lesson's link or file [default: what most hand-ins name]";

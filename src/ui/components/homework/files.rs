@@ -120,20 +120,27 @@ fn dropped(event: &Event) -> Vec<JsValue> {
 async fn read(mut sources: Vec<JsValue>) -> Vec<Submission> {
     let mut found = Vec::new();
     while let Some(source) = sources.pop() {
-        if get(&source, "isDirectory").is_truthy() {
-            // A reader returns a folder's entries in batches.
-            let reader = call(&source, "createReader", &Array::new());
-            while let Some(batch) =
-                reply(&reader, "readEntries").await.filter(|it| get(it, "length").is_truthy())
-            {
-                sources.extend(list(&batch));
-            }
-            continue;
-        }
         let paths =
             ["fullPath", "webkitRelativePath", "name"].map(|name| get(&source, name).as_string());
         let path = paths.into_iter().flatten().find(|path| !path.is_empty()).unwrap_or_default();
         let path = path.trim_start_matches('/');
+        if get(&source, "isDirectory").is_truthy() {
+            // A reader returns a folder's entries in batches.
+            let reader = call(&source, "createReader", &Array::new());
+            loop {
+                match reply(&reader, "readEntries").await {
+                    Some(batch) if get(&batch, "length").is_truthy() => {
+                        sources.extend(list(&batch))
+                    }
+                    Some(_) => break,
+                    None => {
+                        found.push(Submission::failed(path));
+                        break;
+                    }
+                }
+            }
+            continue;
+        }
         let file =
             if source.has_type::<File>() { Some(source) } else { reply(&source, "file").await };
         let file = file.map(JsCast::unchecked_into::<File>);

@@ -45,7 +45,7 @@ pub(super) fn marks(marking: &Marking, grading: Option<&Grading>, link: &AppLink
             </div>
             if !marking.is_done() {
                 <Working text={words::progress(marking.rows.len(), marking.files())} done={marking.rows.len()} of={marking.files()} />
-            } else if marking.files() > 0 {
+            } else if !marking.is_empty() {
                 { results(marking, grading, link) }
             }
         </>
@@ -54,7 +54,6 @@ pub(super) fn marks(marking: &Marking, grading: Option<&Grading>, link: &AppLink
 
 fn results(marking: &Marking, grading: Option<&Grading>, link: &AppLink) -> Html {
     let columns = marking.columns();
-    let noted = marking.rows.iter().filter(|row| !row.notes.is_empty()).count();
     let name = homework::file_name(&marking.assignment.title, words::FILE_NAME, "csv");
     let (csv, sender) = (marking.csv(), link.clone());
     let missed = marking.most_missed();
@@ -93,7 +92,7 @@ fn results(marking: &Marking, grading: Option<&Grading>, link: &AppLink) -> Html
     html! {
         <>
             <div class="homework-bar">
-                <b role="status" data-testid="marks-summary">{ words::summary(marking.files(), noted) }</b>
+                <b role="status" data-testid="marks-summary">{ marking.summary() }</b>
                 <button class="button" onclick={link.sends(HomeworkMsg::ClearFiles)}>{ words::CLEAR }</button>
                 <button class="button is-primary" data-testid="marks-save" onclick={move |_| save(&name, &csv, &sender)}>{ words::SAVE }</button>
             </div>

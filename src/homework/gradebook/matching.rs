@@ -1,0 +1,266 @@
+//! Finds a hand-in's student in a gradebook. Where the clues disagree, it picks nobody.
+
+use super::Gradebook;
+use crate::homework::marking::MarkedRow;
+use crate::homework::roster::{Heading, Issuer, Sender};
+use crate::homework::roster::{is_address, is_number, name_key, names_agree, words};
+use crate::homework::sheet::{Row, whole};
+use crate::sim::names::unaccented;
+use crate::sort::{Gather, Sorted};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// Rows are indexes into the sheet.
+pub(super) enum Match {
+    Student(usize),
+    /// The name matches, but the id or address doesn't.
+    OnlyName(usize),
+    Group(Vec<usize>),
+    Nobody,
+    Namesakes,
+    Conflict,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Clue {
+    Issued(Issuer),
+    Id,
+    Name,
+    UnaccentedName,
+    Group,
+}
+
+impl Clue {
+    /// Returns the form in which two texts are compared.
+    fn key(self, text: &str) -> String {
+        match self {
+            Self::Issued(_) | Self::Id => {
+                text.trim_start_matches('#').to_lowercase().replace(char::is_whitespace, "")
+            }
+            Self::Name => name_key(text),
+            Self::UnaccentedName => name_key(&unaccented(text)),
+            // Moodle removes some punctuation from its paths.
+            Self::Group => words(text).concat(),
+        }
+    }
+}
+
+pub(super) struct Index<'a> {
+    book: &'a Gradebook,
+    /// Each list ascends.
+    rows: BTreeMap<(Clue, String), Vec<usize>>,
+    /// The systems whose ids the sheet has.
+    issuers: Vec<Issuer>,
+    group_column: Option<usize>,
+}
+
+impl<'a> Index<'a> {
+    pub fn new(book: &'a Gradebook, column: usize, handed_in: &[MarkedRow]) -> Self {
+        let group_column = group_column(book, column, handed_in);
+        let mut index = Self { book, rows: BTreeMap::new(), issuers: Vec::new(), group_column };
+        let roster = &book.roster;
+        let has_numbers = roster.headings.contains(&Some(Heading::StudentNumber));
+        for &at in &book.students {
+            let row = &book.sheet.rows[at];
+            for issuer in [Issuer::Moodle, Issuer::Canvas, Issuer::Blackboard] {
+                let Some(id) = roster.issued(row, issuer) else { continue };
+                index.add(Clue::Issued(issuer), id, at);
+                if !index.issuers.contains(&issuer) {
+                    index.issuers.push(issuer);
+                }
+            }
+            let mut ids = roster.ids(row);
+            if !has_numbers {
+                ids.extend(roster.cells(row, Heading::RecordId).map(whole));
+            }
+            ids.into_iter().for_each(|id| index.add(Clue::Id, id, at));
+            let name = roster.name(row);
+            index.add(Clue::Name, &name, at);
+            index.add(Clue::UnaccentedName, &name, at);
+            index.add(Clue::Group, index.group(at), at);
+        }
+        index
+    }
+
+    fn add(&mut self, clue: Clue, text: &str, at: usize) {
+        let key = clue.key(text);
+        if !key.is_empty() {
+            let rows = self.rows.entry((clue, key)).or_default();
+            if rows.last() != Some(&at) {
+                rows.push(at);
+            }
+        }
+    }
+
+    fn get(&self, clue: Clue, text: &str) -> &[usize] {
+        self.rows.get(&(clue, clue.key(text))).map_or(&[], Vec::as_slice)
+    }
+
+    fn row(&self, at: usize) -> &'a Row {
+        &self.book.sheet.rows[at]
+    }
+
+    fn name(&self, at: usize) -> String {
+        self.book.roster.name(self.row(at))
+    }
+
+    fn group(&self, at: usize) -> &'a str {
+        self.group_column.map_or("", |column| self.row(at).cell(column))
+    }
+
+    /// Looks up what someone gave as their name, which may be an id.
+    fn called(&self, name: &str) -> &[usize] {
+        let clues = [Clue::Id, Clue::Name, Clue::UnaccentedName].into_iter();
+        clues.map(|clue| self.get(clue, name)).find(|rows| !rows.is_empty()).unwrap_or_default()
+    }
+
+    /// Returns the rows with the id in a learning system's path.
+    fn issued(&self, sender: &Sender, path: &str) -> &[usize] {
+        let clue = Clue::Issued(sender.issuer);
+        if sender.issuer != Issuer::Blackboard || !sender.name.is_empty() {
+            return self.get(clue, sender.id());
+        }
+        // Without Blackboard's record, only the sheet can tell that `Lab_d_ray` ends in "d_ray", not in "ray".
+        let (start, _) = path.split_once("_attempt_").unwrap_or_default();
+        let mut endings = start.match_indices('_').map(|(at, _)| self.get(clue, &start[at + 1..]));
+        endings.find(|rows| !rows.is_empty()).unwrap_or_default()
+    }
+
+    pub fn find(&self, MarkedRow { sender, student, file, .. }: &MarkedRow) -> Match {
+        let issued = self.issued(sender, file);
+        if let [only] = *issued
+            && names_agree(&sender.name, &self.name(only))
+        {
+            return Match::Student(only);
+        }
+        if sender.issuer == Issuer::Moodle && !self.get(Clue::Group, &sender.name).is_empty() {
+            return self.members(&sender.name);
+        }
+        match *issued {
+            // Where the sheet has this system's ids, a namesake with another id is somebody else.
+            [] if self.issuers.contains(&sender.issuer) && sender.ids.len() == 1 => Match::Nobody,
+            [] => self.by_ids(sender, student),
+            [only] if self.lacks_name(sender, only) => Match::Student(only),
+            // The path and the sheet give this id different names, so it doesn't count.
+            [_] => match self.by_ids(sender, student) {
+                Match::Student(at) | Match::OnlyName(at) => Match::OnlyName(at),
+                _ => Match::Conflict,
+            },
+            _ => Match::Namesakes,
+        }
+    }
+
+    /// Returns true if the path or the sheet has too little of a name to contradict the other.
+    fn lacks_name(&self, sender: &Sender, at: usize) -> bool {
+        let in_path = words(&sender.name).concat();
+        // In Moodle's anonymous marking, everyone is called "Participant".
+        let mut records = self.book.roster.cells(self.row(at), Heading::RecordId);
+        let is_anonymous =
+            in_path.is_empty() || records.any(|it| words(it).concat().starts_with(&in_path));
+        match &words(&self.name(at))[..] {
+            [] => true,
+            [only] => is_anonymous || words(&sender.name).contains(only),
+            _ => is_anonymous,
+        }
+    }
+
+    fn members(&self, group: &str) -> Match {
+        let mut members = self.get(Clue::Group, group).to_vec();
+        // "Team 1.1" and "Team 11" share a key.
+        if members.windows(2).any(|pair| self.group(pair[0]) != self.group(pair[1])) {
+            members.retain(|at| self.group(*at) == group);
+        }
+        if members.is_empty() { Match::Namesakes } else { Match::Group(members) }
+    }
+
+    fn by_ids(&self, sender: &Sender, student: &str) -> Match {
+        let ids = match sender.issuer {
+            Issuer::Blackboard if !self.issuers.contains(&Issuer::Blackboard) => &sender.ids[..],
+            issuer if issuer.is_learning_system() => sender.ids.get(1..).unwrap_or_default(),
+            _ => &sender.ids[..],
+        };
+        let mut owners = Vec::new();
+        let mut is_by_address = false;
+        for id in ids {
+            if let [only] = self.get(Clue::Id, id) {
+                owners.push(*only);
+                is_by_address |= is_address(id);
+            }
+        }
+        owners.order();
+        owners.dedup();
+        let name = if sender.name.is_empty() { student } else { &sender.name };
+        let is_confirmed = |at: &usize| names_agree(name, &self.name(*at));
+        match owners[..] {
+            [] => return self.by_names(sender, ids, student),
+            [_] => {}
+            _ => owners.retain(is_confirmed),
+        }
+        let [owner] = owners[..] else { return Match::Conflict };
+        // Anyone can send an email for a friend, and a mistyped number may be a classmate's.
+        let is_forwarded = sender.issuer == Issuer::Mail && self.is_another(student, owner);
+        let is_mistyped = !is_confirmed(&owner)
+            && (self.is_another(student, owner)
+                || !is_by_address && self.is_stranger(&sender.name, owner));
+        if is_forwarded || is_mistyped || self.is_another(name, owner) {
+            return Match::Conflict;
+        }
+        Match::Student(owner)
+    }
+
+    /// Returns true if the name is in the sheet, but not in this row.
+    fn is_another(&self, name: &str, at: usize) -> bool {
+        let rows = self.called(name);
+        let namesakes = self.get(Clue::UnaccentedName, name);
+        !rows.is_empty()
+            && rows.binary_search(&at).is_err()
+            && namesakes.binary_search(&at).is_err()
+    }
+
+    /// Returns true if the name shares no word with this row's.
+    fn is_stranger(&self, name: &str, at: usize) -> bool {
+        let [given, listed] = [name, &self.name(at)].map(|it| words(&unaccented(it)));
+        !given.is_empty() && !listed.is_empty() && !given.iter().any(|it| listed.contains(it))
+    }
+
+    fn by_names(&self, sender: &Sender, ids: &[String], student: &str) -> Match {
+        let listed = self.called(&sender.name);
+        let at = match (listed, self.called(student)) {
+            ([], []) => return Match::Nobody,
+            ([only], _)
+                if !sender.issuer.is_learning_system() && self.is_another(student, *only) =>
+            {
+                return Match::Conflict;
+            }
+            ([only], _) | ([], [only]) => *only,
+            (_, [only]) if listed.binary_search(only).is_ok() => *only,
+            _ => return Match::Namesakes,
+        };
+        let own = self.book.roster.ids(self.row(at));
+        let rivals = |are_alike: fn(&str, &str) -> bool| {
+            let mut unknown = ids.iter().filter(|id| self.get(Clue::Id, id).is_empty());
+            unknown.any(|id| own.iter().any(|it| are_alike(id, it)))
+        };
+        if rivals(|one, other| is_number(one) && is_number(other) && one.len() == other.len()) {
+            Match::Conflict
+        } else if rivals(|one, other| is_address(one) && is_address(other)) {
+            Match::OnlyName(at)
+        } else {
+            Match::Student(at)
+        }
+    }
+}
+
+/// Finds the column that has the most names of Moodle's folders. In its worksheet, groups stand before the grade.
+fn group_column(book: &Gradebook, marks: usize, handed_in: &[MarkedRow]) -> Option<usize> {
+    let senders = handed_in.iter().map(|it| &it.sender).filter(|it| it.issuer == Issuer::Moodle);
+    let mut folders: BTreeSet<String> = senders.map(|it| Clue::Group.key(&it.name)).gather();
+    folders.remove("");
+    let hits = |column: &usize| {
+        let cells = book.students.iter().map(|at| book.sheet.rows[*at].cell(*column));
+        cells.filter(|it| folders.contains(&Clue::Group.key(it))).count()
+    };
+    let may_be_groups = |(at, title): &(usize, &str)| {
+        *at < marks && book.is_moodles() || title.eq_ignore_ascii_case("group")
+    };
+    book.columns().filter(may_be_groups).map(|(at, _)| at).max_by_key(hits)
+}

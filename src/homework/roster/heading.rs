@@ -1,0 +1,132 @@
+//! Works out what a column says about students, from its title or else from its cells.
+
+use super::names::words;
+use crate::homework::sheet::{Row, whole};
+use crate::sort::Gather;
+use std::collections::BTreeSet;
+
+/// How many rows decide what a column holds.
+const SAMPLE: usize = 200;
+/// A mark has fewer digits than an id.
+const ID_DIGITS_MIN: usize = 4;
+/// Moodle's word for a participant is longer than the letters in a student number.
+const PARTICIPANT_BYTES_MIN: usize = 6;
+const NAME_WORDS_MAX: usize = 6;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(in crate::homework) enum Heading {
+    StudentNumber,
+    Username,
+    Email,
+    /// Cells that look like student numbers or usernames, under an unknown title.
+    OtherId,
+    /// A number of the system that wrote the sheet. In most forms, it only counts the responses.
+    RecordId,
+    FullName,
+    FirstName,
+    LastName,
+}
+
+impl Heading {
+    pub(super) fn of_title(title: &str) -> Option<Self> {
+        let letters = words(title).concat();
+        Some(match letters.trim_start_matches("whatis").trim_start_matches("your") {
+            "idnumber" | "studentid" | "studentnumber" | "sisuserid" | "sisid" | "sid"
+            | "orgdefinedid" | "matrikelnummer" | "idnummer" => Self::StudentNumber,
+            "username" | "userid" | "login" | "sisloginid" | "benutzername" | "anmeldename" => {
+                Self::Username
+            }
+            "email" | "emailaddress" | "emailadresse" | "adressedecourriel" => Self::Email,
+            "id" | "identifier" | "identifiant" | "identificador" | "kennung" => Self::RecordId,
+            "name" | "fullname" | "student" | "studentname" | "vollständigername"
+            | "nomcomplet" | "nombrecompleto" => Self::FullName,
+            "firstname" | "givenname" | "vorname" | "prénom" | "nombre" => Self::FirstName,
+            "lastname" | "surname" | "familyname" | "nachname" | "nom" | "nomdefamille"
+            | "apellidos" => Self::LastName,
+            _ => return None,
+        })
+    }
+
+    pub fn is_name(self) -> bool {
+        matches!(self, Self::FullName | Self::FirstName | Self::LastName)
+    }
+}
+
+/// Gives headings to the columns that have none, by their cells.
+pub(super) fn infer(headings: &mut [Option<Heading>], rows: &[Row]) {
+    let rows = &rows[..rows.len().min(SAMPLE)];
+    // Most cells must fit, and differ. A column of tutors or sections repeats itself.
+    let holds = |column: usize, fits: fn(&str) -> bool| {
+        let cells = rows.iter().map(|row| row.cell(column)).filter(|it| !it.is_empty());
+        let fitting: BTreeSet<&str> = cells.clone().filter(|it| fits(it)).gather();
+        2 * fitting.len() > cells.count()
+    };
+    let mut has_names = headings.iter().flatten().any(|it| it.is_name());
+    for column in 0..headings.len() {
+        if headings[column].is_some() {
+            continue;
+        }
+        // Canvas's names precede its ids, and Moodle's follow its participants.
+        let is_place_of_names = match column {
+            0 => headings.get(1) == Some(&Some(Heading::RecordId)),
+            1 => holds(0, |it| participant(it).is_some()),
+            _ => false,
+        };
+        headings[column] = if holds(column, is_address) {
+            Some(Heading::Email)
+        } else if column == 0 && holds(column, |it| participant(it).is_some()) {
+            Some(Heading::RecordId)
+        } else if holds(column, |it| is_long_id(it) || is_username(it)) {
+            Some(Heading::OtherId)
+        } else if has_names {
+            None
+        } else if is_place_of_names && rows.iter().any(|row| is_name(row.cell(column)))
+            || holds(column, |it| is_name(it) && it.contains(' '))
+        {
+            Some(Heading::FullName)
+        } else if headings.get(column + 1) == Some(&None)
+            && holds(column, is_name)
+            && holds(column + 1, is_name)
+        {
+            // Word order doesn't matter in matching, so these two may be the other way around.
+            headings[column + 1] = Some(Heading::LastName);
+            Some(Heading::FirstName)
+        } else {
+            None
+        };
+        has_names |= headings[column].is_some_and(Heading::is_name);
+    }
+}
+
+pub(in crate::homework) fn is_address(cell: &str) -> bool {
+    let Some((user, host)) = cell.split_once('@') else { return false };
+    !user.is_empty() && host.contains('.') && !cell.contains([' ', '/', ':'])
+}
+
+/// Returns the number in Moodle's "Participant 501", in any language.
+pub(super) fn participant(cell: &str) -> Option<&str> {
+    let number = cell.trim_matches(|it: char| !it.is_ascii_digit());
+    let is_worded = cell.len() >= number.len() + PARTICIPANT_BYTES_MIN && !is_username(cell);
+    (super::is_number(number) && is_worded && !cell.contains(['@', '/'])).then_some(number)
+}
+
+pub(super) fn is_long_id(cell: &str) -> bool {
+    let id = whole(cell.trim_start_matches('#'));
+    id.bytes().all(|it| it.is_ascii_alphanumeric())
+        && id.bytes().filter(u8::is_ascii_digit).count() >= ID_DIGITS_MIN
+}
+
+fn is_username(cell: &str) -> bool {
+    let name = cell.trim_start_matches('#');
+    name.starts_with(|it: char| it.is_ascii_lowercase())
+        && name.bytes().all(|it| matches!(it, b'a'..=b'z' | b'0'..=b'9' | b'.' | b'_' | b'-'))
+}
+
+fn is_name(cell: &str) -> bool {
+    let is_capital =
+        |word: &str| word.starts_with(|it: char| it.is_alphabetic() && !it.is_lowercase());
+    is_capital(cell)
+        && cell.rsplit(' ').next().is_some_and(is_capital)
+        && cell.split(' ').count() <= NAME_WORDS_MAX
+        && cell.chars().all(|it| !it.is_ascii() || it.is_alphabetic() || " ,.'-".contains(it))
+}

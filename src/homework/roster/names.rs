@@ -1,0 +1,45 @@
+//! Compares people's names.
+
+use crate::sim::names::{composed, unaccented};
+use crate::sort::Sorted;
+
+/// Comparing takes quadratic time, and no name has more words.
+const WORDS_MAX: usize = 20;
+
+/// Returns a text's words in lower case, without punctuation.
+pub(in crate::homework) fn words(text: &str) -> Vec<String> {
+    let text = composed(text).to_lowercase();
+    let words = text.split(|it: char| !it.is_alphanumeric()).filter(|it| !it.is_empty());
+    words.take(WORDS_MAX).map(str::to_owned).collect()
+}
+
+/// Returns the form in which "Quill, Ada" equals "ada quill".
+pub(in crate::homework) fn name_key(name: &str) -> String {
+    let mut words = words(name);
+    words.order();
+    words.join(" ")
+}
+
+/// Returns true if two spellings can be one person's. One may lack a middle name, its accents or its spaces.
+pub(in crate::homework) fn names_agree(one: &str, other: &str) -> bool {
+    // Some systems leave accented letters out of paths.
+    let only_ascii = |name: &str| composed(name).replace(|it: char| !it.is_ascii(), "");
+    let agree = |one: &str, other: &str| {
+        let [one, other] = [one, other].map(words);
+        spells(&one, &other) || spells(&other, &one)
+    };
+    agree(&unaccented(one), &unaccented(other)) || one.is_ascii() && agree(one, &only_ascii(other))
+}
+
+/// Returns true if `name` is made of at least two of the words, or of the only one.
+fn spells(name: &[String], words: &[String]) -> bool {
+    let mut unused = Vec::from_iter(words);
+    for mut rest in name.iter().map(String::as_str) {
+        while !rest.is_empty() {
+            let fitting = (0..unused.len()).filter(|at| rest.starts_with(unused[*at]));
+            let Some(longest) = fitting.max_by_key(|at| unused[*at].len()) else { return false };
+            rest = &rest[unused.swap_remove(longest).len()..];
+        }
+    }
+    words.len() - unused.len() >= words.len().clamp(1, 2)
+}

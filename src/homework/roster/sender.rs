@@ -1,0 +1,124 @@
+//! Who handed something in, and where learning systems write that in their paths.
+
+use super::is_number;
+use crate::homework::sheet::Encoding;
+
+const BLACKBOARD_DATE: &str = "YYYY-MM-DD-hh-mm-ss";
+/// Each row copies its sender, so these bound its size.
+const LETTERS_MAX: usize = 200;
+const IDS_MAX: usize = 8;
+
+/// Who named a student. The same number means different people in different systems.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub(in crate::homework) enum Issuer {
+    Moodle,
+    Canvas,
+    Blackboard,
+    Brightspace,
+    Form,
+    Mail,
+    /// The words beside a link, if any.
+    #[default]
+    List,
+}
+
+impl Issuer {
+    pub fn is_learning_system(self) -> bool {
+        !matches!(self, Self::Form | Self::Mail | Self::List)
+    }
+}
+
+/// Who handed something in. The name and the ids may be empty.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Sender {
+    pub name: String,
+    /// A learning system's own id comes first.
+    pub(in crate::homework) ids: Vec<String>,
+    pub(in crate::homework) issuer: Issuer,
+}
+
+impl Sender {
+    pub(in crate::homework) fn new(issuer: Issuer, name: &str, ids: &[&str]) -> Self {
+        let tidy = |text: &str| String::from_iter(text.trim().chars().take(LETTERS_MAX));
+        let ids = ids.iter().map(|id| tidy(id)).filter(|id| !id.is_empty()).take(IDS_MAX);
+        Self { name: tidy(name), ids: ids.collect(), issuer }
+    }
+
+    pub fn id(&self) -> &str {
+        self.ids.first().map_or("", String::as_str)
+    }
+
+    pub fn is_known(&self) -> bool {
+        !self.name.is_empty() || !self.ids.is_empty()
+    }
+
+    /// Reads the outermost name that only a learning system would write. Students choose the names inside it.
+    pub fn of_path(path: &str) -> Option<Self> {
+        path.split('/').find_map(|name| {
+            Self::in_moodle(name)
+                .or_else(|| Self::in_blackboard(name))
+                .or_else(|| Self::in_brightspace(name))
+        })
+    }
+
+    /// Reads `NAME_ID_assignsubmission_…` (`mod/assign/classes/downloader.php`). Both may be a group's.
+    fn in_moodle(file: &str) -> Option<Self> {
+        let (name, id) = file.split_once("_assignsubmission_")?.0.rsplit_once('_')?;
+        is_number(id).then(|| Self::new(Issuer::Moodle, &name.replace('_', " "), &[id]))
+    }
+
+    /// Reads `TITLE_USERNAME_attempt_DATE…`.
+    fn in_blackboard(file: &str) -> Option<Self> {
+        let (start, date) = file.split_once("_attempt_")?;
+        let (_, username) = start.rsplit_once('_')?;
+        let is_dated = date.get(..BLACKBOARD_DATE.len())?.split('-').all(is_number);
+        is_dated.then(|| Self::new(Issuer::Blackboard, "", &[username]))
+    }
+
+    /// Reads `USERID-FOLDERID - NAME - DATE…`. The date tells it from a folder like `2026-27 - Databases - Week 3`.
+    fn in_brightspace(file: &str) -> Option<Self> {
+        let mut parts = file.split(" - ");
+        let (user, folder) = parts.next()?.split_once('-')?;
+        let name = parts.next()?;
+        let is_dated =
+            parts.any(|it| it.bytes().filter(u8::is_ascii_digit).count() >= "DYYYYhmm".len());
+        (is_number(user) && is_number(folder) && is_dated)
+            .then(|| Self::new(Issuer::Brightspace, name, &[user]))
+    }
+
+    /// Returns the start of a path that all files of an attempt in Blackboard share.
+    pub fn attempt(path: &str) -> Option<&str> {
+        let (_, rest) = path.split_once("_attempt_")?;
+        path.strip_suffix(rest.get(BLACKBOARD_DATE.len()..)?)
+    }
+
+    /// Returns true for the file that Blackboard adds to each attempt.
+    pub fn is_record(path: &str) -> bool {
+        Self::attempt(path).is_some_and(|attempt| &path[attempt.len()..] == ".txt")
+    }
+
+    /// Reads such a file, which begins `Name: Ada Quill (aquill)`.
+    pub fn of_record(path: &str, bytes: &[u8]) -> Option<Self> {
+        if !Self::is_record(path) || Self::of_path(path)?.issuer != Issuer::Blackboard {
+            return None;
+        }
+        let (text, _) = Encoding::decode(bytes);
+        let (_, named) = text.lines().next()?.split_once(':')?;
+        let (name, id) = named.trim_end().strip_suffix(')')?.rsplit_once('(')?;
+        Some(Self::new(Issuer::Blackboard, name, &[id]))
+    }
+
+    /// Reads `name_[LATE_]ID_FILEID_FILE`, or `…_ID_text.html` or `…_ID_link.html` (`lib/content_zipper.rb`). Canvas
+    /// names only files so, never folders.
+    pub fn in_canvas(file: &str) -> Option<Self> {
+        let parts = Vec::from_iter(file.split('_').filter(|it| !it.eq_ignore_ascii_case("late")));
+        let (name, id) = match parts[..] {
+            [name, id, "text.html" | "link.html"] => (name, id),
+            // A date such as `week_2026_10_05` has no file id that long.
+            [name, id, file_id, _, ..] if is_number(file_id) && file_id.len() > 2 => (name, id),
+            _ => return None,
+        };
+        let is_slug = !is_number(name) && !name.contains(|it: char| it.is_uppercase() || it == ' ');
+        (is_slug && is_number(id)).then(|| Self::new(Issuer::Canvas, name, &[id]))
+    }
+}

@@ -1,0 +1,158 @@
+//! Marks random classes in mixed formats, with damaged files, namesakes and colliding ids.
+
+use crate::marks::{address, receipt};
+use crate::zip::deflated;
+use crate::{effort, quorumscope, written};
+use base64::prelude::*;
+use rand_core::{RngCore, SeedableRng};
+use rand_pcg::Pcg32;
+use serde_json::json;
+use std::collections::BTreeMap;
+
+const NAMES: [&str; 7] = ["Ann Lee", "Bo Li", "Cy Ray", "Di Ray", "Zoë Ünal", "Ed Fox", "Flo Orr"];
+/// Student number `n` earns `n` marks, so a mark tells whose it is.
+const STUDENTS: usize = 5;
+/// The released receipt has a solved puzzle, three right answers, and a wrong one here.
+const WRONG_STEP: &str = "3";
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+enum Route {
+    Moodle,
+    /// The group has a classmate's participant number.
+    Group,
+    /// Canvas's id is a classmate's participant number.
+    Canvas,
+    Blackboard,
+    Brightspace,
+    Form,
+    /// The form has the student's address, but a classmate's number.
+    MistypedForm,
+    Workbook,
+    Mailbox,
+    Page,
+    Word,
+}
+use Route::*;
+
+const WITH_ID: [Route; 6] = [Moodle, Group, Blackboard, Form, Workbook, Mailbox];
+const BY_NAME: [Route; 5] = [Canvas, Brightspace, MistypedForm, Page, Word];
+
+#[derive(Debug)]
+struct Student {
+    number: usize,
+    name: &'static str,
+    route: Route,
+    /// How many letters of a cut link are left.
+    cut: Option<usize>,
+}
+
+impl Student {
+    fn link(&self) -> String {
+        let done = receipt("quorum");
+        let answers = done["answers"].as_object().expect("answers").iter();
+        let right = answers.filter(|(step, _)| *step != WRONG_STEP);
+        let mut lesson =
+            json!({"edition": 1, "answers": BTreeMap::from_iter(right.take(self.number))});
+        if self.number == STUDENTS - 1 {
+            lesson["puzzle"] = json!({"moves": done["solution"]});
+        }
+        let work = json!({"student": self.name, "lessons": {"quorum": lesson}});
+        let mut link = address(
+            "handin",
+            &json!({"assignment": {"lessons": [{"key": "quorum"}]}, "work": work}),
+        );
+        link.truncate(self.cut.unwrap_or(usize::MAX));
+        link
+    }
+
+    /// Returns the file's path, and what the student adds to it.
+    fn hand_in(&self) -> (String, String) {
+        let Self { number, name, route, .. } = self;
+        let classmate = (number + 1) % STUDENTS;
+        let email = format!("s{number}@example.org");
+        let link = self.link();
+        let path = match route {
+            Moodle => format!("{name}_5{number}_assignsubmission_file/a.txt"),
+            Group => format!("Team {number}_5{classmate}_assignsubmission_file/a.txt"),
+            Canvas => format!("{}_5{classmate}_7001_a.txt", name.to_lowercase().replace(' ', "")),
+            Blackboard => format!("Lab_s{number}_attempt_2026-10-05-09-15-02_a.txt"),
+            Brightspace => format!("5{classmate}-9 - {name} - Oct 5, 2026 915 AM/a.txt"),
+            Form | MistypedForm => "cs_51_2026_form.csv".into(),
+            Workbook => "form.xlsx".into(),
+            Mailbox => "class.mbox".into(),
+            Page => "class.html".into(),
+            Word => format!("{number}.docx"),
+        };
+        let text = match route {
+            Form => format!("{email},,{link}\n"),
+            MistypedForm => format!("{email},9000{classmate},{link}\n"),
+            Workbook => format!(
+                "<row><c><v>9.000{number}E4</v></c><c><f>HYPERLINK(\"{link}\")</f></c></row>"
+            ),
+            Mailbox => format!(
+                "From - Mon\nFrom: {email}\nContent-Transfer-Encoding: base64\n\n{}\n\n",
+                BASE64_STANDARD.encode(link)
+            ),
+            Page => format!("<p>{name}: <a href=\"{link}\">{}...</a></p>", &link[..32]),
+            _ => link,
+        };
+        (path, text)
+    }
+}
+
+fn pack(class: &[Student]) -> Vec<u8> {
+    let mut files = BTreeMap::from([(".DS_Store".to_owned(), String::new())]);
+    for (path, text) in class.iter().map(Student::hand_in) {
+        files.entry(path).or_default().push_str(&text);
+    }
+    let bytes = |path: &str, text: &str| match path.rsplit('.').next() {
+        Some("csv") => format!("Posta,Matricola,Risposta\n{text}").into(),
+        Some("xlsx") => deflated(&[("xl/worksheets/sheet1.xml", text.into())]),
+        Some("docx") => deflated(&[("word/document.xml", text.into())]),
+        _ => text.into(),
+    };
+    deflated(&Vec::from_iter(files.iter().map(|(path, text)| (&**path, bytes(path, text)))))
+}
+
+#[test]
+fn nobody_gets_anothers_mark_and_everyone_has_a_mark_or_a_note() {
+    let routes = [&WITH_ID[..], &BY_NAME].concat();
+    for seed in effort::sample(0..1_000, 10, 0) {
+        let mut dice = Pcg32::seed_from_u64(seed);
+        let mut below = |bound: usize| dice.next_u32() as usize % bound;
+        let class = Vec::from_iter((0..STUDENTS).map(|number| Student {
+            number,
+            name: NAMES[below(NAMES.len())],
+            route: routes[below(routes.len())],
+            cut: (below(5) == 0).then(|| 32 + below(60)),
+        }));
+        let headers = [
+            "Identifier,Full name,Email,ID number,Username,Group,Mark\n",
+            "Tunniste,Nimi,Posti,Numero,Tunnus,Ryhmä,Mark\n",
+        ];
+        let mut book = headers[below(2)].to_owned();
+        for Student { number: n, name, .. } in &class {
+            book += &format!("Osallistuja 5{n},{name},s{n}@example.org,9000{n},s{n},Team {n},\n");
+        }
+        let book = written("mixed.csv", &book);
+        let pile = written("cs_52_2026_mixed.zip", "");
+        std::fs::write(&pile, pack(&class)).expect("a file");
+        let [pile, book] = [&pile, &book].map(|it| it.to_string_lossy());
+        let ended = quorumscope(&["marks", &pile, "--gradebook", &book, "--column", "Mark"]);
+        let case = format!("seed {seed}: {class:?}\n{}{}", ended.output, ended.complaints);
+        assert_eq!(ended.output.lines().count(), STUDENTS + 1, "{case}");
+        let mut notes = Vec::from_iter(ended.complaints.lines());
+        for (student, line) in class.iter().zip(ended.output.lines().skip(1)) {
+            let mark = line.rsplit(',').next().expect("a cell");
+            let is_unique = class.iter().filter(|it| it.name == student.name).count() == 1;
+            let is_certain =
+                student.cut.is_none() && (is_unique || WITH_ID.contains(&student.route));
+            if is_certain || !mark.is_empty() {
+                assert_eq!(mark, student.number.to_string(), "{case}");
+            } else {
+                let (path, _) = student.hand_in();
+                notes.remove(notes.iter().position(|it| it.contains(&path)).expect(&case));
+            }
+        }
+    }
+}
