@@ -43,7 +43,7 @@ mod waits;
 
 pub(crate) use action::{Action, ActionKind, Role, Undo};
 pub use change::{Change, Rule};
-pub(crate) use evidence::{Scripted, has_received, key_of, last_read};
+pub(crate) use evidence::{Scripted, has_received, key_of};
 pub use evidence::{removed_items, returned_items};
 pub(crate) use finding::{Deciding, Finding, Otherwise, QueueEffect, Wait};
 pub use fork::Trial;

@@ -214,7 +214,7 @@ pub(super) fn basis<'a>(ledger: &'a Ledger, write: &OpRecord) -> Option<&'a Rc<R
 }
 
 /// Returns the last read of the key that a request's client had finished before it.
-pub(crate) fn last_read<'a>(ledger: &'a Ledger, request: &OpRecord) -> Option<&'a OpRecord> {
+pub(super) fn last_read<'a>(ledger: &'a Ledger, request: &OpRecord) -> Option<&'a OpRecord> {
     ledger.before(request.op).rfind(|op| {
         (op.client, op.key) == (request.client, request.key)
             && op.value.is_none()

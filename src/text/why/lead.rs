@@ -359,30 +359,7 @@ impl Wording<'_> {
             Finding::Truncated { .. } => {
                 "a shortened clock no longer showed which write came first".to_owned()
             }
-            Finding::Decided(deciding) => match deciding {
-                Deciding::Held(found) => format!(
-                    "{who} found {}, as the condition required",
-                    value_or_none(found.as_ref())
-                ),
-                Deciding::Failed { expected, found } => format!(
-                    "{who} found {} where the put expected {}",
-                    value_or_none(found.as_ref()),
-                    value_or_none(expected.as_ref())
-                ),
-                Deciding::FailedOnItself => {
-                    "the put's first attempt had already written its value".to_owned()
-                }
-                Deciding::Stopped { .. } => format!("{who} didn't get the votes that Paxos needs"),
-                Deciding::LeftQueue | Deciding::Queued => {
-                    format!("{who} was waiting for an earlier write to the key")
-                }
-                Deciding::FinishedBy { put, by } => {
-                    format!("{} finished {}", self.request(*by), self.detailed(*put))
-                }
-                Deciding::RoundTrips(count) => format!("Paxos took {count} round trips"),
-                Deciding::Read(_) | Deciding::BackedOff => self.deciding(who, step, deciding),
-                _ => return None,
-            },
+            Finding::Decided(deciding) => self.decision_gist(who, step, deciding)?,
             Finding::Merging(fact) => match fact {
                 MergingFact::RemoveMissedTag { remove, .. }
                 | MergingFact::BlindRemove { remove, unseen: Some(_), .. } => {
@@ -409,6 +386,32 @@ impl Wording<'_> {
             _ => return None,
         };
         Some((if step.fact.is_wait() { Ending::Wait } else { Ending::Surprise }, gist))
+    }
+
+    fn decision_gist(self, who: &str, step: &Step, deciding: &Deciding) -> Option<String> {
+        Some(match deciding {
+            Deciding::Held(found) => {
+                format!("{who} found {}, as the condition required", value_or_none(found.as_ref()))
+            }
+            Deciding::Failed { expected, found } => format!(
+                "{who} found {} where the put expected {}",
+                value_or_none(found.as_ref()),
+                value_or_none(expected.as_ref())
+            ),
+            Deciding::FailedOnItself => {
+                "the put's first attempt had already written its value".to_owned()
+            }
+            Deciding::Stopped { .. } => format!("{who} didn't get the votes that Paxos needs"),
+            Deciding::LeftQueue | Deciding::Queued => {
+                format!("{who} was waiting for an earlier write to the key")
+            }
+            Deciding::FinishedBy { put, by } => {
+                format!("{} finished {}", self.request(*by), self.detailed(*put))
+            }
+            Deciding::RoundTrips(count) => format!("Paxos took {count} round trips"),
+            Deciding::Read(_) | Deciding::BackedOff => self.deciding(who, step, deciding),
+            _ => return None,
+        })
     }
 }
 
