@@ -13,7 +13,7 @@ mod name;
 mod start;
 mod times;
 
-use super::{INITIAL, Request};
+use super::{Access, INITIAL, Request};
 use call::Call;
 pub(crate) use cursor::{is_comment, needs_quotes};
 use error::Place;
@@ -48,6 +48,14 @@ impl TypedHistory {
     pub fn value(&self, key: usize, value: usize) -> &str {
         if value == INITIAL { &self.starts[key].value } else { &self.values[value] }
     }
+
+    /// Finds a value that may hold a request, like the one in "W(x)aRxa".
+    pub fn doubtful_value(&self) -> Option<&str> {
+        self.values.iter().map(String::as_str).find(|value| {
+            let mut verbs = value.match_indices(['W', 'R']);
+            verbs.any(|(at, _)| name::resembles_request(&value[at..], &self.keys))
+        })
+    }
 }
 
 pub(crate) fn read(text: &str) -> Result<TypedHistory, NotationError> {
@@ -79,7 +87,26 @@ fn settle(draft: &Draft<'_>) -> Result<TypedHistory, NotationError> {
         history.requests.push(Request { client, key, access, span: call.span });
     }
     draft.starts.settle(&mut history);
+    refuse_doubts(draft, &history)?;
     Ok(history)
+}
+
+/// Finds a name or a value that the rest of the history shows to be something else.
+fn refuse_doubts(draft: &Draft<'_>, history: &TypedHistory) -> Result<(), NotationError> {
+    for place in &draft.bare_names {
+        if name::resembles_request(place.found, &history.keys) {
+            return Err(place.error(Mistake::NameOrRequest));
+        }
+    }
+    for (entry, request) in draft.entries.iter().zip(&history.requests) {
+        if let Access::Read(value) = request.access
+            && call::is_failure(&history.values[value])
+            && history.requests.iter().all(|it| it.access.written() != Some(value))
+        {
+            return Err(entry.place.error(Mistake::FailedRead));
+        }
+    }
+    Ok(())
 }
 
 fn number<T: PartialEq>(known: &mut Vec<T>, name: T) -> usize {

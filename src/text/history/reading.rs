@@ -56,6 +56,9 @@ pub(crate) fn notes(history: &TypedHistory) -> Vec<String> {
     if !history.unused.is_empty() {
         notes.push(format!("No request uses {}.", history.unused.join(" or ")));
     }
+    if let Some(value) = history.doubtful_value() {
+        notes.push(format!("“{value}” counts as one value. Write a request as W(x)a or R(x)a."));
+    }
     for (at, key) in history.keys.iter().enumerate() {
         if let Some(other) = history.keys[..at].iter().find(|it| it.eq_ignore_ascii_case(key)) {
             notes.push(format!("{other} and {key} count as two keys."));

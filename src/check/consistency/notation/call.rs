@@ -45,6 +45,16 @@ fn is_number(text: &str) -> bool {
     text.parse::<i64>().is_ok()
 }
 
+/// Returns true if it can follow the key of a short form.
+fn begins_value(letter: char) -> bool {
+    letter.is_ascii_digit() || "(?=".contains(letter)
+}
+
+/// Returns true if it reports that a request failed. "False" can be what a read found.
+pub(super) fn is_failure(word: &str) -> bool {
+    is_among(word, &FAILURES) && !is_among(word, &["false"]) || is_among(word, &["timeout"])
+}
+
 impl<'a> Call<'a> {
     /// Returns true if it only makes sense without a key, like "put(5)" and "get()".
     pub fn is_keyless(&self) -> bool {
@@ -190,7 +200,15 @@ impl<'a> Cursor<'a> {
             return Some(());
         }
         // A key may have spaces and punctuation.
+        let start = *self;
         let mut first = self.take_while(|it| !"(),=→\u{2190}".contains(it) && !close.contains(it));
+        // The arrow in "W(p->next)1" is part of the key, but not the one in "W(x<-1)".
+        if let Some((key, value)) = first.split_once("<-").or(first.split_once("->"))
+            && is_number(value.trim())
+        {
+            first = key;
+            self.rest = &start.rest[key.len()..];
+        }
         if self.rest.starts_with('=') {
             first = first.trim_end_matches(':');
         }
@@ -274,7 +292,29 @@ impl<'a> Cursor<'a> {
     pub fn is_at_short_form(self) -> bool {
         let key = self.rest.strip_prefix(['W', 'w', 'R', 'r']);
         let value = key.and_then(|it| it.strip_prefix(char::is_alphabetic));
-        value.is_some_and(|it| it.starts_with(|it: char| it.is_ascii_digit() || "(?=".contains(it)))
+        value.is_some_and(|it| it.starts_with(begins_value))
+    }
+
+    /// Returns true at a request that follows this value without a space.
+    pub fn is_at_joined_request(self, value: &str) -> bool {
+        let is_capital = self.rest.starts_with(['W', 'R']);
+        if self.is_at_brackets() {
+            return true;
+        }
+        if self.is_at_short_form() {
+            return value
+                .ends_with(|it: char| !it.is_alphabetic() || is_capital && it.is_lowercase());
+        }
+        // A longer key counts only after a number: "helloWorld2" and "24-week1" are values.
+        let number = if is_capital { value.trim_end_matches(['-', '.']) } else { value };
+        is_number(number) && self.is_at_long_key()
+    }
+
+    /// Returns true at "Wcart1", "Wcart(" and "Rcart?".
+    fn is_at_long_key(mut self) -> bool {
+        self.verb().is_some()
+            && !self.take_while(char::is_alphabetic).is_empty()
+            && self.rest.starts_with(begins_value)
     }
 
     /// Returns true at a request that can't be mistaken for a word.

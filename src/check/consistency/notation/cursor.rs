@@ -159,11 +159,10 @@ impl<'a> Cursor<'a> {
         }
         let ends = |&(at, letter): &(usize, char)| {
             let (before, after) = self.rest.split_at(at);
-            let may_end = before.ends_with(|it: char| !it.is_alphabetic());
             !(letter.is_alphanumeric() || "_.-\u{22a5}\u{2205}".contains(letter))
                 || ["--", "..", "__"].iter().any(|it| after.starts_with(it))
-                || Self::new(after).is_at_brackets()
-                || may_end && Self::new(after).is_at_short_form()
+                || Self::new(after).is_at_joined_request(before)
+                || letter == '_' && Self::new(&after[1..]).is_at_brackets()
         };
         let end = self.rest.char_indices().find(ends).map_or(self.rest.len(), |it| it.0);
         let length = self.rest[..end].trim_end_matches(['.', '-']).len();

@@ -39,6 +39,8 @@ pub(crate) enum Mistake {
     Empty,
     NotARequest,
     NoValue,
+    NameOrRequest,
+    FailedRead,
     FailedWrite,
     Condition,
     Bar,
@@ -143,6 +145,10 @@ impl fmt::Display for NotationError {
             Mistake::Assignment => {
                 "this could be a write, a read or a start value; write W(x)1, R(x)1 or initial: x=1"
             }
+            Mistake::NameOrRequest => {
+                "this could be a request or a client's name; write W(x)a, or a colon after the name"
+            }
+            Mistake::FailedRead => "a failed read found no value; leave it out",
             Mistake::FailedWrite => {
                 "a failed write may still take effect; write W(x)1@3-? if it may, or else leave it out"
             }

@@ -20,6 +20,8 @@ pub(super) struct Draft<'a> {
     pub starts: StatedStarts<'a>,
     /// The names that no request follows on their line.
     pub lone_names: Vec<&'a str>,
+    /// The names without a colon. Only the keys tell whether one may be a request.
+    pub bare_names: Vec<Place<'a>>,
     /// The latest name, if it's such a one. The lines below it are that client's.
     heading: Option<&'a str>,
     /// Where the latest name that begins a line stands.
@@ -49,9 +51,13 @@ impl<'a> Draft<'a> {
     fn read_line(&mut self, line: usize, mut cursor: Cursor<'a>) -> Result<(), NotationError> {
         let start = Place { line, found: cursor.rest };
         let column = cursor.column();
+        let before_name = cursor;
         let mut name = cursor.first_name();
         let mut waiting = name;
-        if name.is_some() {
+        if let Some(found) = name {
+            if !before_name.until(cursor).ends_with(':') {
+                self.bare_names.push(Place { line, found });
+            }
             self.heading = None;
             self.name_column = Some(column);
         } else if !cursor.is_at_bar() {

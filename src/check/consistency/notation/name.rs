@@ -7,6 +7,7 @@ use super::is_among;
 
 /// These begin like requests: "Writer1" isn't a write of 1.
 const ROLES: [&str; 4] = ["reader", "writer", "replica", "worker"];
+const USUAL_KEYS: [char; 4] = ['k', 'x', 'y', 'z'];
 const TITLES: [&str; 8] =
     ["h", "history", "execution", "schedule", "example", "exercise", "figure", "question"];
 
@@ -17,6 +18,15 @@ fn first_word(name: &str) -> &str {
 /// Returns true if it could name the whole history.
 pub(super) fn is_title(name: &str) -> bool {
     is_among(first_word(name), &TITLES) || name.split_whitespace().count() > 2
+}
+
+/// Returns true for a word like "Wxa": a W or an R, and then a key that is usual or in use.
+pub(super) fn resembles_request(word: &str, keys: &[String]) -> bool {
+    let Some(rest) = word.strip_prefix(['W', 'w', 'R', 'r']) else { return false };
+    let rest = rest.trim_start_matches(|it: char| it.is_ascii_digit() || it == '_');
+    let has_key =
+        rest.starts_with(USUAL_KEYS) || keys.iter().any(|it| rest.starts_with(it.as_str()));
+    has_key && !is_among(first_word(word), &ROLES)
 }
 
 impl<'a> Cursor<'a> {

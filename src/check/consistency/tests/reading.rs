@@ -8,6 +8,9 @@ pub(super) const SPELLINGS: &[&[&str]] = &[
     &[
         "P: W(x)1 R(x)2",
         "P:W(x)1R(x)2",
+        "P: W(x)1_R(x)2",
+        "P: W(x <- 1) R(x->2)",
+        "\u{202e}P\u{2067}: W(x\u{202d})1 R(x)'\u{61c}2\u{200f}'",
         "P: w x=1, r x = 2",
         "P: W(x=1); R(x)=2.",
         "P: W(x,1) R(x) 2",
@@ -34,6 +37,10 @@ pub(super) const SPELLINGS: &[&[&str]] = &[
         "Example 2:\nP1:\n  W(x)a\n-----\nP2:\n  R(x)a\nP1:\n  R(x)0\ntime --->",
         "P1: put(a) -> ok\nP2: get() -> a\nP1: read(0)",
     ],
+    &["A: W(x)1 W(foo)2", "A: W(x)1Wfoo2", "A: W(x)1-Wfoo=2", "A: w(x)1wfoo2"],
+    &["Rob: W(x)a R(x)1", "Rob W(x)aRx1"],
+    &["Ryan: W(x)'helloWorld2' W(x)'24-week1'", "Ryan: W(x)helloWorld2 W(x)24-week1"],
+    &["A: W(p->q,error) R(p->q,error) R(y,false)", "A: W(p->q)error R(p->q)error R(y)false"],
     &["Writer1: W(cart)1 R(cart)1", "Writer1  Wcart1 -> Rcart1"],
     &["Client A: W(k1)-5 R(k1)a-b", "Client A  W k1=-5 -- R k1 -> a-b -->"],
     &["A: CAS(x,0,1)true CAS(x,0,2)false", "A: cas(0, 1) => ok, cas(0, 2) => error"],
@@ -54,6 +61,12 @@ pub(super) const MISTAKES: &[(&str, usize, Mistake)] = &[
     ("A: Wx1\nB: X(x)1", 2, Mistake::NotARequest),
     ("A: Wx1Rx1", 1, Mistake::NotARequest),
     ("A: W(x) R(x)1", 1, Mistake::NoValue),
+    ("W(x)1Wfoo2", 1, Mistake::NotARequest),
+    ("Wxa Rx1", 1, Mistake::NameOrRequest),
+    ("Wya Rx1", 1, Mistake::NameOrRequest),
+    ("W(lamp)on\nRlampon Rx1", 2, Mistake::NameOrRequest),
+    ("A: Wx1\nB: get(x) -> timeout", 2, Mistake::FailedRead),
+    ("A: read(x) => error", 1, Mistake::FailedRead),
     ("A: W(x)?", 1, Mistake::NoValue),
     ("A: CAS(x,1,2)@1-2", 1, Mistake::Condition),
     ("\n|--Wx1--", 2, Mistake::Bar),
@@ -128,6 +141,15 @@ fn a_mistake_names_its_line() {
         [(&*requests, 1, Mistake::TooManyRequests), (&*clients, 33, Mistake::TooManyClients)];
     for (text, line, mistake) in [MISTAKES, &limits].concat() {
         assert_eq!(read(text).map_err(|it| (it.line, it.mistake)), Err((line, mistake)), "{text}");
+    }
+}
+
+#[test]
+fn a_value_that_may_hold_a_request_is_pointed_out() {
+    for (text, expected) in
+        [("W(x)aRxa", Some("aRxa")), ("R(x) -> Wxa", Some("Wxa")), ("W(x)darkRed", None)]
+    {
+        assert_eq!(read(text).expect(text).doubtful_value(), expected, "{text}");
     }
 }
 
