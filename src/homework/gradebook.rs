@@ -134,6 +134,7 @@ impl Gradebook {
         let index = Index::new(self, column, rows);
         let mut handed_in = vec![Vec::new(); self.sheet.rows.len()];
         let mut doubtful = Vec::new();
+        let mut unconfirmed = Vec::new();
         for row in rows {
             match index.find(row) {
                 _ if row.total().is_none() => filled.leave_out(row, &row.note()),
@@ -141,6 +142,10 @@ impl Gradebook {
                 Match::OnlyName(at) => {
                     handed_in[at].push(row);
                     doubtful.push((self.student(at), row.file.as_str()));
+                }
+                Match::OnlyId(at) => {
+                    handed_in[at].push(row);
+                    unconfirmed.push((self.student(at), row.file.as_str()));
                 }
                 Match::Group(members) => members.iter().for_each(|at| handed_in[*at].push(row)),
                 Match::Nobody => filled.leave_out(row, words::NOBODY),
@@ -153,6 +158,9 @@ impl Gradebook {
         }
         if !doubtful.is_empty() {
             filled.warnings.push(words::only_by_name(&doubtful));
+        }
+        if !unconfirmed.is_empty() {
+            filled.warnings.push(words::only_by_id(&unconfirmed));
         }
         handed_in
     }

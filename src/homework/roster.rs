@@ -5,7 +5,7 @@ mod names;
 mod sender;
 
 pub(super) use heading::{Heading, is_address};
-pub(super) use names::{name_key, names_agree, words};
+pub(super) use names::{joined_names, name_key, names_agree, words};
 pub(super) use sender::{Issuer, Sender};
 
 use super::sheet::{Row, whole};
@@ -104,7 +104,11 @@ impl Roster {
         match [Heading::FirstName, Heading::LastName, Heading::FullName].map(cell) {
             [Some(first), Some(last), _] => format!("{first} {last}"),
             // Beside a first name, "Name" can mean the last one.
-            [Some(first), None, Some(name)] if !name.contains(first) => format!("{first} {name}"),
+            [Some(first), None, Some(name)]
+                if !words(first).iter().all(|it| words(name).contains(it)) =>
+            {
+                format!("{first} {name}")
+            }
             [first, last, full] => full.or(last).or(first).unwrap_or_default().to_owned(),
         }
     }

@@ -146,3 +146,13 @@ fn a_million_empty_rows_need_under_100_mb() {
         assert!(String::from_utf8_lossy(&ended.stdout).contains(",4,7,"), "{name}: {ended:?}");
     }
 }
+
+#[test]
+fn a_document_with_a_wrong_checksum_gets_a_note() {
+    const CHECKSUM_AT: usize = 16;
+    let xml = format!("<t>{}</t>", hand_in("", "Ann"));
+    let mut bytes = deflated(&[("word/document.xml", xml.into())]);
+    let record = bytes.windows(4).rposition(|it| it == b"PK\x01\x02").expect("a record");
+    bytes[record + CHECKSUM_AT] ^= 1;
+    assert_eq!(counts("checksum.docx", &bytes), [1, 0, 1]);
+}

@@ -193,3 +193,47 @@ fn work_that_waits_for_a_mark_is_no_value_to_replace() {
         assert_eq!((&*ended.output, ended.complaints.contains(old)), ("Name,Lab\nAnn,4", warns));
     }
 }
+
+#[test]
+fn a_moodle_folder_goes_to_whoever_has_its_very_name() {
+    for (folder, first, second) in [
+        ("Ann Lee_7", "Ann Lee,,§", "Ann Lee,,"),
+        ("Ann Lee and Bo Li_7", "Ann Lee,Ann Lee and Bo Li,§", "Bo Li,Ann Lee and Bo Li,§"),
+        ("Mary Ann Lee_7", "Ann Lee,,", "Mary Ann Lee,,§"),
+        ("🦊_8", "Ann Lee,🦊,§", "Bo Li,🐻,"),
+        ("T_8", "Ann Lee,,", "Bo Li,,"),
+    ] {
+        let sheet = format!("ID,Name,Gruppe,Mark\nTeilnehmer/in7,{first}\nTeilnehmer/in8,{second}");
+        let path = format!("{folder}_assignsubmission_file/a");
+        fill("folders", &sheet, "Mark", |it| it.into(), &[(&path, by("x"))]);
+    }
+}
+
+#[test]
+fn a_student_is_found_in_other_spellings_and_any_doubt_is_told() {
+    let form = |start: &str, name: &str| format!("{start},{}", by(name));
+    let bo = "Name,SID,Email,Mark\nBo Li,001008,b@example.org,§";
+    let not_bo = &bo.replace('§', "");
+    let attempt = "Lab_d_ray_attempt_2026-10-05-09-15-02_a";
+    let team = "Red_8_assignsubmission_file/a";
+    for (sheet, path, text, is_told) in [
+        ("Nombre,Apellido,Mark\nBo,Li,§", "a", by("Bo Li"), false),
+        ("Name,Vorname,Mark\nLiu,Li,§", "a", by("Li Liu"), false),
+        ("姓名,学号,Mark\n王伟,20261,§\n李娜,20262,", "a", by("王伟"), false),
+        ("Name,Usuario,Mark\nCy,ray,\nDi,d_ray,§", attempt, by("x"), false),
+        ("Name,Groups,Mark\nCy,Red,§\nDi,Red,§", team, by("x"), false),
+        ("Identifier,Mark\nParticipant 8,§", team, by("x"), true),
+        ("Student,ID,Mark\n\"An, Ana\",8,§", "anana_8_900_a", by("x"), false),
+        ("Student,ID,Mark\nBo Li,8,§", "cs_101_2026_a", by("Bo Li"), true),
+        ("Student,ID,Mark\nBo Li,8,", "libo_9_900_a", by("Bo Li"), true),
+        ("Name,ID,Mark\nBo Li,20261008,§", "libo_9_900_a", by("Bo Li"), true),
+        (bo, "libo_9_900_a", by("x"), false),
+        (bo, "a.csv", form("SID,Link\n1008", "x"), false),
+        (bo, "a.csv", form("SID,Link\n001008", "Bob Li"), true),
+        (not_bo, "a.csv", form("SID,Link\n001008", "Cy Ray"), true),
+        (not_bo, "a.csv", form("Email,Partner,Link\nc@example.org,b@example.org", "Cy Ray"), true),
+    ] {
+        let said = fill("spellings", sheet, "Mark", |it| it.into(), &[(path, text)]);
+        assert_eq!(said.contains(&format!("zip/{path}")), is_told, "{sheet}: {said}");
+    }
+}

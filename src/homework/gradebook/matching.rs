@@ -3,7 +3,7 @@
 use super::Gradebook;
 use crate::homework::marking::MarkedRow;
 use crate::homework::roster::{Heading, Issuer, Sender};
-use crate::homework::roster::{is_address, is_number, name_key, names_agree, words};
+use crate::homework::roster::{is_address, is_number, joined_names, name_key, names_agree, words};
 use crate::homework::sheet::{Row, whole};
 use crate::sim::names::unaccented;
 use crate::sort::{Gather, Sorted};
@@ -14,6 +14,8 @@ pub(super) enum Match {
     Student(usize),
     /// The name matches, but the id or address doesn't.
     OnlyName(usize),
+    /// The id matches, but could be a slip or a group's, and no name confirms it.
+    OnlyId(usize),
     Group(Vec<usize>),
     Nobody,
     Namesakes,
@@ -24,8 +26,11 @@ pub(super) enum Match {
 enum Clue {
     Issued(Issuer),
     Id,
+    /// Spreadsheets drop a number's leading zeros.
+    UnpaddedId,
     Name,
     UnaccentedName,
+    JoinedName,
     Group,
 }
 
@@ -36,8 +41,11 @@ impl Clue {
             Self::Issued(_) | Self::Id => {
                 text.trim_start_matches('#').to_lowercase().replace(char::is_whitespace, "")
             }
+            Self::UnpaddedId => Self::Id.key(text).trim_start_matches('0').to_owned(),
+            Self::JoinedName => words(&unaccented(text)).concat(),
             Self::Name => name_key(text),
             Self::UnaccentedName => name_key(&unaccented(text)),
+            Self::Group if words(text).is_empty() => text.to_owned(),
             // Moodle removes some punctuation from its paths.
             Self::Group => words(text).concat(),
         }
@@ -72,10 +80,14 @@ impl<'a> Index<'a> {
             if !has_numbers {
                 ids.extend(roster.cells(row, Heading::RecordId).map(whole));
             }
-            ids.into_iter().for_each(|id| index.add(Clue::Id, id, at));
+            for id in ids {
+                index.add(Clue::Id, id, at);
+                index.add(Clue::UnpaddedId, id, at);
+            }
             let name = roster.name(row);
             index.add(Clue::Name, &name, at);
             index.add(Clue::UnaccentedName, &name, at);
+            joined_names(&name).iter().for_each(|it| index.add(Clue::JoinedName, it, at));
             index.add(Clue::Group, index.group(at), at);
         }
         index
@@ -119,6 +131,7 @@ impl<'a> Index<'a> {
         if sender.issuer != Issuer::Blackboard || !sender.name.is_empty() {
             return self.get(clue, sender.id());
         }
+        let clue = if self.issuers.contains(&Issuer::Blackboard) { clue } else { Clue::Id };
         // Without Blackboard's record, only the sheet can tell that `Lab_d_ray` ends in "d_ray", not in "ray".
         let (start, _) = path.split_once("_attempt_").unwrap_or_default();
         let mut endings = start.match_indices('_').map(|(at, _)| self.get(clue, &start[at + 1..]));
@@ -127,18 +140,40 @@ impl<'a> Index<'a> {
 
     pub fn find(&self, MarkedRow { sender, student, file, .. }: &MarkedRow) -> Match {
         let issued = self.issued(sender, file);
-        if let [only] = *issued
-            && names_agree(&sender.name, &self.name(only))
-        {
-            return Match::Student(only);
+        let is_moodles = sender.issuer == Issuer::Moodle;
+        let is_group = is_moodles && !self.get(Clue::Group, &sender.name).is_empty();
+        if let [only] = *issued {
+            // A similar name will do only if no classmate or group has this very one.
+            let named = self.get(Clue::UnaccentedName, &sender.name);
+            let is_free = named.is_empty() && !is_group;
+            if named.binary_search(&only).is_ok()
+                || is_free && names_agree(&sender.name, &self.name(only))
+            {
+                return Match::Student(only);
+            }
         }
-        if sender.issuer == Issuer::Moodle && !self.get(Clue::Group, &sender.name).is_empty() {
+        if is_group {
             return self.members(&sender.name);
         }
         match *issued {
             // Where the sheet has this system's ids, a namesake with another id is somebody else.
-            [] if self.issuers.contains(&sender.issuer) && sender.ids.len() == 1 => Match::Nobody,
+            [] if self.issuers.contains(&sender.issuer) && sender.ids.len() == 1 => {
+                match self.by_names(sender, &[], student) {
+                    Match::Student(at) if self.only_looks_like_canvas(sender, at) => {
+                        Match::OnlyName(at)
+                    }
+                    _ => Match::Nobody,
+                }
+            }
             [] => self.by_ids(sender, student),
+            [only] if self.is_anonymous(sender, only) => Match::Student(only),
+            [only]
+                if is_moodles
+                    && self.name(only).is_empty()
+                    && !names_agree(&sender.name, student) =>
+            {
+                Match::OnlyId(only)
+            }
             [only] if self.lacks_name(sender, only) => Match::Student(only),
             // The path and the sheet give this id different names, so it doesn't count.
             [_] => match self.by_ids(sender, student) {
@@ -149,17 +184,29 @@ impl<'a> Index<'a> {
         }
     }
 
-    /// Returns true if the path or the sheet has too little of a name to contradict the other.
+    /// Returns true for a file such as `cs_101_2026_hw`, or a teacher's own column "ID". Canvas's files begin with
+    /// the student's name, and its sheets have a row of maxima.
+    fn only_looks_like_canvas(&self, sender: &Sender, at: usize) -> bool {
+        let has_maxima = self.book.students.first() != Some(&self.book.roster.body());
+        let own = self.book.roster.issued(self.row(at), Issuer::Canvas).unwrap_or_default();
+        let is_own_column = !has_maxima && own.len().abs_diff(sender.id().len()) > 1;
+        sender.issuer == Issuer::Canvas
+            && (is_own_column || !names_agree(&sender.name, &self.name(at)))
+    }
+
+    /// Returns true if the path has no name. In Moodle's anonymous marking, everyone is called "Participant".
+    fn is_anonymous(&self, sender: &Sender, at: usize) -> bool {
+        let letters = |text: &str| words(text).concat().replace(|it: char| it.is_ascii_digit(), "");
+        let mut records = self.book.roster.cells(self.row(at), Heading::RecordId).map(letters);
+        sender.name.is_empty() || records.any(|it| !it.is_empty() && it == letters(&sender.name))
+    }
+
+    /// Returns true if the sheet has too little of a name to contradict the path.
     fn lacks_name(&self, sender: &Sender, at: usize) -> bool {
-        let in_path = words(&sender.name).concat();
-        // In Moodle's anonymous marking, everyone is called "Participant".
-        let mut records = self.book.roster.cells(self.row(at), Heading::RecordId);
-        let is_anonymous =
-            in_path.is_empty() || records.any(|it| words(it).concat().starts_with(&in_path));
         match &words(&self.name(at))[..] {
             [] => true,
-            [only] => is_anonymous || words(&sender.name).contains(only),
-            _ => is_anonymous,
+            [only] => words(&sender.name).contains(only),
+            _ => false,
         }
     }
 
@@ -178,12 +225,16 @@ impl<'a> Index<'a> {
             issuer if issuer.is_learning_system() => sender.ids.get(1..).unwrap_or_default(),
             _ => &sender.ids[..],
         };
+        // A later address may be a partner's.
+        let own_address = ids.iter().find(|it| is_address(it));
         let mut owners = Vec::new();
         let mut is_by_address = false;
         for id in ids {
-            if let [only] = self.get(Clue::Id, id) {
+            if let ([only], _) | ([], [only]) =
+                (self.get(Clue::Id, id), self.get(Clue::UnpaddedId, id))
+            {
                 owners.push(*only);
-                is_by_address |= is_address(id);
+                is_by_address |= Some(id) == own_address;
             }
         }
         owners.order();
@@ -198,13 +249,17 @@ impl<'a> Index<'a> {
         let [owner] = owners[..] else { return Match::Conflict };
         // Anyone can send an email for a friend, and a mistyped number may be a classmate's.
         let is_forwarded = sender.issuer == Issuer::Mail && self.is_another(student, owner);
+        // One typed word may be a nickname.
+        let is_full_name = name.contains(' ') && !name.contains(|it: char| it.is_ascii_digit());
+        let claimed = if is_full_name { name } else { &sender.name };
         let is_mistyped = !is_confirmed(&owner)
             && (self.is_another(student, owner)
-                || !is_by_address && self.is_stranger(&sender.name, owner));
+                || !is_by_address && self.is_stranger(claimed, owner));
         if is_forwarded || is_mistyped || self.is_another(name, owner) {
             return Match::Conflict;
         }
-        Match::Student(owner)
+        let names_differ = is_full_name && !is_confirmed(&owner) && !self.name(owner).is_empty();
+        if names_differ && !is_by_address { Match::OnlyId(owner) } else { Match::Student(owner) }
     }
 
     /// Returns true if the name is in the sheet, but not in this row.
@@ -223,7 +278,10 @@ impl<'a> Index<'a> {
     }
 
     fn by_names(&self, sender: &Sender, ids: &[String], student: &str) -> Match {
-        let listed = self.called(&sender.name);
+        let listed = match self.get(Clue::JoinedName, &sender.name) {
+            rows @ [_, ..] if sender.issuer == Issuer::Canvas => rows,
+            _ => self.called(&sender.name),
+        };
         let at = match (listed, self.called(student)) {
             ([], []) => return Match::Nobody,
             ([only], _)
@@ -260,7 +318,7 @@ fn group_column(book: &Gradebook, marks: usize, handed_in: &[MarkedRow]) -> Opti
         cells.filter(|it| folders.contains(&Clue::Group.key(it))).count()
     };
     let may_be_groups = |(at, title): &(usize, &str)| {
-        *at < marks && book.is_moodles() || title.eq_ignore_ascii_case("group")
+        *at < marks && book.is_moodles() || matches!(&*title.to_lowercase(), "group" | "groups")
     };
     book.columns().filter(may_be_groups).map(|(at, _)| at).max_by_key(hits)
 }

@@ -11,7 +11,7 @@ use miniz_oxide::inflate::decompress_to_vec_with_limit;
 use miniz_oxide::inflate::stream::{InflateState, inflate};
 use miniz_oxide::{DataFormat, MZFlush, MZStatus};
 use rawzip::extra_fields::ExtraFieldId;
-use rawzip::{CompressionMethod, ZipArchive, ZipFileHeaderRecord};
+use rawzip::{CompressionMethod, Crc32, ZipArchive, ZipFileHeaderRecord};
 use std::borrow::Cow;
 
 /// The letters from byte 128 on in code page 437, which a zip's names use unless they're UTF-8. Apart from its
@@ -148,15 +148,20 @@ impl Entry<'_> {
             let mut state = InflateState::new_boxed(DataFormat::Raw);
             let mut chunk = vec![0; CHUNK_BYTES];
             let mut left = self.size;
+            let mut crc = Crc32::new();
             loop {
                 let step = inflate(&mut state, packed, &mut chunk, MZFlush::None);
                 let status = step.status.map_err(|_| Cause::DamagedDocument)?;
                 packed = &packed[step.bytes_consumed..];
                 left = left.checked_sub(step.bytes_written as u64).ok_or(Cause::DamagedDocument)?;
+                crc.update(&chunk[..step.bytes_written]);
                 scanner.feed(&chunk[..step.bytes_written], visit)?;
                 if status == MZStatus::StreamEnd || step.bytes_consumed + step.bytes_written == 0 {
                     break;
                 }
+            }
+            if crc.checksum() != self.checksum {
+                return Err(Cause::DamagedDocument);
             }
         } else {
             scanner.feed(&self.bytes()?, visit)?;

@@ -4,6 +4,7 @@ use super::names::words;
 use crate::homework::sheet::{Row, whole};
 use crate::sort::Gather;
 use std::collections::BTreeSet;
+use std::ops::RangeInclusive;
 
 /// How many rows decide what a column holds.
 const SAMPLE: usize = 200;
@@ -12,6 +13,8 @@ const ID_DIGITS_MIN: usize = 4;
 /// Moodle's word for a participant is longer than the letters in a student number.
 const PARTICIPANT_BYTES_MIN: usize = 6;
 const NAME_WORDS_MAX: usize = 6;
+/// The length of a Chinese, Japanese or Korean name.
+const UNSPACED_NAME_LETTERS: RangeInclusive<usize> = 2..=5;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(in crate::homework) enum Heading {
@@ -61,6 +64,7 @@ pub(super) fn infer(headings: &mut [Option<Heading>], rows: &[Row]) {
         let fitting: BTreeSet<&str> = cells.clone().filter(|it| fits(it)).gather();
         2 * fitting.len() > cells.count()
     };
+    let is_full = |column: usize| rows.iter().all(|row| !row.cell(column).is_empty());
     let mut has_names = headings.iter().flatten().any(|it| it.is_name());
     for column in 0..headings.len() {
         if headings[column].is_some() {
@@ -78,6 +82,12 @@ pub(super) fn infer(headings: &mut [Option<Heading>], rows: &[Row]) {
             Some(Heading::RecordId)
         } else if holds(column, |it| is_long_id(it) || is_username(it)) {
             Some(Heading::OtherId)
+        } else if let Some((beside, half)) = missing_half(headings, column)
+            && holds(beside, |it| !it.contains(' '))
+            && holds(column, is_name)
+            && is_full(column)
+        {
+            Some(half)
         } else if has_names {
             None
         } else if is_place_of_names && rows.iter().any(|row| is_name(row.cell(column)))
@@ -91,6 +101,8 @@ pub(super) fn infer(headings: &mut [Option<Heading>], rows: &[Row]) {
             // Word order doesn't matter in matching, so these two may be the other way around.
             headings[column + 1] = Some(Heading::LastName);
             Some(Heading::FirstName)
+        } else if holds(column, is_unspaced_name) && is_full(column) {
+            Some(Heading::FullName)
         } else {
             None
         };
@@ -98,16 +110,35 @@ pub(super) fn infer(headings: &mut [Option<Heading>], rows: &[Row]) {
     }
 }
 
+/// If a neighbor of this column holds the only known half of the names, returns its index and the other half.
+fn missing_half(headings: &[Option<Heading>], column: usize) -> Option<(usize, Heading)> {
+    let (beside, half) = [column.saturating_sub(1), column + 1].into_iter().find_map(|at| {
+        match headings.get(at)? {
+            Some(Heading::FirstName) => Some((at, Heading::LastName)),
+            Some(Heading::LastName) => Some((at, Heading::FirstName)),
+            _ => None,
+        }
+    })?;
+    let other_names = headings.iter().flatten().filter(|it| it.is_name()).nth(1);
+    other_names.is_none().then_some((beside, half))
+}
+
+fn is_unspaced_name(cell: &str) -> bool {
+    UNSPACED_NAME_LETTERS.contains(&cell.chars().count())
+        && cell.chars().all(|it| it.is_alphabetic() && !it.is_lowercase() && !it.is_uppercase())
+}
+
 pub(in crate::homework) fn is_address(cell: &str) -> bool {
     let Some((user, host)) = cell.split_once('@') else { return false };
     !user.is_empty() && host.contains('.') && !cell.contains([' ', '/', ':'])
 }
 
-/// Returns the number in Moodle's "Participant 501", in any language.
+/// Returns the number in Moodle's "Participant 501", in any language. German has "Teilnehmer/in501".
 pub(super) fn participant(cell: &str) -> Option<&str> {
     let number = cell.trim_matches(|it: char| !it.is_ascii_digit());
     let is_worded = cell.len() >= number.len() + PARTICIPANT_BYTES_MIN && !is_username(cell);
-    (super::is_number(number) && is_worded && !cell.contains(['@', '/'])).then_some(number)
+    (super::is_number(number) && is_worded && !cell.contains('@') && !cell.contains("://"))
+        .then_some(number)
 }
 
 pub(super) fn is_long_id(cell: &str) -> bool {

@@ -20,6 +20,12 @@ pub(in crate::homework) fn name_key(name: &str) -> String {
     words.join(" ")
 }
 
+/// Returns the name without spaces or accents, starting at each of its words. Canvas's paths have "quillada".
+pub(in crate::homework) fn joined_names(name: &str) -> Vec<String> {
+    let words = words(&unaccented(name));
+    (0..words.len()).map(|at| words[at..].concat() + &words[..at].concat()).collect()
+}
+
 /// Returns true if two spellings can be one person's. One may lack a middle name, its accents or its spaces.
 pub(in crate::homework) fn names_agree(one: &str, other: &str) -> bool {
     // Some systems leave accented letters out of paths.
@@ -28,7 +34,9 @@ pub(in crate::homework) fn names_agree(one: &str, other: &str) -> bool {
         let [one, other] = [one, other].map(words);
         spells(&one, &other) || spells(&other, &one)
     };
-    agree(&unaccented(one), &unaccented(other)) || one.is_ascii() && agree(one, &only_ascii(other))
+    agree(&unaccented(one), &unaccented(other))
+        || joined_names(other).iter().any(|it| it == one)
+        || one.is_ascii() && agree(one, &only_ascii(other))
 }
 
 /// Returns true if `name` is made of at least two of the words, or of the only one.

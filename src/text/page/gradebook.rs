@@ -52,9 +52,17 @@ pub(crate) fn replaced(cells: &[(String, &str)]) -> String {
 
 /// Takes each student with the hand-in's path.
 pub(crate) fn only_by_name(students: &[(String, &str)]) -> String {
+    format!("These match by name, but not by id or address. {}", check(students))
+}
+
+pub(crate) fn only_by_id(students: &[(String, &str)]) -> String {
+    format!("These match by id, but not by name. {}", check(students))
+}
+
+fn check(students: &[(String, &str)]) -> String {
     let each =
         Vec::from_iter(students.iter().map(|(student, file)| format!("{student} for {file}")));
-    format!("These match by name, but not by id or address. Check them: {}.", each.join("; "))
+    format!("Check them: {}.", each.join("; "))
 }
 
 pub(crate) fn file_name(original: &str) -> String {
