@@ -156,3 +156,12 @@ fn a_document_with_a_wrong_checksum_gets_a_note() {
     bytes[record + CHECKSUM_AT] ^= 1;
     assert_eq!(counts("checksum.docx", &bytes), [1, 0, 1]);
 }
+
+#[test]
+fn an_angle_bracket_in_an_attribute_or_a_comment_ends_no_tag() {
+    let link = hand_in("", "Ann");
+    let xml =
+        format!(r#"<d><x alt="R + W > N"/><!-- <p> <q> --><t><![CDATA[<a> {link}]]></t></d>"#);
+    let bytes = deflated(&[("word/document.xml", xml.into())]);
+    assert_eq!(counts("brackets.docx", &bytes), [1, 0, 0]);
+}

@@ -1,6 +1,6 @@
 //! Lists and unpacks the files in a zip, within limits.
 
-use super::markup::{Scanner, Visitor};
+use super::markup::{Visitor, scan_xml};
 use super::{Cause, is_picture};
 use crate::checked::saturate;
 use crate::homework::sheet::cell_bytes;
@@ -9,10 +9,11 @@ use crate::limits::{
 };
 use miniz_oxide::inflate::decompress_to_vec_with_limit;
 use miniz_oxide::inflate::stream::{InflateState, inflate};
-use miniz_oxide::{DataFormat, MZFlush, MZStatus};
+use miniz_oxide::{DataFormat, MZFlush};
 use rawzip::extra_fields::ExtraFieldId;
 use rawzip::{CompressionMethod, Crc32, ZipArchive, ZipFileHeaderRecord};
 use std::borrow::Cow;
+use std::io::{self, BufReader, Read};
 
 /// The letters from byte 128 on in code page 437, which a zip's names use unless they're UTF-8. Apart from its
 /// sharp s, the rest are symbols.
@@ -143,30 +144,32 @@ impl Entry<'_> {
 
     /// Visits the XML in the file, without ever holding all of it.
     pub fn scan(&self, visit: &mut Visitor<'_>) -> Result<(), Cause> {
-        let mut scanner = Scanner::default();
-        if let (CompressionMethod::DEFLATE, Some(mut packed)) = (self.method, self.packed) {
-            let mut state = InflateState::new_boxed(DataFormat::Raw);
-            let mut chunk = vec![0; CHUNK_BYTES];
-            let mut left = self.size;
-            let mut crc = Crc32::new();
-            loop {
-                let step = inflate(&mut state, packed, &mut chunk, MZFlush::None);
-                let status = step.status.map_err(|_| Cause::DamagedDocument)?;
-                packed = &packed[step.bytes_consumed..];
-                left = left.checked_sub(step.bytes_written as u64).ok_or(Cause::DamagedDocument)?;
-                crc.update(&chunk[..step.bytes_written]);
-                scanner.feed(&chunk[..step.bytes_written], visit)?;
-                if status == MZStatus::StreamEnd || step.bytes_consumed + step.bytes_written == 0 {
-                    break;
-                }
-            }
-            if crc.checksum() != self.checksum {
-                return Err(Cause::DamagedDocument);
-            }
-        } else {
-            scanner.feed(&self.bytes()?, visit)?;
-        }
-        if scanner.finish(visit)? { Ok(()) } else { Err(Cause::DamagedDocument) }
+        let (CompressionMethod::DEFLATE, Some(packed)) = (self.method, self.packed) else {
+            return scan_xml(&mut &*self.bytes()?, visit);
+        };
+        let state = InflateState::new_boxed(DataFormat::Raw);
+        let mut inflating = Inflating { packed, state, crc: Crc32::new() };
+        scan_xml(
+            &mut BufReader::with_capacity(CHUNK_BYTES, inflating.by_ref().take(self.size)),
+            visit,
+        )?;
+        if inflating.crc.checksum() == self.checksum { Ok(()) } else { Err(Cause::DamagedDocument) }
+    }
+}
+
+struct Inflating<'a> {
+    packed: &'a [u8],
+    state: Box<InflateState>,
+    crc: Crc32,
+}
+
+impl Read for Inflating<'_> {
+    fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
+        let step = inflate(&mut self.state, self.packed, buffer, MZFlush::None);
+        step.status.map_err(|_| io::ErrorKind::InvalidData)?;
+        self.packed = &self.packed[step.bytes_consumed..];
+        self.crc.update(&buffer[..step.bytes_written]);
+        Ok(step.bytes_written)
     }
 }
 

@@ -1,7 +1,7 @@
 //! Reads web pages and office documents. Their prose becomes plain text, with a line for each paragraph or table row.
 
 use super::archive::Entry;
-use super::markup::{Event, Scanner, Tag};
+use super::markup::{Event, Tag, scan_html};
 use super::workbook::{self, Grid};
 use super::{Cause, Content, Found, Inbox, Submission, extension, inside, links};
 use crate::homework::roster::Roster;
@@ -30,10 +30,8 @@ pub(super) fn is_html(text: &str) -> bool {
 
 pub(super) fn html_text(html: &str) -> Result<String, Cause> {
     let mut prose = Prose::default();
-    let mut scanner = Scanner::default();
     let targets = Targets::new();
-    scanner.feed(html.as_bytes(), &mut |event| prose.take(event, &targets))?;
-    scanner.finish(&mut |event| prose.take(event, &targets))?;
+    scan_html(html, &mut |event| prose.take(event, &targets))?;
     Ok(prose.text)
 }
 

@@ -1,9 +1,15 @@
-//! Splits XML or HTML into tags and text while it's being unpacked. No tree is built, so neither empty rows nor deep
-//! nesting take memory.
+//! Splits XML or HTML into tags and text. No tree is built, so a sheet's empty rows take no memory.
 
 use super::Cause;
 use crate::limits::HAND_IN_BYTES_MAX;
+use quick_xml::Reader;
+use quick_xml::events::Event as XmlEvent;
+use quick_xml::events::attributes::Attributes;
 use std::borrow::Cow;
+use std::io::{BufRead, Read};
+
+/// The reader keeps the name of every open element. This limits their memory.
+const OPEN_NAMES_BYTES_MAX: usize = 10_000_000;
 
 /// Names lack their namespace's prefix. An empty element opens and closes.
 #[derive(Clone, Copy)]
@@ -21,17 +27,11 @@ pub(super) struct Tag<'a>(pub &'a str);
 
 impl<'a> Tag<'a> {
     pub fn get(self, attribute: &str) -> Option<Cow<'a, str>> {
-        let mut rest = self.0;
-        loop {
-            let (before, after) = rest.split_once('=')?;
-            let after = after.trim_start();
-            let quote = if after.starts_with('\'') { '\'' } else { '"' };
-            let (value, after) = after.strip_prefix(quote)?.split_once(quote)?;
-            if before.trim_end().rsplit([' ', '\t', '\n', ':']).next() == Some(attribute) {
-                return Some(unescaped(value));
-            }
-            rest = after;
-        }
+        let mut all = Attributes::html(self.0, 0);
+        // The check for duplicates takes quadratic time.
+        all.with_checks(false);
+        let found = all.flatten().find(|it| it.key.local_name().as_ref() == attribute)?;
+        Some(unescaped(&found.value).into_owned().into())
     }
 
     pub fn number(self, attribute: &str) -> Option<usize> {
@@ -39,61 +39,57 @@ impl<'a> Tag<'a> {
     }
 }
 
-#[derive(Default)]
-pub(super) struct Scanner {
-    /// The tag or text so far.
-    token: Vec<u8>,
-    is_in_tag: bool,
-    /// How many more elements have opened than closed.
-    unclosed: isize,
+/// Visits XML while it's being read. Fails unless every element is closed.
+pub(super) fn scan_xml(source: &mut dyn BufRead, visit: &mut Visitor<'_>) -> Result<(), Cause> {
+    let mut reader = Reader::from_reader(source.take(0));
+    reader.config_mut().expand_empty_elements = true;
+    reader.config_mut().allow_dangling_amp = true;
+    let mut buffer = Vec::new();
+    let mut open_bytes = 0;
+    loop {
+        buffer.clear();
+        reader.get_mut().set_limit(HAND_IN_BYTES_MAX);
+        let event = reader.read_event_into(&mut buffer);
+        if reader.get_ref().limit() == 0 || open_bytes > OPEN_NAMES_BYTES_MAX {
+            return Err(Cause::TextTooLarge);
+        }
+        match event.map_err(|_| Cause::DamagedDocument)? {
+            XmlEvent::Start(tag) => {
+                open_bytes += size_of::<usize>() + tag.name().as_ref().len();
+                visit(Event::Open(tag.local_name().as_ref(), Tag(&tag)))?;
+            }
+            XmlEvent::End(tag) => {
+                open_bytes -= size_of::<usize>() + tag.name().as_ref().len();
+                visit(Event::Close(tag.local_name().as_ref()))?;
+            }
+            XmlEvent::Text(text) => visit(Event::Text(&text))?,
+            XmlEvent::CData(text) => visit(Event::Text(&text))?,
+            XmlEvent::GeneralRef(name) => visit(Event::Text(&unescaped(&format!("&{};", &*name))))?,
+            XmlEvent::Eof if open_bytes == 0 => return Ok(()),
+            XmlEvent::Eof => return Err(Cause::DamagedDocument),
+            _ => {}
+        }
+    }
 }
 
-impl Scanner {
-    pub fn feed(&mut self, mut bytes: &[u8], visit: &mut Visitor<'_>) -> Result<(), Cause> {
-        loop {
-            let stop = if self.is_in_tag { b'>' } else { b'<' };
-            let end = bytes.iter().position(|byte| *byte == stop);
-            self.token.extend_from_slice(&bytes[..end.unwrap_or(bytes.len())]);
-            if self.token.len() as u64 > HAND_IN_BYTES_MAX {
-                return Err(Cause::TextTooLarge);
-            }
-            let Some(end) = end else { return Ok(()) };
-            self.emit(visit)?;
-            self.token.clear();
-            self.is_in_tag = !self.is_in_tag;
-            bytes = &bytes[end + 1..];
+/// Visits a web page or an email. These are seldom well-formed, so every character counts as a tag's or as text.
+pub(super) fn scan_html(html: &str, visit: &mut Visitor<'_>) -> Result<(), Cause> {
+    for piece in html.split_inclusive('>') {
+        let (text, tag) = piece.rsplit_once('<').unwrap_or((piece, ""));
+        if !text.is_empty() {
+            visit(Event::Text(&unescaped(text)))?;
         }
-    }
-
-    /// Returns true if every element was closed.
-    pub fn finish(mut self, visit: &mut Visitor<'_>) -> Result<bool, Cause> {
-        self.emit(visit)?;
-        Ok(self.unclosed == 0 && !self.is_in_tag)
-    }
-
-    fn emit(&mut self, visit: &mut Visitor<'_>) -> Result<(), Cause> {
-        if self.token.is_empty() {
-            return Ok(());
-        }
-        let token = String::from_utf8_lossy(&self.token);
-        if !self.is_in_tag {
-            return visit(Event::Text(&unescaped(&token)));
-        }
-        if let Some(text) = token.strip_prefix("![CDATA[") {
-            return visit(Event::Text(text.trim_end_matches(']')));
-        }
-        let name = token.trim_matches('/').split_ascii_whitespace().next().unwrap_or_default();
+        let tag = tag.trim_end_matches('>');
+        let Some(name) = tag.trim_matches('/').split_ascii_whitespace().next() else { continue };
         let name = name.split_once(':').map_or(name, |(_, local)| local);
-        if !token.starts_with('/') {
-            self.unclosed += 1;
-            visit(Event::Open(name, Tag(&token)))?;
+        if !tag.starts_with('/') {
+            visit(Event::Open(name, Tag(tag)))?;
         }
-        if token.starts_with(['/', '?', '!']) || token.ends_with('/') {
-            self.unclosed -= 1;
+        if tag.starts_with('/') || tag.ends_with('/') {
             visit(Event::Close(name))?;
         }
-        Ok(())
     }
+    Ok(())
 }
 
 /// Decodes entities. An unknown one stays as it is.

@@ -18,8 +18,9 @@ impl Inbox {
             && (is_sheet || roster.has_known_title)
             && roster.headings.len() > 1
             && rows[first].cells.len() > 1;
-        if !is_table && !(is_sheet && rows[first..].iter().filter(|it| it.filled() > 1).count() > 1)
-        {
+        let is_untitled_table =
+            is_sheet && rows[first..].iter().filter(|it| it.filled() > 1).count() > 1;
+        if !is_table && !is_untitled_table {
             return None;
         }
         Some(Found::each(file, &rows[roster.body()..], |row| {
