@@ -11,7 +11,10 @@ mod actions;
 mod compare;
 pub mod drafts;
 pub mod examples;
+mod first_minute;
 mod forms;
+pub(crate) mod homework;
+pub(crate) mod lectures;
 mod lessons;
 mod load;
 mod model;
@@ -26,7 +29,7 @@ mod runs;
 mod shop;
 pub mod shortcuts;
 mod state;
-mod stories;
+pub(crate) mod teach;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 mod time_travel;
@@ -55,16 +58,13 @@ pub use forms::partition::PartitionDraft;
 pub(crate) use lessons::catalog::merged_progress;
 pub use lessons::state::{LessonFile, Tab};
 pub use lessons::{Listed, Offer};
-pub(crate) use lessons::{desk, homework, plan, record::StepEdit, teach::TeachMsg};
 pub use model::{Model, PageView, Playhead};
-pub(crate) use msg::LoadMsg;
-pub use msg::ReplayMsg;
 pub use msg::{
     BranchMsg, BrowserFailure, ClientMsg, ClusterMsg, CompareMsg, FileMsg, FirstMinuteMsg,
-    LessonMsg, MergeChoice, MessageMsg, Msg, PracticeMsg, RecordField, RecordMsg, ShopMsg, TimeMsg,
-    ViewMsg, VisitMsg, WhyMsg, WindowMove,
+    LessonMsg, MergeChoice, MessageMsg, Msg, PracticeMsg, RecordField, RecordMsg, ReplayMsg,
+    ShopMsg, TimeMsg, ViewMsg, VisitMsg, WhyMsg, WindowMove,
 };
-pub(crate) use msg::{ClocksMsg, IntentMsg, NodeMsg};
+pub(crate) use msg::{ClocksMsg, IntentMsg, LoadMsg, NodeMsg, TeachMsg};
 #[cfg(target_arch = "wasm32")]
 pub(crate) use notes::SpeakerNotes;
 pub(crate) use own_history::HistoryMsg;
@@ -77,13 +77,14 @@ pub(crate) use runs::figure::full_page_link;
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) use runs::hand_written::{ReadLink, read_link};
 pub use runs::open::{keeps_workbench, opens_lessons};
+pub(crate) use teach::record::StepEdit;
 // The released name.
+#[cfg(target_arch = "wasm32")]
+pub(crate) use lectures::state::{Bookmark, DemoPanel, DemoState, Slot};
 #[doc(hidden)]
 pub use runs::open::keeps_workbench as keeps_sandbox;
 pub use shortcuts::{KeyChoice, SHORTCUTS};
 pub use state::export::{ExportChoice, ExportedFile};
-#[cfg(target_arch = "wasm32")]
-pub(crate) use state::lecture::{Bookmark, ScenePanel, SceneState, Slot};
 pub use state::panel::Panel;
 pub use state::put::{PutAnswer, PutChoice, PutOption};
 pub use state::snapshot::Snapshot;

@@ -148,8 +148,10 @@ pub struct Scene {
     pub timeline: Rc<Timeline>,
     /// The text above the stage. `None` until something happens.
     pub headline: Option<Headline>,
-    /// The log, newest line last.
+    /// The latest lines of the run's log, newest last.
+    #[doc(alias = "log")]
     pub account: Rc<Vec<LogLine>>,
-    /// `None` unless the branch has traffic.
+    /// The chart of the shop's visits under the stage. `None` unless the branch has traffic.
+    #[doc(alias = "traffic_chart")]
     pub strip: Option<Rc<Strip>>,
 }

@@ -56,7 +56,8 @@ fn essentials(history: &History) -> impl Iterator<Item = &Logged> {
     let mut before = history.beginning().cluster().policy.clone();
     history.commands().iter().filter(move |logged| {
         let Command::Set(policy) = &*logged.command else { return true };
-        (before.quorum.r, before.quorum.w) = (policy.quorum.r, policy.quorum.w);
+        before.quorum.r = policy.quorum.r;
+        before.quorum.w = policy.quorum.w;
         // A single leader's N follows its members, without such a command.
         before.count_replicas(policy.quorum.n.into());
         std::mem::replace(&mut before, (**policy).clone()) != **policy
@@ -134,7 +135,8 @@ impl Model {
             return self.notify(Tone::Warning, MANUAL);
         };
         self.close_panels();
-        (self.panel, self.why) = (Panel::Compare, None);
+        self.panel = Panel::Compare;
+        self.why = None;
         self.compare = Some(Box::new(Compare {
             table: Rc::new(compare::table(&sweep, self.header.preset)),
             sweep,

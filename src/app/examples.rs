@@ -1,7 +1,7 @@
 //! Built-in example scenarios.
 
 use crate::scene::QuorumVerdict;
-use crate::text::page::lecture::{self as words, Points, SceneWords};
+use crate::text::page::lecture::{self as words, DemoWords, Points};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Example {
@@ -18,7 +18,7 @@ pub(crate) const WORKBENCH: &str = include_str!("../../runs/sandbox.json");
 #[doc(hidden)]
 pub const SANDBOX: &str = WORKBENCH;
 
-/// The examples that aren't lecture scenes.
+/// The examples that aren't lecture demos.
 pub const EXAMPLES: [Example; 1] = [Example {
     name: "two-carts",
     title: "Two carts, one key",
@@ -55,29 +55,31 @@ pub const fn quorum_limit(verdict: QuorumVerdict) -> &'static str {
     }
 }
 
-/// Looks up an example or lecture scene by name.
+/// Looks up an example or lecture demo by name.
 pub fn example(name: &str) -> Option<&'static Example> {
     all().find(|example| example.name == name)
 }
 
 fn all() -> impl Iterator<Item = &'static Example> {
     let limits = QUORUM_LIMITS.iter().filter(|it| it.name != NEW_THEN_OLD.example.name);
-    LECTURE.iter().map(|scene| &scene.example).chain(&EXAMPLES).chain(limits)
+    LECTURE.iter().map(|demo| &demo.example).chain(&EXAMPLES).chain(limits)
 }
 
-/// Looks up what a link's author meant: a name in any letter case, or a scene's number.
+/// Looks up what a link's author meant: a name in any letter case, or a demo's number.
 ///
 /// # Errors
 /// Returns a message with the names to choose from.
 pub(crate) fn meant_example(name: &str) -> Result<&'static Example, String> {
     let number = name.parse::<usize>().ok().and_then(|number| LECTURE.get(number.checked_sub(1)?));
     let named = || all().find(|example| example.name.eq_ignore_ascii_case(name));
-    number.map(|scene| &scene.example).or_else(named).ok_or_else(|| {
+    number.map(|demo| &demo.example).or_else(named).ok_or_else(|| {
         crate::scenario::unknown("example", name, &all().map(|one| one.name).collect::<Vec<_>>())
     })
 }
 
-/// An example with cues at which playback waits for the lecturer.
+/// A demo: an example with cues at which playback waits for the lecturer. The page calls it a "scene", but it
+/// is unrelated to [`Scene`](crate::scene::Scene), the projection's picture.
+#[doc(alias = "Demo")]
 #[derive(Clone, Copy, Debug)]
 pub struct LectureScene {
     pub example: Example,
@@ -96,59 +98,56 @@ impl LectureScene {
     }
 }
 
-/// The first six scenes of [`LECTURE`]. Kept for compatibility.
-pub static SCENES: [LectureScene; 6] = *IN_ORDER.first_chunk().expect("six scenes");
+/// The first six demos of [`LECTURE`]. Kept for compatibility.
+#[doc(alias = "DEMOS")]
+pub static SCENES: [LectureScene; 6] = *IN_ORDER.first_chunk().expect("six demos");
 
-/// The scenes in lecture order. Links use their numbers, so a new scene goes last.
+/// The demos in lecture order. Links use their numbers, so a new demo goes last.
 pub static LECTURE: &[LectureScene] = IN_ORDER;
 
 const IN_ORDER: &[LectureScene] = &[
-    scene("quorum", include_str!("../../runs/quorum.json"), words::QUORUM, &[100]),
-    scene("stale-read", include_str!("../../runs/stale-read.json"), words::STALE_READ, &[100]),
-    scene("write-all", include_str!("../../runs/write-all.json"), words::WRITE_ALL, &[100]),
-    scene(
+    demo("quorum", include_str!("../../runs/quorum.json"), words::QUORUM, &[100]),
+    demo("stale-read", include_str!("../../runs/stale-read.json"), words::STALE_READ, &[100]),
+    demo("write-all", include_str!("../../runs/write-all.json"), words::WRITE_ALL, &[100]),
+    demo(
         "vector-clocks",
         include_str!("../../runs/vector-clocks.json"),
         words::VECTOR_CLOCKS,
         &[200, 340],
     ),
-    scene("fast-clock", include_str!("../../runs/fast-clock.json"), words::FAST_CLOCK, &[100]),
-    scene("failover", include_str!("../../runs/failover.json"), words::FAILOVER, &[100, 400]),
-    scene("join", include_str!("../../runs/join.json"), words::JOIN, &[100]),
-    scene("partition", include_str!("../../runs/partition.json"), words::PARTITION, &[100, 190])
+    demo("fast-clock", include_str!("../../runs/fast-clock.json"), words::FAST_CLOCK, &[100]),
+    demo("failover", include_str!("../../runs/failover.json"), words::FAILOVER, &[100, 400]),
+    demo("join", include_str!("../../runs/join.json"), words::JOIN, &[100]),
+    demo("partition", include_str!("../../runs/partition.json"), words::PARTITION, &[100, 190])
         .making(words::PARTITION_POINTS),
-    scene("shop", include_str!("../../runs/shop.json"), words::SHOP, &[3_000, 7_000]),
-    scene("handoff", include_str!("../../runs/handoff.json"), words::HANDOFF, &[100, 300])
+    demo("shop", include_str!("../../runs/shop.json"), words::SHOP, &[3_000, 7_000]),
+    demo("handoff", include_str!("../../runs/handoff.json"), words::HANDOFF, &[100, 300])
         .making(words::HANDOFF_POINTS),
-    scene("merkle", include_str!("../../runs/merkle.json"), words::MERKLE, &[100, 200])
+    demo("merkle", include_str!("../../runs/merkle.json"), words::MERKLE, &[100, 200])
         .making(words::MERKLE_POINTS),
-    scene("regions", include_str!("../../runs/regions.json"), words::REGIONS, &[150, 175]),
-    scene("one-seat", include_str!("../../runs/one-seat.json"), words::ONE_SEAT, &[100, 300])
+    demo("regions", include_str!("../../runs/regions.json"), words::REGIONS, &[150, 175]),
+    demo("one-seat", include_str!("../../runs/one-seat.json"), words::ONE_SEAT, &[100, 300])
         .making(words::ONE_SEAT_POINTS),
-    scene("merging", include_str!("../../runs/merging.json"), words::MERGING, &[100, 260])
+    demo("merging", include_str!("../../runs/merging.json"), words::MERGING, &[100, 260])
         .making(words::MERGING_POINTS),
     LectureScene {
         meanwhile: words::GROW_MEANWHILE,
         points: words::GROW_POINTS,
-        ..scene("grow", include_str!("../../runs/grow.json"), words::GROW, &[3_000, 9_000])
+        ..demo("grow", include_str!("../../runs/grow.json"), words::GROW, &[3_000, 9_000])
     },
     NEW_THEN_OLD,
-    scene("figure-3", include_str!("../../runs/figure-3.json"), words::FIGURE_3, &[200, 340])
+    demo("figure-3", include_str!("../../runs/figure-3.json"), words::FIGURE_3, &[200, 340])
         .making(words::FIGURE_3_POINTS),
 ];
 
-const NEW_THEN_OLD: LectureScene = scene(
-    "new-then-old",
-    include_str!("../../runs/new-then-old.json"),
-    words::NEW_THEN_OLD,
-    &[135],
-)
-.making(words::NEW_THEN_OLD_POINTS);
+const NEW_THEN_OLD: LectureScene =
+    demo("new-then-old", include_str!("../../runs/new-then-old.json"), words::NEW_THEN_OLD, &[135])
+        .making(words::NEW_THEN_OLD_POINTS);
 
-const fn scene(
+const fn demo(
     name: &'static str,
     text: &'static str,
-    (title, labels, note): SceneWords,
+    (title, labels, note): DemoWords,
     cues_ms: &'static [u64],
 ) -> LectureScene {
     LectureScene {

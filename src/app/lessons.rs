@@ -1,48 +1,41 @@
 //! Switches between the lesson list, the open lesson and the workbench. The lesson and the workbench have
 //! separate runs; the inactive one is shelved unchanged.
 
-mod board;
 mod card;
 pub(super) mod catalog;
-pub(crate) mod desk;
 mod detour;
 mod first_key;
 mod focus;
 mod hand_in;
 mod hold;
-pub(crate) mod homework;
 mod kept;
-mod lecture;
 mod light;
 mod offer;
-mod open;
 mod pace;
 mod pad;
 mod panels;
 mod perform;
-pub(crate) mod plan;
 mod practice;
 mod puzzle;
 mod puzzle_test;
-pub(crate) mod record;
 mod review;
 pub(super) mod state;
 mod step;
-pub(crate) mod teach;
 mod why;
 
 pub use catalog::Listed;
-pub use offer::Offer;
+pub use state::offer::Offer;
 
 use super::{LessonMsg, Model, Request, Tone};
 use crate::app::state::run::Shelved;
+use crate::app::teach::desk::Form;
 use crate::homework::receipt::Receipt;
 use crate::link;
 use crate::scene::{LessonList, LessonScene};
 use crate::text::{self, page::lesson as words};
 use catalog::{Catalog, Progress};
-use open::OpenLesson;
-use state::{Awaited, LessonFile, Tab};
+use state::open::OpenLesson;
+use state::{Awaited, CurrentLesson, LessonFile, Tab};
 use std::rc::Rc;
 
 impl Model {
@@ -52,22 +45,22 @@ impl Model {
 
     /// Returns the lesson list if it is visible.
     pub fn lesson_list(&self) -> Option<LessonList> {
+        if !self.shows_list() {
+            return None;
+        }
         let lessons = &self.lessons;
-        let form = lessons
-            .desk
-            .open
-            .as_ref()
-            .filter(|_| lessons.homework.page == Some(link::TeachingPage::Draft));
-        self.shows_list().then(|| match (&lessons.awaited, form) {
-            (Some(Awaited { name, has_failed: true, .. }), _) => {
-                LessonList::Failed(words::not_fetched(name).into())
+        if let Some(awaited) = &lessons.current.awaited {
+            if awaited.has_failed {
+                return Some(LessonList::Failed(words::not_fetched(&awaited.name).into()));
             }
-            (Some(_), _) => LessonList::Coming,
-            (None, Some((_, desk::Form::Lesson(recording)))) => {
-                LessonList::Recording(Rc::new(recording.panel()))
-            }
-            (None, _) => lessons.catalog.list(lessons.path, &lessons.progress),
-        })
+            return Some(LessonList::Coming);
+        }
+        if self.homework.page == Some(link::TeachingPage::Draft)
+            && let Some((_, Form::Lesson(recording))) = &self.desk.open
+        {
+            return Some(LessonList::Recording(Rc::new(recording.panel())));
+        }
+        Some(lessons.catalog.list(lessons.path, &lessons.progress))
     }
 
     /// Returns true if the page shows the lesson list instead of a run.
@@ -77,24 +70,25 @@ impl Model {
 
     /// Returns the active lesson's scene, if any.
     pub fn lesson(&self) -> Option<Rc<LessonScene>> {
-        let open = self.lessons.open.as_ref().filter(|_| self.is_in_lesson())?;
+        let open = self.shown_lesson()?;
         let mut drawn = self.lessons.drawn.borrow_mut();
         Some(Rc::clone(drawn.get_or_insert_with(|| Rc::new(self.lesson_scene(open)))))
     }
 
     pub fn is_in_lesson(&self) -> bool {
-        self.lessons.tab == Tab::Lessons && self.lessons.open.is_some()
+        self.lessons.tab == Tab::Lessons && self.lessons.current.open.is_some()
     }
 
-    fn shown_lesson(&self) -> Option<&OpenLesson> {
-        if self.is_in_lesson() { self.lessons.open.as_deref() } else { None }
+    /// Returns the open lesson, unless the workbench is on the page.
+    pub(super) fn shown_lesson(&self) -> Option<&OpenLesson> {
+        if self.is_in_lesson() { self.lessons.current.open.as_deref() } else { None }
     }
 
     pub(crate) fn has_shelved_lesson(&self) -> bool {
-        self.lessons.tab == Tab::Sandbox && self.lessons.open.is_some()
+        self.lessons.tab == Tab::Sandbox && self.lessons.current.open.is_some()
     }
 
-    pub(super) fn learn(&mut self, msg: LessonMsg) {
+    pub(super) fn update_lesson(&mut self, msg: LessonMsg) {
         match msg {
             LessonMsg::ShowTab(Tab::Sandbox) => self.show_workbench(),
             LessonMsg::ShowTab(Tab::Lessons) => self.show_lessons(),
@@ -107,24 +101,19 @@ impl Model {
                 self.correct_name();
             }
             LessonMsg::Fetched(LessonFile::Lesson(name), text) => {
-                self.lessons.homework.library.fetched(&name, text.as_deref());
+                self.homework.library.fetched(&name, text.as_deref());
                 self.edit_fetched(&name, text.as_deref());
-                self.fetched(&name, text);
+                self.open_fetched(&name, text);
             }
             LessonMsg::GoFreely => self.continue_in_workbench(),
-            LessonMsg::Record(msg) => self.record(msg),
-            LessonMsg::Practice(msg) => self.practice(msg),
+            LessonMsg::Record(msg) => self.update_recording(msg),
+            LessonMsg::Practice(msg) => self.update_practice(msg),
             LessonMsg::Internal(homework) => self.update_homework(homework),
             other => self.update_step(other),
         }
         if self.shows_list() {
             self.fetch_for_homework();
         }
-    }
-
-    /// Drains the queued browser requests.
-    pub(super) fn take_requests(&mut self) -> Vec<Request> {
-        std::mem::take(&mut self.lessons.requests)
     }
 
     /// Invalidates the cached lesson scene.
@@ -134,7 +123,7 @@ impl Model {
 
     pub(super) fn show_workbench(&mut self) {
         self.leave_lesson();
-        self.lessons.requests.push(Request::ShowAddress(String::new()));
+        self.requests.push(Request::ShowAddress(String::new()));
     }
 
     /// Returns from the workbench to the open lesson, or from there to its homework. Otherwise shows the list.
@@ -148,16 +137,16 @@ impl Model {
 
     /// Closes the open lesson and shows the list. Progress is kept.
     pub(super) fn show_list(&mut self) {
-        self.lessons.homework.page = None;
+        self.homework.page = None;
         self.close_lesson();
-        self.lessons.requests.push(Request::ShowAddress(link::LESSONS.to_owned()));
+        self.requests.push(Request::ShowAddress(link::LESSONS.to_owned()));
         self.fetch_list();
     }
 
     /// Discards the open lesson and restores the workbench's run.
-    fn close_lesson(&mut self) {
+    pub(super) fn close_lesson(&mut self) {
         self.leave_lesson();
-        (self.lessons.open, self.lessons.shelf, self.lessons.slot) = (None, None, None);
+        self.lessons.current = CurrentLesson::default();
         self.lessons.tab = Tab::Lessons;
     }
 
@@ -168,20 +157,20 @@ impl Model {
         self.show_step();
     }
 
-    fn fetch_list(&mut self) {
+    pub(super) fn fetch_list(&mut self) {
         if !matches!(self.lessons.catalog, Catalog::Coming | Catalog::There(_)) {
             self.lessons.catalog = Catalog::Coming;
-            self.lessons.requests.push(Request::Fetch(LessonFile::List));
+            self.requests.push(Request::Fetch(LessonFile::List));
         }
     }
 
     fn try_again(&mut self) {
-        match self.lessons.awaited.take() {
+        match self.lessons.current.awaited.take() {
             Some(Awaited { name, step, receipt, .. }) => {
-                let slot = self.lessons.slot.take();
+                let slot = self.lessons.current.slot.take();
                 self.open_lesson(&name, step);
-                self.lessons.slot = slot;
-                if let Some(awaited) = &mut self.lessons.awaited {
+                self.lessons.current.slot = slot;
+                if let Some(awaited) = &mut self.lessons.current.awaited {
                     awaited.receipt = receipt;
                 }
             }
@@ -191,8 +180,13 @@ impl Model {
 
     /// Opens a lesson at this step, fetching it first if necessary.
     pub(super) fn open_lesson(&mut self, name: &str, step: u32) {
-        self.lessons.slot = None;
-        if self.lessons.open.as_ref().is_some_and(|open| *open.name == *name && open.task.is_none())
+        self.lessons.current.slot = None;
+        if self
+            .lessons
+            .current
+            .open
+            .as_ref()
+            .is_some_and(|open| *open.name == *name && open.task.is_none())
         {
             if !self.is_in_lesson() {
                 self.return_to_lesson();
@@ -203,24 +197,24 @@ impl Model {
         // Accept only plain file names, to prevent path traversal.
         let is_name = name.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-');
         let awaited = Awaited { name: name.to_owned(), step, receipt: None, has_failed: !is_name };
-        self.lessons.awaited = Some(awaited);
+        self.lessons.current.awaited = Some(awaited);
         if is_name {
-            self.lessons.requests.push(Request::Fetch(LessonFile::Lesson(name.to_owned())));
+            self.requests.push(Request::Fetch(LessonFile::Lesson(name.to_owned())));
         }
         self.fetch_list();
         self.correct_name();
     }
 
     /// Handles the result of fetching a lesson. Ignores stale responses.
-    fn fetched(&mut self, name: &str, text: Option<String>) {
-        let awaited = self.lessons.awaited.as_mut().filter(|awaited| awaited.name == name);
+    fn open_fetched(&mut self, name: &str, text: Option<String>) {
+        let awaited = self.lessons.current.awaited.as_mut().filter(|awaited| awaited.name == name);
         let Some(awaited) = awaited else { return };
         let opened = text.map(|text| OpenLesson::read(name, &text));
         match opened {
             Some(Ok((mut open, run))) => {
                 let step = awaited.step;
                 open.receipt = awaited.receipt.take();
-                self.lessons.awaited = None;
+                self.lessons.current.awaited = None;
                 self.show_opened(open, run, step);
             }
             Some(Err(problem)) => {
@@ -236,7 +230,8 @@ impl Model {
 
     /// Handles a lesson that failed to load and isn't listed: opens the one that was meant, or shows the list.
     fn correct_name(&mut self) {
-        let Some(Awaited { name, step, receipt: None, has_failed: true }) = &self.lessons.awaited
+        let Some(Awaited { name, step, receipt: None, has_failed: true }) =
+            &self.lessons.current.awaited
         else {
             return;
         };
@@ -253,20 +248,37 @@ impl Model {
 
     /// Opens a custom lesson from a file or link.
     pub(super) fn open_own_lesson(&mut self, text: &str, step: u32, receipt: Option<Receipt>) {
+        let Some((mut open, run)) = self.read_own_lesson(text) else { return };
+        self.close_lesson();
+        open.receipt = receipt;
+        self.show_opened(open, run, step);
+        self.fetch_list();
+    }
+
+    /// Parses a custom lesson, or tells the user what is wrong with it.
+    pub(super) fn read_own_lesson(&mut self, text: &str) -> Option<(OpenLesson, Shelved)> {
         match OpenLesson::read("", text) {
-            Ok((mut open, run)) => {
-                self.close_lesson();
-                open.receipt = receipt;
-                self.show_opened(open, run, step);
-                self.fetch_list();
-            }
+            Ok(read) => Some(read),
             Err(problem) => {
                 self.notify(Tone::Error, text::log::not_opened(&problem.to_string()));
+                None
             }
         }
     }
 
-    fn show_opened(&mut self, mut open: OpenLesson, run: Shelved, step: u32) {
+    /// Shows a lesson at this step, or its receipt's summary.
+    pub(super) fn show_opened(&mut self, open: OpenLesson, run: Shelved, step: u32) {
+        let has_receipt = open.receipt.is_some();
+        self.load_lesson(open, run, step);
+        if has_receipt {
+            self.show_review();
+        } else {
+            self.begin_at(step);
+        }
+    }
+
+    /// Puts a lesson's run on the stage, and shelves the workbench. The caller then begins `step`.
+    pub(super) fn load_lesson(&mut self, mut open: OpenLesson, run: Shelved, step: u32) {
         // From its first step, a lesson starts afresh.
         if step > 1 {
             self.lessons.kept.restore(&mut open);
@@ -275,25 +287,23 @@ impl Model {
         if step as usize > open.parts() + 1 {
             self.notify(Tone::Warning, text::link::past_the_end(step, open.parts()));
         }
-        self.lessons.homework.page.take_if(|_| open.task.is_none());
-        self.lessons.open = Some(Box::new(open));
-        self.lessons.shelf = Some(Box::new(run));
+        if open.task.is_none() {
+            self.homework.page = None;
+        }
+        self.lessons.current.open = Some(Box::new(open));
+        self.lessons.current.shelf = Some(Box::new(run));
         self.exchange_shelf();
         self.show_first_key();
-        match self.lessons.open.as_ref().is_some_and(|open| open.receipt.is_some()) {
-            true => self.show_review(),
-            false => self.begin_at(step),
-        }
     }
 
     /// Copies the lesson's run into the workbench and switches to it. The lesson is unchanged.
     fn continue_in_workbench(&mut self) {
-        let Some(open) = self.lessons.open.as_ref().filter(|_| self.is_in_lesson()) else { return };
+        let Some(open) = self.shown_lesson() else { return };
         let mut lesson = open.run(self.history.aside(), self.time).map(Box::new);
         if let Some(lesson) = &mut lesson {
             lesson.selection.view = self.selection.view;
         }
-        let workbench = std::mem::replace(&mut self.lessons.shelf, lesson);
+        let workbench = std::mem::replace(&mut self.lessons.current.shelf, lesson);
         self.show_workbench();
         self.bookmark = None;
         if let Some(workbench) = workbench {
@@ -308,14 +318,14 @@ impl Model {
             self.exchange_shelf();
             self.notices.clear();
         }
-        self.lessons.awaited = None;
+        self.lessons.current.awaited = None;
         self.lessons.tab = Tab::Sandbox;
     }
 
     fn exchange_shelf(&mut self) {
-        if let Some(mut shelf) = self.lessons.shelf.take() {
+        if let Some(mut shelf) = self.lessons.current.shelf.take() {
             self.exchange(&mut shelf);
-            self.lessons.shelf = Some(shelf);
+            self.lessons.current.shelf = Some(shelf);
         }
     }
 }

@@ -46,9 +46,11 @@ impl LoadPanel {
 impl Model {
     #[cfg(target_arch = "wasm32")]
     pub(crate) fn load_panel(&self) -> LoadPanel {
-        let (world, measurement) = (self.history.world(), self.load.measurement.as_ref());
+        let world = self.history.world();
+        let measurement = self.load.measurement.as_ref();
         let cluster = world.cluster();
-        let (members, slowed) = (&cluster.view.members, &cluster.capacities);
+        let members = &cluster.view.members;
+        let slowed = &cluster.capacities;
         let mut candidates = (self.selection.node.map(NodeId).into_iter())
             .chain(slowed.keys().copied())
             .chain(members.iter().copied().skip(1).chain(members.first().copied()));
@@ -95,15 +97,15 @@ impl Model {
         } else if self.selection.view != StageView::Load {
             return Extras { focus, ..Extras::default() };
         }
-        let measurement = self.load.measurement.as_ref().filter(|_| self.selection.offers_settings);
-        let twin =
-            || (self.header.preset, Rc::new(self.load.twin(&self.history, self.time, &focus)));
-        Extras {
-            plot: measurement.map(|it| Rc::clone(&it.plot)),
-            twin: self.shows_twin().then(twin),
-            focus,
-            ..Extras::default()
-        }
+        let measurement =
+            if self.selection.offers_settings { self.load.measurement.as_ref() } else { None };
+        let twin = if self.shows_twin() {
+            let run = self.load.twin(&self.history, self.time, &focus);
+            Some((self.header.preset, Rc::new(run)))
+        } else {
+            None
+        };
+        Extras { plot: measurement.map(|it| Rc::clone(&it.plot)), twin, focus, ..Extras::default() }
     }
 
     /// Returns true if the run changed.
@@ -123,8 +125,8 @@ impl Model {
         let has_changed =
             !self.history.world().cluster().has_capacity() && self.set_capacity(Some(WATCHABLE));
         let world = self.history.world();
-        let (cluster, usual) =
-            (world.cluster(), world.shop().map(Shop::traffic).unwrap_or_default());
+        let cluster = world.cluster();
+        let usual = world.shop().map(Shop::traffic).unwrap_or_default();
         if !cluster.has_capacity() {
             return has_changed;
         }
@@ -156,7 +158,8 @@ impl Model {
     fn toggle_slow(&mut self, node: NodeId) -> bool {
         let world = self.history.world();
         let slow = (world.cluster().policy.capacity.unwrap_or(WATCHABLE) / SLOWDOWN).max(1);
-        let own = (!world.cluster().capacities.contains_key(&node)).then_some(slow);
+        let is_slowed = world.cluster().capacities.contains_key(&node);
+        let own = if is_slowed { None } else { Some(slow) };
         world.node(node).is_some() && !world.is_manual() && self.act(Command::Capacity(node, own))
     }
 
@@ -175,8 +178,8 @@ impl Model {
         let Some(mut it) = self.load.measurement.take_if(is_known) else { return false };
         let traffic = it.scaling.candidates[index].traffic(it.scaling.rates[index].max(1));
         let scenario = it.plan.cluster_of(index).clone();
-        let (history, is_used) =
-            (History::new(scenario.setup()), !self.history.commands().is_empty());
+        let history = History::new(scenario.setup());
+        let is_used = !self.history.commands().is_empty();
         it.policy = scenario.setup().policy.clone();
         self.replace(Header::of(scenario), history);
         self.load.measurement = Some(it);

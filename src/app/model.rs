@@ -1,7 +1,9 @@
 //! Application state: the run, playhead, selection and drafts. The page changes it only through `update`.
 
-use super::{Draft, ExportChoice, Notice, Playback, Snapshot, Speed, Tone};
+use super::{Draft, ExportChoice, Notice, Playback, Request, Snapshot, Speed, Tone};
 use crate::app::compare::Compare;
+use crate::app::homework::state::Homework;
+use crate::app::lectures::state::{Bookmark, OpenDemo};
 use crate::app::lessons::state::Lessons;
 use crate::app::own_clocks::ClocksForm;
 use crate::app::own_history::HistoryForm;
@@ -9,7 +11,6 @@ use crate::app::own_ring::RingForm;
 use crate::app::state::editor::Editor;
 use crate::app::state::first_minute::FirstMinute;
 use crate::app::state::header::Header;
-use crate::app::state::lecture::{Bookmark, OpenScene};
 use crate::app::state::load::LoadTools;
 use crate::app::state::notices::Notices;
 use crate::app::state::other_system::OtherSystem;
@@ -18,6 +19,7 @@ use crate::app::state::playback::PlaybackState;
 use crate::app::state::run::{Opening, ReplacedRun, Shelved, Undone};
 use crate::app::state::timeline::TimelineState;
 use crate::app::state::why::Why;
+use crate::app::teach::desk::Desk;
 use crate::app::visit::Visit;
 use crate::check::findings::Findings;
 use crate::dynamo::policy::Policy;
@@ -48,8 +50,8 @@ pub struct Model {
     pub(super) why: Option<Box<Why>>,
     pub(super) visit: Option<Box<Visit>>,
     pub(super) other_system: Option<Box<OtherSystem>>,
-    pub(super) open_scene: Option<OpenScene>,
-    /// It outlives the scene's run, which switching systems replaces.
+    pub(super) open_demo: Option<OpenDemo>,
+    /// It outlives the demo's run, which switching systems replaces.
     pub(super) bookmark: Option<Bookmark>,
     pub(super) editor: Editor,
     pub(super) notices: Notices,
@@ -63,6 +65,11 @@ pub struct Model {
     pub(super) to_store: Option<Snapshot>,
     pub(super) export_choice: ExportChoice,
     pub(super) lessons: Lessons,
+    pub(super) homework: Homework,
+    /// The teacher's drafts.
+    pub(super) desk: Desk,
+    /// Browser requests, queued because animation frames can also advance a lesson.
+    pub(super) requests: Vec<Request>,
     pub(super) first_minute: Option<FirstMinute>,
     pub(super) cache: RefCell<SceneCache>,
     pub(super) system: RefCell<Option<(Policy, Rc<SystemPanel>)>>,
@@ -105,7 +112,7 @@ impl Model {
             history_form: HistoryForm::default(),
             compare: None,
             load: LoadTools::default(),
-            open_scene: None,
+            open_demo: None,
             bookmark: None,
             why: None,
             visit: None,
@@ -118,6 +125,9 @@ impl Model {
             to_store: None,
             export_choice: ExportChoice::default(),
             lessons: Lessons::default(),
+            homework: Homework::default(),
+            desk: Desk::default(),
+            requests: Vec::new(),
             first_minute: None,
             cache: RefCell::default(),
             system: RefCell::default(),
@@ -134,14 +144,15 @@ impl Model {
     pub fn scene(&self) -> Rc<Scene> {
         let mut drawn = self.drawn.borrow_mut();
         Rc::clone(drawn.get_or_insert_with(|| {
-            let (history, selection) = (&self.history, &self.selection);
-            let view = View { history, time: self.time, selection };
+            let view = View { history: &self.history, time: self.time, selection: &self.selection };
             self.cache.borrow_mut().show(self.extras());
             let mut scene = self.cache.borrow_mut().scene(&view);
-            if let Some((headline, point)) = scene.headline.as_mut().zip(self.scene_point()) {
+            if let Some(headline) = &mut scene.headline
+                && let Some(point) = self.demo_headline_after_cue()
+            {
                 headline.text = point.into();
             }
-            if let Some(text) = self.scene_meanwhile() {
+            if let Some(text) = self.demo_headline_in_cue() {
                 scene.headline = Some(Headline {
                     has_cure: false,
                     text: text.into(),
@@ -158,7 +169,7 @@ impl Model {
     pub(crate) fn stage(&self) -> crate::scene::Stage {
         let view = View { history: &self.history, time: self.time, selection: &self.selection };
         use crate::scene::{Extras, Focus};
-        // The first put only sets the scene.
+        // The first put is only setup.
         let focus = Focus { earlier_requests: 1, ..Focus::default() };
         let mut cache = self.cache.borrow_mut();
         cache.show(Extras { focus, ..Extras::default() });
@@ -190,10 +201,9 @@ impl Model {
         self.selection.view = view;
         self.history_form.forget_choice();
         // These views have their controls among the cards.
-        if matches!(view, PageView::Keys | PageView::Repair | PageView::Load)
-            && matches!(self.panel, Panel::Client(_))
-            || self.panel == Panel::OwnHistory
-        {
+        let has_card = matches!(view, PageView::Keys | PageView::Repair | PageView::Load);
+        let is_card_covered = has_card && matches!(self.panel, Panel::Client(_));
+        if is_card_covered || self.panel == Panel::OwnHistory {
             self.panel = Panel::Home;
         }
     }
@@ -240,8 +250,8 @@ impl Model {
         self.editor.follow_connections(self.history.world());
         self.selection.offers_settings =
             self.first_minute.is_none() && !self.is_in_lesson() && !self.selection.is_figure;
-        self.selection.hides_verdict =
-            self.hides_verdict() || self.scene_question().is_some() && self.own_history().is_none();
+        let is_demo_asking = self.demo_question().is_some() && self.own_history().is_none();
+        self.selection.hides_verdict = self.hides_verdict() || is_demo_asking;
         self.selection.withheld = self.withheld();
     }
 
@@ -265,7 +275,8 @@ impl Model {
         self.playback.reset();
         self.undone.clear();
         self.name_first_branch();
-        (self.selection.message, self.selection.request) = (None, None);
+        self.selection.message = None;
+        self.selection.request = None;
         self.clear_caches();
     }
 
@@ -286,6 +297,11 @@ impl Model {
         self.editor.waiting_put = None;
         *self.system.get_mut() = None;
         self.changed();
+    }
+
+    /// Drains the queued browser requests.
+    pub(super) fn take_requests(&mut self) -> Vec<Request> {
+        std::mem::take(&mut self.requests)
     }
 
     pub(super) fn notify(&mut self, tone: Tone, text: impl Into<Rc<str>>) {

@@ -1,7 +1,7 @@
-//! What the speaker's window says about the lesson or scene on the page.
+//! What the speaker's window says about the lesson or demo on the page.
 
 use super::Model;
-use super::state::lecture::{ScenePanel, SceneState};
+use super::lectures::state::{DemoPanel, DemoState};
 use crate::text::page::{lecture, lesson, notes as words};
 use std::rc::Rc;
 
@@ -14,7 +14,7 @@ pub(crate) struct SpeakerNotes {
 }
 
 impl Model {
-    /// Returns `None` outside lessons and scenes.
+    /// Returns `None` outside lessons and demos.
     pub(crate) fn speaker_notes(&self) -> Option<SpeakerNotes> {
         if let Some(card) = self.lesson().map(|it| Rc::clone(&it.card)) {
             let step = lesson::step(card.step.min(card.steps), card.steps);
@@ -26,19 +26,19 @@ impl Model {
                 )),
             });
         }
-        let ScenePanel { slot, state, way_back, .. } =
-            self.scene_panel().filter(|_| self.is_in_scene())?;
+        let DemoPanel { slot, state, way_back, .. } =
+            self.demo_panel().filter(|_| self.is_in_demo())?;
         let next = match state {
-            SceneState::Playing => Some(lecture::SKIP),
-            SceneState::Waiting(ref cue) => Some(&**cue),
-            SceneState::Over => slot.next_title.as_deref(),
-            SceneState::Changed => Some(lecture::VARY),
-            SceneState::Left => Some(lecture::BACK),
+            DemoState::Playing => Some(lecture::SKIP),
+            DemoState::Waiting(ref cue) => Some(&**cue),
+            DemoState::Over => slot.next_title.as_deref(),
+            DemoState::Changed => Some(lecture::VARY),
+            DemoState::Left => Some(lecture::BACK),
         };
-        // A scene's own note tells how it ends as written.
-        let written = slot.built_in().map(|scene| match way_back {
-            None => scene.note.into(),
-            Some(_) => words::without_change(scene.note).into(),
+        // A demo's own note tells how it ends as written.
+        let written = slot.built_in().map(|demo| match way_back {
+            None => demo.note.into(),
+            Some(_) => words::without_change(demo.note).into(),
         });
         Some(SpeakerNotes {
             title: slot.title.as_str().into(),
@@ -54,7 +54,7 @@ mod tests {
     use crate::scene::LessonPart;
 
     #[test]
-    fn notes_follow_the_lesson_and_then_the_scene() {
+    fn notes_follow_the_lesson_and_then_the_demo() {
         let file = include_str!("../../lessons/siblings.json");
         let mut model = Model::new();
         assert_eq!(model.speaker_notes(), None);
@@ -66,10 +66,10 @@ mod tests {
         }
         assert_eq!(model.speaker_notes().map(|it| it.note), Some(None));
         update(&mut model, FileMsg::OpenText("example=failover".to_owned()));
-        let first = model.speaker_notes().expect("a scene");
+        let first = model.speaker_notes().expect("a demo");
         update(&mut model, TimeMsg::Cue);
         update(&mut model, TimeMsg::Cue);
-        let second = model.speaker_notes().expect("a scene");
+        let second = model.speaker_notes().expect("a demo");
         assert!(first.title == second.title && first.next != second.next);
     }
 }

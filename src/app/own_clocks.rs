@@ -97,7 +97,9 @@ impl Comparison {
         let precedes = |old: usize, new: usize| versions[new].1.dominates(&versions[old].1);
         let parents = lanes::direct_parents(versions.len(), &precedes);
         let lanes = lanes::assign(&parents, &Vec::from_iter(0..versions.len()));
-        let (mut rows, mut returned, mut relations) = (Vec::new(), Vec::new(), Vec::new());
+        let mut rows = Vec::new();
+        let mut returned = Vec::new();
+        let mut relations = Vec::new();
         let mut merged = VectorClock::new();
         for (at, ((name, clock), parents)) in versions.iter().zip(parents).enumerate() {
             let is_returned = related(at, Relation::Before).is_empty();
@@ -107,7 +109,8 @@ impl Comparison {
             let others = [Relation::After, Relation::Equal, Relation::Concurrent];
             relations.extend(words::relations(name, &others.map(|it| related(at, it))));
             merged.merge(clock);
-            let (name, counters) = (name.clone(), counters(clock));
+            let name = name.clone();
+            let counters = counters(clock);
             rows.push(Row { name, counters, is_returned, lane: lanes[at], parents });
         }
         let merged = counters(&merged);

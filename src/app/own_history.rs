@@ -98,7 +98,8 @@ impl HistoryForm {
     /// A client's requests keep their order, and a reply never comes before its call.
     fn move_end(&mut self, Handle { request, end, .. }: Handle, time: u64) -> Option<()> {
         self.edit(|history| {
-            let (all, own) = (&history.requests, history.requests.get(request)?);
+            let all = &history.requests;
+            let own = history.requests.get(request)?;
             let mut span = own.span?;
             let others =
                 all.iter().enumerate().filter(|(at, it)| *at != request && it.client == own.client);
@@ -190,7 +191,7 @@ impl Model {
             }
             None => {
                 let models = LADDER.map(Guarantee::Model).into_iter();
-                let rungs = models.filter(|_| self.is_scene_as_written()).collect();
+                let rungs = models.filter(|_| self.is_demo_as_written()).collect();
                 let own = HistoryFocus { rungs, ..HistoryFocus::default() };
                 let focus = self.lesson_history().unwrap_or(own);
                 HistoryFocus { choice: choice.or(focus.choice), ..focus }

@@ -32,7 +32,8 @@ pub(super) struct RingForm {
 
 impl RingForm {
     pub fn type_text(&mut self, text: String) {
-        (self.text, self.used) = (Some(text), None);
+        self.text = Some(text);
+        self.used = None;
     }
 }
 
@@ -54,8 +55,10 @@ pub struct OwnRingCard {
 impl Model {
     pub fn own_ring(&self) -> OwnRingCard {
         let world = self.history.world();
-        let (names, cluster) = (world.names(), world.cluster());
-        let (given, n) = (names.numbered_ring(), cluster.policy.quorum.n);
+        let names = world.names();
+        let cluster = world.cluster();
+        let given = names.numbered_ring();
+        let n = cluster.policy.quorum.n;
         let key = |(name, position): &(Rc<str>, i64)| {
             let replicas = cluster.view.ring.primaries(names.key_or_unused(name), n);
             let replicas: Vec<&str> = replicas.iter().map(|node| &**names.node(*node)).collect();

@@ -24,7 +24,8 @@ pub(crate) struct ShopPanel {
 impl Model {
     #[cfg(target_arch = "wasm32")]
     pub(crate) fn shop_panel(&self) -> ShopPanel {
-        let (now, edge) = (self.history.world().shop(), self.history.edge_world().shop());
+        let now = self.history.world().shop();
+        let edge = self.history.edge_world().shop();
         ShopPanel {
             traffic: now.or(edge).map(Shop::traffic).unwrap_or_default(),
             is_open: self.is_shop_open(),
@@ -45,7 +46,8 @@ impl Model {
     }
 
     pub(in crate::app) fn open_shop(&mut self, traffic: Traffic) -> bool {
-        let (world, was_open) = (self.history.world(), self.is_shop_open());
+        let world = self.history.world();
+        let was_open = self.is_shop_open();
         if world.is_manual() || world.faults().holds_all {
             self.notify(Tone::Warning, words::NEEDS_NETWORK);
             return false;

@@ -181,7 +181,8 @@ mod tests {
     fn no_key_has_two_meanings() {
         for dots_step in [false, true] {
             let choice = KeyChoice { dots_step, ..KeyChoice::default() };
-            let (mut shown, mut names) = (BTreeSet::new(), BTreeSet::new());
+            let mut shown = BTreeSet::new();
+            let mut names = BTreeSet::new();
             for shortcut in SHORTCUTS {
                 for key in choice.keys_of(shortcut) {
                     assert!(shown.insert(key.shown), "{} is shown twice", key.shown);

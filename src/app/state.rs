@@ -5,7 +5,6 @@ pub(super) mod export;
 pub(super) mod first_minute;
 pub(super) mod header;
 pub(super) mod hurry;
-pub(super) mod lecture;
 pub(super) mod load;
 pub(super) mod notices;
 pub(super) mod other_system;

@@ -1,10 +1,11 @@
 //! Playback, waiting, undo and branches, and the timeline's window.
 
 mod announcement;
-pub(super) mod branches;
+mod branches;
 mod bulk;
 mod dead_nodes;
 mod hurry;
+pub(super) mod naming;
 mod overlay;
 pub(super) mod play;
 mod rounds;

@@ -1,12 +1,10 @@
 //! The single entry point for changing the model.
 
-use super::IntentMsg;
 use super::model::Model;
 use super::{
-    BranchMsg, ClientMsg, ClusterMsg, CompareMsg, FileMsg, LessonMsg, Msg, Request, Snapshot,
-    TimeMsg, Tone, ViewMsg,
+    BranchMsg, ClientMsg, ClocksMsg, ClusterMsg, CompareMsg, FileMsg, IntentMsg, LessonMsg, Msg,
+    NodeMsg, Request, Snapshot, TimeMsg, Tone, ViewMsg,
 };
-use crate::app::ClocksMsg;
 use crate::dynamo::ids::NodeId;
 use crate::sim::command::Command;
 use crate::sim::world::Health;
@@ -14,25 +12,30 @@ use crate::text::log;
 
 /// Applies a message and returns the side effects for the browser to perform.
 pub fn update(model: &mut Model, msg: impl Into<Msg>) -> Vec<Request> {
-    let (requests, snapshot) = update_lazily(model, msg.into());
-    snapshot.map(|run| Request::Remember(run.text())).into_iter().chain(requests).collect()
+    let (mut requests, snapshot) = update_lazily(model, msg.into());
+    if let Some(run) = snapshot {
+        requests.insert(0, Request::Remember(run.text()));
+    }
+    requests
 }
 
 /// Works like [`update`], but returns a snapshot instead of `Request::Remember`. This lets the page serialize
 /// only the last of several quick actions.
 pub fn update_lazily(model: &mut Model, msg: Msg) -> (Vec<Request>, Option<Snapshot>) {
-    let requests = take(model, msg);
+    let requests = apply(model, msg);
     (requests, model.to_store.take())
 }
 
-fn take(model: &mut Model, msg: Msg) -> Vec<Request> {
+fn apply(model: &mut Model, msg: Msg) -> Vec<Request> {
     // Fast path: a slice of the replays changes nothing else, so the scene stays cached.
     if matches!(msg, Msg::Compare(CompareMsg::Work)) {
         model.update_compare(CompareMsg::Work);
         model.work_on_plot();
         return Vec::new();
     }
-    if let (Msg::Time(msg), true) = (&msg, model.shares_clock()) {
+    if let Msg::Time(msg) = &msg
+        && model.shares_clock()
+    {
         model.move_shared_clock(*msg);
         return Vec::new();
     }
@@ -41,7 +44,7 @@ fn take(model: &mut Model, msg: Msg) -> Vec<Request> {
     if let Msg::Time(TimeMsg::Frame(passed_us)) = msg {
         let before = model.time;
         if model.move_in_visit(TimeMsg::Frame(passed_us)) || model.frame(passed_us) {
-            model.follow_scene();
+            model.follow_demo();
             model.turn_page(Some(before));
             model.follow_lesson();
             model.follow_first_minute();
@@ -49,15 +52,18 @@ fn take(model: &mut Model, msg: Msg) -> Vec<Request> {
         }
         return model.take_requests();
     }
-    let before = (model.time, model.playback.mode);
+    let time_before = model.time;
+    let mode_before = model.playback.mode;
     // Actions happen at the playhead, so the timeline should show it afterward.
-    let acts = matches!(
+    let is_action = matches!(
         msg,
         Msg::Client(..) | Msg::Cluster(_) | Msg::Shop(_) | Msg::Compare(CompareMsg::Use(_))
     );
-    model.timeline.span.take_if(|_| acts);
+    if is_action {
+        model.timeline.span = None;
+    }
     // Storing carts keeps a preview, because it has nothing to show without them.
-    let ends_preview = (acts && !matches!(msg, Msg::Cluster(ClusterMsg::Fill(_))))
+    let ends_preview = (is_action && !matches!(msg, Msg::Cluster(ClusterMsg::Fill(_))))
         || matches!(msg, Msg::Time(msg) if msg != TimeMsg::Tick)
         || matches!(msg, Msg::Branch(_) | Msg::View(ViewMsg::ShowView(_)));
     let mut requests = dispatch(model, msg);
@@ -66,10 +72,10 @@ fn take(model: &mut Model, msg: Msg) -> Vec<Request> {
     }
     model.follow_visit();
     model.deselect_undone_message();
-    model.follow_scene();
+    model.follow_demo();
     model.follow_first_minute();
     model.follow_lesson();
-    if acts || before != (model.time, model.playback.mode) {
+    if is_action || model.time != time_before || model.playback.mode != mode_before {
         model.turn_page(None);
         model.reset_pace();
     }
@@ -91,7 +97,9 @@ fn close_outdated(model: &mut Model, msg: &Msg) {
                 LessonMsg::Onward | LessonMsg::Back | LessonMsg::Again | LessonMsg::ShowTab(_)
             )
     );
-    model.why.take_if(|_| moves_on);
+    if moves_on {
+        model.why = None;
+    }
     if moves_on && !matches!(msg, Msg::View(_)) {
         model.return_from_visit();
         if model.is_in_lesson() {
@@ -101,8 +109,12 @@ fn close_outdated(model: &mut Model, msg: &Msg) {
     if matches!(msg, Msg::Client(..) | Msg::Cluster(_) | Msg::Branch(_)) {
         model.return_to_moves();
     }
-    model.other_system.take_if(|_| moves_on);
-    model.editor.waiting_put.take_if(|_| outdates_choice(msg));
+    if moves_on {
+        model.other_system = None;
+    }
+    if outdates_choice(msg) {
+        model.editor.waiting_put = None;
+    }
 }
 
 fn dispatch(model: &mut Model, msg: Msg) -> Vec<Request> {
@@ -113,7 +125,7 @@ fn dispatch(model: &mut Model, msg: Msg) -> Vec<Request> {
         Msg::Cluster(msg) => remember_if(model, |model| change_cluster(model, msg)),
         Msg::Message(id, msg) => remember_if(model, |model| model.change_message(id, &msg)),
         Msg::Branch(msg) => remember_if(model, |model| change_branches(model, &msg)),
-        Msg::View(msg) => look(model, msg),
+        Msg::View(msg) => change_view(model, msg),
         Msg::Compare(msg) => remember_if(model, |model| model.update_compare(msg)),
         Msg::Why(msg) => model.update_why(msg),
         Msg::Visit(msg) => model.update_visit(msg),
@@ -126,7 +138,7 @@ fn dispatch(model: &mut Model, msg: Msg) -> Vec<Request> {
             if matches!(msg, LessonMsg::ShowTab(_)) {
                 model.leave_first_minute();
             }
-            model.learn(msg);
+            model.update_lesson(msg);
         }
     }
     Vec::new()
@@ -223,10 +235,10 @@ fn change_cluster(model: &mut Model, msg: ClusterMsg) -> bool {
         ClusterMsg::ResumeNode(node) => {
             model.set_health(node, Command::Resume, |is| is == Health::Paused)
         }
-        ClusterMsg::Internal(super::NodeMsg::CleanUp(node)) => {
+        ClusterMsg::Internal(NodeMsg::CleanUp(node)) => {
             model.set_health(node, Command::Cleanup, |is| is == Health::Up)
         }
-        ClusterMsg::Internal(super::NodeMsg::CrashAt(crash)) => model.crash_at(crash),
+        ClusterMsg::Internal(NodeMsg::CrashAt(crash)) => model.crash_at(crash),
         ClusterMsg::RESTART_ALL => model.restart_all(),
         ClusterMsg::Wipe(node) => model.wipe(node),
         ClusterMsg::Replace(node) => model.replace_node(node),
@@ -278,7 +290,7 @@ fn change_branches(model: &mut Model, msg: &BranchMsg) -> bool {
     }
 }
 
-fn look(model: &mut Model, msg: ViewMsg) {
+fn change_view(model: &mut Model, msg: ViewMsg) {
     match msg {
         ViewMsg::ShowView(view) => model.show_view(view),
         ViewMsg::CompareVersion(version) => model.selection.compare(version),
@@ -298,7 +310,8 @@ fn look(model: &mut Model, msg: ViewMsg) {
         ViewMsg::SelectRequest(request) => model.selection.request = request,
         ViewMsg::Hide(role) => model.selection.hidden = role,
         ViewMsg::FitStage(size, needs) => {
-            (model.selection.stage, model.selection.needs) = (size, needs)
+            model.selection.stage = size;
+            model.selection.needs = needs;
         }
         ViewMsg::OpenPanel(panel) => model.panel = panel,
         ViewMsg::Enlarge(is_large) => model.selection.is_large = is_large,
@@ -339,7 +352,7 @@ fn open_or_save(model: &mut Model, msg: FileMsg) -> Vec<Request> {
         FileMsg::Internal(ClocksMsg::Share) => {
             return vec![Request::CopyLink(model.clocks_form.link())];
         }
-        FileMsg::StartOver if model.is_in_lesson() => model.learn(LessonMsg::Again),
+        FileMsg::StartOver if model.is_in_lesson() => model.update_lesson(LessonMsg::Again),
         FileMsg::StartOver => remember_if(model, Model::start_over),
         FileMsg::Replay => remember_if(model, Model::replay),
         FileMsg::ReturnTo(place) => model.return_to(&place),

@@ -46,9 +46,11 @@ pub struct Interval {
 impl Model {
     /// Returns the last few findings up to the cursor, newest first.
     pub fn verdicts(&self) -> Vec<VerdictLine> {
-        let (scene, names) = (self.scene(), self.history.world().names());
+        let scene = self.scene();
+        let names = self.history.world().names();
         let Some(key) = names.find_key(&self.selection.key) else { return Vec::new() };
-        let (mut cache, findings) = (self.cache.borrow_mut(), &mut self.findings.borrow_mut());
+        let mut cache = self.cache.borrow_mut();
+        let findings = &mut self.findings.borrow_mut();
         lines(&self.history, cache.ledger(&self.history), findings, key.id, &scene.versions.lost)
     }
 }

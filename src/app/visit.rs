@@ -89,7 +89,8 @@ impl Model {
         let selection = &mut self.selection;
         selection.key = Rc::clone(self.history.world().names().key(sample.key));
         selection.window = TimeWindow::Around(self.time, sample.ended);
-        (selection.node, selection.message) = (None, None);
+        selection.node = None;
+        selection.message = None;
         selection.compared.clear();
         if selection.view == PageView::Keys {
             selection.view = PageView::Ring;
@@ -107,7 +108,7 @@ impl Model {
         self.history.seek(before.cursor);
         self.time = before.time;
         if before.was_playing {
-            self.playback.mode = self.following();
+            self.playback.mode = self.playing_mode();
         }
     }
 
@@ -122,9 +123,11 @@ impl Model {
         let selection = &mut self.selection;
         // A client's request may have just chosen another key.
         if selection.key == cart {
-            (selection.key, selection.request) = (Rc::clone(&before.key), before.request);
+            selection.key = Rc::clone(&before.key);
+            selection.request = before.request;
         }
-        (selection.window, selection.message) = (before.window, None);
+        selection.window = before.window;
+        selection.message = None;
         selection.compared.clear();
         self.playback.set_speed(before.speed);
         self.clear_trace_caches();
@@ -148,7 +151,8 @@ impl Model {
     pub(super) fn move_in_visit(&mut self, msg: TimeMsg) -> bool {
         let Some(story) = self.visit.as_ref().map(|visit| visit.story) else { return false };
         let is_playing = !self.playback.is_paused();
-        let (request, next_at) = (story.request_at(&self.history), story.next_at(&self.history));
+        let request = story.request_at(&self.history);
+        let next_at = story.next_at(&self.history);
         match msg {
             TimeMsg::Frame(passed_us) if is_playing => {
                 let us =

@@ -45,7 +45,7 @@ pub(crate) use action::{Action, ActionKind, Role, Undo};
 pub use change::{Change, Rule};
 pub(crate) use evidence::{Scripted, has_received, key_of};
 pub use evidence::{removed_items, returned_items};
-pub(crate) use finding::{Deciding, Finding, Otherwise, QueueEffect, Wait};
+pub(crate) use finding::{Deciding, Finding, ForkResult, QueueEffect, Wait};
 pub use fork::Trial;
 pub(crate) use merging::MergingFact;
 pub use question::{Answer, Question};

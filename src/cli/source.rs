@@ -2,7 +2,7 @@
 
 use super::needs;
 use crate::app::examples::meant_example;
-use crate::app::plan::LecturePlan;
+use crate::app::lectures::plan::LecturePlan;
 use crate::app::{ReadLink, read_link};
 use crate::lesson;
 use crate::limits::{FILE_BYTES_MAX, SCENARIO_BYTES_MAX};

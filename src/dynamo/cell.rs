@@ -225,6 +225,7 @@ impl Row {
     }
 
     /// Returns true if one of `other`'s cells, or its deletion, is still in effect in this row.
+    #[doc(alias = "retains_part_of")]
     pub fn holds_of(&self, other: &Self) -> bool {
         let is_here = |(name, cell): (&Rc<str>, &Cell)| {
             self.cells.get(name).is_some_and(|kept| kept.same_as(cell))
@@ -307,7 +308,8 @@ impl Row {
         self.cells.values().map(Cell::stamp).chain(self.deletion)
     }
 
-    /// Returns the distinct operations that are still at least partly in effect.
+    /// Returns the surviving writes: each operation whose change is still at least partly in effect.
+    #[doc(alias = "surviving_writes")]
     pub fn standing(&self) -> Vec<OpId> {
         let cells = self.cells.values().map(Cell::stamp);
         let stamps = cells.chain(self.deletion_in_force());

@@ -226,7 +226,9 @@ impl MembershipView {
             })
     }
 
-    /// Returns the extra targets of a write during a change: the nodes that gain or lose the key.
+    /// Returns the pending replicas: the nodes that gain or lose the key during a change. A write goes to them
+    /// as well as to the key's replicas.
+    #[doc(alias = "pending_replicas")]
     pub fn besides(&self, key: Key, n: u8) -> Vec<NodeId> {
         let Some(change) = &self.change else { return Vec::new() };
         let read = self.ring.primaries(key, n);

@@ -64,7 +64,8 @@ impl Version {
         self.row.as_ref().map_or_else(|| vec![self.origin], |row| row.writers())
     }
 
-    /// Returns the writers whose changes are still at least partly in effect.
+    /// Returns the surviving writes: each operation whose change is still at least partly in effect.
+    #[doc(alias = "surviving_writes")]
     pub fn standing(&self) -> Vec<OpId> {
         self.row.as_ref().map_or_else(|| vec![self.origin], |row| row.standing())
     }
@@ -78,6 +79,7 @@ impl Version {
     }
 
     /// Returns true if any part of `written` is still in effect in this version.
+    #[doc(alias = "retains_part_of")]
     pub fn holds_of(&self, written: &Self) -> bool {
         match (&self.row, &written.row) {
             (Some(row), Some(other)) => row.holds_of(other),
@@ -224,8 +226,9 @@ impl Record {
         self.taken.as_ref().map_or(0, |taken| taken.len())
     }
 
-    /// Combines the applied writes of `before`, this record and `ops`, in that order, and keeps the last
-    /// [`TAKEN_MAX`].
+    /// Remembers which writes this record has applied: those of `before`, its own and `ops`, in that order.
+    /// Keeps only the last [`TAKEN_MAX`].
+    #[doc(alias = "remember_applied_writes")]
     pub fn take_besides(&mut self, before: Option<&Self>, ops: impl IntoIterator<Item = OpId>) {
         let mut taken: Vec<OpId> = Vec::new();
         let known = before.into_iter().chain([&*self]);

@@ -8,9 +8,7 @@ use super::facts::Facts;
 use super::flights::{Prepared, Preparing, is_crowd, make_room};
 use super::headline::Headlines;
 use super::layout::Layout;
-use super::links;
 use super::live_versions::LiveVersions;
-use super::nodes;
 use super::partition::Groups;
 use super::picture::Picture;
 use super::request::RequestView;
@@ -21,15 +19,15 @@ use super::trace_index::TraceIndex;
 use super::view::{Selection, View};
 use super::views::{self, Moment, ViewCache};
 use super::{
-    client_card, clients, message_panel, network, panels, partition, version_graph, waits,
+    client_card, clients, links, message_panel, network, nodes, panels, partition, version_graph,
+    waits,
 };
 use crate::check::durability::lost_writes;
 use crate::dynamo::ids::OpId;
 use crate::scene::{
-    Area, Extras, FlightGlyph, FlightPath, LogLine, Point, RequestPanel, Scene, Stage, StageView,
-    Timeline,
+    Area, Extras, FlightGlyph, FlightPath, LogLine, Omissions, Omit, Point, RequestPanel, Scene,
+    Stage, StageView, Timeline,
 };
-use crate::scene::{Omissions, Omit};
 use crate::sim::history::{BranchId, Cursor, History};
 use crate::sim::ledger::Ledger;
 use crate::sim::world::World;
@@ -76,7 +74,6 @@ struct StepPicture {
     stage: Stage,
     live: LiveVersions,
     lost: Vec<OpId>,
-
     has_panels: bool,
 }
 
@@ -101,14 +98,17 @@ impl SceneCache {
             }
         };
         let scene = Scene { now: view.time, stage, timeline, ..kept.clone() };
-        (self.index, self.step, self.scene) = (Some(index), Some(step), Some(kept));
+        self.index = Some(index);
+        self.step = Some(step);
+        self.scene = Some(kept);
         scene
     }
 
     /// Sets what the stage shows besides the run.
     pub(crate) fn show(&mut self, extras: Extras) {
         if self.extras != extras {
-            (self.extras, self.step) = (extras, None);
+            self.extras = extras;
+            self.step = None;
         }
     }
 
@@ -157,7 +157,8 @@ impl SceneCache {
             _ => flights.into(),
         };
         if let Some(shop) = shop::on_stage(view.history)
-            .filter(|shop| shop.is_busy() && stage.view == StageView::Ring)
+            && shop.is_busy()
+            && stage.view == StageView::Ring
         {
             stage.trips = shop::trips(
                 shop,
@@ -178,9 +179,10 @@ impl SceneCache {
     /// cached.
     fn lost(&self, view: &View<'_>, step: &StepPicture) -> Vec<(Prepared, SimTime)> {
         let layout = step.picture.layout();
-        let Some(index) = self.index.as_ref().filter(|_| !layout.nodes.is_empty()) else {
+        let Some(index) = &self.index else { return Vec::new() };
+        if layout.nodes.is_empty() {
             return Vec::new();
-        };
+        }
         let names = view.history.world().names();
         Preparing {
             index,
@@ -207,7 +209,9 @@ impl SceneCache {
             .with_clocks(selection.view == StageView::Versions)
             .hiding_clocks(selection.key_alias.is_some());
         let lost_ops = lost_writes(&index.ledger, world, world.now(), key);
-        let (live, lost, extras) = (&versions, &lost_ops[..], &self.extras);
+        let live = &versions;
+        let lost = &lost_ops[..];
+        let extras = &self.extras;
         let omitted = self.omitted(selection);
         let moment =
             Moment { index: &index, history, selection, key, live, lost, now, extras, omitted };
@@ -233,16 +237,22 @@ impl SceneCache {
             .all(history, selection);
             stage.flight_paths = flight_paths(&prepared);
         }
-        before.into_iter().for_each(|before| share_stage(&mut stage, before));
+        if let Some(before) = before {
+            share_stage(&mut stage, before);
+        }
 
-        let changes = [world.next_trial(now), client_card::next_change(&index, world, now)];
+        let changes = [
+            world.next_trial(now),
+            client_card::next_change(&index, world, now),
+            views::next_change(selection, now),
+        ];
         self.index = Some(index);
         StepPicture {
             branch: history.current(),
             cursor: history.cursor(),
             edge: history.edge(),
             selection: selection.clone(),
-            until: changes.into_iter().chain([views::next_change(selection, now)]).flatten().min(),
+            until: changes.into_iter().flatten().min(),
             since: now,
             picture,
             wait: facts.request.as_ref().and_then(|it| it.wait.clone()),
@@ -251,7 +261,6 @@ impl SceneCache {
             stage,
             live: versions,
             lost: lost_ops,
-
             has_panels: false,
         }
     }
@@ -331,8 +340,10 @@ impl StepPicture {
         before: Option<&Scene>,
     ) -> Scene {
         let View { history, time: now, selection } = *view;
-        let (world, name) = (history.world(), &selection.key);
-        let (key, ends) = (world.names().key_or_unused(name), partition::ends(world));
+        let world = history.world();
+        let name = &selection.key;
+        let key = world.names().key_or_unused(name);
+        let ends = partition::ends(world);
         let request_view = RequestView::of(index, history.trace(), selection.request);
         let versions = version_graph::versions(
             index,
@@ -365,7 +376,9 @@ impl StepPicture {
             account: Rc::new(latest_lines(index, history, selection.show_background)),
             strip: None,
         };
-        before.into_iter().for_each(|before| share_panels(&mut scene, before));
+        if let Some(before) = before {
+            share_panels(&mut scene, before);
+        }
         self.has_panels = true;
         scene
     }

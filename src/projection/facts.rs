@@ -20,12 +20,10 @@ use super::request::{QuorumProgress, RequestView};
 use super::shop;
 use super::views::Moment;
 use crate::dynamo::ids::{NodeId, OpId};
-use crate::scene::Omit;
 use crate::scene::{
-    Area, ClientGlyph, Mark, MemberStatus, NodeGlyph, NodeLook, NodeState, QuorumResult, Size,
-    StageView, Withheld,
+    Area, ClientGlyph, Mark, MemberStatus, NodeGlyph, NodeLook, NodeState, NodeStatus, Omissions,
+    Omit, QuorumResult, Size, StageView, Withheld,
 };
-use crate::scene::{NodeStatus, Omissions};
 use crate::sim::command::Command;
 use crate::sim::trace::{TraceKind, place};
 use crate::text::page::ring::Errand;

@@ -13,9 +13,8 @@ use super::ways::Ways;
 use crate::dynamo::ids::Endpoint;
 use crate::scene::{
     Area, FlightGlyph, FlightLabel, FlightPath, FlightRole, FlightShape, FlightStatus, HeldValue,
-    Point,
+    Omissions, Omit, Point,
 };
-use crate::scene::{Omissions, Omit};
 use crate::sim::flight::{self as sim, Loss};
 use crate::sim::history::History;
 use crate::sim::names::Names;

@@ -6,7 +6,7 @@ mod fit;
 mod lineup;
 mod rank;
 
-pub(crate) use clients::Strip;
+pub(crate) use clients::ClientStyle;
 pub(crate) use lineup::Lineup;
 pub(crate) use rank::{Rank, STALL_WITH_BUTTON, Stall};
 

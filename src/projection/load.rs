@@ -88,8 +88,12 @@ fn during(history: &History, seconds: Range<u64>, ms: u64, is_settled: bool) -> 
         load.nodes.iter_mut().for_each(|node| node.is_hot = false);
     }
     if is_settled && visits > 0 {
-        load.bottleneck =
-            bottleneck(&load, &used, cluster.policy.jobs_per_visit(), has_only_heat(history));
+        load.bottleneck = bottleneck(
+            &load,
+            &used,
+            cluster.policy.jobs_per_visit(),
+            only_hot_key_explains_load(history),
+        );
     }
     load
 }
@@ -141,7 +145,7 @@ fn node(world: &World, host: &Host, used: NodeUsage, (ms, is_over): (u64, bool))
 
 /// Returns true if nothing but a hot cart can explain full nodes: none is slow, and the cluster dropped no jobs
 /// just before the cart got hot. Retries can keep an earlier overload going.
-fn has_only_heat(history: &History) -> bool {
+fn only_hot_key_explains_load(history: &History) -> bool {
     let world = history.world();
     let rates = history.done().iter().rev().filter_map(|logged| match *logged.command {
         Command::Traffic(Some(traffic)) => Some((logged.at, traffic.hot_percent > 0)),
@@ -165,7 +169,7 @@ fn bottleneck(
     load: &Load,
     used: &[NodeUsage],
     usual: u32,
-    has_only_heat: bool,
+    only_hot_key_explains_load: bool,
 ) -> Option<Bottleneck> {
     let working = || (0..).map(NodeId).zip(&load.nodes).filter(|(_, it)| it.is_working);
     let full = || working().filter(|(_, it)| it.is_full);
@@ -186,7 +190,7 @@ fn bottleneck(
     } else if !load.has_leader
         && load.members() > load.copies.into()
         && full().all(|(_, it)| it.is_hot)
-        && has_only_heat
+        && only_hot_key_explains_load
         && !load.has_outage()
         && has_room(load, usual)
     {

@@ -2,8 +2,7 @@
 
 use crate::check::why::{Cargo, Fact, Inquiry, Question, Step, Trial};
 use crate::dynamo::ids::{Endpoint, Key, NodeId, OpId};
-use crate::dynamo::message::Envelope;
-use crate::dynamo::message::MessageKind;
+use crate::dynamo::message::{Envelope, MessageKind};
 use crate::dynamo::note::Note;
 use crate::dynamo::value::Value;
 use crate::scene::{

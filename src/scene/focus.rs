@@ -49,6 +49,12 @@ impl Focus {
         self.upcoming.iter().filter_map(Command::request)
     }
 
+    /// Returns true if an upcoming request takes the place of the key's earlier read or write in the Quorum view.
+    /// A write replaces both, and a read only the read.
+    pub(crate) fn replaces_earlier(&self, key: &str, is_read: bool) -> bool {
+        self.upcoming_requests().any(|it| *it.key == *key && (is_read || !it.operation.is_read()))
+    }
+
     /// Returns the step's next opening of the shop, and its index in `upcoming`.
     pub(crate) fn upcoming_traffic(&self) -> Option<(usize, Traffic)> {
         self.upcoming.iter().enumerate().find_map(|(at, command)| match command {

@@ -73,7 +73,8 @@ pub struct NetworkPanel {
     pub ends: Rc<[NamedEnd]>,
     /// Links with fault rules.
     pub links: Vec<LinkRow>,
-    /// Whether hold-all is on.
+    /// Whether the network holds every message until the user delivers or drops it.
+    #[doc(alias = "holds_all")]
     pub is_yours: bool,
 }
 
@@ -115,7 +116,8 @@ pub struct LinkMark {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RouteRow {
     pub route: Route,
-    /// The latency distribution.
+    /// The distribution that these links' latencies are drawn from.
+    #[doc(alias = "distribution")]
     pub law: LatencyKind,
     /// The available distributions.
     pub laws: Vec<LatencyKind>,

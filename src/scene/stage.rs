@@ -29,6 +29,7 @@ pub struct Stage {
     /// Always false, because messages go around the ring's words.
     pub hides_ring_words: bool,
     /// Font size of message labels, in tenths of a CSS pixel.
+    #[doc(alias = "font_size")]
     pub letters: i32,
     /// Indexed by node ID.
     pub nodes: Rc<[Rc<NodeGlyph>]>,

@@ -110,7 +110,8 @@ impl History {
         &self.here
     }
 
-    /// Returns the world at the current branch's live edge.
+    /// Returns the latest world of the current branch (its live edge), even if the cursor is in the past.
+    #[doc(alias = "latest_world")]
     pub fn edge_world(&self) -> &Rc<World> {
         self.branch().edge.as_ref().unwrap_or(&self.here)
     }

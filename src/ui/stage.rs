@@ -10,7 +10,7 @@ use super::hooks::{use_media, use_size};
 use super::link::use_link;
 use super::screen::DESK;
 use super::shown::Shown;
-use crate::app::{Draft, LessonMsg, ViewMsg, WhyMsg};
+use crate::app::{Draft, LessonMsg, Msg, ViewMsg, WhyMsg};
 use crate::scene::{self, ClientPanel, LessonPanel, NodePanel, Size, Spotlight, StageNeeds, px};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -56,7 +56,12 @@ use power_buttons::PowerButtons;
 use shapes::{Countdown, Depth, ShapeLayer, StageButtons, TripLayer};
 use trails::TrailLayer;
 
-type Clients = (Vec<Rc<ClientPanel>>, Vec<Rc<Draft>>);
+/// What the clients' controls show. Both lists are in the order of the clients' IDs.
+#[derive(Clone, PartialEq)]
+pub(crate) struct Clients {
+    pub panels: Vec<Rc<ClientPanel>>,
+    pub drafts: Vec<Rc<Draft>>,
+}
 
 /// The ID of an element whose height equals the presenter view's minimum font size.
 const LEAST_LETTERS: &str = "least-letters";
@@ -98,24 +103,28 @@ fn StillStage(props: &StageProps) -> Html {
     let link = use_link();
     let is_workbench = props.clients.is_some();
     let is_desk = use_media(DESK);
-    let room = use_room(is_workbench && is_desk, is_workbench && props.presents, false);
+    let room = use_room(RoomOptions {
+        has_controls: is_workbench && is_desk,
+        presents: is_workbench && props.presents,
+        is_fork: false,
+    });
     let has_menu = !is_workbench || (!is_desk && props.inspected.is_none());
     let open = if has_menu { props.menu } else { props.inspected.as_ref().map(|node| node.id) };
-    // A finger never leaves what it touched, so only a mouse points.
-    let onpointerover = props.stage.drawing.trees.as_ref().map(|_| {
-        link.reads(|event: PointerEvent| {
-            (event.pointer_type() == "mouse")
-                .then(|| ViewMsg::PointAtHash(press::hash_at(&event)).into())
-        })
-    });
-    let onpointerleave = onpointerover.as_ref().map(|_| link.sends(ViewMsg::PointAtHash(None)));
+    let has_trees = props.stage.drawing.trees.is_some();
+    let onpointerover = if has_trees { Some(link.reads(point_at_hash)) } else { None };
+    let onpointerleave =
+        if has_trees { Some(link.sends(ViewMsg::PointAtHash(None))) } else { None };
     // A node's token does what its card does.
     let on_node = use_callback(
         (link.clone(), props.on_menu.clone(), is_workbench && is_desk, props.chosen.is_some()),
-        |id, (link, on_menu, has_panel, is_picking)| match (has_panel, is_picking) {
-            (true, _) => link.inspect(ViewMsg::SelectNode(Some(id))),
-            (false, true) => link.send(LessonMsg::ToggleNode(id)),
-            (false, false) => on_menu.emit(Some(id)),
+        |id, (link, on_menu, has_panel, is_picking)| {
+            if *has_panel {
+                link.inspect(ViewMsg::SelectNode(Some(id)));
+            } else if *is_picking {
+                link.send(LessonMsg::ToggleNode(id));
+            } else {
+                on_menu.emit(Some(id));
+            }
         },
     );
     let on_press = use_callback(
@@ -148,6 +157,14 @@ fn StillStage(props: &StageProps) -> Html {
     in_room(room, &props.stage, stage)
 }
 
+/// A finger never leaves what it touched, so only a mouse points.
+fn point_at_hash(event: PointerEvent) -> Option<Msg> {
+    if event.pointer_type() != "mouse" {
+        return None;
+    }
+    Some(ViewMsg::PointAtHash(press::hash_at(&event)).into())
+}
+
 fn stage_class(stage: &scene::Stage) -> Classes {
     classes!("stage", stage.is_ring.then_some("is-ring"))
 }
@@ -174,7 +191,7 @@ pub(crate) struct PlainStageProps {
 /// Renders the stage without menus, inspectors or partition drawing.
 #[component]
 pub(crate) fn PlainStage(props: &PlainStageProps) -> Html {
-    let room = use_room(false, false, false);
+    let room = use_room(RoomOptions::default());
     let drawn = html! {
         <div class={classes!(stage_class(&props.stage), "is-plain")} ~style={overflow_style(&props.stage)} data-testid="stage" data-view={props.stage.view.name()}>
             { moving::provide(&props.stage, &|still| picture(&still, &props.light, None)) }
@@ -184,23 +201,32 @@ pub(crate) fn PlainStage(props: &PlainStageProps) -> Html {
     in_room(room, &props.stage, drawn)
 }
 
+#[derive(Clone, Copy, Default, PartialEq)]
+struct RoomOptions {
+    /// Whether the clients' cards need room for their controls.
+    has_controls: bool,
+    /// Whether the presenter view's minimum font size applies.
+    presents: bool,
+    /// Whether this is one of the two stages of a comparison.
+    is_fork: bool,
+}
+
 /// Returns a ref for the stage element and reports the element's size to the model.
 #[hook]
-fn use_room(controls: bool, presents: bool, is_fork: bool) -> NodeRef {
+fn use_room(options: RoomOptions) -> NodeRef {
     let room = use_node_ref();
     let link = use_link();
-    let on_size =
-        use_callback((link, controls, presents), move |size: Size, (link, controls, presents)| {
-            let probe = browser::element(LEAST_LETTERS).filter(|_| *presents);
-            let least_letters =
-                probe.map_or(0, |probe| browser::tenths(probe.get_bounding_client_rect().height()));
-            let needs = StageNeeds { controls: *controls, least_letters };
-            if is_fork {
-                link.send(WhyMsg::FitStages(size, needs));
-            } else {
-                link.send(ViewMsg::FitStage(size, needs));
-            }
-        });
+    let on_size = use_callback((link, options), |size: Size, (link, options)| {
+        let probe = if options.presents { browser::element(LEAST_LETTERS) } else { None };
+        let least_letters =
+            probe.map_or(0, |probe| browser::tenths(probe.get_bounding_client_rect().height()));
+        let needs = StageNeeds { controls: options.has_controls, least_letters };
+        if options.is_fork {
+            link.send(WhyMsg::FitStages(size, needs));
+        } else {
+            link.send(ViewMsg::FitStage(size, needs));
+        }
+    });
     use_size(&room, on_size);
     room
 }
@@ -214,13 +240,14 @@ pub(crate) struct ForkStageProps {
 /// One of the two stages of a comparison.
 #[component]
 pub(crate) fn ForkStage(props: &ForkStageProps) -> Html {
-    let room = use_room(false, false, true);
+    let room = use_room(RoomOptions { is_fork: true, ..RoomOptions::default() });
     let drawn = html! { <div class={stage_class(&props.stage)} ~style={overflow_style(&props.stage)}>{ moving::provide(&props.stage, &|still| picture(&still, &props.light, None)) }</div> };
     in_room(room, &props.stage, drawn)
 }
 
 fn picture(stage: &scene::Stage, light: &Spotlight, onclick: Option<Callback<MouseEvent>>) -> Html {
-    let (has_causes, has_buttons) = (!light.causes.is_empty(), onclick.is_some());
+    let has_causes = !light.causes.is_empty();
+    let has_buttons = onclick.is_some();
     let sides = || html! { <GroupLayer groups={stage.groups.clone()} cuts={stage.cuts.clone()} /> };
     // A column's fill would change a side's tint.
     let is_under_sides = stage.view == scene::StageView::Quorum;
@@ -248,20 +275,20 @@ fn picture(stage: &scene::Stage, light: &Spotlight, onclick: Option<Callback<Mou
                         <TrailLayer />
                         <LinkLayer links={stage.links.clone()} />
                         { shapes(Depth::Above) }
-                        <g>{ for has_causes.then(|| causes::arrows(stage, light)) }</g>
+                        <g>if has_causes { { causes::arrows(stage, light) } }</g>
                         <g class="ring-hub"><Pieces pieces={stage.cast.hub.clone()} size={stage.size} /></g>
                         <Countdown />
                         <g class="ring-middle" data-leads-to={press::TO_KEY}>{ for stage.middle.iter().map(marks::label) }</g>
                     </g>
-                    <g>{ for has_buttons.then(|| shapes(Depth::Buttons)) }</g>
+                    <g>if has_buttons { { shapes(Depth::Buttons) } }</g>
                 </Backdrop>
-                <g>{ for stage.is_crowded.then(|| html! { <DotLayer /> }) }</g>
+                <g>if stage.is_crowded { <DotLayer /> }</g>
                 <FlightLayer letters={stage.letters} />
                 <TagLayer tag={stage.partition_tag.clone()} />
                 <LinkWords links={stage.links.clone()} />
                 <NodeLayer size={stage.size} nodes={stage.nodes.clone()} cast={stage.cast.clone()} />
                 <ClientLayer size={stage.size} clients={stage.clients.clone()} />
-                <g>{ for has_causes.then(|| causes::numbers(stage, light)) }</g>
+                <g>if has_causes { { causes::numbers(stage, light) } }</g>
             </svg>
         </>
     }
@@ -270,8 +297,9 @@ fn picture(stage: &scene::Stage, light: &Spotlight, onclick: Option<Callback<Mou
 fn controls(props: &StageProps) -> impl Iterator<Item = Html> {
     let stage = &props.stage;
     let has_conflict = props.has_conflict;
-    let clients = props.clients.iter().filter(|_| stage.has_controls);
-    let clients = clients.flat_map(|(panels, drafts)| panels.iter().zip(drafts));
+    let clients = if stage.has_controls { props.clients.as_ref() } else { None };
+    let clients =
+        clients.into_iter().flat_map(|clients| clients.panels.iter().zip(&clients.drafts));
     clients.zip(&*stage.clients).map(move |((panel, draft), glyph)| {
         let style = format!("{};font-size:{}px", node_button::over(glyph.area), px(stage.letters));
         html! {
@@ -284,14 +312,19 @@ fn controls(props: &StageProps) -> impl Iterator<Item = Html> {
 
 fn list(props: &StageProps) -> Option<Html> {
     let nodes = &props.stage.nodes;
-    node_list::is_needed(nodes)
-        .then(|| html! { <NodeList nodes={nodes.clone()} on_menu={&props.on_menu} /> })
+    if !node_list::is_needed(nodes) {
+        return None;
+    }
+    Some(html! { <NodeList nodes={nodes.clone()} on_menu={&props.on_menu} /> })
 }
 
 /// Renders the partition tag's button, unless an open menu could overlap it.
 fn partition_button(props: &StageProps) -> Option<Html> {
     let has_menu = props.menu.is_some() && props.clients.is_none();
-    let tag = props.stage.partition_tag.clone().filter(|_| !has_menu)?;
+    if has_menu {
+        return None;
+    }
+    let tag = props.stage.partition_tag.clone()?;
     Some(html! { <PartitionButton {tag} on_show={props.on_show.clone()} /> })
 }
 
@@ -300,10 +333,11 @@ fn open_menu(props: &StageProps) -> Option<Html> {
     let stage = &props.stage;
     let glyph = stage.nodes.iter().find(|glyph| Some(glyph.id) == props.menu)?;
     let panel = props.inspected.as_ref().filter(|panel| panel.id == glyph.id);
+    let on_details = if props.clients.is_some() { Some(props.on_show.clone()) } else { None };
     Some(html! {
         <NodeMenu key={glyph.id} glyph={glyph.clone()} panel={panel.cloned()}
             stage_width={stage.size.width} is_partitioned={stage.is_partitioned}
-            on_details={props.clients.is_some().then(|| props.on_show.clone())}
+            {on_details}
             on_menu={props.on_menu.clone()} />
     })
 }

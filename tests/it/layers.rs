@@ -223,13 +223,15 @@ fn parts_of_the_model_do_not_depend_on_the_model() {
     let others = [
         "drafts",
         "lessons/state",
-        "lessons/open",
-        "lessons/board",
-        "lessons/desk",
-        "lessons/record",
+        "lectures/plan",
+        "lectures/state",
+        "homework/state",
+        "teach/desk",
+        "teach/record",
     ];
     let others = others.map(|name| app.join(name).with_extension("rs"));
-    for file in rust_files(&app.join("state")).into_iter().chain(others) {
+    let states = ["state", "lessons/state"].map(|folder| rust_files(&app.join(folder))).concat();
+    for file in states.into_iter().chain(others) {
         let text = std::fs::read_to_string(&file).expect("a text");
         let code = text.split("mod tests {").next().unwrap_or_default();
         assert!(!words(code).iter().any(|word| word.ends_with("Model")), "{}", file.display());

@@ -29,7 +29,8 @@ impl Model {
             self.notify(Tone::Warning, log::too_many_keys(KEYS_MAX as usize));
             return false;
         }
-        let (before, parent) = (self.history.current(), Rc::clone(self.history.branch_name()));
+        let before = self.history.current();
+        let parent = Rc::clone(self.history.branch_name());
         let leaves_script = self.is_on_cue();
         let next_message = self.history.world().next_flight().0;
         if !self.apply_at_playhead(command) {
@@ -42,8 +43,8 @@ impl Model {
             self.name_branch(&log::branch_with(&self.last_command_name()));
             // The parent branch is removed if other branches already contain its entire history.
             let stays = self.history.branches().any(|branch| branch.name == parent);
-            let parent = stays.then_some(&*parent);
-            // The lecturer didn't rewind, and the scene's card shows the way back.
+            let parent = if stays { Some(&*parent) } else { None };
+            // The lecturer didn't rewind, and the demo's card shows the way back.
             if !leaves_script {
                 self.notify_of_branch(log::branched(self.history.branch_name(), parent));
             }
@@ -61,7 +62,7 @@ impl Model {
         // or stopped by a script.
         let is_quiet =
             self.history.world().is_quiet() || self.awaits_delivery() || self.playback.is_holding();
-        let stays = self.playback.is_paused() && !is_quiet && !self.is_stopped_by_script();
+        let stays_paused = self.playback.is_paused() && !is_quiet && !self.is_stopped_by_script();
         let has_room = self.history.is_at_edge() || !self.history.has_all_branches();
         if !self.history.act(self.time, command) {
             let why =
@@ -72,23 +73,23 @@ impl Model {
         self.undone.clear();
         self.note_lesson_move();
         self.time = self.time.max(self.history.world().now());
-        self.playback
-            .continue_in(if stays { Playback::Paused } else { Playback::Following }, false);
+        let mode = if stays_paused { Playback::Paused } else { Playback::Following };
+        self.playback.continue_in(mode, false);
         self.notices.withdraw(Topic::Time);
-        if !stays {
+        if !stays_paused {
             self.await_recovery();
         }
         true
     }
 
-    /// Returns true if a scene or a lesson step paused here, and the user isn't handling one of its messages.
+    /// Returns true if a demo or a lesson step paused here, and the user isn't handling one of its messages.
     fn is_stopped_by_script(&self) -> bool {
         // Under traffic the run is never idle, wherever the clicker has left it.
-        let is_busy_scene = self.open_scene.is_some() && self.traffic_pace().is_some();
+        let is_busy_demo = self.open_demo.is_some() && self.traffic_pace().is_some();
         // Undo pauses, but a puzzle's next move has to play.
         let is_after_undo = !self.undone.is_empty() && self.is_in_puzzle();
         self.selection.message.is_none()
-            && (is_busy_scene || is_after_undo || self.is_at_scene_stop() || self.is_at_step_end())
+            && (is_busy_demo || is_after_undo || self.is_at_demo_stop() || self.is_at_step_end())
     }
 
     /// Starts an operation on the key in the client's draft. Returns true on success.
@@ -125,11 +126,11 @@ impl Model {
     }
 
     pub(in crate::app) fn get(&mut self, client: u16) -> bool {
-        let done = self.invoke(client, ClientOp::Get { contact: None, cells: None });
-        if done {
+        let is_sent = self.invoke(client, ClientOp::Get { contact: None, cells: None });
+        if is_sent {
             self.editor.await_read(client, self.history.world());
         }
-        done
+        is_sent
     }
 
     pub(in crate::app) fn put(&mut self, client: u16) -> bool {
@@ -147,7 +148,9 @@ impl Model {
     }
 
     pub(in crate::app) fn write(&mut self, client: u16, value: Value) -> bool {
-        if let Some(condition) = self.condition(client).filter(|_| !value.is_tombstone()) {
+        if let Some(condition) = self.condition(client)
+            && !value.is_tombstone()
+        {
             return self.invoke(client, ClientOp::PutIf { value, condition, ttl: None });
         }
         let is_blind = self.selection.blind_clients.contains(&client);
@@ -178,27 +181,29 @@ impl Model {
             MergeChoice::Keep(kept) => self.loss_of_keeping(client, *kept),
             MergeChoice::Union => None,
         };
-        let done = self.invoke(client, operation);
-        if let (true, Some(loss)) = (done, loss) {
+        let is_sent = self.invoke(client, operation);
+        if is_sent && let Some(loss) = loss {
             self.notify(Tone::Warning, loss);
         }
-        if let (true, Value::Cart(items)) = (done, value)
+        if is_sent
+            && let Value::Cart(items) = value
             && let Some(draft) = self.editor.draft_mut(client)
         {
             draft.items = items.to_vec();
         }
-        done
+        is_sent
     }
 
     fn context_of_all_siblings(&self, client: u16) -> WriteContext {
         let world = self.history.world();
         let key = self.editor.draft(client).and_then(|draft| world.names().find_key(&draft.key));
-        match key.zip(world.clients().get(usize::from(client))) {
-            Some((key, client)) if client.context(key.id) != client.whole_context(key.id) => {
-                WriteContext::Given(client.whole_context(key.id))
-            }
-            _ => WriteContext::Last,
+        if let Some(key) = key
+            && let Some(client) = world.clients().get(usize::from(client))
+            && client.context(key.id) != client.whole_context(key.id)
+        {
+            return WriteContext::Given(client.whole_context(key.id));
         }
+        WriteContext::Last
     }
 
     /// Returns the value that merging the client's siblings would write.
@@ -261,7 +266,8 @@ impl Model {
 
     /// Returns the selected key if other nodes have a copy of it but this node doesn't.
     fn lacks_shown_key(&self, node: NodeId) -> Option<Rc<str>> {
-        let (world, name) = (self.history.world(), &self.selection.key);
+        let world = self.history.world();
+        let name = &self.selection.key;
         let key = world.names().find_key(name)?.id;
         let holds = |host: &Host| {
             let store = host.node.store();
@@ -270,13 +276,13 @@ impl Model {
         };
         let is_held = world.hosts().iter().any(holds);
         let lacks = world.hosts().get(usize::from(node.0)).is_some_and(|host| !holds(host));
-        (is_held && lacks).then(|| Rc::clone(name))
+        if is_held && lacks { Some(Rc::clone(name)) } else { None }
     }
 
     /// Rebuilds the node from the most recently promoted other leader. Returns false if there isn't one.
     pub(in crate::app) fn follow(&mut self, node: u16) -> bool {
-        let leader = self.history.world().leader_besides(NodeId(node));
-        leader.is_some_and(|leader| self.act(Command::Follow(NodeId(node), leader)))
+        let Some(leader) = self.history.world().leader_besides(NodeId(node)) else { return false };
+        self.act(Command::Follow(NodeId(node), leader))
     }
 
     /// Adds a node with the next free name. Returns false if the cluster is full.
@@ -286,14 +292,16 @@ impl Model {
             self.notify(Tone::Warning, log::no_more_nodes(NODES_MAX));
             return false;
         }
-        let name = world.names().free_node_names().next();
-        name.is_some_and(|name| self.act(Command::Join(vec![name])))
+        let Some(name) = world.names().free_node_names().next() else { return false };
+        self.act(Command::Join(vec![name]))
     }
 
     /// Removes a node from the ring. Returns false if it isn't a member or too few would remain.
     pub(in crate::app) fn leave(&mut self, node: u16) -> bool {
-        let (id, world) = (NodeId(node), self.history.world());
-        let (members, n) = (&world.cluster().view.members, world.cluster().policy.members_min());
+        let id = NodeId(node);
+        let world = self.history.world();
+        let members = &world.cluster().view.members;
+        let n = world.cluster().policy.members_min();
         if members.binary_search(&id).is_err() || self.is_removal_queued(id) {
             return false;
         }
@@ -308,7 +316,8 @@ impl Model {
     /// Makes members leave, unless their data center needs them.
     pub(in crate::app) fn remove_nodes(&mut self, nodes: Vec<NodeId>) -> bool {
         if let Some(all) = self.history.world().names().data_centers.clone() {
-            let (before, mut after) = (all.staying(), all.staying());
+            let before = all.staying();
+            let mut after = all.staying();
             after.retain(|node| !nodes.contains(node));
             if let Some(center) = all.too_small(&before, &after) {
                 self.notify(Tone::Warning, log::center_must_stay(&center.name, center.n));
@@ -339,7 +348,10 @@ impl Model {
         let runs = hosts.get(usize::from(node)).is_some_and(|host| host.health == Health::Up);
         let last = hosts.get(usize::from(node)).and_then(|host| host.node.anti_entropy().last());
         // A new exchange would abandon the running one, and waste a puzzle's move.
-        if let Some(running) = last.filter(|it| it.is_under_way() && self.is_in_lesson()) {
+        if let Some(running) = last
+            && running.is_under_way()
+            && self.is_in_lesson()
+        {
             let names = self.history.world().names();
             let why = page::repair::is_busy(names.node(NodeId(node)), names.node(running.peer));
             self.notify(Tone::Warning, why);
@@ -372,12 +384,13 @@ impl Model {
         self.set_policy(|policy| {
             let now = policy.quorum;
             // Keep a named level such as "quorum" unless the user changed it, so that it scales with N.
-            let level = |level: Level, number: u8| match level.word().is_some()
-                && level.of(n) <= n
-                && now.count(level).min(n) == number
-            {
-                true => level,
-                false => Level::Count(number.clamp(1, n.min(REPLICAS_MAX))),
+            let level = |level: Level, number: u8| {
+                let is_unchanged = now.count(level).min(n) == number;
+                if level.word().is_some() && level.of(n) <= n && is_unchanged {
+                    level
+                } else {
+                    Level::Count(number.clamp(1, n.min(REPLICAS_MAX)))
+                }
             };
             // No count may exceed the new N.
             let among = |level: Option<Level>| {
@@ -407,14 +420,15 @@ impl Model {
         let now = &self.history.world().cluster().policy;
         let mut policy = now.clone();
         change(&mut policy);
-        let refusal = match policy.conflict_with_data_centers() {
-            _ if !now.quorum.centers.has_any() => None,
-            Some(_) => Some(log::CENTERS_NEED_CASSANDRA),
-            None => (policy.quorum.n != now.quorum.n).then_some(log::CENTERS_FIX_N),
-        };
-        if let Some(text) = refusal {
-            self.notify(Tone::Warning, text);
-            return false;
+        if now.quorum.centers.has_any() {
+            if policy.conflict_with_data_centers().is_some() {
+                self.notify(Tone::Warning, log::CENTERS_NEED_CASSANDRA);
+                return false;
+            }
+            if policy.quorum.n != now.quorum.n {
+                self.notify(Tone::Warning, log::CENTERS_FIX_N);
+                return false;
+            }
         }
         policy != *now && self.act(Command::Set(Box::new(policy)))
     }

@@ -27,7 +27,8 @@ impl Model {
 
     /// Replaces a crashed node with an empty one. Returns false unless the node is a member and down.
     pub(in crate::app) fn replace_node(&mut self, node: u16) -> bool {
-        let (id, world) = (NodeId(node), self.history.world());
+        let id = NodeId(node);
+        let world = self.history.world();
         let is_member = world.cluster().view.members.binary_search(&id).is_ok();
         if !is_member || !self.is_down(node) || self.is_removal_queued(id) {
             return false;

@@ -33,7 +33,8 @@ pub(crate) struct KeysPanel {
 impl Model {
     #[cfg(target_arch = "wasm32")]
     pub(crate) fn keys_panel(&self) -> KeysPanel {
-        let (choice, now) = (self.selection.keys, Members::of(self.history.world()));
+        let choice = self.selection.keys;
+        let now = Members::of(self.history.world());
         let tokens = now.ring.tokens().len().div_ceil(now.nodes.len().max(1));
         KeysPanel {
             choice,
@@ -45,7 +46,8 @@ impl Model {
     }
 
     fn previewable_nodes(&self, now: &Members) -> RangeInclusive<u16> {
-        let (world, count) = (self.history.world(), narrow::<u16>(now.nodes.len()));
+        let world = self.history.world();
+        let count = narrow::<u16>(now.nodes.len());
         // A preview starts from the current change's ring, which isn't the last one if others are queued.
         if !world.waiting().is_empty() {
             return count..=count;
@@ -82,7 +84,8 @@ impl Model {
     /// Starts a run with the preview's tokens, nodes and carts. If only the nodes differ, they join or leave
     /// this run instead, so that the keys can be seen moving.
     pub(in crate::app) fn use_preview(&mut self) -> bool {
-        let (choice, filled) = (self.selection.keys, self.history.world().filled().count);
+        let choice = self.selection.keys;
+        let filled = self.history.world().filled().count;
         let Placed { names, members, change, .. } = Placed::of(&self.history, choice);
         let name = |node: &NodeId| Rc::clone(&names[usize::from(node.0)]);
         match (choice.tokens, change.filter(|_| choice.nodes.is_some())) {

@@ -60,7 +60,8 @@ impl Model {
         let Some((event, flight)) = sent.filter(|(_, flight)| flight.takes_time()) else {
             return false;
         };
-        let (cursor, time) = (self.history.cursor(), self.time);
+        let cursor = self.history.cursor();
+        let time = self.time;
         let parent = Rc::clone(self.history.branch_name());
         let branch = self.history.current();
         self.history.seek_event(event);

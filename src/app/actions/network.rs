@@ -90,7 +90,8 @@ impl Model {
         let rule = LinkRule { from: endpoint(from), to: endpoint(to), kind: None, effect };
         let rules = &self.history.world().faults().rules;
         let mut of_link = rules.iter().filter(|one| (one.from, one.to) == (rule.from, rule.to));
-        let (first, second) = (of_link.next(), of_link.next());
+        let first = of_link.next();
+        let second = of_link.next();
         if first == Some(&rule) && second.is_none() {
             return false;
         }
@@ -103,7 +104,8 @@ impl Model {
 
     /// Removes a link's rules. Returns false if it had none.
     pub(in crate::app) fn clear_link(&mut self, from: End, to: End) -> bool {
-        let (from, to) = (endpoint(from), endpoint(to));
+        let from = endpoint(from);
+        let to = endpoint(to);
         let rules = &self.history.world().faults().rules;
         let is_ruled = rules.iter().any(|rule| rule.from == from && rule.to == to);
         is_ruled && self.act(Command::ClearLink(from, to))

@@ -24,6 +24,7 @@ impl Model {
     /// Closes the open panel and the inspectors.
     pub(in crate::app) fn close_panels(&mut self) {
         self.panel = Panel::Home;
-        (self.selection.node, self.selection.message) = (None, None);
+        self.selection.node = None;
+        self.selection.message = None;
     }
 }

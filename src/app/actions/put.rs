@@ -41,7 +41,7 @@ impl HeldSibling {
                 self.items().iter().filter(|item| !cart.contains(item)).cloned().collect()
             }
         };
-        (!items.is_empty()).then_some(Dropped::Items { author, items })
+        if items.is_empty() { None } else { Some(Dropped::Items { author, items }) }
     }
 }
 
@@ -75,7 +75,8 @@ impl Model {
     /// Puts the client's cart, or pauses and asks if that would drop a sibling. Returns true if it put.
     pub(in crate::app) fn put_or_ask(&mut self, client: u16) -> bool {
         let Some(choice) = self.choice_for(client) else { return self.put(client) };
-        let (via, was_playing) = (self.editor.coordinator_override, !self.playback.is_paused());
+        let via = self.editor.coordinator_override;
+        let was_playing = !self.playback.is_paused();
         self.editor.waiting_put = Some(WaitingPut { via, was_playing, choice: Rc::new(choice) });
         // Another reply would change what the put replaces.
         self.pause();
@@ -88,7 +89,7 @@ impl Model {
             return false;
         };
         if put.was_playing {
-            self.playback.mode = self.following();
+            self.playback.mode = self.playing_mode();
         }
         let chosen = put.choice.options.iter().find(|option| option.answer == answer);
         let Some(PutOption { items, .. }) = chosen else { return false };
@@ -112,7 +113,7 @@ impl Model {
         let kept = others.remove(others.iter().position(|sibling| sibling.id == kept)?);
         others.retain(|other| other.value != kept.value);
         let dropped = dropped(&others, kept.items());
-        (!dropped.is_empty()).then(|| words::drops(&dropped))
+        if dropped.is_empty() { None } else { Some(words::drops(&dropped)) }
     }
 
     fn choice_for(&self, client: u16) -> Option<PutChoice> {
@@ -145,20 +146,21 @@ impl Model {
             option(PutAnswer::Merge, words::MERGE, merged, &others),
             option(PutAnswer::KeepMine, words::KEEP_MINE, mine, &others),
         ];
-        let (title, reason) = (words::title(name, count), words::reason(name, count));
+        let title = words::title(name, count);
+        let reason = words::reason(name, count);
         Some(PutChoice { client, title, reason, options })
     }
 
     /// Returns the versions in the client's last reply for its draft's key.
     fn held_siblings(&self, client: u16) -> Vec<HeldSibling> {
-        let (world, client) = (self.history.world(), usize::from(client));
-        let key =
-            self.editor.drafts().get(client).and_then(|draft| world.names().find_key(&draft.key));
-        let Some(client) = world.clients().get(client) else { return Vec::new() };
-        let held = key.and_then(|key| Some((key, client.held.get(&key.id)?)));
-        let Some((key, held)) = held.filter(|(_, held)| held.siblings.len() > 1) else {
+        let world = self.history.world();
+        let Some(draft) = self.editor.draft(client) else { return Vec::new() };
+        let Some(key) = world.names().find_key(&draft.key) else { return Vec::new() };
+        let Some(client) = world.clients().get(usize::from(client)) else { return Vec::new() };
+        let Some(held) = client.held.get(&key.id) else { return Vec::new() };
+        if held.siblings.len() < 2 {
             return Vec::new();
-        };
+        }
         let mut cache = self.cache.borrow_mut();
         let index = cache.index(&self.history);
         let siblings = held.siblings.iter().map(|version| HeldSibling {

@@ -49,7 +49,8 @@ impl Model {
             true => items.retain(|item| *item != ITEM),
             false => items.push(ITEM),
         }
-        let (value, context) = (Value::cart(items), WriteContext::Given(copy.clock.clone()));
+        let value = Value::cart(items);
+        let context = WriteContext::Given(copy.clock.clone());
         self.editor.draft_mut(0).into_iter().for_each(|draft| draft.items = value.items().to_vec());
         self.invoke(0, ClientOp::Put { value, context, timestamp_us: None, ttl: None })
     }

@@ -4,8 +4,8 @@
 use crate::app::Tone;
 use crate::app::forms::cluster::{ClusterDraft, number_in};
 use crate::app::model::Model;
-use crate::app::runs::open::played;
 use crate::app::state::header::Header;
+use crate::app::state::run::played;
 use crate::checked::saturate;
 use crate::dynamo::policy::{Knob, KnobValue, Policy, System};
 use crate::projection;
@@ -23,7 +23,8 @@ impl Model {
         match &*kept {
             Some((made_for, panel)) if made_for == policy => Rc::clone(panel),
             _ => {
-                let (preset, setup) = (self.header.preset, &self.header.setup);
+                let preset = self.header.preset;
+                let setup = &self.header.setup;
                 let panel = projection::system(preset, policy, setup);
                 let panel = Rc::new(panel);
                 *kept = Some((policy.clone(), Rc::clone(&panel)));
@@ -41,7 +42,8 @@ impl Model {
     /// Returns what the quorum card says about the real system at the current W.
     #[cfg(any(target_arch = "wasm32", test))]
     pub(crate) fn quorum_caveat(&self) -> Option<&'static str> {
-        let (world, policy) = (self.history.world(), &self.history.world().cluster().policy);
+        let world = self.history.world();
+        let policy = &self.history.world().cluster().policy;
         let up =
             world.hosts().iter().filter(|it| it.health == crate::sim::world::Health::Up).count();
         let may_repeat =

@@ -89,7 +89,8 @@ impl Model {
 
     /// Switches every client of this client's key. A key keeps its type, so they may move to another key.
     fn choose_type(&mut self, client: u16, wanted: DataType) -> Option<()> {
-        let (old, types) = (Rc::clone(&self.editor.draft(client)?.key), self.key_types());
+        let old = Rc::clone(&self.editor.draft(client)?.key);
+        let types = self.key_types();
         let fits = |key: &Rc<str>| types.of_key(key).is_none_or(|is| is == wanted);
         // A counter named "cart" would confuse, and so would a cart named "likes".
         let misfit = key_name(

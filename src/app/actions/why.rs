@@ -46,7 +46,8 @@ impl Model {
 
     /// Lists the questions about a node and the key on the stage.
     pub fn prompts(&self, node: u16) -> Vec<Prompt> {
-        let (world, mut cache) = (self.history.world(), self.cache.borrow_mut());
+        let world = self.history.world();
+        let mut cache = self.cache.borrow_mut();
         let key = world.names().key_or_unused(&self.selection.key);
         why::prompts(NodeId(node), key, cache.ledger(&self.history), world, self.time)
     }
@@ -79,7 +80,8 @@ impl Model {
         else {
             return self.notify(Tone::Information, words::NOT_NOW);
         };
-        (self.selection.node, self.selection.message) = (None, None);
+        self.selection.node = None;
+        self.selection.message = None;
         let panel = Rc::new(why::panel(&inquiry, &self.history));
         self.why = Some(Box::new(Why { inquiry, run: self.run_stamp(), panel, comparison: None }));
         if self.history.world().trace_length() <= SHORT_RUN_EVENTS {
@@ -139,7 +141,8 @@ impl Model {
             words::Wording { names: why.inquiry.world().names(), ledger: why.inquiry.ledger() };
         let (label, trial) =
             words.what_ifs(&why.inquiry, self.history.whole_trace()).into_iter().nth(index)?;
-        let (change, trial) = (label.into(), trial.clone());
+        let change = label.into();
+        let trial = trial.clone();
         let selection = Selection { request: None, ..self.selection.clone() };
         why.comparison = Some(Comparison::new(
             &self.history,

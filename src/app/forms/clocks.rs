@@ -41,14 +41,16 @@ impl TypedClocks {
     fn read_line(&mut self, line: &str) -> Result<(), Mistake> {
         let (mut label, statements) = tokens::of_line(line)?;
         for statement in statements {
-            let (mut rest, mut was_named) = (&statement[..], false);
+            let mut rest = &statement[..];
+            let mut was_named = false;
             while !rest.is_empty() {
                 let (version, further) = rest.split_at(first_version(rest));
                 let (name, body) = split_name(version);
                 if was_named && name.is_none() {
                     return Err(Mistake::Unclear);
                 }
-                (rest, was_named) = (further, name.is_some());
+                rest = further;
+                was_named = name.is_some();
                 let label = label.take();
                 self.add(name.or(label), &counters(body)?)?;
             }
@@ -65,7 +67,8 @@ impl TypedClocks {
             return Err(Mistake::TooMany { what: "clocks", most: VERSIONS_MAX });
         }
         if let Some((node, _)) = counters.first() {
-            let (found, expected) = (counters.len(), self.nodes.len());
+            let found = counters.len();
+            let expected = self.nodes.len();
             if expected > 0 && self.is_positional != node.is_none() {
                 return Err(Mistake::MixedForms);
             }
@@ -80,7 +83,8 @@ impl TypedClocks {
             if node.is_some() && counters[..at].iter().any(|(other, _)| other == node) {
                 return Err(Mistake::RepeatedNode(text));
             }
-            let (actor, counter) = (Actor::Named(narrow(self.node(text)?)), *counter);
+            let actor = Actor::Named(narrow(self.node(text)?));
+            let counter = *counter;
             entries.extend((counter > 0).then_some(Entry { actor, counter, stamp: SimTime(0) }));
         }
         self.versions.push((name, VectorClock::from_entries(entries)));
@@ -145,7 +149,8 @@ fn split_name(tokens: &[Token]) -> (Option<String>, &[Token]) {
 
 fn counters(body: &[Token]) -> Result<Vec<Counter<'_>>, Mistake> {
     let opens = body.iter().filter(|token| **token == Open).count();
-    let (mut counters, mut rest) = (Vec::<Counter<'_>>::new(), body);
+    let mut counters = Vec::<Counter<'_>>::new();
+    let mut rest = body;
     loop {
         let counter;
         (counter, rest) = match rest {

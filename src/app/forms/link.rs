@@ -49,8 +49,10 @@ impl LinkDraft {
 
     /// Returns the message that applies the form, or `None` if these endpoints have no link.
     pub fn msg(&self, ends: &[NamedEnd]) -> Option<ClusterMsg> {
-        let (from, to) = (ends.get(self.from)?.end, ends.get(self.to)?.end);
-        let (change, text) = (self.change, self.text.clone());
+        let from = ends.get(self.from)?.end;
+        let to = ends.get(self.to)?.end;
+        let change = self.change;
+        let text = self.text.clone();
         from.sends_to(to).then_some(ClusterMsg::ChangeLink { from, to, change, text })
     }
 }

@@ -125,7 +125,8 @@ mod tests {
 
     #[test]
     fn invalid_partitions_report_a_reason() {
-        let (panel, draft) = (panel(), PartitionDraft::default());
+        let panel = panel();
+        let draft = PartitionDraft::default();
         assert_eq!(draft.problem(&panel), Some(PartitionProblem::OneGroup));
         let two = draft.with(End::Node(3), 3);
         assert_eq!(two.problem(&panel), None);

@@ -1,25 +1,23 @@
 //! Builds a lesson's scene: its card and highlights.
 
-use super::board::PuzzleStatus;
-use super::open::{Answered, OpenLesson, Part, ScriptState};
+use super::state::board::PuzzleStatus;
+use super::state::open::{Answered, OpenLesson, Part, ScriptState};
 use crate::app::Model;
 use crate::checked::narrow;
 use crate::dynamo::ids::NodeId;
 use crate::homework::spoken::spoken;
-use crate::lesson::Press;
-use crate::lesson::{Act, Missing, Step, Text};
+use crate::lesson::{Act, Missing, Press, Step, Text};
 use crate::scenario::Moment;
 use crate::scenario::format::MoveWord;
-use crate::scene::Invitation;
 use crate::scene::{
-    HandsRow, LessonCard, LessonEnd, LessonPart, LessonScene, PuzzleCard, Reveal, TaskCard,
+    HandsRow, Invitation, LessonCard, LessonEnd, LessonPart, LessonScene, Pad, PadButton,
+    PuzzleCard, Reveal, TaskCard,
 };
-use crate::scene::{Pad, PadButton};
 use crate::text::page::lesson as words;
 use std::rc::Rc;
 
 impl Model {
-    pub(super) fn lesson_scene(&self, open: &OpenLesson) -> LessonScene {
+    pub(in crate::app) fn lesson_scene(&self, open: &OpenLesson) -> LessonScene {
         let moment = self.described_moment(open);
         let fill = |text: &Text| Rc::from(text.fill(&moment));
         let recap = if open.has_recap { open.lesson.recap.as_ref() } else { None };
@@ -44,7 +42,10 @@ impl Model {
         let light = self.spotlight(open, &part);
         let outdated = words::outdated(&open.outdated).map(Rc::from);
         let step = open.lesson.steps().get(open.at);
-        let held = open.hold.message().and_then(|_| Some(fill(&step?.stop.as_ref()?.say)));
+        let held = match step.and_then(|step| step.stop.as_ref()) {
+            Some(stop) if open.hold.message().is_some() => Some(fill(&stop.say)),
+            _ => None,
+        };
         let card = LessonCard {
             title: open.lesson.title().into(),
             step: if open.review.is_some() { 1 } else { narrow(open.at + 1) },
@@ -67,18 +68,17 @@ impl Model {
             practice: open.exercise.map(|exercise| self.lessons.sitting.card(exercise)),
         };
         // Reviewing a receipt is read-only.
-        let (uses, panel) = match open.review {
-            Some(_) => (Vec::new(), None),
-            None => (open.panels.clone(), open.panel.or(open.panels.first().copied())),
-        };
+        let is_review = open.review.is_some();
+        let uses = if is_review { Vec::new() } else { open.panels.clone() };
+        let panel = if is_review { None } else { open.panel.or(open.panels.first().copied()) };
         LessonScene {
             card: Rc::new(card),
             light,
-            passing: self.passing(),
+            passing: self.fast_forward_caption(),
             uses,
             panel,
             has_diagram: open.has_diagram,
-            pad: if open.review.is_some() { None } else { open.pad.clone() },
+            pad: if is_review { None } else { open.pad.clone() },
             has_counts: open.has_counts(),
         }
     }
@@ -87,30 +87,29 @@ impl Model {
         let names = self.history.world().names();
         // The script may add the node before it kills it.
         let name = |node: &NodeId| names.nodes.get(usize::from(node.0)).map_or("", AsRef::as_ref);
-        let (button, sentence, node) = match press {
+        match press {
             Press::Request(request) => {
                 let button = words::send(&request.operation);
                 let sentence = words::press_as(names.client(request.client), &button);
-                (button, sentence, None)
+                Invitation { sentence: sentence.into(), button: button.into(), node: None }
             }
-            Press::Kill(node) => {
-                (words::switch(name(node), false), words::press_power(name(node)), Some(node.0))
-            }
-            Press::Restart(node) => {
-                (words::switch(name(node), true), words::press_power(name(node)), Some(node.0))
-            }
-        };
-        Invitation { sentence: sentence.into(), button: button.into(), node }
+            Press::Kill(node) | Press::Restart(node) => Invitation {
+                sentence: words::press_power(name(node)).into(),
+                button: words::switch(name(node), matches!(press, Press::Restart(_))).into(),
+                node: Some(node.0),
+            },
+        }
     }
 
     /// Returns the table that the open lesson ends with, if it's at its end.
     pub(crate) fn lesson_table(&self) -> Option<Rc<[Vec<String>]>> {
-        let open = self.lessons.open.as_ref().filter(|open| open.review.is_none())?;
-        open.lesson.table.clone().filter(|_| matches!(open.part(), Part::End))
+        let open = self.lessons.current.open.as_ref().filter(|open| open.review.is_none())?;
+        if matches!(open.part(), Part::End) { open.lesson.table.clone() } else { None }
     }
 
     pub(crate) fn has_lesson_note(&self) -> bool {
         self.lessons
+            .current
             .open
             .as_ref()
             .is_some_and(|open| open.speaker_note().is_some() || self.lecture_note(open).is_some())
@@ -118,15 +117,18 @@ impl Model {
 
     /// Returns the teacher's note for this part of a lecture. It belongs to the lesson's first step.
     fn lecture_note(&self, open: &OpenLesson) -> Option<&str> {
-        self.lessons.slot.as_ref().filter(|_| open.at == 0)?.note.as_deref()
+        if open.at > 0 {
+            return None;
+        }
+        self.lessons.current.slot.as_ref()?.note.as_deref()
     }
 
     /// Returns the step's speaker note, whether or not the card shows it.
     pub(in crate::app) fn lesson_note(&self) -> Option<Rc<str>> {
-        let open = self.lessons.open.as_ref().filter(|_| self.is_in_lesson())?;
+        let open = self.shown_lesson()?;
         let own = open.speaker_note().map(|note| note.fill(&self.described_moment(open)));
         let notes = Vec::from_iter(self.lecture_note(open).into_iter().chain(own.as_deref()));
-        notes.first().map(|_| notes.join(" ").into())
+        if notes.is_empty() { None } else { Some(notes.join(" ").into()) }
     }
 
     fn lesson_part(&self, open: &OpenLesson, moment: &Moment<'_>) -> LessonPart {
@@ -141,11 +143,11 @@ impl Model {
                 },
                 Act::Ask(_) => self.question_part(open, step, moment),
                 Act::You(task) => {
-                    let hint = task.hint.as_ref();
-                    let after = step.after.as_ref().filter(|_| open.is_over());
+                    let hint = if open.hints > 0 { task.hint.as_ref() } else { None };
+                    let after = if open.is_over() { step.after.as_ref() } else { None };
                     LessonPart::Acts(TaskCard {
-                        hint: hint.filter(|_| open.hints > 0).map(|hint| hint.fill(moment).into()),
-                        has_hint: hint.is_some() && open.hints == 0 && !open.is_over(),
+                        hint: hint.map(|hint| hint.fill(moment).into()),
+                        has_hint: task.hint.is_some() && open.hints == 0 && !open.is_over(),
                         after: after.map(|after| after.fill(moment).into()),
                         is_done: open.is_over(),
                         is_shown: open.is_shown,
@@ -198,7 +200,7 @@ impl Model {
         let Some(prediction) = &open.prediction else {
             return LessonPart::Tells { after: None, is_over: false };
         };
-        let hands = open.is_speaking.then_some(&open.hands[..]);
+        let hands = if open.is_speaking { Some(&open.hands[..]) } else { None };
         // Moving in time must not reorder the items in an answer.
         let observed = moment.observed();
         let world = observed.world();
@@ -206,7 +208,7 @@ impl Model {
             return LessonPart::Asks(open.draft.form(prediction, hands, world));
         }
         let given = open.draft.answer(prediction.form, world);
-        let answered = open.answers.get(&open.at).filter(|_| open.is_over());
+        let answered = if open.is_over() { open.answers.get(&open.at) } else { None };
         let was = answered.map(|answered| &answered.was);
         let fill = |text: &Text| text.fill(moment).into();
         let because = given.as_ref().and_then(|given| prediction.because(given));
@@ -217,37 +219,36 @@ impl Model {
             of,
             was_so: was == Some(&choice.answer),
         };
-        let counted = prediction.choices.iter().enumerate().filter(|_| of > 0);
+        let counted = if of > 0 { &prediction.choices[..] } else { &[] };
         // A wrong cart may be on no card any more.
         let asked_in = open.begun.get(&open.at).map(|run| &**run.history.world());
         LessonPart::Reveals(Reveal {
             said: given.as_ref().map(|said| {
-                spoken(said, prediction, asked_in.filter(|_| was != Some(said)).unwrap_or(world))
+                let world = if was == Some(said) { world } else { asked_in.unwrap_or(world) };
+                spoken(said, prediction, world)
             }),
             was: was.map(|was| spoken(was, prediction, world)),
             is_same: was.is_some() && given.as_ref() == was,
-            because: because.filter(|_| !open.is_off_script()).map(fill),
+            because: if open.is_off_script() { None } else { because.map(fill) },
             after: explanation(open, step, moment),
             has_why: matches!(&step.act, Act::Ask(question) if question.has_why()),
             is_asking_why: self.why.is_some(),
-            hands: counted.map(hands_row).collect(),
+            hands: counted.iter().enumerate().map(hands_row).collect(),
         })
     }
 
     fn lesson_end(&self, open: &OpenLesson) -> LessonEnd {
         let said = open.answers.values().filter(|answered| answered.said.is_some());
         let as_said = |answered: &&Answered| answered.said.as_ref() == Some(&answered.was);
-        let next = self.lessons.catalog.after(&open.name).filter(|_| self.lessons.slot.is_none());
+        let is_in_lecture = self.lessons.current.slot.is_some();
+        let next = if is_in_lecture { None } else { self.lessons.catalog.after(&open.name) };
         let asks = |step: &&Step| matches!(step.act, Act::Ask(_));
         let questions = open.lesson.steps().iter().filter(asks).count();
         let is_retired = open.receipt.as_ref().is_some_and(|receipt| receipt.has_retired_solution);
+        let has_puzzle = open.lesson.puzzle().is_some() && !is_retired;
         LessonEnd {
             questions: narrow(questions),
-            is_solved: open
-                .lesson
-                .puzzle()
-                .filter(|_| !is_retired)
-                .map(|_| open.solution.is_some()),
+            is_solved: if has_puzzle { Some(open.solution.is_some()) } else { None },
             predictions: narrow(said.clone().count()),
             as_predicted: narrow(said.filter(as_said).count()),
             cure: self.lessons.catalog.cure_for(&open.name),
@@ -263,10 +264,10 @@ fn menu_moves(pad: &Pad, allowed: &[MoveWord]) -> Rc<str> {
 
 /// Returns the text that follows a step's script.
 fn explanation(open: &OpenLesson, step: &Step, moment: &Moment<'_>) -> Option<Rc<str>> {
-    match open.is_off_script() {
-        true => Some(words::OFF_SCRIPT.into()),
-        false => step.after.as_ref().map(|after| after.fill(moment).into()),
+    if open.is_off_script() {
+        return Some(words::OFF_SCRIPT.into());
     }
+    step.after.as_ref().map(|after| after.fill(moment).into())
 }
 
 /// Returns the screen-reader text: the step and its question, or the result after answering.

@@ -68,7 +68,8 @@ fn numbered(lessons: &[Listed]) -> impl Iterator<Item = (&Listed, String)> {
             return Some((one, released.map_or("", |(number, _)| number).to_owned()));
         }
         if !one.is_inserted {
-            (*number, *letters) = (*number + 1, 'a'..='z');
+            *number += 1;
+            *letters = 'a'..='z';
         }
         let mut text = number.to_string();
         text.extend(letters.take(usize::from(one.is_inserted)));
@@ -91,7 +92,7 @@ const TOUR: &str = "tour";
 
 /// The catalog and its loading state.
 #[derive(Clone, Debug, Default)]
-pub(super) enum Catalog {
+pub(in crate::app) enum Catalog {
     #[default]
     Unasked,
     Coming,
@@ -107,13 +108,13 @@ const TO_THE_END: u32 = 0;
 
 impl Catalog {
     /// Parses the fetched catalog. `None` means the fetch failed.
-    pub(super) fn read(text: Option<&str>) -> Self {
+    pub(in crate::app) fn read(text: Option<&str>) -> Self {
         text.and_then(|text| serde_json::from_str(text).ok()).map_or(Self::Failed, Self::There)
     }
 
     /// Looks up what a link's author meant: a name in any letter case, or a lesson's number. Returns `None`
     /// until the list has loaded, and an error that suggests the closest name.
-    pub(super) fn meant(&self, name: &str) -> Option<Result<Rc<str>, String>> {
+    pub(in crate::app) fn meant(&self, name: &str) -> Option<Result<Rc<str>, String>> {
         let Self::There(listed) = self else { return None };
         let is_meant = |(one, number): &(&Listed, String)| {
             one.name.eq_ignore_ascii_case(name)

@@ -1,26 +1,18 @@
 //! Moves that no step asked for. They can change a step's result, which its text then no longer explains.
 
-use super::hold::Hold;
-use super::open::{OpenLesson, Part, ScriptState};
+use super::state::hold::Hold;
+use super::state::open::{Detour, OpenLesson, Part, ScriptState};
 use crate::app::Model;
 use crate::lesson::{Act, Step};
-
-#[derive(Clone, Copy, Debug)]
-pub(super) struct Detour {
-    /// The index of the step with the first such move.
-    began_in: usize,
-    /// Whether the current step ended otherwise than its text says.
-    pub changes_result: bool,
-}
 
 impl Model {
     /// Notes that the learner made a move.
     pub(in crate::app) fn note_lesson_move(&mut self) {
-        if let Some(open) = &mut self.lessons.open {
+        if let Some(open) = &mut self.lessons.current.open {
             open.is_hint_fresh = false;
         }
         if self.is_in_lesson()
-            && let Some(open) = &mut self.lessons.open
+            && let Some(open) = &mut self.lessons.current.open
             && matches!(open.part(), Part::Step(step) if !matches!(step.act, Act::You(_)))
         {
             open.hold = Hold::default();

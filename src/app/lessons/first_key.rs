@@ -7,7 +7,7 @@ use std::rc::Rc;
 impl Model {
     /// Shows the lesson's first key on the ring and in every client's key field.
     pub(super) fn show_first_key(&mut self) {
-        let open = self.lessons.open.as_ref();
+        let open = self.lessons.current.open.as_ref();
         let Some(key) = open.and_then(|open| first_key(&open.lesson)) else { return };
         for client in (0..).take(self.editor.drafts().len()) {
             self.type_key(client, &key);

@@ -1,27 +1,22 @@
 //! Tells the stage what the open step is about.
 
-use super::open::{OpenLesson, Part};
+use super::state::open::{OpenLesson, Part};
 use crate::app::Model;
 use crate::checked::narrow;
 use crate::lesson::Act;
 use crate::scenario::Script;
 use crate::scenario::format::ShowWord;
-use crate::scene::{Focus, Guarantee, HistoryFocus, RungChoice};
-use crate::scene::{Omissions, Omit};
+use crate::scene::{Focus, Guarantee, HistoryFocus, Omissions, Omit, RungChoice};
 use crate::sim::command::Command;
 use crate::sim::history::History;
 use std::rc::Rc;
 
 impl Model {
     pub(in crate::app) fn focus(&self) -> Focus {
-        let open = self
-            .lessons
-            .open
-            .as_ref()
-            .filter(|open| self.is_in_lesson() && open.exercise.is_none());
+        let open = self.shown_lesson().filter(|open| open.exercise.is_none());
         match open {
             Some(open) => open.focus(&self.history),
-            None => Focus { compares_clocks: self.practices_order(), ..self.scene_focus() },
+            None => Focus { compares_clocks: self.practices_order(), ..self.demo_focus() },
         }
     }
 
@@ -30,8 +25,7 @@ impl Model {
     }
 
     pub(in crate::app) fn lesson_history(&self) -> Option<HistoryFocus> {
-        let OpenLesson { lesson, at, .. } =
-            self.lessons.open.as_deref().filter(|_| self.is_in_lesson())?;
+        let OpenLesson { lesson, at, .. } = self.shown_lesson()?;
         let rungs = |part| lesson.rungs(part).iter().map(|it| Guarantee::ALL[*it as usize]);
         let is_fresh = |rung: &Guarantee| !(0..*at).flat_map(rungs).any(|it| it == *rung);
         let asked = lesson.asked_model(*at).map(Guarantee::Model);
@@ -47,7 +41,9 @@ impl Model {
 
     /// Goes back to the key that the puzzle is about, if the steps had moved on to others.
     pub(super) fn recall_puzzle_key(&mut self) {
-        let Some(lesson) = self.lessons.open.as_ref().map(|open| &open.lesson) else { return };
+        let Some(lesson) = self.lessons.current.open.as_ref().map(|open| &open.lesson) else {
+            return;
+        };
         let commands = lesson.puzzle().map(|it| it.solution.commands()).unwrap_or_default();
         let keys = Vec::from_iter(commands.iter().filter_map(Command::request).map(|it| &it.key));
         // Finding a new key can be the puzzle.
@@ -59,7 +55,13 @@ impl Model {
 
     /// Shows the key of the step's first request.
     pub(super) fn look_ahead(&mut self) {
-        if self.lessons.open.as_ref().is_some_and(|open| open.lesson.is_about_requests(open.at)) {
+        if self
+            .lessons
+            .current
+            .open
+            .as_ref()
+            .is_some_and(|open| open.lesson.is_about_requests(open.at))
+        {
             let next = self.focus().upcoming_requests().next().map(|request| request.key.clone());
             let key = next.unwrap_or_else(|| self.selection.key.clone());
             for client in (0..).take(self.editor.drafts().len()) {
@@ -71,7 +73,8 @@ impl Model {
 
 impl OpenLesson {
     fn focus(&self, history: &History) -> Focus {
-        let (lesson, at) = (&self.lesson, self.at);
+        let lesson = &self.lesson;
+        let at = self.at;
         let focus = Focus {
             is_lesson: true,
             shows_waits: self.shows(ShowWord::Waits),
@@ -117,6 +120,13 @@ impl OpenLesson {
     }
 
     fn omitted(&self) -> Omissions {
+        let mut omitted = self.omitted_in_part;
+        omitted.add_if(Omit::Tail, !self.is_over() && self.lesson.asks_tail(self.at));
+        omitted
+    }
+
+    /// Decides what the stage leaves out from the start of this part to its end.
+    pub(super) fn choose_omissions(&mut self) {
         let mut omitted = Omissions::default();
         for (part, word) in [
             (Omit::Sentences, ShowWord::Sentences),
@@ -133,14 +143,12 @@ impl OpenLesson {
         for part in [Omit::Outlook, Omit::PlainPuts, Omit::Meetings] {
             omitted.add_if(part, !is_step);
         }
-        let asks_tail =
-            self.lesson.asks_tail(self.at + 1) || self.lesson.asks_tail(self.at) && !self.is_over();
-        omitted.add_if(Omit::Tail, asks_tail);
+        omitted.add_if(Omit::Tail, self.lesson.asks_tail(self.at + 1));
         omitted.add_if(Omit::RepairMessages, self.hides_repairs());
         omitted.add_if(Omit::IdleClients, is_step);
         omitted.add_if(Omit::EarlierRequests, true);
         omitted.add_if(Omit::Panels, true);
-        omitted
+        self.omitted_in_part = omitted;
     }
 
     fn hides_repairs(&self) -> bool {

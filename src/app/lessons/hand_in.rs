@@ -1,7 +1,7 @@
 //! Creates and opens lesson receipts.
 
-use super::open::Part;
-use super::{Awaited, OpenLesson};
+use super::state::Awaited;
+use super::state::open::{OpenLesson, Part};
 use crate::app::{Model, Request, Tone};
 use crate::homework::answer::AnswerDraft;
 use crate::homework::answer_key::SavedBoard;
@@ -50,9 +50,9 @@ impl OpenLesson {
 impl Model {
     /// Asks the browser to copy the receipt's link.
     pub(super) fn copy_receipt(&mut self) {
-        let receipt = self.lessons.open.as_ref().map(|open| open.as_receipt());
+        let receipt = self.lessons.current.open.as_ref().map(|open| open.as_receipt());
         if let Some(link) = receipt.and_then(|receipt| receipt.link()) {
-            self.lessons.requests.push(Request::CopyLink(link));
+            self.requests.push(Request::CopyLink(link));
         }
     }
 
@@ -67,14 +67,14 @@ impl Model {
         // The open lesson may hold different answers.
         self.close_lesson();
         self.open_lesson(&receipt.lesson.clone(), 1);
-        if let Some(Awaited { receipt: awaited, .. }) = &mut self.lessons.awaited {
+        if let Some(Awaited { receipt: awaited, .. }) = &mut self.lessons.current.awaited {
             *awaited = Some(receipt);
         }
     }
 
     /// Loads the receipt's puzzle solution and rewinds it to just before the first move.
     pub(super) fn load_solution(&mut self, first_move: usize) {
-        let Some(open) = &self.lessons.open else { return };
+        let Some(open) = &self.lessons.current.open else { return };
         let solution = open.receipt.as_ref().and_then(|receipt| receipt.solution.as_deref());
         let Some((solution, puzzle)) = solution.zip(open.lesson.puzzle()) else { return };
         let Some(played) = SavedBoard::of(&open.lesson, puzzle).replay(solution) else { return };

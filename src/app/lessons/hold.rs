@@ -1,29 +1,9 @@
 //! Holds playback where a learner should look or act: at a step's deciding message, and at a puzzle's replies.
 
-use super::open::{OpenLesson, Part, ScriptState};
+use super::state::open::{OpenLesson, Part, ScriptState};
 use crate::app::Model;
 use crate::dynamo::message::Message;
-use crate::lesson::DecidingMessage;
 use crate::sim::trace::{TraceKind, place};
-use crate::time::SimTime;
-
-#[derive(Debug, Default)]
-pub(super) struct Hold {
-    deciding: Option<DecidingMessage>,
-    /// Whether playback waits for a press.
-    pub is_on: bool,
-}
-
-impl Hold {
-    /// Returns the ID of the message that playback holds at.
-    pub fn message(&self) -> Option<u64> {
-        if self.is_on { Some(self.deciding?.id.0) } else { None }
-    }
-
-    pub fn next_after(&self, now: SimTime) -> Option<SimTime> {
-        self.deciding.map(|it| it.at).filter(|at| *at > now)
-    }
-}
 
 impl OpenLesson {
     /// Returns true while the learner's own moves are on the stage, and haven't solved the puzzle.
@@ -38,7 +18,7 @@ impl Model {
     /// Finds the deciding message of the script that is about to play. After a learner's own move, the stop's
     /// sentence could be false.
     pub(super) fn plan_hold(&mut self) {
-        let Some(open) = self.lessons.open.as_deref_mut() else { return };
+        let Some(open) = self.lessons.current.open.as_deref_mut() else { return };
         if let Part::Step(step) = open.part()
             && let (Some(stop), Some(script)) = (&step.stop, step.script())
             && open.detour.is_none()
@@ -74,7 +54,7 @@ impl Model {
     pub(super) fn follow_hold(&mut self) {
         let is_paused = self.playback.is_paused();
         let is_midway = self.moves_made() > 0 && !self.is_quiet();
-        let Some(open) = self.lessons.open.as_deref_mut() else { return };
+        let Some(open) = self.lessons.current.open.as_deref_mut() else { return };
         let is_at_message = open.hold.deciding.is_some_and(|it| it.at == self.time)
             && matches!(open.script_state, ScriptState::Plays(..));
         let is_on = is_paused

@@ -1,8 +1,8 @@
 //! Chooses a step's highlights: first its `look` targets, then the nodes and clients in its answer. A lesson
 //! without `shows` also highlights those that its author names in `after`.
 
-use super::open::{OpenLesson, Part};
 use super::panels::panel;
+use super::state::open::{OpenLesson, Part};
 use crate::app::Model;
 use crate::lesson::{Answer, Look};
 use crate::scenario::format::OutcomeWord;
@@ -57,8 +57,8 @@ impl Model {
             };
             (0..).zip(names).filter(is_named).map(|(id, _)| id).collect()
         };
-        let (nodes, clients) =
-            (named(&names.nodes, &light.nodes), named(&names.clients, &light.clients));
+        let nodes = named(&names.nodes, &light.nodes);
+        let clients = named(&names.clients, &light.clients);
         if nodes.is_empty() && clients.is_empty() {
             light
         } else {
@@ -87,7 +87,8 @@ fn involves(answer: &Answer, asker: Option<(OpKind, &str)>, name: &str) -> bool 
 /// matches only in a list or if the step already refers to that node.
 fn mentions(text: &str, name: &str, is_expected: bool) -> bool {
     text.match_indices(name).any(|(at, _)| {
-        let (before, after) = (&text[..at], &text[at + name.len()..]);
+        let before = &text[..at];
+        let after = &text[at + name.len()..];
         let is_word =
             !before.ends_with(char::is_alphanumeric) && !after.starts_with(char::is_alphanumeric);
         let starts_sentence = before.is_empty() || before.trim_end().ends_with(['.', '?', '!']);

@@ -1,77 +1,17 @@
 //! Decides which controls and terms the page offers in a lesson.
 
-use super::open::{OpenLesson, Part, ScriptState};
+use super::state::offer::{Offer, bit, rule_bit};
+use super::state::open::{OpenLesson, Part, ScriptState};
 use crate::app::Model;
 use crate::dynamo::policy::Knob;
 use crate::lesson::{Act, Rule, Step};
 use crate::scenario::format::{MoveWord, ShowWord};
 use crate::scene::{Chart, StageView};
 
-/// The controls and terms that the page may show. The default shows everything.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Offer {
-    /// One bit per kind of move.
-    moves: u64,
-    /// One bit for each setting that a puzzle names. Zero if it names none.
-    rules: u64,
-    /// Whether N, R and W are shown above the stage, in that order.
-    pub counts: [bool; 3],
-    /// Whether a client's card shows its context.
-    pub has_context: bool,
-    pub has_sloppy_switch: bool,
-    /// Whether the lesson has said what a strict or a sloppy quorum is.
-    knows_mode: bool,
-    pub(crate) has_conditions: bool,
-    /// Whether a serial get is in sight even while the client's puts have no condition.
-    pub(crate) features_serial_get: bool,
-}
-
-impl Default for Offer {
-    fn default() -> Self {
-        Self {
-            moves: u64::MAX,
-            rules: 0,
-            counts: [true; 3],
-            has_context: true,
-            has_sloppy_switch: true,
-            knows_mode: true,
-
-            has_conditions: true,
-            features_serial_get: false,
-        }
-    }
-}
-
-impl Offer {
-    /// Returns true if the learner may make this kind of move.
-    pub fn has(self, word: MoveWord) -> bool {
-        self.moves & bit(word) != 0
-    }
-
-    /// Returns true if a puzzle names this setting.
-    pub(crate) fn names(self, rule: Rule) -> bool {
-        self.rules & rule_bit(rule) != 0
-    }
-
-    /// Returns true if the learner may change this setting.
-    #[cfg(any(target_arch = "wasm32", test))]
-    pub(crate) fn has_rule(self, rule: Rule) -> bool {
-        self.has(MoveWord::Set) && (self.rules == 0 || self.names(rule))
-    }
-}
-
-fn rule_bit(rule: Rule) -> u64 {
-    Rule::all().position(|other| other == rule).map_or(0, |place| 1 << place)
-}
-
-const fn bit(word: MoveWord) -> u64 {
-    1 << word as u32
-}
-
 impl Model {
     /// Returns what the current lesson part offers. Outside a lesson, that's everything.
     pub fn offer(&self) -> Offer {
-        let open = self.lessons.open.as_ref().filter(|_| self.is_in_lesson());
+        let open = self.shown_lesson();
         open.map_or_else(Offer::default, |open| match open.exercise {
             Some(exercise) => Offer { counts: exercise.counts(open.is_over()), ..open.offer },
             None => open.offer,
@@ -87,13 +27,13 @@ impl Model {
 
     /// Returns true if the lesson shows the run's twin with one leader.
     pub(in crate::app) fn shows_twin(&self) -> bool {
-        let open = self.lessons.open.as_ref().filter(|_| self.is_in_lesson());
+        let open = self.shown_lesson();
         open.is_some_and(|open| open.lesson.shows_twin(open.at))
     }
 
     /// Returns true if a view's verdict could give away this step's answer, or the next step's.
     pub(in crate::app) fn hides_verdict(&self) -> bool {
-        self.lessons.open.as_ref().filter(|_| self.is_in_lesson()).is_some_and(|open| {
+        self.shown_lesson().is_some_and(|open| {
             let asks = matches!(open.part(), Part::Step(Step { act: Act::Ask(_), .. }));
             // Keys and traffic are worth watching while they move, and the learner has answered by then.
             let has_shop = self.history.world().shop().is_some();

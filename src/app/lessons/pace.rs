@@ -1,8 +1,8 @@
 //! Controls playback speed in lessons and the first-minute intro. Messages move slowly enough to follow. Idle
 //! stretches are fast-forwarded, with a caption showing the time skipped.
 
-use super::open::{Part, ScriptState};
 use super::state::Stretch;
+use super::state::open::{Part, ScriptState};
 use crate::app::Model;
 use crate::lesson::Act;
 use crate::projection::CROSS;
@@ -38,21 +38,22 @@ impl Model {
             return usual;
         }
         let here = (self.history.current(), self.history.done().len());
-        let known = self.lessons.stretch.filter(|stretch| {
+        let known = self.lessons.pace.stretch.filter(|stretch| {
             (stretch.branch, stretch.done) == here
                 && (stretch.from..stretch.until).contains(&self.time)
         });
         let stretch = known.unwrap_or_else(|| {
             let until = self.next_seen();
-            self.lessons.stretches += 1;
-            let repeated = self.lessons.stretches.saturating_sub(SPEED_UP_AFTER);
+            self.lessons.pace.stretches += 1;
+            let repeated = self.lessons.pace.stretches.saturating_sub(SPEED_UP_AFTER);
             let hurry = 1 << (repeated / TWICE_AS_FAST_EVERY).min(20);
-            let is_test = self.lessons.open.as_ref().is_some_and(|open| open.test().is_some());
+            let is_test =
+                self.lessons.current.open.as_ref().is_some_and(|open| open.test().is_some());
             let pace = self.pace_until(until, usual) * hurry * if is_test { TEST_PACE } else { 1 };
             Stretch { branch: here.0, done: here.1, from: self.time, until, pace }
         });
         if known.is_none() {
-            self.lessons.stretch = Some(stretch);
+            self.lessons.pace.stretch = Some(stretch);
             self.lesson_changed();
         }
         stretch.pace
@@ -60,12 +61,12 @@ impl Model {
 
     /// Resets the speed-up after a user action.
     pub(in crate::app) fn reset_pace(&mut self) {
-        self.lessons.stretches = 0;
+        self.lessons.pace.stretches = 0;
     }
 
     /// Returns the caption for the stretch being fast-forwarded.
-    pub(super) fn passing(&self) -> Option<Rc<str>> {
-        let stretch = self.lessons.stretch.filter(|_| self.is_moving())?;
+    pub(super) fn fast_forward_caption(&self) -> Option<Rc<str>> {
+        let stretch = self.lessons.pace.stretch.filter(|_| self.is_moving())?;
         let is_here = (stretch.from..stretch.until).contains(&self.time);
         (is_here && stretch.pace > 1 && stretch.length() >= CAPTION_MIN)
             .then(|| words::passes(stretch.length()).into())
@@ -85,7 +86,7 @@ impl Model {
 
     /// Returns true if the learner may act while messages are in flight.
     pub(super) fn is_learners_turn(&self) -> bool {
-        let Some(open) = &self.lessons.open else { return false };
+        let Some(open) = &self.lessons.current.open else { return false };
         match (&open.script_state, open.part()) {
             _ if open.review.is_some() => false,
             (ScriptState::Ready, Part::Puzzle(puzzle)) => {
@@ -115,7 +116,7 @@ impl Model {
         }
         let mut history = self.history.aside();
         let mut performance =
-            self.lessons.open.as_ref().and_then(|open| match &open.script_state {
+            self.lessons.current.open.as_ref().and_then(|open| match &open.script_state {
                 ScriptState::Plays(performance, _) if self.is_performing() => {
                     Some(performance.clone())
                 }

@@ -1,9 +1,8 @@
 //! Chooses the buttons of a puzzle or a task. The author's own attempts show which ones it needs.
 
-use super::open::{OpenLesson, Part};
+use super::state::open::{OpenLesson, Part};
 use crate::app::Model;
-use crate::dynamo::ids::Endpoint;
-use crate::dynamo::ids::NodeId;
+use crate::dynamo::ids::{Endpoint, NodeId};
 use crate::dynamo::value::Value;
 use crate::lesson::{Act, Step};
 use crate::scenario::Script;

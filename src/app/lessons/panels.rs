@@ -1,6 +1,6 @@
 //! Chooses the panels for a lesson step. Most steps need none, and only one is open at a time.
 
-use super::open::{OpenLesson, Part};
+use super::state::open::{OpenLesson, Part};
 use crate::dynamo::policy::Policy;
 use crate::lesson::{Act, LessonRun, Look, Step, move_of};
 use crate::scenario::format::MoveWord;

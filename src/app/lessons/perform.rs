@@ -1,7 +1,7 @@
 //! Plays a step's script on the stage, and judges the result.
 
-use super::board::Board;
-use super::open::{Answered, Part, ScriptState};
+use super::state::board::Board;
+use super::state::open::{Answered, Part, ScriptState};
 use crate::app::{Model, Playback};
 use crate::lesson::{Act, LessonRun, Step};
 use crate::scenario::Script;
@@ -9,20 +9,21 @@ use crate::time::SimTime;
 
 impl Model {
     /// Starts the part's script at the live edge.
-    pub(super) fn perform(&mut self) {
+    pub(in crate::app) fn perform(&mut self) {
         self.pause();
         self.return_to_step_end();
         self.predict();
         self.keep_attempt();
         self.plan_hold();
-        if let Some(script) = self.lessons.open.as_ref().and_then(|open| open.script()) {
+        if let Some(script) = self.lessons.current.open.as_ref().and_then(|open| open.script()) {
             self.play_script(&script);
         }
     }
 
     pub(super) fn play_script(&mut self, script: &Script) {
-        let Some(open) = &mut self.lessons.open else { return };
-        let (history, operations) = (&mut self.history, &open.operations);
+        let Some(open) = &mut self.lessons.current.open else { return };
+        let history = &mut self.history;
+        let operations = &open.operations;
         let performance = open.lesson.perform(script, history, self.time, operations);
         open.script_state = ScriptState::Plays(Box::new(performance), history.current());
         self.selection.request = None;
@@ -32,7 +33,7 @@ impl Model {
 
     /// Returns true if a lesson script is driving the run.
     pub(in crate::app) fn is_performing(&self) -> bool {
-        let open = self.lessons.open.as_ref().filter(|_| self.is_in_lesson());
+        let open = self.shown_lesson();
         let plays = |branch| branch == self.history.current() && self.history.is_at_edge();
         open.is_some_and(
             |open| matches!(open.script_state, ScriptState::Plays(_, branch) if plays(branch)),
@@ -41,7 +42,7 @@ impl Model {
 
     /// Returns the time of the next event in the running script.
     pub(in crate::app) fn next_performed(&self) -> Option<SimTime> {
-        let open = self.lessons.open.as_ref()?;
+        let open = self.lessons.current.open.as_ref()?;
         match &open.script_state {
             ScriptState::Plays(performance, _) => performance
                 .next_at(&self.history)
@@ -54,7 +55,7 @@ impl Model {
 
     /// Advances the script to `until`, or to its end if `None`.
     pub(in crate::app) fn perform_until(&mut self, until: Option<SimTime>) {
-        let Some(open) = &mut self.lessons.open else { return };
+        let Some(open) = &mut self.lessons.current.open else { return };
         let ScriptState::Plays(performance, _) = &mut open.script_state else { return };
         let is_over = performance.go_on(&mut self.history, until.unwrap_or(SimTime(u64::MAX)))
             // Stop waiting if no events are left.
@@ -72,11 +73,11 @@ impl Model {
         }
     }
 
-    pub(super) fn skip_ahead(&mut self) {
+    pub(in crate::app) fn skip_ahead(&mut self) {
         if !self.history.is_at_edge() {
             self.jump_to_end();
         }
-        let board = self.lessons.open.as_ref().and_then(|open| open.board.as_ref());
+        let board = self.lessons.current.open.as_ref().and_then(|open| open.board.as_ref());
         if self.is_performing() {
             self.perform_until(None);
         } else if board.is_some_and(Board::is_checking) {
@@ -91,9 +92,10 @@ impl Model {
         if self.continue_test() {
             return;
         }
-        let Some(open) = &mut self.lessons.open else { return };
+        let Some(open) = &mut self.lessons.current.open else { return };
         self.selection.keys = open.lesson.keys(open.at, true);
-        let (history, operations) = (self.history.aside(), open.operations.clone());
+        let history = self.history.aside();
+        let operations = open.operations.clone();
         open.described = Some(LessonRun { history, at: self.time, operations });
         let world = self.history.world();
         if let Part::Step(Step { act: Act::Ask(question), .. }) = open.part()
@@ -124,7 +126,7 @@ impl Model {
     fn judge_part(&mut self) {
         let now = (self.history.current(), self.history.cursor());
         let is_quiet = self.is_quiet();
-        let Some(open) = &mut self.lessons.open else { return };
+        let Some(open) = &mut self.lessons.current.open else { return };
         match open.script_state {
             // Branching abandons the script.
             ScriptState::Plays(_, branch) if branch != now.0 => {
@@ -147,19 +149,21 @@ impl Model {
 
     /// Checks whether the learner has completed the task. Doesn't advance to the next step.
     fn judge_task(&mut self) {
-        let (Some(open), Some(moment)) = (&self.lessons.open, self.moment()) else { return };
+        let (Some(open), Some(moment)) = (&self.lessons.current.open, self.moment()) else {
+            return;
+        };
         let Part::Step(Step { act: Act::You(task), .. }) = open.part() else { return };
         let is_done = open.lesson.is_done(task, &moment);
         drop(moment);
         if !is_done {
             let acts = self.history.done().len();
-            if let Some(open) = &mut self.lessons.open {
+            if let Some(open) = &mut self.lessons.current.open {
                 let before = open.begun.get(&open.at).map_or(acts, |run| run.history.done().len());
                 open.has_missed = acts > before;
             }
             return;
         }
-        if let Some(open) = &mut self.lessons.open {
+        if let Some(open) = &mut self.lessons.current.open {
             open.script_state = ScriptState::Over;
             self.selection.keys = open.lesson.keys(open.at, true);
         }

@@ -1,55 +1,29 @@
 //! Opens practice questions, and keeps the tally.
 
-use super::open::OpenLesson;
+use super::state::open::OpenLesson;
 use crate::app::state::notices::Topic;
 use crate::app::{LessonMsg, Model, PracticeMsg, Tone};
 use crate::homework::practice::Exercise;
-use crate::scene::{Onward, PracticeCard, PracticeKind, Withheld};
+use crate::scene::{Onward, PracticeKind, Withheld};
 use crate::text::log;
 use crate::text::page::practice as words;
-use std::collections::BTreeMap;
 
 /// A fresh seed is at most this, so that it's easy to read out.
 const FRESH_SEED_MAX: u32 = 9_999;
 
-/// The practice since the page was loaded. It's never stored.
-#[derive(Debug, Default)]
-pub(super) struct Sitting {
-    /// The page's latest random number.
-    shuffled: u32,
-    /// Whether the first answer to a question was right. `None` if the learner looked it up.
-    results: BTreeMap<(PracticeKind, u32), Option<bool>>,
-}
-
-impl Sitting {
-    pub fn card(&self, Exercise { kind, seed, .. }: Exercise) -> PracticeCard {
-        let answers = self.results.values().flatten();
-        let (answered, right) = (answers.clone().count(), answers.filter(|right| **right).count());
-        PracticeCard { kind, seed, answered, right }
-    }
-
-    /// Returns the first seed from `seed` on whose answer the learner hasn't seen.
-    fn unseen(&self, kind: PracticeKind, mut seed: u32) -> u32 {
-        while self.results.contains_key(&(kind, seed)) {
-            seed = seed.wrapping_add(1);
-        }
-        seed
-    }
-}
-
 impl Model {
-    fn practiced(&self) -> Option<(&OpenLesson, Exercise)> {
-        let open = self.lessons.open.as_deref().filter(|_| self.is_in_lesson())?;
+    fn shown_exercise(&self) -> Option<(&OpenLesson, Exercise)> {
+        let open = self.shown_lesson()?;
         Some((open, open.exercise?))
     }
 
     /// Returns what the stage must hide while a practice question is open.
     pub(crate) fn withheld(&self) -> Option<Withheld> {
-        self.practiced().filter(|(open, _)| !open.is_over()).map(|(_, it)| it.withheld)
+        self.shown_exercise().filter(|(open, _)| !open.is_over()).map(|(_, it)| it.withheld)
     }
 
     pub(super) fn practices_order(&self) -> bool {
-        self.practiced().is_some_and(|(_, it)| it.withheld == Withheld::Order)
+        self.shown_exercise().is_some_and(|(_, it)| it.withheld == Withheld::Order)
     }
 
     /// Returns true, and says so, if a practice question is open. An action could change or reveal its answer.
@@ -61,10 +35,10 @@ impl Model {
         is_open
     }
 
-    pub(super) fn practice(&mut self, msg: PracticeMsg) {
+    pub(super) fn update_practice(&mut self, msg: PracticeMsg) {
         match msg {
             PracticeMsg::Shuffle(number) => self.lessons.sitting.shuffled = number,
-            PracticeMsg::Switch(kind) => match self.practiced() {
+            PracticeMsg::Switch(kind) => match self.shown_exercise() {
                 Some((_, open)) if open.kind == kind => {}
                 Some((_, open)) => self.open_unseen(kind, open.seed),
                 None => self.open_practice_link(kind.name(), None),
@@ -74,8 +48,8 @@ impl Model {
     }
 
     /// Handles a message that works differently in practice. Returns false for all others.
-    pub(super) fn update_practice(&mut self, msg: &LessonMsg) -> bool {
-        let Some((open, exercise)) = self.practiced() else { return false };
+    pub(super) fn update_practice_step(&mut self, msg: &LessonMsg) -> bool {
+        let Some((open, exercise)) = self.shown_exercise() else { return false };
         let Exercise { kind, seed, .. } = exercise;
         match msg {
             LessonMsg::Onward if open.onward() == Onward::Next => {
@@ -96,7 +70,7 @@ impl Model {
         self.notices.withdraw(Topic::AnswerFirst);
         self.onward();
         self.skip_ahead();
-        let open = self.lessons.open.as_ref().filter(|open| open.is_over());
+        let open = self.lessons.current.open.as_ref().filter(|open| open.is_over());
         if let Some(answered) = open.and_then(|open| open.answers.get(&0)) {
             let is_right = answered.said.as_ref().map(|said| *said == answered.was);
             self.lessons.sitting.results.entry((kind, seed)).or_insert(is_right);
@@ -121,7 +95,8 @@ impl Model {
         match OpenLesson::read("", &file) {
             Ok((mut open, run)) => {
                 open.exercise = Some(exercise);
-                open.is_speaking = self.practiced().is_some_and(|(before, _)| before.is_speaking);
+                open.is_speaking =
+                    self.shown_exercise().is_some_and(|(before, _)| before.is_speaking);
                 self.notices.withdraw(Topic::AnswerFirst);
                 self.close_lesson();
                 self.show_opened(open, run, 1);

@@ -1,7 +1,7 @@
 //! Counts, restricts and evaluates puzzle moves.
 
-use super::board::{Board, PuzzleStatus};
-use super::open::Part;
+use super::state::board::{Board, PuzzleStatus};
+use super::state::open::Part;
 use crate::app::{Model, Tone};
 use crate::dynamo::value::Value;
 use crate::lesson::{Judgment, move_of};
@@ -12,7 +12,7 @@ impl Model {
     /// Starts counting moves from the current position.
     pub(super) fn begin_moves(&mut self) {
         let before = self.history.done().len();
-        if let Some(open) = &mut self.lessons.open {
+        if let Some(open) = &mut self.lessons.current.open {
             open.board = Some(Board { before, ..Board::default() });
         }
         self.load_solution(before);
@@ -21,7 +21,8 @@ impl Model {
     /// Gives each client the cart that it first puts in the solution, so that a put changes something. The steps'
     /// conditions don't carry over.
     pub(super) fn prepare_drafts(&mut self) {
-        let Some(Part::Puzzle(puzzle)) = self.lessons.open.as_ref().map(|open| open.part()) else {
+        let Some(Part::Puzzle(puzzle)) = self.lessons.current.open.as_ref().map(|open| open.part())
+        else {
             return;
         };
         for command in puzzle.solution.commands().iter().rev() {
@@ -41,7 +42,7 @@ impl Model {
     }
 
     pub(super) fn moves_made(&self) -> usize {
-        let board = self.lessons.open.as_ref().and_then(|open| open.board.as_ref());
+        let board = self.lessons.current.open.as_ref().and_then(|open| open.board.as_ref());
         board.map_or(0, |board| {
             let moves = board.test.as_ref().map_or(&self.history, |test| &test.moves.history);
             moves.done().len().saturating_sub(board.before)
@@ -54,7 +55,7 @@ impl Model {
         if self.must_answer_first() {
             return false;
         }
-        let open = self.lessons.open.as_ref().filter(|_| self.is_in_lesson());
+        let open = self.shown_lesson();
         let Some((open, allow)) = open.and_then(|open| Some((open, open.allowed_moves()?))) else {
             return true;
         };
@@ -77,7 +78,7 @@ impl Model {
 
     /// Returns false if undo would remove part of a puzzle's setup, or of a practice question.
     pub(in crate::app) fn may_undo(&self) -> bool {
-        let open = self.lessons.open.as_ref().filter(|_| self.is_in_lesson());
+        let open = self.shown_lesson();
         open.is_none_or(|open| open.board.is_none() && open.exercise.is_none())
             && !self.awaits_first_answer()
             || self.moves_made() > 0 && open.is_some_and(|open| open.test().is_none())
@@ -88,7 +89,9 @@ impl Model {
         let moves = self.moves_made();
         let after = (self.history.current(), self.history.done().len());
         let is_at_edge = self.history.is_at_edge();
-        let (Some(open), Some(moment)) = (&self.lessons.open, self.moment()) else { return };
+        let (Some(open), Some(moment)) = (&self.lessons.current.open, self.moment()) else {
+            return;
+        };
         let (Part::Puzzle(puzzle), Some(board)) = (open.part(), &open.board) else { return };
         let foreseen = board.foreseen.as_ref().filter(|(moves, _)| *moves == after);
         let was_judged = board.is_known() && foreseen.is_some() && moves > 0;
@@ -117,7 +120,8 @@ impl Model {
             _ if was_judged => return,
             _ => (moves > 0).then_some(PuzzleStatus::Checking),
         };
-        let Some(board) = self.lessons.open.as_mut().and_then(|open| open.board.as_mut()) else {
+        let Some(board) = self.lessons.current.open.as_mut().and_then(|open| open.board.as_mut())
+        else {
             return;
         };
         board.foreseen = foreseen.map(|foreseen| (after, foreseen));
@@ -129,7 +133,7 @@ impl Model {
 
     pub(super) fn keep_solution(&mut self) {
         let solution = self.saved_run();
-        if let Some(open) = &mut self.lessons.open {
+        if let Some(open) = &mut self.lessons.current.open {
             open.solution = Some(solution);
         }
         self.keep_attempt();

@@ -1,97 +1,46 @@
 //! Plays a puzzle's tests on the stage. The learner's moves wait aside, and the verdict comes at the end.
 
-use super::board::{Board, PuzzleStatus};
-use super::open::{OpenLesson, Part, ScriptState};
+use super::state::board::{Board, PuzzleStatus};
+use super::state::open::{Part, ScriptState};
+use super::state::puzzle_test::{Phase, PuzzleTest};
 use crate::app::Model;
-use crate::lesson::{Judgment, LessonRun, TestCase};
-use crate::text::page::lesson as words;
+use crate::lesson::LessonRun;
 
 /// How long one case's result stays on the stage before the next begins, in real time.
 const REST_US: u64 = 1_500_000;
 
-#[derive(Debug)]
-pub(super) struct PuzzleTest {
-    /// The run that each case continues.
-    pub moves: LessonRun,
-    judgment: Judgment,
-    cases: Vec<TestCase>,
-    /// The case on the stage, and the last one to play.
-    shown: usize,
-    last: usize,
-    phase: Phase,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Phase {
-    Plays,
-    Rests { left_us: u64 },
-    Over,
-}
-
-impl PuzzleTest {
-    /// Plans to play the first case that fails, or else all.
-    fn new(moves: LessonRun, mut judgment: Judgment, cases: Vec<TestCase>) -> Self {
-        let failed =
-            cases.iter().position(|case| judgment.still.iter().any(|it| it.index == case.index));
-        judgment.still.retain(|it| failed.is_none_or(|at| it.index == cases[at].index));
-        let (shown, last) = (failed.unwrap_or(0), failed.unwrap_or(cases.len() - 1));
-        Self { moves, judgment, cases, shown, last, phase: Phase::Plays }
-    }
-
-    pub(super) fn title(&self) -> String {
-        words::test(self.shown + 1, self.cases.len(), self.cases[self.shown].title.as_deref())
-    }
-
-    pub(super) fn is_over(&self) -> bool {
-        self.phase == Phase::Over
-    }
-
-    pub(super) fn has_failed(&self) -> bool {
-        self.is_over() && !self.judgment.is_solved
-    }
-}
-
-impl OpenLesson {
-    /// Returns the test that is on the stage.
-    pub(super) fn test(&self) -> Option<&PuzzleTest> {
-        self.board.as_ref()?.test.as_deref()
-    }
-
-    fn test_mut(&mut self) -> Option<&mut PuzzleTest> {
-        self.board.as_mut()?.test.as_deref_mut()
-    }
-}
-
 impl Model {
     fn puzzle_test(&self) -> Option<&PuzzleTest> {
-        self.lessons.open.as_ref().filter(|_| self.is_in_lesson())?.test()
+        self.shown_lesson()?.test()
     }
 
     /// Tests new moves as soon as the cluster is idle.
     pub(super) fn test_moves(&mut self, is_quiet: bool) {
-        let (moves, after) =
-            (self.moves_made(), (self.history.current(), self.history.done().len()));
-        let Some(board) = self.lessons.open.as_mut().and_then(|open| open.board.as_mut()) else {
+        let moves = self.moves_made();
+        let after = (self.history.current(), self.history.done().len());
+        let Some(board) = self.lessons.current.open.as_mut().and_then(|open| open.board.as_mut())
+        else {
             return;
         };
         if board.test.is_some() || board.tested == Some(after) {
             return;
         }
-        board.verdict = (moves > 0).then_some(PuzzleStatus::Checking);
-        board.tested = (moves > 0 && is_quiet).then_some(after);
-        if board.tested.is_some() {
+        board.verdict = if moves > 0 { Some(PuzzleStatus::Checking) } else { None };
+        board.tested = None;
+        if moves > 0 && is_quiet {
+            board.tested = Some(after);
             self.begin_test();
         }
     }
 
     fn begin_test(&mut self) {
-        let Some(open) = &self.lessons.open else { return };
-        let (Part::Puzzle(puzzle), Some(board)) = (open.part(), open.begun.get(&open.at)) else {
-            return;
-        };
+        let Some(open) = &self.lessons.current.open else { return };
+        let Part::Puzzle(puzzle) = open.part() else { return };
+        let Some(board) = open.begun.get(&open.at) else { return };
         let operations = board.operations.clone();
         let moment = open.lesson.moment(&self.history, self.time, &operations);
-        let (judgment, cases) = (puzzle.judge(&moment), puzzle.test_cases(&moment));
+        let judgment = puzzle.judge(&moment);
+        let cases = puzzle.test_cases(&moment);
         drop(moment);
         // Leaving while the test plays mustn't cost the mark.
         if judgment.is_solved && !open.is_shown {
@@ -103,7 +52,8 @@ impl Model {
             at: self.time,
             operations,
         };
-        if let Some(board) = self.lessons.open.as_mut().and_then(|open| open.board.as_mut()) {
+        if let Some(board) = self.lessons.current.open.as_mut().and_then(|open| open.board.as_mut())
+        {
             board.test = Some(Box::new(PuzzleTest::new(moves, judgment, cases)));
         }
         self.play_case();
@@ -126,7 +76,7 @@ impl Model {
     /// Moves on once a script has ended: from a shown solution to its test, or from a case to the verdict.
     /// Returns false unless the part is a puzzle with tests.
     pub(super) fn continue_test(&mut self) -> bool {
-        let Some(open) = self.lessons.open.as_deref_mut() else { return false };
+        let Some(open) = self.lessons.current.open.as_deref_mut() else { return false };
         if !matches!(open.part(), Part::Puzzle(puzzle) if puzzle.has_tests()) {
             return false;
         }
@@ -136,11 +86,12 @@ impl Model {
                 test.phase = Phase::Rests { left_us: REST_US }
             }
             Some(Board { test: Some(test), .. }) if open.is_shown => {
-                (test.phase, open.script_state) = (Phase::Over, ScriptState::Over)
+                test.phase = Phase::Over;
+                open.script_state = ScriptState::Over;
             }
             Some(Board { test: Some(test), verdict, .. }) => {
-                (test.phase, *verdict) =
-                    (Phase::Over, Some(PuzzleStatus::Known(test.judgment.clone())));
+                test.phase = Phase::Over;
+                *verdict = Some(PuzzleStatus::Known(test.judgment.clone()));
             }
             _ => self.begin_test(),
         }
@@ -154,14 +105,15 @@ impl Model {
 
     /// Lets real time pass between two cases. Returns true if the next one has begun.
     pub(in crate::app) fn rest_between_cases(&mut self, passed_us: u64) -> bool {
-        let Some(test) = self.lessons.open.as_mut().and_then(|open| open.test_mut()) else {
+        let Some(test) = self.lessons.current.open.as_mut().and_then(|open| open.test_mut()) else {
             return false;
         };
         let Phase::Rests { left_us } = &mut test.phase else { return false };
         *left_us = left_us.saturating_sub(passed_us);
         let is_due = *left_us == 0;
         if is_due {
-            (test.shown, test.phase) = (test.shown + 1, Phase::Plays);
+            test.shown += 1;
+            test.phase = Phase::Plays;
             self.play_case();
         }
         is_due
@@ -177,16 +129,17 @@ impl Model {
 
     /// Puts the learner's moves back on the stage. Unless they are known to fail, they are tested again.
     pub(in crate::app) fn return_to_moves(&mut self) {
-        let is_in_lesson = self.is_in_lesson();
-        let Some(open) =
-            self.lessons.open.as_deref_mut().filter(|open| is_in_lesson && !open.is_shown)
-        else {
+        if self.shown_lesson().is_none_or(|open| open.is_shown) {
             return;
-        };
+        }
+        let Some(open) = &mut self.lessons.current.open else { return };
         let Some(board) = &mut open.board else { return };
         let Some(test) = board.test.take() else { return };
-        board.tested.take_if(|_| !test.has_failed());
-        (open.script_state, open.judged) = (ScriptState::Ready, None);
+        if !test.has_failed() {
+            board.tested = None;
+        }
+        open.script_state = ScriptState::Ready;
+        open.judged = None;
         self.load_run(test.moves);
     }
 }

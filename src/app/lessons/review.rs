@@ -10,10 +10,11 @@ use std::rc::Rc;
 impl Model {
     /// Shows the receipt's summary and replays the puzzle solution beside it.
     pub(super) fn show_review(&mut self) {
-        let Some(open) = &self.lessons.open else { return };
+        let Some(open) = &self.lessons.current.open else { return };
         let Some(receipt) = &open.receipt else { return };
         let key = AnswerKey::of(Rc::clone(&open.lesson));
-        let (mut rows, is_solved) = (key.rows(receipt), key.is_solved(receipt));
+        let mut rows = key.rows(receipt);
+        let is_solved = key.is_solved(receipt);
         let is_asked = |step: usize| rows.iter().any(|row| row.step as usize == step);
         let others = receipt.answers.iter().filter(|(step, _)| !is_asked(**step));
         let outdated = others.map(|(_, answer)| answer).chain(&receipt.retired).cloned().collect();
@@ -24,7 +25,7 @@ impl Model {
             self.load_run(stand);
         }
         self.enter(at);
-        let Some(open) = &mut self.lessons.open else { return };
+        let Some(open) = &mut self.lessons.current.open else { return };
         let count = |is: fn(&&ReviewRow) -> bool| narrow::<u32>(rows.iter().filter(is).count());
         let total = LessonEnd {
             questions: count(|_| true),

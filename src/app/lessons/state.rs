@@ -1,25 +1,32 @@
-//! The model's lesson state.
+//! The model's lesson state. Nothing here depends on `Model`.
+
+pub(super) mod board;
+pub(super) mod hold;
+pub(super) mod kept;
+pub(super) mod offer;
+pub(in crate::app) mod open;
+pub(super) mod puzzle_test;
+mod sitting;
 
 use super::catalog::{Catalog, Progress};
-use super::desk::Desk;
-use super::homework::Homework;
-use super::kept::KeptAnswers;
-use super::open::OpenLesson;
-use super::practice::Sitting;
-use crate::app::Request;
-use crate::app::state::lecture::Slot;
+use crate::app::lectures::state::Slot;
 use crate::app::state::run::Shelved;
 use crate::homework::receipt::Receipt;
 use crate::scene::{LessonPath, LessonScene};
 use crate::sim::history::BranchId;
 use crate::time::SimTime;
+use kept::KeptAnswers;
+use open::OpenLesson;
+use sitting::Sitting;
 use std::cell::RefCell;
 use std::rc::Rc;
 
 /// A top-level tab of the page.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Tab {
+    /// The workbench.
     #[default]
+    #[doc(alias = "Workbench")]
     Sandbox,
     /// The open lesson or the lesson list.
     Lessons,
@@ -35,31 +42,40 @@ pub enum LessonFile {
 #[derive(Debug, Default)]
 pub(in crate::app) struct Lessons {
     pub(super) tab: Tab,
-    pub(super) catalog: Catalog,
+    pub catalog: Catalog,
     pub(super) path: LessonPath,
     pub(super) progress: Progress,
     pub(super) kept: KeptAnswers,
     pub(super) sitting: Sitting,
-    pub(super) homework: Homework,
+    pub current: CurrentLesson,
+    pub(super) pace: Pace,
+    /// The open lesson's card and highlights, until the next change.
+    pub(super) drawn: RefCell<Option<Rc<LessonScene>>>,
+}
+
+/// Everything that ends when a lesson closes.
+#[derive(Debug, Default)]
+pub(in crate::app) struct CurrentLesson {
     /// The lesson being fetched.
-    pub(super) awaited: Option<Awaited>,
-    pub(super) open: Option<Box<OpenLesson>>,
+    pub awaited: Option<Awaited>,
+    pub open: Option<Box<OpenLesson>>,
     /// The inactive run: the workbench during a lesson, and vice versa.
     pub(super) shelf: Option<Box<Shelved>>,
+    /// Set if the open or awaited lesson is part of a lecture.
+    pub slot: Option<Rc<Slot>>,
+}
+
+/// How playback skips idle periods.
+#[derive(Debug, Default)]
+pub(super) struct Pace {
     /// The idle period currently playing.
     pub(super) stretch: Option<Stretch>,
     /// The number of idle periods played since the last user action.
     pub(super) stretches: u32,
-    pub(super) drawn: RefCell<Option<Rc<LessonScene>>>,
-    pub(super) desk: Desk,
-    /// Set if the open or awaited lesson is part of a lecture.
-    pub(super) slot: Option<Rc<Slot>>,
-    /// Browser requests, queued because animation frames can also advance a lesson.
-    pub(super) requests: Vec<Request>,
 }
 
 #[derive(Debug)]
-pub(super) struct Awaited {
+pub(in crate::app) struct Awaited {
     pub(super) name: String,
     /// The step to open, starting at 1.
     pub(super) step: u32,

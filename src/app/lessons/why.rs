@@ -1,6 +1,6 @@
 //! "Why?" after a lesson's question.
 
-use super::open::Part;
+use super::state::open::Part;
 use crate::app::Model;
 use crate::check::why::Question;
 use crate::lesson::{Act, Step};
@@ -16,7 +16,8 @@ impl Model {
     }
 
     fn lesson_question(&self) -> Option<Question> {
-        let Part::Step(Step { act: Act::Ask(question), .. }) = self.lessons.open.as_ref()?.part()
+        let Part::Step(Step { act: Act::Ask(question), .. }) =
+            self.lessons.current.open.as_ref()?.part()
         else {
             return None;
         };

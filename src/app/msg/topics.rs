@@ -1,7 +1,8 @@
 //! Builds the messages whose released variants are all called `Internal`, under the names of their topics.
 
-use super::{ClientMsg, ClocksMsg, ClusterMsg, FileMsg, IntentMsg, LessonMsg, NodeMsg};
-use crate::app::homework::HomeworkMsg;
+use super::{
+    ClientMsg, ClocksMsg, ClusterMsg, FileMsg, HomeworkMsg, IntentMsg, LessonMsg, NodeMsg,
+};
 use crate::scene::conditions::CrashAt;
 
 impl ClientMsg {

@@ -22,8 +22,8 @@ pub(crate) struct EarlierRun {
 struct OwnRun {
     header: Rc<Header>,
     text: Rc<str>,
-    /// A scene can be opened again, so its what-ifs don't crowd out the user's runs.
-    is_scene: bool,
+    /// A demo can be opened again, so its what-ifs don't crowd out the user's runs.
+    is_demo: bool,
 }
 
 #[derive(Debug, Default)]
@@ -52,7 +52,7 @@ impl EarlierRuns {
     /// Records that `text` in storage is this run.
     pub(crate) fn adopt(&mut self, run: &Snapshot, text: &str) {
         let header = Rc::clone(&run.header);
-        self.own = Some(OwnRun { header, text: text.into(), is_scene: run.is_scene });
+        self.own = Some(OwnRun { header, text: text.into(), is_demo: run.is_demo });
     }
 
     /// Prepares to store `run` as `text` in the place of `stored`, and keeps that unless it's the same run's earlier
@@ -60,7 +60,7 @@ impl EarlierRuns {
     pub(crate) fn make_room(&mut self, run: &Snapshot, text: &str, stored: Option<&str>) -> bool {
         let own = self.own.take();
         let is_same_run = own.as_ref().is_some_and(|own| Rc::ptr_eq(&own.header, &run.header));
-        let outdated = own.filter(|own| is_same_run || own.is_scene).map(|own| own.text);
+        let outdated = own.filter(|own| is_same_run || own.is_demo).map(|own| own.text);
         let is_other = |other: &str| other != text && Some(other) != outdated.as_deref();
         let displaced = stored.filter(|stored| is_other(stored)).and_then(EarlierRun::of);
         self.runs.retain(|it| is_other(&it.text) && Some(&*it.text) != stored);

@@ -4,15 +4,15 @@ use crate::app::examples::LECTURE;
 use crate::app::model::Model;
 
 impl Model {
-    /// Returns the link to embed. An unchanged scene goes by its name, so that the figure has its cues.
+    /// Returns the link to embed. An unchanged demo goes by its name, so that the figure has its cues.
     pub(in crate::app) fn embed_link(&self) -> String {
         if let Some(lesson) = self.lesson_link() {
             return lesson;
         }
-        let link = match self.lecture().filter(|scene| scene.cue.is_some() || scene.is_over) {
-            Some(scene) => {
-                let at = scene.watch.is_none().then(|| format!("at={}&", self.time.as_us()));
-                let name = LECTURE[scene.number].example.name;
+        let link = match self.lecture().filter(|demo| demo.cue.is_some() || demo.is_over) {
+            Some(demo) => {
+                let at = demo.watch.is_none().then(|| format!("at={}&", self.time.as_us()));
+                let name = LECTURE[demo.number].example.name;
                 self.in_current_view(&format!("{}example={name}", at.unwrap_or_default()))
             }
             None => self.shortest_link(),

@@ -70,7 +70,9 @@ fn split(text: &str) -> impl Iterator<Item = &str> {
 fn apply<'a>(parts: &[&'a str]) -> (Option<String>, Vec<(&'a str, String)>) {
     let mut settings: Vec<_> = parts.iter().map(|part| (*part, Setting::read(part))).collect();
     settings.order_by_key(|(_, setting)| setting.rank());
-    let (mut built, mut taken, mut refused) = (None, Vec::new(), Vec::new());
+    let mut built = None;
+    let mut taken = Vec::new();
+    let mut refused = Vec::new();
     for (part, setting) in settings {
         let name = &setting.name;
         let outcome = if !setting.is_known() {

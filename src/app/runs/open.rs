@@ -2,20 +2,17 @@
 
 use super::hand_written::{ReadLink, read_link};
 use crate::app::examples::{LECTURE, QUORUM_LIMITS, meant_example};
-use crate::app::lessons::plan::LecturePlan;
+use crate::app::lectures::plan::LecturePlan;
+use crate::app::lectures::state::Slot;
 use crate::app::model::Model;
 use crate::app::state::header::Header;
-use crate::app::state::lecture::Slot;
-use crate::app::state::run::Opening;
+use crate::app::state::run::{Opening, played};
 use crate::app::{BrowserFailure, Panel, Request, Snapshot, Tone};
 use crate::lesson;
 use crate::limits::{RUN_BYTES_MAX, RUN_STEPS_MAX};
-use crate::link::TeachingLink;
-use crate::link::TeachingPage;
-use crate::link::{self, Opens, PageLink};
-use crate::scenario::{self, CommandLog, Player, Scenario};
+use crate::link::{self, Opens, PageLink, TeachingLink, TeachingPage};
+use crate::scenario::{self, CommandLog, Player};
 use crate::scene::{KeysChoice, StageView};
-use crate::sim::history::History;
 use crate::text::{self, log};
 use std::rc::Rc;
 
@@ -95,7 +92,7 @@ impl Model {
                     let slot = LECTURE
                         .iter()
                         .position(|it| it.example.name == example.name)
-                        .and_then(Slot::of_scene);
+                        .and_then(Slot::of_demo);
                     self.open_scenario(
                         example.text,
                         &PageLink { opens, ..link.clone() },
@@ -181,7 +178,7 @@ impl Model {
         self.replace(header, history);
         self.bookmark = None;
         if let Some(slot) = slot {
-            self.begin_scene(slot);
+            self.begin_demo(slot);
         }
         self.show_view(link.view.unwrap_or(self.own_view()));
         self.selection.is_figure = link.embeds;
@@ -259,17 +256,12 @@ impl Model {
     }
 }
 
-/// Plays a scenario to its end or to the page's memory limit.
-pub(in crate::app) fn played(scenario: &Scenario) -> History {
-    scenario::play_within(scenario, RUN_BYTES_MAX).history
-}
-
 impl Model {
     /// Returns a snapshot of the current run.
     pub fn snapshot(&self) -> Snapshot {
         let header = Rc::clone(&self.header);
         let log = CommandLog::of(&self.history);
-        Snapshot { header, log, time: self.time, is_scene: self.is_in_scene() }
+        Snapshot { header, log, time: self.time, is_demo: self.is_in_demo() }
     }
 
     /// Tells the user where the run is that storing this one has displaced.

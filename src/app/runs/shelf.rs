@@ -21,11 +21,13 @@ impl Model {
         swap(&mut self.editor, &mut shelf.editor);
         swap(&mut self.selection, &mut shelf.selection);
         swap(&mut self.undone, &mut shelf.undone);
-        swap(&mut self.open_scene, &mut shelf.open_scene);
+        swap(&mut self.open_demo, &mut shelf.open_demo);
         // Layout and display options belong to the page, not the run.
         let left = &shelf.selection;
-        (self.selection.stage, self.selection.timeline) = (left.stage, left.timeline);
-        (self.selection.versions, self.selection.is_large) = (left.versions, left.is_large);
+        self.selection.stage = left.stage;
+        self.selection.timeline = left.timeline;
+        self.selection.versions = left.versions;
+        self.selection.is_large = left.is_large;
         self.selection.needs = left.needs;
         self.selection.show_background = left.show_background;
         self.notices.withdraw(Topic::Branches);

@@ -42,7 +42,8 @@ impl OtherSystem {
         preset: &'static str,
         selection: Selection,
     ) -> Result<Self, Problem> {
-        let (rules, mut misfits) = (Rules::new(header.preset, preset), Vec::new());
+        let rules = Rules::new(header.preset, preset);
+        let mut misfits = Vec::new();
         let policy =
             rules.start(&header.setup.policy, header.setup.names.nodes.len(), &mut misfits);
         let scenario =
@@ -107,7 +108,8 @@ impl OtherSystem {
             history,
         });
         let both = systems::Both { presets: self.presets, sides, port: &self.port };
-        (self.notes, self.skipped) = (both.notes(&selection.key).into(), both.skipped().into());
+        self.notes = both.notes(&selection.key).into();
+        self.skipped = both.skipped().into();
         *summary = Some(Summary {
             change: words::title(self.presets[1]).into(),
             difference: both.first_difference(),

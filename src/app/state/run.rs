@@ -1,11 +1,12 @@
 //! Per-run state, including shelved runs.
 
+use crate::app::lectures::state::{OpenDemo, Slot};
 use crate::app::state::editor::Editor;
 use crate::app::state::header::Header;
-use crate::app::state::lecture::{OpenScene, Slot};
+use crate::limits::RUN_BYTES_MAX;
 use crate::link::PageLink;
 use crate::projection::Selection;
-use crate::scenario::{Player, Scenario};
+use crate::scenario::{self, Player, Scenario};
 use crate::sim::history::{History, TakenBack};
 use crate::time::SimTime;
 use std::rc::Rc;
@@ -19,7 +20,7 @@ pub(in crate::app) struct Shelved {
     pub editor: Editor,
     pub selection: Selection,
     pub undone: Vec<Undone>,
-    pub open_scene: Option<OpenScene>,
+    pub open_demo: Option<OpenDemo>,
     /// A run that is still loading and will replace this one.
     pub opening: Option<Box<Opening>>,
 }
@@ -47,13 +48,13 @@ impl Shelved {
     pub(in crate::app) fn with_header(header: Header, history: History, time: SimTime) -> Self {
         let header = Rc::new(header);
         let (editor, selection, undone, opening) = Default::default();
-        Self { header, history, time, editor, selection, undone, opening, open_scene: None }
+        Self { header, history, time, editor, selection, undone, opening, open_demo: None }
     }
 
     /// Returns true if the run has commands or branches worth keeping.
     pub(in crate::app) fn has_commands(&self) -> bool {
-        // A lecture scene can be reopened, so it must not evict the user's shelved run.
-        let scripted = self.open_scene.as_ref().map_or(0, |scene| scene.script.len());
+        // A lecture demo can be reopened, so it must not evict the user's shelved run.
+        let scripted = self.open_demo.as_ref().map_or(0, |demo| demo.script.len());
         self.history.branches().count() > 1 || self.history.commands().len() > scripted
     }
 }
@@ -74,6 +75,11 @@ pub(in crate::app) struct Opening {
     pub scenario: Scenario,
     pub player: Player,
     pub link: PageLink,
-    /// Set if the run is a scene.
+    /// Set if the run is a demo.
     pub slot: Option<Rc<Slot>>,
+}
+
+/// Plays a scenario to its end or to the page's memory limit.
+pub(in crate::app) fn played(scenario: &Scenario) -> History {
+    scenario::play_within(scenario, RUN_BYTES_MAX).history
 }

@@ -12,7 +12,7 @@ pub struct Snapshot {
     pub(in crate::app) header: Rc<Header>,
     pub(in crate::app) log: CommandLog,
     pub(in crate::app) time: SimTime,
-    pub(in crate::app) is_scene: bool,
+    pub(in crate::app) is_demo: bool,
 }
 
 impl Snapshot {

@@ -9,11 +9,11 @@ use crate::scene::{End, Point, Size};
 #[test]
 fn badges_cover_no_text_on_a_phone() {
     let (mut wrong, mut badges) = (Vec::new(), 0);
-    for scene in LECTURE {
+    for demo in LECTURE {
         let mut model = Model::new();
-        update(&mut model, FileMsg::OpenText(format!("example={}", scene.example.name)));
+        update(&mut model, FileMsg::OpenText(format!("example={}", demo.example.name)));
         update(&mut model, ViewMsg::ResizeStage(Size { width: 3_900, height: 3_320 }));
-        (0..2 * scene.labels.len()).for_each(|_| drop(update(&mut model, TimeMsg::Cue)));
+        (0..2 * demo.labels.len()).for_each(|_| drop(update(&mut model, TimeMsg::Cue)));
         update(&mut model, WhyMsg::AskAboutStage);
         run_forks(&mut model);
         let Some(why) = model.why() else { continue };
@@ -29,7 +29,7 @@ fn badges_cover_no_text_on_a_phone() {
                 let reach = f64::from(stage.badge_radius()) * 0.8;
                 badges += 1;
                 if stage.texts().any(|text| distance(text.nearest(at)) < reach) {
-                    wrong.push((scene.example.name, end));
+                    wrong.push((demo.example.name, end));
                 }
             }
         }

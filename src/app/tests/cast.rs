@@ -58,7 +58,7 @@ fn selection(dice: &mut Dice) -> Selection {
 }
 
 /// Returns what must stay the same for the discs to keep their places.
-fn seating(history: &History, stage: &Stage) -> impl PartialEq + use<> {
+fn placement(history: &History, stage: &Stage) -> impl PartialEq + use<> {
     let holds = |node: usize| {
         stage.nodes[node].replica.is_some() || truth::holds_a_copy(history.world(), node)
     };
@@ -98,8 +98,8 @@ impl Survey {
             let stage = stage_of(&mut cache, history, selection);
             let mut faults = [truth::faults(history, &stage), shape::faults(&stage)].concat();
             let now =
-                (seating(history, &stage), Vec::from_iter(stage.nodes.iter().map(|it| it.area)));
-            if before.is_some_and(|(seating, discs)| now.0 == seating && now.1 != discs) {
+                (placement(history, &stage), Vec::from_iter(stage.nodes.iter().map(|it| it.area)));
+            if before.is_some_and(|(placement, discs)| now.0 == placement && now.1 != discs) {
                 faults.push("a disc moved");
             }
             before = Some(now);

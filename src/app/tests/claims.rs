@@ -4,10 +4,10 @@
 //! wording, so the sample must meet every kind: a rewording can't turn a check off unnoticed.
 
 mod actions;
+mod demos;
 mod forks;
 mod load;
 mod merging;
-mod scenes;
 
 use crate::app::{Model, ViewMsg, update};
 use crate::dynamo::ids::NodeId;

@@ -86,7 +86,7 @@ fn any_node_remains_a_choice_and_is_a_single_leaders_default() {
 }
 
 #[test]
-fn a_scene_shows_the_nodes_that_its_requests_ask() {
+fn a_demo_shows_the_nodes_that_its_requests_ask() {
     let mut model = workbench("example=figure-3");
     assert_eq!([ALICE, BOB].map(|client| shown(&model, client)), [Some(1), Some(2)]);
     click(&mut model, TimeMsg::Cue);

@@ -5,9 +5,9 @@ use crate::app::{
     ViewMsg, update,
 };
 use crate::scene::{
-    AnswerForm, LessonCard, LessonPart, NodeState, Onward, PuzzleCard, Size, Stage,
+    AnswerForm, FlightLabel, LessonCard, LessonPart, Mark, NodeState, Onward, PuzzleCard, Size,
+    Stage,
 };
-use crate::scene::{FlightLabel, Mark};
 use crate::text::page::cast;
 use serde_json::Value;
 use std::rc::Rc;

@@ -146,7 +146,7 @@ fn a_history_without_times_leaves_only_linearizability_open() {
 }
 
 #[test]
-fn the_scene_hides_its_ladder_until_it_has_played() {
+fn the_demo_hides_its_ladder_until_it_has_played() {
     let mut model = opened("scene=new-then-old");
     assert_eq!((model.selection.view, ladder(&model)), (StageView::History, vec![Hidden; 4]));
     update(&mut model, TimeMsg::JumpToEnd);
@@ -197,7 +197,7 @@ fn each_cure_keeps_the_guarantees_that_its_step_says() {
 }
 
 #[test]
-fn the_strips_end_with_what_each_replica_holds() {
+fn the_replicas_rows_end_with_what_each_replica_holds() {
     let (lags, down) = (words::lagging(words::NOTHING).remove(0), words::DOWN.to_owned());
     let hidden = words::unconfirmed("rice").remove(0);
     for (step, held) in [

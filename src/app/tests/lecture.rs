@@ -1,4 +1,4 @@
-//! Each scene makes its own point. A lecturer can leave any scene's script, and come back.
+//! Each demo makes its own point. A lecturer can leave any demo's script, and come back.
 
 use crate::app::examples::LECTURE;
 use crate::app::{BranchMsg, ClientMsg, ClusterMsg, FileMsg, Model, Msg, TimeMsg, ViewMsg, update};
@@ -15,7 +15,7 @@ pub(super) fn open(model: &mut Model, link: String) {
     }
 }
 
-/// Opens a scene and skips to the end of its first `cues` cues.
+/// Opens a demo and skips to the end of its first `cues` cues.
 pub(super) fn after_cues(number: usize, cues: usize) -> Model {
     let mut model = Model::new();
     open(&mut model, format!("example={}", LECTURE[number].example.name));
@@ -26,7 +26,7 @@ pub(super) fn after_cues(number: usize, cues: usize) -> Model {
 }
 
 #[test]
-fn any_what_if_leads_back_to_where_the_scene_was() {
+fn any_what_if_leads_back_to_where_the_demo_was() {
     let what_ifs: [Msg; 4] = [
         ClusterMsg::CutOff(vec![0]).into(),
         BranchMsg::Undo.into(),
@@ -34,8 +34,8 @@ fn any_what_if_leads_back_to_where_the_scene_was() {
         FileMsg::StartOver.into(),
     ];
     let place = |model: &Model| (model.lecture(), model.time, model.saved_run());
-    for (number, scene) in LECTURE.iter().enumerate() {
-        for cues in 0..=scene.labels.len() {
+    for (number, demo) in LECTURE.iter().enumerate() {
+        for cues in 0..=demo.labels.len() {
             // Each stop tries two of them, in turn.
             for what_if in what_ifs.iter().skip((number + cues) % 2).step_by(2) {
                 let mut model = after_cues(number, cues);
@@ -46,7 +46,7 @@ fn any_what_if_leads_back_to_where_the_scene_was() {
                 if let Some(bookmark) = model.way_back() {
                     open(&mut model, bookmark.link());
                 }
-                assert_eq!(place(&model), before, "scene {number}, {cues} cues, {what_if:?}");
+                assert_eq!(place(&model), before, "demo {number}, {cues} cues, {what_if:?}");
                 assert!(model.way_back().is_none() && !model.is_moving());
             }
         }
@@ -54,37 +54,32 @@ fn any_what_if_leads_back_to_where_the_scene_was() {
 }
 
 #[test]
-fn opening_another_run_ends_the_scene() {
+fn opening_another_run_ends_the_demo() {
     let mut model = after_cues(0, 1);
     open(&mut model, "example=two-carts".to_owned());
     assert_eq!(model.way_back(), None);
 }
 
 #[test]
-fn no_two_scenes_open_with_the_same_point() {
+fn no_two_demos_open_with_the_same_point() {
     let mut points = BTreeMap::new();
-    for (number, scene) in LECTURE.iter().enumerate() {
+    for (number, demo) in LECTURE.iter().enumerate() {
         let text = after_cues(number, 1).scene().headline.clone().expect("a headline").text;
-        assert_eq!(
-            points.insert(split(&text).0.to_owned(), number),
-            None,
-            "{}",
-            scene.example.name
-        );
+        assert_eq!(points.insert(split(&text).0.to_owned(), number), None, "{}", demo.example.name);
     }
 }
 
 #[test]
-fn a_scene_makes_its_point_only_while_it_is_as_written() {
-    for (number, scene) in LECTURE.iter().enumerate() {
-        for (cue, point) in scene.points.iter().enumerate().filter(|(_, it)| it.is_some()) {
+fn a_demo_makes_its_point_only_while_it_is_as_written() {
+    for (number, demo) in LECTURE.iter().enumerate() {
+        for (cue, point) in demo.points.iter().enumerate().filter(|(_, it)| it.is_some()) {
             let shows =
                 |model: &Model| model.scene().headline.as_ref().map(|it| &*it.text) == *point;
             for msg in [Msg::from(TimeMsg::StepBack), ClusterMsg::Wipe(1).into()] {
                 let mut model = after_cues(number, cue + 1);
-                assert!(shows(&model), "scene {number}");
+                assert!(shows(&model), "demo {number}");
                 update(&mut model, msg);
-                assert!(!shows(&model), "scene {number}");
+                assert!(!shows(&model), "demo {number}");
             }
         }
     }
@@ -92,7 +87,7 @@ fn a_scene_makes_its_point_only_while_it_is_as_written() {
 
 #[test]
 fn siblings_without_room_show_what_differs() {
-    let mut model = after_cues(scene_named("vector-clocks"), 1);
+    let mut model = after_cues(demo_named("vector-clocks"), 1);
     let projector = StageNeeds { controls: true, least_letters: 189 };
     for (width, height, needs, expected) in [
         (9_600, 5_320, projector, ["milk, tea, eggs", "milk, tea, jam"]),
@@ -109,37 +104,37 @@ fn siblings_without_room_show_what_differs() {
     }
 }
 
-pub(super) fn scene_named(name: &str) -> usize {
-    LECTURE.iter().position(|scene| scene.example.name == name).expect("a scene")
+pub(super) fn demo_named(name: &str) -> usize {
+    LECTURE.iter().position(|demo| demo.example.name == name).expect("a demo")
 }
 
 #[test]
 fn going_back_undoes_one_cue_at_a_time() {
-    for (number, scene) in LECTURE.iter().enumerate() {
-        let mut model = after_cues(number, scene.labels.len());
-        for cues in (0..scene.labels.len()).rev() {
+    for (number, demo) in LECTURE.iter().enumerate() {
+        let mut model = after_cues(number, demo.labels.len());
+        for cues in (0..demo.labels.len()).rev() {
             let link = model.earlier_stop().expect("an earlier stop").link();
             open(&mut model, link);
-            assert_eq!(model.time, after_cues(number, cues).time, "scene {number}");
+            assert_eq!(model.time, after_cues(number, cues).time, "demo {number}");
         }
         assert_eq!(model.earlier_stop(), None);
     }
 }
 
 #[test]
-fn going_back_from_a_question_shows_the_previous_scenes_end() {
-    for (number, scene) in LECTURE.iter().enumerate().take(LECTURE.len() - 1) {
+fn going_back_from_a_question_shows_the_previous_demos_end() {
+    for (number, demo) in LECTURE.iter().enumerate().take(LECTURE.len() - 1) {
         let mut model = after_cues(number + 1, 0);
-        let link = model.scene_panel().unwrap().slot.end_of_previous().unwrap();
+        let link = model.demo_panel().unwrap().slot.end_of_previous().unwrap();
         open(&mut model, link);
         assert_eq!(model.notices(), []);
-        assert_eq!(model.scene_panel(), after_cues(number, scene.labels.len()).scene_panel());
+        assert_eq!(model.demo_panel(), after_cues(number, demo.labels.len()).demo_panel());
     }
 }
 
 #[test]
 fn a_new_rule_holds_for_every_request_after_the_question() {
-    let number = scene_named("partition");
+    let number = demo_named("partition");
     let outcomes = |cues| {
         let mut model = after_cues(number, cues);
         update(&mut model, ClusterMsg::SetSloppy(false));
@@ -153,9 +148,9 @@ fn a_new_rule_holds_for_every_request_after_the_question() {
     }
 }
 
-/// Plays the partition scene without C and D, so that stand-ins keep siblings to the end.
+/// Plays the partition demo without C and D, so that stand-ins keep siblings to the end.
 fn with_stand_ins(view: StageView) -> Model {
-    let mut model = after_cues(scene_named("partition"), 0);
+    let mut model = after_cues(demo_named("partition"), 0);
     update(&mut model, ViewMsg::ResizeStage(Size { width: 9_000, height: 5_000 }));
     for node in [2, 3] {
         update(&mut model, ClusterMsg::Crash(node));
@@ -192,7 +187,7 @@ fn the_history_colors_a_value_like_its_version() {
 
 #[test]
 fn a_stale_read_is_drawn_against_the_write_that_it_missed() {
-    let mut model = after_cues(scene_named("partition"), 1);
+    let mut model = after_cues(demo_named("partition"), 1);
     update(&mut model, Msg::Client(1, ClientMsg::Get));
     assert!(model.notices().is_empty(), "nobody went back in time");
     update(&mut model, TimeMsg::JumpToEnd);
@@ -203,21 +198,21 @@ fn a_stale_read_is_drawn_against_the_write_that_it_missed() {
 
 #[test]
 fn a_client_never_sees_the_cart_that_beat_its_put() {
-    let model = after_cues(scene_named("fast-clock"), 1);
+    let model = after_cues(demo_named("fast-clock"), 1);
     assert!(model.drafts()[1].items.iter().map(|it| &**it).eq(["bread", "jam"]));
 }
 
 #[test]
-fn a_scene_asks_before_it_tells() {
-    for (number, scene) in LECTURE.iter().enumerate() {
-        let panel = after_cues(number, 0).scene_panel().expect("a scene");
+fn a_demo_asks_before_it_tells() {
+    for (number, demo) in LECTURE.iter().enumerate() {
+        let panel = after_cues(number, 0).demo_panel().expect("a demo");
         assert!(
             panel.question.is_some_and(|it| it.ends_with('?'))
-                && !panel.title.contains(scene.example.title)
+                && !panel.title.contains(demo.example.title)
         );
     }
     let said =
-        |cues| after_cues(scene_named("merging"), cues).scene().stage.drawing.description.clone();
+        |cues| after_cues(demo_named("merging"), cues).scene().stage.drawing.description.clone();
     assert_eq!([1, 2].map(|cues| said(cues).ends_with("?.")), [true, false], "{}", said(1));
 }
 
@@ -225,7 +220,7 @@ fn a_scene_asks_before_it_tells() {
 fn no_view_calls_a_request_refused_that_reached_no_node() {
     use crate::text::page::history::REFUSED;
     for name in ["stale-read", "one-seat"] {
-        let mut model = after_cues(scene_named(name), 0);
+        let mut model = after_cues(demo_named(name), 0);
         let nodes = model.history.world().hosts().iter().map(|it| it.node.id().0).collect();
         update(&mut model, ClusterMsg::CutOff(nodes));
         (0..2).for_each(|_| drop(update(&mut model, TimeMsg::Cue)));
@@ -242,7 +237,7 @@ fn no_view_calls_a_request_refused_that_reached_no_node() {
 
 #[test]
 fn a_transaction_that_timed_out_awaits_no_replica() {
-    let mut model = after_cues(scene_named("one-seat"), 1);
+    let mut model = after_cues(demo_named("one-seat"), 1);
     update(&mut model, ClusterMsg::CutOff(vec![1, 2]));
     (0..2).for_each(|_| drop(update(&mut model, TimeMsg::Cue)));
     let ledger = Ledger::of(model.history.trace());
@@ -261,13 +256,13 @@ fn a_transaction_that_timed_out_awaits_no_replica() {
 }
 
 #[test]
-fn watching_a_visit_leaves_the_scene_where_it_was() {
-    let mut model = after_cues(scene_named("shop"), 2);
-    let before = model.scene_panel().expect("a scene").state;
+fn watching_a_visit_leaves_the_demo_where_it_was() {
+    let mut model = after_cues(demo_named("shop"), 2);
+    let before = model.demo_panel().expect("a demo").state;
     let (second, _) = model.scene().strip.as_ref().and_then(|it| it.worst).expect("a failure");
     update(&mut model, crate::app::VisitMsg::Watch(second));
     assert!(model.watched_visit().is_some());
-    assert_eq!(model.scene_panel().expect("a scene").state, before);
+    assert_eq!(model.demo_panel().expect("a demo").state, before);
 }
 
 #[test]
@@ -303,7 +298,7 @@ fn a_follower_in_the_second_row_has_an_arrow() {
 
 #[test]
 fn a_node_that_was_told_of_a_failure_never_gave_up_waiting() {
-    let mut model = after_cues(scene_named("write-all"), 1);
+    let mut model = after_cues(demo_named("write-all"), 1);
     update(&mut model, ViewMsg::ShowView(StageView::Gossip));
     let says = |text: &str| super::focus::labels(&model).iter().any(|it| *it.text == *text);
     assert!(gossip::WAS_TOLD.into_iter().any(says) && !says(gossip::GAVE_UP));
@@ -335,7 +330,7 @@ fn a_partitions_tag_never_stands_among_the_nodes_of_one_side() {
 #[test]
 fn a_hint_that_would_lose_keeps_no_delete_alive() {
     let lost = |dead: &[u16]| {
-        let mut model = after_cues(scene_named("fast-clock"), 1);
+        let mut model = after_cues(demo_named("fast-clock"), 1);
         dead.iter().for_each(|node| drop(update(&mut model, ClusterMsg::Crash(*node))));
         update(&mut model, Msg::Client(1, ClientMsg::Delete));
         for _ in 0..200 {

@@ -1,10 +1,10 @@
-//! A scene's what-if ends with what it changed.
+//! A demo's what-if ends with what it changed.
 
-use super::lecture::{after_cues, scene_named};
+use super::lecture::{after_cues, demo_named};
 use super::live::click;
 use crate::app::examples::LECTURE;
-use crate::app::runs::open::played;
-use crate::app::state::lecture::SceneState;
+use crate::app::lectures::state::DemoState;
+use crate::app::state::run::played;
 use crate::app::{ClusterMsg, Model, TimeMsg, update};
 use crate::check::contrast::{Contrast, Ending};
 use crate::check::why::Answer;
@@ -13,24 +13,24 @@ use crate::dynamo::message::Outcome;
 use crate::scene::End;
 use crate::text::page::contrast::line;
 
-/// Plays a scene to its end, and makes a change.
+/// Plays a demo to its end, and makes a change.
 fn changed(name: &str, change: ClusterMsg) -> Model {
-    let number = scene_named(name);
+    let number = demo_named(name);
     let mut model = after_cues(number, LECTURE[number].labels.len());
     update(&mut model, change);
     model
 }
 
-/// Plays the scene with its change, and returns the difference that the card ends with.
+/// Plays the demo with its change, and returns the difference that the card ends with.
 fn ending(mut model: Model) -> Contrast {
-    while model.scene_panel().expect("a scene").state != SceneState::Over {
+    while model.demo_panel().expect("a demo").state != DemoState::Over {
         update(&mut model, TimeMsg::Cue);
     }
     let original = played(model.header.scenario());
     let original = Ending::of(&original);
     let contrast = original.contrast(&Ending::of(&model.history));
     assert_eq!(
-        model.scene_panel().expect("a scene").remarks.last(),
+        model.demo_panel().expect("a demo").remarks.last(),
         Some(&line(&contrast, &original))
     );
     contrast
@@ -70,7 +70,7 @@ fn a_corrected_clock_replays_the_write_that_it_stamped() {
 }
 
 #[test]
-fn a_scene_with_traffic_compares_its_visits() {
+fn a_demo_with_traffic_compares_its_visits() {
     let contrast = ending(changed("shop", ClusterMsg::SetSloppy(true)));
     assert!(matches!(contrast, Contrast::Visits(both) if both[1].not_saved < both[0].not_saved));
 }

@@ -1,5 +1,6 @@
 //! Undo, redo and branch management.
 
+use super::naming::command_name;
 use crate::app::Tone;
 use crate::app::model::Model;
 use crate::app::state::notices::Topic;
@@ -7,9 +8,7 @@ use crate::app::state::run::Undone;
 use crate::checked::ExpectOrDefault;
 use crate::limits::{BRANCHES_MAX, NAME_BYTES_MAX};
 use crate::scene::{BranchPanel, BranchRow};
-use crate::sim::flight::Flight;
-use crate::sim::history::{BranchId, History, Logged};
-use crate::sim::trace::TraceKind;
+use crate::sim::history::BranchId;
 use crate::text::{log, page};
 use std::rc::Rc;
 
@@ -45,7 +44,8 @@ impl Model {
             self.notify(Tone::Information, log::nothing_to_undo());
             return false;
         };
-        let (at, action) = (last.at, command_name(&self.history, last));
+        let at = last.at;
+        let action = command_name(&self.history, last);
         let time = self.time;
         let Some(taken) = self.history.take_back() else {
             self.notify(Tone::Warning, log::no_more_branches(BRANCHES_MAX));
@@ -165,25 +165,5 @@ impl Model {
     /// Describes the last command as a noun phrase.
     pub(in crate::app) fn last_command_name(&self) -> String {
         self.history.last_done().map(|last| command_name(&self.history, last)).unwrap_or_default()
-    }
-}
-
-/// Describes a command as a noun phrase.
-pub(in crate::app) fn command_name(history: &History, logged: &Logged) -> String {
-    let flight = message_of(history, logged);
-    log::command_name(history.edge_world().names(), &logged.command, flight)
-}
-
-/// Returns the message a command acted on, taken from the next trace event.
-fn message_of<'a>(history: &'a History, logged: &Logged) -> Option<&'a Flight> {
-    let trace = history.whole_trace();
-    let from = trace.partition_point(|event| event.at < logged.at);
-    let is_it = |kind: &TraceKind| matches!(kind, TraceKind::Commanded(command) if Rc::ptr_eq(command, &logged.command));
-    let place = trace[from..].iter().position(|event| is_it(&event.kind))?;
-    match &trace.get(from + place + 1)?.kind {
-        TraceKind::Delivered(flight)
-        | TraceKind::Lost(flight, _)
-        | TraceKind::Handled(flight, _) => Some(flight),
-        _ => None,
     }
 }

@@ -27,7 +27,8 @@ impl Bulk {
         if !world.names().has_many_keys() {
             return None;
         }
-        let (mut flights, mut total_us) = (0, 0);
+        let mut flights = 0;
+        let mut total_us = 0;
         for flight in world.flights() {
             if flight.envelope.message.op().is_some() {
                 return None;
@@ -38,7 +39,8 @@ impl Bulk {
             }
         }
         let hop_us = total_us.checked_div(flights)?;
-        let (mut hops, mut messages) = (0, 0);
+        let mut hops = 0;
+        let mut messages = 0;
         for host in world.hosts() {
             let (moved, owed) = host.node.moves().progress();
             hops = hops.max(2 * (moved + owed).div_ceil(KEYS_AT_ONCE));

@@ -108,7 +108,8 @@ impl Model {
     /// Ends the hurry at its goal or its limit, and says how much time has passed.
     pub(super) fn follow_hurry(&mut self) {
         let Some(Hurry { goal, since, limit }) = self.playback.hurry else { return };
-        let (world, passed) = (self.history.world(), self.time.since(since));
+        let world = self.history.world();
+        let passed = self.time.since(since);
         let text = match goal {
             Goal::Recovery if !world.is_recovering(since, self.time) => {
                 log::recovered_after(passed)

@@ -9,7 +9,8 @@ use std::rc::Rc;
 impl Model {
     /// Returns what goes on top of the lanes. The main view also gets labels and counters.
     pub fn timeline_overlay(&self, is_main_view: bool) -> Rc<TimelineOverlay> {
-        let (picture, state) = (Rc::clone(&self.scene().timeline), &self.timeline);
+        let picture = Rc::clone(&self.scene().timeline);
+        let state = &self.timeline;
         let focus = Focus {
             message: state.pointed.or(self.selection.message),
             span: state.span,
@@ -40,7 +41,8 @@ impl Model {
     /// Fits the window to a new explanation, and restores it when the explanation closes.
     pub(in crate::app) fn follow_steps(&mut self) {
         let steps = self.why.as_ref().map_or(&[][..], |why| &why.panel.light.causes);
-        let (state, window) = (&mut self.timeline, &mut self.selection.window);
+        let state = &mut self.timeline;
+        let window = &mut self.selection.window;
         if state.steps == steps {
             return;
         }

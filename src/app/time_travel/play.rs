@@ -18,6 +18,8 @@ pub(in crate::app) const WAITING: u64 = 20;
 const UNSEEN: u64 = 3;
 /// Twice the default speed, so that the first minute fits in a minute.
 const FIRST_MINUTE: Speed = Speed(Speed::COMMON.0 + 1);
+/// The real time between two ticks under reduced motion.
+const BEAT_US: u64 = 1_000_000;
 /// The maximum number of steps per frame.
 const STEPS_MAX: u32 = 2_000;
 /// Steps to simulate while loading a run: per frame, and per reduced-motion tick.
@@ -63,15 +65,13 @@ impl Model {
                 self.playback.mode = Playback::Paused;
                 break;
             }
-            let (pace, until) = match (real_until, self.traffic_pace()) {
-                (Some(until), Some(pace)) => (pace, until),
+            let traffic_pace = self.traffic_pace();
+            if traffic_pace.is_some() != real_until.is_some() {
                 // The next frame begins at the new pace.
-                (Some(_), None) | (None, Some(_)) => break,
-                (None, None) => {
-                    let pace = self.pace();
-                    (pace, self.time + SimDuration::from_us(left * pace))
-                }
-            };
+                break;
+            }
+            let pace = traffic_pace.unwrap_or_else(|| self.pace());
+            let until = real_until.unwrap_or_else(|| self.time + SimDuration::from_us(left * pace));
             let Some(next) = self.next_at().filter(|next| *next <= until) else {
                 self.time = until;
                 break;
@@ -112,9 +112,10 @@ impl Model {
             self.continue_opening(opening, OPENED_IN_A_BEAT);
             return;
         }
-        if self.is_between_cases() && !self.rest_between_cases(1_000_000)
-            || self.playback.is_paused()
-        {
+        if self.is_between_cases() && !self.rest_between_cases(BEAT_US) {
+            return;
+        }
+        if self.playback.is_paused() {
             return;
         }
         if let Some(until) = self.playback.fast_forward_end() {
@@ -125,8 +126,11 @@ impl Model {
             return;
         }
         if self.traffic_pace().is_some() || self.rounds_pace().is_some() {
-            // A beat lasts a second, and traffic and gossip keep their pace.
-            return (0..1_000_000 / GAP_US_MAX).for_each(|_| _ = self.frame(GAP_US_MAX));
+            // Traffic and gossip keep their pace.
+            for _ in 0..BEAT_US / GAP_US_MAX {
+                self.frame(GAP_US_MAX);
+            }
+            return;
         }
         let was_connecting = self.is_connecting();
         if self.is_quiet() || self.pauses_for_delivery() {
@@ -164,9 +168,9 @@ impl Model {
     /// Advances to the next event. Returns false if no events are left.
     pub(in crate::app) fn step_on(&mut self) -> bool {
         if self.is_performing() {
-            let next = self.next_performed();
-            next.into_iter().for_each(|next| self.perform_until(Some(next)));
-            return next.is_some();
+            let Some(next) = self.next_performed() else { return false };
+            self.perform_until(Some(next));
+            return true;
         }
         let first_event = self.history.world().trace_length();
         let stepped = self.history.step();
@@ -174,7 +178,7 @@ impl Model {
             self.time = self.history.world().now();
         }
         if !self.playback.is_paused() {
-            self.playback.mode = self.following();
+            self.playback.mode = self.playing_mode();
             if self.is_in_lesson() {
                 self.hold_at_reply(first_event);
             }
@@ -190,7 +194,7 @@ impl Model {
         }
     }
 
-    pub(in crate::app) fn following(&self) -> Playback {
+    pub(in crate::app) fn playing_mode(&self) -> Playback {
         if self.history.is_at_edge() { Playback::Following } else { Playback::Playing }
     }
 
@@ -237,7 +241,7 @@ impl Model {
     }
 
     pub(in crate::app) fn play(&mut self) {
-        self.playback.continue_in(self.following(), self.awaits_delivery());
+        self.playback.continue_in(self.playing_mode(), self.awaits_delivery());
         self.await_recovery();
         if self.is_over() {
             self.await_repair();

@@ -41,8 +41,8 @@ impl Model {
                 None => Stretch::whole(&time, edge.max(self.time)),
             },
         };
-        let (whole, window) =
-            (Stretch::whole(&time, edge.max(self.time)).length, TimeWindow::of(next, &time, width));
+        let whole = Stretch::whole(&time, edge.max(self.time)).length;
+        let window = TimeWindow::of(next, &time, width);
         self.selection.window = match change {
             WindowMove::Pan(_) | WindowMove::Begin(_) => window,
             WindowMove::Zoom { .. } | WindowMove::Closer(_) if next.length <= shown.length => {

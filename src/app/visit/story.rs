@@ -42,7 +42,8 @@ impl Story {
                 .iter()
                 .find(|event| matches!(&event.kind, TraceKind::Invoked(it, _) if it.op == op))
         };
-        let (start, own) = (invocation(first)?, invocation(sample.op)?);
+        let start = invocation(first)?;
+        let own = invocation(sample.op)?;
         let answer = events.iter().find(
             |event| matches!(&event.kind, TraceKind::Answered(_, it, true) if it.op == first),
         );

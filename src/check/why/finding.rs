@@ -15,7 +15,7 @@ use std::rc::Rc;
 #[cfg_attr(test, derive(strum::VariantNames))]
 pub(crate) enum Finding {
     /// The run ends differently without this action.
-    Action(Rc<Action>, Otherwise),
+    Action(Rc<Action>, ForkResult),
     /// The same for each of these, which had no room for a step each. The most telling is first.
     Actions(Vec<Rc<Action>>),
     /// The run ends differently only without all of these.
@@ -132,7 +132,7 @@ pub(crate) enum QueueEffect {
 
 /// How a fork ended.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Otherwise {
+pub(crate) enum ForkResult {
     Answer(Question, Answer),
     /// The action only supplied the value that was read, so the rest goes without saying.
     Obvious,

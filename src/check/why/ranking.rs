@@ -2,8 +2,8 @@
 
 use super::action::{Action, Role, Undo};
 use super::candidates::{Candidate, Relevance};
-use super::finding::{Finding, Otherwise};
-use super::relevance::Bearing;
+use super::finding::{Finding, ForkResult};
+use super::relevance::Contribution;
 use super::search::{overlapping, tried};
 use super::settings::Origin;
 use super::step::Standing;
@@ -47,7 +47,7 @@ struct Culprit {
     action: Rc<Action>,
     /// `None` if the action only made the request slow.
     proof: Option<Change>,
-    otherwise: Otherwise,
+    fork_result: ForkResult,
 }
 
 impl Suspects {
@@ -98,7 +98,7 @@ impl Suspects {
     /// Confirms or refutes a fact, or returns the change to try next.
     fn test(&self, mut fact: Candidate, trials: &[Trial]) -> Result<Candidate, Change> {
         let mut is_refuted = self.can_refute
-            && fact.step.fact.bearing() != Bearing::Decision
+            && fact.step.fact.contribution() != Contribution::Decision
             && !fact.tests.is_empty();
         for test in fact.tests.clone() {
             let trial = tried(trials, test)?;
@@ -137,19 +137,19 @@ impl Suspects {
             return None;
         }
         if trial.differs {
-            let otherwise =
+            let fork_result =
                 match action.scripted().map(|one| &*one.command) {
-                    Some(Command::Seed(_) | Command::Fill(_)) => Otherwise::Obvious,
+                    Some(Command::Seed(_) | Command::Fill(_)) => ForkResult::Obvious,
                     Some(Command::Invoke(Invocation {
                         operation: ClientOp::Put { .. }, ..
-                    })) if answer == Answer::Values(Vec::new()) => Otherwise::Obvious,
-                    _ => Otherwise::Answer(self.question, answer),
+                    })) if answer == Answer::Values(Vec::new()) => ForkResult::Obvious,
+                    _ => ForkResult::Answer(self.question, answer),
                 };
-            return Some(Culprit { action, proof: Some(trial.change.clone()), otherwise });
+            return Some(Culprit { action, proof: Some(trial.change.clone()), fork_result });
         }
         let took = self.duration.filter(|it| trial.faster_by.as_us() * SAVING >= it.as_us())?;
-        let otherwise = Otherwise::Sooner(self.question.op()?, took - trial.faster_by);
-        Some(Culprit { action, proof: None, otherwise })
+        let fork_result = ForkResult::Sooner(self.question.op()?, took - trial.faster_by);
+        Some(Culprit { action, proof: None, fork_result })
     }
 }
 
@@ -163,7 +163,7 @@ fn confirm_teller(facts: &mut [Candidate], action: &Action, proof: Option<Change
 
 impl Culprit {
     fn step(&self) -> Step {
-        let finding = Finding::Action(Rc::clone(&self.action), self.otherwise.clone());
+        let finding = Finding::Action(Rc::clone(&self.action), self.fork_result.clone());
         step_for(&self.action, finding, self.proof.clone())
     }
 
@@ -172,7 +172,7 @@ impl Culprit {
         let is_later_write = step.fact.is_lasting() && self.action.event < step.event;
         self.action.begins(step)
             || self.action.ends(step)
-            || is_later_write && self.otherwise == Otherwise::Obvious
+            || is_later_write && self.fork_result == ForkResult::Obvious
     }
 }
 
@@ -193,7 +193,7 @@ impl Candidate {
             _ if !self.step.is_background() => Rank::Cause,
             (_, Fact::Acknowledged { .. }) => Rank::Cause,
             (_, Fact::Received { .. }) => Rank::Fault,
-            (_, fact) if fact.bearing() != Bearing::Context => Rank::Fault,
+            (_, fact) if fact.contribution() != Contribution::Context => Rank::Fault,
             _ => Rank::Background,
         }
     }
@@ -255,7 +255,7 @@ fn most_telling(
     let mut steps = action_steps(culprits, STEPS_MAX - facts.len());
     steps.extend(facts.into_iter().map(|it| it.step));
     steps.order_by_key(|step| {
-        (step.event, step.fact.bearing() == Bearing::Decision && step.reason().is_some())
+        (step.event, step.fact.contribution() == Contribution::Decision && step.reason().is_some())
     });
     steps
 }

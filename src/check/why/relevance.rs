@@ -4,7 +4,7 @@ use super::{Deciding, Fact, Finding, Obstacle};
 
 /// What a fact contributes to an explanation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Bearing {
+pub(super) enum Contribution {
     /// A node's recorded decision, which produced the answer. Its forks try remedies, and can't refute it.
     Decision,
     /// A recorded event that made, moved or removed the data in question, or held the request up. It's a cause
@@ -18,12 +18,12 @@ pub(super) enum Bearing {
 
 impl Fact {
     #[expect(clippy::too_many_lines, reason = "a table with one arm for each kind")]
-    pub(super) fn bearing(&self) -> Bearing {
+    pub(super) fn contribution(&self) -> Contribution {
         match self {
-            Self::Internal(finding) => finding.bearing(),
+            Self::Internal(finding) => finding.contribution(),
             // Stand-ins defeated quorums that overlap.
-            Self::NoOverlap { r, w, n } if r.saturating_add(*w) > *n => Bearing::Decision,
-            Self::Answered { behind, .. } if behind.is_empty() => Bearing::Context,
+            Self::NoOverlap { r, w, n } if r.saturating_add(*w) > *n => Contribution::Decision,
+            Self::Answered { behind, .. } if behind.is_empty() => Contribution::Context,
             Self::Stored { .. }
             | Self::Confirmed { .. }
             | Self::TooFew { .. }
@@ -37,7 +37,7 @@ impl Fact {
             | Self::WaitedInVain(_)
             | Self::Placement
             | Self::FixedList
-            | Self::FullCopies => Bearing::Decision,
+            | Self::FullCopies => Contribution::Decision,
             Self::Unreached { obstacle: Obstacle::Suspected, .. }
             | Self::NoOverlap { .. }
             | Self::Answered { .. }
@@ -73,7 +73,7 @@ impl Fact {
             | Self::Distant { .. }
             | Self::FewerThanN(_)
             | Self::ChangeUnderWay
-            | Self::ChangeWaits => Bearing::Link,
+            | Self::ChangeWaits => Contribution::Link,
             Self::Unreached { .. }
             | Self::Commanded(_)
             | Self::Without(_)
@@ -82,7 +82,7 @@ impl Fact {
             | Self::LeaderOut(_)
             | Self::Elected { .. }
             | Self::NotSent
-            | Self::Unmoved => Bearing::Circumstance,
+            | Self::Unmoved => Contribution::Circumstance,
             Self::Wrote(_)
             | Self::Acknowledged { .. }
             | Self::Received { .. }
@@ -93,16 +93,16 @@ impl Fact {
             | Self::FromFollower { .. }
             | Self::Relayed { .. }
             | Self::ReadBefore(_)
-            | Self::KeptAnyway => Bearing::Context,
+            | Self::KeptAnyway => Contribution::Context,
         }
     }
 }
 
 impl Finding {
-    fn bearing(&self) -> Bearing {
+    fn contribution(&self) -> Contribution {
         match self {
             Self::Decided(step) if step.is_delay() || matches!(step, Deciding::Accepted(_)) => {
-                Bearing::Link
+                Contribution::Link
             }
             Self::Decided(_)
             | Self::AheadOfLeader(_)
@@ -110,7 +110,7 @@ impl Finding {
             | Self::NothingToDelete
             | Self::Uncounted { .. }
             | Self::HintCounted
-            | Self::PendingReplica(_) => Bearing::Decision,
+            | Self::PendingReplica(_) => Contribution::Decision,
             Self::Waited { .. }
             | Self::ExtraRounds { .. }
             | Self::ReusedCount(_)
@@ -127,12 +127,12 @@ impl Finding {
             | Self::ElectedWithout(_)
             | Self::ReadMissed { .. }
             | Self::RepairedStandIn { .. }
-            | Self::Unnoticed { .. } => Bearing::Link,
+            | Self::Unnoticed { .. } => Contribution::Link,
             Self::Action(..)
             | Self::Actions(_)
             | Self::OverlappingFaults(_)
-            | Self::NotServing { .. } => Bearing::Circumstance,
-            Self::FromFollower => Bearing::Context,
+            | Self::NotServing { .. } => Contribution::Circumstance,
+            Self::FromFollower => Contribution::Context,
         }
     }
 }

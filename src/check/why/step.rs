@@ -1,6 +1,6 @@
 //! The steps of an explanation, as data. `text::why` has their sentences.
 
-use super::relevance::Bearing;
+use super::relevance::Contribution;
 use super::{Action, Change, Finding, Rule};
 use crate::dynamo::ids::{Endpoint, NodeId, OpId};
 use crate::dynamo::message::MessageKind;
@@ -101,7 +101,9 @@ impl Step {
         match self.standing {
             _ if self.proof.is_some() => false,
             Standing::Confirmed => false,
-            Standing::Open => !matches!(self.fact.bearing(), Bearing::Decision | Bearing::Link),
+            Standing::Open => {
+                !matches!(self.fact.contribution(), Contribution::Decision | Contribution::Link)
+            }
             Standing::Refuted => true,
         }
     }

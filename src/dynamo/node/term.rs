@@ -29,7 +29,8 @@ use crate::time::SimDuration;
 use std::rc::Rc;
 
 impl Node {
-    /// Returns the per-key leadership state.
+    /// Returns this node's leadership state for each key.
+    #[doc(alias = "leaderships")]
     pub fn seats(&self) -> &Seats {
         &self.volatile.seats
     }

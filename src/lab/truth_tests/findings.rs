@@ -21,8 +21,8 @@ impl<'a> Witness<'a> {
     pub fn confirms_finding(self, finding: &Finding) -> Option<bool> {
         let run = self.run;
         Some(match *finding {
-            Finding::Action(ref action, ref otherwise) => {
-                self.has_happened(action) && self.ends(otherwise)?
+            Finding::Action(ref action, ref fork_result) => {
+                self.has_happened(action) && self.ends(fork_result)?
             }
             Finding::Actions(ref all) => all.iter().all(|it| self.has_happened(it)),
             Finding::OverlappingFaults(ref all) => {

@@ -2,7 +2,7 @@
 
 use super::witness::{Run, Witness};
 use crate::check::why::{
-    Action, ActionKind, Answer, Fact, Finding, Inquiry, Otherwise, Trial, Undo,
+    Action, ActionKind, Answer, Fact, Finding, ForkResult, Inquiry, Trial, Undo,
 };
 use crate::dynamo::value::Value;
 use crate::sim::command::Command;
@@ -86,15 +86,15 @@ impl Witness<'_> {
         }
     }
 
-    pub fn ends(self, otherwise: &Otherwise) -> Option<bool> {
+    pub fn ends(self, fork_result: &ForkResult) -> Option<bool> {
         let (answer, took) = self.fork()?;
-        Some(match otherwise {
-            Otherwise::Answer(_, told) => {
+        Some(match fork_result {
+            ForkResult::Answer(_, told) => {
                 answer == by_name(told.clone(), self.inquiry.world())
                     && told != self.inquiry.answer()
             }
-            Otherwise::Obvious => answer != *self.inquiry.answer(),
-            Otherwise::Sooner(_, told) => took == Some(*told),
+            ForkResult::Obvious => answer != *self.inquiry.answer(),
+            ForkResult::Sooner(_, told) => took == Some(*told),
         })
     }
 }

@@ -21,14 +21,16 @@ use std::rc::Rc;
 
 impl<'a> Headlines<'a> {
     pub(super) fn with_cause(self, op: OpId, pin: &Pin) -> Option<String> {
-        let (operation, outcome) =
-            (self.index.operations.get(&op)?, self.index.ledger.get(op)?.outcome?);
+        let operation = self.index.operations.get(&op)?;
+        let outcome = self.index.ledger.get(op)?.outcome?;
         let (text, cause) = match outcome {
             Outcome::Ok => {
-                return self
-                    .saved_locally(operation)
-                    .filter(|_| !self.index.is_transaction(op))
-                    .or_else(|| self.with_unreachable_holders(operation, pin));
+                if !self.index.is_transaction(op)
+                    && let Some(text) = self.saved_locally(operation)
+                {
+                    return Some(text);
+                }
+                return self.with_unreachable_holders(operation, pin);
             }
             Outcome::Unknown => {
                 let search = self.cause_despite_quorum(operation, pin.event).map(str::to_owned);
@@ -64,7 +66,8 @@ impl<'a> Headlines<'a> {
 
     /// Explains the time-out at event `until` if enough nodes were within reach, but others were tried first.
     fn cause_despite_quorum(self, operation: &RequestRecord, until: u32) -> Option<&'static str> {
-        let (world, request) = (self.history.world(), &operation.request);
+        let world = self.history.world();
+        let request = &operation.request;
         let policy = &world.cluster().policy;
         let entry = *operation.asked.last()?;
         let is_plain = !policy.has_leaders()
@@ -148,14 +151,17 @@ impl<'a> Headlines<'a> {
         let leaders =
             || world.hosts().iter().filter(|host| host.node.leads()).map(|host| host.node.id());
         let needs_one = operation.request.is_for_leader(&world.cluster().policy);
-        let leader =
-            leaders().next().filter(|_| needs_one && leaders().all(|node| self.is_down(node)))?;
+        if !needs_one || leaders().any(|node| !self.is_down(node)) {
+            return None;
+        }
+        let leader = leaders().next()?;
         Some(log::leader_is_down(world.names().node(leader)))
     }
 
     /// Returns a refusal's headline and its cause. The headline names the nodes that the coordinator suspected.
     fn refusal(self, operation: &RequestRecord, until: u32) -> (Option<String>, Option<String>) {
-        let (names, cause) = (self.history.world().names(), self.cause_of_refusal(operation));
+        let names = self.history.world().names();
+        let cause = self.cause_of_refusal(operation);
         let events = operation.events.iter().filter(|event| **event < until);
         let recorded = events
             .rev()
@@ -174,10 +180,9 @@ impl<'a> Headlines<'a> {
             return (None, cause.or(Some(belief + ".")));
         }
         let is_right = roll.absent.iter().all(|node| self.is_down(*node));
-        (
-            Some(log::refused_on_belief(operation.ask(names), roll, &belief)),
-            cause.filter(|_| !is_right),
-        )
+        let headline = log::refused_on_belief(operation.ask(names), roll, &belief);
+        let cause = if is_right { None } else { cause };
+        (Some(headline), cause)
     }
 
     fn cause_of_refusal(self, operation: &RequestRecord) -> Option<String> {
@@ -203,8 +208,8 @@ impl<'a> Headlines<'a> {
                 && (world.faults().blocks(from, node.into())
                     || world.faults().blocks(node.into(), from))
         };
-        let (down, cut) =
-            (self.names(needed.clone(), |node| self.is_down(node)), self.names(needed, is_cut));
+        let down = self.names(needed.clone(), |node| self.is_down(node));
+        let cut = self.names(needed, is_cut);
         match (&down[..], &cut[..]) {
             ([], []) => None,
             (_, []) => Some(log::are_down(&down)),
@@ -214,9 +219,11 @@ impl<'a> Headlines<'a> {
 
     /// Describes the fault that caused the client's time-out at event `until`.
     fn cause_of_time_out(self, operation: &RequestRecord, until: u32) -> Option<String> {
-        let (policy, losses) = (&self.history.world().cluster().policy, &self.index.losses);
+        let policy = &self.history.world().cluster().policy;
+        let losses = &self.index.losses;
         let (replicas, needed) = self.short_among(operation);
-        let (count, down) = (replicas.len(), self.names(replicas, |node| self.is_down(node)));
+        let count = replicas.len();
+        let down = self.names(replicas, |node| self.is_down(node));
         if count - down.len() < needed.into() && !down.is_empty() && !policy.uses_stand_ins() {
             let could_stand_in = policy.hint_holder == HintHolder::StandIn && !policy.has_leaders();
             return Some(if could_stand_in {
@@ -238,7 +245,8 @@ impl<'a> Headlines<'a> {
             else {
                 return None;
             };
-            let (envelope, role) = (&flight.envelope, role(&flight.envelope.message));
+            let envelope = &flight.envelope;
+            let role = role(&flight.envelope.message);
             let matters = matches!(role, FlightRole::Request | FlightRole::Reply)
                 && envelope.message.op() == Some(operation.request.op)
                 && [envelope.from, envelope.to].contains(&coordinator);
@@ -249,7 +257,8 @@ impl<'a> Headlines<'a> {
     /// Returns the clock that gave the winner a timestamp from the future, or the lost write one from the past,
     /// with its offset in microseconds.
     pub(super) fn wrong_clock(self, write: OpId, lost: &LostWrite) -> Option<(&'a str, i64)> {
-        let (world, stamp_us) = (self.history.world(), lost.by.as_ref()?.stamp_us);
+        let world = self.history.world();
+        let stamp_us = lost.by.as_ref()?.stamp_us;
         let loser = self.index.ledger.get(write)?;
         let has_stamp =
             |op: &OpRecord, us| op.written.as_ref().is_some_and(|it| it.timestamp_us == us);

@@ -1,4 +1,4 @@
-//! Seats the clients outside the ring. Those with controls take the same corners as around it. Sizes are in
+//! Places the clients outside the ring. Those with controls take the same corners as around it. Sizes are in
 //! unscaled CSS pixels.
 
 use super::{Layout, PointF, tenths};
@@ -9,7 +9,7 @@ use crate::scene::{Area, ClientForm};
 
 /// Where clients without controls go, and how much they say.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Strip {
+pub(crate) enum ClientStyle {
     /// Full cards in a column.
     Left,
     /// Two lines each, at the top.
@@ -41,7 +41,7 @@ impl Layout {
     }
 
     /// Puts the named clients into the corners, and takes their columns from the region.
-    pub(super) fn seat_controls(&mut self) -> Option<()> {
+    pub(super) fn place_controls(&mut self) -> Option<()> {
         let [width, most, least, gap, gutter] =
             [CONTROLS.x, CONTROLS.y, CONTROLS_HEIGHT_MIN, GAP, GUTTER]
                 .map(|it| tenths(it * self.controls_scale));
@@ -70,35 +70,37 @@ impl Layout {
         if self.has_controls() { self.named_clients() } else { 0 }
     }
 
-    /// Seats the clients that have no controls, and takes their room from the region.
-    pub(crate) fn seat_clients(&mut self, strip: Strip) -> Option<()> {
+    /// Places the clients that have no controls, and takes their room from the region.
+    pub(crate) fn place_clients(&mut self, style: ClientStyle) -> Option<()> {
         let count = narrow::<i32>(self.clients.len());
         let holds = |width: f64, rows: i32| {
             count <= rows * ((self.region.width + self.units(GAP)) / self.units(width + GAP))
         };
-        match strip {
+        match style {
             _ if self.has_controls() => {
-                self.seat_in_rows(ClientForm::Controls, WIDTH_MIN, ONE_LINE)
+                self.place_in_rows(ClientForm::Controls, WIDTH_MIN, ONE_LINE)
             }
             _ if count == 0 => {}
-            Strip::Left => return self.seat_in_column(),
-            Strip::Short if holds(150.0, 1) => {
-                self.seat_in_rows(ClientForm::Short, WIDTH_MIN, TWO_LINES)
+            ClientStyle::Left => return self.place_in_column(),
+            ClientStyle::Short if holds(150.0, 1) => {
+                self.place_in_rows(ClientForm::Short, WIDTH_MIN, TWO_LINES)
             }
-            Strip::Short if holds(WIDTH_MIN, 1) => {
-                self.seat_in_rows(ClientForm::Row, WIDTH_MIN, 39.0)
+            ClientStyle::Short if holds(WIDTH_MIN, 1) => {
+                self.place_in_rows(ClientForm::Row, WIDTH_MIN, 39.0)
             }
-            Strip::Short => return None,
-            Strip::Line if holds(WIDTH_MIN, 2) => {
-                self.seat_in_rows(ClientForm::Row, WIDTH_MIN, ONE_LINE)
+            ClientStyle::Short => return None,
+            ClientStyle::Line if holds(WIDTH_MIN, 2) => {
+                self.place_in_rows(ClientForm::Row, WIDTH_MIN, ONE_LINE)
             }
-            Strip::Line if holds(NAME, 3) => self.seat_in_rows(ClientForm::Name, NAME, ONE_LINE),
-            Strip::Line => self.seat_in_rows(ClientForm::Dot, DOT, DOT),
+            ClientStyle::Line if holds(NAME, 3) => {
+                self.place_in_rows(ClientForm::Name, NAME, ONE_LINE)
+            }
+            ClientStyle::Line => self.place_in_rows(ClientForm::Dot, DOT, DOT),
         }
         Some(())
     }
 
-    fn seat_in_column(&mut self) -> Option<()> {
+    fn place_in_column(&mut self) -> Option<()> {
         let [width, height, gap, gutter] = [CARD.x, CARD.y, GAP, GUTTER].map(|it| self.units(it));
         let room = self.region;
         let pitch = (room.height - height) / (narrow::<i32>(self.clients.len()) - 1).max(1);
@@ -111,7 +113,7 @@ impl Layout {
         (pitch >= height + gap && self.region.width >= self.units(BESIDE_CARDS)).then_some(())
     }
 
-    fn seat_in_rows(&mut self, form: ClientForm, least: f64, height: f64) {
+    fn place_in_rows(&mut self, form: ClientForm, least: f64, height: f64) {
         let most = if least < WIDTH_MIN { least } else { WIDTH_MAX };
         let [least, most, height, gap] = [least, most, height, GAP].map(|it| self.units(it));
         let first = self.first_plain_client();

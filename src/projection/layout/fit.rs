@@ -32,7 +32,7 @@ impl Layout {
             let mut layout = Self { scale, may_grow, ..self.clone() };
             layout.region = layout.stage().grown(-layout.units(MARGIN));
             if layout.has_controls() {
-                layout.seat_controls()?;
+                layout.place_controls()?;
             }
             place(&mut layout, at).then_some(layout)
         };

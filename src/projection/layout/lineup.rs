@@ -50,7 +50,7 @@ impl Lineup {
     }
 
     /// Copies the arranged discs into the layout.
-    pub(crate) fn seat(&self, layout: &mut Layout) {
+    pub(crate) fn place(&self, layout: &mut Layout) {
         for (node, disc) in &self.0 {
             layout.nodes[usize::from(node.0)] = *disc;
         }

@@ -64,23 +64,23 @@ impl Rank {
     }
 
     /// Centers the row in `room`. Its discs are at the top, and at most `disc` high.
-    pub(crate) fn seat(&self, layout: &mut Layout, room: Area, disc: i32, flank: Flank) {
-        self.above.seat(layout);
+    pub(crate) fn place(&self, layout: &mut Layout, room: Area, disc: i32, flank: Flank) {
+        self.above.place(layout);
         let mut left = room.middle().x - self.width() / 2;
         for node in &self.holders {
-            layout.seat_in_stall(*node, Area { left, width: self.pitch, ..room }, disc, flank);
+            layout.place_in_stall(*node, Area { left, width: self.pitch, ..room }, disc, flank);
             left += self.pitch;
         }
         for node in &self.others {
-            layout.seat_in_stall(
+            layout.place_in_stall(
                 *node,
                 Area { left, width: self.narrow, ..room },
                 disc,
                 Flank::Below,
             );
-            let seat = &layout.nodes[usize::from(node.0)];
-            let size = seat.width.min((self.narrow * 3 / 5).max(layout.units(28.0)));
-            layout.nodes[usize::from(node.0)] = Area::around(seat.middle(), size, size);
+            let placed = &layout.nodes[usize::from(node.0)];
+            let size = placed.width.min((self.narrow * 3 / 5).max(layout.units(28.0)));
+            layout.nodes[usize::from(node.0)] = Area::around(placed.middle(), size, size);
             left += self.narrow;
         }
     }
@@ -88,7 +88,7 @@ impl Rank {
 
 impl Layout {
     /// Puts a disc at the top of `room`, and leaves the rest to its shelf.
-    pub(crate) fn seat_in_stall(&mut self, node: NodeId, room: Area, disc: i32, flank: Flank) {
+    pub(crate) fn place_in_stall(&mut self, node: NodeId, room: Area, disc: i32, flank: Flank) {
         let gap = self.units(GAP - 1.0);
         let edge = self
             .units(if room.width < self.units(COLUMN_MIN) { GAP_SMALL } else { GAP - 1.0 })

@@ -158,7 +158,7 @@ impl StripCache {
     }
 }
 
-/// Returns how many seconds to show. A short run gets wide bars, so that a scene or a lesson fills the strip.
+/// Returns how many seconds to show. A short run gets wide bars, so that a demo or a lesson fills the strip.
 fn slots(history: &History, selection: &Selection) -> u64 {
     let all = history.edge_world().shop().map_or(&[][..], Shop::seconds);
     let span = all.first().zip(all.last()).map_or(0, |(first, last)| last.number - first.number);

@@ -5,7 +5,7 @@ use super::Moment;
 use crate::projection::block::{ALL, Block};
 use crate::projection::cast::shelf::{Flank, Shelves};
 use crate::projection::facts::{Facts, stored};
-use crate::projection::layout::{Layout, Rank, STALL_WITH_BUTTON, Strip};
+use crate::projection::layout::{ClientStyle, Layout, Rank, STALL_WITH_BUTTON};
 use crate::scene::Area;
 
 /// A projector's stalls don't grow, so they have room for three lines from the start.
@@ -17,7 +17,7 @@ const PROJECTED_BESIDE_MIN: f64 = 122.0;
 
 #[derive(Clone, Copy)]
 struct Detail {
-    strip: Strip,
+    clients: ClientStyle,
     headroom: f64,
     shelf: f64,
     /// The height that the picture must keep.
@@ -25,11 +25,11 @@ struct Detail {
 }
 
 const DETAILS: [Detail; 5] = [
-    Detail { strip: Strip::Left, headroom: 40.0, shelf: 66.0, picture: 270.0 },
-    Detail { strip: Strip::Short, headroom: 32.0, shelf: 64.0, picture: 260.0 },
-    Detail { strip: Strip::Line, headroom: 28.0, shelf: 64.0, picture: 220.0 },
-    Detail { strip: Strip::Line, headroom: 20.0, shelf: 52.0, picture: 196.0 },
-    Detail { strip: Strip::Line, headroom: 16.0, shelf: 38.0, picture: 0.0 },
+    Detail { clients: ClientStyle::Left, headroom: 40.0, shelf: 66.0, picture: 270.0 },
+    Detail { clients: ClientStyle::Short, headroom: 32.0, shelf: 64.0, picture: 260.0 },
+    Detail { clients: ClientStyle::Line, headroom: 28.0, shelf: 64.0, picture: 220.0 },
+    Detail { clients: ClientStyle::Line, headroom: 20.0, shelf: 52.0, picture: 196.0 },
+    Detail { clients: ClientStyle::Line, headroom: 16.0, shelf: 38.0, picture: 0.0 },
 ];
 
 /// Returns the layout, and the area left for the picture. `least` gives the picture's least height for a width.
@@ -42,8 +42,8 @@ pub(super) fn place(
     let holders = stored::holders(moment, facts);
     let (mut layout, picture) = stage.fit(&DETAILS, 3, |layout, detail| {
         let whole = layout.region;
-        layout.seat_clients(detail.strip)?;
-        let strip = layout.region.top - whole.top;
+        layout.place_clients(detail.clients)?;
+        let clients_height = layout.region.top - whole.top;
         layout.region = Area { top: whole.top, height: whole.height, ..layout.region };
         let room = layout.region.width;
         let mut rank = Rank::of(layout, &holders);
@@ -67,15 +67,15 @@ pub(super) fn place(
         let rows = vec![
             Block::leaf(0..=ALL, least..=ALL).at(&mut picture),
             Block::line(gap / 2),
-            Block::line(strip).at(&mut clients),
+            Block::line(clients_height).at(&mut clients),
             rank.above.block(room, gap..=9 * gap, gap),
             Block::line(headroom),
             Block::line(height).at(&mut row),
         ];
         layout.arrange(Block::column(0, rows))?;
         layout.headroom = headroom;
-        rank.seat(layout, row, disc, flank);
-        if strip > 0 {
+        rank.place(layout, row, disc, flank);
+        if clients_height > 0 {
             let first = layout.first_plain_client();
             layout.clients[first..].iter_mut().for_each(|card| card.top += clients.top - whole.top);
         }

@@ -11,8 +11,7 @@ mod story;
 
 use super::{Arranged, Moment};
 use crate::projection::layout::Layout;
-use crate::scene::Drawing;
-use crate::scene::Omit;
+use crate::scene::{Drawing, Omit};
 use crate::sim::preview::Placed;
 use story::Story;
 

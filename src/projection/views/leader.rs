@@ -7,7 +7,7 @@ use crate::dynamo::ids::NodeId;
 use crate::projection::block::{ALL, Block};
 use crate::projection::cast::shelf::Flank;
 use crate::projection::facts::{Facts, stored};
-use crate::projection::layout::{Layout, Lineup, Stall, Strip};
+use crate::projection::layout::{ClientStyle, Layout, Lineup, Stall};
 use crate::scene::{Anchor, Area, Drawing, Hue, Mark, Point, Role, Shape};
 use crate::text::page::ring::{self as words, LogState};
 
@@ -21,17 +21,17 @@ const BETWEEN: (f64, f64) = (22.0, 110.0);
 
 #[derive(Clone, Copy)]
 struct Detail {
-    strip: Strip,
+    clients: ClientStyle,
     disc: f64,
     shelf: f64,
 }
 
 const DETAILS: [Detail; 5] = [
-    Detail { strip: Strip::Left, disc: 42.0, shelf: 60.0 },
-    Detail { strip: Strip::Short, disc: 38.0, shelf: 60.0 },
-    Detail { strip: Strip::Short, disc: 32.0, shelf: 48.0 },
-    Detail { strip: Strip::Line, disc: 32.0, shelf: 48.0 },
-    Detail { strip: Strip::Line, disc: 26.0, shelf: 45.0 },
+    Detail { clients: ClientStyle::Left, disc: 42.0, shelf: 60.0 },
+    Detail { clients: ClientStyle::Short, disc: 38.0, shelf: 60.0 },
+    Detail { clients: ClientStyle::Short, disc: 32.0, shelf: 48.0 },
+    Detail { clients: ClientStyle::Line, disc: 32.0, shelf: 48.0 },
+    Detail { clients: ClientStyle::Line, disc: 26.0, shelf: 45.0 },
 ];
 
 pub(super) fn draw(moment: Moment<'_>, facts: &Facts, stage: &Layout) -> Option<Arranged> {
@@ -78,7 +78,7 @@ fn replication_arrow(layout: &Layout, order: &[NodeId], follower: NodeId) -> Sha
 
 /// Puts the first node of `order` above the others. Returns the rooms of the logs, by node ID.
 fn place(layout: &mut Layout, order: &[NodeId], detail: Detail) -> Option<Vec<Area>> {
-    layout.seat_clients(detail.strip)?;
+    layout.place_clients(detail.clients)?;
     let [log, disc, shelf, gap] = [LOG, detail.disc, detail.shelf, 6.0].map(|it| layout.units(it));
     let room = layout.region.width;
     let width = (room / narrow::<i32>(order.len() - 1).max(1))
@@ -102,23 +102,26 @@ fn place(layout: &mut Layout, order: &[NodeId], detail: Detail) -> Option<Vec<Ar
     layout.headroom = between.height;
     let mut logs = vec![Area::default(); order.len()];
     for (node, area) in followers.0 {
-        layout.seat_in_stall(node, area, disc, flank);
+        layout.place_in_stall(node, area, disc, flank);
         logs[usize::from(node.0)] =
             take_top(&mut layout.stalls[usize::from(node.0)].as_mut()?.shelf, log);
     }
     // The leader has its log on the left and its cart on the right, so that messages leave freely below it.
-    let seat = Area::around(Point { y: top.bottom() - disc / 2, ..top.middle() }, disc, disc);
+    let leader_disc =
+        Area::around(Point { y: top.bottom() - disc / 2, ..top.middle() }, disc, disc);
     let beside = (top.width - disc) / 2 - gap;
     let leader = usize::from(order[0].0);
-    layout.nodes[leader] = seat;
+    layout.nodes[leader] = leader_disc;
     layout.stalls[leader] = Some(Stall {
         ground: top.grown(gap * 2 / 3),
-        shelf: Area { left: seat.right() + gap, width: beside, ..top },
+        shelf: Area { left: leader_disc.right() + gap, width: beside, ..top },
         flank: Flank::Right,
     });
     let width = (beside - 3 * gap).min(layout.units(STALL.1 / 2.0));
-    logs[leader] =
-        Area { left: seat.left - 4 * gap - width, ..Area::around(seat.middle(), width, log) };
+    logs[leader] = Area {
+        left: leader_disc.left - 4 * gap - width,
+        ..Area::around(leader_disc.middle(), width, log)
+    };
     Some(logs)
 }
 

@@ -8,10 +8,9 @@ mod plot;
 use super::sheet::{take_top, text};
 use super::{Arranged, Memo, Moment};
 use crate::projection::block::{ALL, Block};
-use crate::projection::layout::{Layout, Strip};
+use crate::projection::layout::{ClientStyle, Layout};
 use crate::projection::load::{load, scored};
-use crate::scene::Omit;
-use crate::scene::{Area, Drawing, Hue, Load, Mark, Shape};
+use crate::scene::{Area, Drawing, Hue, Load, Mark, Omit, Shape};
 use crate::text::page::{load as words, scale};
 use bars::Chart;
 use columns::Columns;
@@ -71,7 +70,7 @@ fn place(layout: &mut Layout, wanted: Wanted, detail: Detail) -> Option<Places> 
     if !layout.has_senders && (wanted.is_narrated || !detail.has_footer) {
         layout.clients.clear();
     }
-    layout.seat_clients(Strip::Line)?;
+    layout.place_clients(ClientStyle::Line)?;
     let mut places = Places { own: Columns::with_discs(), ..Places::default() };
     let pair =
         |is_stacked: bool, parts| match is_stacked || layout.region.width < layout.units(WIDE) {
@@ -148,7 +147,7 @@ pub(super) fn draw(moment: Moment<'_>, stage: &Layout, cache: &mut LoadCache) ->
     Some(Arranged::new(layout, drawing))
 }
 
-/// Takes a strip off the bottom of an area.
+/// Takes a band off the bottom of an area.
 fn take_bottom(area: &mut Area, height: i32) -> Area {
     area.height -= height;
     Area { top: area.bottom(), height, ..*area }

@@ -3,7 +3,7 @@
 use super::Arranged;
 use super::sheet::{Sheet, Style, VALUE};
 use crate::projection::block::{ALL, Block};
-use crate::projection::layout::{Layout, Lineup, Strip};
+use crate::projection::layout::{ClientStyle, Layout, Lineup};
 use crate::scene::{Anchor, Area, Drawing};
 
 /// In unscaled CSS pixels.
@@ -29,7 +29,7 @@ pub(super) fn draw(stage: &Layout, text: &str) -> Arranged {
 
 /// Lines the nodes up at the bottom. Returns the room above them, which is at least `least` unscaled pixels high.
 pub(super) fn above_discs(layout: &mut Layout, least: f64) -> Option<Area> {
-    layout.seat_clients(Strip::Line)?;
+    layout.place_clients(ClientStyle::Line)?;
     let width = layout.region.width;
     let gap = layout.units(4.0);
     let mut room = Area::default();
@@ -39,7 +39,7 @@ pub(super) fn above_discs(layout: &mut Layout, least: f64) -> Option<Area> {
         discs.block(width, gap..=9 * gap, gap),
     ];
     layout.arrange(Block::column(gap, rows))?;
-    discs.seat(layout);
+    discs.place(layout);
     layout.headroom = 6 * gap;
     Some(room)
 }

@@ -1,7 +1,7 @@
 //! The picture of a cluster with data centers, which takes the ring's place: the nodes grouped by rack, and the
 //! long link between the data centers.
 
-mod seats;
+mod arrangement;
 
 use super::{Arranged, Moment};
 use crate::checked::narrow;
@@ -18,7 +18,7 @@ use crate::scene::{
 use crate::sim::world::{Host, World};
 use crate::text::page::places as words;
 use crate::text::page::view_limits::TOO_NARROW;
-use seats::{Band, Seats};
+use arrangement::{Arrangement, Band};
 use std::rc::Rc;
 
 /// A button's height, and the space beside a text, in unscaled CSS pixels.
@@ -42,7 +42,8 @@ pub(crate) fn nodes_at<'a>(
 }
 
 pub(super) fn draw(moment: Moment<'_>, facts: &Facts, stage: &Layout) -> Option<Arranged> {
-    let (world, selection) = (moment.history.world(), moment.selection);
+    let world = moment.history.world();
+    let selection = moment.selection;
     let all = world.names().data_centers.as_ref()?;
     let state = State { world, facts, all };
     let buttons = if selection.offers_settings { state.buttons() } else { Vec::new() };
@@ -52,19 +53,24 @@ pub(super) fn draw(moment: Moment<'_>, facts: &Facts, stage: &Layout) -> Option<
     } else {
         stored::holders(moment, facts)
     };
-    let Some(seats) = seats::arrange(stage, all, &holders, selection.offers_settings) else {
+    let Some(arrangement) = arrangement::arrange(stage, all, &holders, selection.offers_settings)
+    else {
         let mut notice = super::notice::draw(stage, TOO_NARROW);
         notice.drawing.place_buttons = buttons;
         return Some(notice);
     };
-    let mut painter =
-        Painter { state, seats: &seats, buttons: &buttons, drawing: Drawing::default() };
+    let mut painter = Painter {
+        state,
+        arrangement: &arrangement,
+        buttons: &buttons,
+        drawing: Drawing::default(),
+    };
     painter.paint();
     let mut drawing = painter.drawing;
     if drawing.buttons.len() < buttons.len() {
         drawing.place_buttons = buttons;
     }
-    Some(Arranged::new(seats.layout, drawing))
+    Some(Arranged::new(arrangement.layout, drawing))
 }
 
 #[derive(Clone, Copy)]
@@ -130,19 +136,22 @@ impl State<'_> {
 
 struct Painter<'a> {
     state: State<'a>,
-    seats: &'a Seats,
+    arrangement: &'a Arrangement,
     buttons: &'a [PlaceButton],
     drawing: Drawing,
 }
 
 impl Painter<'_> {
     fn paint(&mut self) {
-        let (State { world, all, .. }, seats) = (self.state, self.seats);
-        let (layout, mut description) = (&seats.layout, String::new());
+        let State { world, all, .. } = self.state;
+        let arrangement = self.arrangement;
+        let layout = &arrangement.layout;
+        let mut description = String::new();
         for ((id, center), Band { area, mut title }) in
-            (0..).zip(&all.centers).zip(seats.bands.iter().copied())
+            (0..).zip(&all.centers).zip(arrangement.bands.iter().copied())
         {
-            let (place, corner) = (Place::DataCenter(id), layout.units(12.0));
+            let place = Place::DataCenter(id);
+            let corner = layout.units(12.0);
             let (role, hue, note) = match self.state.is_down(place) {
                 true => (Role::DashedLine, Hue::Bad, words::DOWN.to_owned()),
                 // A fill would hide the sides of a partition.
@@ -156,31 +165,28 @@ impl Painter<'_> {
             if !self.state.is_pair() {
                 self.button(&mut title, self.state.cut(id), "");
             }
-            self.text(&mut title, layout.font(14.0, 700), &center.name, (Role::Ink, hue));
+            self.text(&mut title, layout.font(14.0, 700), &center.name, Role::Ink, hue);
             let font = layout.font(12.0, 600);
             if font.width(&note) <= title.width {
-                self.text(
-                    &mut title,
-                    font,
-                    &note,
-                    (if hue == Hue::Bad { Role::Hued } else { Role::Muted }, hue),
-                );
+                let role = if hue == Hue::Bad { Role::Hued } else { Role::Muted };
+                self.text(&mut title, font, &note, role, hue);
             }
             for &(rack, Band { area, mut title }) in
-                seats.racks.iter().filter(|(it, _)| all.racks[*it].center == id)
+                arrangement.racks.iter().filter(|(it, _)| all.racks[*it].center == id)
             {
-                let (place, name) = (Place::Rack(narrow(rack)), &all.racks[rack].name);
+                let place = Place::Rack(narrow(rack));
+                let name = &all.racks[rack].name;
                 let hue = if self.state.is_down(place) { Hue::Bad } else { Hue::Neutral };
                 let role = if world.faults().cuts.is_empty() { Role::Rack } else { Role::ThinLine };
                 self.add(hue, role.boxed(area, corner * 3 / 4));
                 self.button(&mut title, self.state.power(place), "");
-                self.text(&mut title, layout.font(12.0, 500), name, (Role::Muted, hue));
+                self.text(&mut title, layout.font(12.0, 500), name, Role::Muted, hue);
                 let nodes: Vec<&str> = nodes_at(world, all, place)
                     .map(|host| &**world.names().node(host.node.id()))
                     .collect();
                 description += &words::rack_description(&center.name, name, &nodes);
             }
-            if let Some(link) = seats.link(id.into()) {
+            if let Some(link) = arrangement.link(id.into()) {
                 self.link(link, id + 1);
             }
         }
@@ -189,7 +195,7 @@ impl Painter<'_> {
 
     /// Draws the distance to the data center below as a sea. Its words stay at the ends, where few messages cross.
     fn link(&mut self, area: Area, below: CenterId) {
-        let (layout, is_cut) = (&self.seats.layout, self.state.is_cut_off(below));
+        let layout = &self.arrangement.layout;
         let space = layout.units(SPACE);
         let sea = Area::around(area.middle(), area.width - 3 * space, area.height);
         let mut room = Area::around(area.middle(), sea.width - 2 * space, area.height);
@@ -201,9 +207,13 @@ impl Painter<'_> {
         if self.state.is_pair() {
             self.button(&mut room, self.state.cut(below), "");
         }
+        if self.state.is_cut_off(below) {
+            return;
+        }
         let remote = self.state.world.network().and_then(|it| it.remote_latency.as_ref());
-        let (font, at) = (layout.font(12.0, 600), Point { x: room.right(), ..room.middle() });
-        let mut texts = remote.filter(|_| !is_cut).into_iter().flat_map(words::distance);
+        let font = layout.font(12.0, 600);
+        let at = Point { x: room.right(), ..room.middle() };
+        let mut texts = remote.into_iter().flat_map(words::distance);
         if let Some(text) = texts.find(|text| font.width(text) <= room.width / 2) {
             self.add(Hue::Neutral, Mark::Text(font.label(&text, at, Anchor::End, Role::Muted)));
         }
@@ -214,25 +224,30 @@ impl Painter<'_> {
     }
 
     /// Writes a name at the start of `room`, and takes its width from it.
-    fn text(&mut self, room: &mut Area, font: Font, text: &str, (role, hue): (Role, Hue)) {
+    fn text(&mut self, room: &mut Area, font: Font, text: &str, role: Role, hue: Hue) {
         let at = Point { x: room.left, ..room.middle() };
         let label = font.label(&font.fitted_name(text, room.width), at, Anchor::Start, role);
-        let taken = label.area.width + self.seats.layout.units(SPACE);
-        (room.left, room.width) = (room.left + taken, room.width - taken);
+        let taken = label.area.width + self.arrangement.layout.units(SPACE);
+        room.left += taken;
+        room.width -= taken;
         self.add(hue, Mark::Text(label));
     }
 
     /// Puts an action's button at the end of `room`, if it leaves enough for a title. It adds `name` if that fits.
     fn button(&mut self, room: &mut Area, action: PlaceAction, name: &str) {
-        let (layout, verb) = (&self.seats.layout, words::verb(action, self.state.is_pair()));
-        let (font, space) = (layout.font(12.0, 600), layout.units(SPACE));
+        let layout = &self.arrangement.layout;
+        let verb = words::verb(action, self.state.is_pair());
+        let font = layout.font(12.0, 600);
+        let space = layout.units(SPACE);
         let named = words::named(verb, name);
         let text =
             if !name.is_empty() && font.width(&named) <= room.width / 3 { &named } else { verb };
         let width = font.width(text) + 2 * space;
         // Only a mouse can hit buttons as small as a rack's label.
-        let is_offered = layout.has_controls() && room.width >= width + 3 * space;
-        let Some(button) = self.buttons.iter().find(|it| is_offered && it.action == action) else {
+        if !layout.has_controls() || room.width < width + 3 * space {
+            return;
+        }
+        let Some(button) = self.buttons.iter().find(|it| it.action == action) else {
             return;
         };
         let area = Area {

@@ -24,9 +24,9 @@ pub(super) fn draw(moment: Moment<'_>, stage: &Layout) -> Option<Arranged> {
     let pointed = pointed.or(pinned);
     let (layout, parts) = place::place(stage, pair.nodes, window.levels.len())?;
     let mut drawing = Drawing::default();
-    trees::draw(&pair, &window, pointed, (&layout, &parts), &mut drawing);
-    carts::draw(moment, &pair, pointed, (&layout, &parts), &mut drawing);
-    story::draw(&pair, &window, pointed, (&layout, &parts), &mut drawing);
+    trees::draw(&pair, &window, pointed, &layout, &parts, &mut drawing);
+    carts::draw(moment, &pair, pointed, &layout, &parts, &mut drawing);
+    story::draw(&pair, &window, pointed, &layout, &parts, &mut drawing);
     let key = key_to_change(&pair, pinned.unwrap_or_default(), moment.key);
     drawing.trees = Some(Rc::new(ShownTrees {
         pair: pair.nodes.map(|node| node.0),

@@ -8,7 +8,7 @@ mod hub;
 mod lanes;
 mod lettering;
 mod outside;
-mod seats;
+mod placement;
 mod sectors;
 mod shelves;
 mod track;
@@ -84,7 +84,7 @@ impl Backdrop {
         let key_labels = lettering.key_labels(&[&fixtures[..], &corridors].concat());
         fixtures.extend(lettering.labels.iter().chain(key_labels.first()).map(|label| label.area));
         fixtures.extend(track.key_dot());
-        if geometry.seats.has_band {
+        if geometry.placement.has_band {
             fixtures.extend(track.stops.iter().map(|stop| stop.area));
         }
         drawing.spots.extend(

@@ -6,9 +6,8 @@ mod caption;
 mod paint;
 mod rounds;
 
-use super::footer;
 use super::sheet::Sheet;
-use super::{Arranged, Moment};
+use super::{Arranged, Moment, footer};
 use crate::projection::facts::Facts;
 use crate::projection::layout::Layout;
 use crate::scene::Omit;

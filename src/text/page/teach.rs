@@ -41,7 +41,7 @@ pub(crate) const NOTE: &str = "Speaker note";
 pub(crate) const UP: &str = "Up";
 pub(crate) const DOWN: &str = "Down";
 pub(crate) const ADD: &str = "Add a part";
-pub(crate) const ADD_SCENE: &str = "Add a scene…";
+pub(crate) const ADD_DEMO: &str = "Add a scene…";
 pub(crate) const ADD_LESSON: &str = "Add a lesson…";
 pub(crate) const ADD_RUN: &str =
     "For your own run, play it in the workbench. Then press Share, and Add to your lecture.";

@@ -3,8 +3,8 @@
 use super::lead::clause;
 use super::{NAMES_MAX, Wording, moment, quoted};
 use crate::check::why::{
-    Action, ActionKind, Adjustment, Answer, Origin, Otherwise, Parameter, Question, Scripted, Step,
-    Undo,
+    Action, ActionKind, Adjustment, Answer, ForkResult, Origin, Parameter, Question, Scripted,
+    Step, Undo,
 };
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::message::Outcome;
@@ -47,11 +47,11 @@ impl Wording<'_> {
         }
     }
 
-    pub(super) fn otherwise(self, otherwise: &Otherwise) -> String {
-        let (question, answer) = match otherwise {
-            Otherwise::Answer(question, answer) => (*question, answer),
-            Otherwise::Obvious => return String::new(),
-            Otherwise::Sooner(op, took) => {
+    pub(super) fn fork_result(self, fork_result: &ForkResult) -> String {
+        let (question, answer) = match fork_result {
+            ForkResult::Answer(question, answer) => (*question, answer),
+            ForkResult::Obvious => return String::new(),
+            ForkResult::Sooner(op, took) => {
                 return format!("{} would take only {}", self.request(*op), log::length(*took));
             }
         };

@@ -1,7 +1,7 @@
 //! One text for each kind of finding.
 
 use super::{Wording, agree};
-use crate::check::why::{Finding, Otherwise, Step, Wait};
+use crate::check::why::{Finding, ForkResult, Step, Wait};
 use crate::dynamo::message::MessageKind;
 use crate::text::log;
 use crate::time::SimDuration;
@@ -45,13 +45,17 @@ impl Wording<'_> {
                     waits.unwrap_or_default()
                 )
             }
-            Finding::Action(action, Otherwise::Obvious) => {
+            Finding::Action(action, ForkResult::Obvious) => {
                 format!("{}.", self.action(who, action))
             }
-            Finding::Action(action, otherwise) => {
+            Finding::Action(action, fork_result) => {
                 let is_request = action.scripted().is_some_and(|it| it.op.is_some());
                 let without = if is_request { "Without that request" } else { "Otherwise" };
-                format!("{}. {without}, {}.", self.action(who, action), self.otherwise(otherwise))
+                format!(
+                    "{}. {without}, {}.",
+                    self.action(who, action),
+                    self.fork_result(fork_result)
+                )
             }
             Finding::Actions(all) => format!(
                 "{}. The result also depends on {}.",

@@ -6,7 +6,7 @@ use super::quorums::write_quorum;
 use super::steps::outage;
 use super::{Wording, agree, value_or_none};
 use crate::check::why::{
-    Adjustment, Answer, Cargo, Counted, Deciding, Fact, Finding, Inquiry, MergingFact, Otherwise,
+    Adjustment, Answer, Cargo, Counted, Deciding, Fact, Finding, ForkResult, Inquiry, MergingFact,
     Parameter, Question, Role, Step, returned_items,
 };
 use crate::dynamo::message::Outcome;
@@ -121,7 +121,7 @@ impl Wording<'_> {
                     self.commanded(step, command),
                 ));
             }
-            Fact::Internal(Finding::Action(action, otherwise)) => {
+            Fact::Internal(Finding::Action(action, fork_result)) => {
                 let is_local = |it: &Adjustment| {
                     it.parameter == Parameter::Knob(Knob::SerialConsistency)
                         && it.after.serial_consistency == SerialConsistency::LocalSerial
@@ -131,8 +131,8 @@ impl Wording<'_> {
                     return Some((Origin::Design, gist.to_owned()));
                 }
                 // An action that only let the request through doesn't explain its result.
-                let only_enables = match otherwise {
-                    Otherwise::Answer(_, Answer::Outcome(it)) => {
+                let only_enables = match fork_result {
+                    ForkResult::Answer(_, Answer::Outcome(it)) => {
                         !it.is_some_and(Outcome::is_answer)
                     }
                     _ => false,

@@ -28,7 +28,7 @@ const FONT_SIZES: u8 = 6;
 enum Action {
     Cue(&'static str),
     Skip,
-    ResetScene(usize),
+    ResetDemo(usize),
     Put,
     Play,
     Pause,
@@ -74,7 +74,7 @@ impl App {
         let position = self.model.position();
         Some(match card {
             Some(card) if card.is_playing => Action::Skip,
-            Some(card) => card.cue.map_or(Action::ResetScene(card.number), Action::Cue),
+            Some(card) => card.cue.map_or(Action::ResetDemo(card.number), Action::Cue),
             None if position.playback != Playback::Paused => Action::Pause,
             None if !position.quiet => Action::Play,
             None if !position.at_start => Action::Replay,
@@ -86,10 +86,10 @@ impl App {
         let (picture, label, messages): (_, _, Vec<Msg>) = match action {
             Action::Cue(label) => (Icon::Play, label, vec![TimeMsg::Cue.into()]),
             Action::Skip => (Icon::End, lecture::SKIP, vec![TimeMsg::Cue.into()]),
-            Action::ResetScene(number) => {
-                let scene = format!("embed=1&example={}", LECTURE[number].example.name);
+            Action::ResetDemo(number) => {
+                let demo = format!("embed=1&example={}", LECTURE[number].example.name);
                 let view = ViewMsg::ShowView(self.model.page_view());
-                (Icon::Restart, lecture::AGAIN, vec![FileMsg::OpenText(scene).into(), view.into()])
+                (Icon::Restart, lecture::AGAIN, vec![FileMsg::OpenText(demo).into(), view.into()])
             }
             Action::Put => (Icon::Play, words::PUT, vec![Msg::Client(0, ClientMsg::Put)]),
             Action::Play => (Icon::Play, labels::PLAY, vec![TimeMsg::Play.into()]),

@@ -48,7 +48,7 @@ impl App {
                 </div>
                 <LessonNav card={lesson.card.clone()} is_playing={self.model.is_moving()} {task} onward={self.model.onward_in_lecture()}>{ self.speaker_tool(&lesson.card) }</LessonNav>
                 <main class="lesson-stage" aria-label={labels::STAGE}>
-                    <div class={classes!("lesson-strip", lesson.has_counts.then_some("has-counts"))} hidden={has_table && !self.presents}>
+                    <div class={classes!("lesson-toolbar", lesson.has_counts.then_some("has-counts"))} hidden={has_table && !self.presents}>
                         <p key="quorum" class="lesson-quorum" data-testid="lesson-quorum">{ (!has_table).then(|| with_mode(counts, self.model.lesson_mode())) }</p>
                         { for (scene.stage.is_partitioned && may_heal).then(|| self.heal_all()) }
                         <HoldAllBar key="hand" flights={scene.stage.flights.clone()} holds_all={scene.network.is_yours} />

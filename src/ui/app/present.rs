@@ -1,7 +1,7 @@
 //! The presenter view, which shows the stage, the request and the quorum settings at projector size.
 
 use super::App;
-use crate::app::ScenePanel;
+use crate::app::DemoPanel;
 use crate::ui::browser;
 use crate::ui::settings::Settings;
 
@@ -31,14 +31,14 @@ impl App {
         self.show_settings(Settings { theme: self.settings.theme, ..Settings::stored() });
     }
 
-    /// Outside this view, a new run ends the scene.
-    pub(super) fn scene_panel(&self) -> Option<ScenePanel> {
-        self.model.scene_panel().filter(|_| self.presents || self.model.is_in_scene())
+    /// Outside this view, a new run ends the demo.
+    pub(super) fn demo_panel(&self) -> Option<DemoPanel> {
+        self.model.demo_panel().filter(|_| self.presents || self.model.is_in_demo())
     }
 
     /// Returns true if the lecturer went from a lesson to the workbench, where this view has no tabs.
     pub(super) fn has_left_lesson(&self) -> bool {
-        self.presents && self.model.has_shelved_lesson() && self.scene_panel().is_none()
+        self.presents && self.model.has_shelved_lesson() && self.demo_panel().is_none()
     }
 
     /// Opens the presenter view without changing the stored settings.

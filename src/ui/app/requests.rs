@@ -222,7 +222,7 @@ impl App {
         if self.store_beside_earlier_runs(run, text) {
             // The run has changed since the link was opened, so a reload must not reopen the link.
             // A lecture and a typed history are the exceptions, because the stored run isn't all of them.
-            if !self.scene_panel().is_some_and(|it| it.slot.is_in_lecture)
+            if !self.demo_panel().is_some_and(|it| it.slot.is_in_lecture)
                 && self.model.own_history().is_none()
                 && self.model.tab() == Tab::Sandbox
                 && browser::fragment().as_deref() != Some(app::WORKBENCH)

@@ -1,14 +1,13 @@
 //! Maps shortcuts to the same messages that the buttons send.
 
 use super::App;
-use crate::app::SceneState;
 use crate::app::{
-    BranchMsg, ClientMsg, ClusterMsg, FileMsg, FirstMinuteMsg, LessonMsg, Msg, Panel, Tab, TimeMsg,
-    ViewMsg, VisitMsg, WhyMsg, WindowMove,
+    BranchMsg, ClientMsg, ClusterMsg, DemoState, FileMsg, FirstMinuteMsg, LessonMsg, Msg, Panel,
+    Tab, TimeMsg, ViewMsg, VisitMsg, WhyMsg, WindowMove,
 };
 use crate::scene::NodeState;
 use crate::text::page::help::ShortcutAction;
-use crate::ui::components::{Blank, open_scene, previous_scene, resume_scene};
+use crate::ui::components::{Blank, open_demo, previous_demo, resume_demo};
 use crate::ui::screen;
 use yew::Context;
 
@@ -87,15 +86,15 @@ impl App {
 
     /// Returns the message for a clicker's Next button: advance the lesson or lecture, or else step forward.
     fn onward(&self) -> Option<Msg> {
-        Some(match self.scene_panel() {
+        Some(match self.demo_panel() {
             _ if self.model.is_in_lesson() => LessonMsg::Onward.into(),
             Some(_) if self.model.shares_clock() => WhyMsg::Close.into(),
-            Some(scene) => match scene.state {
-                SceneState::Waiting(_) | SceneState::Playing | SceneState::Changed => {
+            Some(demo) => match demo.state {
+                DemoState::Waiting(_) | DemoState::Playing | DemoState::Changed => {
                     TimeMsg::Cue.into()
                 }
-                SceneState::Left => resume_scene(&scene.way_back?),
-                SceneState::Over => open_scene(scene.slot.next.as_ref()?),
+                DemoState::Left => resume_demo(&demo.way_back?),
+                DemoState::Over => open_demo(demo.slot.next.as_ref()?),
             },
             None if self.has_left_lesson() => LessonMsg::ShowTab(Tab::Lessons).into(),
             None => TimeMsg::StepForward.into(),
@@ -104,12 +103,12 @@ impl App {
 
     /// Returns the message for a clicker's Back button, which undoes a press of Next.
     fn backward(&self) -> Option<Msg> {
-        Some(match self.scene_panel() {
+        Some(match self.demo_panel() {
             _ if self.model.is_in_lesson() => LessonMsg::Back.into(),
             Some(_) if self.model.shares_clock() => WhyMsg::Close.into(),
-            Some(scene) => match scene.way_back.or(self.model.earlier_stop()) {
-                Some(bookmark) => resume_scene(&bookmark),
-                None => previous_scene(&scene.slot)?,
+            Some(demo) => match demo.way_back.or(self.model.earlier_stop()) {
+                Some(bookmark) => resume_demo(&bookmark),
+                None => previous_demo(&demo.slot)?,
             },
             None => TimeMsg::StepBack.into(),
         })

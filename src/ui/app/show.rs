@@ -3,15 +3,14 @@
 use super::App;
 use crate::app::{LessonMsg, Panel, PracticeMsg, ViewMsg};
 use crate::scene::{LessonPanel, Question};
-use crate::ui::browser;
 use crate::ui::components::{
     COMPARISON_TITLE, HEAL_ALL, MESSAGE_CARD, NODE_ACTIONS, REPLAY_BUTTONS, SHOP_TITLE, WHY_BUTTON,
     WHY_TITLE,
 };
 use crate::ui::folds::Fold;
-use crate::ui::screen;
 use crate::ui::shown::Shown;
 use crate::ui::stage::button_id;
+use crate::ui::{browser, screen};
 use gloo_timers::callback::Timeout;
 use yew::Context;
 

@@ -2,8 +2,7 @@
 
 use super::App;
 use crate::app::{ClusterMsg, FileMsg, Tab, WatchedVisit};
-use crate::scene::Onward;
-use crate::scene::{LessonScene, Scene};
+use crate::scene::{LessonScene, Onward, Scene};
 use crate::text::page::{labels, link_code, notes};
 use crate::ui::components::homework::homework;
 use crate::ui::components::icons::{Icon, icon};
@@ -14,7 +13,7 @@ use crate::ui::components::{
 };
 use crate::ui::link::AppLink;
 use crate::ui::motion::Motion;
-use crate::ui::stage::Stage;
+use crate::ui::stage::{Clients, Stage};
 use yew::prelude::*;
 
 impl App {
@@ -67,7 +66,7 @@ impl App {
     pub(super) fn top_bar(&self) -> Html {
         html! {
             <TopBar has_run={!self.model.shows_list()} title={self.model.title().to_owned()} settings={self.settings}
-                has_own_title={self.model.has_own_title() && !self.model.is_in_scene()} editable={self.editable()}
+                has_own_title={self.model.has_own_title() && !self.model.is_in_demo()} editable={self.editable()}
                 workbench={(self.model.tab() == Tab::Sandbox).then(|| self.workbench_bar())}
                 on_settings={&self.callbacks.on_settings} on_file={&self.callbacks.on_file}
                 on_help={&self.callbacks.on_help} on_panel={&self.callbacks.on_panel}
@@ -76,7 +75,7 @@ impl App {
     }
 
     fn editable(&self) -> Editable {
-        match self.scene_panel() {
+        match self.demo_panel() {
             _ if self.model.task_status().is_some() => Editable::Nothing,
             _ if self.model.is_in_lesson() => Editable::Lesson,
             Some(scene) if scene.slot.is_in_lecture => Editable::Lecture,
@@ -107,7 +106,7 @@ impl App {
             true => self.main_timeline(scene),
             false => html! {
                 <Stage stage={scene.stage.clone()} inspected={scene.node.clone()} menu={self.menu}
-                    clients={lesson.is_none().then(|| (scene.clients.clone(), self.model.drafts().to_vec()))}
+                    clients={lesson.is_none().then(|| Clients { panels: scene.clients.clone(), drafts: self.model.drafts().to_vec() })}
                     coordinators={scene.coordinators.clone()}
                     has_conflict={scene.versions.live > 1} presents={self.presents}
                     light={lesson.map(|lesson| lesson.light.clone()).or_else(|| Some(self.model.why()?.light.clone())).unwrap_or_default()}
@@ -131,7 +130,7 @@ impl App {
         }
     }
 
-    /// Renders the presenter's buttons: a scene's notes, QR code, blank screen and exit.
+    /// Renders the presenter's buttons: a demo's notes, QR code, blank screen and exit.
     pub(super) fn presenter_buttons(&self) -> Html {
         let on_code = self.callbacks.link.sends(FileMsg::ShowCode);
         let on_blank = self.callbacks.on_blank.reform(|_: MouseEvent| Some(Blank::Black));
@@ -146,7 +145,7 @@ impl App {
         html! {
             <key="presenter">
                 <h1 class="visually-hidden">{ labels::PRODUCT }</h1>
-                { for self.model.is_in_scene().then(|| button("present-notes", notes::OPEN_TIP, Icon::Speak, self.notes_switch(false).1)) }
+                { for self.model.is_in_demo().then(|| button("present-notes", notes::OPEN_TIP, Icon::Speak, self.notes_switch(false).1)) }
                 { button("present-code", link_code::SHOW, Icon::Code, on_code) }
                 { button("present-blank", labels::BLANK_BEGIN, Icon::Blank, on_blank) }
                 { button("present-end", labels::PRESENT_END, Icon::Close, on_end) }

@@ -5,7 +5,7 @@ mod sheet;
 mod verdicts;
 
 use super::App;
-use crate::app::{ClusterMsg, Draft, Panel, SceneState, WhyMsg};
+use crate::app::{ClusterMsg, DemoState, Draft, Panel, WhyMsg};
 use crate::scene::{
     ClientPanel, Knob, MemberStatus, NodeGlyph, NodeState, Replaces, Scene, StageView,
 };
@@ -13,14 +13,13 @@ use crate::text::page::views::Picture;
 use crate::text::page::{self, labels};
 use crate::text::why;
 use crate::ui::components::icons::{Icon, icon};
-use crate::ui::components::{BackToLesson, ReplayOn};
 use crate::ui::components::{
-    Caption, ClientCard, ClientName, ClusterCard, CompareButton, CompareCard, FoldButtons,
-    HoldAllBar, KeysCard, LoadCard, MessageInspector, NodeInspector, Notices, OwnClocks,
-    OwnHistory, OwnRing, PanelSwitch, PlacesCard, QuorumBar, QuorumDetails, RepairCard,
-    ReplicasCard, RequestCard, SceneCard, SceneMenu, ShopCard, Side, SystemCard, Transport,
-    VersionList, ViewMenu, ViewSwitch, ViewSwitchProps, WHY_BUTTON, WaitingList, WatchButton,
-    WhyCard, WorkbenchBar, own_history_button, panel_button,
+    BackToLesson, Caption, ClientCard, ClientName, ClusterCard, CompareButton, CompareCard,
+    DemoCard, DemoMenu, FoldButtons, HoldAllBar, KeysCard, LoadCard, MessageInspector,
+    NodeInspector, Notices, OwnClocks, OwnHistory, OwnRing, PanelSwitch, PlacesCard, QuorumBar,
+    QuorumDetails, RepairCard, ReplayOn, ReplicasCard, RequestCard, ShopCard, Side, SystemCard,
+    Transport, VersionList, ViewMenu, ViewSwitch, ViewSwitchProps, WHY_BUTTON, WaitingList,
+    WatchButton, WhyCard, WorkbenchBar, own_history_button, panel_button,
 };
 use crate::ui::folds::Fold;
 use crate::ui::stage::overflow_style;
@@ -31,7 +30,7 @@ use yew::prelude::*;
 impl App {
     pub(super) fn workbench(&self) -> Html {
         let (scene, position) = (&*self.model.scene(), self.model.position());
-        let (lecture, panel) = (self.scene_panel(), self.shown_panel(scene));
+        let (lecture, panel) = (self.demo_panel(), self.shown_panel(scene));
         // A typed history has nothing to do with the run.
         let has_run = panel != Panel::OwnHistory;
         let lecture = lecture.filter(|_| has_run);
@@ -44,7 +43,7 @@ impl App {
             && has_run
             && self.model.why().is_none()
             && lecture.as_ref().is_none_or(|card| {
-                !matches!(card.state, SceneState::Waiting(_) | SceneState::Playing)
+                !matches!(card.state, DemoState::Waiting(_) | DemoState::Playing)
             });
         let has_stage = !self.is_timeline_main();
         let has_timeline = self.unfolded.has(Fold::Timeline) && !self.presents;
@@ -52,7 +51,7 @@ impl App {
         let has_tabs = folded.is_none() && (!scene.stage.has_controls || !has_stage);
         html! {
             <div key="workbench" class="page workbench" ~style={overflow_style(&scene.stage)} data-panel={panel.name()} data-presents={self.presents.then_some("")}
-                data-in-scene={self.model.is_in_scene().then_some("")} data-tone={scene.headline.as_ref().map(|headline| headline.tone.class())}
+                data-in-scene={self.model.is_in_demo().then_some("")} data-tone={scene.headline.as_ref().map(|headline| headline.tone.class())}
                 data-explains={self.model.why().map(|_| "")} data-folded={folded.map(|_| "")}
                 data-blank={self.is_blank().then_some("")}>
                 { if self.presents { self.presenter_bar() } else { self.top_bar() } }
@@ -77,7 +76,7 @@ impl App {
                 </section>
                 <aside class="side" aria-label={labels::RIGHT}>
                     <div>{ for (has_stage && !self.presents).then(|| html! { <ViewSwitch ..self.views() /> }) }</div>
-                    <div>{ for lecture.map(|panel| html! { <SceneCard {panel} /> }) }</div>
+                    <div>{ for lecture.map(|panel| html! { <DemoCard {panel} /> }) }</div>
                     <div>{ for self.has_left_lesson().then(|| html! { <BackToLesson /> }) }</div>
                     <div>{ for has_tabs.then(|| self.panel_switch(scene, panel)) }</div>
                     if let Some(client) = folded {
@@ -100,8 +99,8 @@ impl App {
     }
 
     fn why_button(&self, scene: &Scene) -> Html {
-        // A scene's question takes the place of the headline that Why? would explain.
-        let headline = scene.headline.as_ref().filter(|_| self.model.scene_question().is_none());
+        // A demo's question takes the place of the headline that Why? would explain.
+        let headline = scene.headline.as_ref().filter(|_| self.model.demo_question().is_none());
         let has_question = headline.is_some_and(|line| line.question.is_some());
         html! {
             <button key="why" id={WHY_BUTTON} class="button ask-why" disabled={!has_question} data-testid="ask-why"
@@ -113,8 +112,8 @@ impl App {
         let is_down = |node: &Rc<NodeGlyph>| {
             node.state == NodeState::Down && node.member_status != MemberStatus::Left
         };
-        // A scene as written keeps the room for its headline.
-        let is_scripted = self.model.is_in_scene() && self.model.way_back().is_none();
+        // A demo as written keeps the room for its headline.
+        let is_scripted = self.model.is_in_demo() && self.model.way_back().is_none();
         let is_offered = scene.stage.nodes.iter().any(is_down) && !is_scripted;
         let label = page::workbench::RESTART_ALL;
         html! {
@@ -152,7 +151,7 @@ impl App {
 
     fn shown_panel(&self, scene: &Scene) -> Panel {
         let has_other_way_to_act = scene.stage.has_controls
-            || self.model.is_in_scene()
+            || self.model.is_in_demo()
             || self.shows_keys(scene)
             || self.shows_load(scene)
             || scene.strip.is_some();
@@ -172,7 +171,7 @@ impl App {
             views: self.views(),
             branches: Rc::new(self.model.branches()),
             panel: self.model.panel(),
-            scene: self.model.lecture().map(|card| card.number),
+            demo: self.model.lecture().map(|card| card.number),
             is_blank: self.is_blank(),
             can_replay: self.model.can_replay(),
             shop: self.model.shop_panel(),
@@ -198,7 +197,7 @@ impl App {
         let label = page::controls::system(self.model.system().preset, 0);
         html! {
             <header class="presenter-bar">
-                <SceneMenu shown={self.model.lecture().map(|card| card.number)} />
+                <DemoMenu shown={self.model.lecture().map(|card| card.number)} />
                 { panel_button(Panel::Rules, label, self.model.panel(), &self.callbacks.on_panel) }
                 <span class="spring"></span>
                 <ViewSwitch ..self.views() />
@@ -282,10 +281,10 @@ impl App {
     /// Renders the cards that have content or that the user expanded.
     fn cards(&self, scene: &Scene) -> Html {
         let has_versions = self.unfolded.has(Fold::Versions) && !scene.versions.versions.is_empty();
-        let has_request = scene.request.is_some() && self.model.scene_question().is_none();
+        let has_request = scene.request.is_some() && self.model.demo_question().is_none();
         let is_open = |fold| self.unfolded.has(fold) && !self.presents;
         // An audience can't scroll, so the list that the lecturer asked for comes first.
-        let has_audience = self.presents || self.model.is_in_scene();
+        let has_audience = self.presents || self.model.is_in_demo();
         let versions =
             || html! { <VersionList panel={scene.versions.clone()} is_detailed={!has_audience} /> };
         let waiting = || html! { <WaitingList flights={scene.stage.flights.clone()} holds_all={scene.network.is_yours} /> };

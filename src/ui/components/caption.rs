@@ -12,7 +12,7 @@ const LONG: usize = 58;
 #[derive(Properties, PartialEq)]
 pub(crate) struct CaptionProps {
     pub headline: Option<Headline>,
-    /// A tip on what to watch for, shown before a scene starts or after choosing a preset.
+    /// A tip on what to watch for, shown before a demo starts or after choosing a preset.
     pub watch: Option<Rc<str>>,
     /// Whether acting now creates a branch.
     pub in_past: bool,

@@ -1,8 +1,7 @@
 //! The card for typing vector clocks from a book or an exam.
 
-use crate::app::ClocksMsg;
 use crate::app::own_clocks::{ClocksForm, Comparison, Row};
-use crate::app::{Panel, ViewMsg};
+use crate::app::{ClocksMsg, Panel, ViewMsg};
 use crate::text::page::own_clocks::labels;
 use crate::ui::attributes::aria_bool;
 use crate::ui::browser;

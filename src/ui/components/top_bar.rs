@@ -1,8 +1,8 @@
 //! The top bar: logo, tabs and actions on the whole run.
 
+use super::demos::DemoMenu;
 use super::icons::{Icon, icon};
 use super::more_menu::{MoreMenu, menu_item};
-use super::scenes::SceneMenu;
 use super::undo::Undo;
 use super::view_switch::{ViewMenu, ViewSwitchProps};
 use crate::app::{EarlierRun, FileMsg, LessonMsg, Msg, Panel, RecordMsg, ShopPanel, Tab, TeachMsg};
@@ -23,8 +23,8 @@ pub(crate) struct WorkbenchBar {
     pub views: ViewSwitchProps,
     pub branches: Rc<BranchPanel>,
     pub panel: Panel,
-    /// The index of the current lecture scene.
-    pub scene: Option<usize>,
+    /// The index of the current lecture demo.
+    pub demo: Option<usize>,
     pub is_blank: bool,
     /// Whether the run was opened with a script.
     pub can_replay: bool,
@@ -82,11 +82,11 @@ pub(crate) fn TopBar(props: &TopBarProps) -> Html {
     }
 }
 
-/// Renders the scene menu, plus Undo and Save once there is something to undo or save.
+/// Renders the demo menu, plus Undo and Save once there is something to undo or save.
 fn run_buttons(bar: &WorkbenchBar, link: &AppLink) -> Html {
     html! {
         <>
-            <SceneMenu shown={bar.scene} />
+            <DemoMenu shown={bar.demo} />
             <div class="bar-group" hidden={bar.is_blank && bar.branches.undo.is_none() && bar.branches.redo.is_none()}>
                 <Undo panel={bar.branches.clone()} />
                 <BarButton title={labels::SAVE} tip={labels::SAVE_TIP} name="save" picture={Icon::Save}
@@ -97,7 +97,7 @@ fn run_buttons(bar: &WorkbenchBar, link: &AppLink) -> Html {
 }
 
 fn run_items(bar: &WorkbenchBar, link: &AppLink) -> Html {
-    let replay = bar.can_replay && bar.scene.is_none();
+    let replay = bar.can_replay && bar.demo.is_none();
     let (label, switch) = bar.shop.switch();
     let earlier = |run: &EarlierRun| {
         let text = Rc::clone(&run.text);
@@ -119,8 +119,8 @@ fn run_items(bar: &WorkbenchBar, link: &AppLink) -> Html {
 
 fn panel_buttons(bar: &WorkbenchBar, on_panel: &Callback<Panel>) -> Html {
     let SystemPanel { preset, changes, .. } = *bar.system;
-    // Don't count changes made by a lecture scene as user changes.
-    let changes = if bar.scene.is_some() { 0 } else { changes };
+    // Don't count changes made by a lecture demo as user changes.
+    let changes = if bar.demo.is_some() { 0 } else { changes };
     html! {
         <>
             { panel_button(Panel::Rules, page::controls::system(preset, changes), bar.panel, on_panel) }

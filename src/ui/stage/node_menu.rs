@@ -4,12 +4,11 @@
 use super::node_button::over;
 use crate::scene::{NodeGlyph, NodePanel};
 use crate::text::page;
-use crate::ui::browser;
 use crate::ui::components::icons::{Icon, icon};
 use crate::ui::components::{NODE_ACTIONS, Target, common_actions, node_actions};
 use crate::ui::link::use_link;
-use crate::ui::menu;
 use crate::ui::shown::Shown;
+use crate::ui::{browser, menu};
 use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;

@@ -1,7 +1,6 @@
 use super::{Mistake, TypedClocks};
-use crate::app::ClocksMsg;
 use crate::app::own_clocks::Comparison;
-use crate::app::{FileMsg, Model, Panel, Request, keeps_workbench, update};
+use crate::app::{ClocksMsg, FileMsg, Model, Panel, Request, keeps_workbench, update};
 use crate::checked::narrow;
 use crate::sim::random::{Stream, StreamPurpose};
 use std::rc::Rc;

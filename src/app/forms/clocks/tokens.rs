@@ -26,7 +26,9 @@ pub(super) fn of_line(line: &str) -> Result<(Option<String>, Vec<Vec<Token>>), M
     let labelled =
         [") ", ". "].iter().find_map(|end| line.split_once(end).filter(|it| is_label(it.0)));
     let mut rest = labelled.map_or(line, |(_, rest)| rest);
-    let (mut statements, mut tokens, mut depth) = (Vec::new(), Vec::new(), 0_usize);
+    let mut statements = Vec::new();
+    let mut tokens = Vec::new();
+    let mut depth = 0_usize;
     while let Some(first) = rest.chars().next() {
         let mut length = first.len_utf8();
         match first {

@@ -39,7 +39,9 @@ pub(super) fn of_line(line: &str) -> Result<Vec<Token>, Mistake> {
     let line = line.replace('…', "..").replace("->", "=").replace("=>", "=");
     // A pasted list may have bullets.
     let mut rest = line.trim_start().trim_start_matches("- ").trim_start_matches("* ");
-    let (mut tokens, mut bracket, mut is_after_digit) = (Vec::new(), ' ', false);
+    let mut tokens = Vec::new();
+    let mut bracket = ' ';
+    let mut is_after_digit = false;
     while let Some(first) = rest.chars().next() {
         let after = &rest[first.len_utf8()..];
         let last = tokens.last();
@@ -152,7 +154,8 @@ fn number(sign: &str, run: &str) -> Result<i64, Mistake> {
         (Some(digits), _) => (whole(digits, 16)?, 0),
         (None, Some((base, power))) => {
             let (power, less) = power.split_once('-').unwrap_or((power, "0"));
-            let (base, power) = (whole(base, 10)?, u32::try_from(whole(power, 10)?).ok());
+            let base = whole(base, 10)?;
+            let power = u32::try_from(whole(power, 10)?).ok();
             let size = power.and_then(|power| base.checked_pow(power));
             (size.ok_or_else(too_large)?, whole(less, 10)?)
         }

@@ -70,8 +70,8 @@ fn a_lecture_full_of_what_ifs_crowds_out_no_run() {
     let storage = &mut Storage::default();
     let mut tab = Tab::default();
     let (own, _) = tab.act(PUT, storage);
-    for scene in 1..=RUNS_MAX + 1 {
-        update(&mut tab.model, FileMsg::OpenText(format!("example={scene}")));
+    for demo in 1..=RUNS_MAX + 1 {
+        update(&mut tab.model, FileMsg::OpenText(format!("example={demo}")));
         tab.act(ClusterMsg::Wipe(0), storage);
     }
     assert_eq!(offered_after_reload(storage), [own]);

@@ -58,7 +58,7 @@ fn every_shared_link_and_a_reload_keep_the_view() {
 }
 
 #[test]
-fn an_embedded_scene_keeps_its_cues_and_a_changed_one_keeps_the_change() {
+fn an_embedded_demo_keeps_its_cues_and_a_changed_one_keeps_the_change() {
     let mut model = opened("example=failover");
     for _ in 0..3 {
         let figure = opened(&shared(&mut model, FileMsg::Embed));

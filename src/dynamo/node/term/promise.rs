@@ -36,6 +36,9 @@ pub enum TermPhase {
 }
 
 /// A node's leadership state for one key. Lost in a crash.
+///
+/// The name means a leader's office. It's unrelated to the seats that clients book with conditional puts.
+#[doc(alias = "Leadership")]
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Seat {
     pub key: Key,
@@ -53,6 +56,7 @@ pub struct Seat {
 }
 
 /// A node's leadership state, by key.
+#[doc(alias = "Leaderships")]
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Seats(BTreeMap<KeyId, Seat>);
 
@@ -97,7 +101,7 @@ impl Seats {
         })
     }
 
-    /// Counts seats, queued requests, reads and promises, as a measure of memory use.
+    /// Counts keys, queued requests, reads and promises, as a measure of memory use.
     pub fn entries(&self) -> usize {
         let of = |seat: &Seat| {
             let came = match &seat.stage {
@@ -105,7 +109,7 @@ impl Seats {
                 TermPhase::Spreads(_, holders) => holders.len(),
                 TermPhase::Idle | TermPhase::Leads => 0,
             };
-            // A seat is the size of two entries.
+            // A key's state is the size of two entries.
             2 + seat.waiting.len() + seat.reads.len() * 2 + came
         };
         self.0.values().map(of).sum()

@@ -12,8 +12,9 @@ use crate::projection::route::Route;
 use crate::projection::typeset::Font;
 use crate::projection::views::sheet;
 use crate::projection::views::sheet::take_top;
-use crate::scene::{Anchor, Area, Drawing, Hue, Mark, MemberStatus, NodeState, Role, point_attr};
-use crate::scene::{Omissions, Omit};
+use crate::scene::{
+    Anchor, Area, Drawing, Hue, Mark, MemberStatus, NodeState, Omissions, Omit, Role, point_attr,
+};
 use crate::sim::trace::{TraceEvent, TraceKind};
 use crate::sim::world::World;
 use crate::text::page::{self, gossip as words};

@@ -3,7 +3,7 @@
 use super::circle::{Placed, discs};
 use crate::checked::narrow;
 use crate::projection::block::{ALL, Block};
-use crate::projection::layout::{Layout, PointF, Strip, tenths};
+use crate::projection::layout::{ClientStyle, Layout, PointF, tenths};
 use crate::projection::typeset::Font;
 use crate::scene::{Area, Point};
 /// The view's smallest font size, and the height of a line in it. All sizes here are in unscaled CSS pixels.
@@ -40,7 +40,7 @@ pub(super) fn place(stage: &Layout, count: usize) -> Option<(Layout, Places)> {
     let is_wide = stage.size.height * 10 <= stage.size.width * 13;
     let details = [(is_wide, true), (true, true), (true, false), (false, false)];
     stage.fit(&details, 1, |layout, (is_beside, has_long_rule)| {
-        layout.seat_clients(Strip::Line)?;
+        layout.place_clients(ClientStyle::Line)?;
         let [mut title, mut rule, mut circle, mut panel] = [Area::default(); 4];
         let (units, room) = (|length| layout.units(length), layout.region);
         let lines = if has_long_rule { units(RULE) / room.width + 1 } else { 1 };
@@ -69,13 +69,13 @@ pub(super) fn place(stage: &Layout, count: usize) -> Option<(Layout, Places)> {
             both.filling(),
         ];
         layout.arrange(Block::column(0, all))?;
-        let (halo, captions) = seat(layout, circle, count);
+        let (halo, captions) = place_nodes(layout, circle, count);
         Some(Places { title, rule, panel, halo, captions })
     })
 }
 
 /// Puts the nodes on a circle. Returns the width of their halos, and their captions.
-fn seat(layout: &mut Layout, circle: Area, count: usize) -> (i32, Vec<Area>) {
+fn place_nodes(layout: &mut Layout, circle: Area, count: usize) -> (i32, Vec<Area>) {
     let with_captions = CAPTIONS.iter().find_map(|width| captioned(layout, circle, count, *width));
     let halo = layout.units(HALO);
     let (discs, captions) = with_captions.unwrap_or_else(|| {

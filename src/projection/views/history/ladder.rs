@@ -63,8 +63,10 @@ fn note_height(layout: &Layout, subject: &Subject) -> i32 {
 }
 
 pub(super) fn size(layout: &Layout, subject: &Subject) -> Size {
-    let (rows, note) = (&subject.rows, note_height(layout, subject));
-    let (count, groups) = (narrow::<i32>(rows.len()), narrow::<i32>(groups(rows).count()));
+    let rows = &subject.rows;
+    let note = note_height(layout, subject);
+    let count = narrow::<i32>(rows.len());
+    let groups = narrow::<i32>(groups(rows).count());
     let [column, low, high, gap] = [COLUMN, LOW, HIGH, GAP].map(|it| layout.units(it));
     match is_column(layout) && count > 0 {
         true => Size {
@@ -86,9 +88,13 @@ fn reached(rows: &[Row]) -> Option<usize> {
 
 /// Shares a row's width evenly. In a lesson, the reached rung takes what the others can spare, for its meaning.
 fn widths(layout: &Layout, group: &[Row], width: i32, stresses_reached: bool) -> Vec<i32> {
-    let (gap, count) = (layout.units(GAP), narrow::<i32>(group.len()));
+    let gap = layout.units(GAP);
+    let count = narrow::<i32>(group.len());
     let even = vec![(width + gap) / count - gap; group.len()];
-    let Some(at) = reached(group).filter(|_| stresses_reached) else { return even };
+    if !stresses_reached {
+        return even;
+    }
+    let Some(at) = reached(group) else { return even };
     let name = |row: &Row| name_font(layout).width(words::rung(row.guarantee)[0]) + 2 * gap;
     let mut tight = Vec::from_iter(group.iter().map(name));
     tight[at] += width + gap - count * gap - tight.iter().sum::<i32>();
@@ -111,16 +117,18 @@ pub(super) fn place(
     body: Area,
     stresses_reached: bool,
 ) -> Vec<Area> {
-    let (rows, note) = (&subject.rows, note_height(layout, subject));
-    let (count, number) = (narrow::<i32>(rows.len()), narrow::<i32>(groups(rows).count()));
+    let rows = &subject.rows;
+    let note = note_height(layout, subject);
+    let count = narrow::<i32>(rows.len());
+    let number = narrow::<i32>(groups(rows).count());
     let [column, high, gap] = [COLUMN, HIGH, GAP].map(|it| layout.units(it));
     let mut areas = Vec::new();
     for (group, at) in groups(rows).zip(0..) {
         let mut left = body.left;
         for width in widths(layout, group, body.width, stresses_reached) {
             areas.push(if is_column(layout) {
-                let (room, row) =
-                    (body.height - number * 2 * gap - 2 * note, narrow::<i32>(areas.len()));
+                let room = body.height - number * 2 * gap - 2 * note;
+                let row = narrow::<i32>(areas.len());
                 let pitch = (room / count).min(high + 3 * gap);
                 let top = body.top + (room - count * pitch) / 2 + gap;
                 let top = top + row * pitch + at * 2 * gap + (row / 2).min(2) * note;
@@ -138,18 +146,21 @@ pub(super) fn place(
 }
 
 pub(super) fn draw(layout: &Layout, subject: &Subject, areas: &[Area], drawing: &mut Drawing) {
-    let (reached, stairs) = (reached(&subject.rows), stairs(layout, &subject.rows));
+    let reached = reached(&subject.rows);
+    let stairs = stairs(layout, &subject.rows);
     // The room above the lowest stairs.
     let mut free: Option<Area> = None;
     for (at, (row, &area)) in subject.rows.iter().zip(areas).enumerate() {
         if row.answer == Answer::Hidden && subject.fresh.contains(&row.guarantee) {
             continue;
         }
-        let (lower, corner) = match at < stairs {
-            true => (layout.units(DESCENT) * narrow::<i32>(at) / narrow::<i32>(stairs - 1), 3.0),
-            false => (0, 8.0),
+        let is_stair = at < stairs;
+        let lower = if is_stair {
+            layout.units(DESCENT) * narrow::<i32>(at) / narrow::<i32>(stairs - 1)
+        } else {
+            0
         };
-        let corner = layout.units(corner);
+        let corner = layout.units(if is_stair { 3.0 } else { 8.0 });
         if lower >= layout.units(DESCENT) * 2 / 3 {
             let above = free.unwrap_or(Area { height: lower, ..area });
             free = Some(Area { width: area.right() - above.left, ..above });
@@ -166,7 +177,7 @@ pub(super) fn draw(layout: &Layout, subject: &Subject, areas: &[Area], drawing: 
                 Role::Wash.boxed(face.grown(-inset), corner - inset),
             );
         }
-        write(layout, (row, reached == Some(at)), face, drawing);
+        write(layout, row, reached == Some(at), face, drawing);
         let next = RungChoice { guarantee: row.guarantee, proof: chosen.map_or(0, |it| it.1 + 1) };
         drawing.buttons.push(StageButton {
             area,
@@ -183,7 +194,9 @@ pub(super) fn draw(layout: &Layout, subject: &Subject, areas: &[Area], drawing: 
         let at = Point { x: area.right(), y: area.middle().y };
         Some(font.label(text, at, Anchor::End, Role::Muted))
     });
-    label.into_iter().for_each(|it| add(&mut drawing.above, Hue::Neutral, Mark::Text(it)));
+    if let Some(label) = label {
+        add(&mut drawing.above, Hue::Neutral, Mark::Text(label));
+    }
     if subject.is_about_partition && subject.chosen.is_some() {
         write_limits(layout, areas, drawing);
     }
@@ -192,10 +205,12 @@ pub(super) fn draw(layout: &Layout, subject: &Subject, areas: &[Area], drawing: 
 /// Says below each pair of models whether a store that promises them can always answer in a partition
 /// (Bailis et al., "Highly available transactions", 2013).
 fn write_limits(layout: &Layout, areas: &[Area], drawing: &mut Drawing) {
-    let (font, gap) = (layout.font(11.0, 650), layout.units(GAP));
+    let font = layout.font(11.0, 650);
+    let gap = layout.units(GAP);
     let limits = [(Hue::Bad, &words::MUST_WAIT), (Hue::Good, &words::CAN_ANSWER)];
     for ([one, other], (hue, texts)) in areas.as_chunks().0.iter().zip(limits) {
-        let (y, width) = (other.bottom() + gap * 3 / 4, other.right() - one.left);
+        let y = other.bottom() + gap * 3 / 4;
+        let width = other.right() - one.left;
         let [from, to] = [one.left, other.right()].map(|x| Point { x, y });
         add(&mut drawing.above, hue, line(from, to, Role::ThinLine));
         let at = Point { x: one.left + width / 2, y: y + layout.units(NOTE) / 2 };
@@ -204,7 +219,7 @@ fn write_limits(layout: &Layout, areas: &[Area], drawing: &mut Drawing) {
     }
 }
 
-fn write(layout: &Layout, (row, is_reached): (&Row, bool), area: Area, drawing: &mut Drawing) {
+fn write(layout: &Layout, row: &Row, is_reached: bool, area: Area, drawing: &mut Drawing) {
     let [name, meaning] = words::rung(row.guarantee);
     let answer = words::answer(row.guarantee, row.answer);
     let (hue, role) = match row.answer {
@@ -212,14 +227,19 @@ fn write(layout: &Layout, (row, is_reached): (&Row, bool), area: Area, drawing: 
         Answer::No => (Hue::Warning, Role::Hued),
         Answer::Undecided | Answer::Inapplicable | Answer::Hidden => (Hue::Neutral, Role::Muted),
     };
-    let (middle, padding, step) = (area.middle(), layout.units(10.0), layout.units(8.0));
+    let middle = area.middle();
+    let padding = layout.units(10.0);
+    let step = layout.units(8.0);
     let room = area.width - layout.units(GAP);
     let mut text = |font: Font, text: &str, (x, y), anchor, role| {
-        let (text, at) = (font.shortened(text, room), Point { x, y: middle.y + y });
+        let text = font.shortened(text, room);
+        let at = Point { x, y: middle.y + y };
         add(&mut drawing.above, hue, Mark::Text(font.label(&text, at, anchor, role)));
     };
     if !is_column(layout) {
-        let (above, below, bold) = ((middle.x, -step), (middle.x, step), layout.font(12.5, 700));
+        let above = (middle.x, -step);
+        let below = (middle.x, step);
+        let bold = layout.font(12.5, 700);
         if is_reached && meaning_font(layout).width(meaning) <= room {
             text(bold, &words::rung_button(row.guarantee, row.answer), above, Anchor::Middle, role);
             return text(meaning_font(layout), meaning, below, Anchor::Middle, Role::Ink);
@@ -228,7 +248,8 @@ fn write(layout: &Layout, (row, is_reached): (&Row, bool), area: Area, drawing: 
         return text(bold, answer, below, Anchor::Middle, role);
     }
     let has_meaning = area.height >= layout.units(HIGH - GAP);
-    let (left, y) = (area.left + padding, if has_meaning { -step } else { 0 });
+    let left = area.left + padding;
+    let y = if has_meaning { -step } else { 0 };
     text(layout.font(13.0, 700), name, (left, y), Anchor::Start, Role::Ink);
     let size = if answer.contains(' ') { 11.0 } else { 13.5 };
     text(layout.font(size, 700), answer, (area.right() - padding, y), Anchor::End, role);

@@ -17,6 +17,22 @@ use crate::text::page::history as words;
 const DISC: f64 = 9.0;
 const GRIP: f64 = 5.0;
 
+/// The color of a text.
+#[derive(Clone, Copy)]
+struct Ink {
+    hue: Hue,
+    role: Role,
+}
+
+impl Ink {
+    const PLAIN: Self = Self { hue: Hue::Neutral, role: Role::Ink };
+    const MUTED: Self = Self { hue: Hue::Neutral, role: Role::Muted };
+
+    fn hued(hue: Hue) -> Self {
+        Self { hue, role: Role::Hued }
+    }
+}
+
 struct Painter<'a> {
     layout: &'a Layout,
     subject: &'a Subject,
@@ -31,27 +47,26 @@ pub(super) fn draw(layout: &Layout, subject: &Subject, parts: &Parts, drawing: &
     if subject.is_about_partition {
         painter.partition();
     }
-    parts.bars.iter().for_each(|bar| painter.bar(bar));
+    for bar in &parts.bars {
+        painter.bar(bar);
+    }
     if let Some(proof) = subject.proof() {
         painter.order(&proof.order);
-        proof.arrows.iter().for_each(|(from, to, link)| _ = painter.link(*from, *to, *link));
+        for (from, to, link) in &proof.arrows {
+            painter.link(*from, *to, *link);
+        }
     }
 }
 
 impl Painter<'_> {
-    fn text(
-        &mut self,
-        font: Font,
-        text: &str,
-        (at, anchor): (Point, Anchor),
-        (hue, role): (Hue, Role),
-    ) {
-        add(&mut self.drawing.above, hue, Mark::Text(font.label(text, at, anchor, role)));
+    fn text(&mut self, font: Font, text: &str, at: Point, anchor: Anchor, ink: Ink) {
+        add(&mut self.drawing.above, ink.hue, Mark::Text(font.label(text, at, anchor, ink.role)));
     }
 
     /// Returns an area's ends along the time axis, and across it.
     fn ends(&self, area: Area) -> ([i32; 2], [i32; 2]) {
-        let (x, y) = ([area.left, area.right()], [area.top, area.bottom()]);
+        let x = [area.left, area.right()];
+        let y = [area.top, area.bottom()];
         if self.parts.is_upright { (y, x) } else { (x, y) }
     }
 
@@ -68,69 +83,76 @@ impl Painter<'_> {
     }
 
     fn words(&mut self) {
-        let look = if self.subject.has_failed() {
-            (Hue::Warning, Role::Hued)
-        } else {
-            (Hue::Neutral, Role::Ink)
-        };
-        let (layout, parts) = (self.layout, self.parts);
-        for (lines, font, look) in [
-            (&parts.caption, place::caption_font(layout), look),
-            (&parts.faults, place::label_font(layout), (Hue::Bad, Role::Hued)),
-            (&parts.remarks, place::note_font(layout), (Hue::Neutral, Role::Muted)),
+        let ink = if self.subject.has_failed() { Ink::hued(Hue::Warning) } else { Ink::PLAIN };
+        let layout = self.layout;
+        let parts = self.parts;
+        for (lines, font, ink) in [
+            (&parts.caption, place::caption_font(layout), ink),
+            (&parts.faults, place::label_font(layout), Ink::hued(Hue::Bad)),
+            (&parts.remarks, place::note_font(layout), Ink::MUTED),
         ] {
-            lines.iter().for_each(|(text, at)| self.text(font, text, (*at, Anchor::Start), look));
+            for (text, at) in lines {
+                self.text(font, text, *at, Anchor::Start, ink);
+            }
         }
     }
 
     fn lanes(&mut self) {
-        let (layout, parts, font) = (self.layout, self.parts, place::name_font(self.layout));
+        let layout = self.layout;
+        let parts = self.parts;
+        let font = place::name_font(self.layout);
         for [from, to] in &parts.tracks {
             add(&mut self.drawing.below, Hue::Neutral, line(*from, *to, Role::ThinLine));
         }
         for (client, area) in &parts.names {
             let name = font.fitted_name(&self.subject.bars.clients[*client], area.width);
-            let at = match parts.is_upright {
-                true => (area.middle(), Anchor::Middle),
-                false => (Point { x: area.left, ..area.middle() }, Anchor::Start),
-            };
-            self.text(font, &name, at, (Hue::Neutral, Role::Ink));
+            if parts.is_upright {
+                self.text(font, &name, area.middle(), Anchor::Middle, Ink::PLAIN);
+            } else {
+                let at = Point { x: area.left, ..area.middle() };
+                self.text(font, &name, at, Anchor::Start, Ink::PLAIN);
+            }
         }
         if !self.subject.bars.has_times || parts.bars.is_empty() {
             return;
         }
-        let (tip, length) = (parts.axis, layout.units(22.0));
-        let (tail, label) = match parts.is_upright {
-            true => {
-                let tail = Point { y: tip.y - length, ..tip };
-                (tail, (Point { y: tail.y - length / 2, ..tip }, Anchor::Middle))
-            }
-            false => {
-                let tail = Point { x: tip.x - length, ..tip };
-                (tail, (Point { x: tail.x - length / 4, ..tip }, Anchor::End))
-            }
+        let tip = parts.axis;
+        let length = layout.units(22.0);
+        let tail = if parts.is_upright {
+            Point { y: tip.y - length, ..tip }
+        } else {
+            Point { x: tip.x - length, ..tip }
         };
         self.drawing.below.push(Shape {
             hue: Hue::Neutral,
             marks: arrow(layout, tail, tip, Role::ThinLine).into(),
         });
-        self.text(place::note_font(layout), words::TIME, label, (Hue::Neutral, Role::Muted));
+        let font = place::note_font(layout);
+        if parts.is_upright {
+            let at = Point { y: tail.y - length / 2, ..tip };
+            self.text(font, words::TIME, at, Anchor::Middle, Ink::MUTED);
+        } else {
+            let at = Point { x: tail.x - length / 4, ..tip };
+            self.text(font, words::TIME, at, Anchor::End, Ink::MUTED);
+        }
     }
 
     /// Draws a dashed line between two lanes whose requests went to different sides.
     fn partition(&mut self) {
-        let (parts, font) = (self.parts, self.layout.font(11.0, 650));
+        let parts = self.parts;
+        let font = self.layout.font(11.0, 650);
         for (clients, tracks) in parts.clients.windows(2).zip(parts.tracks.windows(2)) {
             if !self.subject.bars.are_apart(clients[0], clients[1]) {
                 continue;
             }
             let [mut from, to] = [0, 1].map(|end| {
-                let (one, other) = (tracks[0][end], tracks[1][end]);
+                let one = tracks[0][end];
+                let other = tracks[1][end];
                 Point { x: one.x.midpoint(other.x), y: one.y.midpoint(other.y) }
             });
             if !parts.is_upright {
                 let at = Point { x: self.layout.region.left, ..from };
-                self.text(font, words::PARTITION, (at, Anchor::Start), (Hue::Bad, Role::Hued));
+                self.text(font, words::PARTITION, at, Anchor::Start, Ink::hued(Hue::Bad));
                 from.x = at.x + font.width(words::PARTITION) + self.layout.units(4.0);
             } else if let Some((_, head)) = parts.names.first() {
                 let names = self
@@ -142,7 +164,7 @@ impl Painter<'_> {
                 let between = tracks[1][0].x - tracks[0][0].x - names.max().unwrap_or(0);
                 if font.width(words::PARTITION) + self.layout.units(8.0) <= between {
                     let at = Point { y: head.middle().y, ..from };
-                    self.text(font, words::PARTITION, (at, Anchor::Middle), (Hue::Bad, Role::Hued));
+                    self.text(font, words::PARTITION, at, Anchor::Middle, Ink::hued(Hue::Bad));
                 }
             }
             add(&mut self.drawing.below, Hue::Bad, line(from, to, Role::DashedLine));
@@ -150,7 +172,9 @@ impl Painter<'_> {
     }
 
     fn bar(&mut self, PlacedBar { at, area, lines, note }: &PlacedBar) {
-        let (layout, bar, proof) = (self.layout, &self.subject.bars.all[*at], self.subject.proof());
+        let layout = self.layout;
+        let bar = &self.subject.bars.all[*at];
+        let proof = self.subject.proof();
         let is_culprit = proof.is_some_and(|it| it.culprits.contains(at));
         let omits = |requests: &[usize]| !requests.is_empty() && !requests.contains(at);
         let is_aside = proof.is_some_and(|it| {
@@ -174,35 +198,30 @@ impl Painter<'_> {
             hue => (hue, Role::Frame),
         };
         add(&mut self.drawing.above, hue, role.boxed(*area, corner));
-        let look = match bar.hue() {
-            _ if bar.has_failed && !is_aside => (Hue::Bad, Role::Hued),
-            _ if is_aside || bar.is_void => (Hue::Neutral, Role::Muted),
-            Hue::Neutral => (Hue::Neutral, Role::Ink),
-            hue => (hue, Role::Hued),
+        let ink = match bar.hue() {
+            _ if bar.has_failed && !is_aside => Ink::hued(Hue::Bad),
+            _ if is_aside || bar.is_void => Ink::MUTED,
+            Hue::Neutral => Ink::PLAIN,
+            hue => Ink::hued(hue),
         };
-        let (line, count) =
-            (layout.units(LINE), narrow::<i32>(lines.len() + usize::from(note.is_some())));
+        let line = layout.units(LINE);
+        let count = narrow::<i32>(lines.len() + usize::from(note.is_some()));
         let x = area.left + layout.units(if self.parts.is_upright { PADDING } else { 6.0 });
-        let place = |row: i32| {
-            (Point { x, y: area.middle().y + line * (2 * row + 1 - count) / 2 }, Anchor::Start)
-        };
+        let place = |row: i32| Point { x, y: area.middle().y + line * (2 * row + 1 - count) / 2 };
         for (text, row) in lines.iter().zip(0..) {
-            self.text(place::label_font(layout), text, place(row), look);
+            self.text(place::label_font(layout), text, place(row), Anchor::Start, ink);
         }
         if let Some(note) = note {
-            self.text(
-                place::note_font(layout),
-                note,
-                place(count - 1),
-                (Hue::Neutral, Role::Muted),
-            );
+            self.text(place::note_font(layout), note, place(count - 1), Anchor::Start, Ink::MUTED);
         }
         self.buttons(*at, *area);
     }
 
     fn buttons(&mut self, at: usize, area: Area) {
-        let (layout, bar) = (self.layout, &self.subject.bars.all[at]);
-        let (client, label) = (&self.subject.bars.clients[bar.client], bar.label());
+        let layout = self.layout;
+        let bar = &self.subject.bars.all[at];
+        let client = &self.subject.bars.clients[bar.client];
+        let label = bar.label();
         let button = |area, label: String, face, action| StageButton {
             area,
             label: label.into(),
@@ -216,30 +235,33 @@ impl Painter<'_> {
             let name = if is_question { words::why_button } else { words::value_button };
             self.drawing.buttons.push(button(area, name(client, &label), Vec::new(), action));
         }
-        let (([start, stop], [_, edge]), knob) = (self.ends(area), layout.units(KNOB));
+        if !self.parts.has_knobs {
+            return;
+        }
+        let ([start, stop], [_, edge]) = self.ends(area);
+        let knob = layout.units(KNOB);
         let ends = [
             (BarEnd::Call, Some(bar.call), start + knob / 2),
             (BarEnd::Reply, bar.end, stop - knob / 2),
         ];
         for ((end, time, middle), place) in ends.into_iter().zip([start, stop]) {
-            let Some(time) = time.filter(|_| self.parts.has_knobs) else { continue };
+            let Some(time) = time else { continue };
             let size = layout.units(2.0 * GRIP);
             let grip = Area::around(self.point((place + middle) / 2, edge), size, size);
             let face =
                 vec![Shape { hue: Hue::Accent, marks: vec![Role::Solid.boxed(grip, size / 2)] }];
             let handle =
                 Handle { request: at, end, time, place, is_upright: self.parts.is_upright };
-            let (area, name) = (
-                Area::around(self.point(middle, edge), knob, knob),
-                words::handle(client, &label, end),
-            );
+            let area = Area::around(self.point(middle, edge), knob, knob);
+            let name = words::handle(client, &label, end);
             self.drawing.buttons.push(button(area, name, face, HistoryAction::Move(handle)));
         }
     }
 
     /// Numbers the requests. Where the order keeps real time, the numbers do too.
     fn order(&mut self, order: &[usize]) {
-        let (layout, radius) = (self.layout, self.layout.units(DISC));
+        let layout = self.layout;
+        let radius = self.layout.units(DISC);
         let drawn = order
             .iter()
             .zip(1_usize..)
@@ -255,25 +277,33 @@ impl Painter<'_> {
             )
         };
         let points = Vec::from_iter((0..drawn.len()).map(place));
-        // Against the clock, a line would look like a message or a cause.
+        // Against the clock, a line would ink like a message or a cause.
         let chosen = self.subject.chosen.map(|(row, _)| self.subject.rows[row].guarantee);
         if points.len() > 1 && chosen == Some(Guarantee::Model(Consistency::Linearizable)) {
             add(&mut self.drawing.below, Hue::Good, polyline(points.iter().copied(), Role::Line));
         }
         for (point, (_, number)) in points.into_iter().zip(drawn) {
-            let (font, text) = (layout.font(11.0, 700), number.to_string());
+            let font = layout.font(11.0, 700);
+            let text = number.to_string();
             let disc =
                 Area::around(point, (font.width(&text) + radius / 2).max(2 * radius), 2 * radius);
             add(&mut self.drawing.above, Hue::Good, Role::Solid.boxed(disc, radius));
-            self.text(font, &text, (point, Anchor::Middle), (Hue::Good, Role::OnSolid));
+            self.text(
+                font,
+                &text,
+                point,
+                Anchor::Middle,
+                Ink { hue: Hue::Good, role: Role::OnSolid },
+            );
         }
     }
 
     /// Draws why one request comes before another.
     fn link(&mut self, from: usize, to: usize, link: Link) -> Option<()> {
-        let (layout, inset) = (self.layout, self.layout.units(10.0));
-        let ((times, sides), (later_times, later_sides)) =
-            (self.ends(self.area(from)?), self.ends(self.area(to)?));
+        let layout = self.layout;
+        let inset = self.layout.units(10.0);
+        let (times, sides) = self.ends(self.area(from)?);
+        let (later_times, later_sides) = self.ends(self.area(to)?);
         if sides == later_sides {
             let tip = later_times[0] - inset / 8;
             if tip <= times[0] {
@@ -290,7 +320,8 @@ impl Painter<'_> {
             });
             return Some(());
         }
-        let (forward, clear) = (usize::from(sides[0] < later_sides[0]), layout.units(3.0));
+        let forward = usize::from(sides[0] < later_sides[0]);
+        let clear = layout.units(3.0);
         let clear = if forward == 1 { clear } else { -clear };
         let (tail, tip) = match times[0] < later_times[1] {
             true => {
@@ -300,10 +331,8 @@ impl Painter<'_> {
             // The arrow points back in time.
             false => (times[0] + 2 * inset, later_times[1] - 2 * inset),
         };
-        let (tail, tip) = (
-            self.point(tail, sides[forward] + clear),
-            self.point(tip, later_sides[1 - forward] - clear),
-        );
+        let tail = self.point(tail, sides[forward] + clear);
+        let tip = self.point(tip, later_sides[1 - forward] - clear);
         let (hue, word) = match link {
             Link::RealTime => (Hue::Warning, Some(words::ENDED_BEFORE)),
             // Two such arrows cross, and one word does for both.
@@ -316,7 +345,11 @@ impl Painter<'_> {
 
     /// Writes a word beside an arrow, or else beside the bar at one of its ends, wherever it covers nothing.
     fn name_link(&mut self, word: &str, [tail, tip]: [Point; 2], hue: Hue) -> Option<()> {
-        let (font, gap) = (self.layout.font(11.5, 650), self.layout.units(8.0));
+        if self.parts.is_upright {
+            return None;
+        }
+        let font = self.layout.font(11.5, 650);
+        let gap = self.layout.units(8.0);
         let inward = if tail.y < tip.y { gap } else { -gap };
         let places = [
             (tail.x.max(tip.x) + gap / 2, tail.y.midpoint(tip.y), Anchor::Start),
@@ -342,7 +375,7 @@ impl Painter<'_> {
         };
         let labels =
             places.map(|(x, y, anchor)| font.label(word, Point { x, y }, anchor, Role::Hued));
-        let label = labels.into_iter().find(is_free).filter(|_| !self.parts.is_upright)?;
+        let label = labels.into_iter().find(is_free)?;
         add(&mut self.drawing.above, hue, Mark::Text(label));
         Some(())
     }

@@ -42,25 +42,31 @@ enum Texts {
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Time {
-    /// To the right, with the replicas' strips below the lanes.
+    /// To the right, with the replicas' bands below the lanes.
     AboveReplicas,
     Right,
     Down,
 }
 
-type Detail = (Time, Texts);
+#[derive(Clone, Copy)]
+struct Detail {
+    time: Time,
+    texts: Texts,
+}
 
-/// The strips are worth a smaller scale, but not a higher stage.
-const WITH_REPLICAS: [Detail; 2] =
-    [(Time::AboveReplicas, Texts::Note), (Time::AboveReplicas, Texts::Nodes)];
+/// The bands are worth a smaller scale, but not a higher stage.
+const WITH_REPLICAS: [Detail; 2] = [
+    Detail { time: Time::AboveReplicas, texts: Texts::Note },
+    Detail { time: Time::AboveReplicas, texts: Texts::Nodes },
+];
 const DETAILS: [Detail; 7] = [
-    (Time::Right, Texts::Note),
-    (Time::Right, Texts::Nodes),
-    (Time::Right, Texts::Label),
-    (Time::Right, Texts::Halves),
-    (Time::Down, Texts::Note),
-    (Time::Down, Texts::Nodes),
-    (Time::Down, Texts::Label),
+    Detail { time: Time::Right, texts: Texts::Note },
+    Detail { time: Time::Right, texts: Texts::Nodes },
+    Detail { time: Time::Right, texts: Texts::Label },
+    Detail { time: Time::Right, texts: Texts::Halves },
+    Detail { time: Time::Down, texts: Texts::Note },
+    Detail { time: Time::Down, texts: Texts::Nodes },
+    Detail { time: Time::Down, texts: Texts::Label },
 ];
 
 pub(super) struct PlacedBar {
@@ -75,14 +81,18 @@ impl PlacedBar {
     /// Fits the texts into a width. The area is left for later.
     fn of(layout: &Layout, bar: &Bar, at: usize, texts: Texts, room: i32) -> Self {
         let font = label_font(layout);
-        let named =
-            Some(words::with_nodes(&bar.label(), &bar.nodes)).filter(|_| texts == Texts::Nodes);
+        let named = if texts == Texts::Nodes {
+            Some(words::with_nodes(&bar.label(), &bar.nodes))
+        } else {
+            None
+        };
         let whole = named.into_iter().chain([bar.label()]).find(|it| font.width(it) <= room);
         let halves =
             bar.words.iter().filter(|it| !it.is_empty()).map(|it| font.shortened(it, room));
-        let lines = whole
-            .filter(|_| texts != Texts::Halves)
-            .map_or_else(|| halves.collect(), |it| vec![it]);
+        let lines = match whole {
+            Some(line) if texts != Texts::Halves => vec![line],
+            _ => halves.collect(),
+        };
         let notes = Vec::from_iter([&bar.note, &bar.nodes].into_iter().filter(|it| !it.is_empty()));
         let note = (texts == Texts::Note && !bar.note.is_empty())
             .then(|| note_font(layout).fitted(&notes, room));
@@ -132,15 +142,17 @@ pub(super) fn place(
     shown: &[usize],
     focus: &HistoryFocus,
 ) -> Option<(Layout, Parts)> {
-    let (count, has_knobs) = (subject.bars.all.len(), focus.is_editable && subject.bars.has_times);
-    let sentence = subject.proof().map(|it| &*it.sentence).filter(|_| focus.has_caption);
-    let undrawn = (shown.len() < count).then(|| words::undrawn(shown.len(), count));
-    let empty = (count == 0).then(|| words::EMPTY.to_owned());
-    let remarks = subject.bars.remark.iter().cloned().chain(undrawn).chain(empty);
-    let (faults, remarks) = (subject.bars.faults.join(" "), Vec::from_iter(remarks).join(" "));
+    let has_knobs = focus.is_editable && subject.bars.has_times;
+    let sentence = match subject.proof() {
+        Some(proof) if focus.has_caption => &*proof.sentence,
+        _ => "",
+    };
+    let faults = subject.bars.faults.join(" ");
+    let remarks = remarks(subject, shown.len());
     let attempt = |layout: &mut Layout, detail: Detail| {
-        let (whole, gap) = (layout.region, layout.units(GAP));
-        let caption = caption_font(layout).lines(sentence.unwrap_or_default(), whole.width);
+        let whole = layout.region;
+        let gap = layout.units(GAP);
+        let caption = caption_font(layout).lines(sentence, whole.width);
         // The sentence's room is kept while a question hides it.
         let lines = if focus.has_caption { caption.len().max(2) } else { 0 };
         let above =
@@ -151,10 +163,13 @@ pub(super) fn place(
             .map(|(font, text)| if text.is_empty() { Vec::new() } else { font.lines(text, width) });
         let line = layout.units(LINE);
         let heading = narrow::<i32>(faults.len() + remarks.len()) * line;
-        let lanes = Lanes::measure(layout, subject, shown, (detail, has_knobs), width)?;
+        let lanes = Lanes::measure(layout, subject, shown, detail, has_knobs, width)?;
         let lacking = above + (heading + lanes.height + size.below).max(size.height) - whole.height;
         if lacking > 0 {
-            (layout.may_grow && detail.0 != Time::AboveReplicas).then(|| layout.grow(lacking))?;
+            if !layout.may_grow || detail.time == Time::AboveReplicas {
+                return None;
+            }
+            layout.grow(lacking);
         }
         let body = Area { top: whole.top + above, height: layout.region.height - above, ..whole };
         let height = body.height - heading - size.below;
@@ -180,12 +195,28 @@ pub(super) fn place(
     // Some histories of three clients fit a phone only downward, and a lesson keeps one direction.
     let is_narrated = !focus.rungs.is_empty() && !focus.has_caption;
     if is_narrated && subject.bars.clients.len() > 2 && stage.size.width < stage.units(NARROW) {
-        let downward = Vec::from_iter(DETAILS.into_iter().filter(|it| it.0 == Time::Down));
+        let downward = Vec::from_iter(DETAILS.into_iter().filter(|it| it.time == Time::Down));
         return stage.fit(&downward, 1, attempt);
     }
-    let with_replicas =
-        subject.replicas.as_ref().and_then(|_| stage.fit(&WITH_REPLICAS, 1, attempt));
-    with_replicas.or_else(|| stage.fit(&DETAILS, 1, attempt))
+    if subject.replicas.is_some()
+        && let Some(fitted) = stage.fit(&WITH_REPLICAS, 1, attempt)
+    {
+        return Some(fitted);
+    }
+    stage.fit(&DETAILS, 1, attempt)
+}
+
+/// Returns the notes above the lanes, when `shown` of the requests are drawn.
+fn remarks(subject: &Subject, shown: usize) -> String {
+    let count = subject.bars.all.len();
+    let mut remarks = Vec::from_iter(subject.bars.remark.iter().cloned());
+    if shown < count {
+        remarks.push(words::undrawn(shown, count));
+    }
+    if count == 0 {
+        remarks.push(words::EMPTY.to_owned());
+    }
+    remarks.join(" ")
 }
 
 /// The bars at their least size.
@@ -210,13 +241,15 @@ impl Lanes {
         layout: &Layout,
         subject: &Subject,
         shown: &[usize],
-        ((time, texts), has_knobs): (Detail, bool),
+        Detail { time, texts }: Detail,
+        has_knobs: bool,
         width: i32,
     ) -> Option<Self> {
         let is_upright = time == Time::Down;
         let bars = Vec::from_iter(shown.iter().map(|at| &subject.bars.all[*at]));
         let lanes = if subject.bars.has_idle_lanes { subject.bars.clients.len() } else { 0 };
-        let ((tracks, of_bar), font) = (axis::tracks(&bars, lanes), label_font(layout));
+        let (tracks, of_bar) = axis::tracks(&bars, lanes);
+        let font = label_font(layout);
         let [gap, line, padding, gutter] = [GAP, LINE, PADDING, GUTTER].map(|it| layout.units(it));
         let count = narrow::<i32>(tracks.len()).max(1);
         let pitch = ((width - gutter) / count).min(layout.units(COLUMN.1));
@@ -297,7 +330,8 @@ impl Lanes {
             )
         };
         let bar = |(bar, stretch): (PlacedBar, axis::Stretch)| {
-            let (start, end) = (stretched(stretch.start), stretched(stretch.end));
+            let start = stretched(stretch.start);
+            let end = stretched(stretch.end);
             PlacedBar { area: area(start, end - start, stretch.track), ..bar }
         };
         let tracks = 0..self.tracks.len();

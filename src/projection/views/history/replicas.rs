@@ -1,4 +1,4 @@
-//! What each replica of one key held, as strips on the requests' time axis. An arrow leads from a strip to each
+//! What each replica of one key held, as bands on the requests' time axis. An arrow leads from a band to each
 //! read that it answered. Sizes are in unscaled CSS pixels.
 
 mod held;
@@ -14,14 +14,14 @@ use crate::text::page::history as words;
 pub(super) use held::Replicas;
 use held::{Holding, State};
 
-/// A strip's height, the space below it, and the room for the arrowheads above the first.
-const STRIP: f64 = 16.0;
+/// A band's height, the space below it, and the room for the arrowheads above the first.
+const BAND: f64 = 16.0;
 const GAP: f64 = 2.0;
 const ABOVE: f64 = 4.0;
 const DOT: f64 = 3.5;
 
 pub(super) fn height(layout: &Layout, subject: &Subject) -> i32 {
-    let height = |it: &Replicas| narrow::<i32>(it.strips.len()) * layout.units(STRIP + GAP);
+    let height = |it: &Replicas| narrow::<i32>(it.bands.len()) * layout.units(BAND + GAP);
     subject.replicas.as_ref().map_or(0, |it| layout.units(ABOVE) + height(it))
 }
 
@@ -61,28 +61,28 @@ pub(super) fn draw(layout: &Layout, subject: &Subject, parts: &Parts, drawing: &
     let room = parts.replicas;
     let Some(replicas) = subject.replicas.as_ref().filter(|_| room.height > 0) else { return };
     let ticks = Ticks::of(subject, parts, replicas.now);
-    let row = |strip: usize| Area {
-        top: room.top + layout.units(ABOVE) + narrow::<i32>(strip) * layout.units(STRIP + GAP),
-        height: layout.units(STRIP),
+    let row = |band: usize| Area {
+        top: room.top + layout.units(ABOVE) + narrow::<i32>(band) * layout.units(BAND + GAP),
+        height: layout.units(BAND),
         ..room
     };
-    // Each answer's strip, and the two ends of its arrow.
+    // Each answer's band, and the two ends of its arrow.
     let answers = Vec::from_iter(replicas.answers.iter().filter_map(|answer| {
         let bar = parts.bars.iter().find(|it| it.at == answer.request)?.area;
         let inset = layout.units(9.0).min(bar.width / 2);
         // The arrow may avoid the bar's corner, but has to start from the copy that was read.
-        let holdings = &replicas.strips[answer.strip].holdings;
+        let holdings = &replicas.bands[answer.band].holdings;
         let read = holdings.iter().find(|it| it.events.contains(&answer.event))?;
         let [first, last] = [read.events.start, read.events.end].map(|it| ticks.place(it));
         let x = ticks.place(answer.event).clamp(bar.left + inset, bar.right() - inset);
         let x = x.clamp(first, last);
         let tip = Point { x, y: bar.bottom() + layout.units(2.0) };
-        Some((answer.strip, Point { x, y: row(answer.strip).middle().y }, tip))
+        Some((answer.band, Point { x, y: row(answer.band).middle().y }, tip))
     }));
     let left = ticks.place(0);
-    for (at, strip) in replicas.strips.iter().enumerate() {
+    for (at, band) in replicas.bands.iter().enumerate() {
         let (font, gap) = (layout.font(12.0, 700), layout.units(6.0));
-        let name = font.fitted_name(&strip.name, left - gap - room.left);
+        let name = font.fitted_name(&band.name, left - gap - room.left);
         let end = Point { x: left - gap, y: row(at).middle().y };
         add(
             &mut drawing.above,
@@ -90,7 +90,7 @@ pub(super) fn draw(layout: &Layout, subject: &Subject, parts: &Parts, drawing: &
             Mark::Text(font.label(&name, end, Anchor::End, Role::Ink)),
         );
         let crossings = Vec::from_iter(answers.iter().filter(|it| it.0 >= at).map(|it| it.1.x));
-        for holding in &strip.holdings {
+        for holding in &band.holdings {
             let [left, right] =
                 [holding.events.start, holding.events.end].map(|it| ticks.place(it));
             let area = Area { left, width: right - left, ..row(at) };
@@ -109,7 +109,7 @@ pub(super) fn draw(layout: &Layout, subject: &Subject, parts: &Parts, drawing: &
     add(&mut drawing.above, Hue::Neutral, Mark::Text(heading));
 }
 
-/// Writes the words into the widest part that no arrow crosses. A strip's last words may follow it, up to `end`.
+/// Writes the words into the widest part that no arrow crosses. A band's last words may follow it, up to `end`.
 fn draw_holding(
     layout: &Layout,
     subject: &Subject,

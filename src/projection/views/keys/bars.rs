@@ -32,7 +32,7 @@ pub(super) fn draw(story: &Story<'_>, layout: &Layout, chart: &Chart, drawing: &
     let loads = |spread: &Spread| spread.loads(placed.choice.copies, placed.names.len());
     let before = placed.change.as_ref().map(|change| loads(&change.before));
     // Dashed bars need the note that explains them.
-    let with_one = story.with_one_token.as_ref().filter(|_| chart.note.is_some());
+    let with_one = if chart.note.is_some() { story.with_one_token.as_ref() } else { None };
     let on_disk: Vec<usize> = (0..story.loads.len()).map(|at| on_disk(story, at)).collect();
     // The final loads are included, so the scale holds still during a transfer.
     let all = [&on_disk, &loads(&placed.spread)]
@@ -51,7 +51,7 @@ pub(super) fn draw(story: &Story<'_>, layout: &Layout, chart: &Chart, drawing: &
             hue: Hue::Node(color(node)),
             marks: vec![Role::Ghost.boxed(columns.bar(*row, load), layout.units(3.0))],
         }));
-        columns.draw_row(story, node, *row, (*load, before), drawing);
+        columns.draw_row(story, node, *row, *load, before, drawing);
         drawing.bars.push(LoadBar { node: node.0, keys: *load });
     }
     let titles = words::bars_title(placed.choice.copies);
@@ -66,7 +66,9 @@ pub(super) fn draw(story: &Story<'_>, layout: &Layout, chart: &Chart, drawing: &
         marks.extend(columns.fair_share(story));
     }
     drawing.below.push(Shape { hue: Hue::Neutral, marks });
-    drawing.below.extend(chart.note.and_then(|area| note(story, layout, area)));
+    if let Some(area) = chart.note {
+        drawing.below.extend(note(story, layout, area));
+    }
 }
 
 /// Returns a node's load, plus its leftover copies if the bars count all copies.
@@ -77,7 +79,8 @@ fn on_disk(story: &Story<'_>, at: usize) -> usize {
 
 impl<'a> Columns<'a> {
     fn new(layout: &'a Layout, chart: &'a Chart, copies: usize, most: usize) -> Self {
-        let (row, gap) = (chart.rows[0], layout.units(6.0));
+        let row = chart.rows[0];
+        let gap = layout.units(6.0);
         let mut track = row.width - chart.disc - gap.min(chart.disc / 3);
         let mut take = |font: Font, text: &str| {
             let width = font.width(text) + gap;
@@ -110,19 +113,26 @@ impl<'a> Columns<'a> {
         story: &Story<'_>,
         node: NodeId,
         row: Area,
-        (load, before): (usize, Option<usize>),
+        load: usize,
+        before: Option<usize>,
         drawing: &mut Drawing,
     ) {
-        let (placed, layout) = (story.placed, self.layout);
-        let (is_down, corner) = (placed.is_down(node), layout.units(3.0));
+        let placed = story.placed;
+        let layout = self.layout;
+        let is_down = placed.is_down(node);
+        let corner = layout.units(3.0);
         let is_member = placed.members.nodes.binary_search(&node).is_ok();
         let before = before.filter(|before| *before != load && *before > 0);
         let mut marks = Vec::new();
         let with_leftovers = Some(on_disk(story, node.0.into())).filter(|all| *all > load);
         let larger = with_leftovers.or(before.filter(|before| *before > load));
-        marks.extend(larger.map(|before| Role::Ghost.boxed(self.bar(row, before), corner)));
+        if let Some(larger) = larger {
+            marks.push(Role::Ghost.boxed(self.bar(row, larger), corner));
+        }
         let role = if is_down { Role::Faint } else { Role::Solid };
-        marks.extend((load > 0).then(|| role.boxed(self.bar(row, load), corner)));
+        if load > 0 {
+            marks.push(role.boxed(self.bar(row, load), corner));
+        }
         let at = |x: i32| Point { x, ..row.middle() };
         if self.count > 0 && story.copies > 0 {
             let at = at(self.bar(row, 0).left - layout.units(6.0));
@@ -142,7 +152,9 @@ impl<'a> Columns<'a> {
             }
             None => (!is_member && load == 0).then(|| words::GONE.to_owned()),
         };
-        if let Some(remark) = remark.filter(|_| self.remark > 0) {
+        if let Some(remark) = remark
+            && self.remark > 0
+        {
             // It starts past the fair share's line, so that the line never crosses it.
             let longest = larger.unwrap_or(load).max(story.fair_share);
             let at = at(self.bar(row, longest).right() + layout.units(6.0));
@@ -176,7 +188,9 @@ impl<'a> Columns<'a> {
         let ends: Vec<[Point; 2]> = ends.collect();
         let mut marks: Vec<Mark> =
             ends.iter().map(|[from, to]| line(*from, *to, Role::DashedLine)).collect();
-        let (font, room, foot) = (self.layout.font(LETTERS, 550), self.chart.title, ends[0][1]);
+        let font = self.layout.font(LETTERS, 550);
+        let room = self.chart.title;
+        let foot = ends[0][1];
         if let Some(text) = words::fair_share(fair).iter().find(|it| font.width(it) <= room.width) {
             let half = font.width(text) / 2 + 1;
             let x = foot.x.min(room.right() - half).max(room.left + half);
@@ -204,7 +218,8 @@ fn note(story: &Story<'_>, layout: &Layout, note: Area) -> Option<Shape> {
     };
     let note =
         Area { top: note.top + layout.units(2.0), height: note.height - layout.units(3.0), ..note };
-    let (padding, height) = (layout.units(8.0), note.height * 2 / 5);
+    let padding = layout.units(8.0);
+    let height = note.height * 2 / 5;
     let row =
         |top| Area { left: note.left + padding, top, width: note.width - 2 * padding, height };
     let marks = vec![

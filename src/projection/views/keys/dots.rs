@@ -119,19 +119,19 @@ fn stack(keys: &[Key], layout: &Layout) -> (Vec<Point>, f64) {
             .map(|radius| (radius, vec![false; truncate((TAU * radius / pitch).max(1.0))]))
             .collect();
         let (mut fits, last) = (true, rows.len() - 1);
-        let mut seat = |key: &Key| {
-            let seat_in =
-                |seats: &[bool]| truncate::<usize>(turn(key.position) * seats.len() as f64);
-            let free = rows.iter().position(|(_, seats)| !seats[seat_in(seats)]);
+        let mut take_cell = |key: &Key| {
+            let cell_in =
+                |cells: &[bool]| truncate::<usize>(turn(key.position) * cells.len() as f64);
+            let free = rows.iter().position(|(_, cells)| !cells[cell_in(cells)]);
             fits &= free.is_some();
-            let (radius, seats) = &mut rows[free.unwrap_or(last)];
-            let seat = seat_in(seats);
-            seats[seat] = true;
-            (*radius, (seat as f64 + 0.5) / seats.len() as f64)
+            let (radius, cells) = &mut rows[free.unwrap_or(last)];
+            let cell = cell_in(cells);
+            cells[cell] = true;
+            (*radius, (cell as f64 + 0.5) / cells.len() as f64)
         };
-        let seats: Vec<(f64, f64)> = keys.iter().map(&mut seat).collect();
+        let cells: Vec<(f64, f64)> = keys.iter().map(&mut take_cell).collect();
         if fits || pitch <= PITCH.0 {
-            let places = seats.iter().map(|(radius, turn)| layout.at(*turn, *radius).point());
+            let places = cells.iter().map(|(radius, turn)| layout.at(*turn, *radius).point());
             return (places.collect(), pitch);
         }
         pitch = (pitch * 0.92).max(PITCH.0);

@@ -2,7 +2,7 @@
 
 use crate::checked::narrow;
 use crate::projection::block::Block;
-use crate::projection::layout::{Layout, Strip};
+use crate::projection::layout::{ClientStyle, Layout};
 use crate::scene::{Area, Point};
 
 /// The view's smallest font size. Like all sizes below, it's in unscaled CSS pixels.
@@ -62,7 +62,7 @@ impl Chart {
         count: i32,
         Detail { has_note, columns, is_beside }: Detail,
     ) -> Option<Self> {
-        layout.seat_clients(Strip::Line)?;
+        layout.place_clients(ClientStyle::Line)?;
         let (mut chart, [mut ring, mut bars, mut note]) = (Self::default(), [Area::default(); 3]);
         let [line, least, column, widest] =
             [LINE, RING_LEAST, COLUMN_LEAST, 400.0].map(|it| layout.units(it));

@@ -6,8 +6,7 @@ use crate::dynamo::ids::NodeId;
 use crate::dynamo::membership::RingVersion;
 use crate::dynamo::ring::spread::Moved;
 use crate::projection::shop;
-use crate::scene::Omit;
-use crate::scene::{CardTone, Copies, Headline, KeysChoice};
+use crate::scene::{CardTone, Copies, Headline, KeysChoice, Omit};
 use crate::sim::command::Command;
 use crate::sim::history::History;
 use crate::sim::preview::Placed;
@@ -45,14 +44,16 @@ pub(super) struct Story<'a> {
 impl<'a> Story<'a> {
     pub(super) fn of(placed: &'a Placed<'a>, Moment { history, omitted, .. }: Moment<'_>) -> Self {
         let names = |nodes: &[NodeId]| nodes.iter().map(|node| name(placed, *node)).collect();
-        let (choice, cluster) = (placed.choice, placed.world.cluster());
+        let choice = placed.choice;
+        let cluster = placed.world.cluster();
         let tense = match cluster.view.is_settled() {
             _ if choice.is_preview() => Tense::Preview,
             true => Tense::Done,
             false => Tense::Running,
         };
         let moves = placed.change.as_ref().zip(placed.moved()).map(|(change, moved)| {
-            let (joins, leaves) = (names(&change.joins), names(&change.leaves));
+            let joins = names(&change.joins);
+            let leaves = names(&change.leaves);
             Move { joins, leaves, tense, copies: choice.copies, moved }
         });
         let resizes = moves.as_ref().is_some_and(|it| it.joins.is_empty() != it.leaves.is_empty());
@@ -81,7 +82,7 @@ impl<'a> Story<'a> {
         Self {
             own_outage,
             counts_carts,
-            missing: missing(placed).filter(|_| !omitted.has(Omit::Verdict)),
+            missing: if omitted.has(Omit::Verdict) { None } else { missing(placed) },
             with_one_token: (has_tokens && outage.is_none() && !placed.keys.is_empty())
                 .then(one_token),
             placed,
@@ -92,9 +93,11 @@ impl<'a> Story<'a> {
             copies: placed.copies(),
             fair_share: placed.fair_share(),
             moves,
-            by_modulo: (resizes && !choice.is_modulo && !counts_carts)
-                .then(|| placed.moved_by_modulo())
-                .flatten(),
+            by_modulo: if resizes && !choice.is_modulo && !counts_carts {
+                placed.moved_by_modulo()
+            } else {
+                None
+            },
             outage,
             reaches,
         }
@@ -122,8 +125,11 @@ impl<'a> Story<'a> {
         let line = |text: String, tone| {
             Some(Headline { has_cure: false, text: text.into(), tone, question: None })
         };
-        let (last, is_preview) = (history.last_command(), self.placed.choice.is_preview());
-        if let Some(missing) = self.missing.filter(|_| matches!(last, Some(Command::Wipe(..)))) {
+        let last = history.last_command();
+        let is_preview = self.placed.choice.is_preview();
+        if let Some(missing) = self.missing
+            && matches!(last, Some(Command::Wipe(..)))
+        {
             return line(
                 missing.headline(),
                 if missing.gone > 0 { CardTone::Bad } else { CardTone::Warning },
@@ -131,7 +137,10 @@ impl<'a> Story<'a> {
         }
         if self.placed.keys.is_empty() {
             let can_store = last.is_none() && history.is_at_edge() && selection.offers_settings;
-            return line(words::START.to_owned(), CardTone::Idle).filter(|_| can_store);
+            if !can_store {
+                return None;
+            }
+            return line(words::START.to_owned(), CardTone::Idle);
         }
         let changes_health = matches!(
             last,
@@ -173,7 +182,8 @@ impl<'a> Story<'a> {
     }
 
     fn load_headline(&self) -> String {
-        let (choice, most) = (self.placed.choice, |loads: &[usize]| loads.iter().copied().max());
+        let choice = self.placed.choice;
+        let most = |loads: &[usize]| loads.iter().copied().max();
         let count = most(&self.loads).expect_or_default();
         let busiest = Busiest { count, of: self.copies, copies: choice.copies };
         let given = self.placed.world.names().given_ring.as_ref();
@@ -214,7 +224,8 @@ fn name<'a>(placed: &'a Placed<'_>, node: NodeId) -> &'a str {
 
 /// Says who can still serve each key.
 fn reaches(placed: &Placed<'_>) -> Vec<Reach> {
-    let (cluster, outage) = (placed.world.cluster(), shop::Outage::of(placed.world));
+    let cluster = placed.world.cluster();
+    let outage = shop::Outage::of(placed.world);
     let ring = if placed.choice.is_preview() { &placed.members.ring } else { &cluster.view.ring };
     let reach = |(at, key)| match placed.lacks_quorum(at) {
         true if cluster.policy.uses_stand_ins() && !outage.fails(ring, key) => Reach::StandIns,
@@ -237,7 +248,8 @@ fn missing(placed: &Placed<'_>) -> Option<Missing> {
     if placed.choice.is_preview() {
         return None;
     }
-    let (stored, gone) = (placed.keys.len(), placed.gone());
+    let stored = placed.keys.len();
+    let gone = placed.gone();
     let short = (0..stored).filter(|at| placed.lacks_copy(*at)).count();
     (short + gone > 0).then_some(Missing {
         short,

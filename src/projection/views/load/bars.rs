@@ -24,7 +24,8 @@ pub(super) struct Chart<'a> {
 impl Chart<'_> {
     /// `reason` lists a sentence's lengths, longest first.
     pub fn draw(&self, name: Option<&str>, mut reason: Option<Vec<String>>, drawing: &mut Drawing) {
-        let (font, rows) = (|weight| self.layout.font(15.0, weight), self.columns);
+        let font = |weight| self.layout.font(15.0, weight);
+        let rows = self.columns;
         let heading = |weight, texts: &[String], row: Area, role| {
             let smaller = self.layout.font(LETTERS + 1.0, weight);
             [font(weight), smaller]
@@ -37,16 +38,8 @@ impl Chart<'_> {
                 words::score(name, score, self.focus.upcoming_traffic().map(|(_, next)| next));
             let hue =
                 score.map_or(Hue::Neutral, |it| if it.failed > 0 { Hue::Bad } else { Hue::Good });
-            paint(
-                drawing,
-                hue,
-                heading(
-                    700,
-                    &title,
-                    rows.title,
-                    if score.is_some() { Role::Hued } else { Role::Ink },
-                ),
-            );
+            let role = if score.is_some() { Role::Hued } else { Role::Ink };
+            paint(drawing, hue, heading(700, &title, rows.title, role));
             drawing.description = format!("{}{}. ", drawing.description, title[0]).into();
         }
         let mut tone = match &self.load.bottleneck {
@@ -60,9 +53,13 @@ impl Chart<'_> {
             let found = score.and_then(|it| it.latency);
             reason = Some(words::against_goal(goal, found));
             // Queues take a while to grow, so a figure from the open shop decides nothing yet.
-            tone = found.filter(|_| self.load.is_over).map_or(Hue::Neutral, |it| {
-                if (it.as_us() + 500) / 1_000 > goal.most_ms { Hue::Bad } else { Hue::Good }
-            });
+            tone = match found {
+                Some(latency) if self.load.is_over => {
+                    let rounded_ms = (latency.as_us() + 500) / 1_000;
+                    if rounded_ms > goal.most_ms { Hue::Bad } else { Hue::Good }
+                }
+                _ => Hue::Neutral,
+            };
         }
         let reason = if self.load.has_capacity() { reason } else { Some(words::unlimited()) };
         paint(drawing, tone, heading(650, &reason.unwrap_or_default(), rows.reason, Role::Hued));
@@ -100,11 +97,11 @@ impl Chart<'_> {
     /// Draws a dot for each waiting job, or for each 25th of a larger queue, and a cross for dropped jobs.
     fn draw_queues(&self, drawing: &mut Drawing) {
         let Columns { queue, dropped, .. } = *self.columns;
-        let (pitch, most) = (
-            queue.height.min(self.columns.bar_width) / DOTS_IN_A_ROW,
-            narrow::<usize>(DOTS_IN_A_ROW.pow(2)),
-        );
-        let (mut short, mut long, mut crosses) = (String::new(), String::new(), String::new());
+        let pitch = queue.height.min(self.columns.bar_width) / DOTS_IN_A_ROW;
+        let most = narrow::<usize>(DOTS_IN_A_ROW.pow(2));
+        let mut short = String::new();
+        let mut long = String::new();
+        let mut crosses = String::new();
         for (at, node) in self.nodes() {
             let dots = (node.waiting * most).div_ceil(node.queue_limit.max(most)).min(most);
             let middle = self.columns.bar(at).middle().x;
@@ -127,12 +124,15 @@ impl Chart<'_> {
 
     /// Writes what is special about a node below it, and its name unless it has a disc.
     fn draw_names(&self, drawing: &mut Drawing) {
-        let (columns, mut marks, mut taken) = (self.columns, Vec::new(), Vec::<Area>::new());
+        let columns = self.columns;
+        let mut marks = Vec::new();
+        let mut taken = Vec::<Area>::new();
         // Where tags compete for room, the busier node keeps its own.
         let mut nodes: Vec<_> = self.nodes().collect();
         nodes.order_by_key(|(_, node)| Reverse((node.leads, node.keeps_hot_cart, node.busy())));
         for (at, node) in nodes {
-            let (font, name) = (self.layout.font(LETTERS + 1.0, 700), columns.name(at));
+            let font = self.layout.font(LETTERS + 1.0, 700);
+            let name = columns.name(at);
             if !columns.has_discs {
                 marks.extend(text(
                     font,
@@ -147,7 +147,8 @@ impl Chart<'_> {
             let room = cell.width.max(self.layout.units(48.0));
             let left =
                 (cell.middle().x - room / 2).clamp(0, (self.layout.size.width - room).max(0));
-            let (font, area) = (self.layout.font(LETTERS, 600), Area { left, width: room, ..cell });
+            let font = self.layout.font(LETTERS, 600);
+            let area = Area { left, width: room, ..cell };
             let tag = words::tag(self.load, node);
             if let Some(Mark::Text(label)) =
                 text(font, tag.as_slice(), area, Anchor::Middle, Role::Muted)
@@ -162,12 +163,15 @@ impl Chart<'_> {
 
     /// Names the parts beside the last bar. Without room there, the footer does.
     fn draw_key(&self, drawing: &mut Drawing) {
-        let (Columns { key, footer, dropped, queue, bars, .. }, font) =
-            (self.columns, self.layout.font(LETTERS, 650));
+        let Columns { key, footer, dropped, queue, bars, .. } = self.columns;
+        let font = self.layout.font(LETTERS, 650);
         let texts = words::footer(self.load, key.is_some());
         let plain = self.layout.font(LETTERS, 500);
         paint(drawing, Hue::Neutral, text(plain, &texts, *footer, Anchor::Start, Role::Muted));
-        let Some(width) = key.filter(|_| self.load.has_capacity()) else { return };
+        if !self.load.has_capacity() {
+            return;
+        }
+        let Some(width) = *key else { return };
         let left = self.columns.cell(*bars, narrow(self.load.nodes.len())).left + width / 16;
         let line = self.layout.units(LETTERS + 3.0);
         let beside = |word: &str, y: i32| {
@@ -179,7 +183,8 @@ impl Chart<'_> {
             let sum = working().map(of).sum::<u32>();
             self.filled(0, sum / narrow::<u32>(working().count().max(1))).top
         };
-        let (middle, top) = (mean(|node| node.writes), mean(NodeLoad::busy));
+        let middle = mean(|node| node.writes);
+        let top = mean(NodeLoad::busy);
         let writes = middle
             .midpoint(bars.bottom())
             .min(bars.bottom() - line / 2)
@@ -191,7 +196,7 @@ impl Chart<'_> {
             if self.load.nodes.iter().any(|it| it.is_full) { Hue::Warning } else { Hue::Neutral };
         let has_drops = self.load.nodes.iter().any(|node| node.dropped > 0);
         let waiting = beside(words::WAITING, queue.middle().y);
-        let dropped = beside(words::DROPPED, dropped.middle().y).filter(|_| has_drops);
+        let dropped = if has_drops { beside(words::DROPPED, dropped.middle().y) } else { None };
         paint(drawing, hue, waiting.into_iter().chain(dropped));
     }
 }

@@ -109,10 +109,9 @@ impl<'a> Bands<'a> {
         };
         // A lesson's step replaces the requests of the steps before it.
         let is_earlier = |it: &OpRecord| chosen.is_none() && moment.extras.focus.is_earlier(it.op);
-        let [will_write, will_read] =
-            [false, true].map(|is_read| upcoming(moment, is_read).is_some());
-        let write = write.filter(|it| !(is_earlier(it) && will_write));
-        let has_moved_on = will_write || will_read || write.is_some_and(|it| !is_earlier(it));
+        let is_replaced = |is_read| moment.extras.focus.replaces_earlier(&selection.key, is_read);
+        let write = write.filter(|it| !(is_earlier(it) && is_replaced(false)));
+        let has_moved_on = is_replaced(true) || write.is_some_and(|it| !is_earlier(it));
         let read = read.filter(|it| !(is_earlier(it) && has_moved_on));
         let band = |record| Band::of(moment, record);
         let bands = Self { write: write.and_then(band), read: read.and_then(band) };

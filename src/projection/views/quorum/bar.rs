@@ -11,11 +11,10 @@ use crate::projection::facts::stored;
 use crate::projection::nodes::request_kind;
 use crate::projection::request::Condition;
 use crate::projection::views::sheet::text;
-use crate::scene::Omit;
 use crate::scene::conditions::seat_number;
 use crate::scene::{
-    Anchor, Area, Hue, Mark, OTHER_REQUESTS_ROW, Point, QuorumResult, RequestKind, Role, Shape,
-    Withheld,
+    Anchor, Area, Hue, Mark, OTHER_REQUESTS_ROW, Omit, Point, QuorumResult, RequestKind, Role,
+    Shape, Withheld,
 };
 use crate::sim::client::OpKind;
 use crate::text::page::{self, Texts, cast, quorum as words, quorum_centers, seat};

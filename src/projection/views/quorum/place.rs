@@ -4,7 +4,7 @@
 use crate::dynamo::ids::NodeId;
 use crate::projection::block::{ALL, Block};
 use crate::projection::cast::shelf::Flank;
-use crate::projection::layout::{Layout, Rank, Strip};
+use crate::projection::layout::{ClientStyle, Layout, Rank};
 use crate::scene::Area;
 
 #[derive(Default)]
@@ -19,19 +19,19 @@ pub(super) struct Places {
 /// The clients' place, and the least heights for messages, discs and carts.
 #[derive(Clone, Copy)]
 struct Detail {
-    strip: Strip,
+    clients: ClientStyle,
     air: f64,
     disc: f64,
     shelf: f64,
 }
 
-const FULL: Detail = Detail { strip: Strip::Left, air: 46.0, disc: 36.0, shelf: 90.0 };
+const FULL: Detail = Detail { clients: ClientStyle::Left, air: 46.0, disc: 36.0, shelf: 90.0 };
 const DETAILS: [Detail; 5] = [
     FULL,
-    Detail { strip: Strip::Short, ..FULL },
-    Detail { strip: Strip::Line, air: 38.0, disc: 32.0, shelf: 70.0 },
-    Detail { strip: Strip::Line, air: 24.0, disc: 28.0, shelf: 66.0 },
-    Detail { strip: Strip::Line, air: 20.0, disc: 26.0, shelf: 40.0 },
+    Detail { clients: ClientStyle::Short, ..FULL },
+    Detail { clients: ClientStyle::Line, air: 38.0, disc: 32.0, shelf: 70.0 },
+    Detail { clients: ClientStyle::Line, air: 24.0, disc: 28.0, shelf: 66.0 },
+    Detail { clients: ClientStyle::Line, air: 20.0, disc: 26.0, shelf: 40.0 },
 ];
 const BAR_LEAST: f64 = 440.0;
 const CENTERS: f64 = 21.0;
@@ -45,7 +45,7 @@ pub(super) fn arrange(
     has_verdict: bool,
 ) -> Option<(Layout, Places)> {
     stage.fit(&DETAILS, 2, |layout, detail| {
-        layout.seat_clients(detail.strip)?;
+        layout.place_clients(detail.clients)?;
         let room = layout.region.width;
         let gap = layout.units(4.0);
         let mut rank = Rank::of(layout, row);
@@ -85,7 +85,7 @@ pub(super) fn arrange(
         ];
         layout.arrange(Block::column(0, rows))?;
         layout.headroom = air.height;
-        rank.seat(
+        rank.place(
             layout,
             Area { height: shelves.bottom() - discs.top, ..discs },
             discs.height,

@@ -18,7 +18,8 @@ pub(super) fn draw(
     moment: Moment<'_>,
     pair: &Pair<'_>,
     pointed: Option<TreePlace>,
-    (layout, parts): (&Layout, &Parts),
+    layout: &Layout,
+    parts: &Parts,
     drawing: &mut Drawing,
 ) {
     let (differing, changed) = (pair.differing(), pair.all_changed());

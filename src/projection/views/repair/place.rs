@@ -4,7 +4,7 @@
 use crate::checked::narrow;
 use crate::dynamo::ids::NodeId;
 use crate::projection::block::{ALL, Block};
-use crate::projection::layout::{Layout, Lineup, Strip};
+use crate::projection::layout::{ClientStyle, Layout, Lineup};
 use crate::scene::Area;
 
 /// The view's smallest font size. Like all sizes below, it's in unscaled CSS pixels.
@@ -34,7 +34,7 @@ pub(super) struct Parts {
 
 pub(super) fn place(stage: &Layout, pair: [NodeId; 2], levels: usize) -> Option<(Layout, Parts)> {
     stage.fit(&[true, false], 1, |layout, has_note| {
-        layout.seat_clients(Strip::Line)?;
+        layout.place_clients(ClientStyle::Line)?;
         let [title, line, gap, disc, lane, list] =
             [TITLE, LINE, GAP, DISC, LANE, LIST].map(|it| layout.units(it));
         let (mut parts, mut others, room) = (
@@ -73,7 +73,7 @@ pub(super) fn place(stage: &Layout, pair: [NodeId; 2], levels: usize) -> Option<
             others.block(room, gap..=9 * gap, gap),
         ];
         layout.arrange(Block::column(0, rows))?;
-        others.seat(layout);
+        others.place(layout);
         pair.iter().zip(discs).for_each(|(node, disc)| layout.nodes[usize::from(node.0)] = disc);
 
         Some(Parts { note: has_note.then_some(note), ..parts })

@@ -13,7 +13,8 @@ pub(super) fn draw(
     pair: &Pair<'_>,
     window: &Window,
     pointed: Option<TreePlace>,
-    (layout, parts): (&Layout, &Parts),
+    layout: &Layout,
+    parts: &Parts,
     drawing: &mut Drawing,
 ) {
     let names = [0, 1].map(|side| &**pair.name(side));

@@ -34,12 +34,15 @@ pub(super) fn draw(
     pair: &Pair<'_>,
     window: &Window,
     pointed: Option<TreePlace>,
-    (layout, parts): (&Layout, &Parts),
+    layout: &Layout,
+    parts: &Parts,
     drawing: &mut Drawing,
 ) {
     for (side, room) in parts.trees.into_iter().enumerate() {
         let tree = Tree { pair, window, layout, side, room };
-        drawing.below.extend(pointed.map(|place| tree.cover(place)));
+        if let Some(place) = pointed {
+            drawing.below.push(tree.cover(place));
+        }
         drawing.above.extend(tree.heading());
         let mut signs = Vec::new();
         for place in window.places() {
@@ -104,10 +107,13 @@ impl Tree<'_> {
 
     /// Returns the space for a hash: as wide as its subtree, and one level high.
     fn cell(&self, place: TreePlace) -> Area {
-        let (row, levels) = (self.window.row(place.level), &self.window.levels);
+        let row = self.window.row(place.level);
+        let levels = &self.window.levels;
         let width = self.room.width / narrow::<i32>(row.len());
-        let (above, below) = (self.layout.units(SIGN / 2.0), self.layout.units(LINE + 2.0));
-        let (room, count) = (self.room.height - above - below, narrow::<i32>(levels.len()));
+        let above = self.layout.units(SIGN / 2.0);
+        let below = self.layout.units(LINE + 2.0);
+        let room = self.room.height - above - below;
+        let count = narrow::<i32>(levels.len());
         let height = (room / count).clamp(1, self.layout.units(BOX.1 + 4.0));
         let down = (room - height) * i32::from(place.level - levels.start) / (count - 1);
         let left = self.room.left + narrow::<i32>(place.index - row.start) * width;
@@ -135,7 +141,8 @@ impl Tree<'_> {
 
     /// Draws four digits, or two in a narrow box. Two could look equal, so a compared box gets its sign instead.
     fn hash(&self, place: TreePlace, look: Look) -> Shape {
-        let (area, hash) = (self.area(place), self.pair.hash(self.side, place));
+        let area = self.area(place);
+        let hash = self.pair.hash(self.side, place);
         let corner = self.layout.units(6.0).min(area.width / 4);
         let (back, ink, weight) = match look {
             Look::Plain | Look::Skipped if hash == EMPTY => (Role::Ghost, Role::Muted, 500),
@@ -147,16 +154,20 @@ impl Tree<'_> {
             }
         };
         let mut marks = vec![back.boxed(area, corner)];
-        marks.extend(look.is_compared().then(|| Role::Wash.boxed(area, corner)));
-        let (font, digits) = (self.font(weight), short_hash(hash));
+        if look.is_compared() {
+            marks.push(Role::Wash.boxed(area, corner));
+        }
+        let font = self.font(weight);
+        let digits = short_hash(hash);
         let text = match hash {
             _ if !self.has_room_for(if look.is_compared() { "0000" } else { "00" }, area) => None,
             EMPTY if self.has_room_for("000000", area) => Some(&digits[..]),
             EMPTY => Some(words::NO_HASH),
             _ => digits.get(..if self.has_room_for("0000", area) { 4 } else { 2 }),
         };
-        let label = |text| Mark::Text(font.label(text, area.middle(), Anchor::Middle, ink));
-        marks.extend(text.map(label));
+        if let Some(text) = text {
+            marks.push(Mark::Text(font.label(text, area.middle(), Anchor::Middle, ink)));
+        }
         Shape { hue: look.hue(), marks }
     }
 
@@ -165,21 +176,25 @@ impl Tree<'_> {
         if !look.is_compared() {
             return None;
         }
-        let (area, size) = (self.area(place), self.layout.units(SIGN));
+        let area = self.area(place);
+        let size = self.layout.units(SIGN);
         let corner = Point { x: area.right() - size / 4, y: area.top - size / 6 };
-        let (mut marks, at, size) = match self.has_room_for("0000", area) {
-            true => {
-                (vec![Role::Frame.boxed(Area::around(corner, size, size), size / 2)], corner, size)
-            }
-            false => (Vec::new(), area.middle(), area.width.min(area.height)),
-        };
+        let has_hash = self.has_room_for("0000", area);
+        let at = if has_hash { corner } else { area.middle() };
+        let size = if has_hash { size } else { area.width.min(area.height) };
+        let mut marks = Vec::new();
+        if has_hash {
+            marks.push(Role::Frame.boxed(Area::around(at, size, size), size / 2));
+        }
         let stroke = |(x, y): (i32, i32), (across, down): (i32, i32)| {
             let point =
                 |x: i32, y: i32| Point { x: at.x + size * x / 100, y: at.y + size * y / 100 };
             line(point(x, y), point(across, down), Role::ThinLine)
         };
         marks.extend([stroke((-23, -11), (23, -11)), stroke((-23, 11), (23, 11))]);
-        marks.extend((look == Look::Different).then(|| stroke((-13, 28), (13, -28))));
+        if look == Look::Different {
+            marks.push(stroke((-13, 28), (13, -28)));
+        }
         Some(Shape { hue: look.hue(), marks })
     }
 
@@ -191,13 +206,17 @@ impl Tree<'_> {
             true => thick_line(from, to, OPEN_EDGE * self.layout.scale),
             false => line(from, to, Role::ThinLine),
         };
-        let (area, stub) = (self.area(place), self.layout.units(7.0));
-        let (top, bottom) =
-            (Point { y: area.top, ..area.middle() }, Point { y: area.bottom(), ..area.middle() });
-        let parent = self.window.parent(place).map(|parent| self.area(parent));
-        let up = parent.map(|parent| Point { y: parent.bottom(), ..parent.middle() });
-        let up = up.or((place.level > 0).then_some(Point { y: top.y - stub, ..top }));
-        let mut marks = Vec::from_iter(up.map(|up| edge(up, top)));
+        let area = self.area(place);
+        let stub = self.layout.units(7.0);
+        let top = Point { y: area.top, ..area.middle() };
+        let bottom = Point { y: area.bottom(), ..area.middle() };
+        let mut marks = Vec::new();
+        if let Some(parent) = self.window.parent(place) {
+            let parent = self.area(parent);
+            marks.push(edge(Point { y: parent.bottom(), ..parent.middle() }, top));
+        } else if place.level > 0 {
+            marks.push(edge(Point { y: top.y - stub, ..top }, top));
+        }
         if place.level + 1 == self.window.levels.end && !self.window.is_leaf(place) {
             let end = |side: i32| Point { x: bottom.x + side * stub, y: bottom.y + stub };
             marks.extend([-1, 1].map(|side| line(bottom, end(side), Role::ThinLine)));
@@ -207,8 +226,12 @@ impl Tree<'_> {
 
     /// Names a leaf's cart, or counts its carts.
     fn caption(&self, place: TreePlace) -> Option<Shape> {
-        let mut keys = self.pair.own_keys(self.side, place).filter(|_| self.window.is_leaf(place));
-        let (first, count) = (self.pair.key_name(keys.next()?), 1 + keys.count());
+        if !self.window.is_leaf(place) {
+            return None;
+        }
+        let mut keys = self.pair.own_keys(self.side, place);
+        let first = self.pair.key_name(keys.next()?);
+        let count = 1 + keys.count();
         // A cart's number among counts would read as a count.
         let has_several =
             |index| self.pair.own_keys(self.side, TreePlace { index, ..place }).nth(1).is_some();
@@ -216,15 +239,14 @@ impl Tree<'_> {
             true => words::leaf_count(count),
             false => words::leaf_name(first),
         };
-        let (cell, font) = (self.cell(place), self.font(500));
+        let cell = self.cell(place);
+        let font = self.font(500);
         // The widest name decides, so that all leaves use the same form.
         let room = cell.width - self.layout.units(3.0);
         let skipped = usize::from(font.width(words::WIDE_LEAF) > room);
         let is_tight = font.width(words::SHORT_LEAF) > room;
-        let (font, room) = match is_tight {
-            true => (self.layout.font(0.875 * LETTERS, 500), cell.width),
-            false => (font, room),
-        };
+        let font = if is_tight { self.layout.font(0.875 * LETTERS, 500) } else { font };
+        let room = if is_tight { cell.width } else { room };
         let text = texts[skipped..].iter().find(|text| font.width(text) <= room)?;
         let at = Point { y: cell.bottom() + self.layout.units(LINE / 2.0), ..cell.middle() };
         let marks = vec![Mark::Text(font.label(text, at, Anchor::Middle, Role::Muted))];
@@ -234,7 +256,8 @@ impl Tree<'_> {
     /// Names the tree's replica, on the outer side of the root.
     fn heading(&self) -> Option<Shape> {
         let root = self.area(self.window.places().next()?);
-        let (font, gap) = (self.layout.font(13.5, 700), self.layout.units(10.0));
+        let font = self.layout.font(13.5, 700);
+        let gap = self.layout.units(10.0);
         let (x, anchor) = match self.side {
             0 => (root.left - gap, Anchor::End),
             _ => (root.right() + gap, Anchor::Start),

@@ -2,7 +2,7 @@
 
 use super::frame::{self, BENCH_CARD, CORNERS, Corners, Frame};
 use super::lanes::Lanes;
-use super::seats::{Seats, shorter_way};
+use super::placement::{Placement, shorter_way};
 use super::sectors::Sectors;
 use crate::checked::narrow;
 use crate::projection::cast::GAP;
@@ -17,7 +17,7 @@ pub(in crate::projection) struct Geometry {
     /// Its clients are the rooms that their cards may fill.
     pub(super) layout: Layout,
     pub(super) frame: Frame,
-    pub(super) seats: Seats,
+    pub(super) placement: Placement,
     pub(super) sectors: Sectors,
     pub(super) client_forms: Vec<ClientForm>,
     pub(super) lanes: Lanes,
@@ -34,17 +34,17 @@ enum Corner {
 impl Geometry {
     pub(super) fn of(facts: &RingFacts, blank: &Layout) -> Self {
         let (frame, mut layout) = frame::divide(facts, blank);
-        let seats = Seats::of(facts, &frame, &layout);
-        let discs = seats.nodes.iter().map(|seat| {
-            Area::around(layout.at(seat.turn, layout.radius).point(), 0, 0)
-                .grown(tenths(seat.radius))
+        let placement = Placement::of(facts, &frame, &layout);
+        let discs = placement.nodes.iter().map(|placed| {
+            Area::around(layout.at(placed.turn, layout.radius).point(), 0, 0)
+                .grown(tenths(placed.radius))
         });
         layout.nodes = discs.collect();
-        let sectors = Sectors::of(facts, &seats);
+        let sectors = Sectors::of(facts, &placement);
         let mut geometry = Self {
             layout,
             frame,
-            seats,
+            placement,
             sectors,
             client_forms: Vec::new(),
             lanes: Lanes::default(),
@@ -74,7 +74,7 @@ impl Geometry {
     /// Returns the radius of the circle that has the tokens, in CSS pixels.
     pub(super) fn token_radius(&self) -> f64 {
         let inset =
-            if self.seats.has_band { self.frame.disc + 12.0 * self.layout.scale } else { 0.0 };
+            if self.placement.has_band { self.frame.disc + 12.0 * self.layout.scale } else { 0.0 };
         self.layout.radius - inset
     }
 
@@ -148,11 +148,11 @@ impl Geometry {
 
     /// Puts a button on the circle beside each disc that has room for one: clockwise, unless the key is there.
     pub(super) fn power_buttons(&self) -> Vec<PowerButton> {
-        let Self { layout, seats, .. } = self;
+        let Self { layout, placement, .. } = self;
         let side = TARGET.max(18.0 * layout.scale);
         let circumference = TAU * layout.radius;
         // Between close neighbors, it would be unclear whose button it is.
-        let aside = if circumference < 4.8 * self.frame.disc * seats.nodes.len() as f64 {
+        let aside = if circumference < 4.8 * self.frame.disc * placement.nodes.len() as f64 {
             0.15
         } else {
             0.24
@@ -160,12 +160,13 @@ impl Geometry {
         let mut buttons: Vec<PowerButton> = Vec::new();
         // Nodes that have shrunk stand too close together.
         let least_radius = (TARGET / 2.0 + 2.0).max(0.8 * self.frame.disc);
-        for (node, seat) in
-            seats.nodes.iter().enumerate().filter(|(_, it)| it.radius >= least_radius)
+        for (node, placed) in
+            placement.nodes.iter().enumerate().filter(|(_, it)| it.radius >= least_radius)
         {
-            let to_key = shorter_way(seat.turn, seats.key) * circumference;
-            let is_key_there = !seats.has_band && (0.0..seat.radius + 1.3 * side).contains(&to_key);
-            let turn = seat.turn + if is_key_there { -aside } else { aside };
+            let to_key = shorter_way(placed.turn, placement.key) * circumference;
+            let is_key_there =
+                !placement.has_band && (0.0..placed.radius + 1.3 * side).contains(&to_key);
+            let turn = placed.turn + if is_key_there { -aside } else { aside };
             let area = power_button(layout, layout.nodes[node], turn);
             let mut others = layout.nodes.iter().enumerate().filter(|(other, _)| *other != node);
             let covers = |other: &Area| other.grown(-other.width / 6).meets(area);

@@ -170,7 +170,7 @@ impl Geometry {
             return Hub { words: self.write_fullest(&[lines]), ..Hub::default() };
         }
         let is_fixed = ring.ring.fixed_walk(ring.key.id).is_some();
-        let captions = if count > 1 && !is_fixed && self.seats.has_band {
+        let captions = if count > 1 && !is_fixed && self.placement.has_band {
             ring::distinct_captions(&subject, count)
         } else {
             ring::captions(&subject, count, is_fixed)

@@ -3,7 +3,7 @@
 
 use super::geometry::Geometry;
 use super::outside::{Outside, Reach};
-use super::seats::{FULL_DISCS_MAX, Gap, shorter_way};
+use super::placement::{FULL_DISCS_MAX, Gap, shorter_way};
 use crate::checked::{narrow, truncate};
 use crate::dynamo::ids::{Endpoint, NodeId};
 use crate::projection::cast::shelf::Block;
@@ -115,7 +115,7 @@ impl Geometry {
         let toward = self.layout.turn_of(self.door(client));
         // No carts stand above or below a low ring, so a way in costs least there.
         let prefers_poles =
-            self.frame.banner.is_some() || self.frame.is_flat && self.seats.nodes.len() <= 6;
+            self.frame.banner.is_some() || self.frame.is_flat && self.placement.nodes.len() <= 6;
         let wanted = if prefers_poles {
             toward + 0.5 * shorter_way(2.0 * toward, 0.0) / 2.0
         } else {
@@ -140,7 +140,7 @@ impl Geometry {
         let faces =
             |gap: &Gap| shorter_way(toward, gap.middle()).abs() - (gap.to - gap.from) / 2.0 < 0.14;
         let best = self
-            .seats
+            .placement
             .gaps
             .iter()
             .filter(|gap| faces(gap))
@@ -153,9 +153,9 @@ impl Geometry {
     fn hindrance(&self, facts: &RingFacts, way: &[PointF]) -> f64 {
         let layout = &self.layout;
         // Right under the slots' row, no way in could leave that much room.
-        let is_cramped = self.frame.banner.is_some() && self.seats.nodes.len() > 6;
+        let is_cramped = self.frame.banner.is_some() && self.placement.nodes.len() > 6;
         let mut sum = 0.0;
-        for (node, seat) in self.seats.nodes.iter().enumerate() {
+        for (node, placed) in self.placement.nodes.iter().enumerate() {
             let is_replica = facts.replicas.contains(&NodeId(narrow(node)));
             if !is_replica && facts.names.len() > FULL_DISCS_MAX {
                 continue;
@@ -164,9 +164,9 @@ impl Geometry {
             let outward = if self.frame.is_flat {
                 0.25_f64.copysign(disc.x - layout.center.x)
             } else {
-                seat.turn
+                placed.turn
             };
-            let shelf = disc.at_turn(outward, seat.radius + SHELF_REACH * layout.scale);
+            let shelf = disc.at_turn(outward, placed.radius + SHELF_REACH * layout.scale);
             let nearest =
                 |place: PointF| way.iter().map(|it| it.distance(place)).fold(f64::MAX, f64::min);
             let overlap = (1.0 - nearest(shelf) / (SHELF_REACH * layout.scale)).max(0.0);
@@ -178,7 +178,7 @@ impl Geometry {
             {
                 sum += 0.4;
             }
-            if nearest(disc) < seat.radius {
+            if nearest(disc) < placed.radius {
                 sum += 0.1;
             }
         }
@@ -264,7 +264,7 @@ impl Geometry {
         position: f64,
         part: f64,
     ) -> PointF {
-        let from = self.seats.nodes[usize::from(node.0)].turn;
+        let from = self.placement.nodes[usize::from(node.0)].turn;
         self.between_nodes(
             from,
             shorter_way(from, self.turn_of_position(position)),
@@ -275,13 +275,13 @@ impl Geometry {
 
     /// Follows the discs that were pushed aside, so that a position stays between the same two nodes.
     fn turn_of_position(&self, position: f64) -> f64 {
-        let wanted = position + self.seats.zero;
-        let moved = self.seats.gaps.iter().find_map(|gap| {
-            let [before, after] = gap.nodes.map(|node| self.seats.nodes[node].wanted);
+        let wanted = position + self.placement.zero;
+        let moved = self.placement.gaps.iter().find_map(|gap| {
+            let [before, after] = gap.nodes.map(|node| self.placement.nodes[node].wanted);
             let part = (wanted - before).rem_euclid(1.0) / (after - before).rem_euclid(1.0);
             (part <= 1.0).then_some(gap.from + part * (gap.to - gap.from))
         });
-        if self.seats.has_band { wanted } else { moved.unwrap_or(wanted) }
+        if self.placement.has_band { wanted } else { moved.unwrap_or(wanted) }
     }
 
     /// All shoppers share the last card.
@@ -294,15 +294,16 @@ impl Geometry {
     fn points(&self, from: Endpoint, to: Endpoint, lane: Lane) -> Vec<PointF> {
         let layout = &self.layout;
         // A link's rule can name a node before it joins.
-        let seat =
-            |node: NodeId| self.seats.nodes.get(usize::from(node.0)).copied().unwrap_or_default();
+        let placed = |node: NodeId| {
+            self.placement.nodes.get(usize::from(node.0)).copied().unwrap_or_default()
+        };
         let (mut points, last): (Vec<PointF>, NodeId) = match (from, to) {
             (Endpoint::Node(one), Endpoint::Node(other)) if one == other => (Vec::new(), other),
             (Endpoint::Node(one), Endpoint::Node(other)) => {
-                let sweep = self.sweep(seat(one).turn, seat(other).turn);
+                let sweep = self.sweep(placed(one).turn, placed(other).turn);
                 (
                     parts()
-                        .map(|part| self.between_nodes(seat(one).turn, sweep, lane, part))
+                        .map(|part| self.between_nodes(placed(one).turn, sweep, lane, part))
                         .collect(),
                     other,
                 )
@@ -310,7 +311,7 @@ impl Geometry {
             (Endpoint::Client(client), Endpoint::Node(node)) => {
                 let Approach { points, gate } =
                     &self.lanes.approaches[usize::from(client.0)][lane as usize];
-                let sweep = self.sweep(*gate, seat(node).turn);
+                let sweep = self.sweep(*gate, placed(node).turn);
                 let inside = parts().map(|part| self.inside_gate(*gate, sweep, lane, part));
                 (points.iter().copied().chain(inside).collect(), node)
             }
@@ -320,8 +321,8 @@ impl Geometry {
             (Endpoint::Client(_), Endpoint::Client(_)) => return vec![layout.center; 2],
         };
         let is_on = |node: NodeId, point: &PointF| {
-            point.distance(layout.at(seat(node).turn, layout.radius))
-                < seat(node).radius + HALO * layout.scale
+            point.distance(layout.at(placed(node).turn, layout.radius))
+                < placed(node).radius + HALO * layout.scale
         };
         while points.pop_if(|point| is_on(last, point)).is_some() {}
         if let Endpoint::Node(first) = from {
@@ -330,8 +331,8 @@ impl Geometry {
         if points.len() < 2 {
             return vec![
                 layout.at(
-                    seat(last).turn,
-                    layout.radius - seat(last).radius - GAP * layout.scale
+                    placed(last).turn,
+                    layout.radius - placed(last).radius - GAP * layout.scale
                 );
                 2
             ];

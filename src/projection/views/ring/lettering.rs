@@ -3,7 +3,7 @@
 
 use super::band::hash;
 use super::outside::{Outside, Reach};
-use super::seats::shorter_way;
+use super::placement::shorter_way;
 use super::track::{Stop, Track};
 use crate::dynamo::ring::given::GivenRing;
 use crate::projection::cast::shelf::Block;
@@ -48,7 +48,7 @@ impl<'a> Lettering<'a> {
     fn fill_in(&mut self, given: &GivenRing) {
         let Track { geometry, facts, stops, .. } = self.track;
         let step = 1.0 / given.size() as f64;
-        let zero = geometry.seats.zero;
+        let zero = geometry.placement.zero;
         let is_in_place = |stop: &Stop| {
             shorter_way(zero + turn(facts.ring.tokens()[stop.token].position), stop.turn).abs()
                 < 0.75 * step
@@ -85,7 +85,7 @@ impl<'a> Lettering<'a> {
         let layout = &geometry.layout;
         let (sine, cosine) = sine_cosine(turn);
         let depth = sine.abs() * f64::from(font.width(text)) / 10.0 + cosine.abs() * font.size;
-        let outward: &[f64] = if geometry.seats.has_band { &[9.0, 13.0] } else { &[] };
+        let outward: &[f64] = if geometry.placement.has_band { &[9.0, 13.0] } else { &[] };
         let gaps = [-7.0, -11.0].iter().chain(outward).chain(&[-17.0, -22.0, -27.0]);
         let mut labels = gaps.map(|gap: &f64| {
             let distance =
@@ -142,7 +142,7 @@ impl<'a> Lettering<'a> {
                 .find_map(|aside| self.beside_track(&name, key_turn + aside, font, Role::KeyName))
         };
         // On a small stage, the carts need the room outside.
-        let label = if geometry.seats.has_band
+        let label = if geometry.placement.has_band
             || layout.size.width < layout.units(480.0) && geometry.frame.is_flat
         {
             inside().or_else(outside)

@@ -1,7 +1,7 @@
 //! A partition. Each node owns a sector of the stage, and a cut runs where neighbors' sides differ.
 
 use super::geometry::Geometry;
-use super::seats::{Seats, clockwise};
+use super::placement::{Placement, clockwise};
 use crate::projection::cast::GAP_SMALL;
 use crate::projection::facts::RingFacts;
 use crate::projection::layout::PointF;
@@ -26,8 +26,8 @@ pub(super) struct Sectors {
 }
 
 impl Sectors {
-    pub fn of(facts: &RingFacts, seats: &Seats) -> Self {
-        let borders = seats.gaps.iter().map(|gap| Border {
+    pub fn of(facts: &RingFacts, placement: &Placement) -> Self {
+        let borders = placement.gaps.iter().map(|gap| Border {
             turn: gap.middle(),
             sides: gap.nodes.map(|node| facts.node_sides[node]),
             next_node: gap.nodes[1],
@@ -88,7 +88,7 @@ impl Geometry {
         }
         // The gap between two sectors mustn't swallow a dot.
         let inset = self
-            .seats
+            .placement
             .nodes
             .iter()
             .map(|it| it.radius / 3.0)

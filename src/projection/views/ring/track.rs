@@ -3,7 +3,7 @@
 
 use super::band::{along, range, sector};
 use super::geometry::Geometry;
-use super::seats::{FULL_DISCS_MAX, KEY_DOT, clockwise, shorter_way, spread};
+use super::placement::{FULL_DISCS_MAX, KEY_DOT, clockwise, shorter_way, spread};
 use super::walk::Walk;
 use crate::checked::truncate;
 use crate::dynamo::ids::NodeId;
@@ -39,7 +39,7 @@ pub(super) struct Track<'a> {
 
 impl<'a> Track<'a> {
     pub fn of(geometry: &'a Geometry, facts: &'a RingFacts) -> Self {
-        let Geometry { layout, seats, .. } = geometry;
+        let Geometry { layout, placement, .. } = geometry;
         let walk = Walk::of(facts);
         let tokens = facts.ring.tokens();
         let stop = |step: usize| {
@@ -50,13 +50,13 @@ impl<'a> Track<'a> {
                 token,
                 owner,
                 part: walk.part(token),
-                turn: seats.nodes[node].turn,
+                turn: placement.nodes[node].turn,
                 area: layout.nodes[node],
             }
         };
         let stops = (0..tokens.len()).map(stop).collect();
-        let mut track = Self { geometry, facts, walk, stops, key_turn: seats.key };
-        if seats.has_band {
+        let mut track = Self { geometry, facts, walk, stops, key_turn: placement.key };
+        if placement.has_band {
             track.thread_beads();
         }
         track
@@ -111,14 +111,14 @@ impl<'a> Track<'a> {
 
     /// Returns the angles of the range that ends at a token, as drawn.
     pub fn range(&self, token: usize) -> (f64, f64) {
-        let seats = &self.geometry.seats;
+        let placement = &self.geometry.placement;
         let tokens = self.facts.ring.tokens();
-        if seats.has_band || tokens.len() == 1 {
+        if placement.has_band || tokens.len() == 1 {
             let (from, to) = range(&self.facts.ring, token);
-            return (from + seats.zero, to + seats.zero);
+            return (from + placement.zero, to + placement.zero);
         }
         let [from, to] = [token + tokens.len() - 1, token]
-            .map(|at| seats.nodes[usize::from(tokens[at % tokens.len()].owner.0)].turn);
+            .map(|at| placement.nodes[usize::from(tokens[at % tokens.len()].owner.0)].turn);
         (from, from + clockwise(from, to))
     }
 
@@ -128,14 +128,14 @@ impl<'a> Track<'a> {
     }
 
     pub fn draw(&self) -> Drawing {
-        let Geometry { layout, seats, sectors, .. } = self.geometry;
+        let Geometry { layout, placement, sectors, .. } = self.geometry;
         let mut drawing = Drawing::default();
         if sectors.alternate() {
             drawing.below.push(island(layout, 0.0));
         }
         match &self.facts.shop {
             Some(shop) => self.draw_outages(shop, &mut drawing),
-            None if seats.has_band && !self.facts.replicas.is_empty() => {
+            None if placement.has_band && !self.facts.replicas.is_empty() => {
                 self.draw_owners(&mut drawing)
             }
             None => add(
@@ -145,9 +145,9 @@ impl<'a> Track<'a> {
             ),
         }
         self.draw_walk(&mut drawing);
-        if seats.has_band {
+        if placement.has_band {
             self.draw_beads(&mut drawing);
-        } else if seats.nodes.len() <= FULL_DISCS_MAX {
+        } else if placement.nodes.len() <= FULL_DISCS_MAX {
             self.draw_ticks(&mut drawing);
         }
         if let Some(dot) = self.key_dot() {
@@ -251,18 +251,23 @@ impl<'a> Track<'a> {
 
     /// Marks the true place of each token whose disc was pushed off it, and joins the two.
     fn draw_ticks(&self, drawing: &mut Drawing) {
-        let Geometry { layout, seats, .. } = self.geometry;
+        let Geometry { layout, placement, .. } = self.geometry;
         let inner = layout.radius - 1.4 * layout.thickness;
-        for seat in self.stops.iter().map(|stop| seats.nodes[usize::from(stop.owner.0)]) {
-            let aside = shorter_way(seat.turn, seat.wanted);
-            if aside.abs() * TAU * layout.radius > seat.radius {
+        for placed in self.stops.iter().map(|stop| placement.nodes[usize::from(stop.owner.0)]) {
+            let aside = shorter_way(placed.turn, placed.wanted);
+            if aside.abs() * TAU * layout.radius > placed.radius {
                 let [from, to] = [inner, layout.radius + 0.8 * layout.thickness]
-                    .map(|it| layout.at(seat.wanted, it).point());
+                    .map(|it| layout.at(placed.wanted, it).point());
                 add(&mut drawing.below, Hue::Neutral, line(from, to, Role::ThinLine));
                 add(
                     &mut drawing.below,
                     Hue::Neutral,
-                    Role::Tether.path(along(layout, 'M', (seat.turn, seat.turn + aside), inner)),
+                    Role::Tether.path(along(
+                        layout,
+                        'M',
+                        (placed.turn, placed.turn + aside),
+                        inner,
+                    )),
                 );
             }
         }

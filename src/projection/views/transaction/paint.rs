@@ -37,6 +37,14 @@ const HEAD: f64 = 7.5;
 /// A heading's height with only the ballot, with the phase too, and with what the phase asks.
 const HEADINGS: [f64; 3] = [22.0, 22.0 + LINE, 23.0 + 2.0 * LINE];
 
+/// The heights of the rows around the lanes.
+struct Heights {
+    heading: f64,
+    buttons: f64,
+    /// The caption's row.
+    under: f64,
+}
+
 /// Where everything goes.
 struct Grid {
     whole: Slot,
@@ -113,10 +121,12 @@ pub(super) fn paint(
     stories: &[Story<'_>],
     caption: &str,
 ) {
-    let (whole, is_pair) = (sheet.whole(), stories.len() > 1);
+    let whole = sheet.whole();
+    let is_pair = stories.len() > 1;
     let count = |items: usize| f64::from(narrow::<u32>(items));
     let style = if whole.width < WIDE { NAME } else { Style { size: 14.5, ..NAME } };
-    let (left, results) = if whole.width < WIDE { (50.0, 0.0) } else { (60.0, RESULTS) };
+    let left = if whole.width < WIDE { 50.0 } else { 60.0 };
+    let results = if whole.width < WIDE { 0.0 } else { RESULTS };
     let right = whole.width - results;
     let column = (right - left) / (stories.iter().map(Story::width).fold(0.0, f64::max) + LEAD);
     let mut lines = sheet.wrapped(style, caption, whole.width);
@@ -124,39 +134,34 @@ pub(super) fn paint(
         sheet.width(NAME, &words::heading(*it)[1]) <= column - 4.0 - 2.0 * padding(column - 4.0)
     });
     let [least, named, full] = if has_names { HEADINGS } else { [HEADINGS[0]; 3] };
-    let (nodes, sides) = (nodes(moment, stories), count(stories.len()));
+    let nodes = nodes(moment, stories);
+    let sides = count(stories.len());
     let lanes = count(nodes.len()) + sides - 0.4;
     let offers = moment.selection.offers_settings && !moment.selection.is_figure && !is_pair;
     // With several regions, the caption also says which of them vote.
-    let voters = moment.history.world().names().several_centers().map_or(0.0, |_| LINE);
+    let voters =
+        if moment.history.world().names().several_centers().is_some() { LINE } else { 0.0 };
     let under = LINE * if whole.width < 700.0 { 2.0 } else { 1.0 } + voters + 10.0;
     let choices = [
-        (full, BUTTON + 4.0, under),
-        (named, BUTTON + 4.0, under),
-        (full, 0.0, under),
-        (named, 0.0, under),
-        (named, 0.0, 10.0 + LINE),
-        (least, 0.0, under),
+        Heights { heading: full, buttons: BUTTON + 4.0, under },
+        Heights { heading: named, buttons: BUTTON + 4.0, under },
+        Heights { heading: full, buttons: 0.0, under },
+        Heights { heading: named, buttons: 0.0, under },
+        Heights { heading: named, buttons: 0.0, under: 10.0 + LINE },
+        Heights { heading: least, buttons: 0.0, under },
     ];
-    let spare = |(heading, buttons, under): &(f64, f64, f64)| {
-        whole.height - heading * sides - buttons - under
-    };
-    let mut choices = choices.into_iter().filter(|(_, buttons, _)| offers || *buttons == 0.0);
+    let spare = |it: &Heights| whole.height - it.heading * sides - it.buttons - it.under;
+    let mut choices = choices.into_iter().filter(|it| offers || it.buttons == 0.0);
     let fitting = choices.find(|choice| spare(choice) >= PITCH.0 * lanes);
-    let choice @ (heading, buttons, under) = fitting.unwrap_or((least, 0.0, 0.0));
+    let choice = fitting.unwrap_or(Heights { heading: least, buttons: 0.0, under: 0.0 });
+    let Heights { heading, buttons, under } = choice;
     let pitch = (spare(&choice) / lanes).min(PITCH.1);
     let height = heading * sides + pitch * lanes + buttons + under;
     let top = (whole.height - height) / 2.0;
     let grid = Grid { whole, nodes, left, column, right, top, heading, pitch, buttons };
     let now = moment.history.world().trace_length();
     let mut painter = Painter { sheet, moment, facts, grid, now, is_pair };
-    let sided = || stories.iter().zip([false, true]);
-    sided().for_each(|(story, is_second)| painter.columns(story, is_second));
-    painter.lanes(stories);
-    sided().for_each(|(story, is_second)| painter.messages(story, is_second));
-    sided().for_each(|(story, is_second)| painter.ballots(story, is_second));
-    painter.notes(stories);
-    stories.iter().take(usize::from(buttons > 0.0)).for_each(|story| painter.buttons(story));
+    painter.draw(stories);
     if count(lines.len()) * LINE > under {
         lines.clear();
     }
@@ -175,17 +180,40 @@ const fn hue_of(is_second: bool) -> Hue {
 }
 
 impl Painter<'_, '_> {
+    fn draw(&mut self, stories: &[Story<'_>]) {
+        let sided = || stories.iter().zip([false, true]);
+        for (story, is_second) in sided() {
+            self.columns(story, is_second);
+        }
+        self.lanes(stories);
+        for (story, is_second) in sided() {
+            self.messages(story, is_second);
+        }
+        for (story, is_second) in sided() {
+            self.ballots(story, is_second);
+        }
+        self.notes(stories);
+        if self.grid.buttons > 0.0
+            && let Some(story) = stories.first()
+        {
+            self.buttons(story);
+        }
+    }
+
     /// Returns a column's area. With a rival, it covers only its own client's side.
     fn band(&self, (left, right): (f64, f64), is_second: bool) -> Slot {
         let grid = &self.grid;
-        let (first, margin) = (grid.client(false), grid.pitch * 0.3);
-        let (below_ballots, second) = (grid.top + LINE + 2.0, grid.client(true));
+        let first = grid.client(false);
+        let margin = grid.pitch * 0.3;
+        let below_ballots = grid.top + LINE + 2.0;
+        let second = grid.client(true);
         let (top, bottom) = match (self.is_pair, is_second) {
             (true, true) => (second - margin, second + margin + grid.heading - LINE - 2.0),
             (true, false) => (below_ballots, first + margin),
             (false, _) => (below_ballots, grid.lane(grid.nodes.len()) + margin),
         };
-        let (left, right) = (grid.x(left), grid.x(right));
+        let left = grid.x(left);
+        let right = grid.x(right);
         Slot { left, top, width: right - left, height: bottom - top }.inset(2.0, 0.0)
     }
 
@@ -201,32 +229,29 @@ impl Painter<'_, '_> {
                 if matches!(topic, Topic::Overtaken(_)) { Hue::Warning } else { hue_of(is_second) };
             let band = self.band((round.left, round.right), is_second);
             self.sheet.boxed(band, 8.0, Role::Soft, hue);
-            self.heading(band, (round.phase, topic), hue, is_second);
+            self.heading(band, round.phase, topic, hue, is_second);
             self.slots(band, round, is_second);
         }
         let last = begun.last();
         let is_over = last.is_some_and(|it| it.rival(self.now).is_some() || it.inherited.is_some());
-        let (mut left, next) =
-            last.map_or((story.left, 0), |last| (last.right, last.phase as usize + 1));
+        if is_over {
+            return;
+        }
+        let mut left = last.map_or(story.left, |last| last.right);
+        let next = last.map_or(0, |last| last.phase as usize + 1);
         let changes_nothing = story.record.kind == OpKind::Get
             || last.is_some_and(|last| last.phase == Phase::Propose && last.value.is_none());
-        for phase in Phase::ALL.into_iter().skip(next).filter(|_| !is_over) {
+        for phase in Phase::ALL.into_iter().skip(next) {
             let is_skipped = phase == Phase::Commit && changes_nothing;
             let band = self.band((left, left + 1.0), is_second);
             self.sheet.boxed(band, 8.0, Role::Ghost, Hue::Neutral);
             let topic = if is_skipped { Topic::Skipped } else { Topic::Planned };
-            self.heading(band, (phase, topic), Hue::Neutral, is_second);
+            self.heading(band, phase, topic, Hue::Neutral, is_second);
             left += 1.0;
         }
     }
 
-    fn heading(
-        &mut self,
-        band: Slot,
-        (phase, topic): (Phase, Topic<'_>),
-        hue: Hue,
-        is_second: bool,
-    ) {
+    fn heading(&mut self, band: Slot, phase: Phase, topic: Topic<'_>, hue: Hue, is_second: bool) {
         if self.grid.heading < HEADINGS[1] {
             return;
         }
@@ -279,7 +304,8 @@ impl Painter<'_, '_> {
         let width = self.grid.whole.width - right - 8.0;
         let note = |y| Slot { left: right + 8.0, width, ..label(y) };
         for node in self.grid.nodes.clone() {
-            let (y, size) = (self.grid.node(node), (self.grid.pitch - 2.0).min(26.0));
+            let y = self.grid.node(node);
+            let size = (self.grid.pitch - 2.0).min(26.0);
             let is_down = self.facts.is_down(node);
             let line = if is_down { Role::DashedLine } else { Role::ThinLine };
             self.sheet.line(&[(left, y), (right, y)], line, Hue::Neutral);
@@ -301,10 +327,12 @@ impl Painter<'_, '_> {
         if self.grid.nodes.is_empty() || story.record.invoked_event >= self.now {
             return;
         }
-        let (begun, client) = (story.begun(self.now), self.grid.client(is_second));
+        let begun = story.begun(self.now);
+        let client = self.grid.client(is_second);
         let asked = story.record.asked.last().copied().unwrap_or_default();
-        let (left, node) =
-            story.rounds.first().map_or((story.left, asked), |it| (it.left, it.node));
+        let first = story.rounds.first();
+        let left = first.map_or(story.left, |it| it.left);
+        let node = first.map_or(asked, |it| it.node);
         let request =
             [(self.grid.x(left - LEAD * 0.9), client), (self.grid.x(left), self.grid.node(node))];
         self.sheet.hued_arrow(&request, HEAD, (Role::Line, hue_of(is_second)));
@@ -317,10 +345,12 @@ impl Painter<'_, '_> {
                 self.exchange(round, *to, hue_of(is_second));
             }
         }
-        let has_reply = got_reply(self.moment, story);
-        if let Some((outcome, _)) = result(self.moment, story).filter(|_| has_reply) {
-            let (left, node) = begun.last().map_or((left, node), |it| (it.right, it.node));
-            let left = left.max(story.replies_after);
+        if got_reply(self.moment, story)
+            && let Some((outcome, _)) = result(self.moment, story)
+        {
+            let last = begun.last();
+            let left = last.map_or(left, |it| it.right).max(story.replies_after);
+            let node = last.map_or(node, |it| it.node);
             let reply = [
                 (self.grid.x(left), self.grid.node(node)),
                 (self.grid.x(left + LEAD * 0.9), client),
@@ -335,7 +365,8 @@ impl Painter<'_, '_> {
             return;
         }
         let at = |part: f64| self.grid.x(round.left + (round.right - round.left) * part);
-        let (own, other) = (self.grid.node(round.node), self.grid.node(to));
+        let own = self.grid.node(round.node);
+        let other = self.grid.node(to);
         let out = [(at(0.06), own), (at(0.48), other)];
         let back = [(at(0.52), other), (at(0.94), own)];
         if let Some(answer) = round.answers(self.now).find(|answer| answer.from == to) {
@@ -345,8 +376,10 @@ impl Painter<'_, '_> {
             return self.sheet.hued_arrow(&back, HEAD, (role, answered));
         }
         let message = round.message_to(to);
-        let end = message
-            .map(|it| it.end_event.filter(|end| *end < self.now).map_or(End::Open, |_| it.end));
+        let end = message.map(|it| {
+            let has_ended = it.end_event.is_some_and(|end| end < self.now);
+            if has_ended { it.end } else { End::Open }
+        });
         let half = (out[0].0.midpoint(out[1].0), own.midpoint(other));
         match end {
             Some(End::Arrived) => self.sheet.hued_arrow(&out, HEAD, (Role::ThinLine, Hue::Neutral)),
@@ -372,7 +405,8 @@ impl Painter<'_, '_> {
     fn buttons(&mut self, story: &Story<'_>) {
         let names = self.moment.history.world().names();
         for pair in story.begun(self.now).windows(2) {
-            let (before, round) = (&pair[0], &pair[1]);
+            let before = &pair[0];
+            let round = &pair[1];
             if before.node != round.node || before.began.1 >= round.began.1 {
                 continue;
             }

@@ -9,8 +9,7 @@ use crate::projection::curve::bezier;
 use crate::projection::facts::Reading;
 use crate::projection::layout::PointF;
 use crate::projection::views::sheet::{NAME, NOTE, Sheet, Slot, Style};
-use crate::scene::Omit;
-use crate::scene::{Anchor, Hue, Role};
+use crate::scene::{Anchor, Hue, Omit, Role};
 use crate::text::page::is_setup;
 use crate::text::page::version_view::{self as words, Fate};
 

@@ -8,8 +8,7 @@ use crate::dynamo::policy::Versioning;
 use crate::dynamo::version::Version;
 use crate::projection::trace_index::WrittenVersion;
 use crate::projection::views::sheet::{NOTE, Sheet, Slot, Style, VALUE};
-use crate::scene::Omit;
-use crate::scene::{Anchor, Hue, Order, Role};
+use crate::scene::{Anchor, Hue, Omit, Order, Role};
 use crate::text::page::version_view::{self as words, VersionRelation};
 use std::rc::Rc;
 

@@ -2,8 +2,7 @@
 
 use crate::app::verdicts::{CURE_LESSON, VerdictLine};
 use crate::app::{HistoryMsg, Panel, WhyMsg};
-use crate::text::page::workbench as words;
-use crate::text::page::{conditions, history, lesson};
+use crate::text::page::{conditions, history, lesson, workbench as words};
 use crate::text::why::WHY;
 use crate::ui::link::use_link;
 use yew::prelude::*;

@@ -12,7 +12,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 /// The drag threshold, in CSS pixels.
-const LEAST: i32 = 12;
+const DRAG_MIN: i32 = 12;
 
 #[derive(Properties, PartialEq)]
 pub(super) struct AskButtonProps {
@@ -46,7 +46,8 @@ pub(super) fn AskButton(props: &AskButtonProps) -> Html {
     let drag = use_state_eq(Drag::default);
     let was_dragged = use_mut_ref(|| false);
     let ask = {
-        let (link, client, msg) = (link, props.client, props.msg.clone());
+        let client = props.client;
+        let msg = props.msg.clone();
         move |node: Option<u16>| {
             let msg = msg.clone();
             let msg = match node {
@@ -65,18 +66,23 @@ pub(super) fn AskButton(props: &AskButtonProps) -> Html {
         // Ignore touch, which scrolls the column.
         Callback::from(move |event: PointerEvent| {
             let is_meant = event.button() == 0 && event.pointer_type() != "touch";
-            if let (true, Some(button)) = (is_meant, event.target_dyn_into::<Element>()) {
+            if !is_meant {
+                drag.set(Drag::default());
+                return;
+            }
+            if let Some(button) = event.target_dyn_into::<Element>() {
                 // Capture the pointer so that fast drags aren't lost. This can't fail while it is down.
                 let _ = button.set_pointer_capture(event.pointer_id());
             }
-            drag.set(Drag { from: is_meant.then(|| place(&event)), to: None });
+            drag.set(Drag { from: Some(place(&event)), to: None });
         })
     };
     let onpointermove = {
         let drag = drag.clone();
         Callback::from(move |event: PointerEvent| {
-            let (Some(from), to) = (drag.from, place(&event)) else { return };
-            let is_far = (from.0 - to.0).abs().max((from.1 - to.1).abs()) >= LEAST;
+            let Some(from) = drag.from else { return };
+            let to = place(&event);
+            let is_far = (from.0 - to.0).abs().max((from.1 - to.1).abs()) >= DRAG_MIN;
             if drag.to.is_none() && !is_far {
                 return;
             }
@@ -84,7 +90,9 @@ pub(super) fn AskButton(props: &AskButtonProps) -> Html {
         })
     };
     let onpointerup = {
-        let (drag, was_dragged, ask) = (drag.clone(), was_dragged.clone(), ask.clone());
+        let drag = drag.clone();
+        let was_dragged = was_dragged.clone();
+        let ask = ask.clone();
         Callback::from(move |event: PointerEvent| {
             if drag.to.is_some() {
                 // Suppress the click that the browser fires right after a drag.
@@ -103,13 +111,7 @@ pub(super) fn AskButton(props: &AskButtonProps) -> Html {
             ask(None);
         }
     });
-    let ghost = drag.to.map(|(x, y)| {
-        html! {
-            <span key="ghost" class="drag-ghost" ~style={format!("--x:{x}px;--y:{y}px")}>
-                { props.title }{ " " }{ labels::DRAG_ONTO }
-            </span>
-        }
-    });
+    let ghost = drag.to.map(|to| ghost(props.title, to));
     html! {
         <button class={props.class} hidden={!is_offered} title={props.tip} data-testid={handle(props.name, props.client)}
             {onclick} {onpointerdown} {onpointermove} {onpointerup}>
@@ -120,4 +122,13 @@ pub(super) fn AskButton(props: &AskButtonProps) -> Html {
 
 fn place(event: &PointerEvent) -> (i32, i32) {
     (event.client_x(), event.client_y())
+}
+
+/// Renders the label that follows the pointer during a drag.
+fn ghost(title: &'static str, (x, y): (i32, i32)) -> Html {
+    html! {
+        <span key="ghost" class="drag-ghost" ~style={format!("--x:{x}px;--y:{y}px")}>
+            { title }{ " " }{ labels::DRAG_ONTO }
+        </span>
+    }
 }

@@ -3,7 +3,7 @@
 use super::teach::{lessons, picker};
 use super::{TextField, button, link_field, save, tool_head};
 use crate::app::examples::LECTURE;
-use crate::app::plan::{LecturePlan, PartEdit, PlanPart};
+use crate::app::lectures::plan::{LecturePlan, PartEdit, PlanPart};
 use crate::app::{Listed, TeachMsg};
 use crate::text::page::{homework, lecture, recording, teach as words};
 use crate::ui::browser;
@@ -17,7 +17,7 @@ pub(super) fn form(
     can_restore: bool,
     link: &AppLink,
 ) -> Html {
-    let scenes = LECTURE
+    let demos = LECTURE
         .iter()
         .map(|it| SelectOption { value: it.example.name.into(), text: it.example.title.into() });
     let titles = lessons(listed);
@@ -35,7 +35,7 @@ pub(super) fn form(
                 <section class="card">
                     <h3>{ words::ADD }</h3>
                     <div class="row">
-                        { picker("add-scene", words::ADD_SCENE, scenes.collect(), link.reads(|name| Some(TeachMsg::AddScene(name).into()))) }
+                        { picker("add-scene", words::ADD_DEMO, demos.collect(), link.reads(|name| Some(TeachMsg::AddDemo(name).into()))) }
                         { picker("add-lesson", words::ADD_LESSON, lessons(listed), on_lesson) }
                         { can_restore.then(|| button("restore", words::RESTORE, TeachMsg::Restore.into(), link)) }
                     </div>

@@ -2,8 +2,8 @@
 
 use super::files::{FileButton, sends_files};
 use super::{button, head, page_link};
-use crate::app::desk::{Desk, DraftKind, StoredDraft};
 use crate::app::homework::TeachingPage;
+use crate::app::teach::desk::{Desk, DraftKind, StoredDraft};
 use crate::app::{LessonMsg, Listed, RecordMsg, TeachMsg};
 use crate::text::page::{self, homework, recording, teach as words};
 use crate::ui::browser;

@@ -1,11 +1,9 @@
 //! Shows a puzzle's move count, unmet goals and hints.
 
 use super::LessonTool;
-use crate::app::TimeMsg;
-use crate::app::{BranchMsg, LessonMsg};
+use crate::app::{BranchMsg, LessonMsg, TimeMsg};
 use crate::scene::PuzzleCard;
-use crate::text::page::labels;
-use crate::text::page::lesson as words;
+use crate::text::page::{labels, lesson as words};
 use crate::ui::components::icons::{Icon, icon};
 use crate::ui::link::AppLink;
 use std::rc::Rc;

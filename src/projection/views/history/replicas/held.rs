@@ -16,15 +16,15 @@ use crate::text::page::history as words;
 use std::ops::Range;
 use std::rc::Rc;
 
-const STRIPS_MAX: usize = 5;
+const BANDS_MAX: usize = 5;
 
 pub(in super::super) struct Replicas {
-    pub(super) strips: Vec<Strip>,
+    pub(super) bands: Vec<Band>,
     pub(super) answers: Vec<Answer>,
     pub(super) now: u32,
 }
 
-pub(super) struct Strip {
+pub(super) struct Band {
     pub name: Rc<str>,
     pub holdings: Vec<Holding>,
 }
@@ -49,7 +49,7 @@ pub(super) enum State {
 
 pub(super) struct Answer {
     pub request: usize,
-    pub strip: usize,
+    pub band: usize,
     pub event: u32,
 }
 
@@ -80,17 +80,16 @@ impl Replicas {
         let now = world.trace_length();
         let place = world.names().key_or_unused(world.names().key(key));
         let nodes = stored::replicas(world, place);
-        if nodes.len() > STRIPS_MAX || run.ops.iter().any(|op| op.key != key) {
+        if nodes.len() > BANDS_MAX || run.ops.iter().any(|op| op.key != key) {
             return None;
         }
         let mut all =
             Vec::from_iter(nodes.iter().map(|&node| Followed { node, copy: None, is_down: false }));
-        let strip = |node: &NodeId| Strip {
+        let band = |node: &NodeId| Band {
             name: Rc::clone(world.names().node(*node)),
             holdings: Vec::new(),
         };
-        let mut found =
-            Self { strips: nodes.iter().map(strip).collect(), answers: Vec::new(), now };
+        let mut found = Self { bands: nodes.iter().map(band).collect(), answers: Vec::new(), now };
         found.note(moment, run, &all, 0);
         let events = || moment.history.trace().iter().take_while(|it| it.number < now);
         for event in events() {
@@ -121,23 +120,23 @@ impl Replicas {
         for (request, op) in
             reads.filter(|(_, op)| !op.is_write() && op.outcome == Some(Outcome::Ok))
         {
-            for (strip, node) in nodes.iter().enumerate() {
+            for (band, node) in nodes.iter().enumerate() {
                 let has_answered = op.told_by.iter().any(|it| it.holder == *node);
                 let sent = events().find(|it| has_answered && is_sent_for(it, *node, op));
-                found.answers.extend(sent.map(|it| Answer { request, strip, event: it.number }));
+                found.answers.extend(sent.map(|it| Answer { request, band, event: it.number }));
             }
         }
         let is_true = |one: &Followed| stored::own_copy(world, one.node, key) == one.copy.as_ref();
         all.iter().all(is_true).then_some(found)
     }
 
-    /// Starts a new holding on each strip whose words change at this event.
+    /// Starts a new holding on each band whose words change at this event.
     fn note(&mut self, moment: Moment<'_>, run: &RunHistory, all: &[Followed], event: u32) {
         let policy = &moment.history.world().cluster().policy;
         let copies = all.iter().filter_map(|it| it.copy.as_ref());
         let waits = policy.has_leaders() && policy.quorum.writes() > 1;
         let whole = reconcile::of_answers(policy.versioning_of_copies(), copies);
-        for (strip, Followed { node, copy, is_down }) in self.strips.iter_mut().zip(all) {
+        for (band, Followed { node, copy, is_down }) in self.bands.iter_mut().zip(all) {
             let (value, written_by) = match copy.as_ref().map_or(&[][..], |it| &it.siblings) {
                 [] => (words::NOTHING.to_owned(), None),
                 [one] => {
@@ -157,21 +156,20 @@ impl Replicas {
             } else {
                 State::Current
             };
-            match strip.holdings.last_mut() {
+            match band.holdings.last_mut() {
                 Some(last) if last.state == state && last.value == value => continue,
                 Some(last) => last.events.end = event,
                 None => {}
             }
-            strip.holdings.push(Holding { events: event..self.now, state, value, written_by });
+            band.holdings.push(Holding { events: event..self.now, state, value, written_by });
         }
     }
 
     /// Says what each replica holds now.
     pub fn description(&self) -> impl Iterator<Item = String> {
-        let last = |strip: &Strip| {
-            Some(words::lane(&strip.name, &strip.holdings.last()?.texts(true)[..1]))
-        };
-        self.strips.iter().filter_map(last)
+        let last =
+            |band: &Band| Some(words::lane(&band.name, &band.holdings.last()?.texts(true)[..1]));
+        self.bands.iter().filter_map(last)
     }
 }
 

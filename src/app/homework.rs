@@ -1,0 +1,300 @@
+//! Homework without a server: a teacher's link holds the assignment, a student's link holds the answers, and
+//! marking recomputes every score. This file switches between its pages and the teacher's.
+
+mod checklist;
+mod paper;
+mod received;
+pub(super) mod state;
+pub(super) mod task;
+#[cfg(test)]
+mod tests;
+
+pub(crate) use super::msg::HomeworkMsg;
+pub(crate) use crate::homework::assignment::Assignment;
+pub(crate) use crate::homework::gradebook::Gradebook;
+pub(crate) use crate::homework::inbox::Submission;
+pub(crate) use crate::homework::marking::{MarkedPart, MarkedRow, Marking, Origin};
+pub(crate) use crate::limits::{PACKED_BYTES_MAX, PRACTICE_QUESTIONS_MAX};
+pub(crate) use crate::link::TeachingPage;
+pub(crate) use checklist::{Checklist, ChecklistItem, TaskStatus};
+pub(crate) use received::HandInReceipt;
+pub(crate) use state::{Grading, Paper, PaperQuestion, Sheet};
+
+use crate::app::lectures::plan::LecturePlan;
+use crate::app::lessons::catalog::Catalog;
+use crate::app::teach::desk::{Desk, Form};
+use crate::app::{LessonFile, Listed, Model, Request, Tone};
+use crate::link::{TeachingLink, TeachingPage as Page};
+use crate::text::page::{homework as words, lesson as lesson_words, teach};
+use state::Homework;
+use task::Task;
+
+/// What the page shows in place of the lesson list.
+pub(crate) enum HomeworkView<'a> {
+    Coming,
+    Failed(String),
+    Set(&'a Assignment, &'a [Listed]),
+    Checklist(Checklist<'a>),
+    Marks(&'a Marking, Option<&'a Grading>),
+    Receipt(HandInReceipt<'a>),
+    Teach(&'a Desk, &'a [Listed]),
+    Lecture {
+        plan: &'a LecturePlan,
+        listed: &'a [Listed],
+        can_restore: bool,
+    },
+    Print(&'a Assignment, &'a Paper),
+    /// Each lesson with its point.
+    Revision(Vec<(&'a Listed, &'a str)>),
+}
+
+/// Files marked in one frame.
+const FILES_AT_ONCE: usize = 3;
+
+impl Homework {
+    /// Returns the built-in lessons that the page needs.
+    fn needs<'a>(&'a self, listed: &'a [Listed]) -> Vec<&'a str> {
+        let all = listed.iter().map(|one| &*one.name);
+        match self.page {
+            None
+            | Some(Page::Homework | Page::HandIn | Page::Teach | Page::Lecture | Page::Draft) => {
+                Vec::new()
+            }
+            Some(Page::Assignment | Page::Print) => self.assignment.built_in().collect(),
+            Some(Page::Revision) => all.collect(),
+            // A receipt may name any lesson. That's a note in its row, not a failure.
+            Some(Page::Marks) => all
+                .filter(|name| self.marking.assignment.built_in().any(|it| it == *name))
+                .collect(),
+        }
+    }
+
+    fn link(&self, desk: &Desk) -> Option<String> {
+        Some(match self.page? {
+            page @ (Page::Revision | Page::Teach) => page.link(""),
+            Page::Draft => Page::Draft.link(&desk.open.as_ref()?.0.to_string()),
+            Page::HandIn => self.received.as_ref()?.link(),
+            Page::Marks => {
+                Page::Marks.link(&self.marking.given().map(Assignment::code).unwrap_or_default())
+            }
+            page => page.link(&self.assignment.code()),
+        })
+    }
+}
+
+impl Model {
+    pub(crate) fn homework(&self) -> Option<HomeworkView<'_>> {
+        let homework = &self.homework;
+        let page = homework
+            .page
+            .filter(|_| self.shows_list() && self.lessons.current.awaited.is_none())?;
+        let Homework { assignment, library, .. } = homework;
+        let desk = &self.desk;
+        let draft = match desk.open.as_ref().filter(|_| page == Page::Draft) {
+            // The lesson list shows this form.
+            Some((_, Form::Lesson(_))) => return None,
+            Some((id, Form::Lecture(plan))) => {
+                Some((plan, desk.removed.as_ref().is_some_and(|it| it.id == *id)))
+            }
+            None => None,
+        };
+        let listed = match &self.lessons.catalog {
+            Catalog::There(listed) => listed,
+            Catalog::Failed => return Some(HomeworkView::Failed(lesson_words::LIST_FAILED.into())),
+            Catalog::Unasked | Catalog::Coming => return Some(HomeworkView::Coming),
+        };
+        if let Some(name) = homework.needs(listed).into_iter().find(|it| library.get(it).is_none())
+        {
+            return Some(match library.has_failed(name) {
+                true => HomeworkView::Failed(lesson_words::not_fetched(name)),
+                false => HomeworkView::Coming,
+            });
+        }
+        Some(match page {
+            Page::Homework => HomeworkView::Set(assignment, listed),
+            Page::Assignment => HomeworkView::Checklist(homework.checklist()),
+            Page::Marks => HomeworkView::Marks(&homework.marking, homework.grading.as_ref()),
+            Page::HandIn => {
+                HomeworkView::Receipt(HandInReceipt::of(homework.received.as_ref()?, listed))
+            }
+            Page::Teach | Page::Lecture | Page::Draft => match draft {
+                Some((plan, can_restore)) => HomeworkView::Lecture { plan, listed, can_restore },
+                None => HomeworkView::Teach(desk, listed),
+            },
+            Page::Print => HomeworkView::Print(assignment, &homework.paper),
+            Page::Revision => {
+                let point = |one: &Listed| Some(library.get(&one.name)?.point.as_str());
+                HomeworkView::Revision(
+                    listed.iter().filter_map(|it| Some((it, point(it)?))).collect(),
+                )
+            }
+        })
+    }
+
+    /// Returns the work of all students on this computer, to store.
+    pub(crate) fn stored_homework(&self) -> String {
+        self.homework.binder.write()
+    }
+
+    pub(in crate::app) fn open_homework(&mut self, TeachingLink { page, code, .. }: &TeachingLink) {
+        let homework = &mut self.homework;
+        let assignment = Assignment::read(code);
+        let is_optional = !matches!(page, Page::Assignment | Page::Print) && code.is_empty();
+        match (page, assignment) {
+            (Page::HandIn, _) => {
+                homework.received = Submission::hand_in(&page.link(code));
+                if homework.received.is_none() {
+                    self.show_list();
+                    return self.notify(Tone::Error, words::DAMAGED_HAND_IN);
+                }
+            }
+            (Page::Draft, _) if code.parse().is_ok_and(|id| self.desk.resume(id)) => {
+                self.keep_draft()
+            }
+            (Page::Draft, _) => {
+                self.show_page(Page::Teach);
+                return self.notify(Tone::Warning, teach::NO_DRAFT);
+            }
+            (Page::Marks, Some(assignment)) => homework.marking.set(Some(assignment)),
+            (_, Some(assignment)) => {
+                homework.assignment = assignment;
+                homework.paper = Paper::default();
+            }
+            (_, None) if is_optional => {}
+            (_, None) => {
+                self.show_list();
+                return self.notify(Tone::Error, words::DAMAGED_ASSIGNMENT);
+            }
+        }
+        self.show_page(*page);
+    }
+
+    pub(super) fn show_page(&mut self, page: Page) {
+        self.homework.page = Some(page);
+        self.show_homework();
+    }
+
+    /// Returns how many steps of the browser's Back lead from here to the checklist or the Teach page.
+    pub(crate) fn page_depth(&self) -> u8 {
+        let page = self.homework.page.filter(|_| self.lessons.current.slot.is_none());
+        page.map_or(0, |page| u8::from(page == Page::Draft) + u8::from(self.is_in_lesson()))
+    }
+
+    /// Returns to the page of homework that the user left for a lesson or the workbench, if any.
+    pub(super) fn return_to_homework(&mut self) -> bool {
+        let has_left = self.homework.page.is_some() && !self.shows_list();
+        if has_left {
+            self.show_homework();
+        }
+        has_left
+    }
+
+    fn show_homework(&mut self) {
+        self.close_lesson();
+        self.fetch_list();
+        self.show_homework_address();
+        if self.homework.page == Some(Page::Assignment) {
+            self.requests.push(Request::KEEP_HOMEWORK);
+        }
+        self.fetch_for_homework();
+    }
+
+    fn show_homework_address(&mut self) {
+        self.requests.extend(self.homework.link(&self.desk).map(Request::ShowAddress));
+    }
+
+    /// Returns the assignment's link while one of its tasks is open. A reload then returns to the checklist.
+    pub(super) fn task_link(&self) -> Option<String> {
+        let Homework { assignment, .. } = &self.homework;
+        let at = match self.task()?.0 {
+            Task::Lesson(at) => at,
+            Task::Practice(kind, _) => {
+                assignment.lessons.len() + assignment.practice().position(|it| it.0 == kind)?
+            }
+        };
+        Some(format!("{}&part={}", Page::Assignment.link(&assignment.code()), at + 1))
+    }
+
+    /// Requests the lessons that the page needs and hasn't asked for.
+    pub(super) fn fetch_for_homework(&mut self) {
+        let Catalog::There(listed) = &self.lessons.catalog else { return };
+        let homework = &mut self.homework;
+        let needs: Vec<String> = homework.needs(listed).into_iter().map(str::to_owned).collect();
+        homework.library.add_own(&homework.assignment);
+        for name in needs.into_iter().filter(|name| homework.library.ask_for(name)) {
+            self.requests.push(Request::Fetch(LessonFile::Lesson(name)));
+        }
+    }
+
+    pub(super) fn update_homework(&mut self, msg: HomeworkMsg) {
+        let link = self.homework.link(&self.desk);
+        let homework = &mut self.homework;
+        match msg {
+            HomeworkMsg::TypeTitle(title) => homework.assignment.title = title,
+            HomeworkMsg::ToggleLesson(key) => {
+                if let Catalog::There(listed) = &self.lessons.catalog {
+                    homework
+                        .assignment
+                        .toggle(&key, &Vec::from_iter(listed.iter().map(|it| &*it.name)));
+                }
+            }
+            HomeworkMsg::AddOwnLesson(bytes) => {
+                if let Err(why) = homework.assignment.add_own(&bytes) {
+                    self.notify(Tone::Error, words::not_added(&why));
+                }
+            }
+            HomeworkMsg::SetPractice(kind, count) => homework.assignment.set_practice(kind, count),
+            HomeworkMsg::SetStudent(name) => {
+                homework.binder.set_student(&homework.assignment, &name);
+                self.requests.push(Request::KEEP_HOMEWORK);
+            }
+            HomeworkMsg::OpenTask(task) => self.open_task(task),
+            HomeworkMsg::Recall(text) => homework.binder.merge(&text),
+            HomeworkMsg::AddFiles(files) => homework.marking.add_new(files),
+            HomeworkMsg::ClearFiles => homework.marking.clear(),
+            HomeworkMsg::SetGradebook(file, bytes) => match Gradebook::read(&bytes) {
+                Ok(gradebook) => {
+                    homework.grading = Some(Grading { file, gradebook, column: None });
+                    self.notices.dismiss_errors();
+                }
+                Err(why) => self.notify(Tone::Error, why),
+            },
+            HomeworkMsg::ChooseColumn(column) => {
+                homework.grading.iter_mut().for_each(|it| it.column = column)
+            }
+            HomeworkMsg::MarkReceived => return self.mark_received(),
+            HomeworkMsg::ContinueReceived => return self.continue_received(),
+            HomeworkMsg::Teach(msg) => return self.update_teach(msg),
+            HomeworkMsg::TypeAssignment(text) if Submission::holds_work(&text) => {
+                homework.marking.add_link(&text)
+            }
+            HomeworkMsg::TypeAssignment(text) => match Assignment::meant(&text) {
+                None if !text.trim().is_empty() => self.notify(Tone::Error, words::NO_ASSIGNMENT),
+                assignment => homework.marking.set(assignment),
+            },
+            HomeworkMsg::OpenRow(row) => homework.marking.opened = row,
+            HomeworkMsg::ShowSheet(sheet) => homework.paper.shown = sheet,
+            HomeworkMsg::Work => self.work_on_homework(),
+            HomeworkMsg::NotCopied => self.notify(Tone::Warning, words::NOT_COPIED),
+            HomeworkMsg::NotStored(warning) => self.notices.show_once(Tone::Warning, warning),
+            HomeworkMsg::TryAgain => {
+                homework.library.forget_failures();
+                self.fetch_list();
+            }
+        }
+        if self.homework.link(&self.desk) != link {
+            self.show_homework_address();
+        }
+    }
+
+    fn work_on_homework(&mut self) {
+        if !matches!(self.homework(), Some(HomeworkView::Marks(..) | HomeworkView::Print(..))) {
+            return;
+        }
+        let Homework { page, assignment, library, marking, paper, .. } = &mut self.homework;
+        match page {
+            Some(Page::Print) => paper.work(assignment, library),
+            _ => (0..FILES_AT_ONCE).for_each(|_| marking.work(library)),
+        }
+    }
+}

@@ -1,0 +1,259 @@
+//! A student's side of homework: the checklist, and keeping first answers in its lessons and questions.
+
+use super::state::Homework;
+use super::task::Task;
+use crate::app::lessons::state::open::{OpenLesson, Part, ScriptState};
+use crate::app::{LessonMsg, Model, Request, Tone};
+use crate::checked::narrow;
+use crate::homework::assignment::Assignment;
+use crate::homework::exercise;
+use crate::homework::work::{Answers, Attempt, HandIn, Work};
+use crate::lesson::{Act, Step};
+use crate::scene::{Onward, PracticeKind};
+use crate::text::log;
+use crate::text::page::homework as words;
+
+/// What the card of an open task says about homework.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct TaskStatus {
+    /// Says whether this step still counts.
+    pub hint: &'static str,
+    /// Says what pressing the main button again would cost.
+    pub warning: Option<&'static str>,
+    /// Whether the main button leads back to the checklist.
+    pub is_last: bool,
+}
+
+pub(crate) struct Checklist<'a> {
+    pub assignment: &'a Assignment,
+    /// Empty until the student has typed a name.
+    pub student: &'a str,
+    pub items: Vec<ChecklistItem>,
+    /// The link to hand in.
+    pub hand_in: String,
+}
+
+pub(crate) struct ChecklistItem {
+    pub title: String,
+    pub about: String,
+    /// The questions and puzzles that are answered, solved or looked up.
+    pub done: usize,
+    pub of: usize,
+    pub task: Task,
+}
+
+/// The lesson that a task opens.
+struct TaskLesson<'a> {
+    /// Empty unless the lesson is built in.
+    name: &'a str,
+    text: String,
+    /// The step to resume at, counted from 1.
+    step: usize,
+}
+
+fn is_question(step: &Step) -> bool {
+    matches!(step.act, Act::Ask(_))
+}
+
+impl Work {
+    fn answers(&self, kind: PracticeKind) -> Option<&Answers> {
+        self.practice.get(kind.name())
+    }
+
+    fn has_answered(&self, kind: PracticeKind, number: u8) -> bool {
+        self.answers(kind).is_some_and(|answers| answers.contains_key(&number.into()))
+    }
+}
+
+impl Homework {
+    fn work(&self) -> Option<&Work> {
+        self.binder.work(&self.assignment)
+    }
+
+    pub(super) fn checklist(&self) -> Checklist<'_> {
+        let Self { assignment, library, .. } = self;
+        let work = self.work().cloned().unwrap_or_default();
+        let lessons = assignment.lessons.iter().enumerate().filter_map(|(at, set)| {
+            let lesson = &library.copy(set)?.lesson;
+            let done = work.lessons.get(&set.key);
+            Some(ChecklistItem {
+                title: lesson.title().to_owned(),
+                about: lesson.question().to_owned(),
+                done: done.map_or(0, |it| it.answers.len() + usize::from(it.puzzle.is_some())),
+                of: lesson.steps().iter().filter(|step| is_question(step)).count()
+                    + usize::from(lesson.puzzle().is_some()),
+                task: Task::Lesson(at),
+            })
+        });
+        let practice = assignment.practice().map(|(kind, count)| {
+            let next = (1..=count).find(|number| !work.has_answered(kind, *number));
+            ChecklistItem {
+                title: words::practice_title(kind),
+                about: words::questions(count.into()),
+                done: work.answers(kind).map_or(0, Answers::len),
+                of: count.into(),
+                task: Task::Practice(kind, next.unwrap_or(1)),
+            }
+        });
+        Checklist {
+            assignment,
+            student: self.work().map_or("", |work| &work.student),
+            items: lessons.chain(practice).collect(),
+            hand_in: HandIn { assignment: assignment.outline(), work }.link(),
+        }
+    }
+
+    /// Returns true if the open step's question or puzzle already has its first attempt.
+    fn has_attempt(&self, task: Task, open: &OpenLesson) -> bool {
+        self.work().is_some_and(|work| match task {
+            Task::Practice(kind, number) => work.has_answered(kind, number),
+            Task::Lesson(at) => {
+                let lesson =
+                    self.assignment.lessons.get(at).and_then(|it| work.lessons.get(&it.key));
+                lesson.is_some_and(|lesson| match open.part() {
+                    Part::Puzzle(_) => lesson.puzzle.is_some(),
+                    _ => lesson.answers.contains_key(&(open.at + 1)),
+                })
+            }
+        })
+    }
+
+    /// Returns the next question of the same kind, if there is one.
+    fn after(&self, kind: PracticeKind, number: u8) -> Option<Task> {
+        if number < self.assignment.count(kind) {
+            Some(Task::Practice(kind, number + 1))
+        } else {
+            None
+        }
+    }
+
+    fn lesson_of(&self, task: Task) -> Option<TaskLesson<'_>> {
+        let work = self.work()?;
+        match task {
+            Task::Practice(kind, number) => {
+                let (_, text) = exercise(kind, &work.student, number);
+                Some(TaskLesson { name: "", text, step: 1 })
+            }
+            Task::Lesson(at) => {
+                let set = self.assignment.lessons.get(at)?;
+                let copy = self.library.copy(set)?;
+                let done = work.lessons.get(&set.key)?;
+                let steps = copy.lesson.steps().iter().zip(1..);
+                let questions = steps.filter(|(step, _)| is_question(step)).map(|(_, at)| at);
+                let answered = questions.clone().take_while(|at| done.answers.contains_key(at));
+                let last = answered.last();
+                let has_more = last != questions.last()
+                    || copy.lesson.puzzle().is_some() && done.puzzle.is_none();
+                let step = match last {
+                    Some(last) if has_more => last + 1,
+                    _ => 1,
+                };
+                let name = if set.own.is_some() { "" } else { &set.key };
+                Some(TaskLesson { name, text: copy.text.clone(), step })
+            }
+        }
+    }
+}
+
+impl Model {
+    pub(in crate::app) fn task(&self) -> Option<(Task, &OpenLesson)> {
+        let open = self.shown_lesson()?;
+        Some((open.task?, open))
+    }
+
+    pub(crate) fn task_status(&self) -> Option<TaskStatus> {
+        let (task, open) = self.task()?;
+        let homework = &self.homework;
+        let hint = match (open.part(), homework.has_attempt(task, open)) {
+            (Part::Puzzle(_), false) => words::PUZZLE_COUNTS,
+            (Part::Puzzle(_), true) => words::PUZZLE_KEPT,
+            (Part::Step(step), false) if is_question(step) => words::ANSWER_COUNTS,
+            (Part::Step(step), true) if is_question(step) => words::ANSWER_KEPT,
+            _ => "",
+        };
+        let is_last = match task {
+            Task::Lesson(_) => open.onward() == Onward::ToList,
+            Task::Practice(kind, number) => {
+                open.onward() == Onward::Next && homework.after(kind, number).is_none()
+            }
+        };
+        let warning = match open.part() {
+            _ if homework.has_attempt(task, open) => None,
+            Part::Puzzle(_) => Some(words::SHOW_ME_COSTS),
+            Part::Step(step) if is_question(step) => Some(words::NO_ANSWER_COSTS),
+            _ => None,
+        };
+        Some(TaskStatus { hint, warning, is_last })
+    }
+
+    /// Returns true while a question waits for the answer that counts. Acting could change or reveal it.
+    pub(in crate::app) fn awaits_first_answer(&self) -> bool {
+        self.task().is_some_and(|(task, open)| {
+            matches!((open.part(), &open.script_state), (Part::Step(step), ScriptState::Ready) if is_question(step))
+                && !self.homework.has_attempt(task, open)
+        })
+    }
+
+    pub(super) fn open_task(&mut self, task: Task) {
+        let homework = &self.homework;
+        let Some(TaskLesson { name, text, step }) = homework.lesson_of(task) else { return };
+        match OpenLesson::read(name, &text) {
+            Ok((mut open, run)) => {
+                open.task = Some(task);
+                if let (Task::Practice(kind, number), Some(work)) = (task, homework.work()) {
+                    open.exercise = Some(exercise(kind, &work.student, number).0);
+                }
+                self.close_lesson();
+                self.show_opened(open, run, narrow(step));
+            }
+            Err(problem) => self.notify(Tone::Error, log::not_opened(&problem.to_string())),
+        }
+    }
+
+    /// Moves between an assignment's practice questions. Returns false for all other messages.
+    pub(in crate::app) fn update_task(&mut self, msg: &LessonMsg) -> bool {
+        let Some((Task::Practice(kind, number), open)) = self.task() else { return false };
+        let next = match msg {
+            LessonMsg::Onward if open.onward() == Onward::Next => self.homework.after(kind, number),
+            LessonMsg::Back if number > 1 => Some(Task::Practice(kind, number - 1)),
+            LessonMsg::Back => None,
+            _ => return false,
+        };
+        match next {
+            Some(task) => self.open_task(task),
+            None => self.show_homework(),
+        }
+        true
+    }
+
+    /// Keeps the open step's answer or the puzzle's solution, unless it has one. Call it before a script shows
+    /// the result, so that a reload can't take an answer back.
+    pub(in crate::app) fn keep_attempt(&mut self) {
+        let Some((task, open)) = self.task() else { return };
+        let step = open.at + 1;
+        let said =
+            open.prediction.as_ref().map(|it| open.draft.answer(it.form, self.history.world()));
+        let puzzle = match (open.part(), &open.solution) {
+            (Part::Puzzle(_), Some(moves)) if !open.is_shown => Some(Attempt::Moves(moves.clone())),
+            (Part::Puzzle(_), _) => Some(Attempt::Shown),
+            _ => None,
+        };
+        let Homework { assignment, binder, .. } = &mut self.homework;
+        let Some(work) = binder.work_mut(assignment) else { return };
+        let (answers, number) = match task {
+            Task::Practice(kind, number) => {
+                (work.practice.entry(kind.name().to_owned()).or_default(), number.into())
+            }
+            Task::Lesson(at) => {
+                let Some(set) = assignment.lessons.get(at) else { return };
+                let lesson = work.lesson(&set.key);
+                lesson.puzzle = lesson.puzzle.take().or(puzzle);
+                (&mut lesson.answers, step)
+            }
+        };
+        if let Some(said) = said {
+            answers.entry(number).or_insert(said);
+        }
+        self.requests.push(Request::KEEP_HOMEWORK);
+    }
+}

@@ -1,0 +1,64 @@
+//! A hand-in that was opened as a link. It shows what was recorded, and no marks.
+
+use crate::app::{Listed, Model, Request, Tone};
+use crate::homework::work::{Answers, Attempt, HandIn};
+use crate::link::TeachingPage as Page;
+use crate::text::page::homework as words;
+
+pub(crate) struct HandInReceipt<'a> {
+    pub title: &'a str,
+    pub student: &'a str,
+    /// Each part's title, and what the hand-in holds for it.
+    pub parts: Vec<(String, String)>,
+}
+
+impl<'a> HandInReceipt<'a> {
+    pub(super) fn of(HandIn { assignment, work }: &'a HandIn, listed: &[Listed]) -> Self {
+        let given =
+            |answers: Option<&Answers>| answers.map_or(0, |it| it.values().flatten().count());
+        let lessons = assignment.lessons.iter().map(|set| {
+            let built_in =
+                listed.iter().find(|it| *it.name == set.key).map_or(&*set.key, |it| &it.title);
+            let done = work.lessons.get(&set.key);
+            let has_solution = done.is_some_and(|it| matches!(it.puzzle, Some(Attempt::Moves(_))));
+            (
+                set.own.as_deref().unwrap_or(built_in).to_owned(),
+                words::recorded(given(done.map(|it| &it.answers)), has_solution),
+            )
+        });
+        let practice = assignment.practice().map(|(kind, _)| {
+            (
+                words::practice_title(kind),
+                words::recorded(given(work.practice.get(kind.name())), false),
+            )
+        });
+        Self {
+            title: words::title(&assignment.title),
+            student: &work.student,
+            parts: lessons.chain(practice).collect(),
+        }
+    }
+}
+
+impl Model {
+    pub(super) fn mark_received(&mut self) {
+        let homework = &mut self.homework;
+        homework.received.iter().for_each(|hand_in| homework.marking.add_link(&hand_in.link()));
+        self.show_page(Page::Marks);
+    }
+
+    pub(super) fn continue_received(&mut self) {
+        let homework = &mut self.homework;
+        let Some(hand_in) = &homework.received else { return };
+        homework.binder.adopt(hand_in);
+        if hand_in.assignment.lessons.iter().all(|lesson| lesson.own.is_none()) {
+            homework.assignment = hand_in.assignment.clone();
+        }
+        if homework.assignment.id() == hand_in.assignment.id() {
+            return self.show_page(Page::Assignment);
+        }
+        // Only the assignment's link holds a teacher's own lessons.
+        self.requests.push(Request::KEEP_HOMEWORK);
+        self.notify(Tone::Warning, words::NEEDS_ASSIGNMENT);
+    }
+}

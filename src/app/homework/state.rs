@@ -1,0 +1,69 @@
+//! What the pages for setting, doing, marking and printing homework remember.
+
+use crate::homework::assignment::Assignment;
+use crate::homework::gradebook::Gradebook;
+use crate::homework::library::Library;
+use crate::homework::marking::Marking;
+use crate::homework::work::{Binder, HandIn};
+use crate::link::TeachingPage;
+use std::rc::Rc;
+
+#[derive(Debug, Default)]
+pub(in crate::app) struct Homework {
+    /// Stays set while a student is in one of the assignment's lessons, or in the workbench.
+    pub page: Option<TeachingPage>,
+    /// The assignment that is being set, done or printed.
+    pub(super) assignment: Assignment,
+    pub library: Library,
+    pub(super) binder: Binder,
+    pub(super) marking: Marking,
+    pub(super) grading: Option<Grading>,
+    /// The hand-in that was opened as a link.
+    pub(super) received: Option<HandIn>,
+    pub(super) paper: Paper,
+}
+
+/// The gradebook that the teacher gave, and the column that they picked.
+#[derive(Debug)]
+pub(crate) struct Grading {
+    pub file: String,
+    pub gradebook: Gradebook,
+    pub column: Option<usize>,
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) enum Sheet {
+    #[default]
+    A,
+    B,
+    Key,
+}
+
+#[derive(Debug, Default)]
+pub(crate) struct Paper {
+    /// The lessons and kinds of practice drawn so far.
+    pub parts: Vec<PaperPart>,
+    pub shown: Sheet,
+}
+
+#[derive(Debug, Default)]
+pub(crate) struct PaperPart {
+    pub title: String,
+    /// The questions of versions A and B.
+    pub versions: [Vec<PaperQuestion>; 2],
+}
+
+#[derive(Clone, Debug, Default)]
+pub(crate) struct PaperQuestion {
+    /// What has happened since the question before.
+    pub story: String,
+    pub asks: Rc<str>,
+    /// An SVG document.
+    pub picture: Rc<str>,
+    /// Empty unless the answer is a choice.
+    pub options: Vec<Rc<str>>,
+    /// Says what to write otherwise.
+    pub blank: &'static str,
+    pub answer: Rc<str>,
+    pub working: Rc<str>,
+}

@@ -1,0 +1,377 @@
+//! Sets, does, marks and prints homework through the model. `tests/cli/marks.rs` covers files and receipts.
+
+mod teaching;
+
+use super::{HomeworkMsg, HomeworkView, PaperQuestion, Submission, Task, TeachingPage};
+use crate::app::{ClusterMsg, FileMsg, LessonFile, LessonMsg, Model, Msg, Request, Tab, update};
+use crate::link;
+use crate::scene::{AnswerForm, LessonPart, PracticeKind};
+use crate::text::page::paper::{SYSTEMS, TERMS};
+use serde_json::{Value, json};
+
+/// A teacher's own lesson. The right answer is 1.
+const OWN: &str = r#"{"version": 1, "title": "Mine", "clients": ["Alice"],
+    "script": [{"seed": {"key": "cart", "value": ["milk"]}}],
+    "lesson": {"question": "How many?", "minutes": 1, "steps": [
+        {"ask": "How many siblings?", "measure": {"count": "siblings", "key": "cart"},
+         "others": [{"answer": 2, "because": "No."}]}]}}"#;
+
+const SECOND_SIBLING: &str = r#"["milk"]}},
+    {"put": {"client": "Alice", "key": "cart", "value": ["tea"], "context": "none"}}, {"run_until": "idle"}"#;
+const PUZZLE: &str = r#""puzzle": {"goal": "Stop a node.", "expect": [{"nodes_down": 1}], "moves": 1,
+    "allow": ["crash"], "hints": ["Click it."], "solution": [{"crash": ["A"]}]}, "steps""#;
+
+fn read(path: &str) -> String {
+    std::fs::read_to_string(format!("{}/{path}", env!("CARGO_MANIFEST_DIR"))).expect(path)
+}
+
+/// A model with a browser's fetching, storage and address bar.
+struct Browser {
+    model: Model,
+    stored: String,
+    drafts: String,
+    answers: String,
+    address: String,
+}
+
+impl Browser {
+    fn at(link: &str) -> Self {
+        let mut browser = Self {
+            model: Model::new(),
+            stored: String::new(),
+            drafts: String::new(),
+            answers: String::new(),
+            address: link.into(),
+        };
+        browser.reload();
+        browser
+    }
+
+    fn reload(&mut self) {
+        self.model = Model::new();
+        self.model.recall_answers(&self.answers);
+        self.send(FileMsg::OpenText(self.address.clone()));
+    }
+
+    fn send(&mut self, msg: impl Into<Msg>) {
+        let msg = msg.into();
+        if msg.uses_drafts() {
+            self.model.recall_drafts(self.drafts.clone());
+        }
+        for request in update(&mut self.model, msg) {
+            match request {
+                Request::Fetch(file) => {
+                    let text = read(&match &file {
+                        LessonFile::List => "www/lessons.json".to_owned(),
+                        LessonFile::Lesson(name) => format!("lessons/{name}.json"),
+                    });
+                    self.send(LessonMsg::Fetched(file, Some(text)));
+                }
+                Request::KEEP_HOMEWORK => {
+                    self.send(HomeworkMsg::Recall(self.stored.clone()));
+                    self.stored = self.model.stored_homework();
+                }
+                Request::KEEP_DRAFTS => self.drafts = self.model.desk().write(),
+                Request::KEEP_ANSWERS => {
+                    self.model.merge_answers(&self.answers);
+                    self.answers = self.model.stored_answers();
+                }
+                Request::ShowAddress(address) => self.address = address,
+                _ => {}
+            }
+        }
+    }
+
+    fn student(assignment: &str, name: &str) -> Self {
+        let mut browser = Self::at(&TeachingPage::Assignment.link(assignment));
+        browser.send(HomeworkMsg::SetStudent(name.to_owned()));
+        browser
+    }
+
+    fn part(&self) -> LessonPart {
+        self.model.lesson().expect("a lesson").card.part.clone()
+    }
+
+    /// Gives the first option, the first node or `number`, and returns whether the card calls that right.
+    fn answer(&mut self, number: &str) -> bool {
+        let LessonPart::Asks(form) = self.part() else { panic!("no question") };
+        self.send(match form {
+            AnswerForm::Choice(_) => LessonMsg::Choose(0),
+            AnswerForm::Nodes(_) => LessonMsg::ToggleNode(0),
+            AnswerForm::Number(_) => LessonMsg::TypeNumber(number.to_owned()),
+            AnswerForm::Clock(_) => LessonMsg::SetCounter { actor: "A".into(), counter: 1 },
+        });
+        self.reveal()
+    }
+
+    fn reveal(&mut self) -> bool {
+        for _ in 0..4 {
+            if let LessonPart::Reveals(reveal) = self.part()
+                && reveal.was.is_some()
+            {
+                return reveal.is_same;
+            }
+            self.send(LessonMsg::Onward);
+        }
+        panic!("no answer is shown")
+    }
+
+    /// Answers every question of a task, up to the checklist. Returns how many answers the cards called right.
+    fn work_through(&mut self, task: Task) -> usize {
+        self.send(HomeworkMsg::OpenTask(task));
+        let mut right = 0;
+        while self.model.homework().is_none() {
+            match self.part() {
+                LessonPart::Asks(_) => right += usize::from(self.answer("2")),
+                _ => self.send(LessonMsg::Onward),
+            }
+        }
+        right
+    }
+
+    fn hand_in(&mut self) -> String {
+        self.reload();
+        let Some(HomeworkView::Checklist(list)) = self.model.homework() else { panic!("no list") };
+        list.hand_in
+    }
+}
+
+/// Returns the code of an assignment.
+fn set(parts: impl IntoIterator<Item = HomeworkMsg>) -> String {
+    let mut teacher = Browser::at("homework");
+    for part in parts {
+        teacher.send(part);
+    }
+    teacher.address.strip_prefix("homework=").expect("a code").to_owned()
+}
+
+/// Returns each hand-in's marks for its parts, which are empty if it isn't marked.
+fn marks(assignment: &str, hand_ins: &[&str]) -> Vec<Vec<usize>> {
+    let mut teacher = Browser::at(&TeachingPage::Marks.link(assignment));
+    for (at, link) in hand_ins.iter().enumerate() {
+        teacher.send(HomeworkMsg::AddFiles(Submission::read(&at.to_string(), link.as_bytes())));
+    }
+    loop {
+        let Some(HomeworkView::Marks(marking, _)) = teacher.model.homework() else {
+            panic!("marks")
+        };
+        if marking.is_done() {
+            let rows = marking.rows.iter();
+            return rows
+                .map(|row| row.parts.iter().flatten().map(|it| it.marks()).collect())
+                .collect();
+        }
+        teacher.send(HomeworkMsg::Work);
+    }
+}
+
+fn edited(hand_in: &str, edit: impl FnOnce(&mut Value)) -> String {
+    let code = hand_in.strip_prefix("handin=").expect("a hand-in");
+    let mut json = serde_json::from_str(&link::unpack(code).expect("a code")).expect("JSON");
+    edit(&mut json);
+    TeachingPage::HandIn.link(&link::pack(&json.to_string()))
+}
+
+fn own_lesson(text: &str) -> String {
+    set([HomeworkMsg::AddOwnLesson(text.into())])
+}
+
+#[test]
+fn the_marks_are_what_the_cards_told_the_student() {
+    let lessons = ["quorum", "ring"].map(|name| HomeworkMsg::ToggleLesson(name.into()));
+    let practice = PracticeKind::ALL.map(|kind| HomeworkMsg::SetPractice(kind, 4));
+    let assignment = set(lessons.into_iter().chain(practice));
+    let tasks = [Task::Lesson(0), Task::Lesson(1)].into_iter();
+    let tasks = tasks.chain(PracticeKind::ALL.map(|kind| Task::Practice(kind, 1)));
+    let (mut told, mut hand_ins) = (Vec::new(), Vec::new());
+    for name in ["Ann", "Bo"] {
+        let mut student = Browser::student(&assignment, name);
+        // This looks up each puzzle's solution, which earns nothing.
+        told.push(tasks.clone().map(|task| student.work_through(task)).collect::<Vec<_>>());
+        hand_ins.push(student.hand_in());
+    }
+    assert_ne!(told[0], told[1], "neighbors get other questions");
+    assert_eq!(marks(&assignment, &[&hand_ins[0], &hand_ins[1]]), told);
+    assert_eq!(marks("", &[&hand_ins[0], &hand_ins[1]]), told);
+}
+
+#[test]
+fn a_reload_in_a_lesson_keeps_its_results() {
+    let text = OWN.replace(r#""steps""#, PUZZLE);
+    let work = |reloads: bool| {
+        let mut student = Browser::at(&link::to_own_lesson(&text, 1));
+        student.answer("1");
+        for msg in [
+            Msg::from(LessonMsg::Onward),
+            ClusterMsg::Crash(0).into(),
+            crate::app::TimeMsg::JumpToEnd.into(),
+            LessonMsg::Onward.into(),
+        ] {
+            let before = student.address.clone();
+            student.send(msg);
+            if reloads && student.address != before {
+                student.reload();
+            }
+        }
+        let receipt = update(&mut student.model, LessonMsg::CopyReceipt);
+        (student.part(), receipt, student)
+    };
+    let ((end, receipt, _), (end_after, receipt_after, mut student)) = (work(false), work(true));
+    assert!(
+        matches!(&end, LessonPart::Ends(it) if it.as_predicted == 1 && it.is_solved == Some(true))
+    );
+    assert_eq!((end_after, receipt_after), (end, receipt));
+    student.address = link::to_own_lesson(&text.replace("Mine", "Other"), 3);
+    student.reload();
+    assert!(matches!(student.part(), LessonPart::Ends(it) if it.predictions == 0));
+}
+
+#[test]
+fn only_the_first_answer_counts_even_after_a_reload() {
+    let assignment = own_lesson(OWN);
+    for (first, second, earned) in [(Some("1"), "2", 1), (Some("2"), "1", 0), (None, "1", 0)] {
+        let mut student = Browser::student(&assignment, "Ann");
+        student.send(HomeworkMsg::OpenTask(Task::Lesson(0)));
+        let is_right = match first {
+            Some(first) => student.answer(first),
+            None => student.reveal(),
+        };
+        assert_eq!(is_right, earned == 1);
+        student.reload();
+        student.send(HomeworkMsg::SetStudent(" ANN ".into()));
+        student.send(HomeworkMsg::OpenTask(Task::Lesson(0)));
+        student.answer(second);
+        assert_eq!(marks(&assignment, &[&student.hand_in()]), [[earned]], "{first:?}");
+    }
+}
+
+#[test]
+fn a_puzzle_counts_unless_its_solution_was_shown_first() {
+    let assignment = own_lesson(&OWN.replace(r#""steps""#, PUZZLE));
+    for looks_first in [false, true] {
+        let mut student = Browser::student(&assignment, "Ann");
+        if looks_first {
+            student.work_through(Task::Lesson(0));
+        }
+        student.send(HomeworkMsg::OpenTask(Task::Lesson(0)));
+        student.answer("2");
+        student.send(LessonMsg::Onward);
+        assert!(matches!(student.part(), LessonPart::Puzzles(_)));
+        student.send(ClusterMsg::Crash(1));
+        assert_eq!(marks(&assignment, &[&student.hand_in()]), [[usize::from(!looks_first)]]);
+    }
+}
+
+#[test]
+fn the_cluster_cannot_change_before_the_answer_that_counts() {
+    let mut student = Browser::student(&own_lesson(OWN), "Ann");
+    student.send(HomeworkMsg::OpenTask(Task::Lesson(0)));
+    let before = student.model.saved_run();
+    student.send(ClusterMsg::Wipe(0));
+    assert_eq!(student.model.saved_run(), before);
+    student.send(LessonMsg::ShowTab(Tab::Lessons));
+    assert!(matches!(student.model.homework(), Some(HomeworkView::Checklist(_))));
+}
+
+#[test]
+fn an_altered_lesson_and_an_edited_score_earn_nothing() {
+    let assignment = own_lesson(OWN);
+    let altered =
+        OWN.replace(r#"["milk"]}}"#, SECOND_SIBLING).replace(r#""answer": 2"#, r#""answer": 3"#);
+    let mut student = Browser::student(&own_lesson(&altered), "Eve");
+    student.send(HomeworkMsg::OpenTask(Task::Lesson(0)));
+    assert!(student.answer("2"));
+    let hand_in = student.hand_in();
+    let real: Value =
+        serde_json::from_str(&link::unpack(&assignment).expect("a code")).expect("JSON");
+    let key = real["lessons"][0]["key"].as_str().expect("a key");
+    let disguised = edited(&hand_in, |json| {
+        let work = json["work"]["lessons"].as_object().and_then(|it| it.values().next());
+        let mut work = work.expect("a lesson").clone();
+        work["score"] = json!(1);
+        json["work"]["lessons"] = json!({key: work});
+        json["work"]["total"] = json!(1);
+        json["assignment"]["lessons"] = json!([{"key": key, "own": "Mine", "text": altered}]);
+    });
+    assert_eq!(marks(&assignment, &[&hand_in, &disguised]), [vec![], vec![0]]);
+    assert_eq!(marks("", &[&disguised]), [[0_usize; 0]], "only the teacher's copy counts");
+}
+
+#[test]
+fn paper_has_a_picture_an_answer_and_working_for_every_kind() {
+    let practice = PracticeKind::ALL.map(|kind| HomeworkMsg::SetPractice(kind, 2));
+    let assignment = set(practice.into_iter().chain([HomeworkMsg::ToggleLesson("ring".into())]));
+    let mut teacher = Browser::at(&TeachingPage::Print.link(&assignment));
+    for _ in 0..=PracticeKind::ALL.len() {
+        teacher.send(HomeworkMsg::Work);
+    }
+    let Some(HomeworkView::Print(_, paper)) = teacher.model.homework() else { panic!("no paper") };
+    let counts: Vec<usize> = paper.parts.iter().map(|part| part.versions[1].len()).collect();
+    assert_eq!(counts, [4, 2, 2, 2, 2, 2, 2, 2]);
+    for question in paper.parts.iter().flat_map(|part| part.versions.iter().flatten()) {
+        assert!(question.picture.contains("<svg") && !question.working.is_empty(), "{question:?}");
+        assert!(question.options.contains(&question.answer) || !question.blank.is_empty());
+        assert!(!question.answer.is_empty() && !question.working.contains('…'), "{question:?}");
+    }
+    let mut clocks = paper.parts[2].versions.iter().flatten();
+    let tells = |it: &PaperQuestion| {
+        let verdicts = ["came first", "concurrent", "Conflict", "sibling", "replace"];
+        verdicts.iter().any(|verdict| it.picture.contains(verdict))
+    };
+    assert!(!clocks.any(tells), "it shows the answer");
+    let mut last_writes = paper.parts[6].versions.iter().flatten();
+    assert!(last_writes.all(|question| !question.picture.contains(">has ")), "it shows the copies");
+    for [a, b] in paper.parts[1..].iter().map(|part| &part.versions) {
+        assert!(a.iter().zip(b).any(|(a, b)| (&a.story, &a.asks) != (&b.story, &b.asks)));
+    }
+}
+
+#[test]
+fn the_revision_sheet_has_every_point_and_agrees_with_the_manual() {
+    let reader = Browser::at("revision");
+    let Some(HomeworkView::Revision(points)) = reader.model.homework() else { panic!("no sheet") };
+    assert!(points.len() > 20 && points.iter().all(|(_, point)| !point.is_empty()));
+    let (terms, systems) = (read("docs/terms.md"), read("docs/systems.md"));
+    for (term, meaning) in TERMS {
+        assert!(terms.contains(&format!("| {term} | {meaning}")), "{term}");
+    }
+    for (at, preset) in (1..).zip(["dynamo", "riak", "cassandra", "dynamodb", "mysql"]) {
+        let row = systems.lines().find(|line| line.starts_with(&format!("| `{preset}` |")));
+        let facts = format!("| {} | {} |", SYSTEMS[1][at], SYSTEMS[2][at]);
+        assert!(row.is_some_and(|row| row.ends_with(&facts)), "{preset}");
+    }
+}
+
+#[test]
+fn a_hand_in_continues_on_another_device_without_notes() {
+    let assignment = set([HomeworkMsg::ToggleLesson("ring".into())]);
+    let mut phone = Browser::student(&assignment, "Ann");
+    phone.work_through(Task::Lesson(0));
+    let mut laptop = Browser::at(&phone.hand_in());
+    assert!(matches!(laptop.model.homework(), Some(HomeworkView::Receipt(_))));
+    laptop.send(HomeworkMsg::ContinueReceived);
+    assert_eq!(laptop.hand_in(), phone.hand_in());
+    laptop.send(HomeworkMsg::OpenTask(Task::Lesson(0)));
+    while laptop.model.is_in_lesson() {
+        assert!(!laptop.model.has_lesson_note());
+        laptop.send(LessonMsg::Onward);
+    }
+}
+
+#[test]
+fn most_missed_puts_wrong_answers_before_missing_ones() {
+    let assignment = own_lesson(&OWN.replace(r#""steps""#, PUZZLE));
+    let mut teacher = Browser::at(&TeachingPage::Marks.link(&assignment));
+    for (name, said) in
+        [("a", Some("1")), ("b", Some("2")), ("c", Some("2")), ("d", Some("3")), ("e", None)]
+    {
+        let mut student = Browser::student(&assignment, name);
+        student.send(HomeworkMsg::OpenTask(Task::Lesson(0)));
+        said.map(|said| student.answer(said));
+        teacher.send(HomeworkMsg::AddFiles(Submission::read(name, student.hand_in().as_bytes())));
+    }
+    (0..2).for_each(|_| teacher.send(HomeworkMsg::Work));
+    let missed = teacher.model.homework.marking.most_missed();
+    let counts = Vec::from_iter(missed.iter().map(|it| (it.wrong, it.unanswered, it.commonest())));
+    assert_eq!(counts, [(3, 1, Some(("2", 2))), (0, 5, None)]);
+}

@@ -1,0 +1,214 @@
+//! Builds lectures and lessons through the model.
+
+use super::{Browser, HomeworkMsg, HomeworkView, read};
+use crate::app::lectures::plan::PartEdit;
+use crate::app::lectures::state::DemoState;
+use crate::app::{
+    ClientMsg, ClusterMsg, FileMsg, LessonMsg, Msg, RecordMsg, StepEdit, Tab, TeachMsg, TimeMsg,
+    Tone,
+};
+use crate::link;
+use crate::scenario;
+
+impl Browser {
+    fn act(&mut self, actions: impl IntoIterator<Item = Msg>) {
+        self.send(LessonMsg::ShowTab(Tab::Sandbox));
+        for action in actions {
+            self.send(action);
+            self.send(TimeMsg::JumpToEnd);
+        }
+    }
+
+    fn with_a_run() -> Self {
+        let mut teacher = Self::at("preset=cassandra&nodes=5&n=3&r=1&w=2");
+        teacher.act([
+            Msg::Client(0, ClientMsg::Put),
+            Msg::Client(1, ClientMsg::Put),
+            Msg::Client(0, ClientMsg::Get),
+        ]);
+        teacher
+    }
+
+    fn hall(&mut self) -> Self {
+        Self::at(&self.model.desk.lecture().unwrap().link().unwrap())
+    }
+
+    fn lesson_file(&mut self) -> String {
+        let form = self.model.desk.lesson().expect("the form");
+        form.checked().unwrap_or_else(|| panic!("{:?}", form.panel().faults))
+    }
+}
+
+#[test]
+fn every_built_in_lesson_reopens_with_nothing_lost() {
+    for entry in std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/lessons")).unwrap() {
+        let name = entry.unwrap().path().file_stem().unwrap().to_string_lossy().into_owned();
+        let mut teacher = Browser::at("teach");
+        teacher.send(TeachMsg::Edit(link::to_lesson(&name, 1).into()));
+        teacher.send(TeachMsg::EditStep(0, StepEdit::Note("Mine.".into())));
+        let mut expected = scenario::fields_of(&read(&format!("lessons/{name}.json"))).unwrap();
+        expected.lesson.as_mut().unwrap().steps[0].note = Some("Mine.".into());
+        let form = teacher.model.desk.lesson().expect(&name);
+        assert!(
+            form.panel().steps.iter().flat_map(|it| &it.options).all(|it| !it.0.is_empty()),
+            "{name}"
+        );
+        assert_eq!(scenario::fields_of(&form.draft()), Some(expected), "{name}");
+    }
+}
+
+#[test]
+fn a_question_with_five_options_survives_a_reload_and_reaches_paper() {
+    let mut teacher = Browser::with_a_run();
+    teacher.send(LessonMsg::Record(RecordMsg::Begin));
+    teacher.send(LessonMsg::Record(RecordMsg::SetAsking(2, true)));
+    for option in 0..5 {
+        teacher.send(TeachMsg::EditStep(2, StepEdit::Because(option, "No.".into())));
+        teacher.send(TeachMsg::EditStep(2, StepEdit::AddOption));
+    }
+    teacher.send(TeachMsg::EditStep(2, StepEdit::After("Mine.".into())));
+    teacher.act([ClusterMsg::Crash(0).into()]);
+    teacher.send(LessonMsg::Record(RecordMsg::Begin));
+    let file = teacher.lesson_file();
+    assert!(file.contains("crash") && teacher.model.desk().drafts.len() == 1);
+
+    teacher.send(LessonMsg::Record(RecordMsg::SetAsking(2, false)));
+    teacher.reload();
+    teacher.send(LessonMsg::Record(RecordMsg::SetAsking(2, true)));
+    assert_eq!(teacher.lesson_file(), file);
+
+    teacher.send(TeachMsg::UseInHomework);
+    let mut printer = Browser::at(&teacher.address.replace("homework=", "print="));
+    printer.send(HomeworkMsg::Work);
+    let Some(HomeworkView::Print(_, paper)) = printer.model.homework() else { panic!("no paper") };
+    let question = &paper.parts[0].versions[0][0];
+    assert_eq!((question.options.len(), &*question.working), (5, "Mine."));
+    assert_eq!(
+        question.story.matches(char::is_numeric).collect::<String>(),
+        "312",
+        "{}",
+        question.story
+    );
+}
+
+#[test]
+fn an_own_run_plays_cue_by_cue_as_it_was_recorded() {
+    let mut teacher = Browser::with_a_run();
+    let recorded = teacher.model.history.fingerprint_when_over();
+    teacher.send(TeachMsg::AddShown);
+    teacher.send(TeachMsg::EditPart(0, PartEdit::QuestionAfter(0)));
+    teacher.send(TeachMsg::AddLesson { name: "ring".into(), title: String::new() });
+    teacher.send(TeachMsg::EditPart(0, PartEdit::SwapWithNext));
+    let mut hall = Browser::at(&teacher.model.desk.lecture().unwrap().link().unwrap());
+    while hall.model.is_in_lesson() {
+        hall.send(LessonMsg::Onward);
+    }
+    hall.reload();
+    for (done, onward) in
+        [TimeMsg::Frame(100_000), TimeMsg::Tick, TimeMsg::Cue].into_iter().enumerate()
+    {
+        assert_eq!(
+            (hall.model.history.done().len(), hall.model.demo_question().is_some()),
+            (done, done == 0)
+        );
+        hall.send(TimeMsg::Cue);
+        while hall.model.is_moving() {
+            hall.send(onward);
+        }
+        let back = Browser::at(&hall.model.earlier_stop().unwrap().link());
+        assert_eq!(back.model.history.done().len(), done);
+    }
+    assert_eq!(
+        (hall.model.demo_panel().unwrap().state, hall.model.history.fingerprint()),
+        (DemoState::Over, recorded)
+    );
+}
+
+#[test]
+fn two_tabs_and_a_removal_lose_nothing() {
+    let [mut one, mut other] = [(); 2].map(|()| Browser::at("teach"));
+    one.send(TeachMsg::AddDemo("quorum".into()));
+    other.drafts.clone_from(&one.drafts);
+    other.send(TeachMsg::AddDemo("join".into()));
+    other.send(TeachMsg::Edit("lecture".into()));
+    one.drafts = other.drafts;
+    one.send(TeachMsg::TypeTitle("Mine".into()));
+    assert_eq!(
+        (one.model.desk().drafts.len(), one.model.desk.lecture().unwrap().parts.len()),
+        (2, 2)
+    );
+    let stored = one.drafts.clone();
+    for removal in [TeachMsg::RemovePart(0), TeachMsg::Remove(1)] {
+        one.send(removal);
+        assert_ne!(one.drafts, stored);
+        one.send(TeachMsg::Restore);
+        assert_eq!(one.drafts, stored);
+    }
+}
+
+#[test]
+fn a_bad_lecture_gets_an_error_and_keeps_the_run() {
+    let of = |parts: &str| {
+        format!("lecture={}", link::pack(&format!(r#"{{"version": 1, "lecture": [{parts}]}}"#)))
+    };
+    let part = r#"{"plays": {"scene": "quorum"}}"#;
+    let mut teacher = Browser::with_a_run();
+    let before = teacher.model.saved_run();
+    let bad_parts = [
+        "",
+        "7",
+        r#"{"plays": {"run": 7}}"#,
+        &part.replace("quorum", "qu"),
+        &[part; 65].join(","),
+        &" ".repeat(1 << 20),
+    ];
+    for link in
+        bad_parts.map(of).into_iter().chain([of(part)[..30].to_owned(), of(part) + "&part=2"])
+    {
+        teacher.send(FileMsg::OpenText(link.clone()));
+        assert!(teacher.model.notices().iter().any(|it| it.tone == Tone::Error), "{link}");
+        assert_eq!(teacher.model.saved_run(), before);
+    }
+}
+
+#[test]
+fn a_run_that_is_added_during_a_request_ends_with_its_reply() {
+    let mut teacher = Browser::with_a_run();
+    teacher.send(Msg::Client(1, ClientMsg::Get));
+    teacher.send(TimeMsg::StepBack);
+    let before = teacher.model.saved_run();
+    teacher.send(TeachMsg::AddShown);
+    assert_eq!(teacher.model.saved_run(), before);
+    let hall = Browser::at(&teacher.model.desk.lecture().unwrap().link().unwrap());
+    assert_eq!(hall.model.history.commands().len(), 4);
+    assert!(hall.model.history.edge_world().clients().iter().all(|it| it.pending.is_empty()));
+}
+
+#[test]
+fn an_own_run_opens_where_the_teacher_placed_its_question() {
+    let mut teacher = Browser::with_a_run();
+    teacher.send(TeachMsg::AddShown);
+    assert_eq!(teacher.hall().model.history.done().len(), 1, "the first put is over");
+    for (place, done) in [(0, 0), (2, 2), (99, 2)] {
+        teacher.send(TeachMsg::EditPart(0, PartEdit::QuestionAfter(place)));
+        teacher.reload();
+        let hall = teacher.hall();
+        assert_eq!(hall.model.history.done().len(), done);
+        assert!(hall.model.demo_question().is_some());
+    }
+    assert_eq!(teacher.model.desk.lecture().unwrap().parts[0].cue_labels().len(), 3);
+}
+
+#[test]
+fn the_class_sees_no_default_title() {
+    let mut teacher = Browser::with_a_run();
+    teacher.send(TeachMsg::AddShown);
+    let default = crate::text::page::teach::own_run(&["Alice's put".to_owned()]);
+    for (title, shown) in
+        [(default.as_str(), "Part 1 of 1"), ("", "Part 1 of 1"), ("Mine", "1. Mine")]
+    {
+        teacher.send(TeachMsg::EditPart(0, PartEdit::Title(title.to_owned())));
+        let hall = teacher.hall();
+        assert_eq!(hall.model.demo_panel().unwrap().slot.title, shown);
+    }
+}

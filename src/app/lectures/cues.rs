@@ -1,0 +1,33 @@
+//! Finds the cues in a teacher's own run.
+
+use crate::app::time_travel::naming::command_name;
+use crate::sim::command::Command;
+use crate::sim::history::History;
+use crate::sim::variation::Stop;
+use crate::text::page::lecture as words;
+use crate::time::SimTime;
+use std::rc::Rc;
+
+/// Splits a teacher's own run wherever no client waits: once time has passed, and between a fault and the request
+/// that meets it. Its first settings need no cue.
+pub(super) fn own_cues(run: &History) -> (Vec<Stop>, Vec<Rc<str>>) {
+    use Command::{Capacity, Fill, Link, Network, Seed, Set, Skew};
+    let is_setting = |it: &Command| {
+        matches!(it, Set(_) | Network(_) | Seed(_) | Fill(_) | Link(_) | Skew(..) | Capacity(..))
+    };
+    let mut cues: Vec<(Stop, Vec<String>)> = Vec::new();
+    let mut last = SimTime::ZERO;
+    for logged in run.commands().iter().skip_while(|it| is_setting(&it.command)) {
+        let is_idle =
+            || run.world_at(logged.after).clients().iter().all(|it| it.pending.is_empty());
+        let is_request = matches!(*logged.command, Command::Invoke(_));
+        let action = command_name(run, logged);
+        let continues_cue = (logged.at == last && !is_request) || !is_idle();
+        match cues.last_mut() {
+            Some((_, actions)) if continues_cue => actions.push(action),
+            _ => cues.push((Stop::before(logged), vec![action])),
+        }
+        last = logged.at;
+    }
+    cues.into_iter().map(|(stop, actions)| (stop, words::cue(&actions).into())).unzip()
+}

@@ -1,0 +1,363 @@
+//! Plays a demo: a run that opens on a question, and waits for the lecturer before each cue.
+
+use super::cues::own_cues;
+use crate::app::lectures::state::{Bookmark, DemoPanel, DemoState, OpenDemo, Slot};
+use crate::app::model::Model;
+use crate::app::state::run::played;
+use crate::check::contrast::Ending;
+use crate::dynamo::ids::Endpoint;
+use crate::scene::{Focus, LectureCard, Omit};
+use crate::sim::command::Command;
+use crate::sim::history::{Cursor, History};
+use crate::sim::variation::{Insertion, Stop, Variation};
+use crate::text::log;
+use crate::text::page::{contrast, lecture as words};
+use crate::time::{SimDuration, SimTime};
+use std::rc::Rc;
+
+/// Returns the moment before the first write that one of these clocks may have stamped.
+fn first_stamped(run: &History, ending: &Ending<'_>, clocks: &[Endpoint]) -> Option<Stop> {
+    let write = ending.ledger.iter().filter(|it| it.is_write()).find(|write| {
+        clocks.contains(&Endpoint::Client(write.client))
+            || write.coordinator.is_some_and(|node| clocks.contains(&node.into()))
+    })?;
+    let requests = run.commands().iter().filter(|it| it.command.request().is_some());
+    requests.map(Stop::before).find(|stop| stop.at >= write.invoked_at)
+}
+
+impl Model {
+    /// Turns the run that has just opened into a demo, and seeks to its first cue.
+    pub(in crate::app) fn begin_demo(&mut self, slot: Rc<Slot>) {
+        let run = &self.history;
+        let before = |ms: &u64| {
+            let at = SimTime((ms - 1) * 1_000);
+            Stop { at, cursor: Cursor(run.world_at_time(at).steps()) }
+        };
+        let (mut stops, labels) = match slot.built_in() {
+            Some(demo) => {
+                let stops = demo.cues_ms.iter().map(before).collect();
+                let labels = demo.labels.iter().map(|it| Rc::from(*it)).collect();
+                (stops, labels)
+            }
+            None => {
+                let (mut stops, mut labels) = own_cues(run);
+                let first = slot.setup_cues.min(stops.len().saturating_sub(1));
+                (stops.split_off(first), labels.split_off(first))
+            }
+        };
+        let question = match slot.built_in() {
+            Some(_) => self.header.scenario().about(),
+            None => words::OWN_QUESTION,
+        };
+        stops.push(Stop::at_edge(run));
+        let demo = OpenDemo {
+            question: slot.question.clone().unwrap_or_else(|| question.into()),
+            slot,
+            labels,
+            script: run.commands().to_vec(),
+            written_stops: stops.clone(),
+            stops,
+            changes: Vec::new(),
+            deviations: Vec::new(),
+            recovery: SimDuration::ZERO,
+            contrast: None,
+            until: None,
+        };
+        self.show_demo(demo, 0);
+    }
+
+    fn show_demo(&mut self, demo: OpenDemo, stop: usize) {
+        self.seek_to_stop(demo.stops[stop]);
+        self.open_demo = Some(demo);
+        self.close_panels();
+        self.notices.clear();
+        self.follow_clients();
+    }
+
+    /// Plays the script with the lecturer's changes, from the cue in which they were made. It starts at the first
+    /// cue if the last is over, or if a rule or a clock changed: results under the old one would pass for the new
+    /// one's. A clock's change also replays the first write that it stamped.
+    /// Returns false if there's no such change.
+    pub(in crate::app) fn vary_demo(&mut self) -> bool {
+        self.return_from_visit();
+        let is_changed = self.demo_panel().is_some_and(|it| it.state == DemoState::Changed);
+        if !is_changed {
+            return false;
+        }
+        let Some(mut demo) = self.open_demo.take() else { return false };
+        let own = demo.own_commands(&self.history);
+        let has_new_rule =
+            own.iter().any(|it| matches!(*it.command, Command::Set(_) | Command::Skew(..)));
+        let cue = if has_new_rule { 0 } else { demo.cue_at(Stop::before(&own[0])).unwrap_or(0) };
+        for change in &mut demo.changes {
+            change.stop = change.stop.min(cue);
+        }
+        for logged in own.iter().filter(|it| Insertion::can_move(&it.command)) {
+            let change = Insertion::new(cue, &self.history, logged);
+            demo.changes.pop_if(|last| change.overrides(last));
+            demo.changes.push(change);
+        }
+        let original = played(self.header.scenario());
+        let Variation { history, stops, deviations, recovery, .. } =
+            Variation::play(&original, self.header.preset, &demo.written_stops, &demo.changes);
+        let before = Ending::of(&original);
+        let after = Ending::of(&history);
+        let contrast = contrast::line(&before.contrast(&after), &before);
+        let clocks = Vec::from_iter(demo.changes.iter().filter_map(Insertion::clock));
+        let stamped = first_stamped(&history, &after, &clocks);
+        let earlier_start = stamped.filter(|write| cue == 0 && *write < stops[0]);
+        let demo = OpenDemo {
+            script: history.commands().to_vec(),
+            stops,
+            deviations,
+            recovery,
+            contrast: Some(contrast),
+            until: None,
+            ..demo
+        };
+        self.load_history(history);
+        self.show_demo(demo, cue);
+        if let Some(start) = earlier_start {
+            self.seek_to_stop(start);
+        }
+        if !self.history.is_at_edge() {
+            self.play();
+        }
+        true
+    }
+
+    fn here(&self) -> Stop {
+        Stop { at: self.time, cursor: self.history.cursor() }
+    }
+
+    fn seek_to_stop(&mut self, stop: Stop) {
+        self.pause();
+        self.history.seek(stop.cursor);
+        self.time = stop.at;
+    }
+
+    /// Moves back before a cue that begins at this very time. Links and reloads know only the time.
+    pub(in crate::app) fn seek_to_cue(&mut self) {
+        let cues = self.scripted_demo().and_then(|demo| demo.stops.split_last());
+        if let Some(stop) = cues.and_then(|(_, cues)| cues.iter().find(|it| it.at == self.time)) {
+            self.seek_to_stop(*stop);
+        }
+    }
+
+    fn scripted_demo(&self) -> Option<&OpenDemo> {
+        self.open_demo.as_ref().filter(|demo| demo.is_on_script(&self.history))
+    }
+
+    fn written_demo(&self) -> Option<&OpenDemo> {
+        self.open_demo.as_ref().filter(|demo| demo.is_as_written(&self.history))
+    }
+
+    pub(in crate::app) fn is_demo_as_written(&self) -> bool {
+        self.written_demo().is_some_and(|demo| demo.slot.built_in().is_some())
+    }
+
+    /// Returns true if the run on the stage is a demo's, changed or not.
+    pub(crate) fn is_in_demo(&self) -> bool {
+        self.open_demo.is_some()
+    }
+
+    /// Returns the demo's question until its first cue plays.
+    pub(crate) fn demo_question(&self) -> Option<Rc<str>> {
+        self.asking_demo().map(|demo| Rc::clone(&demo.question))
+    }
+
+    fn asking_demo(&self) -> Option<&OpenDemo> {
+        self.written_demo().filter(|demo| demo.stops[0] == self.here())
+    }
+
+    /// While the question is open, the stage shows the requests that it asks about, and not those of the setup.
+    pub(in crate::app) fn demo_focus(&self) -> Focus {
+        let mut focus = Focus::default();
+        focus.omitted.add_if(Omit::Merge, self.has_cue_ahead());
+        let stops = self.asking_demo().map(|demo| &demo.stops[..]);
+        let Some([from, to, ..]) = stops else { return focus };
+        let cue =
+            self.history.commands().iter().filter(|it| (*from..*to).contains(&Stop::before(it)));
+        let requests = cue.map(|it| &*it.command).filter(|it| matches!(it, Command::Invoke(_)));
+        Focus {
+            upcoming: requests.cloned().collect(),
+            earlier_requests: self.history.world().next_op().0,
+            ..focus
+        }
+    }
+
+    /// Returns true until the last cue is over.
+    pub(in crate::app) fn has_cue_ahead(&self) -> bool {
+        self.scripted_demo().is_some_and(|demo| demo.cue_at(self.here()).is_some())
+    }
+
+    /// Returns the card of a built-in demo.
+    #[doc(alias = "demo_card")]
+    pub fn lecture(&self) -> Option<LectureCard> {
+        let demo = self.open_demo.as_ref()?;
+        let labels = demo.slot.built_in()?.labels;
+        let cue = self.written_demo().map(|it| it.cue_at(self.here()));
+        Some(LectureCard {
+            number: demo.slot.demo?,
+            watch: self.demo_question(),
+            cue: cue.flatten().map(|cue| labels[cue]),
+            is_over: cue == Some(None),
+            is_playing: demo.until.is_some(),
+        })
+    }
+
+    /// Returns the panel of the open demo, or of one whose run a what-if has replaced.
+    pub(crate) fn demo_panel(&self) -> Option<DemoPanel> {
+        let way_back = self.way_back();
+        let question = self.demo_question();
+        let mut remarks = Vec::new();
+        let Some(demo) = &self.open_demo else {
+            let slot = Rc::clone(&way_back.as_ref()?.slot);
+            return Some(DemoPanel {
+                title: slot.untitled.clone(),
+                slot,
+                state: DemoState::Left,
+                question,
+                remarks,
+                way_back,
+            });
+        };
+        let here = self.place_before_visit().unwrap_or_else(|| self.here());
+        let slot = Rc::clone(&demo.slot);
+        let cue = demo.cue_at(here);
+        let state = match cue {
+            _ if !demo.is_on_script(&self.history) => {
+                let has_change = demo
+                    .own_commands(&self.history)
+                    .iter()
+                    .any(|it| Insertion::can_move(&it.command));
+                if has_change { DemoState::Changed } else { DemoState::Left }
+            }
+            Some(_) if demo.until.is_some() && self.visit.is_none() => DemoState::Playing,
+            Some(cue) => DemoState::Waiting(Rc::clone(&demo.labels[cue])),
+            None => DemoState::Over,
+        };
+        let begun = cue.map_or(usize::MAX, |cue| cue + usize::from(state == DemoState::Playing));
+        for deviation in
+            demo.deviations.iter().filter(|it| it.stop < begun && demo.is_on_script(&self.history))
+        {
+            let remark = words::deviation(self.history.edge_world().names(), deviation);
+            if !remarks.contains(&remark) {
+                remarks.push(remark);
+            }
+        }
+        if demo.recovery > SimDuration::ZERO && demo.is_on_script(&self.history) {
+            remarks.push(log::recovered_after(demo.recovery));
+        }
+        if state == DemoState::Over {
+            remarks.extend(demo.contrast.clone());
+        }
+        let title = match state {
+            _ if !demo.changes.is_empty() => words::varied(&slot.untitled),
+            DemoState::Over => slot.title.clone(),
+            _ => slot.untitled.clone(),
+        };
+        Some(DemoPanel { slot, title, state, question, remarks, way_back })
+    }
+
+    /// Returns the demo's own headline, at the end of a cue that played as written.
+    pub(in crate::app) fn demo_headline_after_cue(&self) -> Option<&'static str> {
+        // Other views may have a headline of their own.
+        let is_own = self.selection.view == self.own_view() && !self.has_chosen_history();
+        if !is_own {
+            return None;
+        }
+        let demo = self.written_demo()?;
+        let finished_cue = demo.stop_at(self.here())?.checked_sub(1)?;
+        *demo.slot.built_in()?.points.get(finished_cue)?
+    }
+
+    /// Returns the demo's steady headline between two of its stops, if it has one.
+    pub(in crate::app) fn demo_headline_in_cue(&self) -> Option<&'static str> {
+        if self.visit.is_some() || self.selection.view != self.own_view() {
+            return None;
+        }
+        let demo = self.written_demo()?;
+        let cue = demo
+            .stops
+            .windows(2)
+            .position(|stops| stops[0].at < self.time && self.time < stops[1].at)?;
+        demo.slot.built_in()?.meanwhile.get(cue).copied()
+    }
+
+    /// Returns where the demo was, if a what-if has changed or replaced its run.
+    pub(crate) fn way_back(&self) -> Option<Bookmark> {
+        let Some(demo) = &self.open_demo else { return self.bookmark.clone() };
+        if demo.is_as_written(&self.history) {
+            return None;
+        }
+        // Undo can bring back a what-if of an earlier demo.
+        let own = self.bookmark.clone().filter(|it| it.slot == demo.slot);
+        let start = || Bookmark { slot: Rc::clone(&demo.slot), at: demo.written_stops[0].at };
+        Some(own.unwrap_or_else(start))
+    }
+
+    /// Returns the demo's last stop before the playhead, unless a what-if has changed its run.
+    pub(crate) fn earlier_stop(&self) -> Option<Bookmark> {
+        let demo = self.written_demo()?;
+        let stop = match demo.stop_at(self.here()) {
+            Some(stop) => &demo.stops[stop.checked_sub(1)?],
+            None => demo.stops.iter().rfind(|stop| **stop < self.here())?,
+        };
+        Some(Bookmark { slot: Rc::clone(&demo.slot), at: stop.at })
+    }
+
+    /// Returns true if a demo is waiting for a cue or playing one.
+    pub(in crate::app) fn is_on_cue(&self) -> bool {
+        self.is_at_demo_stop() || self.open_demo.as_ref().is_some_and(|it| it.until.is_some())
+    }
+
+    /// Returns true if the playhead is right before a cue or at the end of the script.
+    pub(in crate::app) fn is_at_demo_stop(&self) -> bool {
+        self.scripted_demo().is_some_and(|demo| demo.stop_at(self.here()).is_some())
+    }
+
+    /// Returns true if playback has reached the end of its cue. An open shop would go on by itself.
+    pub(in crate::app) fn has_finished_cue(&self) -> bool {
+        let until = self.open_demo.as_ref().and_then(|demo| demo.until);
+        until.is_some_and(|until| self.here() >= until)
+    }
+
+    pub(in crate::app) fn play_cue(&mut self) {
+        match self.open_demo.as_ref().and_then(|demo| demo.until) {
+            Some(until) => {
+                while self.history.cursor() < until.cursor && self.step_on() {
+                    self.follow_clients();
+                }
+                self.seek_to_stop(until);
+            }
+            None if self.vary_demo() => self.remember(),
+            None => {
+                self.close_panels();
+                self.play();
+            }
+        }
+    }
+
+    /// Stops playback at the next cue and keeps the clients' carts in sync with the script.
+    pub(in crate::app) fn follow_demo(&mut self) {
+        let Some(mut demo) = self.open_demo.take() else { return };
+        let is_on_script = demo.is_on_script(&self.history);
+        if is_on_script && let Some(until) = demo.until {
+            if self.here() >= until && !self.playback.is_paused() {
+                self.seek_to_stop(until);
+            }
+            self.follow_clients();
+        }
+        if is_on_script {
+            self.editor.follow_script(&self.history);
+        }
+        let is_playing = is_on_script && !self.playback.is_paused();
+        let playing = if is_playing { demo.cue_at(self.here()) } else { None };
+        demo.until = playing.map(|cue| demo.stops[cue + 1]);
+        if demo.is_as_written(&self.history) && self.visit.is_none() {
+            self.bookmark = Some(Bookmark { slot: Rc::clone(&demo.slot), at: self.time });
+        }
+        self.open_demo = Some(demo);
+    }
+}

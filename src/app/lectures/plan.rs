@@ -1,0 +1,264 @@
+//! A teacher's lecture: demos, lessons and runs in order. A link or a file holds all of it.
+
+#[cfg(not(target_arch = "wasm32"))]
+mod check;
+
+use super::cues::own_cues;
+use crate::app::examples::{LECTURE, meant_example};
+use crate::app::lectures::state::Slot;
+use crate::app::state::run::played;
+use crate::limits::{LECTURE_PARTS_MAX, SCENARIO_BYTES_MAX};
+use crate::link::{self, LinkFault, TeachingPage};
+use crate::scenario::{self, EmbeddedFile, json};
+use crate::sim::command::Command;
+use crate::sim::variation::Stop;
+use crate::text::page::{lecture, teach as words};
+use serde::{Deserialize, Serialize};
+use serde_json::value::RawValue;
+use std::cell::OnceCell;
+use std::rc::Rc;
+
+/// The demos of the lecture in `docs/teaching.md`.
+const READY_MADE: [&str; 7] =
+    ["failover", "quorum", "stale-read", "write-all", "partition", "vector-clocks", "fast-clock"];
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[serde(deny_unknown_fields, expecting = "an object")]
+pub(crate) struct LecturePlan {
+    version: u32,
+    #[serde(default)]
+    pub title: String,
+    #[serde(rename = "lecture")]
+    pub parts: Vec<PlanPart>,
+}
+
+#[serde_with::apply(String => #[serde(default, skip_serializing_if = "String::is_empty")])]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[serde(deny_unknown_fields, expecting = "an object")]
+pub(crate) struct PlanPart {
+    pub plays: Source,
+    pub title: String,
+    pub question: String,
+    pub note: String,
+    /// How many of a run's cues are over when it opens on its question.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub question_after: Option<usize>,
+    #[serde(skip)]
+    cues: OnceCell<Cues>,
+}
+
+/// The places in a teacher's run where the question can go.
+#[derive(Clone, Debug, Default)]
+struct Cues {
+    labels: Vec<Rc<str>>,
+    /// The first cue that follows a write.
+    first_with_data: Option<usize>,
+}
+
+impl Cues {
+    fn of(source: &Source) -> Option<Self> {
+        let Source::Run(file) = source else { return None };
+        let run = played(&scenario::parse(file.get()).ok()?);
+        let (stops, labels) = own_cues(&run);
+        let first_with_data = run.commands().iter().find_map(|logged| {
+            let written = Stop::before(logged);
+            match &*logged.command {
+                Command::Seed(_) | Command::Fill(_) => stops.iter().position(|it| *it >= written),
+                Command::Invoke(request) if !request.operation.is_read() => {
+                    stops.iter().position(|it| *it > written)
+                }
+                _ => None,
+            }
+        });
+        Some(Self { labels, first_with_data })
+    }
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case", try_from = "WrittenSource")]
+pub(crate) enum Source {
+    #[serde(rename = "scene")]
+    Demo(String),
+    Lesson(String),
+    Run(Box<RawValue>),
+    OwnLesson(Box<RawValue>),
+}
+
+/// A part's `plays`, before it's known to have exactly one field.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields, expecting = "an object such as {\"scene\": \"quorum\"}")]
+struct WrittenSource {
+    #[serde(rename = "scene")]
+    demo: Option<String>,
+    lesson: Option<String>,
+    run: Option<EmbeddedFile>,
+    own_lesson: Option<EmbeddedFile>,
+}
+
+impl TryFrom<WrittenSource> for Source {
+    type Error = String;
+
+    fn try_from(written: WrittenSource) -> Result<Self, String> {
+        let raw = |file: EmbeddedFile| RawValue::from_string(file.0).map_err(|it| it.to_string());
+        match (written.demo, written.lesson, written.run, written.own_lesson) {
+            (Some(name), None, None, None) => Ok(Self::Demo(name)),
+            (None, Some(name), None, None) => Ok(Self::Lesson(name)),
+            (None, None, Some(file), None) => raw(file).map(Self::Run),
+            (None, None, None, Some(file)) => raw(file).map(Self::OwnLesson),
+            _ => Err(words::ONE_SOURCE.to_owned()),
+        }
+    }
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum PartEdit {
+    Title(String),
+    Question(String),
+    QuestionAfter(usize),
+    Note(String),
+    SwapWithNext,
+}
+
+impl PlanPart {
+    /// Places a run's question after its first write, so that it doesn't open on an empty cluster.
+    pub fn new(plays: Source, title: &str) -> Self {
+        let cues = Cues::of(&plays).unwrap_or_default();
+        Self {
+            plays,
+            title: title.to_owned(),
+            question: String::new(),
+            note: String::new(),
+            question_after: cues.first_with_data,
+            cues: OnceCell::from(cues),
+        }
+    }
+
+    /// Returns the labels of a run's cues. Other parts have none.
+    pub fn cue_labels(&self) -> &[Rc<str>] {
+        &self.cues.get_or_init(|| Cues::of(&self.plays).unwrap_or_default()).labels
+    }
+
+    /// Returns the index of the built-in demo.
+    pub fn demo(&self) -> Option<usize> {
+        let Source::Demo(name) = &self.plays else { return None };
+        let example = meant_example(name).ok()?;
+        LECTURE.iter().position(|demo| demo.example.name == example.name)
+    }
+
+    pub fn title(&self) -> &str {
+        match &self.plays {
+            _ if !self.title.trim().is_empty() => &self.title,
+            Source::Demo(name) => meant_example(name).map_or(name, |it| it.title),
+            Source::Lesson(name) => name,
+            Source::Run(_) => words::OWN_RUN,
+            Source::OwnLesson(_) => words::OWN_LESSON,
+        }
+    }
+
+    pub fn is_own_run(&self) -> bool {
+        matches!(self.plays, Source::Run(_))
+    }
+
+    /// Returns the question and the note that apply while the teacher's own are empty.
+    pub fn defaults(&self) -> (String, &'static str) {
+        match (self.demo().map(|at| &LECTURE[at]), &self.plays) {
+            (Some(demo), _) => (
+                scenario::fields_of(demo.example.text).and_then(|it| it.about).unwrap_or_default(),
+                demo.note,
+            ),
+            (None, Source::Run(_)) => (lecture::OWN_QUESTION.to_owned(), ""),
+            (None, _) => (String::new(), ""),
+        }
+    }
+}
+
+impl Default for LecturePlan {
+    fn default() -> Self {
+        Self { version: 1, title: String::new(), parts: Vec::new() }
+    }
+}
+
+impl LecturePlan {
+    pub fn is_meant(text: &str) -> bool {
+        scenario::has_field(text, "lecture")
+    }
+
+    /// Decodes a lecture from a link. An empty code means the ready-made lecture.
+    pub fn from_code(code: &str) -> Result<Self, String> {
+        if code.is_empty() {
+            let parts =
+                READY_MADE.map(|name| PlanPart::new(Source::Demo(name.to_owned()), "")).into();
+            return Ok(Self { title: words::READY_MADE.to_owned(), parts, ..Self::default() });
+        }
+        match link::unpack(code) {
+            Ok(text) => Self::parse(&text),
+            Err(LinkFault::TooLarge) => Err(words::too_large()),
+            Err(_) => Err(words::DAMAGED.to_owned()),
+        }
+    }
+
+    pub fn parse(text: &str) -> Result<Self, String> {
+        let plan: Self =
+            scenario::read_as(text).map_err(|error| words::not_a_lecture(&error.to_string()))?;
+        if plan.version != 1 {
+            return Err(words::NEWER.to_owned());
+        }
+        for (part, number) in plan.parts.iter().zip(1..) {
+            if let Source::Demo(name) = &part.plays {
+                meant_example(name).map_err(|why| words::in_part(number, &why))?;
+            }
+        }
+        Ok(plan)
+    }
+
+    pub fn text(&self) -> String {
+        json::or_panic(json::compact(self))
+    }
+
+    /// Returns the lecture's link. Fails if the lecture is empty or too large.
+    pub fn link(&self) -> Result<String, String> {
+        match self.text() {
+            _ if self.parts.is_empty() => Err(words::NO_PARTS.to_owned()),
+            text if text.len() > SCENARIO_BYTES_MAX as usize
+                || self.parts.len() > LECTURE_PARTS_MAX =>
+            {
+                Err(words::too_large())
+            }
+            text => Ok(TeachingPage::Lecture.link(&link::pack(&text))),
+        }
+    }
+
+    pub(super) fn slot(&self, at: usize) -> Result<Slot, String> {
+        let whole = self.link()?;
+        let part = self.parts.get(at).ok_or_else(|| words::no_part(self.parts.len()))?;
+        let link = |at: usize| format!("{whole}&part={}", at + 1);
+        let typed = |text: &str| Some(text.trim()).filter(|it| !it.is_empty()).map(Into::into);
+        let next = self.parts.get(at + 1);
+        let untitled = lecture::untitled(at, self.parts.len(), true);
+        let is_untitled = words::is_default_title(part.title());
+        Ok(Slot {
+            link: link(at),
+            title: if is_untitled { untitled.clone() } else { lecture::numbered(at, part.title()) },
+            untitled,
+            demo: part.demo(),
+            is_in_lecture: true,
+            question: typed(&part.question),
+            note: typed(&part.note),
+            setup_cues: part.question_after.unwrap_or(0),
+            previous: at.checked_sub(1).map(link),
+            next: next.map(|_| link(at + 1)),
+            next_title: next.map(|next| lecture::numbered(at + 1, next.title())),
+        })
+    }
+
+    pub(in crate::app) fn edit(&mut self, at: usize, edit: PartEdit) {
+        match (edit, self.parts.get_mut(at..)) {
+            (PartEdit::Title(text), Some([part, ..])) => part.title = text,
+            (PartEdit::Question(text), Some([part, ..])) => part.question = text,
+            (PartEdit::QuestionAfter(cues), Some([part, ..])) => part.question_after = Some(cues),
+            (PartEdit::Note(text), Some([part, ..])) => part.note = text,
+            (PartEdit::SwapWithNext, Some([part, next, ..])) => std::mem::swap(part, next),
+            _ => {}
+        }
+    }
+}

@@ -1,0 +1,149 @@
+//! The demo on the stage, and its place in a lecture.
+
+use crate::app::examples::{LECTURE, LectureScene};
+use crate::sim::history::{History, Logged};
+use crate::sim::variation::{Deviation, Insertion, Stop};
+use crate::text::page::lecture as words;
+use crate::time::{SimDuration, SimTime};
+use std::rc::Rc;
+
+/// A demo's or a lesson's place in a teacher's lecture, or among the built-in demos.
+#[derive(Debug, PartialEq, Eq)]
+pub(crate) struct Slot {
+    pub link: String,
+    pub title: String,
+    /// Says only where it is.
+    pub untitled: String,
+    /// The index of the built-in demo.
+    pub demo: Option<usize>,
+    pub is_in_lecture: bool,
+    /// The teacher's own words.
+    pub question: Option<Rc<str>>,
+    pub note: Option<Rc<str>>,
+    /// How many cues of a teacher's run are over when it opens on its question.
+    pub setup_cues: usize,
+    /// The links to its neighbors.
+    pub previous: Option<String>,
+    pub next: Option<String>,
+    pub next_title: Option<String>,
+}
+
+impl Slot {
+    pub(crate) fn of_demo(number: usize) -> Option<Self> {
+        let link = |number: usize| Some(format!("example={}", LECTURE.get(number)?.example.name));
+        let title =
+            |number: usize| Some(words::numbered(number, LECTURE.get(number)?.example.title));
+        Some(Self {
+            link: link(number)?,
+            title: title(number)?,
+            untitled: words::untitled(number, LECTURE.len(), false),
+            demo: Some(number),
+            is_in_lecture: false,
+            question: None,
+            note: None,
+            setup_cues: 0,
+            previous: number.checked_sub(1).and_then(link),
+            next: link(number + 1),
+            next_title: title(number + 1),
+        })
+    }
+
+    /// Returns the link that opens the previous demo at its end. A lesson ignores the time.
+    pub(crate) fn end_of_previous(&self) -> Option<String> {
+        Some(format!("{}&at={}", self.previous.as_ref()?, u64::MAX))
+    }
+
+    pub(crate) fn built_in(&self) -> Option<&'static LectureScene> {
+        LECTURE.get(self.demo?)
+    }
+}
+
+#[derive(Debug)]
+pub(in crate::app) struct OpenDemo {
+    pub slot: Rc<Slot>,
+    pub question: Rc<str>,
+    /// One for each cue.
+    pub labels: Vec<Rc<str>>,
+    /// The commands that the cues play. Any others were issued by the lecturer.
+    pub script: Vec<Logged>,
+    /// Where playback stops: right before each cue, and at the end.
+    pub stops: Vec<Stop>,
+    /// The same without the lecturer's changes.
+    pub written_stops: Vec<Stop>,
+    /// The lecturer's changes that `script` includes.
+    pub changes: Vec<Insertion>,
+    pub deviations: Vec<Deviation>,
+    /// The time that the script waits after the lecturer's restarts and heals.
+    pub recovery: SimDuration,
+    /// Says how `script` ends differently from the demo as written.
+    pub contrast: Option<String>,
+    /// The end of the current cue.
+    pub until: Option<Stop>,
+}
+
+impl OpenDemo {
+    pub fn is_on_script(&self, run: &History) -> bool {
+        run.current().0 == 0 && run.commands().len() == self.script.len()
+    }
+
+    pub fn is_as_written(&self, run: &History) -> bool {
+        self.is_on_script(run) && self.changes.is_empty()
+    }
+
+    /// Returns the index of the first cue that isn't over at this position.
+    pub fn cue_at(&self, here: Stop) -> Option<usize> {
+        self.stops[1..].iter().position(|stop| here < *stop)
+    }
+
+    pub fn stop_at(&self, here: Stop) -> Option<usize> {
+        self.stops.iter().rposition(|stop| stop.at == here.at && stop.cursor <= here.cursor)
+    }
+
+    /// Returns the lecturer's commands that the script doesn't include yet.
+    pub fn own_commands<'a>(&self, run: &'a History) -> &'a [Logged] {
+        let shared =
+            run.commands().iter().zip(&self.script).take_while(|(own, scripted)| own == scripted);
+        &run.commands()[shared.count()..]
+    }
+}
+
+/// A moment of a demo as written.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Bookmark {
+    pub slot: Rc<Slot>,
+    pub at: SimTime,
+}
+
+impl Bookmark {
+    /// Returns the link that reopens the demo there. It works even if the demo's branch or run is gone.
+    pub(crate) fn link(&self) -> String {
+        format!("{}&at={}", self.slot.link, self.at.as_us())
+    }
+}
+
+/// What a demo's card shows.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct DemoPanel {
+    pub slot: Rc<Slot>,
+    pub title: String,
+    pub state: DemoState,
+    /// Set until the first cue plays.
+    pub question: Option<Rc<str>>,
+    /// The steps so far that couldn't be played as written, and at the end what the changes came to.
+    pub remarks: Vec<String>,
+    /// Set after a what-if.
+    pub way_back: Option<Bookmark>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, strum::IntoStaticStr)]
+#[strum(serialize_all = "lowercase")]
+pub(crate) enum DemoState {
+    /// Holds the next cue's label.
+    Waiting(Rc<str>),
+    Playing,
+    Over,
+    /// The lecturer changed something that the script can be played with.
+    Changed,
+    /// The lecturer did anything else.
+    Left,
+}

@@ -1,0 +1,71 @@
+//! A learner's answers and solutions, as the browser stores them.
+
+use super::open::{Answered, OpenLesson};
+use crate::homework::assignment::digest;
+use serde::{Deserialize, Serialize};
+
+/// How many lessons are kept.
+const LESSONS_MAX: usize = 32;
+
+/// The lesson that was answered last comes first.
+#[derive(Debug, Default)]
+pub(crate) struct KeptAnswers(Vec<Kept>);
+
+#[derive(Debug, Serialize, Deserialize)]
+struct Kept {
+    /// A digest of the lesson's file, since another edition may have other steps.
+    lesson: String,
+    answers: Vec<(usize, Answered)>,
+    solution: Option<String>,
+}
+
+impl KeptAnswers {
+    pub fn keep(&mut self, open: &OpenLesson) {
+        let lesson = digest(&open.text);
+        let mut answers = open.answers.clone();
+        let mut solution = open.solution.clone();
+        let earlier =
+            self.0.iter().position(|kept| kept.lesson == lesson).map(|at| self.0.remove(at));
+        // Only the first answer of a fresh start replaces what this or another tab has kept.
+        let starts_over = open.came_by_link == 0 && answers.len() == 1 && solution.is_none();
+        if let Some(earlier) = earlier
+            && !starts_over
+        {
+            for (at, answered) in earlier.answers {
+                answers.entry(at).or_insert(answered);
+            }
+            solution = solution.or(earlier.solution);
+        }
+        self.0.insert(0, Kept { lesson, answers: answers.into_iter().collect(), solution });
+        self.0.truncate(LESSONS_MAX);
+    }
+
+    pub fn restore(&self, open: &mut OpenLesson) {
+        let lesson = digest(&open.text);
+        if let Some(kept) = self.0.iter().find(|it| it.lesson == lesson && open.keeps_answers()) {
+            open.answers.extend(kept.answers.iter().cloned());
+            open.solution.clone_from(&kept.solution);
+        }
+    }
+
+    #[cfg(any(test, target_arch = "wasm32"))]
+    pub fn read(stored: &str) -> Self {
+        Self(serde_json::from_str(stored).unwrap_or_default())
+    }
+
+    #[cfg(any(test, target_arch = "wasm32"))]
+    pub fn write(&self) -> String {
+        use crate::scenario::json;
+        json::or_panic(json::compact(&self.0))
+    }
+
+    /// Replaces all but the first lesson with the stored ones.
+    #[cfg(any(test, target_arch = "wasm32"))]
+    pub fn merge(&mut self, stored: &str) {
+        let kept = &mut self.0;
+        let Ok(mut others) = serde_json::from_str::<Vec<Kept>>(stored) else { return };
+        kept.truncate(1);
+        others.retain(|other| kept.iter().all(|own| own.lesson != other.lesson));
+        kept.extend(others.into_iter().take(LESSONS_MAX - 1));
+    }
+}

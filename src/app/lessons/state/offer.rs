@@ -1,0 +1,64 @@
+//! The controls and terms that a part of a lesson offers.
+
+use crate::lesson::Rule;
+use crate::scenario::format::MoveWord;
+
+/// The controls and terms that the page may show. The default shows everything.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Offer {
+    /// One bit per kind of move.
+    pub(in crate::app::lessons) moves: u64,
+    /// One bit for each setting that a puzzle names. Zero if it names none.
+    pub(in crate::app::lessons) rules: u64,
+    /// Whether N, R and W are shown above the stage, in that order.
+    pub counts: [bool; 3],
+    /// Whether a client's card shows its context.
+    pub has_context: bool,
+    pub has_sloppy_switch: bool,
+    /// Whether the lesson has said what a strict or a sloppy quorum is.
+    pub(in crate::app::lessons) knows_mode: bool,
+    pub(crate) has_conditions: bool,
+    /// Whether a serial get is in sight even while the client's puts have no condition.
+    pub(crate) features_serial_get: bool,
+}
+
+impl Default for Offer {
+    fn default() -> Self {
+        Self {
+            moves: u64::MAX,
+            rules: 0,
+            counts: [true; 3],
+            has_context: true,
+            has_sloppy_switch: true,
+            knows_mode: true,
+            has_conditions: true,
+            features_serial_get: false,
+        }
+    }
+}
+
+impl Offer {
+    /// Returns true if the learner may make this kind of move.
+    pub fn has(self, word: MoveWord) -> bool {
+        self.moves & bit(word) != 0
+    }
+
+    /// Returns true if a puzzle names this setting.
+    pub(crate) fn names(self, rule: Rule) -> bool {
+        self.rules & rule_bit(rule) != 0
+    }
+
+    /// Returns true if the learner may change this setting.
+    #[cfg(any(target_arch = "wasm32", test))]
+    pub(crate) fn has_rule(self, rule: Rule) -> bool {
+        self.has(MoveWord::Set) && (self.rules == 0 || self.names(rule))
+    }
+}
+
+pub(in crate::app::lessons) fn rule_bit(rule: Rule) -> u64 {
+    Rule::all().position(|other| other == rule).map_or(0, |place| 1 << place)
+}
+
+pub(in crate::app::lessons) const fn bit(word: MoveWord) -> u64 {
+    1 << word as u32
+}

@@ -1,0 +1,305 @@
+//! The open lesson's position and the learner's answers.
+
+use super::board::Board;
+use super::hold::Hold;
+use super::offer::Offer;
+use super::puzzle_test::PuzzleTest;
+use crate::app::homework::task::Task;
+use crate::app::state::run::Shelved;
+use crate::dynamo::ids::{NodeId, OpId};
+use crate::homework::answer::AnswerDraft;
+use crate::homework::practice::Exercise;
+use crate::homework::receipt::Receipt;
+use crate::lesson::{self, Act, Answer, Lesson, LessonRun, Prediction, Press, Step, Text};
+use crate::scenario::{self, Performance, Problem, Script};
+use crate::scene::{LessonPanel, LessonReview, Omissions, Onward, Pad};
+use crate::sim::history::{BranchId, Cursor, History};
+use crate::time::SimTime;
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+#[derive(Debug)]
+pub(in crate::app) struct OpenLesson {
+    /// The name in the catalog. Empty for a custom lesson from a file or link.
+    pub name: Rc<str>,
+    pub text: Rc<str>,
+    pub lesson: Rc<Lesson>,
+    /// Set if the lesson is a practice question.
+    pub exercise: Option<Exercise>,
+    /// Set if it was opened from an assignment's checklist.
+    pub task: Option<Task>,
+    /// The index of the current part. The steps come first, then the puzzle, then the ending.
+    pub at: usize,
+    /// The index of the part that a link opened.
+    pub came_by_link: usize,
+    /// A snapshot of the run at the start of each visited part.
+    pub begun: BTreeMap<usize, LessonRun>,
+    /// The run at the moment that the step's text describes. `None` while the learner is in control.
+    pub described: Option<LessonRun>,
+    /// Maps the file's named operations to their IDs in the run.
+    pub operations: Vec<OpId>,
+    pub script_state: ScriptState,
+    pub detour: Option<Detour>,
+    pub hold: Hold,
+    pub pad: Option<Rc<Pad>>,
+    /// The nodes that hold a copy in any step.
+    pub holders: Vec<NodeId>,
+    /// Whether the stage shows the course's summary.
+    pub has_recap: bool,
+    pub draft: AnswerDraft,
+    pub prediction: Option<Prediction>,
+    /// Whether `prediction` comes from `described`. Then moving in time needs no new one.
+    pub is_predicted_as_described: bool,
+    /// The answered questions, by step index.
+    pub answers: BTreeMap<usize, Answered>,
+    pub board: Option<Board>,
+    /// The saved run in which the learner solved the puzzle.
+    pub solution: Option<String>,
+    /// The receipt under review, if any.
+    pub receipt: Option<Receipt>,
+    /// Receipt answers that no longer match this part. They are shown but not graded.
+    pub outdated: Vec<Answer>,
+    /// The receipt's summary, while it is shown.
+    pub review: Option<LessonReview>,
+    /// Whether the learner asked to see the solution.
+    pub is_shown: bool,
+    pub is_speaking: bool,
+    pub offer: Offer,
+    /// What the stage leaves out for the whole of this part.
+    pub omitted_in_part: Omissions,
+    /// The panels available in this part.
+    pub panels: Vec<LessonPanel>,
+    pub panel: Option<LessonPanel>,
+    /// Whether the timeline is expanded.
+    pub has_diagram: bool,
+    /// Audience votes per option.
+    pub hands: Vec<u32>,
+    /// Whether the learner was asked to try first.
+    pub is_nudged: bool,
+    /// Whether the learner acted without completing the task.
+    pub has_missed: bool,
+    /// The number of hints requested in this part.
+    pub hints: usize,
+    /// Whether the learner has asked for a hint since their last move.
+    pub is_hint_fresh: bool,
+    /// The run's position at the last evaluation, and whether it was idle.
+    pub judged: Option<((BranchId, Cursor), bool)>,
+}
+
+/// Moves that no step asked for.
+#[derive(Clone, Copy, Debug)]
+pub(in crate::app) struct Detour {
+    /// The index of the step with the first such move.
+    pub began_in: usize,
+    /// Whether the current step ended otherwise than its text says.
+    pub changes_result: bool,
+}
+
+/// The playback state of a step's script.
+#[derive(Debug, Default)]
+pub(in crate::app) enum ScriptState {
+    /// Not started, or the step has no script.
+    #[default]
+    Ready,
+    Plays(Box<Performance>, BranchId),
+    Over,
+}
+
+/// The learner's prediction and the actual result.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub(in crate::app) struct Answered {
+    pub said: Option<Answer>,
+    pub was: Answer,
+}
+
+#[derive(Clone, Copy, Debug)]
+pub(in crate::app) enum Part<'a> {
+    Step(&'a Step),
+    Puzzle(&'a lesson::Puzzle),
+    End,
+}
+
+impl OpenLesson {
+    /// Parses a lesson and creates its initial run.
+    pub fn read(name: &str, text: &str) -> Result<(Self, Shelved), Problem> {
+        let lesson = Rc::new(lesson::parse(text)?);
+        let LessonRun { history, at, operations } = lesson.begin(0);
+        let run = Shelved::new(scenario::parse(text)?, history, at);
+        let open = Self {
+            name: name.into(),
+            text: scenario::as_json(text)?.into(),
+            holders: lesson.holders(),
+            lesson,
+            hold: Hold::default(),
+            pad: None,
+            has_recap: false,
+            is_hint_fresh: false,
+            exercise: None,
+            task: None,
+            at: 0,
+            came_by_link: 0,
+            begun: BTreeMap::new(),
+            described: None,
+            has_missed: false,
+            operations,
+            script_state: ScriptState::Ready,
+            detour: None,
+            draft: AnswerDraft::default(),
+            prediction: None,
+            is_predicted_as_described: false,
+            answers: BTreeMap::new(),
+            board: None,
+            solution: None,
+            receipt: None,
+            outdated: Vec::new(),
+            review: None,
+            is_shown: false,
+            is_speaking: false,
+            offer: Offer::default(),
+            omitted_in_part: Omissions::default(),
+            panels: Vec::new(),
+            panel: None,
+            has_diagram: false,
+            hands: Vec::new(),
+            is_nudged: false,
+            hints: 0,
+            judged: None,
+        };
+        Ok((open, run))
+    }
+
+    /// Wraps a history of this lesson as a standalone run.
+    pub fn run(&self, history: History, at: SimTime) -> Option<Shelved> {
+        scenario::parse(&self.text).ok().map(|scenario| Shelved::new(scenario, history, at))
+    }
+
+    pub fn part(&self) -> Part<'_> {
+        let steps = self.lesson.steps();
+        match (steps.get(self.at), self.lesson.puzzle()) {
+            (Some(step), _) => Part::Step(step),
+            (None, Some(puzzle)) if self.at == steps.len() => Part::Puzzle(puzzle),
+            _ => Part::End,
+        }
+    }
+
+    pub fn speaker_note(&self) -> Option<&Text> {
+        match self.part() {
+            // In homework, a note could give the answer away.
+            Part::Step(step) if self.review.is_none() && self.task.is_none() => step.note.as_ref(),
+            _ => None,
+        }
+    }
+
+    /// Returns the number of parts, excluding the ending.
+    pub fn parts(&self) -> usize {
+        self.lesson.steps().len() + usize::from(self.lesson.puzzle().is_some())
+    }
+
+    /// Returns true if the learner completed the lesson and any puzzle. Following a link to the end doesn't
+    /// count.
+    pub fn has_finished(&self) -> bool {
+        let has_solved = self.lesson.puzzle().is_none() || self.solution.is_some();
+        self.came_by_link < self.parts() && has_solved
+    }
+
+    /// Returns the number of the step that a link or a reload opened, if the score has no answer from before it.
+    pub fn counted_from(&self) -> Option<usize> {
+        let has_all = self.task.is_some()
+            || self.receipt.is_some()
+            || self.answers.keys().any(|at| *at < self.came_by_link);
+        ((1..self.parts()).contains(&self.came_by_link) && !has_all)
+            .then_some(self.came_by_link + 1)
+    }
+
+    /// Returns the test that is on the stage.
+    pub fn test(&self) -> Option<&PuzzleTest> {
+        self.board.as_ref()?.test.as_deref()
+    }
+
+    pub fn test_mut(&mut self) -> Option<&mut PuzzleTest> {
+        self.board.as_mut()?.test.as_deref_mut()
+    }
+
+    /// Homework keeps its own answers, and a receipt's are someone else's.
+    pub fn keeps_answers(&self) -> bool {
+        self.task.is_none() && self.receipt.is_none() && self.exercise.is_none()
+    }
+
+    pub fn is_over(&self) -> bool {
+        matches!(self.script_state, ScriptState::Over)
+    }
+
+    /// Returns the action of the lesson's main button.
+    pub fn onward(&self) -> Onward {
+        let is_solved = self.board.as_ref().is_some_and(Board::is_solved);
+        match (&self.script_state, self.part()) {
+            _ if self.review.is_some() => Onward::Next,
+            (_, Part::End) => Onward::ToList,
+            _ if self.hold.is_on => Onward::PlayOn,
+            (ScriptState::Plays(..), _) => Onward::SkipAhead,
+            _ if self.test().is_some_and(|test| !test.is_over()) => Onward::SkipAhead,
+            _ if self.board.as_ref().is_some_and(Board::is_checking) => Onward::SkipAhead,
+            (ScriptState::Ready, Part::Puzzle(_)) if !is_solved => Onward::ShowMe,
+            (ScriptState::Ready, Part::Step(step)) => match step.act {
+                Act::Tell => Onward::Next,
+                Act::Do(_) => Onward::Play,
+                Act::Ask(_) => Onward::Reveal,
+                Act::You(_) => Onward::ShowMe,
+            },
+            _ => Onward::Next,
+        }
+    }
+
+    /// Returns true if the learner has completed this part. Speaker mode doesn't require an answer.
+    pub fn is_ready(&self) -> bool {
+        match self.onward() {
+            Onward::Reveal => self.is_speaking || self.draft.is_given(self.prediction.as_ref()),
+            Onward::ShowMe => false,
+            _ => true,
+        }
+    }
+
+    /// Returns the button that starts the step's script, until it's pressed.
+    pub fn press(&self) -> Option<&Press> {
+        match (self.part(), &self.script_state) {
+            (Part::Step(step), ScriptState::Ready) if self.review.is_none() => step.press.as_ref(),
+            _ => None,
+        }
+    }
+
+    pub fn may_skip(&self) -> bool {
+        matches!(self.part(), Part::Step(step) if step.is_twist)
+            && self.task.is_none()
+            && (matches!(self.script_state, ScriptState::Ready)
+                || self.prediction.is_none() && !self.is_over())
+    }
+
+    pub fn script(&self) -> Option<Script> {
+        match self.part() {
+            Part::Step(Step { act: Act::You(task), .. }) => Some(task.show.clone()),
+            Part::Step(step) => step.script().cloned(),
+            Part::Puzzle(puzzle) => Some(puzzle.solution.clone()),
+            Part::End => None,
+        }
+    }
+
+    /// Resets all per-part state.
+    pub fn forget_part(&mut self) {
+        self.script_state = ScriptState::Ready;
+        self.detour.iter_mut().for_each(|detour| detour.changes_result = false);
+        self.draft = AnswerDraft::default();
+        self.prediction = None;
+        self.board = None;
+        self.hold = Hold::default();
+        self.is_hint_fresh = false;
+        self.hands = Vec::new();
+        self.outdated = Vec::new();
+        self.review = None;
+        self.is_shown = false;
+        self.is_nudged = false;
+        self.hints = 0;
+        self.judged = None;
+        self.has_missed = false;
+    }
+}

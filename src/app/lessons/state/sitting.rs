@@ -1,0 +1,31 @@
+//! The tally of practice questions.
+
+use crate::homework::practice::Exercise;
+use crate::scene::{PracticeCard, PracticeKind};
+use std::collections::BTreeMap;
+
+/// The practice since the page was loaded. It's never stored.
+#[derive(Debug, Default)]
+pub(in crate::app) struct Sitting {
+    /// The page's latest random number.
+    pub shuffled: u32,
+    /// Whether the first answer to a question was right. `None` if the learner looked it up.
+    pub results: BTreeMap<(PracticeKind, u32), Option<bool>>,
+}
+
+impl Sitting {
+    pub fn card(&self, Exercise { kind, seed, .. }: Exercise) -> PracticeCard {
+        let answers = self.results.values().flatten();
+        let answered = answers.clone().count();
+        let right = answers.filter(|right| **right).count();
+        PracticeCard { kind, seed, answered, right }
+    }
+
+    /// Returns the first seed from `seed` on whose answer the learner hasn't seen.
+    pub fn unseen(&self, kind: PracticeKind, mut seed: u32) -> u32 {
+        while self.results.contains_key(&(kind, seed)) {
+            seed = seed.wrapping_add(1);
+        }
+        seed
+    }
+}

@@ -1,0 +1,150 @@
+//! Messages that change the nodes, the network or the policy.
+
+use crate::dynamo::policy::{Knob, KnobValue, QuorumCount};
+use crate::dynamo::quorum::level::Level;
+use crate::scene::{Chance, End, LinkChange, Route};
+use crate::sim::latency::LatencyKind;
+use crate::sim::network_preset::NetworkPreset;
+
+/// A change to the nodes, network or policy. Nodes are identified by ID.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum ClusterMsg {
+    /// A cleanup, a restart of all nodes, or a crash in the past.
+    #[expect(private_interfaces, reason = "new messages are no promise")]
+    Internal(NodeMsg),
+    /// Crashes the node: memory and timers are lost, stored data stays.
+    Crash(u16),
+    Restart(u16),
+    PauseNode(u16),
+    ResumeNode(u16),
+    /// Erases the node's stored data.
+    Wipe(u16),
+    /// Replaces the node with an empty one that has the same name and tokens.
+    Replace(u16),
+    /// Restores a crashed node's disk to an earlier state.
+    Restore {
+        node: u16,
+        /// The time to restore, as a duration since the start of the run.
+        text: String,
+    },
+    AddNode,
+    /// Makes the Keys view's preview real.
+    UsePreview,
+    /// Changes the Repair view's key with a put.
+    ChangeShownKey,
+    /// Wipes the Repair view's key from the right replica.
+    WipeShownKey,
+    /// Stores the carts `cart:1` up to this number.
+    Fill(u16),
+    /// Removes the node permanently.
+    Leave(u16),
+    /// Makes the node the leader.
+    Promote {
+        node: u16,
+        /// Whether the old leader steps down.
+        fence: bool,
+    },
+    /// Rebuilds the node: discards its data and copies the leader's.
+    Follow(u16),
+    /// Isolates these nodes from all other nodes and all clients.
+    CutOff(Vec<u16>),
+    /// Kills, restarts or cuts off a whole rack or data center.
+    AtPlace(crate::scene::PlaceAction),
+    /// Runs anti-entropy between a node and a peer.
+    Compare {
+        node: u16,
+        peer: u16,
+    },
+    Partition {
+        groups: Vec<Vec<End>>,
+        /// Whether to cut only traffic from the first group to the second.
+        one_way: bool,
+    },
+    HealPartitions,
+    /// Reconnects these endpoints and leaves other partitions in place.
+    HealEnds(Vec<End>),
+    /// Applies a network preset.
+    #[doc(alias = "ChooseNetworkPreset")]
+    ChooseWeather(NetworkPreset),
+    /// Switches the latency distribution, keeping its minimum and mean.
+    #[doc(alias = "ChooseLatencyDistribution")]
+    ChooseLaw(Route, LatencyKind),
+    /// Sets one latency parameter from user input.
+    TypeLatency {
+        route: Route,
+        /// The index into the distribution's bounds.
+        place: usize,
+        /// A duration with its unit.
+        text: String,
+    },
+    /// Sets the rule for one link.
+    ChangeLink {
+        from: End,
+        to: End,
+        change: LinkChange,
+        /// A duration or a percentage, if `change` needs one.
+        text: String,
+    },
+    /// Removes a link's rules.
+    ClearLink {
+        from: End,
+        to: End,
+    },
+    /// Sets the loss or duplication rate from a typed percentage.
+    TypeShare(Chance, String),
+    /// Sets a wall clock's offset.
+    SetClock {
+        of: End,
+        /// Positive if the clock is ahead.
+        offset_us: i64,
+    },
+    /// Sets a wall clock's offset from user input.
+    TypeClock {
+        of: End,
+        /// A duration with its unit.
+        text: String,
+    },
+    /// Turns hold-all on or off. It holds every message between nodes until the user delivers it.
+    HoldAll(bool),
+    /// Delivers the oldest held message.
+    DeliverNext,
+    SetQuorum {
+        /// Replicas per key.
+        n: u8,
+        /// Replies a get waits for.
+        r: u8,
+        /// Acknowledgments a put waits for.
+        w: u8,
+    },
+    /// Sets one quorum count. `None` removes the requirement.
+    SetCount(QuorumCount, Option<Level>),
+    /// Sets whether stand-ins count toward a quorum.
+    SetSloppy(bool),
+    /// Sets a policy knob, starting a new run if it can't change at run time.
+    SetKnob(Knob, KnobValue),
+    /// Resets the knobs, including N, R and W, to the preset's values.
+    ResetKnobs,
+}
+
+/// An action on one network message.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum MessageMsg {
+    Deliver,
+    Drop,
+    /// Holds the message until it is released or delivered.
+    Hold,
+    Release,
+    Duplicate,
+    /// Sets the arrival time from user input: an absolute time, or an extra delay prefixed with `+`.
+    TypeArrival(String),
+    /// Creates a branch in which this past message is dropped as soon as it is sent.
+    NeverHappened,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum NodeMsg {
+    /// Deletes the copies that the node no longer owns.
+    CleanUp(u16),
+    RestartAll,
+    CrashAt(crate::scene::conditions::CrashAt),
+}

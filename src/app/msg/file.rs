@@ -1,0 +1,67 @@
+//! Messages that open, save or share a run.
+
+use crate::app::{ClusterDraft, ExportChoice};
+
+/// An action that opens, saves or shares a run, or the browser's reply to one.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum FileMsg {
+    /// Opens a URL fragment or a saved run. Shows a notice on failure.
+    OpenText(String),
+    /// Opens the bytes of a file that was chosen or dropped.
+    OpenFile(Vec<u8>),
+    /// Starts a new run with this preset and the same nodes, clients and network.
+    ChoosePreset(&'static str),
+    /// Starts a new run of Cassandra with these racks and data centers.
+    ChoosePlaces(crate::scene::Places),
+    /// Starts a new run with this cluster.
+    BuildCluster(ClusterDraft),
+    /// Starts an empty run with the current policy.
+    StartOver,
+    /// Resets the run to the state it was opened in.
+    Replay,
+    /// Restores the playhead and drafts saved by `Model::place`.
+    ReturnTo(String),
+    /// Copies a link to this run at the current playhead position.
+    Share,
+    /// Shows the share link as a QR code.
+    ShowCode,
+    /// Opens the export dialog with the previous choice.
+    Export,
+    ChooseExport(ExportChoice),
+    /// Shows the HTML that embeds the share link.
+    Embed,
+    /// Downloads the run as a file.
+    Save,
+    LinkCopied,
+    /// The copied link only works on this computer.
+    LocalLinkCopied,
+    BrowserFailed(BrowserFailure),
+    /// Sets the text of the form for your own ring.
+    TypeRing(String),
+    /// Starts a new run with that ring.
+    UseRing,
+    /// An action in the form for typed clocks.
+    #[expect(private_interfaces, reason = "new messages are no promise")]
+    Internal(ClocksMsg),
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum BrowserFailure {
+    /// Storage is full or blocked. The run can still be saved as a file.
+    Storage,
+    /// Clipboard access is blocked. The link is still in the address bar.
+    Clipboard,
+    /// Clipboard access is blocked in a frame, which has no address bar.
+    ClipboardInFrame,
+    /// The file could not be read.
+    File,
+}
+
+/// An action in the form for your own clocks.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum ClocksMsg {
+    Type(String),
+    Compare,
+    /// Copies a link to the compared clocks.
+    Share,
+}

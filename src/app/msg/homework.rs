@@ -1,0 +1,41 @@
+//! Messages for setting, doing and marking homework.
+
+use super::teach::TeachMsg;
+use crate::app::homework::state::Sheet;
+use crate::app::homework::task::Task;
+use crate::homework::inbox::Submission;
+use crate::scene::PracticeKind;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum HomeworkMsg {
+    TypeTitle(String),
+    /// Adds the built-in lesson with this name to the assignment, or removes the lesson with this key.
+    ToggleLesson(String),
+    AddOwnLesson(Vec<u8>),
+    SetPractice(PracticeKind, u8),
+    /// Starts or resumes this student's work. An empty name asks again.
+    SetStudent(String),
+    OpenTask(Task),
+    /// Merges the work that this or another tab has stored.
+    Recall(String),
+    AddFiles(Vec<Submission>),
+    ClearFiles,
+    /// Holds the file's name and bytes.
+    SetGradebook(String, Vec<u8>),
+    ChooseColumn(Option<usize>),
+    MarkReceived,
+    ContinueReceived,
+    Teach(TeachMsg),
+    /// Says what was set. Holds a decoded link, or nothing.
+    TypeAssignment(String),
+    /// Shows one student's work, or the table.
+    OpenRow(Option<usize>),
+    ShowSheet(Sheet),
+    /// Marks a few files, or draws a part of the worksheet.
+    Work,
+    TryAgain,
+    /// The browser didn't copy a link.
+    NotCopied,
+    /// The browser didn't store the student's work or a draft. Holds the warning.
+    NotStored(&'static str),
+}

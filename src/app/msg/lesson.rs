@@ -1,0 +1,88 @@
+//! Messages of lessons, practice and the first minute.
+
+use super::homework::HomeworkMsg;
+use super::record::RecordMsg;
+use crate::app::{LessonFile, Tab};
+use crate::scene::{LessonPanel, LessonPath};
+use std::rc::Rc;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum LessonMsg {
+    /// Switches tabs. `Tab::Lessons` returns to the open lesson, or from there to the list.
+    ShowTab(Tab),
+    /// Filters the lesson list.
+    ChoosePath(LessonPath),
+    /// Retries a failed fetch.
+    TryAgain,
+    /// The result of a fetch, or `None` if it failed.
+    Fetched(LessonFile, Option<String>),
+    /// Loads the progress stored by an earlier visit.
+    RecallProgress(String),
+    /// Presses the lesson's main button.
+    Onward,
+    Back,
+    /// Restarts the current step.
+    Again,
+    SkipTwist,
+    /// Continues in the workbench with a copy of the lesson's run. The lesson stays as it is.
+    #[doc(alias = "ContinueInWorkbench")]
+    GoFreely,
+    /// Turns speaker mode (notes and audience votes) on or off.
+    Speak(bool),
+    /// Selects the option with this index.
+    Choose(u8),
+    /// Adds a node to the answer or removes it.
+    ToggleNode(u16),
+    /// Sets one counter in a vector clock answer.
+    SetCounter {
+        actor: Rc<str>,
+        /// Zero means no entry.
+        counter: u64,
+    },
+    TypeNumber(String),
+    /// Adds or removes an audience vote.
+    CountHand {
+        option: u8,
+        is_more: bool,
+    },
+    /// Toggles highlighting of the events that led to the result.
+    Why,
+    /// Shows the next hint.
+    Hint,
+    /// Opens a panel for the rest of this step.
+    OpenPanel(LessonPanel),
+    /// Expands or collapses the timeline.
+    ShowDiagram(bool),
+    CopyReceipt,
+    Record(RecordMsg),
+    Practice(PracticeMsg),
+    /// An action of homework.
+    #[expect(private_interfaces, reason = "new messages are no promise")]
+    Internal(HomeworkMsg),
+}
+
+/// An action in practice.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum PracticeMsg {
+    /// Supplies the random number that picks the question if a link has no seed.
+    Shuffle(u32),
+    /// Opens a question of this kind.
+    Switch(crate::scene::PracticeKind),
+    /// Tries to open something that has to wait for the answer.
+    Peek,
+}
+
+/// A user action in the first-minute intro.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum FirstMinuteMsg {
+    /// Starts the first minute for a new visitor. The run carries over to the workbench.
+    Begin,
+    /// Replays the first minute, then restores the workbench.
+    Replay,
+    /// Kills the node if it is a replica.
+    Kill(u16),
+    /// Presses the main button. At the end, it opens the lessons.
+    Onward,
+    /// Opens the workbench.
+    Skip,
+}

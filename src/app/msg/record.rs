@@ -1,0 +1,30 @@
+//! Messages of the lesson editor.
+
+/// An action in the lesson editor.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum RecordMsg {
+    /// Turns the workbench run into lesson steps.
+    Begin,
+    Close,
+    Type(RecordField, String),
+    /// Enables or disables a step's question.
+    SetAsking(usize, bool),
+    /// Downloads the lesson if it is valid.
+    Save,
+    /// Previews the lesson if it is valid.
+    Try,
+}
+
+/// A text field in the lesson editor. The `usize` is a step index.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum RecordField {
+    Title,
+    /// The question the whole lesson answers.
+    Question,
+    Say(usize),
+    Ask(usize),
+    /// The wrong answer to offer.
+    Wrong(usize),
+    /// The explanation shown for the wrong answer.
+    Because(usize),
+}

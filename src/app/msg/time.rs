@@ -1,0 +1,46 @@
+//! Messages that move through time and between branches.
+
+use crate::app::Speed;
+use crate::time::{SimDuration, SimTime};
+
+/// A playback or seek action.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum TimeMsg {
+    /// Real time since the previous frame, in microseconds.
+    Frame(u64),
+    /// Advances playback to the next event without animation. Replaces `Frame` under reduced motion.
+    Tick,
+    TogglePlay,
+    /// Plays from the playhead, then follows the live edge.
+    Play,
+    /// Plays a demo's next cue, or skips to the end of the current one.
+    Cue,
+    Pause,
+    StepForward,
+    StepBack,
+    JumpToStart,
+    /// Fast-forwards by this duration.
+    LetPass(SimDuration),
+    /// Jumps to the live edge. If already there, runs until idle.
+    JumpToEnd,
+    SeekTo(SimTime),
+    /// Seeks to just after this trace event.
+    SeekToEvent(u32),
+    /// Seeks like `SeekToEvent`, then selects the event's message or the message that caused it.
+    InspectEvent(u32),
+    Faster,
+    Slower,
+    SetSpeed(Speed),
+}
+
+/// An undo, redo or branch action.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum BranchMsg {
+    /// Undoes the last command before the playhead.
+    Undo,
+    Redo,
+    /// Shows this branch at its live edge.
+    Switch(u32),
+    Rename(u32, String),
+    Delete(u32),
+}

@@ -1,0 +1,27 @@
+//! Names a run's commands, for branches, cues and recorded steps.
+
+use crate::sim::flight::Flight;
+use crate::sim::history::{History, Logged};
+use crate::sim::trace::TraceKind;
+use crate::text::log;
+use std::rc::Rc;
+
+/// Describes a command as a noun phrase.
+pub(in crate::app) fn command_name(history: &History, logged: &Logged) -> String {
+    let flight = message_of(history, logged);
+    log::command_name(history.edge_world().names(), &logged.command, flight)
+}
+
+/// Returns the message a command acted on, taken from the next trace event.
+fn message_of<'a>(history: &'a History, logged: &Logged) -> Option<&'a Flight> {
+    let trace = history.whole_trace();
+    let from = trace.partition_point(|event| event.at < logged.at);
+    let is_it = |kind: &TraceKind| matches!(kind, TraceKind::Commanded(command) if Rc::ptr_eq(command, &logged.command));
+    let place = trace[from..].iter().position(|event| is_it(&event.kind))?;
+    match &trace.get(from + place + 1)?.kind {
+        TraceKind::Delivered(flight)
+        | TraceKind::Lost(flight, _)
+        | TraceKind::Handled(flight, _) => Some(flight),
+        _ => None,
+    }
+}

@@ -1,0 +1,209 @@
+//! Arranges the nodes by place: one band for each data center, with its racks side by side. Clients without
+//! controls sit in their own band's title line. Sizes are in unscaled CSS pixels.
+
+use crate::checked::narrow;
+use crate::dynamo::data_centers::{CenterId, DataCenters};
+use crate::dynamo::ids::{ClientId, Endpoint, NodeId};
+use crate::projection::block::{ALL, Block};
+use crate::projection::cast::client::ONE_LINE;
+use crate::projection::cast::shelf::Flank;
+use crate::projection::layout::{ClientStyle, Layout, Lineup, clients};
+use crate::scene::{Area, ClientForm};
+use crate::sort::Sorted;
+
+/// The least and the greatest width of a holder's stall. A wide one has its cart beside the disc.
+const STALL: (f64, f64) = (56.0, 170.0);
+const WIDE_STALL: f64 = 96.0;
+/// The heights of a band's title line and of a rack's: plain, and with buttons or clients.
+const TITLE: (f64, f64) = (22.0, 30.0);
+const LABEL: (f64, f64) = (16.0, 26.0);
+/// The least and the preferred space around a node, and between two bands.
+const GAP: (f64, f64) = (4.0, 16.0);
+const LINK: (f64, f64) = (26.0, 130.0);
+/// The width that a title keeps for itself, and the least that a client in its line needs.
+const NAME: f64 = 78.0;
+const CLIENT: f64 = 88.0;
+
+pub(super) struct Arrangement {
+    pub layout: Layout,
+    /// Indexed by data center.
+    pub bands: Vec<Band>,
+    /// Each rack that has nodes, with its index.
+    pub racks: Vec<(usize, Band)>,
+}
+
+#[derive(Clone, Copy, Default)]
+pub(super) struct Band {
+    pub area: Area,
+    /// The free part of its first line.
+    pub title: Area,
+}
+
+#[derive(Clone, Copy)]
+struct Detail {
+    /// `None` puts the clients into the title lines.
+    clients: Option<ClientStyle>,
+    disc: f64,
+    shelf: f64,
+    /// Whether a holder's stall leaves room for the rack's other nodes beside it.
+    shares_row: bool,
+}
+
+/// Returns the largest arrangement that fits, if the stage is wide enough for any.
+pub(super) fn arrange(
+    stage: &Layout,
+    all: &DataCenters,
+    holders: &[NodeId],
+    has_buttons: bool,
+) -> Option<Arrangement> {
+    let mut details = Vec::new();
+    for clients in [None, Some(ClientStyle::Line)] {
+        for (disc, shelf) in [(34.0, 50.0), (28.0, 45.0), (26.0, 33.0)] {
+            details.extend([false, true].map(|shares_row| Detail {
+                clients,
+                disc,
+                shelf,
+                shares_row,
+            }));
+        }
+    }
+    let found = stage.fit(&details, 4, |layout, detail| {
+        match detail.clients {
+            Some(style) => layout.place_clients(style)?,
+            None if layout.has_controls() => {}
+            None => layout.client_form = ClientForm::Row,
+        }
+        let mut arrangement =
+            fill(layout, all, holders, detail, has_buttons && layout.has_controls())?;
+        if detail.clients.is_none() {
+            arrangement.place_in_titles(all)?;
+        }
+        Some(arrangement)
+    });
+    found.map(|(_, arrangement)| arrangement)
+}
+
+impl Band {
+    fn block<'a>(&'a mut self, edge: i32, title: i32, content: Block<'a>) -> Block<'a> {
+        let side = |width| Block::fixed(width, 0);
+        let title =
+            Block::row(0, vec![side(2 * edge), Block::line(title).at(&mut self.title), side(edge)]);
+        let content = Block::row(0, vec![side(edge), content, side(edge)]);
+        Block::column(0, vec![title, content, Block::line(edge)]).at(&mut self.area).at_top()
+    }
+}
+
+fn fill(
+    layout: &mut Layout,
+    all: &DataCenters,
+    holders: &[NodeId],
+    detail: Detail,
+    has_buttons: bool,
+) -> Option<Arrangement> {
+    let pick = |(plain, more), is_more| layout.units(if is_more { more } else { plain });
+    let (title, label) =
+        (pick(TITLE, has_buttons || detail.clients.is_none()), pick(LABEL, has_buttons));
+    let [edge, disc, shelf] = [GAP.0, detail.disc, detail.shelf].map(|it| layout.units(it));
+    let link = layout.units(LINK.0)..=layout.units(LINK.1);
+    let small = disc.min(layout.units(28.0));
+    let mut racks =
+        Vec::from_iter((0..all.racks.len()).map(|id| (id, Band::default(), Lineup::default())));
+    let mut nodes: Vec<NodeId> = (0..).map(NodeId).take(layout.nodes.len()).collect();
+    nodes.order_by_key(|node| !holders.contains(node));
+    for node in nodes {
+        racks[all.rack_of(node)].2.add(node, small, small);
+    }
+    racks.retain(|(.., nodes)| nodes.width(0) > 0);
+    let centers = Vec::from_iter(racks.iter().map(|(id, ..)| usize::from(all.racks[*id].center)));
+    let mut rows = Vec::from_iter(all.centers.iter().map(|_| Vec::new()));
+    for ((_, band, nodes), center) in racks.iter_mut().zip(&centers) {
+        let beside = narrow::<i32>(centers.iter().filter(|it| *it == center).count());
+        let room = (layout.region.width - edge) / beside - 3 * edge;
+        let count =
+            narrow::<i32>(nodes.0.iter().filter(|(node, _)| holders.contains(node)).count());
+        let spare = if detail.shares_row {
+            (room - nodes.width(edge)) / count.max(1) + small
+        } else {
+            room
+        };
+        let width = spare.clamp(layout.units(STALL.0), layout.units(STALL.1));
+        let height = if width >= layout.units(WIDE_STALL) { shelf } else { disc + edge + shelf };
+        for (_, place) in nodes.0.iter_mut().filter(|(node, _)| holders.contains(node)) {
+            *place = Area { width, height, ..*place };
+        }
+        let air = || Block::leaf(room..=room, edge / 2..=layout.units(GAP.1) / 2);
+        let nodes = Block::column(0, vec![air(), nodes.block(room, edge..=8 * edge, edge), air()]);
+        rows[*center].push(band.block(edge, label, nodes));
+    }
+    let (mut bands, mut parts) = (vec![Band::default(); rows.len()], Vec::new());
+    for (band, row) in bands.iter_mut().zip(rows) {
+        parts.extend([
+            band.block(edge, title, Block::row(edge, row)),
+            Block::leaf(0..=ALL, link.clone()),
+        ]);
+    }
+    parts.pop();
+    layout.arrange(Block::column(0, parts))?;
+    for (node, place) in racks.iter().flat_map(|(.., nodes)| &nodes.0) {
+        layout.nodes[usize::from(node.0)] = *place;
+        if holders.contains(node) {
+            layout.place_in_stall(
+                *node,
+                *place,
+                disc,
+                if place.height == shelf { Flank::Right } else { Flank::Below },
+            );
+        }
+    }
+    Some(Arrangement {
+        layout: layout.clone(),
+        bands,
+        racks: racks.iter().map(|it| (it.0, it.1)).collect(),
+    })
+}
+
+impl Arrangement {
+    /// Returns the data center of each client's card, or `None` for the shoppers'.
+    fn homes(&self, all: &DataCenters) -> Vec<Option<CenterId>> {
+        let named = (0..self.layout.named_clients())
+            .map(|id| Some(all.center_of(Endpoint::Client(ClientId(narrow(id))))));
+        named.chain([None]).collect()
+    }
+    /// Returns the space below a band, if another follows.
+    pub fn link(&self, band: usize) -> Option<Area> {
+        let (above, below) = (self.bands.get(band)?.area, self.bands.get(band + 1)?.area);
+        Some(Area { top: above.bottom(), height: below.top - above.bottom(), ..above })
+    }
+
+    /// Puts each client at the end of its band's title line, and the shoppers on the first link.
+    fn place_in_titles(&mut self, all: &DataCenters) -> Option<()> {
+        let homes = self.homes(all);
+        let [name, least, most, height, gap] =
+            [NAME, CLIENT, clients::WIDTH_MAX, ONE_LINE, GAP.0].map(|it| self.layout.units(it));
+        let (count, link) = (self.layout.clients.len(), self.link(0));
+        let home = |card: usize| homes[card].or(link.is_none().then_some(0));
+        let first = self.layout.first_plain_client();
+        for card in (first..count).rev() {
+            self.layout.clients[card] = match (home(card), link) {
+                (None, Some(link)) => {
+                    let width = most.min(link.width * 2 / 5);
+                    Area { left: link.left, ..Area::around(link.middle(), width, height) }
+                }
+                (center, _) => {
+                    let sharing = narrow::<i32>(
+                        (first..=card).filter(|other| home(*other) == center).count(),
+                    );
+                    let title = &mut self.bands[usize::from(center?)].title;
+                    let width = Some(((title.width - name) / sharing - gap).min(most))
+                        .filter(|it| *it >= least)?;
+                    title.width -= width + gap;
+                    Area {
+                        left: title.right() + gap,
+                        ..Area::around(title.middle(), width, height)
+                    }
+                }
+            };
+        }
+        Some(())
+    }
+}

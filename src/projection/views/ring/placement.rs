@@ -1,0 +1,214 @@
+//! Gives each node its angle on the circle. Angles are in turns, clockwise from the top.
+
+use super::frame::Frame;
+use crate::checked::{narrow, truncate};
+use crate::dynamo::ids::NodeId;
+use crate::dynamo::ring::Ring;
+use crate::projection::facts::RingFacts;
+use crate::projection::layout::Layout;
+use crate::projection::ring::turn;
+use crate::sort::Sorted;
+use std::f64::consts::TAU;
+
+/// Above this many nodes, only the key's holders keep full discs.
+pub(super) const FULL_DISCS_MAX: usize = 12;
+/// The radius of the key's dot, in unscaled CSS pixels.
+pub(super) const KEY_DOT: f64 = 5.0;
+
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct PlacedNode {
+    pub turn: f64,
+    /// Of the disc, in CSS pixels.
+    pub radius: f64,
+    /// Where it would be if nothing had pushed it aside.
+    pub wanted: f64,
+}
+
+/// The free arc between two neighbors. `to` is greater than `from`, and may exceed 1.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Gap {
+    pub nodes: [usize; 2],
+    pub from: f64,
+    pub to: f64,
+}
+
+#[derive(Debug)]
+pub(super) struct Placement {
+    /// Indexed by node ID.
+    pub nodes: Vec<PlacedNode>,
+    /// Clockwise. The key's dot lies in none of them.
+    pub gaps: Vec<Gap>,
+    pub key: f64,
+    /// The angle of the ring's lowest position.
+    pub zero: f64,
+    /// Whether the tokens have a band of their own, because nodes have several.
+    pub has_band: bool,
+}
+
+/// Returns the shorter way from one angle to another, which is negative if it's counterclockwise.
+pub(super) fn shorter_way(from: f64, to: f64) -> f64 {
+    to - from - (to - from).round()
+}
+
+pub(super) fn clockwise(from: f64, to: f64) -> f64 {
+    (to - from).rem_euclid(1.0)
+}
+
+impl Placement {
+    pub fn of(facts: &RingFacts, frame: &Frame, layout: &Layout) -> Self {
+        let has_band = facts.has_virtual_nodes();
+        let count = facts.names.len();
+        // While most nodes have one token, each disc stays beside its first.
+        let wanted = if has_band && facts.ring.tokens().len() > count + count / 3 {
+            (0..count).map(|at| at as f64 / count as f64).collect()
+        } else {
+            token_turns(facts)
+        };
+        let mut order: Vec<usize> = (0..count).collect();
+        order.order_by(|one, other| wanted[*one].total_cmp(&wanted[*other]));
+        let circumference = TAU * layout.radius;
+        let widths = sector_widths(facts, frame, circumference);
+        let turns =
+            spread(&Vec::from_iter(order.iter().map(|node| (wanted[*node], widths[*node]))));
+        let zero =
+            if frame.is_flat && count <= FULL_DISCS_MAX { off_the_poles(&turns) } else { 0.0 };
+        let mut nodes = vec![PlacedNode::default(); count];
+        for (node, turn) in order.iter().zip(turns) {
+            let is_dot = count > FULL_DISCS_MAX && !facts.holders.contains(&NodeId(narrow(*node)));
+            let room = widths[*node] * circumference;
+            let radius = if is_dot {
+                (0.42 * room).min(0.75 * frame.disc)
+            } else {
+                (0.33 * room).min(frame.disc)
+            };
+            nodes[*node] = PlacedNode { turn: turn + zero, radius, wanted: wanted[*node] + zero };
+        }
+        let gap = |at: usize| {
+            let pair = [order[at], order[(at + 1) % count]];
+            let [before, after] = pair.map(|node| nodes[node]);
+            let lap = if at + 1 == count { 1.0 } else { 0.0 };
+            Gap {
+                nodes: pair,
+                from: before.turn + before.radius / circumference,
+                to: after.turn + lap - after.radius / circumference,
+            }
+        };
+        let mut gaps: Vec<Gap> = (0..count).map(gap).collect();
+        let mut key = turn(facts.key.position);
+        if has_band || facts.key_name.is_empty() || count == 0 {
+            key += zero;
+        } else {
+            // At a token's own position, the engine decides on which side the key is.
+            let first =
+                facts.ring.tokens().get(facts.ring.first_token(facts.key.position) as usize);
+            let is_after = |node: &usize| {
+                wanted[*node] > key
+                    || wanted[*node] == key
+                        && first.is_some_and(|it| usize::from(it.owner.0) == *node)
+            };
+            let next = order.iter().position(is_after).unwrap_or(count);
+            let lap = if next == 0 { 1.0 } else { 0.0 };
+            let margin = (KEY_DOT + 5.0) * layout.scale / circumference;
+            key = gaps[(next + count - 1) % count].take(key + zero + lap, margin);
+        }
+        Self { nodes, gaps, key, zero, has_band }
+    }
+}
+
+impl Gap {
+    pub fn middle(&self) -> f64 {
+        (self.from + self.to) / 2.0
+    }
+
+    /// Returns the angle nearest to `wanted` that keeps a margin to both ends.
+    pub fn nearest(&self, wanted: f64, margin: f64) -> f64 {
+        let play = ((self.to - self.from) / 2.0 - margin).max(0.0);
+        wanted.clamp(self.middle() - play, self.middle() + play)
+    }
+
+    /// Finds a place for the key, and shrinks to the larger part beside it.
+    fn take(&mut self, wanted: f64, margin: f64) -> f64 {
+        let taken = self.nearest(wanted, margin);
+        if taken < self.middle() - 1e-6 {
+            self.from = taken
+        } else {
+            self.to = taken
+        }
+        taken
+    }
+}
+
+/// Returns the angle of each node's token. A node that came and went sits behind the node before it.
+fn token_turns(facts: &RingFacts) -> Vec<f64> {
+    let mut found = vec![None; facts.names.len()];
+    let rings: [&Ring; 3] = [&facts.ring, &facts.end_rings[1], &facts.end_rings[0]];
+    for token in rings.iter().flat_map(|ring| ring.tokens()) {
+        if let Some(own) = found.get_mut(usize::from(token.owner.0)) {
+            own.get_or_insert(turn(token.position));
+        }
+    }
+    let mut before = 0.0;
+    let or_behind = |own: Option<f64>| {
+        before = own.unwrap_or(before);
+        before
+    };
+    found.into_iter().map(or_behind).collect()
+}
+
+/// Returns the least share of the circle that each node keeps to itself.
+fn sector_widths(facts: &RingFacts, frame: &Frame, circumference: f64) -> Vec<f64> {
+    let count = facts.names.len();
+    let even = 1.0 / count as f64;
+    if count <= FULL_DISCS_MAX {
+        let for_carts =
+            if frame.is_flat || circumference < 42.0 * frame.disc { 1.0 / 6.0 } else { 1.0 / 8.0 };
+        return vec![even.min(for_carts); count];
+    }
+    let holders = facts.holders.len() as f64;
+    let wide = (0.55 / holders.max(5.0)).max(even);
+    let mut widths = vec![(1.0 - holders * wide) / (count as f64 - holders).max(1.0); count];
+    for node in &facts.holders {
+        widths[usize::from(node.0)] = wide;
+    }
+    widths
+}
+
+/// Pushes things apart on a circle, keeping their order. Takes ascending pairs of a wanted angle and a width,
+/// whose sum is at most 1. It's an isotonic regression, which pools adjacent violators.
+pub(super) fn spread(things: &[(f64, f64)]) -> Vec<f64> {
+    let mut packed = Vec::new();
+    let mut total = 0.0;
+    // Runs of things that touch, each with its mean shift from `packed` and its length.
+    let mut pools: Vec<(f64, usize)> = Vec::new();
+    for (wanted, width) in things {
+        let place = total + width / 2.0;
+        packed.push(place);
+        total += width;
+        let mut shift = wanted - place;
+        let mut length = 1;
+        while let Some((other, more)) = pools.pop_if(|(other, _)| *other > shift) {
+            shift = (shift * length as f64 + other * more as f64) / (length + more) as f64;
+            length += more;
+        }
+        pools.push((shift, length));
+    }
+    let (Some(first), Some(last)) = (pools.first(), pools.last()) else { return packed };
+    // The last must also keep clear of the first.
+    let middle = (first.0 + last.0) / 2.0;
+    let play = (1.0 - total).max(0.0) / 2.0;
+    let shifts = pools.iter().flat_map(|(shift, length)| std::iter::repeat_n(*shift, *length));
+    shifts
+        .zip(packed)
+        .map(|(shift, place)| place + shift.clamp(middle - play, middle + play))
+        .collect()
+}
+
+/// Returns the smallest rotation that keeps the discs away from the top and the bottom, where no cart fits.
+fn off_the_poles(turns: &[f64]) -> f64 {
+    let closeness = |rotation: &f64| {
+        let distances = turns.iter().map(|turn| shorter_way(0.0, 2.0 * (turn + rotation)).abs());
+        -truncate::<i32>((distances.fold(0.25, f64::min) * 240.0).round())
+    };
+    let rotations = (0..=30).flat_map(|step| [step, -step]).map(|step| f64::from(step) / 120.0);
+    rotations.min_by_key(closeness).unwrap_or(0.0)
+}

@@ -1,0 +1,112 @@
+//! The lecture demo menu and the current demo's card.
+
+use super::icons::{Icon, icon};
+use crate::app::examples::LECTURE;
+use crate::app::{Bookmark, DemoPanel, DemoState, FileMsg, LessonMsg, Msg, Slot, Tab, TimeMsg};
+use crate::text::page::lecture as words;
+use crate::ui::link::use_link;
+use crate::ui::{browser, menu};
+use yew::prelude::*;
+
+const MENU: &str = "scenes-menu";
+
+/// Sets the URL to a demo's link and returns the message that opens the demo.
+pub(crate) fn open_demo(link: &str) -> Msg {
+    browser::set_fragment(link);
+    FileMsg::OpenText(link.to_owned()).into()
+}
+
+/// Works like [`open_demo`], but opens the demo where the lecturer left it.
+pub(crate) fn resume_demo(bookmark: &Bookmark) -> Msg {
+    browser::set_fragment(&bookmark.slot.link);
+    FileMsg::OpenText(bookmark.link()).into()
+}
+
+/// Works like [`open_demo`], but opens the end of the demo before `slot`.
+pub(crate) fn previous_demo(slot: &Slot) -> Option<Msg> {
+    browser::set_fragment(slot.previous.as_ref()?);
+    Some(FileMsg::OpenText(slot.end_of_previous()?).into())
+}
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct DemoMenuProps {
+    pub shown: Option<usize>,
+}
+
+#[component]
+pub(crate) fn DemoMenu(props: &DemoMenuProps) -> Html {
+    let link = use_link();
+    let item = |number: usize| {
+        let example = LECTURE[number].example;
+        html! {
+            <button key={number} class="menu-item" aria-current={(props.shown == Some(number)).then_some("true")}
+                popovertarget={MENU} popovertargetaction="hide" data-testid={format!("scene-{}", example.name)}
+                onclick={link.reads(move |_| Some(open_demo(&format!("example={}", example.name))))}>{ words::numbered(number, example.title) }</button>
+        }
+    };
+    html! {
+        <>
+            <button class="button opener" popovertarget={MENU} data-testid="scenes">{ words::SCENES }</button>
+            <div id={MENU} popover="auto" class="menu menu-scenes" data-testid={MENU} onkeydown={|event| menu::on_key(&event)}>
+                <h2 class="menu-title">{ words::MENU_TITLE }</h2>
+                <div class="scene-list">{ for (0..LECTURE.len()).map(item) }</div>
+                <p class="menu-note">{ words::MENU_NOTE }</p>
+            </div>
+        </>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct DemoCardProps {
+    pub panel: DemoPanel,
+}
+
+/// Renders both buttons at fixed positions and highlights the one to press next.
+#[component]
+pub(crate) fn DemoCard(props: &DemoCardProps) -> Html {
+    let link = use_link();
+    let DemoPanel { slot, title, state, question, remarks, way_back } = &props.panel;
+    let opens = |address: Option<String>| link.reads(move |_| address.as_deref().map(open_demo));
+    let (bookmark, cue) = (way_back.clone(), link.sends(TimeMsg::Cue));
+    let back = link.reads(move |_| bookmark.as_ref().map(resume_demo));
+    let (picture, label, onclick) = match state {
+        DemoState::Playing => (Icon::End, words::SKIP, cue),
+        DemoState::Waiting(label) => (Icon::Play, &**label, cue),
+        DemoState::Changed => (Icon::Play, words::VARY, cue),
+        DemoState::Left => (Icon::Back, words::BACK, back.clone()),
+        DemoState::Over if way_back.is_some() => (Icon::Back, words::ORIGINAL, back.clone()),
+        DemoState::Over => (Icon::Restart, words::AGAIN, opens(Some(slot.link.clone()))),
+    };
+    let is_over = *state == DemoState::Over;
+    // A teacher's question may be about the last cue, so it stays in view.
+    let asked =
+        slot.question.as_deref().filter(|_| question.is_none() && way_back.is_none() && !is_over);
+    let end = (is_over && slot.is_in_lecture && slot.next.is_none()).then_some(words::END);
+    let lines = asked.into_iter().chain(remarks.iter().map(String::as_str)).chain(end);
+    html! {
+        <section class="scene-card" aria-labelledby="scene-title" data-testid="scene"
+            data-demo={slot.built_in().map(|it| it.example.name)} data-state={<&str>::from(state)}>
+            <h2 id="scene-title" class="scene-title">{ title }</h2>
+            <button class={classes!("button", (!is_over && *state != DemoState::Playing).then_some("is-primary"))} data-testid="cue" {onclick}>
+                { icon(picture) }{ label }
+            </button>
+            if way_back.is_some() && !is_over && *state != DemoState::Left {
+                <button class="button" aria-label={words::ORIGINAL} data-testid="scene-back" onclick={back}>{ words::BACK_SHORT }</button>
+            } else {
+                <button class={classes!("button", is_over.then_some("is-primary"))} hidden={slot.next.is_none()} data-testid="next-scene"
+                    onclick={opens(slot.next.clone())}>{ if slot.is_in_lecture { words::NEXT_PART } else { words::NEXT } }</button>
+            }
+            <div class="scene-remarks" aria-live="polite" data-testid="scene-remarks">{ for lines.map(|line| html! { <p>{ line }</p> }) }</div>
+        </section>
+    }
+}
+
+#[component]
+pub(crate) fn BackToLesson() -> Html {
+    let onclick = use_link().sends(LessonMsg::ShowTab(Tab::Lessons));
+    html! {
+        <div class="scene-card">
+            <button class="button is-primary" data-testid="back-to-lesson" {onclick}>{ words::BACK_TO_LESSON }</button>
+        </div>
+    }
+}
