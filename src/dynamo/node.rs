@@ -219,7 +219,7 @@ impl Node {
             Timer::Transfer => self.volatile.moves.is_due(),
             Timer::Gossip => self.volatile.gossip.is_some(),
             Timer::Expiry => self.store.expires_at().is_some(),
-            Timer::Term(key) => self.volatile.seats.get(key).is_some_and(Seat::is_armed),
+            Timer::Term(key) => self.volatile.tenures.get(key).is_some_and(Seat::is_armed),
             Timer::Reap(key) => self.volatile.reaping.contains_key(&key),
             Timer::SemiSync => self.volatile.semi_sync.is_armed(),
             Timer::NetTick(outage) => self.volatile.outages.peers_of(outage).next().is_some(),

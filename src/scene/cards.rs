@@ -112,7 +112,7 @@ pub struct NodeGlyph {
     /// Messages queued while it's paused.
     pub unread: usize,
     pub ring_is_old: bool,
-    /// The replicas it holds hints for. A leader's log doesn't count.
+    /// The replicas it holds hints or stand-in copies for, of any key. A leader's log doesn't count.
     pub hints_for: Vec<Rc<str>>,
     pub role: LeaderRole,
     pub selected: bool,

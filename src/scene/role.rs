@@ -1,4 +1,5 @@
-//! How a mark is painted. A new role needs a rule in `www/stage.css` and an arm in `export/stage/roles.rs`.
+//! How a mark is painted. A new role needs a rule in `www/stage.css` or `www/cast.css`, and an arm in
+//! `export/stage/roles.rs`.
 
 use super::{Area, CardTone, Mark};
 use std::rc::Rc;

@@ -78,7 +78,7 @@ fn numbered(lessons: &[Listed]) -> impl Iterator<Item = (&Listed, String)> {
 }
 
 /// The core course.
-const LECTURE: [&str; 8] = [
+const CORE_COURSE: [&str; 8] = [
     "one-leader",
     "ring",
     "any-node",
@@ -182,7 +182,7 @@ impl Catalog {
 fn is_on(path: LessonPath, name: &str) -> bool {
     match path {
         LessonPath::FiveMinutes => name == TOUR,
-        LessonPath::OneLecture => LECTURE.contains(&name),
+        LessonPath::OneLecture => CORE_COURSE.contains(&name),
         LessonPath::Everything => true,
     }
 }

@@ -354,7 +354,7 @@ impl Node {
         let (outcome, shortfall) = (Outcome::Unknown, work.shortfall());
         effects.note(Note::QuorumFailed { op, outcome, filled, needed, shortfall });
         effects.because(
-            work.reason_to_give_up(self.volatile.seats.await_confirmation(op, request.key.id)),
+            work.reason_to_give_up(self.volatile.tenures.await_confirmation(op, request.key.id)),
         );
         self.reply(&request, outcome, record, effects);
     }

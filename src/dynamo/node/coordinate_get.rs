@@ -184,7 +184,7 @@ impl Node {
     pub(super) fn decide(&mut self, env: Env<'_>, op: OpId, effects: &mut Effects) {
         let Some(work) = self.volatile.work.get_mut(&op) else { return };
         let Coordination::Get { get, repairing } = &mut work.coordination else { return };
-        let is_waiting = self.volatile.seats.await_confirmation(op, work.request.key.id);
+        let is_waiting = self.volatile.tenures.await_confirmation(op, work.request.key.id);
         if work.replied || repairing.is_some() || is_waiting {
             return;
         }

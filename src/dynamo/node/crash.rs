@@ -38,7 +38,7 @@ pub(super) struct Volatile {
     /// The put that has just left the node's queue. Set only during that step.
     pub(super) storing: Option<OpId>,
     /// Per-key leadership state, if each partition has a leader.
-    pub(super) seats: Seats,
+    pub(super) tenures: Seats,
     /// Tombstones that a read found on every primary and that are scheduled for removal.
     pub(super) reaping: BTreeMap<KeyId, PendingReap>,
     /// The keys to stream after a membership change.

@@ -32,19 +32,20 @@ impl Node {
     /// Returns this node's leadership state for each key.
     #[doc(alias = "leaderships")]
     pub fn seats(&self) -> &Seats {
-        &self.volatile.seats
+        &self.volatile.tenures
     }
 
     /// Returns this node's term for `key`, or `None` if it isn't the key's leader.
     pub fn leads_in(&self, key: KeyId) -> Option<Term> {
-        let seat = self.volatile.seats.get(key).filter(|seat| seat.stage == TermPhase::Leads)?;
-        let stands = seat.term == self.store.promised(key) && seat.ring == self.view.version;
-        stands.then_some(seat.term)
+        let tenure =
+            self.volatile.tenures.get(key).filter(|tenure| tenure.stage == TermPhase::Leads)?;
+        let stands = tenure.term == self.store.promised(key) && tenure.ring == self.view.version;
+        stands.then_some(tenure.term)
     }
 
     /// Returns the replicas that haven't yet confirmed the term for a strongly consistent read.
     pub fn unconfirmed(&self, op: OpId, key: Key, n: u8) -> Vec<NodeId> {
-        let confirmed = self.volatile.seats.get(key.id).and_then(|seat| seat.reads.get(&op));
+        let confirmed = self.volatile.tenures.get(key.id).and_then(|tenure| tenure.reads.get(&op));
         let group = confirmed.map(|_| self.group(key, n)).unwrap_or_default();
         group.into_iter().filter(|node| !confirmed.is_some_and(|by| by.contains(node))).collect()
     }
@@ -100,12 +101,13 @@ impl Node {
     /// Queues a request until this node becomes the key's leader.
     fn wait_for_term(&mut self, env: Env<'_>, waiting: Waiting, effects: &mut Effects) {
         let key = waiting.request.key;
-        let seat = self.volatile.seats.of(key);
-        if seat.waiting.iter().all(|other| other.request.write_id() != waiting.request.write_id()) {
-            seat.waiting.push(waiting);
+        let tenure = self.volatile.tenures.of(key);
+        if tenure.waiting.iter().all(|other| other.request.write_id() != waiting.request.write_id())
+        {
+            tenure.waiting.push(waiting);
         }
-        let is_under_way = seat.ring == self.view.version
-            && matches!(seat.stage, TermPhase::Asks(_) | TermPhase::Spreads(..));
+        let is_under_way = tenure.ring == self.view.version
+            && matches!(tenure.stage, TermPhase::Asks(_) | TermPhase::Spreads(..));
         if !is_under_way {
             self.begin_term(env, key, effects);
         } else if env.cluster.manual {
@@ -117,10 +119,10 @@ impl Node {
     /// Sets the retry timer if requests are queued.
     pub(super) fn arm_term(&mut self, env: Env<'_>, key: Key, effects: &mut Effects) {
         let timeout = env.cluster.policy.replica_timeout;
-        let Some(seat) = self.volatile.seats.get_mut(key.id) else { return };
-        let next = seat.waiting.iter().map(|waiting| waiting.until.since(env.now)).min();
-        if let Some(left) = next.filter(|_| !seat.is_armed) {
-            seat.is_armed = true;
+        let Some(tenure) = self.volatile.tenures.get_mut(key.id) else { return };
+        let next = tenure.waiting.iter().map(|waiting| waiting.until.since(env.now)).min();
+        if let Some(left) = next.filter(|_| !tenure.is_armed) {
+            tenure.is_armed = true;
             effects.timer(Timer::Term(key.id), timeout.min(left).max(SimDuration::from_us(1)));
         }
     }
@@ -128,11 +130,11 @@ impl Node {
     /// Fails queued requests that are past their deadline. Forwards the rest if another node leads now, and
     /// otherwise retries the silent replicas.
     pub(super) fn term_overdue(&mut self, env: Env<'_>, key: KeyId, effects: &mut Effects) {
-        let Some(seat) = self.volatile.seats.get_mut(key) else { return };
-        let key = seat.key;
-        seat.is_armed = false;
+        let Some(tenure) = self.volatile.tenures.get_mut(key) else { return };
+        let key = tenure.key;
+        tenure.is_armed = false;
         let now = env.now;
-        let over: Vec<Waiting> = seat.waiting.extract_if(.., |one| one.until <= now).collect();
+        let over: Vec<Waiting> = tenure.waiting.extract_if(.., |one| one.until <= now).collect();
         for Waiting { request, .. } in over {
             let (op, outcome) = (request.op, Outcome::Unknown);
             effects.note(Note::NoTerm { op });
@@ -140,14 +142,14 @@ impl Node {
         }
         self.forward_waiting(env, key, effects);
         let ring = self.view.version;
-        let Some(seat) = self.volatile.seats.get_mut(key.id) else { return };
-        if seat.waiting.is_empty() {
+        let Some(tenure) = self.volatile.tenures.get_mut(key.id) else { return };
+        if tenure.waiting.is_empty() {
             // No requests are left. The next one will start a new term.
-            if seat.stage != TermPhase::Leads {
+            if tenure.stage != TermPhase::Leads {
                 self.give_up_spreading(env, key, effects);
             }
-        } else if seat.ring == ring
-            && matches!(seat.stage, TermPhase::Asks(_) | TermPhase::Spreads(..))
+        } else if tenure.ring == ring
+            && matches!(tenure.stage, TermPhase::Asks(_) | TermPhase::Spreads(..))
         {
             self.ask_silent(env, key, effects);
         } else {
@@ -167,8 +169,8 @@ impl Node {
 
     /// Dispatches the queued requests again.
     pub(super) fn begin_waiting(&mut self, env: Env<'_>, key: Key, effects: &mut Effects) {
-        let Some(seat) = self.volatile.seats.get_mut(key.id) else { return };
-        for Waiting { request, until } in std::mem::take(&mut seat.waiting) {
+        let Some(tenure) = self.volatile.tenures.get_mut(key.id) else { return };
+        for Waiting { request, until } in std::mem::take(&mut tenure.waiting) {
             self.volatile.applied_requests.remove(request.write_id());
             let client = Endpoint::Client(request.client);
             self.coordinate(env, client, &request, &[], effects);
@@ -189,9 +191,9 @@ impl Node {
         let (op, key) = (request.op, request.key);
         let Some(term) = self.leads_in(key.id) else { return };
         let open: Vec<OpId> = self.volatile.work.keys().copied().collect();
-        let Some(seat) = self.volatile.seats.get_mut(key.id) else { return };
-        seat.reads.retain(|op, _| open.contains(op));
-        seat.reads.insert(op, vec![self.id]);
+        let Some(tenure) = self.volatile.tenures.get_mut(key.id) else { return };
+        tenure.reads.retain(|op, _| open.contains(op));
+        tenure.reads.insert(op, vec![self.id]);
         let version = self.view.version;
         for node in self.group(key, request.counts_by(&env.cluster.policy).n) {
             let message = Message::Confirm { op, key, term, version };
@@ -287,8 +289,8 @@ impl Node {
         if self.leads_in(key.id) != Some(term) {
             return;
         }
-        let Some(seat) = self.volatile.seats.get_mut(key.id) else { return };
-        let Some(confirmed) = seat.reads.get_mut(&op) else { return };
+        let Some(tenure) = self.volatile.tenures.get_mut(key.id) else { return };
+        let Some(confirmed) = tenure.reads.get_mut(&op) else { return };
         if !confirmed.contains(&node) {
             confirmed.push(node);
         }
@@ -299,10 +301,10 @@ impl Node {
         let policy = &env.cluster.policy;
         let work = self.volatile.work.get(&op);
         let n = work.map_or(policy.quorum, |work| work.request.counts_by(policy)).n;
-        let confirmed = self.volatile.seats.get(key.id).and_then(|seat| seat.reads.get(&op));
+        let confirmed = self.volatile.tenures.get(key.id).and_then(|tenure| tenure.reads.get(&op));
         if confirmed.is_some_and(|nodes| self.is_majority(key, n, nodes)) {
-            if let Some(seat) = self.volatile.seats.get_mut(key.id) {
-                seat.reads.remove(&op);
+            if let Some(tenure) = self.volatile.tenures.get_mut(key.id) {
+                tenure.reads.remove(&op);
             }
             self.decide(env, op, effects);
             self.settle(env, op, effects);
@@ -312,10 +314,10 @@ impl Node {
     /// Stops leading a key and requeues its requests for the next term. Writes already in the copy aren't
     /// applied twice. With manual delivery, writes end instead, because their held messages belong to the old
     /// term.
-    pub(super) fn leave_seat(&mut self, env: Env<'_>, key: Key, effects: &mut Effects) {
-        let Some(seat) = self.volatile.seats.get_mut(key.id) else { return };
-        seat.stage = TermPhase::Idle;
-        seat.reads.clear();
+    pub(super) fn end_tenure(&mut self, env: Env<'_>, key: Key, effects: &mut Effects) {
+        let Some(tenure) = self.volatile.tenures.get_mut(key.id) else { return };
+        tenure.stage = TermPhase::Idle;
+        tenure.reads.clear();
         let policy = &env.cluster.policy;
         let is_led = |request: &ClientRequest| request.key == key && request.is_for_leader(policy);
         let led = self.volatile.work.iter().filter(|(_, work)| is_led(&work.request));
@@ -332,14 +334,14 @@ impl Node {
             }
             if is_put && env.cluster.manual {
                 self.give_up(op, effects);
-            } else if let (false, Some(seat)) = (replied, self.volatile.seats.get_mut(key.id)) {
-                seat.waiting.push(Waiting { request, until });
+            } else if let (false, Some(tenure)) = (replied, self.volatile.tenures.get_mut(key.id)) {
+                tenure.waiting.push(Waiting { request, until });
             }
             self.volatile.work.remove(&op);
         }
         self.forward_waiting(env, key, effects);
         let is_awaited =
-            self.volatile.seats.get(key.id).is_some_and(|seat| !seat.waiting.is_empty());
+            self.volatile.tenures.get(key.id).is_some_and(|tenure| !tenure.waiting.is_empty());
         if env.cluster.manual && is_awaited {
             // No timer fires with manual delivery, so start the next term now.
             self.begin_term(env, key, effects);

@@ -28,6 +28,7 @@ const FONT_SIZES: u8 = 6;
 enum Action {
     Cue(&'static str),
     Skip,
+    #[strum(serialize = "reset-scene")]
     ResetDemo(usize),
     Put,
     Play,

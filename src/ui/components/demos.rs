@@ -85,7 +85,7 @@ pub(crate) fn DemoCard(props: &DemoCardProps) -> Html {
     let lines = asked.into_iter().chain(remarks.iter().map(String::as_str)).chain(end);
     html! {
         <section class="scene-card" aria-labelledby="scene-title" data-testid="scene"
-            data-demo={slot.built_in().map(|it| it.example.name)} data-state={<&str>::from(state)}>
+            data-scene={slot.built_in().map(|it| it.example.name)} data-state={<&str>::from(state)}>
             <h2 id="scene-title" class="scene-title">{ title }</h2>
             <button class={classes!("button", (!is_over && *state != DemoState::Playing).then_some("is-primary"))} data-testid="cue" {onclick}>
                 { icon(picture) }{ label }

@@ -95,33 +95,33 @@ impl Seats {
 
     /// Finds an operation's queued request and the leadership state for its key.
     pub fn waiting(&self, op: OpId) -> Option<(&Seat, &Waiting)> {
-        self.0.values().find_map(|seat| {
-            let waiting = seat.waiting.iter().find(|waiting| waiting.request.op == op)?;
-            Some((seat, waiting))
+        self.0.values().find_map(|tenure| {
+            let waiting = tenure.waiting.iter().find(|waiting| waiting.request.op == op)?;
+            Some((tenure, waiting))
         })
     }
 
     /// Counts keys, queued requests, reads and promises, as a measure of memory use.
     pub fn entries(&self) -> usize {
-        let of = |seat: &Seat| {
-            let came = match &seat.stage {
+        let of = |tenure: &Seat| {
+            let came = match &tenure.stage {
                 TermPhase::Asks(promises) => promises.len(),
                 TermPhase::Spreads(_, holders) => holders.len(),
                 TermPhase::Idle | TermPhase::Leads => 0,
             };
             // A key's state is the size of two entries.
-            2 + seat.waiting.len() + seat.reads.len() * 2 + came
+            2 + tenure.waiting.len() + tenure.reads.len() * 2 + came
         };
         self.0.values().map(of).sum()
     }
 
     pub fn have_waiting(&self) -> bool {
-        self.0.values().any(|seat| !seat.waiting.is_empty())
+        self.0.values().any(|tenure| !tenure.waiting.is_empty())
     }
 
     /// Returns true if the read is waiting for a majority to confirm the term.
     pub(in crate::dynamo::node) fn await_confirmation(&self, op: OpId, key: KeyId) -> bool {
-        self.get(key).is_some_and(|seat| seat.reads.contains_key(&op))
+        self.get(key).is_some_and(|tenure| tenure.reads.contains_key(&op))
     }
 
     pub(in crate::dynamo::node) fn get_mut(&mut self, key: KeyId) -> Option<&mut Seat> {
@@ -139,9 +139,9 @@ impl Seats {
 
 impl Node {
     /// Returns the replicas that haven't responded in the current phase.
-    pub fn awaited_by(&self, seat: &Seat, n: u8) -> Vec<NodeId> {
-        let have_spoken = seat.have_spoken();
-        let mut group = self.group(seat.key, n);
+    pub fn awaited_by(&self, tenure: &Seat, n: u8) -> Vec<NodeId> {
+        let have_spoken = tenure.have_spoken();
+        let mut group = self.group(tenure.key, n);
         group.retain(|node| !have_spoken.contains(node));
         group
     }
@@ -151,8 +151,8 @@ impl Node {
         let term = self.store.promised(key.id).next(self.id);
         self.store.promise(key.id, term);
         let ring = self.view.version;
-        let seat = self.volatile.seats.of(key);
-        (seat.term, seat.ring, seat.stage) = (term, ring, TermPhase::Asks(Vec::new()));
+        let tenure = self.volatile.tenures.of(key);
+        (tenure.term, tenure.ring, tenure.stage) = (term, ring, TermPhase::Asks(Vec::new()));
         effects.note(Note::TakesOver { key: key.id, term });
         self.ask_silent(env, key, effects);
         let own = self.store.get(key.id, Replica::own(self.id)).cloned();
@@ -161,14 +161,14 @@ impl Node {
 
     /// Sends the current phase's message to the replicas that haven't responded.
     pub(super) fn ask_silent(&mut self, env: Env<'_>, key: Key, effects: &mut Effects) {
-        let Some(seat) = self.volatile.seats.get(key.id) else { return };
-        let (term, version) = (seat.term, seat.ring);
-        let record = match &seat.stage {
+        let Some(tenure) = self.volatile.tenures.get(key.id) else { return };
+        let (term, version) = (tenure.term, tenure.ring);
+        let record = match &tenure.stage {
             TermPhase::Asks(_) => None,
             TermPhase::Spreads(record, _) => Some(Rc::clone(record)),
             TermPhase::Idle | TermPhase::Leads => return,
         };
-        for node in self.awaited_by(seat, env.cluster.policy.quorum.n) {
+        for node in self.awaited_by(tenure, env.cluster.policy.quorum.n) {
             match &record {
                 None => {
                     let message = Message::TakeOver { key, term, version };
@@ -228,10 +228,10 @@ impl Node {
             return false;
         }
         self.store.promise(key.id, term);
-        let is_deposed = |seat: &Seat| seat.term < term && seat.stage != TermPhase::Idle;
-        if self.volatile.seats.get(key.id).is_some_and(is_deposed) {
+        let is_deposed = |tenure: &Seat| tenure.term < term && tenure.stage != TermPhase::Idle;
+        if self.volatile.tenures.get(key.id).is_some_and(is_deposed) {
             effects.note(Note::Deposed { key: key.id, term });
-            self.leave_seat(env, key, effects);
+            self.end_tenure(env, key, effects);
         }
         true
     }
@@ -250,7 +250,7 @@ impl Node {
 
     /// Sends this leader's terms to a peer that is reachable again (manual delivery).
     pub(in crate::dynamo::node) fn announce_terms(&self, peer: NodeId, effects: &mut Effects) {
-        let keys = self.volatile.seats.0.values().map(|seat| seat.key);
+        let keys = self.volatile.tenures.0.values().map(|tenure| tenure.key);
         for key in keys.filter(|key| self.leads_in(key.id).is_some()) {
             self.refuse_term(Endpoint::Node(peer), None, key, effects);
         }
@@ -266,9 +266,9 @@ impl Node {
         effects: &mut Effects,
     ) {
         let ring = self.view.version;
-        let Some(seat) = self.volatile.seats.get_mut(key.id) else { return };
-        let TermPhase::Asks(promises) = &mut seat.stage else { return };
-        if seat.term != term || seat.ring != ring || promises.iter().any(|one| one.0 == node) {
+        let Some(tenure) = self.volatile.tenures.get_mut(key.id) else { return };
+        let TermPhase::Asks(promises) = &mut tenure.stage else { return };
+        if tenure.term != term || tenure.ring != ring || promises.iter().any(|one| one.0 == node) {
             return;
         }
         promises.push((node, record));
@@ -294,9 +294,9 @@ impl Node {
             0 | 1 => whole.clone(),
             _ => reconcile::one_version(whole),
         };
-        let Some(seat) = self.volatile.seats.get_mut(key.id) else { return };
-        let record = Rc::new(Record { term: seat.term, ..whole });
-        seat.stage = TermPhase::Spreads(Rc::clone(&record), vec![self.id]);
+        let Some(tenure) = self.volatile.tenures.get_mut(key.id) else { return };
+        let record = Rc::new(Record { term: tenure.term, ..whole });
+        tenure.stage = TermPhase::Spreads(Rc::clone(&record), vec![self.id]);
         let replica = Replica::own(self.id);
         let before = self.store.get(key.id, replica).cloned();
         self.store.put(key, replica, Rc::clone(&record));
@@ -318,21 +318,21 @@ impl Node {
         home: &Record,
         effects: &mut Effects,
     ) {
-        let Some(seat) = self.volatile.seats.get_mut(key.id) else { return };
-        let TermPhase::Spreads(record, holders) = &mut seat.stage else { return };
-        if term == seat.term && record.same_as(home) && !holders.contains(&node) {
+        let Some(tenure) = self.volatile.tenures.get_mut(key.id) else { return };
+        let TermPhase::Spreads(record, holders) = &mut tenure.stage else { return };
+        if term == tenure.term && record.same_as(home) && !holders.contains(&node) {
             holders.push(node);
             self.lead_if_spread(env, key, effects);
         }
     }
 
     fn lead_if_spread(&mut self, env: Env<'_>, key: Key, effects: &mut Effects) {
-        let Some(seat) =
-            self.volatile.seats.get(key.id).filter(|seat| seat.ring == self.view.version)
+        let Some(tenure) =
+            self.volatile.tenures.get(key.id).filter(|tenure| tenure.ring == self.view.version)
         else {
             return;
         };
-        let Some((record, holders)) = seat.spread() else { return };
+        let Some((record, holders)) = tenure.spread() else { return };
         if self.is_majority(key, env.cluster.policy.quorum.n, &holders) {
             self.begin_to_lead(env, key, effects);
             self.keep_copy_for_lacking(env, key, &record, &holders, effects);
@@ -341,17 +341,17 @@ impl Node {
 
     /// Abandons an unfinished term that no request needs. Its merged copy is still delivered through hints.
     pub(super) fn give_up_spreading(&mut self, env: Env<'_>, key: Key, effects: &mut Effects) {
-        if let Some((record, holders)) = self.volatile.seats.get(key.id).and_then(Seat::spread) {
+        if let Some((record, holders)) = self.volatile.tenures.get(key.id).and_then(Seat::spread) {
             self.keep_copy_for_lacking(env, key, &record, &holders, effects);
         }
-        self.volatile.seats.remove(key.id);
+        self.volatile.tenures.remove(key.id);
     }
 
     /// Saves each new term's merged copy in the leader's log, so that it survives a crash.
     pub(in crate::dynamo::node) fn keep_log_of_new_terms(&mut self, now: SimTime, n: u8) {
-        let spread = self.volatile.seats.0.iter();
+        let spread = self.volatile.tenures.0.iter();
         let spread: Vec<_> =
-            spread.filter_map(|(_, seat)| Some((seat.key, seat.spread()?))).collect();
+            spread.filter_map(|(_, tenure)| Some((tenure.key, tenure.spread()?))).collect();
         for (key, (record, holders)) in spread {
             for target in self.group(key, n).into_iter().filter(|node| !holders.contains(node)) {
                 self.keep_for_lacking(now, key, target, &record, false);
@@ -374,9 +374,9 @@ impl Node {
 
     /// Starts leading and dispatches the queued requests.
     fn begin_to_lead(&mut self, env: Env<'_>, key: Key, effects: &mut Effects) {
-        let Some(seat) = self.volatile.seats.get_mut(key.id) else { return };
-        seat.stage = TermPhase::Leads;
-        effects.note(Note::LeadsKey { key: key.id, term: seat.term });
+        let Some(tenure) = self.volatile.tenures.get_mut(key.id) else { return };
+        tenure.stage = TermPhase::Leads;
+        effects.note(Note::LeadsKey { key: key.id, term: tenure.term });
         self.store.unacknowledged_mut().forget(Some(key.id));
         self.begin_waiting(env, key, effects);
     }
@@ -415,7 +415,7 @@ impl Node {
     ) {
         if self.leads_in(key.id).is_some_and(|own| own != term) {
             effects.note(Note::BeginsAnew { key: key.id });
-            self.leave_seat(env, key, effects);
+            self.end_tenure(env, key, effects);
         }
     }
 }
