@@ -7,11 +7,12 @@ use crate::homework::sheet::cell_bytes;
 use crate::limits::{
     ARCHIVE_BYTES_MAX, ARCHIVE_FILES_MAX, CELL_BYTES_MAX, DECODED_BYTES_MAX, MAIL_PARTS_MAX,
 };
+use crc::{CRC_32_ISO_HDLC, Crc, Digest};
 use miniz_oxide::inflate::decompress_to_vec_with_limit;
 use miniz_oxide::inflate::stream::{InflateState, inflate};
 use miniz_oxide::{DataFormat, MZFlush};
 use rawzip::extra_fields::ExtraFieldId;
-use rawzip::{CompressionMethod, Crc32, ZipArchive, ZipFileHeaderRecord};
+use rawzip::{CompressionMethod, ZipArchive, ZipFileHeaderRecord};
 use std::borrow::Cow;
 use std::io::{self, BufReader, Read};
 
@@ -23,6 +24,7 @@ const SHARP_S: u8 = 225;
 const UNICODE_NAME_AT: usize = 5;
 /// How much XML is unpacked at a time.
 const CHUNK_BYTES: usize = 32_768;
+static CRC: Crc<u32> = Crc::<u32>::new(&CRC_32_ISO_HDLC);
 
 /// What a file, with everything inside it, has used so far. What is refused uses nothing.
 #[derive(Default)]
@@ -138,7 +140,7 @@ impl Entry<'_> {
             _ => None,
         });
         bytes
-            .filter(|it| it.len() as u64 == self.size && rawzip::crc32(it) == self.checksum)
+            .filter(|it| it.len() as u64 == self.size && CRC.checksum(it) == self.checksum)
             .ok_or(Cause::NotUnpacked)
     }
 
@@ -148,19 +150,19 @@ impl Entry<'_> {
             return scan_xml(&mut &*self.bytes()?, visit);
         };
         let state = InflateState::new_boxed(DataFormat::Raw);
-        let mut inflating = Inflating { packed, state, crc: Crc32::new() };
+        let mut inflating = Inflating { packed, state, crc: CRC.digest() };
         scan_xml(
             &mut BufReader::with_capacity(CHUNK_BYTES, inflating.by_ref().take(self.size)),
             visit,
         )?;
-        if inflating.crc.checksum() == self.checksum { Ok(()) } else { Err(Cause::DamagedDocument) }
+        if inflating.crc.finalize() == self.checksum { Ok(()) } else { Err(Cause::DamagedDocument) }
     }
 }
 
 struct Inflating<'a> {
     packed: &'a [u8],
     state: Box<InflateState>,
-    crc: Crc32,
+    crc: Digest<'static, u32>,
 }
 
 impl Read for Inflating<'_> {

@@ -39,14 +39,20 @@ impl<'a> Tag<'a> {
     }
 }
 
-/// Visits XML while it's being read. Fails unless every element is closed.
+/// Visits XML while it's being read. Fails unless as many elements close as open.
 pub(super) fn scan_xml(source: &mut dyn BufRead, visit: &mut Visitor<'_>) -> Result<(), Cause> {
     let mut reader = Reader::from_reader(source.take(0));
     reader.config_mut().expand_empty_elements = true;
+    // A link after a flaw still counts.
     reader.config_mut().allow_dangling_amp = true;
+    reader.config_mut().allow_unmatched_ends = true;
+    reader.config_mut().check_end_names = false;
     let mut buffer = Vec::new();
-    let mut open_bytes = 0;
+    // For each open element, the memory of its name and those around it.
+    let mut open: Vec<usize> = Vec::new();
+    let mut stray_ends = 0;
     loop {
+        let open_bytes = open.last().copied().unwrap_or(0);
         buffer.clear();
         reader.get_mut().set_limit(HAND_IN_BYTES_MAX);
         let event = reader.read_event_into(&mut buffer);
@@ -55,17 +61,19 @@ pub(super) fn scan_xml(source: &mut dyn BufRead, visit: &mut Visitor<'_>) -> Res
         }
         match event.map_err(|_| Cause::DamagedDocument)? {
             XmlEvent::Start(tag) => {
-                open_bytes += size_of::<usize>() + tag.name().as_ref().len();
+                open.push(open_bytes + size_of::<usize>() + tag.name().as_ref().len());
                 visit(Event::Open(tag.local_name().as_ref(), Tag(&tag)))?;
             }
             XmlEvent::End(tag) => {
-                open_bytes -= size_of::<usize>() + tag.name().as_ref().len();
+                if open.pop().is_none() {
+                    stray_ends += 1;
+                }
                 visit(Event::Close(tag.local_name().as_ref()))?;
             }
             XmlEvent::Text(text) => visit(Event::Text(&text))?,
             XmlEvent::CData(text) => visit(Event::Text(&text))?,
             XmlEvent::GeneralRef(name) => visit(Event::Text(&unescaped(&format!("&{};", &*name))))?,
-            XmlEvent::Eof if open_bytes == 0 => return Ok(()),
+            XmlEvent::Eof if open.len() == stray_ends => return Ok(()),
             XmlEvent::Eof => return Err(Cause::DamagedDocument),
             _ => {}
         }

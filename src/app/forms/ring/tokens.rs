@@ -1,5 +1,6 @@
 //! Splits one line of a typed ring into words, numbers and signs.
 
+use crate::sim::names::is_direction_control;
 use crate::text::page::own_ring::Mistake;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -29,6 +30,7 @@ pub(in crate::app::forms) fn plain(letter: char) -> Option<char> {
         '\u{2022}' => ' ',
         // Full-width forms of ASCII.
         '\u{ff01}'..='\u{ff5e}' => char::from_u32(u32::from(letter) - 0xfee0)?,
+        _ if is_direction_control(letter) => return None,
         _ if letter.is_whitespace() => ' ',
         _ => letter,
     })
