@@ -73,6 +73,7 @@ pub struct Verdict {
     pub stale_reads: Vec<StaleRead>,
     /// Violations of the per-client session guarantees.
     pub sessions: SessionGuarantees,
+    /// The acknowledged writes that no copy holds, although no later write rightly replaced them.
     pub lost_acknowledged_writes: Vec<OperationId>,
     /// The deleted values that reads returned.
     pub resurrected_deletes: Vec<ResurrectedDelete>,

@@ -100,6 +100,11 @@ pub fn svg(scene: &Scene) -> String {
     stage::draw(scene, Look::White).svg()
 }
 
+/// Draws the stage and its caption at 16:9, on white.
+pub(crate) fn slide(view: &View<'_>) -> Picture {
+    stage::for_slide(view, HistoryFocus::default(), Look::White)
+}
+
 /// Returns the media type of a text file with this name. Without one, phones append `.txt` to a download.
 #[cfg(target_arch = "wasm32")]
 pub(crate) fn media_type(name: &str) -> &'static str {

@@ -1,123 +1,67 @@
 //! A deterministic simulator of a Dynamo-style key-value cluster. It's the engine of the Quorumscope page, and it
-//! needs no browser.
+//! needs no browser. Start with [`Run`].
 //!
 //! # Crash a node, read, and ask why
 //!
-//! Describe the cluster and its script as JSON, play it, and look up the requests in the ledger.
-//!
 //! ```
-//! use quorumscope::check::why::{Inquiry, Question};
-//! use quorumscope::dynamo::message::Outcome;
-//! use quorumscope::scenario;
-//! use quorumscope::sim::ledger::Ledger;
+//! use quorumscope::Run;
 //!
-//! let file = scenario::parse(r#"{
-//!     "version": 1,
-//!     "cluster": {"nodes": ["A", "B", "C"], "quorum": {"n": 3, "r": 2, "w": 2}},
-//!     "clients": ["Alice"],
-//!     "script": [
-//!         {"put": {"key": "cart", "value": ["milk"], "via": "A"}},
-//!         {"after": "100ms", "crash": ["A"]},
-//!         {"get": {"key": "cart", "via": "B"}},
-//!         {"run_until": "idle"}
-//!     ]
-//! }"#)?;
-//! let played = scenario::play(&file);
+//! let mut run = Run::new(&["A", "B", "C"], &["Alice"])?;
+//! run.put("Alice", "cart", &["milk"])?;
+//! run.crash("A")?;
 //!
-//! let ledger = Ledger::of(played.history.trace());
-//! let read = ledger.iter().last().expect("the script has requests");
-//! assert_eq!(read.outcome, Some(Outcome::Ok));
-//! let values = read.record.iter().flat_map(|record| record.values());
-//! assert_eq!(values.map(ToString::to_string).collect::<Vec<_>>(), ["[milk]"]);
-//!
-//! let why = Inquiry::explain(&played.history, played.ended_at, Question::Reply(read.op));
-//! let why = why.expect("the read is in this run").to_string();
-//! println!("{why}");
-//! # assert!(why.contains("milk") && why.contains("\n  1. ") && why.contains("B and C"), "{why}");
-//! # Ok::<(), scenario::Problem>(())
+//! let read = run.get("Alice", "cart")?;
+//! assert_eq!(read.siblings[0].items(), ["milk"]);
+//! println!("{}", run.why(&read)?);
+//! # Ok::<(), quorumscope::scenario::Problem>(())
 //! ```
 //!
-//! ```text
-//! Why did Alice get “milk”?
-//!   Because Alice put “milk”.
-//!   Replicas of cart: A, B and C. A was down.
-//!   1. Alice put “milk”. (0 ms)
-//! ```
+//! # Make siblings, and merge them
 //!
-//! A script can also `delete`, `merge`, `restart`, `pause`, `partition`, `heal`, `join`, `leave` and `expect`. Set
-//! the cluster's `preset` to `riak`, `cassandra`, `dynamodb` or `mysql` for another system's rules.
-//! `docs/scenarios.md` in the repository describes the whole format, and [`scenario::schema()`] returns its schema.
-//!
-//! # Judge a key, and look into a replica
-//!
-//! Names in the file become ids in the engine. The world's [`Names`](sim::names::Names) translates.
+//! Two clients write on two sides of a partition. Neither has seen the other's cart, so the cluster keeps both.
 //!
 //! ```
-//! use quorumscope::check::judge::judge;
-//! use quorumscope::dynamo::{ids::NodeId, quorum::plan::Replica};
-//! use quorumscope::scenario;
-//! use quorumscope::sim::ledger::Ledger;
+//! use quorumscope::Run;
+//! use std::time::Duration;
 //!
-//! let played = scenario::play(&scenario::parse(r#"{
-//!     "version": 1,
-//!     "cluster": {"nodes": ["A", "B", "C"], "quorum": {"n": 3, "r": 1, "w": 1}},
-//!     "clients": ["Alice", "Bob"],
-//!     "script": [
-//!         {"partition": [["A", "Alice"], ["B", "C", "Bob"]]},
-//!         {"put": {"client": "Alice", "key": "cart", "value": ["milk"], "via": "A"}},
-//!         {"after": "100ms", "get": {"client": "Bob", "key": "cart", "via": "B"}},
-//!         {"after": "100ms", "heal": true}
-//!     ]
-//! }"#)?);
-//! let (world, ledger) = (played.history.world(), Ledger::of(played.history.trace()));
-//! let key = world.names().find_key("cart").expect("the script uses it");
+//! let mut run = Run::new(&["A", "B", "C", "D"], &["Alice", "Bob"])?;
+//! run.partition(&[&["A", "B", "Alice"], &["C", "D", "Bob"]])?;
+//! run.put("Alice", "cart", &["milk"])?;
+//! run.put("Bob", "cart", &["eggs"])?;
+//! run.heal()?;
+//! run.wait(Duration::from_secs(60))?;
 //!
-//! let verdict = judge(&ledger, world, played.ended_at, key, None).expect("a consistent ledger");
-//! assert_eq!(verdict.stale_reads.len(), 1);
+//! assert_eq!(run.get("Alice", "cart")?.siblings.len(), 2);
+//! let picture = run.svg("cart", "versions")?;
+//! # assert!(picture.contains("milk") && picture.contains("eggs"));
 //!
-//! let a = NodeId(0);
-//! let copy = world.node(a).and_then(|node| node.store().get(key.id, Replica::own(a)));
-//! assert_eq!(copy.expect("A stored the put").values().count(), 1);
-//! # Ok::<(), scenario::Problem>(())
-//! ```
-//!
-//! # Act without a script
-//!
-//! A [`History`](sim::history::History) takes commands at any time. Nodes are numbered in the file's order.
-//!
-//! ```
-//! use quorumscope::dynamo::ids::NodeId;
-//! use quorumscope::scenario;
-//! use quorumscope::sim::{command::Command, history::History, world::Health};
-//! use quorumscope::time::{SimDuration, SimTime};
-//!
-//! let file = scenario::parse(r#"{"version": 1, "cluster": {"nodes": 3}}"#)?;
-//! let mut history = History::new(file.setup());
-//! history.act(SimTime::ZERO + SimDuration::from_ms(50), Command::Crash(vec![NodeId(1)]));
-//! assert_eq!(history.world().hosts()[1].health, Health::Down);
-//!
-//! history.seek_time(SimTime::ZERO);
-//! assert_eq!(history.world().hosts()[1].health, Health::Up);
-//! # Ok::<(), scenario::Problem>(())
+//! run.merge("Alice", "cart")?;
+//! run.wait(Duration::from_secs(1))?;
+//! for replica in run.replicas("cart") {
+//!     assert_eq!(run.stored(&replica, "cart")?.len(), 1);
+//! }
+//! assert!(run.verdict("cart")?.lost_acknowledged_writes.is_empty());
+//! # Ok::<(), quorumscope::scenario::Problem>(())
 //! ```
 //!
 //! # Where to go next
 //!
 //! | To | Use |
 //! |---|---|
-//! | try another random seed | [`Scenario::with_seed`](scenario::Scenario::with_seed) |
-//! | check a script's `expect` steps | [`Played::held`](scenario::Played::held) |
+//! | choose N, R, W, the seed or another system's rules | [`Run::from_json`] |
+//! | delete, pause, add a node, or overlap requests | [`Run::step`] |
+//! | open a run in the page | [`Run::to_json`], or [`link::write`] for a link |
+//! | check all of a file's `expect` steps | [`scenario::play()`] |
 //! | get all results and verdicts, ready for serde | [`scenario::report()`] |
-//! | see a request's value, route and replies | [`OpRecord`](sim::ledger::OpRecord) |
-//! | see every message and its cause | [`History::trace`](sim::history::History::trace) |
-//! | check for lost writes or linearizability | the other fields of [`Verdict`](check::Verdict) |
+//! | see every message and its cause | [`Run::history`], then [`History::trace`](sim::history::History::trace) |
+//! | rewind and branch | a [`History`](sim::history::History) of your own |
 //! | ask other questions, or get the causes as data | [`Question`](check::why::Question), [`Inquiry`](check::why::Inquiry) |
-//! | save a run, or link to it | [`scenario::save()`], [`link::write`] |
+//! | use only the clocks or the ring | [`dynamo::clock`], [`dynamo::ring`] |
 //!
 //! # Compatibility
 //!
-//! Public paths stay, and so do the results of old files. New features add variants and fields, though, and no
-//! type is marked `#[non_exhaustive]`.
+//! Public paths stay, and so do the results of old files. New features add variants and fields, though, and few
+//! types are marked `#[non_exhaustive]`.
 //!
 //! - Match enums with a `_` arm. These grow most often: [`Command`](sim::command::Command),
 //!   [`TraceKind`](sim::trace::TraceKind), [`Message`](dynamo::message::Message), [`Note`](dynamo::note::Note),
@@ -127,8 +71,8 @@
 //!   [`Policy`](dynamo::policy::Policy) from a scenario, then change its fields.
 //! - Don't parse sentences. Their wording can change in any version.
 //!
-//! The modules that draw the page and run the command line are hidden here. Their paths stay too, but they aren't
-//! meant for other programs.
+//! The modules of the page, its lessons, the command line and our own experiments are hidden here, and so are the
+//! protocol's inner parts. Their paths stay too.
 
 // `as` drops bits silently, so conversions go through `checked` (invariant 14 in ARCHITECTURE.md).
 #![cfg_attr(
@@ -147,16 +91,20 @@ mod checked;
 #[doc(hidden)]
 pub mod cli;
 pub mod dynamo;
+#[doc(hidden)]
 pub mod export;
 #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code, reason = "`ui` uses it"))]
 mod homework;
+#[doc(hidden)]
 pub mod lab;
+#[doc(hidden)]
 pub mod lesson;
 pub mod limits;
 pub mod link;
 #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code, unused_imports, reason = "`ui` uses it"))]
 #[doc(hidden)]
 pub mod projection;
+mod run;
 pub mod scenario;
 #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code, unused_imports, reason = "`ui` uses it"))]
 #[doc(hidden)]
@@ -172,3 +120,5 @@ pub mod time;
 #[cfg(target_arch = "wasm32")]
 #[doc(hidden)]
 pub mod ui;
+
+pub use run::{Reply, Run, Sibling};

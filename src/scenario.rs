@@ -43,6 +43,7 @@ pub use error::{Problem, ProblemKind, unknown};
 pub(crate) use error::{did_you_mean, nearest_names};
 pub use expect::{Finding, Observed, OpIndex};
 pub use place::Place;
+pub(crate) use play::LiveScript;
 pub use play::{
     CheckedExpectation, Moment, Performance, Played, Player, play, play_at_most, play_until,
     play_within,

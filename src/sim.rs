@@ -11,6 +11,7 @@ pub mod faults;
 pub(crate) mod fill;
 pub mod flight;
 pub mod history;
+#[doc(hidden)]
 pub mod job;
 pub(crate) mod key_types;
 pub mod latency;
@@ -20,9 +21,12 @@ pub mod names;
 pub mod network_preset;
 pub(crate) mod port;
 pub(crate) mod preview;
+#[doc(hidden)]
 pub mod random;
 pub mod setup;
+#[doc(hidden)]
 pub mod summary;
+#[doc(hidden)]
 pub mod thin;
 pub mod trace;
 pub mod traffic;

@@ -1,6 +1,7 @@
 //! Compiles a parsed file into a runnable scenario: resolves names, fills in defaults and reports problems
 //! with their locations. Invalid values get placeholders, so the rest of the file is still checked.
 
+mod append;
 mod capacity;
 mod cluster;
 mod condition;
@@ -17,6 +18,7 @@ mod ops;
 mod request;
 mod ring;
 mod scope;
+mod so_far;
 mod step;
 mod timestamp;
 mod traffic;
@@ -26,6 +28,7 @@ mod value;
 pub use crate::sim::letters::letter_name;
 pub(crate) use data_centers::allow_for_distance;
 pub use scope::Scope;
+pub(super) use so_far::SoFar;
 pub(super) use step::changed_policy;
 
 use super::compiled::Scenario;
@@ -34,6 +37,7 @@ use super::format::Step;
 use super::place::Place;
 use super::read::{LessonParts, Parts};
 use crate::limits::{KEYS_MAX, WATCHES_MAX};
+use std::rc::Rc;
 
 /// Compiles the readable parts of a file. The scenario is only valid if no error was reported.
 pub(super) fn compile<T>(
@@ -60,6 +64,7 @@ pub(super) fn compile<T>(
         }
     }
     data_centers::check_later_nodes(&mut scope, &all);
+    let so_far = Rc::new(scope.so_far());
     let lesson = lesson.map(|lesson| compile_lesson(&mut scope, lesson));
     scope.check_preference_keys(head.cluster.as_ref());
     let keys = scope.keys.len();
@@ -71,9 +76,9 @@ pub(super) fn compile<T>(
         let what = "\"once\", \"always\" and \"most_siblings\" expectations";
         scope.problems.too_many(&script, watches, what, WATCHES_MAX);
     }
-    let (actors, op_names, watched) = (scope.names.actors, scope.op_names, scope.watched);
-    setup.names.actors = actors;
+    let Scope { names, op_names, watched, .. } = scope;
+    setup.names.actors = names.actors;
     let scenario =
-        Scenario { head, op_names, setup, steps: planned, watched, warnings: Vec::new() };
+        Scenario { head, op_names, setup, steps: planned, so_far, watched, warnings: Vec::new() };
     (scenario, lesson)
 }

@@ -1,5 +1,6 @@
 //! Compiled scenarios, with names resolved and defaults filled in.
 
+use super::compile::SoFar;
 use super::error::Problem;
 use super::expect::{Expected, OpIndex, Trial, Watched};
 use super::format;
@@ -20,6 +21,8 @@ pub struct Scenario {
     pub(super) op_names: Vec<String>,
     pub(super) setup: Setup,
     pub(super) steps: Vec<PlannedStep>,
+    /// What the compiler knew after the last step.
+    pub(super) so_far: Rc<SoFar>,
     /// The expectations that are tracked over the whole run.
     pub(super) watched: Vec<Rc<Watched>>,
     pub(super) warnings: Vec<Problem>,

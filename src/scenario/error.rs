@@ -39,6 +39,11 @@ impl Problem {
         Self { kind, path, is_about_name: false, sentence, line: 0, column: 0 }
     }
 
+    /// Creates an error that has no place in a file.
+    pub(crate) fn without_place(sentence: impl Into<String>) -> Self {
+        Self::new(ProblemKind::Error, Place::Root.path(), sentence)
+    }
+
     pub(super) fn about_name(mut self) -> Self {
         self.is_about_name = true;
         self

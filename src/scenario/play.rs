@@ -2,6 +2,7 @@
 
 mod held;
 mod limit;
+mod live;
 mod message;
 mod moment;
 mod performance;
@@ -11,6 +12,7 @@ mod remarks;
 mod restore;
 mod trial;
 
+pub(crate) use live::LiveScript;
 pub use moment::Moment;
 pub use performance::Performance;
 pub use player::Player;

@@ -32,7 +32,7 @@ pub struct LessonParts<'a> {
 }
 
 /// Which parts could not be read.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, Default)]
 pub(super) struct Unread {
     pub cluster: bool,
     pub network: bool,
@@ -83,6 +83,11 @@ pub(crate) fn read_as<T: DeserializeOwned>(text: &str) -> Result<T, Problem> {
     let reader = FileReader { document, problems: &mut Problems::default() };
     T::deserialize(WrittenValue { text: document.text(), place: Place::Root, is_strict: false })
         .map_err(|error| document.locate(reader.problem(error)))
+}
+
+/// Reads a document that is a single step.
+pub(super) fn read_step(document: Document<'_>, problems: &mut Problems) -> Option<Step> {
+    FileReader { document, problems }.value(document.text(), &Place::Root)
 }
 
 impl LessonParts<'_> {

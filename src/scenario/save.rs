@@ -11,7 +11,7 @@ use super::error::Problem;
 use super::format::Action;
 use super::format::{File, RunUntil, Step, Until};
 use super::json;
-use crate::sim::history::{History, Logged};
+use crate::sim::history::{History, Logged, NamedContexts};
 use crate::sim::names::Names;
 use crate::time::{SimDuration, SimTime};
 use operations::Operations;
@@ -64,6 +64,7 @@ pub fn saved(scenario: &Scenario, history: &History) -> File {
 #[derive(Debug)]
 pub(crate) struct CommandLog {
     commands: Vec<Logged>,
+    contexts: NamedContexts,
     names: Rc<Names>,
     end: SimTime,
 }
@@ -74,9 +75,15 @@ impl CommandLog {
         let world = history.edge_world();
         Self {
             commands: history.commands().to_vec(),
+            contexts: history.named_contexts().clone(),
             names: Rc::clone(world.names()),
             end: world.now(),
         }
+    }
+
+    /// Includes a wait after the last event.
+    pub(crate) fn until(self, end: SimTime) -> Self {
+        Self { end: end.max(self.end), ..self }
     }
 
     /// Serializes `scenario` with these commands as its script.
@@ -94,7 +101,7 @@ impl CommandLog {
         let mut names = Names::clone(&self.names);
         names.nodes = nodes;
         names.data_centers.clone_from(&scenario.setup.names.data_centers);
-        let mut operations = Operations::of(&self.commands);
+        let mut operations = Operations::of(&self.commands, &self.contexts);
         let mut script = Vec::new();
         for logged in &self.commands {
             let mut action = step::action(&names, &logged.command);

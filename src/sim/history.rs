@@ -23,7 +23,7 @@ use super::world::World;
 use crate::limits::{CHECKPOINTS_SHARE, RUN_BYTES_MAX, RUN_EVENTS_MAX, RUN_STEPS_MAX};
 use crate::time::SimTime;
 use branch::Branch;
-use contexts::NamedContexts;
+pub(crate) use contexts::NamedContexts;
 use excerpt::Excerpt;
 use std::rc::Rc;
 
@@ -89,7 +89,7 @@ impl History {
             max_bytes: RUN_BYTES_MAX,
             max_steps: RUN_STEPS_MAX,
             excerpt: None,
-            contexts: NamedContexts::new(),
+            contexts: NamedContexts::default(),
         }
     }
 

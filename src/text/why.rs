@@ -8,6 +8,7 @@ mod decisions;
 mod findings;
 mod lead;
 mod merging;
+mod plain;
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) mod program;
 mod queues;

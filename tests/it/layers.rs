@@ -1,4 +1,4 @@
-//! Enforces the layer table in ARCHITECTURE.md. A module may use only the layers above it, whether by import
+//! Enforces the layers in ARCHITECTURE.md. A module may use only the layers above it, whether by import
 //! or by full path. It reads the source as text, so it rejects the paths that it can't follow.
 
 use std::path::{Path, PathBuf};
@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 const SHARED: [&str; 2] = ["checked", "sort"];
 
 /// Each top-level module, with the other modules that it may use.
-const LAYERS: [(&str, &[&str]); 21] = [
+const LAYERS: [(&str, &[&str]); 22] = [
     ("checked", &[]),
     ("sort", &[]),
     ("time", &[]),
@@ -24,6 +24,7 @@ const LAYERS: [(&str, &[&str]); 21] = [
     ("text", &["time", "limits", "dynamo", "sim", "check", "scene"]),
     ("projection", &["time", "limits", "dynamo", "sim", "check", "scene", "text"]),
     ("export", &["time", "dynamo", "sim", "scene", "text", "projection"]),
+    ("run", &["stage_view", "dynamo", "sim", "check", "scenario", "text", "projection", "export"]),
     (
         "homework",
         &[

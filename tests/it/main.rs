@@ -21,6 +21,7 @@ mod file_tokens;
 mod filled_carts;
 mod fingerprints;
 mod first_minute;
+mod front_door;
 mod given_ring;
 mod gossip_view;
 mod hand_written_links;

@@ -170,7 +170,7 @@ fn script(history: &History, ledger: &Ledger) -> Vec<Scripted> {
         let (command, at, event) = (Rc::clone(command), event.at, event.number);
         let after = replies.range((at, 0)..(at, event)).next_back().map(|(_, op)| *op);
         let context_source = match (op, &*command) {
-            (Some(op), Command::Invoke(write)) => history.context_source(op, write),
+            (Some(op), Command::Invoke(write)) => history.named_contexts().source(op, write),
             _ => None,
         };
         script.push(Scripted { event, at, command, op, flight, after, context_source });

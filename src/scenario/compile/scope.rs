@@ -35,12 +35,12 @@ pub struct Scope<'a> {
     /// Whether every step parsed. If not, an unreadable step may use any key.
     pub(super) knows_steps: bool,
     /// The key for steps that omit `key`.
-    default_key: Option<Rc<str>>,
+    pub(super) default_key: Option<Rc<str>>,
     /// The keys that any step reads, writes or seeds.
     pub(super) used_keys: BTreeSet<String>,
     pub(super) keys: BTreeSet<Rc<str>>,
     /// Whether any step is a fill.
-    fills: bool,
+    pub(super) fills: bool,
     /// Whether the shop is open as of the current step.
     pub(super) is_shop_open: bool,
     /// The keys that each client has requested, and so may have versions to merge.
@@ -181,22 +181,9 @@ impl<'a> Scope<'a> {
         head: &'static str,
         within: impl FnOnce(&mut Self) -> T,
     ) -> T {
-        let (nodes, centers) = (self.names.nodes.clone(), self.names.data_centers.clone());
-        let (policy, network) = (self.policy.clone(), self.network.clone());
-        let (ops, begun) = (self.ops.clone(), self.op_names.len());
-        let (left, down, rows) = (self.left.clone(), self.down.clone(), self.rows.clone());
-        let (asked_for, is_shop_open) = (self.asked_for.clone(), self.is_shop_open);
-        let (latest_at, has_first_ring) = (self.latest_at, self.has_first_ring);
-        let types = self.types.clone();
+        let before = self.so_far();
         let done = self.elsewhere((head, false), within);
-        self.types = types;
-        (self.names.nodes, self.names.data_centers) = (nodes, centers);
-        (self.policy, self.network) = (policy, network);
-        self.ops = ops;
-        self.op_names.truncate(begun);
-        (self.left, self.down, self.rows) = (left, down, rows);
-        (self.asked_for, self.is_shop_open) = (asked_for, is_shop_open);
-        (self.latest_at, self.has_first_ring) = (latest_at, has_first_ring);
+        self.go_on_from(before);
         done
     }
 

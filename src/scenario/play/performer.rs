@@ -82,6 +82,12 @@ impl Performer {
         }
     }
 
+    /// Continues a script that has ended, at a step that was added since.
+    pub fn resume_at(&mut self, step: usize) {
+        self.step = step;
+        self.stage = Stage::Begins;
+    }
+
     /// Returns the time that the script is waiting for, if any.
     pub fn awaited_time(&self) -> Option<SimTime> {
         match &self.stage {

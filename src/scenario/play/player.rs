@@ -10,8 +10,8 @@ use crate::time::SimTime;
 /// A script that is being played.
 #[derive(Debug)]
 pub struct Player {
-    history: History,
-    performer: Performer,
+    pub(super) history: History,
+    pub(super) performer: Performer,
 }
 
 impl Player {

@@ -1,36 +1,51 @@
 //! Gives ids to the saved operations that later steps refer to.
 
 use crate::dynamo::ids::OpId;
-use crate::scenario::format::Action;
+use crate::scenario::format::{Action, Context};
 use crate::sim::command::Command;
-use crate::sim::history::Logged;
-use std::collections::BTreeSet;
+use crate::sim::history::{Logged, NamedContexts};
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The referenced operations and the number of the next operation.
 pub(super) struct Operations {
     meant: BTreeSet<OpId>,
+    /// For each write whose context names a request, that request.
+    sources: BTreeMap<OpId, OpId>,
     next: u32,
 }
 
 impl Operations {
-    pub(super) fn of(commands: &[Logged]) -> Self {
+    pub(super) fn of(commands: &[Logged], contexts: &NamedContexts) -> Self {
         let meant = commands.iter().filter_map(|logged| match *logged.command {
             Command::TimeOut(op) | Command::Finish(op) => Some(op),
             _ => None,
         });
-        Self { meant: meant.collect(), next: 0 }
+        let mut all = Self { meant: meant.collect(), sources: BTreeMap::new(), next: 0 };
+        let numbered = commands.iter().filter(|logged| takes_a_number(&logged.command));
+        for (op, logged) in (0..).map(OpId).zip(numbered) {
+            if let Some(source) = logged.command.request().and_then(|it| contexts.source(op, it)) {
+                all.meant.insert(source);
+                all.sources.insert(op, source);
+            }
+        }
+        all
     }
 
     /// Sets the action's id if a later command refers to its operation.
     pub(super) fn name(&mut self, command: &Command, action: &mut Action) {
-        if !matches!(command, Command::Invoke(_) | Command::Seed(_) | Command::Fill(_)) {
+        if !takes_a_number(command) {
             return;
         }
         let op = OpId(self.next);
         self.next += 1;
         let name = self.meant.contains(&op).then(|| name_of(op));
         match action {
-            Action::Put(put) | Action::Delete(put) => put.id = name,
+            Action::Put(put) | Action::Delete(put) => {
+                put.id = name;
+                if let Some(source) = self.sources.get(&op) {
+                    put.context = Some(Context::Word(name_of(*source)));
+                }
+            }
             Action::Add(update) | Action::Remove(update) => update.id = name,
             Action::Increment(increment) => increment.id = name,
             Action::Get(get) => get.id = name,
@@ -38,6 +53,10 @@ impl Operations {
             _ => {}
         }
     }
+}
+
+fn takes_a_number(command: &Command) -> bool {
+    matches!(command, Command::Invoke(_) | Command::Seed(_) | Command::Fill(_))
 }
 
 /// Returns an operation's id in a saved file.

@@ -6,10 +6,11 @@ use crate::dynamo::ids::OpId;
 use crate::sim::command::Invocation;
 use std::rc::Rc;
 
-pub(super) type NamedContexts = Vec<Rc<NamedContext>>;
+#[derive(Clone, Debug, Default)]
+pub(crate) struct NamedContexts(Vec<Rc<NamedContext>>);
 
 #[derive(Debug)]
-pub(super) struct NamedContext {
+struct NamedContext {
     op: OpId,
     /// Another branch can give the same number to another request.
     write: Invocation,
@@ -20,12 +21,18 @@ impl History {
     /// Notes that the next request, `write`, takes its context from the reply to `source`.
     pub(crate) fn name_context(&mut self, write: Invocation, source: OpId) {
         let op = self.here.next_op();
-        self.contexts.push(Rc::new(NamedContext { op, write, source }));
+        self.contexts.0.push(Rc::new(NamedContext { op, write, source }));
     }
 
+    pub(crate) fn named_contexts(&self) -> &NamedContexts {
+        &self.contexts
+    }
+}
+
+impl NamedContexts {
     /// Returns the request that a write named as its context.
-    pub(crate) fn context_source(&self, op: OpId, write: &Invocation) -> Option<OpId> {
-        let named = self.contexts.iter().rfind(|it| it.op == op && it.write == *write)?;
+    pub(crate) fn source(&self, op: OpId, write: &Invocation) -> Option<OpId> {
+        let named = self.0.iter().rfind(|it| it.op == op && it.write == *write)?;
         Some(named.source)
     }
 }

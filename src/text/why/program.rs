@@ -1,9 +1,7 @@
-//! The words of `quorumscope why`, and an explanation as text for other programs.
+//! The words of `quorumscope why`.
 
-use super::{Wording, time};
-use crate::check::why::Inquiry;
+pub(crate) use super::plain::step;
 use crate::text::log::list;
-use std::fmt;
 
 pub(crate) const ABOUT: &str = "Explain a run's last headline, as Why? does in the browser";
 pub(crate) const AT: &str =
@@ -35,29 +33,4 @@ pub(crate) fn no_request(id: &str, known: &[String]) -> String {
 
 pub(crate) fn not_yet(id: &str, at: &str) -> String {
     format!("\"{id}\" only starts at {at}; pass a later time to --at, or leave it out")
-}
-
-pub(crate) fn step(number: u8, text: &str, at: &str, is_background: bool) -> String {
-    format!("  {number}. {text} ({at}{})", if is_background { ", background" } else { "" })
-}
-
-/// Writes the question, its short answer, the key's replicas and the numbered steps, one to a line. An unfinished
-/// inquiry has only its question.
-impl fmt::Display for Inquiry {
-    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let words = Wording { names: self.world().names(), ledger: self.ledger() };
-        formatter.write_str(&words.asked(self))?;
-        if let Some(lead) = words.lead(self) {
-            write!(formatter, "\n  {lead}")?;
-        }
-        if let Some(setting) = self.setting() {
-            write!(formatter, "\n  {}", words.setting(&setting))?;
-        }
-        for (number, it) in (1..).zip(self.steps().into_iter().flatten()) {
-            let line =
-                step(number, &words.step(it), &time(it.at, it.is_lasting()), it.is_background());
-            write!(formatter, "\n{line}")?;
-        }
-        Ok(())
-    }
 }
