@@ -20,6 +20,7 @@ const LINKED = {
   lessons: 'the lessons',
   example: 'the scene',
   scene: 'the scene',
+  lecture: 'the lecture',
   practice: 'the practice questions',
   assignment: 'the assignment',
   homework: 'the homework form',
@@ -63,13 +64,40 @@ if (isFramed) {
   }).observe(document.documentElement);
 }
 
+const ownAddress = document.currentScript.src;
+
+/**
+ * Chooses between the program in one piece and its three parts. One piece is smaller, so it suits a link that can't
+ * start early. A browser that has been here before takes what it has cached.
+ * @param {string} address of the one piece
+ * @returns {boolean}
+ */
+const takesWhole = (address) => {
+  // The name lacks the prefix of the user's data, because it doesn't end a first visit.
+  const name = 'quorumscope-whole-program';
+  const [own] = performance.getEntriesByName(ownAddress);
+  const isNewHere = !isFramed && own?.transferSize > own?.encodedBodySize;
+  const hasPicture = !location.hash || /^#lesson=[a-z-]+(&step=1)?$/.test(location.hash);
+  try {
+    if (isNewHere && hasPicture) localStorage.removeItem(name);
+    if (isNewHere && !hasPicture) localStorage.setItem(name, address);
+    return localStorage.getItem(name) === address;
+  } catch {
+    return false;
+  }
+};
+
 const boot = () => {
   const notice = document.querySelector('[data-boot]');
   const message = document.querySelector('[data-boot-message]');
   const glue = document.getElementById('program-glue');
-  const wasm = document.querySelector('[name=program-wasm]');
+  const progress = document.querySelector('[data-boot-progress]');
+  const whole = document.querySelector('[name=program-whole]');
+  const isWhole = Boolean(whole) && takesWhole(whole.content);
+  const wasm = isWhole ? whole : document.querySelector('[name=program-wasm]');
 
   const explain = (sentence, detail) => {
+    progress.hidden = true;
     message.setAttribute('role', 'alert');
     message.textContent = detail ? `${sentence} (${detail})` : sentence;
     // If the app failed during its first render, it has already removed the notice.
@@ -122,7 +150,8 @@ const boot = () => {
   }
 
   const linked = location.hash.slice(1).split('&').map((part) => part.split('=')[0]).find((name) => Object.hasOwn(LINKED, name));
-  if (linked) message.textContent = message.textContent.replace('Loading.', `Loading ${LINKED[linked]}.`);
+  message.textContent = linked ? `Loading ${LINKED[linked]}…` : 'Loading…';
+  progress.hidden = false;
 
   // Ignore errors from extensions and other scripts.
   const [glueFile] = (glue.href ?? location.href).split('#');
@@ -169,7 +198,7 @@ const boot = () => {
   const canDraw = Promise.all([tabs(), font]);
   // Only a split build has `startInParts`, from www/split/loader.js.
   const start = (program) =>
-    program.startInParts?.({ response, canDraw, isFirstVisit, hasStoredNothing }) ??
+    program.startInParts?.({ response, isWhole, canDraw, isFirstVisit, hasStoredNothing }) ??
     canDraw.then(() => program.default({ module_or_path: response }));
   // The single file has the module inline (build/assemble.rs).
   const inlined = async () => {

@@ -169,6 +169,34 @@ async function measureLessonLink(browser) {
   ]);
 }
 
+/** Marks the first frame in which the loading page's bar has moved. */
+function watchProgress() {
+  new MutationObserver((_, observer) => {
+    observer.disconnect();
+    requestAnimationFrame(() => performance.mark('progress'));
+  }).observe(document, { subtree: true, attributeFilter: ['value'] });
+}
+
+/** Measures a student's first visit from a lecturer's QR code. */
+async function measureSharedLink(browser) {
+  const measure = async (address) => {
+    const context = await browser.newContext({ viewport: VIEWPORTS.phone });
+    await context.addInitScript(watchProgress);
+    const { page, ready } = await visit(context, `${address}#${SIX_NODES.fragment}`);
+    const moved = await page.evaluate(() => performance.getEntriesByName('progress')[0]?.startTime);
+    await context.close();
+    return { moved: Math.min(moved ?? ready, ready), ready };
+  };
+  // This fills the server's compression cache.
+  const warm = await browser.newPage();
+  for (const address of ADDRESSES) await warm.goto(`${address}#workbench`, { waitUntil: 'networkidle', timeout: 120_000 });
+  await warm.close();
+  return (await inTurns(READY_RUNS, measure)).flatMap((measured, build) => [
+    byMedian(`a shared run shows progress, ms (${SLOWLY})`, build, measured.map((run) => run.moved), LESSON_SHOWN_BUDGET_MS),
+    byMedian('the shared run is usable', build, measured.map((run) => run.ready), LOADED_BUDGET_MS),
+  ]);
+}
+
 async function measureVisits(browser) {
   // Warm up the server's compression cache. A static host compresses ahead of time.
   const warm = await browser.newPage();
@@ -476,7 +504,7 @@ let failed = false;
 const rows = [];
 const frames = [ofEachBuild(measureFrames), ofEachBuild(measureKeys), ofEachBuild(measureTraffic, 1), ofEachBuild(measureLoad)];
 const others = process.env.QUORUMSCOPE_ONLY_LOAD === 'true' ? [] : [measureSixNodes, ...frames, measureLongRun, measureWhy, measureCompare, measureScale];
-for (const measure of [measureVisits, measureLessonLink, ...others]) {
+for (const measure of [measureVisits, measureLessonLink, measureSharedLink, ...others]) {
   try {
     rows.push(...(await measure(browser)));
   } catch (error) {

@@ -5,8 +5,8 @@ const RETRY_MS = 2_000;
 /** The parts after the first, in the order in which they have to be linked. */
 const LATER_PARTS = document.querySelector('meta[name=program-parts]').content.split(' ').map((name) => new URL(name, import.meta.url));
 
-async function compilePart(address) {
-  const response = await fetch(address);
+async function compilePart(address, count) {
+  const response = await fetch(address).then(count);
   if (!response.ok) throw new Error(`${response.status} for ${response.url}`);
   // Streaming needs the right type, which some hosts don't send.
   if (response.headers.get('Content-Type') === 'application/wasm') return WebAssembly.compileStreaming(response);
@@ -54,11 +54,16 @@ async function untilLoaded(address, onFailure) {
   }
 }
 
-/** Starts the program once `canDraw` resolves. `response` is the promise of its first part. */
-export async function startInParts({ response, canDraw, isFirstVisit, hasStoredNothing }) {
-  const loading = Promise.all([instantiateFirstPart(response), canDraw]).then(([first]) => first);
+/** Starts the program once `canDraw` resolves. `response` is the promise of its first part, or of the whole. */
+export async function startInParts({ response, isWhole, canDraw, isFirstVisit, hasStoredNothing }) {
+  if (isWhole) return startOnePiece(response.then(showProgress('whole-bytes')), canDraw);
+  const load = (part) => Promise.all([instantiateFirstPart(part), canDraw]).then(([first]) => first);
   const lesson = linkedLesson();
-  if (!isFirstVisit() && !lesson) return startWhole(loading);
+  if (!isFirstVisit() && !lesson) {
+    const count = showProgress('parts-bytes');
+    return startWhole(load(response.then(count)), count);
+  }
+  const loading = load(response);
   const status = document.body.appendChild(document.createElement('p'));
   status.className = 'loading-status';
   status.setAttribute('role', 'status');
@@ -77,8 +82,14 @@ export async function startInParts({ response, canDraw, isFirstVisit, hasStoredN
   }
 }
 
-async function startWhole(loading) {
-  const [first, ...later] = await Promise.all([loading, ...LATER_PARTS.map(compilePart)]);
+async function startOnePiece(response, canDraw) {
+  const { instance, module } = await __wbg_load(await response, __wbg_get_imports());
+  await canDraw;
+  __wbg_finalize_init(instance, module);
+}
+
+async function startWhole(loading, count) {
+  const [first, ...later] = await Promise.all([loading, ...LATER_PARTS.map((address) => compilePart(address, count))]);
   first.link(later);
   first.start();
 }

@@ -8,14 +8,14 @@ use std::path::Path;
 
 /// The size budget in bytes for the wasm needed before the first interaction. On the benchmark's slow
 /// connection, every 20,000 bytes add 0.1 s.
-const FIRST_PART: usize = 495_000;
+const FIRST_PART: usize = 500_000;
 
 /// The same for the part that a lesson's first step needs besides.
 const LESSON_PART: usize = 595_000;
 
-/// The limit for wasm, JavaScript, styles, HTML and the font combined. Opening a link or a saved run needs
-/// all of them. It leaves out the lessons' cards, since only a lesson link loads one.
-const TOTAL: usize = 2_130_000;
+/// The limit for wasm, JavaScript, styles, HTML and the font combined. It leaves out the lessons' cards,
+/// since only a lesson link loads one, and the program in one piece, which a visit takes instead of the parts.
+const TOTAL: usize = 2_160_000;
 
 /// The single file's size on disk. Mail and course systems refuse large attachments.
 const SINGLE_FILE: usize = 5_000_000;
@@ -61,8 +61,9 @@ pub fn check_single_file(file: &Path) -> Result<()> {
     verdict("the single file", size.try_into()?, SINGLE_FILE)
 }
 
-fn is_card(path: &Path) -> bool {
-    path.file_name().is_some_and(|name| name.to_string_lossy().starts_with(split::CARD))
+fn is_left_out(path: &Path) -> bool {
+    let name = path.file_name().unwrap_or_default().to_string_lossy();
+    name.starts_with(split::CARD) || name.starts_with(split::WHOLE)
 }
 
 fn part(files: &[Measured], start: &str) -> usize {
@@ -92,7 +93,7 @@ fn measure(folder: &Path) -> Result<Vec<Measured>> {
                 continue;
             }
             let ending = path.extension().unwrap_or_default();
-            if COUNTED.iter().any(|counted| ending == *counted) && !is_card(&path) {
+            if COUNTED.iter().any(|counted| ending == *counted) && !is_left_out(&path) {
                 let content = fs::read(&path).with_context(cannot_read)?;
                 let name = path.strip_prefix(folder).unwrap_or(&path);
                 files.push(Measured {

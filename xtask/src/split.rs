@@ -4,7 +4,7 @@
 mod binaryen;
 mod page;
 
-pub use page::{CARD, LESSON_PART, PROGRAM, is_split};
+pub use page::{CARD, LESSON_PART, PROGRAM, WHOLE, is_split};
 
 use crate::node::Node;
 use crate::server::Site;
@@ -62,6 +62,7 @@ impl Splitter {
             &self.optimized("lesson.wasm")?,
             &self.optimized("second.wasm")?,
         )?;
+        page::install_whole(&dist, &self.optimized("whole.wasm")?)?;
         page::add_pictures(&dist, &self.folder)
     }
 
@@ -91,7 +92,12 @@ impl Splitter {
     fn optimized(&self, part: &str) -> Result<Vec<u8>> {
         // Large functions compress better if they aren't inlined.
         let limit = "--one-caller-inline-max-function-size=20";
-        self.binaryen.run("wasm-opt", &self.folder, &["-Os", limit, part, "-o", part])?;
+        let mut words = vec!["-Os", limit, part, "-o", part];
+        // So do the instances of a generic function, if they're neighbors. Only the whole still has the names.
+        if part == "whole.wasm" {
+            words.push("--reorder-functions-by-name");
+        }
+        self.binaryen.run("wasm-opt", &self.folder, &words)?;
         Ok(fs::read(self.folder.join(part))?)
     }
 

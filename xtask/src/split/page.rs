@@ -9,6 +9,7 @@ use std::path::{Path, PathBuf};
 pub const PROGRAM: &str = "quorumscope";
 pub const LESSON_PART: &str = "lesson-part";
 const SECOND_PART: &str = "second-part";
+pub const WHOLE: &str = "whole-program";
 pub const CARD: &str = "card";
 
 /// A module with nothing in it.
@@ -27,20 +28,31 @@ pub fn wasm(folder: &Path) -> Result<PathBuf> {
 /// Writes the first part and the loader, and leaves the other parts empty. Returns the lesson part's path.
 pub fn install_first(folder: &Path, first: &[u8]) -> Result<PathBuf> {
     let mut script = fs::read_to_string(folder.join(find(folder, PROGRAM, ".js")?))?;
-    for name in ["gate.js", "picture.js", "lesson.js", "loader.js"] {
+    for name in ["gate.js", "picture.js", "lesson.js", "progress.js", "loader.js"] {
         script += &fs::read_to_string(workspace::root().join("www/split").join(name))?;
     }
     replace(folder, (PROGRAM, ".js"), script.as_bytes())?;
     replace(folder, (PROGRAM, "_bg.wasm"), first)?;
     let lesson = hashed::write(folder, LESSON_PART, ".wasm", EMPTY)?;
     let second = hashed::write(folder, SECOND_PART, ".wasm", EMPTY)?;
-    add_list(folder, "program-parts", &[lesson.clone(), second])?;
+    add_meta(folder, "program-parts", &format!("{lesson} {second}"))?;
     Ok(folder.join(lesson))
 }
 
 pub fn install_rest(folder: &Path, lesson: &[u8], second: &[u8]) -> Result<()> {
     replace(folder, (LESSON_PART, ".wasm"), lesson)?;
     replace(folder, (SECOND_PART, ".wasm"), second)
+}
+
+/// Adds the program in one piece, and the sizes that the progress bar counts toward.
+pub fn install_whole(folder: &Path, whole: &[u8]) -> Result<()> {
+    let mut parts_bytes = 0;
+    for part in [PROGRAM, LESSON_PART, SECOND_PART] {
+        parts_bytes += fs::metadata(folder.join(find(folder, part, ".wasm")?))?.len();
+    }
+    add_meta(folder, "parts-bytes", &parts_bytes.to_string())?;
+    add_meta(folder, "whole-bytes", &whole.len().to_string())?;
+    add_meta(folder, "program-whole", &hashed::write(folder, WHOLE, ".wasm", whole)?)
 }
 
 /// Replaces a build artifact and renames it, because browsers cache hashed files forever.
@@ -58,15 +70,14 @@ pub fn add_pictures(folder: &Path, rehearsed: &Path) -> Result<()> {
         hashed::write(folder, &stem, ".html", &fs::read(rehearsed.join(file))?)
     };
     let cards = names(rehearsed, ".card")?.iter().map(card).collect::<Result<Vec<_>>>()?;
-    add_list(folder, "lesson-cards", &cards)?;
+    add_meta(folder, "lesson-cards", &cards.join(" "))?;
     let pictures = fs::read_to_string(rehearsed.join("pictures.html"))?;
     edit_index(folder, "</body>", &format!("{pictures}</body>"))
 }
 
-/// Tells the loader some file names.
-fn add_list(folder: &Path, name: &str, files: &[String]) -> Result<()> {
-    let files = files.join(" ");
-    edit_index(folder, "</head>", &format!("<meta name=\"{name}\" content=\"{files}\">\n</head>"))
+/// Passes a value to the loader. It splits lists at spaces.
+fn add_meta(folder: &Path, name: &str, value: &str) -> Result<()> {
+    edit_index(folder, "</head>", &format!("<meta name=\"{name}\" content=\"{value}\">\n</head>"))
 }
 
 fn edit_index(folder: &Path, old: &str, new: &str) -> Result<()> {

@@ -1,0 +1,58 @@
+// A link without a picture shows the download's progress, and a browser loads the program in only one form.
+
+import { once } from 'node:events';
+import { createServer, get } from 'node:http';
+import { buffer } from 'node:stream/consumers';
+import { expect, test } from '@playwright/test';
+import { pageAddress } from './browser.mjs';
+import { axe, errorsOf, started } from './helpers.mjs';
+
+/**
+ * Starts a proxy that sends half of each wasm file, and the rest after `release`.
+ * @returns {Promise<{ address: string, release: () => void }>}
+ */
+async function halfwayHost() {
+  let release;
+  const released = new Promise((resolve) => {
+    release = resolve;
+  });
+  const server = createServer(async (request, response) => {
+    const [answer] = await once(get(pageAddress(), { path: request.url }), 'response');
+    const body = await buffer(answer);
+    const half = Math.ceil(body.length / 2);
+    response.writeHead(answer.statusCode, answer.headers).write(body.subarray(0, half));
+    if (request.url.endsWith('.wasm')) await released;
+    response.end(body.subarray(half));
+  });
+  await once(server.listen(0, '127.0.0.1').unref(), 'listening');
+  return { address: `http://127.0.0.1:${server.address().port}/`, release };
+}
+
+for (const [visit, fragment] of [['a shared scene', '#example=two-carts'], ['a return to the workbench', '']]) {
+  test(`${visit} shows how much has arrived @split`, async ({ page }) => {
+    const errors = errorsOf(page);
+    const host = await halfwayHost();
+    await page.addInitScript(() => localStorage.setItem('quorumscope.theme', 'dark'));
+    await page.goto(host.address + fragment);
+    await expect(page.getByRole('progressbar')).toHaveJSProperty('position', 0.5);
+    await axe(page);
+    host.release();
+    await started(page);
+    await expect(page.getByRole('progressbar')).toHaveCount(0);
+    expect(errors).toEqual([]);
+  });
+}
+
+for (const [first, fragment, count] of [['a shared scene', '#example=two-carts', 1], ['the first minute', '', 3]]) {
+  test(`after ${first}, other links use the same files @split`, async ({ context }) => {
+    const files = new Set();
+    context.on('request', (request) => request.url().endsWith('.wasm') && files.add(request.url()));
+    for (const link of [fragment, '#example=quorum', '#lesson=quorum', '']) {
+      const page = await context.newPage();
+      await page.goto(pageAddress() + link);
+      await started(page);
+      await page.close();
+    }
+    expect(files.size).toBe(count);
+  });
+}
