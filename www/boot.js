@@ -67,6 +67,22 @@ if (isFramed) {
 const ownAddress = document.currentScript.src;
 
 /**
+ * Returns true if a loaded file came from the network, and not from the cache.
+ * @param {string} address
+ * @returns {boolean}
+ */
+const wasDownloaded = (address) => {
+  const [file] = performance.getEntriesByName(address);
+  return file?.transferSize > file?.encodedBodySize;
+};
+
+/**
+ * Returns the name of the lesson that the address opens at its first step.
+ * @returns {string | undefined}
+ */
+const lessonName = () => location.hash.match(/^#lesson=([a-z-]+)(&step=1)?$/)?.[1];
+
+/**
  * Chooses between the program in one piece and its three parts. One piece is smaller, so it suits a link that can't
  * start early. A browser that has been here before takes what it has cached.
  * @param {string} address of the one piece
@@ -75,9 +91,8 @@ const ownAddress = document.currentScript.src;
 const takesWhole = (address) => {
   // The name lacks the prefix of the user's data, because it doesn't end a first visit.
   const name = 'quorumscope-whole-program';
-  const [own] = performance.getEntriesByName(ownAddress);
-  const isNewHere = !isFramed && own?.transferSize > own?.encodedBodySize;
-  const hasPicture = !location.hash || /^#lesson=[a-z-]+(&step=1)?$/.test(location.hash);
+  const isNewHere = !isFramed && wasDownloaded(ownAddress);
+  const hasPicture = !location.hash || Boolean(lessonName());
   try {
     if (isNewHere && hasPicture) localStorage.removeItem(name);
     if (isNewHere && !hasPicture) localStorage.setItem(name, address);
@@ -151,7 +166,8 @@ const boot = () => {
 
   const linked = location.hash.slice(1).split('&').map((part) => part.split('=')[0]).find((name) => Object.hasOwn(LINKED, name));
   message.textContent = linked ? `Loading ${LINKED[linked]}…` : 'Loading…';
-  progress.hidden = false;
+  // A split build shows the bar only when it counts, because the animation slows the start.
+  progress.hidden = Boolean(whole);
 
   // Ignore errors from extensions and other scripts.
   const [glueFile] = (glue.href ?? location.href).split('#');
@@ -196,9 +212,11 @@ const boot = () => {
     new Response(body.pipeThrough(new DecompressionStream(compression)), { headers: { 'Content-Type': 'application/wasm' } });
   const response = compression ? fetch(wasm.content).then(inflate) : fetch(wasm.content);
   const canDraw = Promise.all([tabs(), font]);
+  // A cached script isn't enough, because the last visit may have ended during the download.
+  const hasRunBefore = () => !hasStoredNothing() && !wasDownloaded(glue.href);
   // Only a split build has `startInParts`, from www/split/loader.js.
   const start = (program) =>
-    program.startInParts?.({ response, isWhole, canDraw, isFirstVisit, hasStoredNothing }) ??
+    program.startInParts?.({ response, isWhole, canDraw, isFirstVisit, hasStoredNothing, hasRunBefore, lessonName }) ??
     canDraw.then(() => program.default({ module_or_path: response }));
   // The single file has the module inline (build/assemble.rs).
   const inlined = async () => {

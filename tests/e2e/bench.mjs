@@ -171,7 +171,8 @@ async function measureLessonLink(browser) {
 
 /** Marks the first frame in which the loading page's bar has moved. */
 function watchProgress() {
-  new MutationObserver((_, observer) => {
+  new MutationObserver(([{ target }], observer) => {
+    if (target.value === 0) return;
     observer.disconnect();
     requestAnimationFrame(() => performance.mark('progress'));
   }).observe(document, { subtree: true, attributeFilter: ['value'] });

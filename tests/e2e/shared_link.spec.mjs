@@ -56,3 +56,18 @@ for (const [first, fragment, count] of [['a shared scene', '#example=two-carts',
     expect(files.size).toBe(count);
   });
 }
+
+test('a load from the cache counts nothing @split', async ({ page }) => {
+  await page.addInitScript(() => {
+    localStorage.setItem('quorumscope.theme', 'dark');
+    addEventListener('DOMContentLoaded', () => {
+      window.progressRow = document.querySelector('[data-boot-progress]');
+    });
+  });
+  for (const isCached of [false, true]) {
+    await page.goto('about:blank');
+    await page.goto(pageAddress());
+    await started(page);
+    expect(await page.evaluate(() => window.progressRow.hidden)).toBe(isCached);
+  }
+});

@@ -8,11 +8,11 @@
 /**
  * Returns the built-in lesson that the address opens at its first step, with its card's file. A frame or a reload
  * may show something else, and gets none.
+ * @param {string | undefined} name from the address
  * @returns {LinkedLesson | undefined}
  */
-function linkedLesson() {
+function linkedLesson(name) {
   const [visit] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType('navigation'));
-  const name = location.hash.match(/^#lesson=([a-z-]+)(&step=1)?$/)?.[1];
   if (!name || window !== parent || visit?.type !== 'navigate') return undefined;
   const cards = document.querySelector('meta[name=lesson-cards]')?.getAttribute('content');
   const card = cards?.match(`card-${name}-[0-9a-f]+\\.html`)?.[0];

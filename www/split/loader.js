@@ -55,12 +55,14 @@ async function untilLoaded(address, onFailure) {
 }
 
 /** Starts the program once `canDraw` resolves. `response` is the promise of its first part, or of the whole. */
-export async function startInParts({ response, isWhole, canDraw, isFirstVisit, hasStoredNothing }) {
-  if (isWhole) return startOnePiece(response.then(showProgress('whole-bytes')), canDraw);
+export async function startInParts({ response, isWhole, canDraw, isFirstVisit, hasStoredNothing, hasRunBefore, lessonName }) {
+  // Counting would only slow down a load from the cache.
+  const counter = (total) => (hasRunBefore() ? undefined : showProgress(total));
+  if (isWhole) return startOnePiece(response.then(counter('whole-bytes')), canDraw);
   const load = (part) => Promise.all([instantiateFirstPart(part), canDraw]).then(([first]) => first);
-  const lesson = linkedLesson();
+  const lesson = linkedLesson(lessonName());
   if (!isFirstVisit() && !lesson) {
-    const count = showProgress('parts-bytes');
+    const count = counter('parts-bytes');
     return startWhole(load(response.then(count)), count);
   }
   const loading = load(response);
@@ -75,7 +77,7 @@ export async function startInParts({ response, isWhole, canDraw, isFirstVisit, h
   };
   const tell = { onWait, onFailure, clear: () => status.replaceChildren() };
   try {
-    if (lesson) await startLesson(loading, tell, lesson, () => hasStoredNothing() && linkedLesson()?.name === lesson.name);
+    if (lesson) await startLesson(loading, tell, lesson, () => hasStoredNothing() && lessonName() === lesson.name);
     else await startEarly(loading, tell, isFirstVisit);
   } finally {
     status.remove();
@@ -103,10 +105,12 @@ async function startEarly(loading, { onWait, onFailure, clear }, isFirstVisit) {
   if (!isFirstVisit()) return startWhole(loading);
   const releaseInput = holdInput(onWait, (control) => control.matches('[data-early] button'));
   // Request them now so that they download during the first render.
-  const later = Promise.all(LATER_PARTS.map((address) => untilLoaded(address, onFailure)));
+  const [lesson, second] = LATER_PARTS.map((address) => untilLoaded(address, onFailure));
   first.start();
   await picture.replay();
-  first.link(await later);
+  // The lesson part is smaller, so it links while the second still downloads.
+  first.link([await lesson]);
+  first.link([await lesson, await second]);
   performance.mark('quorumscope-loaded');
   await releaseInput();
 }

@@ -9,10 +9,13 @@
  */
 function showProgress(name) {
   const total = Number(document.querySelector(`meta[name=${name}]`)?.getAttribute('content'));
-  const bar = /** @type {HTMLProgressElement | null} */ (document.querySelector('[data-boot-progress] progress'));
+  const row = document.querySelector('[data-boot-progress]');
+  const bar = row?.querySelector('progress');
   const label = bar?.nextElementSibling;
-  if (!total || !bar || !label) return (response) => response;
+  if (!total || !row || !bar || !label) return (response) => response;
   bar.max = 100;
+  bar.value = 0;
+  row.removeAttribute('hidden');
   let received = 0;
   /** @type {(chunk: Uint8Array) => void} */
   const write = (chunk) => {

@@ -9,7 +9,7 @@ use std::time::SystemTime;
 use walkdir::WalkDir;
 
 /// Everything that ends up in `dist/`, or decides how it's built.
-const INPUTS: [&str; 22] = [
+const INPUTS: [&str; 23] = [
     ".cargo",
     "Cargo.lock",
     "Cargo.toml",
@@ -23,6 +23,7 @@ const INPUTS: [&str; 22] = [
     "tests/e2e/browser.mjs",
     "tests/e2e/first_pictures.mjs",
     "tests/e2e/lesson_rehearsal.mjs",
+    "tests/e2e/minify.mjs",
     "tests/e2e/rehearsal.mjs",
     "tests/e2e/rehearsal_page.mjs",
     "www",

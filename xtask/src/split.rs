@@ -20,6 +20,7 @@ const TABLE: &str = "--initial-table=12000";
 /// The tools for splitting, and a folder for intermediate files.
 pub struct Splitter {
     binaryen: Binaryen,
+    node: Node,
     folder: PathBuf,
 }
 
@@ -30,9 +31,9 @@ impl Splitter {
     /// Fails if wasm-split, Node or Chromium is missing.
     pub fn ready() -> Result<Self> {
         let binaryen = Binaryen::ready()?;
-        Node::find()?;
+        let node = Node::find()?;
         browser::program()?;
-        Ok(Self { binaryen, folder: workspace::scratch()?.join("split") })
+        Ok(Self { binaryen, node, folder: workspace::scratch()?.join("split") })
     }
 
     /// Splits the Wasm binary in `dist/`. Run this before wasm-opt, which inlines rarely used functions into
@@ -49,6 +50,9 @@ impl Splitter {
         println!("Rehearsing first visits in Chromium.");
         let served = page::wasm(&dist)?;
         fs::copy(&served, self.folder.join("whole.wasm"))?;
+        // The instances of a generic function compress better as neighbors. `-g` keeps the names.
+        let sort = ["--reorder-functions-by-name", "-g", "whole.wasm", "-o", "whole.wasm"];
+        self.binaryen.run("wasm-opt", &self.folder, &sort)?;
         self.split_by("rehearsal.mjs", &served, ["whole.wasm", "first.wasm", "rest.wasm"])?;
         println!("Rehearsing the lessons' first steps.");
         let served = page::install_first(&dist, &self.optimized("first.wasm")?)?;
@@ -63,6 +67,7 @@ impl Splitter {
             &self.optimized("second.wasm")?,
         )?;
         page::install_whole(&dist, &self.optimized("whole.wasm")?)?;
+        page::minify(&dist, &self.node)?;
         page::add_pictures(&dist, &self.folder)
     }
 
@@ -92,12 +97,7 @@ impl Splitter {
     fn optimized(&self, part: &str) -> Result<Vec<u8>> {
         // Large functions compress better if they aren't inlined.
         let limit = "--one-caller-inline-max-function-size=20";
-        let mut words = vec!["-Os", limit, part, "-o", part];
-        // So do the instances of a generic function, if they're neighbors. Only the whole still has the names.
-        if part == "whole.wasm" {
-            words.push("--reorder-functions-by-name");
-        }
-        self.binaryen.run("wasm-opt", &self.folder, &words)?;
+        self.binaryen.run("wasm-opt", &self.folder, &["-Os", limit, part, "-o", part])?;
         Ok(fs::read(self.folder.join(part))?)
     }
 

@@ -1,5 +1,6 @@
 //! Replaces the Wasm binary and its loader in Trunk's output folder.
 
+use crate::node::Node;
 use crate::{hashed, workspace};
 use anyhow::{Context, Result};
 use std::fs;
@@ -53,6 +54,17 @@ pub fn install_whole(folder: &Path, whole: &[u8]) -> Result<()> {
     add_meta(folder, "parts-bytes", &parts_bytes.to_string())?;
     add_meta(folder, "whole-bytes", &whole.len().to_string())?;
     add_meta(folder, "program-whole", &hashed::write(folder, WHOLE, ".wasm", whole)?)
+}
+
+/// Minifies the files that download before the first part.
+pub fn minify(folder: &Path, node: &Node) -> Result<()> {
+    let files = [(PROGRAM, ".js"), ("boot", ".js"), ("translation", ".js"), ("styles", ".css")];
+    for (start, ending) in files {
+        let file = std::path::absolute(folder.join(find(folder, start, ending)?))?;
+        let minified = node.script("minify.mjs", vec![file.into()]).read()?;
+        replace(folder, (start, ending), minified.as_bytes())?;
+    }
+    Ok(())
 }
 
 /// Replaces a build artifact and renames it, because browsers cache hashed files forever.
