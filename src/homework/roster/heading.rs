@@ -12,6 +12,7 @@ const SAMPLE: usize = 200;
 const ID_DIGITS_MIN: usize = 4;
 /// Moodle's word for a participant is longer than the letters in a student number.
 const PARTICIPANT_BYTES_MIN: usize = 6;
+const YEARS: RangeInclusive<u32> = 1950..=2099;
 const NAME_WORDS_MAX: usize = 6;
 /// The length of a Chinese, Japanese or Korean name.
 const UNSPACED_NAME_LETTERS: RangeInclusive<usize> = 2..=5;
@@ -76,7 +77,11 @@ pub(super) fn infer(headings: &mut [Option<Heading>], rows: &[Row]) {
             1 => holds(0, |it| participant(it).is_some()),
             _ => false,
         };
-        headings[column] = if holds(column, is_address) {
+        // A single row can't show whether a number repeats, as a year does.
+        let is_lone_year = matches!(rows, [only] if is_year(only.cell(column)));
+        headings[column] = if is_lone_year && has_names {
+            None
+        } else if holds(column, is_address) {
             Some(Heading::Email)
         } else if column == 0 && holds(column, |it| participant(it).is_some()) {
             Some(Heading::RecordId)
@@ -147,6 +152,10 @@ pub(super) fn is_long_id(cell: &str) -> bool {
         && id.bytes().filter(u8::is_ascii_digit).count() >= ID_DIGITS_MIN
 }
 
+fn is_year(cell: &str) -> bool {
+    cell.parse().is_ok_and(|number| YEARS.contains(&number))
+}
+
 fn is_username(cell: &str) -> bool {
     let name = cell.trim_start_matches('#');
     name.starts_with(|it: char| it.is_ascii_lowercase())
@@ -160,4 +169,25 @@ fn is_name(cell: &str) -> bool {
         && cell.rsplit(' ').next().is_some_and(is_capital)
         && cell.split(' ').count() <= NAME_WORDS_MAX
         && cell.chars().all(|it| !it.is_ascii() || it.is_alphabetic() || " ,.'-".contains(it))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{Heading, Row, infer};
+
+    #[test]
+    fn a_year_beside_a_name_is_no_id() {
+        let cases: [(&[&str], _); 4] = [
+            (&["2026"], None),
+            (&["2026", "2026"], None),
+            (&["1007"], Some(Heading::OtherId)),
+            (&["2001", "2002", "2003"], Some(Heading::OtherId)),
+        ];
+        for (numbers, expected) in cases {
+            let row = |number: &&str| Row::new(1, vec!["Ann Lee".into(), (*number).into()]);
+            let mut headings = [Some(Heading::FullName), None];
+            infer(&mut headings, &Vec::from_iter(numbers.iter().map(row)));
+            assert_eq!(headings[1], expected, "{numbers:?}");
+        }
+    }
 }
