@@ -42,6 +42,9 @@ const PILLS_MAX: usize = 80;
 const QUEUE: u16 = 130;
 /// Messages beyond this queue position are stacked.
 const QUEUE_MAX: u16 = 3;
+/// A pill leaves its route in steps of this length, in unscaled CSS pixels.
+const ASIDE_STEP: f64 = 2.0;
+const ASIDE_STEPS_MAX: i32 = 30;
 
 /// A message with its route and label computed.
 #[derive(Clone, Debug)]
@@ -61,6 +64,8 @@ pub struct Prepared {
     behind: u16,
     /// Whether a lesson holds playback at this message.
     is_deciding: bool,
+    /// Where a deciding message stands if its route has no room for its pill.
+    aside: Option<Point>,
     /// The thousandths of its journey that `course` stands for.
     way: u16,
     /// The size of its pill, in tenths of a CSS pixel.
@@ -112,6 +117,9 @@ impl Preparing<'_> {
         if prepared.len() <= PILLS_MAX {
             for this in &mut prepared {
                 self.choose_text(world, &selection.key, this);
+                if this.is_deciding && this.clear.is_none() {
+                    this.aside = self.find_room_beside(this);
+                }
             }
         }
         prepared
@@ -136,6 +144,7 @@ impl Preparing<'_> {
             values: Vec::new(),
             cargo: None,
             clear: None,
+            aside: None,
             flight: Rc::clone(flight),
             from: Rc::clone(self.names.endpoint(envelope.from)),
             to: Rc::clone(self.names.endpoint(envelope.to)),
@@ -185,6 +194,17 @@ impl Preparing<'_> {
         }
     }
 
+    /// Returns the place nearest to the middle of a route where its pill covers nothing.
+    fn find_room_beside(&self, this: &Prepared) -> Option<Point> {
+        let middle = this.course.at(0.5).point();
+        let step = self.layout.units(ASIDE_STEP);
+        let offsets = || (-ASIDE_STEPS_MAX..=ASIDE_STEPS_MAX).map(move |count| count * step);
+        offsets()
+            .flat_map(|x| offsets().map(move |y| Point { x: middle.x + x, y: middle.y + y }))
+            .filter(|place| has_room(this.pill_at(*place), self.layout.stage(), self.obstacles))
+            .min_by_key(|place| (place.x - middle.x).pow(2) + (place.y - middle.y).pow(2))
+    }
+
     /// Returns the messages lost shortly before `time`, and when each was lost.
     pub fn lost(
         &self,
@@ -211,7 +231,7 @@ impl Preparing<'_> {
 
 impl Prepared {
     pub fn place(&self, time: SimTime) -> Point {
-        self.course.at(self.part(time)).point()
+        self.aside.unwrap_or_else(|| self.course.at(self.part(time)).point())
     }
 
     /// Returns the fraction of the route traveled. Held messages stop where their pill is readable.

@@ -410,7 +410,10 @@ fn counts_of_carts_have_room() {
 fn nothing_covers_anything_in_any_lesson() {
     let stages = stages(|row| row.lesson.clone());
     for (turn, path) in files_of("lessons").into_iter().enumerate() {
-        for &(size, is_large, _) in sample(&stages, stages.len(), turn) {
+        // A deciding message keeps its pill, which has the least room on the lowest stage.
+        let has_stop = read(&path).contains(r#""stop":"#);
+        let lowest = if has_stop { stages.iter().min_by_key(|it| it.0.height) } else { None };
+        for &(size, is_large, _) in sample(&stages, stages.len(), turn).chain(lowest) {
             let mut model = Model::new();
             update(&mut model, ViewMsg::ResizeStage(size));
             update(&mut model, ViewMsg::Enlarge(is_large));
