@@ -176,6 +176,19 @@ fn every_step_of_every_lesson_keeps_its_data() {
     assert!(found.is_empty(), "{found:#?}");
 }
 
+/// On these stages, a client's card and the partition's border leave a stand-in no room outside the ring.
+#[test]
+fn a_cornered_sibling_keeps_its_items() {
+    let mut found = BTreeMap::new();
+    let mut model = Model::new();
+    update(&mut model, FileMsg::OpenText(include_str!("../../lessons/tour.json").into()));
+    while !matches!(model.lesson().expect("a lesson").card.part, LessonPart::Ends(_)) {
+        check(&mut model, vec![plain(432, 259), plain(492, 322)], "the tour", &mut found);
+        update(&mut model, LessonMsg::Onward);
+    }
+    assert!(found.is_empty(), "{found:#?}");
+}
+
 #[test]
 fn every_cue_of_every_scene_keeps_its_data_in_every_view() {
     let (mut dice, mut found) = (Pcg32::new(69, 2), BTreeMap::new());

@@ -18,6 +18,8 @@ pub(super) enum Reach {
     Far,
     /// Wherever there is room, rather than lose a clock or cut a short cart.
     Anywhere,
+    /// As close as `Near`, but it may cover the ring's line.
+    OverRing,
 }
 
 pub(super) struct Outside<'a> {
@@ -72,7 +74,7 @@ impl Outside<'_> {
                 }
             }
         }
-        if best.is_none() && self.reach == Reach::Anywhere {
+        if best.is_none() && matches!(self.reach, Reach::Anywhere | Reach::OverRing) {
             self.nearest_free(blocks.first()?)
         } else {
             best
@@ -91,8 +93,7 @@ impl Outside<'_> {
             for top in steps(layout.region.height - height) {
                 let area = Area { left, top, width, height };
                 let distance = clearance(area, self.around);
-                let is_outside = self.geometry.distance_to(area) > layout.radius + layout.thickness;
-                if is_outside
+                if self.is_outside(area)
                     && (GAP * layout.scale..least).contains(&distance)
                     && self.judge(area).is_some()
                 {
@@ -103,6 +104,15 @@ impl Outside<'_> {
             }
         }
         best
+    }
+
+    fn is_outside(&self, area: Area) -> bool {
+        let layout = &self.geometry.layout;
+        if self.reach == Reach::OverRing {
+            layout.center.distance(area.middle().into()) > layout.radius - layout.thickness
+        } else {
+            self.geometry.distance_to(area) > layout.radius + layout.thickness
+        }
     }
 
     /// Pushes a block toward a flank until it clears both its disc and the ring.
@@ -144,7 +154,7 @@ impl Outside<'_> {
         let layout = &geometry.layout;
         let own = clearance(area, self.around) / layout.scale;
         let reach = match self.reach {
-            Reach::Near => 22.0,
+            Reach::Near | Reach::OverRing => 22.0,
             Reach::Far => 75.0,
             Reach::Anywhere => f64::MAX,
         };
@@ -158,7 +168,8 @@ impl Outside<'_> {
         let others = layout.nodes.iter().filter(|disc| **disc != self.around);
         let neighbor =
             others.map(|disc| clearance(area, *disc)).fold(f64::MAX, f64::min) / layout.scale;
-        if neighbor < GAP - 1.0 || self.reach == Reach::Near && neighbor < own {
+        let stays_close = matches!(self.reach, Reach::Near | Reach::OverRing);
+        if neighbor < GAP - 1.0 || stays_close && neighbor < own {
             return None;
         }
         let is_doubtful = neighbor < own + GAP;

@@ -56,6 +56,9 @@ const STYLES: [Style; 18] = [
     style(TEXT_SMALL, 0.0, Listing::Least, 0).brief(),
 ];
 
+/// The last resort of a single cart, which would otherwise lose its items.
+const OVER_RING: Style = style(TEXT_SMALL, 40.0, Listing::Difference, 1).silent();
+
 /// How many orders of the holders are tried in one style.
 const TRIES_MAX: usize = 3;
 
@@ -65,6 +68,7 @@ struct Tenant<'a> {
     row: &'a NodeRow,
     remarks: Vec<Remark>,
     placed: Option<(Shelf, Spot)>,
+    lists_items: bool,
 }
 
 /// Returns each node's pieces. All holders first get the fullest style that they can share, so that none crowds
@@ -73,11 +77,10 @@ pub(super) fn draw(geometry: &Geometry, facts: &Facts, taken: &[Area]) -> Vec<Ve
     let layout = &geometry.layout;
     let mut tenants: Vec<Tenant<'_>> =
         facts.nodes.iter().filter_map(|row| Tenant::of(layout, facts, row)).collect();
-    let place = |tenants: &mut [Tenant<'_>], at: usize, style: &Style| {
+    let place_within = |tenants: &mut [Tenant<'_>], at: usize, style: Style, reach: Reach| {
         let others = tenants.iter().filter(|it| it.node != tenants[at].node);
         let others: Vec<Area> = others.filter_map(|it| Some(it.placed.as_ref()?.1.area)).collect();
         let tenant = &mut tenants[at];
-        let (style, reach) = style.adapted_to(&tenant.row.carts);
         let Some(shelf) = Shelf::of(layout, facts, tenant.row, &tenant.remarks, style) else {
             return false;
         };
@@ -85,7 +88,12 @@ pub(super) fn draw(geometry: &Geometry, facts: &Facts, taken: &[Area]) -> Vec<Ve
             Outside { geometry, around: layout.nodes[tenant.node], taken: [&others, taken], reach };
         let Some(spot) = outside.find(&shelf.sizes()) else { return false };
         tenant.placed = Some((shelf, spot));
+        tenant.lists_items = style.chip.listing != Listing::Least;
         true
+    };
+    let place = |tenants: &mut [Tenant<'_>], at: usize, style: &Style| {
+        let (style, reach) = style.adapted_to(&tenants[at].row.carts);
+        place_within(tenants, at, style, reach)
     };
     let mut holders: Vec<usize> =
         (0..tenants.len()).filter(|at| !tenants[*at].row.carts.is_empty()).collect();
@@ -113,6 +121,11 @@ pub(super) fn draw(geometry: &Geometry, facts: &Facts, taken: &[Area]) -> Vec<Ve
             place(&mut tenants, at, style);
         }
     }
+    for &at in &holders {
+        if !tenants[at].lists_items && tenants[at].row.carts.len() == 1 {
+            place_within(&mut tenants, at, OVER_RING, Reach::OverRing);
+        }
+    }
     for at in (0..tenants.len()).filter(|at| !holders.contains(at)) {
         styles[..5].iter().find(|style| place(&mut tenants, at, style));
     }
@@ -129,6 +142,12 @@ impl<'a> Tenant<'a> {
     fn of(layout: &Layout, facts: &Facts, row: &'a NodeRow) -> Option<Self> {
         let remarks = shelf::remarks(layout, facts, row);
         let has_content = !remarks.is_empty() || !row.carts.is_empty();
-        has_content.then_some(Self { node: row.glyph.id.into(), row, remarks, placed: None })
+        has_content.then_some(Self {
+            node: row.glyph.id.into(),
+            row,
+            remarks,
+            placed: None,
+            lists_items: false,
+        })
     }
 }
