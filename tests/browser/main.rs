@@ -1,6 +1,6 @@
 //! Tests that need a browser. wasm-bindgen-test runs them in headless Chromium.
 //!
-//! This crate is empty on other targets. `cargo xtask test` runs it with the browser tests.
+//! This crate is empty on other targets. `cargo xtask test --thorough` runs it.
 #![cfg(target_arch = "wasm32")]
 
 #[path = "../shared/composed.rs"]

@@ -184,6 +184,8 @@ if (THOROUGH) {
         await finish(page);
         await lecturer.see(page.locator('.version-list[data-live="2"]'));
         for (const clock of ['Sx:2', 'Sy:1', 'Sz:1']) await holds(clock);
+        await lecturer.click('get-0');
+        await finish(page);
         await lecturer.click('merge-0');
         await finish(page);
         await lecturer.see(page.locator('.version-list[data-live="1"]'));

@@ -53,7 +53,15 @@ test('two clients conflict, and one merges both carts', async ({ reader }) => {
 /** Captures the page's text and stage, accurate to a tenth of a pixel. */
 async function moment(reader) {
   const shown = await reader.texts(['account', 'now', 'request', 'versions', 'replicas'].map(named).join());
-  const drawn = await reader.visit.read(() => document.querySelector('.stage-picture').innerHTML);
+  const drawn = await reader.visit.read(() => {
+    const picture = document.querySelector('.stage-picture').cloneNode(true);
+    // A piece flies in only if the user saw it arrive. It ends in the same place either way.
+    for (const piece of picture.querySelectorAll('.enters')) {
+      piece.removeAttribute('class');
+      piece.style.cssText = '';
+    }
+    return picture.innerHTML;
+  });
   return [...shown, drawn];
 }
 
