@@ -11,7 +11,7 @@ async function fits(page, target) {
   const beyond = await page.evaluate(() => {
     const { scrollWidth, clientWidth, scrollHeight, clientHeight } = document.documentElement;
     // A phone's page scrolls where the picture would leave the panel no room.
-    const scrolls = getComputedStyle(document.body).overflowY === 'auto' && document.querySelector('.is-outgrown, .scene-card, .strip');
+    const scrolls = getComputedStyle(document.body).overflowY === 'auto' && document.querySelector('.is-outgrown, .demo-card, .strip');
     return [scrollWidth - clientWidth, scrolls ? 0 : scrollHeight - clientHeight];
   });
   expect(beyond, 'nothing runs out of the screen').toEqual([0, 0]);

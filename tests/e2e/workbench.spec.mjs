@@ -117,7 +117,7 @@ test('one kind of message can be hidden, on the stage and in the timeline', asyn
 
 const SMALL = { '200 % zoom': [720, 450], '320 px': [320, 568], 'an upright tablet': [768, 1024], 'a phone held sideways': [844, 390] };
 
-for (const [screen, [width, height]] of sample(Object.entries(SMALL), '320 px')) {
+for (const [screen, [width, height]] of sample(Object.entries(SMALL), '320 px', 'a phone held sideways')) {
   test.describe(screen, () => {
     test.use({ hasTouch: width !== 720 });
 

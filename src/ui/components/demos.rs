@@ -49,7 +49,7 @@ pub(crate) fn DemoMenu(props: &DemoMenuProps) -> Html {
             <button class="button opener" popovertarget={MENU} data-testid="scenes">{ words::SCENES }</button>
             <div id={MENU} popover="auto" class="menu menu-scenes" data-testid={MENU} onkeydown={|event| menu::on_key(&event)}>
                 <h2 class="menu-title">{ words::MENU_TITLE }</h2>
-                <div class="scene-list">{ for (0..LECTURE.len()).map(item) }</div>
+                <div class="demo-list">{ for (0..LECTURE.len()).map(item) }</div>
                 <p class="menu-note">{ words::MENU_NOTE }</p>
             </div>
         </>
@@ -84,9 +84,9 @@ pub(crate) fn DemoCard(props: &DemoCardProps) -> Html {
     let end = (is_over && slot.is_in_lecture && slot.next.is_none()).then_some(words::END);
     let lines = asked.into_iter().chain(remarks.iter().map(String::as_str)).chain(end);
     html! {
-        <section class="scene-card" aria-labelledby="scene-title" data-testid="scene"
+        <section class="demo-card" aria-labelledby="demo-title" data-testid="scene"
             data-scene={slot.built_in().map(|it| it.example.name)} data-state={<&str>::from(state)}>
-            <h2 id="scene-title" class="scene-title">{ title }</h2>
+            <h2 id="demo-title" class="demo-title">{ title }</h2>
             <button class={classes!("button", (!is_over && *state != DemoState::Playing).then_some("is-primary"))} data-testid="cue" {onclick}>
                 { icon(picture) }{ label }
             </button>
@@ -96,7 +96,7 @@ pub(crate) fn DemoCard(props: &DemoCardProps) -> Html {
                 <button class={classes!("button", is_over.then_some("is-primary"))} hidden={slot.next.is_none()} data-testid="next-scene"
                     onclick={opens(slot.next.clone())}>{ if slot.is_in_lecture { words::NEXT_PART } else { words::NEXT } }</button>
             }
-            <div class="scene-remarks" aria-live="polite" data-testid="scene-remarks">{ for lines.map(|line| html! { <p>{ line }</p> }) }</div>
+            <div class="demo-remarks" aria-live="polite" data-testid="scene-remarks">{ for lines.map(|line| html! { <p>{ line }</p> }) }</div>
         </section>
     }
 }
@@ -105,7 +105,7 @@ pub(crate) fn DemoCard(props: &DemoCardProps) -> Html {
 pub(crate) fn BackToLesson() -> Html {
     let onclick = use_link().sends(LessonMsg::ShowTab(Tab::Lessons));
     html! {
-        <div class="scene-card">
+        <div class="demo-card">
             <button class="button is-primary" data-testid="back-to-lesson" {onclick}>{ words::BACK_TO_LESSON }</button>
         </div>
     }
