@@ -55,11 +55,10 @@ fn render(options: &Options) -> Result<Content, LoadError> {
     history.seek_time(time);
     let first_key = history.edge_world().first_key().cloned();
     let key = options.key.as_deref().map(Rc::from).or(first_key).unwrap_or_default();
-    let client_keys = vec![Rc::clone(&key); history.world().clients().len()];
     let view =
         options.view.or(link.and_then(|link| link.view)).or(scenario.view()).unwrap_or_default();
     let keys = link.and_then(|link| KeysChoice::read(link.preview.as_ref()?)).unwrap_or_default();
-    let selection = Selection { key, view, keys, client_keys, ..Selection::default() };
+    let selection = Selection { keys, ..Selection::of_key(&history, key, view) };
     Ok((options.to.render)(
         &View { history: &history, time, selection: &selection },
         options.colors,

@@ -62,6 +62,12 @@ pub struct Selection {
 }
 
 impl Selection {
+    /// Selects one key for the view and for every client of the run.
+    pub(crate) fn of_key(history: &History, key: Rc<str>, view: StageView) -> Self {
+        let client_keys = vec![Rc::clone(&key); history.world().clients().len()];
+        Self { key, view, client_keys, ..Self::default() }
+    }
+
     /// Adds a version to the compared pair, or removes it. A third pick replaces the first.
     pub(crate) fn compare(&mut self, version: u32) {
         match self.compared.iter().position(|picked| *picked == version) {

@@ -35,7 +35,7 @@ pub fn of_request(world: &World, op: OpId) -> Vec<Wait> {
     let clients = world.clients().iter().map(|client| client.id).chain(shopper_behind(op));
     let clients = clients.filter_map(|client| of_client(world, ahead, client, op));
     let handing = world.hosts().iter().filter_map(|host| of_forwarder(world, ahead, host, op));
-    let leading = world.hosts().iter().filter_map(|host| of_leadership(world, host, op));
+    let leading = world.hosts().iter().filter_map(|host| of_tenure(world, host, op));
     let nodes = world.hosts().iter().filter_map(|host| of_coordinator(world, ahead, host, op));
     let deciding = world.hosts().iter().filter_map(|host| of_transaction(world, host, op));
     clients.chain(handing).chain(leading).chain(deciding).chain(nodes).collect()
@@ -73,9 +73,9 @@ fn of_forwarder(world: &World, ahead: &Ahead, host: &Host, op: OpId) -> Option<W
 }
 
 /// Returns a `Wait` if the node must first become the key's leader.
-fn of_leadership(world: &World, host: &Host, op: OpId) -> Option<Wait> {
-    let (leadership, waiting) = host.node.seats().waiting(op)?;
-    let whom = host.node.awaited_by(leadership, world.cluster().policy.quorum.n).into_iter();
+fn of_tenure(world: &World, host: &Host, op: OpId) -> Option<Wait> {
+    let (tenure, waiting) = host.node.seats().waiting(op)?;
+    let whom = host.node.awaited_by(tenure, world.cluster().policy.quorum.n).into_iter();
     Some(Wait {
         who: Rc::clone(world.names().node(host.node.id())),
         whom: whom.map(|node| named(world, node)).collect(),

@@ -74,9 +74,7 @@ impl Run {
         let views: Vec<_> = StageView::ALL.iter().map(|view| Rc::from(view.name())).collect();
         let view = StageView::ALL[position("view", &view.to_lowercase(), &views)?];
         let history = self.history();
-        let key: Rc<str> = composed(key).into();
-        let client_keys = vec![Rc::clone(&key); history.world().clients().len()];
-        let selection = Selection { key, view, client_keys, ..Selection::default() };
+        let selection = Selection::of_key(history, composed(key).into(), view);
         Ok(export::slide(&View { history, time: self.script.now(), selection: &selection }).svg())
     }
 

@@ -3,7 +3,10 @@
 pub(crate) use crate::sim::traffic::Fate;
 use std::rc::Rc;
 
+/// The chart of the shop's visits, with one bar a second.
+///
 /// Opaque to library users, who get the same numbers from the report.
+#[doc(alias = "TrafficChart")]
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Strip {
     /// The number of seconds that fit.

@@ -35,10 +35,10 @@ pub enum TermPhase {
     Leads,
 }
 
-/// A node's leadership state for one key. Lost in a crash.
+/// A node's tenure as the leader of one key. Lost in a crash.
 ///
 /// The name means a leader's office. It's unrelated to the seats that clients book with conditional puts.
-#[doc(alias = "Leadership")]
+#[doc(alias = "Tenure")]
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Seat {
     pub key: Key,
@@ -55,8 +55,8 @@ pub struct Seat {
     pub(in crate::dynamo::node) is_armed: bool,
 }
 
-/// A node's leadership state, by key.
-#[doc(alias = "Leaderships")]
+/// A node's tenures, by key.
+#[doc(alias = "Tenures")]
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Seats(BTreeMap<KeyId, Seat>);
 
@@ -93,7 +93,7 @@ impl Seats {
         self.0.keys().copied()
     }
 
-    /// Finds an operation's queued request and the leadership state for its key.
+    /// Finds an operation's queued request and the tenure for its key.
     pub fn waiting(&self, op: OpId) -> Option<(&Seat, &Waiting)> {
         self.0.values().find_map(|tenure| {
             let waiting = tenure.waiting.iter().find(|waiting| waiting.request.op == op)?;
