@@ -9,14 +9,16 @@ use crate::checked::truncate;
 use crate::dynamo::ids::NodeId;
 use crate::projection::cast::disc::{circle, name};
 use crate::projection::facts::{RingFacts, ShopFacts};
-use crate::projection::layout::tenths;
+use crate::projection::layout::{Layout, tenths};
 use crate::projection::ring::{color, turn};
 use crate::projection::views::sheet::{add, add_dot, island, line, polyline};
-use crate::scene::{ArcPart, Area, Drawing, Hue, Mark, Role, Spot, SpotTarget};
+use crate::scene::{ArcPart, Area, Drawing, Hue, Label, Mark, Role, Spot, SpotTarget};
 use std::f64::consts::TAU;
 
 /// A bead's radius, in unscaled CSS pixels.
 const BEAD: f64 = 8.5;
+/// Makes up for rounded positions and the band's curve, in CSS pixels.
+const ROUNDING: f64 = 0.3;
 
 /// A token that has a disc or a bead.
 #[derive(Clone, Copy, Debug)]
@@ -66,7 +68,7 @@ impl<'a> Track<'a> {
     fn thread_beads(&mut self) {
         let Self { geometry, facts, .. } = *self;
         let layout = &geometry.layout;
-        let width = (2.0 * BEAD + 1.5) * layout.scale / (TAU * geometry.token_radius());
+        let width = self.bead_spacing() / (TAU * geometry.token_radius());
         let most = truncate::<usize>(1.0 / width).saturating_sub(1);
         if facts.numbered.is_none() || self.stops.len() > most {
             self.stops.retain(|stop| stop.part != ArcPart::Outside);
@@ -90,6 +92,19 @@ impl<'a> Track<'a> {
             stop.area = Area::around(middle, 0, 0).grown(layout.units(BEAD));
         }
         self.key_turn += turns[0];
+    }
+
+    /// Returns the distance between two beads' middles, in CSS pixels. On a slant, the corners of wide names meet
+    /// before the beads do.
+    fn bead_spacing(&self) -> f64 {
+        let layout = &self.geometry.layout;
+        let bead = Area::around(layout.center.point(), 0, 0).grown(layout.units(BEAD));
+        let labels =
+            self.facts.names.iter().filter_map(|it| bead_name(layout, it, bead, Role::Hued));
+        let diagonal = |area: Area| f64::from(area.width.pow(2) + area.height.pow(2)).sqrt() / 10.0;
+        labels
+            .map(|label| diagonal(label.area) + ROUNDING)
+            .fold((2.0 * BEAD + 1.5) * layout.scale, f64::max)
     }
 
     pub fn key_dot(&self) -> Option<Area> {
@@ -238,12 +253,9 @@ impl<'a> Track<'a> {
                 Hue::Node(color(stop.owner))
             };
             add(&mut drawing.above, hue, circle(fill, stop.area));
-            if let Some(label) = name(
-                &self.geometry.layout,
-                self.facts.name(stop.owner),
-                stop.area.grown(stop.area.width / 12),
-                ink,
-            ) {
+            if let Some(label) =
+                bead_name(&self.geometry.layout, self.facts.name(stop.owner), stop.area, ink)
+            {
                 add(&mut drawing.above, hue, Mark::Text(label));
             }
         }
@@ -272,4 +284,9 @@ impl<'a> Track<'a> {
             }
         }
     }
+}
+
+/// A name fills more of a bead than of a disc.
+fn bead_name(layout: &Layout, text: &str, bead: Area, ink: Role) -> Option<Label> {
+    name(layout, text, bead.grown(bead.width / 12), ink)
 }
