@@ -141,3 +141,10 @@ fn a_delete_that_found_nothing_is_explained() {
     check("seed 134", &swarm::history_of(134), 1, &mut tally);
     tally.claims.assert_all_are_true();
 }
+
+#[test]
+fn a_result_keeps_its_question_when_a_repair_interrupts_the_next_request() {
+    let mut claims = truth::Claims::default();
+    truth::check_headlines("seed 57", &swarm::history_of(57), &mut claims);
+    claims.assert_all_are_true();
+}

@@ -51,8 +51,9 @@ pub struct Pins {
     all: Vec<Pin>,
     /// Every request's result, also if it never took the headline.
     results: Vec<Pin>,
-    /// The subjects of lines that are the headline only until the next one.
-    passing: Vec<(u32, Subject)>,
+    /// The subjects of all lines, by event. A pinned line needs its subject too, because the headline returns to it
+    /// when background work interrupts a request.
+    subjects: Vec<(u32, Subject)>,
 }
 
 impl Pins {
@@ -70,8 +71,9 @@ impl Pins {
     }
 
     pub fn subject_at(&self, event: u32) -> Option<Subject> {
-        let place = self.passing.binary_search_by_key(&event, |(event, _)| *event).ok()?;
-        Some(self.passing[place].1)
+        let end = self.subjects.partition_point(|(earlier, _)| *earlier <= event);
+        let (last, subject) = *self.subjects[..end].last()?;
+        (last == event).then_some(subject)
     }
 
     /// A problem gives way only to another problem, and a merge not to its own acknowledgment.
@@ -99,6 +101,7 @@ impl Pins {
 impl TraceIndex {
     /// Pins the last line.
     pub(super) fn pin(&mut self, subject: Subject, tone: CardTone) {
+        self.set_subject(subject);
         let Some(line) = self.lines.last() else { return };
         let (event, text) = (line.event, Rc::clone(&line.text));
         self.pins.add(Pin { event, until: None, subject, text, tone });
@@ -131,6 +134,6 @@ impl TraceIndex {
 
     /// Gives the last line a subject without pinning it.
     pub(super) fn set_subject(&mut self, subject: Subject) {
-        self.pins.passing.extend(self.lines.last().map(|line| (line.event, subject)));
+        self.pins.subjects.extend(self.lines.last().map(|line| (line.event, subject)));
     }
 }
