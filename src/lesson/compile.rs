@@ -231,7 +231,7 @@ fn task(
 }
 
 /// Compiles a list of steps that must not be empty.
-fn written(
+pub(super) fn written(
     scope: &mut Scope<'_>,
     steps: &[crate::scenario::format::Step],
     place: &Place<'_>,

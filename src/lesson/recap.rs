@@ -1,5 +1,6 @@
 //! The picture that sums up a course.
 
+use super::compile::written;
 use super::{Lesson, LessonRun, Text};
 use crate::scenario::format::{self, PlayUntil};
 use crate::scenario::{Place, Scope, Script};
@@ -16,7 +17,7 @@ pub(crate) struct Recap {
 impl Recap {
     pub(super) fn compile(scope: &mut Scope<'_>, given: &format::Recap, place: &Place<'_>) -> Self {
         scope.aside(|scope| {
-            let script = scope.script(&given.setup, &place.field("setup"));
+            let script = written(scope, &given.setup, &place.field("setup"));
             let lines = given.lines.iter().enumerate();
             Self {
                 title: Text::brief(&given.title, scope, &place.field("title")),

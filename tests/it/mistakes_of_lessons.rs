@@ -146,6 +146,13 @@ const MISTAKES: &[(&[(&str, &str)], &str)] = &[
     ),
     (&[(NETWORK, r#""manual""#)], "playing on a manual network"),
     (&[(CRASH, r#"{"expect": {"live_versions": {"is": 2}}}, {"#)], "a failed expectation"),
+    (
+        &[(
+            r#""point":"#,
+            r#""recap": {"title": "Quorums", "view": "ring", "setup": [], "lines": ["W stored it."]}, "point":"#,
+        )],
+        "a recap without steps",
+    ),
 ];
 
 #[test]
