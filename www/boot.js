@@ -102,6 +102,33 @@ const takesWhole = (address) => {
   }
 };
 
+const UNFINISHED = 'quorumscope-unfinished-download';
+
+/**
+ * Returns true if the program is probably cached. A cached script isn't enough, because the last visit may have ended
+ * during the download. So a download stays noted until the program has loaded.
+ * @param {string} script the address of the program's script, which has loaded
+ * @returns {boolean}
+ */
+const checkCache = (script) => {
+  if (hasStoredNothing()) return false;
+  try {
+    if (wasDownloaded(script)) localStorage.setItem(UNFINISHED, 'true');
+    return !localStorage.getItem(UNFINISHED);
+  } catch {
+    return !wasDownloaded(script);
+  }
+};
+
+/** @returns {void} */
+const noteLoaded = () => {
+  try {
+    localStorage.removeItem(UNFINISHED);
+  } catch {
+    // Without storage, nothing was noted.
+  }
+};
+
 const boot = () => {
   const notice = document.querySelector('[data-boot]');
   const message = document.querySelector('[data-boot-message]');
@@ -212,11 +239,9 @@ const boot = () => {
     new Response(body.pipeThrough(new DecompressionStream(compression)), { headers: { 'Content-Type': 'application/wasm' } });
   const response = compression ? fetch(wasm.content).then(inflate) : fetch(wasm.content);
   const canDraw = Promise.all([tabs(), font]);
-  // A cached script isn't enough, because the last visit may have ended during the download.
-  const hasRunBefore = () => !hasStoredNothing() && !wasDownloaded(glue.href);
   // Only a split build has `startInParts`, from www/split/loader.js.
   const start = (program) =>
-    program.startInParts?.({ response, isWhole, canDraw, isFirstVisit, hasStoredNothing, hasRunBefore, lessonName }) ??
+    program.startInParts?.({ response, isWhole, canDraw, isFirstVisit, hasStoredNothing, lessonName, isCached: checkCache(glue.href) }) ??
     canDraw.then(() => program.default({ module_or_path: response }));
   // The single file has the module inline (build/assemble.rs).
   const inlined = async () => {
@@ -225,6 +250,7 @@ const boot = () => {
   };
   const program = glue.href ? import(glue.href) : inlined();
   Promise.all([program.then(start), response])
+    .then(noteLoaded)
     .catch((error) => {
       console.error(error);
       if (window.lastRun || window.lastWords) return stopped(error);

@@ -71,3 +71,15 @@ test('a load from the cache counts nothing @split', async ({ page }) => {
     expect(await page.evaluate(() => window.progressRow.hidden)).toBe(isCached);
   }
 });
+
+test('a visit after an interrupted download shows how much has arrived @split', async ({ page }) => {
+  const host = await halfwayHost();
+  await page.addInitScript(() => localStorage.setItem('quorumscope.theme', 'dark'));
+  for (let visit = 0; visit < 2; visit += 1) {
+    await page.goto('about:blank');
+    await page.goto(`${host.address}#example=two-carts`);
+    await expect(page.getByRole('progressbar')).toHaveJSProperty('position', 0.5);
+  }
+  host.release();
+  await started(page);
+});

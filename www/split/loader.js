@@ -55,9 +55,9 @@ async function untilLoaded(address, onFailure) {
 }
 
 /** Starts the program once `canDraw` resolves. `response` is the promise of its first part, or of the whole. */
-export async function startInParts({ response, isWhole, canDraw, isFirstVisit, hasStoredNothing, hasRunBefore, lessonName }) {
+export async function startInParts({ response, isWhole, canDraw, isFirstVisit, hasStoredNothing, lessonName, isCached }) {
   // Counting would only slow down a load from the cache.
-  const counter = (total) => (hasRunBefore() ? undefined : showProgress(total));
+  const counter = (total) => (isCached ? undefined : showProgress(total));
   if (isWhole) return startOnePiece(response.then(counter('whole-bytes')), canDraw);
   const load = (part) => Promise.all([instantiateFirstPart(part), canDraw]).then(([first]) => first);
   const lesson = linkedLesson(lessonName());
