@@ -4,7 +4,7 @@ use crate::node::Node;
 use crate::workspace;
 use anyhow::{Context, Result};
 
-/// Runs ESLint on the whole repository, and TypeScript on the page's scripts.
+/// Runs ESLint on the whole repository, and TypeScript on the page's scripts and the minifier.
 ///
 /// # Errors
 /// Fails if Node is missing, or either tool reports a problem.
@@ -16,6 +16,8 @@ pub fn check() -> Result<()> {
         |script: &str, words: &[&str]| node.script_in_root(packages.join(script), words).run();
     let lint = ["--config", "tests/e2e/eslint.config.mjs", "--max-warnings", "0"];
     run("eslint/bin/eslint.js", &lint).context("ESLint found problems")?;
-    run("typescript/bin/tsc", &["--project", "www"]).context("TypeScript found problems")?;
+    for project in ["www", "tests/e2e/tsconfig.build.json"] {
+        run("typescript/bin/tsc", &["--project", project]).context("TypeScript found problems")?;
+    }
     Ok(())
 }
