@@ -3,14 +3,15 @@
 use super::answer::{Answer, Measure};
 use super::estimate::Estimate;
 use super::text::listed;
-use super::{Act, Lesson, Step};
+use super::{Act, Lesson, Question, Step};
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::ring::spread::Copies;
 use crate::limits::{NODES_MAX, VIRTUAL_NODES_MAX};
 use crate::scenario::format::{KeysShown, KeysWord, LessonStep};
-use crate::scenario::{Observed, Place, Scope, nearest_names};
+use crate::scenario::{Moment, Observed, Place, Scope, nearest_names};
 use crate::sim::preview::KeysChoice;
 use crate::sim::preview::Placed;
+use crate::sort::Gather;
 use serde::Deserialize;
 use serde_json::Value;
 use std::collections::BTreeSet;
@@ -77,6 +78,23 @@ impl Step {
             Act::Tell | Act::Do(_) => {}
         }
         self
+    }
+
+    /// Returns the nodes behind the step's answer, if it asks about keys.
+    pub(crate) fn nodes_behind_answer(&self, moment: &Moment<'_>) -> BTreeSet<NodeId> {
+        let Act::Ask(Question { measure: Measure::Keys(word, choice), .. }) = &self.act else {
+            return BTreeSet::new();
+        };
+        let placed = &Placed::of(moment.observed().history(), *choice);
+        let leaves = placed.change.as_ref().map_or(&[][..], |change| &change.leaves);
+        match word {
+            KeysWord::Moved if !leaves.is_empty() => leaves.iter().copied().gather(),
+            KeysWord::Moved | KeysWord::Takers => gainers(placed).gather(),
+            KeysWord::Busiest => loads(placed).last().into_iter().map(|(_, node)| *node).gather(),
+            KeysWord::WithoutQuorum => {
+                placed.members.nodes.iter().copied().filter(|node| placed.is_down(*node)).gather()
+            }
+        }
     }
 }
 
@@ -179,8 +197,13 @@ fn total(loads: &BTreeSet<(usize, NodeId)>) -> usize {
     loads.iter().map(|(load, _)| load).sum()
 }
 
+/// Returns each node once for every key that it gains.
+fn gainers(placed: &Placed<'_>) -> impl Iterator<Item = NodeId> {
+    (0..placed.keys.len()).flat_map(|at| placed.gainers(at))
+}
+
 fn takers(placed: &Placed<'_>) -> BTreeSet<String> {
-    (0..placed.keys.len()).flat_map(|at| placed.gainers(at)).map(|it| name(placed, it)).collect()
+    gainers(placed).map(|it| name(placed, it)).collect()
 }
 
 fn name(placed: &Placed<'_>, node: NodeId) -> String {

@@ -57,7 +57,12 @@ impl Model {
             };
             (0..).zip(names).filter(is_named).map(|(id, _)| id).collect()
         };
-        let nodes = named(&names.nodes, &light.nodes);
+        let mut looked_at = light.nodes.clone();
+        if answered.is_some() && open.lesson.lists_shown() {
+            let behind = step.nodes_behind_answer(&self.described_moment(open));
+            looked_at.extend(behind.iter().map(|node| node.0));
+        }
+        let nodes = named(&names.nodes, &looked_at);
         let clients = named(&names.clients, &light.clients);
         if nodes.is_empty() && clients.is_empty() {
             light

@@ -111,6 +111,33 @@ fn no_disc_moves_unless_the_members_or_the_view_change() {
     assert!(moves.is_empty(), "{moves:#?}");
 }
 
+/// Returns the names of the highlighted nodes and clients on the stage.
+fn lit(model: &Model) -> Vec<String> {
+    let (stage, lesson) = (model.scene().stage.clone(), model.lesson().expect("a lesson"));
+    let nodes = stage.nodes.iter().filter(|it| lesson.light.nodes.contains(&it.id));
+    let clients = stage.clients.iter().filter(|it| lesson.light.clients.contains(&it.id));
+    nodes.map(|it| it.name.to_string()).chain(clients.map(|it| it.name.to_string())).collect()
+}
+
+#[test]
+fn an_answer_about_keys_lights_the_nodes_behind_it() {
+    let lessons: [(&str, &[&str]); 2] = [
+        ("modulo", &["ABCDEF", "G", "G", "B"]),
+        ("virtual-nodes", &["C", "H", "D", "ABCDEFG", "DG", "DG"]),
+    ];
+    for (name, expected) in lessons {
+        let mut answers = Vec::new();
+        walk(open(name, 1), |model| match &card(model).part {
+            LessonPart::Asks(_) => assert_eq!(lit(model), [""; 0], "{name}"),
+            LessonPart::Reveals(reveal) if reveal.was.is_some() => {
+                answers.push(lit(model).concat());
+            }
+            _ => {}
+        });
+        assert_eq!(answers, expected, "{name}");
+    }
+}
+
 fn reword(value: &mut Value, prose: &str) {
     for step in value["lesson"]["steps"].as_array_mut().expect("steps") {
         for field in ["say", "ask", "you", "after"] {
