@@ -89,6 +89,8 @@ pub struct OpRecord {
     is_followed: bool,
     /// The nodes for which the coordinator stored a hint.
     pub hinted: Vec<NodeId>,
+    /// The primary and trace event of each hint that a coordinator stored or a stand-in confirmed.
+    hints: Vec<(NodeId, u32)>,
     /// The rule under which the write's version was created.
     pub(crate) resolution: Option<Resolution>,
     pub(crate) ttl: Option<SimDuration>,
@@ -178,6 +180,16 @@ impl OpRecord {
     /// Returns true if `node` stored the write before trace event `until`.
     pub(crate) fn was_stored_on(&self, node: NodeId, until: u32) -> bool {
         self.stores_before(until).any(|store| store.node == node)
+    }
+
+    /// Returns the last time that `node` stored the write before trace event `until`.
+    pub(crate) fn last_store_on(&self, node: NodeId, until: u32) -> Option<&Store> {
+        self.stores_before(until).filter(|store| store.node == node).last()
+    }
+
+    /// Returns true if the write had a hint for `primary` before trace event `until`.
+    pub(crate) fn was_hinted_for(&self, primary: NodeId, until: u32) -> bool {
+        self.hints.iter().any(|(node, event)| *node == primary && *event < until)
     }
 
     /// Records that a coordinator created `copy`. Returns the writes ordered before this one.
@@ -424,6 +436,7 @@ fn begin(request: &ClientRequest, number: u32, at: SimTime) -> OpRecord {
         met_event: None,
         is_followed: false,
         hinted: Vec::new(),
+        hints: Vec::new(),
         resolution: None,
         ttl: if let RequestBody::Put { ttl, .. } = request.ask { ttl } else { None },
         stores: Vec::new(),

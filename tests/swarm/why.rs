@@ -148,3 +148,10 @@ fn a_result_keeps_its_question_when_a_repair_interrupts_the_next_request() {
     truth::check_headlines("seed 57", &swarm::history_of(57), &mut claims);
     claims.assert_all_are_true();
 }
+
+#[test]
+fn a_rewound_headline_does_not_ask_about_a_later_catch_up() {
+    let mut claims = truth::Claims::default();
+    truth::check_headlines("seed 231", &swarm::history_of(231), &mut claims);
+    claims.assert_all_are_true();
+}

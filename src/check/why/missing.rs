@@ -25,7 +25,7 @@ impl<'a> Candidates<'a> {
 
     /// Adds why a node missed a write, and how it got it after all.
     pub fn explain_catch_up(&mut self, node: NodeId, write: &OpRecord) {
-        let Some(store) = write.stores.iter().rfind(|store| store.node == node) else { return };
+        let Some(store) = write.last_store_on(node, self.end) else { return };
         self.add_write(write.op);
         self.add_lateness(node, write, store);
     }
@@ -33,8 +33,7 @@ impl<'a> Candidates<'a> {
     /// Adds how a write came to a node before event `until`, unless it came straight from its coordinator.
     pub fn add_detour(&mut self, node: NodeId, write: OpId, until: u32) {
         let Some(write) = self.ledger.get(write) else { return self.add_arrival(node, 0..until) };
-        let last = write.stores_before(until).filter(|store| store.node == node).last();
-        if let Some(store) = last.filter(|store| !store.is_direct) {
+        if let Some(store) = write.last_store_on(node, until).filter(|store| !store.is_direct) {
             self.add_lateness(node, write, store);
             // The node has the write by now, so being new changed nothing.
             self.list

@@ -190,8 +190,10 @@ impl Question {
             | Self::Merge(_) => Answer::Outcome(request?.outcome),
             Self::Missing { .. } if request?.made.is_none() => Answer::Outcome(request?.outcome),
             Self::CatchUp { node, .. } => {
-                let store = request?.stores.iter().rfind(|store| store.node == node)?;
-                Answer::Holds(!store.is_direct || request?.hinted().any(|target| target == node))
+                // After a rewind, the page's ledger also knows what comes later.
+                let (write, until) = (request?, world.trace_length());
+                let store = write.last_store_on(node, until)?;
+                Answer::Holds(!store.is_direct || write.was_hinted_for(node, until))
             }
             Self::Clock(_) => {
                 Answer::Clock(world.names().clock(&request?.written.as_ref()?.clock()))

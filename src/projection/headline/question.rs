@@ -78,15 +78,10 @@ impl<'a> Headlines<'a> {
 
     fn catch_up(self, node: NodeId, key: KeyId) -> Option<Question> {
         let happened = self.history.world().trace_length();
-        let last =
-            self.writes().filter(|write| write.key == key).take(WRITES_MAX).filter_map(|write| {
-                let store = write
-                    .stores
-                    .iter()
-                    .rfind(|store| store.node == node && store.event < happened)?;
-                Some((store.event, write.op))
-            });
-        match last.max() {
+        let writes = self.writes().filter(|write| write.key == key).take(WRITES_MAX);
+        let stores =
+            writes.filter_map(|write| Some((write.last_store_on(node, happened)?.event, write.op)));
+        match stores.max() {
             Some((_, write)) => {
                 Some(Question::CatchUp { node, write }).filter(|it| self.holds(*it))
             }

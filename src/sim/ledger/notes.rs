@@ -43,6 +43,9 @@ impl Ledger {
             Note::Answered { op, replica, .. } | Note::HeardDigest { op, replica, .. } => {
                 if let Some(record) = self.ops.get_mut(op) {
                     record.heard.push((node, *replica));
+                    if replica.is_stand_in() && record.is_write() {
+                        record.hints.push((replica.primary, event));
+                    }
                     if record.coordinator == Some(node)
                         && !(record.intent.is_some() && record.answered.contains(replica))
                     {
@@ -53,6 +56,7 @@ impl Ledger {
             Note::Hint { op: Some(op), target, fate: HintFate::Kept, .. } => {
                 if let Some(record) = self.ops.get_mut(op) {
                     record.hinted.push(*target);
+                    record.hints.push((*target, event));
                 }
             }
             Note::DigestsDiffer { op } | Note::GoesOn { op, filled: 0, .. } => {

@@ -1,7 +1,7 @@
 //! The claims of a headline, read from its text.
 
 use super::{Claims, check_explanation, has_answered, has_stored, holds};
-use quorumscope::check::why::{Inquiry, Question};
+use quorumscope::check::why::{Answer, Inquiry, Question};
 use quorumscope::dynamo::ids::{Endpoint, NodeId, OpId};
 use quorumscope::projection::{SceneCache, Selection, View, whole_log};
 use quorumscope::scene::{Headline, Importance, Scene};
@@ -20,6 +20,7 @@ pub fn check_headlines(name: &str, run: &History, claims: &mut Claims) {
     let client_keys = vec![key.clone(); run.world().clients().len()];
     let selection = Selection { key, client_keys, ..Selection::default() };
     let (ledger, mut explained, mut last) = (Ledger::of(run.trace()), BTreeSet::new(), None);
+    let mut ledger_so_far = Ledger::default();
     for line in whole_log(run).iter().filter(|line| line.importance >= Importance::Step) {
         claims.check_words(run, name, &line.text);
         if line.importance == Importance::Step && !line.text.contains(" gets ") {
@@ -37,6 +38,12 @@ pub fn check_headlines(name: &str, run: &History, claims: &mut Claims) {
             Moment { history: &history, ledger: &ledger, scene: &scene, headline: &headline };
         for (kind, is_true) in headline.text.split(". ").filter_map(|it| moment.judge(it)) {
             claims.check(kind, is_true, &place, &headline.text);
+        }
+        if let Some(question) = headline.question {
+            ledger_so_far.catch_up(history.trace());
+            let answer = question.answer(&ledger_so_far, history.world(), now);
+            let is_so = !matches!(answer, Answer::Absent | Answer::Holds(false));
+            claims.check("asks about the past", is_so, &place, &headline.text);
         }
         let question = headline.question.filter(|it| !matches!(it, Question::Reply(_)));
         if let Some(question) = question.filter(|it| explained.insert(<&str>::from(it))) {
