@@ -2,7 +2,7 @@
 
 use crate::node::Node;
 use crate::server::{SUB_PATH, Server, Site};
-use crate::stages::{self, FailedTests};
+use crate::stages::{self, Effort, FailedTests};
 use crate::{browser, dist, sources, split, workspace};
 use anyhow::Result;
 use clap::Args;
@@ -33,7 +33,7 @@ pub struct Options {
 /// Fails if a tool is missing or a test fails.
 pub fn run(options: &Options) -> Result<()> {
     let (playwright, _server) = playwright(options.arguments.clone())?;
-    let playwright = playwright.env(PROGRAM, stages::program()?);
+    let playwright = playwright.env(PROGRAM, stages::program(Effort::Normal)?);
     playwright.env("QUORUMSCOPE_SLOWDOWN", options.slowdown.to_string()).run()?;
     Ok(())
 }
@@ -42,15 +42,15 @@ pub fn run(options: &Options) -> Result<()> {
 ///
 /// # Errors
 /// Fails as [`run`] does. The error is a [`FailedTests`] if named tests explain the failure.
-pub fn run_stage(prepare: impl Fn(Expression) -> Expression, only: &[String]) -> Result<()> {
+pub fn run_stage(effort: Effort, only: &[String]) -> Result<()> {
     // Every run of Playwright overwrites its default record, so a stage has its own.
     let record = std::path::absolute(workspace::scratch()?)?.join("end-to-end.json");
     fs::write(&record, json!({"status": "failed", "failedTests": only}).to_string())?;
     let mut words = vec!["--last-failed-file".into(), record.clone().into()];
     words.extend((!only.is_empty()).then(|| "--last-failed".into()));
     let (playwright, _server) = playwright(words)?;
-    let playwright = playwright.env(PROGRAM, stages::program()?);
-    let Err(error) = prepare(playwright).run() else { return Ok(()) };
+    let playwright = playwright.env(PROGRAM, stages::program(effort)?);
+    let Err(error) = effort.apply_to(playwright).run() else { return Ok(()) };
     let mut record: Value = serde_json::from_slice(&fs::read(record)?)?;
     let failed: Vec<String> = serde_json::from_value(record["failedTests"].take())?;
     Err(if failed.is_empty() { error.into() } else { FailedTests(failed).into() })

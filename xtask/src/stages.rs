@@ -16,6 +16,11 @@ use serde::{Deserialize, Serialize};
 /// Makes sampled tests run in full. `tests/shared/effort.rs` and `tests/e2e/effort.mjs` read it.
 pub const THOROUGH: &str = "QUORUMSCOPE_THOROUGH";
 
+/// Settings of the test profile for a thorough run, whose sweeps take far longer than compiling. Unlike "off",
+/// "false" lets small functions be inlined across codegen units. Variables also reach a Cargo that a test starts.
+const OPTIMIZED: [(&str, &str); 2] =
+    [("CARGO_PROFILE_TEST_OPT_LEVEL", "2"), ("CARGO_PROFILE_TEST_LTO", "false")];
+
 /// How much of each stage runs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Effort {
@@ -23,6 +28,17 @@ pub enum Effort {
     Quick,
     Normal,
     Thorough,
+}
+
+impl Effort {
+    /// Passes the effort on to a command that builds or runs tests.
+    pub fn apply_to(self, command: Expression) -> Expression {
+        if self != Self::Thorough {
+            return command;
+        }
+        let command = command.env(THOROUGH, "1");
+        OPTIMIZED.iter().fold(command, |command, (name, value)| command.env(name, value))
+    }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -91,10 +107,6 @@ impl Stage {
 
     /// Runs the stage. Where it consists of named tests, `only` may select some.
     fn run(self, effort: Effort, only: &[String]) -> Result<()> {
-        let with_effort = |command: Expression| match effort {
-            Effort::Thorough => command.env(THOROUGH, "1"),
-            Effort::Quick | Effort::Normal => command,
-        };
         match self {
             Self::Format => format(),
             Self::ClippyNative | Self::ClippyWasm => self.clippy(effort),
@@ -107,7 +119,7 @@ impl Stage {
             | Self::XtaskTests => {
                 let skipped = if effort == Effort::Quick { &SLOW_TESTS[..] } else { &[] };
                 let selection = libtest::selection(only, skipped);
-                libtest::run(&with_effort(self.cargo_test(effort, &selection)), only)
+                libtest::run(&effort.apply_to(self.cargo_test(effort, &selection)), only)
             }
             Self::Page => dist::build(),
             Self::Preview => dist::build_quickly(),
@@ -116,8 +128,8 @@ impl Stage {
                 budget::check_single_file(&dist::single_file_for_tests()?)?;
                 budget::check(&workspace::dist())
             }
-            Self::Schema => write_schema(),
-            Self::EndToEnd => e2e::run_stage(with_effort, only),
+            Self::Schema => write_schema(effort),
+            Self::EndToEnd => e2e::run_stage(effort, only),
             Self::WasmTests => wasm_tests(effort),
             Self::Installed => installed::run(&installed::Options::default()),
             Self::OtherBrowsers => browsers::run(&browsers::Options::default()),
@@ -172,16 +184,17 @@ fn format() -> Result<()> {
 ///
 /// # Errors
 /// Fails if the build does.
-pub fn program() -> Result<std::path::PathBuf> {
+pub fn program(effort: Effort) -> Result<std::path::PathBuf> {
     // With an example, Cargo picks the same features as for the tests.
     let targets = ["--bin=quorumscope", "--example=replay"];
-    rust::cargo([&["build", "--quiet", "--profile=test"], &targets[..]].concat()).run()?;
+    let build = rust::cargo([&["build", "--quiet", "--profile=test"], &targets[..]].concat());
+    effort.apply_to(build).run()?;
     Ok(std::path::absolute(workspace::scratch()?.with_file_name("debug").join("quorumscope"))?)
 }
 
-fn write_schema() -> Result<()> {
+fn write_schema(effort: Effort) -> Result<()> {
     sources::require_fresh_dist()?;
-    dist::write_schema(&cmd!(program()?, "schema"))
+    dist::write_schema(&cmd!(program(effort)?, "schema"))
 }
 
 /// Runs `tests/browser`. The runner is set here rather than in Cargo's config, so plain `cargo test` works
