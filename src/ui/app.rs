@@ -252,7 +252,7 @@ impl Component for App {
                 self.code = None;
                 self.shared = None;
                 // The menu that had focus is closed by now.
-                Timeout::new(0, || browser::focus_if_lost(SHARE_BUTTON)).forget();
+                browser::after_event(|| browser::focus_if_lost(SHARE_BUTTON));
             }
             PageMsg::Details(has_details) => {
                 self.has_details = has_details;
@@ -361,13 +361,13 @@ impl App {
         }
         if self.has_onward() && goes_on {
             // The focused lesson link or answer form may have been removed.
-            Timeout::new(0, || browser::focus_if_lost(ONWARD)).forget();
+            browser::after_event(|| browser::focus_if_lost(ONWARD));
         }
         if let Some(id) = message {
             let is_selected = self.model.scene().message.as_ref().is_some_and(|one| one.id == id);
             let near = if is_selected { MESSAGE_CARD } else { DELIVER_NEXT };
             // The focused button may disappear along with its message.
-            Timeout::new(0, move || browser::focus_if_lost(near)).forget();
+            browser::after_event(move || browser::focus_if_lost(near));
         }
         self.keyboard.rest(self.model.shows_list() || self.figure.is_some());
         self.announce(context);

@@ -2,11 +2,13 @@
 //! storage throws in a sandboxed frame and the clipboard may be blocked.
 
 mod address;
+mod defer;
 
 pub(crate) use address::{
     enter_depth, enter_place, forget_fragment, fragment, fragment_of, leave_place, set_fragment,
     whole_link,
 };
+pub(crate) use defer::{after_event, after_render};
 
 use crate::app::without_overrides;
 use crate::checked::truncate;

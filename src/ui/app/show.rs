@@ -11,7 +11,6 @@ use crate::ui::folds::Fold;
 use crate::ui::shown::Shown;
 use crate::ui::stage::button_id;
 use crate::ui::{browser, screen};
-use gloo_timers::callback::Timeout;
 use yew::Context;
 
 impl App {
@@ -28,18 +27,15 @@ impl App {
     /// Moves the focus into an explanation or comparison that has opened, and back when it closes.
     pub(super) fn follow_why(&self, before: Option<(&'static str, Option<Question>)>) {
         let now = self.why_focus();
-        if now != before {
-            Timeout::new(0, move || match now {
-                Some((title, _)) => browser::reveal_and_focus(title),
-                None if matches!(before, Some((_, None))) => {
-                    REPLAY_BUTTONS
-                        .into_iter()
-                        .chain(["open-rules"])
-                        .for_each(browser::focus_if_lost);
-                }
-                None => browser::focus_if_lost(WHY_BUTTON),
-            })
-            .forget();
+        if now == before {
+            return;
+        }
+        match now {
+            Some((title, _)) => browser::after_render(|| browser::reveal_and_focus(title)),
+            None if matches!(before, Some((_, None))) => browser::after_event(|| {
+                REPLAY_BUTTONS.into_iter().chain(["open-rules"]).for_each(browser::focus_if_lost);
+            }),
+            None => browser::after_event(|| browser::focus_if_lost(WHY_BUTTON)),
         }
     }
 
@@ -75,7 +71,7 @@ impl App {
             Shown::Partition => HEAL_ALL.to_owned(),
             Shown::Links => "links-title".to_owned(),
         };
-        Timeout::new(0, move || browser::reveal_and_focus(&title)).forget();
+        browser::after_render(move || browser::reveal_and_focus(&title));
     }
 
     /// Replaces the inspectors with a panel and moves focus to it.
@@ -101,11 +97,12 @@ impl App {
             self.apply(ViewMsg::SelectMessage(None), context);
         }
         self.apply(ViewMsg::OpenPanel(panel), context);
-        Timeout::new(0, move || match panel {
-            Panel::Home | Panel::Cards => browser::focus_if_lost(&title),
-            _ => browser::reveal_and_focus(&title),
-        })
-        .forget();
+        match panel {
+            Panel::Home | Panel::Cards => {
+                browser::after_event(move || browser::focus_if_lost(&title));
+            }
+            _ => browser::after_render(move || browser::reveal_and_focus(&title)),
+        }
     }
 
     pub(super) fn toggle(&mut self, fold: Fold, context: &Context<Self>) {
@@ -121,7 +118,7 @@ impl App {
             Fold::Timeline => return self.set_timeline_main(false, context),
             Fold::TimelineOnly => return self.set_timeline_main(self.unfolded.has(fold), context),
         };
-        Timeout::new(0, move || browser::reveal(title)).forget();
+        browser::after_render(move || browser::reveal(title));
     }
 
     /// Opens or closes a node's menu. Without a mouse or the room, the workbench starts with a short one.
@@ -156,13 +153,13 @@ impl App {
 
 /// Moves the focus into the actions of the opened node, or back to the closed one.
 fn focus_actions(opened: Option<u16>, closed: Option<u16>) {
-    // Wait for the render, which may remove the focused element.
-    Timeout::new(0, move || match (browser::element(NODE_ACTIONS), closed) {
+    browser::after_render(move || match (browser::element(NODE_ACTIONS), closed) {
         (Some(actions), _) if opened.is_some() => browser::focus_first(&actions),
-        (None, Some(closed)) => browser::focus_if_lost(&button_id(closed)),
+        (None, Some(closed)) => {
+            browser::after_event(move || browser::focus_if_lost(&button_id(closed)));
+        }
         _ => {}
-    })
-    .forget();
+    });
 }
 
 /// Scrolls to the new selection's inspector after it renders.
@@ -174,5 +171,5 @@ pub(super) fn reveal(msg: &ViewMsg) {
         ViewMsg::SelectSpan(Some(_)) => "log",
         _ => return,
     };
-    Timeout::new(0, move || browser::reveal(card)).forget();
+    browser::after_render(move || browser::reveal(card));
 }

@@ -6,7 +6,6 @@ use crate::text::page::compare::{MEASURES, labels};
 use crate::ui::attributes::aria_bool;
 use crate::ui::browser;
 use crate::ui::link::{AppLink, use_link};
-use gloo_timers::callback::Timeout;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -20,7 +19,7 @@ const ROOMY_COLUMNS: usize = 3;
 #[component]
 pub(crate) fn CompareButton() -> Html {
     let onclick = use_link().reads(|_: MouseEvent| {
-        Timeout::new(0, || browser::reveal_and_focus(TITLE_ID)).forget();
+        browser::after_render(|| browser::reveal_and_focus(TITLE_ID));
         Some(CompareMsg::Start.into())
     });
     html! {

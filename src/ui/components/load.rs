@@ -11,7 +11,6 @@ use crate::text::page::shop::controls;
 use crate::ui::attributes::aria_bool;
 use crate::ui::browser;
 use crate::ui::link::{AppLink, use_link};
-use gloo_timers::callback::Timeout;
 use yew::prelude::*;
 
 const RATE_MAX: u16 = 200;
@@ -30,7 +29,7 @@ pub(crate) struct LoadCardProps {
 pub(crate) fn LoadCard(LoadCardProps { panel, children }: &LoadCardProps) -> Html {
     let (link, (label, msg)) = (use_link(), panel.shop.switch());
     let begin = link.reads(|_: MouseEvent| {
-        Timeout::new(0, || browser::focus_if_lost(SLIDER)).forget();
+        browser::after_event(|| browser::focus_if_lost(SLIDER));
         Some(LoadMsg::Begin.into())
     });
     let controls = match panel.has_capacity && panel.shop.is_open {

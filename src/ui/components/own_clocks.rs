@@ -6,7 +6,6 @@ use crate::text::page::own_clocks::labels;
 use crate::ui::attributes::aria_bool;
 use crate::ui::browser;
 use crate::ui::link::{AppLink, use_link};
-use gloo_timers::callback::Timeout;
 use yew::prelude::*;
 
 const TITLE_ID: &str = "own-clocks-title";
@@ -22,7 +21,7 @@ pub(super) fn own_clocks_button(link: &AppLink) -> Html {
         link.send(ViewMsg::SelectNode(None));
         link.send(ClocksMsg::Compare);
         link.send(ViewMsg::OpenPanel(Panel::OwnClocks));
-        Timeout::new(0, || browser::reveal_and_focus(TITLE_ID)).forget();
+        browser::after_render(|| browser::reveal_and_focus(TITLE_ID));
     };
     html! { <button class="button is-small" data-testid="open-own-clocks" {onclick}>{ labels::OPEN }</button> }
 }
@@ -39,7 +38,7 @@ pub(crate) fn OwnClocks(OwnClocksProps { form }: &OwnClocksProps) -> Html {
         link.reads(|event: InputEvent| Some(ClocksMsg::Type(browser::value_of(&event)).into()));
     let onsubmit = link.reads(|event: SubmitEvent| {
         event.prevent_default();
-        Timeout::new(0, || browser::reveal_end(RESULT_ID)).forget();
+        browser::after_render(|| browser::reveal_end(RESULT_ID));
         Some(ClocksMsg::Compare.into())
     });
     let found = form.result.as_ref().and_then(|result| result.as_deref().ok());

@@ -18,7 +18,7 @@ const ADDRESS_DELAY_MS: u32 = 400;
 /// Renders the button that opens the card.
 pub(crate) fn own_history_button(link: &AppLink) -> Html {
     let onclick = link.reads(|_| {
-        Timeout::new(0, || browser::reveal_and_focus(TITLE_ID)).forget();
+        browser::after_render(|| browser::reveal_and_focus(TITLE_ID));
         Some(HistoryMsg::Open.into())
     });
     html! { <button id={BUTTON_ID} class="button is-small" data-testid={BUTTON_ID} {onclick}>{ labels::OPEN }</button> }
@@ -56,7 +56,7 @@ pub(crate) fn OwnHistory(OwnHistoryProps { form }: &OwnHistoryProps) -> Html {
     });
     let close = link.reads(|_| {
         browser::forget_fragment();
-        Timeout::new(0, || browser::focus_if_lost(BUTTON_ID)).forget();
+        browser::after_event(|| browser::focus_if_lost(BUTTON_ID));
         Some(ViewMsg::OpenPanel(Panel::Home).into())
     });
     let open_read = |(title, allowed): (String, [String; 4])| {

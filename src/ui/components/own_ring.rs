@@ -6,7 +6,6 @@ use crate::text::page::own_ring::{TITLE, labels};
 use crate::ui::attributes::aria_bool;
 use crate::ui::browser;
 use crate::ui::link::{AppLink, use_link};
-use gloo_timers::callback::Timeout;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -19,7 +18,7 @@ pub(super) fn own_ring_button(link: &AppLink) -> Html {
     let onclick = move |_| {
         link.send(ViewMsg::SelectNode(None));
         link.send(ViewMsg::OpenPanel(Panel::OwnRing));
-        Timeout::new(0, || browser::reveal_and_focus(TITLE_ID)).forget();
+        browser::after_render(|| browser::reveal_and_focus(TITLE_ID));
     };
     html! { <button class="button is-small" data-testid="open-own-ring" {onclick}>{ labels::OPEN }</button> }
 }
@@ -36,7 +35,7 @@ pub(crate) fn OwnRing(OwnRingProps { card }: &OwnRingProps) -> Html {
         link.reads(|event: InputEvent| Some(FileMsg::TypeRing(browser::value_of(&event)).into()));
     let onsubmit = link.reads(|event: SubmitEvent| {
         event.prevent_default();
-        Timeout::new(0, || browser::reveal_end(RESULT_ID)).forget();
+        browser::after_render(|| browser::reveal_end(RESULT_ID));
         Some(FileMsg::UseRing.into())
     });
     html! {
@@ -76,7 +75,7 @@ fn key(name: &Rc<str>, line: &str, card: &OwnRingCard, link: &AppLink) -> Html {
 fn join(label: &str, link: &AppLink) -> Html {
     // The button disappears with the last node that can join.
     let onclick = link.reads(|_: MouseEvent| {
-        Timeout::new(0, || browser::focus_if_lost(TITLE_ID)).forget();
+        browser::after_event(|| browser::focus_if_lost(TITLE_ID));
         Some(ClusterMsg::AddNode.into())
     });
     html! {

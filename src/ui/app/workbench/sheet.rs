@@ -9,7 +9,6 @@ use crate::ui::browser;
 use crate::ui::components::ClientSheet;
 use crate::ui::components::icons::{Icon, icon};
 use crate::ui::folds::Fold;
-use gloo_timers::callback::Timeout;
 use yew::prelude::*;
 
 /// The ID of the button that folds or unfolds the sheet.
@@ -66,6 +65,6 @@ impl App {
             self.apply(ViewMsg::SelectMessage(None), context);
             self.apply(ViewMsg::OpenPanel(Panel::Client(client)), context);
         }
-        Timeout::new(0, || browser::focus(TOGGLE)).forget();
+        browser::after_render(|| browser::focus(TOGGLE));
     }
 }

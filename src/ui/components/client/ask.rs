@@ -7,7 +7,6 @@ use crate::text::page::labels;
 use crate::ui::browser;
 use crate::ui::hooks::use_escape;
 use crate::ui::link::use_link;
-use gloo_timers::callback::Timeout;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -98,7 +97,7 @@ pub(super) fn AskButton(props: &AskButtonProps) -> Html {
                 // Suppress the click that the browser fires right after a drag.
                 was_dragged.replace(true);
                 let was_dragged = was_dragged.clone();
-                Timeout::new(0, move || *was_dragged.borrow_mut() = false).forget();
+                browser::after_event(move || *was_dragged.borrow_mut() = false);
                 if let Some(node) = browser::node_at(place(&event)) {
                     ask(Some(node));
                 }

@@ -1,0 +1,35 @@
+// A busy browser handles the next key before a timer that is due. A stopped clock forces that order.
+
+import { expect, test } from '@playwright/test';
+import { open, ownClock } from './helpers.mjs';
+import { caseFragment } from './why_cases.mjs';
+
+const STALE_READ = caseFragment('stale-reads', 'a lost copy');
+
+/** Pressing `buttons` in order moves the focus to `target`. */
+const OPENINGS = [
+  { buttons: ['open-rules'], target: '#system-title' },
+  { buttons: ['open-client-0'], target: '#client-0' },
+  { buttons: ['open-rules', 'open-own-ring'], target: '#own-ring-title' },
+  { buttons: ['open-rules', 'open-own-clocks'], target: '#own-clocks-title' },
+  { buttons: ['open-rules', 'compare-settings'], target: '#compare-title' },
+  { buttons: ['view-history', 'open-own-history'], target: '#own-history-title' },
+  { buttons: ['ask-why'], target: '#why-title', fragment: STALE_READ },
+  { buttons: ['node-1'], target: '[data-testid=kill-1]', viewport: 'phone' },
+  { buttons: ['sheet-more'], target: '[data-testid=sheet-less]', viewport: 'phone' },
+];
+
+for (const { buttons, target, ...options } of OPENINGS) {
+  test(`${buttons.at(-1)} moves the focus before the next key, and never takes it back`, async ({ page }) => {
+    await ownClock(page);
+    await open(page, { calm: true, ...options });
+    for (const button of buttons) await page.getByTestId(button).press('Enter');
+    await expect(page.locator(target)).toBeFocused();
+
+    await page.keyboard.press('Tab');
+    const next = await page.locator(':focus').elementHandle();
+    await page.clock.runFor(100);
+    await expect(page.locator(target)).not.toBeFocused();
+    expect(await next.evaluate((element) => element === document.activeElement)).toBe(true);
+  });
+}
