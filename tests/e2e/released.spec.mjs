@@ -7,7 +7,7 @@ import { errorsOf, open, reload } from './helpers.mjs';
 import { press } from './runs.mjs';
 
 const FIXTURES = new URL('../released/', import.meta.url);
-const FILES = ['storage/', '479f356a/storage/', '7db9626f/storage/'].flatMap((folder) => readdirSync(new URL(folder, FIXTURES)).map((file) => folder + file));
+const FILES = ['storage/', '479f356a/storage/', '7db9626f/storage/', 'dab2db23/storage/'].flatMap((folder) => readdirSync(new URL(folder, FIXTURES)).map((file) => folder + file));
 
 /** Returns the action names in a run's script. */
 function actions(run) {
@@ -88,3 +88,22 @@ for (const file of FILES) {
     expect(errors, 'the browser should report no error').toEqual([]);
   });
 }
+
+const read = (name) => readFileSync(new URL(`dab2db23/${name}`, FIXTURES), 'utf8');
+const store = (page, entries) => page.addInitScript((all) => Object.assign(localStorage, all), entries);
+
+test('a displaced run is still offered', async ({ page }) => {
+  await store(page, JSON.parse(read('storage/a-crash-and-an-earlier-run.json')).local);
+  await open(page, { bare: true });
+  await page.getByTestId('more').click();
+  await page.getByTestId('earlier-run').click();
+  await expect.poll(() => page.evaluate(() => localStorage['quorumscope.run'])).toContain('"riak"');
+});
+
+test('a lesson that was under way resumes with its solution', async ({ page }) => {
+  // Stored answers belong to the exact text of their lesson.
+  await page.route('**/lessons/any-node.json*', (route) => route.fulfill({ body: read('lessons/any-node.json') }));
+  await store(page, JSON.parse(read('lesson-under-way.json')));
+  await open(page, { bare: true });
+  await expect(page.getByTestId('puzzle-solved')).toBeVisible();
+});

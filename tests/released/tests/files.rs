@@ -18,8 +18,13 @@ const CORRECTED: &[(&str, &[usize])] = &[
     ("any-is-not-met-by-a-hint-that-comes-with-the-time-out.json", &[3]),
 ];
 
-const FOLDERS: [&str; 4] =
-    ["scenarios", "479f356a/scenarios", "7db9626f/scenarios", "5fffe91d/scenarios"];
+const FOLDERS: [&str; 5] = [
+    "scenarios",
+    "479f356a/scenarios",
+    "7db9626f/scenarios",
+    "5fffe91d/scenarios",
+    "dab2db23/scenarios",
+];
 
 #[test]
 fn every_file_has_no_fault_and_holds_what_it_expects() {
@@ -51,8 +56,14 @@ fn the_schema_takes_every_file() {
     let schema = quorumscope(&["schema"], "").json();
     compiler.add_resource("scenario.schema.json", schema).expect("a resource");
     let file = compiler.compile("scenario.schema.json", &mut schemas).expect("a schema");
-    let others =
-        ["single-leader", "lessons", "479f356a/lessons", "7db9626f/lessons", "5fffe91d/lessons"];
+    let others = [
+        "single-leader",
+        "lessons",
+        "479f356a/lessons",
+        "7db9626f/lessons",
+        "5fffe91d/lessons",
+        "dab2db23/lessons",
+    ];
     for name in FOLDERS.into_iter().chain(others).flat_map(files_of) {
         let text = read_json(&name);
         let fault = schemas.validate(&text, file).err().map(|fault| format!("{fault:#}"));

@@ -52,3 +52,14 @@ fn a_lectures_link_opens_each_part() {
 fn a_lectures_file_opens_its_first_part() {
     assert_plays(&opened(&read(FILE)), &read_json(FILE)["lecture"][0]);
 }
+
+#[test]
+fn an_own_run_opens_where_its_question_is() {
+    let address = read("dab2db23/lecture/link.txt");
+    let (_, link) = address.trim_end().split_once('#').expect("a fragment");
+    for text in [link, &read("dab2db23/lecture/lecture.json")] {
+        let scene = opened(text).scene();
+        assert!(scene.stage.nodes.iter().any(|node| !node.holds.is_empty()), "Alice has put");
+        assert!(scene.now.as_us() <= 38_150, "Bob's get is still to come");
+    }
+}

@@ -33,6 +33,12 @@ fn hold_marks(folder: &str, options: &[&str]) {
 fn every_lesson_and_kind_of_question_keeps_its_marks() {
     hold_marks("7db9626f/homework", &[]);
     hold_marks("5fffe91d/homework", &[]);
+    hold_marks("dab2db23/homework", &[]);
+}
+
+#[test]
+fn a_mailbox_keeps_its_marks() {
+    hold_marks("dab2db23/mailbox", &[]);
 }
 
 /// A learning system imports the result, so every byte counts.

@@ -1,4 +1,4 @@
-//! Runs the commands in `commands.json`, and the example, as a script would.
+//! Runs the commands in `commands.json`, and the examples, as a script would.
 
 use crate::held::hold;
 use crate::shape::hold_shape;
@@ -14,7 +14,7 @@ static BUILT: LazyLock<Vec<Value>> = LazyLock::new(|| {
     let build = ["build", "--profile=test", "--message-format=json"];
     // With the same packages as `cargo test`, Cargo picks the same features and builds nothing again.
     let packages = ["--package=quorumscope", "--package=released"];
-    let words = [&build[..], &packages, &["--bin=quorumscope", "--example=replay"]].concat();
+    let words = [&build[..], &packages, &["--bin=quorumscope", "--examples"]].concat();
     let cargo = ended(env!("CARGO"), &words, "");
     assert_eq!(cargo.code, 0, "{}", cargo.complaints);
     cargo.output.lines().map(|line| serde_json::from_str(line).expect("JSON")).collect()
@@ -107,8 +107,18 @@ fn the_default_port_stays_the_same() {
 }
 
 #[test]
+fn the_released_swarm_runs_its_seeds() {
+    let swarm = |words: &[&str]| ended(executable("released_swarm"), words, "");
+    assert_eq!(swarm(&["--seeds", "2", "--further"]).code, 0);
+    assert!(swarm(&["--seed", "7", "--fingerprints"]).output.starts_with("7 "));
+}
+
+#[test]
 fn the_example_prints_what_run_does() {
-    let replay = executable("replay");
+    ["replay", "released_replay"].map(executable).into_iter().for_each(check_replay);
+}
+
+fn check_replay(replay: &str) {
     let carts = "two-carts-at-a-fixed-pace.json";
     let ended_well = ended(replay, &[&format!("scenarios/{carts}")], "");
     hold("replay", &read_json(&format!("results/{carts}")), &ended_well.json());

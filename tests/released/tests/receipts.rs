@@ -23,7 +23,7 @@ fn review(link: &str) -> Value {
 
 #[test]
 fn a_receipt_keeps_its_answers_and_its_grade() {
-    let releases = ["006572b", "479f356a", "7db9626f", "5fffe91d"];
+    let releases = ["006572b", "479f356a", "7db9626f", "5fffe91d", "dab2db23"];
     for recorded in releases.iter().flat_map(|at| entries(&format!("{at}/receipts.json"))) {
         let now = review(recorded["link"].as_str().expect("a link"));
         hold(recorded["lesson"].as_str().expect("a name"), &recorded["shows"], &now);
