@@ -1,5 +1,6 @@
 //! Compares every view's marks with the trace and the nodes' stores, over seeded random runs and stage sizes.
 
+mod joins;
 mod runs;
 mod shape;
 mod truth;

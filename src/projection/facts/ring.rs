@@ -7,6 +7,7 @@ use crate::dynamo::ring::given::GivenRing;
 use crate::projection::shop::{Outage, on_stage};
 use crate::projection::views::Moment;
 use crate::scene::{NodeLook, NodeState, Withheld};
+use crate::sim::history::History;
 use crate::sim::traffic::Shop;
 use crate::sim::world::World;
 use crate::sort::Sorted;
@@ -19,8 +20,10 @@ const ACTIVE_MAX: usize = 4;
 #[derive(Debug, PartialEq)]
 pub(crate) struct RingFacts {
     pub ring: Rc<Ring>,
-    /// The rings at the branch's two ends, which have the tokens of nodes that have left or are still joining.
-    pub end_rings: [Rc<Ring>; 2],
+    /// The token that each node's disc stands at, indexed by node ID. Empty if nodes have too many for that.
+    pub homes: Vec<Option<Position>>,
+    /// How many nodes the run began with. Those that joined have the higher IDs.
+    pub founders: usize,
     /// Indexed by node ID.
     pub names: Vec<Rc<str>>,
     pub key: Key,
@@ -52,13 +55,13 @@ impl RingFacts {
     pub(in crate::projection) fn of(moment: Moment<'_>, facts: &Facts) -> Self {
         let Moment { history, selection, key, .. } = moment;
         let world = history.world();
-        let ring_of = |world: &World| Rc::clone(&world.cluster().view.ring);
         let those = |is_meant: fn(&NodeRow) -> bool| {
             facts.nodes.iter().filter(|row| is_meant(row)).map(|row| NodeId(row.glyph.id)).collect()
         };
         let mut found = Self {
             ring: ring_of(world),
-            end_rings: [ring_of(history.beginning()), ring_of(history.edge_world())],
+            homes: Vec::new(),
+            founders: history.beginning().hosts().len(),
             names: facts.nodes.iter().map(|row| Rc::clone(&row.glyph.name)).collect(),
             key,
             key_name: Rc::default(),
@@ -75,6 +78,7 @@ impl RingFacts {
             blocked: facts.blocked.clone(),
             shop: on_stage(history).map(|shop| ShopFacts::of(world, shop)),
         };
+        found.homes = found.find_homes(history);
         if found.shop.is_none() {
             found.key_name = Rc::clone(selection.key_alias.as_ref().unwrap_or(&selection.key));
         }
@@ -82,6 +86,27 @@ impl RingFacts {
             found.replicas.clone_from(&facts.replicas);
         }
         found
+    }
+
+    /// Finds each node's token, also if it's still joining or has left.
+    fn find_homes(&self, history: &History) -> Vec<Option<Position>> {
+        let (first, has_several) = (ring_of(history.beginning()), self.has_virtual_nodes());
+        if has_several && first.tokens().len() > self.founders + self.founders / 3 {
+            return Vec::new();
+        }
+        // While most nodes have one token, a disc stays beside the first that it had.
+        let preferred = Rc::clone(if has_several { &first } else { &self.ring });
+        let rings =
+            [preferred, Rc::clone(&self.ring)].into_iter().chain(history.world().coming_rings());
+        let mut homes = vec![None; self.names.len()];
+        for ring in rings.chain([ring_of(history.edge_world()), first]) {
+            for token in ring.tokens() {
+                if let Some(home) = homes.get_mut(usize::from(token.owner.0)) {
+                    home.get_or_insert(token.position);
+                }
+            }
+        }
+        homes
     }
 
     /// Returns the number of the token with this index, if the ring shows numbers.
@@ -103,6 +128,10 @@ impl RingFacts {
     pub fn blocks(&self, from: Option<u16>, to: Option<u16>) -> bool {
         from.zip(to).is_some_and(|pair| self.blocked.contains(&pair))
     }
+}
+
+fn ring_of(world: &World) -> Rc<Ring> {
+    Rc::clone(&world.cluster().view.ring)
 }
 
 fn active_clients(facts: &Facts) -> Vec<usize> {

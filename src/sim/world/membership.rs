@@ -6,7 +6,6 @@ use crate::dynamo::ids::{Endpoint, NodeId, by_number};
 use crate::dynamo::membership::{ChangePhase, ChangeRequest, MembershipView};
 use crate::dynamo::node::{Input, Timer};
 use crate::dynamo::note::Note;
-use crate::dynamo::ring::change;
 use crate::sim::trace::{Trace, TraceKind};
 use crate::time::SimDuration;
 use std::rc::Rc;
@@ -231,26 +230,8 @@ impl World {
         cause: u32,
         trace: &mut Trace,
     ) {
-        let mut ring = view.ring.as_ref().clone();
-        let mut members = view.members.to_vec();
-        for (old, new) in &wanted.replaces {
-            ring = change::replaced(&ring, *old, *new);
-            members.retain(|member| member != old);
-            members.push(*new);
-        }
-        let is_by_itself = |node: &&NodeId| {
-            let mut replaces = wanted.replaces.iter();
-            !replaces.any(|(old, new)| old == *node || new == *node)
-        };
-        for node in wanted.joins.iter().filter(is_by_itself) {
-            ring = self.ring_with(&ring, &members, *node, &self.names.nodes);
-            members.push(*node);
-        }
-        for node in wanted.leaves.iter().filter(is_by_itself) {
-            ring = self.ring_without(&ring, &members, *node);
-            members.retain(|member| member != node);
-        }
-        let (ring, n) = (self.with_racks(ring, &[]), self.cluster.policy.quorum.n);
+        let ring = self.ring_after(view, wanted);
+        let n = self.cluster.policy.quorum.n;
         self.remember_before_change(view);
         self.record_handovers(&view.ring, &ring, wanted);
         let view = match ring.has_full_replicas() {

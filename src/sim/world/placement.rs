@@ -3,7 +3,7 @@
 use super::World;
 use crate::checked::narrow;
 use crate::dynamo::ids::{Key, NodeId};
-use crate::dynamo::membership::{ChangeRequest, MembershipView, RingVersion};
+use crate::dynamo::membership::{ChangePhase, ChangeRequest, MembershipView, RingVersion};
 use crate::dynamo::policy::{Placement, Policy};
 use crate::dynamo::ring::{Ring, Token, change, placement};
 use crate::sim::random::{Stream, StreamPurpose};
@@ -36,6 +36,50 @@ pub(crate) struct LastChange<'a> {
 }
 
 impl World {
+    /// Returns the ring after a change.
+    pub(super) fn ring_after(&self, view: &MembershipView, wanted: &ChangeRequest) -> Ring {
+        let mut ring = view.ring.as_ref().clone();
+        let mut members = view.members.to_vec();
+        for (old, new) in &wanted.replaces {
+            ring = change::replaced(&ring, *old, *new);
+            members.retain(|member| member != old);
+            members.push(*new);
+        }
+        let is_by_itself = |node: &&NodeId| {
+            let mut replaces = wanted.replaces.iter();
+            !replaces.any(|(old, new)| old == *node || new == *node)
+        };
+        for node in wanted.joins.iter().filter(is_by_itself) {
+            ring = self.ring_with(&ring, &members, *node, &self.names.nodes);
+            members.push(*node);
+        }
+        for node in wanted.leaves.iter().filter(is_by_itself) {
+            ring = self.ring_without(&ring, &members, *node);
+            members.retain(|member| member != node);
+        }
+        self.with_racks(ring, &[])
+    }
+
+    /// Yields the ring after the current change, and then after each one that waits for its turn.
+    pub(crate) fn coming_rings(&self) -> impl Iterator<Item = Rc<Ring>> {
+        let mut view = self.cluster.view.as_ref().clone();
+        if let Some(change) = view.change.take() {
+            view.members =
+                view.members.iter().copied().filter(|it| !change.leaves.contains(it)).collect();
+            if change.stage == ChangePhase::Transferring {
+                view.ring = change.other;
+            }
+        }
+        let next = Rc::clone(&view.ring);
+        let later = self.waiting.iter().chain(&self.dropped).filter_map(move |wanted| {
+            let wanted = self.possible(&view, wanted.clone())?;
+            let ring = self.ring_after(&view, &wanted);
+            view = view.changed(ring, &wanted);
+            Some(Rc::clone(&view.ring))
+        });
+        std::iter::once(next).chain(later)
+    }
+
     /// Returns the ring after `node` joins `members`. `names` is indexed by node ID and includes `node`.
     pub(in crate::sim) fn ring_with(
         &self,

@@ -12,6 +12,9 @@ use crate::projection::layout::{Layout, tenths};
 use crate::scene::{Area, ClientForm, PowerButton, Size};
 use std::f64::consts::TAU;
 
+/// Two discs are close if their middles are less than this many radii apart.
+const CLOSE: f64 = 4.8;
+
 #[derive(Debug)]
 pub(in crate::projection) struct Geometry {
     /// Its clients are the rooms that their cards may fill.
@@ -151,12 +154,6 @@ impl Geometry {
         let Self { layout, placement, .. } = self;
         let side = TARGET.max(18.0 * layout.scale);
         let circumference = TAU * layout.radius;
-        // Between close neighbors, it would be unclear whose button it is.
-        let aside = if circumference < 4.8 * self.frame.disc * placement.nodes.len() as f64 {
-            0.15
-        } else {
-            0.24
-        };
         let mut buttons: Vec<PowerButton> = Vec::new();
         // Nodes that have shrunk stand too close together.
         let least_radius = (TARGET / 2.0 + 2.0).max(0.8 * self.frame.disc);
@@ -166,6 +163,14 @@ impl Geometry {
             let to_key = shorter_way(placed.turn, placement.key) * circumference;
             let is_key_there =
                 !placement.has_band && (0.0..placed.radius + 1.3 * side).contains(&to_key);
+            // Between close neighbors, it would be unclear whose button it is.
+            let is_crowded = circumference < CLOSE * self.frame.disc * placement.nodes.len() as f64
+                || placement.nodes.iter().enumerate().any(|(other, it)| {
+                    other != node
+                        && shorter_way(placed.turn, it.turn).abs() * circumference
+                            < CLOSE * self.frame.disc
+                });
+            let aside = if is_crowded { 0.15 } else { 0.24 };
             let turn = placed.turn + if is_key_there { -aside } else { aside };
             let area = power_button(layout, layout.nodes[node], turn);
             let mut others = layout.nodes.iter().enumerate().filter(|(other, _)| *other != node);

@@ -3,7 +3,6 @@
 use super::frame::Frame;
 use crate::checked::{narrow, truncate};
 use crate::dynamo::ids::NodeId;
-use crate::dynamo::ring::Ring;
 use crate::projection::facts::RingFacts;
 use crate::projection::layout::Layout;
 use crate::projection::ring::turn;
@@ -14,6 +13,8 @@ use std::f64::consts::TAU;
 pub(super) const FULL_DISCS_MAX: usize = 12;
 /// The radius of the key's dot, in unscaled CSS pixels.
 pub(super) const KEY_DOT: f64 = 5.0;
+/// The least distance between two discs' middles, in radii. It leaves room for the key's dot.
+const PITCH: f64 = 2.9;
 
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct PlacedNode {
@@ -58,20 +59,24 @@ impl Placement {
     pub fn of(facts: &RingFacts, frame: &Frame, layout: &Layout) -> Self {
         let has_band = facts.has_virtual_nodes();
         let count = facts.names.len();
-        // While most nodes have one token, each disc stays beside its first.
-        let wanted = if has_band && facts.ring.tokens().len() > count + count / 3 {
-            (0..count).map(|at| at as f64 / count as f64).collect()
-        } else {
-            token_turns(facts)
-        };
-        let mut order: Vec<usize> = (0..count).collect();
-        order.order_by(|one, other| wanted[*one].total_cmp(&wanted[*other]));
+        let wanted = wanted_turns(facts);
         let circumference = TAU * layout.radius;
-        let widths = sector_widths(facts, frame, circumference);
-        let turns =
+        // A large ring has no spare room, so all its nodes share it anew.
+        let settled = if count > FULL_DISCS_MAX { count } else { facts.founders.min(count) };
+        let mut order: Vec<usize> = (0..settled).collect();
+        order.order_by(|one, other| wanted[*one].total_cmp(&wanted[*other]));
+        let widths = sector_widths(facts, settled, frame, circumference);
+        let mut turns =
             spread(&Vec::from_iter(order.iter().map(|node| (wanted[*node], widths[*node]))));
         let zero =
             if frame.is_flat && count <= FULL_DISCS_MAX { off_the_poles(&turns) } else { 0.0 };
+        for joiner in settled..count {
+            let at = order.partition_point(|node| wanted[*node] <= wanted[joiner]);
+            order.insert(at, joiner);
+            turns.insert(at, wanted[joiner]);
+            make_room(&mut turns, at, PITCH * frame.disc / circumference);
+        }
+        let widths = sector_widths(facts, count, frame, circumference);
         let mut nodes = vec![PlacedNode::default(); count];
         for (node, turn) in order.iter().zip(turns) {
             let is_dot = count > FULL_DISCS_MAX && !facts.holders.contains(&NodeId(narrow(*node)));
@@ -122,8 +127,7 @@ impl Gap {
 
     /// Returns the angle nearest to `wanted` that keeps a margin to both ends.
     pub fn nearest(&self, wanted: f64, margin: f64) -> f64 {
-        let play = ((self.to - self.from) / 2.0 - margin).max(0.0);
-        wanted.clamp(self.middle() - play, self.middle() + play)
+        nearest_between(self.from, self.to, wanted, margin)
     }
 
     /// Finds a place for the key, and shrinks to the larger part beside it.
@@ -138,26 +142,57 @@ impl Gap {
     }
 }
 
-/// Returns the angle of each node's token. A node that came and went sits behind the node before it.
-fn token_turns(facts: &RingFacts) -> Vec<f64> {
-    let mut found = vec![None; facts.names.len()];
-    let rings: [&Ring; 3] = [&facts.ring, &facts.end_rings[1], &facts.end_rings[0]];
-    for token in rings.iter().flat_map(|ring| ring.tokens()) {
-        if let Some(own) = found.get_mut(usize::from(token.owner.0)) {
-            own.get_or_insert(turn(token.position));
-        }
+/// Returns the angle of each node's token. Without one to stand at, the first nodes stand evenly, and a later one
+/// takes the widest gap.
+fn wanted_turns(facts: &RingFacts) -> Vec<f64> {
+    let mut turns: Vec<f64> = Vec::new();
+    for node in 0..facts.names.len() {
+        turns.push(match facts.homes.get(node) {
+            Some(Some(token)) => turn(*token),
+            _ if node >= facts.founders => middle_of_widest_gap(turns.clone()),
+            Some(None) => turns.last().copied().unwrap_or(0.0),
+            None => node as f64 / facts.founders as f64,
+        });
     }
-    let mut before = 0.0;
-    let or_behind = |own: Option<f64>| {
-        before = own.unwrap_or(before);
-        before
-    };
-    found.into_iter().map(or_behind).collect()
+    turns
 }
 
-/// Returns the least share of the circle that each node keeps to itself.
-fn sector_widths(facts: &RingFacts, frame: &Frame, circumference: f64) -> Vec<f64> {
-    let count = facts.names.len();
+fn middle_of_widest_gap(mut turns: Vec<f64>) -> f64 {
+    turns.order_by(f64::total_cmp);
+    turns.extend(turns.first().map(|first| first + 1.0));
+    // Rounding lets the last of equal gaps win.
+    let widest =
+        turns.windows(2).max_by_key(|pair| truncate::<i32>(((pair[1] - pair[0]) * 1e5).round()));
+    widest.map_or(0.0, |pair| ((pair[0] + pair[1]) / 2.0).rem_euclid(1.0))
+}
+
+/// Keeps the new disc at index `at` a `pitch` away from its neighbors. It gives way first, and they move only if
+/// it doesn't fit between them.
+fn make_room(turns: &mut [f64], at: usize, pitch: f64) {
+    let count = turns.len();
+    let pitch = pitch.min(1.0 / count as f64);
+    let lap = |step: usize| if at + step >= count { 1.0 } else { 0.0 };
+    // Once around the circle, from the new disc back to itself.
+    let mut row = Vec::from_iter((0..=count).map(|step| turns[(at + step) % count] + lap(step)));
+    row[0] = nearest_between(row[count - 1] - 1.0, row[1], row[0], pitch);
+    row[count] = row[0] + 1.0;
+    for step in 1..count {
+        row[step] = row[step].max(row[step - 1] + pitch);
+    }
+    for step in (0..count).rev() {
+        row[step] = row[step].min(row[step + 1] - pitch);
+        turns[(at + step) % count] = row[step] - lap(step);
+    }
+}
+
+/// Returns the angle nearest to `wanted` that keeps a margin to both ends, or else their middle.
+fn nearest_between(from: f64, to: f64, wanted: f64, margin: f64) -> f64 {
+    let (middle, play) = ((from + to) / 2.0, ((to - from) / 2.0 - margin).max(0.0));
+    wanted.clamp(middle - play, middle + play)
+}
+
+/// Returns the share of the circle that each of the first `count` nodes gets.
+fn sector_widths(facts: &RingFacts, count: usize, frame: &Frame, circumference: f64) -> Vec<f64> {
     let even = 1.0 / count as f64;
     if count <= FULL_DISCS_MAX {
         let for_carts =
