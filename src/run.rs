@@ -106,7 +106,12 @@ impl Run {
 ///
 /// A fault takes no time, and the other nodes have to notice it by themselves.
 impl Run {
-    /// Kills a node. It keeps what it has stored.
+    /// Kills a node. It keeps what it has stored, and the messages that it has sent still arrive.
+    pub fn kill(&mut self, node: &str) -> Result<(), Problem> {
+        self.step(&json!({"kill": [node]}).to_string())
+    }
+
+    /// Works like [`Run::kill`], but also loses the messages that the node was still sending.
     pub fn crash(&mut self, node: &str) -> Result<(), Problem> {
         self.step(&json!({"crash": [node]}).to_string())
     }

@@ -144,7 +144,7 @@ impl Model {
         let victim = Vec::from_iter(story.pressed);
         story.beat = match story.beat {
             Beat::Invite => {
-                self.act(Command::Crash(victim));
+                self.act(Command::Kill(victim));
                 self.add_item(ALICE, words::FIRST_ITEM);
                 self.ask_replica(&story, ALICE, Self::put);
                 Beat::Saving

@@ -13,6 +13,7 @@ mod copies;
 mod course;
 mod focus;
 mod history;
+mod kills;
 mod lecture;
 mod live;
 mod load;

@@ -225,7 +225,7 @@ fn act_as_client(model: &mut Model, client: u16, msg: ClientMsg) -> bool {
 /// Returns true if the run changed.
 fn change_cluster(model: &mut Model, msg: ClusterMsg) -> bool {
     match msg {
-        ClusterMsg::Crash(node) => model.set_health(node, Command::Crash, |is| is != Health::Down),
+        ClusterMsg::Crash(node) => model.kill(node),
         ClusterMsg::Restart(node) => {
             model.set_health(node, Command::Restart, |is| is == Health::Down)
         }

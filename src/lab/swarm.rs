@@ -7,7 +7,7 @@
 //!
 //! Seeds from 1,000,000,000 on have racks and data centers. Each further billion has something else:
 //! capacities (a fifth of them with data centers), conditional puts, sets and counters, and then all of
-//! these together.
+//! these together. Adding 10,000,000,000 to any of those seeds turns its crashes into kills.
 //!
 //! A failing seed can be replayed, opened in the page and saved as a scenario.
 
@@ -25,6 +25,8 @@ mod further;
 mod gossip_only;
 mod hints;
 mod kept_writes;
+#[cfg(test)]
+mod kills;
 mod leaders;
 mod liveness;
 mod log_order;
@@ -58,10 +60,17 @@ use log_order::LogOrder;
 use one_rule::OneRule;
 use reached::Reached;
 use std::collections::BTreeSet;
+use std::ops::Range;
 use std::rc::Rc;
 
 /// How often to check that every message is accounted for.
 const STEPS_BETWEEN_COUNTS: u64 = 16;
+
+/// These repeat the seeds from 0 on with kills. Drawing that choice would change what the pinned seeds mean.
+pub(super) const KILL_SEEDS: Range<u64> = 10_000_000_000..16_000_000_000;
+
+/// [`Command::Crash`] or [`Command::Kill`].
+type TakeDown = fn(Vec<NodeId>) -> Command;
 
 /// A run together with its invariant checkers.
 struct Harness {
@@ -89,6 +98,8 @@ struct Harness {
     told_to_follow: ToldToFollow,
     /// Set only in runs that mix features.
     mix: Option<mixed::Mix>,
+    /// Replaces each crash that is drawn.
+    take_down: TakeDown,
 }
 
 /// Runs a seed and returns the number of steps.
@@ -139,27 +150,33 @@ fn run_with(seed: u64, further: Option<Further>) -> Result<u64, Box<Failure>> {
 }
 
 fn play(seed: u64, further: Option<&Further>) -> (Scenario, Harness, CheckResult) {
+    let (seed, take_down): (u64, TakeDown) = if KILL_SEEDS.contains(&seed) {
+        (seed - KILL_SEEDS.start, Command::Kill)
+    } else {
+        (seed, Command::Crash)
+    };
     if conditions::SEEDS.contains(&seed) {
-        return conditions::play(seed);
+        return conditions::play(seed, take_down);
     }
     if merging::SEEDS.contains(&seed) {
-        return merging::play(seed, further);
+        return merging::play(seed, further, take_down);
     }
     let mut dice = Dice::new(seed);
     let drawn = cluster::draw(seed, further, &mut dice);
-    play_drawn(seed, &drawn, further, dice)
+    play_drawn(seed, &drawn, further, take_down, dice)
 }
 
 fn play_drawn(
     seed: u64,
     drawn: &cluster::Drawn,
     further: Option<&Further>,
+    take_down: TakeDown,
     mut dice: Dice,
 ) -> (Scenario, Harness, CheckResult) {
     let scenario = scenario::parse(&drawn.scenario).unwrap_or_else(|error| {
         panic!("seed {seed} generated an invalid scenario: {error}\n{}", drawn.scenario)
     });
-    let mut harness = Harness::new(&scenario);
+    let mut harness = Harness::new(&scenario, take_down);
     harness.mix = mixed::SEEDS.contains(&seed).then(|| mixed::Mix::draw(&mut dice));
     if further.is_none() && !data_centers::has_them(seed) && harness.mix.is_none() {
         harness.acknowledged = None;
@@ -184,7 +201,7 @@ fn play_drawn(
 }
 
 impl Harness {
-    fn new(scenario: &Scenario) -> Self {
+    fn new(scenario: &Scenario, take_down: TakeDown) -> Self {
         let network = scenario.setup().network.as_ref();
         let duplicates = network.is_some_and(|network| network.duplicate.of > 0);
         Self {
@@ -203,6 +220,7 @@ impl Harness {
             restored_nodes: BTreeSet::new(),
             told_to_follow: ToldToFollow::default(),
             mix: None,
+            take_down,
         }
     }
 
@@ -261,6 +279,9 @@ impl Harness {
 
     /// Applies a command after all events due by `at`. Never restarts a retired node.
     fn act(&mut self, at: SimTime, mut command: Command) -> CheckResult {
+        if let Command::Crash(nodes) = command {
+            command = (self.take_down)(nodes);
+        }
         if let Command::Restart(nodes) = &mut command {
             nodes.retain(|node| !self.retired.contains(node));
         }

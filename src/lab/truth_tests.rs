@@ -135,6 +135,14 @@ fn seeds(count: u64) -> impl Iterator<Item = u64> {
 }
 
 #[test]
+fn facts_hold_when_messages_outlive_their_senders() {
+    let mut tally = Tally::default();
+    let count = std::env::var("SWARM_SEEDS").map_or(24, |it| it.parse().expect("a number"));
+    seeds(count).for_each(|seed| tally.check_seed(swarm::KILL_SEEDS.start + seed, |_| ()));
+    assert!(tally.wrong.is_empty(), "{:#?}", tally.wrong);
+}
+
+#[test]
 fn every_kind_of_fact_is_met_and_true() {
     let mut tally = Tally::default();
     for folder in ["runs", "tests/scenarios", "tests/explained"] {

@@ -20,7 +20,9 @@ impl Press {
         let commands = script.map(Script::commands).unwrap_or_default();
         let press = commands.into_iter().find_map(|command| match command {
             Command::Invoke(request) => Some(Self::Request(Box::new(request))),
-            Command::Crash(nodes) if nodes.len() == 1 => Some(Self::Kill(nodes[0])),
+            Command::Crash(nodes) | Command::Kill(nodes) if nodes.len() == 1 => {
+                Some(Self::Kill(nodes[0]))
+            }
             Command::Restart(nodes) if nodes.len() == 1 => Some(Self::Restart(nodes[0])),
             _ => None,
         });

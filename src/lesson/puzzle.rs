@@ -226,7 +226,9 @@ pub(crate) fn move_of(command: &Command) -> Option<MoveWord> {
         Command::AntiEntropy(..) => MoveWord::AntiEntropy,
         // Cassandra runs a cleanup as a kind of compaction.
         Command::Compact(_) | Command::Cleanup(_) => MoveWord::Compact,
-        Command::Seed(_)
+        // A learner's **Kill** is a plain crash, so a solution with `kill` couldn't be played.
+        Command::Kill(_)
+        | Command::Seed(_)
         | Command::Fill(_)
         | Command::Traffic(_)
         | Command::TimeOut(_)

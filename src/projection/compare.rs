@@ -60,7 +60,9 @@ fn worst(sweep: &Sweep, rate: impl Fn(&Tally) -> Rate) -> Rate {
 /// Returns true if every read must meet the last saved write: the quorums are strict and overlap, or the leader
 /// answers, and no fault loses data, moves it or sets a clock.
 fn is_never_stale(plan: &Plan, setting: Setting) -> bool {
-    use Command::{Capacity, Crash, Cut, Heal, HealEnds, Link, Partition, Pause, Restart, Resume};
+    use Command::{
+        Capacity, Crash, Cut, Heal, HealEnds, Kill, Link, Partition, Pause, Restart, Resume,
+    };
     let policy = &plan.end.cluster().policy;
     let meets = if policy.has_leaders() {
         setting.r == Level::Leader
@@ -75,6 +77,7 @@ fn is_never_stale(plan: &Plan, setting: Setting) -> bool {
                 | Cut(..)
                 | Heal
                 | HealEnds(_)
+                | Kill(_)
                 | Link(_)
                 | Partition(_)
                 | Pause(_)

@@ -101,7 +101,7 @@ impl Headlines<'_> {
         let TraceKind::Commanded(command) = &find(self.history.trace(), event)?.kind else {
             return None;
         };
-        let Command::Crash(nodes) = &**command else { return None };
+        let (Command::Crash(nodes) | Command::Kill(nodes)) = &**command else { return None };
         let world = self.history.world();
         if world.hosts().iter().any(|host| host.node.leads() && host.health != Health::Down) {
             return None;

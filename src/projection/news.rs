@@ -38,7 +38,9 @@ impl Topic {
         let mut cut_off = None;
         for logged in history.done().iter().rev() {
             let named = match &*logged.command {
-                Command::Crash(nodes) | Command::Pause(nodes) => nodes.first().copied(),
+                Command::Crash(nodes) | Command::Kill(nodes) | Command::Pause(nodes) => {
+                    nodes.first().copied()
+                }
                 Command::Suspect(_, peer) | Command::Trust(_, peer) => Some(*peer),
                 // A partition has nodes on both sides, so it's news about an earlier subject too.
                 Command::Partition(groups) => {

@@ -157,7 +157,9 @@ pub enum Command {
     Invoke(Invocation),
     /// Stores initial data.
     Seed(Seed),
-    /// Crashes the nodes: memory and timers are lost, stored data stays.
+    /// Kills the nodes: memory and timers are lost, stored data stays. Messages that they have sent travel on.
+    Kill(Vec<NodeId>),
+    /// Works like [`Command::Kill`], but also loses the messages that the nodes were still sending.
     Crash(Vec<NodeId>),
     Restart(Vec<NodeId>),
     /// Erases the nodes' stored data, for one key or for all keys.
@@ -237,7 +239,14 @@ impl Command {
     /// Returns true if the command can erase copies, or put them out of reach for good.
     pub(in crate::sim) fn may_destroy_copies(&self) -> bool {
         self.changes_members()
-            || matches!(self, Self::Wipe(..) | Self::Restore(_) | Self::Crash(_) | Self::Cleanup(_))
+            || matches!(
+                self,
+                Self::Wipe(..)
+                    | Self::Restore(_)
+                    | Self::Crash(_)
+                    | Self::Kill(_)
+                    | Self::Cleanup(_)
+            )
     }
 
     /// Returns true if the command brings nodes back within reach.

@@ -78,6 +78,7 @@ impl Insertion {
         let all = run.world_at(logged.after).hosts().len();
         let nodes = match &*logged.command {
             Command::Crash(nodes)
+            | Command::Kill(nodes)
             | Command::Restart(nodes)
             | Command::Pause(nodes)
             | Command::Resume(nodes) => {
@@ -327,7 +328,9 @@ fn hindrance(command: &Command, world: &World) -> Option<Hindrance> {
         Command::AntiEntropy(one, other) | Command::Follow(one, other) => {
             return stopped(*one).or(stopped(*other));
         }
-        Command::Crash(nodes) => nodes.iter().all(|node| is(*node, Health::Down)),
+        Command::Crash(nodes) | Command::Kill(nodes) => {
+            nodes.iter().all(|node| is(*node, Health::Down))
+        }
         Command::Restart(nodes) => !nodes.iter().any(|node| is(*node, Health::Down)),
         Command::Join(names) => names.iter().all(|name| world.names().nodes.contains(name)),
         Command::Heal => world.faults().cuts.is_empty(),

@@ -60,7 +60,7 @@ test.describe('without a freeze @split', () => {
     host.release();
     for (const name of ['put-0', 'get-0', 'play', 'step-forward']) await click(page, name);
     await page.clock.runFor(1_000);
-    expect(await page.evaluate(() => localStorage.getItem('quorumscope.run'))).toContain('"crash"');
+    expect(await page.evaluate(() => localStorage.getItem('quorumscope.run'))).toContain('"kill"');
     host.stop();
   });
 
@@ -104,7 +104,7 @@ test.describe('without a freeze @split', () => {
     await isAt(page, 'invite');
     await axe(page);
     await release();
-    const steps = () => page.evaluate(() => localStorage.getItem('quorumscope.run')?.match(/"put"|"crash"/g));
+    const steps = () => page.evaluate(() => localStorage.getItem('quorumscope.run')?.match(/"put"|"kill"/g));
     await expect.poll(steps).toEqual(['"put"']);
     await expect(status(page)).toHaveCount(0);
   });

@@ -30,6 +30,7 @@ mod history;
 mod history_view;
 mod inspectors;
 mod keys_view;
+mod kills;
 mod knobs;
 mod labels;
 mod layers;

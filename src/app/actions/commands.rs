@@ -264,6 +264,15 @@ impl Model {
         self.act(command)
     }
 
+    pub(in crate::app) fn kill(&mut self, node: u16) -> bool {
+        self.set_health(node, self.kill_command(), |health| health != Health::Down)
+    }
+
+    /// Returns what **Kill** does. A lesson keeps the plain crash, because puzzles and their marks depend on it.
+    pub(super) fn kill_command(&self) -> fn(Vec<NodeId>) -> Command {
+        if self.is_in_lesson() { Command::Crash } else { Command::Kill }
+    }
+
     /// Returns the selected key if other nodes have a copy of it but this node doesn't.
     fn lacks_shown_key(&self, node: NodeId) -> Option<Rc<str>> {
         let world = self.history.world();

@@ -6,8 +6,7 @@ use crate::dynamo::value::Value;
 use crate::dynamo::version::Record;
 use crate::limits::{ITEMS_MAX, VALUE_BYTES_MAX};
 use crate::scene::conditions::{CrashAt, next_condition, seat_number};
-use crate::sim::command::{ClientOp, Command};
-use crate::sim::world::Health;
+use crate::sim::command::ClientOp;
 use crate::text::log;
 use std::rc::Rc;
 
@@ -77,7 +76,7 @@ impl Model {
 
     pub(in crate::app) fn crash_at(&mut self, CrashAt { node, at }: CrashAt) -> bool {
         self.seek_to(at);
-        let done = self.set_health(node, Command::Crash, |health| health != Health::Down);
+        let done = self.kill(node);
         self.play();
         done
     }

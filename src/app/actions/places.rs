@@ -62,7 +62,7 @@ impl Model {
             (!inside.is_empty() && !outside.is_empty()).then_some((inside, outside))
         };
         let command = match action {
-            PlaceAction::Kill(place) => nodes(place, false).map(Command::Crash),
+            PlaceAction::Kill(place) => nodes(place, false).map(self.kill_command()),
             PlaceAction::Restart(place) => nodes(place, true).map(Command::Restart),
             PlaceAction::CutOff(center) => {
                 sides(center).map(|(inside, outside)| Command::Partition(vec![inside, outside]))

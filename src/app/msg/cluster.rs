@@ -12,7 +12,7 @@ pub enum ClusterMsg {
     /// A cleanup, a restart of all nodes, or a crash in the past.
     #[expect(private_interfaces, reason = "new messages are no promise")]
     Internal(NodeMsg),
-    /// Crashes the node: memory and timers are lost, stored data stays.
+    /// Kills the node: memory and timers are lost, stored data stays. In a lesson, its messages in flight are lost too.
     Crash(u16),
     Restart(u16),
     PauseNode(u16),

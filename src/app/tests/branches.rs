@@ -154,7 +154,7 @@ fn undoing_a_crash_keeps_the_node_up_on_a_new_branch() {
 fn undo_removes_the_last_command_before_the_playhead() {
     let mut model = killed();
     let kill = model.history.commands()[1].clone();
-    assert!(matches!(*kill.command, Command::Crash(_)));
+    assert!(matches!(*kill.command, Command::Kill(_)));
     update(&mut model, TimeMsg::SeekTo(kill.at));
     let name = command_name(&model, 1);
     while model.branches().undo.as_deref() != Some(&name) {

@@ -38,7 +38,7 @@ fn open_in(mut model: Model, name: &str, step: usize, file: &Value) -> Model {
     model
 }
 
-fn open(name: &str, step: usize) -> Model {
+pub(super) fn open(name: &str, step: usize) -> Model {
     open_in(Model::new(), name, step, &file(name))
 }
 

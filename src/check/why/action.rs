@@ -96,6 +96,7 @@ impl Action {
             | Command::Capacity(_, None)
             | Command::Deliver(_) => Role::Recovery,
             Command::Crash(_)
+            | Command::Kill(_)
             | Command::Pause(_)
             | Command::Wipe(..)
             | Command::Restore(_)
@@ -178,7 +179,9 @@ impl Action {
                 Fact::Unreached { obstacle: Obstacle::Down | Obstacle::Suspected, .. },
                 _,
             ) => step.places.contains(&(*peer).into()),
-            (Command::Crash(_), _, Some(Command::Restore(_))) => self.shares_place(step),
+            (Command::Crash(_) | Command::Kill(_), _, Some(Command::Restore(_))) => {
+                self.shares_place(step)
+            }
             _ => false,
         }
     }
@@ -234,6 +237,7 @@ pub(super) fn places(scripted: &Scripted) -> Vec<Endpoint> {
     match &*scripted.command {
         Command::Invoke(request) => vec![Endpoint::Client(request.client)],
         Command::Crash(nodes)
+        | Command::Kill(nodes)
         | Command::Restart(nodes)
         | Command::Pause(nodes)
         | Command::Resume(nodes)

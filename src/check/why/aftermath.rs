@@ -21,7 +21,11 @@ impl Aftermath {
     pub fn of(history: &History, run: &Evidence, change: &Change) -> Self {
         let mut aftermath = Self::default();
         for one in &run.script {
-            let (Command::Crash(nodes) | Command::Pause(nodes)) = &*one.command else { continue };
+            let (Command::Crash(nodes) | Command::Kill(nodes) | Command::Pause(nodes)) =
+                &*one.command
+            else {
+                continue;
+            };
             for &node in nodes.iter().filter(|node| change.spares(one.event, **node)) {
                 let was_leader =
                     history.world_with_events(one.event).node(node).is_some_and(|it| it.leads());

@@ -155,6 +155,7 @@ impl Change {
             (
                 Self::NoFaults,
                 Command::Crash(_)
+                | Command::Kill(_)
                 | Command::Pause(_)
                 | Command::Partition(_)
                 | Command::Cut(..)
@@ -168,7 +169,10 @@ impl Change {
                     *timestamp_us = None;
                 }
             }
-            (Self::KeepUp(spared), Command::Crash(nodes) | Command::Pause(nodes)) => {
+            (
+                Self::KeepUp(spared),
+                Command::Crash(nodes) | Command::Kill(nodes) | Command::Pause(nodes),
+            ) => {
                 nodes.retain(|node| !spared.contains(&(event, *node)));
                 nodes.first()?;
             }

@@ -72,6 +72,7 @@ impl Absentees {
             }
             Command::Seed(seed) => seed.on.as_mut().is_none_or(nodes),
             Command::Crash(all)
+            | Command::Kill(all)
             | Command::Restart(all)
             | Command::Wipe(all, _)
             | Command::Pause(all)

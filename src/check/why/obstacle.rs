@@ -226,7 +226,9 @@ impl<'a> Candidates<'a> {
         let (mut state, mut causes) = (None, Vec::new());
         for scripted in self.run.script.iter().take_while(|one| one.event <= event) {
             state = match (&*scripted.command, state) {
-                (Command::Crash(nodes), _) if nodes.contains(&node) => Some(Obstacle::Down),
+                (Command::Crash(nodes) | Command::Kill(nodes), _) if nodes.contains(&node) => {
+                    Some(Obstacle::Down)
+                }
                 (Command::Pause(nodes), _) if nodes.contains(&node) => {
                     state.or(Some(Obstacle::Paused))
                 }

@@ -4,6 +4,7 @@
 use super::dice::Dice;
 use super::further::Further;
 use super::{cluster, play_drawn};
+use crate::sim::command::Command;
 
 /// The default number of seeds. The environment variable `SWARM_SEEDS` overrides it.
 const SEEDS: u64 = 400;
@@ -19,7 +20,8 @@ fn changes_that_spread_by_gossip_alone_keep_every_promise() {
             continue;
         }
         drawn.scenario = drawn.scenario.replace("\"gossip\":", "\"gossip_only\":true,\"gossip\":");
-        let (_, harness, outcome) = play_drawn(seed, &drawn, further.as_ref(), dice);
+        let (_, harness, outcome) =
+            play_drawn(seed, &drawn, further.as_ref(), Command::Crash, dice);
         changed += u64::from(harness.world.last_change().is_some());
         failures.extend(outcome.err().map(|violation| format!("seed {seed}: {violation:?}")));
     }

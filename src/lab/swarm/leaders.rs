@@ -130,7 +130,7 @@ impl Harness {
                     RequestBody::Get { .. } => {}
                 },
                 TraceKind::Commanded(command) if policy.topology == Topology::SingleLeader => {
-                    if let Command::Crash(nodes) = command.as_ref() {
+                    if let Command::Crash(nodes) | Command::Kill(nodes) = command.as_ref() {
                         seen.recover(nodes);
                     }
                 }

@@ -211,7 +211,10 @@ fn tried(steps: &[Step]) -> String {
         let name: &str = (&step.action).into();
         let name = name.replace('_', " ");
         match &step.action {
-            Action::Crash(nodes) | Action::Restart(nodes) | Action::Leave(nodes) => {
+            Action::Crash(nodes)
+            | Action::Kill(nodes)
+            | Action::Restart(nodes)
+            | Action::Leave(nodes) => {
                 format!("{name} {}", nodes.join(", "))
             }
             _ => name,

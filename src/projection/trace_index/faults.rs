@@ -3,6 +3,7 @@
 use super::pins::Subject;
 use super::{EventContext, Outage, TraceIndex};
 use crate::dynamo::ids::{Endpoint, NodeId, OpId};
+use crate::dynamo::note::Reason;
 use crate::dynamo::policy::{Knob, Policy};
 use crate::scene::{Importance, LandmarkKind, NodeState};
 use crate::sim::command::{Command, Seed};
@@ -26,6 +27,21 @@ fn link_ruled(context: &EventContext<'_>, rule: &LinkRule) -> (String, Option<La
     (log::link_ruled(from, to, rule), kind)
 }
 
+/// Returns the log line for a kill or a crash. It says so if a request's message was lost with its sender.
+fn went_down(context: &EventContext<'_>, nodes: &[NodeId]) -> String {
+    let mut effects = context.rest.iter().skip(1).take_while(|event| {
+        event.at == context.at && !matches!(event.kind, TraceKind::Commanded(_))
+    });
+    let was_sending = effects.any(|event| match (&event.kind, event.reason.as_deref()) {
+        (TraceKind::Lost(flight, _), Some(Reason::Down(node))) => {
+            flight.envelope.to != Endpoint::Node(*node) && flight.envelope.message.op().is_some()
+        }
+        _ => false,
+    });
+    let names = context.nodes(nodes);
+    if was_sending { log::crashed_while_sending(&names) } else { log::crashed(&names) }
+}
+
 impl TraceIndex {
     pub(super) fn on_command(&mut self, context: &EventContext<'_>, command: &Command) {
         // After a partial heal, the next partition's log line doesn't mention any remaining cuts.
@@ -46,9 +62,9 @@ impl TraceIndex {
             Command::Join(_) | Command::Leave(_) | Command::Replace(..) => {
                 return self.on_change(context, command);
             }
-            Command::Crash(nodes) => {
+            Command::Crash(nodes) | Command::Kill(nodes) => {
                 nodes.iter().for_each(|node| self.begin_outage(context, *node, NodeState::Down));
-                fault(log::crashed(&context.nodes(nodes)))
+                fault(went_down(context, nodes))
             }
             Command::Pause(nodes) => {
                 nodes.iter().for_each(|node| self.begin_outage(context, *node, NodeState::Paused));
@@ -160,6 +176,7 @@ impl TraceIndex {
             | Command::Leave(_)
             | Command::Replace(..)
             | Command::Crash(_)
+            | Command::Kill(_)
             | Command::Pause(_)
             | Command::Restart(_)
             | Command::Resume(_)

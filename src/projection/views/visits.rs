@@ -117,7 +117,7 @@ fn title(moment: Moment<'_>, chart: Chart, commands: usize) -> [String; 2] {
         match command {
             Command::Set(new) => policy = new,
             Command::Traffic(Some(traffic)) => pause = traffic.pause,
-            Command::Crash(nodes) => down.extend(nodes),
+            Command::Crash(nodes) | Command::Kill(nodes) => down.extend(nodes),
             Command::Restart(nodes) => down.retain(|node| !nodes.contains(node)),
             Command::Capacity(node, own) => {
                 slow.retain(|other| other != node);

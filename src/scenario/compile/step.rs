@@ -77,6 +77,7 @@ fn task(scope: &mut Scope<'_>, action: &Action, place: &Place<'_>) -> Option<Tas
         Action::Traffic(shop) => traffic::traffic(scope, shop, place),
         Action::Capacity(given) => capacity::of_node(scope, given, place),
         Action::Crash(nodes) => Command::Crash(crashed(scope, nodes, place)),
+        Action::Kill(nodes) => Command::Kill(crashed(scope, nodes, place)),
         Action::Restart(nodes) => Command::Restart(restarted(scope, nodes, place)),
         Action::Pause(nodes) => Command::Pause(named(scope, nodes, place)),
         Action::Resume(nodes) => Command::Resume(named(scope, nodes, place)),

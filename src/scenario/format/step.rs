@@ -68,7 +68,9 @@ pub enum Action {
     Merge(Box<Merge>),
     /// Stores a value directly on nodes, without sending messages.
     Seed(Box<Seed>),
-    /// Crashes these nodes. They lose memory and timers but keep stored data.
+    /// Kills these nodes. They lose memory and timers but keep stored data. Messages that they have sent still arrive.
+    Kill(Vec<String>),
+    /// Works like `kill`, but also loses the messages that these nodes were still sending.
     Crash(Vec<String>),
     /// Restarts these crashed nodes.
     Restart(Vec<String>),

@@ -30,6 +30,7 @@ pub(super) fn action(names: &Names, command: &Command) -> Action {
         }
         Command::Capacity(node, jobs) => Action::Capacity(write.capacity(*node, *jobs)),
         Command::Crash(nodes) => Action::Crash(write.nodes(nodes)),
+        Command::Kill(nodes) => Action::Kill(write.nodes(nodes)),
         Command::Restart(nodes) => Action::Restart(write.nodes(nodes)),
         Command::Pause(nodes) => Action::Pause(write.nodes(nodes)),
         Command::Resume(nodes) => Action::Resume(write.nodes(nodes)),

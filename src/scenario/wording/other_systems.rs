@@ -77,7 +77,7 @@ const FIELDS: &[OtherFields] = &[
     ),
     (&["read", "select", "fetch"], "get", "{\"client\": \"Alice\", \"key\": \"cart\"}"),
     (&["remove"], "delete", "{\"client\": \"Alice\", \"key\": \"cart\"}"),
-    (&["kill", "stop", "shutdown", "fail", "down"], "crash", "[\"A\"]"),
+    (&["stop", "shutdown", "fail", "down"], "crash", "[\"A\"]"),
     (&["recover", "start", "revive", "reboot", "up"], "restart", "[\"A\"]"),
     (&["suspend", "freeze"], "pause", "[\"A\"]"),
     (&["unpause", "continue"], "resume", "[\"A\"]"),

@@ -19,6 +19,7 @@ impl Display for Command {
             Self::Traffic(Some(traffic)) => traffic.fmt(formatter),
             Self::Capacity(node, None) => write!(formatter, "capacity {node} null"),
             Self::Capacity(node, Some(jobs)) => write!(formatter, "capacity {node} {jobs}/s"),
+            Self::Kill(nodes) => write!(formatter, "kill {}", List(nodes)),
             Self::Crash(nodes) => write!(formatter, "crash {}", List(nodes)),
             Self::Restart(nodes) => write!(formatter, "restart {}", List(nodes)),
             Self::Wipe(nodes, key) => {

@@ -13,6 +13,13 @@ use crate::sim::trace::{Trace, TraceKind};
 use crate::time::SimTime;
 use std::rc::Rc;
 
+/// What happens to the messages that a node sent before it went down.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Outgoing {
+    Arrive,
+    Lost,
+}
+
 impl World {
     /// Applies a command at time `at`, which must not be before the last event.
     pub fn apply(&mut self, at: SimTime, command: &Rc<Command>, trace: &mut Trace) {
@@ -35,6 +42,7 @@ impl World {
             Command::Fill(_) => self.fill(&carts),
             Command::Traffic(traffic) => self.set_traffic(*traffic, cause),
             Command::Capacity(node, per_second) => self.set_capacity(*node, *per_second),
+            Command::Kill(nodes) => self.for_each(nodes, cause, trace, Self::kill),
             Command::Crash(nodes) => self.for_each(nodes, cause, trace, Self::crash),
             Command::Restart(nodes) => self.for_each(nodes, cause, trace, Self::restart),
             Command::Pause(nodes) => self.for_each(nodes, cause, trace, Self::pause),
@@ -163,7 +171,15 @@ impl World {
         known.unwrap_or_else(|| Rc::make_mut(&mut self.names).add_key(name))
     }
 
+    fn kill(&mut self, node: NodeId, cause: u32, trace: &mut Trace) {
+        self.take_down(node, Outgoing::Arrive, cause, trace);
+    }
+
     fn crash(&mut self, node: NodeId, cause: u32, trace: &mut Trace) {
+        self.take_down(node, Outgoing::Lost, cause, trace);
+    }
+
+    fn take_down(&mut self, node: NodeId, outgoing: Outgoing, cause: u32, trace: &mut Trace) {
         self.stop_job(node);
         let host = &mut self.hosts[usize::from(node.0)];
         if host.health == Health::Down {
@@ -174,7 +190,7 @@ impl World {
         host.since = self.now;
         host.incarnation += 1;
         let backlog = std::mem::take(&mut host.backlog);
-        self.lose_flights_of(node, &backlog, trace);
+        self.lose_flights_of(node, outgoing, &backlog, trace);
         self.wipe_jobs(node, trace);
         self.notify_peers(node, Input::Suspect(node), cause, trace);
         let first = self.next_flight;
@@ -227,10 +243,18 @@ impl World {
         self.resume_changes(cause, trace);
     }
 
-    /// Drops all messages to and from a crashed node.
-    fn lose_flights_of(&mut self, node: NodeId, backlog: &[Event], trace: &mut Trace) {
+    /// Drops the messages to a node that went down. Those include its messages to itself, which never left it.
+    fn lose_flights_of(
+        &mut self,
+        node: NodeId,
+        outgoing: Outgoing,
+        backlog: &[Event],
+        trace: &mut Trace,
+    ) {
         let end = Endpoint::Node(node);
-        let touches = |flight: &Flight| flight.envelope.from == end || flight.envelope.to == end;
+        let touches = |flight: &Flight| {
+            flight.envelope.to == end || outgoing == Outgoing::Lost && flight.envelope.from == end
+        };
         let mut lost: Vec<Rc<Flight>> =
             self.flights().filter(|flight| touches(flight)).cloned().collect();
         let held = self.held.values().filter(|flight| touches(flight));

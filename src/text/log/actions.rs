@@ -19,7 +19,7 @@ pub fn command_name(names: &Names, command: &Command, flight: Option<&Flight>) -
         Command::Traffic(Some(_)) => "the shop's traffic".to_owned(),
         Command::Traffic(None) => "closing the shop".to_owned(),
         Command::Capacity(of, _) => format!("the change in {}'s capacity", node(*of)),
-        Command::Crash(of) => format!("{}'s crash", nodes(of)),
+        Command::Crash(of) | Command::Kill(of) => format!("{}'s crash", nodes(of)),
         Command::Restart(of) => format!("{}'s restart", nodes(of)),
         Command::Pause(of) => format!("{}'s pause", nodes(of)),
         Command::Resume(of) => format!("{} resuming", nodes(of)),

@@ -11,6 +11,11 @@ pub fn crashed<T: AsRef<str>>(nodes: &[T]) -> String {
     format!("{} {are} down. Memory is gone, but the data on disk is safe.", list(nodes))
 }
 
+pub(crate) fn crashed_while_sending<T: AsRef<str>>(nodes: &[T]) -> String {
+    let (are, they_were) = if nodes.len() == 1 { ("is", "it was") } else { ("are", "they were") };
+    format!("{} {are} down. This crash also loses what {they_were} still sending.", list(nodes))
+}
+
 pub fn restarted<T: AsRef<str>>(nodes: &[T]) -> String {
     let are = if nodes.len() == 1 { "is" } else { "are" };
     format!("{} {are} back up, using the data on disk.", list(nodes))

@@ -301,7 +301,7 @@ pub(crate) fn mark(names: &Names, command: &Command, before: &Policy) -> Option<
         _ => format!("{} nodes {verb}", nodes.len()),
     };
     Some(match command {
-        Command::Crash(nodes) => does(nodes, "die"),
+        Command::Crash(nodes) | Command::Kill(nodes) => does(nodes, "die"),
         Command::Restart(nodes) => does(nodes, "restart"),
         Command::Pause(nodes) => does(nodes, "pause"),
         Command::Resume(nodes) => does(nodes, "resume"),

@@ -133,7 +133,9 @@ impl Wording<'_> {
         );
         match command {
             Command::Seed(seed) => format!("{} started out as {}", seed.key, quoted(&seed.value)),
-            Command::Crash(nodes) => format!("{} crashed", self.nodes(nodes)),
+            Command::Crash(nodes) | Command::Kill(nodes) => {
+                format!("{} crashed", self.nodes(nodes))
+            }
             Command::Restart(nodes) => format!("{} restarted", self.nodes(nodes)),
             Command::Pause(nodes) => format!("{} paused", self.nodes(nodes)),
             Command::Resume(nodes) => format!("{} resumed", self.nodes(nodes)),

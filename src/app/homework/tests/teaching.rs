@@ -70,7 +70,7 @@ fn a_question_with_five_options_survives_a_reload_and_reaches_paper() {
     teacher.act([ClusterMsg::Crash(0).into()]);
     teacher.send(LessonMsg::Record(RecordMsg::Begin));
     let file = teacher.lesson_file();
-    assert!(file.contains("crash") && teacher.model.desk().drafts.len() == 1);
+    assert!(file.contains("kill") && teacher.model.desk().drafts.len() == 1);
 
     teacher.send(LessonMsg::Record(RecordMsg::SetAsking(2, false)));
     teacher.reload();

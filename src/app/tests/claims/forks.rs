@@ -115,8 +115,10 @@ impl Fork {
 pub(super) fn without_faults(run: &History, seconds: Range<u64>) -> Totals {
     let mut replay = run.restarted();
     for logged in run.done() {
-        if !matches!(*logged.command, Command::Crash(_) | Command::Pause(_) | Command::Partition(_))
-        {
+        if !matches!(
+            *logged.command,
+            Command::Crash(_) | Command::Kill(_) | Command::Pause(_) | Command::Partition(_)
+        ) {
             replay.act(logged.at, Command::clone(&logged.command));
         }
     }

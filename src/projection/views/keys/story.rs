@@ -144,7 +144,13 @@ impl<'a> Story<'a> {
         }
         let changes_health = matches!(
             last,
-            Some(Command::Crash(_) | Command::Restart(_) | Command::Pause(_) | Command::Resume(_))
+            Some(
+                Command::Crash(_)
+                    | Command::Kill(_)
+                    | Command::Restart(_)
+                    | Command::Pause(_)
+                    | Command::Resume(_)
+            )
         );
         let changes_members = last.is_some_and(Command::changes_members);
         match (self.shown_outage(), &self.moves) {

@@ -104,7 +104,11 @@ impl Replicas {
                         one.copy = Some(Rc::clone(record));
                     }
                     TraceKind::Commanded(command) => match &**command {
-                        Command::Crash(nodes) if nodes.contains(&one.node) => one.is_down = true,
+                        Command::Crash(nodes) | Command::Kill(nodes)
+                            if nodes.contains(&one.node) =>
+                        {
+                            one.is_down = true
+                        }
                         Command::Restart(nodes) if nodes.contains(&one.node) => one.is_down = false,
                         _ => continue,
                     },
