@@ -4,7 +4,7 @@
 
 use super::random::{Stream, StreamPurpose};
 use crate::checked::saturate;
-use crate::dynamo::clock::{Entry, VectorClock};
+use crate::dynamo::clock::{Dot, Entry, VectorClock};
 use crate::dynamo::crdt::Update;
 use crate::dynamo::failure_detector::Beliefs;
 use crate::dynamo::ids::{ClientId, KeyId, NodeId, OpId};
@@ -150,8 +150,9 @@ impl Client {
     /// Returns the context after a put that sent `sent`, or `None` if the client knows every sibling in the
     /// reply. Contexts come from reads (Dynamo section 4.4), so the others must survive the next put.
     ///
-    /// A clock has no gaps. If an unread sibling has an earlier dot of the same node, the context can't cover
-    /// the client's own write either, and that stays a sibling until the client reads.
+    /// A counter stands for all lower numbers too. So if the client's own write skipped a number, the context can't
+    /// cover it, and it stays a sibling until the client reads. The skipped write may be gone from this reply, and
+    /// still be live on another replica.
     fn context_after_put(
         &self,
         key: KeyId,
@@ -168,7 +169,14 @@ impl Client {
             return None;
         }
         let mut context = sent.clone();
-        known.iter().for_each(|version| context.merge(&version.clock()));
+        known.iter().for_each(|version| context.merge(&version.context));
+        for version in known {
+            let leaves_no_gap =
+                |dot: &Dot| before.contains(*dot) || dot.counter <= context.counter(dot.actor) + 1;
+            if let Some(dot) = version.dot.filter(leaves_no_gap) {
+                context.learn(dot, version.written_at);
+            }
+        }
         let below_unread = |entry: &Entry| {
             let firsts = unread.iter().filter_map(|version| match version.dot {
                 Some(dot) => (dot.actor == entry.actor).then_some(dot.counter),

@@ -1,6 +1,7 @@
 //! The swarm seeds in the regular test suite. Use `cargo xtask swarm` to run more.
 
 mod causes;
+mod contexts;
 #[path = "../shared/effort.rs"]
 mod effort;
 mod one_leader;

@@ -6,17 +6,21 @@ use rand_pcg::Pcg32;
 use serde_json::{Value, json};
 
 const RUNS: u64 = 200;
-const CLIENTS: [&str; 3] = ["Alice", "Bob", "Carol"];
-const NODES: [&str; 5] = ["A", "B", "C", "D", "E"];
+pub const CLIENTS: [&str; 3] = ["Alice", "Bob", "Carol"];
+pub const NODES: [&str; 5] = ["A", "B", "C", "D", "E"];
 
-struct Dice(Pcg32);
+pub struct Dice(Pcg32);
 
 impl Dice {
-    fn below(&mut self, limit: u32) -> u32 {
+    pub fn new(seed: u64) -> Self {
+        Self(Pcg32::new(seed, 1))
+    }
+
+    pub fn below(&mut self, limit: u32) -> u32 {
         self.0.next_u32() % limit
     }
 
-    fn pick<T: Copy>(&mut self, all: &[T]) -> T {
+    pub fn pick<T: Copy>(&mut self, all: &[T]) -> T {
         all[self.below(all.len() as u32) as usize]
     }
 
@@ -38,7 +42,7 @@ fn report(seed: u64, cluster: &Value, mut script: Vec<Value>) -> Value {
 fn a_healthy_strict_cluster_with_overlapping_quorums_has_no_stale_read() {
     let mut reads_of_siblings = 0;
     for seed in 0..3 * RUNS {
-        let mut dice = Dice(Pcg32::new(seed, 1));
+        let mut dice = Dice::new(seed);
         let n = 1 + dice.below(5);
         let r = 1 + dice.below(n);
         let preset = ["dynamo", "riak", "cassandra"][seed as usize % 3];
