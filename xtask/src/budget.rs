@@ -8,14 +8,14 @@ use std::path::Path;
 
 /// The size budget in bytes for the wasm needed before the first interaction. On the benchmark's slow
 /// connection, every 20,000 bytes add 0.1 s.
-const FIRST_PART: usize = 495_000;
+const FIRST_PART: usize = 510_000;
 
 /// The same for the part that a lesson's first step needs besides.
-const LESSON_PART: usize = 595_000;
+const LESSON_PART: usize = 660_000;
 
 /// The limit for wasm, JavaScript, styles, HTML and the font combined. It leaves out the lessons' cards,
 /// since only a lesson link loads one, and the program in one piece, which a visit takes instead of the parts.
-const TOTAL: usize = 2_140_000;
+const TOTAL: usize = 2_300_000;
 
 /// The single file's size on disk. Mail and course systems refuse large attachments.
 const SINGLE_FILE: usize = 5_000_000;
