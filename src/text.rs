@@ -7,6 +7,7 @@ pub mod log;
 pub mod page;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod program;
+mod released;
 pub(crate) mod run;
 pub mod serve;
 pub(crate) mod terms;

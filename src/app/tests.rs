@@ -20,6 +20,7 @@ mod load;
 mod merging;
 mod messages;
 mod puzzles;
+mod repairs;
 mod seats;
 mod shop;
 mod strip;

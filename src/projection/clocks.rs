@@ -8,6 +8,7 @@ use crate::scene::{ClockEntry, Order, VersionClock};
 use crate::sim::names::Names;
 use crate::sim::world::World;
 use crate::text::page;
+use std::rc::Rc;
 
 pub fn clock(names: &Names, clock: &VectorClock) -> Vec<ClockEntry> {
     clock.entries().iter().map(|entry| clock_entry(names, entry.actor, entry.counter)).collect()
@@ -41,6 +42,17 @@ pub fn version_clock(world: &World, version: &Version) -> VersionClock {
         entries: clock(names, version.past()),
         unseen: (seen + 1 < dot.counter).then(|| (seen + 1, dot.counter - 1)),
     }
+}
+
+/// Formats a version's clock as the paper does, as in "Sx:2 Sy:1".
+pub(super) fn counters(world: &World, version: &Version) -> String {
+    page::clock(&clock(world.names(), &version.clock()))
+}
+
+/// Formats the writer's context, if the counters claim more than it had seen.
+pub(super) fn saw(world: &World, version: &Version) -> Option<Rc<str>> {
+    let has_gap = !version.is_contiguous() && matches!(order(world), Order::Events | Order::Clocks);
+    has_gap.then(|| page::saw(&clock(world.names(), version.past())).into())
 }
 
 /// Returns a version's timestamp if versions are ordered by time or arrival.

@@ -1,6 +1,7 @@
 //! The table of facts: what is true of each node and client at one step. Pictures draw from it, so they can't
 //! disagree. Health and copies come from the world. Roles and counts come from the trace.
 
+mod answers;
 mod copies;
 mod hops;
 mod reading;
@@ -21,8 +22,8 @@ use super::shop;
 use super::views::Moment;
 use crate::dynamo::ids::{NodeId, OpId};
 use crate::scene::{
-    Area, ClientGlyph, Mark, MemberStatus, NodeGlyph, NodeLook, NodeState, NodeStatus, Omissions,
-    Omit, QuorumResult, Size, StageView, Withheld,
+    Area, ClientGlyph, HeldValue, Mark, MemberStatus, NodeGlyph, NodeLook, NodeState, NodeStatus,
+    Omissions, Omit, QuorumResult, Size, StageView, Withheld,
 };
 use crate::sim::command::Command;
 use crate::sim::trace::{TraceKind, place};
@@ -53,6 +54,8 @@ pub(super) struct NodeRow {
     pub glyph: NodeGlyph,
     /// Its own versions of the key, and then those that it keeps for others.
     pub carts: Vec<StoredCart>,
+    /// What it answered to the shown get, if that counted and its copy has changed since.
+    pub answered: Option<HeldValue>,
     /// The replicas whose copy of the key it keeps as a stand-in.
     pub keeps_for: Vec<NodeId>,
     /// The replicas for which it has a coordinator's hint of the key.
@@ -60,7 +63,7 @@ pub(super) struct NodeRow {
     /// The replicas in whose place the shown request asked it.
     pub asked_for: Vec<NodeId>,
     pub coordinates: bool,
-    /// What has happened to it, besides a request's own reads and writes.
+    /// What it has done, besides reading and storing.
     pub errands: Vec<Errand>,
     /// Its percentage of the traffic's messages.
     pub load: Option<u32>,
@@ -136,6 +139,9 @@ impl Facts {
             facts.add_roles(moment);
         }
         facts.omit(moment.omitted, selection.view);
+        if !is_blank && !facts.avoids_terms {
+            facts.add_answers(moment);
+        }
         // The Versions view's own picture has the clocks.
         if selection.view == StageView::Versions {
             facts
@@ -170,6 +176,10 @@ impl Facts {
             if !errands.contains(&errand) {
                 errands.push(errand);
             }
+        }
+        for (node, write, errand) in story.arrivals {
+            let carts = self.nodes[usize::from(node.0)].carts.iter_mut();
+            carts.filter(|cart| cart.write == write).for_each(|cart| cart.came_by = Some(errand));
         }
         if let Some(request) = &self.request {
             if let Some(node) = request.coordinator

@@ -5,6 +5,7 @@ mod causes;
 mod data_centers;
 mod pending;
 mod question;
+mod repairs;
 mod visit;
 
 use super::trace_index::{Pin, Subject, TraceIndex};
@@ -39,6 +40,7 @@ impl Headlines<'_> {
         {
             let headline = self.of_pin(pin);
             let text = self.with_repeated_node(&headline.text).map_or(headline.text, Into::into);
+            let text = self.with_repairs(pin, &text).map_or(text, Into::into);
             return Some(Headline { text, ..headline });
         }
         let past = &steps[..steps.partition_point(|line| line.event < happened)];

@@ -134,6 +134,7 @@ impl LiveVersions {
             color: written.map(|written| written.letter),
             writer: written.filter(|_| is_sibling).map(|written| Rc::clone(&written.author)),
             clock: has_clock.then(|| clock(source.world, version)).flatten(),
+            saw: clocks::saw(source.world, version),
             clock_matters: self.shows_clocks,
             difference: if is_sibling { self.difference(&version.value) } else { Vec::new() },
             ..self.bare(&version.value)
@@ -185,7 +186,7 @@ impl LiveVersions {
 /// Returns the clock or timestamp that orders a version. A log or the order of arrival needs neither.
 fn clock(world: &World, version: &Version) -> Option<Rc<str>> {
     let text = match clocks::order(world) {
-        Order::Events | Order::Clocks => carts::short_clock(&clocks::version_clock(world, version)),
+        Order::Events | Order::Clocks => clocks::counters(world, version),
         Order::Time => carts::short_stamp(version.timestamp_us),
         Order::Leader | Order::Arrival => return None,
     };

@@ -9,11 +9,8 @@ use super::request::Coordinator;
 use super::ring::color;
 use super::trace_index::TraceIndex;
 use crate::checked::narrow;
-use crate::dynamo::ids::{Endpoint, Key, NodeId, OpId};
+use crate::dynamo::ids::{Endpoint, Key, NodeId};
 use crate::dynamo::policy::Topology;
-use crate::dynamo::quorum::plan::Replica;
-use crate::dynamo::reconcile;
-use crate::dynamo::value::Value;
 use crate::scene::{
     Activity, Area, HeldValue, LeaderRole, MemberStatus, NodeGlyph, NodeName, NodeState,
     NodeStatus, Point, RequestKind,
@@ -22,12 +19,8 @@ use crate::sim::client::{Ended, OpKind};
 use crate::sim::flight::Flight;
 use crate::sim::world::{Health, Host, World};
 use crate::sort::Gather;
-use crate::text::{log, page};
 use std::collections::BTreeSet;
 use std::rc::Rc;
-
-/// Maximum number of siblings in a glyph's `holds`.
-const NAMED_MAX: usize = 2;
 
 pub const fn state(health: Health) -> NodeState {
     match health {
@@ -123,7 +116,7 @@ pub struct NodeReader<'a> {
     pub coordinators: Vec<Coordinator>,
     /// Whether cards show their share of the traffic.
     pub shows_load: bool,
-    /// A lesson has no panel for a coordinator's hints, so they count as its copy. It doesn't count other keys.
+    /// A lesson doesn't count other keys.
     pub(crate) is_lesson: bool,
     /// Whether a question is about the copies. Then an empty card would be a wrong clue.
     pub(crate) marks_hidden: bool,
@@ -152,26 +145,24 @@ impl NodeReader<'_> {
             Source { index: self.index, world: self.world, key: self.key.id },
             self.live,
         );
-        hosts.iter().map(|host| self.row(self.glyph(host, &view, groups), &copies)).collect()
+        hosts.iter().map(|host| self.row(host, &view, groups, &copies)).collect()
     }
 
-    fn row(&self, glyph: NodeGlyph, copies: &Copies<'_>) -> NodeRow {
-        let id = NodeId(glyph.id);
-        let mut carts = copies.carts(id);
-        if self.marks_hidden {
-            let hidden = |value| StoredCart {
-                value,
-                write: OpId(0),
-                is_old: false,
-                is_merge: false,
-                kept_for: Vec::new(),
-            };
-            carts = glyph.holds.iter().cloned().map(hidden).collect();
-        }
+    fn row(
+        &self,
+        host: &Host,
+        view: &StatusView<'_>,
+        groups: &Groups,
+        copies: &Copies<'_>,
+    ) -> NodeRow {
+        let id = host.node.id();
+        let carts = if self.marks_hidden { vec![StoredCart::hidden()] } else { copies.carts(id) };
+        let glyph = self.glyph(host, view, groups, holds(&carts));
         let has_load = self.shows_load && glyph.state == NodeState::Up;
         NodeRow {
             glyph,
             carts,
+            answered: None,
             keeps_for: copies.kept_for(id),
             hints_for: copies.hints_for(id),
             asked_for: Vec::new(),
@@ -208,16 +199,17 @@ impl NodeReader<'_> {
     }
 
     #[expect(deprecated, reason = "fills in released fields")]
-    fn glyph(&self, host: &Host, view: &StatusView<'_>, groups: &Groups) -> NodeGlyph {
+    fn glyph(
+        &self,
+        host: &Host,
+        view: &StatusView<'_>,
+        groups: &Groups,
+        holds: Vec<HeldValue>,
+    ) -> NodeGlyph {
         let id = host.node.id();
         let names = self.world.names();
         let replica = view.primaries.iter().position(|primary| *primary == id);
         let replica = replica.and_then(|at| u8::try_from(at + 1).ok());
-        let (mut holds, more) = self.holds(host);
-        holds.extend(self.marks_hidden.then(|| {
-            let text = Rc::<str>::from(page::HIDDEN_VALUE);
-            HeldValue { items: vec![Rc::clone(&text)], text, ..HeldValue::default() }
-        }));
         let kept_for = self.kept_for(host);
         let is_up = host.health != Health::Down;
         let coordinator = self.coordinators.iter().find(|one| is_up && one.node == id);
@@ -249,7 +241,7 @@ impl NodeReader<'_> {
             offset_us: host.node.skew_us(),
             replica,
             holds,
-            more,
+            more: 0,
             key_count,
             gauge: coordinator.map(|one| one.gauge.clone()),
             status,
@@ -307,38 +299,13 @@ impl NodeReader<'_> {
         };
         self.world.stalled().filter(is_meant).count()
     }
+}
 
-    /// Returns the node's own or hinted copy of the key, and the number of siblings or cells omitted.
-    fn holds(&self, host: &Host) -> (Vec<HeldValue>, u32) {
-        let store = host.node.store();
-        let hints =
-            store.hints().iter().filter(|hint| self.is_lesson && hint.key.id == self.key.id);
-        // A stand-in can keep different copies for different replicas.
-        let hinted = || {
-            let kept = store.hinted().filter(|(_, key, _)| *key == self.key.id);
-            let versioning = self.world.cluster().policy.versioning_of_copies();
-            reconcile::of_answers(versioning, kept.map(|(.., copy)| copy))
-                .or_else(|| Some(Rc::clone(&hints.last()?.record)))
-        };
-        let own = store.get(self.key.id, Replica::own(host.node.id()));
-        let Some(record) = own.cloned().or_else(hinted) else {
-            return (Vec::new(), 0);
-        };
-        let more = |count: usize| narrow::<u32>(count.saturating_sub(NAMED_MAX));
-        // For a single row, show its first cells instead.
-        if let [only] = record.siblings.as_slice()
-            && let Value::Row(cells) = &only.value
-        {
-            let first = cells.iter().take(NAMED_MAX).map(|(name, text)| {
-                let text: Rc<str> = Rc::from(log::cell(name, text));
-                HeldValue { items: vec![Rc::clone(&text)], text, ..HeldValue::default() }
-            });
-            return (first.collect(), more(cells.iter().count()));
-        }
-        let source = Source { index: self.index, world: self.world, key: self.key.id };
-        let mut siblings = self.live.values(source, &record.siblings);
-        siblings.truncate(NAMED_MAX);
-        (siblings, more(record.siblings.len()))
+/// Lists a node's versions, or the cells of its only row.
+fn holds(carts: &[StoredCart]) -> Vec<HeldValue> {
+    match carts {
+        [only] if only.is_row => only.value.items.iter().cloned().map(HeldValue::plain).collect(),
+        _ => carts.iter().map(|cart| cart.value.clone()).collect(),
     }
 }
 

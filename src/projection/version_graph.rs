@@ -63,7 +63,7 @@ impl<'a> Lineage<'a> {
             edges: Vec::new(),
             live: narrow(live),
             left_out: narrow(left_out),
-            astray: self.astray(),
+            astray: 0,
             order: order(self.world),
             shared_clock: shared
                 .map_or_else(Vec::new, |whole| clock(self.world.names(), &whole.clock)),
@@ -77,7 +77,7 @@ impl<'a> Lineage<'a> {
         panel
     }
 
-    fn siblings(&self) -> &[Rc<Version>] {
+    pub(super) fn siblings(&self) -> &[Rc<Version>] {
         self.live.whole().map_or(&[][..], |whole| &whole.siblings)
     }
 
@@ -102,7 +102,7 @@ impl<'a> Lineage<'a> {
         self.live_version(written).is_some()
     }
 
-    fn is_lost(&self, written: &WrittenVersion) -> bool {
+    pub(super) fn is_lost(&self, written: &WrittenVersion) -> bool {
         !written.mixed && self.lost.contains(&written.version.origin)
     }
 
@@ -127,20 +127,6 @@ impl<'a> Lineage<'a> {
         chosen.truncate(SHOWN_MAX);
         chosen.order_by_key(|(place, _)| *place);
         chosen
-    }
-
-    /// Counts the versions that aren't live, superseded or lost.
-    fn astray(&self) -> u32 {
-        let is_over = |written: &WrittenVersion| {
-            let replaced = |live: &Rc<Version>| {
-                let is_writer = live.writers().contains(&written.version.origin);
-                is_writer || self.replaces(live, &written.version)
-            };
-            self.is_live(written) || self.is_lost(written) || self.siblings().iter().any(replaced)
-        };
-        let has_order = order(self.world) != Order::Arrival;
-        let astray = self.all.iter().filter(|written| has_order && !is_over(written)).count();
-        narrow(astray)
     }
 
     fn glyph(&self, (number, written): NumberedVersion<'_>) -> VersionGlyph {

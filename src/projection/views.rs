@@ -8,7 +8,7 @@ mod leader;
 mod load;
 mod notice;
 mod places;
-mod quorum;
+pub(super) mod quorum;
 mod repair;
 mod ring;
 mod sheet;

@@ -98,9 +98,9 @@ pub struct NodeGlyph {
     pub offset_us: i64,
     /// One-based position in the selected key's preference list.
     pub replica: Option<u8>,
-    /// Up to two stored siblings of the selected key.
+    /// Its versions of the selected key, or the cells of its only row.
     pub holds: Vec<HeldValue>,
-    /// Number of siblings omitted from `holds`.
+    /// Number of siblings omitted from `holds`, which is always 0.
     pub more: u32,
     /// `None` in a run with few keys.
     pub key_count: Option<KeyCount>,
@@ -144,12 +144,19 @@ pub struct HeldValue {
     pub writer: Option<Rc<str>>,
     /// Its clock or timestamp. Set in the versions view, and for siblings.
     pub clock: Option<Rc<str>>,
+    /// The writer's context, if its clock skipped a number. It shows only with the clock.
+    pub(crate) saw: Option<Rc<str>>,
     /// Whether the clock gets room before the writer does.
     pub clock_matters: bool,
     pub tombstone: bool,
 }
 
 impl HeldValue {
+    /// Returns one item that belongs to no version.
+    pub(crate) fn plain(text: Rc<str>) -> Self {
+        Self { items: vec![Rc::clone(&text)], text, ..Self::default() }
+    }
+
     /// Returns what to list where the whole value doesn't fit.
     pub(crate) fn telling_items(&self) -> &[Rc<str>] {
         if self.difference.is_empty() { &self.items } else { &self.difference }

@@ -30,6 +30,8 @@ pub(crate) enum Subject {
         is_old: bool,
         is_merge: bool,
     },
+    /// What a node answered before its copy changed.
+    Answered,
     Note,
     Hub,
     /// One needed answer. Each of a quorum's conditions has a row.

@@ -103,6 +103,9 @@ pub(crate) enum Role {
     CoordinatorRing,
     #[strum(serialize = "chip is-old")]
     ChipOld,
+    /// What a node answered before its copy changed.
+    #[strum(serialize = "chip is-answer")]
+    ChipAnswer,
     /// A value that is no single version.
     #[strum(serialize = "chip is-unversioned")]
     ChipPlain,

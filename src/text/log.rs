@@ -427,7 +427,7 @@ pub fn refused(node: &str, replica: &str, ask: RequestSubject<'_>) -> String {
 }
 
 pub fn repaired(node: &str, key: &str) -> String {
-    format!("Read repair: {node} gets the latest copy of {key}.")
+    format!("Read repair: {node} gets what the read found for {key}.")
 }
 
 pub fn reaps(node: &str, key: &str) -> String {

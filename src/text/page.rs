@@ -84,12 +84,7 @@ pub use stage::*;
 pub use trees::*;
 pub use versions::*;
 
-/// Returns the prompt for an empty run. Without client cards, the Put button is in a node's menu.
-pub fn first_step(client: &str, coordinator: Option<&str>, has_cards: bool) -> String {
-    let press = if has_cards { "Press Put" } else { "Click a node and press Put" };
-    let node = coordinator.unwrap_or("a coordinator");
-    format!("{press} to write {client}'s cart, and watch {node} send out the copies.")
-}
+pub use crate::text::released::first_step;
 
 pub const fn no_title() -> &'static str {
     "Run"

@@ -70,7 +70,7 @@ const listed = (page) =>
     all.map(({ dataset: { clock, event, live } }) => ({ clock, event, live: live === 'true' })),
   );
 
-test('a dot that is not contiguous with its context is shown separately', async ({ page }) => {
+test('a clock that skipped a number also shows what its writer saw', async ({ page }) => {
   await open(page, { fragment: opened(APART, 0) });
   await finish(page);
   await hasLiveVersions(page, 2);
@@ -79,12 +79,12 @@ test('a dot that is not contiguous with its context is shown separately', async 
     { clock: 'B:1', event: '', live: true },
     { clock: 'C:1', event: 'B:2', live: true },
   ]);
-  await isLabeled(page.locator('.version-row'), 'versions: an event apart, spoken', 'C:1', 'B:1', 'jam', 'Bob', 'B2');
+  await isLabeled(page.locator('.version-row'), 'versions: an event apart, spoken', 'C:1', 'B:1', 'jam', 'Bob', 'B:2');
   const drawn = page.locator('.version-row[data-live=true]', { hasText: 'jam' }).locator('> .clock');
-  await says(drawn, 'versions: an event apart, drawn', 'B2', 'C1', 'B1');
+  await says(drawn, 'versions: an event apart, drawn', 'B:2', 'C:1');
   const row = page.getByTestId('replicas').locator('.replica-row').first();
-  await says(row.locator('.sibling-line', { hasText: 'jam' }), 'versions: an event apart, on a replica', 'B2', 'C1', 'B1');
-  await says(await viewsVersions(page), 'versions: dots decide', 'jam', 'bread', 'B1');
+  await says(row.locator('.sibling-line', { hasText: 'jam' }), 'versions: an event apart, on a replica', 'B:2', 'C:1');
+  await says(await viewsVersions(page), 'versions: dots decide', 'jam', 'bread', 'B:1');
 });
 
 test('siblings without dots share one clock, shown once', async ({ page }) => {

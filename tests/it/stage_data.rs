@@ -40,7 +40,7 @@ fn value_lines(node: &NodeGlyph) -> Vec<&str> {
 /// Returns true unless a card cuts a value of at most three items. A sibling may list how it differs.
 fn is_whole(node: &NodeGlyph) -> bool {
     let shown = value_lines(node).join(" ");
-    let mut named = node.holds.iter().take(if node.more > 0 { 1 } else { 2 });
+    let mut named = node.holds.iter().take(if node.holds.len() > 2 { 1 } else { 2 });
     named.all(|value| {
         let differs = value.writer.is_some() && shown.contains(['+', '−']);
         value.items.len() > 3 || differs || value.items.iter().all(|item| shown.contains(&**item))

@@ -242,7 +242,7 @@ fn an_old_copy_of_the_same_cart_shows_its_clock() {
     let wait = json!({"advance": "400ms"});
     let (_, stage) =
         six_nodes(json!([put("B", &["milk"]), wait, {"crash": ["C"]}, put("B", &["milk"]), wait]));
-    for (node, clock) in [(1, "B:2"), (2, "B:1")] {
+    for (node, clock) in [(1, "B:2"), (2, "B:1 · old")] {
         let mut marks = stage.nodes[node].marks.iter();
         assert!(
             marks.any(|it| matches!(it, Mark::Text(label) if *label.text == *clock)),

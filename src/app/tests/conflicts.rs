@@ -5,7 +5,7 @@ use crate::app::{ClientMsg, ClusterMsg, MergeChoice, Model, Msg, ViewMsg, WhyMsg
 use crate::check::why::{Fact, Inquiry, Question};
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::message::Outcome;
-use crate::scene::{Mark, RequestKind, StageView};
+use crate::scene::{Mark, RequestKind, Size, StageView};
 use crate::text::log;
 use crate::text::page::version_view;
 
@@ -55,7 +55,7 @@ fn why_explains_the_siblings_first_and_their_delay_second() {
 }
 
 #[test]
-fn two_puts_through_one_node_show_the_gap_and_no_inequality() {
+fn two_puts_through_one_node_compare_as_plain_counters_and_say_what_the_writer_saw() {
     let mut model = workbench("nodes=3");
     let alices = model.drafts()[0].coordinator;
     update(&mut model, Msg::Client(BOB, ClientMsg::ChooseCoordinator(alices)));
@@ -75,8 +75,13 @@ fn two_puts_through_one_node_show_the_gap_and_no_inequality() {
     let texts: Vec<&str> = marks
         .filter_map(|it| if let Mark::Text(label) = it { Some(&*label.text) } else { None })
         .collect();
-    assert!(version_view::never_saw(2).iter().any(|it| texts.contains(&it.as_str())), "{texts:?}");
-    assert!(!texts.iter().any(|text| text.contains(['<', '>'])), "{texts:?}");
+    let node = model.history.world().names().node(NodeId(alices.expect("a coordinator")));
+    for text in [format!("{node}:2"), format!("{node}:3"), format!("saw {node}:1")] {
+        assert!(texts.contains(&text.as_str()), "{text} in {texts:?}");
+    }
+    let is_ahead = |it: &&str| *it == version_view::ahead("Bob") || it.contains('<');
+    assert!(texts.iter().any(is_ahead), "{texts:?}");
+    assert_eq!(texts.join(" ").matches("dotted version vector").count(), 1, "{texts:?}");
 }
 
 #[test]
@@ -102,4 +107,56 @@ fn a_put_after_a_timed_out_one_names_it_as_the_sibling() {
     let resolved = log::own_siblings_replaced(put, 2);
     request(&mut model, ALICE, ClientMsg::Put);
     assert_eq!(*headline(&model), resolved);
+}
+
+#[test]
+fn a_client_whose_number_skipped_unseen_writes_is_told_to_get() {
+    let mut model = workbench("nodes=3");
+    let alices = model.drafts()[0].coordinator;
+    update(&mut model, Msg::Client(BOB, ClientMsg::ChooseCoordinator(alices)));
+    let node = model.history.world().names().node(NodeId(alices.expect("a coordinator"))).clone();
+    let headline = |model: &Model| model.scene().headline.clone().expect("a headline").text;
+    for client in [ALICE, ALICE, BOB] {
+        request(&mut model, client, ClientMsg::Put);
+    }
+    assert_eq!(*headline(&model), log::conflict_despite_counters(&node, ["Alice", "Bob"], "cart"));
+    assert!(model.scene().clients[1].context.is_empty());
+    request(&mut model, BOB, ClientMsg::Put);
+    let key = &model.drafts()[1].key;
+    let put = log::RequestSubject { client: "Bob", kind: RequestKind::Put, key };
+    assert_eq!(*headline(&model), log::conflict(&node, key, 3, log::ConflictCause::Skipped(put)));
+
+    let spoken = crate::text::page::node_contents(&model.scene().stage.nodes[0]);
+    for clock in [":2)", ":3, saw nothing)", ":4, saw nothing)"] {
+        assert!(spoken.contains(&format!("({node}{clock}")), "{spoken}");
+    }
+}
+
+#[test]
+fn first_versions_fork_from_the_empty_key_and_no_pin_joins_them() {
+    let mut model = workbench("workbench");
+    update(&mut model, ViewMsg::ShowView(StageView::Versions));
+    for (client, msg) in [(ALICE, ClientMsg::Put), (BOB, ClientMsg::Put), (ALICE, ClientMsg::Get)] {
+        request(&mut model, client, msg);
+    }
+    for (width, height) in [(3_900, 4_110), (7_280, 4_240), (10_960, 6_760)] {
+        update(&mut model, ViewMsg::ResizeStage(Size { width, height }));
+        let scene = model.scene();
+        let drawing = &scene.stage.drawing;
+        let [upper, lower] = [0, 1].map(|at| drawing.buttons[at].area);
+        let is_origin = |mark: &Mark| matches!(mark, Mark::Text(it) if *it.text == *version_view::ORIGIN && it.area.right() < upper.left);
+        assert!(drawing.marks().any(is_origin), "{width}");
+        let spanning = Vec::from_iter(drawing.marks().filter_map(|mark| match mark {
+            Mark::Box { area, role: "pin", .. }
+                if area.top <= upper.bottom() && area.bottom() >= lower.top =>
+            {
+                Some(area)
+            }
+            _ => None,
+        }));
+        assert!(
+            matches!(spanning[..], [it] if it.left > upper.right().max(lower.right())),
+            "{width}: {spanning:?}"
+        );
+    }
 }

@@ -141,6 +141,7 @@ fn cast_paint(role: Role, colors: &Palette) -> Option<Paint> {
         Role::DiscLeft => outline(colors.muted, 13).dashed(&[2, 3]),
         Role::CoordinatorRing => Paint::line(colors.accent, 25),
         Role::ChipOld => Paint::solid(colors.tint(colors.muted, 16)),
+        Role::ChipAnswer => outline(colors.warn_line, 13).dashed(&[4, 3]),
         Role::Tether => Paint::line(colors.muted, 10),
         Role::Hub => outline(colors.tint(colors.muted, 25), 13),
         Role::HubGood => outline(colors.good, 25),

@@ -16,7 +16,10 @@ pub(super) fn still_stage(selection: &Selection, picture: &Picture) -> Stage {
         has_controls: layout.has_controls(),
         view: selection.view,
         drawing: Rc::clone(&picture.drawing),
-        band: picture.ring().map_or_else(|| empty_band(layout), |ring| Rc::clone(&ring.band)),
+        band: picture
+            .ring()
+            .and_then(|ring| ring.band.clone())
+            .unwrap_or_else(|| empty_band(layout)),
         key: picture.key.clone(),
         middle: Rc::clone(&picture.middle),
         hides_ring_words: false,

@@ -1,11 +1,13 @@
-//! A cart: a chip in its version's color, or a gray one if it's old. A sibling's clock is part of its chip.
+//! A cart: a chip in its version's color, or a gray one if it's old. A sibling's clock and a copy's state are
+//! part of the chip.
 
+use super::note::{self, Remark};
 use super::{GAP_SMALL, TEXT_SMALL};
 use crate::checked::narrow;
 use crate::projection::layout::{Layout, tenths};
 use crate::projection::typeset::Font;
 use crate::scene::{Anchor, Area, HeldValue, Mark, Point, Role, Size, VersionLetter};
-use crate::text::page;
+use crate::text::page::{self, cast as words};
 
 /// A chip widens for one item up to this width, rather than cut it.
 const ITEM_MAX: f64 = 110.0;
@@ -74,35 +76,85 @@ struct Line {
     start: Point,
 }
 
+/// Returns the lines after a chip's items: its clock, what its writer saw, and the copy's states.
+fn small_print(value: &HeldValue, states: &[&Remark], font: Font, room: i32) -> Vec<String> {
+    let clock = value.clock.iter().flat_map(|clock| [Some(clock), value.saw.as_ref()]).flatten();
+    let wrapped =
+        clock.flat_map(|text| font.lines(text, room).into_iter().take(CART_LINES_MAX + 1));
+    let mut lines: Vec<String> = wrapped.map(str::to_owned).collect();
+    for text in states.iter().filter_map(|state| state.worded(font, room)) {
+        if !lines.last_mut().is_some_and(|line| note::join(line, text, font, room)) {
+            lines.push(text.to_owned());
+        }
+    }
+    lines
+}
+
 impl Chip {
     pub fn of(layout: &Layout, value: &HeldValue, is_old: bool, style: ChipStyle) -> Self {
-        let font = layout.font(style.letters, 650);
-        let small = layout.font((style.letters - 1.5).max(TEXT_SMALL), 700);
-        let (role, clock_ink) = match value.color {
+        Self::with_states(layout, value, is_old, &[], style)
+    }
+
+    /// Returns a copy's chip, which also says what is true of that copy.
+    pub fn with_states(
+        layout: &Layout,
+        value: &HeldValue,
+        is_old: bool,
+        states: &[&Remark],
+        style: ChipStyle,
+    ) -> Self {
+        let roles = match value.color {
             _ if is_old => (Role::ChipOld, Role::Why),
             None => (Role::ChipPlain, Role::Why),
             Some(VersionLetter(at)) => COLORS[usize::from(at) % COLORS.len()],
         };
+        Self::measure(layout, None, value, states, roles, style)
+    }
 
+    /// Returns the chip of what a node answered.
+    pub fn answered(layout: &Layout, value: &HeldValue, style: ChipStyle) -> Self {
+        Self::measure(
+            layout,
+            Some(words::ANSWERED),
+            value,
+            &[],
+            (Role::ChipAnswer, Role::Why),
+            style,
+        )
+    }
+
+    fn measure(
+        layout: &Layout,
+        heading: Option<&str>,
+        value: &HeldValue,
+        states: &[&Remark],
+        (role, ink): (Role, Role),
+        style: ChipStyle,
+    ) -> Self {
+        let font = layout.font(style.letters, 650);
+        let small = layout.font((style.letters - 1.5).max(TEXT_SMALL), 700);
         let padding = Point {
             x: layout.units(side_padding(style.letters)),
             y: layout.units((style.letters - 8.0) * 0.7),
         };
-        let room = layout.units(style.width);
         let items = item_lines(layout, font, value, style);
-        let clock = value.clock.iter().flat_map(|clock| small.lines(clock, room));
-        let clock = clock.take(CART_LINES_MAX + 1).map(str::to_owned).collect();
+        let parts = [
+            (Vec::from_iter(heading.map(str::to_owned)), small, ink),
+            (items, font, Role::Value),
+            (small_print(value, states, small, layout.units(style.width)), small, ink),
+        ];
         let mut chip =
             Self { size: Size::default(), role, corner: layout.units(5.5), lines: Vec::new() };
-        chip.write(items, font, Role::Value, padding);
-        let next = match chip.size {
-            Size { width: 0, .. } => padding,
-            Size { width, .. } if style.is_flat => {
-                Point { x: width + layout.units(GAP_SMALL + 1.0), ..padding }
-            }
-            Size { height, .. } => Point { y: height, ..padding },
-        };
-        chip.write(clock, small, clock_ink, next);
+        for (lines, font, role) in parts {
+            let next = match chip.size {
+                Size { width: 0, .. } => padding,
+                Size { width, .. } if style.is_flat => {
+                    Point { x: width + layout.units(GAP_SMALL + 1.0), ..padding }
+                }
+                Size { height, .. } => Point { y: height, ..padding },
+            };
+            chip.write(lines, font, role, next);
+        }
         chip.size =
             Size { width: chip.size.width + padding.x, height: chip.size.height + padding.y };
         chip

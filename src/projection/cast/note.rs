@@ -1,11 +1,11 @@
-//! The short note beside a node. It gives each of the disc's states a word.
+//! The short note beside a node, which gives each of the disc's states a word, and the words on its copies.
 
-use crate::projection::facts::{Facts, NodeRow};
+use crate::projection::facts::{Facts, NodeRow, StoredCart};
 use crate::projection::typeset::Font;
 use crate::scene::{NodeStatus, Role};
 use crate::text::page::{self, Texts, cast as words};
 
-/// One thing to say about a node.
+/// One thing to say about a node or a copy.
 #[derive(Clone, Debug)]
 pub(crate) struct Remark {
     pub texts: Texts,
@@ -21,6 +21,15 @@ impl Remark {
 
     pub fn optional(texts: Texts, role: Role) -> Self {
         Self { texts, role, is_essential: false }
+    }
+
+    /// Returns its longest wording that fits, or else its shortest.
+    pub fn worded(&self, font: Font, room: i32) -> Option<&str> {
+        self.texts
+            .iter()
+            .find(|text| font.width(text) <= room)
+            .or(self.texts.last())
+            .map(String::as_str)
     }
 }
 
@@ -47,12 +56,7 @@ pub(in crate::projection) fn remarks(facts: &Facts, row: &NodeRow) -> Vec<Remark
         }
         _ => {}
     }
-    let failed = facts.request.as_ref().filter(|it| it.result.has_failed());
-    if !row.carts.is_empty() && row.carts.iter().all(|cart| cart.is_old) {
-        remarks.push(Remark::essential(word(words::OLD), Role::Status));
-    } else if failed.is_some_and(|it| row.carts.iter().any(|cart| cart.write == it.op)) {
-        remarks.push(Remark::optional(word(words::KEPT_ANYWAY), Role::StatusWarning));
-    } else if !facts.avoids_terms {
+    if !facts.avoids_terms {
         remarks.extend(
             row.errands.iter().map(|it| Remark::essential(words::errand(*it), Role::StatusActive)),
         );
@@ -65,6 +69,34 @@ pub(in crate::projection) fn remarks(facts: &Facts, row: &NodeRow) -> Vec<Remark
         remarks.extend(background(facts, row));
     }
     remarks
+}
+
+/// Returns what is true of one copy. It stands on that copy's chip, where it can't be read as the node's own state.
+pub(in crate::projection) fn states(
+    facts: &Facts,
+    row: &NodeRow,
+    cart: &StoredCart,
+) -> Vec<Remark> {
+    let essential = |text: &str| Remark::essential(vec![text.to_owned()], Role::Status);
+    let optional = |text: &str| Remark { is_essential: false, ..essential(text) };
+    let mut states = Vec::new();
+    if !cart.kept_for.is_empty() && row.has_mixed_carts() {
+        states.push(essential(&words::meant_for(&facts.names(&cart.kept_for))));
+    }
+    if cart.is_old {
+        states.push(essential(words::OLD));
+    } else if facts.request.as_ref().is_some_and(|it| it.result.has_failed() && it.op == cart.write)
+    {
+        states.push(optional(words::KEPT_ANYWAY));
+    } else if let Some(errand) = cart.came_by
+        && !facts.avoids_terms
+    {
+        let is_essential = row.carts.len() == 1;
+        states.push(Remark { texts: words::errand(errand), role: Role::Status, is_essential });
+    } else if row.answered.is_some() && row.carts.len() == 1 {
+        states.push(optional(words::NOW));
+    }
+    states
 }
 
 /// Says what a node does for other replicas.
@@ -109,8 +141,7 @@ fn background(facts: &Facts, row: &NodeRow) -> Option<Remark> {
             status @ (NodeStatus::AwaitsFollow
             | NodeStatus::LogsFor(_)
             | NodeStatus::OldRing
-            | NodeStatus::Suspected(_)
-            | NodeStatus::UpdatedSince),
+            | NodeStatus::Suspected(_)),
         ) if !facts.avoids_terms => {
             Some(Remark::optional(page::status_of(&node.name, status), Role::StatusWarning))
         }
@@ -124,21 +155,26 @@ fn background(facts: &Facts, row: &NodeRow) -> Option<Remark> {
 /// Words the remarks for a width. A neutral one joins the line before it, if that has room.
 pub(crate) fn lines(remarks: &[&Remark], font: Font, room: i32) -> Vec<(String, Role)> {
     let mut lines: Vec<(String, Role)> = Vec::new();
-    for Remark { texts, role, .. } in remarks {
-        let Some(text) = texts.iter().find(|text| font.width(text) <= room).or(texts.last()) else {
-            continue;
-        };
-        if *role == Role::Status
+    for remark in remarks {
+        let Some(text) = remark.worded(font, room) else { continue };
+        if remark.role == Role::Status
             && let Some((last, Role::StatusBad | Role::StatusWarning | Role::Status)) =
                 lines.last_mut()
+            && join(last, text, font, room)
         {
-            let joined = [last.as_str(), text].join(words::BETWEEN_NOTES);
-            if font.width(&joined) <= room {
-                *last = joined;
-                continue;
-            }
+            continue;
         }
-        lines.push((text.clone(), *role));
+        lines.push((text.to_owned(), remark.role));
     }
     lines
+}
+
+/// Appends a text to a line if that has room, and returns whether it had.
+pub(super) fn join(line: &mut String, text: &str, font: Font, room: i32) -> bool {
+    let joined = [line.as_str(), text].join(words::BETWEEN_NOTES);
+    let fits = font.width(&joined) <= room;
+    if fits {
+        *line = joined;
+    }
+    fits
 }

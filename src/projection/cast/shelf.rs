@@ -4,7 +4,7 @@ mod fitted;
 
 pub(in crate::projection) use fitted::Shelves;
 
-use super::cart::{CART_LINES_MAX, Chip, ChipStyle};
+use super::cart::{CART_LINES_MAX, Chip, ChipStyle, Listing};
 use super::note::{self, Remark};
 use super::{GAP_SMALL, TEXT, disc};
 use crate::checked::narrow;
@@ -12,8 +12,8 @@ use crate::projection::facts::{Facts, NodeRow, StoredCart};
 use crate::projection::layout::{Layout, PointF, tenths};
 use crate::projection::route::Route;
 use crate::projection::typeset::{Font, anchored};
-use crate::scene::{Anchor, Area, HeldValue, Mark, Piece, Point, Role, Size, Subject, polyline};
-use crate::text::page::{self, cast as words};
+use crate::scene::{Anchor, Area, Mark, Piece, Point, Role, Size, Subject, polyline};
+use crate::text::page;
 
 /// In a larger cluster, only nodes with news spell out a name that their disc abbreviates.
 const NAMED_MAX: usize = 12;
@@ -77,7 +77,7 @@ pub(crate) struct Spot {
 }
 
 pub(in crate::projection) struct Shelf {
-    chips: Vec<Chip>,
+    chips: Vec<(Subject, Chip)>,
     note: Vec<(String, Role)>,
     font: Font,
     gap: i32,
@@ -107,21 +107,6 @@ pub(in crate::projection) fn remarks(layout: &Layout, facts: &Facts, row: &NodeR
     remarks
 }
 
-/// Where a node's carts differ in more than their versions, each chip says how.
-fn annotated(facts: &Facts, row: &NodeRow, cart: &StoredCart) -> HeldValue {
-    let mut parts: Vec<String> = cart.value.clock.iter().map(|clock| clock.to_string()).collect();
-    if !cart.kept_for.is_empty() && row.has_mixed_carts() {
-        parts.push(words::meant_for(&facts.names(&cart.kept_for)));
-    }
-    if cart.is_old && row.carts.iter().any(|other| !other.is_old) {
-        parts.push(words::OLD.to_owned());
-    }
-    HeldValue {
-        clock: (!parts.is_empty()).then(|| parts.join(words::BETWEEN_NOTES).into()),
-        ..cart.value.clone()
-    }
-}
-
 impl Shelf {
     /// Returns `None` if the style leaves nothing to show.
     pub fn of(
@@ -132,25 +117,53 @@ impl Shelf {
         style: Style,
     ) -> Option<Self> {
         let carts = &row.carts;
+        let is_said = |remark: &&Remark| match style.note {
+            NoteLength::Full => true,
+            NoteLength::Brief => remark.is_essential,
+            NoteLength::Silent => false,
+        };
         let chip = |cart: &StoredCart| {
-            Chip::of(layout, &annotated(facts, row, cart), cart.is_old, style.chip)
+            let states = note::states(facts, row, cart);
+            // Nothing else says which replica a stand-in's copy is for.
+            let said =
+                states.iter().filter(|it| is_said(it) || it.is_essential && row.has_mixed_carts());
+            let subject =
+                Subject::Cart { write: cart.write.0, is_old: cart.is_old, is_merge: cart.is_merge };
+            (
+                subject,
+                Chip::with_states(
+                    layout,
+                    &cart.value,
+                    cart.is_old,
+                    &Vec::from_iter(said),
+                    style.chip,
+                ),
+            )
         };
         let font = layout.font(style.chip.letters.min(TEXT), 650);
         let mut shelf =
             Self { chips: Vec::new(), note: Vec::new(), font, gap: layout.units(GAP_SMALL) };
         if style.carts == 0 {
-            shelf.chips = carts.iter().take(2).map(|cart| chip(cart).swatch(layout)).collect();
+            shelf.chips = carts
+                .iter()
+                .take(2)
+                .map(chip)
+                .map(|(subject, chip)| (subject, chip.swatch(layout)))
+                .collect();
             return Some(shelf);
         }
         shelf.chips = carts.iter().take(style.carts).map(chip).collect();
         let hidden = carts.len() - shelf.chips.len();
         let more = (hidden > 0)
             .then(|| Remark::essential(page::more_rows(narrow(hidden), true), Role::Status));
-        let is_said = |remark: &&Remark| match style.note {
-            NoteLength::Full => true,
-            NoteLength::Brief => remark.is_essential,
-            NoteLength::Silent => false,
-        };
+        // Siblings need the room more than an answer does.
+        let has_room = style.note != NoteLength::Silent || carts.len() < 2 && !style.chip.is_flat;
+        if let Some(answer) = &row.answered
+            && has_room
+            && style.chip.listing != Listing::Least
+        {
+            shelf.chips.insert(0, (Subject::Answered, Chip::answered(layout, answer, style.chip)));
+        }
         let remarks = more.iter().chain(remarks.iter().filter(is_said));
         shelf.note =
             note::lines(&Vec::from_iter(remarks), font, layout.units(style.chip.width + 8.0));
@@ -163,7 +176,7 @@ impl Shelf {
 
     fn carts_size(&self, is_row: bool) -> Size {
         let mut size = Size::default();
-        for (at, chip) in self.chips.iter().enumerate() {
+        for (at, (_, chip)) in self.chips.iter().enumerate() {
             let gap = if at == 0 { 0 } else { self.gap };
             size = if is_row {
                 Size {
@@ -197,7 +210,7 @@ impl Shelf {
         [false, true].into_iter().take(self.chips.len().max(1)).map(block).collect()
     }
 
-    pub fn pieces(&self, layout: &Layout, row: &NodeRow, disc: Area, spot: Spot) -> Vec<Piece> {
+    pub fn pieces(&self, layout: &Layout, disc: Area, spot: Spot) -> Vec<Piece> {
         let Spot { area, flank, is_row, needs_tether } = spot;
         let anchor = match flank {
             Flank::Right => Anchor::Start,
@@ -215,17 +228,15 @@ impl Shelf {
         };
         let mut pieces = Vec::new();
         let mut next = Point { x: left(carts.width), y: carts_top };
-        for (chip, cart) in self.chips.iter().zip(&row.carts) {
+        for (subject, chip) in &self.chips {
             let corner = if is_row {
                 Point { y: carts_top, ..next }
             } else {
                 Point { x: left(chip.size.width), ..next }
             };
-            let subject =
-                Subject::Cart { write: cart.write.0, is_old: cart.is_old, is_merge: cart.is_merge };
             let area = chip.area(corner);
             pieces.push(Piece {
-                subject,
+                subject: subject.clone(),
                 area,
                 marks: chip.marks(corner),
                 origin: Some(disc.middle()),

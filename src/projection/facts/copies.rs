@@ -4,10 +4,12 @@ use crate::dynamo::ids::{NodeId, OpId};
 use crate::dynamo::precedence::replaces;
 use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::reconcile;
+use crate::dynamo::value::Value;
 use crate::dynamo::version::{Record, Version};
 use crate::projection::live_versions::{LiveVersions, Source};
 use crate::scene::HeldValue;
 use crate::sort::Sorted;
+use crate::text::page::{self, ring::Errand};
 use std::rc::Rc;
 
 /// One version on one node.
@@ -21,6 +23,25 @@ pub(crate) struct StoredCart {
     pub is_merge: bool,
     /// The replicas that it's meant for. Empty if it's in the node's own copy.
     pub kept_for: Vec<NodeId>,
+    /// The repair that brought it since the last action.
+    pub came_by: Option<Errand>,
+    /// Whether its items are a row's cells.
+    pub is_row: bool,
+}
+
+impl StoredCart {
+    /// Returns the mark for a value that a question is about.
+    pub fn hidden() -> Self {
+        Self {
+            value: HeldValue::plain(page::HIDDEN_VALUE.into()),
+            write: OpId(0),
+            is_old: false,
+            is_merge: false,
+            kept_for: Vec::new(),
+            came_by: None,
+            is_row: false,
+        }
+    }
 }
 
 struct Stored<'a> {
@@ -120,7 +141,16 @@ impl<'a> Copies<'a> {
         }
         let kept_for =
             if copy.replica.is_stand_in() { vec![copy.replica.primary] } else { Vec::new() };
-        StoredCart { value, write: version.origin, is_old, is_merge, kept_for }
+        let is_row = matches!(version.value, Value::Row(_));
+        StoredCart {
+            value,
+            write: version.origin,
+            is_old,
+            is_merge,
+            kept_for,
+            came_by: None,
+            is_row,
+        }
     }
 
     pub fn kept_for(&self, node: NodeId) -> Vec<NodeId> {

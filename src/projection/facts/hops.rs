@@ -1,8 +1,8 @@
 //! Picks the messages that a still picture keeps: the shown request's, and the repairs since the last action.
 //! Each pair of endpoints keeps only the one that says most.
 
-use crate::dynamo::ids::{Endpoint, NodeId};
-use crate::dynamo::message::{Envelope, Message, MessageKind, Outcome};
+use crate::dynamo::ids::{Endpoint, NodeId, OpId};
+use crate::dynamo::message::{Envelope, Message, Outcome};
 use crate::dynamo::note::Note;
 use crate::projection::messages::role;
 use crate::projection::request::QuorumProgress;
@@ -39,6 +39,8 @@ impl Hop {
 pub(super) struct Story {
     pub hops: Vec<Hop>,
     pub errands: Vec<(NodeId, Errand)>,
+    /// The writes that repairs brought to each node.
+    pub arrivals: Vec<(NodeId, OpId, Errand)>,
 }
 
 impl Story {
@@ -126,16 +128,16 @@ impl Story {
 
     fn read_repair(&mut self, moment: Moment<'_>, event: &TraceEvent) {
         match &event.kind {
-            TraceKind::Noted(node, Note::Stored { key, .. }) if *key == moment.key.id => {
+            TraceKind::Noted(node, Note::Stored { key, before, record, .. })
+                if *key == moment.key.id =>
+            {
+                let repair = moment.index.pins.repair_at(event.number);
+                let Some(errand) = repair.filter(|it| is_taught(moment, *it)) else { return };
+                let had = || before.iter().flat_map(|it| &it.siblings);
+                let brought = record.siblings.iter().filter(|new| !had().any(|it| it.same_as(new)));
+                self.arrivals.extend(brought.map(|it| (*node, it.origin, errand)));
                 let cause = event.cause.and_then(|cause| find(moment.history.trace(), cause));
-                let Some(flight) = cause.and_then(TraceEvent::flight) else { return };
-                let errand = match flight.envelope.message.kind() {
-                    MessageKind::Handoff if !moment.index.has_log() => Errand::Handoff,
-                    MessageKind::Repair => Errand::ReadRepair,
-                    MessageKind::AntiEntropy | MessageKind::AntiEntropyReply => Errand::AntiEntropy,
-                    _ => return,
-                };
-                if self.note(moment, *node, errand) {
+                if let Some(flight) = cause.and_then(TraceEvent::flight) {
                     self.keep(Hop::delivered(&flight.envelope));
                 }
             }
@@ -146,16 +148,18 @@ impl Story {
         }
     }
 
-    /// Records an errand. Returns false if a lesson hasn't taught it yet.
-    fn note(&mut self, moment: Moment<'_>, node: NodeId, errand: Errand) -> bool {
-        let is_known = !moment.omitted.has(match errand {
-            Errand::Forward => Omit::Forwarding,
-            Errand::Handoff => Omit::Handoff,
-            Errand::ReadRepair | Errand::AntiEntropy | Errand::Purge => Omit::Repair,
-        });
-        if is_known {
+    fn note(&mut self, moment: Moment<'_>, node: NodeId, errand: Errand) {
+        if is_taught(moment, errand) {
             self.errands.push((node, errand));
         }
-        is_known
     }
+}
+
+/// Returns false if a lesson has yet to introduce the errand.
+fn is_taught(moment: Moment<'_>, errand: Errand) -> bool {
+    !moment.omitted.has(match errand {
+        Errand::Forward => Omit::Forwarding,
+        Errand::Handoff => Omit::Handoff,
+        Errand::ReadRepair | Errand::AntiEntropy | Errand::Purge => Omit::Repair,
+    })
 }

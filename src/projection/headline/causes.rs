@@ -10,7 +10,8 @@ use crate::dynamo::quorum::level::Shortfall;
 use crate::dynamo::quorum::plan::Replica;
 use crate::projection::messages::role;
 use crate::projection::trace_index::{Pin, RequestRecord};
-use crate::scene::{FlightRole, LostWrite, RequestKind};
+use crate::scene::{CardTone, FlightRole, LostWrite, RequestKind};
+use crate::sim::client::OpKind;
 use crate::sim::flight::Loss;
 use crate::sim::ledger::OpRecord;
 use crate::sim::trace::{TraceKind, find};
@@ -30,7 +31,9 @@ impl<'a> Headlines<'a> {
                 {
                     return Some(text);
                 }
-                return self.with_unreachable_holders(operation, pin);
+                return self
+                    .with_unreachable_holders(operation, pin)
+                    .or_else(|| self.read_of_unconfirmed(op, pin));
             }
             Outcome::Unknown => {
                 let search = self.cause_despite_quorum(operation, pin.event).map(str::to_owned);
@@ -98,6 +101,20 @@ impl<'a> Headlines<'a> {
         let is_get = operation.kind() == RequestKind::Get;
         let asks_few = policy.read_contacts == ReadContacts::Needed && !policy.uses_stand_ins();
         Some(if is_get && asks_few { log::ASKS_ONE_MORE } else { log::SEARCH_TOOK_TOO_LONG })
+    }
+
+    /// Says so if a get returns a put that had timed out.
+    fn read_of_unconfirmed(self, op: OpId, pin: &Pin) -> Option<String> {
+        let ledger = &self.index.ledger;
+        let read =
+            ledger.get(op).filter(|it| it.kind == OpKind::Get && pin.tone == CardTone::Idle)?;
+        let [version] = &read.record.as_ref()?.siblings[..] else { return None };
+        let put = ledger.get(version.origin).filter(|it| it.kind == OpKind::Put)?;
+        let had_timed_out =
+            put.outcome == Some(Outcome::Unknown) && put.completed_event < Some(pin.event);
+        let reader = self.history.world().names().client(read.client);
+        (had_timed_out && put.value.as_ref() == Some(&version.value))
+            .then(|| log::read_unconfirmed(reader, &version.value))
     }
 
     /// Tells a stale read why the nodes with the write didn't answer.

@@ -2,6 +2,7 @@
 //! supersedes, with siblings stacked. Clocks are wrapped, never truncated.
 
 use crate::checked::narrow;
+use crate::dynamo::version::Version;
 use crate::projection::clocks::order;
 use crate::projection::trace_index::WrittenVersion;
 use crate::projection::version_graph::{Lineage, NumberedVersion};
@@ -29,6 +30,20 @@ struct GraphPlan {
 }
 
 impl Lineage<'_> {
+    /// Counts the versions that aren't live, superseded or lost.
+    fn astray(&self) -> u32 {
+        let is_over = |written: &WrittenVersion| {
+            let replaced = |live: &Rc<Version>| {
+                let is_writer = live.writers().contains(&written.version.origin);
+                is_writer || self.replaces(live, &written.version)
+            };
+            self.is_live(written) || self.is_lost(written) || self.siblings().iter().any(replaced)
+        };
+        let has_order = order(self.world) != Order::Arrival;
+        let astray = self.all.iter().filter(|written| has_order && !is_over(written)).count();
+        narrow(astray)
+    }
+
     /// Places the panel's versions, which are `shown`, and adds their arrows. It widens a panel that is too
     /// narrow, and never drops a version.
     pub(in crate::projection) fn laid_out(
@@ -44,7 +59,13 @@ impl Lineage<'_> {
         };
         let fitting = LETTERS.into_iter().map(draft).find(|draft| draft.width() <= width);
         let plan = fitting.unwrap_or_else(|| draft(LETTERS[3])).placed(&parents, width);
-        VersionsPanel { size: plan.size, versions: plan.glyphs, edges: plan.edges, ..panel }
+        VersionsPanel {
+            size: plan.size,
+            versions: plan.glyphs,
+            edges: plan.edges,
+            astray: self.astray(),
+            ..panel
+        }
     }
 
     /// Returns, for each version, the indexes in `shown` of those it directly supersedes.

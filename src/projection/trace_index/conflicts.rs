@@ -11,10 +11,11 @@ use crate::dynamo::policy::Versioning;
 use crate::dynamo::value::Value;
 use crate::dynamo::version::{Record, Version};
 use crate::scene::{CardTone, Importance, LandmarkKind};
-use crate::sim::ledger::Resolution;
+use crate::sim::ledger::{OpRecord, Resolution};
 use crate::text::log::{self, ConflictCause};
 use crate::text::terms::noun;
 use crate::text::why::Wording;
+use std::rc::Rc;
 
 impl TraceIndex {
     /// Returns the color of a write's version, once a coordinator has made it.
@@ -52,9 +53,13 @@ impl TraceIndex {
         let (had, has) = (before.map_or(0, |before| before.siblings.len()), record.siblings.len());
         let is_conflict = has > 1 && has > had && !record.is_deleted();
         if is_conflict && self.conflicts.insert((key, fingerprint(record))) {
-            let text = self.conflict(context, node, key, record);
+            let text = self.conflict(context, node, key, before, record);
             self.push_landmark(context, Importance::Outcome, LandmarkKind::ConflictBorn, text);
-            self.pin(Subject::Siblings(node, key), CardTone::Warning);
+            let subject = Subject::Siblings(node, key);
+            match self.pins.repair_at(context.event) {
+                Some(_) => self.pin_repair(subject, CardTone::Warning),
+                None => self.pin(subject, CardTone::Warning),
+            }
         }
         let merge = op.and_then(|op| self.ledger.get(op)).filter(|it| it.is_write());
         let Some(merge) = merge.filter(|it| had > 1 && has == 1 && !self.mergers.contains(&it.op))
@@ -86,40 +91,54 @@ impl TraceIndex {
         context: &EventContext<'_>,
         node: NodeId,
         key: KeyId,
+        before: Option<&Record>,
         record: &Record,
     ) -> String {
         let (node, name, siblings) = (context.node(node), context.names.key(key), &record.siblings);
         let ask = |op: OpId| Some(self.operations.get(&op)?.ask(context.names));
+        let is_new = |version: &Version| {
+            !before.iter().flat_map(|it| &it.siblings).any(|it| it.same_as(version))
+        };
+        // The pairs of an earlier and a later version that have just met, the latest first.
+        let pairs = || {
+            let all = siblings.iter().enumerate().rev();
+            all.flat_map(|(at, later)| {
+                siblings[..at].iter().rev().map(move |earlier| [earlier, later])
+            })
+            .filter(|pair| pair.iter().any(|it| is_new(it)))
+        };
+        let requests = || {
+            pairs().filter_map(|[earlier, later]| {
+                self.ledger.get(earlier.origin).zip(self.ledger.get(later.origin))
+            })
+        };
+        let own = requests()
+            .find(|(earlier, later)| earlier.client == later.client && earlier.op < later.op);
         // A writer that knew another sibling, and didn't replace it.
-        let careless = siblings.iter().rev().find_map(|version| {
-            let write = self.ledger.get(version.origin)?;
-            let knew = |other: &Version| {
-                let is_own =
-                    self.ledger.get(other.origin).is_some_and(|it| it.client == write.client);
-                other.origin < write.op
-                    && (is_own || has_received(&self.ledger, write, other.origin))
-            };
-            siblings.iter().any(|other| knew(other)).then_some(write)
+        let careless = own.map(|(_, later)| later).or_else(|| {
+            pairs().find_map(|[earlier, later]| {
+                self.ledger
+                    .get(later.origin)
+                    .filter(|it| has_received(&self.ledger, it, earlier.origin))
+            })
         });
         let writes = || siblings.iter().filter_map(|version| self.ledger.get(version.origin));
         let twice = writes().filter(|write| write.dots().nth(1).is_some()).find(|write| {
             writes().filter(|other| other.op == write.op).count() > 1
                 || writes().any(|other| other.covers(write))
         });
-        let unconfirmed = careless.and_then(|later| {
-            let own = writes().filter(|it| it.client == later.client && it.op < later.op);
-            ask(own.rev().find(|it| it.outcome == Some(Outcome::Unknown))?.op)
-        });
+        let own =
+            own.and_then(|(earlier, later)| self.own_conflict(earlier, later, ask(earlier.op)?));
         let mut nouns = siblings.iter().map(|version| noun(&version.value));
         let first = nouns.next().unwrap_or_default();
         let cause = match (
             twice.and_then(|it| ask(it.op)),
             careless.and_then(|it| Some((it, ask(it.op)?))),
-            unconfirmed,
+            own,
         ) {
             (Some(ask), ..) => ConflictCause::Retry(ask),
             (_, Some((write, _)), _) if write.is_truncated => ConflictCause::Truncated,
-            (.., Some(ask)) => ConflictCause::Unconfirmed(ask),
+            (.., Some(cause)) => cause,
             (_, Some((write, ask)), _) if write.context.is_empty() => ConflictCause::NoContext(ask),
             _ if self.policy.versioning == Versioning::VectorClock => ConflictCause::SharedClock,
             (_, Some((_, ask)), _) => ConflictCause::OldContext(ask),
@@ -127,10 +146,46 @@ impl TraceIndex {
                 return log::conflict_of_delete(node, first);
             }
             _ => {
-                ConflictCause::Unseen(if nouns.all(|noun| noun == first) { first } else { "write" })
+                let noun = if nouns.all(|noun| noun == first) { first } else { "write" };
+                let ordered = pairs()
+                    .flat_map(|[one, other]| [[one, other], [other, one]])
+                    .find(|[older, newer]| newer.clock().dominates(&older.clock()));
+                if let Some([Some(older), Some(newer)]) =
+                    ordered.map(|pair| pair.map(|it| ask(it.origin)))
+                {
+                    return log::conflict_despite_counters(
+                        node,
+                        [older.client, newer.client],
+                        noun,
+                    );
+                }
+                ConflictCause::Unseen(noun)
             }
         };
         log::conflict(node, name, siblings.len(), cause)
+    }
+
+    /// Returns why a client had no context for its own earlier write, which is `ask`.
+    fn own_conflict<'a>(
+        &self,
+        earlier: &OpRecord,
+        later: &OpRecord,
+        ask: log::RequestSubject<'a>,
+    ) -> Option<ConflictCause<'a>> {
+        let has_skipped = earlier.written.as_ref().is_some_and(|it| !it.is_contiguous());
+        let is_foreign = |it: &Rc<Version>| {
+            self.ledger.get(it.origin).is_none_or(|it| it.client != later.client)
+        };
+        let has_rival = earlier.record.iter().flat_map(|it| &it.siblings).any(is_foreign);
+        if later.covers(earlier) {
+            None
+        } else if earlier.completed_event.is_none_or(|end| end > later.invoked_event) {
+            Some(ConflictCause::Unanswered(ask))
+        } else if earlier.outcome == Some(Outcome::Unknown) {
+            Some(ConflictCause::Unconfirmed(ask))
+        } else {
+            (has_skipped && has_rival).then_some(ConflictCause::Skipped(ask))
+        }
     }
 
     /// Logs the puts that have just dropped acknowledged items.

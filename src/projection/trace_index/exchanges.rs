@@ -2,12 +2,13 @@
 
 use super::{EventContext, TraceIndex};
 use crate::dynamo::ids::{Endpoint, NodeId};
-use crate::dynamo::message::Message;
+use crate::dynamo::message::{Message, MessageKind};
 use crate::dynamo::note::Note;
 use crate::limits::KEYS_NAMED_MAX;
 use crate::scene::{Importance, LandmarkKind};
 use crate::sim::trace::TraceKind;
 use crate::text::log;
+use crate::text::page::ring::Errand;
 use std::rc::Rc;
 
 impl TraceIndex {
@@ -62,5 +63,15 @@ impl EventContext<'_> {
     pub(super) fn exchange_peer(&self) -> Option<Endpoint> {
         let TraceKind::Delivered(flight) = &self.cause()?.kind else { return None };
         matches!(flight.envelope.message, Message::Compare { .. }).then_some(flight.envelope.from)
+    }
+
+    /// Returns the kind of repair whose message caused this event.
+    pub(super) fn repair(&self) -> Option<Errand> {
+        match self.cause()?.flight()?.envelope.message.kind() {
+            MessageKind::Handoff => Some(Errand::Handoff),
+            MessageKind::Repair => Some(Errand::ReadRepair),
+            MessageKind::AntiEntropy | MessageKind::AntiEntropyReply => Some(Errand::AntiEntropy),
+            _ => None,
+        }
     }
 }

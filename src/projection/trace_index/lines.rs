@@ -6,7 +6,7 @@ use crate::dynamo::cell::Content;
 use crate::dynamo::ids::{NodeId, OpId};
 use crate::dynamo::message::{ClientRequest, Message, Part, ReadsFirst, RequestBody};
 use crate::dynamo::note::Note;
-use crate::scene::{Importance, LandmarkKind};
+use crate::scene::{CardTone, Importance, LandmarkKind};
 use crate::sim::flight::{Flight, Handling, Loss};
 use crate::sim::trace::TraceKind;
 use crate::text::log;
@@ -225,7 +225,7 @@ impl TraceIndex {
                 let (holder, primary) = (context.node(node), context.node(replica.primary));
                 let text = log::hint_delivered(holder, context.names.key(*key), primary);
                 self.push_landmark(context, Importance::Outcome, LandmarkKind::HintDelivered, text);
-                self.pin_delivery(Subject::CatchUp(replica.primary, *key));
+                self.pin_repair(Subject::CatchUp(replica.primary, *key), CardTone::Idle);
             }
             Note::Hint { .. } => self.on_hint(context, node, note),
             Note::Compares(peer)

@@ -1,6 +1,6 @@
 //! Logs the notes emitted by coordinators and replicas.
 
-use super::pins::Subject;
+use super::pins::{Repair, Subject};
 use super::{EventContext, TraceIndex};
 use crate::dynamo::ids::{Endpoint, KeyId, NodeId, OpId};
 use crate::dynamo::message::{self, ClientRequest, Part};
@@ -14,6 +14,7 @@ use crate::scene::{CardTone, Importance, LandmarkKind, RequestKind};
 use crate::sim::ledger::Resolution;
 use crate::sim::trace::TraceKind;
 use crate::text::log;
+use crate::text::page::ring::Errand;
 use std::rc::Rc;
 
 impl TraceIndex {
@@ -270,7 +271,7 @@ impl TraceIndex {
             None => self.push_line(context, importance, text),
         }
         if *fate == HintFate::Delivered {
-            self.pin_delivery(subject);
+            self.pin_repair(subject, CardTone::Idle);
         }
     }
 
@@ -293,6 +294,16 @@ impl TraceIndex {
         // A serial read stores only commits.
         let is_commit = op.is_some_and(|op| self.is_transaction(op));
         let kind = if is_commit { Some(RequestKind::Put) } else { kind };
+        if let Some(errand) =
+            context.repair().filter(|it| *it != Errand::Handoff || !self.has_log())
+        {
+            self.pins.add_repair(Repair {
+                event: context.event,
+                key,
+                node: replica.holder,
+                errand,
+            });
+        }
         match (kind, replica.is_stand_in()) {
             (Some(RequestKind::Get), _) => {
                 self.push_landmark(
@@ -301,7 +312,7 @@ impl TraceIndex {
                     LandmarkKind::Repaired,
                     log::repaired(&log::copy_on(context.names, replica), name),
                 );
-                self.pin(Subject::CatchUp(replica.holder, key), CardTone::Idle);
+                self.pin_repair(Subject::CatchUp(replica.holder, key), CardTone::Idle);
             }
             (_, true) => {
                 let text = log::hint_stored(node, name, context.node(replica.primary));
@@ -314,7 +325,7 @@ impl TraceIndex {
                 Some(source) => {
                     let text = log::mended_by(node, context.names.endpoint(source), name);
                     self.push_landmark(context, Importance::Step, LandmarkKind::Repaired, text);
-                    self.pin(Subject::CatchUp(replica.holder, key), CardTone::Idle);
+                    self.pin_repair(Subject::CatchUp(replica.holder, key), CardTone::Idle);
                 }
                 None => self.push_line(context, Importance::Detail, log::hint_received(node, name)),
             },

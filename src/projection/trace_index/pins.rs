@@ -4,6 +4,8 @@ use super::TraceIndex;
 use crate::dynamo::ids::{KeyId, NodeId, OpId};
 use crate::dynamo::message::Outcome;
 use crate::scene::CardTone;
+use crate::text::page::ring::Errand;
+use std::ops::Range;
 use std::rc::Rc;
 
 /// What a line is about.
@@ -54,6 +56,16 @@ pub struct Pins {
     /// The subjects of all lines, by event. A pinned line needs its subject too, because the headline returns to it
     /// when background work interrupts a request.
     subjects: Vec<(u32, Subject)>,
+    repairs: Vec<Repair>,
+}
+
+/// A change to a copy that no client's write made.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Repair {
+    pub event: u32,
+    pub key: KeyId,
+    pub node: NodeId,
+    pub errand: Errand,
 }
 
 impl Pins {
@@ -76,16 +88,35 @@ impl Pins {
         (last == event).then_some(subject)
     }
 
-    /// A problem gives way only to another problem, and a merge not to its own acknowledgment.
+    pub(crate) fn repairs_during(&self, events: Range<u32>) -> &[Repair] {
+        let place = |event: u32| self.repairs.partition_point(|it| it.event < event);
+        &self.repairs[place(events.start)..place(events.end)]
+    }
+
+    pub(crate) fn repair_at(&self, event: u32) -> Option<Errand> {
+        self.repairs_during(event..event + 1).first().map(|it| it.errand)
+    }
+
+    pub(super) fn add_repair(&mut self, repair: Repair) {
+        self.repairs.push(repair);
+    }
+
+    /// A problem gives way only to another problem, and a merge not to its own acknowledgment. Siblings that a repair
+    /// brought together give way to any result.
     fn add(&mut self, pin: Pin) {
+        if matches!(pin.subject, Subject::Request(_)) {
+            self.results.push(pin.clone());
+        }
         let stays = |standing: &Pin| {
+            if let (Subject::Siblings(..), Subject::Request(_)) = (standing.subject, pin.subject)
+                && self.repair_at(standing.event).is_some()
+            {
+                return false;
+            }
             let is_own_merge = matches!((standing.subject, pin.subject),
                 (Subject::Merge(merge), Subject::Request(op)) if merge == op);
             pin.tone == CardTone::Idle && (standing.tone != CardTone::Idle || is_own_merge)
         };
-        if matches!(pin.subject, Subject::Request(_)) {
-            self.results.push(pin.clone());
-        }
         if !self.standing(u32::MAX).is_some_and(stays) {
             self.all.push(pin);
         }
@@ -121,14 +152,11 @@ impl TraceIndex {
         self.pin(Subject::Request(op), tone);
     }
 
-    /// Pins the delivery of a hint. That is routine, so it leaves a request's result in place.
-    pub(super) fn pin_delivery(&mut self, subject: Subject) {
-        if !self
-            .pins
-            .standing(u32::MAX)
-            .is_some_and(|pin| matches!(pin.subject, Subject::Request(_) | Subject::Merge(_)))
-        {
-            self.pin(subject, CardTone::Idle);
+    /// Pins a line about a repair, unless a request's result is the headline.
+    pub(super) fn pin_repair(&mut self, subject: Subject, tone: CardTone) {
+        match self.pins.standing(u32::MAX).map(|pin| pin.subject) {
+            Some(Subject::Request(_) | Subject::Merge(_)) => self.set_subject(subject),
+            _ => self.pin(subject, tone),
         }
     }
 

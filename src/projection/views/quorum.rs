@@ -15,10 +15,17 @@ use crate::projection::cast::shelf::Shelves;
 use crate::projection::cast::slots::Slots;
 use crate::projection::facts::{Facts, stored};
 use crate::projection::layout::Layout;
+use crate::projection::request::QuorumProgress;
 use crate::scene::{Drawing, Omit};
 use band::Bands;
 use paint::Painter;
 use verdict::Conclusion;
+
+/// Returns the get whose answers the view explains. Unlike the ring's, it stays after the next action.
+pub(in crate::projection) fn shown_read(moment: Moment<'_>) -> Option<QuorumProgress> {
+    let bands = Bands::of(moment);
+    if bands.is_read_first() { None } else { Some(bands.read?.quorum) }
+}
 
 pub(super) fn draw(moment: Moment<'_>, facts: &Facts, stage: &Layout) -> Option<Arranged> {
     let bands = Bands::of(moment);
@@ -27,7 +34,7 @@ pub(super) fn draw(moment: Moment<'_>, facts: &Facts, stage: &Layout) -> Option<
     let has_centers = moment.history.world().names().several_centers().is_some();
     let (mut layout, mut places) =
         place::arrange(stage, &row, has_centers, !moment.omitted.has(Omit::Sentences))?;
-    let remarks = notes::remarks(moment, facts, &bands, &row);
+    let remarks = notes::remarks(facts, &bands, &row);
     let lacking = Shelves { layout: &layout, facts, remarks: &remarks }.lacking_height();
     layout.deepen_stalls(lacking);
     // Behind the whole stall, a side's tint would look like a counted column.

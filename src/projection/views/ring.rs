@@ -9,6 +9,8 @@ mod lanes;
 mod lettering;
 mod outside;
 mod placement;
+#[cfg(not(target_arch = "wasm32"))]
+mod released;
 mod sectors;
 mod shelves;
 mod track;
@@ -34,9 +36,11 @@ use track::Track;
 #[derive(Debug)]
 pub(in crate::projection) struct Backdrop {
     pub geometry: Geometry,
-    pub band: Rc<Band>,
-    pub grounds: Vec<GroupArea>,
+    /// This and `key` are only for library users.
+    pub band: Option<Rc<Band>>,
     key: Option<KeyMark>,
+    pub grounds: Vec<GroupArea>,
+    key_labels: Vec<Label>,
     drawing: Drawing,
     power_buttons: Rc<[PowerButton]>,
     /// What nothing may cover, apart from the discs.
@@ -91,9 +95,15 @@ impl Backdrop {
             key_labels.first().map(|name| Spot { area: name.area, target: SpotTarget::Key }),
         );
         drawing.above.push(texts(&lettering.labels));
+        #[cfg(not(target_arch = "wasm32"))]
+        let (band, key) =
+            (Some(Rc::new(released::band(&track))), released::key_mark(&track, key_labels.clone()));
+        #[cfg(target_arch = "wasm32")]
+        let (band, key) = (None, None);
         Self {
-            band: Rc::new(band::values(&track)),
-            key: band::key_values(&track, key_labels),
+            band,
+            key,
+            key_labels,
             grounds: geometry.grounds(),
             drawing,
             power_buttons: power_buttons.into(),
@@ -115,15 +125,14 @@ fn draw(backdrop: &Rc<Backdrop>, ring: &RingFacts, facts: &Facts) -> Picture {
         shelves::draw(geometry, facts, &[&backdrop.fixtures[..], &backdrop.corridors].concat());
     let hub = geometry.hub(ring, facts);
     let mut obstacles: Vec<Area> = shelves.iter().flatten().map(|piece| piece.area).collect();
-    let mut key = backdrop.key.clone();
-    let mut drawing = Drawing { description: hub.description.into(), ..backdrop.drawing.clone() };
-    if let Some(KeyMark { labels, .. }) = &mut key {
-        labels.retain(|it| {
-            it.role != Role::KeyHash.class() || !obstacles.iter().any(|area| area.meets(it.area))
-        });
-        obstacles.extend(labels.iter().map(|label| label.area));
-        drawing.above.push(texts(labels));
-    }
+    let description = (hub.description + &facts.spoken_answers()).into();
+    let mut drawing = Drawing { description, ..backdrop.drawing.clone() };
+    let mut labels = backdrop.key_labels.clone();
+    labels.retain(|it| {
+        it.role != Role::KeyHash.class() || !obstacles.iter().any(|area| area.meets(it.area))
+    });
+    obstacles.extend(labels.iter().map(|label| label.area));
+    drawing.above.push(texts(&labels));
     let rooms = layout.clients.iter().zip(&geometry.client_forms);
     let clients = facts.clients.iter().zip(rooms).map(|(row, (room, form))| {
         let (area, marks) = client::draw(layout, facts, row, *room, *form);
@@ -146,7 +155,7 @@ fn draw(backdrop: &Rc<Backdrop>, ring: &RingFacts, facts: &Facts) -> Picture {
     Picture {
         setting: picture::Setting::Ring(Rc::clone(backdrop)),
         drawing: Rc::new(drawing),
-        key: key.map(Rc::new),
+        key: backdrop.key.clone().map(|key| Rc::new(KeyMark { labels, ..key })),
         nodes: picture::add_nodes(&mut cast, layout, facts, shelves),
         clients,
         cast: Rc::new(cast),

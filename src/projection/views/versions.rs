@@ -2,7 +2,8 @@
 //!
 //! A history is a graph, with a pin on what each client has read. Last write wins gets two time axes instead.
 
-mod gap;
+mod bracket;
+mod family;
 mod graph;
 pub(crate) mod lanes;
 mod lineage;
@@ -44,10 +45,10 @@ pub(super) fn draw(moment: Moment<'_>, facts: &Facts, stage: &Layout) -> Option<
 
 fn below_graph(lineage: &Lineage<'_>, width: f64) -> f64 {
     if lineage.compares_counters() {
-        table::comparison_height(width)
+        table::comparison_height(lineage, width)
     } else if lineage.moment.index.ledger.is_merging(lineage.moment.key.id) {
         // Sets and counters use this room for their rows.
-        verdict::height(width)
+        verdict::height(lineage, width)
     } else {
         verdict::room(lineage, width)
     }

@@ -22,6 +22,22 @@ pub struct VersionClock {
     pub unseen: Option<(u64, u64)>,
 }
 
+impl VersionClock {
+    /// Returns the plain vector clock: the context, raised to the dot.
+    pub(crate) fn counters(&self) -> Vec<ClockEntry> {
+        let mut counters = self.entries.clone();
+        let Some(dot) = &self.event else { return counters };
+        if let Some(own) = counters.iter_mut().find(|it| it.actor == dot.actor) {
+            own.counter = own.counter.max(dot.counter);
+        } else {
+            let is_before =
+                |it: &&ClockEntry| (it.actor.len(), &it.actor) < (dot.actor.len(), &dot.actor);
+            counters.insert(self.entries.iter().take_while(is_before).count(), dot.clone());
+        }
+        counters
+    }
+}
+
 /// The rule for ordering versions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Order {
@@ -52,8 +68,8 @@ pub struct Sibling {
     pub author: Rc<str>,
 }
 
-/// The latest versions of a key. Only native builds lay them out as a graph: on wasm32 the height, the arrows
-/// and each version's `place`, `size`, `title` and `lines` are empty.
+/// The latest versions of a key. Only native builds lay them out as a graph: on wasm32 the height, the arrows,
+/// `astray` and each version's `place`, `size`, `title` and `lines` are empty.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct VersionsPanel {
     pub key: Rc<str>,

@@ -5,6 +5,8 @@ use crate::scene::RequestKind::Internal as Update;
 use crate::scene::{RequestKind, RequestOutcome};
 use crate::time::SimDuration;
 
+pub use crate::text::released::too_few_up;
+
 #[derive(Clone, Copy, Debug)]
 pub enum ReadResult<'a> {
     Nothing,
@@ -125,13 +127,6 @@ pub fn too_late(ask: RequestSubject<'_>) -> String {
     format!("The answer to {} arrives too late: {} has stopped waiting.", ask.of(), ask.client)
 }
 
-/// Explains a refusal. `up` is the number of nodes the coordinator considers up.
-pub fn too_few_up(ask: RequestSubject<'_>, needed: u8, up: u8, is_sloppy: bool) -> String {
-    let (one, many) = if is_sloppy { ("node", "nodes") } else { ("replica", "replicas") };
-    let (needed, up) = (counted(needed, "copy", "copies"), counted(up, one, many));
-    format!("Refused: {needed} needed, only {up} up. {} changed nothing.", ask.of())
-}
-
 /// Explains a refusal under PR or PW.
 pub fn refused_without_primaries(ask: RequestSubject<'_>) -> String {
     format!("Refused: too few primaries seem up. Stand-ins don't count for {}.", ask.of())
@@ -153,6 +148,6 @@ pub const fn dropped_by_partition(is_reply: bool) -> &'static str {
     if is_reply { "The partition dropped replies." } else { "The partition dropped messages." }
 }
 
-pub(super) fn counted(count: u8, one: &str, many: &str) -> String {
+pub(crate) fn counted(count: u8, one: &str, many: &str) -> String {
     format!("{count} {}", if count == 1 { one } else { many })
 }

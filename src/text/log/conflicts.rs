@@ -3,6 +3,8 @@
 use super::{RequestSubject, list};
 use std::rc::Rc;
 
+pub use crate::text::released::{conflict_born, conflict_with_delete};
+
 /// Why a node has to keep a version next to another.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum ConflictCause<'a> {
@@ -14,6 +16,10 @@ pub(crate) enum ConflictCause<'a> {
     OldContext(RequestSubject<'a>),
     /// This request timed out, so its client's next write didn't replace it.
     Unconfirmed(RequestSubject<'a>),
+    /// This request's number came after writes that its client hadn't seen, so no context could cover it alone.
+    Skipped(RequestSubject<'a>),
+    /// This request was still under way when its client sent the next.
+    Unanswered(RequestSubject<'a>),
     /// Several clients wrote this kind of value.
     Unseen(&'a str),
 }
@@ -29,20 +35,35 @@ pub(crate) fn conflict(node: &str, key: &str, siblings: usize, cause: ConflictCa
         (ConflictCause::Unconfirmed(ask), _) => {
             format!("{}'s earlier {} timed out, but was stored", ask.client, super::verb(ask.kind))
         }
+        (ConflictCause::Skipped(ask), _) => {
+            let (client, verb) = (ask.client, super::verb(ask.kind));
+            return format!(
+                "Conflict: {client} must get first. A context for {client}'s last {verb} would also cover writes \
+                 that {client} never saw. {node} keeps {siblings} siblings."
+            );
+        }
+        (ConflictCause::Unanswered(ask), _) => {
+            format!(
+                "{} wrote again before the last {} was answered",
+                ask.client,
+                super::verb(ask.kind)
+            )
+        }
         (ConflictCause::Unseen(noun), 2) => format!("neither writer had seen the other's {noun}"),
         (ConflictCause::Unseen(noun), _) => format!("no writer had seen the others' {noun}s"),
     };
     format!("Conflict: {why}. {node} keeps {siblings} siblings of {key}.")
 }
 
-pub fn conflict_born(node: &str, key: &str, siblings: u32, share_clock: bool) -> String {
-    let cause =
-        if share_clock { ConflictCause::SharedClock } else { ConflictCause::Unseen("value") };
-    conflict(node, key, siblings as usize, cause)
-}
-
-pub fn conflict_with_delete(node: &str) -> String {
-    conflict_of_delete(node, "value")
+/// Reports siblings whose counters alone would let one replace the other.
+pub(crate) fn conflict_despite_counters(
+    node: &str,
+    [older, newer]: [&str; 2],
+    noun: &str,
+) -> String {
+    format!(
+        "Conflict: {newer} never saw {older}'s {noun}. By the counters {newer}'s is newer, but {node} keeps both as siblings."
+    )
 }
 
 pub(crate) fn conflict_of_delete(node: &str, noun: &str) -> String {

@@ -4,6 +4,8 @@ use super::length;
 use crate::text::page;
 use crate::time::{SimDuration, SimTime};
 
+pub use crate::text::released::no_example;
+
 pub fn not_begun(why: &str) -> String {
     format!("Couldn't start a new run: {why}")
 }
@@ -66,10 +68,6 @@ pub fn left_out(parts: &str) -> String {
 
 pub const fn made_by_another_version() -> &'static str {
     "This link is from a different version of Quorumscope, so the run may play out differently."
-}
-
-pub fn no_example(name: &str) -> String {
-    format!("there is no example named \"{name}\"")
 }
 
 pub fn nothing_to_merge(client: &str) -> String {

@@ -3,6 +3,7 @@
 use super::answers::counted;
 use super::{RequestSubject, Tally, length, list, quoted};
 use crate::dynamo::value::Value;
+use crate::text::page::ring::Errand;
 use crate::text::page::time_stamp;
 use crate::text::terms::Terms;
 use crate::time::SimDuration;
@@ -50,6 +51,25 @@ pub(crate) fn refused_above_n(ask: RequestSubject<'_>, n: u8, asked: u8) -> Stri
 
 pub(crate) fn refused_for_siblings(ask: RequestSubject<'_>, most: u16) -> String {
     format!("Refused: the limit is {most} siblings. {} changed nothing.", ask.of())
+}
+
+pub(crate) fn read_unconfirmed(reader: &str, value: &Value) -> String {
+    format!("{reader} reads the put that timed out. {} was stored after all.", quoted(value))
+}
+
+/// Adds a repair to a request's result. Returns `None` for an errand that repairs nothing.
+pub(crate) fn with_repair<T: AsRef<str>>(
+    result: &str,
+    errand: Errand,
+    nodes: &[T],
+) -> Option<String> {
+    let repair = match errand {
+        Errand::Handoff => "Hinted handoff",
+        Errand::ReadRepair => "Read repair",
+        Errand::AntiEntropy => "Anti-entropy",
+        Errand::Forward | Errand::Purge => return None,
+    };
+    Some(format!("{result} {repair} updated {}.", list(nodes)))
 }
 
 pub(crate) fn read_expired(ask: RequestSubject<'_>) -> String {

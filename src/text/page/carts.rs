@@ -1,7 +1,7 @@
 //! Text for the carts on cards and messages.
 
-use super::{clock_entry, clock_event, time_stamp, unseen};
-use crate::scene::{FlightLabel, HeldValue, KeyCount, VersionClock};
+use super::time_stamp;
+use crate::scene::{FlightLabel, HeldValue, KeyCount};
 use crate::text::log;
 use crate::text::terms::LOG_ENTRY;
 
@@ -31,16 +31,6 @@ fn first_items<T: AsRef<str>>(items: &[T], kept: usize, rest: &str) -> String {
     shown.join(", ") + if kept < items.len() { rest } else { "" }
 }
 
-/// Formats a clock for a card, as in "Sx:2 Sy:1". A dot names one write, so it has no colon.
-pub(crate) fn short_clock(clock: &VersionClock) -> String {
-    let dot = clock.event.iter().map(|dot| clock_event(&dot.actor, dot.counter));
-    let counters: Vec<String> = clock.entries.iter().map(clock_entry).chain(dot).collect();
-    match clock.event.as_ref().zip(clock.unseen) {
-        Some((event, gap)) => format!("{}, not {}", counters.join(" "), unseen(&event.actor, gap)),
-        None => counters.join(" "),
-    }
-}
-
 /// Formats a timestamp for a card, to the millisecond.
 pub(crate) fn short_stamp(us: i64) -> String {
     time_stamp(if us == i64::MIN { us } else { us - us % 1_000 })
@@ -49,7 +39,8 @@ pub(crate) fn short_stamp(us: i64) -> String {
 /// Describes a version in full, for screen readers and tooltips.
 pub(crate) fn described(cart: &HeldValue) -> String {
     let writer = cart.writer.as_ref().map(|writer| format!(" {}", super::written_by(writer)));
-    let clock = cart.clock.as_ref().map(|clock| format!(" ({clock})"));
+    let saw = cart.saw.as_ref().map(|saw| format!(", {saw}")).unwrap_or_default();
+    let clock = cart.clock.as_ref().map(|clock| format!(" ({clock}{saw})"));
     format!("{}{}{}", super::held(cart), writer.unwrap_or_default(), clock.unwrap_or_default())
 }
 

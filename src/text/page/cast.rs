@@ -9,6 +9,9 @@ use std::rc::Rc;
 
 pub(crate) const COORDINATES: &str = "coordinates";
 pub(crate) const OLD: &str = "old";
+pub(crate) const ANSWERED: &str = "answered";
+/// Marks the copy beside an earlier answer.
+pub(crate) const NOW: &str = "now";
 pub(crate) const NO_COPY: &str = "no copy";
 /// A copy of a write whose request failed.
 pub(crate) const KEPT_ANYWAY: &str = "kept anyway";
@@ -105,6 +108,20 @@ pub(crate) fn spoken(request: &str, needed: u8, counted: &[Rc<str>], result: &st
             log::many(needed.into(), "answer")
         ),
     }
+}
+
+/// Stands for an answer with no version, or with several.
+pub(crate) fn answer_of(versions: usize) -> String {
+    if versions == 0 { "not found".to_owned() } else { log::many(versions, "sibling") }
+}
+
+pub(crate) fn without(item: &str) -> String {
+    format!("no {item}")
+}
+
+/// Follows the hub's description.
+pub(crate) fn spoken_answer(node: &str, value: &str) -> String {
+    format!(" {node} answered “{value}”, and its copy has changed since.")
 }
 
 pub(crate) fn meant_for(nodes: &[Rc<str>]) -> String {

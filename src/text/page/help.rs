@@ -94,10 +94,15 @@ pub const WORD_MEANINGS: [(&str, &str); 10] = [
         "A version's history: C:1 B:2 means one write coordinated by C and two by B. A version \
          replaces another only if its clock includes the other's.",
     ),
-    ("Dot", "The boxed entry in a clock. It identifies the write that created this version."),
+    (
+        "Saw",
+        "The writer's context, shown if its clock skipped a number. The version replaces only what it saw. \
+         Together, the two lines are a dotted version vector.",
+    ),
     (
         "Context",
-        "The clock of the versions that a client has read or written. Its next put replaces only those.",
+        "The clock of the versions that a client has seen. Its next put replaces only those. A context \
+         can't skip a number, so it may cover a client's own put only after a get.",
     ),
     ("Blind", "A put without a context. It has seen nothing, so it replaces nothing."),
     ("Siblings", "Concurrent versions of one key. A client reads them all and merges them."),
@@ -203,7 +208,7 @@ pub fn act(act: ShortcutAction) -> &'static str {
         ShortcutAction::FitTimeline => "Zoom to the selected request or the whole run",
         ShortcutAction::Darken => "Black screen (press any key to return)",
         ShortcutAction::Whiten => "White screen",
-        ShortcutAction::Present => "Presenter view: just the ring and timeline",
+        ShortcutAction::Present => "Presenter view: a large stage, for a projector",
         ShortcutAction::ShowCode => "Show the link as a QR code",
         ShortcutAction::Help => "This help",
         ShortcutAction::Escape => "Close or deselect",

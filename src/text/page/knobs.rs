@@ -6,6 +6,8 @@ use crate::text::log::length;
 use crate::time::SimDuration;
 use std::borrow::Cow;
 
+pub use crate::text::released::system_badge;
+
 /// Returns a knob's label and description.
 #[allow(clippy::too_many_lines, reason = "one table, one row per rule")]
 pub const fn knob(knob: Knob) -> (&'static str, &'static str) {
@@ -230,11 +232,6 @@ fn long(duration: SimDuration) -> String {
 /// Shows the preset's default for a knob that was changed.
 pub fn usual(knob: Knob, value: KnobValue, preset_name: &str) -> String {
     format!("{} default: {}.", preset(preset_name).0, knob_value(knob, value))
-}
-
-/// Summarizes the preset, N, R, W and the number of changed rules.
-pub fn system_badge(preset_name: &str, quorum: (u8, Level, Level), changes: usize) -> String {
-    badge(preset_name, quorum, None, changes)
 }
 
 pub(crate) const fn quorum_mode(mode: QuorumMode) -> &'static str {

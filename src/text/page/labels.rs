@@ -1,5 +1,12 @@
 //! Static labels. A `_TIP` constant is a tooltip, and an `_EMPTY` constant is an empty state.
 
+#[expect(deprecated, reason = "keeps released paths")]
+pub use crate::text::released::{
+    ACCOUNT, ACCOUNT_DETAILS, ACCOUNT_EMPTY, ACCOUNT_TAB, BOTH, CLIENTS_TAB, DISPLAY, DISPLAY_TIP,
+    HAS_SEEN, HELP_TIP, IN_PAST_MORE, INSPECT, LEFT_TABS, NETWORK_BY_HAND, OWN_WEATHER, PRESET_TIP,
+    REPLAY_TIP, START_OVER_TIP, WEATHER, WRITTEN,
+};
+
 pub const PRODUCT: &str = "Quorumscope";
 pub const SHARE: &str = "Share";
 pub const SHARE_TIP: &str = "Copy a link to this point in the run";
@@ -7,15 +14,12 @@ pub const SAVE: &str = "Save";
 pub const SAVE_TIP: &str = "Save this run as a file";
 pub const OPEN: &str = "Open a file";
 pub const OPEN_TIP: &str = "Open a saved run";
-pub const DISPLAY: &str = "Display";
-pub const DISPLAY_TIP: &str = "Theme and projector mode";
 pub const THEME_SYSTEM: &str = "Match system";
 pub const THEME_LIGHT: &str = "Light";
 pub const THEME_DARK: &str = "Dark";
 pub const THEME: &str = "Theme";
 pub const PROJECTOR: &str = "Projector: larger text, thicker lines";
 pub const HELP: &str = "Help";
-pub const HELP_TIP: &str = "Legend and keyboard shortcuts (?)";
 pub const PRESENT: &str = "Presenter view (V)";
 pub const PRESENT_END: &str = "Exit presenter view (V)";
 pub const BLANK_BEGIN: &str = "Black screen (B): press any key to return";
@@ -29,7 +33,6 @@ pub const STAGE: &str = "The cluster";
 pub const RIGHT: &str = "Inspectors";
 pub const TIME: &str = "Time";
 pub const PANELS: &str = "Panels";
-pub const INSPECT: &str = "Inspect";
 
 pub const KEY: &str = "Key";
 pub const CART: &str = "Cart";
@@ -67,13 +70,7 @@ pub const R_MEANING: &str = "to read";
 pub const COUNTS: &str = "Consistency levels, PW, PR, DW";
 #[deprecated(note = "the Quorum view replaced the overlap diagram")]
 #[doc(hidden)]
-pub const WRITTEN: &str = "written";
-#[deprecated(note = "the Quorum view replaced the overlap diagram")]
-#[doc(hidden)]
 pub const READ: &str = "read";
-#[deprecated(note = "the Quorum view replaced the overlap diagram")]
-#[doc(hidden)]
-pub const BOTH: &str = "both";
 pub const SLOPPY: &str = "Sloppy quorum";
 pub const SLOPPY_MEANING: &str =
     "If a replica is down, the next node stands in and counts toward R and W.";
@@ -95,9 +92,7 @@ pub const NODE_RING: &str = "ring view";
 pub const NODE_CLOCK: &str = "clock offset";
 pub const CLOCK_TIP: &str =
     "Each entry counts the writes one node coordinated: C:1 B:2 means one by C and two by B";
-pub const HAS_SEEN: &str = "has seen";
-pub const EVENT_TIP: &str = "The dot: the write that created this version. It's shown separately because the writer \
-    missed some earlier writes";
+pub const EVENT_TIP: &str = "The writer's context. The clock skipped a number, so this version replaces only what is listed here";
 pub const TIME_STAMP: &str = "Timestamp from the client's or the coordinator's clock";
 pub const SHARED_CLOCK: &str = "shared clock:";
 /// The values shown are phi times log10(e).
@@ -181,18 +176,12 @@ pub const TO_END: &str = "To the end";
 pub const SPEED: &str = "Speed";
 pub const IN_PAST: &str = "You're in the past. Any change will start a new branch.";
 pub const IN_PAST_SHORT: &str = "in the past";
-/// Appended to [`IN_PAST_SHORT`] if it fits.
-pub const IN_PAST_MORE: &str = ": edits start a branch";
 pub const SCRUBBER: &str = "Playback position";
 pub const LANDMARKS: &str = "Key moments";
 pub const TIMELINE_EMPTY: &str = "Each message becomes a line here, from sender to receiver. Click to go back in time; drag to look at a span.";
 
-pub const LEFT_TABS: &str = "Left column tabs";
-pub const CLIENTS_TAB: &str = "Clients";
 pub const SYSTEM: &str = "System";
 pub const SYSTEM_TIP: &str = "Change the system, the nodes and other rules";
-pub const PRESET_TIP: &str =
-    "Starts a new run with this system's rules and the same nodes and clients";
 pub const PRESETS: &str = "System presets";
 pub const SYSTEMS_LINK: &str = "What each system models";
 /// Precedes a preset's description once the rules differ from it.
@@ -211,8 +200,6 @@ pub const BUILD_CLUSTER: &str = "Start a new run";
 pub const BEGINS_ANEW: &str = "starts a new run";
 pub const START_OVER: &str = "Start over";
 pub const REPLAY: &str = "Replay";
-pub const REPLAY_TIP: &str = "Resets the run to how it was when you opened it";
-pub const START_OVER_TIP: &str = "An empty cluster, with your rules (R)";
 pub const RULES: &str = "Rules";
 pub const NETWORK_TAB: &str = "Network";
 pub const RUN_AHEAD: &str = "Press Play to see what happens.";
@@ -241,17 +228,3 @@ pub const DISK_AS_OF_TIP: &str = "Restores the node's disk to its state at this 
 pub const RESTORE: &str = "Restore";
 
 // Released names.
-#[doc(hidden)]
-pub const ACCOUNT: &str = LOG;
-#[doc(hidden)]
-pub const ACCOUNT_DETAILS: &str = LOG_DETAILS;
-#[doc(hidden)]
-pub const ACCOUNT_EMPTY: &str = LOG_EMPTY;
-#[doc(hidden)]
-pub const ACCOUNT_TAB: &str = LOG;
-#[doc(hidden)]
-pub const NETWORK_BY_HAND: &str = MANUAL_NETWORK;
-#[doc(hidden)]
-pub const OWN_WEATHER: &str = CUSTOM_NETWORK;
-#[doc(hidden)]
-pub const WEATHER: &str = NETWORK_PRESETS;

@@ -8,6 +8,8 @@ use crate::sim::setup::Probability;
 use crate::text::log;
 use crate::time::SimDuration;
 
+pub use crate::text::released::law_of;
+
 /// The durations and labels of the "Let time pass" buttons.
 pub const WAITS: [(SimDuration, &str); 5] = [
     (SimDuration::from_s(1), "1 s"),
@@ -172,11 +174,6 @@ pub const fn weather(preset: NetworkPreset) -> (&'static str, &'static str) {
 #[doc(hidden)]
 pub const fn law(kind: LatencyKind) -> &'static str {
     latency_kind(kind)
-}
-
-#[doc(hidden)]
-pub const fn law_of(route: Route) -> &'static str {
-    latency_menu(route)
 }
 
 #[cfg(test)]

@@ -160,14 +160,6 @@ fn plain(values: &[String]) -> String {
     }
 }
 
-pub(crate) fn sent(values: &[String]) -> Vec<String> {
-    vec![
-        format!("had sent {}", plain(values)),
-        format!("sent {}", plain(values)),
-        "changed since".to_owned(),
-    ]
-}
-
 pub(crate) fn sent_digest() -> Vec<String> {
     owned(["sent a digest", "digest"])
 }

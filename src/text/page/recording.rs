@@ -1,5 +1,7 @@
 //! Labels for the editor that turns a run into a lesson.
 
+pub use crate::text::released::{WRONG_OUTCOME, WRONG_VALUES};
+
 pub const BEGIN: &str = "Turn your run into a lesson";
 pub const BEGIN_MEANING: &str = "Your actions in the workbench become the steps. You add the text.";
 pub const HEADING: &str = "Your lesson";
@@ -14,8 +16,6 @@ pub const ASK_NOTHING: &str = "Don't ask anything";
 pub const ASK_OUTCOME: &str = "Ask about the outcome";
 pub const ASK_VALUES: &str = "Ask what the read returns";
 pub const ASK: &str = "Question";
-pub const WRONG_OUTCOME: &str = "Wrong outcome to offer";
-pub const WRONG_VALUES: &str = "Wrong value to offer";
 pub const BECAUSE: &str = "Why it's wrong";
 pub(crate) const ASK_OWN: &str = "Ask the lesson's question";
 pub(crate) const WRONG: &str = "Wrong answer to offer";

@@ -65,6 +65,8 @@ pub(crate) enum VersionRelation {
     Concurrent,
     /// The counters suggest an order, but the dots deny it.
     ConcurrentByDots,
+    /// The same, for two versions of one client.
+    ConcurrentWithOwn,
     /// Concurrent by clocks that may have lost entries.
     Truncated,
     /// A counter was used twice.
@@ -95,6 +97,14 @@ pub(crate) fn verdict(
     });
     let first = format!("{one} came first.");
     let both_ahead = format!("{one} is ahead at {mine}, but {other} at {theirs}.");
+    let despite_counters = |why: &str| {
+        (
+            format!("By the counters, {other} is newer."),
+            format!(
+                "But {why} {dot}, so the store keeps both. A clock with “saw” is a dotted version vector."
+            ),
+        )
+    };
     let (title, reason) = match verdict {
         VersionRelation::Before => {
             (first, format!("{other} is ahead at {theirs} and behind nowhere."))
@@ -109,10 +119,8 @@ pub(crate) fn verdict(
         VersionRelation::Concurrent => {
             ("Neither follows the other: they're concurrent.".into(), both_ahead)
         }
-        VersionRelation::ConcurrentByDots => (
-            "Neither follows the other: they're concurrent.".into(),
-            format!("{other} got a higher number, but never saw write {dot}."),
-        ),
+        VersionRelation::ConcurrentByDots => despite_counters("its writer never saw"),
+        VersionRelation::ConcurrentWithOwn => despite_counters("its context lacked"),
         VersionRelation::Truncated => {
             ("By these truncated clocks, neither came first.".into(), both_ahead)
         }
@@ -253,11 +261,15 @@ pub(crate) const PIN_LENGTHS: usize = 4;
 pub(crate) fn pin(
     clients: &[&str],
     knowledge: Knowledge,
-    spans_two: bool,
+    versions: usize,
 ) -> [String; PIN_LENGTHS] {
     let names = clients.join(", ");
     let has = if clients.len() == 1 { "has" } else { "have" };
-    let both = if spans_two { " both" } else { "" };
+    let all = match versions {
+        0 | 1 => String::new(),
+        2 => " both".to_owned(),
+        _ => format!(" all {versions}"),
+    };
     let (long, short) = match knowledge {
         Knowledge::Read => (format!("{has} read"), "read"),
         Knowledge::Wrote => ("wrote".to_owned(), "wrote"),
@@ -267,7 +279,7 @@ pub(crate) fn pin(
         [only] => super::cast::abbreviations(only).swap_remove(0),
         _ => clients.len().to_string(),
     };
-    [format!("{names} {long}{both}"), format!("{names} {short}{both}"), names, least]
+    [format!("{names} {long}{all}"), format!("{names} {short}{all}"), names, least]
 }
 
 /// Describes a pin for screen readers.
@@ -278,8 +290,16 @@ pub(crate) fn context_covers(client: &str, values: &[String]) -> String {
 
 pub(crate) const ALREADY_STORED: &str = "already stored";
 
-pub(crate) fn had_not_seen(writes: &str) -> String {
-    format!("hadn't seen {writes}")
+/// Stands for the key before its first version.
+pub(crate) const ORIGIN: &str = "empty";
+
+/// Captions a write whose counter skipped numbers that other writes had taken.
+pub(crate) fn took_next_number(writer: &str, actor: &str) -> Vec<String> {
+    vec![format!("{writer}: {actor}'s next number"), writer.to_owned()]
+}
+
+pub(crate) fn with_context(value: &str, saw: &str) -> String {
+    format!("{value} ({saw})")
 }
 
 pub(crate) fn writer(name: &str) -> String {
@@ -297,15 +317,6 @@ pub(crate) fn inequality(one: u64, other: u64) -> Vec<String> {
         Ordering::Greater => ">",
     };
     vec![format!("{one} {sign} {other}"), format!("{one}{sign}{other}"), sign.to_owned()]
-}
-
-/// Stands in the place of an inequality where the higher counter has skipped the lower.
-pub(crate) fn never_saw(counter: u64) -> [String; 3] {
-    [format!("never saw {counter}"), format!("{counter} unseen"), "gap".to_owned()]
-}
-
-pub(crate) fn numbers(first: u64, last: u64) -> String {
-    if first == last { first.to_string() } else { format!("{first}–{last}") }
 }
 
 pub(crate) fn more_counters(count: usize) -> [String; 2] {

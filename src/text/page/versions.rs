@@ -1,7 +1,7 @@
 //! Labels for versions, clocks and timestamps.
 
 use crate::dynamo::clock::Actor;
-use crate::scene::{ClockEntry, LostTo, LostWrite, Order, Replaces, VersionClock, VersionGlyph};
+use crate::scene::{ClockEntry, LostTo, LostWrite, Replaces, VersionClock, VersionGlyph};
 use crate::sim::command::Seed;
 use crate::sim::fill;
 use crate::sim::names::Names;
@@ -11,44 +11,15 @@ use crate::time::SimDuration;
 use std::borrow::Cow;
 use std::rc::Rc;
 
+pub use crate::text::released::{
+    but_not, unseen, versions_astray, versions_left_out, versions_meaning, versions_tag,
+};
+
 pub fn live_versions(live: u32) -> Cow<'static, str> {
     match live {
         0 => Cow::Borrowed("none yet"),
         1 => Cow::Borrowed("one version"),
         _ => Cow::Owned(format!("{live} siblings")),
-    }
-}
-
-/// Like [`live_versions`], but doesn't call two leaders' copies siblings.
-pub fn versions_tag(live: u32, order: Order) -> Cow<'static, str> {
-    match (order, live) {
-        (Order::Leader, 2..) => Cow::Borrowed("diverged"),
-        _ => live_versions(live),
-    }
-}
-
-/// Returns the caption of a version graph with `live` current versions out of `known`.
-pub fn versions_meaning(live: u32, known: u32, order: Order) -> &'static str {
-    match (order, live) {
-        (_, 0) => "Each put creates a version. An arrow points to the version that replaces it.",
-        (Order::Time, _) => "The latest timestamp wins.",
-        (Order::Leader, 1) => "The leader's last write wins.",
-        (Order::Leader, _) => "Different leaders took these writes, and no log has them all.",
-        (Order::Arrival, _) => "Each replica keeps the write that arrives last.",
-        (_, 1) if known == 1 => "The first version.",
-        (_, 1) => "Each arrow points from a version to its replacement.",
-        (Order::Events, _) => {
-            "Their clocks are concurrent, so they all stay until a client merges them."
-        }
-        (Order::Clocks, _) => "These siblings share one clock, so their order is unknown.",
-    }
-}
-
-/// Mentions versions that haven't been replaced but aren't on any running node.
-pub fn versions_astray(count: u32) -> String {
-    match count {
-        1 => " One more isn't on any running node.".to_string(),
-        _ => format!(" {count} more aren't on any running node."),
     }
 }
 
@@ -91,10 +62,6 @@ pub fn clock_badge(us: i64) -> String {
     format!("clock {}", clock_offset(us))
 }
 
-pub fn versions_left_out(count: u32) -> String {
-    format!(" {count} older not shown")
-}
-
 /// Returns true for the writers of initial data, which files call "seed" and "fill".
 pub(crate) fn is_setup(names: &Names, actor: Actor) -> bool {
     actor == fill::ACTOR || matches!(actor, Actor::Named(_)) && *names.actor(actor) == *Seed::WRITER
@@ -114,38 +81,24 @@ pub fn clock(entries: &[ClockEntry]) -> String {
     entries.join(" ")
 }
 
-/// Formats a dot, such as "A2".
+/// Formats a dot as a set's tag, such as "A2".
 pub fn clock_event(actor: &str, counter: u64) -> String {
     // A name that ends in a digit would run into the number.
     let between = if actor.ends_with(|last: char| last.is_ascii_digit()) { ":" } else { "" };
     format!("{actor}{between}{counter}")
 }
 
-/// Formats the range of an actor's writes that a writer hadn't seen.
-pub fn unseen(actor: &str, (first, last): (u64, u64)) -> String {
-    match first == last {
-        true => clock_event(actor, first),
-        false => format!("{} to {}", clock_event(actor, first), clock_event(actor, last)),
-    }
+/// Formats a writer's context, for the line under a clock that skipped a number.
+pub(crate) fn saw(context: &[ClockEntry]) -> String {
+    if context.is_empty() { "saw nothing".to_owned() } else { format!("saw {}", clock(context)) }
 }
 
-/// Formats the gap in a writer's context. `anything` is true if it follows a list of seen writes.
-pub fn but_not(actor: &str, range: (u64, u64), anything: bool) -> String {
-    let unseen = unseen(actor, range);
-    if anything { format!("not {unseen}") } else { format!("has not seen {unseen}") }
-}
-
-/// Formats a plain vector clock if that is exact, and otherwise the dot followed by its context.
+/// Formats a clock as the paper does, and adds the writer's context if it skipped a number.
 pub fn version_clock(shown: &VersionClock) -> String {
-    let Some(event) = &shown.event else { return clock(&shown.entries) };
-    let own = clock_event(&event.actor, event.counter);
-    let seen = shown.entries.iter().map(|entry| clock_event(&entry.actor, entry.counter));
-    let seen: Vec<String> = seen.collect();
-    let unseen = shown.unseen.map(|range| unseen(&event.actor, range));
-    match (seen.join(" "), unseen) {
-        (seen, None) => format!("{own}, has seen {seen}"),
-        (seen, Some(unseen)) if seen.is_empty() => format!("{own}, has not seen {unseen}"),
-        (seen, Some(unseen)) => format!("{own}, has seen {seen}, not {unseen}"),
+    let counters = clock(&shown.counters());
+    match shown.event {
+        Some(_) => format!("{counters}, {}", saw(&shown.entries)),
+        None => counters,
     }
 }
 
@@ -216,9 +169,7 @@ pub fn version(version: &VersionGlyph) -> String {
     let VersionGlyph { text, author, .. } = version;
     let mut parts = vec![format!("{text}, by {author}")];
     let clock = version_clock(&version.clock);
-    if version.clock.event.is_some() {
-        parts.push(clock);
-    } else if !clock.is_empty() {
+    if !clock.is_empty() {
         parts.push(format!("clock {clock}"));
     }
     parts.extend(version.stamp_us.map(|stamp| format!("timestamp {}", time_stamp(stamp))));

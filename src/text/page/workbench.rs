@@ -9,6 +9,8 @@ use crate::sim::world::World;
 use crate::text::log;
 use crate::text::why::{Wording, moment};
 
+pub use crate::text::released::{CANNOT_FIT, EXPLAIN_MISFIT, INTERVALS_HELP, READ_RULE};
+
 pub const FIRST_STEP: &str = "Put a cart, or kill a node.";
 pub const MORE: &str = "More";
 pub const DETAILS: &str = "Details";
@@ -17,8 +19,6 @@ pub const MESSAGES: &str = "Messages";
 pub const MERGE: &str = "Merge";
 pub const CLUSTER: &str = "Cluster";
 pub const VERSIONS: &str = "Versions and clocks";
-/// The title of the section on quorum guarantees if there are no stand-ins.
-pub const READ_RULE: &str = "The R + W rule";
 #[cfg(any(target_arch = "wasm32", test))]
 pub(crate) const STANDS_IN_TWICE: &str = "So few nodes are up that one can count twice. A cart that is saved now survives fewer wiped disks.";
 pub(crate) const RIAK_LOWERS_DW: &str =
@@ -157,10 +157,6 @@ pub(crate) fn cluster(panel: &SystemPanel) -> String {
 }
 
 pub const VERDICTS: &str = "Verdicts";
-pub const CANNOT_FIT: &str = ": can't fit";
-pub const INTERVALS_HELP: &str =
-    "Bars run from request to reply. One machine never returns to a value it has replaced.";
-pub const EXPLAIN_MISFIT: &str = "How did it happen?";
 
 pub fn newest_finding(title: &str, others: usize) -> String {
     if others == 0 { title.to_owned() } else { format!("{title} +{others}") }

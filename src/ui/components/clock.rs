@@ -20,33 +20,17 @@ pub(crate) fn clock(entries: &[ClockEntry]) -> Html {
     html! { <span class="clock" title={labels::CLOCK_TIP}>{ for entries.iter().map(entry) }</span> }
 }
 
-/// Renders a version's clock: a plain vector clock, or a dot followed by its context.
+/// Renders a version's clock, and below it the writer's context if that skipped a number.
 pub(crate) fn version_clock(shown: &VersionClock) -> Html {
-    let Some(event) = &shown.event else { return clock(&shown.entries) };
-    let has_entries = !shown.entries.is_empty();
-    let has_seen = if has_entries { labels::HAS_SEEN } else { "" };
-    let unseen = shown.unseen.map(|range| page::but_not(&event.actor, range, has_entries));
-    let entries = shown.entries.iter().map(|entry| chip("clock-entry", entry));
+    if shown.event.is_none() {
+        return clock(&shown.entries);
+    }
     html! {
-        <span class="clock" title={labels::EVENT_TIP}>
-            { chip("clock-entry is-event", event) }
-            { word(has_seen.to_string()) }
-            <span class="clock" hidden={!has_entries}>{ for entries }</span>
-            { word(unseen.unwrap_or_default()) }
+        <span class="clock is-dotted">
+            { clock(&shown.counters()) }
+            <span class="clock-word" title={labels::EVENT_TIP} translate="no">{ page::saw(&shown.entries) }</span>
         </span>
     }
-}
-
-fn chip(class: &'static str, entry: &ClockEntry) -> Html {
-    html! {
-        <span class={classes!(class, entry.color.map(color_class))} translate="no">
-            { page::clock_event(&entry.actor, entry.counter) }
-        </span>
-    }
-}
-
-fn word(text: String) -> Html {
-    html! { <span class="clock-word" hidden={text.is_empty()}>{ text }</span> }
 }
 
 /// Renders a version's timestamp if timestamps resolve conflicts.

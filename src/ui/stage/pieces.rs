@@ -33,6 +33,7 @@ const fn kind(subject: &Subject) -> &'static str {
         Subject::Disc(_) => "disc",
         Subject::Coordinator => "coordinator",
         Subject::Cart { .. } => "cart",
+        Subject::Answered => "answered",
         Subject::Note => "note",
         Subject::Hub => "hub",
         Subject::Slot { node: Some(_), .. } => "answer",

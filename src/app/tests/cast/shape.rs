@@ -6,7 +6,7 @@ pub fn faults(stage: &Stage) -> Vec<&'static str> {
     let cast = &stage.cast;
     let pieces = cast.nodes.iter().flat_map(|it| it.iter());
     let shelved: Vec<Area> = pieces
-        .filter(|it| matches!(it.subject, Subject::Cart { .. } | Subject::Note))
+        .filter(|it| matches!(it.subject, Subject::Cart { .. } | Subject::Answered | Subject::Note))
         .map(|it| it.area)
         .collect();
     let arrows = cast.arrows.iter().filter_map(|it| match &it.subject {

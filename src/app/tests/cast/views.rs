@@ -21,7 +21,7 @@ fn boxes(model: &Model, wanted: Role) -> Vec<Area> {
     model.scene().stage.drawing.marks().filter_map(area).collect()
 }
 
-/// Returns the versions that a client's pin is stuck into, by the order in which they were written.
+/// Returns the versions that a client's pin is stuck into or brackets, by the order in which they were written.
 fn pinned(model: &Model, client: &str) -> Vec<usize> {
     let drawing = &model.scene().stage.drawing;
     let name = |mark: &Mark| match mark {
@@ -32,11 +32,20 @@ fn pinned(model: &Model, client: &str) -> Vec<usize> {
     };
     let parts = boxes(model, Role::Pin);
     let touching = |others: Vec<Area>| {
-        parts.iter().copied().filter(|it| others.iter().any(|other| other.meets(*it))).collect()
+        parts
+            .iter()
+            .copied()
+            .filter(|it| others.iter().any(|other| other.grown(1).meets(*it)))
+            .collect()
     };
-    let pin: Vec<Area> = touching(touching(drawing.marks().filter_map(name).collect()));
+    // From the name to the pin's head, its stem and a bracket's spine.
+    let pin: Vec<Area> = touching(touching(touching(drawing.marks().filter_map(name).collect())));
+    let marks = |part: Area, cart: Area| {
+        let is_level = part.top <= cart.top && cart.bottom() <= part.bottom();
+        part.meets(cart) || is_level && (0..1_200).contains(&(part.left - cart.right()))
+    };
     (0..drawing.buttons.len())
-        .filter(|at| pin.iter().any(|it| it.grown(5).meets(drawing.buttons[*at].area)))
+        .filter(|at| pin.iter().any(|it| marks(it.grown(5), drawing.buttons[*at].area)))
         .collect()
 }
 

@@ -154,7 +154,7 @@ impl Shelves<'_> {
                 is_row: block.is_row,
                 needs_tether: false,
             };
-            pieces[node] = shelf.pieces(self.layout, row, disc, spot);
+            pieces[node] = shelf.pieces(self.layout, disc, spot);
         }
         pieces
     }

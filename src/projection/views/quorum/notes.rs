@@ -1,20 +1,13 @@
 //! What the Quorum view adds to a node's note.
 
 use super::band::{Answer, Band, Bands};
-use super::verdict::values;
 use crate::dynamo::ids::NodeId;
 use crate::projection::cast::note::Remark;
-use crate::projection::facts::{Facts, stored};
-use crate::projection::views::Moment;
+use crate::projection::facts::Facts;
 use crate::scene::Role;
 use crate::text::page::quorum as words;
 
-pub(super) fn remarks(
-    moment: Moment<'_>,
-    facts: &Facts,
-    bands: &Bands<'_>,
-    row: &[NodeId],
-) -> Vec<(NodeId, Remark)> {
+pub(super) fn remarks(facts: &Facts, bands: &Bands<'_>, row: &[NodeId]) -> Vec<(NodeId, Remark)> {
     let mut remarks = Vec::new();
     let read = if bands.is_read_first() { None } else { bands.read.as_ref() };
     for &node in row {
@@ -42,18 +35,8 @@ pub(super) fn remarks(
                 || !own.asked_for.is_empty() => {}
             None => add(Remark::optional(words::not_a_replica(), Role::Status)),
         }
-        match read.and_then(|it| it.member(node)).map(|it| it.answer) {
-            Some(Answer::Digest) => add(Remark::optional(words::sent_digest(), Role::Keepers)),
-            // A repair may have changed the copy since, so say what the read got from it.
-            Some(Answer::Copy(sent)) => {
-                let copies = stored::copies(moment.history.world(), node, moment.key.id);
-                if copies.iter().all(|now| values(Some(now)) != values(sent))
-                    && (sent.is_some() || !copies.is_empty())
-                {
-                    add(Remark::essential(words::sent(&values(sent)), Role::Keepers));
-                }
-            }
-            None => {}
+        if let Some(Answer::Digest) = read.and_then(|it| it.member(node)).map(|it| it.answer) {
+            add(Remark::optional(words::sent_digest(), Role::Keepers));
         }
     }
     remarks

@@ -130,9 +130,9 @@ pub(super) fn draw(geometry: &Geometry, facts: &Facts, taken: &[Area]) -> Vec<Ve
         styles[..5].iter().find(|style| place(&mut tenants, at, style));
     }
     let mut pieces = vec![Vec::new(); facts.nodes.len()];
-    for Tenant { node, row, placed, .. } in tenants {
+    for Tenant { node, placed, .. } in tenants {
         if let Some((shelf, spot)) = placed {
-            pieces[node] = shelf.pieces(layout, row, layout.nodes[node], spot);
+            pieces[node] = shelf.pieces(layout, layout.nodes[node], spot);
         }
     }
     pieces
@@ -141,7 +141,7 @@ pub(super) fn draw(geometry: &Geometry, facts: &Facts, taken: &[Area]) -> Vec<Ve
 impl<'a> Tenant<'a> {
     fn of(layout: &Layout, facts: &Facts, row: &'a NodeRow) -> Option<Self> {
         let remarks = shelf::remarks(layout, facts, row);
-        let has_content = !remarks.is_empty() || !row.carts.is_empty();
+        let has_content = !remarks.is_empty() || !row.carts.is_empty() || row.answered.is_some();
         has_content.then_some(Self {
             node: row.glyph.id.into(),
             row,

@@ -1,6 +1,8 @@
 //! Draws the history as carts with arrows, from left to right. Two puts from one version fork, and a merge joins
 //! them. Sizes are in unscaled CSS pixels.
 
+use super::bracket::Bracket;
+use super::family::{Family, read_by};
 use super::lineage::{Entry, Lineage};
 use super::{lanes, pins};
 use crate::projection::cast::cart::{Chip, ChipStyle, Listing};
@@ -23,6 +25,10 @@ const LEGEND: f64 = 18.0;
 const LANE_LEAST: f64 = 36.0;
 /// The place of a put that has yet to make its version.
 const UNWRITTEN: (f64, f64) = (64.0, 30.0);
+/// The place of the empty key, from which several first versions fork.
+const ORIGIN: (f64, f64) = (44.0, 22.0);
+/// The least and greatest width for it and its arrows.
+const ORIGIN_COLUMN: (f64, f64) = (72.0, 104.0);
 const SMALL: Style = Style { size: TEXT_SMALL, ..NAME };
 
 /// How much each version says.
@@ -52,18 +58,8 @@ const DETAILS: [Detail; 7] = [
     Detail { listing: Listing::Least, pin: 3.0, ..LOW },
 ];
 
-/// The versions to draw, followed by the puts whose versions aren't on the branch yet.
-struct Family<'a> {
-    entries: Vec<Entry<'a>>,
-    /// The puts that are about to make a version: each one's place in this family, and its client's index.
-    puts: Vec<(usize, usize)>,
-    parents: Vec<Vec<usize>>,
-    steps: Vec<usize>,
-    lanes: Vec<usize>,
-}
-
 pub(super) struct Graph<'a> {
-    family: Family<'a>,
+    pub family: Family<'a>,
     chips: Vec<Chip>,
     /// Indexed like the family's `parents`.
     pub boxes: Vec<Slot>,
@@ -71,6 +67,8 @@ pub(super) struct Graph<'a> {
     pub column: f64,
     /// The part of its room that it uses.
     pub room: Slot,
+    /// The width before the first generation. It's 0 unless that forks from the empty key.
+    margin: f64,
     has_captions: bool,
     legend: Option<Slot>,
 }
@@ -78,45 +76,6 @@ pub(super) struct Graph<'a> {
 /// Returns the height that keeps all siblings in view.
 pub(super) fn least_height(lineage: &Lineage<'_>) -> f64 {
     LANE_LEAST * lanes::span(&Family::of(lineage, lineage.essential().min(SHOWN_MAX), &[]).lanes)
-}
-
-/// Returns the places of the versions that a client has read.
-fn read_by(entries: &[Entry<'_>], reading: &Reading) -> Vec<usize> {
-    let is_read = |at: &usize| {
-        entries[*at].is_written
-            && reading.versions.iter().any(|it| it.same_as(entries[*at].version))
-    };
-    (0..entries.len()).filter(is_read).collect()
-}
-
-impl<'a> Family<'a> {
-    fn of(lineage: &Lineage<'a>, most: usize, readings: &[Reading]) -> Self {
-        let entries = lineage.window(most);
-        let mut parents = lanes::parents(lineage, &entries);
-        let mut puts = Vec::new();
-        for (client, reading) in readings.iter().enumerate().filter(|(_, it)| it.is_writing) {
-            match entries.iter().position(|it| Some(it.version.origin) == reading.put) {
-                Some(at) => puts.push((at, client)),
-                None => {
-                    puts.push((parents.len(), client));
-                    parents.push(read_by(&entries, reading));
-                }
-            }
-        }
-        let steps = lanes::generations(&parents);
-        Self { lanes: lanes::assign(&parents, &steps), entries, puts, parents, steps }
-    }
-
-    /// Returns true if no other version or arrow shares a version's generation.
-    fn is_alone(&self, at: usize) -> bool {
-        let Self { parents, steps, .. } = self;
-        let last = |at: usize| lanes::last_step(parents, steps, at);
-        let crosses =
-            |other: usize| other != at && (steps[other]..=last(other)).contains(&steps[at]);
-        let ends_here = last(at) == steps[at]
-            || last(at) == usize::MAX && steps.iter().all(|step| *step <= steps[at]);
-        ends_here && !(0..steps.len()).any(crosses)
-    }
 }
 
 impl<'a> Graph<'a> {
@@ -127,16 +86,22 @@ impl<'a> Graph<'a> {
         loop {
             let family = Family::of(lineage, most, readings);
             let details = if most > lineage.essential() { &DETAILS[..5] } else { &DETAILS };
-            let fitting = ((room.width + GAP) / COLUMN.0).floor();
+            let spare = room.width + GAP - lanes::span(&family.steps) * COLUMN.0;
+            let forks = family.firsts.len() > 1 && spare >= ORIGIN_COLUMN.0;
+            let margin =
+                if forks { (spare / 3.0).clamp(ORIGIN_COLUMN.0, ORIGIN_COLUMN.1) } else { 0.0 };
+            let width = room.width + GAP - margin;
+            let fitting = (width / COLUMN.0).floor();
             // Room for three generations lets a young history grow without moving.
             let columns = lanes::span(&family.steps).max(fitting.min(3.0)).max(1.0);
-            let column = ((room.width + GAP) / columns).min(COLUMN.1);
+            let column = (width / columns).min(COLUMN.1);
             let mut graph = Self {
                 family,
                 chips: Vec::new(),
                 boxes: Vec::new(),
                 column,
                 room,
+                margin,
                 has_captions: false,
                 legend: None,
             };
@@ -188,7 +153,7 @@ impl<'a> Graph<'a> {
         let unused = (spare - air * rows) / 2.0;
         let top = room.top + unused + legend + air / 2.0 + detail.caption + tallest / 2.0;
         let used = lanes::span(&family.steps).max(2.0) * column - GAP;
-        let left = room.left + (room.width - used).max(0.0) / 2.0;
+        let left = room.left + self.margin + (room.width - self.margin - used).max(0.0) / 2.0;
         for (at, slot) in self.boxes.iter_mut().enumerate() {
             let row =
                 if family.is_alone(at) { (rows - 1.0) / 2.0 } else { family.lanes[at] as f64 };
@@ -217,10 +182,11 @@ impl<'a> Graph<'a> {
             sheet.text(legend, Anchor::Middle, NOTE, &texts);
         }
         let written = || entries.iter().enumerate().filter(|(_, entry)| entry.is_written);
-        let mut taken = self.boxes.clone();
+        let drawn = (0..self.boxes.len()).filter(|at| self.family.is_drawn(*at));
+        let mut taken: Vec<Slot> = drawn.map(|at| self.boxes[at]).collect();
+        taken.extend(self.draw_origin(sheet));
         for (at, entry) in written() {
-            let hue = if entry.is_old() { Hue::Neutral } else { entry.hue() };
-            parents[at].iter().for_each(|parent| self.arrow(sheet, *parent, at, Role::Line, hue));
+            parents[at].iter().for_each(|parent| self.arrow(sheet, self.boxes[*parent], at));
             if lineage.is_picked(entry) {
                 sheet.boxed(self.boxes[at].inset(-2.5, -2.5), 8.0, Role::Frame, Hue::Accent);
             }
@@ -241,7 +207,7 @@ impl<'a> Graph<'a> {
                 .into_iter()
                 .filter(|it| self.boxes[*it].left < self.boxes[at].left)
             {
-                self.arrow(sheet, parent, at, Role::DashedLine, Hue::Neutral);
+                self.arrow(sheet, self.boxes[parent], at);
             }
             sheet.boxed(self.boxes[at], 5.5, Role::Ghost, Hue::Neutral);
             sheet.text(self.boxes[at], Anchor::Middle, NAME, &[words::UNWRITTEN]);
@@ -252,7 +218,11 @@ impl<'a> Graph<'a> {
                 &words::whose_put(&reading.client),
             ));
         }
-        pins::draw(sheet, self, &lineage.readings, &mut taken);
+        let mut readings = Vec::from_iter(&lineage.readings);
+        if let Some(bracket) = Bracket::fit(sheet, self, &mut readings, &taken) {
+            bracket.draw(sheet, &mut taken);
+        }
+        pins::draw(sheet, self, &readings, &mut taken);
         for (at, entry) in
             written().filter(|(_, it)| !matches!(it.fate, Fate::Current | Fate::Replaced))
         {
@@ -260,10 +230,33 @@ impl<'a> Graph<'a> {
         }
     }
 
+    /// Draws the empty key with an arrow to each first version, and returns its place.
+    fn draw_origin(&self, sheet: &mut Sheet<'_>) -> Option<Slot> {
+        if self.margin == 0.0 {
+            return None;
+        }
+        let firsts = &self.family.firsts;
+        let y =
+            firsts.iter().map(|at| self.boxes[*at].middle().1).sum::<f64>() / firsts.len() as f64;
+        let x = self.boxes[firsts[0]].left - self.margin + ORIGIN.0 / 2.0;
+        let origin = Slot::around((x, y), ORIGIN.0, ORIGIN.1);
+        sheet.boxed(origin, 5.5, Role::Panel, Hue::Neutral);
+        sheet.text(origin, Anchor::Middle, Style { role: Role::Muted, ..SMALL }, &[words::ORIGIN]);
+        for &first in firsts.iter().filter(|at| self.family.is_drawn(**at)) {
+            self.arrow(sheet, origin, first);
+        }
+        Some(origin)
+    }
+
     /// Draws an arrow along the parent's lane, turning just before the child.
-    fn arrow(&self, sheet: &mut Sheet<'_>, parent: usize, child: usize, role: Role, hue: Hue) {
+    fn arrow(&self, sheet: &mut Sheet<'_>, from: Slot, child: usize) {
         const HEAD: f64 = 7.0;
-        let [from, to] = [parent, child].map(|at| self.boxes[at]);
+        let to = self.boxes[child];
+        let (role, hue) = match self.family.entries.get(child).filter(|it| it.is_written) {
+            Some(entry) if entry.is_old() => (Role::Line, Hue::Neutral),
+            Some(entry) => (Role::Line, entry.hue()),
+            None => (Role::DashedLine, Hue::Neutral),
+        };
         // Arrows that split or join stay apart.
         let lean = ((to.middle().1 - from.middle().1) / 4.0).clamp(-6.0, 6.0);
         let start = PointF {
@@ -311,13 +304,15 @@ impl<'a> Graph<'a> {
             {
                 vec![words::ALREADY_STORED.to_owned()]
             }
-            _ if lineage.request(entry).is_none() => vec![writer.to_string()],
-            Some(dot) if !lineage.readings.is_empty() => match lineage.unseen(entry) {
-                Some(unseen) => vec![format!("{writer} {unseen}"), unseen, writer.to_string()],
-                None if self.skips_writes(at) => words::after_others(writer),
-                None => words::raised(writer, &lineage.actor(dot.actor)),
-            },
-            _ => vec![writer.to_string()],
+            _ if lineage.request(entry).is_none() || lineage.readings.is_empty() => {
+                vec![writer.to_string()]
+            }
+            Some(dot) if !entry.version.is_contiguous() => {
+                words::took_next_number(writer, &lineage.actor(dot.actor))
+            }
+            Some(_) if self.skips_writes(at) => words::after_others(writer),
+            Some(dot) => words::raised(writer, &lineage.actor(dot.actor)),
+            None => vec![writer.to_string()],
         };
         (texts, style)
     }
@@ -329,12 +324,7 @@ impl<'a> Graph<'a> {
         style: Style,
         texts: &[String],
     ) -> Option<Slot> {
-        // A pin's stem can come down from a sibling.
-        let is_lower = self
-            .boxes
-            .iter()
-            .any(|it| it.left == self.boxes[at].left && it.top < self.boxes[at].top);
-        let left = self.boxes[at].left + if is_lower { pins::STEM + 5.0 } else { 1.0 };
+        let left = self.boxes[at].left + 1.0;
         let room =
             (self.boxes[at].left + self.column - GAP + 2.0).min(self.room.right() + 4.0) - left;
         let text = texts.iter().find(|it| self.has_captions && sheet.width(style, it) <= room)?;
@@ -356,11 +346,11 @@ impl<'a> Graph<'a> {
         entry: &Entry<'_>,
         taken: &mut Vec<Slot>,
     ) {
-        let Family { entries, puts, parents, .. } = &self.family;
+        let parents = &self.family.parents;
         let cart = self.boxes[at];
         let word = words::fate(entry.fate);
         let below = Slot {
-            left: cart.left + pins::STEM + 4.0,
+            left: cart.left + 12.0,
             top: cart.bottom() + 2.0,
             width: sheet.width(entry.fate_style(), word),
             height: CAPTION,
@@ -371,16 +361,10 @@ impl<'a> Graph<'a> {
         let has_parent_below = parents[at].iter().any(|it| self.boxes[*it].top > cart.top);
         let top = if has_parent_below { cart.top - 2.0 } else { cart.bottom() - CAPTION + 2.0 };
         let before = Slot { left: cart.left - below.width - 5.0, top, ..below };
-        let is_drawn = |child: usize| {
-            entries.get(child).is_some_and(|it| it.is_written)
-                || puts.iter().any(|it| it.0 == child)
-        };
-        let has_arrow =
-            (0..parents.len()).any(|child| parents[child].contains(&at) && is_drawn(child));
         if let Some(slot) = [beside, below, before]
             .into_iter()
             .filter(|it| it.left >= self.room.left && it.top >= self.room.top)
-            .skip(has_arrow.into())
+            .skip(self.family.has_child(at).into())
             .find(|it| self.is_free(*it, taken))
         {
             sheet.text(slot, Anchor::Start, entry.fate_style(), &[word]);

@@ -322,13 +322,16 @@ impl<'a> Lineage<'a> {
     }
 
     pub fn dot(&self, dot: Dot) -> String {
-        page::clock_event(&self.actor(dot.actor), dot.counter)
+        page::clock_entry(&clock_entry(self.world.names(), dot.actor, dot.counter))
     }
 
-    /// Says which writes the counters include although the writer hadn't seen them.
-    pub fn unseen(&self, entry: &Entry<'_>) -> Option<String> {
-        let clock = version_clock(self.world, entry.version);
-        Some(words::had_not_seen(&page::unseen(&clock.event?.actor, clock.unseen?)))
+    /// Returns true if the counters of some version on the branch include writes that its writer hadn't seen.
+    pub fn has_skipped_numbers(&self) -> bool {
+        let Moment { index, history, selection, .. } = self.moment;
+        // The key may not be in use yet at the cursor.
+        let key = history.edge_world().names().key_or_unused(&selection.key);
+        let mut all = index.versions.get(&key.id).into_iter().flatten();
+        self.order == Order::Events && all.any(|it| !it.version.is_contiguous())
     }
 
     /// Describes a version for screen readers.

@@ -1,10 +1,10 @@
 //! Compares two versions counter by counter.
 
-use super::gap::Gap;
 use super::lineage::{Entry, Lineage};
 use super::verdict::{self, Comparison};
 use crate::checked::truncate;
 use crate::dynamo::clock::Actor;
+use crate::projection::clocks;
 use crate::projection::views::sheet::{NAME, NOTE, Sheet, Slot, Style, VALUE};
 use crate::scene::{Anchor, Hue, Role};
 use crate::sort::Sorted;
@@ -42,8 +42,10 @@ fn value_width(sheet: &Sheet<'_>, entries: &[Entry<'_>]) -> f64 {
     widths.filter(|it| *it <= 180.0).fold(0.0, f64::max)
 }
 
-pub(super) fn comparison_height(width: f64) -> f64 {
-    2.0 * (RIM + ROW + PADDING) + 2.0 + verdict::height(width.min(WIDTH_MAX) - 2.0 * PADDING)
+pub(super) fn comparison_height(lineage: &Lineage<'_>, width: f64) -> f64 {
+    2.0 * (RIM + ROW + PADDING)
+        + 2.0
+        + verdict::height(lineage, width.min(WIDTH_MAX) - 2.0 * PADDING)
 }
 
 /// Returns the compared versions sorted by writer, because the order of the writes would hint at the verdict.
@@ -62,10 +64,13 @@ pub(super) fn draw_comparison(
     comparison: &Comparison,
 ) {
     let Some(pair) = rows(lineage) else { return };
-    let panel =
-        Slot::around(room.middle(), room.width.min(WIDTH_MAX), comparison_height(room.width));
+    let panel = Slot::around(
+        room.middle(),
+        room.width.min(WIDTH_MAX),
+        comparison_height(lineage, room.width),
+    );
     let inner = panel.inset(PADDING, PADDING);
-    let height = verdict::height(inner.width);
+    let height = verdict::height(lineage, inner.width);
     sheet.boxed(panel, 10.0, Role::Panel, Hue::Neutral);
     let table = Table::new(sheet, lineage, &pair, &lineage.actors(&pair), inner.width);
     table.head(sheet, inner.band(0.0, RIM), &words::COMPARE);
@@ -118,8 +123,7 @@ impl<'a> Table<'a> {
         width: f64,
     ) -> Self {
         let pair = rows(lineage);
-        let gaps = entries.iter().filter_map(Gap::of).map(|gap| gap.width(sheet));
-        let least = gaps.fold(counter_width(sheet, lineage, entries, all), f64::max);
+        let least = counter_width(sheet, lineage, entries, all);
         let mut actors = all.to_vec();
         // If some counters must go, keep those that decide the comparison.
         actors.order_by_key(|actor| lead(pair.as_ref(), *actor).is_eq());
@@ -157,11 +161,12 @@ impl<'a> Table<'a> {
         let taken = sheet.width(VALUE, &writer).min(label.width / 2.0);
         sheet.text(label.column(0.0, taken), Anchor::Start, VALUE.hued(entry.hue()), &[writer]);
         let rest = label.column(taken + 4.0, label.width - taken - 4.0);
-        sheet.text(rest, Anchor::Start, Style { weight: 500, ..VALUE }, &entry.values());
-        for (actor, mut cell) in self.cells(row) {
-            if let Some(gap) = Gap::of(entry).filter(|gap| gap.actor == actor) {
-                cell = gap.draw(sheet, cell);
-            }
+        let mut texts = Vec::from(entry.values());
+        if let Some(saw) = clocks::saw(self.lineage.world, entry.version) {
+            texts.splice(..0, entry.values().map(|value| words::with_context(&value, &saw)));
+        }
+        sheet.text(rest, Anchor::Start, Style { weight: 500, ..VALUE }, &texts);
+        for (actor, cell) in self.cells(row) {
             let count = entry.clock.counter(actor);
             let back =
                 Slot::around(cell.middle(), (cell.width - 3.0).min(40.0), cell.height * 0.76);
@@ -179,21 +184,10 @@ impl<'a> Table<'a> {
     fn leader(&self, actor: Actor) -> Option<&Entry<'a>> {
         let [upper, lower] = self.pair.as_ref()?;
         match lead(self.pair.as_ref(), actor) {
-            _ if self.unseen_counter(actor).is_some() => None,
             Ordering::Greater => Some(upper),
             Ordering::Less => Some(lower),
             Ordering::Equal => None,
         }
-    }
-
-    /// Returns one compared version's counter if it's in the other's gap. Then neither is ahead.
-    fn unseen_counter(&self, actor: Actor) -> Option<u64> {
-        let [upper, lower] = self.pair.as_ref()?;
-        [(upper, lower), (lower, upper)].into_iter().find_map(|(one, other)| {
-            let counter = one.clock.counter(actor);
-            let gap = Gap::of(other).filter(|gap| gap.actor == actor)?;
-            gap.unseen.contains(&counter).then_some(counter)
-        })
     }
 
     /// Says under each counter which of the compared versions is ahead.
@@ -206,11 +200,6 @@ impl<'a> Table<'a> {
         let has_names = writers[0] != writers[1]
             && writers.iter().all(|text| sheet.width(NAME, text) < self.counter - 2.0);
         for (actor, cell) in self.cells(row) {
-            if let Some(counter) = self.unseen_counter(actor) {
-                let style = NAME.hued(Hue::Warning);
-                sheet.text(cell, Anchor::Middle, style, &words::never_saw(counter));
-                continue;
-            }
             let leader = self.leader(actor);
             let style = leader.map_or(NOTE, |leader| NAME.hued(leader.hue()));
             let texts = match leader {

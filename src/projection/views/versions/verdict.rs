@@ -14,18 +14,19 @@ use std::rc::Rc;
 
 const LINE: f64 = 15.5;
 
-/// Returns the height kept for any verdict at this width.
-pub(super) fn height(width: f64) -> f64 {
-    LINE * match width {
+/// Returns the height kept for any of this history's verdicts at this width.
+pub(super) fn height(lineage: &Lineage<'_>, width: f64) -> f64 {
+    let lines = match width {
         450.0.. => 2.0,
         300.0.. => 3.0,
         _ => 5.0,
-    }
+    };
+    LINE * if lineage.has_skipped_numbers() { lines + 1.0 } else { lines }
 }
 
 /// Returns the height for the verdict, or 0 if a lesson omits it.
 pub(super) fn room(lineage: &Lineage<'_>, width: f64) -> f64 {
-    if lineage.moment.omitted.has(Omit::Sentences) { 0.0 } else { height(width) }
+    if lineage.moment.omitted.has(Omit::Sentences) { 0.0 } else { height(lineage, width) }
 }
 
 /// The verdict on the compared pair, in words.
@@ -162,6 +163,11 @@ fn judge(lineage: &Lineage<'_>, one: &Entry<'_>, other: &Entry<'_>) -> (VersionR
             match by_clocks(lineage.versioning, one.version, other.version) {
                 (VersionRelation::Concurrent, _) if may_be_truncated(lineage, [one, other]) => {
                     (VersionRelation::Truncated, false)
+                }
+                (VersionRelation::ConcurrentByDots, is_reversed)
+                    if one.written.author == other.written.author =>
+                {
+                    (VersionRelation::ConcurrentWithOwn, is_reversed)
                 }
                 found => found,
             }
