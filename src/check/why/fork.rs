@@ -2,6 +2,7 @@
 
 mod basis;
 mod start;
+mod withheld;
 
 use super::aftermath::{Aftermath, fit_contact};
 use super::draws::{Draws, repeat_pick};
@@ -283,8 +284,8 @@ impl Fork {
             return self.move_through_visit(visit);
         }
         let delivers_held = self.world.is_manual() || run.world.faults().holds_all;
-        let held = self.world.held().find(|flight| flight.envelope.message.op() == Some(own));
-        match held.filter(|_| delivers_held) {
+        let mut held = self.world.held().filter(|flight| flight.envelope.message.op() == Some(own));
+        match held.find(|flight| delivers_held && !self.is_withheld(flight, run)) {
             Some(flight) => Some(Move::Deliver(flight.id)),
             None => self.step_by(SimTime(u64::MAX)).filter(|_| !self.world.is_manual()),
         }
