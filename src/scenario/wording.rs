@@ -3,6 +3,7 @@
 mod not_simulated;
 mod other_systems;
 mod place_of_field;
+mod shapes;
 
 use super::duration::{
     DURATION, SHARE, SIGNED_DURATION, is_too_long, parse_us, suggest_duration, suggest_share,
@@ -40,11 +41,16 @@ pub(super) fn of(reason: Reason, written: &str, path: &[Segment]) -> Wording {
             if let Some(sentence) = not_simulated_value(&value, path) {
                 return about_value(sentence);
             }
-            let advice =
-                advice(&expected, (&value, written), field).map(|advice| format!("; {advice}"));
+            let advice = advice(&expected, (&value, written), field)
+                .or_else(|| shapes::example(&expected, path))
+                .map(|advice| format!("; {advice}"));
             let (expected, found) = (plain(&expected), shown(&value, written));
             let advice = advice.unwrap_or_default();
             about_value(format!("expected {expected}, found {found}{advice}"))
+        }
+        Reason::ExpectedOrNull(expected) => {
+            let (expected, found) = (plain(&expected), shown(&value, written));
+            about_value(format!("expected {expected}, found {found}; to set none, write null"))
         }
         Reason::UnknownField(name, known) => about_name(name, &value, &known),
         // In a single-field object, the unknown variant is the field's name.
@@ -75,8 +81,11 @@ fn about_name(name: String, value: &Value, known: &[&str]) -> Wording {
     // Don't report a field as misplaced if only its capitalization is wrong.
     let is_at_home = known.contains(&&*lower);
     let place = if is_at_home { None } else { place_of_field(&lower, known) };
-    let sentence = if let Some(place) = place {
-        format!("\"{lower}\" belongs {place}, not here")
+    let sentence = if let Some((place, around)) = place {
+        let json = value.to_string();
+        let json = if json.len() <= LETTERS_SHOWN { &json } else { "..." };
+        let example = around.replace('_', &format!("\"{lower}\": {json}"));
+        format!("\"{lower}\" belongs {place}, not here; write {example}")
     } else if let Some(meant) = suggest_field(&name, value.as_str(), known) {
         format!("unknown field \"{name}\"; use {meant}")
     } else {

@@ -34,6 +34,10 @@ pub(crate) struct EmbeddedFile(pub String);
 /// Fields that hold stored data. They aren't normalized, because their bytes affect the run's fingerprint.
 const DATA: [&str; 5] = ["value", "values", "cells", "initial", "answer"];
 
+/// Fields in which "off" can only mean null. For a duration or a limit, it could also mean zero.
+const SWITCHES: [&str; 2] = ["gossip", "anti_entropy"];
+const NOTHING: [&str; 4] = ["none", "never", "disabled", "null"];
+
 /// Returns true if `place` is inside a field that holds stored data.
 fn is_data(place: &Place<'_>) -> bool {
     match place {
@@ -55,6 +59,8 @@ pub(super) struct ReadError {
 pub(super) enum Reason {
     /// A description of the expected value.
     Expected(String),
+    /// The same, where the author probably meant null.
+    ExpectedOrNull(String),
     /// The unknown field and the valid ones.
     UnknownField(String, Vec<&'static str>),
     /// The unknown keyword and the valid ones.
@@ -228,8 +234,19 @@ impl<'de> Deserializer<'de> for WrittenValue<'_, '_> {
     }
 
     fn deserialize_option<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, ReadError> {
+        let word = self.text.trim_matches('"');
+        let means_off = truth(word) == Some(false) || known_word(word, &NOTHING).is_some();
+        let is_switch =
+            matches!(self.place, Place::Field(_, name) if known_word(name, &SWITCHES).is_some());
         match self.text {
             "null" => visitor.visit_none(),
+            _ if means_off && is_switch && !self.is_strict => visitor.visit_none(),
+            _ if means_off => visitor.visit_some(self).map_err(|error| match error.reason {
+                Reason::Expected(what) => {
+                    ReadError { reason: Reason::ExpectedOrNull(what), ..error }
+                }
+                _ => error,
+            }),
             _ => visitor.visit_some(self),
         }
     }

@@ -9,6 +9,7 @@ use crate::check::Judgement;
 use crate::check::lost_updates::count_lost_updates;
 use crate::dynamo::clock::Relation;
 use crate::dynamo::ids::NodeId;
+use crate::dynamo::message::Outcome;
 use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::version::{Record, Version};
 use crate::limits::CHOICES_MAX;
@@ -140,7 +141,18 @@ fn operation(
         return comparison.fail("the operation never started");
     };
     comparison.of("outcome", &OutcomeWord::from(operation.outcome), outcome.as_ref());
-    self::record(run, operation.record.as_deref(), record, comparison);
+    let mut reply = FieldComparison::default();
+    self::record(run, operation.record.as_deref(), record, &mut reply);
+    // Empty values would read as "not found".
+    match (reply.finding().held || operation.record.is_some(), operation.outcome) {
+        (true, _) | (_, Some(Outcome::Ok)) => {
+            self::record(run, operation.record.as_deref(), record, comparison)
+        }
+        (false, None) => {
+            comparison.fail("the operation is still pending, so it has returned nothing yet")
+        }
+        (false, Some(_)) => comparison.fail("the operation didn't succeed, so it returned nothing"),
+    }
     if let Some(expected) = acks {
         let once = |nodes: &[NodeId]| {
             let mut names = sorted(run.names(nodes));

@@ -66,7 +66,7 @@ pub enum Partition {
 
 /// A one-way partition.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[serde(deny_unknown_fields, expecting = "an object")]
+#[serde(deny_unknown_fields, expecting = "an object such as {\"from\": [\"A\"], \"to\": [\"B\"]}")]
 pub struct OneWay {
     /// The nodes and clients whose messages are blocked.
     pub from: Vec<String>,

@@ -48,7 +48,7 @@ kinds::deserialize!(Network);
 /// Message latency, loss and duplication.
 #[serde_with::apply(Option => #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")])]
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[serde(deny_unknown_fields, expecting = "an object")]
+#[serde(deny_unknown_fields, expecting = "an object such as {\"loss\": \"1/100\"}")]
 pub struct Conditions {
     /// The one-way latency between nodes.
     pub latency: Option<Latency>,

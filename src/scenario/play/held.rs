@@ -31,8 +31,7 @@ impl Runner<'_> {
             let waits = waits.filter(|id| self.held_message(*id).is_some());
             let next = || self.held_flight(number, *node, traffic, false);
             let Some(id) = waits.or_else(next) else {
-                let found = format!("no request to {} is held", self.observed().name(*node));
-                return Some(Finding::failed(found));
+                return Some(self.not_held(number, *node, traffic, false));
             };
             let asked = self.held_message(id).map(|flight| flight.envelope.message.kind());
             let first_new = self.history.world().next_flight();
@@ -47,6 +46,42 @@ impl Runner<'_> {
             }
         }
         None
+    }
+
+    /// Reports a step's missing message, and how to name one that is held instead.
+    fn not_held(&self, op: OpId, node: NodeId, traffic: Traffic, is_answer: bool) -> Finding {
+        let what = |traffic, is_answer| match (traffic, is_answer) {
+            (Traffic::Request, false) => "request to",
+            (Traffic::Request, true) => "answer from",
+            (Traffic::Repair, false) => "repair to",
+            (Traffic::Repair, true) => "repair's answer from",
+        };
+        let others = [
+            (
+                Traffic::Repair,
+                false,
+                "a repair is; use \"deliver\" or \"drop\" with \"to\" and \"kind\": \"repair\"",
+            ),
+            (
+                Traffic::Request,
+                false,
+                "a request is; use \"deliver\" or \"drop\" with \"to\" and no \"kind\"",
+            ),
+            (
+                Traffic::Request,
+                true,
+                "its answer is; use \"reply\" or \"drop\" with \"from\" and no \"kind\"",
+            ),
+            (
+                Traffic::Repair,
+                true,
+                "its answer to a repair is; deliver the repair without \"reply\": false",
+            ),
+        ];
+        let held = others.iter().find(|it| self.held_flight(op, node, it.0, it.1).is_some());
+        let instead = held.map(|(.., advice)| format!(", but {advice}")).unwrap_or_default();
+        let name = self.observed().name(node);
+        Finding::failed(format!("no {} {name} is held{instead}", what(traffic, is_answer)))
     }
 
     fn held_message(&self, id: FlightId) -> Option<&Rc<Flight>> {
@@ -65,9 +100,7 @@ impl Runner<'_> {
         let op = self.script.ops.get(op as usize).copied()?;
         for node in nodes {
             let Some(flight) = self.held_flight(op, *node, traffic, answers) else {
-                let what = if answers { "answer from" } else { "request to" };
-                let found = format!("no {what} {} is held", self.observed().name(*node));
-                return Some(Finding::failed(found));
+                return Some(self.not_held(op, *node, traffic, answers));
             };
             self.command(command(flight));
         }

@@ -12,36 +12,88 @@ struct Home {
     /// The fields that belong elsewhere.
     fields: fn() -> Vec<&'static str>,
     place: &'static str,
+    /// The JSON around the field, which goes at the underscore.
+    around: &'static str,
 }
 
 type Top = File<IgnoredAny, IgnoredAny, IgnoredAny, IgnoredAny, IgnoredAny>;
 
 const HOMES: [Home; 11] = [
-    Home { stray_in: "cluster", fields: fields_of::<Cluster>, place: "in \"cluster\"" },
-    Home { stray_in: "cluster", fields: fields_of::<Conditions>, place: "in \"network\"" },
+    Home {
+        stray_in: "cluster",
+        fields: fields_of::<Cluster>,
+        place: "in \"cluster\"",
+        around: r#""cluster": {_}"#,
+    },
+    Home {
+        stray_in: "cluster",
+        fields: fields_of::<Conditions>,
+        place: "in \"network\"",
+        around: r#""network": {_}"#,
+    },
     Home {
         stray_in: "cluster",
         fields: fields_of::<Quorum>,
         place: "in \"quorum\", in \"cluster\"",
+        around: r#""cluster": {"quorum": {_, ...}}"#,
     },
-    Home { stray_in: "cluster", fields: fields_of::<Step>, place: "in a step of \"script\"" },
-    Home { stray_in: "quorum_mode", fields: fields_of::<Quorum>, place: "in \"quorum\"" },
-    Home { stray_in: "quorum_mode", fields: fields_of::<Top>, place: "at the top of the file" },
+    Home {
+        stray_in: "cluster",
+        fields: fields_of::<Step>,
+        place: "in a step of \"script\"",
+        around: r#""script": [{_}]"#,
+    },
+    Home {
+        stray_in: "quorum_mode",
+        fields: fields_of::<Quorum>,
+        place: "in \"quorum\"",
+        around: r#""quorum": {_, ...}"#,
+    },
+    Home {
+        stray_in: "quorum_mode",
+        fields: fields_of::<Top>,
+        place: "at the top of the file",
+        around: r#"{"version": 1, _, ...}"#,
+    },
     Home {
         stray_in: "id",
         fields: beside_an_action,
         place: "next to the action, in the same step",
+        around: r#"{_, "put": {...}}"#,
     },
-    Home { stray_in: "id", fields: fields_of::<Step>, place: "in a separate step" },
-    Home { stray_in: "run_until", fields: fields_of::<Put>, place: "in an action such as \"put\"" },
-    Home { stray_in: "run_until", fields: fields_of::<Traffic>, place: "in \"traffic\"" },
-    Home { stray_in: "say", fields: fields_of::<Step>, place: "in a step of \"do\"" },
+    Home {
+        stray_in: "id",
+        fields: fields_of::<Step>,
+        place: "in a separate step",
+        around: "{...}, {_}",
+    },
+    Home {
+        stray_in: "run_until",
+        fields: fields_of::<Put>,
+        place: "in an action such as \"put\"",
+        around: r#""put": {_, ...}"#,
+    },
+    Home {
+        stray_in: "run_until",
+        fields: fields_of::<Traffic>,
+        place: "in \"traffic\"",
+        around: r#""traffic": {_, ...}"#,
+    },
+    Home {
+        stray_in: "say",
+        fields: fields_of::<Step>,
+        place: "in a step of \"do\"",
+        around: r#""do": [{_}]"#,
+    },
 ];
 
-/// Describes where `name` belongs, given the `known` fields of the object that rejected it.
-pub(super) fn place_of_field(name: &str, known: &[&str]) -> Option<&'static str> {
+/// Describes and shows where `name` belongs, given the `known` fields of the object that rejected it.
+pub(super) fn place_of_field(name: &str, known: &[&str]) -> Option<(&'static str, &'static str)> {
     let homes = HOMES.iter().filter(|home| known.contains(&home.stray_in));
-    homes.into_iter().find(|home| (home.fields)().contains(&name)).map(|home| home.place)
+    homes
+        .into_iter()
+        .find(|home| (home.fields)().contains(&name))
+        .map(|home| (home.place, home.around))
 }
 
 fn beside_an_action() -> Vec<&'static str> {
