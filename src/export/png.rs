@@ -1,5 +1,7 @@
 //! Encodes pictures as PNG outside the browser.
 
+mod runs;
+
 use super::Picture;
 use resvg::tiny_skia::{Pixmap, Transform};
 use resvg::usvg::fontdb::{Database, FaceInfo, ID, Language, Source, Stretch, Style, Weight};
@@ -20,11 +22,10 @@ impl Picture {
         let fonts = FontdbResolver::new(|| with_system_fonts(font));
         let style_sheet = Some(format!("text {{ font-family: {FAMILY} }}"));
         let options = Options { style_sheet, ..Options::default() };
-        let tree = Tree::from_str(
-            &self.svg(),
-            &options,
-            &Resolvers { font: &fonts, ..Resolvers::default() },
-        )?;
+        let resolvers = Resolvers { font: &fonts, ..Resolvers::default() };
+        let parse = |picture: &Self| Tree::from_str(&picture.svg(), &options, &resolvers);
+        let measure = |text: &Self| Some(parse(text).ok()?.root().bounding_box()?.width());
+        let tree = parse(&runs::split(self, &measure))?;
         let ([width, height], scale) = (self.png_size(), f32::from(Self::PNG_SCALE));
         let mut pixels = Pixmap::new(width, height).ok_or(resvg::usvg::Error::InvalidSize)?;
         resvg::render(&tree, Transform::from_scale(scale, scale), &mut pixels.as_mut());
@@ -51,11 +52,39 @@ fn with_system_fonts(font: Vec<u8>) -> Database {
     // resvg falls back on the first face that has a character, so put the closest matches first.
     let mut faces: Vec<&FaceInfo> = system.faces().collect();
     faces.sort_by_key(|face| {
-        let is_arial = ["ArialMT", "LiberationSans"].contains(&&*face.post_script_name);
-        (!is_arial, face.style != Style::Normal, face.monospaced)
+        let name = &face.post_script_name;
+        let is_arial = name.starts_with("Arial") || name.starts_with("LiberationSans");
+        let is_unusual = face.style != Style::Normal || face.stretch != Stretch::Normal;
+        // Names and values are set in semibold.
+        let lightness = face.weight.0.abs_diff(Weight::SEMIBOLD.0);
+        (is_unusual, face.monospaced, !is_arial, !name.contains("Sans"), lightness)
     });
     for face in faces {
         fonts.push_face_info(face.clone());
     }
     fonts
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::export::{Look, picture::label};
+    use crate::scene::{Anchor, Point, Size};
+
+    #[test]
+    fn a_missing_character_leaves_the_rest_of_its_line_alone() {
+        let left_half = |text: &str| {
+            let colors = Look::White.palette();
+            let mut picture =
+                Picture::new(Size { width: 2_000, height: 300 }, String::new(), colors.ground);
+            picture.text(&label(text, Point { x: 0, y: 150 }, Anchor::Start, 200), colors.ink);
+            let image = Pixmap::decode_png(&picture.png().unwrap()).unwrap();
+            Vec::from_iter(
+                image.pixels().chunks(400).flat_map(|row| &row[..200]).map(|it| it.red() < 128),
+            )
+        };
+        let plain = left_half("Bob finds the y");
+        assert!(plain.contains(&true));
+        assert!(["Bob finds the y₃", "Bob finds the чай"].iter().all(|it| left_half(it) == plain));
+    }
 }

@@ -85,6 +85,12 @@ pub fn without_middle(text: &str, size: f32, weight: Weight, room: f32) -> Cow<'
 
 const ELLIPSIS: &str = "…";
 
+/// Returns true if the bundled font has all characters of a text.
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) fn is_in_font(text: &str) -> bool {
+    text.chars().all(|character| advance(character, Weight::REGULAR).is_some())
+}
+
 /// Returns the width of a grapheme in ems.
 fn ems(letter: &str, weight: Weight) -> f32 {
     let known: Option<f32> = letter.chars().map(|character| advance(character, weight)).sum();
