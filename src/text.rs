@@ -1,6 +1,7 @@
 //! Sentences, labels and tooltips. Other layers pass in names and numbers; this one chooses the words.
 //! `docs/terms.md` lists the terms to use.
 
+pub(crate) mod excerpt;
 pub(crate) mod history;
 pub(crate) mod link;
 pub mod log;
@@ -10,6 +11,7 @@ pub mod program;
 mod released;
 pub(crate) mod run;
 pub mod serve;
+pub(crate) mod short_names;
 pub(crate) mod terms;
 pub mod why;
 pub mod width;

@@ -15,14 +15,18 @@ use crate::text::log;
 use crate::time::SimTime;
 use roles::Card;
 
+/// How often a slide grows, and by how much for each ninth of its height.
+const GROWTHS_MAX: i32 = 12;
+const GROWTH: i32 = 300;
+
 /// Draws the stage and its caption at 16:9 and without controls, whatever the size of the window.
 pub(super) fn for_slide(view: &View<'_>, history: HistoryFocus, look: Look) -> Picture {
     let (mut cache, has_run) = (SceneCache::default(), history.typed.is_none());
     let history = HistoryFocus { is_editable: false, has_caption: false, ..history };
-    cache.show(Extras { history, ..Extras::default() });
-    let mut unit = if view.history.world().hosts().len() <= 8 { 600 } else { 900 };
-    let selection = |unit| Selection {
-        stage: Size { width: 16 * unit, height: 9 * unit - caption::height(unit) },
+    cache.show(Extras { history, is_export: true, ..Extras::default() });
+    let least = if view.history.world().hosts().len() <= 8 { 600 } else { 900 };
+    let selection = |unit, spare: i32| Selection {
+        stage: Size { width: 16 * unit, height: 9 * unit - caption::height(unit) - spare },
         is_large: false,
         needs: StageNeeds::default(),
         offers_settings: false,
@@ -30,14 +34,22 @@ pub(super) fn for_slide(view: &View<'_>, history: HistoryFocus, look: Look) -> P
         message: None,
         ..view.selection.clone()
     };
-    // A slide can't scroll, so it grows until it holds the stage.
-    let scene = loop {
-        let scene = cache.scene(&View { selection: &selection(unit), ..*view });
-        if scene.stage.overflow == 0 {
-            break scene;
+    let holds = |unit, scene: &Scene| scene.stage.size.height <= 9 * unit - caption::height(unit);
+    let mut lay_out = |unit| {
+        let scene = cache.scene(&View { selection: &selection(unit, 0), ..*view });
+        match scene.stage.overflow {
+            0 => scene,
+            // Tall carts hang below a stage of any height, so leave them that room.
+            spare => cache.scene(&View { selection: &selection(unit, spare), ..*view }),
         }
-        unit += 300;
     };
+    // A slide can't scroll, so it grows until it holds the stage. The last resort is a wider margin.
+    let units = (0..=GROWTHS_MAX).map(|times| least + times * GROWTH);
+    let found = units.map(|unit| (unit, lay_out(unit))).find(|(unit, scene)| holds(*unit, scene));
+    let (unit, scene) = found.unwrap_or_else(|| {
+        let scene = lay_out(least);
+        (scene.stage.size.height / 70 * 10, scene)
+    });
     let policy = has_run.then(|| &view.history.world().cluster().policy);
     let mut picture = draw_on(Size { width: 16 * unit, height: 9 * unit }, &scene, look);
     caption::draw(&mut picture, &scene, policy, unit, look.palette());

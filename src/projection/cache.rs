@@ -8,7 +8,7 @@ use super::facts::Facts;
 use super::flights::{Prepared, Preparing, is_crowd, make_room};
 use super::headline::Headlines;
 use super::layout::Layout;
-use super::live_versions::LiveVersions;
+use super::live_versions::{LiveVersions, Source};
 use super::partition::Groups;
 use super::picture::Picture;
 use super::request::RequestView;
@@ -207,6 +207,7 @@ impl SceneCache {
 
         let versions = LiveVersions::of(&index, world, key)
             .with_clocks(selection.view == StageView::Versions)
+            .with_ancestors(Source { index: &index, world, key: key.id })
             .hiding_clocks(selection.key_alias.is_some());
         let lost_ops = lost_writes(&index.ledger, world, world.now(), key);
         let live = &versions;

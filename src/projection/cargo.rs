@@ -1,6 +1,7 @@
 //! What a message carries, as texts for its pill and its arrow.
 
 use super::cast::cart::CART_LINES_MAX;
+use super::cast::listing::clarified;
 use super::live_versions::{LiveVersions, Source};
 use super::messages::label;
 use super::trace_index::TraceIndex;
@@ -88,7 +89,11 @@ pub(crate) fn arrow_texts(index: &TraceIndex, world: &World, envelope: &Envelope
 /// Returns the shortest text that still tells a version from its siblings. A short cart stays whole.
 fn gist(value: &HeldValue) -> String {
     match value.telling_items() {
-        items if items.len() > CART_LINES_MAX => carts::counted_items(items, 1),
+        items if items.len() > CART_LINES_MAX => {
+            let counted = carts::counted_items(items, 1);
+            let fits = |text: &str| text.chars().count() <= counted.chars().count();
+            clarified(value, std::slice::from_ref(&counted), &fits).unwrap_or(counted)
+        }
         _ if value.difference.is_empty() => page::held(value).into_owned(),
         items => items.join(", "),
     }

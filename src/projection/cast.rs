@@ -5,6 +5,7 @@ pub(super) mod arrow;
 pub(super) mod cart;
 pub(super) mod client;
 pub(super) mod disc;
+pub(super) mod listing;
 pub(super) mod note;
 pub(super) mod shelf;
 pub(super) mod slots;

@@ -252,7 +252,7 @@ impl ClientCards<'_> {
             self.index.ledger.get(op)?.value.as_ref().filter(|value| !value.is_tombstone())?;
         let is_made = self.index.ledger.get(op)?.made_event() < self.world.trace_length();
         let color = if is_made { self.index.color_of(op) } else { None };
-        let cart = HeldValue { color, ..LiveVersions::default().bare(value) };
+        let cart = HeldValue { color, ..self.live.only_peers().bare(value) };
         let version = self.live.siblings().find(|version| version.origin == op);
         let source = Source { index: self.index, world: self.world, key: self.key };
         let sibling =

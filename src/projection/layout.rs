@@ -16,7 +16,9 @@ use crate::checked::truncate;
 use crate::dynamo::ids::Endpoint;
 use crate::scene::{Area, ClientForm, Point, Size};
 use crate::sim::history::History;
+use crate::text::short_names::ShortNames;
 use std::f64::consts::TAU;
+use std::rc::Rc;
 
 /// A point in CSS pixels.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
@@ -62,6 +64,9 @@ pub struct Layout {
     /// Radius of the middle of the band.
     pub radius: f64,
     pub thickness: f64,
+    /// The names of the whole branch, so that stepping changes no short form.
+    pub(crate) node_names: Rc<ShortNames>,
+    pub(crate) client_names: Rc<ShortNames>,
 }
 
 /// Margin around the stage, in unscaled CSS pixels.
@@ -97,8 +102,31 @@ impl Layout {
             center: PointF::default(),
             radius: 0.0,
             thickness: 0.0,
+            node_names: Rc::new(ShortNames::of(edge.names().nodes.iter().cloned())),
+            client_names: Rc::new(ShortNames::of(edge.names().clients.iter().cloned())),
         };
         Self { controls_scale: blank.full_scale(), ..blank }
+    }
+
+    /// Shortens the long names of nodes in a text.
+    pub(crate) fn with_short_names(&self, text: &str) -> String {
+        self.node_names.within(text)
+    }
+
+    /// Works like [`Font::fitted`], but shortens names before it cuts, since a cut can make two alike.
+    pub(crate) fn fitted<T: AsRef<str>>(&self, font: Font, texts: &[T], room: i32) -> String {
+        let texts = || texts.iter().map(AsRef::as_ref);
+        if let Some(text) = texts().find(|text| font.width(text) <= room) {
+            return text.to_owned();
+        }
+        let last = texts().next_back().unwrap_or_default();
+        match [&self.node_names, &self.client_names].into_iter().find(|it| it.has(last)) {
+            Some(names) => font.name_among(last, names, room),
+            None => {
+                let short = texts().map(|it| self.client_names.within(&self.with_short_names(it)));
+                font.fitted(&Vec::from_iter(short), room)
+            }
+        }
     }
 
     /// Returns a node's disc or a client's room. All shoppers share the last.

@@ -15,6 +15,11 @@ use crate::text::page::carts;
 use std::cmp::Reverse;
 use std::rc::Rc;
 
+/// More versions than any graph shows.
+const ANCESTORS_MAX: usize = 32;
+/// A client's card has room for a value of this length.
+const SHORT_BYTES_MAX: usize = 16;
+
 #[derive(Debug, Default)]
 pub struct LiveVersions {
     whole: Option<Rc<Record>>,
@@ -26,6 +31,8 @@ pub struct LiveVersions {
     common: Vec<Rc<str>>,
     /// The other items of those copies.
     disputed: Vec<Rc<str>>,
+    /// See [`HeldValue::peers`].
+    peers: Rc<[(Rc<str>, usize)]>,
     /// Whether versions without siblings show their clocks too.
     shows_clocks: bool,
     /// Whether no version shows its clock, not even a sibling.
@@ -65,7 +72,33 @@ impl LiveVersions {
                 disputed.push(item);
             }
         }
-        Self { whole, lettered, has_diverged, common, disputed, ..Self::default() }
+        let stores = world
+            .hosts()
+            .iter()
+            .filter_map(|it| it.node.store().get(key.id, Replica::own(it.node.id())));
+        let stored = whole.iter().chain(stores).flat_map(|copy| copy.values());
+        let read =
+            world.clients().iter().filter_map(|it| it.held.get(&key.id)).flat_map(|it| it.values());
+        // A client's card shows its put even if no node has it.
+        let recent = index.ledger.iter().rev().filter(|op| op.invoked_event < world.trace_length());
+        let put = recent
+            .take(ANCESTORS_MAX)
+            .filter(|op| op.key == key.id)
+            .filter_map(|op| op.value.as_ref());
+        let put = put.filter(|value| log::value(value).len() > SHORT_BYTES_MAX);
+        let peers = with_peers(&[], &mut stored.chain(read).chain(put));
+        Self { whole, lettered, has_diverged, common, disputed, peers, ..Self::default() }
+    }
+
+    /// Also tells values from the key's recent versions, if they're in the picture.
+    #[must_use]
+    pub(crate) fn with_ancestors(self, source: Source<'_>) -> Self {
+        let known = source.index.versions.get(&source.key).filter(|_| self.shows_clocks);
+        let past =
+            known.into_iter().flatten().rev().filter(|it| it.event < source.world.trace_length());
+        let peers =
+            with_peers(&self.peers, &mut past.take(ANCESTORS_MAX).map(|it| &it.version.value));
+        Self { peers, ..self }
     }
 
     #[must_use]
@@ -76,6 +109,11 @@ impl LiveVersions {
     #[must_use]
     pub(crate) fn hiding_clocks(self, hides_clocks: bool) -> Self {
         Self { hides_clocks, ..self }
+    }
+
+    /// Keeps only the values to tell apart, so that [`Self::bare`] leaves a row in its order.
+    pub(crate) fn only_peers(&self) -> Self {
+        Self { peers: Rc::clone(&self.peers), ..Self::default() }
     }
 
     /// Returns all live versions as one record.
@@ -161,7 +199,7 @@ impl LiveVersions {
             items.order_by_key(|item| self.common.contains(item));
         }
         let (text, tombstone) = (Rc::from(log::value(value)), value.is_tombstone());
-        HeldValue { text, items, tombstone, ..HeldValue::default() }
+        HeldValue { text, items, tombstone, peers: Rc::clone(&self.peers), ..HeldValue::default() }
     }
 
     /// Returns the items missing from a copy (possibly none), or `None` if the copy is up to date.
@@ -213,6 +251,20 @@ fn lettered(
         lettered.push((Rc::clone(version), letter));
     }
     lettered
+}
+
+fn with_peers(
+    known: &[(Rc<str>, usize)],
+    more: &mut dyn Iterator<Item = &Value>,
+) -> Rc<[(Rc<str>, usize)]> {
+    let mut values = Vec::from_iter(more);
+    values.order();
+    values.dedup();
+    let mut peers = known.to_vec();
+    peers.extend(values.into_iter().map(|value| (log::value(value).into(), items(value).len())));
+    peers.order();
+    peers.dedup();
+    peers.into()
 }
 
 /// Splits a value into items for display.

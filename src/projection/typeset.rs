@@ -2,7 +2,9 @@
 
 use crate::checked::truncate;
 use crate::scene::{Anchor, Area, HeldValue, Label, Point, Role};
+use crate::text::excerpt::{could_mean, excerpt};
 use crate::text::page;
+use crate::text::short_names::ShortNames;
 use crate::text::width::{Weight, shortened, width, without_middle, wrap};
 use std::rc::Rc;
 
@@ -89,6 +91,24 @@ impl Font {
         let short = without_middle(name, self.size_f32(), Weight(self.weight), room as f32 / 10.0);
         // Rounding can make it a tenth of a pixel wider.
         if self.width(&short) <= room + 1 { short.into_owned() } else { String::new() }
+    }
+
+    /// Works like [`Self::fitted_name`], but never returns what could be another of `names`.
+    pub(crate) fn name_among(self, name: &str, names: &ShortNames, room: i32) -> String {
+        let cut = self.fitted_name(name, room);
+        if cut == name || !cut.is_empty() && names.is_clear(&cut, name) {
+            return cut;
+        }
+        names.forms(name).iter().find(|it| self.width(it) <= room).cloned().unwrap_or_default()
+    }
+
+    /// Works like [`Self::shortened`], but never returns what could be another of `all`.
+    pub(crate) fn shortened_among(self, text: &str, all: &[&str], room: i32) -> String {
+        let cut = self.shortened(text, room);
+        if cut == text || all.iter().all(|other| *other == text || !could_mean(&cut, other)) {
+            return cut;
+        }
+        excerpt(text, all, &|it| self.width(it) <= room)
     }
 
     /// Returns the whole value if it fits, and otherwise its distinguishing items.

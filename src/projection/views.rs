@@ -117,5 +117,6 @@ pub(super) fn draw(
             Some(chart) => visits::draw(moment, stage, chart),
         },
     };
-    Rc::new(Picture::of(drawn.unwrap_or_else(|| notice::draw(stage, words::TOO_NARROW)), facts))
+    let why_not = if moment.extras.is_export { words::TOO_LARGE } else { words::TOO_NARROW };
+    Rc::new(Picture::of(drawn.unwrap_or_else(|| notice::draw(stage, why_not)), facts))
 }

@@ -136,6 +136,8 @@ pub struct HeldValue {
     pub items: Vec<Rc<str>>,
     /// How it differs from its siblings, as in "+eggs". Empty unless they have items in common.
     pub(crate) difference: Vec<Rc<str>>,
+    /// The key's values that can be in the same picture, each with its number of items.
+    pub(crate) peers: Rc<[(Rc<str>, usize)]>,
     /// Set only while there are several live siblings.
     pub letter: Option<VersionLetter>,
     /// The color that it has for life. `None` for a cell, or a row that mixes several writes.

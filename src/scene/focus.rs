@@ -15,6 +15,8 @@ pub(crate) struct Extras {
     pub twin: Option<(&'static str, Rc<Load>)>,
     pub focus: Focus,
     pub history: HistoryFocus,
+    /// Whether the picture goes into a file, where nobody can click.
+    pub is_export: bool,
 }
 
 /// The default hides nothing and adds nothing.

@@ -1,16 +1,14 @@
 //! A cart: a chip in its version's color, or a gray one if it's old. A sibling's clock and a copy's state are
 //! part of the chip.
 
+use super::listing::item_lines;
 use super::note::{self, Remark};
 use super::{GAP_SMALL, TEXT_SMALL};
 use crate::checked::narrow;
 use crate::projection::layout::{Layout, tenths};
 use crate::projection::typeset::Font;
 use crate::scene::{Anchor, Area, HeldValue, Mark, Point, Role, Size, VersionLetter};
-use crate::text::page::{self, cast as words};
-
-/// A chip widens for one item up to this width, rather than cut it.
-const ITEM_MAX: f64 = 110.0;
+use crate::text::page::cast as words;
 
 pub(crate) const CART_LINES_MAX: usize = 3;
 
@@ -77,14 +75,24 @@ struct Line {
 }
 
 /// Returns the lines after a chip's items: its clock, what its writer saw, and the copy's states.
-fn small_print(value: &HeldValue, states: &[&Remark], font: Font, room: i32) -> Vec<String> {
+fn small_print(
+    layout: &Layout,
+    value: &HeldValue,
+    states: &[&Remark],
+    font: Font,
+    room: i32,
+) -> Vec<String> {
     let clock = value.clock.iter().flat_map(|clock| [Some(clock), value.saw.as_ref()]).flatten();
-    let wrapped =
-        clock.flat_map(|text| font.lines(text, room).into_iter().take(CART_LINES_MAX + 1));
-    let mut lines: Vec<String> = wrapped.map(str::to_owned).collect();
+    let mut lines = Vec::new();
+    for text in clock.map(|text| layout.with_short_names(text)) {
+        lines.extend(
+            font.lines(&text, room).into_iter().take(CART_LINES_MAX + 1).map(str::to_owned),
+        );
+    }
     for text in states.iter().filter_map(|state| state.worded(font, room)) {
-        if !lines.last_mut().is_some_and(|line| note::join(line, text, font, room)) {
-            lines.push(text.to_owned());
+        let text = layout.with_short_names(text);
+        if !lines.last_mut().is_some_and(|line| note::join(line, &text, font, room)) {
+            lines.push(text);
         }
     }
     lines
@@ -141,7 +149,7 @@ impl Chip {
         let parts = [
             (Vec::from_iter(heading.map(str::to_owned)), small, ink),
             (items, font, Role::Value),
-            (small_print(value, states, small, layout.units(style.width)), small, ink),
+            (small_print(layout, value, states, small, layout.units(style.width)), small, ink),
         ];
         let mut chip =
             Self { size: Size::default(), role, corner: layout.units(5.5), lines: Vec::new() };
@@ -197,31 +205,5 @@ impl Chip {
             marks.push(Mark::Text(font.label(text, at, Anchor::Start, *role)));
         }
         marks
-    }
-}
-
-fn item_lines(layout: &Layout, font: Font, value: &HeldValue, style: ChipStyle) -> Vec<String> {
-    let room = layout.units(style.width);
-    if value.items.is_empty() {
-        return vec![page::held(value).into_owned()];
-    }
-    let wrapped = |items: &[std::rc::Rc<str>], most: usize| {
-        let widest = items.iter().take(most).map(|item| font.width(item) + font.width(",")).max();
-        font.cart_lines(items, room.max(widest.unwrap_or(0).min(layout.units(ITEM_MAX))), most)
-    };
-    match style.listing {
-        Listing::Whole if wrapped(&value.items, CART_LINES_MAX + 1).len() <= CART_LINES_MAX => {
-            wrapped(&value.items, CART_LINES_MAX)
-        }
-        Listing::Whole => wrapped(value.telling_items(), CART_LINES_MAX),
-        Listing::Difference if value.items.len() <= value.difference.len() => {
-            wrapped(&value.items, 2)
-        }
-        Listing::Difference => wrapped(value.telling_items(), 2),
-        Listing::Least if value.clock.is_some() => Vec::new(),
-        Listing::Least if value.items.len() > 1 && font.width(&value.text) > room => {
-            vec![page::carts::item_count(value.items.len())]
-        }
-        Listing::Least => vec![font.fitted_version(value, room)],
     }
 }

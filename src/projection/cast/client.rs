@@ -79,7 +79,8 @@ impl Card<'_> {
             _ => 0,
         };
         let font = layout.font(if is_roomy { TEXT_LARGE } else { TEXT }, 700);
-        let name = font.fitted_name(&row.glyph.name, line.right() - start.x - beside);
+        let name =
+            font.name_among(&row.glyph.name, &layout.client_names, line.right() - start.x - beside);
         self.marks.push(Mark::Text(font.label(&name, start, Anchor::Start, Role::ClientName)));
         let left = start.x + font.width(&name) + layout.units(GAP);
         Area { left, width: line.right() - left, ..line }
@@ -126,7 +127,7 @@ impl Card<'_> {
         };
         let start = Point { x: line.left, ..line.middle() };
         let label = font.label(
-            &font.fitted(&texts, line.width),
+            &layout.fitted(font, &texts, line.width),
             start,
             Anchor::Start,
             Role::status(row.text.tone),
@@ -144,7 +145,7 @@ impl Card<'_> {
             self.remark(&[page::clock_badge(row.glyph.offset_us)], Role::ClockOffset);
         }
         if let Some(context) = &row.context {
-            self.remark(&[words::context(context)], Role::Place);
+            self.remark(&[self.layout.with_short_names(&words::context(context))], Role::Place);
         }
     }
 

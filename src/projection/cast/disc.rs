@@ -4,7 +4,6 @@ use crate::projection::facts::NodeRow;
 use crate::projection::layout::{LETTERS_LEAST, Layout, PointF, sine_cosine, tenths};
 use crate::projection::typeset::Font;
 use crate::scene::{Anchor, Area, Label, Mark, NodeLook, Piece, Point, Role, Subject};
-use crate::text::page::cast as words;
 
 /// How far a coordinator's circle stands off its disc.
 pub(crate) const HALO: f64 = 3.5;
@@ -82,7 +81,7 @@ pub(crate) fn name(layout: &Layout, name: &str, disc: Area, role: Role) -> Optio
         let font = fonts.iter().find(|font| font.width(text) <= disc.width * 4 / 5)?;
         Some(font.label(text, disc.middle(), Anchor::Middle, role))
     };
-    fitted(name).or_else(|| words::abbreviations(name).iter().find_map(|text| fitted(text)))
+    fitted(name).or_else(|| layout.node_names.forms(name).iter().find_map(|text| fitted(text)))
 }
 
 /// Returns the SVG path of the leader's crown.

@@ -93,6 +93,10 @@ pub(in crate::projection) fn remarks(layout: &Layout, facts: &Facts, row: &NodeR
     let name = &row.glyph.name;
     let written = disc::name(layout, name, layout.nodes[usize::from(row.glyph.id)], Role::DiscName);
     let mut remarks = note::remarks(facts, row);
+    remarks
+        .iter_mut()
+        .flat_map(|it| &mut it.texts)
+        .for_each(|it| *it = layout.with_short_names(it));
     let has_news = row.is_holder() || row.coordinates || remarks.iter().any(|it| it.is_essential);
     if written.is_none() && !has_news {
         return Vec::new();
@@ -100,8 +104,9 @@ pub(in crate::projection) fn remarks(layout: &Layout, facts: &Facts, row: &NodeR
     if written.is_none_or(|label| label.text != *name)
         && (has_news || facts.nodes.len() <= NAMED_MAX)
     {
-        let texts =
-            [120.0, 60.0].map(|room| layout.font(TEXT, 650).fitted_name(name, layout.units(room)));
+        let texts = [120.0, 60.0].map(|room| {
+            layout.font(TEXT, 650).name_among(name, &layout.node_names, layout.units(room))
+        });
         remarks.insert(0, Remark::essential(texts.into(), Role::Keepers));
     }
     remarks

@@ -11,6 +11,7 @@ use crate::scene::{
     Anchor, Area, CardTone, Label, Mark, Piece, Point, QuorumResult, Role, Subject,
 };
 use crate::text::page::cast as words;
+use crate::text::short_names::ShortNames;
 
 /// A longer row becomes a count.
 const SLOTS_MAX: u8 = 5;
@@ -52,6 +53,7 @@ pub(in crate::projection) fn draw(
     }
     let font = layout.font(TEXT_SMALL, 600);
     let names = quorum.conditions.iter().filter_map(|it| it.name.as_ref());
+    let short = ShortNames::of(names.clone().map(|it| &**it));
     let names_width =
         names.map(|it| font.width(it) + 2 * gap).max().unwrap_or(0).min(room.width / 2);
     for (condition, row) in quorum.conditions.iter().zip(0..) {
@@ -64,7 +66,7 @@ pub(in crate::projection) fn draw(
         if let Some(name) = &condition.name {
             let at = Point { x: room.left, ..line.middle() };
             slots.labels.push(font.label(
-                &font.fitted_name(name, names_width),
+                &font.name_among(name, &short, names_width),
                 at,
                 Anchor::Start,
                 Role::KeptBy,

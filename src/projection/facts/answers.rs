@@ -44,6 +44,22 @@ impl Facts {
             }
             row.answered = Some(value);
         }
+        self.tell_answers_apart();
+    }
+
+    /// An answer may be stored nowhere anymore, so the other values don't know yet that it's in the picture.
+    fn tell_answers_apart(&mut self) {
+        let answers = self.nodes.iter().flat_map(|row| &row.answered);
+        let answers = Vec::from_iter(answers.map(|it| (Rc::clone(&it.text), it.items.len())));
+        for row in &mut self.nodes {
+            for value in row.carts.iter_mut().map(|cart| &mut cart.value).chain(&mut row.answered) {
+                for answer in &answers {
+                    if !value.peers.contains(answer) {
+                        value.peers = value.peers.iter().chain([answer]).cloned().collect();
+                    }
+                }
+            }
+        }
     }
 
     /// Says what the changed nodes answered, for screen readers.

@@ -53,7 +53,7 @@ impl Subject {
         let (bars, mut rows) = match &focus.typed {
             Some(typed) => {
                 let bars = Bars::typed(&typed.history, focus.is_editable);
-                let rows = proof::of_typed(typed, &bars);
+                let rows = proof::of_typed(typed, &bars, moment.extras.is_export);
                 (bars, rows)
             }
             None => {

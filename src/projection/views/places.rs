@@ -18,6 +18,7 @@ use crate::scene::{
 use crate::sim::world::{Host, World};
 use crate::text::page::places as words;
 use crate::text::page::view_limits::TOO_NARROW;
+use crate::text::short_names::ShortNames;
 use arrangement::{Arrangement, Band};
 use std::rc::Rc;
 
@@ -226,7 +227,11 @@ impl Painter<'_> {
     /// Writes a name at the start of `room`, and takes its width from it.
     fn text(&mut self, room: &mut Area, font: Font, text: &str, role: Role, hue: Hue) {
         let at = Point { x: room.left, ..room.middle() };
-        let label = font.label(&font.fitted_name(text, room.width), at, Anchor::Start, role);
+        let all = self.state.all;
+        let places =
+            all.centers.iter().map(|it| &it.name).chain(all.racks.iter().map(|it| &it.name));
+        let names = ShortNames::of(places.cloned());
+        let label = font.label(&font.name_among(text, &names, room.width), at, Anchor::Start, role);
         let taken = label.area.width + self.arrangement.layout.units(SPACE);
         room.left += taken;
         room.width -= taken;

@@ -144,7 +144,7 @@ impl<'a> Sheet<'a> {
     /// Writes the first of `texts` that fits the slot's width, or shortens the last.
     pub fn text<T: AsRef<str>>(&mut self, slot: Slot, anchor: Anchor, style: Style, texts: &[T]) {
         let font = self.font(style);
-        let text = font.fitted(texts, self.layout.units(slot.width));
+        let text = self.layout.fitted(font, texts, self.layout.units(slot.width));
         let (middle, y) = slot.middle();
         let x = anchored(anchor, [slot.left, middle, slot.right()]);
         if !text.is_empty() && text != "…" {

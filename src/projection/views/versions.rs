@@ -81,7 +81,7 @@ fn picture(lineage: Lineage<'_>, layout: &Layout, room: Area, least: f64) -> Dra
         table::draw_comparison(&mut sheet, whole, &lineage, &comparison);
     } else if lineage.written == 0 && !lineage.readings.iter().any(|it| it.is_writing) {
         let slot = whole.band(whole.height / 2.0 - 8.0, 16.0);
-        sheet.text(slot, Anchor::Middle, NOTE, &[labels::VERSIONS_EMPTY, words::EMPTY]);
+        sheet.text(slot, Anchor::Middle, NOTE, &[empty(moment), words::EMPTY]);
     } else if lineage.order == Order::Time {
         times::draw(&mut sheet, &lineage, &comparison);
     } else {
@@ -98,12 +98,16 @@ fn picture(lineage: Lineage<'_>, layout: &Layout, room: Area, least: f64) -> Dra
     sheet.finish(describe(&lineage, &comparison))
 }
 
+const fn empty(moment: Moment<'_>) -> &'static str {
+    if moment.extras.is_export { words::EMPTY } else { labels::VERSIONS_EMPTY }
+}
+
 /// How many versions the description lists.
 const DESCRIBED_MAX: usize = 8;
 
 fn describe(lineage: &Lineage<'_>, comparison: &Comparison) -> String {
     if lineage.written == 0 {
-        return labels::VERSIONS_EMPTY.to_owned();
+        return empty(lineage.moment).to_owned();
     }
     let listed = lineage.window(DESCRIBED_MAX);
     let mut parts = Vec::from_iter(words::earlier(lineage.left_out(&listed)));

@@ -26,6 +26,11 @@ pub(crate) fn counted_items<T: AsRef<str>>(items: &[T], kept: usize) -> String {
     first_items(items, kept, &format!("{comma}{} more", items.len() - kept))
 }
 
+/// Returns true for the end of [`counted_items`].
+pub(crate) fn is_count_of_rest(text: &str) -> bool {
+    text.strip_suffix(" more").is_some_and(|count| count.parse::<usize>().is_ok())
+}
+
 fn first_items<T: AsRef<str>>(items: &[T], kept: usize, rest: &str) -> String {
     let shown: Vec<&str> = items.iter().take(kept).map(AsRef::as_ref).collect();
     shown.join(", ") + if kept < items.len() { rest } else { "" }

@@ -170,18 +170,6 @@ pub(crate) fn power_button(node: &str, state: NodeState) -> String {
     format!("{verb} {node}")
 }
 
-/// Returns ever shorter forms of a name. Similar names usually differ at the end.
-pub(crate) fn abbreviations(name: &str) -> Texts {
-    use unicode_segmentation::UnicodeSegmentation;
-    let start = |count: usize| name.graphemes(true).take(count).collect::<String>();
-    let number = &name[name.trim_end_matches(|it: char| it.is_ascii_digit()).len()..];
-    let last_word = name.rsplit_once(['-', '_', ' ', '.']).map_or("", |(_, last)| last);
-    match if number.is_empty() { last_word } else { number } {
-        "" => vec![start(3), start(2), start(1)],
-        end => vec![start(1) + end, end.to_owned(), start(1)],
-    }
-}
-
 /// Describes a read that misses a write which no node has anymore.
 pub(crate) fn lacks_lost_write(writer: &str) -> Texts {
     vec![format!("{writer}'s write is lost"), "write lost".to_owned(), "lost".to_owned()]

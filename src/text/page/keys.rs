@@ -347,16 +347,18 @@ impl Busiest {
         format!("The busiest node {}. {}", self.has(), fair_share_is(fair))
     }
 
-    pub(crate) fn evenly_spaced(self) -> String {
+    pub(crate) fn evenly_spaced(self, is_export: bool) -> String {
+        let invitation = if is_export { "" } else { ": try the slider" };
         format!(
-            "With evenly spaced tokens, the busiest node {}. Many systems pick tokens at random instead: try the slider.",
+            "With evenly spaced tokens, the busiest node {}. Many systems pick tokens at random instead{invitation}.",
             self.has()
         )
     }
 
-    pub(crate) fn by_modulo(self, nodes: usize) -> String {
+    pub(crate) fn by_modulo(self, nodes: usize, is_export: bool) -> String {
+        let invitation = if is_export { "" } else { " Add a node to see what moves." };
         let (modulo, has) = (modulo(nodes), self.has());
-        format!("With {modulo}, the busiest node {has}. Add a node to see what moves.")
+        format!("With {modulo}, the busiest node {has}.{invitation}")
     }
 
     pub(crate) fn with_one_token(self, fair: usize) -> String {

@@ -174,8 +174,10 @@ pub(crate) fn quoted(values: &[String]) -> String {
     }
 }
 
-pub(crate) fn no_key() -> Vec<String> {
-    owned(["No key is in use yet.", "Put a value to see its replicas."])
+pub(crate) fn no_key(is_export: bool) -> Vec<String> {
+    let mut sentences = owned(["No key is in use yet."]);
+    sentences.extend((!is_export).then(|| "Put a value to see its replicas.".to_owned()));
+    sentences
 }
 
 pub(crate) fn meaning() -> Vec<String> {

@@ -260,12 +260,13 @@ pub(crate) const PIN_LENGTHS: usize = 4;
 
 pub(crate) fn pin(
     clients: &[&str],
+    all: &crate::text::short_names::ShortNames,
     knowledge: Knowledge,
     versions: usize,
 ) -> [String; PIN_LENGTHS] {
     let names = clients.join(", ");
     let has = if clients.len() == 1 { "has" } else { "have" };
-    let all = match versions {
+    let which = match versions {
         0 | 1 => String::new(),
         2 => " both".to_owned(),
         _ => format!(" all {versions}"),
@@ -276,10 +277,10 @@ pub(crate) fn pin(
         Knowledge::Seen => (format!("{has} seen"), "saw"),
     };
     let least = match clients {
-        [only] => super::cast::abbreviations(only).swap_remove(0),
+        [only] => all.brief(only).to_owned(),
         _ => clients.len().to_string(),
     };
-    [format!("{names} {long}{all}"), format!("{names} {short}{all}"), names, least]
+    [format!("{names} {long}{which}"), format!("{names} {short}{which}"), names, least]
 }
 
 /// Describes a pin for screen readers.

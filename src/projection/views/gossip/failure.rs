@@ -69,7 +69,11 @@ fn rows(painter: &mut Painter<'_>, silence: &Silence, mut room: Area) {
     for watcher in &silence.watchers {
         let row = take_top(&mut room, pitch);
         let ink = (Hue::Neutral, Role::Ink);
-        let name = bold.fitted_name(painter.name(watcher.node), names - layout.units(4.0));
+        let name = bold.name_among(
+            painter.name(watcher.node),
+            &layout.node_names,
+            names - layout.units(4.0),
+        );
         if has_words && !name.is_empty() {
             painter.line(bold, &[&name], row, Anchor::Start, ink);
         }

@@ -89,7 +89,7 @@ impl<'a> Painter<'a> {
 
     pub fn heading(&mut self, titles: &[String], rules: &[String]) {
         let (font, room) = (self.layout.font(18.0, 700), self.places.title);
-        let title = font.fitted(titles, room.width);
+        let title = self.layout.fitted(font, titles, room.width);
         self.line(font, &[&title], room, Anchor::Start, (Hue::Neutral, Role::Ink));
         self.description.clone_from(&titles[0]);
         // The rule could answer a lesson's open question.

@@ -12,6 +12,7 @@ use crate::scene::{
     Shape, StageAction, StageButton,
 };
 use crate::text::page::history as words;
+use crate::text::short_names::ShortNames;
 
 /// The radius of an order's number, and of a knob, in unscaled CSS pixels.
 const DISC: f64 = 9.0;
@@ -104,8 +105,9 @@ impl Painter<'_> {
         for [from, to] in &parts.tracks {
             add(&mut self.drawing.below, Hue::Neutral, line(*from, *to, Role::ThinLine));
         }
+        let names = ShortNames::of(self.subject.bars.clients.iter().cloned());
         for (client, area) in &parts.names {
-            let name = font.fitted_name(&self.subject.bars.clients[*client], area.width);
+            let name = font.name_among(&self.subject.bars.clients[*client], &names, area.width);
             if parts.is_upright {
                 self.text(font, &name, area.middle(), Anchor::Middle, Ink::PLAIN);
             } else {

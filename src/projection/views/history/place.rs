@@ -78,8 +78,8 @@ pub(super) struct PlacedBar {
 }
 
 impl PlacedBar {
-    /// Fits the texts into a width. The area is left for later.
-    fn of(layout: &Layout, bar: &Bar, at: usize, texts: Texts, room: i32) -> Self {
+    /// Fits the texts into a width, and keeps them apart from `all` bars' words. The area is left for later.
+    fn of(layout: &Layout, bar: &Bar, all: &[&str], at: usize, texts: Texts, room: i32) -> Self {
         let font = label_font(layout);
         let named = if texts == Texts::Nodes {
             Some(words::with_nodes(&bar.label(), &bar.nodes))
@@ -87,15 +87,18 @@ impl PlacedBar {
             None
         };
         let whole = named.into_iter().chain([bar.label()]).find(|it| font.width(it) <= room);
-        let halves =
-            bar.words.iter().filter(|it| !it.is_empty()).map(|it| font.shortened(it, room));
+        let halves = bar
+            .words
+            .iter()
+            .filter(|it| !it.is_empty())
+            .map(|it| font.shortened_among(it, all, room));
         let lines = match whole {
             Some(line) if texts != Texts::Halves => vec![line],
             _ => halves.collect(),
         };
         let notes = Vec::from_iter([&bar.note, &bar.nodes].into_iter().filter(|it| !it.is_empty()));
         let note = (texts == Texts::Note && !bar.note.is_empty())
-            .then(|| note_font(layout).fitted(&notes, room));
+            .then(|| layout.fitted(note_font(layout), &notes, room));
         Self { at, area: Area::default(), lines, note }
     }
 }
@@ -260,7 +263,10 @@ impl Lanes {
         let between = (pitch - widest).clamp(2 * gap, layout.units(BETWEEN.1));
         let column = pitch - between;
         let room = if is_upright { column - padding - gap / 2 } else { layout.units(LABEL_MAX) };
-        let written = |(bar, at): (&&Bar, &usize)| PlacedBar::of(layout, bar, *at, texts, room);
+        let all =
+            Vec::from_iter(subject.bars.all.iter().flat_map(|bar| &bar.words).map(String::as_str));
+        let written =
+            |(bar, at): (&&Bar, &usize)| PlacedBar::of(layout, bar, &all, *at, texts, room);
         let placed = Vec::from_iter(bars.iter().zip(shown).map(written));
         let height = |bar: &PlacedBar| {
             narrow::<i32>(bar.lines.len() + usize::from(bar.note.is_some())) * line

@@ -42,7 +42,13 @@ impl Row {
         Self::saying(guarantee, answer, words::unfit(unfit))
     }
 
-    fn of_model(model: Consistency, rung: &Rung, requests: &[Request], bars: &Bars) -> Self {
+    fn of_model(
+        model: Consistency,
+        rung: &Rung,
+        requests: &[Request],
+        bars: &Bars,
+        is_export: bool,
+    ) -> Self {
         let guarantee = Guarantee::Model(model);
         match rung {
             Rung::Holds(orders) if orders.is_empty() => {
@@ -52,7 +58,8 @@ impl Row {
                 let proof = |(place, Order { client, requests }): (usize, &Order)| Proof {
                     sentence: match client {
                         Some(client) => {
-                            words::ordered_for(&bars.clients[*client], model, place, orders.len())
+                            let offered = if is_export { 1 } else { orders.len() };
+                            words::ordered_for(&bars.clients[*client], model, place, offered)
                         }
                         None => words::ordered(model),
                     },
@@ -121,10 +128,15 @@ fn refute(model: Consistency, clash: &[usize], requests: &[Request], bars: &Bars
     Proof { sentence, culprits, arrows, ..Proof::default() }
 }
 
-pub(super) fn of_typed(typed: &Judged, bars: &Bars) -> Vec<Row> {
+pub(super) fn of_typed(typed: &Judged, bars: &Bars, is_export: bool) -> Vec<Row> {
     let row = |model: Consistency| {
-        let mut row =
-            Row::of_model(model, &typed.rungs[model as usize], &typed.history.requests, bars);
+        let mut row = Row::of_model(
+            model,
+            &typed.rungs[model as usize],
+            &typed.history.requests,
+            bars,
+            is_export,
+        );
         if let Some(choices) = typed.open_reads().next().filter(|_| row.answer == Answer::Yes) {
             let read = &bars.all[choices[0].read];
             let read = format!("{}'s {}", bars.clients[read.client], read.label());
@@ -164,7 +176,13 @@ pub(super) fn of_run(moment: Moment<'_>, run: &RunHistory, bars: &Bars) -> Vec<R
         };
     let row = |guarantee| match guarantee {
         Guarantee::Model(model) => match &run.rungs {
-            Ok(rungs) => Row::of_model(model, &rungs[model as usize], &run.requests, bars),
+            Ok(rungs) => Row::of_model(
+                model,
+                &rungs[model as usize],
+                &run.requests,
+                bars,
+                moment.extras.is_export,
+            ),
             Err(unfit) => Row::unfit(guarantee, *unfit),
         },
         Guarantee::ReadYourWrites => session(guarantee, 0, words::KEPT_OWN_WRITES, words::forgot),

@@ -82,7 +82,7 @@ pub(super) fn draw(layout: &Layout, subject: &Subject, parts: &Parts, drawing: &
     let left = ticks.place(0);
     for (at, band) in replicas.bands.iter().enumerate() {
         let (font, gap) = (layout.font(12.0, 700), layout.units(6.0));
-        let name = font.fitted_name(&band.name, left - gap - room.left);
+        let name = font.name_among(&band.name, &layout.node_names, left - gap - room.left);
         let end = Point { x: left - gap, y: row(at).middle().y };
         add(
             &mut drawing.above,

@@ -104,6 +104,7 @@ impl Chart {
         let deep = |columns: i32| (count + columns - 1) / columns;
         // A bar needs at least twice its disc's width.
         while count > ROWS_MAX
+            && columns < count
             && 3 * (room.height / deep(columns + 1)) <= room.width / (columns + 1)
         {
             columns += 1;

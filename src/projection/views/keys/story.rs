@@ -120,7 +120,7 @@ impl<'a> Story<'a> {
     /// Returns `None` if the latest action isn't about all keys, so that its own headline stays.
     pub(super) fn headline(
         &self,
-        Moment { history, selection, .. }: Moment<'_>,
+        Moment { history, selection, extras, .. }: Moment<'_>,
     ) -> Option<Headline> {
         let line = |text: String, tone| {
             Some(Headline { has_cure: false, text: text.into(), tone, question: None })
@@ -164,7 +164,7 @@ impl<'a> Story<'a> {
                 line(self.moves_headline(history, moves), CardTone::Idle)
             }
             _ if is_preview || matches!(last, Some(Command::Fill(_))) => {
-                line(self.load_headline(), CardTone::Idle)
+                line(self.load_headline(extras.is_export), CardTone::Idle)
             }
             _ => None,
         }
@@ -187,7 +187,7 @@ impl<'a> Story<'a> {
         .join(" ")
     }
 
-    fn load_headline(&self) -> String {
+    fn load_headline(&self, is_export: bool) -> String {
         let choice = self.placed.choice;
         let most = |loads: &[usize]| loads.iter().copied().max();
         let count = most(&self.loads).expect_or_default();
@@ -196,10 +196,10 @@ impl<'a> Story<'a> {
         let is_even = given.is_some_and(|ring| ring.tokens.is_empty())
             && self.placed.world.cluster().view.version == RingVersion::default();
         match (choice.tokens, self.with_one_token.as_deref().and_then(most)) {
-            _ if choice.is_modulo => busiest.by_modulo(self.placed.members.nodes.len()),
+            _ if choice.is_modulo => busiest.by_modulo(self.placed.members.nodes.len(), is_export),
             (Some(tokens), Some(with_one)) => busiest.with_tokens(tokens, with_one),
             (Some(1), None) => busiest.with_one_token(self.fair_share),
-            (None, _) if is_even => busiest.evenly_spaced(),
+            (None, _) if is_even => busiest.evenly_spaced(is_export),
             _ => busiest.in_run(self.fair_share),
         }
     }

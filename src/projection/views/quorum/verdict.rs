@@ -25,7 +25,9 @@ impl Conclusion {
     pub fn of(moment: Moment<'_>, facts: &Facts, bands: &Bands<'_>) -> Self {
         let names = moment.history.world().names();
         let (hue, sentences) = match (&bands.write, &bands.read) {
-            _ if moment.selection.key.is_empty() => (Hue::Neutral, words::no_key()),
+            _ if moment.selection.key.is_empty() => {
+                (Hue::Neutral, words::no_key(moment.extras.is_export))
+            }
             _ if moment.omitted.answer.is_some() => (Hue::Neutral, words::meaning()),
             (None, None) if moment.omitted.has(Omit::Verdict) => (Hue::Neutral, Vec::new()),
             (Some(write), None)

@@ -5,13 +5,16 @@ use super::place::{LETTERS, LINE, Parts};
 use crate::checked::narrow;
 use crate::dynamo::ids::Key;
 use crate::projection::cast::cart::{Chip, ChipStyle};
+use crate::projection::cast::listing::clarified;
 use crate::projection::cast::{GAP_SMALL, TEXT_SMALL};
 use crate::projection::facts::Copies;
 use crate::projection::layout::Layout;
 use crate::projection::live_versions::{LiveVersions, Source};
+use crate::projection::typeset::Font;
 use crate::projection::views::Moment;
 use crate::projection::views::sheet::{take_top, text};
 use crate::scene::{Anchor, Area, Drawing, Hue, Mark, Point, Role, Shape, TreePlace};
+use crate::text::page::carts::{REST, is_count_of_rest};
 use crate::text::page::repair as words;
 
 pub(super) fn draw(
@@ -44,7 +47,7 @@ pub(super) fn draw(
         let own: Vec<Key> = own.copied().collect();
         marks.extend(
             chips(moment, pair, side, &own, layout, area)
-                .unwrap_or_else(|| lines(pair, side, &own, layout, area)),
+                .unwrap_or_else(|| lines(moment, pair, side, &own, layout, area)),
         );
         drawing.above.push(Shape { hue, marks });
     }
@@ -92,23 +95,64 @@ fn chips(
     Some(marks)
 }
 
+/// Wraps one side's copy of a key. If it doesn't fit, each sibling gets a line with what sets it apart.
+fn value_lines(
+    moment: Moment<'_>,
+    pair: &Pair<'_>,
+    (side, key): (usize, Key),
+    font: Font,
+    room: i32,
+    most: usize,
+) -> Vec<String> {
+    let copy = pair.copy(side, key).map(AsRef::as_ref);
+    let lines = font.cart_lines(&Vec::from_iter(words::items(copy).split(", ")), room, most);
+    let is_cut = |line: &String| line.ends_with(REST) || line.split(", ").any(is_count_of_rest);
+    let Some(copy) = copy.filter(|_| lines.iter().any(is_cut)) else { return lines };
+    let live = LiveVersions::of(moment.index, pair.world, key);
+    let values = Vec::from_iter(copy.siblings.iter().map(|it| live.bare(&it.value)));
+    let clear = |value, lines: Vec<String>| {
+        clarified(value, &lines, &|it| font.width(it) <= room).map_or(lines, |line| vec![line])
+    };
+    if let [only] = &values[..]
+        && !only.items.is_empty()
+    {
+        return clear(only, font.cart_lines(&only.items, room, most));
+    }
+    let shown = if values.len() > most { most - 1 } else { values.len() };
+    let each = values[..shown].iter().flat_map(|it| clear(it, vec![font.fitted_version(it, room)]));
+    let rest = match values.len() - shown {
+        0 => None,
+        all if shown == 0 => Some(crate::text::page::history::siblings(all)),
+        hidden => Some(words::more(hidden)),
+    };
+    each.chain(rest).collect()
+}
+
 /// Lists the carts that fit, and counts the others. A single or a long cart wraps below its name.
-fn lines(pair: &Pair<'_>, side: usize, keys: &[Key], layout: &Layout, area: Area) -> Vec<Mark> {
+fn lines(
+    moment: Moment<'_>,
+    pair: &Pair<'_>,
+    side: usize,
+    keys: &[Key],
+    layout: &Layout,
+    area: Area,
+) -> Vec<Mark> {
     let (line, padding) = (layout.units(LINE), layout.units(5.0));
     let (plain, bold) = (layout.font(LETTERS, 500), layout.font(LETTERS, 650));
     let (room, most) = (area.width - 2 * padding, narrow::<usize>(area.height / line));
-    let items = |key: Key| words::items(pair.copy(side, key).map(AsRef::as_ref));
+    let names = Vec::from_iter(keys.iter().map(|key| &pair.key_name(*key)[..]));
     let mut rows =
         Vec::from_iter(keys.is_empty().then(|| (words::NO_CARTS.to_owned(), String::new())));
     for (key, left) in keys.iter().zip((0..keys.len()).rev()) {
-        let (name, items) = (pair.key_name(*key), items(*key));
+        let (name, items) =
+            (pair.key_name(*key), words::items(pair.copy(side, *key).map(AsRef::as_ref)));
         let free = most - rows.len() - usize::from(left > 0);
         let spaced = format!("{name} ");
         if free > 0 && keys.len() > 1 && plain.width(&spaced) + bold.width(&items) <= room {
             rows.push((spaced, items));
         } else if free > 1 {
-            rows.push((name.to_string(), String::new()));
-            let lines = bold.cart_lines(&Vec::from_iter(items.split(", ")), room, free - 1);
+            rows.push((plain.shortened_among(name, &names, room), String::new()));
+            let lines = value_lines(moment, pair, (side, *key), bold, room, free - 1);
             rows.extend(lines.into_iter().map(|line| (String::new(), line)));
         } else {
             rows.push((words::more(left + 1), String::new()));

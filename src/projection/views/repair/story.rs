@@ -41,7 +41,7 @@ pub(super) fn draw(
     };
     let marks = lines.into_iter().map(|(font, texts, area, role)| {
         Mark::Text(font.label(
-            &font.fitted(&texts, area.width),
+            &layout.fitted(font, &texts, area.width),
             area.middle(),
             Anchor::Middle,
             role,

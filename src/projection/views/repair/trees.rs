@@ -264,7 +264,7 @@ impl Tree<'_> {
         };
         let carts = self.pair.own_keys(self.side, TreePlace::default()).count();
         let texts = words::heading(self.pair.name(self.side), carts);
-        let text = font.fitted(&texts, root.left - gap - self.room.left);
+        let text = self.layout.fitted(font, &texts, root.left - gap - self.room.left);
         let label = font.label(&text, Point { x, ..root.middle() }, anchor, Role::Ink);
         Some(Shape { hue: Hue::Neutral, marks: vec![Mark::Text(label)] })
     }

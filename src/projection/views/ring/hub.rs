@@ -117,7 +117,7 @@ impl Geometry {
             all_fit &= fitting.is_some();
             if let Some((text, font)) = fitting.or_else(|| options.next_back()) {
                 labels.push(font.label(
-                    &font.shortened(text, column.width),
+                    &self.layout.fitted(font, &[text], column.width),
                     at,
                     Anchor::Middle,
                     line.role,

@@ -35,7 +35,9 @@ impl<'a> Pin<'a> {
 
     /// Returns its words about this many versions, and its width. `length` picks among the wordings.
     pub fn measure(&self, sheet: &Sheet<'_>, versions: usize, length: usize) -> (String, f64) {
-        let text = words::pin(&self.clients, self.knowledge, versions)[length].clone();
+        let text = words::pin(&self.clients, &sheet.layout.client_names, self.knowledge, versions)
+            [length]
+            .clone();
         let width = BEFORE + sheet.width(WORDS, &text) + AFTER;
         (text, width)
     }
