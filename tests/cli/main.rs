@@ -1,6 +1,7 @@
 //! Tests the CLI binary on files, links and pipes.
 
 mod accounts;
+mod advice;
 mod classes;
 mod compare;
 #[path = "../shared/effort.rs"]
@@ -10,6 +11,7 @@ mod files;
 mod gradebook;
 mod history;
 mod lectures;
+mod long_texts;
 mod marks;
 mod mistakes;
 mod mixed_classes;
