@@ -91,11 +91,7 @@ impl World {
                     self.arrive(&Rc::new(Flight { drop_reason: None, ..(*flight).clone() }), trace);
                 }
             }
-            Command::Drop(flight) => {
-                if let Some(flight) = self.take_flight(*flight) {
-                    self.lose(&flight, Loss::Dropped, trace);
-                }
-            }
+            Command::Drop(flight) => self.drop_flight(*flight, trace),
             Command::Handle(id, handling) => self.handle(*id, *handling, cause, trace),
             Command::TimeOut(op) => self.time_out(*op, cause, trace),
             Command::Finish(op) => self.finish(*op, cause, trace),
@@ -346,6 +342,12 @@ impl World {
     fn is_held(&self, flight: &Flight) -> bool {
         let envelope = &flight.envelope;
         self.faults.holds(envelope.from, envelope.to, envelope.message.kind())
+    }
+
+    fn drop_flight(&mut self, id: FlightId, trace: &mut Trace) {
+        if let Some(flight) = self.take_flight(id) {
+            self.lose(&flight, Loss::Dropped, trace);
+        }
     }
 
     pub(super) fn take_flight(&mut self, id: FlightId) -> Option<Rc<Flight>> {
