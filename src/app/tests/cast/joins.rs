@@ -2,8 +2,8 @@
 
 use super::runs::Dice;
 use super::{KEY, play, selection, shape, stage_of};
-use crate::projection::SceneCache;
-use crate::scene::{Area, Stage};
+use crate::projection::{SceneCache, Selection};
+use crate::scene::{Area, Size, Stage, StageNeeds};
 use crate::sim::history::Cursor;
 use serde_json::{Value, json};
 
@@ -93,5 +93,24 @@ fn a_joining_disc_stands_at_its_token_from_the_start() {
                 "seed {seed}: node {joiner} is {error} tenths of a pixel off"
             );
         }
+    }
+}
+
+#[test]
+fn joins_in_the_workbench_leave_every_node_its_power_button() {
+    let cluster = json!({"nodes": 6, "ring": {"from": 0, "to": 359}, "positions": {KEY: 25}});
+    let history = play(&file(0, &cluster, "500ms"));
+    for (width, height, least_letters) in
+        [(7_280, 4_240, 0), (10_960, 6_760, 0), (9_340, 5_740, 189)]
+    {
+        let selection = Selection {
+            key: KEY.into(),
+            stage: Size { width, height },
+            is_large: least_letters > 0,
+            needs: StageNeeds { controls: true, least_letters },
+            ..Selection::default()
+        };
+        let stage = stage_of(&mut SceneCache::default(), &history, &selection);
+        assert_eq!(stage.cast.power_buttons.len(), 8, "{width} x {height}");
     }
 }
