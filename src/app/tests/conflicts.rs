@@ -2,10 +2,11 @@
 
 use super::live::{ALICE, BOB, click, replicas, request, workbench};
 use crate::app::{ClientMsg, ClusterMsg, MergeChoice, Model, Msg, ViewMsg, WhyMsg, update};
-use crate::check::why::{Fact, Inquiry, Question};
+use crate::check::why::{Change, Fact, Inquiry, Question};
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::message::Outcome;
 use crate::scene::{Mark, RequestKind, Size, StageView};
+use crate::sim::ledger::Ledger;
 use crate::text::log;
 use crate::text::page::version_view;
 
@@ -159,4 +160,32 @@ fn first_versions_fork_from_the_empty_key_and_no_pin_joins_them() {
             "{width}: {spanning:?}"
         );
     }
+}
+
+/// Lets Alice and Bob take turns at adding an item through one node, without a get.
+pub(super) fn with_three_siblings() -> Model {
+    let mut model = workbench("workbench");
+    let alices = model.drafts()[0].coordinator;
+    update(&mut model, Msg::Client(BOB, ClientMsg::ChooseCoordinator(alices)));
+    for (client, next) in [(ALICE, "eggs"), (BOB, "jam"), (ALICE, "tea"), (BOB, "rice")] {
+        request(&mut model, client, ClientMsg::Put);
+        update(&mut model, Msg::Client(client, ClientMsg::AddItem(next.to_owned())));
+    }
+    model
+}
+
+#[test]
+fn reading_first_drops_no_item_that_nobody_removed() {
+    let mut model = with_three_siblings();
+    request(&mut model, ALICE, ClientMsg::Get);
+    let ledger = Ledger::of(model.history.trace());
+    let mut tried = 0;
+    for (change, _) in explained(&mut model, WhyMsg::AskAboutStage).alternatives() {
+        let Change::ReadFirst { context, value, .. } = change else { continue };
+        let replaced = ledger.iter().filter(|it| it.dot.is_some_and(|dot| context.contains(dot)));
+        let mut items = replaced.flat_map(|it| &it.value).flat_map(|it| it.items());
+        assert!(items.all(|item| value.items().contains(item)), "{change:?}");
+        tried += 1;
+    }
+    assert!(tried > 1);
 }

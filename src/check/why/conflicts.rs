@@ -133,7 +133,13 @@ impl Candidates<'_> {
                 let writes = self.ledger.get(earlier.origin).into_iter().chain([write]);
                 let removed: Vec<_> =
                     writes.flat_map(|it| removed_items(self.ledger, it)).collect();
-                let all = earlier.value.items().iter().chain(own.iter());
+                // A context can't skip a number, so reading `earlier` may mean reading its siblings too.
+                let beside = self.ledger.get(earlier.origin).and_then(|it| it.record.as_ref());
+                let also_read = beside.iter().flat_map(|copy| &copy.siblings).filter(|it| {
+                    it.dot.is_some_and(|dot| context.contains(dot) && !write.context.contains(dot))
+                });
+                let others = also_read.flat_map(|it| it.value.items());
+                let all = earlier.value.items().iter().chain(others).chain(own.iter());
                 Value::cart(all.filter(|item| !removed.contains(item)).map(AsRef::as_ref))
             }
             value => value.clone().unwrap_or(Value::Tombstone),

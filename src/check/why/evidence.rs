@@ -5,7 +5,7 @@ use crate::check::merging::Updates;
 use crate::dynamo::ids::{Key, KeyId, OpId};
 use crate::dynamo::message::Outcome;
 use crate::dynamo::value::Value;
-use crate::dynamo::version::{Record, TAKEN_MAX};
+use crate::dynamo::version::{Record, TAKEN_MAX, Version};
 use crate::sim::command::Command;
 use crate::sim::flight::Flight;
 use crate::sim::history::{History, Logged};
@@ -206,11 +206,30 @@ pub(super) fn includes(ledger: &Ledger, copy: &Record, write: &OpRecord) -> bool
 
 /// Returns the last reply for the key that a writer had received when it wrote.
 pub(super) fn basis<'a>(ledger: &'a Ledger, write: &OpRecord) -> Option<&'a Rc<Record>> {
+    last_reply(ledger, write)?.record.as_ref()
+}
+
+fn last_reply<'a>(ledger: &'a Ledger, write: &OpRecord) -> Option<&'a OpRecord> {
     let is_basis = |op: &&OpRecord| {
         (op.client, op.key, op.outcome) == (write.client, write.key, Some(Outcome::Ok))
             && op.completed_event < Some(write.invoked_event)
     };
-    ledger.iter().rfind(is_basis)?.record.as_ref()
+    ledger.iter().rfind(is_basis)
+}
+
+/// Returns the versions in an earlier reply that the client of `write` knew. A put's reply also lists other
+/// clients' siblings, and only a merge reads those.
+fn known_in<'a>(
+    ledger: &'a Ledger,
+    reply: &'a OpRecord,
+    write: &'a OpRecord,
+) -> impl Iterator<Item = &'a Rc<Version>> {
+    let is_known = move |version: &&Rc<Version>| {
+        !reply.is_write()
+            || version.dot.is_none_or(|dot| write.context.contains(dot))
+            || ledger.get(version.origin).is_some_and(|it| it.client == write.client)
+    };
+    reply.record.iter().flat_map(|copy| &copy.siblings).filter(is_known)
 }
 
 /// Returns the last read of the key that a request's client had finished before it.
@@ -228,15 +247,16 @@ pub(crate) fn has_received(ledger: &Ledger, write: &OpRecord, other: OpId) -> bo
     let own = ledger.before(write.op).filter(|op| (op.client, op.key) == (write.client, write.key));
     let replies =
         own.filter(|op| op.is_acknowledged() && op.completed_event < Some(write.invoked_event));
-    let mut versions = replies.flat_map(|op| op.record.iter().flat_map(|copy| &copy.siblings));
+    let mut versions = replies.flat_map(|op| known_in(ledger, op, write));
     versions.any(|version| version.origin == other)
 }
 
 /// Returns the items that a write took out of the cart that its client had seen.
 pub fn removed_items(ledger: &Ledger, write: &OpRecord) -> Vec<Rc<str>> {
     let kept = write.value.as_ref().map_or(&[][..], Value::items);
-    let seen =
-        basis(ledger, write).into_iter().flat_map(|copy| copy.values()).flat_map(Value::items);
+    let known =
+        last_reply(ledger, write).into_iter().flat_map(|reply| known_in(ledger, reply, write));
+    let seen = known.flat_map(|version| version.value.items());
     Value::cart(seen.filter(|item| !kept.contains(item)).map(AsRef::as_ref)).items().to_vec()
 }
 
