@@ -44,7 +44,7 @@ pub(crate) use crate::stage_view::Chart;
 pub use branches::{BranchPanel, BranchRow};
 pub use cards::*;
 pub(crate) use cast::{
-    Cast, NodeLook, OTHER_REQUESTS_ROW, Piece, PowerButton, QuorumResult, Subject,
+    Cast, NodeLook, OTHER_REQUESTS_ROW, Piece, PowerButton, QuorumResult, Subject, Unheard,
 };
 pub(crate) use compare::{Measure, SettingCell, SettingsTable};
 pub(crate) use css::{curved_line, polyline};

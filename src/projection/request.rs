@@ -22,7 +22,7 @@ use crate::dynamo::quorum::plan::Replica;
 use crate::scene::conditions::Undecided;
 use crate::scene::{
     AskedPart, CoordinationPanel, Counted, Gauge, ReplicaAnswer, ReplicaProgress, RequestEnding,
-    RequestKind, RequestOutcome, RequestPanel,
+    RequestKind, RequestOutcome, RequestPanel, Unheard,
 };
 use crate::sim::trace::{TraceEvent, TraceKind, find};
 use crate::sim::world::World;
@@ -262,7 +262,7 @@ impl<'a> RequestView<'a> {
             coordinations: self
                 .coordinations
                 .iter()
-                .map(|one| one.panel(world, self.operation))
+                .map(|one| one.panel(world, self.operation, &self.stored))
                 .collect(),
             outcome: self.ended,
             ending: self.ending(),
@@ -414,11 +414,20 @@ impl Coordinated {
         }
     }
 
-    fn panel(&self, world: &World, operation: &RequestRecord) -> CoordinationPanel {
+    fn panel(
+        &self,
+        world: &World,
+        operation: &RequestRecord,
+        stored: &[Replica],
+    ) -> CoordinationPanel {
         let names = world.names();
         let (op, key) = (operation.request.op, operation.request.key);
         let n = world.cluster().policy.quorum.n;
         let now = world.cluster().view.ring.primaries(key, n);
+        let work = world.node(self.node).and_then(|node| node.work().get(&op));
+        let decides = world.node(self.node).is_some_and(|node| node.transaction(op).is_some());
+        let works = decides || work.is_some_and(|work| work.part == self.part);
+        let forgotten = self.met == RequestOutcome::Pending && !works;
         let row = |asked: &AskedNode| {
             let Replica { holder, primary } = asked.replica;
             // A transaction's notes don't list the primaries.
@@ -436,8 +445,13 @@ impl Coordinated {
             let AskedNode { answer, counts, is_late, .. } = *asked;
             // A transaction that times out stops listening, without a note for each replica.
             let has_given_up = self.phase.is_some() && self.met == RequestOutcome::Unknown;
-            let is_missed = has_given_up && answer == ReplicaAnswer::Awaited;
-            let answer = if is_missed { ReplicaAnswer::Silent } else { answer };
+            let done =
+                if stored.contains(&asked.replica) { Unheard::Stored } else { Unheard::Unchanged };
+            let answer = match answer {
+                ReplicaAnswer::Awaited if has_given_up => ReplicaAnswer::Silent,
+                ReplicaAnswer::Awaited if forgotten => ReplicaAnswer::Unheard(done),
+                other => other,
+            };
             ReplicaProgress {
                 id: holder.0,
                 node,
@@ -448,9 +462,6 @@ impl Coordinated {
                 is_late,
             }
         };
-        let work = world.node(self.node).and_then(|node| node.work().get(&op));
-        let decides = world.node(self.node).is_some_and(|node| node.transaction(op).is_some());
-        let works = decides || work.is_some_and(|work| work.part == self.part);
         let is_skipped = |node: &&NodeId| self.asked.iter().all(|one| one.replica.holder != **node);
         let named = |node: &NodeId| (node.0, Rc::clone(names.node(*node)), color(*node));
         CoordinationPanel {
@@ -462,7 +473,7 @@ impl Coordinated {
             filled: self.filled,
             counted: self.counted,
             outcome: self.met,
-            forgotten: self.met == RequestOutcome::Pending && !works,
+            forgotten,
             replicas: self.asked.iter().map(row).collect(),
             skipped: self.primaries.iter().filter(is_skipped).map(named).collect(),
             phase: self.phase,

@@ -116,3 +116,10 @@ impl QuorumResult {
         matches!(self, Self::TimedOut | Self::Refused | Self::NotLeader | Self::NoConnection)
     }
 }
+
+/// What a replica has done with a request that its coordinator abandoned.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Unheard {
+    Stored,
+    Unchanged,
+}

@@ -395,6 +395,9 @@ pub enum ReplicaAnswer {
     /// A vote in Paxos.
     #[expect(private_interfaces, reason = "new answers are no promise")]
     Internal(super::conditions::Vote),
+    /// The coordinator stopped working on the request before an answer came.
+    #[expect(private_interfaces, reason = "new answers are no promise")]
+    Unheard(super::cast::Unheard),
     Awaited,
     Stored(u64),
     /// It already had the same version or a newer one.

@@ -4,6 +4,7 @@ use super::lecture::{after_cues, demo_named, open};
 use super::live::{ALICE, click, replicas, workbench};
 use crate::app::{BranchMsg, ClientMsg, ClusterMsg, Model, Msg, TimeMsg, update};
 use crate::dynamo::ids::{Endpoint, NodeId};
+use crate::scene::{ReplicaAnswer, Subject, Unheard};
 use crate::sim::command::Command;
 
 /// Kills the coordinator of Alice's put while its copies are in flight.
@@ -61,4 +62,21 @@ fn a_what_if_kills() {
     update(&mut model, TimeMsg::Cue);
     let kill = Command::Kill(vec![NodeId(1)]);
     assert!(model.history.commands().iter().any(|it| *it.command == kill));
+}
+
+#[test]
+fn copies_that_outlive_their_coordinator_show_among_many_siblings() {
+    let mut model = super::conflicts::with_three_siblings();
+    let put = model.history.world().next_op().0;
+    kill_coordinator(&mut model);
+    click(&mut model, TimeMsg::JumpToEnd);
+    let scene = model.scene();
+    for node in replicas(&model).into_iter().map(usize::from) {
+        assert_eq!(scene.stage.nodes[node].holds.len(), 4);
+        let mut pieces = scene.stage.cast.nodes[node].iter();
+        assert!(pieces.any(|it| matches!(it.subject, Subject::Cart { write, .. } if write == put)));
+    }
+    let asked = &scene.request.as_ref().expect("a request").coordinations[0].replicas;
+    let unheard = asked.iter().filter(|it| it.answer == ReplicaAnswer::Unheard(Unheard::Stored));
+    assert_eq!(unheard.count(), 2);
 }

@@ -112,6 +112,16 @@ pub(in crate::projection) fn remarks(layout: &Layout, facts: &Facts, row: &NodeR
     remarks
 }
 
+/// Picks at most `most` carts. The newest is among them, or its put would seem not to have arrived.
+fn shown(carts: &[StoredCart], most: usize) -> Vec<&StoredCart> {
+    let mut shown = Vec::from_iter(carts.iter().take(most));
+    let newest = (0..carts.len()).max_by_key(|at| carts[*at].write).filter(|at| *at >= most);
+    if let Some((last, newest)) = shown.last_mut().zip(newest) {
+        *last = &carts[newest];
+    }
+    shown
+}
+
 impl Shelf {
     /// Returns `None` if the style leaves nothing to show.
     pub fn of(
@@ -157,7 +167,7 @@ impl Shelf {
                 .collect();
             return Some(shelf);
         }
-        shelf.chips = carts.iter().take(style.carts).map(chip).collect();
+        shelf.chips = shown(carts, style.carts).into_iter().map(chip).collect();
         let hidden = carts.len() - shelf.chips.len();
         let more = (hidden > 0)
             .then(|| Remark::essential(page::more_rows(narrow(hidden), true), Role::Status));

@@ -5,7 +5,7 @@ use super::{End, EventContext, RequestRecord, TraceIndex};
 use crate::dynamo::cell::Content;
 use crate::dynamo::ids::{NodeId, OpId};
 use crate::dynamo::message::{ClientRequest, Message, Part, ReadsFirst, RequestBody};
-use crate::dynamo::note::Note;
+use crate::dynamo::note::{Note, Reason};
 use crate::scene::{CardTone, Importance, LandmarkKind};
 use crate::sim::flight::{Flight, Handling, Loss};
 use crate::sim::trace::TraceKind;
@@ -134,12 +134,11 @@ impl TraceIndex {
         }
         let from = context.names.endpoint(flight.envelope.from);
         let to = context.names.endpoint(flight.envelope.to);
-        let text = log::lost_named(
-            Terms::of_policy(&self.policy).message(flight.envelope.message.kind()),
-            from,
-            to,
-            loss,
-        );
+        let what = Terms::of_policy(&self.policy).message(flight.envelope.message.kind());
+        let text = match context.of().reason.as_deref() {
+            Some(Reason::Down(node)) => log::lost_to_crash(what, from, to, context.node(*node)),
+            _ => log::lost_named(what, from, to, loss),
+        };
         // Always show manual drops in the log.
         let importance =
             if loss == Loss::Dropped { Importance::Outcome } else { Importance::Detail };

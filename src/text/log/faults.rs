@@ -16,6 +16,12 @@ pub(crate) fn crashed_while_sending<T: AsRef<str>>(nodes: &[T]) -> String {
     format!("{} {are} down. This crash also loses what {they_were} still sending.", list(nodes))
 }
 
+/// Reports a message that was lost because the node `down` is.
+pub(crate) fn lost_to_crash(what: &str, from: &str, to: &str, down: &str) -> String {
+    let why = if down == from { "crashed while sending it" } else { "is down" };
+    format!("The {what} from {from} to {to} is dropped: {down} {why}.")
+}
+
 pub fn restarted<T: AsRef<str>>(nodes: &[T]) -> String {
     let are = if nodes.len() == 1 { "is" } else { "are" };
     format!("{} {are} back up, using the data on disk.", list(nodes))

@@ -7,7 +7,7 @@ use crate::scene::conditions::Vote;
 use crate::scene::{
     Activity, AfterWait, AskedPart, CoordinationPanel, Counted, FlightLabel, FlightStatus, Hop,
     HopEnd, MessageEnd, NodeState, ReplicaAnswer, ReplicaProgress, RequestEnding, RequestKind,
-    RequestOutcome, RequestPanel, StaleReadPanel, Wait,
+    RequestOutcome, RequestPanel, StaleReadPanel, Unheard, Wait,
 };
 use crate::sim::flight::Loss;
 use crate::text::log;
@@ -192,7 +192,10 @@ pub fn answer(answer: ReplicaAnswer) -> Cow<'static, str> {
             Cow::Owned(format!("{count} siblings, {}", milliseconds(us)))
         }
         ReplicaAnswer::Digest(us) => Cow::Owned(format!("digest, {}", milliseconds(us))),
-        ReplicaAnswer::Silent => Cow::Borrowed("no answer"),
+        ReplicaAnswer::Unheard(Unheard::Stored) => Cow::Borrowed("stored anyway"),
+        ReplicaAnswer::Silent | ReplicaAnswer::Unheard(Unheard::Unchanged) => {
+            Cow::Borrowed("no answer")
+        }
         ReplicaAnswer::Refused => Cow::Borrowed("refused"),
     }
 }

@@ -156,7 +156,7 @@ fn asked(number: usize, replica: &ReplicaProgress, link: &AppLink) -> Html {
         ReplicaAnswer::Stored(_) | ReplicaAnswer::Sent(..) | ReplicaAnswer::Digest(_) => {
             "tag tag-good"
         }
-        ReplicaAnswer::Silent => "tag tag-wait",
+        ReplicaAnswer::Silent | ReplicaAnswer::Unheard(_) => "tag tag-wait",
         ReplicaAnswer::Internal(Vote::For(..)) if replica.is_late => "tag tag-idle",
         ReplicaAnswer::Internal(Vote::For(..)) => "tag tag-good",
         ReplicaAnswer::Refused | ReplicaAnswer::REJECTED => "tag tag-bad",
