@@ -38,8 +38,8 @@ pub(crate) fn conflict(node: &str, key: &str, siblings: usize, cause: ConflictCa
         (ConflictCause::Skipped(ask), _) => {
             let (client, verb) = (ask.client, super::verb(ask.kind));
             return format!(
-                "Conflict: {client} must get first. A context for {client}'s last {verb} would also cover writes \
-                 that {client} never saw. {node} keeps {siblings} siblings."
+                "Conflict: {client}'s earlier {verb} stays as a sibling. To replace it, {client} must get first: \
+                 its clock also counts writes that {client} never saw."
             );
         }
         (ConflictCause::Unanswered(ask), _) => {

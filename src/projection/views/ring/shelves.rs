@@ -59,6 +59,9 @@ const STYLES: [Style; 18] = [
 /// The last resort of a single cart, which would otherwise lose its items.
 const OVER_RING: Style = style(TEXT_SMALL, 40.0, Listing::Difference, 1).silent();
 
+/// Keeps two nodes' siblings from reading as one stack, in unscaled CSS pixels.
+const BETWEEN_STACKS: f64 = 12.0;
+
 /// How many orders of the holders are tried in one style.
 const TRIES_MAX: usize = 3;
 
@@ -79,7 +82,10 @@ pub(super) fn draw(geometry: &Geometry, facts: &Facts, taken: &[Area]) -> Vec<Ve
         facts.nodes.iter().filter_map(|row| Tenant::of(layout, facts, row)).collect();
     let place_within = |tenants: &mut [Tenant<'_>], at: usize, style: Style, reach: Reach| {
         let others = tenants.iter().filter(|it| it.node != tenants[at].node);
-        let others: Vec<Area> = others.filter_map(|it| Some(it.placed.as_ref()?.1.area)).collect();
+        let keeps_apart = reach == Reach::Near && tenants[at].row.carts.len() > 1;
+        let margin = if keeps_apart { layout.units(BETWEEN_STACKS) } else { 0 };
+        let others: Vec<Area> =
+            others.filter_map(|it| Some(it.placed.as_ref()?.1.area.grown(margin))).collect();
         let tenant = &mut tenants[at];
         let Some(shelf) = Shelf::of(layout, facts, tenant.row, &tenant.remarks, style) else {
             return false;

@@ -5,7 +5,7 @@ use super::bracket::Bracket;
 use super::family::{Family, read_by};
 use super::lineage::{Entry, Lineage};
 use super::{lanes, pins};
-use crate::projection::cast::cart::{Chip, ChipStyle, Listing};
+use crate::projection::cast::cart::{CART_LINES_MAX, Chip, ChipStyle, Listing};
 use crate::projection::cast::{TEXT, TEXT_LARGE, TEXT_SMALL};
 use crate::projection::curve::bezier;
 use crate::projection::facts::Reading;
@@ -136,11 +136,15 @@ impl<'a> Graph<'a> {
             listing: detail.listing,
             ..ChipStyle::within(column - GAP, detail.letters)
         };
-        self.chips = family
-            .entries
-            .iter()
-            .map(|it| Chip::of(sheet.layout, &lineage.cart(it), it.is_old(), style))
-            .collect();
+        let chip = |(entry, parents): (&Entry<'_>, &Vec<usize>)| {
+            let mut cart = lineage.cart(entry);
+            // A change means nothing without the version that it changed.
+            if parents.is_empty() && cart.items.len() <= CART_LINES_MAX {
+                cart.difference.clear();
+            }
+            Chip::of(sheet.layout, &cart, entry.is_old(), style)
+        };
+        self.chips = family.entries.iter().zip(&family.parents).map(chip).collect();
         self.boxes = self.chips.iter().map(|chip| sheet.chip_slot(chip, (0.0, 0.0))).collect();
         self.boxes.resize(family.parents.len(), Slot::around((0.0, 0.0), UNWRITTEN.0, UNWRITTEN.1));
         let tallest = self.boxes.iter().map(|it| it.height).fold(0.0, f64::max);

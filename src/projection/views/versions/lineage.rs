@@ -167,6 +167,10 @@ impl<'a> Lineage<'a> {
         HeldValue { color: Some(entry.written.letter), difference, ..cart }
     }
 
+    pub fn siblings_by(&self, author: &str) -> usize {
+        self.live.iter().filter(|(place, _)| *self.all[*place].1.author == *author).count()
+    }
+
     fn was_merged(&self, place: usize) -> bool {
         let [(live, _)] = self.live[..] else { return false };
         let parents = &self.all[live].1.parents;

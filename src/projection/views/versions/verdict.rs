@@ -124,7 +124,9 @@ impl Comparison {
 
 /// Names two versions by their writers, or else by their values, or else by their clocks.
 fn names(lineage: &Lineage<'_>, pair: &[Entry<'_>; 2]) -> [String; 2] {
-    let has_writers = pair.iter().all(|entry| lineage.request(entry).is_some());
+    let has_writers = pair.iter().all(|entry| {
+        lineage.request(entry).is_some() && lineage.siblings_by(&entry.written.author) < 2
+    });
     let choices = [
         pair.each_ref().map(|entry| words::by_writer(&entry.written.author)),
         pair.each_ref().map(|entry| words::by_value(&entry.value())),
