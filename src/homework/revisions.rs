@@ -52,6 +52,14 @@ const REVISIONS: &[Revision] = &[
     },
 ];
 
+/// The MD5 digests of released files that have since changed, but kept their steps, answers and puzzle.
+const REWORDED: &[(&str, &str)] = &[("any-node", "6200fd2bfe6bb9c1ac7920ba454ba303")];
+
+/// Returns true if answers that a browser stored for the file with this digest still fit a built-in lesson.
+pub(crate) fn is_reworded(lesson: &str, digest: &str) -> bool {
+    REWORDED.contains(&(lesson, digest))
+}
+
 fn revisions(lesson: &str) -> impl Iterator<Item = &'static Revision> {
     REVISIONS.iter().filter(move |revision| revision.lesson == lesson)
 }

@@ -101,8 +101,6 @@ test('a displaced run is still offered', async ({ page }) => {
 });
 
 test('a lesson that was under way resumes with its solution', async ({ page }) => {
-  // Stored answers belong to the exact text of their lesson.
-  await page.route('**/lessons/any-node.json*', (route) => route.fulfill({ body: read('lessons/any-node.json') }));
   await store(page, JSON.parse(read('lesson-under-way.json')));
   await open(page, { bare: true });
   await expect(page.getByTestId('puzzle-solved')).toBeVisible();

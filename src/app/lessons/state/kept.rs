@@ -2,6 +2,7 @@
 
 use super::open::{Answered, OpenLesson};
 use crate::homework::assignment::digest;
+use crate::homework::revisions::is_reworded;
 use serde::{Deserialize, Serialize};
 
 /// How many lessons are kept.
@@ -19,13 +20,19 @@ struct Kept {
     solution: Option<String>,
 }
 
+impl Kept {
+    fn is_for(&self, open: &OpenLesson, digest: &str) -> bool {
+        self.lesson == digest || is_reworded(&open.name, &self.lesson)
+    }
+}
+
 impl KeptAnswers {
     pub fn keep(&mut self, open: &OpenLesson) {
         let lesson = digest(&open.text);
         let mut answers = open.answers.clone();
         let mut solution = open.solution.clone();
         let earlier =
-            self.0.iter().position(|kept| kept.lesson == lesson).map(|at| self.0.remove(at));
+            self.0.iter().position(|kept| kept.is_for(open, &lesson)).map(|at| self.0.remove(at));
         // Only the first answer of a fresh start replaces what this or another tab has kept.
         let starts_over = open.came_by_link == 0 && answers.len() == 1 && solution.is_none();
         if let Some(earlier) = earlier
@@ -42,7 +49,9 @@ impl KeptAnswers {
 
     pub fn restore(&self, open: &mut OpenLesson) {
         let lesson = digest(&open.text);
-        if let Some(kept) = self.0.iter().find(|it| it.lesson == lesson && open.keeps_answers()) {
+        if let Some(kept) =
+            self.0.iter().find(|it| it.is_for(open, &lesson) && open.keeps_answers())
+        {
             open.answers.extend(kept.answers.iter().cloned());
             open.solution.clone_from(&kept.solution);
         }
