@@ -114,6 +114,10 @@ impl Case {
             }
             // Every put has its own value, so no two chips of one holder may be equal.
             let chips = marks.split(|mark| matches!(mark, Mark::Box { .. }));
+            // Only an earlier answer may repeat one, as the sibling that the node had first.
+            let has_siblings = stage.nodes.iter().any(|it| it.name == *name && it.holds.len() > 1);
+            let chips =
+                chips.filter(|it| !has_siblings || texts(it, "").next() != Some("answered"));
             let chips = Vec::from_iter(chips.map(|it| String::from_iter(texts(it, "value"))));
             let twins = (0..chips.len())
                 .filter(|at| !chips[*at].is_empty() && chips[..*at].contains(&chips[*at]));
