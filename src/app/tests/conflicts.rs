@@ -5,7 +5,7 @@ use crate::app::{ClientMsg, ClusterMsg, MergeChoice, Model, Msg, ViewMsg, WhyMsg
 use crate::check::why::{Change, Fact, Inquiry, Question};
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::message::Outcome;
-use crate::scene::{Mark, RequestKind, Size, StageView};
+use crate::scene::{CardTone, Mark, RequestKind, Size, StageView};
 use crate::sim::ledger::Ledger;
 use crate::text::log;
 use crate::text::page::version_view;
@@ -188,4 +188,17 @@ fn reading_first_drops_no_item_that_nobody_removed() {
         tried += 1;
     }
     assert!(tried > 1);
+}
+
+#[test]
+fn known_siblings_that_reach_another_node_are_no_new_conflict() {
+    let mut model = workbench("workbench");
+    request(&mut model, ALICE, ClientMsg::Put);
+    request(&mut model, BOB, ClientMsg::Put);
+    let absent = replicas(&model)[2];
+    click(&mut model, ClusterMsg::Crash(absent));
+    request(&mut model, ALICE, ClientMsg::Put);
+    let scene = model.scene();
+    assert_eq!(scene.stage.nodes.iter().filter(|node| node.holds.len() == 2).count(), 4);
+    assert_eq!(scene.headline.as_ref().map(|it| it.tone), Some(CardTone::Idle));
 }

@@ -51,8 +51,9 @@ impl TraceIndex {
             return;
         }
         let (had, has) = (before.map_or(0, |before| before.siblings.len()), record.siblings.len());
-        let is_conflict = has > 1 && has > had && !record.is_deleted();
-        if is_conflict && self.conflicts.insert((key, fingerprint(record))) {
+        // Siblings that some node has held together are no news when they reach another.
+        let is_news = has > 1 && self.conflicts.insert((key, fingerprint(record)));
+        if is_news && has > had && !record.is_deleted() {
             let text = self.conflict(context, node, key, before, record);
             self.push_landmark(context, Importance::Outcome, LandmarkKind::ConflictBorn, text);
             let subject = Subject::Siblings(node, key);
