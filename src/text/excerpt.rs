@@ -32,7 +32,7 @@ pub(crate) fn excerpt(text: &str, all: &[&str], fits: &dyn Fn(&str) -> bool) -> 
     })
 }
 
-/// A text's words or letters, some of which are kept.
+/// A text, split into words or letters. Each piece is kept or cut.
 struct Excerpt<'a> {
     pieces: Vec<&'a str>,
     is_kept: Vec<bool>,
