@@ -1,4 +1,4 @@
-//! `cargo xtask api`: compares the library's public paths with the list in `tests/released`.
+//! `cargo xtask api`: compares the library's public paths and structs with the lists in `tests/released`.
 
 mod paths;
 pub mod rustdoc;
@@ -11,6 +11,7 @@ use std::fmt::Write;
 use std::fs;
 
 const LIST: &str = "tests/released/api.txt";
+const LITERALS: &str = "tests/released/literals.txt";
 
 /// The number of paths in hidden modules. They were released, so they stay, but page internals get no more,
 /// except for a released enum's plain variant, or a variant of a library enum that they re-export. This also
@@ -27,36 +28,47 @@ struct Public {
     all: Paths,
     /// Those of hidden modules and of everything in them.
     hidden: Paths,
+    /// The documented structs that programs can write as literals, each as `path { field, field }`.
+    literals: Paths,
 }
 
 #[derive(Args, Default)]
 pub struct Options {
-    /// Add new public paths to the list, except in hidden modules; this never removes a path
+    /// Add new public paths and structs to the lists, except in hidden modules; this never changes an entry
     #[arg(long)]
     add: bool,
 }
 
-/// Checks the list, after extending it if asked to.
+/// Checks the lists, after extending them if asked to.
 ///
 /// # Errors
-/// Fails if a listed path is gone or a public path isn't listed.
+/// Fails if a listed path is gone, a public path isn't listed, or a struct's literal no longer compiles.
 pub fn run(options: &Options) -> Result<()> {
-    let file = workspace::root().join(LIST);
-    let text = fs::read_to_string(&file).with_context(|| format!("cannot read {LIST}"))?;
-    let mut listed: Paths = text.lines().map(str::to_owned).collect();
+    let (mut listed, mut literals) = (read(LIST)?, read(LITERALS)?);
     let public = public_paths()?;
+    let new_literals = addable_literals(&literals, &public)?;
     if options.add {
-        let added = addable(&listed, &public);
-        added.iter().for_each(|path| println!("Added {path}"));
-        listed.extend(added);
-        let text: String = listed.iter().flat_map(|path| [path, "\n"]).collect();
-        fs::write(&file, text).with_context(|| format!("cannot write {LIST}"))?;
+        extend(LIST, addable(&listed, &public), &mut listed)?;
+        extend(LITERALS, new_literals, &mut literals)?;
     }
     compare(&listed, &public)?;
+    ensure!(literals == public.literals, "{LITERALS} lacks a struct; run `cargo xtask api --add`");
     let hidden = public.hidden.len();
     ensure!(hidden == HIDDEN, "hidden modules have {hidden} paths, not {HIDDEN}; {KEEP_PRIVATE}");
     println!("The library has exactly the {} listed paths.", listed.len());
     Ok(())
+}
+
+fn read(list: &str) -> Result<Paths> {
+    let text = fs::read_to_string(workspace::root().join(list));
+    Ok(text.with_context(|| format!("cannot read {list}"))?.lines().map(str::to_owned).collect())
+}
+
+fn extend(list: &str, added: Paths, listed: &mut Paths) -> Result<()> {
+    added.iter().for_each(|path| println!("Added {path}"));
+    listed.extend(added);
+    let text: String = listed.iter().flat_map(|path| [path, "\n"]).collect();
+    fs::write(workspace::root().join(list), text).with_context(|| format!("cannot write {list}"))
 }
 
 fn public_paths() -> Result<Public> {
@@ -69,6 +81,18 @@ fn public_paths() -> Result<Public> {
 
 fn addable(listed: &Paths, public: &Public) -> Paths {
     &(&public.all - &public.hidden) - listed
+}
+
+/// Returns the new structs, or fails if a listed one has changed.
+fn addable_literals(listed: &Paths, public: &Public) -> Result<Paths> {
+    let broken = Vec::from_iter(listed - &public.literals);
+    ensure!(
+        broken.is_empty(),
+        "programs may write these structs as literals, so each must keep exactly these fields. \
+        Put new data in a new type or variant:\n  {}",
+        broken.join("\n  ")
+    );
+    Ok(&public.literals - listed)
 }
 
 fn compare(listed: &Paths, public: &Public) -> Result<()> {
@@ -103,7 +127,7 @@ mod tests {
     }
 
     fn visible(names: &[&str]) -> Public {
-        Public { all: paths(names), hidden: Paths::new() }
+        Public { all: paths(names), ..Public::default() }
     }
 
     #[test]

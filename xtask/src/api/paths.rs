@@ -4,7 +4,7 @@
 //! The format changes with most Rust versions, and the `rustdoc-types` crate accepts only one. This reads
 //! just the few fields it needs, which rarely change. Its test runs the installed rustdoc.
 
-use super::Public;
+use super::{Paths, Public};
 use anyhow::{Context, Result};
 use serde_json::Value;
 
@@ -32,9 +32,34 @@ impl<'a> Walk<'a> {
     fn add(&mut self, path: String, item: &'a Value) -> Result<()> {
         if !self.is_opaque_variant(item) {
             self.add_members(&path, item)?;
+            if !self.ancestors.iter().copied().chain([item]).any(is_hidden)
+                && let Some(fields) = self.literal_fields(item)?
+            {
+                let fields = Vec::from_iter(fields).join(", ");
+                self.paths.literals.insert(format!("{path} {{ {fields} }}"));
+            }
             self.insert(path, item);
         }
         Ok(())
+    }
+
+    /// Returns the fields of a struct, if other crates can write it as a literal.
+    fn literal_fields(&self, item: &Value) -> Result<Option<Paths>> {
+        let alias = &item["inner"]["type_alias"]["type"]["resolved_path"]["id"];
+        if let Some(target) = self.item(alias) {
+            return self.literal_fields(target);
+        }
+        let shape = &item["inner"]["struct"]["kind"];
+        let has_private_field = match shape.get("plain") {
+            Some(named) => named["has_stripped_fields"]
+                .as_bool()
+                .context("a struct has no `has_stripped_fields`")?,
+            None => shape["tuple"].as_array().is_some_and(|ids| ids.contains(&Value::Null)),
+        };
+        if shape.is_null() || has_private_field || has_attribute(item, "non_exhaustive") {
+            return Ok(None);
+        }
+        self.fields(shape)?.into_iter().map(|field| Ok(Some(name(field)?.to_owned()))).collect()
     }
 
     fn insert(&mut self, path: String, item: &Value) {
@@ -126,8 +151,16 @@ impl<'a> Walk<'a> {
 }
 
 fn is_hidden_module(item: &Value) -> bool {
+    item["inner"].get("module").is_some() && is_hidden(item)
+}
+
+fn is_hidden(item: &Value) -> bool {
+    has_attribute(item, "doc(hidden)")
+}
+
+fn has_attribute(item: &Value, text: &str) -> bool {
     // The form of attributes changes between versions, but their text stays.
-    item["inner"].get("module").is_some() && item["attrs"].to_string().contains("doc(hidden)")
+    item["attrs"].to_string().contains(text)
 }
 
 fn name(item: &Value) -> Result<&str> {
@@ -136,6 +169,7 @@ fn name(item: &Value) -> Result<&str> {
 
 #[cfg(test)]
 mod tests {
+    use crate::api::{Public, addable_literals};
     use duct::cmd;
 
     const SOURCE: &str = "
@@ -163,15 +197,19 @@ mod tests {
         Trait::required Tuple Tuple::1 cycle cycle::again generated
     ";
 
-    /// Returns all public paths, and those in hidden modules, each joined by spaces.
-    fn paths(source: &str) -> [String; 2] {
+    fn public(source: &str) -> Public {
         let words = ["-", "--crate-name=q", "--edition=2024", "--output=-", "--cap-lints=allow"];
         let json = cmd("rustdoc", [&words[..], &crate::api::rustdoc::FLAGS].concat())
             .env("RUSTC_BOOTSTRAP", "q")
             .stdin_bytes(source)
             .read()
             .unwrap();
-        let public = super::of(&serde_json::from_str(&json).unwrap()).unwrap();
+        super::of(&serde_json::from_str(&json).unwrap()).unwrap()
+    }
+
+    /// Returns all public paths, and those in hidden modules, each joined by spaces.
+    fn paths(source: &str) -> [String; 2] {
+        let public = public(source);
         [public.all, public.hidden].map(|paths| Vec::from_iter(paths).join(" ").replace("q::", ""))
     }
 
@@ -208,6 +246,30 @@ mod tests {
         let (_, rest) = page.split_once("```rust public-paths").unwrap();
         let (example, _) = rest.split_once("```").unwrap();
         assert_eq!(paths(example)[0], "Model Model::is_playing Msg Msg::Play");
+    }
+
+    #[test]
+    fn only_a_documented_literal_cannot_grow() {
+        // The next release adds the second text at the `$`.
+        for (source, addition, is_allowed) in [
+            ("pub struct S { pub a: u8, $ }", "pub b: u8", false),
+            ("pub struct S { pub a: u8, $ }", "pub(crate) b: u8", false),
+            ("pub struct S { pub a: u8, $ }", "#[doc(hidden)] pub b: u8", false),
+            ("$ pub struct S { pub a: u8 }", "#[non_exhaustive]", false),
+            ("pub struct S(pub u8, $);", "u8", false),
+            ("pub struct S$;", "(pub u8)", false),
+            ("#[doc(hidden)] pub mod m { pub struct S {$} } pub use m::S;", "a: u8", false),
+            ("mod m { pub struct S {$} } pub type T = m::S;", "a: u8", false),
+            ("#[doc(hidden)] pub mod m { pub struct S {$} }", "a: u8", true),
+            ("pub struct S { a: u8, $ }", "pub b: u8", true),
+            ("#[non_exhaustive] pub struct S {$}", "pub a: u8", true),
+            ("pub enum E { A, $ }", "B", true),
+            ("pub struct S; $", "pub struct T; impl S { pub fn new() {} }", true),
+        ] {
+            let [old, new] = ["", addition].map(|it| public(&source.replace('$', it)));
+            let added = addable_literals(&old.literals, &new);
+            assert_eq!(added.is_ok(), is_allowed, "{source} with {addition}");
+        }
     }
 
     #[test]
