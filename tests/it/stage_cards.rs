@@ -2,7 +2,8 @@
 
 use crate::stage_boxes::{STAGES, texts};
 use quorumscope::app::{ClientMsg, ClusterMsg, FileMsg, Model, Msg, TimeMsg, ViewMsg, update};
-use quorumscope::scene::{CardTone, End, Mark};
+use quorumscope::export;
+use quorumscope::scene::{CardTone, End, Mark, Scene};
 use std::collections::BTreeSet;
 
 fn put(model: &mut Model, client: u16) {
@@ -26,6 +27,13 @@ fn chips(marks: &[Mark]) -> Vec<(&'static str, String)> {
     marks.iter().filter_map(role).zip(said(marks, "value")).collect()
 }
 
+/// Returns the nodes that the picture names in a quorum's slot, as well as on their discs.
+fn in_slots(scene: &Scene) -> BTreeSet<u16> {
+    let picture = export::svg(scene);
+    let is_repeated = |name: &str| picture.matches(&format!(">{name}</text>")).count() > 1;
+    scene.stage.nodes.iter().filter(|node| is_repeated(&node.name)).map(|node| node.id).collect()
+}
+
 #[test]
 fn a_failure_shows_its_whole_reason_on_every_stage() {
     let mut model = Model::new();
@@ -43,20 +51,21 @@ fn a_failure_shows_its_whole_reason_on_every_stage() {
         for &(size, is_large, needs) in &*STAGES {
             update(&mut model, ViewMsg::FitStage(size, needs));
             update(&mut model, ViewMsg::Enlarge(is_large));
-            let alice = &model.scene().stage.clients[0];
-            let stage = &model.scene().stage;
+            let scene = model.scene();
+            let (stage, alice) = (&scene.stage, &scene.stage.clients[0]);
             let mut why = said(&alice.marks, "why").concat();
+            let mut counted = BTreeSet::new();
             // A small card leaves the numbers to the hub, and to the note on the coordinator.
             if !stage.has_controls {
-                let hub: String = stage.ring_words().map(|it| &*it.text).collect();
-                let coordinator = &stage.nodes[usize::from(replica(2))];
-                let filled = coordinator.gauge.as_ref().expect("a count").filled;
-                why = format!("{hub} {filled} {}", said(&coordinator.marks, "status").concat());
+                why = stage.ring_words().map(|it| &*it.text).collect();
+                why.extend(said(&stage.nodes[usize::from(replica(2))].marks, "status"));
+                counted = in_slots(&scene);
             }
             assert_eq!(alice.tone, tone);
+            assert!(why.contains('3') && !why.contains('…'), "{why} on {size:?}");
             assert!(
-                why.contains('3') && why.contains('2') && !why.contains('…'),
-                "{why} on {size:?}"
+                why.contains('2') || counted == BTreeSet::from([replica(2), replica(3)]),
+                "{why} with {counted:?} on {size:?}"
             );
         }
     }
