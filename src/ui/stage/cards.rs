@@ -4,7 +4,7 @@ use super::cuts::group_class;
 use super::marks::marks;
 use super::pieces::Pieces;
 use super::press::{to_client, to_node};
-use crate::scene::{Area, Cast, ClientGlyph, MemberStatus, NodeGlyph, Piece, Size};
+use crate::scene::{Area, Cast, ClientGlyph, MemberStatus, NodeGlyph, Piece, Size, Subject, px};
 use crate::ui::attributes::state_class;
 use crate::ui::hooks::{Glide, use_glide};
 use std::rc::Rc;
@@ -45,10 +45,16 @@ fn NodeView(props: &NodeViewProps) -> Html {
         glyph.replica.map(|_| "is-keeper"),
         glyph.group.map(group_class),
         (glyph.member_status == MemberStatus::Left).then_some("has-left"),
-        glyph.selected.then_some("is-selected"),
     );
     let drawn = html! { <Pieces pieces={props.pieces.clone()} size={props.size} anchor={glyph.area.middle()} /> };
-    html! { <g {class} ~style={style} data-leads-to={to_node(glyph.id)}>{ drawn }</g> }
+    let disc = props.pieces.iter().find(|piece| matches!(piece.subject, Subject::Disc(_)));
+    let ring = disc.filter(|_| glyph.selected).map(selection_ring).unwrap_or_default();
+    html! { <g {class} ~style={style} data-leads-to={to_node(glyph.id)}>{ ring }{ drawn }</g> }
+}
+
+fn selection_ring(disc: &Piece) -> Html {
+    let middle = disc.area.middle();
+    html! { <circle class="selection-ring" cx={px(middle.x)} cy={px(middle.y)} r={px(disc.area.width / 2)} /> }
 }
 
 #[derive(Properties, PartialEq)]
