@@ -47,6 +47,11 @@ impl Value {
     }
 }
 
+/// Returns the number in a key such as `seat:12`. On the page, a seat holds one person, not a cart.
+pub(crate) fn seat_number(key: &str) -> Option<&str> {
+    key.strip_prefix("seat:")
+}
+
 /// Sorts a cart's items for comparison.
 pub fn sorted(items: &[Rc<str>]) -> Cow<'_, [Rc<str>]> {
     if items.is_sorted() {

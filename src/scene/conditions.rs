@@ -4,13 +4,9 @@ use super::{ReplicaAnswer, RequestEnding};
 use crate::dynamo::intent::Condition;
 use crate::dynamo::paxos::Phase;
 use crate::dynamo::policy::KnobValue;
+pub(crate) use crate::dynamo::value::seat_number;
 use crate::dynamo::version::Record;
 use crate::time::SimTime;
-
-/// Returns the number in a key such as `seat:12`. On the page, a seat holds one person, not a cart.
-pub(crate) fn seat_number(key: &str) -> Option<&str> {
-    key.strip_prefix("seat:")
-}
 
 /// Returns a put's condition, given the client's last reply. Having seen who has a seat doesn't make it free.
 pub(crate) fn next_condition(key: &str, held: Option<&Record>) -> Condition {

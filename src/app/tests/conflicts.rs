@@ -5,10 +5,12 @@ use crate::app::{ClientMsg, ClusterMsg, MergeChoice, Model, Msg, ViewMsg, WhyMsg
 use crate::check::why::{Change, Fact, Inquiry, Question};
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::message::Outcome;
+use crate::scenario;
 use crate::scene::{CardTone, Mark, RequestKind, Size, StageView};
 use crate::sim::ledger::Ledger;
 use crate::text::log;
 use crate::text::page::version_view;
+use serde_json::json;
 
 fn may_merge(model: &Model) -> Vec<bool> {
     model.scene().clients.iter().map(|client| client.can_merge).collect()
@@ -188,6 +190,40 @@ fn reading_first_drops_no_item_that_nobody_removed() {
         tried += 1;
     }
     assert!(tried > 1);
+}
+
+#[test]
+fn why_suggests_a_merge_only_for_plain_puts_of_carts() {
+    let (ann, ben) = (json!(["Ann"]), json!(["Ben"]));
+    for (preset, key, values, conditional, should_merge) in [
+        ("cassandra", "cart", [&ann, &ben], None, true),
+        ("dynamo", "cart", [&ann, &ben], None, true),
+        ("cassandra", "cart", [&ann, &ben], Some((0, json!({"absent": true}))), false),
+        ("cassandra", "cart", [&ann, &ben], Some((2, json!({"equals": ann}))), false),
+        ("cassandra", "seat:1", [&ann, &ben], None, false),
+        ("dynamo", "seat:1", [&ann, &ben], None, false),
+        ("dynamo", "cart", [&json!("Ann"), &json!("Ben")], None, false),
+        ("dynamo", "cart", [&json!("Ann"), &ben], None, false),
+    ] {
+        let mut script = json!([
+            {"put": {"client": "Ann", "key": key, "value": values[0]}}, {"advance": "1s"},
+            {"put": {"client": "Ben", "key": key, "value": values[1]}}, {"advance": "1s"},
+            {"get": {"client": "Ann", "key": key}}, {"advance": "1s"},
+        ]);
+        if let Some((step, condition)) = conditional {
+            script[step]["put"]["if"] = condition;
+        }
+        let file = json!({"version": 1, "cluster": {"preset": preset, "nodes": 3},
+            "clients": ["Ann", "Ben"], "script": script});
+        let played = scenario::play(&scenario::parse(&file.to_string()).unwrap());
+        let read = Ledger::of(played.history.trace()).iter().next_back().unwrap().op;
+        let why =
+            Inquiry::explain(&played.history, played.ended_at, Question::Reply(read)).unwrap();
+        let merges = why.alternatives().any(|(change, _)| {
+            matches!(change, Change::ReadFirst { value, .. } if value.items().len() > 1)
+        });
+        assert_eq!(merges, should_merge, "{file}\n{why}");
+    }
 }
 
 #[test]

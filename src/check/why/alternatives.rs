@@ -3,6 +3,7 @@
 use super::candidates::{Candidate, Candidates};
 use super::{Change, Fact, Finding, Question, Rule, Step, Trial, Undo};
 use crate::dynamo::policy::{Knob, Policy, ReadRepair, Repeats, Topology};
+use crate::dynamo::value::seat_number;
 use crate::sim::command::Command;
 use crate::sim::ledger::OpRecord;
 use crate::sim::traffic::visit_of;
@@ -107,12 +108,22 @@ impl Candidates<'_> {
             }
             if all.len() < TRIED_MAX
                 && self.can_make(&change)
+                && !self.merges_rivals(&change)
                 && all.iter().all(|known| known.change != change)
             {
                 all.push(Suggestion { needs_luck: self.leaves_gap(&change), change, listing });
             }
         }
         all
+    }
+
+    /// Returns true if a change combines two puts when only one may win: one has a condition, or they book a seat.
+    /// Its fork still proves that the unseen put mattered, but it's bad advice.
+    fn merges_rivals(&self, change: &Change) -> bool {
+        let Change::ReadFirst { write, other, .. } = *change else { return false };
+        [write, other].into_iter().filter_map(|op| self.ledger.get(op)).any(|put| {
+            put.condition().is_some() || seat_number(self.run.world.names().key(put.key)).is_some()
+        })
     }
 
     /// Returns true if a stale read and the write that it missed needn't overlap after a change of R or W.
