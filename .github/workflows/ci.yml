@@ -1,4 +1,4 @@
-# Runs `.ci/run` on every push, and the thorough run once a week or on request.
+# Runs `.ci/run` and plain `cargo test` on every push, and the thorough run once a week or on request.
 name: CI
 
 on:
@@ -45,3 +45,20 @@ jobs:
           name: test-results
           path: test-results
           if-no-files-found: ignore
+
+  cargo-test:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [ubuntu-latest, macos-latest, windows-latest]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - run: rustup toolchain install 1.95 --profile minimal --no-self-update
+      - run: rustup default 1.95
+      - name: Keep the compiled dependencies
+        uses: Swatinem/rust-cache@v2
+      - run: cargo test

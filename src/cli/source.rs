@@ -58,6 +58,11 @@ impl Source {
         if !Path::new(argument).exists() && is_link(argument) {
             return Self::of_link(argument);
         }
+        // Opening a folder on Windows fails with "access denied".
+        if Path::new(argument).is_dir() {
+            let why = Why::Unread(program::A_FOLDER.to_owned());
+            return Err(LoadError { name: argument.to_owned(), why });
+        }
         Self::of_bytes(argument, File::open(argument).and_then(limited))
     }
 
@@ -167,7 +172,6 @@ fn limited(from: impl Read) -> io::Result<Vec<u8>> {
 fn unread(error: &io::Error) -> String {
     match error.kind() {
         ErrorKind::NotFound => program::NO_FILE.to_owned(),
-        ErrorKind::IsADirectory => program::A_FOLDER.to_owned(),
         _ => program::unread(&error.to_string()),
     }
 }
