@@ -25,7 +25,9 @@ use std::io::{ErrorKind, Write, stderr, stdout};
 use std::process::ExitCode;
 
 #[derive(Debug, Parser)]
-#[command(name = "quorumscope", version, about = program::ABOUT, after_help = program::AFTER_HELP)]
+// Without `bin_name`, the help on Windows would say `quorumscope.exe`.
+#[command(name = "quorumscope", bin_name = "quorumscope")]
+#[command(version, about = program::ABOUT, after_help = program::AFTER_HELP)]
 struct Arguments {
     #[command(subcommand)]
     command: CliCommand,

@@ -60,19 +60,20 @@
 //!
 //! # Compatibility
 //!
-//! Public paths stay, and so do the results of old files. New features add variants and fields, though, and few
-//! types are marked `#[non_exhaustive]`.
+//! Public paths stay, and so do the results of old files. Since 0.5.0, a documented struct that you can write as a
+//! literal gains no field. Enums may grow, even without `#[non_exhaustive]`.
 //!
 //! - Match enums with a `_` arm. These grow most often: [`Command`](sim::command::Command),
 //!   [`TraceKind`](sim::trace::TraceKind), [`Message`](dynamo::message::Message), [`Note`](dynamo::note::Note),
 //!   [`Question`](check::why::Question), [`Fact`](check::why::Fact), [`Change`](check::why::Change), and those in
 //!   [`dynamo::policy`] and [`scenario::format`].
-//! - Match structs with `..`, and don't build them field by field. Get a [`Setup`](sim::setup::Setup) or a
-//!   [`Policy`](dynamo::policy::Policy) from a scenario, then change its fields.
+//! - Match a variant's fields with `..`.
+//! - Get a [`Setup`](sim::setup::Setup) or a [`Policy`](dynamo::policy::Policy) from a scenario, then change its
+//!   fields.
 //! - Don't parse sentences. Their wording can change in any version.
 //!
 //! The modules of the page, its lessons, the command line and our own experiments are hidden here, and so are the
-//! protocol's inner parts. Their paths stay too.
+//! protocol's inner parts. Their paths stay too, but their structs may gain fields.
 
 // `as` drops bits silently, so conversions go through `checked` (invariant 14 in ARCHITECTURE.md).
 #![cfg_attr(
