@@ -15,7 +15,7 @@ mod source;
 mod why;
 
 use crate::scenario::{self, parse_time};
-use crate::sim::names::without_overrides;
+use crate::sim::names::{contained, is_direction_control};
 use crate::text::{self, program};
 use crate::time::SimTime;
 use clap::{Parser, Subcommand};
@@ -139,7 +139,7 @@ impl CommandOutput {
     /// Replaces the output with `value` serialized as JSON, or fails if it can't be serialized.
     fn with_json(self, value: &impl Serialize) -> Self {
         match serde_json::to_string_pretty(value) {
-            Ok(json) => Self { output: json + "\n", ..self },
+            Ok(json) => Self { output: escape_controls(&json) + "\n", ..self },
             Err(error) => self.unwritten(&error),
         }
     }
@@ -152,7 +152,7 @@ impl CommandOutput {
 
     fn print(mut self) -> ExitCode {
         let output = std::mem::take(&mut self.output);
-        self.print_with(without_overrides(&output).as_bytes())
+        self.print_with(contained(&output).as_bytes())
     }
 
     /// Prints bytes in any encoding, in place of the output.
@@ -164,9 +164,21 @@ impl CommandOutput {
             self = self.unwritten(&error);
         }
         // Ignore errors on stderr, since there is nowhere left to report them.
-        let _ = stderr().write_all(without_overrides(&self.diagnostics).as_bytes());
+        let _ = stderr().write_all(contained(&self.diagnostics).as_bytes());
         ExitCode::from(self.code)
     }
+}
+
+/// Escapes the direction controls in JSON, so that programs read them and terminals don't obey them.
+fn escape_controls(json: &str) -> String {
+    let mut escaped = String::with_capacity(json.len());
+    for letter in json.chars() {
+        match is_direction_control(letter) {
+            true => escaped.push_str(&format!("\\u{:04x}", u32::from(letter))),
+            false => escaped.push(letter),
+        }
+    }
+    escaped
 }
 
 impl From<source::LoadError> for CommandOutput {

@@ -19,7 +19,7 @@ pub use svg::embed_code;
 
 use crate::projection::View;
 use crate::scene::{HistoryFocus, Scene};
-use crate::sim::names::without_overrides;
+use crate::sim::names::contained;
 use crate::text::page::export as words;
 
 /// One kind of exported file.
@@ -117,10 +117,10 @@ pub(crate) fn media_type(name: &str) -> &'static str {
 }
 
 /// Replaces characters that XML forbids, or that would break a line or control a terminal, with spaces.
-/// Drops direction overrides.
+/// Keeps direction controls from reaching past the text.
 fn printable(text: &str) -> String {
     let is_unprintable = |letter: char| {
         letter.is_control() || matches!(letter, '\u{2028}' | '\u{2029}' | '\u{fffe}' | '\u{ffff}')
     };
-    without_overrides(text).replace(is_unprintable, " ")
+    contained(text).replace(is_unprintable, " ")
 }

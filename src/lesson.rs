@@ -28,6 +28,7 @@ mod recap;
 mod run;
 mod shows;
 mod stop;
+mod stored;
 mod table;
 mod text;
 mod traffic;

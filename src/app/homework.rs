@@ -24,6 +24,7 @@ use crate::app::lectures::plan::LecturePlan;
 use crate::app::lessons::catalog::Catalog;
 use crate::app::teach::desk::{Desk, Form};
 use crate::app::{LessonFile, Listed, Model, Request, Tone};
+use crate::homework::library::LoadFailure;
 use crate::link::{TeachingLink, TeachingPage as Page};
 use crate::text::page::{homework as words, lesson as lesson_words, teach};
 use state::Homework;
@@ -33,6 +34,7 @@ use task::Task;
 pub(crate) enum HomeworkView<'a> {
     Coming,
     Failed(String),
+    NeedsReload(String),
     Set(&'a Assignment, &'a [Listed]),
     Checklist(Checklist<'a>),
     Marks(&'a Marking, Option<&'a Grading>),
@@ -105,9 +107,12 @@ impl Model {
         };
         if let Some(name) = homework.needs(listed).into_iter().find(|it| library.get(it).is_none())
         {
-            return Some(match library.has_failed(name) {
-                true => HomeworkView::Failed(lesson_words::not_fetched(name)),
-                false => HomeworkView::Coming,
+            return Some(match library.failure(name) {
+                Some(why @ LoadFailure::NotFetched) => HomeworkView::Failed(why.sentence(name)),
+                Some(why @ LoadFailure::Unreadable) => {
+                    HomeworkView::NeedsReload(why.sentence(name))
+                }
+                None => HomeworkView::Coming,
             });
         }
         Some(match page {

@@ -29,6 +29,7 @@ pub use state::offer::Offer;
 use super::{LessonMsg, Model, Request, Tone};
 use crate::app::state::run::Shelved;
 use crate::app::teach::desk::Form;
+use crate::homework::library::LoadFailure;
 use crate::homework::receipt::Receipt;
 use crate::link;
 use crate::scene::{LessonList, LessonScene};
@@ -50,8 +51,8 @@ impl Model {
         }
         let lessons = &self.lessons;
         if let Some(awaited) = &lessons.current.awaited {
-            if awaited.has_failed {
-                return Some(LessonList::Failed(words::not_fetched(&awaited.name).into()));
+            if let Some(failure) = awaited.failure {
+                return Some(LessonList::Failed(failure.sentence(&awaited.name).into()));
             }
             return Some(LessonList::Coming);
         }
@@ -61,6 +62,13 @@ impl Model {
             return Some(LessonList::Recording(Rc::new(recording.panel())));
         }
         Some(lessons.catalog.list(lessons.path, &lessons.progress))
+    }
+
+    /// Returns true if the awaited lesson arrived, but this build can't read it.
+    #[cfg(any(test, target_arch = "wasm32"))]
+    pub(crate) fn needs_reload(&self) -> bool {
+        let awaited = self.lessons.current.awaited.as_ref();
+        awaited.is_some_and(|it| it.failure == Some(LoadFailure::Unreadable))
     }
 
     /// Returns true if the page shows the lesson list instead of a run.
@@ -196,7 +204,8 @@ impl Model {
         self.close_lesson();
         // Accept only plain file names, to prevent path traversal.
         let is_name = name.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-');
-        let awaited = Awaited { name: name.to_owned(), step, receipt: None, has_failed: !is_name };
+        let failure = (!is_name).then_some(LoadFailure::NotFetched);
+        let awaited = Awaited { name: name.to_owned(), step, receipt: None, failure };
         self.lessons.current.awaited = Some(awaited);
         if is_name {
             self.requests.push(Request::Fetch(LessonFile::Lesson(name.to_owned())));
@@ -218,11 +227,11 @@ impl Model {
                 self.show_opened(open, run, step);
             }
             Some(Err(problem)) => {
-                awaited.has_failed = true;
+                awaited.failure = Some(LoadFailure::Unreadable);
                 self.notify(Tone::Error, words::not_a_lesson(name, &problem.to_string()));
             }
             None => {
-                awaited.has_failed = true;
+                awaited.failure = Some(LoadFailure::NotFetched);
                 self.correct_name();
             }
         }
@@ -230,7 +239,7 @@ impl Model {
 
     /// Handles a lesson that failed to load and isn't listed: opens the one that was meant, or shows the list.
     fn correct_name(&mut self) {
-        let Some(Awaited { name, step, receipt: None, has_failed: true }) =
+        let Some(Awaited { name, step, receipt: None, failure: Some(_) }) =
             &self.lessons.current.awaited
         else {
             return;
@@ -326,6 +335,29 @@ impl Model {
         if let Some(mut shelf) = self.lessons.current.shelf.take() {
             self.exchange(&mut shelf);
             self.lessons.current.shelf = Some(shelf);
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{LessonFile, LessonMsg, Model};
+    use crate::app::homework::HomeworkView;
+    use crate::app::{FileMsg, update};
+
+    #[test]
+    fn only_a_lesson_that_does_not_parse_offers_a_reload() {
+        let assignment = crate::link::pack(r#"{"lessons": [{"key": "quorum"}]}"#);
+        let list = include_str!("../../www/lessons.json");
+        for link in ["lesson=quorum".to_owned(), format!("assignment={assignment}")] {
+            for text in [None, Some(r#"{"version": 1, "newer": 1}"#)] {
+                let (mut model, file) = (Model::new(), LessonFile::Lesson("quorum".into()));
+                update(&mut model, FileMsg::OpenText(link.clone()));
+                update(&mut model, LessonMsg::Fetched(LessonFile::List, Some(list.into())));
+                update(&mut model, LessonMsg::Fetched(file, text.map(str::to_owned)));
+                let in_homework = matches!(model.homework(), Some(HomeworkView::NeedsReload(_)));
+                assert_eq!(model.needs_reload() || in_homework, text.is_some(), "{link}");
+            }
         }
     }
 }

@@ -2,6 +2,7 @@
 
 use super::Model;
 use super::lectures::state::{DemoPanel, DemoState};
+use crate::sim::names::isolated;
 use crate::text::page::{lecture, lesson, notes as words};
 use std::rc::Rc;
 
@@ -19,7 +20,7 @@ impl Model {
         if let Some(card) = self.lesson().map(|it| Rc::clone(&it.card)) {
             let step = lesson::step(card.step.min(card.steps), card.steps);
             return Some(SpeakerNotes {
-                title: format!("{} · {step}", card.title).into(),
+                title: format!("{} · {step}", isolated(&card.title)).into(),
                 note: self.lesson_note(),
                 next: Some(words::next_click(
                     self.onward_in_lecture().unwrap_or(lesson::onward(card.onward)),

@@ -227,6 +227,9 @@ impl Model {
     /// Takes the result of a fetch, if the teacher asked to edit that lesson.
     pub(super) fn edit_fetched(&mut self, name: &str, text: Option<&str>) {
         match (self.desk.awaited.take_if(|it| it == name), text) {
+            (Some(_), Some(text)) if scenario::fields_of(text).is_none() => {
+                self.notify(Tone::Error, page::lesson::needs_reload(name));
+            }
             (Some(_), Some(text)) => self.open_in_form(text),
             (Some(_), None) => self.notify(Tone::Error, page::lesson::not_fetched(name)),
             (None, _) => {}

@@ -7,6 +7,7 @@ use crate::lesson;
 use crate::projection::whole_log;
 use crate::scenario::{self, CheckedExpectation, Played, Scenario};
 use crate::scene::Importance;
+use crate::sim::names::isolated;
 use crate::text::log::{left_out, made_by_another_version};
 use crate::text::{page, program};
 use crate::time::SimTime;
@@ -49,7 +50,7 @@ fn link_warnings(source: &Source, played: &Played, is_cut: bool) -> String {
 /// Formats the human-readable report.
 fn text_report(text: &str, scenario: &Scenario, played: &Played) -> String {
     let mut lines = Vec::new();
-    lines.extend([scenario.title(), scenario.about()].map(str::to_owned));
+    lines.extend([scenario.title(), scenario.about()].map(isolated));
     lines.retain(|line| !line.is_empty());
     if !lines.is_empty() {
         lines.push(String::new());

@@ -7,6 +7,7 @@ use crate::limits::{ASSIGNED_LESSONS_MAX, PRACTICE_QUESTIONS_MAX};
 use crate::link::{self, Opens, TeachingPage};
 use crate::scenario::{self, json};
 use crate::scene::PracticeKind;
+use crate::sim::names::without_overrides;
 use crate::sort::Sorted;
 use crate::text::page::homework as words;
 use serde::{Deserialize, Serialize};
@@ -98,6 +99,28 @@ impl Assignment {
         Self { title: self.title.clone(), lessons, practice: self.practice.clone() }
     }
 
+    /// Returns true if a hand-in's outline is of this assignment, apart from direction controls.
+    pub(crate) fn has_outline(&self, outline: &Self) -> bool {
+        let title = |lesson: &SetLesson| lesson.own.as_deref().map(without_overrides);
+        let is_same = |(set, named): (&SetLesson, &SetLesson)| {
+            title(set) == title(named) && (set.key == named.key || set.has_bare_key(&named.key))
+        };
+        without_overrides(&self.title) == without_overrides(&outline.title)
+            && self.practice == outline.practice
+            && self.lessons.len() == outline.lessons.len()
+            && self.lessons.iter().zip(&outline.lessons).all(is_same)
+    }
+
+    /// Returns the key for a copy of a teacher's own lesson, which may differ in its direction controls.
+    pub(crate) fn key_of(&self, json: &str) -> String {
+        let key = own_key(json);
+        if self.lessons.iter().any(|set| set.key == key) {
+            return key;
+        }
+        let bare = bare_key(json);
+        self.lessons.iter().find(|set| set.has_bare_key(&bare)).map_or(key, |set| set.key.clone())
+    }
+
     /// Returns a short text that tells assignments apart.
     pub(crate) fn id(&self) -> String {
         digest(&json::or_panic(json::compact(&self.outline())))
@@ -149,6 +172,10 @@ impl SetLesson {
         Self { key: name.to_owned(), ..Self::default() }
     }
 
+    fn has_bare_key(&self, key: &str) -> bool {
+        self.text.as_deref().is_some_and(|text| bare_key(text) == key)
+    }
+
     fn of_own(text: &str) -> Result<Self, scenario::Problem> {
         let own = Some(lesson::parse(text)?.title().to_owned());
         let text = scenario::as_json(text)?.into_owned();
@@ -158,7 +185,16 @@ impl SetLesson {
 
 /// Returns the key of a teacher's own lesson. It doesn't depend on spaces or on the order of fields.
 pub(crate) fn own_key(json: &str) -> String {
-    digest(&serde_json::from_str::<Value>(json).unwrap_or_default().to_string())
+    digest(&canonical(json))
+}
+
+/// Returns the key that a lesson has without its direction controls, as release 0.5.0 saved it.
+fn bare_key(json: &str) -> String {
+    own_key(&without_overrides(&canonical(json)))
+}
+
+fn canonical(json: &str) -> String {
+    serde_json::from_str::<Value>(json).unwrap_or_default().to_string()
 }
 
 pub(crate) fn digest(text: &str) -> String {

@@ -2,16 +2,33 @@
 
 use super::Assignment;
 use crate::lesson::{self, Lesson};
+use crate::text::page::lesson as words;
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 #[derive(Debug, Default)]
 pub(crate) struct Library {
-    /// By key. `None` if the lesson failed to load.
-    lessons: BTreeMap<String, Option<LessonCopy>>,
+    /// By key.
+    lessons: BTreeMap<String, Result<LessonCopy, LoadFailure>>,
     /// The lessons being fetched.
     awaited: BTreeSet<String>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum LoadFailure {
+    NotFetched,
+    /// The file doesn't parse, as in a tab that stayed open across an update. Only a reload helps.
+    Unreadable,
+}
+
+impl LoadFailure {
+    pub fn sentence(self, name: &str) -> String {
+        match self {
+            Self::NotFetched => words::not_fetched(name),
+            Self::Unreadable => words::needs_reload(name),
+        }
+    }
 }
 
 #[derive(Debug)]
@@ -33,15 +50,16 @@ impl LessonCopy {
 
 impl Library {
     pub(crate) fn get(&self, key: &str) -> Option<&LessonCopy> {
-        self.lessons.get(key)?.as_ref()
+        self.lessons.get(key)?.as_ref().ok()
     }
 
-    pub(crate) fn has_failed(&self, key: &str) -> bool {
-        matches!(self.lessons.get(key), Some(None))
+    pub(crate) fn failure(&self, key: &str) -> Option<LoadFailure> {
+        self.lessons.get(key)?.as_ref().err().copied()
     }
 
     pub(crate) fn add(&mut self, key: &str, text: Option<&str>) {
-        self.lessons.insert(key.to_owned(), text.and_then(LessonCopy::read));
+        let read = |text| LessonCopy::read(text).ok_or(LoadFailure::Unreadable);
+        self.lessons.insert(key.to_owned(), text.ok_or(LoadFailure::NotFetched).and_then(read));
     }
 
     /// Adds the lessons that an assignment carries.
@@ -75,7 +93,7 @@ impl Library {
     }
 
     pub(crate) fn forget_failures(&mut self) {
-        self.lessons.retain(|_, copy| copy.is_some());
+        self.lessons.retain(|_, copy| copy.is_ok());
     }
 }
 

@@ -6,7 +6,7 @@ mod table;
 
 pub(crate) use part::MarkedPart;
 
-use super::assignment::{SetLesson, digest, own_key};
+use super::assignment::{SetLesson, digest};
 use super::inbox::{Content, Submission};
 use super::roster::{Issuer, Sender};
 use super::work::{HandIn, same_name};
@@ -15,6 +15,7 @@ use crate::homework::answer_key::AnswerKey;
 use crate::homework::receipt::Receipt;
 use crate::homework::revisions;
 use crate::limits::ASSIGNED_LESSONS_MAX;
+use crate::sim::names::{isolated, without_overrides};
 use crate::text::page::marks::{self as words, notes};
 use pile::Pile;
 use std::collections::{BTreeMap, BTreeSet};
@@ -109,7 +110,7 @@ impl Marking {
         if let Some(lesson) = self.assignment.lessons.get(self.keys.len()) {
             library.add_own(&self.assignment);
             let key = library.copy(lesson).map(|copy| {
-                (copy.lesson.title().to_owned(), AnswerKey::of(Rc::clone(&copy.lesson)))
+                (isolated(copy.lesson.title()), AnswerKey::of(Rc::clone(&copy.lesson)))
             });
             return self.keys.push(key);
         }
@@ -142,18 +143,17 @@ impl Marking {
 
     /// Marks a file's first hand-in. Returns what a duplicate would share with it, and the note for that.
     fn mark_hand_in(&self, hand_ins: &[HandIn], row: &mut MarkedRow) -> Option<Duplicate> {
-        let outline = self.assignment.outline();
-        let ours = hand_ins.iter().find(|it| it.assignment == outline);
+        let ours = hand_ins.iter().find(|it| self.assignment.has_outline(&it.assignment));
         let HandIn { assignment, work } = ours.or(hand_ins.first())?;
-        row.student.clone_from(&work.student);
+        row.student = without_overrides(&work.student);
         if ours.is_none() {
-            row.notes.push(notes::other_assignment(&assignment.title));
+            row.notes.push(notes::other_assignment(&isolated(&assignment.title)));
             return None;
         }
         if hand_ins.len() > 1 {
             row.notes.push(notes::SEVERAL.to_owned());
         }
-        for (at, lesson) in self.assignment.lessons.iter().enumerate() {
+        for (at, lesson) in assignment.lessons.iter().enumerate() {
             let receipt = work.lessons.get(&lesson.key).map(|it| it.receipt(&lesson.key));
             self.mark_lesson(at, receipt.as_ref(), row);
         }
@@ -174,7 +174,8 @@ impl Marking {
     }
 
     fn mark_receipts(&self, receipts: &[Receipt], row: &mut MarkedRow) {
-        let keys: Vec<String> = receipts.iter().map(lesson_key).collect();
+        let keys: Vec<String> =
+            receipts.iter().map(|it| lesson_key(it, &self.assignment)).collect();
         let is_set = |key: &String| self.assignment.lessons.iter().any(|it| it.key == *key);
         for (at, (key, receipt)) in keys.iter().zip(receipts).enumerate() {
             if keys[..at].contains(key) {
@@ -224,8 +225,8 @@ impl Marking {
 type Duplicate = (String, fn(&str) -> String);
 
 /// A receipt that carries a lesson is for that lesson, whichever name it gives.
-fn lesson_key(receipt: &Receipt) -> String {
-    receipt.text.as_deref().map_or_else(|| receipt.lesson.clone(), own_key)
+fn lesson_key(receipt: &Receipt, assignment: &Assignment) -> String {
+    receipt.text.as_deref().map_or_else(|| receipt.lesson.clone(), |text| assignment.key_of(text))
 }
 
 /// Returns the assignment that most hand-ins name, or else the built-in lessons of the receipts.

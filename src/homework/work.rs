@@ -10,6 +10,7 @@ use crate::limits::STUDENT_LETTERS_MAX;
 use crate::link::{self, TeachingPage};
 use crate::scenario::json;
 use crate::scene::PracticeKind;
+use crate::sim::names::without_overrides;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -62,8 +63,13 @@ pub(crate) struct Binder {
     works: BTreeMap<String, Work>,
 }
 
-/// Returns the form in which names are compared, without differences in letter case and spacing.
+/// Returns the form in which names are compared, without differences in letter case, spacing and direction controls.
 pub(crate) fn same_name(student: &str) -> String {
+    seed_name(&without_overrides(student))
+}
+
+/// Returns the form of a name that picks its practice questions. Stored answers depend on its direction controls.
+fn seed_name(student: &str) -> String {
     tidy(student).to_lowercase()
 }
 
@@ -74,7 +80,7 @@ fn tidy(student: &str) -> String {
 /// Returns a practice question's seed. Hand-ins are marked with it, so it must never change.
 pub(crate) fn seed(student: &str, kind: PracticeKind, number: u8) -> u32 {
     let [a, b, c, d, ..] =
-        md5(format!("{}\n{}\n{number}", same_name(student), kind.name()).as_bytes());
+        md5(format!("{}\n{}\n{number}", seed_name(student), kind.name()).as_bytes());
     u32::from_be_bytes([a, b, c, d])
 }
 
@@ -161,7 +167,7 @@ impl Binder {
 
     /// Takes over work from another device. Answers that were given here stay.
     pub fn adopt(&mut self, HandIn { assignment, work }: &HandIn) {
-        self.set_student(assignment, &work.student);
+        self.set_spelling(assignment, &work.student);
         if let Some(here) = self.work_mut(assignment) {
             let own = std::mem::take(here);
             here.merge(work.clone());
@@ -169,9 +175,20 @@ impl Binder {
         }
     }
 
+    /// Starts a student's work, or resumes it, even if its name was stored with direction controls.
     pub fn set_student(&mut self, assignment: &Assignment, name: &str) {
+        let key = format!("{} {}", assignment.id(), seed_name(name));
+        let stored = self.works.iter().find(|(stored, _)| same_name(stored) == key);
+        let spelling = match stored {
+            Some((_, work)) if !self.works.contains_key(&key) => work.student.clone(),
+            _ => name.to_owned(),
+        };
+        self.set_spelling(assignment, &spelling);
+    }
+
+    fn set_spelling(&mut self, assignment: &Assignment, name: &str) {
         let name: String = tidy(name).chars().take(STUDENT_LETTERS_MAX).collect();
-        self.students.insert(assignment.id(), same_name(&name));
+        self.students.insert(assignment.id(), seed_name(&name));
         if let Some(key) = self.key(assignment) {
             let work = self.works.entry(key).or_default();
             work.student = name;
@@ -196,5 +213,22 @@ impl Binder {
     pub fn work_mut(&mut self, assignment: &Assignment) -> Option<&mut Work> {
         let key = self.key(assignment)?;
         self.works.get_mut(&key)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{Assignment, Binder, PracticeKind, md5, seed};
+
+    #[test]
+    fn a_name_with_direction_controls_keeps_its_work_and_questions() {
+        let (assignment, kind) = (Assignment::default(), PracticeKind::Ring);
+        let mut binder = Binder::default();
+        for name in ["\u{202b}Dana", "Bo", "dana"] {
+            binder.set_student(&assignment, name);
+        }
+        let student = &binder.work(&assignment).unwrap().student;
+        let released = md5("\u{202b}dana\nring\n1".as_bytes());
+        assert_eq!(seed(student, kind, 1).to_be_bytes(), released[..4]);
     }
 }

@@ -36,13 +36,13 @@ use std::rc::Rc;
 #[serde(rename_all = "snake_case")]
 pub enum Answer {
     /// A key's values, one per sibling.
-    Values(BTreeSet<Value>),
+    Values(#[serde(deserialize_with = "super::stored::values")] BTreeSet<Value>),
     /// How an operation ended.
     Outcome(OutcomeWord),
     /// Nodes, by name.
-    Nodes(BTreeSet<String>),
+    Nodes(#[serde(deserialize_with = "super::stored::names")] BTreeSet<String>),
     /// A vector clock, keyed by actor name.
-    Clock(Clock),
+    Clock(#[serde(deserialize_with = "super::stored::clock")] Clock),
     /// The causal order of two versions.
     Relation(RelationWord),
     Number(u64),
@@ -52,7 +52,7 @@ pub enum Answer {
     /// A rounded count or ratio.
     Estimate(Estimate),
     /// Clients, by name.
-    Clients(BTreeSet<String>),
+    Clients(#[serde(deserialize_with = "super::stored::names")] BTreeSet<String>),
     /// Hashes of a Merkle tree, level by level. Each is its first and last leaf, counted from 1.
     Hashes(Vec<(u32, u32)>),
     /// The strongest consistency model that a history meets.

@@ -2,6 +2,7 @@
 
 use crate::limits::{LESSON_CELL_LETTERS_MAX, LESSON_TABLE_MAX};
 use crate::scenario::{Place, Scope};
+use crate::sim::names::without_overrides;
 use std::rc::Rc;
 
 /// Rows of cells. The first row and the first column are headings.
@@ -20,8 +21,9 @@ pub(super) fn compile(rows: &[Vec<String>], scope: &mut Scope<'_>, place: &Place
                 format!("this row has {} cells; give it {columns}, like the first", row.len());
             scope.error(&place.item(at), sentence);
         }
-        let is_unfit =
-            |cell: &String| !(1..=LESSON_CELL_LETTERS_MAX).contains(&cell.chars().count());
+        let is_unfit = |cell: &String| {
+            cell.is_empty() || without_overrides(cell).chars().count() > LESSON_CELL_LETTERS_MAX
+        };
         if let Some(column) = row.iter().position(is_unfit) {
             let sentence = format!("a cell needs 1 to {LESSON_CELL_LETTERS_MAX} characters");
             scope.error(&place.item(at).item(column), sentence);

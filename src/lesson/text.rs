@@ -7,6 +7,7 @@ use crate::checked::ExpectOrDefault;
 use crate::limits::{LESSON_LETTERS_MAX, LESSON_SENTENCES_MAX};
 use crate::scenario::format::{FactWord, Value};
 use crate::scenario::{Moment, OpIndex, Place, Scope};
+use crate::sim::names::{balanced, without_overrides};
 use crate::sim::preview::KeysChoice;
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -59,7 +60,8 @@ const OF_OPERATION: [(&str, OfOperation); 8] = [
 impl Text {
     /// Parses `text` and enforces the length limits.
     pub(super) fn brief(text: &str, scope: &mut Scope<'_>, place: &Place<'_>) -> Self {
-        let letters = text.chars().count();
+        let visible = without_overrides(text);
+        let letters = visible.chars().count();
         if letters > LESSON_LETTERS_MAX {
             let sentence = format!(
                 "the text has {letters} characters and the limit is {LESSON_LETTERS_MAX}; move \
@@ -67,7 +69,8 @@ impl Text {
             );
             scope.error(place, sentence);
         }
-        let sentences = sentences(text);
+        // A direction control can hide a sentence's end, and stored lessons rely on either count.
+        let sentences = sentences(text).min(sentences(&visible));
         if sentences > LESSON_SENTENCES_MAX {
             let sentence = format!(
                 "the text has {sentences} sentences and the limit is {LESSON_SENTENCES_MAX}; \
@@ -144,7 +147,7 @@ impl Text {
             Part::Keys(fact, choice) => fact.said(run, *choice),
             Part::Traffic(fact, back) => fact.said(run, *back),
         });
-        parts.collect()
+        balanced(&parts.collect::<String>())
     }
 }
 
@@ -161,6 +164,7 @@ fn braces(written: &str, scope: &Scope<'_>) -> Result<Part, String> {
 
 /// Resolves a placeholder.
 fn part(name: &str, scope: &Scope<'_>) -> Result<Part, String> {
+    let name = &*without_overrides(name);
     match name {
         "N" => return Ok(Part::N),
         "R" => return Ok(Part::R),

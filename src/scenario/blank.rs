@@ -6,6 +6,7 @@ use super::format::{Cluster, File, Network, Nodes, Quorum};
 use super::{json, letter_name, parse};
 use crate::dynamo::policy::{Placement, Policy, System, Topology};
 use crate::sim::command::Seed;
+use crate::sim::names::without_overrides;
 use std::rc::Rc;
 
 /// Overrides for [`blank_from`]. `None` keeps the original setting.
@@ -236,8 +237,9 @@ impl Scenario {
     /// carry over the title, the description and the network as it is written.
     pub(crate) fn descends_from(&self, original: &Self) -> bool {
         let (head, other) = (&self.head, &original.head);
-        head.title == other.title
-            && head.about == other.about
+        let bare = |text: &Option<String>| text.as_deref().map(without_overrides);
+        bare(&head.title) == bare(&other.title)
+            && bare(&head.about) == bare(&other.about)
             && without_distance(head.network.clone()) == other.network
     }
 

@@ -2,13 +2,15 @@
 //! in strict mode. Unlike serde_json, it rejects a list for a struct and an object for a keyword.
 
 mod key;
+mod prose;
 
 use super::document::{fields, items};
 use super::place::{Path, Place};
 use super::words::{Number, is_grouped, is_one_name, known_word, number, truth};
 use crate::checked::ExpectOrDefault;
-use crate::sim::names::{composed, without_overrides};
+use crate::sim::names::{composed, is_direction_control, without_overrides};
 use key::WrittenKey;
+use prose::is_prose;
 use serde::de::value::StrDeserializer;
 use serde::de::{
     DeserializeSeed, Deserializer, Error, Expected, IntoDeserializer, MapAccess, SeqAccess,
@@ -145,7 +147,11 @@ impl<'a> WrittenValue<'a, '_> {
             Some(fields) => Opened::Object(fields),
             // The document was already validated as JSON.
             None => Opened::Scalar(match serde_json::from_str(self.text).unwrap_or_default() {
-                Value::String(text) if !text.is_ascii() => Value::String(without_overrides(&text)),
+                Value::String(text)
+                    if text.contains(is_direction_control) && !is_prose(&self.place) =>
+                {
+                    Value::String(without_overrides(&text))
+                }
                 other => other,
             }),
         }

@@ -1,5 +1,11 @@
 //! Maps the engine's numeric IDs to display names.
 
+mod direction;
+
+pub(crate) use direction::{
+    balanced, contained, is_direction_control, isolated, without_overrides,
+};
+
 use super::fill::Filled;
 use super::letters::letter_name;
 use crate::checked::narrow;
@@ -24,17 +30,6 @@ pub fn composed(name: &str) -> Cow<'_, str> {
         return Cow::Borrowed(name);
     }
     to_nfc(name)
-}
-
-/// Returns true for a character that opens or closes a direction override, embedding or isolate (UAX #9).
-pub(crate) fn is_direction_control(letter: char) -> bool {
-    matches!(letter, '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}')
-}
-
-/// Drops direction controls from a user's text. One that is left open, or whose end is cut off, reverses the
-/// rest of our sentence. Hebrew and Arabic letters carry their own direction.
-pub(crate) fn without_overrides(text: &str) -> String {
-    text.replace(is_direction_control, "")
 }
 
 /// Returns `name` without its accents, as in "Jose" for "José".

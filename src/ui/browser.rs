@@ -326,10 +326,15 @@ pub(crate) fn show_dialog(id: &str, open: bool) {
     }
 }
 
-/// Returns the value of the event's `input`, `textarea` or `select` element.
+/// Returns the value of the event's `input`, `textarea` or `select` element, without direction controls.
 pub(crate) fn value_of(event: &Event) -> String {
+    without_overrides(&prose_of(event))
+}
+
+/// Returns the text of the event's field as its author typed it.
+pub(crate) fn prose_of(event: &Event) -> String {
     let value = event.target().map(|target| target.unchecked_into::<HtmlInputElement>().value());
-    without_overrides(&value.unwrap_or_default())
+    value.unwrap_or_default()
 }
 
 pub(crate) fn is_checked(event: &Event) -> bool {

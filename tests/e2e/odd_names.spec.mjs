@@ -20,3 +20,11 @@ test('a typed item loses its direction override', async ({ page }) => {
   await page.keyboard.press('Enter');
   await expect(page.locator('body')).toContainText('papaya');
 });
+
+test('a Hebrew lesson begins at the right, and keeps its direction controls', async ({ page }) => {
+  const say = '\u202bהצומת A עונה.\u202c';
+  const run = JSON.stringify({ version: 1, title: 'עגלה', lesson: { question: 'מה?', minutes: 1, steps: [{ say }] } });
+  await open(page, { fragment: `run=${encodeURIComponent(run)}` });
+  await expect(page.getByTestId('lesson-say')).toHaveText(say);
+  await expect(page.getByTestId('lesson-say')).toHaveCSS('direction', 'rtl');
+});

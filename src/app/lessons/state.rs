@@ -11,6 +11,7 @@ mod sitting;
 use super::catalog::{Catalog, Progress};
 use crate::app::lectures::state::Slot;
 use crate::app::state::run::Shelved;
+use crate::homework::library::LoadFailure;
 use crate::homework::receipt::Receipt;
 use crate::scene::{LessonPath, LessonScene};
 use crate::sim::history::BranchId;
@@ -80,7 +81,7 @@ pub(in crate::app) struct Awaited {
     /// The step to open, starting at 1.
     pub(super) step: u32,
     pub(super) receipt: Option<Receipt>,
-    pub(super) has_failed: bool,
+    pub(super) failure: Option<LoadFailure>,
 }
 
 /// A period with no visible events.

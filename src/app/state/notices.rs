@@ -1,7 +1,7 @@
 //! The notices on screen.
 
 use crate::app::{Notice, Tone};
-use crate::sim::names::without_overrides;
+use crate::sim::names::contained;
 use std::rc::Rc;
 
 /// The maximum number of notices shown at once.
@@ -38,7 +38,7 @@ impl Notices {
     /// Adds a notice. It replaces an identical one, or else the oldest if there is no room.
     pub fn show(&mut self, tone: Tone, text: Rc<str>) {
         // An error can quote a file.
-        let text: Rc<str> = without_overrides(&text).into();
+        let text: Rc<str> = contained(&text).into();
         let id = self.next_id;
         self.next_id = id.wrapping_add(1);
         self.shown.retain(|notice| notice.text != text);

@@ -1,7 +1,7 @@
 //! Titles and buttons for the lecture scenes. Each scene's question is the `about` field of its file in
 //! `runs/`.
 
-use crate::sim::names::Names;
+use crate::sim::names::{Names, balanced};
 use crate::sim::variation::{Deviation, Hindrance};
 use crate::text::log;
 
@@ -143,7 +143,7 @@ pub const SKIP: &str = "Skip ahead";
 
 /// Prefixes a scene's title with its number. `number` is zero-based.
 pub fn numbered(number: usize, title: &str) -> String {
-    format!("{}. {title}", number + 1)
+    format!("{}. {}", number + 1, balanced(title))
 }
 
 pub(crate) const VARY: &str = "Play this change";

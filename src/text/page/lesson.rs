@@ -6,6 +6,7 @@ use crate::dynamo::quorum::level::Level;
 use crate::scene::{LessonEnd, LessonPath, LessonProgress, Onward, ReviewRow};
 use crate::sim::client::OpKind;
 use crate::sim::command::ClientOp;
+use crate::sim::names::isolated;
 use crate::text::log;
 use crate::time::SimDuration;
 
@@ -21,6 +22,8 @@ pub const PATHS: &str = "How much time you have";
 pub const COMING: &str = "Loading the lessons…";
 pub const LIST_FAILED: &str = "Couldn't load the lessons. Check your connection.";
 pub const TRY_AGAIN: &str = "Try again";
+#[cfg(target_arch = "wasm32")]
+pub(crate) const RELOAD: &str = "Reload";
 #[cfg(target_arch = "wasm32")]
 pub(crate) const NOT_STORED: &str =
     "This browser can't store your answers. You'll lose them if you reload or close the page.";
@@ -258,7 +261,7 @@ pub(crate) fn counts((n, r, w): (u8, Level, Level), shown: [bool; 3]) -> String 
 
 /// Praises a solution, and says what it shows if the lesson has a sentence for that.
 pub(crate) fn solved(after: Option<&str>) -> String {
-    after.map_or_else(|| SOLVED.to_owned(), |after| format!("Solved! {after}"))
+    after.map_or_else(|| SOLVED.to_owned(), |after| format!("Solved! {}", isolated(after)))
 }
 
 pub fn hand(option: &str, is_more: bool) -> String {
@@ -279,7 +282,7 @@ pub fn counter(actor: &str) -> String {
 /// `number` starts at 1.
 pub(crate) fn test(number: usize, of: usize, title: Option<&str>) -> String {
     let test = if of == 1 { "Test".to_owned() } else { format!("Test {number} of {of}") };
-    format!("{test}: {}", title.unwrap_or("Watch how your moves hold up."))
+    format!("{test}: {}", isolated(title.unwrap_or("Watch how your moves hold up.")))
 }
 
 pub(crate) fn ended(counted_from: Option<usize>) -> String {
@@ -339,6 +342,10 @@ pub fn next_lesson(title: &str) -> String {
 
 pub fn not_fetched(name: &str) -> String {
     format!("Couldn't load the lesson \"{name}\". Check your connection.")
+}
+
+pub(crate) fn needs_reload(name: &str) -> String {
+    format!("The lesson \"{name}\" may be newer than this page. Reload to get the latest version.")
 }
 
 pub fn address(name: &str) -> String {

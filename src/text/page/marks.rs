@@ -1,6 +1,7 @@
 //! The words of marking, on the page and in `quorumscope marks`.
 
 use super::homework::counted;
+use crate::sim::names::isolated;
 
 pub(crate) const MARK: &str = "Mark hand-ins";
 pub(crate) const ABOUT: &str = "Marks are recomputed from each student's answers and moves. Nothing leaves your browser. If a student sent a link, paste it below.";
@@ -31,7 +32,7 @@ pub(crate) fn column(title: &str, out_of: usize) -> String {
 
 pub(crate) fn assignment(title: &str, contents: &str, is_given: bool) -> String {
     let source = if is_given { "" } else { " That's what most hand-ins name." };
-    format!("Marking \"{title}\": {contents}.{source}")
+    format!("Marking \"{}\": {contents}.{source}", isolated(title))
 }
 
 pub(crate) fn progress(done: usize, of: usize) -> String {

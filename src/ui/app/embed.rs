@@ -41,7 +41,9 @@ impl App {
         let (scene, system) = (&*self.model.scene(), self.model.system());
         let card = self.model.lecture();
         let action = self.figure_action(scene, card.as_ref());
-        let (text, tone) = match (card.and_then(|card| card.watch), &scene.headline) {
+        let watch = card.and_then(|card| card.watch);
+        let is_prompt = watch.is_some() || scene.headline.is_none();
+        let (text, tone) = match (watch, &scene.headline) {
             (Some(watch), _) => (watch, "is-prompt"),
             (None, Some(headline)) => (Rc::clone(&headline.text), headline.tone.class()),
             (None, None) if action == Some(Action::Put) => (words::INVITE.into(), "is-prompt"),
@@ -52,7 +54,7 @@ impl App {
         };
         html! {
             <main key="figure" class="page figure" data-testid="figure" data-now={scene.now.as_us().to_string()}>
-                <Headline {text} {tone} />
+                <Headline {text} {tone} {is_prompt} />
                 { super::view::with_strip(stage, scene, false, None) }
                 <div class="figure-bar">
                     <p class="figure-system" data-testid="figure-system">
@@ -117,6 +119,8 @@ impl App {
 struct HeadlineProps {
     text: Rc<str>,
     tone: &'static str,
+    /// An author may have written a prompt, in any script.
+    is_prompt: bool,
 }
 
 /// Renders the headline in the largest font that fits. Its box has a fixed height, so the stage never moves.
@@ -129,7 +133,7 @@ fn Headline(props: &HeadlineProps) -> Html {
     let (reason, detail) = workbench::split(&props.text);
     html! {
         <div ref={room} class={classes!("figure-headline", props.tone)} data-testid="caption">
-            <h1><b>{ reason }</b>{ detail }</h1>
+            <h1 dir={props.is_prompt.then_some("auto")}><b>{ reason }</b>{ detail }</h1>
         </div>
     }
 }

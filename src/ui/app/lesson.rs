@@ -174,15 +174,15 @@ fn table(rows: &[Vec<String>]) -> Html {
     let Some((headings, rows)) = rows.split_first() else { return Html::default() };
     let row = |cells: &Vec<String>| {
         let cell = |(at, text): (usize, &String)| match at {
-            0 => html! { <th scope="row">{ text.clone() }</th> },
-            _ => html! { <td>{ text.clone() }</td> },
+            0 => html! { <th scope="row" dir="auto">{ text.clone() }</th> },
+            _ => html! { <td dir="auto">{ text.clone() }</td> },
         };
         html! { <tr>{ for cells.iter().enumerate().map(cell) }</tr> }
     };
     html! {
         <div class="lesson-table" role="region" tabindex="0" aria-label={words::TABLE} data-testid="lesson-table">
             <table>
-                <thead><tr>{ for headings.iter().map(|text| html! { <th scope="col">{ text.clone() }</th> }) }</tr></thead>
+                <thead><tr>{ for headings.iter().map(|text| html! { <th scope="col" dir="auto">{ text.clone() }</th> }) }</tr></thead>
                 <tbody>{ for rows.iter().map(row) }</tbody>
             </table>
         </div>

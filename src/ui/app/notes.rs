@@ -157,7 +157,7 @@ impl App {
                 </p>
             }),
             OnPage::Notes => Some(html! {
-                <p class="lesson-note" data-testid="lesson-note"><b>{ lesson::NOTE }</b>{ " " }{ note }</p>
+                <p class="lesson-note" data-testid="lesson-note"><b>{ lesson::NOTE }</b>{ " " }<bdi>{ note }</bdi></p>
             }),
         }
     }
@@ -168,8 +168,8 @@ impl App {
         let SpeakerNotes { title, note, next } = self.model.speaker_notes().unwrap_or_else(none);
         let content = html! {
             <main class="speaker-notes">
-                <h1 data-testid="notes-title">{ title }</h1>
-                <p class="speaker-note" data-testid="notes-text">{ note.unwrap_or_else(|| words::NONE.into()) }</p>
+                <h1 data-testid="notes-title" dir="auto">{ title }</h1>
+                <p class="speaker-note" dir="auto" data-testid="notes-text">{ note.unwrap_or_else(|| words::NONE.into()) }</p>
                 <p data-testid="notes-next">{ next }</p>
                 <label class="menu-choice">
                     <input type="checkbox" checked={self.notes.on_page == OnPage::Notes} data-testid="notes-on-page" />

@@ -26,7 +26,7 @@ impl App {
         } else if let Some(view) = self.model.homework() {
             self.list_page(homework(&view, &self.callbacks.link))
         } else if let Some(list) = self.model.lesson_list() {
-            self.list_page(html! { <Lessons {list} /> })
+            self.list_page(html! { <Lessons {list} needs_reload={self.model.needs_reload()} /> })
         } else if self.model.shares_clock() {
             let (comparison, replay) = (self.model.comparison(), self.model.system_replay());
             html! { <ComparisonView key="comparison" {comparison} {replay} presents={self.presents} /> }

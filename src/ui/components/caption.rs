@@ -46,7 +46,7 @@ pub(crate) fn Caption(props: &CaptionProps) -> Html {
     let [reason, cause] = [reason, if has_cure { "" } else { cause }].map(lesson::unbroken);
     html! {
         <p class={classes!("caption", tone, is_long.then_some("is-long"))} data-testid="caption">
-            <span class="caption-text"><b class="caption-reason">{ reason }</b><span class="caption-cause">{ cause }</span>{ rest }</span>
+            <span class="caption-text" dir={props.watch.is_some().then_some("auto")}><b class="caption-reason">{ reason }</b><span class="caption-cause">{ cause }</span>{ rest }</span>
             <span class="past-note" hidden={!props.in_past} title={labels::IN_PAST} data-testid="past-note">
                 { labels::IN_PAST_SHORT }
             </span>

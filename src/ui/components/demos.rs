@@ -82,11 +82,11 @@ pub(crate) fn DemoCard(props: &DemoCardProps) -> Html {
     let asked =
         slot.question.as_deref().filter(|_| question.is_none() && way_back.is_none() && !is_over);
     let end = (is_over && slot.is_in_lecture && slot.next.is_none()).then_some(words::END);
-    let lines = asked.into_iter().chain(remarks.iter().map(String::as_str)).chain(end);
+    let lines = remarks.iter().map(String::as_str).chain(end);
     html! {
         <section class="demo-card" aria-labelledby="demo-title" data-testid="scene"
             data-scene={slot.built_in().map(|it| it.example.name)} data-state={<&str>::from(state)}>
-            <h2 id="demo-title" class="demo-title">{ title }</h2>
+            <h2 id="demo-title" class="demo-title" dir="auto">{ title }</h2>
             <button class={classes!("button", (!is_over && *state != DemoState::Playing).then_some("is-primary"))} data-testid="cue" {onclick}>
                 { icon(picture) }{ label }
             </button>
@@ -96,7 +96,10 @@ pub(crate) fn DemoCard(props: &DemoCardProps) -> Html {
                 <button class={classes!("button", is_over.then_some("is-primary"))} hidden={slot.next.is_none()} data-testid="next-scene"
                     onclick={opens(slot.next.clone())}>{ if slot.is_in_lecture { words::NEXT_PART } else { words::NEXT } }</button>
             }
-            <div class="demo-remarks" aria-live="polite" data-testid="scene-remarks">{ for lines.map(|line| html! { <p>{ line }</p> }) }</div>
+            <div class="demo-remarks" aria-live="polite" data-testid="scene-remarks">
+                { asked.map(|asked| html! { <p dir="auto">{ asked }</p> }) }
+                { for lines.map(|line| html! { <p>{ line }</p> }) }
+            </div>
         </section>
     }
 }

@@ -28,6 +28,7 @@ pub(crate) fn homework(view: &HomeworkView<'_>, link: &AppLink) -> Html {
             ("coming", html! { <p class="empty" role="status">{ page::lesson::COMING }</p> })
         }
         HomeworkView::Failed(sentence) => ("failed", failed(sentence, link)),
+        HomeworkView::NeedsReload(sentence) => ("failed", reload_offer(sentence)),
         HomeworkView::Set(assignment, listed) => ("set", set::form(assignment, listed, link)),
         HomeworkView::Checklist(list) => ("checklist", checklist::checklist(list, link)),
         HomeworkView::Teach(desk, listed) => ("teach", teach::tools(desk, listed, link)),
@@ -78,8 +79,8 @@ pub(crate) fn TextField(props: &TextFieldProps) -> Html {
     html! {
         <label class="recording-field">
             <span>{ props.label }</span>
-            <textarea class="field" value={&props.value} placeholder={&props.placeholder} data-testid={props.name}
-                oninput={props.on_type.reform(|event: InputEvent| browser::value_of(&event))} />
+            <textarea class="field" dir="auto" value={&props.value} placeholder={&props.placeholder} data-testid={props.name}
+                oninput={props.on_type.reform(|event: InputEvent| browser::prose_of(&event))} />
         </label>
     }
 }
@@ -104,10 +105,21 @@ fn failed(sentence: &str, link: &AppLink) -> Html {
     }
 }
 
+pub(crate) fn reload_offer(sentence: &str) -> Html {
+    // If the browser refuses, its own button still reloads.
+    let onclick = |_| drop(browser::window().map(|window| window.location().reload()));
+    html! {
+        <div class="lessons-failed" role="alert">
+            <p>{ sentence }</p>
+            <button class="button is-primary" data-testid="lesson-reload" {onclick}>{ page::lesson::RELOAD }</button>
+        </div>
+    }
+}
+
 fn head(title: &str, about: &str) -> Html {
     html! {
         <div class="homework-head">
-            <h2 class="lessons-title">{ title }</h2>
+            <h2 class="lessons-title" dir="auto">{ title }</h2>
             <p class="lessons-about">{ about }</p>
         </div>
     }

@@ -69,21 +69,21 @@ pub(crate) fn LessonCard(props: &LessonCardProps) -> Html {
             { match (card.practice, props.task) {
                 (None, _) => progress(card, &link),
                 (Some(it), None) => practice::head(it, &card.title, &link),
-                (Some(_), Some(_)) => html! { <h2 class="lesson-step">{ card.title.clone() }</h2> },
+                (Some(_), Some(_)) => html! { <h2 class="lesson-step" dir="auto">{ card.title.clone() }</h2> },
             } }
-            { props.lead.clone().map(|lead| html! { <p class="lesson-asks" data-testid="lesson-lead">{ lead }</p> }) }
+            { props.lead.clone().map(|lead| html! { <p class="lesson-asks" dir="auto" data-testid="lesson-lead">{ lead }</p> }) }
             <p class={classes!("lesson-say", card.asks.is_none().then_some("is-alone"))} hidden={card.say.is_none()}
-                data-testid="lesson-say">{ card.say.as_deref().map(words::unbroken) }</p>
-            <p class="lesson-asks" hidden={card.asks.is_none()} data-testid="lesson-asks">{ card.asks.as_deref().map(words::unbroken) }</p>
+                data-testid="lesson-say" dir="auto">{ card.say.as_deref().map(words::unbroken) }</p>
+            <p class="lesson-asks" dir="auto" hidden={card.asks.is_none()} data-testid="lesson-asks">{ card.asks.as_deref().map(words::unbroken) }</p>
             <p class="lesson-outdated" hidden={card.outdated.is_none()} data-testid="lesson-outdated">{ card.outdated.clone() }</p>
             if let Some(held) = &card.held {
-                <p class="lesson-held" data-testid="lesson-held">{ words::unbroken(held) }</p>
+                <p class="lesson-held" dir="auto" data-testid="lesson-held">{ words::unbroken(held) }</p>
             }
             if let (Some(invitation), Onward::Play) = (&card.invitation, card.onward) {
                 <p class="lesson-invitation" data-testid="lesson-invitation">{ invitation.sentence.clone() }</p>
             }
             if !card.recap.is_empty() {
-                <ul class="lesson-recap" data-testid="lesson-recap">{ for card.recap.iter().map(|line| html! { <li>{ words::unbroken(line) }</li> }) }</ul>
+                <ul class="lesson-recap" dir="auto" data-testid="lesson-recap">{ for card.recap.iter().map(|line| html! { <li>{ words::unbroken(line) }</li> }) }</ul>
             }
             <div class="lesson-moves">{ props.children.clone() }</div>
             <div class="lesson-part">{ part(card, props.task.is_some(), &link) }</div>
@@ -226,7 +226,7 @@ fn progress(card: &Card, link: &AppLink) -> Html {
 fn part(card: &Card, is_homework: bool, link: &AppLink) -> Html {
     match &card.part {
         LessonPart::Tells { after, is_over } => html! {
-            <p class={classes!("lesson-after", (!is_over).then_some("is-to-come"))} hidden={after.is_none()}
+            <p class={classes!("lesson-after", (!is_over).then_some("is-to-come"))} hidden={after.is_none()} dir="auto"
                 data-testid="lesson-after">
                 { after.clone() }
             </p>
@@ -251,11 +251,11 @@ fn task(card: &TaskCard, link: &AppLink) -> Html {
             <p class="lesson-missed" hidden={!card.is_missed} data-testid="lesson-missed">{ words::MISSED }{ " " }
                 <button class="button is-small" data-testid="task-again" onclick={link.sends(LessonMsg::Again)}>{ words::TRY_AGAIN }</button>
             </p>
-            <p class="lesson-hint" hidden={card.hint.is_none()} data-testid="lesson-hint">{ card.hint.clone() }</p>
+            <p class="lesson-hint" dir="auto" hidden={card.hint.is_none()} data-testid="lesson-hint">{ card.hint.clone() }</p>
             <button class="button is-small" hidden={!card.has_hint} data-testid="lesson-ask-hint"
                 onclick={link.sends(LessonMsg::Hint)}>{ words::HINT }</button>
             <p class="lesson-after" hidden={!card.is_done} data-testid="lesson-after">
-                <b>{ if card.is_shown { words::TASK_SHOWN } else { words::DONE } }</b>{ " " }{ card.after.clone() }
+                <b>{ if card.is_shown { words::TASK_SHOWN } else { words::DONE } }</b>{ " " }<bdi>{ card.after.clone() }</bdi>
             </p>
         </>
     }

@@ -37,7 +37,7 @@ pub(crate) fn LinkCode(props: &LinkCodeProps) -> Html {
             onclose={props.on_close.reform(|_| ())} onkeydown={on_key}>
             { for picture.iter().map(drawing) }
             <div class="link-code-words">
-                <h2 id="link-code-title" class="link-code-title">{ &props.title }</h2>
+                <h2 id="link-code-title" class="link-code-title" dir="auto">{ &props.title }</h2>
                 <p>{ if picture.is_some() { link_code::SCAN } else { link_code::TOO_LONG } }</p>
                 <p hidden={!browser::is_localhost()}>{ link_code::ONLY_HERE }</p>
                 <a class="link-code-link" href={props.link.clone()} target="_blank" rel="noopener"

@@ -175,7 +175,7 @@ fn tabs(shown: Tab, link: &AppLink) -> Html {
 fn title(props: &TopBarProps) -> Html {
     let is_said = !props.has_run || !props.has_own_title;
     html! {
-        <span class="run-title" hidden={is_said} data-testid="title" title={props.title.clone()}>
+        <span class="run-title" dir="auto" hidden={is_said} data-testid="title" title={props.title.clone()}>
             { &props.title }
         </span>
     }

@@ -3,6 +3,7 @@
 use super::open::{Answered, OpenLesson};
 use crate::homework::assignment::digest;
 use crate::homework::revisions::is_reworded;
+use crate::sim::names::without_overrides;
 use serde::{Deserialize, Serialize};
 
 /// How many lessons are kept.
@@ -21,18 +22,23 @@ struct Kept {
 }
 
 impl Kept {
-    fn is_for(&self, open: &OpenLesson, digest: &str) -> bool {
-        self.lesson == digest || is_reworded(&open.name, &self.lesson)
+    fn is_for(&self, open: &OpenLesson, digests: &[String; 2]) -> bool {
+        digests.contains(&self.lesson) || is_reworded(&open.name, &self.lesson)
     }
+}
+
+/// Returns the lesson's digest, and the one without direction controls, as release 0.5.0 saved it.
+fn digests(open: &OpenLesson) -> [String; 2] {
+    [digest(&open.text), digest(&without_overrides(&open.text))]
 }
 
 impl KeptAnswers {
     pub fn keep(&mut self, open: &OpenLesson) {
-        let lesson = digest(&open.text);
+        let digests = digests(open);
         let mut answers = open.answers.clone();
         let mut solution = open.solution.clone();
         let earlier =
-            self.0.iter().position(|kept| kept.is_for(open, &lesson)).map(|at| self.0.remove(at));
+            self.0.iter().position(|kept| kept.is_for(open, &digests)).map(|at| self.0.remove(at));
         // Only the first answer of a fresh start replaces what this or another tab has kept.
         let starts_over = open.came_by_link == 0 && answers.len() == 1 && solution.is_none();
         if let Some(earlier) = earlier
@@ -43,14 +49,15 @@ impl KeptAnswers {
             }
             solution = solution.or(earlier.solution);
         }
+        let [lesson, _] = digests;
         self.0.insert(0, Kept { lesson, answers: answers.into_iter().collect(), solution });
         self.0.truncate(LESSONS_MAX);
     }
 
     pub fn restore(&self, open: &mut OpenLesson) {
-        let lesson = digest(&open.text);
+        let digests = digests(open);
         if let Some(kept) =
-            self.0.iter().find(|it| it.is_for(open, &lesson) && open.keeps_answers())
+            self.0.iter().find(|it| it.is_for(open, &digests) && open.keeps_answers())
         {
             open.answers.extend(kept.answers.iter().cloned());
             open.solution.clone_from(&kept.solution);

@@ -25,7 +25,7 @@ pub(super) fn checklist(list: &Checklist<'_>, link: &AppLink) -> Html {
                 { name_form(link) }
             } else {
                 <div class="homework-bar">
-                    <b data-testid="student">{ list.student }</b>
+                    <b data-testid="student" dir="auto">{ list.student }</b>
                     <button class="button is-small" data-testid="change-student"
                         onclick={link.sends(HomeworkMsg::SetStudent(String::new()))}>{ words::CHANGE_STUDENT }</button>
                 </div>
@@ -65,7 +65,7 @@ fn name_form(link: &AppLink) -> Html {
         <form class="card" {onsubmit}>
             <h3><label for="student-name">{ words::STUDENT }</label></h3>
             <div class="homework-link">
-                <input id="student-name" class="field" required=true maxlength="100" autocomplete="off" data-testid="student-name" />
+                <input id="student-name" dir="auto" class="field" required=true maxlength="100" autocomplete="off" data-testid="student-name" />
                 <button class={classes!("button", (!browser::is_framed()).then_some("is-primary"))}>{ words::START }</button>
             </div>
             <p class="muted">{ words::STUDENT_ABOUT }</p>
@@ -81,7 +81,7 @@ fn item(item: &ChecklistItem, is_next: bool, link: &AppLink) -> Html {
     };
     html! {
         <li class="card" data-testid="task">
-            <p><b>{ &item.title }</b><span class="muted">{ &item.about }</span></p>
+            <p><b dir="auto">{ &item.title }</b><span class="muted" dir="auto">{ &item.about }</span></p>
             <span class={classes!("tag", tag)} data-done={item.done.to_string()}>{ words::progress(item.done, item.of) }</span>
             <button class={classes!("button", is_next.then_some("is-primary"))} aria-label={format!("{action}: {}", item.title)}
                 onclick={link.sends(HomeworkMsg::OpenTask(item.task))}>{ action }</button>
@@ -130,7 +130,7 @@ fn OtherTabs() -> Html {
 }
 
 pub(super) fn receipt(receipt: &HandInReceipt<'_>, link: &AppLink) -> Html {
-    let part = |(title, recorded): &(String, String)| html! { <li class="homework-bar"><span>{ title }</span><span>{ recorded }</span></li> };
+    let part = |(title, recorded): &(String, String)| html! { <li class="homework-bar"><span dir="auto">{ title }</span><span>{ recorded }</span></li> };
     html! {
         <>
             { head(receipt.title, &words::receipt(receipt.student)) }

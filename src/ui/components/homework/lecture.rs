@@ -65,7 +65,7 @@ fn part(at: usize, part: &PlanPart, count: usize, link: &AppLink) -> Html {
     html! {
         <section class="card" aria-label={lecture::numbered(at, part.title())} data-testid="lecture-part">
             <div class="homework-bar">
-                <h3>{ lecture::numbered(at, part.title()) }</h3>
+                <h3 dir="auto">{ lecture::numbered(at, part.title()) }</h3>
                 <div class="row">
                     { swap("part-up", words::UP, at.checked_sub(1)) }
                     { swap("part-down", words::DOWN, Some(at).filter(|at| at + 1 < count)) }

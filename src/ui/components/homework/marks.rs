@@ -61,7 +61,7 @@ fn results(marking: &Marking, grading: Option<&Grading>, link: &AppLink) -> Html
         html! {
             <li>
                 <b>{ words::missed(it.wrong, it.unanswered, it.of) }</b>
-                <div>{ &it.part }{ " · " }{ &it.asks }<p class="muted">{ it.commonest().map(words::commonest) }</p></div>
+                <div>{ &it.part }{ " · " }<bdi>{ &it.asks }</bdi><p class="muted">{ it.commonest().map(words::commonest) }</p></div>
             </li>
         }
     });
@@ -134,7 +134,7 @@ fn part(part: &MarkedPart) -> Html {
     let line = |asks: &str, told: String, is_right: bool| {
         html! {
             <li class={classes!("review-row", is_right.then_some("is-right"))} data-testid="review-row">
-                { asks }{ " " }<b>{ told }</b>
+                <bdi>{ asks }</bdi>{ " " }<b>{ told }</b>
             </li>
         }
     };

@@ -53,12 +53,12 @@ fn sheet(title: &str, paper: &Paper, version: usize, is_key: bool) -> Html {
         let questions: Html = questions
             .map(|(it, number)| if is_key { answer(it, number) } else { question(it, number) })
             .collect();
-        html! { <><h4>{ &part.title }</h4>{ questions }</> }
+        html! { <><h4 dir="auto">{ &part.title }</h4>{ questions }</> }
     });
     let parts: Html = parts.collect();
     html! {
         <article class="paper" data-testid="paper">
-            <header><h3>{ title }</h3><b>{ if is_key { words::key_of(name) } else { name.to_owned() } }</b></header>
+            <header><h3 dir="auto">{ title }</h3><b>{ if is_key { words::key_of(name) } else { name.to_owned() } }</b></header>
             if !is_key {
                 <p class="paper-blank">{ words::NAME }</p>
                 <p>{ words::HOW }</p>
@@ -82,10 +82,10 @@ fn question(question: &PaperQuestion, number: usize) -> Html {
         <section class="paper-question" data-testid="paper-question">
             <div>
                 if question.story.is_empty() {
-                    <p>{ number }{ asks }</p>
+                    <p dir="auto">{ number }{ asks }</p>
                 } else {
-                    <p>{ number }{ unbroken(&question.story) }</p>
-                    <p>{ asks }</p>
+                    <p dir="auto">{ number }{ unbroken(&question.story) }</p>
+                    <p dir="auto">{ asks }</p>
                 }
                 { for options }
                 <p class="paper-blank" hidden={question.blank.is_empty()}>{ question.blank }</p>
@@ -101,8 +101,8 @@ fn answer(question: &PaperQuestion, number: usize) -> Html {
         place.map_or_else(|| question.answer.to_string(), |at| words::option(at, &question.answer));
     html! {
         <section class="paper-answer" data-testid="paper-answer">
-            <p>{ number }{ ". " }{ unbroken(&question.asks) }{ " " }<b>{ answer }</b></p>
-            <p>{ unbroken(&question.working) }</p>
+            <p dir="auto">{ number }{ ". " }{ unbroken(&question.asks) }{ " " }<b>{ answer }</b></p>
+            <p dir="auto">{ unbroken(&question.working) }</p>
         </section>
     }
 }

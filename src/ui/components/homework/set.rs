@@ -12,14 +12,14 @@ use yew::prelude::*;
 
 pub(super) fn form(assignment: &Assignment, listed: &[Listed], link: &AppLink) -> Html {
     let oninput = link
-        .reads(|event: InputEvent| Some(HomeworkMsg::TypeTitle(browser::value_of(&event)).into()));
+        .reads(|event: InputEvent| Some(HomeworkMsg::TypeTitle(browser::prose_of(&event)).into()));
     let tick = |key: &str, title: &str, about: &str| {
         let checked = assignment.lessons.iter().any(|lesson| lesson.key == key);
         html! {
             <label class="check" title={about.to_owned()}>
                 <input type="checkbox" {checked} data-testid={format!("set-{key}")}
                     onchange={link.sends(HomeworkMsg::ToggleLesson(key.to_owned()))} />
-                { title }
+                <bdi>{ title }</bdi>
             </label>
         }
     };
@@ -38,7 +38,7 @@ pub(super) fn form(assignment: &Assignment, listed: &[Listed], link: &AppLink) -
             { tool_head(words::SET, words::SET_ABOUT) }
             <div class="set-parts">
                 <label class="recording-field">{ words::TITLE }
-                    <input class="field" maxlength="100" placeholder={words::TITLE_EXAMPLE} data-testid="set-title"
+                    <input class="field" maxlength="100" dir="auto" placeholder={words::TITLE_EXAMPLE} data-testid="set-title"
                         value={assignment.title.clone()} {oninput} />
                 </label>
                 <section class="card">

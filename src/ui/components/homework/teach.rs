@@ -72,7 +72,7 @@ fn drafts(desk: &Desk, link: &AppLink) -> Html {
         let kind = if draft.kind == DraftKind::Lecture { words::LECTURE } else { words::LESSON };
         html! {
             <div class="homework-bar" role="group" aria-label={title.to_owned()} data-testid="draft">
-                <span><b>{ title }</b>{ " · " }{ kind }</span>
+                <span><b dir="auto">{ title }</b>{ " · " }{ kind }</span>
                 { page_link(TeachingPage::Draft, &draft.id.to_string(), words::EDIT) }
                 { button("remove-draft", words::REMOVE, TeachMsg::Remove(draft.id).into(), link) }
             </div>

@@ -22,6 +22,7 @@ const PICTURES: &str = "lesson-pictures.svg#";
 #[derive(Properties, PartialEq)]
 pub(crate) struct LessonsProps {
     pub list: LessonList,
+    pub needs_reload: bool,
 }
 
 #[component]
@@ -55,7 +56,7 @@ pub(crate) fn Lessons(props: &LessonsProps) -> Html {
                 }
                 <p class="lessons-about" hidden={is_recording}>{ words::ABOUT }</p>
             </div>
-            { content(&props.list, &link) }
+            { content(props, &link) }
         </main>
     }
 }
@@ -69,9 +70,10 @@ fn jump(id: &'static str, label: &'static str) -> Html {
     html! { <button class="text-button" data-testid={format!("to-{id}")} {onclick}>{ label }</button> }
 }
 
-fn content(list: &LessonList, link: &AppLink) -> Html {
-    match list {
+fn content(props: &LessonsProps, link: &AppLink) -> Html {
+    match &props.list {
         LessonList::Coming => html! { <p class="empty" role="status">{ words::COMING }</p> },
+        LessonList::Failed(sentence) if props.needs_reload => homework::reload_offer(sentence),
         LessonList::Failed(sentence) => html! {
             <div class="lessons-failed" role="alert" data-testid="lessons-failed">
                 <p>{ sentence.clone() }</p>
@@ -144,11 +146,11 @@ fn stop(row: &LessonRow, is_first: bool) -> Html {
                 <svg class="path-picture" aria-hidden="true"><use href={address_of(PICTURES) + &row.name} /></svg>
                 <div class="path-words">
                     <p class="path-head">
-                        <a class="path-link" {href}>{ row.title.clone() }</a>
+                        <a class="path-link" dir="auto" {href}>{ row.title.clone() }</a>
                         <span class="path-next" hidden={!row.is_next}>{ list_words::next(row.progress, is_first) }</span>
                         <span class={tag} hidden={progress.is_none()}>{ progress }</span>
                     </p>
-                    <p class="path-question">{ row.question.clone() }</p>
+                    <p class="path-question" dir="auto">{ row.question.clone() }</p>
                     <p class="path-terms" hidden={row.terms.is_empty()}>{ row.terms.join(" · ") }</p>
                     <p class="path-about">
                         <span>{ words::minutes(row.minutes) }</span>

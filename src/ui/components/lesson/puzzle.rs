@@ -46,12 +46,12 @@ pub(super) fn puzzle(card: &PuzzleCard, is_stopped: bool, link: &AppLink) -> Htm
                         { icon(Icon::Check) }{ words::met(card.met, card.goals) }{ " " }
                     </b>
                     <b>{ words::STILL }</b>
-                    { " " }{ card.still.first().cloned() }{ " " }
+                    { " " }<bdi>{ card.still.first().cloned() }</bdi>{ " " }
                     <button class="text-button lesson-why" hidden={card.test.is_none()} data-testid="puzzle-back"
                         onclick={link.sends(LessonMsg::Back)}>{ words::TO_MOVES }</button>
                 </div>
             </div>
-            <ol class="puzzle-hints" hidden={card.hints.is_empty()} data-testid="puzzle-hints">
+            <ol class="puzzle-hints" dir="auto" hidden={card.hints.is_empty()} data-testid="puzzle-hints">
                 { for card.hints.iter().enumerate().map(line) }
             </ol>
         </>

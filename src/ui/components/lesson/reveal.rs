@@ -23,10 +23,10 @@ pub(super) fn reveal(told: &Reveal, is_practice: bool, link: &AppLink) -> Html {
                 { row("was", verdict, told.was.clone().unwrap_or_else(|| Rc::from(words::WATCH))) }
             </dl>
             <div class="hands-rows">{ for told.hands.iter().map(hands) }</div>
-            <p class="lesson-after" hidden={!is_over}>
+            <p class="lesson-after" dir="auto" hidden={!is_over}>
                 <span hidden={told.because.is_none()} data-testid="lesson-because">{ told.because.clone() }{ " " }</span>
                 <span hidden={told.after.is_none()} data-testid="lesson-after">{ told.after.as_deref().map(words::unbroken) }{ " " }</span>
-                <button id={WHY_BUTTON} class="text-button lesson-why" title={words::WHY_TIP} hidden={is_practice || !told.has_why}
+                <button id={WHY_BUTTON} dir="ltr" class="text-button lesson-why" title={words::WHY_TIP} hidden={is_practice || !told.has_why}
                     aria-pressed={aria_bool(told.is_asking_why)} data-testid="lesson-why"
                     onclick={link.sends(LessonMsg::Why)}>
                     { words::WHY }

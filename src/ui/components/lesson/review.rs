@@ -12,7 +12,7 @@ pub(super) fn review(told: &LessonReview) -> Html {
         };
         html! {
             <li key={row.step} {class} value={row.step.to_string()} data-testid="review-row">
-                <span class="review-asks">{ row.asks.clone() }</span>{ " " }
+                <span class="review-asks" dir="auto">{ row.asks.clone() }</span>{ " " }
                 <b>{ words::reviewed(row) }</b>
             </li>
         }
