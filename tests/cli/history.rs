@@ -20,7 +20,7 @@ fn histories_step_down_the_ladder() {
         ("A: Wx1 Ry0\nB: Wy1 Rx0", json!([false, false, true, true])),
         ("A: Wx1\nB: Rx1 Wy1\nC: Ry1 Rx0", json!([false, false, false, true])),
         ("A: Wx1@0-2 Rx0@2-3", json!([false, false, false, false])),
-        ("initially x=1, y=2\nR1(x)1 -> R2(y)2", json!([null, true, true, true])),
+        ("initially x=1, y=2\nR1(x)1 ->\nR2(y)2", json!([null, true, true, true])),
         ("initially x=1, y=2\nR1(x)2 R1(y)2", json!([false, false, false, false])),
         ("A: CAS(x,0,1)true\nB: CAS(x,0,2)true", json!([false, false, null, null])),
     ] {
@@ -48,6 +48,9 @@ fn an_open_read_lists_what_each_model_allows() {
 #[test]
 fn a_doubt_about_the_text_is_noted() {
     assert!(judged("A: WX1 Rx0")["notes"].to_string().contains('X'));
+    for history in ["A: W1(x)a R2(x)a", "W1(x)a -> R2(x)a", "A: Wx1\n  Rx1"] {
+        assert!(judged(history)["notes"][0].is_string(), "{history}");
+    }
     let history = "initial: lamb=off\nA: R(lamp)off";
     let report = judged(history);
     assert_eq!(report["initial"], json!({"lamp": "nil"}));

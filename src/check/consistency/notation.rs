@@ -36,6 +36,16 @@ pub(crate) struct TypedHistory {
     pub starts: Vec<Start>,
     /// The clients and start values that the text names, but no request uses.
     pub unused: Vec<String>,
+    pub assumptions: Vec<Assumption>,
+}
+
+/// How requests got their clients, where the text has a second reading.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Assumption {
+    NamesOverNumbers,
+    NumbersAreClients,
+    /// The first indented line without a name. It may only have wrapped.
+    IndentedClient(usize),
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]

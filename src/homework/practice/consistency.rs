@@ -83,6 +83,7 @@ pub(super) fn question(draw: &mut Draw) -> Draft {
         values: VALUES.map(str::to_owned).into(),
         starts: vec![Start { value: VALUES[INITIAL].to_owned(), is_stated: true }; 2],
         unused: Vec::new(),
+        assumptions: Vec::new(),
     };
     let order = match &judge(&typed.requests, PAGE_STEPS_MAX)[Consistency::Sequential as usize] {
         Rung::Holds(orders) => orders[0].requests.clone(),

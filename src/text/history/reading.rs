@@ -1,7 +1,7 @@
 //! Says how a typed history was read.
 
 use super::{lanes, quoted};
-use crate::check::consistency::notation::{self, TypedHistory};
+use crate::check::consistency::notation::{self, Assumption, TypedHistory};
 
 /// Writes a whole history, so that it reads back the same.
 pub(crate) fn written(history: &TypedHistory) -> String {
@@ -53,6 +53,7 @@ pub(crate) fn start_advice(history: &TypedHistory) -> Option<String> {
 /// Lists where the text may mean something else.
 pub(crate) fn notes(history: &TypedHistory) -> Vec<String> {
     let mut notes = Vec::from_iter(start_advice(history));
+    notes.extend(history.assumptions.iter().copied().map(assumed));
     if !history.unused.is_empty() {
         notes.push(format!("No request uses {}.", history.unused.join(" or ")));
     }
@@ -65,4 +66,19 @@ pub(crate) fn notes(history: &TypedHistory) -> Vec<String> {
         }
     }
     notes
+}
+
+fn assumed(assumption: Assumption) -> String {
+    match assumption {
+        Assumption::NamesOverNumbers => {
+            "The names were read as clients, and the requests' numbers were ignored.".to_owned()
+        }
+        Assumption::NumbersAreClients => {
+            "The numbers were read as clients. If they count requests, begin each line with a name."
+                .to_owned()
+        }
+        Assumption::IndentedClient(line) => format!(
+            "Indented line {line} was read as another client. To continue a client, repeat its name."
+        ),
+    }
 }

@@ -77,6 +77,10 @@ impl<'a> Call<'a> {
             && (!self.may_be_word || self.verb != other.verb)
     }
 
+    pub fn repeats_number(&self, other: &Self) -> bool {
+        self.number.is_some() && (self.verb, self.number) == (other.verb, other.number)
+    }
+
     fn is_unanswered(&self) -> bool {
         self.span.is_some_and(|it| it.reply.is_none())
     }

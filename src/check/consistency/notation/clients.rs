@@ -1,8 +1,8 @@
 //! Decides whose each request is: by its name, by its number, or else by its line.
 
 use super::line::{Draft, Entry};
-use super::name::is_title;
-use super::{ClientName, Mistake, NotationError, TypedHistory};
+use super::name::{has_title_word, is_title};
+use super::{Assumption, ClientName, Mistake, NotationError, TypedHistory};
 use crate::check::consistency::CLIENTS_MAX;
 
 /// "P1", "p 1" and "P_1" are one client, but "p" and "P" are two.
@@ -28,19 +28,26 @@ pub(super) fn settle(
     let has_only_title = all[0].name.is_some_and(is_title)
         && all.iter().all(|it| it.name.is_none() || it.name == all[0].name)
         && all.iter().all(|it| it.call.number.is_some());
+    let ignores_numbers = !has_only_title && numbers_cross_names(all);
+    // "History A: W1(x)a R2(x)a" above "History B: …" isn't a client.
+    let has_client_names = all.iter().filter_map(|it| it.name).any(|it| !has_title_word(it));
+    let is_by_number = |entry: &Entry<'_>| {
+        entry.call.number.is_some() && !ignores_numbers && (has_only_title || entry.name.is_none())
+    };
     let mut owners = Vec::new();
-    for (at, entry) in all.iter().enumerate() {
+    for entry in all {
         let client = match (entry.name, entry.call.number) {
             (_, Some(number)) if has_only_title => Ok(ClientName::Given(format!("P{number}"))),
-            (Some(name), Some(number)) if contradicts(&all[..at], name, number) => {
+            (Some(name), Some(number))
+                if number_in(name).is_some_and(|own| own != number)
+                    || ignores_numbers && !has_client_names =>
+            {
                 Err(Mistake::ClientNumber)
             }
             (Some(name), _) => Ok(ClientName::Given(name.to_owned())),
-            (None, Some(number)) => by_number(all, number),
-            (None, None) if all.iter().any(|it| it.name.is_none() && it.call.number.is_some()) => {
-                Err(Mistake::NoClient)
-            }
-            (None, None) => Ok(ClientName::Line(entry.place.line)),
+            (None, Some(number)) if !ignores_numbers => by_number(all, number),
+            (None, None) if all.iter().any(is_by_number) => Err(Mistake::NoClient),
+            (None, _) => Ok(ClientName::Line(entry.place.line)),
         };
         let client = client.map_err(|it| entry.place.error(it))?;
         let known = match &client {
@@ -54,6 +61,21 @@ pub(super) fn settle(
     }
     let idle = draft.lone_names.iter().filter(|it| find(&history.clients, it).is_none());
     history.unused.extend(idle.map(|it| (*it).to_owned()));
+    let splits_line = |pair: &[Entry<'_>]| {
+        pair.iter().all(is_by_number)
+            && pair[0].place.line == pair[1].place.line
+            && pair[0].call.number != pair[1].call.number
+    };
+    let indented = all.iter().find(|it| {
+        it.is_indented && it.name.is_none() && it.call.span.is_none() && !is_by_number(it)
+    });
+    let assumptions = [
+        ignores_numbers.then_some(Assumption::NamesOverNumbers),
+        (all.windows(2).any(splits_line) && may_count_requests(all))
+            .then_some(Assumption::NumbersAreClients),
+        indented.map(|it| Assumption::IndentedClient(it.place.line)),
+    ];
+    history.assumptions.extend(assumptions.into_iter().flatten());
     Ok(owners)
 }
 
@@ -61,11 +83,22 @@ fn find(clients: &[ClientName], name: &str) -> Option<usize> {
     clients.iter().position(|it| matches!(it, ClientName::Given(known) if is_same(known, name)))
 }
 
-/// A client has one number, and a number has one client.
-fn contradicts(earlier: &[Entry<'_>], name: &str, number: u64) -> bool {
-    let mut pairs = earlier.iter().filter_map(|it| it.name.zip(it.call.number));
-    number_in(name).is_some_and(|own| own != number)
-        || pairs.any(|(other, its_number)| is_same(other, name) != (its_number == number))
+/// Returns true if a name has two numbers, or a number two names. The numbers then count requests, not clients.
+fn numbers_cross_names(all: &[Entry<'_>]) -> bool {
+    let mut pairs = Vec::new();
+    all.iter().filter_map(|it| it.name.zip(it.call.number)).any(|(name, number)| {
+        super::number(&mut pairs, (name, number));
+        pairs.iter().any(|(other, its_number)| is_same(other, name) != (*its_number == number))
+    })
+}
+
+/// Returns false if a line has two reads or two writes with one number, which can only be a client's.
+fn may_count_requests(all: &[Entry<'_>]) -> bool {
+    !all.iter().enumerate().any(|(at, entry)| {
+        all[..at]
+            .iter()
+            .any(|it| it.place.line == entry.place.line && it.call.repeats_number(&entry.call))
+    })
 }
 
 fn by_number(all: &[Entry<'_>], number: u64) -> Result<ClientName, Mistake> {

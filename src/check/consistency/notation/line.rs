@@ -11,6 +11,8 @@ pub(super) struct Entry<'a> {
     pub place: Place<'a>,
     pub name: Option<&'a str>,
     pub call: Call<'a>,
+    /// Its line begins to the right of the name above it.
+    pub is_indented: bool,
 }
 
 /// All that the text says, in its own words.
@@ -81,14 +83,10 @@ impl<'a> Draft<'a> {
                 continue;
             }
             let call = cursor.timed_call(name.is_some()).map_err(|it| place.error(it))?;
-            // It could be a line that wrapped, or another client.
-            if is_indented && name.is_none() && call.number.is_none() && call.span.is_none() {
-                return Err(place.error(Mistake::NoClient));
-            }
             if self.entries.len() == REQUESTS_MAX {
                 return Err(place.error(Mistake::TooManyRequests));
             }
-            self.entries.push(Entry { place, name, call });
+            self.entries.push(Entry { place, name, call, is_indented });
             waiting = None;
         }
         waiting.map_or(Ok(()), |name| self.add_lone_name(name, start))

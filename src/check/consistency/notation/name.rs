@@ -15,9 +15,13 @@ fn first_word(name: &str) -> &str {
     Cursor::new(name).take_while(char::is_alphabetic)
 }
 
+pub(super) fn has_title_word(name: &str) -> bool {
+    is_among(first_word(name), &TITLES)
+}
+
 /// Returns true if it could name the whole history.
 pub(super) fn is_title(name: &str) -> bool {
-    is_among(first_word(name), &TITLES) || name.split_whitespace().count() > 2
+    has_title_word(name) || name.split_whitespace().count() > 2
 }
 
 /// Returns true for a word like "Wxa": a W or an R, and then a key that is usual or in use.

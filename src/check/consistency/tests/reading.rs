@@ -1,6 +1,6 @@
 //! Tests the notation.
 
-use crate::check::consistency::notation::{ClientName, Mistake, TypedHistory, read};
+use crate::check::consistency::notation::{Assumption, ClientName, Mistake, TypedHistory, read};
 use crate::check::consistency::{Access, INITIAL, Request};
 
 /// The texts of a group mean the same.
@@ -86,9 +86,8 @@ pub(super) const MISTAKES: &[(&str, usize, Mistake)] = &[
     ("A: put(1)\nB: R(y)1", 2, Mistake::MixedKeys),
     ("A: write(x, 1) => error", 1, Mistake::FailedWrite),
     ("P1: W2(x)1", 1, Mistake::ClientNumber),
-    ("A: W1(x)1\nB: R1(x)1", 2, Mistake::ClientNumber),
+    ("History A: W1(x)1 R2(x)1\nHistory B: R1(x)1", 1, Mistake::ClientNumber),
     ("W1(x)1 R(x)0", 1, Mistake::NoClient),
-    ("A: Wx1\n   Rx0", 2, Mistake::NoClient),
     ("History 1:\nA: Wx1\nHistory 2:\nA: Rx0", 3, Mistake::SecondHistory),
     ("| A | B |\n|---|---|\n| Wx1 | Rx1 |", 1, Mistake::Table),
     ("A:   B:\nWx1  Rx1", 1, Mistake::Table),
@@ -166,5 +165,27 @@ fn a_likely_start_value_is_suggested() {
         let history = read(text).expect(text);
         let found = history.likely_start().map(|(key, value)| history.value(key, value));
         assert_eq!(found, expected, "{text}");
+    }
+}
+
+#[test]
+fn a_second_reading_of_the_clients_is_noted() {
+    use Assumption::{IndentedClient, NamesOverNumbers, NumbersAreClients};
+    let cases: [(&str, &[usize], &[Assumption]); 10] = [
+        ("W1(x)a R2(x)a R2(x)0", &[0, 1, 1], &[]),
+        ("A: W1(x)a W2(x)b\nB: R3(x)b", &[0, 0, 1], &[NamesOverNumbers]),
+        ("A: W1(x)1\nB: R1(x)1", &[0, 1], &[NamesOverNumbers]),
+        ("A: W1(x)a W2(x)b\nR1(x)b R2(x)a", &[0, 0, 1, 1], &[NamesOverNumbers]),
+        ("W1(x)a W2(x)b\nR3(x)b", &[0, 1, 2], &[NumbersAreClients]),
+        ("H: W1(x)a R2(x)a", &[0, 1], &[NumbersAreClients]),
+        ("A: Wx1\n   Rx0 Rx1", &[0, 1, 1], &[IndentedClient(2)]),
+        ("A:\n  Wx1\n  Rx0", &[0, 0], &[]),
+        ("A: W1(x)a R1(x)a\nB: R2(x)a", &[0, 0, 1], &[]),
+        ("W1(x)a R1(x)a\nR2(x)a", &[0, 0, 1], &[]),
+    ];
+    for (text, clients, assumptions) in cases {
+        let history = read(text).expect(text);
+        assert_eq!(Vec::from_iter(history.requests.iter().map(|it| it.client)), clients, "{text}");
+        assert_eq!(history.assumptions, assumptions, "{text}");
     }
 }
