@@ -7,6 +7,7 @@ use crate::homework::{Assignment, Library, inbox::Submission, marking::Marking};
 use crate::scenario::did_you_mean;
 use crate::text::page::gradebook;
 use crate::text::page::marks::program;
+use crate::text::program::EXPORT_OUTPUT;
 use percent_encoding::percent_decode_str;
 use std::collections::BTreeSet;
 use std::fs;
@@ -26,12 +27,14 @@ pub(super) struct Options {
     gradebook: Option<PathBuf>,
     #[arg(long, value_name = "NAME", requires = "gradebook", help = gradebook::program::COLUMN)]
     column: Option<String>,
+    #[arg(short, long, value_name = "PATH", help = EXPORT_OUTPUT)]
+    output: Option<PathBuf>,
 }
 
 pub(super) fn marks(options: &Options) -> ExitCode {
     let printed = match options.gradebook.as_deref().zip(options.column.as_deref()) {
         Some((path, column)) => print_gradebook(path, column, options),
-        None => marked(options).map(|marking| table(&marking).print()),
+        None => marked(options).and_then(|marking| print_table(&marking, options)),
     };
     printed.unwrap_or_else(|refusal| CommandOutput::from(refusal).print())
 }
@@ -54,8 +57,14 @@ fn print_gradebook(path: &Path, column: &str, options: &Options) -> Result<ExitC
         lines.extend(list.first().map(|_| format!("{title}:")));
         lines.extend(list.iter().map(|line| format!("  {}", line.replace(char::is_control, " "))));
     }
-    Ok(CommandOutput { diagnostics: lines.join("\n") + "\n", ..CommandOutput::default() }
-        .print_with(&filled.file))
+    deliver(&filled.file, lines.join("\n"), options)
+}
+
+fn deliver(sheet: &[u8], summary: String, options: &Options) -> Result<ExitCode, LoadError> {
+    let said = CommandOutput { diagnostics: summary + "\n", ..CommandOutput::default() };
+    let Some(path) = &options.output else { return Ok(said.print_with(sheet)) };
+    fs::write(path, sheet).map_err(|error| refusal(&path.to_string_lossy(), error.to_string()))?;
+    Ok(said.print())
 }
 
 fn marked(options: &Options) -> Result<Marking, LoadError> {
@@ -85,9 +94,9 @@ fn marked(options: &Options) -> Result<Marking, LoadError> {
     Ok(marking)
 }
 
-fn table(marking: &Marking) -> CommandOutput {
+fn print_table(marking: &Marking, options: &Options) -> Result<ExitCode, LoadError> {
     let summary = if marking.is_empty() { program::NO_FILES.to_owned() } else { marking.summary() };
-    CommandOutput { output: marking.csv(), diagnostics: summary + "\n", code: 0 }
+    deliver(marking.csv().as_bytes(), summary, options)
 }
 
 fn built_in(name: &str) -> Option<&'static str> {

@@ -3,12 +3,17 @@
 mod heading;
 mod names;
 mod sender;
+mod whose;
 
 pub(super) use heading::{Heading, is_address};
 pub(super) use names::{joined_names, name_key, names_agree, words};
-pub(super) use sender::{Issuer, Sender};
+pub(super) use sender::{Guess, Issuer, Sender};
 
 use super::sheet::{Row, whole};
+use crate::sort::Sorted;
+use std::collections::BTreeSet;
+use std::rc::Rc;
+use whose::Whose;
 
 /// How many rows may be the header.
 const TOP_ROWS: usize = 100;
@@ -34,6 +39,34 @@ pub(super) fn is_number(text: &str) -> bool {
     !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit())
 }
 
+/// Brightspace writes "#aquill", and spreadsheets put an apostrophe before digits that are text.
+fn bare_id(cell: &str) -> &str {
+    whole(cell.trim_start_matches(['#', '\'']))
+}
+
+#[derive(Debug)]
+struct Column {
+    /// Only its letters and digits, in lower case.
+    title: Rc<str>,
+    whose: Whose,
+}
+
+fn columns(titles: &[String], count: usize) -> Vec<Column> {
+    let mut seen = BTreeSet::new();
+    let column = |at: usize| {
+        let written = titles.get(at).map_or("", String::as_str);
+        let title: Rc<str> = words(written).concat().into();
+        match Whose::of_title(written) {
+            // A form may repeat its questions for a partner.
+            Whose::Own if !seen.insert(Rc::clone(&title)) => {
+                Column { title: "".into(), whose: Whose::Guessed }
+            }
+            whose => Column { title, whose },
+        }
+    };
+    (0..count).map(column).collect()
+}
+
 /// A sheet's header, and the columns that name students.
 #[derive(Debug)]
 pub(super) struct Roster {
@@ -41,6 +74,7 @@ pub(super) struct Roster {
     pub header: Option<usize>,
     pub has_known_title: bool,
     pub headings: Vec<Option<Heading>>,
+    columns: Vec<Column>,
     is_quiz: bool,
 }
 
@@ -64,7 +98,9 @@ impl Roster {
             headings.resize(rows.get(end).map_or(0, |row| row.cells.len()), None);
         }
         let is_quiz = titles.iter().any(|it| QUIZ_TITLES.contains(&it.as_str()));
-        let mut roster = Self { header, has_known_title: titled.is_some(), headings, is_quiz };
+        let columns = columns(titles, headings.len());
+        let mut roster =
+            Self { header, has_known_title: titled.is_some(), headings, columns, is_quiz };
         let body = &rows[roster.body()..];
         heading::infer(&mut roster.headings, body);
         roster
@@ -93,9 +129,21 @@ impl Roster {
             || cells.all(|it| it.starts_with(['(', '[']) && it.ends_with([')', ']']))
     }
 
+    /// Returns the cells that may say who the row's student is.
+    fn clues<'a>(&self, row: &'a Row) -> impl Iterator<Item = (Heading, &Column, &'a str)> {
+        let all = self.headings.iter().zip(&self.columns).zip(&row.cells);
+        all.filter_map(|((heading, column), cell)| Some(((*heading)?, column, cell.as_str())))
+            .filter(|(_, column, cell)| column.whose != Whose::Anothers && !cell.is_empty())
+    }
+
     pub fn cells<'a>(&self, row: &'a Row, heading: Heading) -> impl Iterator<Item = &'a str> {
-        let cells = self.headings.iter().zip(&row.cells).filter(move |it| *it.0 == Some(heading));
-        cells.map(|it| it.1.as_str()).filter(|cell| !cell.is_empty())
+        self.clues(row).filter(move |it| it.0 == heading).map(|it| it.2)
+    }
+
+    /// Returns true if the row has this id under the same title.
+    pub fn confirms(&self, row: &Row, Guess { title, id }: &Guess) -> bool {
+        let mut titled = self.clues(row).filter(|it| it.1.title == *title);
+        !title.is_empty() && titled.any(|it| bare_id(it.2).eq_ignore_ascii_case(id))
     }
 
     pub fn name(&self, row: &Row) -> String {
@@ -124,13 +172,16 @@ impl Roster {
             ids.extend(self.cells(row, heading).filter(|it| is_address(it)));
         }
         ids.retain(|id| id.contains(char::is_alphanumeric));
-        // Brightspace writes "#aquill", and spreadsheets put an apostrophe before digits that are text.
-        ids.into_iter().map(|id| whole(id.trim_start_matches(['#', '\'']))).collect()
+        ids.into_iter().map(bare_id).collect()
     }
 
     /// Returns the student in a row of a form.
     pub fn sender(&self, row: &Row) -> Sender {
         let mut ids = self.ids(row);
+        let own = || self.clues(row).filter(|it| it.1.whose == Whose::Own);
+        let is_own = |id: &str| own().any(|it| bare_id(it.2) == id);
+        ids.truncate(sender::IDS_MAX);
+        ids.order_by_key(|id| !is_own(id));
         let mut issuer = Issuer::Form;
         match self.cells(row, Heading::RecordId).next().map(whole) {
             Some(id) if self.is_quiz => {
@@ -145,7 +196,13 @@ impl Roster {
             }
             _ => {}
         }
-        Sender::new(issuer, &self.name(row), &ids)
+        let sender = Sender::new(issuer, &self.name(row), &ids);
+        let guess = |id: &String| {
+            let (_, column, _) = self.clues(row).find(|it| bare_id(it.2).trim() == id)?;
+            Some(Guess { title: Rc::clone(&column.title), id: id.clone() })
+        };
+        let guesses = sender.ids.iter().filter(|id| !is_own(id)).filter_map(guess).collect();
+        Sender { guesses, is_name_guessed: !own().any(|it| it.0.is_name()), ..sender }
     }
 
     /// Returns the id that this system's paths would have for the row.

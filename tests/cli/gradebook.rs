@@ -228,12 +228,58 @@ fn a_student_is_found_in_other_spellings_and_any_doubt_is_told() {
         ("Student,ID,Mark\nBo Li,8,", "libo_9_900_a", by("Bo Li"), true),
         ("Name,ID,Mark\nBo Li,20261008,§", "libo_9_900_a", by("Bo Li"), true),
         (bo, "libo_9_900_a", by("x"), false),
-        (bo, "a.csv", form("SID,Link\n1008", "x"), false),
+        (bo, "a.csv", form("SID,Link\n1008", "Bo"), false),
         (bo, "a.csv", form("SID,Link\n001008", "Bob Li"), true),
-        (not_bo, "a.csv", form("SID,Link\n001008", "Cy Ray"), true),
+        (bo, "a.csv", form("SID,Link\n001008", "Cy Ray"), true),
         (not_bo, "a.csv", form("Email,Partner,Link\nc@example.org,b@example.org", "Cy Ray"), true),
     ] {
         let said = fill("spellings", sheet, "Mark", |it| it.into(), &[(path, text)]);
         assert_eq!(said.contains(&format!("zip/{path}")), is_told, "{sheet}: {said}");
+    }
+}
+
+#[test]
+fn a_form_follows_the_three_rules() {
+    let sheet = "Name,Matricola,Email,Mark\nRobert Reed,1008,r@x.org,§\nAda Quill,1007,a@x.org,";
+    for (form, typed, is_filled, is_told) in [
+        ("Name,SID,Link\nBob,1008", "Bob", true, true),
+        ("Name,Your university e-mail,Link\n罗伯特,r@x.org", "罗伯特", true, true),
+        ("Name,Student no. (4 digits),Link\nBob,1008", "Bob", true, true),
+        ("Name,Matricola,Link\nBob,1008", "Bob", true, true),
+        ("Name,Compagno,SID,Link\nBob,a@x.org,1008", "Bob", true, true),
+        ("Name,SID,SID,Link\nBob,1008,1007", "Bob", true, true),
+        ("SID,Compagno,Link\n1008,Ada Quill", "Robert Reed", true, false),
+        ("Name,SID,Link\nAda J. Quill,1008", "x", false, true),
+        ("Name,Compagno,Link\nRobert Reed,1007", "x", true, false),
+        ("Name,Room,Link\nRobert Reed,4711", "x", true, false),
+        ("Name,Posta,Link\nRobert J. Reed,r@x.org", "x", true, false),
+        ("Partner's name,Link\nAda Quill", "Robert Reed", true, false),
+        ("Name,Compagno,Link\nBob,a@x.org", "Bob", false, true),
+        ("Email (partner),Link\na@x.org", "Bob", false, true),
+        ("Compagno,Link\nAda Quill", "Bob Reed", false, true),
+        ("Name,SID,Email,Link\nBob,1008,a@x.org", "Bob", false, true),
+    ] {
+        let sheet = sheet.replace('§', if is_filled { "§" } else { "" });
+        let files = [("a.csv", format!("{form},{}", by(typed)))];
+        let said = fill("rules", &sheet, "Mark", |it| it.into(), &files);
+        assert_eq!(said.contains("zip/a.csv"), is_told, "{form}: {said}");
+    }
+}
+
+#[test]
+fn an_output_file_gets_what_would_be_printed() {
+    let paths = [
+        written("saved.txt", &by("Zoë")),
+        written("saved-book.csv", "Name,Lab\r\nZoë,"),
+        written("saved.csv", ""),
+    ];
+    let [work, book, file] = paths.each_ref().map(|it| it.to_str().expect("a path"));
+    for command in [&["marks", work][..], &["marks", work, "--gradebook", book, "--column", "Lab"]]
+    {
+        let save = |path: &str| quorumscope(&[command, &["--output", path]].concat());
+        let (printed, saved) = (quorumscope(command), save(file));
+        assert_eq!(std::fs::read_to_string(file).expect("a file"), printed.output);
+        assert_eq!((saved.code, &*saved.output, saved.complaints), (0, "", printed.complaints));
+        assert_eq!(save(&format!("{file}/below")).code, 2);
     }
 }

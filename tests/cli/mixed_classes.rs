@@ -1,4 +1,4 @@
-//! Marks random classes in mixed formats, with damaged files, namesakes and colliding ids.
+//! Marks random classes in mixed formats, with damaged files, namesakes, nicknames, partners and colliding ids.
 
 use crate::marks::{address, receipt};
 use crate::zip::deflated;
@@ -9,7 +9,18 @@ use rand_pcg::Pcg32;
 use serde_json::json;
 use std::collections::BTreeMap;
 
-const NAMES: [&str; 7] = ["Ann Lee", "Bo Li", "Cy Ray", "Di Ray", "Zoë Ünal", "Ed Fox", "Flo Orr"];
+/// Each name in the gradebook, with a nickname or its spelling in another script.
+const NAMES: [(&str, &str); 9] = [
+    ("Ann Lee", "Annie"),
+    ("Bo Li", "李波"),
+    ("Cy Ray", "Cyrus Ray"),
+    ("Di Ray", "Di J. Ray"),
+    ("Zoë Ünal", "Зоя Юнал"),
+    ("Ed Fox", "Ted"),
+    ("דנה כהן", "Dana Cohen"),
+    ("علي كريمي", "علی کریمی"),
+    ("王伟", "Wang Wei"),
+];
 /// Student number `n` earns `n` marks, so a mark tells whose it is.
 const STUDENTS: usize = 5;
 /// The released receipt has a solved puzzle, three right answers, and a wrong one here.
@@ -27,6 +38,12 @@ enum Route {
     Form,
     /// The form has the student's address, but a classmate's number.
     MistypedForm,
+    /// The form has a partner's address, and the student's own number.
+    PairWithId,
+    /// The form has only a partner's address.
+    Pair,
+    /// The form has only a partner's number, under an unknown title.
+    ForeignPair,
     Workbook,
     Mailbox,
     Page,
@@ -34,13 +51,16 @@ enum Route {
 }
 use Route::*;
 
-const WITH_ID: [Route; 6] = [Moodle, Group, Blackboard, Form, Workbook, Mailbox];
-const BY_NAME: [Route; 5] = [Canvas, Brightspace, MistypedForm, Page, Word];
+const WITH_ID: [Route; 7] = [PairWithId, Moodle, Group, Blackboard, Form, Workbook, Mailbox];
+const BY_NAME: [Route; 7] = [Pair, ForeignPair, Canvas, Brightspace, MistypedForm, Page, Word];
 
 #[derive(Debug)]
 struct Student {
     number: usize,
     name: &'static str,
+    /// What the student types, in the hand-in and in a form.
+    typed: &'static str,
+    partner: usize,
     route: Route,
     /// How many letters of a cut link are left.
     cut: Option<usize>,
@@ -56,7 +76,7 @@ impl Student {
         if self.number == STUDENTS - 1 {
             lesson["puzzle"] = json!({"moves": done["solution"]});
         }
-        let work = json!({"student": self.name, "lessons": {"quorum": lesson}});
+        let work = json!({"student": self.typed, "lessons": {"quorum": lesson}});
         let mut link = address(
             "handin",
             &json!({"assignment": {"lessons": [{"key": "quorum"}]}, "work": work}),
@@ -67,7 +87,7 @@ impl Student {
 
     /// Returns the file's path, and what the student adds to it.
     fn hand_in(&self) -> (String, String) {
-        let Self { number, name, route, .. } = self;
+        let Self { number, name, typed, partner, route, .. } = self;
         let classmate = (number + 1) % STUDENTS;
         let email = format!("s{number}@example.org");
         let link = self.link();
@@ -78,6 +98,8 @@ impl Student {
             Blackboard => format!("Lab_s{number}_attempt_2026-10-05-09-15-02_a.txt"),
             Brightspace => format!("5{classmate}-9 - {name} - Oct 5, 2026 915 AM/a.txt"),
             Form | MistypedForm => "cs_51_2026_form.csv".into(),
+            PairWithId | Pair => "pairs.csv".into(),
+            ForeignPair => "coppie.csv".into(),
             Workbook => "form.xlsx".into(),
             Mailbox => "class.mbox".into(),
             Page => "class.html".into(),
@@ -86,6 +108,9 @@ impl Student {
         let text = match route {
             Form => format!("{email},,{link}\n"),
             MistypedForm => format!("{email},9000{classmate},{link}\n"),
+            PairWithId => format!("{typed},s{partner}@example.org,9000{number},{link}\n"),
+            Pair => format!("{typed},s{partner}@example.org,,{link}\n"),
+            ForeignPair => format!("{typed},9000{partner},{link}\n"),
             Workbook => format!(
                 "<row><c><v>9.000{number}E4</v></c><c><f>HYPERLINK(\"{link}\")</f></c></row>"
             ),
@@ -106,6 +131,8 @@ fn pack(class: &[Student]) -> Vec<u8> {
         files.entry(path).or_default().push_str(&text);
     }
     let bytes = |path: &str, text: &str| match path.rsplit('.').next() {
+        _ if path == "pairs.csv" => format!("Name,Partner's email,Student ID,Link\n{text}").into(),
+        _ if path == "coppie.csv" => format!("Name,Compagno,Link\n{text}").into(),
         Some("csv") => format!("Posta,Matricola,Risposta\n{text}").into(),
         Some("xlsx") => deflated(&[("xl/worksheets/sheet1.xml", text.into())]),
         Some("docx") => deflated(&[("word/document.xml", text.into())]),
@@ -114,18 +141,30 @@ fn pack(class: &[Student]) -> Vec<u8> {
     deflated(&Vec::from_iter(files.iter().map(|(path, text)| (&**path, bytes(path, text)))))
 }
 
+fn class(below: &mut dyn FnMut(usize) -> usize) -> Vec<Student> {
+    let routes = [&WITH_ID[..], &BY_NAME].concat();
+    let names = [(); STUDENTS].map(|()| NAMES[below(NAMES.len())]);
+    let student = |number: usize| {
+        let (name, nickname) = names[number];
+        let route = routes[below(routes.len())];
+        let may_differ = matches!(route, PairWithId | Pair | ForeignPair | Moodle | Mailbox);
+        let typed = if may_differ && below(3) > 0 { nickname } else { name };
+        // Under an unknown title, nothing tells a namesake's number from the student's own.
+        let mut others = (1..STUDENTS).map(|step| (number + step) % STUDENTS);
+        let partner =
+            others.find(|at| route != ForeignPair || names[*at].0 != name).unwrap_or(STUDENTS);
+        let cut = (below(5) == 0).then(|| 32 + below(60));
+        Student { number, name, typed, partner, route, cut }
+    };
+    (0..STUDENTS).map(student).collect()
+}
+
 #[test]
 fn nobody_gets_anothers_mark_and_everyone_has_a_mark_or_a_note() {
-    let routes = [&WITH_ID[..], &BY_NAME].concat();
-    for seed in effort::sample(0..1_000, 10, 0) {
+    for seed in effort::thinned(effort::sample(0..1_000, 10, 0), 8) {
         let mut dice = Pcg32::seed_from_u64(seed);
         let mut below = |bound: usize| dice.next_u32() as usize % bound;
-        let class = Vec::from_iter((0..STUDENTS).map(|number| Student {
-            number,
-            name: NAMES[below(NAMES.len())],
-            route: routes[below(routes.len())],
-            cut: (below(5) == 0).then(|| 32 + below(60)),
-        }));
+        let class = class(&mut below);
         let headers = [
             "Identifier,Full name,Email,ID number,Username,Group,Mark\n",
             "Tunniste,Nimi,Posti,Numero,Tunnus,Ryhmä,Mark\n",
@@ -144,7 +183,8 @@ fn nobody_gets_anothers_mark_and_everyone_has_a_mark_or_a_note() {
         let mut notes = Vec::from_iter(ended.complaints.lines());
         for (student, line) in class.iter().zip(ended.output.lines().skip(1)) {
             let mark = line.rsplit(',').next().expect("a cell");
-            let is_unique = class.iter().filter(|it| it.name == student.name).count() == 1;
+            let is_unique = student.typed == student.name
+                && class.iter().filter(|it| it.name == student.name).count() == 1;
             let is_certain =
                 student.cut.is_none() && (is_unique || WITH_ID.contains(&student.route));
             if is_certain || !mark.is_empty() {

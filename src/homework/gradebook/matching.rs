@@ -1,12 +1,14 @@
 //! Finds a hand-in's student in a gradebook. Where the clues disagree, it picks nobody.
 
+mod claims;
+
 use super::Gradebook;
 use crate::homework::marking::MarkedRow;
 use crate::homework::roster::{Heading, Issuer, Sender};
-use crate::homework::roster::{is_address, is_number, joined_names, name_key, names_agree, words};
+use crate::homework::roster::{joined_names, name_key, names_agree, words};
 use crate::homework::sheet::{Row, whole};
 use crate::sim::names::unaccented;
-use crate::sort::{Gather, Sorted};
+use crate::sort::Gather;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Rows are indexes into the sheet.
@@ -31,6 +33,8 @@ enum Clue {
     Name,
     UnaccentedName,
     JoinedName,
+    /// One word of a name.
+    Word,
     Group,
 }
 
@@ -44,7 +48,7 @@ impl Clue {
             Self::UnpaddedId => Self::Id.key(text).trim_start_matches('0').to_owned(),
             Self::JoinedName => words(&unaccented(text)).concat(),
             Self::Name => name_key(text),
-            Self::UnaccentedName => name_key(&unaccented(text)),
+            Self::UnaccentedName | Self::Word => name_key(&unaccented(text)),
             Self::Group if words(text).is_empty() => text.to_owned(),
             // Moodle removes some punctuation from its paths.
             Self::Group => words(text).concat(),
@@ -88,6 +92,7 @@ impl<'a> Index<'a> {
             index.add(Clue::Name, &name, at);
             index.add(Clue::UnaccentedName, &name, at);
             joined_names(&name).iter().for_each(|it| index.add(Clue::JoinedName, it, at));
+            words(&name).iter().for_each(|it| index.add(Clue::Word, it, at));
             index.add(Clue::Group, index.group(at), at);
         }
         index
@@ -165,7 +170,7 @@ impl<'a> Index<'a> {
                     _ => Match::Nobody,
                 }
             }
-            [] => self.by_ids(sender, student),
+            [] => self.by_claims(sender, student),
             [only] if self.is_anonymous(sender, only) => Match::Student(only),
             [only]
                 if is_moodles
@@ -176,7 +181,7 @@ impl<'a> Index<'a> {
             }
             [only] if self.lacks_name(sender, only) => Match::Student(only),
             // The path and the sheet give this id different names, so it doesn't count.
-            [_] => match self.by_ids(sender, student) {
+            [_] => match self.by_claims(sender, student) {
                 Match::Student(at) | Match::OnlyName(at) => Match::OnlyName(at),
                 _ => Match::Conflict,
             },
@@ -217,94 +222,6 @@ impl<'a> Index<'a> {
             members.retain(|at| self.group(*at) == group);
         }
         if members.is_empty() { Match::Namesakes } else { Match::Group(members) }
-    }
-
-    fn by_ids(&self, sender: &Sender, student: &str) -> Match {
-        let ids = match sender.issuer {
-            Issuer::Blackboard if !self.issuers.contains(&Issuer::Blackboard) => &sender.ids[..],
-            issuer if issuer.is_learning_system() => sender.ids.get(1..).unwrap_or_default(),
-            _ => &sender.ids[..],
-        };
-        // A later address may be a partner's.
-        let own_address = ids.iter().find(|it| is_address(it));
-        let mut owners = Vec::new();
-        let mut is_by_address = false;
-        for id in ids {
-            if let ([only], _) | ([], [only]) =
-                (self.get(Clue::Id, id), self.get(Clue::UnpaddedId, id))
-            {
-                owners.push(*only);
-                is_by_address |= Some(id) == own_address;
-            }
-        }
-        owners.order();
-        owners.dedup();
-        let name = if sender.name.is_empty() { student } else { &sender.name };
-        let is_confirmed = |at: &usize| names_agree(name, &self.name(*at));
-        match owners[..] {
-            [] => return self.by_names(sender, ids, student),
-            [_] => {}
-            _ => owners.retain(is_confirmed),
-        }
-        let [owner] = owners[..] else { return Match::Conflict };
-        // Anyone can send an email for a friend, and a mistyped number may be a classmate's.
-        let is_forwarded = sender.issuer == Issuer::Mail && self.is_another(student, owner);
-        // One typed word may be a nickname.
-        let is_full_name = name.contains(' ') && !name.contains(|it: char| it.is_ascii_digit());
-        let claimed = if is_full_name { name } else { &sender.name };
-        let is_mistyped = !is_confirmed(&owner)
-            && (self.is_another(student, owner)
-                || !is_by_address && self.is_stranger(claimed, owner));
-        if is_forwarded || is_mistyped || self.is_another(name, owner) {
-            return Match::Conflict;
-        }
-        let names_differ = is_full_name && !is_confirmed(&owner) && !self.name(owner).is_empty();
-        if names_differ && !is_by_address { Match::OnlyId(owner) } else { Match::Student(owner) }
-    }
-
-    /// Returns true if the name is in the sheet, but not in this row.
-    fn is_another(&self, name: &str, at: usize) -> bool {
-        let rows = self.called(name);
-        let namesakes = self.get(Clue::UnaccentedName, name);
-        !rows.is_empty()
-            && rows.binary_search(&at).is_err()
-            && namesakes.binary_search(&at).is_err()
-    }
-
-    /// Returns true if the name shares no word with this row's.
-    fn is_stranger(&self, name: &str, at: usize) -> bool {
-        let [given, listed] = [name, &self.name(at)].map(|it| words(&unaccented(it)));
-        !given.is_empty() && !listed.is_empty() && !given.iter().any(|it| listed.contains(it))
-    }
-
-    fn by_names(&self, sender: &Sender, ids: &[String], student: &str) -> Match {
-        let listed = match self.get(Clue::JoinedName, &sender.name) {
-            rows @ [_, ..] if sender.issuer == Issuer::Canvas => rows,
-            _ => self.called(&sender.name),
-        };
-        let at = match (listed, self.called(student)) {
-            ([], []) => return Match::Nobody,
-            ([only], _)
-                if !sender.issuer.is_learning_system() && self.is_another(student, *only) =>
-            {
-                return Match::Conflict;
-            }
-            ([only], _) | ([], [only]) => *only,
-            (_, [only]) if listed.binary_search(only).is_ok() => *only,
-            _ => return Match::Namesakes,
-        };
-        let own = self.book.roster.ids(self.row(at));
-        let rivals = |are_alike: fn(&str, &str) -> bool| {
-            let mut unknown = ids.iter().filter(|id| self.get(Clue::Id, id).is_empty());
-            unknown.any(|id| own.iter().any(|it| are_alike(id, it)))
-        };
-        if rivals(|one, other| is_number(one) && is_number(other) && one.len() == other.len()) {
-            Match::Conflict
-        } else if rivals(|one, other| is_address(one) && is_address(other)) {
-            Match::OnlyName(at)
-        } else {
-            Match::Student(at)
-        }
     }
 }
 

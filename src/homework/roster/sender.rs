@@ -2,11 +2,12 @@
 
 use super::is_number;
 use crate::homework::sheet::Encoding;
+use std::rc::Rc;
 
 const BLACKBOARD_DATE: &str = "YYYY-MM-DD-hh-mm-ss";
 /// Each row copies its sender, so these bound its size.
 const LETTERS_MAX: usize = 200;
-const IDS_MAX: usize = 8;
+pub(super) const IDS_MAX: usize = 8;
 
 /// Who named a student. The same number means different people in different systems.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -28,6 +29,13 @@ impl Issuer {
     }
 }
 
+/// An id in a form, under a title that doesn't say whose it is.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(in crate::homework) struct Guess {
+    pub title: Rc<str>,
+    pub id: String,
+}
+
 /// Who handed something in. The name and the ids may be empty.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Sender {
@@ -35,13 +43,16 @@ pub(crate) struct Sender {
     /// A learning system's own id comes first.
     pub(in crate::homework) ids: Vec<String>,
     pub(in crate::homework) issuer: Issuer,
+    /// Those of the ids that may not be the student's.
+    pub(in crate::homework) guesses: Vec<Guess>,
+    pub(in crate::homework) is_name_guessed: bool,
 }
 
 impl Sender {
     pub(in crate::homework) fn new(issuer: Issuer, name: &str, ids: &[&str]) -> Self {
         let tidy = |text: &str| String::from_iter(text.trim().chars().take(LETTERS_MAX));
         let ids = ids.iter().map(|id| tidy(id)).filter(|id| !id.is_empty()).take(IDS_MAX);
-        Self { name: tidy(name), ids: ids.collect(), issuer }
+        Self { name: tidy(name), ids: ids.collect(), issuer, ..Self::default() }
     }
 
     pub fn id(&self) -> &str {

@@ -1,0 +1,205 @@
+//! Matches the ids and names in a form or an email, and in a path whose own id found nobody.
+//!
+//! 1. An id given as the student's own fills the cell, unless the name is a classmate's. Another name gets a warning.
+//! 2. A guessed column never overrules a name.
+//! 3. Whatever else disagrees is listed.
+
+use super::{Clue, Index, Match};
+use crate::homework::roster::{Guess, Issuer, Sender, is_address, is_number, names_agree, words};
+use crate::sim::names::unaccented;
+use crate::sort::Sorted;
+
+/// Students may type a number or an address in place of their name.
+fn is_name(text: &str) -> bool {
+    !text.is_empty() && !text.contains(|it: char| it.is_ascii_digit() || it == '@')
+}
+
+fn is_full_name(text: &str) -> bool {
+    is_name(text) && text.contains(' ')
+}
+
+/// Prefers the sender's name to the one `typed` in the hand-in.
+fn given_name<'a>(sender: &'a Sender, typed: &'a str) -> &'a str {
+    if sender.name.is_empty() { typed } else { &sender.name }
+}
+
+impl Index<'_> {
+    pub(super) fn by_claims(&self, sender: &Sender, typed: &str) -> Match {
+        let (own, guessed) = self.own_and_guessed(sender);
+        // A receipt has no name, so its row is named after the first id.
+        let typed = if guessed.contains(&typed) { "" } else { typed };
+        match self.owners(&own)[..] {
+            [] => match self.by_names(sender, &own, typed) {
+                open @ (Match::Nobody | Match::Namesakes) => {
+                    self.by_guesses(sender, &own, &guessed, typed).unwrap_or(open)
+                }
+                settled => settled,
+            },
+            [owner] => self.by_own_id(sender, owner, typed),
+            ref owners => {
+                self.only_fit(owners, sender, typed).map_or(Match::Conflict, Match::OnlyName)
+            }
+        }
+    }
+
+    fn own_and_guessed<'a>(&self, sender: &'a Sender) -> (Vec<&'a str>, Vec<&'a str>) {
+        let is_first_spent = match sender.issuer {
+            Issuer::Blackboard => self.issuers.contains(&Issuer::Blackboard),
+            issuer => issuer.is_learning_system(),
+        };
+        let is_confirmed = |guess: &Guess| {
+            self.owner(&guess.id).is_some_and(|at| self.book.roster.confirms(self.row(at), guess))
+        };
+        let ids = sender.ids.iter().skip(usize::from(is_first_spent)).map(String::as_str);
+        ids.partition(|id| match sender.issuer {
+            // A later address may be a partner's.
+            Issuer::List => *id == sender.id(),
+            _ => sender.guesses.iter().find(|it| it.id == *id).is_none_or(is_confirmed),
+        })
+    }
+
+    fn owner(&self, id: &str) -> Option<usize> {
+        match (self.get(Clue::Id, id), self.get(Clue::UnpaddedId, id)) {
+            ([only], _) | ([], [only]) => Some(*only),
+            _ => None,
+        }
+    }
+
+    fn owners(&self, ids: &[&str]) -> Vec<usize> {
+        let mut owners = Vec::from_iter(ids.iter().filter_map(|id| self.owner(id)));
+        owners.order();
+        owners.dedup();
+        owners
+    }
+
+    fn by_own_id(&self, sender: &Sender, owner: usize, typed: &str) -> Match {
+        let is_mail = sender.issuer == Issuer::Mail;
+        let prefers_typed = sender.is_name_guessed && self.fits(typed, owner);
+        let name = if prefers_typed { typed } else { given_name(sender, typed) };
+        let fits = self.fits(name, owner);
+        // Partners may share one hand-in, but an email may be sent for a friend.
+        if self.is_classmates(name, owner) || (is_mail || !fits) && self.is_classmates(typed, owner)
+        {
+            return Match::Conflict;
+        }
+        let is_in_path = sender.issuer.is_learning_system();
+        let is_named =
+            if is_in_path { !sender.name.is_empty() || is_full_name(name) } else { is_name(name) };
+        if fits || !is_named || self.name(owner).is_empty() {
+            Match::Student(owner)
+        } else if is_in_path && !self.sharing_words(name).contains(&owner) {
+            Match::Conflict
+        } else {
+            Match::OnlyId(owner)
+        }
+    }
+
+    /// Lets a guessed id choose among the students whom the name fits, or stand in for a missing name.
+    fn by_guesses(
+        &self,
+        sender: &Sender,
+        own: &[&str],
+        guessed: &[&str],
+        typed: &str,
+    ) -> Option<Match> {
+        let owners = self.owners(guessed);
+        let first = *owners.first()?;
+        let name = given_name(sender, typed);
+        let similar = self.sharing_words(name);
+        if let Some(at) = self.only_fit(&owners, sender, typed) {
+            let shared = similar.iter().filter(|it| **it == at).count();
+            let is_clear =
+                similar.chunk_by(usize::eq).all(|same| same[0] == at || same.len() < shared);
+            return Some(if is_clear { self.named(at, own) } else { Match::OnlyId(at) });
+        }
+        let is_nameless = sender.name.is_empty() && !is_full_name(typed) && similar.is_empty();
+        let is_unopposed = owners.len() == 1
+            && (is_nameless || self.name(first).is_empty())
+            && matches!(self.named(first, own), Match::Student(_));
+        Some(if is_unopposed { Match::OnlyId(first) } else { Match::Conflict })
+    }
+
+    pub(super) fn by_names(&self, sender: &Sender, own: &[&str], typed: &str) -> Match {
+        let listed = match self.get(Clue::JoinedName, &sender.name) {
+            rows @ [_, ..] if sender.issuer == Issuer::Canvas => rows,
+            _ => self.called(&sender.name),
+        };
+        let at = match (listed, self.called(typed)) {
+            ([], []) => return Match::Nobody,
+            ([only], _) | ([], [only]) => *only,
+            (_, [only]) if listed.binary_search(only).is_ok() => *only,
+            _ => return Match::Namesakes,
+        };
+        if sender.issuer.is_learning_system() {
+            return self.named(at, own);
+        }
+        let is_doubtful = sender.is_name_guessed && is_name(typed) && !self.fits(typed, at);
+        let is_overruled = is_doubtful && {
+            let similar = self.sharing_words(typed);
+            !similar.contains(&at) && (is_full_name(typed) || !similar.is_empty())
+        };
+        if is_overruled || self.is_classmates(typed, at) || self.is_classmates(&sender.name, at) {
+            return Match::Conflict;
+        }
+        match self.named(at, own) {
+            Match::Student(at) if is_doubtful => Match::OnlyName(at),
+            found => found,
+        }
+    }
+
+    /// Judges a match by name. An own id that the sheet lacks may be a namesake's from another class.
+    fn named(&self, at: usize, own: &[&str]) -> Match {
+        let listed = self.book.roster.ids(self.row(at));
+        let rivals = |are_alike: fn(&str, &str) -> bool| {
+            let mut unknown = own.iter().filter(|id| self.get(Clue::Id, id).is_empty());
+            unknown.any(|id| listed.iter().any(|it| are_alike(id, it)))
+        };
+        if rivals(|one, other| is_number(one) && is_number(other) && one.len() == other.len()) {
+            Match::Conflict
+        } else if rivals(|one, other| is_address(one) && is_address(other)) {
+            Match::OnlyName(at)
+        } else {
+            Match::Student(at)
+        }
+    }
+
+    fn only_fit(&self, rows: &[usize], sender: &Sender, typed: &str) -> Option<usize> {
+        let name = given_name(sender, typed);
+        let mut fitting = rows
+            .iter()
+            .copied()
+            .filter(|at| self.fits(name, *at) && !self.is_classmates(name, *at));
+        fitting.next().filter(|_| fitting.next().is_none())
+    }
+
+    /// Returns true for this row's name or id, another spelling of the name, or one word of it.
+    fn fits(&self, name: &str, at: usize) -> bool {
+        self.is_called(name, at)
+            || self.get(Clue::Word, name).binary_search(&at).is_ok()
+            || names_agree(name, &self.name(at))
+    }
+
+    fn is_called(&self, name: &str, at: usize) -> bool {
+        [self.called(name), self.get(Clue::UnaccentedName, name)]
+            .iter()
+            .any(|rows| rows.binary_search(&at).is_ok())
+    }
+
+    /// Returns true if the name is another row's and not this one's, perhaps but for a middle name.
+    fn is_classmates(&self, name: &str, at: usize) -> bool {
+        if !self.called(name).is_empty() {
+            return !self.is_called(name, at);
+        }
+        let agrees = |pair: &[usize]| pair[0] == pair[1] && names_agree(name, &self.name(pair[0]));
+        !self.fits(name, at) && self.sharing_words(name).windows(2).any(agrees)
+    }
+
+    /// Lists the rows in order, once for each word that they share with the name.
+    fn sharing_words(&self, name: &str) -> Vec<usize> {
+        let words = words(&unaccented(name));
+        let mut rows =
+            Vec::from_iter(words.iter().flat_map(|it| self.get(Clue::Word, it)).copied());
+        rows.order();
+        rows
+    }
+}

@@ -1,0 +1,43 @@
+//! Tells from a column's title whether it's about the row's student.
+
+use super::{Heading, words};
+
+/// Words for another person begin like this.
+const OTHERS: &str = "partner teammate classmate groupmate labmate collaborator coauthor buddy friend peer \
+    tutor teacher instructor lecturer supervisor advisor adviser parent guardian";
+/// A title that asks for the student's own id or name has one of these words.
+const SUBJECTS: &str =
+    "id email mail username login netid name student matriculation registration roll";
+/// Any other word, such as "phone" or "second", may change its meaning.
+const FILLER: &str = "what is please enter type your my own s e address number no nr user full first last \
+    and preferred university uni school college campus institutional";
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Whose {
+    Own,
+    /// The title doesn't say, so the column may hold a partner's id or a phone number.
+    Guessed,
+    Anothers,
+}
+
+impl Whose {
+    pub fn of_title(title: &str) -> Self {
+        let has = |list: &str, word: &str| list.split(' ').any(|it| it == word);
+        let is_another = |word: &String| OTHERS.split(' ').any(|it| word.starts_with(it));
+        let (question, hint) = title.split_once('(').unwrap_or((title, ""));
+        let [asked, hint] = [question, hint].map(words);
+        let is_plain = Heading::of_title(question).is_some()
+            || asked.iter().any(|it| has(SUBJECTS, it))
+                && asked.iter().all(|it| has(SUBJECTS, it) || has(FILLER, it));
+        // "(8 digits)" and "(not your partner's)" name nobody else, but "(member 2)" does.
+        let is_harmless = hint.iter().all(|it| has(FILLER, it))
+            || hint.iter().any(|it| has("digits required not", it));
+        if is_plain && is_harmless {
+            Self::Own
+        } else if asked.iter().chain(&hint).any(is_another) {
+            Self::Anothers
+        } else {
+            Self::Guessed
+        }
+    }
+}
