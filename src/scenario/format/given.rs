@@ -9,7 +9,20 @@ use std::borrow::Cow;
 pub(super) fn given<'de, T: Deserialize<'de>, D: Deserializer<'de>>(
     deserializer: D,
 ) -> Result<Option<T>, D::Error> {
-    T::deserialize(deserializer).map(Some)
+    with_enough_stack(|| T::deserialize(deserializer).map(Some))
+}
+
+/// Unoptimized, each level of nested expectations takes about 40 KB, and a file may have over 100.
+#[cfg(not(target_arch = "wasm32"))]
+fn with_enough_stack<T>(read: impl FnOnce() -> T) -> T {
+    const LEFT_BYTES_MIN: usize = 256 << 10;
+    const GROWTH_BYTES: usize = 2 << 20;
+    stacker::maybe_grow(LEFT_BYTES_MIN, GROWTH_BYTES, read)
+}
+
+#[cfg(target_arch = "wasm32")]
+fn with_enough_stack<T>(read: impl FnOnce() -> T) -> T {
+    read()
 }
 
 /// A value, or null for "off" or "unlimited".
