@@ -92,6 +92,9 @@ mod checked;
 #[doc(hidden)]
 pub mod cli;
 pub mod dynamo;
+#[cfg(test)]
+#[path = "../tests/shared/effort.rs"]
+mod effort;
 #[doc(hidden)]
 pub mod export;
 #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code, reason = "`ui` uses it"))]

@@ -34,6 +34,7 @@ use super::{
     BranchMsg, ClientMsg, ClusterMsg, FileMsg, MergeChoice, MessageMsg, Model, Msg, PutAnswer,
     Speed, TimeMsg, ViewMsg, WindowMove, update,
 };
+use crate::effort;
 use crate::export::svg;
 use crate::projection::{View, scene};
 use crate::scene::{Chance, End, LinkChange, Route, Size};
@@ -256,7 +257,7 @@ fn fresh(model: &Model) -> crate::scene::Scene {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 160, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: effort::small_or(8, 160), ..ProptestConfig::default() })]
 
     #[test]
     fn no_message_panics_and_cached_scenes_match_fresh_ones(all in messages()) {

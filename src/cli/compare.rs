@@ -195,6 +195,7 @@ mod tests {
     use crate::sim::traffic::Traffic;
 
     #[test]
+    #[ignore = "slow: `cargo xtask test --native` runs it"]
     fn the_page_and_the_program_agree_on_a_link() {
         let mut model = Model::new();
         update(&mut model, ClusterMsg::SetQuorum { n: 2, r: 1, w: 1 });

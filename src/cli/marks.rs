@@ -41,6 +41,9 @@ pub(super) fn marks(options: &Options) -> ExitCode {
 
 fn print_gradebook(path: &Path, column: &str, options: &Options) -> Result<ExitCode, LoadError> {
     let refuse = |sentence: String| refusal(&path.to_string_lossy(), sentence);
+    if path.is_dir() {
+        return Err(refuse(crate::text::program::A_FOLDER.to_owned()));
+    }
     let bytes = fs::read(path).map_err(|error| refuse(error.to_string()))?;
     let sheet = Gradebook::read(&bytes).map_err(|why| refuse(why.to_owned()))?;
     let titles = Vec::from_iter(sheet.columns().map(|it| it.1));

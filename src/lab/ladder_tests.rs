@@ -3,13 +3,14 @@
 use super::swarm;
 use crate::check::consistency::{Consistency, RunHistory};
 use crate::check::findings::{Finding, Findings};
+use crate::effort;
 use crate::sim::ledger::Ledger;
 use std::collections::BTreeMap;
 
 #[test]
 fn the_ladder_never_says_yes_to_a_finding_of_the_verdicts_card() {
     let mut met = BTreeMap::<&str, usize>::new();
-    for seed in 0..150 {
+    for seed in effort::thinned(0..150, 20) {
         let history = swarm::history_of(seed);
         let ledger = Ledger::of(history.trace());
         for (_, key) in history.world().names().keys() {
@@ -35,5 +36,8 @@ fn the_ladder_never_says_yes_to_a_finding_of_the_verdicts_card() {
             }
         }
     }
-    assert!(met.get("stale-read").is_some_and(|count| *count >= 5), "{met:?}");
+    assert!(
+        effort::is_small() || met.get("stale-read").is_some_and(|count| *count >= 5),
+        "{met:?}"
+    );
 }

@@ -349,10 +349,11 @@ impl Harness {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::effort;
 
     #[test]
     fn a_failure_report_reproduces_the_run() {
-        for seed in 0..64 {
+        for seed in effort::thinned(0..64, 8) {
             let (scenario, harness, _) = play(seed, None);
             let (commands, events) = (&harness.commands, harness.trace.events());
             let violation = Violation::new("none", "placeholder");

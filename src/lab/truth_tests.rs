@@ -11,6 +11,7 @@ use super::swarm;
 use crate::check::durability::lost_writes;
 use crate::check::why::{Deciding, Fact, Finding, Inquiry, MergingFact, Obstacle, Question, Step};
 use crate::dynamo::ids::{Endpoint, NodeId};
+use crate::effort;
 use crate::scenario;
 use crate::sim::history::History;
 use crate::sim::ledger::Ledger;
@@ -137,12 +138,14 @@ fn seeds(count: u64) -> impl Iterator<Item = u64> {
 #[test]
 fn facts_hold_when_messages_outlive_their_senders() {
     let mut tally = Tally::default();
-    let count = std::env::var("SWARM_SEEDS").map_or(24, |it| it.parse().expect("a number"));
+    let count = std::env::var("SWARM_SEEDS")
+        .map_or(effort::small_or(1, 24), |it| it.parse().expect("a number"));
     seeds(count).for_each(|seed| tally.check_seed(swarm::KILL_SEEDS.start + seed, |_| ()));
     assert!(tally.wrong.is_empty(), "{:#?}", tally.wrong);
 }
 
 #[test]
+#[ignore = "slow: `cargo xtask test --native` runs it"]
 fn every_kind_of_fact_is_met_and_true() {
     let mut tally = Tally::default();
     for folder in ["runs", "tests/scenarios", "tests/explained"] {
@@ -165,9 +168,9 @@ fn every_kind_of_fact_is_met_and_true() {
 }
 
 #[test]
+#[ignore = "slow: `cargo xtask test --native` runs it"]
 fn every_fact_of_further_seeds_is_true() {
-    let usual =
-        if std::env::var_os("QUORUMSCOPE_THOROUGH").is_some() { SEEDS } else { SAMPLE + 24 };
+    let usual = if effort::is_thorough() { SEEDS } else { SAMPLE + 24 };
     let count =
         std::env::var("SWARM_SEEDS").map_or(usual, |it| it.parse().expect("a count of seeds"));
     let half = |parity| {
@@ -215,6 +218,7 @@ fn a_wrong_count_is_caught() {
 }
 
 #[test]
+#[ignore = "slow: `cargo xtask test --native` runs it"]
 fn a_crash_told_as_a_partition_is_caught() {
     assert!(is_caught("unreached/partition", |step| {
         if let Fact::Unreached { obstacle: obstacle @ Obstacle::Down, .. } = &mut step.fact {

@@ -213,6 +213,7 @@ mod tests {
     }
 
     #[test]
+    #[ignore = "slow: `cargo xtask test --native` runs it"]
     fn only_strict_overlap_guarantees_fresh_reads() {
         for (preset, expected) in [("cassandra", [false, true, true, true]), ("dynamo", [false; 4])]
         {

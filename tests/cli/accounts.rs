@@ -121,6 +121,7 @@ fn a_file_too_large_to_open_is_told_its_own_limit() {
 /// Only Linux counts all of a program's allocations toward `ulimit -d`.
 #[cfg(target_os = "linux")]
 #[test]
+#[ignore = "slow: `cargo xtask test --native` runs it"]
 fn a_million_empty_rows_need_under_100_mb() {
     let link = hand_in("", "Ann");
     let empty = |row: &str| row.repeat(1_000_000);

@@ -33,6 +33,7 @@ fn manual_delivery_is_refused() {
 }
 
 #[test]
+#[ignore = "slow: `cargo xtask test --native` runs it"]
 fn two_data_centers_get_one_row_for_each_level() {
     let center = |node| json!({"n": 1, "racks": {"r1": [node]}});
     let centers = json!({"east": center("A"), "west": center("B")});

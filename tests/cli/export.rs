@@ -42,6 +42,7 @@ fn svg_keeps_names_as_text_and_needs_no_css() {
 }
 
 #[test]
+#[ignore = "slow: `cargo xtask test --native` runs it"]
 fn png_has_the_chosen_background_and_print_has_no_color() {
     for (format, colors, ground) in
         [("stage.png", "black", 0), ("stage.png", "print", 255), ("timeline.png", "white", 255)]

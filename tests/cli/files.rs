@@ -1,5 +1,6 @@
 //! Runs every command on every scenario file in the repository.
 
+use crate::effort;
 use crate::scenarios::{files, read};
 use crate::{Ended, quorumscope, snapshot};
 use percent_encoding::percent_decode_str;
@@ -28,8 +29,10 @@ fn is_warned(path: &std::path::Path) -> bool {
 
 #[test]
 fn no_file_has_a_fault() {
-    let files: Vec<String> =
-        files().filter(|path| !is_warned(path)).map(|path| path.display().to_string()).collect();
+    let files: Vec<String> = effort::thinned(files(), 20)
+        .filter(|path| !is_warned(path))
+        .map(|path| path.display().to_string())
+        .collect();
     let arguments: Vec<&str> =
         ["check", "--strict"].into_iter().chain(files.iter().map(String::as_str)).collect();
     let Ended { code, output, complaints } = quorumscope(&arguments);
@@ -46,7 +49,7 @@ fn no_file_has_a_fault() {
 
 #[test]
 fn every_file_runs_as_it_expects_and_its_link_is_the_same_run() {
-    for path in crate::effort::sample(files(), 5, 0) {
+    for path in effort::thinned(effort::sample(files(), 5, 0), 31) {
         let file = path.to_str().expect("a name in ASCII");
         let played = scenario::play(&scenario::parse(&read(&path)).expect("a scenario"));
         let expected = i32::from(!played.held());
@@ -84,7 +87,7 @@ fn opened(link: &str) -> Model {
 
 #[test]
 fn the_page_opens_every_link_as_the_same_run_and_shares_it_again() {
-    for path in files() {
+    for path in effort::thinned(files(), 31) {
         let file = path.to_str().expect("a name in ASCII");
         let link = link_of(file);
         let plain = percent_decode_str(&link).decode_utf8().expect("a text");

@@ -154,7 +154,9 @@ impl Case {
 fn every_view_ends_and_no_two_things_read_alike() {
     let empty = Case { file: json!({"version": 1}), things: Vec::new() };
     let mut faults = Vec::new();
-    for (seed, case) in (0..300 / effort::stride()).map(case).chain([empty]).enumerate() {
+    for (seed, case) in
+        effort::thinned((0..300 / effort::stride()).map(case).chain([empty]).enumerate(), 20)
+    {
         let history = &scenario::play(&scenario::parse(&case.file.to_string()).unwrap()).history;
         let (time, mut owners) = (history.world().now(), BTreeMap::new());
         let key = if case.things.is_empty() { "" } else { "k" };

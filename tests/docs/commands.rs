@@ -9,6 +9,7 @@ const SAMPLE: &str = "runs/quorum.json";
 const SAMPLE_HISTORY: &str = "examples/history.txt";
 
 #[test]
+#[ignore = "slow: `cargo xtask test --native` runs it"]
 fn commands_work() {
     let bad = [
         "`quorumscope run FILE --missing`",

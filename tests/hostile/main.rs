@@ -32,7 +32,7 @@ static ALONE: RwLock<()> = RwLock::new(());
 const CHANGES_MAX: usize = 6;
 
 fn cases() -> u32 {
-    100_000 / effort::stride() as u32
+    effort::small_or(5_000, 100_000) / effort::stride() as u32
 }
 
 /// Parses and runs `text` as `replay` does, with a report if `reports` is set. Returns whether it was valid.
@@ -125,6 +125,7 @@ fn changed_files_are_refused_or_run() {
 }
 
 #[test]
+#[ignore = "slow: `cargo xtask test --native` runs it"]
 fn the_largest_of_everything_is_refused_or_ends() {
     for (what, text) in seeds::extremes() {
         if let Err(fault) = try_out(&text, true) {
@@ -134,6 +135,7 @@ fn the_largest_of_everything_is_refused_or_ends() {
 }
 
 #[test]
+#[ignore = "slow: `cargo xtask test --native` runs it"]
 fn ten_times_the_keys_take_at_most_fifteen_times_the_memory() {
     let _alone = ALONE.write();
     for (name, steps) in many_keys::WORKLOADS {

@@ -1,6 +1,7 @@
 //! Lessons in the app model: navigation, right and wrong answers, and links.
 
 use crate::clusters;
+use crate::effort;
 use crate::scenarios::{files_of, read};
 use quorumscope::app::{
     ClientMsg, ClusterMsg, FileMsg, LessonFile, LessonMsg, Listed, MergeChoice, Model, Msg,
@@ -166,7 +167,7 @@ fn go_through(name: &str, is_right: bool) {
 
 #[test]
 fn every_lesson_is_gone_through_with_right_answers_and_with_wrong_ones() {
-    for path in files_of("lessons") {
+    for path in effort::thinned(files_of("lessons"), 15) {
         go_through(&name_of(&path), true);
         go_through(&name_of(&path), false);
     }
@@ -232,7 +233,7 @@ fn a_clock_answer_has_a_field_per_actor() {
 
 #[test]
 fn every_step_opens_by_its_link_paused_and_leads_back() {
-    for path in files_of("lessons") {
+    for path in effort::thinned(files_of("lessons"), 15) {
         let name = name_of(&path);
         let steps = lesson::parse(&read(&path)).expect("a lesson").steps().len();
         for step in (1..=steps).rev() {

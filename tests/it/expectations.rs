@@ -207,6 +207,7 @@ fn failed_temporal_expectations_report_the_time() {
 /// Checkers are slow, so they run after every event only up to a limited number of operations. An expectation
 /// that wasn't checked must not pass.
 #[test]
+#[ignore = "slow: `cargo xtask test --native` runs it"]
 fn a_verdict_after_every_event_of_very_many_operations_is_given_up() {
     let get = r#"{"get": {"client": "Bob"}}, {"run_until": "idle"},"#.repeat(260);
     let steps = format!(

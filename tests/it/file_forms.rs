@@ -1,6 +1,7 @@
 //! Variants of a file that people, editors and chat tools produce. Each gives the same run, and errors point
 //! to the right place in the original text. `docs/scenarios.md` lists the variants.
 
+use crate::effort;
 use crate::file_tokens::{self as tokens, Token};
 use crate::schema::Checked;
 use crate::{composed, snapshot};
@@ -95,7 +96,7 @@ fn is_the_same(what: &str, text: &str, expected: &Value, schema: &Checked) {
 #[test]
 fn every_form_of_a_file_is_the_same_run() {
     let schema = Checked::new();
-    for (file, text) in FILES {
+    for (file, text) in effort::thinned(FILES, 8) {
         let all = tokens::of(text);
         let expected = report(text);
         assert_eq!(scenario::as_json(text).as_deref(), Ok(text), "JSON stays as it is");
@@ -127,7 +128,7 @@ fn every_encoding_is_the_same_text() {
 
 #[test]
 fn errors_are_located_correctly_in_every_form() {
-    for (file, text) in FILES {
+    for (file, text) in effort::thinned(FILES, 8) {
         // Put an unknown field after multibyte characters.
         let mistaken = text.replacen("\"title\": \"", "\"title\": \"Zoë 👩 ", 1);
         let all = tokens::of(&mistaken.replacen("\"clients\"", "\"clientele\"", 1));

@@ -1,5 +1,6 @@
 //! Links that people write by hand open what they meant, or one notice says what wasn't understood.
 
+use crate::effort;
 use crate::snapshot;
 use quorumscope::app::{
     FileMsg, LessonFile, LessonMsg, Model, Request, Tone, keeps_workbench, update,
@@ -180,7 +181,7 @@ fn any_mix_of_parts_gives_at_most_one_short_notice() {
         state = state.wrapping_mul(1_103_515_245).wrapping_add(12_345) % (1 << 31);
         (state >> 8) % count
     };
-    for _ in 0..300 {
+    for _ in effort::thinned(0..300, 8) {
         let count = 1 + pick(5);
         let parts = (0..count)
             .map(|_| format!("{}={}", names[pick(names.len())], values[pick(values.len())]));

@@ -1,5 +1,6 @@
 //! Typed histories on the stage, and practice on them. The solver here shares no code with the checker.
 
+use crate::effort;
 use crate::practice::assert_agrees;
 use crate::stage_boxes::{STAGES, faults};
 use quorumscope::app::{FileMsg, Model, ViewMsg, update};
@@ -12,7 +13,9 @@ fn nothing_covers_anything_in_a_typed_history() {
     let mut dice = Pcg64::seed_from_u64(1);
     let mut below = |bound: u64| dice.next_u64() % bound;
     let mut model = Model::new();
-    for (clients, each) in [(1, 1), (2, 3), (3, 4), (5, 2), (1, 30), (12, 1), (32, 6)].repeat(4) {
+    for (clients, each) in
+        effort::thinned([(1, 1), (2, 3), (3, 4), (5, 2), (1, 30), (12, 1), (32, 6)].repeat(4), 20)
+    {
         let (has_times, name) = (below(3) > 0, ["P", "A long name "][usize::from(below(4) == 0)]);
         let lanes = (0..clients).map(|client| {
             let requests = (0..each).map(|turn| {

@@ -3,8 +3,8 @@
 
 use std::path::{Path, PathBuf};
 
-/// The modules that every layer may use.
-const SHARED: [&str; 2] = ["checked", "sort"];
+/// The modules that every layer may use. Only tests have `effort`.
+const SHARED: [&str; 3] = ["checked", "effort", "sort"];
 
 /// Each top-level module, with the other modules that it may use.
 const LAYERS: [(&str, &[&str]); 22] = [

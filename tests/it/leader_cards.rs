@@ -1,5 +1,6 @@
 //! Clusters with leaders have a log. Their cards show no siblings, vector clocks, contexts or hints.
 
+use crate::effort;
 use crate::scenarios::{files, files_of, read};
 use quorumscope::projection::{SceneCache, Selection, View};
 use quorumscope::scenario;
@@ -37,7 +38,7 @@ fn check(scene: &Scene, place: &str, seen: &mut BTreeSet<&'static str>) {
 #[test]
 fn no_step_of_any_file_shows_another_systems_marks() {
     let mut seen = BTreeSet::new();
-    for path in files().chain(files_of("runs")) {
+    for path in effort::thinned(files().chain(files_of("runs")), 31) {
         let file = scenario::parse(&read(&path)).expect("a well-formed file");
         if !file.setup().policy.has_leaders() {
             continue;
@@ -54,5 +55,5 @@ fn no_step_of_any_file_shows_another_systems_marks() {
             check(&cache.scene(&view), &format!("{}, step {step}", path.display()), &mut seen);
         }
     }
-    assert_eq!(seen, ["diverged", "log"].into());
+    assert!(effort::is_small() || seen == ["diverged", "log"].into(), "{seen:?}");
 }

@@ -1,5 +1,6 @@
 //! Each of the lecture scenes demonstrates its point and pauses while the result is visible.
 
+use crate::effort;
 use crate::stage_boxes::faults;
 use quorumscope::app::examples::LECTURE;
 use quorumscope::app::{BranchMsg, ClientMsg, ClusterMsg, FileMsg, Model, Msg, TimeMsg, update};
@@ -44,7 +45,7 @@ fn every_file_meets_its_expectations() {
 
 #[test]
 fn each_cue_ends_on_its_point_whether_it_is_played_stepped_or_skipped() {
-    for (number, tones) in TONES.into_iter().enumerate() {
+    for (number, tones) in effort::thinned(TONES.into_iter().enumerate(), 40) {
         let ends = [FRAME, TimeMsg::Tick, TimeMsg::Cue].map(|onward| {
             let mut model = Model::new();
             open(&mut model, number);
@@ -115,7 +116,7 @@ fn acting_where_a_scene_stopped_starts_playback() {
         vec![ClusterMsg::Crash(1).into(), put()],
     ];
     let kill_a_live_node = vec![ClusterMsg::Crash(0).into()];
-    for (number, tones) in TONES.into_iter().enumerate() {
+    for (number, tones) in effort::thinned(TONES.into_iter().enumerate(), 40) {
         for (cues, act) in
             (0..=tones.len()).flat_map(|cues| acts.iter().map(move |act| (cues, act)))
         {

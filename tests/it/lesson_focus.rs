@@ -1,12 +1,13 @@
 //! Every lesson step has a single visual focus.
 
+use crate::effort;
 use crate::scenarios::{files_of, read};
 use quorumscope::app::{ClientMsg, FileMsg, LessonMsg, Model, Msg, TimeMsg, update};
 use quorumscope::scene::{LessonPanel, LessonPart, NodeState, NodeStatus, Reveal, StageView};
 
 #[test]
 fn answers_are_highlighted_and_panels_stay_put_within_a_step() {
-    for path in files_of("lessons") {
+    for path in effort::thinned(files_of("lessons"), 15) {
         let mut model = Model::new();
         update(&mut model, FileMsg::OpenText(read(&path)));
         let has_traffic = read(&path).contains("\"traffic\"");

@@ -1,6 +1,7 @@
 //! Lessons skip idle time within two seconds, and the page says how much they skipped.
 
 use crate::app_lessons::{card, open};
+use crate::effort;
 use crate::scenarios::files_of;
 use quorumscope::app::{LessonMsg, Model, TimeMsg, update};
 use quorumscope::scene::{LessonPart, StageView};
@@ -77,7 +78,7 @@ fn go_through(link: &str) -> Vec<Seen> {
 
 #[test]
 fn no_step_of_a_lesson_stands_still() {
-    for path in files_of("lessons") {
+    for path in effort::thinned(files_of("lessons"), 15) {
         let name = path.file_stem().expect("a name").to_string_lossy().into_owned();
         let steps = go_through(&format!("lesson={name}"));
         assert!(steps.iter().any(|step| step.whole > 0), "{name} plays nothing");

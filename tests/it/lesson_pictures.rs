@@ -434,6 +434,7 @@ impl Recipes {
 }
 
 #[test]
+#[ignore = "slow: `cargo xtask test --native` runs it"]
 fn the_list_pictures_each_lesson_as_it_runs() {
     let tests = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests");
     let recipes: Recipes =

@@ -2,6 +2,7 @@
 //! end with a receipt.
 
 use crate::app_lessons::{card, onward, open, puzzle};
+use crate::effort;
 use crate::scenarios::files_of;
 use quorumscope::app::{
     ClientMsg, ClusterMsg, LessonMsg, MergeChoice, Model, Msg, Panel, Request, Tab, TimeMsg,
@@ -133,7 +134,7 @@ fn progress(model: &mut Model, name: &str) -> LessonProgress {
 #[test]
 fn neither_a_shown_solution_nor_a_link_solves_a_puzzle() {
     let mut puzzles = 0;
-    for path in files_of("lessons") {
+    for path in effort::thinned(files_of("lessons"), 15) {
         let name = path.file_stem().expect("a name").to_string_lossy().into_owned();
         let text = std::fs::read_to_string(&path).expect("a file");
         let lesson = quorumscope::lesson::parse(&text).expect("a lesson");
@@ -185,7 +186,7 @@ fn a_task_that_is_done_is_praised_and_waits() {
 
 #[test]
 fn answers_are_what_people_say() {
-    for path in files_of("lessons") {
+    for path in effort::thinned(files_of("lessons"), 15) {
         let name = path.file_stem().expect("a name").to_string_lossy().into_owned();
         let mut model = Model::new();
         open(&mut model, &format!("lesson={name}"));
@@ -271,7 +272,9 @@ fn moving_in_time_changes_neither_a_question_nor_its_answer() {
             (0..6).for_each(|_| _ = update(model, TimeMsg::StepBack));
         }
     };
-    for (path, wander) in files_of("lessons").iter().flat_map(|it| [(it, ahead), (it, back)]) {
+    for (path, wander) in
+        effort::thinned(files_of("lessons").iter().flat_map(|it| [(it, ahead), (it, back)]), 31)
+    {
         let link = format!("lesson={}&step=1", path.file_stem().unwrap().to_string_lossy());
         let (mut patient, mut hasty) = (Model::new(), Model::new());
         open(&mut patient, &link);

@@ -1,5 +1,6 @@
 //! Checks that lesson text fits the layout, and detects changes to questions.
 
+use crate::effort;
 use crate::scenarios::{files_of, read};
 use crate::snapshot;
 use quorumscope::lesson::{self, Act, Lesson, Look};
@@ -21,7 +22,7 @@ fn every_step_fits_beside_the_stage() {
     let is_panel = |look: &&Look| {
         matches!(look, Look::Quorum | Look::Request | Look::Replicas | Look::Diagram)
     };
-    for (name, lesson) in lessons() {
+    for (name, lesson) in effort::thinned(lessons(), 15) {
         let fits = |text: String, most| assert!(text.chars().count() <= most, "{name}: {text}");
         for (at, step) in lesson.steps().iter().enumerate() {
             assert!(step.look.iter().filter(is_panel).count() <= 1, "{name}, step {}", at + 1);
@@ -48,6 +49,7 @@ fn every_step_fits_beside_the_stage() {
 /// Receipts store answers by step number. If a line changes here, add a row to
 /// `src/homework/revisions.rs` before you accept it.
 #[test]
+#[ignore = "slow: `cargo xtask test --native` runs it"]
 fn a_changed_question_needs_a_revision() {
     let mut lines = String::new();
     for (name, lesson) in lessons() {

@@ -1,6 +1,7 @@
 //! Runs the authors' lesson check on every lesson under many seeds. It plays each file to the end, including
 //! successful and failed attempts at its puzzle.
 
+use crate::effort;
 use crate::scenarios::{files_of, read};
 use quorumscope::lesson::{self, Act, Lesson, LessonRun};
 use quorumscope::scenario::Problem;
@@ -22,11 +23,11 @@ fn parsed(path: &Path, text: &str) -> Lesson {
 #[test]
 fn every_lesson_holds_under_many_seeds() {
     let mut faults = Vec::new();
-    for (turn, (path, text)) in lessons().into_iter().enumerate() {
+    for (turn, (path, text)) in effort::thinned(lessons().into_iter().enumerate(), 15) {
         let file = path.strip_prefix(env!("CARGO_MANIFEST_DIR")).expect("a file here").display();
         let told = |problem: Problem| format!("{file}: {problem}");
         faults.extend(lesson::check(&text, None).into_iter().map(told));
-        for seed in crate::effort::sample(0..SEEDS, 25, turn) {
+        for seed in effort::sample(0..SEEDS, 25, turn) {
             let found = lesson::check(&text, Some(seed)).into_iter();
             faults.extend(found.map(|problem| {
                 format!("{}\n  quorumscope check {file} --seed {seed}", told(problem))
@@ -52,7 +53,7 @@ fn the_example_for_authors_is_sound() {
 /// A link to a step opens the same run as playing all the steps before it.
 #[test]
 fn a_link_to_a_step_matches_playing_up_to_it() {
-    for (path, text) in lessons() {
+    for (path, text) in effort::thinned(lessons(), 15) {
         let lesson = parsed(&path, &text);
         let mut run = lesson.begin(0);
         for (at, step) in lesson.steps().iter().enumerate() {

@@ -104,6 +104,7 @@ fn twice(text: &str, until_s: u64, apart: u64) -> (History, Trace, Vec<World>) {
 }
 
 #[test]
+#[ignore = "slow: `cargo xtask test --native` runs it"]
 fn runs_of_hours_and_days_hold_what_they_claim() {
     for path in files_of(FOLDER) {
         let played = scenario::play(&parsed(&read(&path)));
@@ -118,6 +119,7 @@ fn runs_of_hours_and_days_hold_what_they_claim() {
 }
 
 #[test]
+#[ignore = "slow: `cargo xtask test --native` runs it"]
 fn thinned_events_stay_in_the_fingerprint_and_the_counts() {
     for text in [CASSANDRA, RIAK, DYNAMO] {
         let (history, trace, _) = twice(text, 4_000, 10_000);
@@ -172,6 +174,7 @@ fn a_quiet_run_grows_no_larger() {
 }
 
 #[test]
+#[ignore = "slow: `cargo xtask test --native` runs it"]
 fn every_moment_of_a_thinned_stretch_is_found_again() {
     let (mut history, trace, worlds) = twice(CASSANDRA, 4_000, 937);
     assert!(history.copies() < history.edge().0 as usize / 64, "copies became fewer");
@@ -201,6 +204,7 @@ fn every_moment_of_a_thinned_stretch_is_found_again() {
 }
 
 #[test]
+#[ignore = "slow: `cargo xtask test --native` runs it"]
 fn acting_in_a_thinned_stretch_matches_a_fresh_run() {
     let (mut history, ..) = twice(CASSANDRA, 4_000, 10_000);
     let before = history.fingerprint();
@@ -318,6 +322,7 @@ fn a_script_that_is_played_in_pieces_is_the_same_run() {
 }
 
 #[test]
+#[ignore = "slow: `cargo xtask test --native` runs it"]
 fn a_long_run_is_opened_between_frames() {
     let text = read(&files_of(FOLDER)[0]);
     let whole = scenario::play(&parsed(&text));

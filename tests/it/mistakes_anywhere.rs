@@ -1,6 +1,7 @@
 //! Tries every kind of mistake at every position in a file. Accepted files must match the schema once
 //! normalized, and errors must give a line and use the file's terms.
 
+use crate::effort;
 use crate::mistakes::unplain;
 use crate::schema::{Checked, files};
 use quorumscope::lesson;
@@ -86,7 +87,7 @@ fn faults(file: &Value, place: &str, schema: &Checked) -> Vec<String> {
     let mut faults = Vec::new();
     let here = file.pointer(place).into_iter().flat_map(misshapen);
     // The sample starts at a different value from place to place.
-    let stride = crate::effort::stride();
+    let stride = effort::stride();
     for wrong in wrong().into_iter().chain(here).skip(place.len() % stride).step_by(stride) {
         let mut mistaken = file.clone();
         let Some(value) = mistaken.pointer_mut(place) else { continue };
@@ -113,7 +114,7 @@ fn faults(file: &Value, place: &str, schema: &Checked) -> Vec<String> {
 fn every_wrong_value_gets_a_plain_error() {
     let schema = Checked::new();
     let (mut seen, mut faults) = (BTreeSet::new(), Vec::new());
-    for (_, text) in files() {
+    for (_, text) in files().into_iter().take(effort::small_or(1, usize::MAX)) {
         let file: Value = serde_json::from_str(&text).expect("JSON");
         let mut all = Vec::new();
         places(&file, "", &mut all);
@@ -124,7 +125,7 @@ fn every_wrong_value_gets_a_plain_error() {
         }
     }
     assert_eq!(faults, Vec::<String>::new());
-    assert!(seen.len() > 200, "only {} places", seen.len());
+    assert!(seen.len() > effort::small_or(0, 200), "only {} places", seen.len());
 }
 
 const SAMPLE: &str = r#"{
@@ -138,7 +139,7 @@ const SAMPLE: &str = r#"{
 #[test]
 fn every_extra_or_missing_character_gets_a_plain_error() {
     let mut broken = 0;
-    for at in 0..SAMPLE.len() {
+    for at in effort::thinned(0..SAMPLE.len(), 20) {
         let (before, rest) = SAMPLE.split_at(at);
         let less = format!("{before}{}", &rest[1..]);
         let more = ",:{}[]\"'/#x0-+.\\\n\t\u{201c}é".chars();
@@ -149,5 +150,5 @@ fn every_extra_or_missing_character_gets_a_plain_error() {
             }
         }
     }
-    assert!(broken > 5000, "only {broken} faults");
+    assert!(broken > effort::small_or(0, 5000), "only {broken} faults");
 }

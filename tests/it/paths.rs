@@ -1,6 +1,7 @@
 //! Request routing: which node the client contacts and how requests are forwarded. One dead node must not
 //! make a request fail.
 
+use crate::effort;
 use quorumscope::scenario;
 use quorumscope::sim::trace::TraceKind;
 use serde_json::{Value, json};
@@ -41,8 +42,10 @@ fn holders(report: &Value, key: &str, value: &str) -> usize {
 
 #[test]
 fn with_one_of_six_nodes_down_forty_of_forty_requests_are_ok() {
-    for (preset, seed) in PRESETS.iter().flat_map(|preset| (0..60).map(move |seed| (preset, seed)))
-    {
+    for (preset, seed) in effort::thinned(
+        PRESETS.iter().flat_map(|preset| (0..60).map(move |seed| (preset, seed))),
+        8,
+    ) {
         let dead = SIX[usize::try_from(seed % 6).expect("small")];
         let mut script = vec![json!({ "crash": [dead] })];
         for turn in 0..20 {

@@ -1,6 +1,7 @@
 //! The scene matches the engine at every step of every file: coordinators, quorum progress, contacted
 //! replicas, deadlines and messages.
 
+use crate::effort;
 use crate::traced_files;
 use crate::wording::count_lines;
 use quorumscope::dynamo::ids::{Endpoint, NodeId, OpId};
@@ -27,7 +28,7 @@ use std::rc::Rc;
 
 #[test]
 fn the_scene_matches_the_engine_at_every_step_of_every_file() {
-    let paths: Vec<PathBuf> = crate::effort::sample(traced_files(), 4, 0).collect();
+    let paths: Vec<PathBuf> = effort::sample(traced_files(), effort::small_or(120, 4), 0).collect();
     let differs = |path: &&PathBuf| std::panic::catch_unwind(|| compare_all(path)).is_err();
     let differing: Vec<&PathBuf> = paths.iter().filter(differs).collect();
     assert!(differing.is_empty(), "{differing:?}");

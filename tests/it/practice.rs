@@ -1,6 +1,7 @@
 //! Practice questions. The solvers here read only a question's text, and share no code with the engine.
 
 use crate::app_lessons::reveal;
+use crate::effort;
 use crate::stage_boxes::texts;
 use quorumscope::app::{
     BranchMsg, ClientMsg, ClusterMsg, FileMsg, LessonMsg, Model, Msg, PracticeMsg, Request, update,
@@ -106,13 +107,16 @@ fn solve_quorum(say: &str, ask: &str) -> (String, Vec<String>) {
 pub fn assert_agrees(kind: &str, solve: Solver, (features, least): (usize, u32), different: usize) {
     let (mut seen, mut counts) = (BTreeSet::new(), BTreeMap::<String, u32>::new());
     let mut model = question(kind, 0);
-    for seed in 0..QUESTIONS {
+    for seed in 0..effort::small_or(30, QUESTIONS) {
         let (say, ask) = text(&model);
         let (answer, has) = solve(&say, &ask);
         assert_eq!(look_up(&mut model), answer, "{kind} {seed}: {say} {ask}");
         has.into_iter().for_each(|feature| *counts.entry(feature).or_default() += 1);
         seen.insert((say, ask));
         update(&mut model, LessonMsg::Onward);
+    }
+    if effort::is_small() {
+        return;
     }
     assert!(seen.len() >= different, "only {} different questions", seen.len());
     assert!(counts.len() == features && counts.values().all(|it| *it >= least), "{counts:?}");

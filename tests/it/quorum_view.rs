@@ -1,5 +1,6 @@
 //! The Quorum view: its bands hold the nodes that the engine counted, and it fits every stage.
 
+use crate::effort;
 use crate::scenarios::{files, files_of, read};
 use crate::stage_boxes::{STAGES, faults, texts};
 use quorumscope::dynamo::note::Note;
@@ -112,7 +113,7 @@ fn reported(trace: &[TraceEvent], record: &OpRecord) -> Option<usize> {
 #[test]
 fn bands_hold_the_nodes_that_the_engine_counted() {
     let (mut compared, mut with_gap) = (0, 0);
-    for path in files() {
+    for path in effort::thinned(files(), 31) {
         let mut history = play(&read(&path));
         let selection = selection(&history);
         let key = history.edge_world().names().key_or_unused(&selection.key).id;
@@ -162,7 +163,10 @@ fn bands_hold_the_nodes_that_the_engine_counted() {
             }
         });
     }
-    assert!(compared > 1_000 && with_gap > 0, "{compared} members, {with_gap} bands with a gap");
+    assert!(
+        compared > effort::small_or(0, 1_000) && (effort::is_small() || with_gap > 0),
+        "{compared} members, {with_gap} bands with a gap"
+    );
 }
 
 fn has_gap(stage: &Stage, band: &BTreeSet<u16>) -> bool {
@@ -194,7 +198,7 @@ pub fn selections(history: &History) -> Vec<Selection> {
 
 #[test]
 fn nothing_moves_or_overlaps_in_the_scenes() {
-    for path in files_of("runs") {
+    for path in effort::thinned(files_of("runs"), 40) {
         let mut history = play(&read(&path));
         for selection in selections(&history) {
             // Cards may move when the members change.

@@ -1,6 +1,7 @@
 //! The Repair view draws what the engine's messages say, and its controls reach the exercises of courses.
 
 use crate::app_lessons::{onward, open, reveal};
+use crate::effort;
 use crate::playing::{opened, play, walk_both_ways};
 use crate::stage_boxes::{STAGES, faults, texts};
 use proptest::prelude::*;
@@ -108,7 +109,7 @@ fn stage(history: &History, selection: Selection, cache: &mut SceneCache) -> Sta
 proptest! {
     #![proptest_config(ProptestConfig {
         rng_seed: proptest::test_runner::RngSeed::Fixed(1),
-        ..ProptestConfig::with_cases(40)
+        ..ProptestConfig::with_cases(effort::small_or(4, 40))
     })]
 
     #[test]
@@ -146,7 +147,7 @@ proptest! {
 
 #[test]
 fn every_shape_has_room_at_every_step() {
-    for shape in SHAPES {
+    for shape in effort::thinned(SHAPES, 8) {
         let mut history = compared(shape, 30, &[(3, 1), (9, 2)], None);
         for &(size, is_large, needs) in STAGES.iter() {
             let mut cache = SceneCache::default();

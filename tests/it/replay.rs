@@ -1,5 +1,6 @@
 //! The bundled runs, lesson scripts and test schedules all run and meet their expectations.
 
+use crate::effort;
 use crate::scenarios::{FOLDERS, SCHEDULES, files, files_of, read};
 use crate::snapshot;
 use quorumscope::scenario;
@@ -23,7 +24,8 @@ fn check(path: &Path) -> Vec<String> {
 }
 
 fn check_folder(folder: &str) {
-    let faults: Vec<String> = files_of(folder).iter().flat_map(|path| check(path)).collect();
+    let faults: Vec<String> =
+        effort::thinned(files_of(folder), 6).flat_map(|path| check(&path)).collect();
     assert!(faults.is_empty(), "{}", faults.join("\n"));
 }
 
@@ -46,6 +48,9 @@ fn line(path: &Path) -> String {
 /// Shared runs must replay identically across builds. New files are skipped until the list is regenerated.
 #[test]
 fn files_are_the_same_runs_as_before() {
+    if effort::is_small() && !snapshot::Kind::Data.is_updating() {
+        return compare_a_sample();
+    }
     let name = |line: &str| line.split(' ').next().map(str::to_owned);
     let known: Vec<_> = RUNS.lines().map(name).collect();
     let lines = files().map(|path| line(&path));
@@ -59,7 +64,7 @@ fn files_are_the_same_runs_as_before() {
 #[test]
 fn every_example_of_the_tests_is_saved_without_loss() {
     let mut faults = Vec::new();
-    for path in files_of(SCHEDULES) {
+    for path in effort::thinned(files_of(SCHEDULES), 31) {
         let text = read(&path);
         if ["\"timeout\"", "\"finish\""].iter().any(|by_hand| text.contains(by_hand)) {
             continue;
@@ -80,4 +85,11 @@ fn every_example_of_the_tests_is_saved_without_loss() {
         }
     }
     assert!(faults.is_empty(), "{}", faults.join("\n"));
+}
+
+fn compare_a_sample() {
+    for line in effort::thinned(files(), 20).map(|path| line(&path)) {
+        let is_listed = RUNS.lines().any(|it| it.split(' ').next() == line.split(' ').next());
+        assert!(!is_listed || RUNS.lines().any(|it| it == line.trim_end()), "{line}");
+    }
 }

@@ -1,5 +1,6 @@
 //! The Ring view shows the engine's walk, the leader's picture its logs, and a partition a gap.
 
+use crate::effort;
 use crate::scenarios::{files, read};
 use crate::stage_data::is_inside;
 use quorumscope::projection::{self, Selection, View};
@@ -66,7 +67,7 @@ fn discs_follow_the_key_in_the_order_of_their_tokens() {
 #[test]
 fn a_walk_over_the_discs_finds_the_engines_replicas_in_every_file() {
     let mut checked = 0;
-    for path in files() {
+    for path in effort::thinned(files(), 31) {
         let stage = stage_at_end(&read(&path));
         if stage.key.as_ref().is_none_or(|key| key.walk.is_empty()) {
             continue;
@@ -85,7 +86,7 @@ fn a_walk_over_the_discs_finds_the_engines_replicas_in_every_file() {
         );
         checked += 1;
     }
-    assert!(checked > 20, "{checked}");
+    assert!(checked > effort::small_or(0, 20), "{checked}");
 }
 
 #[test]

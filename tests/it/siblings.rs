@@ -1,6 +1,7 @@
 //! With dots, siblings are always concurrent. No copy or reply contains both a version and one that
 //! supersedes it.
 
+use crate::effort;
 use crate::traced_files;
 use quorumscope::dynamo::clock::Relation;
 use quorumscope::dynamo::policy::Versioning;
@@ -72,12 +73,12 @@ fn watch(name: &str, played: &Played) -> usize {
 #[test]
 fn no_sibling_supersedes_another() {
     let mut siblings = 0;
-    for path in traced_files() {
+    for path in effort::thinned(traced_files(), 31) {
         let text = std::fs::read_to_string(&path).expect("a readable file");
         let played = scenario::play(&scenario::parse(&text).expect("a well-formed file"));
         siblings += watch(&path.display().to_string(), &played);
     }
-    assert!(siblings > 100, "there are siblings to look at: {siblings}");
+    assert!(siblings > effort::small_or(0, 100), "there are siblings to look at: {siblings}");
 }
 
 /// Returns a scenario in which Alice, Bob and Alice put one key through the coordinators in `via`.

@@ -1,6 +1,7 @@
 //! Nothing on the stage overlaps, and no text overflows its box. Checks every step of every scenario and
 //! lesson in every view, at every stage size.
 
+use crate::effort;
 use crate::effort::sample;
 use crate::practice::{KINDS, look_up};
 use crate::scenarios::{files_of, read};
@@ -239,7 +240,7 @@ pub fn faults_of_run(history: &mut History, place: &str) -> BTreeMap<String, Str
     });
     let mut stages: Vec<(Selection, SceneCache)> = stages.collect();
     let (mut found, mut before, mut is_quiet) = (BTreeMap::new(), None, false);
-    let stride = crate::effort::stride();
+    let stride = effort::stride();
     for (turn, step) in (0..=history.edge().0).enumerate() {
         history.seek(Cursor(step));
         let time = history.world().now();
@@ -286,7 +287,7 @@ fn assert_clear(paths: &[PathBuf], play: fn(&str) -> History) {
 
 #[test]
 fn nothing_covers_anything_at_any_step_of_any_file() {
-    let paths: Vec<PathBuf> = sample(traced_files(), 7, 0).collect();
+    let paths: Vec<PathBuf> = sample(traced_files(), effort::small_or(210, 7), 0).collect();
     assert_clear(&paths, |text| {
         scenario::play(&scenario::parse(text).expect("a well-formed file")).history
     });
@@ -294,7 +295,7 @@ fn nothing_covers_anything_at_any_step_of_any_file() {
 
 #[test]
 fn seven_replicas_and_five_siblings_have_room() {
-    for (n, tokens) in [(3, 1), (5, 8), (7, 1), (7, 8)] {
+    for (n, tokens) in effort::thinned([(3, 1), (5, 8), (7, 1), (7, 8)], 8) {
         let put = |item| serde_json::json!({"put": {"client": "Alice", "key": "cart", "value": [item], "context": "none"}});
         let mut script = ["milk", "eggs", "jam", "tea", "bread"].map(put).to_vec();
         script.extend([
@@ -409,7 +410,7 @@ fn counts_of_carts_have_room() {
 #[test]
 fn nothing_covers_anything_in_any_lesson() {
     let stages = stages(|row| row.lesson.clone());
-    for (turn, path) in files_of("lessons").into_iter().enumerate() {
+    for (turn, path) in effort::thinned(files_of("lessons").into_iter().enumerate(), 40) {
         // A deciding message keeps its pill, which has the least room on the lowest stage.
         let has_stop = read(&path).contains(r#""stop":"#);
         let lowest = if has_stop { stages.iter().min_by_key(|it| it.0.height) } else { None };
@@ -431,7 +432,7 @@ fn nothing_covers_anything_in_any_lesson() {
 
 #[test]
 fn nothing_covers_anything_in_practice() {
-    for (size, is_large, _) in stages(|row| vec![row.lesson[0]]) {
+    for (size, is_large, _) in effort::thinned(stages(|row| vec![row.lesson[0]]), 40) {
         for (kind, seed) in KINDS.into_iter().flat_map(|kind| (1..=20).map(move |it| (kind, it))) {
             let mut model = Model::new();
             update(&mut model, ViewMsg::ResizeStage(size));
@@ -447,7 +448,7 @@ fn nothing_covers_anything_in_practice() {
 #[test]
 fn every_number_of_nodes_and_clients_has_room() {
     let pictures = STAGES.iter().flat_map(|stage| VIEWS.map(|view| (stage, view)));
-    for (turn, (&(size, is_large, needs), view)) in pictures.enumerate() {
+    for (turn, (&(size, is_large, needs), view)) in effort::thinned(pictures.enumerate(), 31) {
         for nodes in sample((1..=20).chain([24, 32, 48, 64]), 5, turn) {
             let mut model = Model::new();
             update(&mut model, crate::clusters::of_nodes(nodes));

@@ -1,5 +1,6 @@
 //! The data goes last. On small and odd stages, every lesson and scene keeps readable text, and what it's about.
 
+use crate::effort;
 use crate::scenarios::{files_of, read};
 use crate::stage_boxes::{STAGES, VIEWS, faults, stages, texts};
 use quorumscope::app::examples::LECTURE;
@@ -24,7 +25,7 @@ fn plain(width: u32, height: u32) -> Room {
 fn with_odd(mut rooms: Vec<Room>, dice: &mut Pcg32) -> Vec<Room> {
     rooms.push(plain(360, 213));
     let odd = |_| plain(360 + dice.next_u32() % 800, 213 + dice.next_u32() % 500);
-    rooms.extend((0..10 / crate::effort::stride()).map(odd));
+    rooms.extend((0..10 / effort::stride()).map(odd));
     rooms
 }
 
@@ -160,7 +161,7 @@ fn every_step_of_every_lesson_keeps_its_data() {
     let (mut dice, mut found) = (Pcg32::new(69, 1), BTreeMap::new());
     let mut rooms = stages(|row| vec![row.lesson[0]]);
     rooms.iter_mut().for_each(|room| room.2 = StageNeeds::default());
-    for path in files_of("lessons") {
+    for path in effort::thinned(files_of("lessons"), 40) {
         let mut model = Model::new();
         update(&mut model, FileMsg::OpenText(read(&path)));
         while !matches!(model.lesson().expect("a lesson").card.part, LessonPart::Ends(_)) {
@@ -192,7 +193,7 @@ fn a_cornered_sibling_keeps_its_items() {
 #[test]
 fn every_cue_of_every_scene_keeps_its_data_in_every_view() {
     let (mut dice, mut found) = (Pcg32::new(69, 2), BTreeMap::new());
-    for name in LECTURE.iter().map(|scene| scene.example.name) {
+    for name in effort::thinned(LECTURE.iter().map(|scene| scene.example.name), 20) {
         let mut model = crate::playing::opened(&format!("example={name}"));
         loop {
             let (own, has_strip) = (model.scene().stage.view, model.scene().strip.is_some());
@@ -329,7 +330,7 @@ fn a_card_that_reaches_both_sides_stands_on_neither() {
 fn every_view_shows_any_two_sides_on_their_grounds() {
     let (mut dice, mut found) = (Pcg32::new(69, 4), Vec::new());
     // Each bit says on which side one of the six nodes is.
-    for bits in (1..63).step_by(crate::effort::stride()) {
+    for bits in (1..63).step_by(effort::stride()) {
         let mut model = Model::new();
         let side = |side| {
             (0..6)

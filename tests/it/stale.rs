@@ -1,5 +1,6 @@
 //! The reads marked stale on completion are exactly those in the final verdict, in every scenario.
 
+use crate::effort;
 use crate::scenarios::files;
 use quorumscope::check::judge;
 use quorumscope::lab::swarm::stale::compare;
@@ -8,7 +9,7 @@ use quorumscope::scenario;
 #[test]
 fn reads_are_stale_as_they_end_if_and_only_if_the_verdict_says_so() {
     let mut stale = 0;
-    for path in files() {
+    for path in effort::thinned(files(), 31) {
         let text = std::fs::read_to_string(&path).expect("a readable file");
         let played = scenario::play(&scenario::parse(&text).expect("a well-formed file"));
         let history = &played.history;
@@ -16,5 +17,5 @@ fn reads_are_stale_as_they_end_if_and_only_if_the_verdict_says_so() {
         let found = compare(history.whole_trace(), history.edge_world(), initial);
         stale += found.unwrap_or_else(|error| panic!("{}: {error}", path.display()));
     }
-    assert!(stale > 0, "some scenario has a stale read");
+    assert!(effort::is_small() || stale > 0, "some scenario has a stale read");
 }

@@ -1,5 +1,6 @@
 //! Cluster settings on the page: presets, rules, names and starting over.
 
+use crate::effort;
 use crate::snapshot;
 use quorumscope::app::{
     ClientMsg, ClusterDraft, ClusterMsg, FileMsg, Model, Msg, Request, TimeMsg, Tone, update,
@@ -32,7 +33,7 @@ fn notices(model: &Model) -> Vec<String> {
 
 #[test]
 fn every_rule_that_is_set_by_hand_is_saved_and_opens_as_the_same_run() {
-    for preset in &PRESETS {
+    for preset in effort::thinned(&PRESETS, 8) {
         for knob in Knob::ALL {
             let mut model = Model::new();
             update(&mut model, FileMsg::ChoosePreset(preset.name));

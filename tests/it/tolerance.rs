@@ -1,5 +1,6 @@
 //! Compares the fault tolerance that the page claims with the engine's behavior.
 
+use crate::effort;
 use quorumscope::app::{ClientMsg, ClusterMsg, FileMsg, Model, Msg, TimeMsg, update};
 use quorumscope::dynamo::policy::QuorumCount;
 use quorumscope::dynamo::quorum::level::Level;
@@ -41,7 +42,7 @@ fn works(mut model: Model, failures: usize, request: &ClientMsg) -> bool {
 #[test]
 fn requests_survive_as_many_failures_as_the_page_says_and_no_more() {
     let mut wrong = Vec::new();
-    for preset in ["dynamo", "riak", "cassandra", "dynamodb", "mysql"] {
+    for preset in effort::thinned(["dynamo", "riak", "cassandra", "dynamodb", "mysql"], 8) {
         for (count, is_sloppy) in (1..=3).flat_map(|count| [(count, false), (count, true)]) {
             let new = || cluster(preset, count, is_sloppy);
             let said = new().scene().quorum.tolerance;

@@ -1,5 +1,6 @@
 //! The verdicts card agrees with the full checkers, and follows the cursor.
 
+use crate::effort;
 use crate::scenarios;
 use quorumscope::app::examples::quorum_limit;
 use quorumscope::app::{BranchMsg, ClientMsg, FileMsg, Model, Msg, TimeMsg, update};
@@ -24,7 +25,7 @@ fn at_end(text: &str) -> Model {
 #[test]
 fn the_full_checkers_confirm_every_finding() {
     let mut seen = BTreeSet::<&str>::new();
-    for path in scenarios::files_of(scenarios::SCHEDULES) {
+    for path in effort::thinned(scenarios::files_of(scenarios::SCHEDULES), 20) {
         let scenario = scenario::parse(&scenarios::read(&path)).expect("a valid file");
         let history = scenario::play(&scenario).history;
         let (ledger, world) = (Ledger::of(history.trace()), history.world());
@@ -57,7 +58,11 @@ fn the_full_checkers_confirm_every_finding() {
             }
         }
     }
-    assert!(seen.is_superset(&["stale-read", "backward-read", "returned-key"].into()), "{seen:?}");
+    assert!(
+        effort::is_small()
+            || seen.is_superset(&["stale-read", "backward-read", "returned-key"].into()),
+        "{seen:?}"
+    );
 }
 
 #[test]

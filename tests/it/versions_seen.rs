@@ -3,6 +3,7 @@
 
 mod graph;
 
+use crate::effort;
 use crate::traced_files;
 use quorumscope::check::judge;
 use quorumscope::check::staleness::missed_by;
@@ -49,7 +50,7 @@ struct Moment<'a> {
 #[test]
 fn displayed_versions_match_the_engine() {
     let mut seen = BTreeSet::new();
-    for path in traced_files() {
+    for path in effort::thinned(traced_files(), 31) {
         let text = std::fs::read_to_string(&path).expect("a readable file");
         let mut history = scenario::play(&scenario::parse(&text).expect("well formed")).history;
         let file = path.file_stem().unwrap_or_default().to_string_lossy().into_owned();
@@ -58,7 +59,7 @@ fn displayed_versions_match_the_engine() {
     // Each case must occur in some scenario, or the checks above would be vacuous.
     let all = ["apart", "list", "shared", "time", "offset", "stale", "lost", "lost to", "siblings"];
     let missing: Vec<_> = all.into_iter().filter(|one| !seen.contains(one)).collect();
-    assert!(missing.is_empty(), "no scenario shows {missing:?}");
+    assert!(effort::is_small() || missing.is_empty(), "no scenario shows {missing:?}");
 }
 
 fn watch(file: &str, history: &mut History, seen: &mut BTreeSet<&'static str>) {
@@ -69,7 +70,7 @@ fn watch(file: &str, history: &mut History, seen: &mut BTreeSet<&'static str>) {
     let mut caches: Vec<SceneCache> = names.iter().map(|_| SceneCache::default()).collect();
     let mut letters = vec![BTreeMap::new(); names.len()];
     let (mut ledger, mut versions, mut read) = (Ledger::default(), BTreeMap::new(), 0);
-    let stride = crate::effort::stride() as u64;
+    let stride = effort::stride() as u64;
     for step in 0..=history.edge().0 {
         history.seek(Cursor(step));
         ledger.catch_up(history.trace());

@@ -1,6 +1,7 @@
 //! The Versions view fits every stage, stays still, and compares the versions that the user picks.
 
 use crate::app_lessons::{onward, open, watch};
+use crate::effort;
 use crate::scenarios::{files, files_of, read};
 use crate::stage_boxes::{STAGES, faults, texts};
 use quorumscope::app::Model;
@@ -67,7 +68,7 @@ fn all_faults(stage: &Stage, selection: &Selection) -> Vec<String> {
 #[test]
 fn a_sample_of_runs_fits_every_stage() {
     let mut found = BTreeMap::new();
-    for path in files().step_by(12).chain(files_of("runs")) {
+    for path in effort::thinned(files().step_by(12).chain(files_of("runs")), 20) {
         let mut history = play(&read(&path));
         let (edge, selections) = (history.edge().0, selections(&history));
         let mut caches: Vec<SceneCache> =

@@ -26,6 +26,7 @@ fn an_action_after_an_idle_hour_happens_at_the_new_time() {
 }
 
 #[test]
+#[ignore = "slow: `cargo xtask test --native` runs it"]
 fn the_hint_window_can_be_waited_for() {
     let mut model = Model::new();
     update(&mut model, FileMsg::ChoosePreset("cassandra"));

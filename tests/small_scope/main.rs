@@ -24,18 +24,21 @@ fn check(scope: &Scope, expected: Explored) {
 }
 
 #[test]
+#[ignore = "slow: `cargo xtask test --native` runs it"]
 fn two_blind_writes_and_then_a_read_with_vector_clocks() {
     let scope = Scope { versioning: "vector-clock", then: Sends::Nothing };
     check(&scope, Explored { states: 56_125, endings: 5_823 });
 }
 
 #[test]
+#[ignore = "slow: `cargo xtask test --native` runs it"]
 fn a_read_then_an_overwrite_with_dots() {
     let scope = Scope { versioning: "dotted-version-vector", then: Sends::WhatItRead };
     check(&scope, Explored { states: 55_720, endings: 6_732 });
 }
 
 #[test]
+#[ignore = "slow: `cargo xtask test --native` runs it"]
 fn a_forwarded_write_with_early_time_outs() {
     let found = handed_on::explore(Pace::Early(2)).unwrap_or_else(|fault| panic!("{fault}"));
     assert_eq!(found, Found { states: 23_621, ok: 22, unknown: 16, unavailable: 0, twice: 31 });

@@ -1,5 +1,6 @@
 //! Tests events' secondary causes, using runs with known causes and invariants that hold for every seed.
 
+use crate::effort;
 use quorumscope::dynamo::note::Note;
 use quorumscope::lab::swarm;
 use quorumscope::scenario;
@@ -98,7 +99,7 @@ fn causes_come_first_and_agree_with_what_the_coordinator_counted() {
         matches!(note, Note::Answered { counts: true, .. } | Note::HeardDigest { counts: true, .. })
     };
     let mut quorums = 0;
-    for seed in 0..300 {
+    for seed in effort::thinned(0..300, 20) {
         let trace = swarm::trace_of(seed, true);
         for event in trace.events() {
             let causes = causes(trace.events(), event);
@@ -121,5 +122,5 @@ fn causes_come_first_and_agree_with_what_the_coordinator_counted() {
             }
         }
     }
-    assert!(quorums > 1_000, "only {quorums} quorums");
+    assert!(quorums > effort::small_or(0, 1_000), "only {quorums} quorums");
 }

@@ -1,5 +1,6 @@
 //! A put replaces what its client has seen, and nothing else. The oracle keeps sets of writes, and reads no clock.
 
+use crate::effort;
 use crate::stale_reads::{CLIENTS, Dice, NODES};
 use quorumscope::dynamo::ids::OpId;
 use quorumscope::dynamo::message::Outcome;
@@ -82,7 +83,7 @@ fn knowledge(ledger: &Ledger) -> BTreeMap<OpId, Knowledge> {
 
 #[test]
 fn a_put_replaces_exactly_what_its_writer_had_seen() {
-    let runs = 3_000 / crate::effort::stride();
+    let runs = effort::small_or(300, 3_000) / effort::stride();
     let mut faults = BTreeMap::new();
     let (mut replacements, mut informed_puts) = (0, 0);
     for seed in (0..).take(runs) {

@@ -149,6 +149,9 @@ fn a_seed_is_the_same_run_everywhere() {
         }
         format!("{seeds:?} {} {:016x}\n", events.len(), fingerprint(&events))
     };
+    if effort::is_small() && !snapshot::Kind::Data.is_updating() {
+        return assert_eq!(include_str!("seeds.txt").lines().next(), line(0).lines().next());
+    }
     let computed: String = (0..32).map(line).collect();
     snapshot::file(snapshot::Kind::Data, "swarm/seeds.txt", &computed);
 }
@@ -156,7 +159,8 @@ fn a_seed_is_the_same_run_everywhere() {
 /// Returns how many of a sweep's `all` seeds to run.
 fn how_many(all: u64) -> u64 {
     let asked = std::env::var("SWARM_SEEDS").ok();
-    asked.map_or(all / effort::stride() as u64, |asked| asked.parse().expect("a count of seeds"))
+    let usual = all.div_ceil(effort::small_or(300, effort::stride() as u64));
+    asked.map_or(usual, |asked| asked.parse().expect("a count of seeds"))
 }
 
 /// Runs `seeds` in parallel on all cores.

@@ -162,7 +162,7 @@ fn differs(answer: &Answer, other: &Answer) -> bool {
 #[test]
 fn an_action_that_changes_the_answer_is_named() {
     let (mut wrong, mut played_count, mut decisive) = (Vec::new(), 0, 0);
-    let seeds = crate::how_many(SEEDS);
+    let seeds = crate::how_many(SEEDS).max(20);
     for seed in 0..seeds {
         let (without, with, part) = files(seed);
         let (Some((_, _, usual)), Some((run, question, answer))) = (play(&without), play(&with))

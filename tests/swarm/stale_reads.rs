@@ -1,5 +1,6 @@
 //! Stale reads in random workloads, against two rules that need no checker.
 
+use crate::effort;
 use quorumscope::scenario;
 use rand_core::RngCore;
 use rand_pcg::Pcg32;
@@ -41,7 +42,7 @@ fn report(seed: u64, cluster: &Value, mut script: Vec<Value>) -> Value {
 #[test]
 fn a_healthy_strict_cluster_with_overlapping_quorums_has_no_stale_read() {
     let mut reads_of_siblings = 0;
-    for seed in 0..3 * RUNS {
+    for seed in effort::thinned(0..3 * RUNS, 20) {
         let mut dice = Dice::new(seed);
         let n = 1 + dice.below(5);
         let r = 1 + dice.below(n);
@@ -68,7 +69,7 @@ fn a_healthy_strict_cluster_with_overlapping_quorums_has_no_stale_read() {
         reads_of_siblings +=
             ops.filter(|op| op["kind"] == "get" && op["values"][1].is_array()).count();
     }
-    assert!(reads_of_siblings > 100, "{reads_of_siblings}");
+    assert!(reads_of_siblings > effort::small_or(0, 100), "{reads_of_siblings}");
 }
 
 #[test]

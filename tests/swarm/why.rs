@@ -1,6 +1,7 @@
 //! Every answer has a short explanation, and taking away any of its causes changes the answer.
 //! Each proof is replayed from the start in a plain world, without the fork's shortcuts.
 
+use crate::effort;
 use crate::{scenarios, truth};
 use quorumscope::check::durability::lost_writes;
 use quorumscope::check::why::{Answer, Change, Fact, Inquiry, Question, Trial};
@@ -58,7 +59,7 @@ pub fn replay(history: &History, trial: &Trial) -> Answer {
 fn check(name: &str, history: &History, one_in: usize, tally: &mut Tally) {
     let world = history.world();
     truth::check_headlines(name, history, &mut tally.claims);
-    let questions = crate::effort::sample(questions(history), one_in, history.commands().len());
+    let questions = effort::sample(questions(history), one_in, history.commands().len());
     for (number, question) in questions.enumerate() {
         let place = format!("{name}, {question:?}");
         let mut inquiry = Inquiry::explain(history, world.now(), question).expect(&place);
@@ -101,6 +102,9 @@ fn check(name: &str, history: &History, one_in: usize, tally: &mut Tally) {
 /// Background steps are allowed, but must not be the way that explanations pass.
 fn assert_mostly_confirmed(tally: &Tally) {
     tally.claims.assert_all_are_true();
+    if effort::is_small() {
+        return;
+    }
     tally.claims.assert_every_kind_was_met();
     println!("{tally:?}");
     assert!(5 * tally.without_cause < tally.questions, "{tally:?}");
@@ -109,7 +113,7 @@ fn assert_mostly_confirmed(tally: &Tally) {
 #[test]
 fn every_answer_of_every_file_is_explained() {
     let mut tally = Tally::default();
-    for path in scenarios::files() {
+    for path in effort::thinned(scenarios::files(), 31) {
         let played = scenario::play(&scenario::parse(&scenarios::read(&path)).unwrap());
         check(&path.display().to_string(), &played.history, 6, &mut tally);
     }
@@ -129,6 +133,7 @@ fn every_answer_of_every_seed_is_explained() {
 }
 
 #[test]
+#[ignore = "slow: `cargo xtask test --native` runs it"]
 fn a_fork_repeats_commands_on_messages_that_were_pruned_from_the_trace() {
     let mut tally = Tally::default();
     check("seed 771", &swarm::history_of(771), 1, &mut tally);
@@ -136,6 +141,7 @@ fn a_fork_repeats_commands_on_messages_that_were_pruned_from_the_trace() {
 }
 
 #[test]
+#[ignore = "slow: `cargo xtask test --native` runs it"]
 fn a_delete_that_found_nothing_is_explained() {
     let mut tally = Tally::default();
     check("seed 134", &swarm::history_of(134), 1, &mut tally);
@@ -143,6 +149,7 @@ fn a_delete_that_found_nothing_is_explained() {
 }
 
 #[test]
+#[ignore = "slow: `cargo xtask test --native` runs it"]
 fn a_result_keeps_its_question_when_a_repair_interrupts_the_next_request() {
     let mut claims = truth::Claims::default();
     truth::check_headlines("seed 57", &swarm::history_of(57), &mut claims);

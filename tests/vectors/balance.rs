@@ -85,6 +85,7 @@ fn check(x: u64, found: f64, expected: f64) {
 
 /// Compares with the values read off the figure, and with a model's values if the case has them.
 #[test]
+#[ignore = "slow: `cargo xtask test --native` runs it"]
 fn fig8() {
     each("fig8", |case: &Case| {
         let figure = Figure::read(case);

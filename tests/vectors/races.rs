@@ -106,6 +106,7 @@ fn consistent(quorum: Quorum, fit: LatencyFit, after: SimDuration) -> f64 {
 /// The engine uses one latency distribution for both directions and all message kinds, so only cases with a
 /// single distribution apply.
 #[test]
+#[ignore = "slow: `cargo xtask test --native` runs it"]
 fn the_engine_itself_is_as_stale_as_the_model_says() {
     let mut checked = 0;
     for case in cases("pbs_wars") {

@@ -220,6 +220,7 @@ fn check(case: &Case, found: Found) {
 }
 
 #[test]
+#[ignore = "slow: `cargo xtask test --native` runs it"]
 fn pbs_wars() {
     let mut latencies: Vec<Latencies> = Vec::new();
     for case in cases("pbs_wars") {

@@ -33,7 +33,7 @@ pub struct Options {
 /// Fails if a tool is missing or a test fails.
 pub fn run(options: &Options) -> Result<()> {
     let (playwright, _server) = playwright(options.arguments.clone())?;
-    let playwright = playwright.env(PROGRAM, stages::program(Effort::Normal)?);
+    let playwright = playwright.env(PROGRAM, stages::program(Effort::Quick)?);
     playwright.env("QUORUMSCOPE_SLOWDOWN", options.slowdown.to_string()).run()?;
     Ok(())
 }

@@ -19,8 +19,6 @@ const TESTS: [&str; 5] =
 const LEFT_OUT: [&str; 4] = ["balance", "staleness", "mistakes_anywhere", "stage_boxes"];
 /// Number of swarm seeds to run in addition to the pinned ones.
 const SEEDS: &str = "10";
-/// The size of a main thread's stack. Unoptimized, parsing the deepest allowed file overflows a test thread's.
-const STACK_BYTES: &str = "8388608";
 /// Minimum percentage of mutants that must be caught.
 const MIN_CAUGHT: u32 = 90;
 
@@ -125,11 +123,12 @@ fn tool(folder: &Path, shard: Option<&str>) -> Expression {
     words.extend(tests.iter().map(String::as_str));
     let mut words: Vec<OsString> = words.into_iter().map(OsString::from).collect();
     words.extend(["--output".into(), folder.as_os_str().to_owned(), "--".into(), "--".into()]);
+    words.push("--include-ignored".into());
     words.extend(LEFT_OUT.iter().flat_map(|test| ["--skip", test]).map(OsString::from));
     rust::cargo(words)
         .env("CARGO_PROFILE_DEV_DEBUG", "none")
         .env("SWARM_SEEDS", SEEDS)
-        .env("RUST_MIN_STACK", STACK_BYTES)
+        .env(crate::stages::LARGE_SAMPLES, "1")
 }
 
 /// Returns the result and the command that produced it.

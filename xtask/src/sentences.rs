@@ -1,7 +1,7 @@
 //! `cargo xtask sentences`: runs the tests with `UPDATE_EXPECTED=sentences`, so that they rewrite
 //! `tests/sentences`.
 
-use crate::stages::THOROUGH;
+use crate::stages::{Effort, THOROUGH};
 use crate::{dist, e2e, rust, workspace};
 use anyhow::{Context, Result};
 use clap::Args;
@@ -49,9 +49,10 @@ pub fn run(options: &Options) -> Result<()> {
 fn record(options: &Options) -> Result<()> {
     let filters = options.filters.iter().cloned();
     if options.native || options.filters.is_empty() {
-        let words = ["test", "--no-fail-fast", "--test", "it", "--test", "cli", "--"];
+        let words =
+            ["test", "--no-fail-fast", "--test", "it", "--test", "cli", "--", "--include-ignored"];
         let words = words.map(OsString::from).into_iter().chain(filters.clone());
-        rust::cargo(words).env("UPDATE_EXPECTED", "sentences").run()?;
+        Effort::Normal.apply_to(rust::cargo(words)).env("UPDATE_EXPECTED", "sentences").run()?;
     }
     if options.native {
         return Ok(());

@@ -16,15 +16,23 @@ use serde::{Deserialize, Serialize};
 /// Makes sampled tests run in full. `tests/shared/effort.rs` and `tests/e2e/effort.mjs` read it.
 pub const THOROUGH: &str = "QUORUMSCOPE_THOROUGH";
 
-/// Settings of the test profile for a thorough run, whose sweeps take far longer than compiling. Unlike "off",
-/// "false" lets small functions be inlined across codegen units. Variables also reach a Cargo that a test starts.
-const OPTIMIZED: [(&str, &str); 2] =
-    [("CARGO_PROFILE_TEST_OPT_LEVEL", "2"), ("CARGO_PROFILE_TEST_LTO", "false")];
+/// Without it, sweeps take a small sample.
+pub const LARGE_SAMPLES: &str = "QUORUMSCOPE_LARGE_SAMPLES";
+
+/// Optimization makes the sweeps five times faster. `.ci/run` sets the same variables, which also reach a Cargo
+/// that a test starts.
+const NORMAL_SETTINGS: [(&str, &str); 2] =
+    [(LARGE_SAMPLES, "1"), ("CARGO_PROFILE_TEST_OPT_LEVEL", "1")];
+
+/// A thorough run's sweeps take far longer than compiling. Unlike "off", "false" lets small functions be inlined
+/// across codegen units.
+const THOROUGH_SETTINGS: [(&str, &str); 3] =
+    [(THOROUGH, "1"), ("CARGO_PROFILE_TEST_OPT_LEVEL", "2"), ("CARGO_PROFILE_TEST_LTO", "false")];
 
 /// How much of each stage runs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Effort {
-    /// Leaves out the slow native tests, and ends a stage at its first failed test program.
+    /// Runs native tests as plain `cargo test` does, and ends a stage at its first failed test program.
     Quick,
     Normal,
     Thorough,
@@ -33,11 +41,12 @@ pub enum Effort {
 impl Effort {
     /// Passes the effort on to a command that builds or runs tests.
     pub fn apply_to(self, command: Expression) -> Expression {
-        if self != Self::Thorough {
-            return command;
-        }
-        let command = command.env(THOROUGH, "1");
-        OPTIMIZED.iter().fold(command, |command, (name, value)| command.env(name, value))
+        let settings: &[_] = match self {
+            Self::Quick => &[],
+            Self::Normal => &NORMAL_SETTINGS,
+            Self::Thorough => &THOROUGH_SETTINGS,
+        };
+        settings.iter().fold(command, |command, (name, value)| command.env(name, value))
     }
 }
 
@@ -48,7 +57,7 @@ pub enum Stage {
     ClippyWasm,
     JavaScript,
     PublicPaths,
-    /// Plain `cargo test`. The next three are parts of it.
+    /// All of `cargo test`. The next three are parts of it.
     NativeTests,
     UnitTests,
     IntegrationTests,
@@ -64,17 +73,6 @@ pub enum Stage {
     Installed,
     OtherBrowsers,
 }
-
-/// Filters for the tests that `quick` leaves out. Each takes at least ten seconds of one core.
-const SLOW_TESTS: [&str; 7] = [
-    "displayed_versions_match_the_engine",
-    "every_lesson_holds_under_many_seeds",
-    "every_wrong_value_gets_a_plain_error",
-    "lab::swarm::",
-    "lab::traffic_tests::",
-    "nothing_covers_anything_at_any_step",
-    "nothing_covers_anything_in_any_lesson",
-];
 
 impl Stage {
     pub fn name(self) -> &'static str {
@@ -117,8 +115,7 @@ impl Stage {
             | Self::IntegrationTests
             | Self::Manual
             | Self::XtaskTests => {
-                let skipped = if effort == Effort::Quick { &SLOW_TESTS[..] } else { &[] };
-                let selection = libtest::selection(only, skipped);
+                let selection = libtest::selection(only, effort);
                 libtest::run(&effort.apply_to(self.cargo_test(effort, &selection)), only)
             }
             Self::Page => dist::build(),
@@ -211,4 +208,16 @@ fn wasm_tests(effort: Effort) -> Result<()> {
         .env("WASM_BINDGEN_TEST_WEBDRIVER_JSON", browser.write_capabilities()?)
         .run()?;
     Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn continuous_integration_has_the_normal_settings_and_ignores_nothing() {
+        let script = include_str!("../../.ci/run");
+        for (name, value) in super::NORMAL_SETTINGS {
+            assert!(script.contains(&format!(" {name}={value}")), "{name}");
+        }
+        assert!(script.contains("\ncargo test -- --include-ignored\n"));
+    }
 }

@@ -3,6 +3,7 @@ use crate::app::tests::run_forks;
 use crate::app::{BranchMsg, FileMsg, Model, Msg, ReplayMsg, TimeMsg, Tone, WhyMsg, update};
 use crate::dynamo::policy::{Knob, KnobValue, PRESETS, QuorumCount};
 use crate::dynamo::quorum::level::Level;
+use crate::effort;
 use crate::scenario::{self, Scenario};
 use crate::sim::history::History;
 use crate::sim::ledger::Ledger;
@@ -294,7 +295,10 @@ const LONGEST: SimTime = SimTime(30_000_000);
 
 #[test]
 fn runs_and_a_sample_of_scenarios_replay_on_every_system() {
-    for path in files("runs").into_iter().chain(files("tests/scenarios").into_iter().step_by(10)) {
+    for path in effort::thinned(
+        files("runs").into_iter().chain(files("tests/scenarios").into_iter().step_by(10)),
+        31,
+    ) {
         let model = opened(&std::fs::read_to_string(&path).expect("a file"));
         assert!(model.notices().iter().all(|it| it.tone != Tone::Error), "{}", path.display());
         let world = model.history.edge_world();
@@ -307,7 +311,7 @@ fn runs_and_a_sample_of_scenarios_replay_on_every_system() {
 #[test]
 fn lessons_replay_on_every_system() {
     let mut replayed = 0;
-    for path in files("lessons") {
+    for path in effort::thinned(files("lessons"), 15) {
         let text = std::fs::read_to_string(&path).expect("a file");
         let lesson: Value = serde_json::from_str(&text).expect("JSON");
         let steps = lesson["lesson"]["steps"].as_array().expect("steps").len();

@@ -3,6 +3,7 @@
 use super::live::{ALICE, BOB, click, request, workbench};
 use crate::app::{ClientMsg, ClusterMsg, FileMsg, Model, Msg, Speed, TimeMsg, update};
 use crate::dynamo::note::Note;
+use crate::effort;
 use crate::scene::Importance;
 use crate::sim::trace::{TraceKind, find};
 use crate::text::log;
@@ -163,7 +164,7 @@ fn a_result_is_announced_with_its_quorum() {
 fn announcements_name_as_many_nodes_as_the_engine_counted() {
     let mut checked = 0;
     let mut wrong = Vec::new();
-    for file in std::fs::read_dir("tests/scenarios").expect("the scenarios") {
+    for file in effort::thinned(std::fs::read_dir("tests/scenarios").expect("the scenarios"), 31) {
         let path = file.expect("a file").path();
         let Ok(text) = std::fs::read_to_string(&path) else { continue };
         let mut model = Model::new();
@@ -195,5 +196,5 @@ fn announcements_name_as_many_nodes_as_the_engine_counted() {
             }
         }
     }
-    assert!(checked > 100 && wrong.is_empty(), "of {checked}: {wrong:#?}");
+    assert!(checked > effort::small_or(0, 100) && wrong.is_empty(), "of {checked}: {wrong:#?}");
 }

@@ -6,6 +6,7 @@ mod shape;
 mod truth;
 mod views;
 
+use crate::effort;
 use crate::projection::{SceneCache, Selection, View};
 use crate::scenario;
 use crate::scene::{
@@ -132,7 +133,7 @@ impl Survey {
 #[test]
 fn the_marks_agree_with_the_trace_in_random_runs() {
     use StageView::{Gossip, Keys, Load, Quorum, Repair, Ring, Versions};
-    let seeds = if std::env::var_os("QUORUMSCOPE_THOROUGH").is_some() { 600 } else { 150 };
+    let seeds = if effort::is_thorough() { 600 } else { effort::small_or(1, 150) };
     let mut survey = Survey::default();
     for seed in 0..seeds {
         let mut dice = Dice::new(seed);
@@ -151,7 +152,10 @@ fn the_marks_agree_with_the_trace_in_random_runs() {
     }
     let Survey { faults, seen } = survey;
     assert!(faults.is_empty(), "{faults:#?}");
-    assert!(seen.iter().all(|count| *count > 2 * seeds), "the runs are too tame: {seen:?}");
+    assert!(
+        effort::is_small() || seen.iter().all(|count| *count > 2 * seeds),
+        "the runs are too tame: {seen:?}"
+    );
 }
 
 /// Plays a script on six evenly spaced nodes. B, C and D keep the cart.

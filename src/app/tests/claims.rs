@@ -11,6 +11,7 @@ mod merging;
 
 use crate::app::{Model, ViewMsg, update};
 use crate::dynamo::ids::NodeId;
+use crate::effort;
 use crate::projection::shop;
 use crate::scene::{Mark, Scene, StageView};
 use crate::sim::random::{Stream, StreamPurpose};
@@ -197,14 +198,12 @@ fn what_the_page_claims_is_true() {
     let seeds = match asked.as_deref().map(numbers).as_deref() {
         Some([count]) => 0..*count,
         Some([from, to]) => *from..*to,
-        _ => SAMPLE,
+        _ => effort::small_or(1..2, SAMPLE),
     };
+    let is_usual = asked.is_none() && !effort::is_small();
     let mut claims = Claims::default();
-    FOUND.into_iter().filter(|_| asked.is_none()).for_each(|seed| claims.play(seed));
-    FOUND_UNDER_LOAD
-        .into_iter()
-        .filter(|_| asked.is_none())
-        .for_each(|seed| claims.play_load(seed));
+    FOUND.into_iter().filter(|_| is_usual).for_each(|seed| claims.play(seed));
+    FOUND_UNDER_LOAD.into_iter().filter(|_| is_usual).for_each(|seed| claims.play_load(seed));
     for seed in seeds {
         claims.play(seed);
         claims.play_merging(seed);
@@ -215,6 +214,6 @@ fn what_the_page_claims_is_true() {
     }
     println!("{:?}", claims.checked);
     assert!(claims.false_ones.is_empty(), "{}", claims.false_ones.join("\n"));
-    let mut kinds = <Claim as strum::VariantArray>::VARIANTS.iter().filter(|_| asked.is_none());
+    let mut kinds = <Claim as strum::VariantArray>::VARIANTS.iter().filter(|_| is_usual);
     assert_eq!(kinds.find(|kind| !claims.checked.contains_key(kind)), None);
 }

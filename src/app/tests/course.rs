@@ -4,6 +4,7 @@ use crate::app::{
     ClientMsg, ClusterMsg, FileMsg, LessonFile, LessonMsg, Listed, Model, Msg, Request, TimeMsg,
     ViewMsg, update,
 };
+use crate::effort;
 use crate::scene::{
     AnswerForm, FlightLabel, LessonCard, LessonPart, Mark, NodeState, Onward, PuzzleCard, Size,
     Stage,
@@ -83,7 +84,7 @@ fn no_disc_moves_unless_the_members_or_the_view_change() {
     };
     let discs = |stage: &Stage| Vec::from_iter(stage.nodes.iter().map(|it| it.area));
     let mut moves = Vec::new();
-    for name in names() {
+    for name in effort::thinned(names(), 40) {
         for size in [PHONE, DESK] {
             let mut model = open(&name, 1);
             update(&mut model, ViewMsg::ResizeStage(size));
@@ -152,7 +153,7 @@ fn reword(value: &mut Value, prose: &str) {
 fn prose_changes_no_picture() {
     let loaded =
         "Bob, B and C: N R W strict sloppy forwarded handoff repair context condition serial.";
-    for name in names() {
+    for name in effort::thinned(names(), 40) {
         let pictures = |file: &Value| {
             let mut all = Vec::new();
             walk(open_in(Model::new(), &name, 1, file), |model| {

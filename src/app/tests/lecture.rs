@@ -3,6 +3,7 @@
 use crate::app::examples::LECTURE;
 use crate::app::{BranchMsg, ClientMsg, ClusterMsg, FileMsg, Model, Msg, TimeMsg, ViewMsg, update};
 use crate::dynamo::message::Outcome;
+use crate::effort;
 use crate::scene::{End, Hue, Mark, ReplicaAnswer, RequestOutcome, Size, StageNeeds, StageView};
 use crate::sim::ledger::Ledger;
 use crate::text::page::{gossip, workbench::split};
@@ -34,7 +35,7 @@ fn any_what_if_leads_back_to_where_the_demo_was() {
         FileMsg::StartOver.into(),
     ];
     let place = |model: &Model| (model.lecture(), model.time, model.saved_run());
-    for (number, demo) in LECTURE.iter().enumerate() {
+    for (number, demo) in effort::thinned(LECTURE.iter().enumerate(), 40) {
         for cues in 0..=demo.labels.len() {
             // Each stop tries two of them, in turn.
             for what_if in what_ifs.iter().skip((number + cues) % 2).step_by(2) {
@@ -110,7 +111,7 @@ pub(super) fn demo_named(name: &str) -> usize {
 
 #[test]
 fn going_back_undoes_one_cue_at_a_time() {
-    for (number, demo) in LECTURE.iter().enumerate() {
+    for (number, demo) in effort::thinned(LECTURE.iter().enumerate(), 8) {
         let mut model = after_cues(number, demo.labels.len());
         for cues in (0..demo.labels.len()).rev() {
             let link = model.earlier_stop().expect("an earlier stop").link();
@@ -123,7 +124,7 @@ fn going_back_undoes_one_cue_at_a_time() {
 
 #[test]
 fn going_back_from_a_question_shows_the_previous_demos_end() {
-    for (number, demo) in LECTURE.iter().enumerate().take(LECTURE.len() - 1) {
+    for (number, demo) in effort::thinned(LECTURE.iter().enumerate().take(LECTURE.len() - 1), 8) {
         let mut model = after_cues(number + 1, 0);
         let link = model.demo_panel().unwrap().slot.end_of_previous().unwrap();
         open(&mut model, link);

@@ -71,6 +71,7 @@ fn one_click_gives_busy_nodes_and_each_control_has_its_bottleneck() {
 
 /// `OVERLOAD_SECONDS=600` runs the ten minutes.
 #[test]
+#[ignore = "slow: `cargo xtask test --native` runs it"]
 fn a_cluster_recovers_from_twice_its_ceiling() {
     let seconds = std::env::var("OVERLOAD_SECONDS").map_or(5, |it| it.parse().expect("seconds"));
     let only = std::env::var("OVERLOAD_PRESET").ok();

@@ -10,6 +10,7 @@ use crate::app::{
 };
 use crate::dynamo::policy::{Knob, KnobValue, QuorumCount};
 use crate::dynamo::quorum::level::Level;
+use crate::effort;
 use crate::scene::{Activity, End, LessonCard, LessonPart, PuzzleCard};
 use crate::time::SimDuration;
 use serde_json::{Value, json};
@@ -266,7 +267,9 @@ fn a_solved_board_never_says_not_yet_and_a_missed_one_says_why() {
     let mut puzzles = 0;
     let listed: Vec<Value> =
         serde_json::from_str(include_str!("../../../www/lessons.json")).expect("JSON");
-    for name in listed.iter().map(|lesson| lesson["name"].as_str().expect("a name")) {
+    for name in
+        effort::thinned(listed.iter().map(|lesson| lesson["name"].as_str().expect("a name")), 40)
+    {
         let file: Value = serde_json::from_str(&read(name)).expect("JSON");
         let (lesson, puzzle) = (&file["lesson"], &file["lesson"]["puzzle"]);
         if puzzle.is_null() {
@@ -326,7 +329,7 @@ fn puzzles_have_more_than_one_solution() {
             ]),
         ),
     ];
-    for (name, moves) in solutions {
+    for (name, moves) in effort::thinned(solutions, 8) {
         let steps = card(&Learner::at(name, 1).model).steps as usize;
         assert!(Learner::at(name, steps).solves_by(&moves), "{name}: {moves}");
     }

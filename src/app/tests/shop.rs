@@ -78,6 +78,7 @@ fn a_link_gives_the_same_numbers_in_the_page_and_in_the_report() {
 }
 
 #[test]
+#[ignore = "slow: `cargo xtask test --native` runs it"]
 fn the_shop_closes_before_the_run_is_full() {
     let mut model = Model::new();
     model.history = model.history.restarted().within(3_000_000);

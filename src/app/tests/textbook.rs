@@ -6,6 +6,7 @@ use crate::app::{ClientMsg, ClusterMsg, Model};
 use crate::checked::narrow;
 use crate::dynamo::message::Outcome;
 use crate::dynamo::policy::System;
+use crate::effort;
 use crate::scene::End;
 use crate::sim::random::{Stream, StreamPurpose};
 use crate::text::log;
@@ -182,9 +183,8 @@ fn pick(dice: &mut Stream, count: usize) -> usize {
 
 /// Plays the demos, and prints how many requests met each exception.
 fn play(system: System) {
-    let is_thorough = std::env::var_os("QUORUMSCOPE_THOROUGH").is_some();
     let mut counts = BTreeMap::<Option<Exception>, u32>::new();
-    for seed in (0..DEMOS).step_by(if is_thorough { 1 } else { STRIDE }) {
+    for seed in effort::thinned(effort::sample(0..DEMOS, STRIDE, 0), 8) {
         let dice = &mut Stream::new(seed, StreamPurpose::Practice);
         let mut demo = Demo::new(system, dice);
         let nodes = demo.is_alive.len();

@@ -83,6 +83,7 @@ fn check_views(model: &mut Model) {
 }
 
 #[test]
+#[ignore = "slow: `cargo xtask test --native` runs it"]
 fn every_fate_plays_to_a_headline_that_can_be_explained() {
     let mut seen = Vec::new();
     for preset in PRESETS.map(|preset| preset.name) {

@@ -7,6 +7,7 @@ use super::{
     Access, Consistency, Doubt, INITIAL, LADDER, Order, Request, Rung, STEPS_MAX, Span, climb,
     judge,
 };
+use crate::effort;
 use crate::sim::random::{Stream, StreamPurpose};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -159,7 +160,7 @@ fn is_tight_clash(all: &[Request], clash: &[usize], model: Consistency) -> bool 
 #[test]
 fn verdicts_and_proofs_agree_with_brute_force() {
     let mut strongest = [0; 5];
-    for seed in 0..10_000 {
+    for seed in effort::thinned(0..10_000, 20) {
         let all = random_history(seed);
         let rungs = judge(&all, STEPS_MAX);
         let has_conditions =
@@ -186,7 +187,7 @@ fn verdicts_and_proofs_agree_with_brute_force() {
         }
         strongest[rungs.iter().take_while(|it| it.holds() != Some(true)).count()] += 1;
     }
-    assert!(strongest.iter().all(|count| *count >= 20), "{strongest:?}");
+    assert!(effort::is_small() || strongest.iter().all(|count| *count >= 20), "{strongest:?}");
 }
 
 #[test]

@@ -97,6 +97,7 @@ fn a_run_without_traffic_gets_the_default_visits_under_its_faults() {
 }
 
 #[test]
+#[ignore = "slow: `cargo xtask test --native` runs it"]
 fn a_long_run_counts_only_its_latest_visits() {
     let mut history = cluster(policy(1, 1, 1));
     act(&mut history, 0, Command::Traffic(Some(SHOP)));

@@ -88,6 +88,7 @@ mod tests {
     use crate::dynamo::policy::Versioning;
     use crate::dynamo::reconcile::{ClientWrite, absorb, of_answers, update};
     use crate::dynamo::value::Value;
+    use crate::effort;
     use crate::time::SimTime;
     use proptest::prelude::*;
 
@@ -198,7 +199,7 @@ mod tests {
     }
 
     proptest! {
-        #![proptest_config(ProptestConfig::with_cases(1_500))]
+        #![proptest_config(ProptestConfig::with_cases(effort::small_or(100, 1_500)))]
 
         /// Checks that merging is commutative, associative and idempotent when dots are unique.
         #[test]

@@ -2,6 +2,7 @@
 //! and then damages its structure. `QUORUMSCOPE_FUZZ_SEED` is the first seed, and `QUORUMSCOPE_FUZZ_CASES` the count.
 
 use super::{Content, Submission};
+use crate::effort;
 use crate::homework::Library;
 use crate::homework::gradebook::Gradebook;
 use crate::homework::marking::Marking;
@@ -70,7 +71,9 @@ fn for_each_seed(case: fn(&mut Dice)) {
     let setting =
         |name, usual: u64| std::env::var(name).map_or(usual, |it| it.parse().expect(name));
     let first = setting("QUORUMSCOPE_FUZZ_SEED", 0);
-    for seed in first..first.saturating_add(setting("QUORUMSCOPE_FUZZ_CASES", 300)) {
+    for seed in
+        first..first.saturating_add(setting("QUORUMSCOPE_FUZZ_CASES", effort::small_or(30, 300)))
+    {
         let run = || case(&mut Dice(Stream::new(seed, StreamPurpose::Practice)));
         assert!(std::panic::catch_unwind(run).is_ok(), "QUORUMSCOPE_FUZZ_SEED={seed}");
     }

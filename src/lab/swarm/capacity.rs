@@ -111,6 +111,7 @@ mod tests {
 
     /// The invariants would hold trivially if no queue ever filled.
     #[test]
+    #[ignore = "slow: `cargo xtask test --native` runs it"]
     fn the_seeds_take_jobs_through_every_step() {
         let mut seen: BTreeMap<&str, u32> = BTreeMap::new();
         for seed in SEEDS.take(60) {

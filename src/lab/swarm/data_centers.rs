@@ -107,6 +107,7 @@ mod tests {
     use crate::scenario;
 
     #[test]
+    #[ignore = "slow: `cargo xtask test --native` runs it"]
     fn the_seeds_check_reads_against_local_writes_and_save_without_loss() {
         let mut checked = 0;
         for seed in FIRST_SEED..FIRST_SEED + 200 {

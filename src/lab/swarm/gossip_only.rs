@@ -4,6 +4,7 @@
 use super::dice::Dice;
 use super::further::Further;
 use super::{cluster, play_drawn};
+use crate::effort;
 use crate::sim::command::Command;
 
 /// The default number of seeds. The environment variable `SWARM_SEEDS` overrides it.
@@ -11,7 +12,8 @@ const SEEDS: u64 = 400;
 
 #[test]
 fn changes_that_spread_by_gossip_alone_keep_every_promise() {
-    let seeds = std::env::var("SWARM_SEEDS").map_or(SEEDS, |it| it.parse().expect("a number"));
+    let seeds = std::env::var("SWARM_SEEDS")
+        .map_or(effort::small_or(SEEDS / 20, SEEDS), |it| it.parse().expect("a number"));
     let (mut changed, mut failures) = (0, Vec::new());
     for seed in 0..seeds {
         let (further, mut dice) = (Further::draw(seed), Dice::new(seed));

@@ -3,6 +3,7 @@
 use super::further::Further;
 use super::{KILL_SEEDS, play};
 use crate::dynamo::ids::Endpoint;
+use crate::effort;
 use crate::sim::command::Command;
 use crate::sim::flight::Loss;
 use crate::sim::trace::{TraceEvent, TraceKind};
@@ -38,7 +39,8 @@ fn arrivals_from_the_dead(seed: u64, events: &[TraceEvent]) -> u64 {
 
 #[test]
 fn kills_keep_every_promise() {
-    let seeds = std::env::var("SWARM_SEEDS").map_or(SEEDS, |it| it.parse().expect("a number"));
+    let seeds = std::env::var("SWARM_SEEDS")
+        .map_or(effort::small_or(1, SEEDS), |it| it.parse().expect("a number"));
     let mut failures = Vec::new();
     for first in KILL_SEEDS.step_by(SEEDS_PER_THEME) {
         let mut arrivals = 0;
@@ -48,7 +50,7 @@ fn kills_keep_every_promise() {
             failures.extend(outcome.err().map(|violation| format!("seed {seed}: {violation:?}")));
         }
         assert!(
-            arrivals > seeds / 10,
+            effort::is_small() || arrivals > seeds / 10,
             "only {arrivals} messages outlived their senders from {first} on"
         );
     }

@@ -309,6 +309,7 @@ mod tests {
     }
 
     #[test]
+    #[ignore = "slow: `cargo xtask test --native` runs it"]
     fn the_seeds_meet_every_fault_and_save_without_loss() {
         let mut met = BTreeSet::<&str>::new();
         for seed in SEEDS.take(150) {

@@ -167,6 +167,7 @@ mod tests {
     }
 
     #[test]
+    #[ignore = "slow: `cargo xtask test --native` runs it"]
     fn one_run_can_have_all_the_features_of_its_preset() {
         let cassandra = ["capacity", "condition", "counter", "regions", "join"];
         for all in [&cassandra[..], &["capacity", "set", "counter", "join"]] {

@@ -73,6 +73,7 @@ mod tests {
     /// Pollaczek and Khinchine: with random arrivals and a fixed service time, the mean wait is
     /// ρ / (2 (1 − ρ)) service times. The wait is measured at the client, on a network without latency.
     #[test]
+    #[ignore = "slow: `cargo xtask test --native` runs it"]
     fn one_node_with_random_arrivals_waits_like_an_m_d_1_queue() {
         const JOBS: u32 = 50_000;
         const SERVICE_US: f64 = 1_000.0;
@@ -192,6 +193,7 @@ mod tests {
     }
 
     #[test]
+    #[ignore = "slow: `cargo xtask test --native` runs it"]
     fn the_measured_rates_are_near_the_ceilings_and_a_hot_cart_gains_nothing() {
         let scenario = scenario::parse(&file(1, &even("dynamo", 6), "", "")).expect("valid");
         let mut scaling =

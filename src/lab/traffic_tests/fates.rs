@@ -141,6 +141,7 @@ impl Cart {
 }
 
 #[test]
+#[ignore = "slow: `cargo xtask test --native` runs it"]
 fn every_visit_has_the_fate_that_the_checkers_find() {
     let presets = PRESETS.map(|preset| format!(r#""preset": "{preset}""#));
     let clusters = presets.iter().map(String::as_str).chain(CLUSTERS);

@@ -30,6 +30,7 @@ fn compared(centers: usize, script: Value, rows: &[usize]) -> Sweep {
 }
 
 #[test]
+#[ignore = "slow: `cargo xtask test --native` runs it"]
 fn each_level_costs_and_survives_what_cassandras_rules_say() {
     // The run's own outage must not matter.
     let sweep =

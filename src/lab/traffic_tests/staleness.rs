@@ -57,6 +57,7 @@ fn predicted((r, w, pause_ms): (u16, u16, u64)) -> u64 {
 }
 
 #[test]
+#[ignore = "slow: `cargo xtask test --native` runs it"]
 fn the_stale_rate_matches_the_wars_model() {
     for setting in [(1, 1, 0), (1, 1, 10), (1, 2, 0), (2, 1, 0), (2, 2, 0)] {
         let ((stale, reloads), races) = (measured(setting, 15), predicted(setting));

@@ -97,6 +97,7 @@ fn the_csv_log_keeps_its_columns_with_traffic_regions_and_given_rings() {
 }
 
 #[test]
+#[ignore = "slow: `cargo xtask test --native` runs it"]
 fn a_png_fills_a_slide_in_the_chosen_colors() {
     for (format, colors, background) in
         [("stage.png", "white", 255), ("stage.png", "print", 255), ("timeline.png", "black", 0)]

@@ -11,6 +11,8 @@
 //! `tests/e2e/installed/released.mjs` runs `serve` and `open`.
 
 mod deprecated;
+#[path = "../../shared/effort.rs"]
+mod effort;
 mod export;
 mod files;
 mod held;

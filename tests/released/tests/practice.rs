@@ -42,6 +42,7 @@ fn drawn_history(kind: &str, seed: u32) -> String {
 }
 
 #[test]
+#[ignore = "slow: `cargo xtask test --native` runs it"]
 fn every_generator_draws_the_same_questions() {
     hold_digests("7db9626f/results/practice.json", drawn);
     hold_digests("5fffe91d/results/practice.json", drawn_history);

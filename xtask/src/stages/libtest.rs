@@ -1,18 +1,18 @@
 //! Runs `cargo test`, and reads the names of the failed tests from its output.
 
+use super::Effort;
 use super::report::FailedTests;
 use anyhow::{Result, ensure};
 use duct::Expression;
 use std::io::{BufRead, BufReader};
 
-/// Returns the arguments that select the tests named in `only`. Without any, they select all tests that
-/// match no filter in `skipped`.
-pub fn selection<'a>(only: &'a [String], skipped: &[&'a str]) -> Vec<&'a str> {
-    // `#[ignore]` can't hide a test.
-    let mut words = vec!["--", "--include-ignored"];
-    if only.is_empty() {
-        words.extend(skipped.iter().flat_map(|filter| ["--skip", filter]));
-    } else {
+/// Returns the arguments that select the tests named in `only`, or else all that the effort covers.
+pub fn selection(only: &[String], effort: Effort) -> Vec<&str> {
+    let mut words = vec!["--"];
+    if effort != Effort::Quick {
+        words.push("--include-ignored");
+    }
+    if !only.is_empty() {
         words.push("--exact");
         words.extend(only.iter().map(String::as_str));
     }

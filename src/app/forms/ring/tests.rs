@@ -1,5 +1,6 @@
 use super::*;
 use crate::app::{FileMsg, Model, update};
+use crate::effort;
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 
@@ -138,7 +139,7 @@ fn damaged() -> impl Strategy<Value = String> {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 1_500, rng_seed: RngSeed::Fixed(1), ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: effort::small_or(100, 1_500), rng_seed: RngSeed::Fixed(1), ..ProptestConfig::default() })]
 
     #[test]
     fn any_text_is_refused_or_gives_a_run_whose_text_reads_back(text in damaged()) {

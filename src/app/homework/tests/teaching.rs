@@ -7,6 +7,7 @@ use crate::app::{
     ClientMsg, ClusterMsg, FileMsg, LessonMsg, Msg, RecordMsg, StepEdit, Tab, TeachMsg, TimeMsg,
     Tone,
 };
+use crate::effort;
 use crate::link;
 use crate::scenario;
 
@@ -41,7 +42,10 @@ impl Browser {
 
 #[test]
 fn every_built_in_lesson_reopens_with_nothing_lost() {
-    for entry in std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/lessons")).unwrap() {
+    for entry in effort::thinned(
+        std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/lessons")).unwrap(),
+        15,
+    ) {
         let name = entry.unwrap().path().file_stem().unwrap().to_string_lossy().into_owned();
         let mut teacher = Browser::at("teach");
         teacher.send(TeachMsg::Edit(link::to_lesson(&name, 1).into()));

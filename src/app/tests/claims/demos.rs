@@ -70,6 +70,7 @@ fn changes_of(model: &Model) -> Vec<Vec<ClusterMsg>> {
 }
 
 #[test]
+#[ignore = "slow: `cargo xtask test --native` runs it"]
 fn every_demo_plays_to_its_end_with_any_quorum_or_dead_node() {
     let (mut claims, mut dice) = (Claims::default(), Stream::new(0, StreamPurpose::Practice));
     for (number, demo) in LECTURE.iter().enumerate() {

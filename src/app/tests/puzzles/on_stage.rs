@@ -82,6 +82,7 @@ fn a_test_can_be_skipped_left_and_interrupted() {
 }
 
 #[test]
+#[ignore = "slow: `cargo xtask test --native` runs it"]
 fn lessons_introduce_their_rules_and_their_terms() {
     let listed: Vec<Listed> =
         serde_json::from_str(include_str!("../../../../www/lessons.json")).expect("JSON");

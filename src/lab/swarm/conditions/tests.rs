@@ -3,6 +3,7 @@
 use super::{Condition, Ledger, SEEDS, Value, play, scenario};
 use crate::dynamo::message::Outcome;
 use crate::dynamo::planted::Fault;
+use crate::effort;
 use crate::sim::command::Command;
 use crate::sim::ledger::OpRecord;
 use stateright::semantics::{ConsistencyTester, LinearizabilityTester, SequentialSpec};
@@ -73,10 +74,11 @@ fn opinions(seed: u64) -> (bool, Option<bool>) {
 
 #[test]
 fn an_independent_checker_agrees_on_small_histories() {
-    let all: Vec<_> = SEEDS.take(1_000).map(|seed| (seed, opinions(seed))).collect();
+    let all: Vec<_> =
+        SEEDS.take(effort::small_or(30, 1_000)).map(|seed| (seed, opinions(seed))).collect();
     let failed: Vec<_> = all.iter().filter(|(_, it)| !it.0 || it.1 == Some(false)).collect();
     assert!(failed.is_empty(), "{failed:?}");
-    assert!(all.iter().filter(|(_, it)| it.1.is_some()).count() > 250);
+    assert!(all.iter().filter(|(_, it)| it.1.is_some()).count() > effort::small_or(0, 250));
 }
 
 /// Returns true if the swarm fails with a fault, and stateright doesn't contradict it.
@@ -86,11 +88,13 @@ fn is_caught(fault: Fault) -> bool {
 }
 
 #[test]
+#[ignore = "slow: `cargo xtask test --native` runs it"]
 fn the_swarm_catches_promises_forgotten_in_a_crash() {
     assert!(is_caught(Fault::ForgetsPromisesInCrash));
 }
 
 #[test]
+#[ignore = "slow: `cargo xtask test --native` runs it"]
 fn the_swarm_catches_an_ignored_proposal() {
     assert!(is_caught(Fault::IgnoresUnfinishedProposal));
 }
