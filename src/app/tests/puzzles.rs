@@ -268,7 +268,7 @@ fn a_solved_board_never_says_not_yet_and_a_missed_one_says_why() {
     let listed: Vec<Value> =
         serde_json::from_str(include_str!("../../../www/lessons.json")).expect("JSON");
     for name in
-        effort::thinned(listed.iter().map(|lesson| lesson["name"].as_str().expect("a name")), 40)
+        effort::thinned(listed.iter().map(|lesson| lesson["name"].as_str().expect("a name")), 15)
     {
         let file: Value = serde_json::from_str(&read(name)).expect("JSON");
         let (lesson, puzzle) = (&file["lesson"], &file["lesson"]["puzzle"]);
