@@ -1,6 +1,5 @@
 //! Released links still open the same content, in the page and in the CLI.
 
-use crate::effort;
 use crate::held::hold;
 use crate::program::quorumscope;
 use crate::{entries_of, path, read, read_json};
@@ -111,7 +110,7 @@ fn is_right(model: &mut Model, answer: &Value) -> bool {
 
 #[test]
 fn a_link_opens_what_it_opened() {
-    for recorded in effort::thinned(entries_of("links.json"), 5) {
+    for recorded in entries_of("links.json") {
         let link = recorded["link"].as_str().expect("a link");
         // The page receives the link percent-decoded.
         let plain = percent_decode_str(link).decode_utf8().expect("a text");
