@@ -230,9 +230,6 @@ impl Component for App {
         match msg {
             PageMsg::App(msg) => self.apply(msg, context),
             PageMsg::Inspect(msg) => {
-                if matches!(msg, Msg::View(ViewMsg::SelectSpan(_))) {
-                    self.unfolded.set(Fold::Log, true);
-                }
                 self.apply(ViewMsg::OpenPanel(Panel::Cards), context);
                 self.apply(msg, context);
             }

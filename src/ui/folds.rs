@@ -10,33 +10,23 @@ pub(crate) enum Fold {
     Messages,
     Log,
     Timeline,
-    /// The timeline takes the stage's space.
-    TimelineOnly,
     Versions,
     /// A phone's sheet shows all panels.
     Sheet,
 }
 
 impl Fold {
-    const ALL: [Self; 7] = [
-        Self::Replicas,
-        Self::Messages,
-        Self::Log,
-        Self::Timeline,
-        Self::TimelineOnly,
-        Self::Versions,
-        Self::Sheet,
-    ];
+    const ALL: [Self; 6] =
+        [Self::Replicas, Self::Messages, Self::Log, Self::Timeline, Self::Versions, Self::Sheet];
 
     pub(crate) fn name(self) -> &'static str {
-        ["replicas", "messages", "log", "timeline", "timeline-only", "versions", "sheet"]
-            [self as usize]
+        ["replicas", "messages", "log", "timeline", "versions", "sheet"][self as usize]
     }
 }
 
 /// The set of expanded sections.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
-pub(crate) struct Unfolded([bool; 7]);
+pub(crate) struct Unfolded([bool; 6]);
 
 impl Unfolded {
     pub(crate) fn stored() -> Self {

@@ -12,7 +12,6 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 mod axis;
-mod bar;
 mod head;
 mod landmarks;
 mod lanes;
@@ -24,7 +23,6 @@ mod scrubber;
 mod tools;
 
 use axis::Axis;
-pub(crate) use bar::bar;
 use head::Head;
 use landmarks::Landmarks;
 use lanes::{Gaps, LaneNames, Lanes, Strokes};
@@ -38,8 +36,6 @@ pub(crate) struct TimelineProps {
     pub picture: Rc<scene::Timeline>,
     pub now: SimTime,
     pub overlay: Rc<scene::TimelineOverlay>,
-    /// Whether the timeline has the stage's space.
-    pub is_main: bool,
     /// The selected message.
     pub message: Option<u64>,
 }
@@ -67,7 +63,7 @@ pub(crate) fn Timeline(props: &TimelineProps) -> Html {
                     <p class="timeline-crowd" data-testid="crowd" hidden={picture.crowd == 0}>
                         { timeline::crowd(picture.crowd) }
                     </p>
-                    <Scrubber picture={picture.clone()} {now} message={props.message} selects={props.is_main} />
+                    <Scrubber picture={picture.clone()} {now} message={props.message} />
                     <Overlay picture={picture.clone()} overlay={props.overlay.clone()} />
                 </div>
                 <Axis ticks={picture.ticks.clone()} gaps={picture.gaps.clone()} />

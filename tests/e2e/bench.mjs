@@ -337,11 +337,7 @@ async function measureLongRun(browser) {
     frame();
   });
   const sweeps = [['its timeline is panned', await sweep(browser, page, 'axis', true)]];
-  await page.getByTestId('toggle-stage').click();
-  sweeps.push(['messages are traced in the main view', await sweep(browser, page, 'scrubber', false)]);
-  await page.getByTestId('by-event').click();
-  await page.getByTestId('select-span').click();
-  sweeps.push(['the main view is panned by event, with a span', await sweep(browser, page, 'axis', true)]);
+  sweeps.push(['its messages are traced', await sweep(browser, page, 'scrubber', false)]);
   await page.close();
   const row = (what, times, judged, by, budget) => ({
     what, median: percentile(times, 50), worst: Math.max(...times), judged, by, budget,

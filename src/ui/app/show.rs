@@ -115,8 +115,7 @@ impl App {
             Fold::Versions => "versions-title",
             Fold::Sheet => return self.toggle_sheet(context),
             Fold::Log => "log-title",
-            Fold::Timeline => return self.set_timeline_main(false, context),
-            Fold::TimelineOnly => return self.set_timeline_main(self.unfolded.has(fold), context),
+            Fold::Timeline => return,
         };
         browser::after_render(move || browser::reveal(title));
     }
@@ -168,7 +167,6 @@ pub(super) fn reveal(msg: &ViewMsg) {
         ViewMsg::SelectNode(Some(_)) => "inspected-node",
         ViewMsg::SelectMessage(Some(_)) => MESSAGE_CARD,
         ViewMsg::SelectRequest(_) => "inspected-request",
-        ViewMsg::SelectSpan(Some(_)) => "log",
         _ => return,
     };
     browser::after_render(move || browser::reveal(card));

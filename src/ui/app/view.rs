@@ -102,19 +102,16 @@ impl App {
     }
 
     pub(super) fn page_view(&self, scene: &Scene, lesson: Option<&LessonScene>) -> Html {
-        let view = match self.is_timeline_main() {
-            true => self.main_timeline(scene),
-            false => html! {
-                <Stage stage={scene.stage.clone()} inspected={scene.node.clone()} menu={self.menu}
-                    clients={lesson.is_none().then(|| Clients { panels: scene.clients.clone(), drafts: self.model.drafts().to_vec() })}
-                    coordinators={scene.coordinators.clone()}
-                    has_conflict={scene.versions.live > 1} presents={self.presents}
-                    light={lesson.map(|lesson| lesson.light.clone()).or_else(|| Some(self.model.why()?.light.clone())).unwrap_or_default()}
-                    chosen={lesson.and_then(|lesson| lesson.card.chosen_nodes())}
-                    invitation={lesson.filter(|it| it.card.onward == Onward::Play).and_then(|it| it.card.invitation.clone())}
-                    passing={lesson.and_then(|lesson| lesson.passing.clone())}
-                    on_menu={&self.callbacks.on_menu} on_show={&self.callbacks.on_show} />
-            },
+        let view = html! {
+            <Stage stage={scene.stage.clone()} inspected={scene.node.clone()} menu={self.menu}
+                clients={lesson.is_none().then(|| Clients { panels: scene.clients.clone(), drafts: self.model.drafts().to_vec() })}
+                coordinators={scene.coordinators.clone()}
+                has_conflict={scene.versions.live > 1} presents={self.presents}
+                light={lesson.map(|lesson| lesson.light.clone()).or_else(|| Some(self.model.why()?.light.clone())).unwrap_or_default()}
+                chosen={lesson.and_then(|lesson| lesson.card.chosen_nodes())}
+                invitation={lesson.filter(|it| it.card.onward == Onward::Play).and_then(|it| it.card.invitation.clone())}
+                passing={lesson.and_then(|lesson| lesson.passing.clone())}
+                on_menu={&self.callbacks.on_menu} on_show={&self.callbacks.on_show} />
         };
         with_strip(view, scene, lesson.is_none(), self.model.watched_visit())
     }

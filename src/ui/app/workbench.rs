@@ -45,10 +45,9 @@ impl App {
             && lecture.as_ref().is_none_or(|card| {
                 !matches!(card.state, DemoState::Waiting(_) | DemoState::Playing)
             });
-        let has_stage = !self.is_timeline_main();
         let has_timeline = self.unfolded.has(Fold::Timeline) && !self.presents;
         let folded = self.folded_client(scene);
-        let has_tabs = folded.is_none() && (!scene.stage.has_controls || !has_stage);
+        let has_tabs = folded.is_none() && !scene.stage.has_controls;
         html! {
             <div key="workbench" class="page workbench" ~style={overflow_style(&scene.stage)} data-panel={panel.name()} data-presents={self.presents.then_some("")}
                 data-in-scene={self.model.is_in_demo().then_some("")} data-tone={scene.headline.as_ref().map(|headline| headline.tone.class())}
@@ -71,11 +70,11 @@ impl App {
                     <Transport {position} picture={scene.timeline.clone()} waits={(scene.in_flight == 0 && !scene.stage.nodes.is_empty()).then(|| scene.waits.clone())}
                         branches={Rc::new(self.model.branches())} hidden={self.model.hidden_messages()}
                         has_log={self.model.system().has_log}
-                        is_unfolded={has_timeline} {has_stage} shop={self.model.shop_panel()} on_fold={&self.callbacks.on_fold} />
-                    <div class="time-lanes">{ for (has_timeline && has_stage).then(|| self.timeline(scene)) }</div>
+                        is_unfolded={has_timeline} shop={self.model.shop_panel()} on_fold={&self.callbacks.on_fold} />
+                    <div class="time-lanes">{ for has_timeline.then(|| self.timeline(scene)) }</div>
                 </section>
                 <aside class="side" aria-label={labels::RIGHT}>
-                    <div>{ for (has_stage && !self.presents).then(|| html! { <ViewSwitch ..self.views() /> }) }</div>
+                    <div>{ for (!self.presents).then(|| html! { <ViewSwitch ..self.views() /> }) }</div>
                     <div>{ for lecture.map(|panel| html! { <DemoCard {panel} /> }) }</div>
                     <div>{ for self.has_left_lesson().then(|| html! { <BackToLesson /> }) }</div>
                     <div>{ for has_tabs.then(|| self.panel_switch(scene, panel)) }</div>
@@ -126,13 +125,13 @@ impl App {
     }
 
     /// Returns true if the view is about many keys, and has a card of its own.
-    fn shows_keys(&self, scene: &Scene) -> bool {
+    fn shows_keys(scene: &Scene) -> bool {
         let has_keys = scene.stage.view == StageView::Keys && !scene.quorum.is_n_fixed;
-        (has_keys || scene.stage.drawing.trees.is_some()) && !self.is_timeline_main()
+        has_keys || scene.stage.drawing.trees.is_some()
     }
 
-    fn shows_load(&self, scene: &Scene) -> bool {
-        scene.stage.view == StageView::Load && !self.is_timeline_main()
+    fn shows_load(scene: &Scene) -> bool {
+        scene.stage.view == StageView::Load
     }
 
     fn view_card(&self, scene: &Scene) -> Html {
@@ -152,8 +151,8 @@ impl App {
     fn shown_panel(&self, scene: &Scene) -> Panel {
         let has_other_way_to_act = scene.stage.has_controls
             || self.model.is_in_demo()
-            || self.shows_keys(scene)
-            || self.shows_load(scene)
+            || Self::shows_keys(scene)
+            || Self::shows_load(scene)
             || scene.strip.is_some();
         match self.model.panel() {
             Panel::Home if has_other_way_to_act || scene.clients.is_empty() => Panel::Cards,
@@ -211,7 +210,7 @@ impl App {
         if let Some(panel) = self.model.why() {
             return html! { <div class="right"><WhyCard {panel} /></div> };
         }
-        let is_on_stage = scene.stage.has_controls && !self.is_timeline_main();
+        let is_on_stage = scene.stage.has_controls;
         let client = |(client, draft): (&Rc<ClientPanel>, &Rc<Draft>)| {
             html! {
                 <ClientCard key={client.name.clone()} panel={client.clone()} draft={draft.clone()} {is_on_stage}
@@ -244,7 +243,7 @@ impl App {
             <>
                 <Side {panel} can_close={is_on_stage && panel != Panel::Cards && scene.node.is_none() && scene.message.is_none()}
                     step={(scene.request.clone(), scene.versions.clone(), scene.clients.clone())}
-                    is_empty={self.is_blank() && panel == Panel::Cards && !self.shows_keys(scene) && !self.shows_load(scene) && !offers_own_history} on_panel={&self.callbacks.on_panel}>
+                    is_empty={self.is_blank() && panel == Panel::Cards && !Self::shows_keys(scene) && !Self::shows_load(scene) && !offers_own_history} on_panel={&self.callbacks.on_panel}>
                     <NodeInspector panel={scene.node.clone()}
                         prompts={scene.node.as_ref().map(|node| self.model.prompts(node.id)).unwrap_or_default()}
                         is_partitioned={scene.stage.is_partitioned}
@@ -254,7 +253,7 @@ impl App {
                     <div class="cards">{ for settings }</div>
                     <div class="cards">{ for offers_own_history.then(|| own_history_button(&self.callbacks.link)) }</div>
                     <div class="cards" hidden={!has_cards}>
-                        { for self.shows_keys(scene).then(|| self.view_card(scene)) }
+                        { for Self::shows_keys(scene).then(|| self.view_card(scene)) }
                     </div>
                     <div class="cards" hidden={!has_cards}>
                         { for has_places.then(|| html! { <PlacesCard buttons={place_buttons.clone()} /> }) }
@@ -308,7 +307,7 @@ impl App {
     }
 
     fn shop_card(&self, scene: &Scene) -> Option<Html> {
-        if self.shows_load(scene) {
+        if Self::shows_load(scene) {
             return Some(html! {
                 <LoadCard panel={self.model.load_panel()}>
                     <ReplayOn presets={self.model.other_systems()} in_shop=true />

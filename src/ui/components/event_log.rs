@@ -1,9 +1,8 @@
 //! The event log, newest line last. Clicking a line seeks to its event.
 
-use crate::app::{TimeMsg, ViewMsg};
+use crate::app::TimeMsg;
 use crate::scene::{Importance, LogLine};
-use crate::text::page::{self, labels, timeline};
-use crate::time::SimTime;
+use crate::text::page::{self, labels};
 use crate::ui::browser;
 use crate::ui::link::use_link;
 use std::rc::Rc;
@@ -15,8 +14,6 @@ const SHOWN_MAX: usize = 200;
 #[derive(Properties, PartialEq)]
 pub(crate) struct EventLogProps {
     pub lines: Rc<Vec<LogLine>>,
-    /// The range selected on the timeline.
-    pub span: Option<(SimTime, SimTime)>,
     /// Whether to list every message as well as the main steps.
     pub has_details: bool,
     pub on_details: Callback<bool>,
@@ -25,15 +22,6 @@ pub(crate) struct EventLogProps {
 #[component]
 pub(crate) fn EventLog(props: &EventLogProps) -> Html {
     let link = use_link();
-    let span = props.span.map(|span| {
-        html! {
-            <p class="log-span">
-                { timeline::span(span) }
-                <button class="button is-quiet" data-testid="clear-span" onclick={link.sends(ViewMsg::SelectSpan(None))}>{ timeline::CLEAR }</button>
-            </p>
-        }
-});
-    let empty = if span.is_some() { timeline::SPAN_EMPTY } else { labels::LOG_EMPTY };
     let on_seek = use_callback(link, |event, link| link.send(TimeMsg::InspectEvent(event)));
     let least = if props.has_details { Importance::Detail } else { Importance::Step };
     let wanted = || props.lines.iter().filter(|line| line.importance >= least);
@@ -41,8 +29,7 @@ pub(crate) fn EventLog(props: &EventLogProps) -> Html {
     html! {
         <section id="log" class="card log-card" aria-labelledby="log-title" data-testid="account">
             { head(props) }
-            <div>{ for span }</div>
-            <p class="empty" hidden={wanted().next().is_some()}>{ empty }</p>
+            <p class="empty" hidden={wanted().next().is_some()}>{ labels::LOG_EMPTY }</p>
             // The style sheet keeps this scrolled to the newest line.
             <div class="log-lines" tabindex="0" role="group" aria-labelledby="log-title">
                 <ol>{ for rows(wanted().skip(older), &on_seek) }</ol>

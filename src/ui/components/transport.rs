@@ -8,7 +8,7 @@ use super::seek::Seek;
 use super::shop::ShopSwitch;
 use crate::app::{LessonMsg, Playback, Playhead, ShopPanel, Speed, TimeMsg, ViewMsg};
 use crate::scene::{BranchPanel, FlightRole, Timeline, Wait};
-use crate::text::page::{self, labels, timeline, workbench};
+use crate::text::page::{self, labels, workbench};
 use crate::time::SimTime;
 use crate::ui::attributes::aria_bool;
 use crate::ui::folds::Fold;
@@ -26,7 +26,6 @@ pub(crate) struct TransportProps {
     pub hidden: Option<FlightRole>,
     pub has_log: bool,
     pub is_unfolded: bool,
-    pub has_stage: bool,
     pub shop: ShopPanel,
     pub on_fold: Callback<Fold>,
 }
@@ -35,8 +34,6 @@ pub(crate) struct TransportProps {
 pub(crate) fn Transport(props: &TransportProps) -> Html {
     let position = props.position;
     let onclick = use_callback(props.on_fold.clone(), |_, on_fold| on_fold.emit(Fold::Timeline));
-    let on_stage =
-        use_callback(props.on_fold.clone(), |_, on_fold| on_fold.emit(Fold::TimelineOnly));
     let waits = props.waits.as_ref().filter(|waits| !waits.is_empty());
     let has_filter = props.is_unfolded || props.hidden.is_some();
     html! {
@@ -49,9 +46,6 @@ pub(crate) fn Transport(props: &TransportProps) -> Html {
             <span class="message-filter">{ for has_filter.then(|| html! { <MessageFilter hidden={props.hidden} has_log={props.has_log} /> }) }</span>
             <span class="now" translate="no" data-testid="now">{ page::time(position.now) }</span>
             <SpeedChoice speed={position.speed} />
-            <button class="button is-quiet toggle-stage" hidden={!props.is_unfolded} data-testid="toggle-stage" onclick={on_stage}>
-                { if props.has_stage { timeline::HIDE_STAGE } else { timeline::SHOW_STAGE } }
-            </button>
             { unfold(props.is_unfolded, onclick) }
         </div>
     }

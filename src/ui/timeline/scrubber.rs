@@ -1,5 +1,5 @@
 //! The slider over the lanes. Clicking a message selects it, clicking one of its ends seeks to that event,
-//! and clicking elsewhere moves the playhead. Pinching zooms. Dragging zooms too, or selects in the main view.
+//! and clicking elsewhere moves the playhead. Pinching and dragging zoom.
 
 use super::messages::{Messages, Pointed};
 use super::pointers::{Gesture, Pointers};
@@ -24,8 +24,6 @@ pub(crate) struct ScrubberProps {
     pub picture: Rc<Timeline>,
     pub now: SimTime,
     pub message: Option<u64>,
-    /// Whether a drag selects a span instead of zooming to it.
-    pub selects: bool,
 }
 
 #[component]
@@ -39,7 +37,6 @@ pub(crate) fn Scrubber(props: &ScrubberProps) -> Html {
         link.send(ViewMsg::PointAtMessage(*message))
     });
     let surface = Surface {
-        selects: props.selects,
         room: room.clone(),
         picture: props.picture.clone(),
         now: props.now,
@@ -88,7 +85,6 @@ pub(crate) fn Scrubber(props: &ScrubberProps) -> Html {
 /// State shared by the pointer handlers.
 #[derive(Clone)]
 struct Surface {
-    selects: bool,
     room: NodeRef,
     picture: Rc<Timeline>,
     now: SimTime,
@@ -121,9 +117,6 @@ impl Surface {
         self.span.set(None);
         if let Some((from, to)) = span.filter(|(from, to)| (to - from).abs() >= SPAN_LEAST) {
             let [from, to] = [from, to].map(|x| self.picture.scale.time_at(x));
-            if self.selects {
-                return self.link.inspect(ViewMsg::SelectSpan(Some((from, to))));
-            }
             return self.link.send(ViewMsg::MoveWindow(WindowMove::Span(from, to)));
         }
         if !is_press && span.is_none() {

@@ -60,7 +60,6 @@ impl App {
         if !was_folded {
             let client = if let Panel::Client(client) = self.model.panel() { client } else { 0 };
             self.unfolded.set(Fold::Timeline, false);
-            self.set_timeline_main(false, context);
             self.apply(ViewMsg::SelectNode(None), context);
             self.apply(ViewMsg::SelectMessage(None), context);
             self.apply(ViewMsg::OpenPanel(Panel::Client(client)), context);
