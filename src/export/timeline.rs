@@ -10,18 +10,22 @@ use crate::scene::{
 };
 use crate::sim::trace::find;
 use crate::sort::Sorted;
+use crate::text::page::timeline::LaneLabels;
 use crate::text::page::{self, export, timeline};
 use crate::text::terms::Terms;
-use crate::text::width::{shortened, width};
+use crate::text::width::width;
 use crate::time::SimTime;
 
 /// The picture's width and the margins around the lanes, in tenths of a pixel.
 const WIDTH: i32 = 9_600;
-const LEFT: i32 = 900;
+const LEFT_MIN: i32 = 900;
 const RIGHT: i32 = 300;
 const TOP: i32 = 520;
 const BOTTOM: i32 = 680;
 const LETTERS: i32 = 130;
+const NAME_LETTERS: i32 = 150;
+/// In ems.
+const NAME_WIDTH_MAX: f32 = 13.0;
 /// With more messages than this, labels would hide the arrows. Values show for twice as many.
 const LABELED_MAX: usize = 24;
 const LABEL_WIDTH_MAX: f32 = 1_600.0;
@@ -29,12 +33,17 @@ const LABEL_WIDTH_MAX: f32 = 1_600.0;
 /// Draws the run up to the playhead, or the visible range if the user has zoomed or panned.
 pub(super) fn for_slide(view: &View<'_>, look: Look) -> Picture {
     let world = view.history.edge_world();
-    let lanes = narrow::<i32>(world.clients().len() + world.hosts().len());
-    let size = Size { width: WIDTH - LEFT - RIGHT, height: (lanes * 200).max(4_200) };
     let mut cache = SceneCache::default();
-    let time = cache.folded_time(view);
+    let lanes =
+        Vec::from_iter(cache.scene(view).timeline.lanes.iter().map(|lane| lane.name.clone()));
+    let names = LaneLabels::of(&lanes, NAME_WIDTH_MAX);
+    let left = LEFT_MIN.max(names.widest * NAME_LETTERS / 10 + 240);
+    let size =
+        Size { width: WIDTH - left - RIGHT, height: (narrow::<i32>(lanes.len()) * 200).max(4_200) };
+    let time = cache.folded_time(view).after_events(view.history.world().trace_length());
     let Selection { window, timeline: on_page, .. } = *view.selection;
-    let (stretch, until) = if window == Selection::default().window {
+    let ends_at_playhead = window == Selection::default().window;
+    let (stretch, until) = if ends_at_playhead {
         (Stretch::around(0, time.place_of(view.time).max(10_000), 2), view.time)
     } else {
         (window.stretch(&time, on_page.width, view.time, world.now()), view.time.max(world.now()))
@@ -47,26 +56,31 @@ pub(super) fn for_slide(view: &View<'_>, look: Look) -> Picture {
         let sent = find(view.history.whole_trace(), stroke.events.0).and_then(|sent| sent.flight());
         sent.map(|flight| arrow_texts(index, world, &flight.envelope)).unwrap_or_default()
     };
-    draw(&timeline, until, look.palette(), Terms::of_policy(&world.cluster().policy), texts)
+    let held =
+        index.tracks.iter().filter(|track| track.ended.is_none() && track.sent <= until).count();
+    let colors = look.palette();
+    let whole = Size { width: WIDTH, height: TOP + size.height + BOTTOM };
+    let out = Picture::new(whole, page::lesson::TIMELINE.to_owned(), colors.ground);
+    let end =
+        if ends_at_playhead { timeline.scale.x_of(until) } else { timeline.scale.end_of(until) };
+    let drawing =
+        Drawing { out, timeline: &timeline, colors, left, until, end, held, labels: Vec::new() };
+    draw(drawing, &names.texts, Terms::of_policy(&world.cluster().policy), texts)
 }
 
 /// `texts` returns an arrow's possible labels, longest first.
 fn draw(
-    timeline: &Timeline,
-    until: SimTime,
-    colors: &'static Palette,
+    mut drawing: Drawing<'_>,
+    names: &[String],
     terms: &Terms,
     texts: impl Fn(&Stroke) -> Vec<String>,
 ) -> Picture {
-    let size = Size { width: WIDTH, height: TOP + timeline.size.height + BOTTOM };
-    let out = Picture::new(size, page::lesson::TIMELINE.to_owned(), colors.ground);
-    let end = timeline.scale.x_of(until);
-    let mut drawing = Drawing { out, timeline, colors, until, end, labels: Vec::new() };
+    let Drawing { timeline, colors, until, end, .. } = drawing;
     drawing.axis();
     drawing.landmarks();
-    timeline.lanes.iter().for_each(|lane| drawing.lane(lane));
+    timeline.lanes.iter().zip(names).for_each(|(lane, name)| drawing.lane(lane, name));
     let is_visible =
-        |stroke: &&Stroke| stroke.times.0 < until && stroke.from.x <= end && stroke.to.x >= 0;
+        |stroke: &&Stroke| stroke.from.x < end || stroke.from.x == end && stroke.times.0 < until;
     let strokes: Vec<&Stroke> = timeline.strokes.iter().filter(is_visible).collect();
     // Values get room before acknowledgments do.
     let mut labeled: Vec<_> = strokes.iter().map(|stroke| (*stroke, texts(stroke))).collect();
@@ -83,23 +97,28 @@ fn draw(
     drawing.out
 }
 
-/// Converts a position in the lanes to a position in the picture.
-fn at(x: i32, y: i32) -> Point {
-    Point { x: LEFT + x, y: TOP + y }
-}
-
 struct Drawing<'a> {
     out: Picture,
     timeline: &'a Timeline,
     colors: &'static Palette,
+    /// The margin for the lanes' names.
+    left: i32,
     /// The last time to draw, and its position in the lanes.
     until: SimTime,
     end: i32,
+    /// The number of messages that still wait for manual delivery.
+    held: usize,
     /// Texts to draw last, on top of the lines.
     labels: Vec<(Label, Color)>,
 }
 
 impl Drawing<'_> {
+    /// Returns a function that converts a position in the lanes to a position in the picture.
+    fn placer(&self) -> impl Fn(i32, i32) -> Point + use<> {
+        let left = self.left;
+        move |x, y| Point { x: left + x, y: TOP + y }
+    }
+
     /// Adds a centered label, moved inside the picture if necessary. Returns false if another is in the way.
     fn try_label(&mut self, text: &str, place: Point, color: Color) -> bool {
         let reach = label(text, place, Anchor::Middle, LETTERS).area.width / 2 + 80;
@@ -110,22 +129,36 @@ impl Drawing<'_> {
         has_room
     }
 
-    /// Labels a line at a spot that is clear of all messages except `own`, and returns true if there is one.
+    /// Labels a line in the lanes, and returns true if there is room. The spot is clear of all messages except
+    /// `own`, of crosses, and of the lanes that the line crosses.
     fn label_along(&mut self, text: &str, [from, to]: [Point; 2], own: Option<u64>) -> bool {
-        for percent in [50, 30, 70, 80] {
-            let along = |from: i32, to: i32| from + (to - from) * percent / 100;
-            let spot = Point { x: along(from.x, to.x) - LEFT, y: along(from.y, to.y) - TOP };
-            let mut others = self.timeline.strokes.iter().filter(|other| Some(other.id) != own);
-            let is_clear =
-                others.all(|other| stroke_at(std::slice::from_ref(other), spot, 180).is_none());
-            if is_clear && self.try_label(text, at(spot.x, spot.y), self.colors.ink) {
-                return true;
-            }
-        }
-        false
+        let (at, Timeline { lanes, strokes, .. }) = (self.placer(), self.timeline);
+        let along = |part: i32, whole: i32| Point {
+            x: from.x + (to.x - from.x) * part / whole,
+            y: from.y + (to.y - from.y) * part / whole,
+        };
+        let between_lanes = lanes.windows(2).map(|pair| pair[0].y.midpoint(pair[1].y));
+        let crossed = between_lanes.filter(|y| from.y.min(to.y) < *y && *y < from.y.max(to.y));
+        let spots = [50, 30, 70, 80].map(|percent| along(percent, 100));
+        let mut spots = spots.into_iter().chain(crossed.map(|y| along(y - from.y, to.y - from.y)));
+        let lane_room = (self.timeline.size.height / narrow::<i32>(lanes.len()) / 2).min(180);
+        spots.any(|spot| {
+            let area = label(text, spot, Anchor::Middle, LETTERS).area;
+            let is_on_lane =
+                own.is_some() && lanes.iter().any(|lane| (lane.y - spot.y).abs() < lane_room);
+            let is_in_way = |other: &Stroke| {
+                other.lost && Area::around(other.to, 160, 160).meets(area)
+                    || Some(other.id) != own
+                        && stroke_at(std::slice::from_ref(other), spot, 180).is_some()
+            };
+            !is_on_lane
+                && !strokes.iter().any(is_in_way)
+                && self.try_label(text, at(spot.x, spot.y), self.colors.ink)
+        })
     }
 
     fn axis(&mut self) {
+        let at = self.placer();
         let Self { timeline, colors, end, .. } = *self;
         let height = timeline.size.height;
         for gap in timeline.gaps.iter().filter(|gap| (0..=end).contains(&gap.x)) {
@@ -147,14 +180,14 @@ impl Drawing<'_> {
 
     /// Names the landmarks in two rows above the lanes. The most severe get room first.
     fn landmarks(&mut self) {
-        let Self { timeline, colors, until, .. } = *self;
+        let at = self.placer();
+        let Self { timeline, colors, until, end, .. } = *self;
         for gravity in (0..LandmarkKind::GRAVITIES).rev() {
-            for mark in timeline
-                .landmarks
-                .iter()
-                .filter(|mark| mark.kind.gravity() == gravity && mark.at <= until)
-            {
-                let (x, text) = (timeline.scale.x_of(mark.at), timeline::landmark(mark.kind));
+            for mark in timeline.landmarks.iter().filter(|mark| {
+                mark.kind.gravity() == gravity && mark.at <= until && mark.x <= end + 1
+            }) {
+                let (x, text) =
+                    (timeline.x_of_event(mark.at, mark.event), timeline::landmark(mark.kind));
                 if let Some(y) =
                     [-120, -330].into_iter().find(|y| self.try_label(text, at(x, *y), colors.ink))
                 {
@@ -165,11 +198,11 @@ impl Drawing<'_> {
         }
     }
 
-    fn lane(&mut self, lane: &Lane) {
+    fn lane(&mut self, lane: &Lane, name: &str) {
+        let at = self.placer();
         let Self { timeline, colors, end, .. } = *self;
         let (y, hue) = (lane.y, lane.color.map_or(colors.ink, |color| colors.node(color)));
-        let name = shortened(&lane.name, 150.0, WEIGHT, (LEFT - 160) as f32);
-        self.labels.push((label(&name, at(-100, y), Anchor::End, 150), hue));
+        self.labels.push((label(name, at(-100, y), Anchor::End, NAME_LETTERS), hue));
         self.out
             .line(&[at(0, y), at(timeline.size.width, y)], Paint::line(colors.tint(hue, 55), 15));
         for &(left, right) in lane.waits.iter().filter(|(left, _)| *left < end) {
@@ -187,7 +220,11 @@ impl Drawing<'_> {
                 Paint::line(colors.warn_line, 12).filled(colors.ground).dashed(&[5, 4]),
             );
             if area.width > 4 * LETTERS {
-                self.label_along(page::node_state(state), [at(left, y), at(right, y)], None);
+                self.label_along(
+                    page::node_state(state),
+                    [left, right].map(|x| Point { x, y }),
+                    None,
+                );
             }
         }
         for bar in lane.bars.iter().filter(|bar| bar.x <= end) {
@@ -198,7 +235,8 @@ impl Drawing<'_> {
 
     fn message(&mut self, stroke: &Stroke, texts: &[String]) {
         let (color, dashes) = self.colors.message(stroke.role);
-        let [from, to] = [stroke.from, stroke.to].map(|point| clipped(stroke, point, self.end));
+        let ends = [stroke.from, stroke.to].map(|point| clipped(stroke, point, self.end));
+        let [from, to] = ends.map(|Point { x, y }| self.placer()(x, y));
         self.out.line(&[from, to], Paint::line(color, 16).dashed(dashes));
         if stroke.lost && stroke.to.x <= self.end {
             self.out.cross(to, self.colors.bad);
@@ -209,19 +247,21 @@ impl Drawing<'_> {
         let fits =
             |text: &&String| is_long && width(text, LETTERS as f32, WEIGHT) <= LABEL_WIDTH_MAX;
         for text in texts.iter().filter(fits) {
-            if self.label_along(text, [from, to], Some(stroke.id)) {
+            if self.label_along(text, ends, Some(stroke.id)) {
                 break;
             }
         }
     }
 
     fn legend(&mut self, strokes: &[&Stroke], terms: &Terms) {
-        let Self { out, timeline, colors, until, .. } = self;
+        let at = self.placer();
+        let Self { out, timeline, colors, until, held, .. } = self;
         let (mut x, y) = (0, timeline.size.height + 450);
         let range = export::range(
             timeline.shown.0,
             timeline.scale.time_at(timeline.size.width).min(*until),
         );
+        let range = if *held > 0 { timeline::held(*held) } else { range };
         out.text(&label(&range, at(timeline.size.width, y), Anchor::End, LETTERS), colors.muted);
         if timeline.crowd > 0 {
             out.text(
@@ -242,9 +282,9 @@ impl Drawing<'_> {
     }
 }
 
-/// Slides an end of a stroke along it until it's between 0 and `end`, and returns its position in the picture.
+/// Slides an end of a stroke along it until it's between 0 and `end`.
 fn clipped(Stroke { from, to, .. }: &Stroke, point: Point, end: i32) -> Point {
     let x = point.x.min(end).max(0);
     let rise = i64::from(to.y - from.y) * i64::from(x - point.x) / i64::from(to.x - from.x).max(1);
-    at(x, point.y + i32::try_from(rise).unwrap_or(0))
+    Point { x, y: point.y + i32::try_from(rise).unwrap_or(0) }
 }

@@ -8,9 +8,12 @@ mod landmarks;
 mod lanes;
 mod lineage;
 mod overlay;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod tests;
 mod viewport;
 mod window;
 
+pub(crate) use folded_time::Folds;
 pub use folded_time::{Fold, FoldedTime};
 pub use lineage::times_of_steps;
 pub use overlay::{Focus, OverlayDrawing};
@@ -18,9 +21,10 @@ pub use window::{Stretch, TimeWindow, Zoom};
 
 use super::trace_index::{Activity, End, TraceIndex, Track};
 use super::view::{Selection, View};
-use crate::checked::saturate;
+use crate::checked::{narrow, saturate};
 use crate::dynamo::ids::OpId;
 use crate::scene::{FlightRole, Lane, Overview, Point, Size, Stroke, Timeline};
+use crate::sim::flight::Flight;
 use crate::sim::history::{BranchId, Cursor, History};
 use crate::sim::trace::find;
 use crate::time::SimTime;
@@ -29,6 +33,8 @@ use viewport::{BAR_WIDTH, Viewport, bars};
 
 /// Minimum width per individually drawn message, in tenths of a pixel.
 const STROKE_ROOM: i32 = 10;
+/// The greatest distance between a lost message's cross and its receiver's lane.
+const CROSS_DISTANCE_MAX: i32 = 200;
 /// Spacing and minimum severity of landmarks in the overview.
 const OVERVIEW_LANDMARK_ROOM: i32 = 150;
 const OVERVIEW_GRAVITY_MIN: usize = 2;
@@ -42,6 +48,8 @@ pub struct TimelineKey {
     has_background: bool,
     is_by_event: bool,
     hidden: Option<FlightRole>,
+    /// The playhead's place, if its time alone doesn't tell.
+    playhead: Option<u64>,
     whole: Stretch,
     /// The range shown in the lanes. It doesn't affect the overview.
     shown: Stretch,
@@ -63,6 +71,7 @@ impl<'a> TimelineDrawing<'a> {
         let activity = index.activity(show_background);
         let edge = history.edge_world().now();
         let time = activity.folded_time(edge, selection.is_by_event);
+        let time = time.after_events(history.world().trace_length());
         let key = TimelineKey {
             branch: history.current(),
             edge: history.edge(),
@@ -70,6 +79,7 @@ impl<'a> TimelineDrawing<'a> {
             has_background: show_background,
             is_by_event: selection.is_by_event,
             hidden: selection.hidden,
+            playhead: Some(time.place_of(now)).filter(|place| *place < time.end_of(now)),
             whole: Stretch::whole(&time, edge.max(now)),
             shown: window.stretch(&time, size.width, now, edge),
         };
@@ -91,10 +101,13 @@ impl<'a> TimelineDrawing<'a> {
         let lanes = lanes::lanes(&viewport, self.history, self.size, crowd > 0);
         let strokes = messages.unwrap_or_default();
         let strokes = strokes.iter().filter_map(|track| self.stroke(&viewport, &lanes, track));
+        // An instant with steps can reach past both edges.
+        let strokes =
+            strokes.filter(|it| it.to.x >= 0 && it.from.x <= self.size.width + STROKE_ROOM);
         let (gaps, ticks) = viewport.axis(edge);
         Timeline {
             size: self.size,
-            scale: viewport.scale(),
+            scale: viewport.scale(self.key.playhead),
             is_by_event: self.key.is_by_event,
             shown,
             edge,
@@ -104,7 +117,7 @@ impl<'a> TimelineDrawing<'a> {
             ticks: ticks.into(),
             gaps: gaps.into(),
             landmarks: landmarks::landmarks(&viewport, landmarks::BUTTON_ROOM).into(),
-            window: (overview.scale.x_of(shown.0), overview.scale.x_of(shown.1)),
+            window: self.viewport(self.key.whole).span_of(self.key.shown),
             overview,
         }
     }
@@ -120,7 +133,11 @@ impl<'a> TimelineDrawing<'a> {
         let highest = counts.iter().map(|(_, count)| *count).max().unwrap_or(0);
         let mut landmarks = landmarks::landmarks(&viewport, OVERVIEW_LANDMARK_ROOM);
         landmarks.retain(|landmark| landmark.kind.gravity() >= OVERVIEW_GRAVITY_MIN);
-        Overview { scale: viewport.scale(), bars: bars(&counts, highest), landmarks }
+        Overview {
+            scale: viewport.scale(self.key.playhead),
+            bars: bars(&counts, highest),
+            landmarks,
+        }
     }
 
     /// Returns the visible messages, or their count as `Err` if there are too many to draw.
@@ -146,11 +163,14 @@ impl<'a> TimelineDrawing<'a> {
         let ended = track.queued.or(track.ended)?;
         let places = (lanes::place(self.history, track.from), lanes::place(self.history, track.to));
         let (from, to) = (lanes.get(places.0)?.y, lanes.get(places.1)?.y);
-        let y = from + (to - from) * i32::from(track.gone) / 1_000;
+        // A cross on a third lane would blame that node, so a lost message ends just before its receiver.
+        let apart = (to - from) / narrow::<i32>(places.0.abs_diff(places.1));
+        let short = (apart / 2).clamp(-CROSS_DISTANCE_MAX, CROSS_DISTANCE_MAX);
+        let y = if track.gone < Flight::WHOLE_WAY { to - short } else { to };
         Some(Stroke {
             id: track.id,
-            from: Point { x: viewport.x_of(track.sent), y: from },
-            to: Point { x: viewport.x_of(ended), y },
+            from: Point { x: viewport.x_of_event(track.sent, track.event), y: from },
+            to: Point { x: viewport.x_of_event(ended, track.end_event.unwrap_or(u32::MAX)), y },
             role: track.role,
             kind: track.kind,
             lost: track.end == End::Lost,

@@ -64,6 +64,8 @@ pub struct Outage {
     pub state: NodeState,
     pub from: SimTime,
     pub to: Option<SimTime>,
+    /// The events that began and ended it.
+    pub events: (u32, Option<u32>),
 }
 
 /// The index of one branch, up to the last event read.

@@ -14,24 +14,39 @@ pub struct Knot {
 /// A monotonic, piecewise linear scale. Idle periods are compressed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TimeScale {
+    /// Two knots have the same time if steps give that instant a width.
     knots: Rc<[Knot]>,
+    /// Where the playhead is within such an instant.
+    playhead: Option<Knot>,
 }
 
 impl TimeScale {
     /// Builds a scale, skipping any knot that doesn't increase in both time and x.
     pub fn new(knots: impl IntoIterator<Item = Knot>) -> Self {
-        let mut rising: Vec<Knot> = Vec::new();
-        for knot in knots {
-            let follows = |last: &Knot| last.at < knot.at && last.x < knot.x;
-            if rising.last().is_none_or(follows) {
-                rising.push(knot);
-            }
-        }
-        Self { knots: rising.into() }
+        Self { knots: rising(knots, SimTime::lt), playhead: None }
+    }
+
+    pub(crate) fn with_steps(
+        knots: impl IntoIterator<Item = Knot>,
+        playhead: Option<Knot>,
+    ) -> Self {
+        Self { knots: rising(knots, SimTime::le), playhead }
+    }
+
+    /// Returns true if the events of this instant are drawn side by side.
+    pub(crate) fn has_steps(&self, time: SimTime) -> bool {
+        let first = self.knots.partition_point(|knot| knot.at < time);
+        self.knots.get(first + 1).is_some_and(|second| second.at == time)
     }
 
     /// Returns a time's x coordinate, clamped to the visible range.
     pub fn x_of(&self, time: SimTime) -> i32 {
+        let end = self.end_of(time);
+        self.playhead.filter(|knot| knot.at == time).map_or(end, |knot| knot.x.max(0).min(end))
+    }
+
+    /// Returns the x coordinate after all events of an instant.
+    pub(crate) fn end_of(&self, time: SimTime) -> i32 {
         match self.around(|knot| knot.at <= time) {
             (Some(left), Some(right)) => {
                 let length = right.at.since(left.at).as_us();
@@ -68,6 +83,19 @@ impl TimeScale {
         let last = next.checked_sub(1).and_then(|last| self.knots.get(last));
         (last.copied(), self.knots.get(next).copied())
     }
+}
+
+fn rising(
+    knots: impl IntoIterator<Item = Knot>,
+    precedes: fn(&SimTime, &SimTime) -> bool,
+) -> Rc<[Knot]> {
+    let mut rising: Vec<Knot> = Vec::new();
+    for knot in knots {
+        if rising.last().is_none_or(|last| precedes(&last.at, &knot.at) && last.x < knot.x) {
+            rising.push(knot);
+        }
+    }
+    rising.into()
 }
 
 #[cfg(all(test, not(target_arch = "wasm32")))]

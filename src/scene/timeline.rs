@@ -30,6 +30,29 @@ pub struct Timeline {
     pub window: (i32, i32),
 }
 
+impl Timeline {
+    /// Returns the ends of messages at an instant with steps, as (event, x).
+    fn steps_at(&self, time: SimTime) -> impl Iterator<Item = (u32, i32)> {
+        let strokes = if self.scale.has_steps(time) { &self.strokes[..] } else { &[] };
+        let ends = strokes.iter().flat_map(|it| {
+            [(it.times.0, Some(it.events.0), it.from.x), (it.times.1, it.events.1, it.to.x)]
+        });
+        ends.filter(move |end| end.0 == time).filter_map(|(_, event, x)| Some((event?, x)))
+    }
+
+    pub(crate) fn x_of_event(&self, at: SimTime, event: u32) -> i32 {
+        let before = self.steps_at(at).filter(|step| step.0 <= event).max();
+        before
+            .or_else(|| self.steps_at(at).min())
+            .map_or_else(|| self.scale.x_of(at), |step| step.1)
+    }
+
+    /// Returns the event nearest to `x`, where the time alone doesn't identify one.
+    pub(crate) fn step_near(&self, x: i32) -> Option<u32> {
+        Some(self.steps_at(self.scale.time_at(x)).min_by_key(|step| step.1.abs_diff(x))?.0)
+    }
+}
+
 /// A miniature of the whole run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Overview {

@@ -6,11 +6,12 @@ use super::log::{
 use super::page::labels::{
     CUSTOM_NETWORK, LOG, LOG_DETAILS, LOG_EMPTY, MANUAL_NETWORK, NETWORK_PRESETS,
 };
-use super::page::{badge, clock_event, latency_menu, live_versions};
+use super::page::{badge, clock_event, latency_menu, live_versions, time, timeline};
 use crate::dynamo::merkle::Difference;
 use crate::dynamo::node::Progress;
 use crate::dynamo::quorum::level::Level;
-use crate::scene::{Order, Route, TreeCell, TreeFound};
+use crate::scene::{Order, Route, TrafficCounts, TreeCell, TreeFound};
+use crate::time::SimTime;
 use std::borrow::Cow;
 
 /// Explains a refusal. `up` is the number of nodes the coordinator considers up.
@@ -186,3 +187,26 @@ pub const CANNOT_FIT: &str = ": can't fit";
 pub const INTERVALS_HELP: &str =
     "Bars run from request to reply. One machine never returns to a value it has replaced.";
 pub const EXPLAIN_MISFIT: &str = "How did it happen?";
+
+pub const HIDE_STAGE: &str = "Hide stage";
+pub const SHOW_STAGE: &str = "Show stage";
+pub const ORDER: &str = "Order";
+pub const BY_TIME: &str = "By time";
+pub const BY_EVENT: &str = "By event";
+pub const SELECT: &str = "Select visible span";
+pub const CLEAR: &str = "Clear selection";
+pub const HINT: &str = "Point at a message to trace it. Drag to select.";
+pub const SPAN_EMPTY: &str = "Nothing was logged in this span.";
+
+pub fn span((from, to): (SimTime, SimTime)) -> String {
+    format!("{} to {}", time(from), time(to))
+}
+
+pub fn traffic(selected: Option<(SimTime, SimTime)>, counts: TrafficCounts) -> String {
+    let range = selected.map_or_else(|| "Whole run".to_owned(), span);
+    let (requests, messages) = (
+        timeline::counted(counts.requests, "request"),
+        timeline::counted(counts.messages, "message"),
+    );
+    format!("{range}: {requests}, {messages}, {} dropped", counts.lost)
+}

@@ -82,7 +82,7 @@ fn drawing(picture: &Rc<scene::Timeline>, now: SimTime) -> Html {
             <Lanes lanes={picture.lanes.clone()} width={picture.size.width} />
             <Gaps gaps={picture.gaps.clone()} height={picture.size.height} />
             <Strokes strokes={picture.strokes.clone()} />
-            <Head size={picture.size} edge={scale.x_of(picture.edge)}
+            <Head size={picture.size} edge={scale.end_of(picture.edge)}
                 now={scale.shows(now).then(|| scale.x_of(now))} />
         </svg>
     }

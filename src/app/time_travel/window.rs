@@ -17,8 +17,9 @@ impl Model {
         let fit = if change == WindowMove::Fit { self.selected_times() } else { None };
         let view = View { history: &self.history, time: self.time, selection: &self.selection };
         let time = self.cache.get_mut().folded_time(&view);
+        let time = time.after_events(self.history.world().trace_length());
         let shown = self.selection.window.stretch(&time, width, self.time, edge);
-        let end = time.place_of(edge.max(self.time));
+        let end = time.end_of(edge.max(self.time));
         let playhead = time.place_of(self.time);
         let next = match change {
             WindowMove::Zoom { x, before, after } => shown.zoomed((x, width), before, after),
@@ -29,15 +30,15 @@ impl Model {
             }
             WindowMove::Pan(by) => shown.panned(by, width).within(end),
             WindowMove::Begin(from) => {
-                Stretch { from: time.place_of(from), length: shown.length }.within(end)
+                Stretch { from: time.start_of(from), length: shown.length }.within(end)
             }
             WindowMove::Span(from, to) => {
-                let (from, to) = (time.place_of(from.min(to)), time.place_of(from.max(to)));
+                let (from, to) = (time.start_of(from.min(to)), time.end_of(from.max(to)));
                 Stretch { from, length: (to - from).max(1) }
             }
             WindowMove::Fill => return self.fill_window(),
             WindowMove::Fit => match fit {
-                Some((from, to)) => Stretch::around(time.place_of(from), time.place_of(to), MARGIN),
+                Some((from, to)) => Stretch::around(time.start_of(from), time.end_of(to), MARGIN),
                 None => Stretch::whole(&time, edge.max(self.time)),
             },
         };
@@ -83,12 +84,13 @@ impl Model {
     /// Switches the timeline to paging when the playhead leaves the zoomed range. During playback,
     /// `moved_from` is the previous position, and the timeline follows only if that was visible.
     pub(in crate::app) fn turn_page(&mut self, moved_from: Option<SimTime>) {
-        if !matches!(self.selection.window, TimeWindow::From(..) | TimeWindow::Around(..)) {
+        if matches!(self.selection.window, TimeWindow::Whole | TimeWindow::Page(_)) {
             return;
         }
         let edge = self.history.edge_world().now();
         let view = View { history: &self.history, time: self.time, selection: &self.selection };
         let time = self.cache.get_mut().folded_time(&view);
+        let time = time.after_events(self.history.world().trace_length());
         let width = self.selection.timeline.width;
         let shown = self.selection.window.stretch(&time, width, self.time, edge);
         let was_seen = moved_from.is_none_or(|before| shown.shows(time.place_of(before)));

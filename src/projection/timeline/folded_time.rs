@@ -1,60 +1,122 @@
-//! Folded time is the timeline's axis: simulated time with long idle periods compressed to a fixed length.
+//! Folded time is the timeline's axis. It's simulated time with three changes: a long idle period is
+//! compressed, a delivery that takes no time gets a step of its own, and a fast network is magnified.
 
 use super::event_order::EventOrder;
+use super::window::scaled;
 use crate::checked::narrow;
 use crate::time::{SimDuration, SimTime};
 
 /// Longer idle periods are compressed to this length.
 pub const IDLE_SHOWN_MAX: SimDuration = SimDuration::from_ms(16);
+/// The folded length of a step, and roughly that of a magnified network's slowest message.
+const STEP: u64 = 8_000;
+const MAGNIFICATION_MAX: u64 = 1_024;
 
-/// A compressed idle period.
+/// A compressed idle period, or a step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Fold {
     pub from: SimTime,
     pub to: SimTime,
     /// Start in folded time, in microseconds.
     pub place: u64,
+    /// The event that ends a step.
+    pub(super) step: Option<u32>,
 }
 
 impl Fold {
-    /// Appends a fold for an idle period, if it's long enough to need one.
-    pub fn push(folds: &mut Vec<Self>, from: SimTime, to: SimTime) {
-        folds.extend(Self::after(folds, from, to));
+    /// Places the fold after `folds`. Returns `None` for an idle period that needs no compression.
+    fn after(self, folds: &[Self], magnification: u64) -> Option<Self> {
+        let place = place_after(folds.last().copied(), self.from, magnification);
+        let is_long = self.length().as_us().saturating_mul(magnification) > self.width();
+        (is_long || self.step.is_some()).then_some(Self { place, ..self })
     }
 
-    fn after(folds: &[Self], from: SimTime, to: SimTime) -> Option<Self> {
-        let place = folds.last().map_or(from.as_us(), |last| last.place_of(from));
-        (to.since(from) > IDLE_SHOWN_MAX).then_some(Self { from, to, place })
+    fn idle(from: SimTime, to: SimTime) -> Self {
+        Self { from, to, place: 0, step: None }
     }
 
     pub fn length(&self) -> SimDuration {
         self.to.since(self.from)
     }
 
+    fn width(&self) -> u64 {
+        if self.step.is_some() { STEP } else { IDLE_SHOWN_MAX.as_us() }
+    }
+
     /// Returns the end in folded time.
     pub fn end(&self) -> u64 {
-        self.place + IDLE_SHOWN_MAX.as_us()
+        self.place + self.width()
     }
 
-    /// Converts to folded time. Valid from the start of this fold to the start of the next.
-    fn place_of(&self, time: SimTime) -> u64 {
-        let (passed, length) = (time.since(self.from).as_us(), self.length().as_us());
-        if passed >= length {
-            return self.end().saturating_add(passed - length);
+    /// Returns the earliest time that maps to `place`. Valid from the start of this fold to the start of the next.
+    fn time_at(&self, place: u64, magnification: u64) -> SimTime {
+        if let Some(beyond) = place.checked_sub(self.end()) {
+            return self.to + SimDuration::from_us(beyond.div_ceil(magnification));
         }
-        let place = u128::from(passed) * u128::from(IDLE_SHOWN_MAX.as_us()) / u128::from(length);
-        self.place + narrow::<u64>(place)
+        let time = u128::from(place.saturating_sub(self.place)) * u128::from(self.length().as_us());
+        self.from + SimDuration::from_us(narrow(time.div_ceil(u128::from(self.width()))))
+    }
+}
+
+/// Converts to folded time, given the last fold that has begun.
+fn place_after(fold: Option<Fold>, time: SimTime, magnification: u64) -> u64 {
+    let (place, since) = match fold {
+        Some(fold) if time < fold.to => {
+            let passed = time.since(fold.from).as_us();
+            return fold.place + scaled(fold.width(), passed, fold.length().as_us());
+        }
+        Some(fold) => (fold.end(), fold.to),
+        None => (0, SimTime::ZERO),
+    };
+    place.saturating_add(time.since(since).as_us().saturating_mul(magnification))
+}
+
+/// The folds of a growing run.
+#[derive(Debug, Default)]
+pub(crate) struct Folds {
+    /// Every step and idle period. Which of them are folded depends on the magnification.
+    candidates: Vec<Fold>,
+    placed: Vec<Fold>,
+    /// The longest latency so far, in microseconds.
+    slowest: u64,
+}
+
+impl Folds {
+    pub fn add_idle(&mut self, from: SimTime, to: SimTime) {
+        if from < to {
+            self.add(Fold::idle(from, to));
+        }
     }
 
-    /// Returns the earliest time that maps to `place`. Valid over the same range as `place_of`.
-    fn time_at(&self, place: u64) -> SimTime {
-        let (passed, shown) = (place.saturating_sub(self.place), IDLE_SHOWN_MAX.as_us());
-        if passed >= shown {
-            return self.to + SimDuration::from_us(passed - shown);
+    pub fn add_step(&mut self, at: SimTime, event: u32) {
+        self.add(Fold { from: at, to: at, place: 0, step: Some(event) });
+    }
+
+    fn add(&mut self, fold: Fold) {
+        self.candidates.push(fold);
+        self.placed.extend(fold.after(&self.placed, self.magnification()));
+    }
+
+    pub fn note_latency(&mut self, latency: SimDuration) {
+        let before = self.magnification();
+        self.slowest = self.slowest.max(latency.as_us());
+        if self.magnification() != before {
+            self.placed.clear();
+            std::mem::take(&mut self.candidates).into_iter().for_each(|fold| self.add(fold));
         }
-        let time = u128::from(passed) * u128::from(self.length().as_us());
-        let time = time.div_ceil(u128::from(shown));
-        self.from + SimDuration::from_us(narrow(time))
+    }
+
+    /// Returns a power of two, so the scale rarely changes during a run.
+    fn magnification(&self) -> u64 {
+        if !(1..STEP / 2).contains(&self.slowest) {
+            return 1;
+        }
+        (STEP / self.slowest).next_power_of_two().min(MAGNIFICATION_MAX)
+    }
+
+    /// Works like [`FoldedTime::new`].
+    pub fn time(&self, idle_since: Option<SimTime>, edge: SimTime) -> FoldedTime<'_> {
+        FoldedTime::magnified(&self.placed, self.magnification(), idle_since, edge)
     }
 }
 
@@ -68,22 +130,50 @@ pub struct FoldedTime<'a> {
     stop: Option<u64>,
     /// Replaces the folds when events are spaced evenly.
     pub(super) order: Option<EventOrder<'a>>,
+    pub(super) magnification: u64,
+    /// The number of events before the playhead. It picks a place among the steps of one instant.
+    happened: u32,
 }
 
 impl<'a> FoldedTime<'a> {
     /// Creates the mapping for a run ending at `edge`. If the run is idle, `idle_since` is the time of its
     /// last activity.
     pub fn new(folds: &'a [Fold], idle_since: Option<SimTime>, edge: SimTime) -> Self {
-        let time = Self { folds, last: None, stop: None, order: None };
+        Self::magnified(folds, 1, idle_since, edge)
+    }
+
+    fn magnified(
+        folds: &'a [Fold],
+        magnification: u64,
+        idle_since: Option<SimTime>,
+        edge: SimTime,
+    ) -> Self {
+        let time =
+            Self { folds, last: None, stop: None, order: None, magnification, happened: u32::MAX };
         let Some(since) = idle_since else { return time };
         let stop = time.place_of(since).saturating_add(IDLE_SHOWN_MAX.as_us());
-        Self { folds, last: Fold::after(folds, since, edge), stop: Some(stop), order: None }
+        Self { last: Fold::idle(since, edge).after(folds, magnification), stop: Some(stop), ..time }
+    }
+
+    /// Puts the playhead after the first `happened` events.
+    pub(crate) fn after_events(self, happened: u32) -> Self {
+        Self { happened, ..self }
+    }
+
+    /// Returns an instant's place before all its steps.
+    pub(crate) fn start_of(&self, time: SimTime) -> u64 {
+        self.after_events(0).place_of(time)
+    }
+
+    /// Returns an instant's place after all its steps.
+    pub(crate) fn end_of(&self, time: SimTime) -> u64 {
+        self.after_events(u32::MAX).place_of(time)
     }
 
     /// Creates a mapping that spaces `instants` evenly. They must ascend from zero.
     pub(crate) fn by_event(instants: &'a [SimTime], edge: SimTime) -> Self {
         let order = EventOrder { instants, edge };
-        Self { folds: &[], last: None, stop: Some(order.end()), order: Some(order) }
+        Self { stop: Some(order.end()), order: Some(order), ..Self::new(&[], None, edge) }
     }
 
     /// Returns the upper bound of folded time, if the run is idle.
@@ -96,9 +186,9 @@ impl<'a> FoldedTime<'a> {
         if let Some(order) = &self.order {
             return order.place_of(time);
         }
-        let fold = self.last_where(|fold| fold.from < time);
-        let place = fold.map_or(time.as_us(), |fold| fold.place_of(time));
-        place.min(self.stop.unwrap_or(u64::MAX))
+        let is_taken = |fold: &Fold| fold.step.is_some_and(|event| event < self.happened);
+        let fold = self.last_where(|fold| fold.from < time || fold.from == time && is_taken(fold));
+        place_after(fold, time, self.magnification).min(self.stop.unwrap_or(u64::MAX))
     }
 
     /// Returns the earliest time that maps to `place`.
@@ -108,7 +198,8 @@ impl<'a> FoldedTime<'a> {
         }
         let place = place.min(self.stop.unwrap_or(u64::MAX));
         let fold = self.last_where(|fold| fold.place < place);
-        fold.map_or(SimTime(place), |fold| fold.time_at(place))
+        let unfolded = SimTime(place.div_ceil(self.magnification));
+        fold.map_or(unfolded, |fold| fold.time_at(place, self.magnification))
     }
 
     /// Returns the folds that overlap a range. The open fold at the live edge is returned separately.
@@ -148,9 +239,9 @@ mod tests {
     }
 
     fn folds(times: &[SimTime]) -> Vec<Fold> {
-        let mut folds = Vec::new();
-        times.windows(2).for_each(|pair| Fold::push(&mut folds, pair[0], pair[1]));
-        folds
+        let mut folds = Folds::default();
+        times.windows(2).for_each(|pair| folds.add_idle(pair[0], pair[1]));
+        folds.placed
     }
 
     proptest! {

@@ -13,13 +13,13 @@ const LINES_MAX: usize = 4;
 /// Returns the visible landmarks, merging those that are less than `room` apart.
 pub fn landmarks(viewport: &Viewport<'_>, room: i32) -> Vec<Landmark> {
     let moments = &viewport.index.moments;
-    let (from, to) = viewport.edges();
-    let mut next = moments.partition_point(|moment| moment.at < from);
-    let end = moments.partition_point(|moment| moment.at <= to);
+    let x_of = |moment: &LandmarkEvent| viewport.x_of_event(moment.at, moment.event);
+    let mut next = moments.partition_point(|moment| x_of(moment) < 0);
+    let end = moments.partition_point(|moment| x_of(moment) <= viewport.width);
     let mut landmarks = Vec::new();
     while next < end {
-        let x = viewport.x_of(moments[next].at);
-        let is_near = |moment: &LandmarkEvent| viewport.x_of(moment.at) - x < room;
+        let x = x_of(&moments[next]);
+        let is_near = |moment: &LandmarkEvent| x_of(moment) - x < room;
         let after = next + moments[next..end].partition_point(is_near).max(1);
         landmarks.push(joined(viewport, x, next, after));
         next = after;

@@ -86,13 +86,16 @@ fn fill_bars(viewport: &Viewport<'_>, lanes: &mut [(Endpoint, Lane)]) {
 /// Returns a node's visible outages as (left, right, state).
 fn outages(viewport: &Viewport<'_>, node: NodeId) -> Vec<(i32, i32, NodeState)> {
     let outages = viewport.index.outages.get(usize::from(node.0)).map_or(&[][..], Vec::as_slice);
-    let (from, to) = viewport.edges();
-    let is_over = |outage: &Outage| outage.to.is_some_and(|to| to < from);
+    let right_of = |outage: &Outage| {
+        let end = outage.to.zip(outage.events.1);
+        end.map_or(viewport.width, |(at, event)| viewport.x_of_event(at, event))
+    };
+    let left_of = |outage: &Outage| viewport.x_of_event(outage.from, outage.events.0);
+    let is_over = |outage: &Outage| right_of(outage) < 0;
     let mut rest = &outages[outages.partition_point(is_over)..];
     let mut seen = Vec::new();
-    while let Some(outage) = rest.first().filter(|outage| outage.from <= to) {
-        let left = viewport.x_of(outage.from);
-        let right = outage.to.map_or(viewport.width, |to| viewport.x_of(to));
+    while let Some(outage) = rest.first().filter(|outage| left_of(outage) <= viewport.width) {
+        let (left, right) = (left_of(outage), right_of(outage));
         seen.push((left.max(-100), right.min(viewport.width + 100), outage.state));
         let next = viewport.time_at(right + OUTAGE_ROOM);
         let is_near = |other: &Outage| other.to.is_some_and(|to| to < next);

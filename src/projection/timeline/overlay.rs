@@ -117,14 +117,19 @@ impl OverlayDrawing<'_> {
 
     /// Returns the point that a number refers to: on the step's message, or else on the lane.
     fn anchor(&self, step: &Cause, place: End) -> Option<Point> {
-        let Timeline { scale, lanes, size, .. } = self.picture;
+        let Timeline { lanes, size, .. } = self.picture;
         let on_message = self.subject(step, place).map(|stroke| {
             let Stroke { from, to, .. } = *stroke;
             let visible = i64::from(size.width - from.x) * 100 / i64::from(to.x - from.x).max(1);
             let percent = narrow::<i32>(visible.clamp(0, 100) / 3);
+            // Stay short of the next lane, which may be a third node's.
+            let percent = percent.min(narrow(50 / stroke.lanes.0.abs_diff(stroke.lanes.1)));
             if stroke.lost || stroke.times.1 == step.at { to } else { along(stroke, percent) }
         });
-        let on_lane = Point { x: scale.x_of(step.at), y: lanes.get(self.lane_of(place))?.y };
+        let on_lane = Point {
+            x: self.picture.x_of_event(step.at, step.event),
+            y: lanes.get(self.lane_of(place))?.y,
+        };
         Some(on_message.filter(|point| (0..=size.width).contains(&point.x)).unwrap_or(on_lane))
     }
 
@@ -141,7 +146,7 @@ impl OverlayDrawing<'_> {
                 .collect();
             anchors.dedup();
             if anchors.is_empty() {
-                anchors.push(Point { x: scale.x_of(step.at), y: 0 });
+                anchors.push(Point { x: self.picture.x_of_event(step.at, step.event), y: 0 });
             }
             for anchor in anchors {
                 let y = anchor.y.min(size.height - DISC / 2).max(DISC / 2);

@@ -32,7 +32,18 @@ pub struct Viewport<'a> {
 impl Viewport<'_> {
     /// Returns a time's x coordinate, which is negative before the left edge.
     pub fn x_of(&self, time: SimTime) -> i32 {
-        self.x_of_place(self.time.place_of(time))
+        self.x_of_place(self.time.start_of(time))
+    }
+
+    pub fn x_of_event(&self, at: SimTime, event: u32) -> i32 {
+        self.x_of_place(self.time.after_events(event.saturating_add(1)).place_of(at))
+    }
+
+    /// Returns the left and right edges of another range, clamped to what is drawn.
+    pub fn span_of(&self, other: Stretch) -> (i32, i32) {
+        let last = self.end().min(self.time.stop().unwrap_or(u64::MAX));
+        let x = |place: u64| self.x_of_place(place.min(last));
+        (x(other.from), x(other.from.saturating_add(other.length)))
     }
 
     fn x_of_place(&self, place: u64) -> i32 {
@@ -76,7 +87,8 @@ impl Viewport<'_> {
         counts.map(|count| count * step).collect()
     }
 
-    pub fn scale(&self) -> TimeScale {
+    /// `playhead` is its place, if it's among the steps of an instant.
+    pub fn scale(&self, playhead: Option<u64>) -> TimeScale {
         let places: Vec<u64> = match self.folds() {
             Some(folds) => {
                 let ends = folds.iter().flat_map(|fold| [fold.place, fold.end()]);
@@ -86,11 +98,15 @@ impl Viewport<'_> {
             }
             None => {
                 let places = (0..=self.width).step_by(MEASURED_EVERY);
-                places.map(|x| self.time.place_of(self.time_at(x))).collect()
+                let times = places.map(|x| self.time_at(x));
+                let places = times.flat_map(|at| [self.time.start_of(at), self.time.end_of(at)]);
+                places.map(|place| place.clamp(self.stretch.from, self.end())).collect()
             }
         };
         let knot = |place| Knot { at: self.time.time_at(place), x: self.x_of_place(place) };
-        TimeScale::new(places.into_iter().map(knot))
+        let stop = self.time.stop().unwrap_or(u64::MAX);
+        let places = places.into_iter().map(|place| place.min(stop).max(self.stretch.from));
+        TimeScale::with_steps(places.map(knot), playhead.map(knot))
     }
 
     /// Returns the idle gaps and the ticks up to `edge`, with no overlapping labels.
@@ -111,7 +127,7 @@ impl Viewport<'_> {
             let is_inside = GAP_ROOM / 2 <= x && x <= self.width - GAP_ROOM / 2;
             IdleGap { x, length: fold.length(), has_label: is_inside && has_room(x, GAP_ROOM) }
         };
-        let gaps = folds.iter().map(gap).collect();
+        let gaps = folds.iter().filter(|fold| fold.step.is_none()).map(gap).collect();
         let ticks = match self.time.order {
             Some(_) => {
                 self.columns(TICK_ROOM).iter().map(|place| self.time.time_at(*place)).collect()
@@ -127,8 +143,8 @@ impl Viewport<'_> {
     /// Returns round-numbered tick times outside the folds, spaced so their labels fit.
     fn round_times(&self, folds: &[Fold], edge: SimTime) -> Vec<SimTime> {
         let width = u64::from(self.width.max(1).unsigned_abs());
-        let step =
-            round_step(scaled(self.stretch.length, u64::from(TICK_ROOM.unsigned_abs()), width));
+        let length = self.stretch.length / self.time.magnification;
+        let step = round_step(scaled(length, u64::from(TICK_ROOM.unsigned_abs()), width));
         let (from, to) = self.edges();
         let begins = [from].into_iter().chain(folds.iter().map(|fold| fold.to));
         let ends = folds.iter().map(|fold| fold.from).chain([to.min(edge)]);

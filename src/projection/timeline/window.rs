@@ -36,6 +36,14 @@ pub enum TimeWindow {
     From(SimTime, Zoom),
     /// A range with a margin, at any width and in either order.
     Around(SimTime, SimTime),
+    /// A range that starts among the steps of one instant.
+    #[expect(private_interfaces, reason = "new windows are no promise")]
+    Steps(StepWindow),
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum StepWindow {
+    From { instant: SimTime, offset: u64, zoom: Zoom },
 }
 
 /// A range of folded time, in microseconds.
@@ -57,12 +65,15 @@ impl TimeWindow {
         match self {
             Self::Whole => Stretch::whole(time, now.max(edge)),
             Self::Around(from, to) => {
-                let from = time.place_of(from);
-                Stretch::around(from, time.place_of(to).max(from + AROUND_MIN), AROUND_MARGIN)
+                let from = time.start_of(from);
+                Stretch::around(from, time.end_of(to).max(from + AROUND_MIN), AROUND_MARGIN)
             }
             Self::Page(zoom) => Stretch::page(zoom.length(width), time.place_of(now)),
+            Self::Steps(StepWindow::From { instant, offset, zoom }) => {
+                Stretch { from: time.start_of(instant) + offset, length: zoom.length(width) }
+            }
             Self::From(from, zoom) => {
-                Stretch { from: time.place_of(from), length: zoom.length(width) }
+                Stretch { from: time.start_of(from), length: zoom.length(width) }
             }
         }
     }
@@ -71,15 +82,19 @@ impl TimeWindow {
     pub fn of(stretch: Stretch, time: &FoldedTime<'_>, width: i32) -> Self {
         let width = u128::from(width.max(1).unsigned_abs());
         let zoom = (u128::from(stretch.length) * 10_000).div_ceil(width);
-        let zoom = saturate::<u64>(zoom).max(Zoom::CLOSEST.0);
-        Self::From(time.time_at(stretch.from), Zoom(zoom))
+        let zoom = Zoom(saturate::<u64>(zoom).max(Zoom::CLOSEST.0));
+        let instant = time.time_at(stretch.from);
+        match stretch.from.min(time.end_of(instant)).saturating_sub(time.start_of(instant)) {
+            0 => Self::From(instant, zoom),
+            offset => Self::Steps(StepWindow::From { instant, offset, zoom }),
+        }
     }
 
     /// Switches to following the playhead, keeping the zoom.
     #[must_use]
     pub fn pages(self) -> Self {
         match self {
-            Self::From(_, zoom) => Self::Page(zoom),
+            Self::From(_, zoom) | Self::Steps(StepWindow::From { zoom, .. }) => Self::Page(zoom),
             Self::Around(..) => Self::Page(Zoom::COMMON),
             Self::Whole | Self::Page(_) => self,
         }
@@ -89,7 +104,7 @@ impl TimeWindow {
 impl Stretch {
     /// Returns a range covering the whole run. It grows in steps to avoid constant rescaling.
     pub fn whole(time: &FoldedTime<'_>, edge: SimTime) -> Self {
-        let edge = time.place_of(edge);
+        let edge = time.end_of(edge);
         let needed = edge.saturating_add(edge / 16);
         let mut length = WHOLE_MIN;
         while length < needed {

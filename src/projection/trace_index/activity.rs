@@ -2,7 +2,7 @@
 //! run.
 
 use crate::dynamo::ids::Endpoint;
-use crate::projection::timeline::{Fold, FoldedTime};
+use crate::projection::timeline::{FoldedTime, Folds};
 use crate::sim::flight::Flight;
 use crate::sim::trace::{TraceEvent, TraceKind};
 use crate::sim::traffic::FIRST_SHOPPER;
@@ -25,7 +25,7 @@ pub struct Activity {
     moving: usize,
     /// The time of the latest activity.
     last: SimTime,
-    folds: Vec<Fold>,
+    folds: Folds,
     /// The distinct times of all activity, including scheduled arrivals, in ascending order.
     instants: Vec<SimTime>,
     /// The times at which each endpoint sent or received a message.
@@ -40,6 +40,12 @@ fn lane(end: Endpoint) -> Endpoint {
     }
 }
 
+/// Returns true if a message between two lanes ends at `at` without traveling, as under manual delivery.
+fn ends_at_once(flight: &Flight, at: SimTime) -> bool {
+    let moves_since = flight.resumed.map_or(flight.sent_at, |(since, _)| since);
+    flight.envelope.from != flight.envelope.to && (flight.ends_at.is_none() || moves_since == at)
+}
+
 impl Activity {
     pub fn new(has_background: bool) -> Self {
         Self { has_background, instants: vec![SimTime::ZERO], ..Self::default() }
@@ -51,7 +57,7 @@ impl Activity {
             return;
         }
         if self.moving == 0 {
-            Fold::push(&mut self.folds, self.last, event.at);
+            self.folds.add_idle(self.last, event.at);
         }
         self.last = event.at;
         for at in [event.at].into_iter().chain(flight.and_then(|flight| flight.ends_at)) {
@@ -65,7 +71,9 @@ impl Activity {
             TraceKind::Handled(..) if self.end(flight) => self.set_under_way(flight),
             TraceKind::Handled(..) => {}
             _ => {
-                self.end(flight);
+                if self.end(flight) && ends_at_once(flight, event.at) {
+                    self.folds.add_step(event.at, event.number);
+                }
                 self.touched.entry(lane(flight.envelope.to)).or_default().push(event.at);
             }
         }
@@ -75,6 +83,7 @@ impl Activity {
         if self.sent.len().is_multiple_of(SNAPSHOT_INTERVAL) {
             self.noted.push(self.under_way.keys().copied().collect());
         }
+        self.folds.note_latency(flight.ends_at.unwrap_or(at).since(at));
         self.sent.push((at, flight.id.0));
         self.set_under_way(flight);
         self.touched.entry(lane(flight.envelope.from)).or_default().push(at);
@@ -101,7 +110,7 @@ impl Activity {
         if is_by_event {
             return FoldedTime::by_event(&self.instants, edge);
         }
-        FoldedTime::new(&self.folds, (self.moving == 0).then_some(self.last), edge)
+        self.folds.time((self.moving == 0).then_some(self.last), edge)
     }
 
     /// Counts the messages sent before `time`.

@@ -268,13 +268,19 @@ impl TraceIndex {
             None => {}
         }
         if let Some(outages) = self.outages.get_mut(usize::from(node.0)) {
-            outages.push(Outage { state, from: context.at, to: None });
+            outages.push(Outage {
+                state,
+                from: context.at,
+                to: None,
+                events: (context.event, None),
+            });
         }
     }
 
     fn end_outage(&mut self, context: &EventContext<'_>, node: NodeId, from: NodeState) {
         if let Some(outage) = self.open_outage(node).filter(|outage| outage.state == from) {
             outage.to = Some(context.at);
+            outage.events.1 = Some(context.event);
         }
     }
 }

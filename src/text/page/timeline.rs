@@ -1,10 +1,19 @@
 //! Labels and tooltips for the timeline.
 
 use super::time;
+use crate::checked::truncate;
 use crate::dynamo::message::MessageKind;
-use crate::scene::{Landmark, LandmarkKind, StrokePart, TrafficCounts};
+use crate::scene::{Landmark, LandmarkKind, StrokePart};
+use crate::text::excerpt::excerpt;
 use crate::text::log;
+use crate::text::width::{Weight, width};
 use crate::time::{SimDuration, SimTime};
+use std::rc::Rc;
+
+pub use crate::text::released::{
+    BY_EVENT, BY_TIME, CLEAR, HIDE_STAGE, HINT, ORDER, SELECT, SHOW_STAGE, SPAN_EMPTY, span,
+    traffic,
+};
 
 pub const WINDOW: &str = "Visible time range";
 pub const MESSAGES: &str = "Visible messages";
@@ -15,17 +24,8 @@ pub const FURTHER: &str = "Zoom out (Ctrl + scroll)";
 pub const FIT: &str = "Zoom to the selected request or the whole run (F)";
 pub const EARLIER: &str = "Earlier";
 pub const LATER: &str = "Later";
-pub const HIDE_STAGE: &str = "Hide stage";
-pub const SHOW_STAGE: &str = "Show stage";
-pub const ORDER: &str = "Order";
-pub const BY_TIME: &str = "By time";
-pub const BY_EVENT: &str = "By event";
-pub const SELECT: &str = "Select visible span";
-pub const CLEAR: &str = "Clear selection";
-pub const HINT: &str = "Point at a message to trace it. Drag to select.";
-pub const SPAN_EMPTY: &str = "Nothing was logged in this span.";
 
-fn counted(count: usize, noun: &str) -> String {
+pub(in crate::text) fn counted(count: usize, noun: &str) -> String {
     format!("{count} {noun}{}", if count == 1 { "" } else { "s" })
 }
 
@@ -37,15 +37,30 @@ pub fn effects(count: usize) -> String {
     counted(count, "effect") + " in view"
 }
 
-pub fn span((from, to): (SimTime, SimTime)) -> String {
-    format!("{} to {}", time(from), time(to))
+/// The lanes' names, with long ones cut down to the part that differs.
+pub(crate) struct LaneLabels {
+    pub texts: Vec<String>,
+    /// In tenths of an em.
+    pub widest: i32,
 }
 
-pub fn traffic(selected: Option<(SimTime, SimTime)>, counts: TrafficCounts) -> String {
-    let range = selected.map_or_else(|| "Whole run".to_owned(), span);
-    let (requests, messages) =
-        (counted(counts.requests, "request"), counted(counts.messages, "message"));
-    format!("{range}: {requests}, {messages}, {} dropped", counts.lost)
+impl LaneLabels {
+    /// `room` is in ems.
+    pub fn of(names: &[Rc<str>], room: f32) -> Self {
+        let ems = |text: &str| width(text, 1.0, Weight(650));
+        let fits = |text: &str| ems(text) <= room;
+        let all = Vec::from_iter(names.iter().map(|name| &**name));
+        let label =
+            |name: &str| if fits(name) { name.to_owned() } else { excerpt(name, &all, &fits) };
+        let texts = Vec::from_iter(all.iter().copied().map(label));
+        let widest = texts.iter().map(|text| ems(text)).fold(0.0, f32::max);
+        Self { texts, widest: truncate((widest * 10.0).ceil().into()) }
+    }
+}
+
+/// Accounts for the messages that have no arrow yet.
+pub(crate) fn held(count: usize) -> String {
+    counted(count, "message") + " still held"
 }
 
 pub fn landmark(kind: LandmarkKind) -> &'static str {
@@ -82,7 +97,8 @@ pub fn landmark_tip(mark: &Landmark) -> String {
 pub fn idle(length: SimDuration) -> String {
     let tenths = length.as_us() / 100_000;
     match length.as_us() / 1_000 {
-        ms @ 0..1_000 => format!("{ms} ms gap"),
+        0 => format!("0.{:03} ms gap", length.as_us()),
+        ms @ 1..1_000 => format!("{ms} ms gap"),
         _ if tenths < 1_000 => format!("{}.{} s gap", tenths / 10, tenths % 10),
         _ => format!("{} s gap", tenths / 10),
     }

@@ -32,7 +32,7 @@ struct Touch {
 pub(super) fn Seek(props: &SeekProps) -> Html {
     let (link, slider, touch) = (use_link(), use_node_ref(), use_memo((), |()| Touch::default()));
     let (now, picture) = (props.now, props.picture.clone());
-    let length = picture.overview.scale.x_of(picture.edge).max(1);
+    let length = picture.overview.scale.end_of(picture.edge).max(1);
     let stop = ((picture.overview.scale.x_of(now) * STOPS + length / 2) / length).min(STOPS);
     let seek = link.reads(move |stop| {
         let time = match stop {

@@ -2,12 +2,15 @@
 
 use crate::checked::narrow;
 use crate::scene::{FlightRole, IdleGap, Lane, NodeState, Point, Stroke, push_point, px};
+use crate::text::page::timeline::LaneLabels;
 use crate::ui::attributes::{ROLES, color_class, line, role_class};
 use std::rc::Rc;
 use yew::prelude::*;
 
 /// The minimum label height, in tenths of a pixel. Some labels are skipped if lanes are closer than this.
 const NAME_MIN: i32 = 90;
+/// The maximum label width, in ems.
+const NAME_WIDTH_MAX: f32 = 7.0;
 /// The height of one zigzag segment in a gap marker.
 const TEAR: i32 = 60;
 
@@ -22,14 +25,16 @@ pub(crate) fn LaneNames(props: &LaneNamesProps) -> Html {
     let apart = apart(&props.lanes);
     let every = narrow::<usize>(1 + (NAME_MIN - 1) / apart);
     let room = px(apart.min(1_000));
-    let name = |lane: &Lane| {
+    let names = Vec::from_iter(props.lanes.iter().map(|lane| Rc::clone(&lane.name)));
+    let labels = use_memo(names, |names| LaneLabels::of(names, NAME_WIDTH_MAX));
+    let name = |(lane, text): (&Lane, &String)| {
         let class = classes!("lane-name", lane.color.map_or("lane-client", color_class));
         let height = format!("--y:{}px;--lane:{room}px", px(lane.y));
-        html! { <li key={lane.name.clone()} {class} ~style={height} translate="no">{ lane.name.clone() }</li> }
+        html! { <li key={lane.name.clone()} {class} ~style={height} translate="no">{ text.clone() }</li> }
     };
     html! {
-        <ul class="lane-names" aria-hidden="true">
-            { for props.lanes.iter().step_by(every).map(name) }
+        <ul class="lane-names" ~style={format!("--widest:{}", px(labels.widest))} aria-hidden="true">
+            { for props.lanes.iter().zip(&labels.texts).step_by(every).map(name) }
         </ul>
     }
 }

@@ -135,6 +135,9 @@ impl Surface {
     }
 
     fn seek(&self, place: Point) {
+        if let Some(event) = self.picture.step_near(place.x) {
+            return self.link.send(TimeMsg::SeekToEvent(event));
+        }
         let time = self.picture.scale.time_at(place.x);
         self.link.send(TimeMsg::SeekTo(time.min(self.picture.edge)));
     }
