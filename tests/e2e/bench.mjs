@@ -7,6 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { chromium } from '@playwright/test';
 import { launchOptions, pageAddress, VIEWPORTS } from './browser.mjs';
+import { measureChange, measureSequenceFrames } from './bench_sequence.mjs';
 import { unfold } from './helpers.mjs';
 import { framesOf, percentile, TASKS } from './frames.mjs';
 
@@ -500,8 +501,10 @@ const browser = await chromium.launch(launchOptions());
 let failed = false;
 const rows = [];
 const frames = [ofEachBuild(measureFrames), ofEachBuild(measureKeys), ofEachBuild(measureTraffic, 1), ofEachBuild(measureLoad)];
-const others = process.env.QUORUMSCOPE_ONLY_LOAD === 'true' ? [] : [measureSixNodes, ...frames, measureLongRun, measureWhy, measureCompare, measureScale];
-for (const measure of [measureVisits, measureLessonLink, measureSharedLink, ...others]) {
+const sequence = [measureSequenceFrames, measureChange];
+const others = process.env.QUORUMSCOPE_ONLY_LOAD === 'true' ? [] : [measureSixNodes, ...frames, measureLongRun, measureWhy, measureCompare, measureScale, ...sequence];
+const chosen = process.env.QUORUMSCOPE_ONLY_SEQUENCE === 'true' ? sequence : [measureVisits, measureLessonLink, measureSharedLink, ...others];
+for (const measure of chosen) {
   try {
     rows.push(...(await measure(browser)));
   } catch (error) {
@@ -517,7 +520,7 @@ for (const row of rows) {
   console.log(isOther(row) ? `${row.what}, the other build` : row.what);
   console.log(
     `  median ${row.median.toFixed(2)}  worst ${row.worst.toFixed(1)}  ` +
-      `${row.by} ${row.judged.toFixed(1)} of ${row.budget}: ${verdict} budget`,
+      `${row.by} ${row.judged.toFixed(2)} of ${row.budget}: ${verdict} budget`,
   );
 }
 failed ||= rows.some((row) => !isOther(row) && row.judged > row.budget);

@@ -24,6 +24,9 @@ pub struct Options {
     /// With --page: measure only the load times
     #[arg(long, requires = "page")]
     load: bool,
+    /// With --page: measure only the Sequence view
+    #[arg(long, requires = "page", conflicts_with = "load")]
+    sequence: bool,
 }
 
 /// Runs the benchmarks.
@@ -48,7 +51,10 @@ pub fn run(options: &Options) -> Result<()> {
         let other = options.against.clone().map(serve).transpose()?;
         let addresses = other.iter().map(|server| server.address("/").into()).collect();
         let (command, _server) = e2e::script("bench.mjs", addresses, site(workspace::dist()))?;
-        command.env("QUORUMSCOPE_ONLY_LOAD", options.load.to_string()).run()?;
+        command
+            .env("QUORUMSCOPE_ONLY_LOAD", options.load.to_string())
+            .env("QUORUMSCOPE_ONLY_SEQUENCE", options.sequence.to_string())
+            .run()?;
     }
     Ok(())
 }
