@@ -222,6 +222,7 @@ export const STATES = [
   { name: 'three-puts', steps: (page) => runs.threePuts(page, [0, 1, 2]) },
   { name: 'sixty-operations', fragment: opened(OPERATIONS, 1_200_000), steps: async () => {} },
   { name: 'overloaded', fragment: opened(OVERLOADED, 3_000_000), steps: async () => {} },
+  { name: 'sequence', fragment: opened({ ...STALE, view: 'sequence' }, 170_000), steps: runs.finish },
   { name: 'contended', fragment: opened(CONTENDED, 400_000), steps: async () => {} },
   { name: 'add-wins', fragment: opened(ADD_WINS, 200_000), steps: async () => {} },
   { name: 'counted', fragment: opened(COUNTED, 100_000), steps: async () => {} },

@@ -6,7 +6,7 @@ import { sample } from './effort.mjs';
 import { axe, open } from './helpers.mjs';
 import { kill, press, siblings } from './runs.mjs';
 
-const VIEWS = ['ring', 'quorum', 'versions', 'keys'];
+const VIEWS = ['ring', 'sequence', 'quorum', 'versions', 'keys'];
 const stage = (page) => page.getByTestId('stage');
 
 for (const view of sample(VIEWS, 'versions')) {
@@ -57,17 +57,14 @@ test('the presenter view and phones have a switch', async ({ page }) => {
   await expect(stage(page)).toHaveAttribute('data-view', 'ring');
 });
 
-for (const [viewport, fragment] of sample([['phone', ''], ['sideways', ''], ['projector', ''], ['hall', '&present=1']], 'sideways', 'projector')) {
-  test(`the switch has room for eight views: ${viewport}`, async ({ browser }) => {
+for (const [viewport, fragment] of sample([['phone', ''], ['sideways', ''], ['projector', ''], ['hall', '&present=1'], ['desk', '&present=1']], 'sideways', 'projector')) {
+  test(`the switch has room for nine views: ${viewport}`, async ({ browser }) => {
     const page = await browser.newPage({ hasTouch: ['phone', 'sideways'].includes(viewport) });
     await open(page, { viewport, fragment: `example=regions&view=load${fragment}` });
     const menu = page.getByTestId('view-menu');
     if (await menu.isVisible()) await menu.click();
     const views = page.locator(':is(.view-switch, .menu-views) > button:visible');
-    await views.first().evaluate((first) => {
-      while (first.parentNode.children.length < 8) first.after(first.nextElementSibling.cloneNode(true));
-    });
-    await expect(views).toHaveCount(8);
+    await expect(views).toHaveCount(9);
     for (const button of await views.or(page.locator('header button:visible')).all()) {
       await expect(button).toBeInViewport({ ratio: 0.99 });
       expect(await button.evaluate((it) => it.scrollWidth - it.clientWidth)).toBeLessThanOrEqual(0);
