@@ -63,7 +63,8 @@ pub(crate) struct Remark {
 
 #[derive(Debug)]
 pub(crate) struct Port {
-    rules: Rules,
+    /// `None` if the other run is a branch of the original, where every setting fits.
+    rules: Option<Rules>,
     /// The original run's policy before its next command.
     policy: Policy,
     /// The number of commands translated so far.
@@ -84,15 +85,36 @@ impl Port {
     pub fn new(run: &History, rules: Rules, misfits: &[Misfit]) -> Self {
         let remark = |misfit: &Misfit| Remark { step: None, flight: None, misfit: *misfit };
         Self {
-            rules,
+            rules: Some(rules),
+            remarks: misfits.iter().map(remark).collect(),
+            ..Self::at_start(run)
+        }
+    }
+
+    /// Translates the rest of `run` for a branch that has just forked from it.
+    pub fn within(run: &History, branch: &History) -> Self {
+        let next_op = branch.world().next_op();
+        let mut port = Self { done: branch.commands().len(), next_op, ..Self::at_start(run) };
+        port.ops.extend((0..next_op.0).map(|op| (OpId(op), OpId(op))));
+        port
+    }
+
+    fn at_start(run: &History) -> Self {
+        Self {
+            rules: None,
             policy: run.beginning().cluster().policy.clone(),
             done: 0,
             next_op: OpId(0),
             ops: BTreeMap::new(),
             ledgers: Default::default(),
             left: Vec::new(),
-            remarks: misfits.iter().map(remark).collect(),
+            remarks: Vec::new(),
         }
+    }
+
+    /// Passes over the next command, which must be neither an operation nor a change of rules.
+    pub fn skip(&mut self) {
+        self.done += 1;
     }
 
     /// Translates the next command of `run`, or returns `None` to skip it. `other` must have run all events
@@ -132,11 +154,15 @@ impl Port {
         let policy = &world.cluster().policy;
         match &mut command {
             Command::Invoke(asked) => self.request(asked, step, [run, other], misfits)?,
-            Command::Seed(seed) => misfits.extend(self.seed(seed, run, world)),
+            Command::Seed(seed) if self.rules.is_some() => {
+                misfits.extend(self.seed(seed, run, world))
+            }
             Command::Set(after) => {
                 let before = std::mem::replace(&mut self.policy, Policy::clone(after));
                 let cluster = (policy.clone(), world.cluster().view.members.len());
-                **after = self.rules.carry(&before, after, cluster, misfits);
+                if let Some(rules) = &self.rules {
+                    **after = rules.carry(&before, after, cluster, misfits);
+                }
             }
             Command::Promote(..) | Command::Follow(..)
                 if policy.topology != Topology::SingleLeader =>
@@ -172,7 +198,7 @@ impl Port {
         Some(run.commands().get(self.done)?.at)
     }
 
-    fn op(&self, op: OpId) -> Option<OpId> {
+    pub fn op(&self, op: OpId) -> Option<OpId> {
         visit_of(op).map(|_| op).or_else(|| self.ops.get(&op).copied())
     }
 

@@ -1,12 +1,19 @@
 //! Replays a run with extra commands. A step that came after a client's reply still waits for that reply, so
 //! that a slower quorum doesn't turn "then" into "meanwhile".
 
+mod journey;
+mod message;
+
+pub(crate) use journey::{Journey, Milestone};
+pub(crate) use message::Fate;
+
 use super::command::Command;
 use super::history::{Cursor, History, Logged};
 use super::port::{Misfit, Port, Rules};
 use super::world::{Health, RECOVERY_MAX, World};
 use crate::dynamo::ids::{Endpoint, NodeId};
 use crate::time::{SimDuration, SimTime};
+use message::Steering;
 use std::rc::Rc;
 
 /// How long a step waits for replies. Every preset's time-outs are shorter.
@@ -126,32 +133,38 @@ pub(crate) struct Variation {
     /// How much later than the original it runs.
     delay: SimDuration,
     waiting: Vec<Insertion>,
+    port: Port,
+    steering: Steering,
 }
 
 impl Variation {
-    /// The last of `stops` is the run's end.
-    pub fn play(run: &History, preset: &str, stops: &[Stop], insertions: &[Insertion]) -> Self {
-        let (history, waiting) = (run.restarted(), insertions.to_vec());
-        let mut varied = Self {
+    fn new(history: History, port: Port) -> Self {
+        Self {
             history,
-            waiting,
             stops: Vec::new(),
             deviations: Vec::new(),
             recovery: SimDuration::ZERO,
             delay: SimDuration::ZERO,
-        };
+            waiting: Vec::new(),
+            port,
+            steering: Steering::default(),
+        }
+    }
+
+    /// The last of `stops` is the run's end.
+    pub fn play(run: &History, preset: &str, stops: &[Stop], insertions: &[Insertion]) -> Self {
+        let port = Port::new(run, Rules::new(preset, preset), &[]);
+        let mut varied = Self { waiting: insertions.to_vec(), ..Self::new(run.restarted(), port) };
         varied.set_clocks();
-        let mut port = Port::new(run, Rules::new(preset, preset), &[]);
         let mut commands = run.commands().iter().peekable();
         for stop in stops {
             while let Some(logged) = commands.next_if(|logged| logged.after < stop.cursor) {
                 let is_overruled = matches!(*logged.command, Command::Skew(clock, _)
                     if insertions.iter().any(|it| it.clock() == Some(clock)));
                 if is_overruled {
-                    // The port keeps its own place in the script.
-                    port.translate(run, &varied.history);
+                    varied.port.skip();
                 } else {
-                    varied.repeat(run, logged, &mut port);
+                    varied.repeat(run, logged);
                 }
             }
             let at = varied.reach(&run.world_at(stop.cursor), stop.at);
@@ -160,7 +173,7 @@ impl Variation {
         }
         if run.edge_world().is_quiet() {
             let last = varied.history.world().now() + IDLE_WAIT;
-            run_until(&mut varied.history, last, &World::is_quiet);
+            varied.run_until(last, &World::is_quiet);
         }
         let end = Stop::at_edge(&varied.history);
         varied.stops.pop();
@@ -169,10 +182,10 @@ impl Variation {
         varied
     }
 
-    fn repeat(&mut self, run: &History, logged: &Logged, port: &mut Port) {
+    fn repeat(&mut self, run: &History, logged: &Logged) {
         let original = run.world_at(logged.after);
-        let (at, remarks) = (self.reach(&original, logged.at), port.remarks.len());
-        let translated = port.translate(run, &self.history);
+        let (at, remarks) = (self.reach(&original, logged.at), self.port.remarks.len());
+        let translated = self.port.translate(run, &self.history);
         let Some(stop) = self.stops.len().checked_sub(1) else {
             self.history.act(at, Command::clone(&logged.command));
             return;
@@ -183,7 +196,7 @@ impl Variation {
                 self.act(at, command, None)
             }
             Some(command) => self.attempt(at, command),
-            None => port.remarks.get(remarks).map(|it| {
+            None => self.port.remarks.get(remarks).map(|it| {
                 if it.misfit == Misfit::NoSiblings {
                     Hindrance::NoSiblings
                 } else {
@@ -272,8 +285,7 @@ impl Variation {
 
     /// Runs to the moment that corresponds to the original's, and returns its time.
     fn reach(&mut self, original: &World, at: SimTime) -> SimTime {
-        let due = at + self.delay;
-        while self.history.next_at().is_some_and(|next| next <= due) && self.history.step() {}
+        let due = self.run_to(at + self.delay);
         let has_replies = |world: &World| {
             world
                 .clients()
@@ -281,17 +293,24 @@ impl Variation {
                 .zip(original.clients())
                 .all(|(now, then)| now.pending.len() <= then.pending.len())
         };
-        run_until(&mut self.history, due + REPLY_WAIT, &has_replies);
+        self.run_until(due + REPLY_WAIT, &has_replies);
         let reached = due.max(self.history.world().now());
         self.delay = reached.since(at);
         reached
     }
-}
 
-fn run_until(run: &mut History, last: SimTime, is_done: &dyn Fn(&World) -> bool) {
-    for _ in 0..WAIT_STEPS_MAX {
-        if is_done(run.world()) || run.next_at().is_none_or(|next| next > last) || !run.step() {
-            break;
+    /// Runs the events that are due by a time, and returns it.
+    fn run_to(&mut self, due: SimTime) -> SimTime {
+        while self.history.next_at().is_some_and(|next| next <= due) && self.step() {}
+        due
+    }
+
+    fn run_until(&mut self, last: SimTime, is_done: &dyn Fn(&World) -> bool) {
+        for _ in 0..WAIT_STEPS_MAX {
+            let is_over = self.history.next_at().is_none_or(|next| next > last);
+            if is_done(self.history.world()) || is_over || !self.step() {
+                break;
+            }
         }
     }
 }
@@ -299,9 +318,10 @@ fn run_until(run: &mut History, last: SimTime, is_done: &dyn Fn(&World) -> bool)
 /// Continues a run past its live edge until no client waits.
 pub(crate) fn with_replies(mut run: History) -> History {
     run.seek(run.edge());
-    let last = run.world().now() + REPLY_WAIT;
-    run_until(&mut run, last, &|world| world.clients().iter().all(|it| it.pending.is_empty()));
-    run
+    let (last, port) = (run.world().now() + REPLY_WAIT, Port::within(&run, &run));
+    let mut rest = Variation::new(run, port);
+    rest.run_until(last, &|world| world.clients().iter().all(|it| it.pending.is_empty()));
+    rest.history
 }
 
 fn hindrance(command: &Command, world: &World) -> Option<Hindrance> {

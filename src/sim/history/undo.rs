@@ -31,19 +31,23 @@ impl History {
         self.done().last()
     }
 
+    /// Returns the position that [`Self::do_again`] comes back to, even if leaving it discards an unused fork.
+    pub(crate) fn position(&self) -> TakenBack {
+        let parent = self.branch().parent.filter(|_| self.branch().is_redundant());
+        let end = parent.map(|_| self.edge());
+        TakenBack { branch: parent.unwrap_or(self.current()), cursor: self.cursor, end }
+    }
+
     /// Undoes the last command by moving to a branch that forks just before it. Returns `None` if there is no
     /// command or the branch limit is reached.
     pub fn take_back(&mut self) -> Option<TakenBack> {
         let after = self.last_done()?.after;
-        let parent = self.branch().parent.filter(|_| self.branch().is_redundant());
-        if parent.is_none() && self.has_all_branches() {
+        let taken = self.position();
+        if taken.end.is_some() {
+            self.switch(taken.branch);
+        } else if self.has_all_branches() {
             return None;
         }
-        let (cursor, end) = (self.cursor, parent.map(|_| self.edge()));
-        if let Some(parent) = parent {
-            self.switch(parent);
-        }
-        let taken = TakenBack { branch: self.current(), cursor, end };
         self.seek(after);
         let twin = self.branches.iter().find(|one| one.is_unchanged_fork(taken.branch, after));
         match twin.map(|twin| twin.id) {

@@ -3,7 +3,7 @@
 use super::{Misfit, Port};
 use crate::checked::narrow;
 use crate::dynamo::clock::{Actor, Dot, VectorClock};
-use crate::dynamo::ids::NodeId;
+use crate::dynamo::ids::{NodeId, OpId};
 use crate::dynamo::policy::{Policy, QuorumCount, Replacing, Versioning};
 use crate::dynamo::quorum::level::{Level, Required};
 use crate::sim::command::{ClientOp, Command, Invocation, Seed, WriteContext};
@@ -34,7 +34,6 @@ impl Port {
     ) -> Result<(), Misfit> {
         let world = other.world();
         let policy = &world.cluster().policy;
-        Self::intent(asked, policy, misfits);
         if let ClientOp::Merge(_) = asked.operation {
             // A client that got no siblings has nothing to decide, so it writes nothing.
             let held = |world| versions_held(asked, world).unwrap_or(0).min(2);
@@ -42,6 +41,15 @@ impl Port {
                 return Err(Misfit::NoSiblings);
             }
         }
+        if self.rules.is_none() {
+            let named = run.named_contexts().source(self.next_op, asked);
+            if let ClientOp::Put { context: WriteContext::Given(clock), .. } = &mut asked.operation
+            {
+                *clock = self.context(clock, &asked.key, named, [run, other]);
+            }
+            return Ok(());
+        }
+        Self::intent(asked, policy, misfits);
         self.levels(asked, policy.quorum.n, misfits);
         let has_cells = policy.versioning == Versioning::LastWriteWins;
         let required = Required::of_read(asked.needed, policy);
@@ -64,7 +72,7 @@ impl Port {
                 match context {
                     WriteContext::Last => {}
                     WriteContext::Given(clock) if has_contexts(policy) => {
-                        *clock = self.context(clock, &asked.key, [run, other]);
+                        *clock = self.context(clock, &asked.key, None, [run, other]);
                     }
                     WriteContext::Given(_) => {
                         *context = WriteContext::Last;
@@ -123,15 +131,23 @@ impl Port {
         let needed = &mut asked.needed;
         let levels = [&mut needed.answers, &mut needed.primaries, &mut needed.stored];
         for (count, level) in counts.into_iter().zip(levels) {
-            let dropped = level.take_if(|level: &mut Level| !self.rules.offers(count, *level, n));
+            let dropped = level.take_if(|level: &mut Level| {
+                self.rules.as_ref().is_some_and(|it| !it.offers(count, *level, n))
+            });
             misfits.extend(dropped.map(|level| Misfit::Count(count, level)));
         }
     }
 
     /// Returns the clock of the reply that corresponds to the one that `clock` came from. A blind write stays
-    /// blind, and a clock that no reply had stays as it is.
-    fn context(&mut self, clock: &VectorClock, key: &str, runs: [&History; 2]) -> VectorClock {
-        if clock.is_empty() {
+    /// blind, and a clock that no reply had stays as it is. `named` is that reply's request, if it's known.
+    fn context(
+        &mut self,
+        clock: &VectorClock,
+        key: &str,
+        named: Option<OpId>,
+        runs: [&History; 2],
+    ) -> VectorClock {
+        if clock.is_empty() && named.is_none() {
             return VectorClock::new();
         }
         for (ledger, run) in self.ledgers.iter_mut().zip(runs) {
@@ -142,8 +158,8 @@ impl Port {
         let source = original.before(self.next_op).rfind(|op| {
             op.key == key && op.record.as_ref().is_some_and(|record| record.clock == *clock)
         });
-        let Some(source) = source else { return clock.clone() };
-        let reply = self.op(source.op).and_then(|op| other.get(op)?.record.as_ref());
+        let Some(source) = named.or(source.map(|it| it.op)) else { return clock.clone() };
+        let reply = self.op(source).and_then(|op| other.get(op)?.record.as_ref());
         reply.map(|record| record.clock.clone()).unwrap_or_default()
     }
 

@@ -1,0 +1,103 @@
+//! What happened to a message, and the later events that it could have waited for.
+
+use crate::dynamo::ids::OpId;
+use crate::sim::command::Command;
+use crate::sim::flight::{Flight, FlightId, Handling};
+use crate::sim::history::{Cursor, History};
+use crate::sim::trace::{TraceEvent, TraceKind};
+use crate::sim::variation::Stop;
+use crate::time::SimTime;
+use std::rc::Rc;
+
+/// An event of the original run that a variation can recognize in its own.
+#[derive(Clone, Debug)]
+pub(crate) enum Milestone {
+    /// The request's client has its reply, or has given up.
+    Reply(OpId),
+    Fault(Rc<Command>),
+    /// A message that raced with the changed one has arrived.
+    Arrival(Rc<Flight>),
+}
+
+/// A message that has arrived or is lost.
+pub(crate) struct Journey<'a> {
+    pub flight: &'a Rc<Flight>,
+    pub end: &'a TraceEvent,
+    /// From its sending up to the cursor.
+    events: &'a [TraceEvent],
+    /// The event that first held it, or else its end.
+    stopped: u32,
+}
+
+impl<'a> Journey<'a> {
+    pub fn of(run: &'a History, id: FlightId) -> Option<Self> {
+        let is_own = |event: &&TraceEvent| event.flight().is_some_and(|it| it.id == id);
+        let trace = run.trace();
+        let sent =
+            trace.iter().rposition(|it| is_own(&it) && matches!(it.kind, TraceKind::Sent(_)))?;
+        let events = &trace[sent..];
+        let own = || events.iter().filter(is_own);
+        let end =
+            own().find(|it| matches!(it.kind, TraceKind::Delivered(_) | TraceKind::Lost(..)))?;
+        let held = own().find(|it| matches!(it.kind, TraceKind::Handled(_, Handling::Hold)));
+        Some(Self { flight: events[0].flight()?, end, events, stopped: held.unwrap_or(end).number })
+    }
+
+    pub fn is_lost(&self) -> bool {
+        matches!(self.end.kind, TraceKind::Lost(..))
+    }
+
+    /// Returns where a command can catch the message: halfway if possible, so that the ring shows it there.
+    /// Returns `None` if it arrived in the instant of its sending.
+    pub fn catch(&self, run: &History) -> Option<Stop> {
+        let Flight { id, sent_at, ends_at, event, .. } = **self.flight;
+        let halfway = ends_at.map(|end| SimTime(sent_at.as_us().midpoint(end.as_us())));
+        let (at, world) = halfway
+            .map(|at| (at, run.world_at_time(at)))
+            .filter(|(_, world)| world.trace_length() <= self.stopped)
+            .unwrap_or_else(|| (sent_at, run.world_with_events(event + 1)));
+        let is_caught = self.flight.takes_time() && world.in_hand(id).is_some();
+        is_caught.then(|| Stop { at, cursor: Cursor(world.steps()) })
+    }
+
+    /// Lists what the message can be delivered after, each with its trace event.
+    pub fn milestones(&self) -> impl Iterator<Item = (u32, Milestone)> {
+        let later = self.events.iter().filter(|it| it.number > self.stopped);
+        later.filter_map(|event| Some((event.number, self.milestone(event)?)))
+    }
+
+    fn milestone(&self, event: &TraceEvent) -> Option<Milestone> {
+        match &event.kind {
+            TraceKind::Answered(_, reply, true) => Some(Milestone::Reply(reply.op)),
+            TraceKind::GaveUp(_, op, _) => Some(Milestone::Reply(*op)),
+            TraceKind::Commanded(command) if is_fault(command) => {
+                Some(Milestone::Fault(Rc::clone(command)))
+            }
+            TraceKind::Delivered(other) if self.races_with(other) => {
+                Some(Milestone::Arrival(Rc::clone(other)))
+            }
+            _ => None,
+        }
+    }
+
+    /// A message that was sent later may be an effect of this one, and would then never come.
+    fn races_with(&self, other: &Flight) -> bool {
+        let aim = |it: &Flight| {
+            (
+                it.envelope.to,
+                it.envelope.message.kind(),
+                it.envelope.message.key().map(|key| key.id),
+            )
+        };
+        other.id != self.flight.id && other.event < self.stopped && aim(other) == aim(self.flight)
+    }
+}
+
+const fn is_fault(command: &Command) -> bool {
+    use Command::{Crash, Cut, Kill, Partition, Pause, Promote, Wipe};
+    command.ends_outage()
+        || matches!(
+            command,
+            Crash(_) | Kill(_) | Pause(_) | Partition(_) | Cut(..) | Wipe(..) | Promote(..)
+        )
+}
