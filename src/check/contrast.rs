@@ -20,6 +20,11 @@ pub(crate) enum Contrast {
         op: OpId,
         answers: [Answer; 2],
     },
+    /// The first read that returned an equal value, but from another write.
+    Version {
+        op: OpId,
+        is_older: bool,
+    },
     /// An acknowledged write that only one of the runs lost.
     Loss {
         op: OpId,
@@ -58,8 +63,13 @@ impl<'a> Ending<'a> {
         })
     }
 
+    /// Returns the latest of the writes that a read returned.
+    fn newest_read(&self, read: &OpRecord) -> Option<&OpRecord> {
+        self.ledger.get(read.record.as_ref()?.siblings.iter().map(|it| it.origin).max()?)
+    }
+
     /// Returns the request that corresponds to one of `original`'s. A skipped step shifts the numbers.
-    fn twin_of(&self, request: &OpRecord, original: &Self) -> Option<&OpRecord> {
+    pub fn twin_of(&self, request: &OpRecord, original: &Self) -> Option<&OpRecord> {
         let is_alike =
             |other: &&OpRecord| (other.client, other.kind) == (request.client, request.kind);
         let earlier = original.ledger.before(request.op).filter(is_alike).count();
@@ -83,6 +93,13 @@ impl<'a> Ending<'a> {
         }
         if pairs.is_empty() {
             return self.placement(varied);
+        }
+        for (request, twin) in pairs.iter().filter(|(request, _)| !request.is_write()) {
+            if let Some(before) = self.newest_read(request).and_then(|it| varied.twin_of(it, self))
+                && let Some(now) = varied.newest_read(twin).filter(|it| it.op != before.op)
+            {
+                return Contrast::Version { op: request.op, is_older: now.op < before.op };
+            }
         }
         for (request, twin) in pairs.iter().filter(|(request, _)| request.is_write()) {
             let is_lost = varied.has_lost(twin);

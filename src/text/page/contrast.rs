@@ -20,6 +20,10 @@ pub(crate) fn line(contrast: &Contrast, original: &Ending<'_>) -> String {
                 answer(words, *op, before)
             )
         }
+        Contrast::Version { op, is_older } => {
+            let age = if *is_older { "an older" } else { "a newer" };
+            format!("{} now reads {age} version.", words.request(*op))
+        }
         Contrast::Loss { op, is_lost: true } => format!("{} is now lost.", words.request(*op)),
         Contrast::Loss { op, is_lost: false } => {
             format!("{} is no longer lost.", words.request(*op))
