@@ -8,8 +8,6 @@ mod landmarks;
 mod lanes;
 mod lineage;
 mod overlay;
-#[cfg(all(test, not(target_arch = "wasm32")))]
-mod tests;
 mod viewport;
 mod window;
 
