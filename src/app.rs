@@ -8,6 +8,7 @@ pub use crate::link::{Theme, WORKBENCH};
 use std::rc::Rc;
 
 mod actions;
+pub(crate) mod change;
 mod compare;
 pub mod drafts;
 pub mod examples;
@@ -26,6 +27,7 @@ pub(crate) mod own_history;
 mod own_ring;
 pub mod playback;
 mod runs;
+pub(crate) mod sequence;
 mod shop;
 pub mod shortcuts;
 mod state;

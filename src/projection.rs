@@ -56,6 +56,7 @@ mod ways;
 pub(crate) mod why;
 
 pub use cache::{SceneCache, scene, whole_log};
+pub(crate) use headline::Headlines;
 // The released name.
 #[doc(hidden)]
 pub use cache::whole_log as whole_account;

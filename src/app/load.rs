@@ -9,7 +9,7 @@ use crate::checked::saturate;
 use crate::dynamo::capacity::WATCHABLE;
 use crate::dynamo::ids::NodeId;
 use crate::scenario::scale::ScalePlan;
-use crate::scene::{Extras, StageView};
+use crate::scene::{Extras, SequenceFocus, StageView};
 use crate::sim::command::Command;
 use crate::sim::history::History;
 use crate::sim::traffic::{Shop, Traffic};
@@ -94,6 +94,11 @@ impl Model {
         let focus = self.focus();
         if self.selection.view == StageView::History {
             return Extras { focus, history: self.history_focus(), ..Extras::default() };
+        } else if self.selection.view == StageView::Sequence {
+            let offset = self.scroll.and_then(|it| it.offset(&self.history));
+            let ghost = self.changes.latest(&self.history).and_then(|it| it.ghost);
+            let sequence = SequenceFocus { offset, ghost };
+            return Extras { focus, sequence, ..Extras::default() };
         } else if self.selection.view != StageView::Load {
             return Extras { focus, ..Extras::default() };
         }

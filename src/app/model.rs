@@ -1,5 +1,6 @@
 //! Application state: the run, playhead, selection and drafts. The page changes it only through `update`.
 
+use super::sequence::Scroll;
 use super::{Draft, ExportChoice, Notice, Playback, Request, Snapshot, Speed, Tone};
 use crate::app::compare::Compare;
 use crate::app::homework::state::Homework;
@@ -8,6 +9,7 @@ use crate::app::lessons::state::Lessons;
 use crate::app::own_clocks::ClocksForm;
 use crate::app::own_history::HistoryForm;
 use crate::app::own_ring::RingForm;
+use crate::app::state::change::Changes;
 use crate::app::state::editor::Editor;
 use crate::app::state::first_minute::FirstMinute;
 use crate::app::state::header::Header;
@@ -41,6 +43,8 @@ pub struct Model {
     pub(super) playback: PlaybackState,
     pub(super) selection: Selection,
     pub(super) timeline: TimelineState,
+    pub(super) scroll: Option<Scroll>,
+    pub(super) changes: Changes,
     pub(super) panel: Panel,
     pub(super) ring_form: RingForm,
     pub(super) clocks_form: ClocksForm,
@@ -106,6 +110,8 @@ impl Model {
             playback: PlaybackState::default(),
             selection: Selection::default(),
             timeline: TimelineState::default(),
+            scroll: None,
+            changes: Changes::default(),
             panel: Panel::default(),
             ring_form: RingForm::default(),
             clocks_form: ClocksForm::default(),
@@ -151,6 +157,9 @@ impl Model {
                 && let Some(point) = self.demo_headline_after_cue()
             {
                 headline.text = point.into();
+            }
+            if let Some(result) = self.changed_result(&scene.versions.lost) {
+                scene.headline = Some(result);
             }
             if let Some(text) = self.demo_headline_in_cue() {
                 scene.headline = Some(Headline {
@@ -293,6 +302,7 @@ impl Model {
         *self.findings.get_mut() = Findings::default();
         self.timeline = TimelineState::default();
         self.why = None;
+        self.changes.picked = None;
         self.other_system = None;
         self.editor.waiting_put = None;
         *self.system.get_mut() = None;

@@ -57,6 +57,10 @@ pub enum Msg {
     Shop(ShopMsg),
     #[expect(private_interfaces, reason = "new messages are no promise")]
     History(super::HistoryMsg),
+    #[expect(private_interfaces, reason = "new messages are no promise")]
+    Sequence(super::sequence::SequenceMsg),
+    #[expect(private_interfaces, reason = "new messages are no promise")]
+    Change(super::change::ChangeMsg),
 }
 
 impl From<ClocksMsg> for Msg {

@@ -1,5 +1,6 @@
 //! Data types stored in the model. None of them depends on `Model`.
 
+pub(super) mod change;
 pub(super) mod editor;
 pub(super) mod export;
 pub(super) mod first_minute;

@@ -1,6 +1,7 @@
 //! The single entry point for changing the model.
 
 use super::model::Model;
+use super::sequence::Scroll;
 use super::{
     BranchMsg, ClientMsg, ClocksMsg, ClusterMsg, CompareMsg, FileMsg, IntentMsg, LessonMsg, Msg,
     NodeMsg, Request, Snapshot, TimeMsg, Tone, ViewMsg,
@@ -132,6 +133,8 @@ fn dispatch(model: &mut Model, msg: Msg) -> Vec<Request> {
         Msg::Replay(msg) => remember_if(model, |model| model.update_replay(msg)),
         Msg::Shop(msg) => remember_if(model, |model| model.run_shop(msg)),
         Msg::FirstMinute(msg) => model.update_first_minute(msg),
+        Msg::Sequence(msg) => model.scroll = Scroll::after(msg, &model.history),
+        Msg::Change(msg) => remember_if(model, |model| model.update_change(msg)),
         Msg::History(msg) => return model.update_history(msg),
         Msg::File(msg) => return open_or_save(model, msg),
         Msg::Lesson(msg) => {

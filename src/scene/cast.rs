@@ -41,6 +41,8 @@ pub(crate) enum Subject {
     },
     /// The way that a message took.
     Arrow {
+        /// `None` for a connection that failed.
+        message: Option<u64>,
         from: End,
         to: End,
         is_lost: bool,

@@ -10,6 +10,7 @@ use super::hooks::{use_media, use_size};
 use super::link::use_link;
 use super::screen::DESK;
 use super::shown::Shown;
+use crate::app::change::ChangePanel;
 use crate::app::{Draft, LessonMsg, Msg, ViewMsg, WhyMsg};
 use crate::scene::{self, ClientPanel, LessonPanel, NodePanel, Size, Spotlight, StageNeeds, px};
 use std::rc::Rc;
@@ -18,6 +19,7 @@ use yew::prelude::*;
 mod backdrop;
 mod cards;
 mod causes;
+mod change;
 mod cut_drawing;
 mod cuts;
 mod dots;
@@ -35,11 +37,13 @@ mod partition_button;
 mod pieces;
 mod power_buttons;
 mod press;
+mod sequence;
 mod shapes;
 mod trails;
 
 use backdrop::Backdrop;
 use cards::{ClientLayer, NodeLayer};
+use change::{Arrows, ChangeControls, DragLayer, RingTargets};
 use cut_drawing::use_cut_drawing;
 use cuts::{GroupLayer, TagLayer};
 use dots::DotLayer;
@@ -53,6 +57,7 @@ use node_menu::NodeMenu;
 use partition_button::PartitionButton;
 use pieces::{ArrowLayer, Pieces};
 use power_buttons::PowerButtons;
+use sequence::{Follow, SequenceWindow};
 use shapes::{Countdown, Depth, ShapeLayer, StageButtons, TripLayer};
 use trails::TrailLayer;
 
@@ -91,6 +96,8 @@ pub(crate) struct StageProps {
     pub passing: Option<Rc<str>>,
     #[prop_or_default]
     pub invitation: Option<scene::Invitation>,
+    /// Set if finished messages can be changed.
+    pub change: Option<ChangePanel>,
 }
 
 #[component]
@@ -138,7 +145,8 @@ fn StillStage(props: &StageProps) -> Html {
     let stage = html! {
         <div ref={drawn} class={stage_class(&props.stage)} ~style={overflow_style(&props.stage)} data-testid="stage" data-view={props.stage.view.name()} onpointerdown={cut.on_down}
             onpointermove={cut.on_move} onpointerup={cut.on_up} onpointercancel={cut.on_cancel} {onpointerover} {onpointerleave}>
-            { picture(&props.stage, &props.light, Some(on_press)) }
+            { picture(&props.stage, &props.light, Some((on_press, ring_targets(props)))) }
+            <div>{ for scroller(&props.stage, drag_layer(props)) }</div>
             <span id={LEAST_LETTERS}></span>
             <div>{ for controls(props) }</div>
             <NodeButtons nodes={props.stage.nodes.clone()} menu={open}
@@ -149,6 +157,7 @@ fn StillStage(props: &StageProps) -> Html {
             <div class="partition-slot">
                 { for partition_button(props) }
             </div>
+            <div>{ for change_controls(props) }</div>
             <div>{ for cut.preview }</div>
             <div class="node-menu-slot">if has_menu { { for open_menu(props) } }</div>
             <p class="stage-passing" hidden={props.passing.is_none()} data-testid="lesson-passing">{ props.passing.clone() }</p>
@@ -163,6 +172,29 @@ fn point_at_hash(event: PointerEvent) -> Option<Msg> {
         return None;
     }
     Some(ViewMsg::PointAtHash(press::hash_at(&event)).into())
+}
+
+fn ring_targets(props: &StageProps) -> Option<Html> {
+    let panel = props.change.clone()?;
+    Some(html! { <RingTargets arrows={Arrows::Ring(props.stage.cast.arrows.clone())} {panel} /> })
+}
+
+fn drag_layer(props: &StageProps) -> Option<Html> {
+    let (picked, sequence) = (props.change.clone()?.picked, props.stage.sequence.clone()?);
+    Some(html! { <DragLayer {sequence} {picked} /> })
+}
+
+fn change_controls(props: &StageProps) -> Option<Html> {
+    let panel = props.change.clone()?;
+    let arrows = match &props.stage.sequence {
+        Some(sequence) => Arrows::Sequence(sequence.clone()),
+        None => Arrows::Ring(props.stage.cast.arrows.clone()),
+    };
+    Some(html! { <ChangeControls {arrows} {panel} /> })
+}
+
+fn scroller(stage: &scene::Stage, layer: Option<Html>) -> Option<Html> {
+    stage.sequence.clone().map(|sequence| html! { <SequenceWindow {sequence}>{ layer.unwrap_or_default() }</SequenceWindow> })
 }
 
 fn stage_class(stage: &scene::Stage) -> Classes {
@@ -195,6 +227,7 @@ pub(crate) fn PlainStage(props: &PlainStageProps) -> Html {
     let drawn = html! {
         <div class={classes!(stage_class(&props.stage), "is-plain")} ~style={overflow_style(&props.stage)} data-testid="stage" data-view={props.stage.view.name()}>
             { moving::provide(&props.stage, &|still| picture(&still, &props.light, None)) }
+            <div>{ for scroller(&props.stage, None) }</div>
             <div>{ for props.on_node.iter().map(|on_node| node_button::plain_buttons(&props.stage.nodes, on_node)) }</div>
         </div>
     };
@@ -245,7 +278,13 @@ pub(crate) fn ForkStage(props: &ForkStageProps) -> Html {
     in_room(room, &props.stage, drawn)
 }
 
-fn picture(stage: &scene::Stage, light: &Spotlight, onclick: Option<Callback<MouseEvent>>) -> Html {
+/// `presses` has the handler of clicks, and the targets of the ring's arrows.
+fn picture(
+    stage: &scene::Stage,
+    light: &Spotlight,
+    presses: Option<(Callback<MouseEvent>, Option<Html>)>,
+) -> Html {
+    let (onclick, targets) = presses.unzip();
     let has_causes = !light.causes.is_empty();
     let has_buttons = onclick.is_some();
     let sides = || html! { <GroupLayer groups={stage.groups.clone()} cuts={stage.cuts.clone()} /> };
@@ -261,29 +300,41 @@ fn picture(stage: &scene::Stage, light: &Spotlight, onclick: Option<Callback<Mou
     html! {
         <>
             <span class="visually-hidden" data-testid="view-description">{ stage.drawing.description.clone() }</span>
+            <div class="visually-hidden">{ for stage.sequence.as_deref().map(sequence::story) }</div>
             <svg {class} translate="no" viewBox={view_box(stage.size)} aria-hidden="true" {onclick}>
                 <Definitions />
-                <Backdrop nodes={stage.nodes.clone()} size={stage.size} is_ring={stage.is_ring}>
-                    if !is_under_sides { { sides() } }
-                    <g class={classes!("ring", light.panels.contains(&LessonPanel::Key).then_some("is-explained"))}>
+                if let Some(sequence) = &stage.sequence {
+                    <Follow offset={sequence.offset_max} size={stage.size}>
+                        { sides() }
                         { shapes(Depth::Below) }
-                        if is_under_sides { { sides() } }
-                        <LightLayer light={light.clone()} nodes={stage.nodes.clone()} clients={stage.clients.clone()} />
                         <TripLayer />
-                        <ArrowLayer arrows={stage.cast.arrows.clone()} />
-                        <WireLayer flight_paths={if stage.is_crowded { Rc::default() } else { stage.flight_paths.clone() }} />
-                        <TrailLayer />
-                        <LinkLayer links={stage.links.clone()} />
                         { shapes(Depth::Above) }
-                        <g>if has_causes { { causes::arrows(stage, light) } }</g>
-                        <g class="ring-hub"><Pieces pieces={stage.cast.hub.clone()} size={stage.size} /></g>
-                        <Countdown />
-                        <g class="ring-middle" data-leads-to={press::TO_KEY}>{ for stage.middle.iter().map(marks::label) }</g>
-                    </g>
-                    <g>if has_buttons { { shapes(Depth::Buttons) } }</g>
-                </Backdrop>
+                    </Follow>
+                    <LightLayer light={light.clone()} nodes={stage.nodes.clone()} clients={stage.clients.clone()} />
+                } else {
+                    <Backdrop nodes={stage.nodes.clone()} size={stage.size} is_ring={stage.is_ring}>
+                        if !is_under_sides { { sides() } }
+                        <g class={classes!("ring", light.panels.contains(&LessonPanel::Key).then_some("is-explained"))}>
+                            { shapes(Depth::Below) }
+                            if is_under_sides { { sides() } }
+                            <LightLayer light={light.clone()} nodes={stage.nodes.clone()} clients={stage.clients.clone()} />
+                            <TripLayer />
+                            { targets.flatten().unwrap_or_default() }
+                            <ArrowLayer arrows={stage.cast.arrows.clone()} />
+                            <WireLayer flight_paths={if stage.is_crowded { Rc::default() } else { stage.flight_paths.clone() }} />
+                            <TrailLayer />
+                            <LinkLayer links={stage.links.clone()} />
+                            { shapes(Depth::Above) }
+                            <g>if has_causes { { causes::arrows(stage, light) } }</g>
+                            <g class="ring-hub"><Pieces pieces={stage.cast.hub.clone()} size={stage.size} /></g>
+                            <Countdown />
+                            <g class="ring-middle" data-leads-to={press::TO_KEY}>{ for stage.middle.iter().map(marks::label) }</g>
+                        </g>
+                        <g>if has_buttons { { shapes(Depth::Buttons) } }</g>
+                    </Backdrop>
+                }
                 <g>if stage.is_crowded { <DotLayer /> }</g>
-                <FlightLayer letters={stage.letters} />
+                <g>if stage.sequence.is_none() { <FlightLayer letters={stage.letters} /> }</g>
                 <TagLayer tag={stage.partition_tag.clone()} />
                 <LinkWords links={stage.links.clone()} />
                 <NodeLayer size={stage.size} nodes={stage.nodes.clone()} cast={stage.cast.clone()} />

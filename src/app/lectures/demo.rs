@@ -226,6 +226,8 @@ impl Model {
         let slot = Rc::clone(&demo.slot);
         let cue = demo.cue_at(here);
         let state = match cue {
+            // The replayed script would pass for the lecturer's own commands.
+            _ if self.changes.latest(&self.history).is_some() => DemoState::Left,
             _ if !demo.is_on_script(&self.history) => {
                 let has_change = demo
                     .own_commands(&self.history)

@@ -23,13 +23,13 @@ impl Model {
             last_at: branch.last_at,
             is_shown: branch.id == shown,
         };
+        let last = self.history.last_done().filter(|_| self.may_undo());
         BranchPanel {
             branches: self.history.branches().map(row).collect(),
             undo: self
-                .history
-                .last_done()
-                .filter(|_| self.may_undo())
-                .map(|last| command_name(&self.history, last).into())
+                .change_to_undo()
+                .map(|change| Rc::clone(&change.name))
+                .or_else(|| last.map(|last| command_name(&self.history, last).into()))
                 .or_else(|| self.has_replaced_run().then(|| log::new_run().into())),
             redo: self.undone.last().map(|undone| Rc::clone(&undone.action)),
         }
@@ -37,6 +37,9 @@ impl Model {
 
     /// Undoes the last command before the playhead and pauses there. Returns true on success.
     pub(in crate::app) fn undo(&mut self) -> bool {
+        if let Some(change) = self.change_to_undo() {
+            return self.undo_change(change.clone());
+        }
         if self.has_replaced_run() {
             return self.restore_replaced_run();
         }

@@ -6,13 +6,24 @@ use crate::projection::curve::Curve;
 use crate::projection::facts::Hop;
 use crate::projection::layout::Layout;
 use crate::projection::ways::Ways;
-use crate::scene::{Area, End, FlightRole, Piece, Point, Role, Subject, curved_line, polyline};
+use crate::scene::{
+    Area, End, FlightRole, Mark, Piece, Point, Role, Subject, curved_line, polyline,
+};
 use crate::sim::flight::{Flight, Loss};
 use std::rc::Rc;
 
 const HEAD: f64 = 6.5;
 /// The radius of the circle around a cross.
 pub(crate) const CROSS: f64 = 8.0;
+
+pub(in crate::projection) fn cross(layout: &Layout, at: Point) -> [Mark; 2] {
+    let arm = layout.units(0.4 * CROSS);
+    let stroke = |rise: i32| {
+        polyline(&[-1, 1].map(|way| Point { x: at.x + way * arm, y: at.y + way * rise }))
+    };
+    let area = Area::around(at, 0, 0).grown(layout.units(CROSS));
+    [circle(Role::LossMark, area), Role::LossMark.path(stroke(arm) + &stroke(-arm))]
+}
 
 /// Draws the arrow. Its area is that of its end.
 fn draw(layout: &Layout, hop: &Hop, curve: &Curve) -> Piece {
@@ -25,12 +36,7 @@ fn draw(layout: &Layout, hop: &Hop, curve: &Curve) -> Piece {
     let tip = curve.at(1.0).point();
     let area = Area::around(tip, 0, 0).grown(layout.units(CROSS));
     let marks = if hop.loss.is_some() {
-        let arm = layout.units(0.4 * CROSS);
-        let stroke = |rise: i32| {
-            polyline(&[-1, 1].map(|way| Point { x: tip.x + way * arm, y: tip.y + way * rise }))
-        };
-        let cross = Role::LossMark.path(stroke(arm) + &stroke(-arm));
-        vec![role.path(curved_line(&curve.0)), circle(Role::LossMark, area), cross]
+        [role.path(curved_line(&curve.0))].into_iter().chain(cross(layout, tip)).collect()
     } else {
         vec![role.path(curve.arrow(HEAD * layout.scale))]
     };
@@ -39,7 +45,13 @@ fn draw(layout: &Layout, hop: &Hop, curve: &Curve) -> Piece {
         Endpoint::Client(client) => End::Client(client.0),
     });
     Piece::new(
-        Subject::Arrow { from, to, is_lost: hop.loss.is_some(), points: Rc::clone(&curve.0) },
+        Subject::Arrow {
+            message: hop.message,
+            from,
+            to,
+            is_lost: hop.loss.is_some(),
+            points: Rc::clone(&curve.0),
+        },
         area,
         marks,
     )
@@ -50,7 +62,7 @@ pub(in crate::projection) fn draw_all(ways: &dyn Ways, hops: &[Hop]) -> Vec<Piec
     let mut arrows = Vec::new();
     let mut crossed: Vec<Piece> = Vec::new();
     for hop in hops {
-        let Hop { from, to, role, loss, gone } = *hop;
+        let Hop { from, to, role, loss, gone, .. } = *hop;
         let way = match loss {
             None => ways.way(from, to, role),
             Some(Loss::Partition) => ways.lost_way(from, to, role, Loss::Partition),

@@ -17,6 +17,8 @@ const EVENTS_MAX: usize = 20_000;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct Hop {
+    /// `None` for a connection that failed.
+    pub message: Option<u64>,
     pub from: Endpoint,
     pub to: Endpoint,
     pub role: FlightRole,
@@ -26,8 +28,16 @@ pub(crate) struct Hop {
 }
 
 impl Hop {
-    fn delivered(Envelope { from, to, message, .. }: &Envelope) -> Self {
-        Self { from: *from, to: *to, role: role(message), loss: None, gone: Flight::WHOLE_WAY }
+    fn delivered(flight: &Flight) -> Self {
+        let Envelope { from, to, message, .. } = &flight.envelope;
+        Self {
+            message: Some(flight.id.0),
+            from: *from,
+            to: *to,
+            role: role(message),
+            loss: None,
+            gone: Flight::WHOLE_WAY,
+        }
     }
 
     fn joins(&self, other: &Self) -> bool {
@@ -81,25 +91,26 @@ impl Story {
         };
         match &event.kind {
             TraceKind::Delivered(flight) if is_own(flight) => {
-                let hop = Hop::delivered(&flight.envelope);
+                let hop = Hop::delivered(flight);
                 if let (Message::Request(_), Endpoint::Node(node)) =
                     (&flight.envelope.message, hop.from)
                 {
                     self.note(moment, node, Errand::Forward);
                 }
-                if self.is_worth_keeping(&flight.envelope, request) {
+                if self.is_worth_keeping(flight, request) {
                     self.keep(hop);
                 }
             }
             TraceKind::Lost(flight, loss) if is_own(flight) => {
                 let gone = flight.gone_at(event.at);
-                self.keep(Hop { loss: Some(*loss), gone, ..Hop::delivered(&flight.envelope) });
+                self.keep(Hop { loss: Some(*loss), gone, ..Hop::delivered(flight) });
             }
             &TraceKind::NoConnection(Connection { from, to, op, .. }) if op == request.op => {
                 let to = Endpoint::Node(to);
                 let is_cut = moment.history.world().faults().blocks(from, to);
                 let loss = Some(if is_cut { Loss::Partition } else { Loss::Down });
                 self.keep(Hop {
+                    message: None,
                     from,
                     to,
                     role: FlightRole::Request,
@@ -112,9 +123,9 @@ impl Story {
     }
 
     /// A reply takes its request's place only if it counted.
-    fn is_worth_keeping(&self, envelope: &Envelope, request: &QuorumProgress) -> bool {
-        let hop = Hop::delivered(envelope);
-        match (&envelope.message, hop.from) {
+    fn is_worth_keeping(&self, flight: &Flight, request: &QuorumProgress) -> bool {
+        let hop = Hop::delivered(flight);
+        match (&flight.envelope.message, hop.from) {
             (Message::ForwardAck { .. }, _) => false,
             (Message::Reply(reply), _) => reply.outcome == Outcome::Ok,
             (_, Endpoint::Node(node)) if hop.role == FlightRole::Reply => {
@@ -138,7 +149,7 @@ impl Story {
                 self.arrivals.extend(brought.map(|it| (*node, it.origin, errand)));
                 let cause = event.cause.and_then(|cause| find(moment.history.trace(), cause));
                 if let Some(flight) = cause.and_then(TraceEvent::flight) {
-                    self.keep(Hop::delivered(&flight.envelope));
+                    self.keep(Hop::delivered(flight));
                 }
             }
             TraceKind::Noted(node, Note::Purged { key }) if *key == moment.key.id => {

@@ -19,11 +19,21 @@ pub(super) struct Named<'a> {
     pub tally: log::Tally,
 }
 
+/// Returns true if the command delivers a message that was held until a reply. That result stays the news.
+fn is_late_delivery(context: &EventContext<'_>) -> bool {
+    let ([.., reply], [command, arrival, ..]) = (context.read, context.rest) else { return false };
+    reply.at == command.at
+        && matches!(reply.kind, TraceKind::Answered(..) | TraceKind::GaveUp(..))
+        && matches!(&arrival.kind, TraceKind::Delivered(flight) if flight.due_at.is_some())
+}
+
 impl TraceIndex {
     pub(super) fn take(&mut self, context: &EventContext<'_>) {
         match &context.of().kind {
             TraceKind::Commanded(command) => {
-                self.pins.unpin(context.event);
+                if !is_late_delivery(context) {
+                    self.pins.unpin(context.event);
+                }
                 self.on_command(context, command);
             }
             TraceKind::Invoked(request, node) => self.on_invoked(context, request, *node),

@@ -105,7 +105,7 @@ impl App {
         let view = html! {
             <Stage stage={scene.stage.clone()} inspected={scene.node.clone()} menu={self.menu}
                 clients={lesson.is_none().then(|| Clients { panels: scene.clients.clone(), drafts: self.model.drafts().to_vec() })}
-                coordinators={scene.coordinators.clone()}
+                coordinators={scene.coordinators.clone()} change={self.model.change_panel()}
                 has_conflict={scene.versions.live > 1} presents={self.presents}
                 light={lesson.map(|lesson| lesson.light.clone()).or_else(|| Some(self.model.why()?.light.clone())).unwrap_or_default()}
                 chosen={lesson.and_then(|lesson| lesson.card.chosen_nodes())}

@@ -5,7 +5,7 @@ mod sheet;
 mod verdicts;
 
 use super::App;
-use crate::app::{ClusterMsg, DemoState, Draft, Panel, WhyMsg};
+use crate::app::{BranchMsg, ClusterMsg, DemoState, Draft, Panel, WhyMsg};
 use crate::scene::{
     ClientPanel, Knob, MemberStatus, NodeGlyph, NodeState, Replaces, Scene, StageView,
 };
@@ -56,8 +56,10 @@ impl App {
                 { if self.presents { self.presenter_bar() } else { self.top_bar() } }
                 <main class="middle" aria-label={labels::STAGE}>
                     <div class="caption-row">
-                        <Caption key="caption" headline={scene.headline.clone()} {watch} {in_past} />
+                        <Caption key="caption" headline={scene.headline.clone()} {watch} {in_past}
+                            comparison={self.model.change_panel().filter(|_| has_run).and_then(|it| it.comparison)} />
                         { self.why_button(scene) }
+                        { for self.undo_change() }
                         { self.restart_all(scene) }
                         { for scene.stage.is_partitioned.then(|| self.heal_all()) }
                         <HoldAllBar key="hand" flights={scene.stage.flights.clone()} holds_all={scene.network.is_yours} />
@@ -89,6 +91,15 @@ impl App {
                 </aside>
             </div>
         }
+    }
+
+    /// The presenter's bar has no Undo, so a changed message gets one beside its result.
+    fn undo_change(&self) -> Option<Html> {
+        self.model.change_panel()?.comparison.filter(|_| self.presents)?;
+        let onclick = self.callbacks.link.sends(BranchMsg::Undo);
+        Some(html! {
+            <button key="undo" class="button" data-testid="change-undo" {onclick}>{ page::UNDO }</button>
+        })
     }
 
     /// Returns true if nothing has happened in this run, on any branch.

@@ -16,6 +16,8 @@ pub(crate) struct CaptionProps {
     pub watch: Option<Rc<str>>,
     /// Whether acting now creates a branch.
     pub in_past: bool,
+    /// What a changed message did to the results. It replaces the headline's details.
+    pub comparison: Option<Rc<str>>,
 }
 
 #[component]
@@ -29,14 +31,18 @@ pub(crate) fn Caption(props: &CaptionProps) -> Html {
     // A question matters as much as the sentence that sets it up.
     let is_question = props.watch.is_some() && text.ends_with('?');
     let (reason, detail) = if is_question { (text, "") } else { workbench::split(text) };
-    let is_long =
-        reason.len() > LONG && (is_question || !detail.is_empty()) || text.len() > 2 * LONG;
+    let comparison = props.comparison.as_ref().map(|line| format!(" {line}"));
+    let detail = comparison.as_deref().unwrap_or(detail);
+    let is_long = reason.len() > LONG && (is_question || !detail.is_empty())
+        || reason.len() + detail.len() > 2 * LONG;
     // The second sentence gives the cause. A long one stays small, so that the stage keeps its size.
     let (cause, rest) = match workbench::split(detail) {
         (cause, rest) if cause.len() <= LONG && !is_long => (cause, rest),
         _ => ("", detail),
     };
-    let has_cure = props.watch.is_none() && props.headline.as_ref().is_some_and(|it| it.has_cure);
+    let has_cure = comparison.is_none()
+        && props.watch.is_none()
+        && props.headline.as_ref().is_some_and(|it| it.has_cure);
     let rest = match has_cure {
         true => {
             html! { <a href={lesson::address(CURE_LESSON)} title={conditions::CURE} data-testid="caption-cure">{ detail }</a> }
@@ -45,7 +51,7 @@ pub(crate) fn Caption(props: &CaptionProps) -> Html {
     };
     let [reason, cause] = [reason, if has_cure { "" } else { cause }].map(lesson::unbroken);
     html! {
-        <p class={classes!("caption", tone, is_long.then_some("is-long"))} data-testid="caption">
+        <p class={classes!("caption", tone, is_long.then_some("is-long"))} data-testid="caption" data-compares={comparison.is_some().then_some("")}>
             <span class="caption-text" dir={props.watch.is_some().then_some("auto")}><b class="caption-reason">{ reason }</b><span class="caption-cause">{ cause }</span>{ rest }</span>
             <span class="past-note" hidden={!props.in_past} title={labels::IN_PAST} data-testid="past-note">
                 { labels::IN_PAST_SHORT }

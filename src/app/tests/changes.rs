@@ -1,0 +1,271 @@
+//! Dropping or delaying a message that has arrived.
+
+use super::lecture::{after_cues, demo_named};
+use super::live::{ALICE, BOB, click, replicas, request};
+use crate::app::change::{ChangeMsg, Picked};
+use crate::app::lectures::state::DemoState;
+use crate::app::state::run::played;
+use crate::app::{
+    BranchMsg, ClientMsg, ClusterMsg, FileMsg, MessageMsg, Model, Msg, TimeMsg, update,
+};
+use crate::dynamo::ids::{Endpoint, NodeId, OpId};
+use crate::dynamo::message::{MessageKind, Outcome};
+use crate::effort;
+use crate::scenario;
+use crate::scene::CardTone;
+use crate::sim::flight::FlightId;
+use crate::sim::ledger::{Ledger, OpRecord};
+use crate::sim::random::{Stream, StreamPurpose};
+use crate::sim::trace::TraceEvent;
+use crate::sim::variation::Journey;
+use std::rc::Rc;
+
+const SECOND_PUT: u32 = 1;
+const GET: u32 = 2;
+
+/// Alice puts twice and Bob gets. By hand, the messages for Bob's node arrive first.
+fn two_puts_and_a_get(model: &mut Model) {
+    let bobs = Endpoint::Node(NodeId(replicas(model)[1]));
+    let act = |model: &mut Model, msg: Msg| {
+        update(model, msg);
+        let is_manual = model.history.world().is_manual();
+        click(model, if is_manual { TimeMsg::JumpToEnd } else { TimeMsg::Frame(0) });
+    };
+    for (client, msg) in [(ALICE, ClientMsg::Put), (ALICE, ClientMsg::Put), (BOB, ClientMsg::Get)] {
+        act(model, Msg::Client(client, msg));
+        while let Some(next) =
+            model.history.world().held().min_by_key(|it| it.envelope.to != bobs).map(|it| it.id)
+        {
+            act(model, Msg::Message(next.0, MessageMsg::Deliver));
+        }
+    }
+}
+
+fn with_quorum(mut model: Model, r: u8, w: u8) -> Model {
+    click(&mut model, ClusterMsg::SetQuorum { n: 3, r, w });
+    two_puts_and_a_get(&mut model);
+    model
+}
+
+fn opened(text: String) -> Model {
+    let mut model = Model::new();
+    update(&mut model, FileMsg::OpenText(text));
+    assert_eq!(model.notices(), []);
+    model
+}
+
+/// Returns strict clusters with a network, with hold-all and with manual delivery.
+fn deliveries() -> [Model; 3] {
+    let manual = r#"{"version": 1, "cluster": {"nodes": ["A", "B", "C"]}, "network": "manual", "clients": ["Alice", "Bob"]}"#;
+    let mut all = [Model::new(), Model::new(), opened(manual.to_owned())];
+    click(&mut all[1], ClusterMsg::HoldAll(true));
+    all.iter_mut().for_each(|model| click(model, ClusterMsg::SetSloppy(false)));
+    all
+}
+
+fn record(model: &Model, op: u32) -> OpRecord {
+    Ledger::of(model.history.trace()).get(OpId(op)).expect("the request").clone()
+}
+
+/// Returns a put's message to the replica at this place of the preference list. Bob asks the one at 1.
+fn copy(model: &Model, op: u32, replica: usize) -> u64 {
+    let wanted = (Some(OpId(op)), MessageKind::Put, NodeId(replicas(model)[replica]).into());
+    let mut flights = model.history.trace().iter().filter_map(TraceEvent::flight);
+    let found = flights.find(|it| {
+        (it.envelope.message.op(), it.envelope.message.kind(), it.envelope.to) == wanted
+    });
+    found.expect("the copy").id.0
+}
+
+fn journey(model: &Model, message: u64) -> Journey<'_> {
+    Journey::of(&model.history, FlightId(message)).expect("a finished message")
+}
+
+fn pick(model: &mut Model, message: u64) -> Option<Rc<Picked>> {
+    update(model, ChangeMsg::Pick(message, None));
+    model.change_panel()?.picked
+}
+
+fn delay_bobs_copy(model: &mut Model, until: u32) {
+    let message = copy(model, SECOND_PUT, 1);
+    let after = record(model, until).completed_event.expect("a reply");
+    assert!(pick(model, message).expect("a menu").places.iter().any(|it| it.0 == after));
+    update(model, ChangeMsg::Delay { message, after });
+    assert!(Some(journey(model, message).end.number) > record(model, until).completed_event);
+}
+
+fn drop_copy(model: &mut Model, op: u32, replica: usize) {
+    let message = copy(model, op, replica);
+    update(model, ChangeMsg::Drop(message));
+}
+
+/// Returns true if a get lacks a put that was saved before it began. Only Alice puts, one after the other.
+fn has_stale_read(model: &Model) -> bool {
+    let ledger = Ledger::of(model.history.trace());
+    let done = || ledger.iter().filter(|it| it.is_acknowledged());
+    done().filter(|it| !it.is_write()).any(|get| {
+        let newest = get.record.iter().flat_map(|it| &it.siblings).map(|it| it.origin).max();
+        done().any(|put| {
+            put.is_write() && put.completed_event < Some(get.invoked_event) && newest < Some(put.op)
+        })
+    })
+}
+
+fn assert_link_replays(model: &Model) {
+    let other = opened(model.link());
+    assert_eq!(other.history.fingerprint(), model.history.fingerprint(), "{}", model.saved_run());
+}
+
+fn change_at_random(model: &mut Model, random: &mut Stream) {
+    let message = random.below(model.history.world().next_flight().0.max(1));
+    let Some(picked) = pick(model, message) else { return };
+    let place = picked.places.get(random.next_u32() as usize % (picked.places.len() + 1));
+    update(
+        model,
+        place.map_or(ChangeMsg::Drop(message), |it| ChangeMsg::Delay { message, after: it.0 }),
+    );
+}
+
+#[test]
+fn one_delay_makes_bobs_read_stale_in_a_new_workbench_and_by_hand() {
+    for model in [Model::new()].into_iter().chain(deliveries()) {
+        let mut model = with_quorum(model, 1, 2);
+        assert!(!has_stale_read(&model));
+        delay_bobs_copy(&mut model, GET);
+        assert!(has_stale_read(&model), "{}", model.saved_run());
+        assert!(
+            model.change_panel().and_then(|it| it.comparison).is_some_and(|it| it.contains("Bob"))
+        );
+        assert_link_replays(&model);
+    }
+}
+
+#[test]
+fn the_headline_has_the_changed_result() {
+    let tone = |model: &Model| model.scene().headline.as_ref().map(|it| it.tone);
+    let mut model = with_quorum(Model::new(), 1, 2);
+    delay_bobs_copy(&mut model, GET);
+    let mut shared = opened(model.link());
+    update(&mut shared, TimeMsg::JumpToEnd);
+    assert_eq!([tone(&model), tone(&shared)], [Some(CardTone::Warning); 2]);
+    update(&mut model, BranchMsg::Undo);
+    request(&mut model, ALICE, ClientMsg::Put);
+    delay_bobs_copy(&mut model, GET);
+    assert_eq!(tone(&model), Some(CardTone::Warning), "although a later put was saved");
+}
+
+#[test]
+fn a_put_that_needs_the_message_times_out_before_the_get_begins() {
+    for model in deliveries() {
+        let mut model = with_quorum(model, 1, 3);
+        delay_bobs_copy(&mut model, GET);
+        let (put, get) = (record(&model, SECOND_PUT), record(&model, GET));
+        assert_eq!((put.outcome, get.outcome), (Some(Outcome::Unknown), Some(Outcome::Ok)));
+        assert!(put.completed_event < Some(get.invoked_event));
+        assert_link_replays(&model);
+    }
+}
+
+#[test]
+fn a_delayed_message_can_be_moved_back() {
+    let mut model = with_quorum(Model::new(), 1, 2);
+    delay_bobs_copy(&mut model, GET);
+    delay_bobs_copy(&mut model, SECOND_PUT);
+    assert!(!has_stale_read(&model));
+}
+
+#[test]
+fn a_change_survives_an_earlier_drop() {
+    for model in deliveries() {
+        let mut model = with_quorum(model, 1, 2);
+        delay_bobs_copy(&mut model, GET);
+        for replica in 1..3 {
+            drop_copy(&mut model, 0, replica);
+            assert!(journey(&model, copy(&model, 0, replica)).is_lost());
+            let ledger = Ledger::of(model.history.trace());
+            assert_eq!(ledger.iter().count(), 3);
+            if replica == 1 {
+                assert!(has_stale_read(&model), "{}", model.saved_run());
+            }
+            assert_link_replays(&model);
+        }
+    }
+}
+
+#[test]
+fn undo_and_redo_take_one_press_for_each_change() {
+    let mut model = with_quorum(Model::new(), 1, 2);
+    // This leaves a fork that the next one discards.
+    request(&mut model, BOB, ClientMsg::Get);
+    update(&mut model, BranchMsg::Undo);
+    let state = |model: &Model| (model.history.fingerprint(), model.change_panel());
+    let mut states = vec![state(&model)];
+    delay_bobs_copy(&mut model, GET);
+    states.push(state(&model));
+    drop_copy(&mut model, 0, 2);
+    states.push(state(&model));
+    assert_eq!(request(&mut model, BOB, ClientMsg::Get), Outcome::Ok);
+    assert_eq!(model.change_panel().and_then(|it| it.comparison), None);
+    states.push(state(&model));
+    for (msg, order) in [(BranchMsg::Undo, [2, 1, 0]), (BranchMsg::Redo, [1, 2, 3])] {
+        for at in order {
+            update(&mut model, msg.clone());
+            assert_eq!(state(&model), states[at], "{msg:?} to {at}");
+        }
+    }
+}
+
+#[test]
+fn drops_and_delays_make_reads_stale_only_without_overlap() {
+    for (r, w) in [(1, 1), (2, 2), (1, 3), (3, 1)] {
+        let mut model = Model::new();
+        click(&mut model, ClusterMsg::SetSloppy(false));
+        let mut model = with_quorum(model, r, w);
+        two_puts_and_a_get(&mut model);
+        assert!(!has_stale_read(&model));
+        let (original, mut stale) = (model.history.aside(), 0);
+        for seed in 0..effort::small_or(12, 500) {
+            let mut random = Stream::new(seed, StreamPurpose::Link(0, 0));
+            model.load_history(original.aside());
+            for _ in 0..4 {
+                change_at_random(&mut model, &mut random);
+                stale += u32::from(has_stale_read(&model));
+                assert!(record(&model, 5).outcome.is_some(), "the last request still happens");
+            }
+        }
+        assert_eq!(stale > 0, r + w <= 3, "R = {r}, W = {w}: {stale} stale");
+    }
+}
+
+#[test]
+fn changed_scenarios_are_saved_exactly() {
+    let folder = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/scenarios"));
+    let paths: std::collections::BTreeSet<_> =
+        folder.expect("the folder").flatten().map(|it| it.path()).collect();
+    for path in effort::thinned(paths.iter().filter(|it| it.is_file()), 12) {
+        let mut model = Model::new();
+        click(&mut model, FileMsg::OpenText(std::fs::read_to_string(path).expect("a file")));
+        update(&mut model, TimeMsg::JumpToEnd);
+        let mut random = Stream::new(1, StreamPurpose::Link(0, 0));
+        (0..3).for_each(|_| change_at_random(&mut model, &mut random));
+        let saved =
+            scenario::parse(&model.saved_run()).unwrap_or_else(|it| panic!("{path:?}: {it:?}"));
+        assert_eq!(played(&saved).fingerprint(), model.history.fingerprint_when_over(), "{path:?}");
+    }
+}
+
+#[test]
+fn undo_returns_to_a_demos_script() {
+    let mut model = after_cues(demo_named("quorum"), 1);
+    let state = |model: &Model| model.demo_panel().expect("a demo").state;
+    let before = state(&model);
+    update(&mut model, ChangeMsg::Drop(0));
+    assert_eq!(state(&model), DemoState::Left);
+    update(&mut model, BranchMsg::Undo);
+    assert_eq!(state(&model), before);
+}
+
+#[test]
+fn traffic_offers_no_changes() {
+    assert_eq!(after_cues(demo_named("shop"), 0).change_panel(), None);
+}

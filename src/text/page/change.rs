@@ -1,0 +1,124 @@
+//! Changing a message: its menu, the places that it can go, and the line that compares the results.
+
+use super::contrast;
+use crate::check::contrast::{Contrast, Ending};
+use crate::check::why::{Answer, Question};
+use crate::dynamo::ids::OpId;
+use crate::dynamo::message::{MessageRole, Outcome};
+use crate::sim::flight::Flight;
+use crate::sim::names::Names;
+use crate::sim::variation::{Fate, Milestone};
+use crate::text::log;
+use crate::text::why::Wording;
+
+pub(crate) const DROP: &str = "Drop it";
+pub(crate) const DELAY: &str = "Deliver it later";
+pub(crate) const CHOOSE: &str = "Change a message: choose with Up and Down, then press Enter";
+pub(crate) const DRAG: &str = "Drag right to deliver it later";
+pub(crate) const NOTHING_LATER: &str = "To deliver it later, first send another request.";
+pub(crate) const INSTANT: &str = "It arrives as soon as it's sent, so you can't change it.";
+
+pub(crate) fn title(words: Wording<'_>, flight: &Flight) -> String {
+    let message = log::the_message(words.names, flight);
+    match flight.envelope.message.op().filter(|op| words.ledger.get(*op).is_some()) {
+        Some(op) => format!("{}: {message}", request(words, op)),
+        None => format!("Change {message}"),
+    }
+}
+
+pub(crate) fn place(words: Wording<'_>, milestone: &Milestone) -> String {
+    let event = match milestone {
+        Milestone::Reply(op) => request(words, *op),
+        Milestone::Fault(command) => log::command_name(words.names, command, None),
+        Milestone::Arrival(flight) => senders(words.names, flight),
+    };
+    format!("after {event}")
+}
+
+/// Names a request, and numbers it if its client has sent several of that kind.
+fn request(words: Wording<'_>, op: OpId) -> String {
+    let Some(own) = words.ledger.get(op) else { return words.request(op) };
+    let alike = || {
+        words
+            .ledger
+            .iter()
+            .filter(|it| (it.client, it.kind, it.key) == (own.client, own.kind, own.key))
+    };
+    if alike().nth(1).is_none() {
+        return words.request(op);
+    }
+    let number = alike().take_while(|it| it.op <= op).count();
+    let ending = match (number % 10, number % 100 / 10) {
+        (0 | 4.., _) | (_, 1) => "th",
+        (1, _) => "st",
+        (2, _) => "nd",
+        _ => "rd",
+    };
+    format!("{}'s {number}{ending} {}", words.names.client(own.client), own.kind.name())
+}
+
+fn senders(names: &Names, Flight { envelope, .. }: &Flight) -> String {
+    format!("{}'s {}", names.endpoint(envelope.from), envelope.message.kind().noun())
+}
+
+/// Names a message by the end that tells it from the rest of its round.
+fn short_name(names: &Names, flight: &Flight) -> String {
+    let kind = flight.envelope.message.kind();
+    if kind.role() == MessageRole::Reply {
+        return senders(names, flight);
+    }
+    format!("the {} to {}", kind.noun(), names.endpoint(flight.envelope.to))
+}
+
+/// Names the change for Undo and for its branch.
+pub(crate) fn action(names: &Names, flight: &Flight, fate: &Fate) -> String {
+    let noun = match fate {
+        Fate::Dropped => "loss",
+        Fate::After(_) => "delay",
+    };
+    format!("the {noun} of {}", short_name(names, flight))
+}
+
+pub(crate) fn undone(action: &str) -> String {
+    format!("Undone: {action}.")
+}
+
+pub(crate) fn comparison(
+    contrast: &Contrast,
+    original: &Ending<'_>,
+    flight: &Flight,
+    fate: &Fate,
+) -> String {
+    let words = Wording { names: original.world.names(), ledger: &original.ledger };
+    let verb = match fate {
+        Fate::Dropped => "dropped",
+        Fate::After(_) => "delayed",
+    };
+    let change = format!("{verb} {}", short_name(words.names, flight));
+    if let Contrast::Version { op, is_older } = contrast {
+        let age = if *is_older { "a newer" } else { "an older" };
+        return format!("Before you {change}, {} read {age} version.", request(words, *op));
+    }
+    let Contrast::Answer { op, answers } = contrast else {
+        return format!("You {change}. {}", contrast::line(contrast, original));
+    };
+    let [before, now] = answers.each_ref().map(|it| result(words, *op, it));
+    let line = format!("Before you {change}, {} {before}.", request(words, *op));
+    match answers[1] {
+        Answer::Absent | Answer::Outcome(None) => format!("{line} This time it {now}."),
+        // The headline has the new result.
+        _ => line,
+    }
+}
+
+fn result(words: Wording<'_>, op: OpId, answer: &Answer) -> String {
+    match answer {
+        Answer::Outcome(Some(Outcome::Ok)) => "was saved",
+        Answer::Outcome(Some(Outcome::Unknown)) => "timed out",
+        Answer::Outcome(Some(_)) => "was refused",
+        Answer::Outcome(None) => "was still waiting",
+        Answer::Absent => "was skipped",
+        _ => return format!("read {}", words.answer(Question::Reply(op), answer)),
+    }
+    .to_owned()
+}

@@ -1,0 +1,191 @@
+//! Changes a finished message from its arrow. All arrows share one invisible path for the pointer, and one tab stop.
+
+mod drag;
+mod menu;
+
+pub(super) use drag::DragLayer;
+
+use crate::app::change::{ChangeMsg, ChangePanel};
+use crate::app::sequence::SequenceMsg;
+use crate::scene::{Piece, Point, Sequence, Subject, polyline};
+use crate::text::page::change as words;
+use crate::ui::attributes::aria_bool;
+use crate::ui::browser;
+use crate::ui::link::use_link;
+use menu::ChangeMenu;
+use std::rc::Rc;
+use yew::prelude::*;
+
+const CHOOSER: &str = "change-chooser";
+/// How much of the diagram stays visible beside a chosen arrow, in tenths of a pixel.
+const MARGIN: i32 = 600;
+
+/// The arrows that the stage shows.
+#[derive(Clone, PartialEq)]
+pub(super) enum Arrows {
+    Ring(Rc<[Piece]>),
+    Sequence(Rc<Sequence>),
+}
+
+/// A message, and at least one point of its way, from tail to head.
+struct Way {
+    message: u64,
+    points: Rc<[Point]>,
+}
+
+impl Way {
+    fn head(&self) -> Point {
+        self.points[self.points.len() - 1]
+    }
+
+    /// Returns the square of the distance.
+    fn distance(&self, to: Point) -> i64 {
+        let of_segment = |ends: &[Point]| {
+            let [(x, y), (along_x, along_y)] =
+                [to, ends[1]].map(|it| (i64::from(it.x - ends[0].x), i64::from(it.y - ends[0].y)));
+            let whole = (along_x.pow(2) + along_y.pow(2)).max(1);
+            let part = (x * along_x + y * along_y).clamp(0, whole);
+            (x - along_x * part / whole).pow(2) + (y - along_y * part / whole).pow(2)
+        };
+        self.points.windows(2).map(of_segment).min().unwrap_or(i64::MAX)
+    }
+}
+
+impl Arrows {
+    fn ways(&self) -> Vec<Way> {
+        let of_piece = |piece: &Piece| match &piece.subject {
+            Subject::Arrow { message, points, .. } if !points.is_empty() => {
+                Some(Way { message: (*message)?, points: Rc::clone(points) })
+            }
+            _ => None,
+        };
+        match self {
+            Self::Ring(pieces) => pieces.iter().filter_map(of_piece).collect(),
+            Self::Sequence(sequence) => (sequence.arrows.iter())
+                .map(|it| Way { message: it.message, points: Rc::new([it.tail, it.head]) })
+                .collect(),
+        }
+    }
+
+    fn nearest(&self, to: Point) -> Option<u64> {
+        self.ways().iter().min_by_key(|it| it.distance(to)).map(|it| it.message)
+    }
+
+    /// Draws the pointer's target, and marks the picked arrow.
+    fn paths(&self, picked: Option<u64>) -> Html {
+        let ways = self.ways();
+        let all: String = ways.iter().map(|it| polyline(&it.points)).collect();
+        let picked = ways.iter().find(|it| Some(it.message) == picked);
+        html! {
+            <>
+                <path class="change-picked" d={picked.map(|it| polyline(&it.points))} />
+                <path class="change-ways" d={all} data-testid="change-ways" />
+            </>
+        }
+    }
+
+    /// Returns the arrow after or before `from`. Without one, it starts at the newest.
+    fn neighbor(&self, from: Option<u64>, is_later: bool) -> Option<Way> {
+        let ways = self.ways().into_iter();
+        match from {
+            Some(from) if is_later => {
+                ways.filter(|it| it.message > from).min_by_key(|it| it.message)
+            }
+            _ => ways
+                .filter(|it| from.is_none_or(|from| it.message < from))
+                .max_by_key(|it| it.message),
+        }
+    }
+
+    /// Scrolls toward an arrow, or toward the next one if there's none in sight.
+    fn reveal(&self, way: Option<&Way>, is_later: bool) -> Option<SequenceMsg> {
+        let Self::Sequence(sequence) = self else { return None };
+        let window = sequence.window;
+        let by = match way.map(|it| it.points[0].x) {
+            Some(x) => x - x.min(window.right() - 2 * MARGIN).max(window.left + MARGIN),
+            None if is_later => window.width / 2,
+            None => -window.width / 2,
+        };
+        scroll_by(sequence, by)
+    }
+}
+
+fn scroll_by(sequence: &Sequence, by: i32) -> Option<SequenceMsg> {
+    let to = (sequence.offset + by).min(sequence.offset_max).max(0);
+    (to != sequence.offset).then_some(SequenceMsg::ScrollTo(to))
+}
+
+fn place_on_stage(event: &MouseEvent) -> Option<Point> {
+    let stage = event.target_dyn_into::<web_sys::Element>()?.closest(".stage").ok()??;
+    Some(browser::place_in(event, &stage))
+}
+
+#[derive(Properties, PartialEq)]
+pub(super) struct ChangeProps {
+    pub arrows: Arrows,
+    pub panel: ChangePanel,
+}
+
+impl ChangeProps {
+    fn picked(&self) -> Option<u64> {
+        self.panel.picked.as_ref().map(|it| it.message)
+    }
+}
+
+/// It's a part of the picture, so that whatever is drawn over an arrow keeps its own clicks.
+#[component]
+pub(super) fn RingTargets(props: &ChangeProps) -> Html {
+    let arrows = props.arrows.clone();
+    let onclick = use_link().reads(move |event: MouseEvent| {
+        let place = place_on_stage(&event)?;
+        Some(ChangeMsg::Pick(arrows.nearest(place)?, Some(place)).into())
+    });
+    html! { <g {onclick}>{ props.arrows.paths(props.picked()) }</g> }
+}
+
+/// The tab stop and the menu.
+#[component]
+pub(super) fn ChangeControls(props: &ChangeProps) -> Html {
+    let link = use_link();
+    let (picked, message) = (props.panel.picked.as_ref(), props.picked());
+    let menu = picked.and_then(|it| Some((Rc::clone(it), it.menu?)));
+    let onkeydown = {
+        let (link, arrows) = (link.clone(), props.arrows.clone());
+        move |event: KeyboardEvent| {
+            let is_later = match event.key().as_str() {
+                "ArrowDown" => true,
+                "ArrowUp" => false,
+                _ => return,
+            };
+            event.prevent_default();
+            let way = arrows.neighbor(message, is_later);
+            if let Some(scroll) = arrows.reveal(way.as_ref(), is_later) {
+                link.send(scroll);
+            }
+            if let Some(way) = way {
+                link.send(ChangeMsg::Pick(way.message, None));
+            }
+        }
+    };
+    let arrows = props.arrows.clone();
+    let onclick = link.reads(move |_: MouseEvent| {
+        let way =
+            arrows.ways().into_iter().max_by_key(|it| (Some(it.message) == message, it.message))?;
+        Some(ChangeMsg::Pick(way.message, Some(way.head())).into())
+    });
+    let is_choosing = picked.is_some() && menu.is_none();
+    let onblur = link.reads(move |_: FocusEvent| is_choosing.then(|| ChangeMsg::Close.into()));
+    let name = picked.map(|it| Rc::clone(&it.name));
+    html! {
+        <>
+            <button id={CHOOSER} class="change-label change-chooser" hidden={props.arrows.ways().is_empty()}
+                aria-expanded={aria_bool(menu.is_some())} data-testid={CHOOSER} {onkeydown} {onclick} {onblur}>
+                { name.clone().unwrap_or_else(|| words::CHOOSE.into()) }
+            </button>
+            <span class="visually-hidden" aria-live="polite">{ name.or_else(|| props.panel.comparison.clone()) }</span>
+            if let Some((picked, place)) = menu {
+                <ChangeMenu key={picked.message} picked={picked.clone()} {place} />
+            }
+        </>
+    }
+}
