@@ -29,6 +29,7 @@ mod places;
 mod practice;
 mod repair;
 mod role;
+mod sequence;
 mod shapes;
 mod shop;
 mod stage;
@@ -66,6 +67,7 @@ pub use places::{Place, PlaceAction, PlaceButton, Places};
 pub use practice::{PracticeCard, PracticeKind, Withheld};
 pub use repair::{RepairChoice, ShownTrees, TreePlace};
 pub(crate) use role::Role;
+pub(crate) use sequence::{Ghost, Sequence, SequenceArrow, SequenceBand, SequenceFocus};
 pub(crate) use shapes::RerunAction;
 pub use shapes::{
     Drawing, Hue, KeyDot, LoadBar, Shape, Spot, SpotTarget, StageAction, StageButton,

@@ -37,12 +37,15 @@ pub enum StageView {
     Load,
     /// What the clients saw, and how consistent that is.
     History,
+    /// In what order things happened, and what each node held meanwhile.
+    Sequence,
 }
 
 impl StageView {
     /// In the order of the page's switch.
     pub(crate) const ALL: &[Self] = &[
         Self::Ring,
+        Self::Sequence,
         Self::Quorum,
         Self::Versions,
         Self::Keys,

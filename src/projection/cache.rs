@@ -139,6 +139,12 @@ impl SceneCache {
         let selected = view.selection.message.or(self.extras.focus.deciding);
         let mut flights: Vec<FlightGlyph> =
             prepared.iter().map(|one| one.flight(selected)).collect();
+        if let Some(diagram) = &step.picture.sequence {
+            stage.trips = diagram.growing_arrows(step.picture.layout(), view.time);
+            stage.flights = flights.into();
+            self.step = Some(step);
+            return stage;
+        }
         let mut places: Vec<Point> = prepared.iter().map(|one| one.place(view.time)).collect();
         make_room(&mut flights, &places, prepared, step.picture.layout().stage(), &step.obstacles);
         stage.is_crowded = is_crowd(&flights);
@@ -223,7 +229,10 @@ impl SceneCache {
         let mut obstacles = picture.obstacles.clone();
         let mut prepared = Vec::new();
         if !picture.nodes.is_empty() {
-            stage.links = Rc::new(links::marks(world, &picture, &mut obstacles));
+            let has_routes = picture.sequence.is_none();
+            if has_routes {
+                stage.links = Rc::new(links::marks(world, &picture, &mut obstacles));
+            }
             let ways = picture.ways();
             prepared = Preparing {
                 index: &index,
@@ -236,7 +245,9 @@ impl SceneCache {
                 deciding: extras.focus.deciding,
             }
             .all(history, selection);
-            stage.flight_paths = flight_paths(&prepared);
+            if has_routes {
+                stage.flight_paths = flight_paths(&prepared);
+            }
         }
         if let Some(before) = before {
             share_stage(&mut stage, before);

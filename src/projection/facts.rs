@@ -2,6 +2,7 @@
 //! disagree. Health and copies come from the world. Roles and counts come from the trace.
 
 mod answers;
+pub(super) mod chronicle;
 mod copies;
 mod hops;
 mod reading;

@@ -222,7 +222,7 @@ impl LiveVersions {
 }
 
 /// Returns the clock or timestamp that orders a version. A log or the order of arrival needs neither.
-fn clock(world: &World, version: &Version) -> Option<Rc<str>> {
+pub(super) fn clock(world: &World, version: &Version) -> Option<Rc<str>> {
     let text = match clocks::order(world) {
         Order::Events | Order::Clocks => clocks::counters(world, version),
         Order::Time => carts::short_stamp(version.timestamp_us),

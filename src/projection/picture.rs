@@ -32,6 +32,7 @@ pub(super) struct Picture {
     pub obstacles: Vec<Area>,
     /// Replaces the run's headline.
     pub headline: Option<Headline>,
+    pub sequence: Option<super::views::sequence::Diagram>,
 }
 
 #[derive(Debug)]
@@ -103,6 +104,7 @@ impl Picture {
             split,
             obstacles,
             headline,
+            sequence: None,
             setting: Setting::Open(arcs),
         }
     }

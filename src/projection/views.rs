@@ -11,6 +11,7 @@ mod places;
 pub(super) mod quorum;
 mod repair;
 mod ring;
+pub(super) mod sequence;
 mod sheet;
 mod transaction;
 pub(super) mod versions;
@@ -70,12 +71,13 @@ impl<K: PartialEq, V: Clone> Memo<K, V> {
     }
 }
 
-/// The views that run under traffic, where every frame is a new step.
+/// What views keep between steps. Under traffic, every frame is a new step.
 #[derive(Debug, Default)]
 pub(super) struct ViewCache {
     ring: RingCache,
     load: load::LoadCache,
     history: history::HistoryCache,
+    sequence: sequence::SequenceCache,
 }
 
 /// Draws the selected view on a blank stage.
@@ -94,6 +96,7 @@ pub(super) fn draw(
             return cache.ring.draw(RingFacts::of(moment, facts), facts, stage);
         }
         StageView::Ring => leader::draw(moment, facts, stage),
+        StageView::Sequence => return cache.sequence.draw(moment, facts, stage),
         StageView::Keys if !has_ring(world) => {
             Some(notice::draw(stage, words::LEADER_HAS_ALL_KEYS))
         }

@@ -69,7 +69,7 @@ impl Run {
 
     /// Draws the cluster and its copies of a key, as an SVG document for a 16:9 slide.
     ///
-    /// The views are `ring`, `quorum`, `versions`, `keys`, `repair`, `gossip`, `load` and `history`.
+    /// The views are `ring`, `sequence`, `quorum`, `versions`, `keys`, `repair`, `gossip`, `load` and `history`.
     pub fn svg(&self, key: &str, view: &str) -> Result<String, Problem> {
         let views: Vec<_> = StageView::ALL.iter().map(|view| Rc::from(view.name())).collect();
         let view = StageView::ALL[position("view", &view.to_lowercase(), &views)?];

@@ -1,6 +1,6 @@
 //! Finds places for an explanation's numbers, on the edges of the cards.
 
-use super::{Area, Mark, Point, Stage};
+use super::{Area, Cause, Mark, Point, Sequence, Stage};
 
 impl Stage {
     /// Returns the center of the first of `count` badges on a card's edge, and the step to the next. They go
@@ -39,6 +39,24 @@ impl Stage {
         let best = places.min_by_key(cost).unwrap_or_default();
         taken.extend((count > 0).then(|| row(&best)));
         (best, step)
+    }
+
+    /// Places each cause whose event is in view beside that event, on the lane of its first node or client.
+    pub(crate) fn badges_on_events<'a>(
+        &self,
+        sequence: &Sequence,
+        causes: &'a [Cause],
+    ) -> Vec<(&'a Cause, Point)> {
+        let (radius, mut taken) = (self.badge_radius(), Vec::new());
+        let place = |cause: &'a Cause| {
+            let lanes = cause.places.iter().filter_map(|end| sequence.y_of(*end));
+            let y = lanes.chain(sequence.lanes.iter().map(|(_, y)| *y)).next()?;
+            let event = Point { x: sequence.x_of(cause.event), y };
+            let around = Area::around(event, 5 * radius, 3 * radius);
+            (sequence.window.nearest(event) == event)
+                .then(|| (cause, self.badge_row(around, 1, &mut taken).0))
+        };
+        causes.iter().filter_map(place).collect()
     }
 
     pub(crate) const fn badge_radius(&self) -> i32 {

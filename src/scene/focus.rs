@@ -15,6 +15,7 @@ pub(crate) struct Extras {
     pub twin: Option<(&'static str, Rc<Load>)>,
     pub focus: Focus,
     pub history: HistoryFocus,
+    pub sequence: super::SequenceFocus,
     /// Whether the picture goes into a file, where nobody can click.
     pub is_export: bool,
 }

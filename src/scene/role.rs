@@ -33,6 +33,8 @@ pub(crate) enum Role {
     Line,
     ThinLine,
     DashedLine,
+    FaintLine,
+    ThinDashes,
     /// Text in the page's color.
     Ink,
     Muted,

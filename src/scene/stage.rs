@@ -42,7 +42,7 @@ pub struct Stage {
     pub flights: Rc<[FlightGlyph]>,
     /// The position of each of `flights`. Kept separate because it changes every frame.
     pub places: Rc<[Point]>,
-    /// The dots of the shop's recent requests. They change every frame.
+    /// The dots of the shop's recent requests, or the Sequence view's growing arrows. They change every frame.
     pub trips: Rc<[Shape]>,
     /// Links with fault rules.
     pub links: Rc<Vec<LinkMark>>,
@@ -51,6 +51,8 @@ pub struct Stage {
     /// Partition groups. Empty if there is no partition.
     pub groups: Rc<Vec<GroupArea>>,
     pub(crate) cast: Rc<Cast>,
+    /// Set in the Sequence view, which draws messages as arrows. There `flights` only lists them.
+    pub(crate) sequence: Option<Rc<super::Sequence>>,
     /// False for the pictures of a leader and of data centers, which take its place.
     pub(crate) is_ring: bool,
     /// The hub's rim, which runs down to the time-out. It changes every frame.

@@ -25,6 +25,19 @@ const VIEWS = {
     cluster: { nodes: 6, ring: { from: 0, to: 359 }, positions: { [key]: 25 } },
     script: [put('0ms', 'Alice', 'B', ['milk']), { at: '100ms', crash: ['B'] }, put('100ms', 'Alice', 'C', ['milk', 'eggs'])],
   },
+  // A replica misses a put, and a get repairs it.
+  sequence: {
+    ms: 2_200,
+    height: 560,
+    cluster: { ...threeNodes(2, 2), hinted_handoff: false, read_repair: undefined },
+    script: [
+      put('0ms', 'Alice', 'A', ['milk']),
+      { at: '100ms', crash: ['C'] },
+      put('100ms', 'Alice', 'A', ['milk', 'eggs']),
+      { at: '2s', restart: ['C'] },
+      get('2100ms', 'Bob', 'C'),
+    ],
+  },
   // The write's quorum and the read's share one node.
   quorum: {
     ms: 2_200,

@@ -6,8 +6,8 @@ use quorumscope::projection::{SceneCache, Selection, View};
 use quorumscope::text::log;
 use serde_json::{Value, json};
 
-const VIEWS: [&str; 8] =
-    ["ring", "quorum", "versions", "keys", "repair", "gossip", "load", "history"];
+const VIEWS: [&str; 9] =
+    ["ring", "sequence", "quorum", "versions", "keys", "repair", "gossip", "load", "history"];
 
 fn run(preset: &str, script: &Value) -> Run {
     let latency = json!({"fixed": "10ms"});

@@ -20,7 +20,7 @@ use std::rc::Rc;
 use std::sync::LazyLock;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
-pub const VIEWS: [StageView; 8] = [
+pub const VIEWS: [StageView; 9] = [
     StageView::Ring,
     StageView::Quorum,
     StageView::Versions,
@@ -29,6 +29,7 @@ pub const VIEWS: [StageView; 8] = [
     StageView::Gossip,
     StageView::Load,
     StageView::History,
+    StageView::Sequence,
 ];
 
 /// The stage sizes that `stage_sizes.spec.mjs` measures in a browser: desktop, small projector, phone in both

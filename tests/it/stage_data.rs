@@ -8,7 +8,8 @@ use quorumscope::app::{
     ClientMsg, ClusterMsg, FileMsg, LessonMsg, Model, Msg, TimeMsg, ViewMsg, update,
 };
 use quorumscope::scene::{
-    End, LessonPart, Mark, NodeGlyph, Point, Scene, Size, Stage, StageNeeds, StageView,
+    End, Label, LessonPart, Mark, NodeGlyph, NodeState, Point, Scene, Size, Stage, StageNeeds,
+    StageView,
 };
 use rand_core::RngCore;
 use rand_pcg::Pcg32;
@@ -46,6 +47,22 @@ fn is_whole(node: &NodeGlyph) -> bool {
         let differs = value.writer.is_some() && shown.contains(['+', '−']);
         value.items.len() > 3 || differs || value.items.iter().all(|item| shown.contains(&**item))
     })
+}
+
+/// Returns true if a running node's lane has the items of its first value, or counts them.
+fn is_on_lane(node: &NodeGlyph, picture: &[&Label]) -> bool {
+    let mut lane = picture
+        .iter()
+        .filter(|it| (it.area.middle().y - node.area.middle().y).abs() < node.area.height);
+    let has_value = |label: &&Label| {
+        let mut items = node.holds.iter().take(1).flat_map(|it| &it.items);
+        if label.text.ends_with("more") {
+            items.any(|it| label.text.contains(&**it))
+        } else {
+            items.all(|it| label.text.contains(&**it))
+        }
+    };
+    node.state != NodeState::Up || node.holds.is_empty() || lane.any(has_value)
 }
 
 /// Returns the texts that the view's picture must have, from the scene's panels and counts.
@@ -93,9 +110,15 @@ pub fn is_inside(path: &str, point: Point) -> bool {
 
 /// Returns true if every disc of a side stands on that side's ground, and on no other.
 fn has_grounds(stage: &Stage) -> bool {
-    stage.nodes.iter().map(|it| (it.group, it.area)).all(|(side, card)| {
-        let mut under =
-            stage.groups.iter().filter(|it| is_inside(&it.path, card.middle())).peekable();
+    let place = |node: &NodeGlyph| match stage.view {
+        // The present is at the right end of a lane, and every replica has one.
+        StageView::Sequence => node
+            .replica
+            .map(|_| Point { x: stage.size.width - node.area.width / 2, ..node.area.middle() }),
+        _ => Some(node.area.middle()),
+    };
+    stage.nodes.iter().filter_map(|it| Some((it.group, place(it)?))).all(|(side, place)| {
+        let mut under = stage.groups.iter().filter(|it| is_inside(&it.path, place)).peekable();
         side.is_none() || under.peek().is_some() && under.all(|it| Some(it.number) == side)
     })
 }
@@ -139,7 +162,10 @@ fn losses(scene: &Scene) -> Vec<String> {
         stage.nodes.iter().filter(|node| node.replica.is_some() || stage.view == StageView::Ring);
     found.extend(
         holders
-            .filter(|node| !is_whole(node))
+            .filter(|node| match stage.view {
+                StageView::Sequence => !is_on_lane(node, &picture),
+                _ => !is_whole(node),
+            })
             .map(|node| format!("{} reads {:?}", node.holds[0].text, value_lines(node))),
     );
     found
@@ -303,7 +329,7 @@ fn on_a_phone_the_ring_is_large_and_its_cards_keep_their_columns_through_a_parti
 }
 
 fn views_with_cards() -> impl Iterator<Item = StageView> {
-    VIEWS.into_iter().filter(|view| *view != StageView::History)
+    VIEWS.into_iter().filter(|view| !matches!(view, StageView::History | StageView::Sequence))
 }
 
 #[test]

@@ -2,6 +2,7 @@
 
 mod joins;
 mod runs;
+mod sequence;
 mod shape;
 mod truth;
 mod views;

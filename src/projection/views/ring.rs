@@ -163,5 +163,6 @@ fn draw(backdrop: &Rc<Backdrop>, ring: &RingFacts, facts: &Facts) -> Picture {
         split: Split { grounds: backdrop.grounds.clone(), cuts, tag },
         obstacles,
         headline: None,
+        sequence: None,
     }
 }

@@ -20,6 +20,7 @@ pub(crate) const fn name(view: StageView, picture: Picture) -> (&'static str, &'
             Picture::Leader => ("Leader", "How far behind is each follower?"),
             Picture::Places => ("Places", "Where are the copies of this cart?"),
         },
+        StageView::Sequence => ("Sequence", "What happened, and in what order?"),
         StageView::Quorum => ("Quorum", "Did the read meet the write?"),
         StageView::Versions => ("Versions", "Which came first, or neither?"),
         StageView::Keys => ("Keys", "How are many carts spread, and what moves?"),

@@ -22,8 +22,12 @@ pub(super) fn arrows(stage: &Stage, light: &Spotlight) -> Html {
     light.story.iter().enumerate().filter_map(arrow).collect()
 }
 
-/// Numbers the cards that take part, and dims the others.
+/// Numbers the cards that take part, and dims the others. In the Sequence view, it numbers the events.
 pub(super) fn numbers(stage: &Stage, light: &Spotlight) -> Html {
+    if let Some(sequence) = &stage.sequence {
+        let places = stage.badges_on_events(sequence, &light.causes);
+        return places.into_iter().map(|(cause, at)| number(stage, cause, at)).collect();
+    }
     let (radius, mut taken) = (stage.badge_radius(), Vec::new());
     let card = |(key, (end, area)): (usize, (End, Area))| {
         let is_lit = match end {
@@ -37,15 +41,18 @@ pub(super) fn numbers(stage: &Stage, light: &Spotlight) -> Html {
         let own = light.causes.iter().filter(|it| it.places.contains(&end));
         let (first, step) = stage.badge_row(area, narrow(own.clone().count()), &mut taken);
         let disc = |(index, cause): (i32, &Cause)| {
-            let at = Point { x: first.x + index * step, ..first };
-            html! {
-                <g key={cause.number} class={classes!("cause-mark", cause.is_background.then_some("is-background"))}
-                    transform={translate(at)}>
-                    <circle r={px(radius)} /><text dy="0.36em" font-size={px(stage.letters)}>{ cause.number }</text>
-                </g>
-            }
+            number(stage, cause, Point { x: first.x + index * step, ..first })
         };
         html! { <g {key}>{ for (0..).zip(own).map(disc) }</g> }
     };
     cards(stage).enumerate().map(card).collect()
+}
+
+fn number(stage: &Stage, cause: &Cause, at: Point) -> Html {
+    html! {
+        <g key={cause.number} class={classes!("cause-mark", cause.is_background.then_some("is-background"))}
+            transform={translate(at)}>
+            <circle r={px(stage.badge_radius())} /><text dy="0.36em" font-size={px(stage.letters)}>{ cause.number }</text>
+        </g>
+    }
 }

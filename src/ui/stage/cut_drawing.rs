@@ -44,7 +44,8 @@ pub(super) fn use_cut_drawing(room: &NodeRef, stage: &scene::Stage) -> CutDrawin
     });
     let on_down = {
         let (drawn, room) = (drawn.clone(), room.clone());
-        let may_cut = link.offers(MoveWord::Partition) && !stage.nodes.is_empty();
+        let may_cut =
+            link.offers(MoveWord::Partition) && !stage.nodes.is_empty() && stage.sequence.is_none();
         Callback::from(move |event: PointerEvent| {
             let is_meant = may_cut && event.is_primary() && event.button() == 0;
             let from = room.cast::<Element>().map(|room| browser::place_in(&event, &room));

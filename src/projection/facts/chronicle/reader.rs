@@ -1,0 +1,364 @@
+//! Reads the trace's new events into a chronicle.
+
+use super::holdings::needs_world;
+use super::{Call, Chronicle, Column, Custody, Entry, Passage, Span};
+use crate::dynamo::ids::{Endpoint, KeyId, NodeId, OpId};
+use crate::dynamo::message::{ClientRequest, MessageKind, RequestBody};
+use crate::dynamo::note::{DecisionStep, Note};
+use crate::projection::clocks;
+use crate::projection::request::RequestView;
+use crate::projection::views::Moment;
+use crate::projection::why::end;
+use crate::scene::{Order, QuorumResult};
+use crate::sim::command::{ClientOp, Command};
+use crate::sim::flight::{Flight, FlightId, Loss};
+use crate::sim::trace::{TraceEvent, TraceKind, find, place};
+use crate::sim::world::World;
+use crate::text::page::sequence::Incident;
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+#[derive(Debug)]
+pub(in crate::projection) struct Reader {
+    pub chronicle: Chronicle,
+    pub(super) key: KeyId,
+    /// The column being read.
+    pub(super) column: Column,
+    /// Each node's latest holding.
+    pub(super) current: BTreeMap<NodeId, usize>,
+    pub(super) latest_write: Option<OpId>,
+    passages: BTreeMap<FlightId, usize>,
+    pending_calls: Vec<usize>,
+    /// The event that began the newest request that has ended.
+    latest_ended: Option<u32>,
+    /// Whether the column's message has counted for a quorum.
+    has_counted: bool,
+    /// The world after the step being read, if its copies may differ from the trace's.
+    outcome: Option<Rc<World>>,
+    /// The number of the next event.
+    next: u32,
+}
+
+/// Returns true if the event belongs to the column that begins with `first`.
+fn is_effect(event: &TraceEvent, first: u32) -> bool {
+    use TraceKind::{Answered, Invoked, Noted, Sent};
+    matches!(event.kind, Answered(..) | Invoked(..) | Noted(..) | Sent(_))
+        && event.cause >= Some(first)
+}
+
+/// Returns true for a message that shows from its sending on, whatever comes of it.
+fn is_foreground(flight: &Flight) -> bool {
+    use MessageKind::{ForwardAck, Handoff, HandoffAck, RepairAck};
+    let message = &flight.envelope.message;
+    message.op().is_some()
+        && !matches!(message.kind(), ForwardAck | Handoff | HandoffAck | RepairAck)
+}
+
+impl Reader {
+    pub fn new(beginning: &World, key: KeyId) -> Self {
+        let mut reader = Self {
+            chronicle: Chronicle::default(),
+            key,
+            column: Column::default(),
+            current: BTreeMap::new(),
+            latest_write: None,
+            passages: BTreeMap::new(),
+            pending_calls: Vec::new(),
+            latest_ended: None,
+            has_counted: false,
+            outcome: None,
+            next: 0,
+        };
+        reader.read_copies(beginning);
+        reader.chronicle.columns.push(std::mem::take(&mut reader.column));
+        reader
+    }
+
+    /// Reads up to the cursor.
+    pub fn catch_up(&mut self, moment: Moment<'_>) {
+        let trace = moment.history.trace();
+        let mut rest = &trace[place(trace, self.next)..];
+        while let [first, later @ ..] = rest {
+            let effects = later.iter().take_while(|it| is_effect(it, first.number)).count();
+            self.next = rest[effects].number + 1;
+            self.column =
+                Column { events: first.number..self.next, at: first.at, entries: Vec::new() };
+            self.has_counted = false;
+            rest[..=effects].iter().for_each(|event| self.read(moment, event));
+            rest = &later[effects..];
+            let is_over = |world: &mut Rc<World>| {
+                rest.first().is_none_or(|it| it.number >= world.trace_length())
+            };
+            if let Some(world) = self.outcome.take_if(is_over) {
+                self.read_copies(&world);
+            }
+            if let TraceKind::Delivered(flight) = &first.kind {
+                self.arrive(moment, flight);
+            }
+            if !self.column.entries.is_empty() {
+                self.chronicle.columns.push(std::mem::take(&mut self.column));
+            }
+        }
+    }
+
+    /// Returns the index of the column being read.
+    pub(super) fn now(&self) -> usize {
+        self.chronicle.columns.len()
+    }
+
+    pub(super) fn enter(&mut self, endpoint: Endpoint) {
+        let (lane, now) = (end(endpoint), self.now());
+        if self.chronicle.entrances.iter().all(|(known, _)| *known != lane) {
+            self.chronicle.entrances.push((lane, now));
+        }
+    }
+
+    fn read(&mut self, moment: Moment<'_>, event: &TraceEvent) {
+        let history = moment.history;
+        // The visits before a watched one have left copies, but no events.
+        let is_visit = history.watched().is_some() && matches!(event.kind, TraceKind::Invoked(..));
+        if self.outcome.is_none()
+            && (is_visit || needs_world(&event.kind, self.key, moment.index.has_log()))
+        {
+            let world = history.world_with_events(event.number + 1);
+            self.read_faults(&world);
+            self.outcome = Some(world);
+        }
+        match &event.kind {
+            TraceKind::Commanded(command) => self.read_command(moment, command),
+            TraceKind::Invoked(request, _) if request.key.id == self.key => {
+                self.call(request, event.cause.and_then(|it| find(history.trace(), it)));
+            }
+            TraceKind::Sent(flight) if is_foreground(flight) && self.is_about_key(flight) => {
+                self.show(flight)
+            }
+            TraceKind::Handled(flight, _) if self.is_about_key(flight) => self.show(flight),
+            TraceKind::Lost(flight, loss) => {
+                let is_by_hand = matches!(
+                    find(history.trace(), event.number - 1).map(|it| &it.kind),
+                    Some(TraceKind::Commanded(_))
+                );
+                if *loss == Loss::Dropped && is_by_hand && self.is_about_key(flight) {
+                    self.show(flight);
+                }
+                if let Some(passage) = self.finish(flight) {
+                    passage.loss = Some(*loss);
+                }
+            }
+            TraceKind::Noted(node, note) => self.read_note(*node, note),
+            TraceKind::Answered(_, reply, true) => self.end_call(moment, reply.op),
+            TraceKind::GaveUp(_, op, _) => self.end_call(moment, *op),
+            TraceKind::NoConnection(link) if self.chronicle.call_of(link.op).is_some() => {
+                self.enter(link.to.into());
+                self.report(link.from, Incident::CannotReach(link.to));
+            }
+            _ => {}
+        }
+    }
+
+    fn read_command(&mut self, moment: Moment<'_>, command: &Command) {
+        match command {
+            Command::Skew(clock, offset_us) => self.report(*clock, Incident::Clock(*offset_us)),
+            Command::Wipe(nodes, key) if key.iter().all(|it| *it == moment.selection.key) => {
+                for &node in nodes {
+                    self.wipe(node);
+                    self.report(node.into(), Incident::Wiped);
+                }
+            }
+            _ => {}
+        }
+    }
+
+    fn read_note(&mut self, node: NodeId, note: &Note) {
+        let now = self.now();
+        match note {
+            Note::Stored { key, replica, record, .. } if *key == self.key => {
+                self.store(*replica, record)
+            }
+            Note::Coordinates { request, writes, .. } => {
+                let Some(call) = self.call_mut(request.op) else { return };
+                call.is_decided = false;
+                let made =
+                    writes.iter().flat_map(|it| &it.siblings).find(|it| it.origin == request.op);
+                if call.written.is_none() && call.span.end.is_none() {
+                    call.written = made.map(|version| (Rc::clone(version), now));
+                }
+            }
+            Note::Answered { op, counts: true, .. }
+            | Note::HeardDigest { op, counts: true, .. }
+            | Note::Mended { op, .. } => {
+                self.has_counted |= self.is_undecided(*op);
+            }
+            Note::Decides(op, decision) if matches!(decision.0, DecisionStep::Counts { .. }) => {
+                self.has_counted |= self.is_undecided(*op);
+            }
+            Note::QuorumMet { op, .. } | Note::QuorumFailed { op, .. } => {
+                self.call_mut(*op).into_iter().for_each(|call| call.is_decided = true);
+            }
+            Note::Silent { op, replica } if self.is_undecided(*op) => {
+                self.report(node.into(), Incident::GivesUpOn(replica.holder));
+            }
+            Note::AsksStandIn { op, replica }
+                if self.call_mut(*op).is_some_and(|it| it.is_decided) =>
+            {
+                self.report(node.into(), Incident::GivesUpOn(replica.primary));
+            }
+            Note::Purged { key } | Note::Reaped { key, .. } if *key == self.key => {
+                self.report(node.into(), Incident::Purged)
+            }
+            _ => {}
+        }
+    }
+
+    fn report(&mut self, place: Endpoint, incident: Incident) {
+        self.column.entries.push(Entry::Incident(place, incident));
+    }
+
+    fn call_mut(&mut self, op: OpId) -> Option<&mut Call> {
+        self.chronicle.call_of(op).map(|at| &mut self.chronicle.calls[at])
+    }
+
+    fn is_undecided(&self, op: OpId) -> bool {
+        self.chronicle.call_of(op).is_some_and(|at| !self.chronicle.calls[at].is_decided)
+    }
+
+    fn call(&mut self, request: &Rc<ClientRequest>, cause: Option<&TraceEvent>) {
+        let lane = |request: &ClientRequest| end(Endpoint::Client(request.client));
+        self.enter(Endpoint::Client(request.client));
+        if matches!(request.ask, RequestBody::Put { .. }) {
+            self.give_color(request.op, request.client.0);
+        }
+        let is_merge = matches!(cause.map(|it| &it.kind), Some(TraceKind::Commanded(command))
+            if command.request().is_some_and(|it| matches!(it.operation, ClientOp::Merge(_))));
+        let span = Span::open(self.now());
+        let calls = &mut self.chronicle.calls;
+        let others = self
+            .pending_calls
+            .iter()
+            .map(|at| &calls[*at])
+            .filter(|it| lane(&it.request) == lane(request));
+        let is_free = |row: &usize| others.clone().all(|it| it.row != *row);
+        let row = (0..=self.pending_calls.len()).find(is_free).unwrap_or_default();
+        self.pending_calls.push(calls.len());
+        self.column.entries.push(Entry::Calls(calls.len()));
+        calls.push(Call {
+            request: Rc::clone(request),
+            span,
+            is_merge,
+            row,
+            quorum: None,
+            written: None,
+            is_decided: false,
+        });
+    }
+
+    fn end_call(&mut self, Moment { index, history, .. }: Moment<'_>, op: OpId) {
+        let Some(at) = self.chronicle.call_of(op).filter(|it| self.pending_calls.contains(it))
+        else {
+            return;
+        };
+        let (trace, now) = (history.trace(), self.now());
+        let view = RequestView::of(index, &trace[..place(trace, self.next)], Some(op.0));
+        let quorum = view.map(|it| it.quorum(index, history.world()));
+        if quorum.as_ref().is_some_and(|it| matches!(it.result, QuorumResult::Found(2..))) {
+            self.chronicle.first_siblings.get_or_insert(now);
+        }
+        self.chronicle.calls[at].span.end = Some(now);
+        self.chronicle.calls[at].quorum = quorum;
+        self.pending_calls.retain(|other| *other != at);
+        self.latest_ended = self.latest_ended.max(index.ledger.get(op).map(|it| it.invoked_event));
+        self.column.entries.push(Entry::Returns(at));
+    }
+
+    fn is_about_key(&self, flight: &Flight) -> bool {
+        flight.envelope.message.key().is_some_and(|key| key.id == self.key)
+    }
+
+    fn show(&mut self, flight: &Rc<Flight>) {
+        let (from, to) = (flight.envelope.from, flight.envelope.to);
+        if from == to || self.passages.contains_key(&flight.id) {
+            return;
+        }
+        self.enter(from);
+        self.enter(to);
+        let (at, appears) = (self.chronicle.passages.len(), self.now());
+        let start = if self.column.events.contains(&flight.event) {
+            appears
+        } else {
+            self.chronicle.columns.partition_point(|it| it.events.start <= flight.event) - 1
+        };
+        self.passages.insert(flight.id, at);
+        self.column.entries.push(Entry::Appears(at));
+        self.chronicle.passages.push(Passage {
+            flight: Rc::clone(flight),
+            span: Span::open(start),
+            appears,
+            loss: None,
+            has_counted: false,
+            has_changed_copy: false,
+            answered: None,
+        });
+    }
+
+    fn finish(&mut self, flight: &Flight) -> Option<&mut Passage> {
+        let (at, now) = (*self.passages.get(&flight.id)?, self.now());
+        self.column.entries.push(Entry::Ends(at));
+        let passage = &mut self.chronicle.passages[at];
+        passage.span.end = Some(now);
+        Some(passage)
+    }
+
+    /// Ends a message, once its effects have been read.
+    fn arrive(&mut self, moment: Moment<'_>, flight: &Rc<Flight>) {
+        let has_counted = self.has_counted;
+        let has_changed_copy = self.column.entries.iter().any(|it| matches!(it, Entry::Holds(_)));
+        // Even a handoff that brings nothing new makes its sender drop the hint.
+        let is_handoff = flight.envelope.message.kind() == MessageKind::Handoff
+            && self.is_about_key(flight)
+            && !moment.index.has_log();
+        if has_counted || has_changed_copy || is_handoff {
+            self.show(flight);
+        }
+        if let Some(incident) = self.incident(moment, flight, has_changed_copy || is_handoff) {
+            self.report(flight.envelope.to, incident);
+        }
+        let Some(passage) = self.finish(flight) else { return };
+        passage.has_counted = has_counted;
+        passage.has_changed_copy = has_changed_copy;
+        let trace = moment.history.trace();
+        let question =
+            find(trace, flight.event).and_then(|sent| find(trace, sent.cause?)?.flight());
+        let ends_hint =
+            has_changed_copy && flight.envelope.message.kind() == MessageKind::HandoffAck;
+        if (has_counted || ends_hint)
+            && let Some(at) = question.and_then(|it| self.passages.get(&it.id))
+        {
+            let now = self.now();
+            self.chronicle.passages[*at].answered.get_or_insert(now);
+        }
+    }
+
+    /// Returns what an arrival's arrow alone wouldn't tell.
+    fn incident(&self, moment: Moment<'_>, flight: &Flight, has_effect: bool) -> Option<Incident> {
+        let message = &flight.envelope.message;
+        match message.kind() {
+            MessageKind::Put if !has_effect => {
+                let is_by_time = clocks::order(moment.history.world()) == Order::Time;
+                (is_by_time && self.is_outdated(flight)?).then_some(Incident::OlderTimestamp)
+            }
+            _ if !has_effect => None,
+            MessageKind::Put if self.latest_ended? > flight.event => Some(Incident::Late),
+            MessageKind::Repair => Some(Incident::ReadRepair),
+            MessageKind::Handoff => Some(Incident::Handoff),
+            kind => kind.is_anti_entropy().then_some(Incident::AntiEntropy),
+        }
+    }
+
+    /// Returns true if the receiver has a later timestamp than the write in the message.
+    fn is_outdated(&self, flight: &Flight) -> Option<bool> {
+        let Endpoint::Node(node) = flight.envelope.to else { return None };
+        let call = &self.chronicle.calls[self.chronicle.call_of(flight.envelope.message.op()?)?];
+        let own = self.versions(node).iter().find(|it| it.custody == Custody::Own)?;
+        Some(call.written.as_ref()?.0.timestamp_us < own.version.timestamp_us)
+    }
+}

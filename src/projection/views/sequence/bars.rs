@@ -1,0 +1,126 @@
+//! Draws each request on its client's lane: what was asked, the quorum's slots, and the result.
+
+use super::labels::{LARGE, Label, PADDING, SLOT, slots_width};
+use super::lanes::BAR;
+use super::painter::Painter;
+use super::spacing::{OVERHANG, SLANT};
+use super::window::overlaps;
+use crate::dynamo::ids::Endpoint;
+use crate::projection::cast::slots::{self, Slots, Tally};
+use crate::projection::facts::chronicle::Call;
+use crate::projection::request::{Condition, QuorumProgress, RequestView};
+use crate::projection::views::Moment;
+use crate::projection::views::sheet::{Slot, Style};
+use crate::projection::why::end;
+use crate::scene::{CardTone, Hue, Mark, QuorumResult, Role};
+use crate::text::log;
+use crate::text::page::sequence as words;
+
+const CORNER: f64 = 7.0;
+
+fn hue(result: QuorumResult) -> Hue {
+    match slots::tone(result) {
+        _ if matches!(result, QuorumResult::Found(2..)) => Hue::Warning,
+        CardTone::Good => Hue::Good,
+        CardTone::Warning => Hue::Warning,
+        CardTone::Bad => Hue::Bad,
+        CardTone::Idle | CardTone::Active => Hue::Accent,
+    }
+}
+
+impl Painter<'_> {
+    pub fn draw_bars(&mut self) {
+        let calls = &self.labels.chronicle.calls;
+        let calls = &calls[..calls.partition_point(|it| it.span.start < self.visible.end)];
+        let track = |call: &Call| (end(Endpoint::Client(call.request.client)), call.row);
+        for (at, call) in calls.iter().enumerate() {
+            if overlaps(call.span, &self.visible) {
+                let next = calls[at + 1..].iter().find(|it| track(it) == track(call));
+                let limit =
+                    next.map_or(self.window.right, |it| self.window.x(it.span.start) - OVERHANG);
+                self.bar(call, limit);
+            }
+        }
+    }
+
+    /// The result may reach as far as `limit`.
+    fn bar(&mut self, call: &Call, limit: f64) -> Option<()> {
+        let (Moment { index, history, .. }, window) = (self.labels.moment, self.window);
+        let (op, ended) = (call.request.op, window.end_of(call.span));
+        let quorum = match ended {
+            Some(_) => call.quorum.clone()?,
+            None => {
+                RequestView::of(index, history.trace(), Some(op.0))?.quorum(index, history.world())
+            }
+        };
+        let (mut asked, slots) =
+            (self.labels.asked(call, window.columns.end), slots_width(quorum.needed));
+        let start = window.x(call.span.start) - OVERHANG;
+        let end = match ended {
+            Some(column) => window.x(column) + OVERHANG,
+            None => (window.now() + SLANT).max(start + asked.width() + slots),
+        };
+        let middle = self.lanes.get(Endpoint::Client(call.request.client))?.middle_of_bar(call.row);
+        let between = |left: f64, right: f64| {
+            let left = left.max(window.left);
+            Slot {
+                left,
+                top: middle - BAR / 2.0,
+                width: right.min(window.right) - left,
+                height: BAR,
+            }
+            .inset(0.0, 1.0)
+        };
+        let is_lost = self.labels.is_lost(op);
+        let hue = match ended {
+            None => Hue::Accent,
+            Some(_) if is_lost => Hue::Bad,
+            Some(_) => hue(quorum.result),
+        };
+        let frame = between(start, end);
+        self.top.boxed(frame, CORNER, Role::Frame, hue);
+        // At the window's edge, what was asked matters more than who counted.
+        let mut text = self.labels.asked(call, 0).width() - PADDING;
+        if text > frame.width {
+            asked = Label::plain(log::verb(quorum.kind));
+            text = asked.width() - PADDING;
+        }
+        let has_slots = text + slots <= frame.width && (ended.is_none() || end <= window.right);
+        let text_end = if has_slots { frame.right() - slots } else { end };
+        self.write(
+            &asked,
+            between(start, text_end),
+            Style { hue: self.labels.hue(op), ..LARGE },
+            None,
+        );
+        if has_slots {
+            self.slots(&quorum, between(text_end, end).inset(0.0, (frame.height - SLOT) / 2.0));
+        }
+        ended?;
+        let room = between(end, limit);
+        let loss = words::LOST
+            .map(Label::plain)
+            .into_iter()
+            .find(|it| is_lost && it.width() <= room.width);
+        self.write(
+            &loss.unwrap_or_else(|| self.labels.result(call)),
+            room,
+            LARGE.hued(hue),
+            Some(Role::Backing),
+        );
+        Some(())
+    }
+
+    fn slots(&mut self, quorum: &QuorumProgress, room: Slot) {
+        let counted =
+            quorum.counted.iter().take(quorum.needed.into()).map(|it| it.holder).collect();
+        let condition = Condition { name: None, needed: quorum.needed, counted };
+        if quorum.needed > 0 {
+            let mut slots = Slots::default();
+            let line = self.top.area(room.column(0.0, room.width - 3.0));
+            slots.add_row(self.labels.layout, self.facts, &condition, line, Tally::of(quorum, 0));
+            let marks = slots.pieces.into_iter().flat_map(|it| it.marks);
+            self.top.cast(marks.chain(slots.labels.into_iter().map(Mark::Text)).collect());
+        }
+    }
+}

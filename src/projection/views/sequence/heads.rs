@@ -1,0 +1,172 @@
+//! The lanes' heads. On the page, the nodes without a lane stand below the diagram, so that they can be killed too.
+
+use super::labels::{LARGE, SMALL, WORD_GAP, width};
+use super::lanes::Lanes;
+use crate::projection::cast::{client, disc};
+use crate::projection::facts::{ClientRow, Facts, NodeRow};
+use crate::projection::layout::{Layout, MARGIN};
+use crate::projection::partition::Split;
+use crate::projection::picture::{Picture, Setting};
+use crate::projection::views::Moment;
+use crate::projection::views::sheet::Style;
+use crate::projection::ways::Arcs;
+use crate::scene::{
+    Anchor, Area, Cast, ClientGlyph, Drawing, End, Mark, Piece, Point, PowerButton, Role, Subject,
+};
+use crate::text::page::sequence as words;
+use std::rc::Rc;
+
+const DISC: f64 = 32.0;
+/// The room for a power button, and for a client's icon.
+const BUTTON: f64 = 22.0;
+const PERSON: f64 = 15.0;
+/// The distances between the other nodes: as discs, and as dots if they are too many for one row.
+const PITCHES: [f64; 2] = [30.0, 11.0];
+/// A longer name is shortened.
+const SHARE_MAX: f64 = 0.36;
+const CLIENT: Style = Style { weight: 700, ..LARGE };
+
+pub(super) struct Heads {
+    /// It's the same for the whole branch.
+    pub width: f64,
+    /// Whether the nodes' names are too long for their discs.
+    has_names: bool,
+    is_export: bool,
+}
+
+fn disc_start(layout: &Layout) -> f64 {
+    if layout.is_desk { MARGIN + BUTTON } else { MARGIN }
+}
+
+impl Heads {
+    pub fn of(moment: Moment<'_>, stage: &Layout) -> Self {
+        let names = moment.history.edge_world().names();
+        let widest =
+            |style, names: &[Rc<str>]| names.iter().map(|it| width(style, it)).fold(0.0, f64::max);
+        let node = widest(SMALL, &names.nodes);
+        let has_names = node > 0.8 * DISC;
+        let disc = disc_start(stage) + DISC;
+        let nodes = if has_names { disc + WORD_GAP + node } else { disc };
+        let shoppers = if stage.has_shoppers { 2.1 * DISC } else { 0.0 };
+        let clients = MARGIN + PERSON + widest(CLIENT, &names.clients).max(shoppers);
+        let most = (SHARE_MAX * stage.unscaled(stage.size.width)).max(disc);
+        Self {
+            width: nodes.max(clients).min(most) + MARGIN,
+            has_names,
+            is_export: moment.extras.is_export,
+        }
+    }
+
+    /// Places the lanes and all discs. The stage grows if they need more height.
+    pub fn place(&self, layout: &mut Layout, lanes: &mut Lanes) {
+        let all = (0..).take(layout.nodes.len());
+        let others: Vec<u16> =
+            all.filter(|it| !self.is_export && lanes.of_owner(End::Node(*it)).is_none()).collect();
+        let start = 2.0 * MARGIN + width(SMALL, words::OTHER_NODES);
+        let room = layout.unscaled(layout.size.width) - MARGIN - start;
+        let pitch = PITCHES[usize::from(others.len() as f64 * PITCHES[0] > room)];
+        let per_row = crate::checked::truncate::<usize>(room / pitch).max(1);
+        let rows = others.len().div_ceil(per_row) as f64;
+        let footer = if others.is_empty() { 0.0 } else { rows * pitch + MARGIN };
+        layout.grow((layout.units(lanes.least_height() + footer) - layout.size.height).max(0));
+        let top = layout.unscaled(layout.size.height) - footer;
+        lanes.spread(top);
+        let mut discs = Vec::new();
+        for (at, node) in others.into_iter().enumerate() {
+            let [x, y] = [at % per_row, at / per_row].map(|it| pitch * (it as f64 + 0.5));
+            discs.push((node, start + x, top + y, 0.86 * pitch));
+        }
+        let x = DISC / 2.0
+            + if self.has_names { disc_start(layout) } else { self.width - MARGIN - DISC };
+        for lane in &lanes.0 {
+            if let End::Node(node) = lane.owner {
+                discs.push((node, x, lane.middle, DISC));
+            }
+        }
+        for (node, x, y, side) in discs {
+            let [x, y, side] = [x, y, side].map(|it| layout.units(it));
+            layout.nodes[usize::from(node)] = Area::around(Point { x, y }, side, side);
+        }
+    }
+
+    pub fn picture(
+        &self,
+        layout: Layout,
+        facts: &Rc<Facts>,
+        lanes: &Lanes,
+        drawing: Drawing,
+    ) -> Picture {
+        let has_lane = |node| lanes.of_owner(End::Node(node)).is_some();
+        let first_other = facts.nodes.iter().map(|row| row.glyph.id).find(|it| !has_lane(*it));
+        let (mut cast, mut nodes, mut buttons) = (Cast::default(), Vec::new(), Vec::new());
+        for (row, &area) in facts.nodes.iter().zip(&layout.nodes) {
+            let node = row.glyph.id;
+            let mut pieces = Vec::new();
+            if area.width > 0 {
+                // The diagram has many requests, so no disc is marked as the coordinator.
+                pieces.extend(disc::pieces(&layout, area, row).into_iter().take(1));
+                pieces.extend(
+                    (has_lane(node) && self.has_names).then(|| self.name(&layout, row, area)),
+                );
+                pieces.extend((first_other == Some(node)).then(|| caption(&layout, area)));
+            }
+            if has_lane(node) && layout.is_desk {
+                buttons.push(PowerButton { node, area: disc::power_button(&layout, area, 0.75) });
+            }
+            nodes.push(row.drawn(area, pieces.iter().flat_map(|it| it.marks.clone()).collect()));
+            cast.nodes.push(pieces.into());
+        }
+        Picture {
+            drawing: Rc::new(drawing),
+            key: None,
+            nodes: nodes.into(),
+            clients: facts.clients.iter().map(|row| self.client(&layout, row, lanes)).collect(),
+            cast: Rc::new(Cast { power_buttons: buttons.into(), ..cast }),
+            middle: Rc::default(),
+            split: Split::default(),
+            obstacles: Vec::new(),
+            headline: None,
+            sequence: None,
+            setting: Setting::Open(Arcs { layout: Rc::new(layout), facts: Rc::clone(facts) }),
+        }
+    }
+
+    fn name(&self, layout: &Layout, row: &NodeRow, disc: Area) -> Piece {
+        let font = layout.font(SMALL.size, SMALL.weight);
+        let start = Point { x: disc.right() + layout.units(WORD_GAP), ..disc.middle() };
+        let name = font.name_among(
+            &row.glyph.name,
+            &layout.node_names,
+            layout.units(self.width - WORD_GAP) - start.x,
+        );
+        let label = font.label(&name, start, Anchor::Start, Role::Ink);
+        Piece::new(Subject::Note, label.area, vec![Mark::Text(label)])
+    }
+
+    fn client(&self, layout: &Layout, row: &ClientRow, lanes: &Lanes) -> Rc<ClientGlyph> {
+        let Some(lane) = lanes.of_owner(End::Client(row.glyph.id)) else {
+            return row.drawn(Area::default(), Vec::new());
+        };
+        let [left, right, y, height, icon] =
+            [MARGIN, self.width - WORD_GAP, lane.middle, disc::TARGET, PERSON]
+                .map(|it| layout.units(it));
+        let font = layout.font(CLIENT.size, CLIENT.weight);
+        let name = font.name_among(&row.glyph.name, &layout.client_names, right - left - icon);
+        let mut marks = client::person(layout, Point { x: left, y }, Role::Person).to_vec();
+        marks.push(Mark::Text(font.label(
+            &name,
+            Point { x: left + icon, y },
+            Anchor::Start,
+            Role::ClientName,
+        )));
+        row.drawn(Area { left, top: y - height / 2, width: right - left, height }.grown(2), marks)
+    }
+}
+
+/// Labels the row of other nodes, left of the first.
+fn caption(layout: &Layout, first: Area) -> Piece {
+    let start = Point { x: layout.units(MARGIN), ..first.middle() };
+    let label =
+        layout.font(SMALL.size, 500).label(words::OTHER_NODES, start, Anchor::Start, Role::Why);
+    Piece::new(Subject::Note, label.area, vec![Mark::Text(label)])
+}

@@ -1,0 +1,122 @@
+//! Which nodes and clients have a lane, and how high each lies.
+
+use super::labels::ROWS_MAX;
+use crate::dynamo::ids::Endpoint;
+use crate::projection::facts::Facts;
+use crate::projection::facts::chronicle::Chronicle;
+use crate::projection::layout::MARGIN;
+use crate::projection::views::Moment;
+use crate::projection::why::end;
+use crate::scene::End;
+use crate::sort::Sorted;
+
+/// The heights of a row of bands and of a row of bars.
+pub(super) const BAND: f64 = 21.0;
+pub(super) const BAR: f64 = 28.0;
+/// The least gap between lanes holds a note or a cross.
+const GAP_MIN: f64 = 22.0;
+const GAP_MAX: f64 = 58.0;
+/// The room for a note above the first lane.
+const TOP: f64 = 18.0;
+/// On the page, this many clients have a lane before they ask.
+const IDLE_CLIENTS_MAX: usize = 2;
+
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Lane {
+    pub owner: End,
+    pub middle: f64,
+    pub height: f64,
+}
+
+impl Lane {
+    pub fn top(self) -> f64 {
+        self.middle - self.height / 2.0
+    }
+
+    pub fn bottom(self) -> f64 {
+        self.middle + self.height / 2.0
+    }
+
+    pub fn middle_of_bar(self, row: usize) -> f64 {
+        self.top() + BAR * (row as f64 + 0.5)
+    }
+}
+
+/// From top to bottom.
+pub(super) struct Lanes(pub Vec<Lane>);
+
+impl Lanes {
+    pub fn of(moment: Moment<'_>, facts: &Facts, chronicle: &Chronicle, past: usize) -> Self {
+        let entered = chronicle.entrances.iter().filter(|(_, column)| *column < past);
+        let active = Vec::from_iter(entered.map(|(owner, _)| *owner));
+        let idle = if moment.extras.is_export { 0 } else { IDLE_CLIENTS_MAX };
+        let clients = facts.clients.iter().map(|row| End::Client(row.glyph.id)).enumerate();
+        let mut clients =
+            clients.filter(|(at, it)| *at < idle || active.contains(it)).map(|(_, it)| it);
+        let mut owners = Vec::from_iter(clients.next());
+        let mut replicas = facts.replicas.clone();
+        // Where every node is a replica, the hash would only shuffle the order in which the author named them.
+        if replicas.len() == facts.nodes.len() {
+            replicas.order();
+        }
+        let replicas = replicas.into_iter().map(|node| End::Node(node.0));
+        for node in replicas.chain(active.iter().copied().filter(|it| matches!(it, End::Node(_)))) {
+            if !owners.contains(&node) {
+                owners.push(node);
+            }
+        }
+        owners.extend(clients);
+        let lane = |owner| {
+            let height = if matches!(owner, End::Node(_)) { BAND } else { BAR };
+            Lane { owner, middle: 0.0, height }
+        };
+        let mut lanes = Self(owners.into_iter().map(lane).collect());
+        for holding in
+            chronicle.holdings.iter().filter(|it| it.versions.len() > 1 && it.span.start < past)
+        {
+            lanes.heighten(holding.node.into(), BAND * holding.versions.len().min(ROWS_MAX) as f64);
+        }
+        for call in chronicle.calls.iter().filter(|it| it.row > 0 && it.span.start < past) {
+            lanes.heighten(Endpoint::Client(call.request.client), BAR * (call.row + 1) as f64);
+        }
+        lanes
+    }
+
+    fn heighten(&mut self, owner: Endpoint, height: f64) {
+        if let Some(lane) = self.0.iter_mut().find(|it| it.owner == end(owner)) {
+            lane.height = lane.height.max(height);
+        }
+    }
+
+    pub fn of_owner(&self, owner: End) -> Option<Lane> {
+        self.0.iter().copied().find(|it| it.owner == owner)
+    }
+
+    pub fn get(&self, owner: Endpoint) -> Option<Lane> {
+        self.of_owner(end(owner))
+    }
+
+    pub fn least_height(&self) -> f64 {
+        self.height_with(0.0)
+    }
+
+    /// Returns the least height if every lane takes at least `reserved`.
+    fn height_with(&self, reserved: f64) -> f64 {
+        let lanes: f64 = self.0.iter().map(|it| it.height.max(reserved) + GAP_MIN).sum();
+        TOP + lanes - GAP_MIN + MARGIN
+    }
+
+    /// Where there is room, every lane can take a second sibling without moving.
+    pub fn spread(&mut self, height: f64) {
+        let reserved = if self.height_with(2.0 * BAND) <= height { 2.0 * BAND } else { 0.0 };
+        let (spare, gaps) =
+            (height - self.height_with(reserved), self.0.len().saturating_sub(1) as f64);
+        let widening = (spare / gaps.max(1.0)).min(GAP_MAX - GAP_MIN);
+        let mut top = TOP + (spare - widening * gaps) / 2.0;
+        for lane in &mut self.0 {
+            let height = lane.height.max(reserved);
+            lane.middle = top + height / 2.0;
+            top += height + GAP_MIN + widening;
+        }
+    }
+}

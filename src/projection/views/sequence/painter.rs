@@ -1,0 +1,195 @@
+//! What all parts of the diagram share while they're drawn. Texts come last, each on a fill of its own, so that no
+//! arrow crosses one.
+
+use super::labels::{CLOCK_WIDTH_MAX, LARGE, Label, Labels, PADDING, SMALL, WORD_GAP, width};
+use super::lanes::Lanes;
+use super::window::{Window, overlaps};
+use crate::projection::cast::listing::clarified;
+use crate::projection::facts::Facts;
+use crate::projection::views::sheet::{NOTE, Sheet, Slot, Style};
+use crate::scene::{Anchor, Area, Drawing, HeldValue, Role, Sequence, Shape};
+use crate::sort::Sorted;
+use crate::text::page::{self, sequence as words};
+use std::ops::Range;
+use std::rc::Rc;
+
+/// The height of a text's fill.
+pub(super) const LINE: f64 = 15.0;
+
+pub(super) struct Painter<'a> {
+    pub labels: Labels<'a>,
+    pub facts: &'a Facts,
+    pub lanes: &'a Lanes,
+    pub window: &'a Window<'a>,
+    pub visible: Range<usize>,
+    /// Lanes and bands.
+    pub ground: Sheet<'a>,
+    pub arrows: Vec<Shape>,
+    /// Bars and texts.
+    pub top: Sheet<'a>,
+    /// The crosses and notes between the lanes.
+    pub taken: Vec<Slot>,
+    /// The values in view. A shortened one must differ from the others.
+    values: Vec<HeldValue>,
+    shows_clocks: bool,
+}
+
+impl<'a> Painter<'a> {
+    pub fn new(
+        labels: Labels<'a>,
+        facts: &'a Facts,
+        lanes: &'a Lanes,
+        window: &'a Window<'a>,
+    ) -> Self {
+        let Labels { moment, chronicle, layout } = labels;
+        let visible = window.visible();
+        let holdings = chronicle.holdings.iter().filter(|it| overlaps(it.span, &visible));
+        let versions = holdings.flat_map(|it| &it.versions);
+        let mut writes = Vec::from_iter(versions.map(|it| (&it.version.value, it.version.origin)));
+        writes.order();
+        // Only their clocks tell two versions of the same value apart.
+        let has_twins =
+            writes.windows(2).any(|pair| pair[0].0 == pair[1].0 && pair[0].1 != pair[1].1);
+        let mut values = Vec::from_iter(writes.into_iter().map(|(value, _)| value));
+        let calls = chronicle.calls.iter().filter(|it| overlaps(it.span, &visible));
+        values
+            .extend(calls.filter_map(|it| moment.index.ledger.get(it.request.op)?.value.as_ref()));
+        values.order();
+        values.dedup();
+        let has_siblings = chronicle.first_siblings.is_some_and(|it| it < window.columns.end)
+            || moment.live.siblings().next().is_some();
+        let sheet = || Sheet::new(layout, layout.stage());
+        Self {
+            labels,
+            facts,
+            lanes,
+            window,
+            visible,
+            ground: sheet(),
+            arrows: Vec::new(),
+            top: sheet(),
+            taken: Vec::new(),
+            values: values.into_iter().map(|it| moment.live.bare(it)).collect(),
+            shows_clocks: (has_siblings || has_twins || labels.has_timestamps())
+                && !facts.avoids_terms,
+        }
+    }
+
+    /// Returns the whole value if it fits, or else what sets it apart and a count of the rest.
+    fn shortened(&self, value: &HeldValue, room: f64) -> String {
+        let whole = page::held(value);
+        if width(LARGE, &whole) <= room {
+            return whole.into_owned();
+        }
+        let layout = self.labels.layout;
+        let (font, room) = (layout.font(LARGE.size, LARGE.weight), layout.units(room));
+        let mut value = value.clone();
+        let peers = self
+            .values
+            .iter()
+            .flat_map(|it| it.peers.iter().cloned().chain([(Rc::clone(&it.text), it.items.len())]));
+        value.peers = peers.collect();
+        value.items.reverse();
+        value
+            .items
+            .order_by_key(|item| self.values.iter().filter(|it| it.items.contains(item)).count());
+        let line = font.fitted_version(&value, room);
+        clarified(&value, std::slice::from_ref(&line), &|it| font.width(it) <= room).unwrap_or(line)
+    }
+
+    pub fn small_print<'b>(
+        &self,
+        label: &'b Label,
+    ) -> impl Iterator<Item = &'b String> + use<'a, 'b> {
+        label.custody.iter().chain(label.clock.as_ref().filter(|_| self.shows_clocks))
+    }
+
+    /// Writes a label at the start of `room`, on the fill if it has one. A part that the window's edge would cut is
+    /// left out.
+    pub fn write(&mut self, label: &Label, room: Slot, style: Style, fill: Option<Role>) {
+        let value = label.value.as_ref().map(|it| self.shortened(it, label.value_width()));
+        let text = format!("{}{}{}", label.before, value.unwrap_or_default(), label.after);
+        let small = self.small_print(label).map(|it| (it, SMALL.hued(style.hue), CLOCK_WIDTH_MAX));
+        let line = Slot::around(room.middle(), room.width, LINE);
+        let mut start = PADDING;
+        for (text, style, most) in [(&text, style, f64::MAX)].into_iter().chain(small) {
+            let slot = line.column(start, width(style, text).min(most));
+            if slot.right() > room.right() {
+                return;
+            }
+            if let Some(role) = fill {
+                self.top.boxed(slot.inset(-2.0, 0.0), 3.0, role, style.hue);
+            }
+            self.top.text(slot, Anchor::Start, style, &[text]);
+            start += slot.width + WORD_GAP;
+        }
+    }
+
+    /// Writes a note at the first of these heights that is free and in view.
+    pub fn note(&mut self, text: &str, style: Style, left: f64, heights: &[f64]) {
+        let slot =
+            |y: &f64| Slot { left, top: y - LINE / 2.0, width: width(style, text), height: LINE };
+        let is_free = |slot: &Slot| {
+            self.window.left <= slot.left
+                && slot.bottom() <= self.lanes.0.last().map_or(0.0, |it| it.bottom())
+                && slot.right() <= self.window.right
+                && !self.taken.iter().any(|it| it.meets(*slot))
+        };
+        if let Some(slot) = heights.iter().map(slot).find(is_free) {
+            self.top.boxed(slot.inset(-2.0, 0.0), 3.0, Role::Backing, style.hue);
+            self.top.text(slot, Anchor::Start, style, &[text]);
+            self.taken.push(slot);
+        }
+    }
+
+    pub fn draw_notes(&mut self) {
+        for at in self.visible.clone() {
+            for note in self.labels.notes(&self.labels.chronicle.columns[at]) {
+                let Some(lane) = self.lanes.get(note.place) else { continue };
+                let apart = LINE / 2.0 + 2.0;
+                let heights = [lane.top() - apart, lane.bottom() + apart];
+                self.note(&note.text, SMALL, self.window.x(at) + note.extent().0, &heights);
+            }
+        }
+        self.label_partitions();
+        let first_call = self.labels.chronicle.calls.first();
+        if let [first, second, ..] = self.lanes.0[..]
+            && first_call.is_none_or(|it| it.span.start >= self.window.columns.end)
+        {
+            let left = (self.window.left + self.window.right - width(NOTE, words::EMPTY)) / 2.0;
+            self.note(words::EMPTY, NOTE, left, &[first.bottom().midpoint(second.top())]);
+        }
+    }
+
+    /// Returns where the window, the lanes and the columns are.
+    pub fn frame(&self) -> Sequence {
+        let (layout, window) = (self.labels.layout, self.window);
+        let columns =
+            self.visible.start.saturating_sub(1)..window.columns.end.min(self.visible.end + 1);
+        let column = |at: usize| {
+            (self.labels.chronicle.columns[at].events.start, layout.units(window.x(at)))
+        };
+        Sequence {
+            window: Area {
+                left: layout.units(window.left),
+                width: layout.units(window.right - window.left),
+                ..layout.stage()
+            },
+            offset: layout.units(window.offset),
+            offset_max: layout.units(window.offset_max),
+            lanes: self.lanes.0.iter().map(|it| (it.owner, layout.units(it.middle))).collect(),
+            columns: columns.map(column).collect(),
+            ..Sequence::default()
+        }
+    }
+
+    pub fn finish(self, parts: &Sequence) -> Drawing {
+        let moment = self.labels.moment;
+        let mut description = words::description(&moment.selection.key, &self.lane_names());
+        if moment.extras.is_export {
+            description.extend(parts.story.iter().flat_map(|(_, text)| [" ", text]));
+        }
+        let below = self.ground.finish(String::new()).above.into_iter().chain(self.arrows);
+        Drawing { below: below.collect(), ..self.top.finish(description) }
+    }
+}

@@ -1,0 +1,84 @@
+//! Draws partitions: each lane has its side's tint, and a line runs between neighbors of different sides.
+
+use super::labels::{PADDING, SMALL, width};
+use super::lanes::Lane;
+use super::painter::Painter;
+use super::window::overlaps;
+use crate::projection::facts::chronicle::Partition;
+use crate::projection::layout::{MARGIN, PointF};
+use crate::projection::partition::{Split, ground};
+use crate::projection::why::end;
+use crate::scene::{Area, Hue, Role};
+use crate::text::page::sequence as words;
+
+/// Neighboring lanes of one side.
+struct Stripe {
+    side: u16,
+    top: f64,
+    bottom: f64,
+}
+
+impl<'a> Painter<'a> {
+    fn partitions(&self) -> Vec<&'a Partition> {
+        self.labels
+            .chronicle
+            .partitions
+            .iter()
+            .filter(|it| overlaps(it.span, &self.visible))
+            .collect()
+    }
+
+    fn stripes(&self, partition: &Partition) -> Vec<Stripe> {
+        let side_of = |lane: &Lane| {
+            let mut sides = partition.sides.iter().zip(1..);
+            sides
+                .find(|(side, _)| side.iter().any(|it| end(*it) == lane.owner))
+                .map(|(_, number)| number)
+        };
+        let (mut stripes, mut above) = (Vec::new(), None);
+        let mut groups =
+            self.lanes.0.chunk_by(|one, next| side_of(one) == side_of(next)).peekable();
+        while let Some(group) = groups.next() {
+            let edge = group[group.len() - 1].bottom();
+            let bottom = groups.peek().map_or(edge + MARGIN, |next| edge.midpoint(next[0].top()));
+            let top = above.replace(bottom).unwrap_or(group[0].top() - MARGIN);
+            stripes.extend(side_of(&group[0]).map(|side| Stripe { side, top, bottom }));
+        }
+        stripes
+    }
+
+    /// Returns the heights of a partition's lines, from the top.
+    pub fn lines(&self, partition: &Partition) -> Vec<f64> {
+        self.stripes(partition)
+            .windows(2)
+            .filter(|pair| pair[0].side != pair[1].side)
+            .map(|pair| pair[0].bottom)
+            .collect()
+    }
+
+    pub fn draw_sides(&mut self) -> Split {
+        let mut split = Split::default();
+        for partition in self.partitions() {
+            let (left, right) = self.window.clipped(partition.span);
+            for Stripe { side, top, bottom } in self.stripes(partition) {
+                let corners = [(left, top), (right, top), (right, bottom), (left, bottom)];
+                let corners = corners.map(|it| PointF::from(self.ground.point(it)));
+                split.grounds.push(ground(split.grounds.len(), side, Area::default(), &corners));
+            }
+            for y in self.lines(partition) {
+                self.ground.line(&[(left, y), (right, y)], Role::DashedLine, Hue::Bad);
+            }
+        }
+        split
+    }
+
+    pub fn label_partitions(&mut self) {
+        for partition in self.partitions() {
+            let (left, right) = self.window.clipped(partition.span);
+            let start = right - PADDING - width(SMALL, words::PARTITION);
+            if start >= left {
+                self.note(words::PARTITION, SMALL.hued(Hue::Bad), start, &self.lines(partition));
+            }
+        }
+    }
+}

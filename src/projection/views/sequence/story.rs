@@ -1,0 +1,98 @@
+//! Tells the visible part of the diagram in sentences, for screen readers. Faint arrows are left out.
+
+use super::labels::Label;
+use super::painter::Painter;
+use super::window::overlaps;
+use crate::dynamo::ids::{Endpoint, NodeId};
+use crate::projection::facts::chronicle::Entry;
+use crate::scene::End;
+use crate::text::page::{cast, sequence as words};
+use crate::text::{log, page};
+use std::rc::Rc;
+
+impl Painter<'_> {
+    pub fn lane_names(&self) -> Vec<Rc<str>> {
+        let name = |owner| match owner {
+            End::Node(node) => Some(self.facts.name(NodeId(node))),
+            End::Client(id) => {
+                self.facts.clients.iter().find(|it| it.glyph.id == id).map(|it| &it.glyph.name)
+            }
+        };
+        self.lanes.0.iter().filter_map(|lane| name(lane.owner).cloned()).collect()
+    }
+
+    /// Begins with what the nodes hold at the window's left edge.
+    pub fn story(&self) -> Vec<(u32, Rc<str>)> {
+        let (chronicle, first) = (self.labels.chronicle, self.visible.start.max(1));
+        let holdings = chronicle.holdings.iter().enumerate();
+        let entering = holdings.filter(|(_, it)| overlaps(it.span, &(first..first)));
+        let mut items = vec![(0, Vec::from_iter(entering.map(|(at, _)| Entry::Holds(at))))];
+        for column in chronicle.columns.iter().take(self.visible.end).skip(first) {
+            let (arrivals, effects): (Vec<Entry>, _) =
+                column.entries.iter().partition(|it| matches!(it, Entry::Ends(_)));
+            items.push((column.events.end, [arrivals, effects].concat()));
+        }
+        let told = |(event, entries): (u32, Vec<Entry>)| {
+            let sentences = Vec::from_iter(entries.into_iter().filter_map(|it| self.sentence(it)));
+            (!sentences.is_empty()).then(|| (event, sentences.join(" ").into()))
+        };
+        items.into_iter().filter_map(told).collect()
+    }
+
+    fn spoken(&self, label: &Label) -> String {
+        let value = label.value.as_ref().map(page::held).unwrap_or_default();
+        let mut text = format!("{}{value}{}", label.before, label.after);
+        text.extend(self.small_print(label).flat_map(|it| [" (", it, ")"]));
+        text
+    }
+
+    fn sentence(&self, entry: Entry) -> Option<String> {
+        let (labels, chronicle) = (self.labels, self.labels.chronicle);
+        let names = labels.moment.history.world().names();
+        Some(match entry {
+            Entry::Holds(at) => {
+                let holding = &chronicle.holdings[at];
+                let versions = Vec::from_iter(
+                    labels.versions(holding).iter().map(|(label, _)| self.spoken(label)),
+                );
+                words::holds(names.node(holding.node), holding.state, &versions)
+            }
+            Entry::Calls(at) => {
+                let call = &chronicle.calls[at];
+                words::calls(
+                    names.client(call.request.client),
+                    &self.spoken(&labels.asked(call, self.window.columns.end)),
+                )
+            }
+            Entry::Returns(at) => {
+                let call = &chronicle.calls[at];
+                let quorum = call.quorum.as_ref()?;
+                let counted = Vec::from_iter(quorum.counted.iter().map(|it| it.holder));
+                let is_lost = labels.is_lost(quorum.op);
+                let result =
+                    if is_lost { Label::plain(words::LOST[0]) } else { labels.result(call) };
+                let request = cast::request(names.client(quorum.client), quorum.kind);
+                words::returns(&request, &self.spoken(&result), &self.facts.names(&counted))
+            }
+            Entry::Ends(at) if self.has_mattered(&chronicle.passages[at]) => {
+                let passage = &chronicle.passages[at];
+                words::ends(
+                    &log::the_message(names, &passage.flight),
+                    passage.loss,
+                    passage.has_counted,
+                )
+            }
+            Entry::Appears(_) | Entry::Ends(_) => return None,
+            Entry::Splits(at) => {
+                let named = |side: &Vec<Endpoint>| {
+                    side.iter().map(|it| Rc::clone(names.endpoint(*it))).collect()
+                };
+                words::splits(&Vec::from_iter(chronicle.partitions[at].sides.iter().map(named)))
+            }
+            Entry::Heals => words::HEALS.to_owned(),
+            Entry::Incident(place, incident) => {
+                words::noted(names.endpoint(place), &words::incident(incident, names))
+            }
+        })
+    }
+}

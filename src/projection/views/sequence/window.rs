@@ -1,0 +1,145 @@
+//! Picks the scale, and the part of the diagram that is in view.
+
+use super::labels::Labels;
+use super::spacing::Spacing;
+use crate::projection::cast::TEXT;
+use crate::projection::facts::chronicle::{Chronicle, Entry, Span};
+use crate::projection::layout::{Layout, MARGIN};
+use crate::scene::NodeState;
+use std::ops::Range;
+
+/// Text grows on a stage that is larger than this, which holds about four requests on six lanes.
+const USUAL_STAGE: (f64, f64) = (900.0, 360.0);
+const SCALE_MAX: f64 = 1.6;
+/// How much an export may widen a short story.
+const STRETCH_MAX: f64 = 1.8;
+
+pub(super) struct Window<'a> {
+    spacing: &'a Spacing,
+    /// Those that have happened, without the ones that an export leaves out.
+    pub columns: Range<usize>,
+    pub left: f64,
+    pub right: f64,
+    pub offset: f64,
+    pub offset_max: f64,
+    stretch: f64,
+}
+
+impl<'a> Window<'a> {
+    /// The scale depends only on the stage, so playing on never changes it.
+    pub fn scrolled(
+        layout: &mut Layout,
+        spacing: &'a Spacing,
+        past: usize,
+        left: f64,
+        offset: Option<i32>,
+    ) -> Self {
+        layout.scale = scale_for(layout, USUAL_STAGE);
+        let right = layout.unscaled(layout.size.width) - MARGIN;
+        let now = spacing.columns[past - 1];
+        let offset_max = (now.horizon - (right - left)).min(now.x).max(0.0);
+        let offset = offset.map_or(offset_max, |it| layout.unscaled(it).clamp(0.0, offset_max));
+        Self { spacing, columns: 0..past, left, right, offset, offset_max, stretch: 1.0 }
+    }
+
+    /// Fills a slide with as many whole requests as it holds.
+    pub fn of_last_requests(
+        layout: &mut Layout,
+        labels: Labels<'_>,
+        spacing: &'a Spacing,
+        past: usize,
+        (left, height): (f64, f64),
+    ) -> Self {
+        let room = |layout: &Layout| layout.unscaled(layout.size.width) - MARGIN - left;
+        let reach = spacing.columns[past - 1].reach;
+        let least_offset = reach - room(layout);
+        // The bands that come in from the left need room for their labels.
+        let offset_of = |first: usize| {
+            let entering =
+                labels.chronicle.holdings.iter().filter(|it| {
+                    it.span.start < first && it.span.end.is_none_or(|end| end >= first)
+                });
+            let start = |end: Option<usize>| {
+                end.filter(|it| *it < past).map_or(reach, |it| spacing.columns[it].x)
+            };
+            let starts = entering.map(|it| start(it.span.end) - labels.band_width(it));
+            starts.fold(spacing.columns[first].x - 2.0 * MARGIN, f64::min).max(0.0)
+        };
+        let cuts = cuts(labels.chronicle, past)
+            .into_iter()
+            .filter(|it| spacing.columns[*it].x >= least_offset);
+        let fitting =
+            cuts.map(|first| (first, offset_of(first))).find(|(_, it)| *it >= least_offset);
+        let (first, offset) = fitting.unwrap_or((0, least_offset));
+        layout.scale = scale_for(layout, (left + reach - offset + MARGIN, height));
+        let stretch = (room(layout) / (reach - offset)).clamp(1.0, STRETCH_MAX);
+        let right = left + room(layout);
+        Self { spacing, columns: first..past, left, right, offset, offset_max: offset, stretch }
+    }
+
+    fn placed(&self, x: f64) -> f64 {
+        self.left + (x - self.offset) * self.stretch
+    }
+
+    pub fn x(&self, column: usize) -> f64 {
+        if column < self.columns.start { 0.0 } else { self.placed(self.spacing.columns[column].x) }
+    }
+
+    pub fn now(&self) -> f64 {
+        self.x(self.columns.end - 1)
+    }
+
+    pub fn tail(&self, passage: usize, span: Span) -> f64 {
+        if span.start < self.columns.start { 0.0 } else { self.placed(self.spacing.tails[passage]) }
+    }
+
+    /// Returns the column in which something ended, if that has happened.
+    pub fn end_of(&self, span: Span) -> Option<usize> {
+        span.end.filter(|end| *end < self.columns.end)
+    }
+
+    /// Returns the columns in view.
+    pub fn visible(&self) -> Range<usize> {
+        let places = &self.spacing.columns[..self.columns.end];
+        let first = places.partition_point(|it| self.placed(it.x) < self.left);
+        first.max(self.columns.start)..places.partition_point(|it| self.placed(it.x) <= self.right)
+    }
+
+    /// Returns the left and right of a span's visible part. What still lasts reaches the window's edge.
+    pub fn clipped(&self, span: Span) -> (f64, f64) {
+        let right = self.end_of(span).map_or(self.right, |end| self.x(end));
+        (self.x(span.start).max(self.left), right.min(self.right))
+    }
+}
+
+pub(super) fn overlaps(span: Span, columns: &Range<usize>) -> bool {
+    span.start < columns.end && span.end.is_none_or(|end| end >= columns.start)
+}
+
+fn scale_for(layout: &Layout, (width, height): (f64, f64)) -> f64 {
+    let growth =
+        (f64::from(layout.size.width) / width).min(f64::from(layout.size.height) / height) / 10.0;
+    growth.clamp(1.0, SCALE_MAX).max(layout.least_letters / TEXT)
+}
+
+/// Lists the columns at which a picture may begin: a request or a fault, while no client waits.
+fn cuts(chronicle: &Chronicle, past: usize) -> Vec<usize> {
+    let (mut cuts, mut waiting) = (vec![0], 0);
+    for (at, column) in chronicle.columns[..past].iter().enumerate() {
+        for entry in &column.entries {
+            let begins = match *entry {
+                Entry::Holds(holding) => chronicle.holdings[holding].state != NodeState::Up,
+                other => matches!(other, Entry::Calls(_) | Entry::Splits(_)),
+            };
+            if begins && waiting == 0 {
+                cuts.push(at);
+            }
+            match entry {
+                Entry::Calls(_) => waiting += 1,
+                Entry::Returns(_) => waiting -= 1,
+                _ => {}
+            }
+        }
+    }
+    cuts
+}

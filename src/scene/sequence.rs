@@ -1,0 +1,77 @@
+//! What the Sequence view's shapes stand for. The page scrolls and changes them, and tests compare them with the
+//! trace.
+
+use super::{Area, End, NodeState, Point};
+use crate::time::SimTime;
+use std::ops::Range;
+use std::rc::Rc;
+
+/// The visible part of a space-time diagram. Places are on the stage, and may lie outside `window`.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Sequence {
+    /// The part of the stage that scrolls sideways, right of the lanes' heads.
+    pub window: Area,
+    /// How much of the diagram lies left of the window.
+    pub offset: i32,
+    /// The offset that shows the playhead.
+    pub offset_max: i32,
+    /// From top to bottom, each with the y of its middle.
+    pub lanes: Vec<(End, i32)>,
+    /// The first trace event of each column, and its x. One column beyond each edge is included.
+    pub columns: Vec<(u32, i32)>,
+    pub bands: Vec<SequenceBand>,
+    /// The messages that have arrived or are lost.
+    pub arrows: Vec<SequenceArrow>,
+    /// The same story in sentences, each with its trace event.
+    pub story: Vec<(u32, Rc<str>)>,
+}
+
+/// A stretch in which nothing changes on a node.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct SequenceBand {
+    pub node: u16,
+    /// The lengths of the trace at which it's true.
+    pub events: Range<u32>,
+    pub state: NodeState,
+    /// Each version's value, and the replica that it's meant for.
+    pub copies: Vec<(Rc<str>, u16)>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct SequenceArrow {
+    pub message: u64,
+    pub from: End,
+    pub to: End,
+    pub tail: Point,
+    pub head: Point,
+    pub is_lost: bool,
+    /// Whether it neither counted nor changed anything.
+    pub is_faint: bool,
+}
+
+impl Sequence {
+    /// Returns the x at which a trace event is drawn. It's outside the window if the event is.
+    pub fn x_of(&self, event: u32) -> i32 {
+        let at = self.columns.partition_point(|(first, _)| *first <= event).saturating_sub(1);
+        self.columns.get(at).map_or(self.window.left, |(_, x)| *x)
+    }
+
+    pub fn y_of(&self, end: End) -> Option<i32> {
+        self.lanes.iter().find(|(owner, _)| *owner == end).map(|(_, y)| *y)
+    }
+}
+
+/// What the user has done in the Sequence view.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) struct SequenceFocus {
+    /// Without one, the view follows the playhead.
+    pub offset: Option<i32>,
+    pub ghost: Option<Ghost>,
+}
+
+/// A changed message, as it was before the change.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Ghost {
+    pub message: u64,
+    pub arrived: SimTime,
+}

@@ -1,0 +1,170 @@
+//! The words of the Sequence view.
+
+use super::{cast, merging};
+use crate::dynamo::crdt::Update;
+use crate::dynamo::ids::NodeId;
+use crate::scene::{NodeState, QuorumResult};
+use crate::sim::flight::Loss;
+use crate::sim::names::Names;
+use crate::text::log;
+use std::rc::Rc;
+
+pub(crate) const WINDOW: &str = "The diagram. It scrolls sideways.";
+pub(crate) const STORY: &str = "What happened, in order";
+pub(crate) const PARTITION: &str = "partition";
+pub(crate) const HEALS: &str = "The partition ends.";
+pub(crate) const OTHER_NODES: &str = "other nodes";
+pub(crate) const NEEDS_A_VISIT: &str =
+    "This view follows one cart. Watch one visit to see its messages.";
+pub(crate) const EMPTY: &str = "Events appear from left to right.";
+pub(crate) const MERGE: &str = "merge";
+pub(crate) const LOST: [&str; 2] = ["saved, but lost", "lost"];
+/// A longer key would crowd out its value.
+const KEY_LETTERS_MAX: usize = 3;
+
+/// Something that gets a note beside its lane.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Incident {
+    ReadRepair,
+    Handoff,
+    AntiEntropy,
+    /// A whole request has passed while a copy was on its way.
+    Late,
+    OlderTimestamp,
+    GivesUpOn(NodeId),
+    CannotReach(NodeId),
+    /// A clock's new offset, in microseconds.
+    Clock(i64),
+    Wiped,
+    Purged,
+}
+
+impl Incident {
+    /// Returns true if it leads to what happens next, rather than following from an arrival.
+    pub const fn is_cause(self) -> bool {
+        matches!(self, Self::GivesUpOn(_) | Self::CannotReach(_) | Self::Clock(_) | Self::Wiped)
+    }
+}
+
+pub(crate) fn incident(incident: Incident, names: &Names) -> String {
+    match incident {
+        Incident::ReadRepair => "read repair".to_owned(),
+        Incident::Handoff => "handoff".to_owned(),
+        Incident::AntiEntropy => "anti-entropy".to_owned(),
+        Incident::Late => "arrives late".to_owned(),
+        Incident::OlderTimestamp => "ignored as older".to_owned(),
+        Incident::GivesUpOn(node) => format!("gives up on {}", names.node(node)),
+        Incident::CannotReach(node) => format!("can't reach {}", names.node(node)),
+        Incident::Clock(0) => "clock corrected".to_owned(),
+        Incident::Clock(offset_us) => super::clock_badge(offset_us),
+        Incident::Wiped => "disk wiped".to_owned(),
+        Incident::Purged => "tombstone purged".to_owned(),
+    }
+}
+
+/// Joins two notes. Those that differ only in their last word become a list, as in "gives up on B, D".
+pub(crate) fn joined(first: &str, second: &str) -> String {
+    match second.rsplit_once(' ') {
+        Some((start, name)) if first.starts_with(start) => format!("{first}, {name}"),
+        _ => [first, second].join(cast::BETWEEN_NOTES),
+    }
+}
+
+pub(crate) const fn state(state: NodeState) -> &'static str {
+    match state {
+        NodeState::Up => "up",
+        NodeState::Down => "down",
+        NodeState::Paused => "paused",
+    }
+}
+
+fn is_short(key: &str) -> bool {
+    key.chars().count() <= KEY_LETTERS_MAX
+}
+
+/// Returns what stands before a text value, as in "x = 1".
+pub(crate) fn assignment(key: &str) -> String {
+    if is_short(key) { format!("{key} = ") } else { String::new() }
+}
+
+/// Names a request without a value, as in "get x".
+pub(crate) fn asked(verb: &str, key: &str) -> String {
+    if is_short(key) { format!("{verb} {key}") } else { verb.to_owned() }
+}
+
+/// Returns what stands before a put's value.
+pub(crate) const fn put(is_conditional: bool) -> &'static str {
+    if is_conditional { "conditional put " } else { "put " }
+}
+
+/// Returns an update's verb and its item.
+pub(crate) fn update(update: &Update) -> (&'static str, Rc<str>) {
+    match update {
+        Update::Add(item) => ("add ", Rc::clone(item)),
+        Update::Remove(item) => ("remove ", Rc::clone(item)),
+        Update::Increment(by) => ("", merging::signed(*by).into()),
+    }
+}
+
+pub(crate) fn stamped(time: &str) -> String {
+    format!("t = {time}")
+}
+
+/// Returns what stands before and after the value that a get returned.
+pub(crate) const fn read(is_stale: bool) -> [&'static str; 2] {
+    ["reads ", if is_stale { ": stale" } else { "" }]
+}
+
+pub(crate) fn result(result: QuorumResult) -> String {
+    cast::result(result, 0, 0).swap_remove(0).to_lowercase()
+}
+
+pub(crate) fn more_versions(count: usize) -> String {
+    format!("{count} more")
+}
+
+pub(crate) fn description(key: &str, lanes: &[Rc<str>]) -> String {
+    format!(
+        "A diagram of what happens to {key}, from left to right. It has lanes for {}.",
+        log::list(lanes)
+    )
+}
+
+pub(crate) fn calls(client: &str, asked: &str) -> String {
+    format!("{client} asks: {asked}.")
+}
+
+pub(crate) fn returns(request: &str, result: &str, counted: &[Rc<str>]) -> String {
+    match counted {
+        [] => format!("{request}: {result}."),
+        _ => format!("{request}: {result}. {} counted.", log::list(counted)),
+    }
+}
+
+pub(crate) fn holds(node: &str, now: NodeState, versions: &[String]) -> String {
+    match (now, versions) {
+        (NodeState::Up, []) => format!("{node} holds nothing."),
+        (NodeState::Up, _) => format!("{node} holds {}.", versions.join("; ")),
+        _ => format!("{node} is {}.", state(now)),
+    }
+}
+
+/// `message` begins with "the".
+pub(crate) fn ends(message: &str, loss: Option<Loss>, has_counted: bool) -> String {
+    let fate = match loss {
+        None if has_counted => "counts",
+        None => "arrives",
+        Some(Loss::Partition) => "is lost in the partition",
+        Some(_) => "is lost",
+    };
+    format!("{} {fate}.", message.replacen('t', "T", 1))
+}
+
+pub(crate) fn splits(sides: &[Vec<Rc<str>>]) -> String {
+    let sides = Vec::from_iter(sides.iter().map(|side| log::list(side)));
+    format!("A partition separates {}.", sides.join(" from "))
+}
+
+pub(crate) fn noted(place: &str, note: &str) -> String {
+    format!("{place}: {note}.")
+}

@@ -1,0 +1,63 @@
+// The Sequence view: scrolling, its list for screen readers, kills and Why?'s numbers.
+
+import { expect, test } from '@playwright/test';
+import { nodeIs } from './checks.mjs';
+import { axe, errorsOf, open } from './helpers.mjs';
+import { finish, press } from './runs.mjs';
+import { opened, STALE } from './states.mjs';
+
+let errors;
+test.beforeEach(({ page }) => {
+  errors = errorsOf(page);
+});
+test.afterEach(() => {
+  expect(errors, 'the browser should report no error').toEqual([]);
+});
+
+const put = (number) => ({ at: `${number}00ms`, put: { client: 'Alice', key: 'k', value: [`item${number}`], via: 'A' } });
+const LONG = { view: 'sequence', cluster: { nodes: 3 }, clients: ['Alice'], script: [1, 2, 3, 4, 5, 6, 7, 8, 9].map(put) };
+
+for (const [viewport, theme] of [['desk', 'light'], ['phone', 'dark']]) {
+  test(`a long run scrolls under fixed heads, and follows the next request, on a ${viewport}`, async ({ page }) => {
+    await open(page, { fragment: opened(LONG, 1_000_000), viewport, theme, calm: true });
+    const [diagram, story, window] = [page.locator('.sequence'), page.getByTestId('sequence-story'), page.getByTestId('sequence-window')];
+    const shows = async (present, absent) => {
+      for (const telling of [diagram, story]) {
+        await expect(telling).toContainText(present);
+        await expect(telling).not.toContainText(absent);
+      }
+    };
+    await shows('item9', 'item1');
+    await axe(page);
+    const head = await page.locator('.nodes .node').first().boundingBox();
+    await window.hover();
+    await page.mouse.wheel(-5_000, 0);
+    await shows('item1', 'item9');
+    expect(await page.locator('.nodes .node').first().boundingBox()).toEqual(head);
+    await press(page, 'get-0');
+    await finish(page);
+    await shows('item9', 'item1');
+  });
+}
+
+test('the arrow keys scroll the focused diagram, and leave the playhead alone', async ({ page }) => {
+  await open(page, { fragment: opened(LONG, 1_000_000), calm: true });
+  const window = page.getByTestId('sequence-window');
+  await expect(window).toContainClass('has-earlier');
+  await window.press('ArrowLeft');
+  await expect(window).toContainClass('has-later');
+});
+
+test('Why? numbers events, and a power button kills a node', async ({ page }) => {
+  await open(page, { fragment: opened({ ...STALE, view: 'sequence' }, 170_000), calm: true });
+  await finish(page);
+  await page.getByTestId('ask-why').click();
+  const marks = page.getByTestId('stage').locator('.cause-mark');
+  await expect(marks.nth(1)).toBeVisible();
+  const [first, last] = [await marks.first().boundingBox(), await marks.last().boundingBox()];
+  expect(first.x).toBeGreaterThan((await page.getByTestId('sequence-window').boundingBox()).x);
+  expect(last.x).toBeGreaterThan(first.x);
+  await page.keyboard.press('Escape');
+  await page.getByTestId('power-1').click();
+  await nodeIs(page, 1, 'down');
+});
