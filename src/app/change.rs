@@ -3,6 +3,7 @@
 use super::sequence::{Scroll, SequenceMsg};
 use super::state::change::Change;
 pub(crate) use super::state::change::Picked;
+use super::state::notices::Topic;
 use super::state::run::Undone;
 use super::{Model, Msg, Tone};
 use crate::check::contrast::{Contrast, Ending};
@@ -163,6 +164,8 @@ impl Model {
         self.scroll = offset.and_then(|it| Scroll::after(SequenceMsg::ScrollTo(it), &self.history));
         (self.selection.message, self.selection.request) = (None, None);
         self.apply_completed_reads();
+        self.editor.follow_replay(original.world(), self.history.world());
+        self.notices.withdraw(Topic::Branches);
 
         let (old, new) = (Ending::of(&original), Ending::of(&self.history));
         let name = words::action(old.world.names(), &flight, &fate);
@@ -207,12 +210,14 @@ impl Model {
     pub(super) fn undo_change(&mut self, change: Change) -> bool {
         let undone =
             Undone { taken: self.history.position(), time: self.time, action: change.name };
+        let changed = Rc::clone(self.history.world());
         if !self.history.do_again(change.before.0) {
             self.notify(Tone::Warning, log::no_more_branches(BRANCHES_MAX));
             return false;
         }
         self.pause();
         self.time = change.before.1;
+        self.editor.follow_replay(&changed, self.history.world());
         (self.selection.message, self.selection.request) = (None, None);
         if self.history.branch_name().is_empty() {
             self.name_branch(&log::branch_without(&undone.action));

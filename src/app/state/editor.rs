@@ -159,6 +159,18 @@ impl Editor {
         }
     }
 
+    /// Gives each client the cart that it has in another version of the run, unless the user has edited it.
+    pub(in crate::app) fn follow_replay(&mut self, old: &World, new: &World) {
+        for ((old, new), draft) in old.clients().iter().zip(new.clients()).zip(&mut self.drafts) {
+            if let Some(ended) = new.ended.filter(|it| it.outcome == Outcome::Ok)
+                && one_cart(old, ended.key).as_ref() == Some(&draft.items)
+                && let Some(items) = one_cart(new, ended.key)
+            {
+                Rc::make_mut(draft).items = items;
+            }
+        }
+    }
+
     /// Fills each cart with what its client last wrote or read, so that the cards match a newly opened run.
     pub fn recall_carts(&mut self, history: &History, time: SimTime) {
         let world = history.world();

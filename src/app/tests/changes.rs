@@ -269,3 +269,18 @@ fn undo_returns_to_a_demos_script() {
 fn traffic_offers_no_changes() {
     assert_eq!(after_cues(demo_named("shop"), 0).change_panel(), None);
 }
+
+#[test]
+fn a_readers_cart_follows_the_change_and_its_undo() {
+    let mut model = Model::new();
+    update(&mut model, ClusterMsg::SetQuorum { n: 3, r: 1, w: 2 });
+    request(&mut model, ALICE, ClientMsg::Put);
+    update(&mut model, Msg::Client(ALICE, ClientMsg::AddItem("eggs".into())));
+    request(&mut model, ALICE, ClientMsg::Put);
+    request(&mut model, BOB, ClientMsg::Get);
+    let items = |model: &Model| model.drafts()[usize::from(BOB)].items.len();
+    delay_bobs_copy(&mut model, GET);
+    assert_eq!(items(&model), 1);
+    update(&mut model, BranchMsg::Undo);
+    assert_eq!(items(&model), 2);
+}

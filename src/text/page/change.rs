@@ -4,7 +4,7 @@ use super::contrast;
 use crate::check::contrast::{Contrast, Ending};
 use crate::check::why::{Answer, Question};
 use crate::dynamo::ids::OpId;
-use crate::dynamo::message::{MessageRole, Outcome};
+use crate::dynamo::message::{MessageKind, MessageRole, Outcome};
 use crate::sim::flight::Flight;
 use crate::sim::names::Names;
 use crate::sim::variation::{Fate, Milestone};
@@ -15,6 +15,7 @@ pub(crate) const DROP: &str = "Drop it";
 pub(crate) const DELAY: &str = "Deliver it later";
 pub(crate) const CHOOSE: &str = "Change a message: choose with Up and Down, then press Enter";
 pub(crate) const DRAG: &str = "Drag right to deliver it later";
+pub(crate) const INVITATION: &str = "Press an arrow to drop or delay it.";
 pub(crate) const NOTHING_LATER: &str = "To deliver it later, first send another request.";
 pub(crate) const INSTANT: &str = "It arrives as soon as it's sent, so you can't change it.";
 
@@ -58,7 +59,12 @@ fn request(words: Wording<'_>, op: OpId) -> String {
 }
 
 fn senders(names: &Names, Flight { envelope, .. }: &Flight) -> String {
-    format!("{}'s {}", names.endpoint(envelope.from), envelope.message.kind().noun())
+    let noun = match envelope.message.kind() {
+        // "D's copy" would sound like the one that D stores.
+        MessageKind::GetReply => "answer",
+        kind => kind.noun(),
+    };
+    format!("{}'s {noun}", names.endpoint(envelope.from))
 }
 
 /// Names a message by the end that tells it from the rest of its round.

@@ -93,6 +93,12 @@ impl App {
         }
     }
 
+    fn invitation_to_change(&self, scene: &Scene) -> Option<Html> {
+        scene.stage.sequence.as_ref().filter(|it| !it.arrows.is_empty() && !self.presents)?;
+        self.model.change_panel()?;
+        Some(html! { <p class="change-invitation">{ page::change::INVITATION }</p> })
+    }
+
     /// The presenter's bar has no Undo, so a changed message gets one beside its result.
     fn undo_change(&self) -> Option<Html> {
         self.model.change_panel()?.comparison.filter(|_| self.presents)?;
@@ -261,7 +267,7 @@ impl App {
                         presents={self.presents} on_close={&self.callbacks.on_node_close} />
                     <MessageInspector panel={scene.message.clone()} />
                     <div class="cards">{ for scene.clients.iter().zip(self.model.drafts()).map(client) }</div>
-                    <div class="cards">{ for settings }</div>
+                    <div class="cards">{ for settings.or_else(|| self.invitation_to_change(scene)) }</div>
                     <div class="cards">{ for offers_own_history.then(|| own_history_button(&self.callbacks.link)) }</div>
                     <div class="cards" hidden={!has_cards}>
                         { for Self::shows_keys(scene).then(|| self.view_card(scene)) }
