@@ -421,7 +421,8 @@ pub fn unplain(problem: &Problem) -> Option<String> {
     if problem.line() == 0 || problem.column() == 0 {
         return Some(format!("without a line: {problem}"));
     }
-    let sentence = problem.sentence();
+    // In the list of views, "sequence" is our own word.
+    let sentence = problem.sentence().replace("history, sequence", "history");
     // Skip text quoted from the file.
     let outside: String = sentence.split('"').step_by(2).collect();
     let words: Vec<&str> = outside.split(|letter: char| !letter.is_alphanumeric()).collect();

@@ -163,6 +163,8 @@ fn losses(scene: &Scene) -> Vec<String> {
     found.extend(
         holders
             .filter(|node| match stage.view {
+                // Until a visit is watched, it has a notice in place of its lanes.
+                StageView::Sequence if scene.strip.is_some() => false,
                 StageView::Sequence => !is_on_lane(node, &picture),
                 _ => !is_whole(node),
             })

@@ -8,10 +8,10 @@ use crate::app::{
 use crate::check::why::{Change, Fact, Inquiry, Obstacle, Question, Step};
 use crate::dynamo::ids::{Endpoint, NodeId, OpId};
 use crate::dynamo::policy::PRESETS;
-use crate::scene::CardTone;
+use crate::scene::{CardTone, End, Mark};
 use crate::sim::command::Command;
 use crate::sim::ledger::Ledger;
-use crate::sim::traffic::{Fate, Phase, Sample, visit_of};
+use crate::sim::traffic::{FIRST_SHOPPER, Fate, Phase, Sample, visit_of};
 use crate::time::SimTime;
 use std::rc::Rc;
 
@@ -261,4 +261,20 @@ fn acting_or_moving_on_ends_the_visit() {
         assert!(model.watched_visit().is_none() && model.history.watched().is_none(), "{msg:?}");
         assert_ne!(model.selection.key, cart, "{msg:?}");
     }
+}
+
+#[test]
+fn the_sequence_view_has_a_visits_requests_apart_on_its_first_lane() {
+    let mut model = open("dynamo", "", CALM);
+    update(&mut model, ViewMsg::ShowView(PageView::Sequence));
+    assert_eq!(model.scene().stage.sequence, None);
+    let (second, _) = seconds(&model, Fate::Saved)[0];
+    watch(&mut model, second, |_| ());
+    let stage = &model.scene().stage;
+    assert_eq!(stage.sequence.as_ref().unwrap().lanes[0].0, End::Client(FIRST_SHOPPER.0));
+    let bar = |mark: &Mark| {
+        if let Mark::Box { area, role: "frame", .. } = mark { Some(*area) } else { None }
+    };
+    let bars = Vec::from_iter(stage.drawing.marks().filter_map(bar));
+    assert!(bars.len() >= 2 && bars.windows(2).all(|pair| !pair[0].meets(pair[1])), "{bars:?}");
 }

@@ -39,19 +39,23 @@ pub(in crate::projection) struct Reader {
     next: u32,
 }
 
-/// Returns true if the event belongs to the column that begins with `first`.
+/// Returns true if the event belongs to the column that begins with `first`. A request always begins a new one,
+/// even if a reply causes it.
 fn is_effect(event: &TraceEvent, first: u32) -> bool {
-    use TraceKind::{Answered, Invoked, Noted, Sent};
-    matches!(event.kind, Answered(..) | Invoked(..) | Noted(..) | Sent(_))
-        && event.cause >= Some(first)
+    use TraceKind::{Answered, Noted, Sent};
+    matches!(event.kind, Answered(..) | Noted(..) | Sent(_)) && event.cause >= Some(first)
 }
 
 /// Returns true for a message that shows from its sending on, whatever comes of it.
 fn is_foreground(flight: &Flight) -> bool {
-    use MessageKind::{ForwardAck, Handoff, HandoffAck, RepairAck};
+    use MessageKind::{ForwardAck, Handoff, HandoffAck, Promise, RepairAck, TakeOver};
     let message = &flight.envelope.message;
-    message.op().is_some()
-        && !matches!(message.kind(), ForwardAck | Handoff | HandoffAck | RepairAck)
+    match message.kind() {
+        ForwardAck | Handoff | HandoffAck | RepairAck => false,
+        // They belong to no request, but one waits for them.
+        TakeOver | Promise => true,
+        _ => message.op().is_some(),
+    }
 }
 
 impl Reader {

@@ -120,7 +120,7 @@ impl Painter<'_> {
                 let flight = self.labels.moment.history.world().in_hand(passage.flight.id);
                 // Without one, it waits at a paused node or in a queue.
                 let is_moving = flight.is_some_and(|it| it.ends_at.is_some());
-                stroke.weight = if is_moving { Weight::Strong } else { Weight::Dashed };
+                stroke.weight = if is_moving { Weight::Plain } else { Weight::Dashed };
                 in_flight.push(InFlight {
                     flight: Rc::clone(flight.unwrap_or(&passage.flight)),
                     whole: stroke,

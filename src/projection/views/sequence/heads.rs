@@ -13,7 +13,8 @@ use crate::projection::ways::Arcs;
 use crate::scene::{
     Anchor, Area, Cast, ClientGlyph, Drawing, End, Mark, Piece, Point, PowerButton, Role, Subject,
 };
-use crate::text::page::sequence as words;
+use crate::sim::traffic::FIRST_SHOPPER;
+use crate::text::page::{sequence as words, shop};
 use std::rc::Rc;
 
 const DISC: f64 = 32.0;
@@ -47,7 +48,7 @@ impl Heads {
         let has_names = node > 0.8 * DISC;
         let disc = disc_start(stage) + DISC;
         let nodes = if has_names { disc + WORD_GAP + node } else { disc };
-        let shoppers = if stage.has_shoppers { 2.1 * DISC } else { 0.0 };
+        let shoppers = if stage.has_shoppers { width(CLIENT, shop::SHOPPERS) } else { 0.0 };
         let clients = MARGIN + PERSON + widest(CLIENT, &names.clients).max(shoppers);
         let most = (SHARE_MAX * stage.unscaled(stage.size.width)).max(disc);
         Self {
@@ -151,7 +152,7 @@ impl Heads {
             [MARGIN, self.width - WORD_GAP, lane.middle, disc::TARGET, PERSON]
                 .map(|it| layout.units(it));
         let font = layout.font(CLIENT.size, CLIENT.weight);
-        let name = font.name_among(&row.glyph.name, &layout.client_names, right - left - icon);
+        let name = font.name_among(lane_name(row), &layout.client_names, right - left - icon);
         let mut marks = client::person(layout, Point { x: left, y }, Role::Person).to_vec();
         marks.push(Mark::Text(font.label(
             &name,
@@ -161,6 +162,11 @@ impl Heads {
         )));
         row.drawn(Area { left, top: y - height / 2, width: right - left, height }.grown(2), marks)
     }
+}
+
+/// All shoppers share a lane, although their card names the one being watched.
+pub(super) fn lane_name(row: &ClientRow) -> &str {
+    if row.glyph.id == FIRST_SHOPPER.0 { shop::SHOPPERS } else { &row.glyph.name }
 }
 
 /// Labels the row of other nodes, left of the first.

@@ -49,7 +49,8 @@ impl Lanes {
     pub fn of(moment: Moment<'_>, facts: &Facts, chronicle: &Chronicle, past: usize) -> Self {
         let entered = chronicle.entrances.iter().filter(|(_, column)| *column < past);
         let active = Vec::from_iter(entered.map(|(owner, _)| *owner));
-        let idle = if moment.extras.is_export { 0 } else { IDLE_CLIENTS_MAX };
+        let is_finished = moment.extras.is_export || moment.history.watched().is_some();
+        let idle = if is_finished { 0 } else { IDLE_CLIENTS_MAX };
         let clients = facts.clients.iter().map(|row| End::Client(row.glyph.id)).enumerate();
         let mut clients =
             clients.filter(|(at, it)| *at < idle || active.contains(it)).map(|(_, it)| it);

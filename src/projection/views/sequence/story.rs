@@ -1,5 +1,6 @@
 //! Tells the visible part of the diagram in sentences, for screen readers. Faint arrows are left out.
 
+use super::heads::lane_name;
 use super::labels::Label;
 use super::painter::Painter;
 use super::window::overlaps;
@@ -13,12 +14,12 @@ use std::rc::Rc;
 impl Painter<'_> {
     pub fn lane_names(&self) -> Vec<Rc<str>> {
         let name = |owner| match owner {
-            End::Node(node) => Some(self.facts.name(NodeId(node))),
+            End::Node(node) => Some(&**self.facts.name(NodeId(node))),
             End::Client(id) => {
-                self.facts.clients.iter().find(|it| it.glyph.id == id).map(|it| &it.glyph.name)
+                self.facts.clients.iter().find(|it| it.glyph.id == id).map(lane_name)
             }
         };
-        self.lanes.0.iter().filter_map(|lane| name(lane.owner).cloned()).collect()
+        self.lanes.0.iter().filter_map(|lane| name(lane.owner).map(Rc::from)).collect()
     }
 
     /// Begins with what the nodes hold at the window's left edge.
