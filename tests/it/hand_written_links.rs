@@ -191,3 +191,11 @@ fn any_mix_of_parts_gives_at_most_one_short_notice() {
         assert!(model.notices().len() <= 1 && letters < 1_500, "{link:.200}: {letters} letters");
     }
 }
+
+#[test]
+fn a_link_loses_the_direction_controls_around_it_and_keeps_those_of_its_prose() {
+    let title = "\u{202b}A עגלה\u{202c}";
+    let link = format!("\u{202a}run={{\"version\":1,\"title\":\"{title}\"}}\u{202c}");
+    let model = crate::playing::opened(&link);
+    assert!(model.saved_run().contains(title), "{}", model.saved_run());
+}

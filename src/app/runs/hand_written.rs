@@ -20,12 +20,19 @@ pub(crate) struct ReadLink {
 /// # Errors
 /// Returns the reason if there is nothing to open.
 pub(crate) fn read_link(text: &str) -> Result<ReadLink, String> {
-    let text = &without_overrides(text);
+    let text = &without_overrides_around_run(text);
     match link::read(text) {
         Ok(link) if link.opens != Opens::Nothing => Ok(with_advice(link, Vec::new())),
         Ok(_) | Err(LinkFault::NoRun) => read_settings(text),
         Err(fault) => Err(fault.to_string()),
     }
+}
+
+/// A pasted link can bring direction controls along. Those inside a run's JSON may be its author's.
+fn without_overrides_around_run(text: &str) -> String {
+    let (before, rest) = text.split_at(text.find('{').unwrap_or(text.len()));
+    let (run, after) = rest.split_at(rest.rfind('}').unwrap_or_default());
+    [&without_overrides(before), run, &without_overrides(after)].concat()
 }
 
 fn read_settings(text: &str) -> Result<ReadLink, String> {
