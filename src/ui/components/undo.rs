@@ -29,7 +29,7 @@ pub(crate) fn Undo(props: &UndoProps) -> Html {
                 { icon(Icon::Undo) }
                 <span class="undo-word">{ page::UNDO }</span>
             </button>
-            <button class="button transport-button redo" aria-label={again.clone()} title={again}
+            <button class="button transport-button" aria-label={again.clone()} title={again}
                 data-testid="redo" aria-disabled={off(redo)} onclick={link.sends(BranchMsg::Redo)}>
                 { icon(Icon::Redo) }
             </button>
