@@ -1,24 +1,33 @@
-//! Exports to external formats. The page's dialog and the command line both offer every row of `FORMATS`.
+//! Exports to external formats. The page's dialog and the command line both offer every row of `FORMATS`,
+//! and every `SeriesKind`.
 
 mod csv;
+mod gif;
 mod log;
 mod palette;
 mod picture;
 #[cfg(not(target_arch = "wasm32"))]
 mod png;
 mod qr;
+mod series;
 mod stage;
 mod svg;
 mod timeline;
+mod zip;
 
 pub(crate) use csv::cell as csv_cell;
 pub use palette::{Color, Look};
 pub use picture::{Figure, Paint, Picture};
 pub use qr::{QrPicture, qr};
+pub(crate) use series::{Rasterizer, Recording, Refusal, Series, SeriesKind};
+pub(crate) use stage::SlideStyle;
 pub use svg::embed_code;
+pub(crate) use zip::CRC;
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) use {png::Resvg, series::Step};
 
 use crate::projection::View;
-use crate::scene::{HistoryFocus, Scene};
+use crate::scene::Scene;
 use crate::sim::names::contained;
 use crate::text::page::export as words;
 
@@ -34,17 +43,15 @@ pub struct Format {
 }
 
 impl Format {
-    /// Works like `render`, with the history and the rung that the page shows.
-    pub(crate) fn render_with(
-        &self,
-        view: &View<'_>,
-        history: HistoryFocus,
-        look: Look,
-    ) -> Content {
+    pub(crate) fn render_with(&self, view: &View<'_>, style: SlideStyle) -> Content {
         match self.of_stage {
-            Some(wrap) => wrap(stage::for_slide(view, history, look)),
-            None => (self.render)(view, look),
+            Some(wrap) => wrap(stage::for_slide(view, style)),
+            None => (self.render)(view, style.look),
         }
+    }
+
+    pub(crate) const fn has_caption(&self) -> bool {
+        self.of_stage.is_some()
     }
 }
 
@@ -52,13 +59,13 @@ pub const FORMATS: &[Format] = &[
     Format {
         name: "stage.png",
         label: words::STAGE_PNG,
-        render: |view, look| Content::Png(stage::for_slide(view, HistoryFocus::default(), look)),
+        render: |view, look| Content::Png(stage::for_slide(view, look.into())),
         of_stage: Some(Content::Png),
     },
     Format {
         name: "stage.svg",
         label: words::STAGE_SVG,
-        render: |view, look| Content::Svg(stage::for_slide(view, HistoryFocus::default(), look)),
+        render: |view, look| Content::Svg(stage::for_slide(view, look.into())),
         of_stage: Some(Content::Svg),
     },
     Format {
@@ -102,14 +109,16 @@ pub fn svg(scene: &Scene) -> String {
 
 /// Draws the stage and its caption at 16:9, on white.
 pub(crate) fn slide(view: &View<'_>) -> Picture {
-    stage::for_slide(view, HistoryFocus::default(), Look::White)
+    stage::for_slide(view, Look::White.into())
 }
 
-/// Returns the media type of a text file with this name. Without one, phones append `.txt` to a download.
+/// Returns the media type of a file with this name. Without one, phones append `.txt` to a download.
 #[cfg(target_arch = "wasm32")]
 pub(crate) fn media_type(name: &str) -> &'static str {
     match name.rsplit('.').next() {
         Some("json") => "application/json",
+        Some("gif") => "image/gif",
+        Some("zip") => "application/zip",
         Some("svg") => "image/svg+xml",
         Some("csv") => "text/csv;charset=utf-8",
         _ => "text/plain;charset=utf-8",

@@ -1,16 +1,18 @@
-//! `quorumscope export`: writes a picture or the log of a run.
+//! `quorumscope export`: writes pictures, an animation or the log of a run.
 
 use super::CommandOutput;
-use super::source::{LoadError, Source};
-use crate::export::{Content, FORMATS, Format, Look};
+use super::source::Source;
+use crate::export::{
+    Content, FORMATS, Format, Look, Recording, Refusal, Resvg, Series, SeriesKind, SlideStyle, Step,
+};
 use crate::projection::{Selection, View};
-use crate::scenario::{self, parse_time};
+use crate::scenario::{self, Scenario, parse_time};
 use crate::scene::{KeysChoice, StageView};
 use crate::text::program;
 use crate::time::SimTime;
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 use std::error::Error;
-use std::io::{ErrorKind, IsTerminal, Write, stdout};
+use std::io::{ErrorKind, IsTerminal, Write, stderr, stdout};
 use std::path::PathBuf;
 use std::rc::Rc;
 
@@ -19,9 +21,13 @@ pub(super) struct Options {
     #[arg(help = program::FILE)]
     file: String,
     #[arg(long, value_name = "FORMAT", value_parser = formats(), help = program::EXPORT_TO)]
-    to: &'static Format,
+    to: Target,
     #[arg(long, value_name = "T", value_parser = parse_time, help = program::EXPORT_AT)]
     at: Option<SimTime>,
+    #[arg(long, value_name = "RANGE", value_parser = parse_steps, conflicts_with = "at", help = program::EXPORT_STEPS)]
+    steps: Option<StepRange>,
+    #[arg(long, help = program::EXPORT_NO_CAPTION)]
+    no_caption: bool,
     #[arg(long, value_enum, default_value_t, help = program::EXPORT_COLORS)]
     colors: Look,
     #[arg(long, value_enum, help = program::EXPORT_VIEW)]
@@ -32,53 +38,119 @@ pub(super) struct Options {
     output: Option<PathBuf>,
 }
 
-fn formats() -> impl TypedValueParser<Value = &'static Format> {
-    PossibleValuesParser::new(FORMATS.iter().map(|format| format.name))
-        .try_map(|name| FORMATS.iter().find(|format| format.name == name).ok_or(name))
+#[derive(Clone, Copy, Debug)]
+enum Target {
+    Single(&'static Format),
+    Series(SeriesKind),
+}
+
+fn formats() -> impl TypedValueParser<Value = Target> {
+    let all = || {
+        let singles = FORMATS.iter().map(|it| (it.name, Target::Single(it)));
+        singles.chain(SeriesKind::ALL.map(|it| (it.name(), Target::Series(it))))
+    };
+    PossibleValuesParser::new(all().map(|it| it.0))
+        .try_map(move |name| all().find(|it| it.0 == name).map(|it| it.1).ok_or(name))
+}
+
+/// Counts from 1, and includes both ends.
+#[derive(Clone, Copy, Debug)]
+struct StepRange {
+    first: usize,
+    last: usize,
+}
+
+fn parse_steps(text: &str) -> Result<StepRange, &'static str> {
+    let (first, last) = text.split_once('-').unwrap_or((text, text));
+    match (first.parse(), if last.is_empty() { Ok(usize::MAX) } else { last.parse() }) {
+        (Ok(first), Ok(last)) if (1..=last).contains(&first) => Ok(StepRange { first, last }),
+        _ => Err(program::NOT_STEPS),
+    }
 }
 
 pub(super) fn export(options: &Options) -> CommandOutput {
-    match render(options).map(|content| write(content, options)) {
+    let rendered = Source::read(&options.file)
+        .and_then(|source| Ok(render(options, &source, &source.scenario()?)));
+    match rendered.map(|bytes| write(&bytes?, options)) {
         Ok(Ok(())) => CommandOutput::default(),
         Ok(Err(error)) => CommandOutput::default().unwritten(&*error),
         Err(error) => error.into(),
     }
 }
 
-fn render(options: &Options) -> Result<Content, LoadError> {
-    let source = Source::read(&options.file)?;
-    let scenario = source.scenario()?;
-    let mut history = scenario::play(&scenario).history;
+fn render(
+    options: &Options,
+    source: &Source,
+    scenario: &Scenario,
+) -> Result<Vec<u8>, Box<dyn Error>> {
+    let mut history = scenario::play(scenario).history;
     let end = history.edge_world().now();
     let link = source.link.as_ref().map(|read| &read.link);
-    let time = options.at.or(link.and_then(|link| link.at)).map_or(end, |at| at.min(end));
-    history.seek_time(time);
+    let (time, skipped) = if let Some(StepRange { first, last }) = options.steps {
+        let steps = Step::all(&history, end);
+        let chosen = steps.get(first - 1..last.min(steps.len())).and_then(<[Step]>::last);
+        let step = chosen.ok_or_else(|| program::no_such_step(first, steps.len()))?;
+        history.seek(step.end);
+        (step.ends_at, first - 1)
+    } else {
+        let time = options.at.or(link.and_then(|link| link.at)).map_or(end, |at| at.min(end));
+        history.seek_time(time);
+        (time, 0)
+    };
     let first_key = history.edge_world().first_key().cloned();
     let key = options.key.as_deref().map(Rc::from).or(first_key).unwrap_or_default();
     let view =
         options.view.or(link.and_then(|link| link.view)).or(scenario.view()).unwrap_or_default();
     let keys = link.and_then(|link| KeysChoice::read(link.preview.as_ref()?)).unwrap_or_default();
     let selection = Selection { keys, ..Selection::of_key(&history, key, view) };
-    Ok((options.to.render)(
-        &View { history: &history, time, selection: &selection },
-        options.colors,
-    ))
+    let view = View { history: &history, time, selection: &selection };
+    let style = SlideStyle { has_caption: !options.no_caption, ..options.colors.into() };
+    let is_in_terminal = options.output.is_none() && stdout().is_terminal();
+    match options.to {
+        Target::Series(kind) if is_in_terminal => {
+            Err(program::file_in_terminal(kind.name()).into())
+        }
+        Target::Series(kind) => record(Series::plan(kind, &view, skipped, style).map_err(advice)?),
+        Target::Single(format) => match format.render_with(&view, style) {
+            Content::Text(text) => Ok(text.into_bytes()),
+            Content::Svg(picture) => Ok(picture.svg().into_bytes()),
+            Content::Png(_) if is_in_terminal => Err(program::PNG_IN_TERMINAL.into()),
+            Content::Png(picture) => picture.png(),
+        },
+    }
 }
 
-fn write(content: Content, options: &Options) -> Result<(), Box<dyn Error>> {
-    let bytes = match content {
-        Content::Text(text) => text.into_bytes(),
-        Content::Svg(picture) => picture.svg().into_bytes(),
-        Content::Png(_) if options.output.is_none() && stdout().is_terminal() => {
-            return Err(program::PNG_IN_TERMINAL.into());
+fn advice(refusal: Refusal) -> String {
+    match refusal {
+        Refusal::NoSteps => program::NO_STEPS.to_owned(),
+        Refusal::NoRequest => program::NO_REQUEST.to_owned(),
+        Refusal::TooManySteps { most } => program::too_many_steps(most),
+        Refusal::LongRequest => program::LONG_REQUEST.to_owned(),
+        Refusal::LongRun => program::LONG_RUN.to_owned(),
+    }
+}
+
+fn record(series: Series) -> Result<Vec<u8>, Box<dyn Error>> {
+    let (mut recording, rasterizer) = (Recording::new(Rc::new(series)), Resvg::new()?);
+    let show = |progress: &str| {
+        if stderr().is_terminal() {
+            eprint!("{progress:5}\r");
         }
-        Content::Png(picture) => picture.png()?,
     };
+    while !recording.is_done() {
+        show(&format!("{}%", recording.percent()));
+        recording.advance(&rasterizer).ok_or(program::NOT_DRAWN)?;
+    }
+    show("");
+    Ok(recording.file().ok_or(program::NOT_DRAWN)?)
+}
+
+fn write(bytes: &[u8], options: &Options) -> Result<(), Box<dyn Error>> {
     if let Some(path) = &options.output {
         return std::fs::write(path, bytes)
             .map_err(|error| format!("{}: {error}", path.display()).into());
     }
-    match stdout().write_all(&bytes).and_then(|()| stdout().flush()) {
+    match stdout().write_all(bytes).and_then(|()| stdout().flush()) {
         Err(error) if error.kind() != ErrorKind::BrokenPipe => Err(error.into()),
         _ => Ok(()),
     }

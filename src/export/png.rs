@@ -1,8 +1,8 @@
-//! Encodes pictures as PNG outside the browser.
+//! Rasterizes pictures outside the browser.
 
 mod runs;
 
-use super::Picture;
+use super::{Picture, Rasterizer};
 use resvg::tiny_skia::{Pixmap, Transform};
 use resvg::usvg::fontdb::{Database, FaceInfo, ID, Language, Source, Stretch, Style, Weight};
 use resvg::usvg::{FontdbResolver, Options, Resolvers, Tree};
@@ -18,18 +18,44 @@ impl Picture {
     /// # Errors
     /// Fails if the picture has no area or can't be encoded.
     pub fn png(&self) -> Result<Vec<u8>, Box<dyn Error>> {
+        Ok(Resvg::new()?.paint(self, self.png_size())?.encode_png()?)
+    }
+}
+
+/// Holds the fonts, which take long to load.
+pub(crate) struct Resvg(FontdbResolver);
+
+impl Resvg {
+    pub fn new() -> Result<Self, Box<dyn Error>> {
         let font = wuff::decompress_woff2(FONT)?;
-        let fonts = FontdbResolver::new(|| with_system_fonts(font));
+        Ok(Self(FontdbResolver::new(|| with_system_fonts(font))))
+    }
+
+    fn paint(
+        &self,
+        picture: &Picture,
+        [width, height]: [u32; 2],
+    ) -> Result<Pixmap, Box<dyn Error>> {
         let style_sheet = Some(format!("text {{ font-family: {FAMILY} }}"));
         let options = Options { style_sheet, ..Options::default() };
-        let resolvers = Resolvers { font: &fonts, ..Resolvers::default() };
-        let parse = |picture: &Self| Tree::from_str(&picture.svg(), &options, &resolvers);
-        let measure = |text: &Self| Some(parse(text).ok()?.root().bounding_box()?.width());
-        let tree = parse(&runs::split(self, &measure))?;
-        let ([width, height], scale) = (self.png_size(), f32::from(Self::PNG_SCALE));
+        let resolvers = Resolvers { font: &self.0, ..Resolvers::default() };
+        let parse = |picture: &Picture| Tree::from_str(&picture.svg(), &options, &resolvers);
+        let measure = |text: &Picture| Some(parse(text).ok()?.root().bounding_box()?.width());
+        let tree = parse(&runs::split(picture, &measure))?;
+        let scale = 10.0 * width as f32 / picture.size.width as f32;
         let mut pixels = Pixmap::new(width, height).ok_or(resvg::usvg::Error::InvalidSize)?;
         resvg::render(&tree, Transform::from_scale(scale, scale), &mut pixels.as_mut());
-        Ok(pixels.encode_png()?)
+        Ok(pixels)
+    }
+}
+
+impl Rasterizer for Resvg {
+    fn png(&self, picture: &Picture) -> Option<Vec<u8>> {
+        self.paint(picture, picture.png_size()).ok()?.encode_png().ok()
+    }
+
+    fn rgba(&self, picture: &Picture, size: [u16; 2]) -> Option<Vec<u8>> {
+        self.paint(picture, size.map(u32::from)).ok().map(Pixmap::take)
     }
 }
 

@@ -9,7 +9,7 @@ use super::{Look, Paint, Picture};
 use crate::projection::{SceneCache, Selection, View};
 use crate::scene::{
     Anchor, Area, Extras, FlightGlyph, FlightShape, FlightStatus, HistoryFocus, LinkFate, Piece,
-    Point, Scene, Shape, Size, Stage, StageNeeds,
+    Point, Scene, SequenceFocus, Shape, Size, Stage, StageNeeds,
 };
 use crate::text::log;
 use crate::time::SimTime;
@@ -19,41 +19,99 @@ use roles::Card;
 const GROWTHS_MAX: i32 = 12;
 const GROWTH: i32 = 300;
 
-/// Draws the stage and its caption at 16:9 and without controls, whatever the size of the window.
-pub(super) fn for_slide(view: &View<'_>, history: HistoryFocus, look: Look) -> Picture {
-    let (mut cache, has_run) = (SceneCache::default(), history.typed.is_none());
-    let history = HistoryFocus { is_editable: false, has_caption: false, ..history };
-    cache.show(Extras { history, is_export: true, ..Extras::default() });
-    let least = if view.history.world().hosts().len() <= 8 { 600 } else { 900 };
-    let selection = |unit, spare: i32| Selection {
-        stage: Size { width: 16 * unit, height: 9 * unit - caption::height(unit) - spare },
-        is_large: false,
-        needs: StageNeeds::default(),
-        offers_settings: false,
-        node: None,
-        message: None,
-        ..view.selection.clone()
-    };
-    let holds = |unit, scene: &Scene| scene.stage.size.height <= 9 * unit - caption::height(unit);
-    let mut lay_out = |unit| {
-        let scene = cache.scene(&View { selection: &selection(unit, 0), ..*view });
-        match scene.stage.overflow {
-            0 => scene,
-            // Tall carts hang below a stage of any height, so leave them that room.
-            spare => cache.scene(&View { selection: &selection(unit, spare), ..*view }),
+#[derive(Clone, Debug)]
+pub(crate) struct SlideStyle {
+    pub look: Look,
+    pub has_caption: bool,
+    /// The history and the rung that the page shows.
+    pub history: HistoryFocus,
+}
+
+impl From<Look> for SlideStyle {
+    fn from(look: Look) -> Self {
+        Self { look, has_caption: true, history: HistoryFocus::default() }
+    }
+}
+
+pub(super) fn for_slide(view: &View<'_>, style: SlideStyle) -> Picture {
+    Slide::new(style, None).fitted(view)
+}
+
+/// Draws moments of one run at 16:9 and without controls, whatever the size of the window.
+pub(super) struct Slide {
+    cache: SceneCache,
+    style: SlideStyle,
+    /// A ninth of the height that the stage is laid out for.
+    unit: i32,
+    /// Tall carts hang below a stage of any height, and need this much room.
+    spare: i32,
+    /// The picture's least unit, if the stage fits no slide and gets a wider margin instead.
+    outer_unit: i32,
+}
+
+impl Slide {
+    pub fn new(style: SlideStyle, series_start: Option<u32>) -> Self {
+        let mut cache = SceneCache::default();
+        let history =
+            HistoryFocus { is_editable: false, has_caption: false, ..style.history.clone() };
+        let sequence = SequenceFocus { series_start, ..SequenceFocus::default() };
+        cache.show(Extras { history, sequence, is_export: true, ..Extras::default() });
+        Self { cache, style, unit: 0, spare: 0, outer_unit: 0 }
+    }
+
+    /// Grows until it also holds this moment, because a slide can't scroll.
+    pub fn make_room(&mut self, view: &View<'_>) {
+        let least = if view.history.world().hosts().len() <= 8 { 600 } else { 900 };
+        let (first, spare) = (self.unit.max(least), self.spare);
+        let units = (0..=GROWTHS_MAX).map(|times| least + times * GROWTH);
+        if !units
+            .filter(|unit| *unit >= first)
+            .any(|unit| self.resize(view, unit, spare) <= self.room())
+        {
+            self.outer_unit = self.outer_unit.max(self.resize(view, first, spare) / 70 * 10);
         }
-    };
-    // A slide can't scroll, so it grows until it holds the stage. The last resort is a wider margin.
-    let units = (0..=GROWTHS_MAX).map(|times| least + times * GROWTH);
-    let found = units.map(|unit| (unit, lay_out(unit))).find(|(unit, scene)| holds(*unit, scene));
-    let (unit, scene) = found.unwrap_or_else(|| {
-        let scene = lay_out(least);
-        (scene.stage.size.height / 70 * 10, scene)
-    });
-    let policy = has_run.then(|| &view.history.world().cluster().policy);
-    let mut picture = draw_on(Size { width: 16 * unit, height: 9 * unit }, &scene, look);
-    caption::draw(&mut picture, &scene, policy, unit, look.palette());
-    picture
+    }
+
+    /// Returns the stage's new height.
+    fn resize(&mut self, view: &View<'_>, unit: i32, spare: i32) -> i32 {
+        (self.unit, self.spare) = (unit, spare);
+        self.spare = spare.max(self.scene(view).stage.overflow);
+        self.scene(view).stage.size.height
+    }
+
+    fn room(&self) -> i32 {
+        9 * self.unit - if self.style.has_caption { caption::height(self.unit) } else { 0 }
+    }
+
+    pub fn scene(&mut self, view: &View<'_>) -> Scene {
+        let selection = Selection {
+            stage: Size { width: 16 * self.unit, height: self.room() - self.spare },
+            is_large: false,
+            needs: StageNeeds::default(),
+            offers_settings: false,
+            node: None,
+            message: None,
+            ..view.selection.clone()
+        };
+        self.cache.scene(&View { selection: &selection, ..*view })
+    }
+
+    pub fn fitted(mut self, view: &View<'_>) -> Picture {
+        self.make_room(view);
+        self.draw(view)
+    }
+
+    pub fn draw(&mut self, view: &View<'_>) -> Picture {
+        let (scene, unit, look) =
+            (self.scene(view), self.unit.max(self.outer_unit), self.style.look);
+        let mut picture = draw_on(Size { width: 16 * unit, height: 9 * unit }, &scene, look);
+        if self.style.has_caption {
+            let has_run = self.style.history.typed.is_none();
+            let policy = has_run.then(|| &view.history.world().cluster().policy);
+            caption::draw(&mut picture, &scene, policy, unit, look.palette());
+        }
+        picture
+    }
 }
 
 pub(super) fn draw(scene: &Scene, look: Look) -> Picture {

@@ -67,6 +67,9 @@ pub(crate) struct SequenceFocus {
     /// Without one, the view follows the playhead.
     pub offset: Option<i32>,
     pub ghost: Option<Ghost>,
+    /// The trace's length in the first picture of an exported series. From there to the branch's edge, all pictures
+    /// share their scale and lanes.
+    pub series_start: Option<u32>,
 }
 
 /// A changed message, as it was before the change.

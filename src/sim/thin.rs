@@ -22,6 +22,15 @@ impl Trace {
         self.summary.until
     }
 
+    /// Lists the events outside quiet rounds.
+    pub(crate) fn eventful(events: &[TraceEvent]) -> Vec<&TraceEvent> {
+        events
+            .iter()
+            .zip(stays(&[], events))
+            .filter_map(|(it, stays)| stays.then_some(it))
+            .collect()
+    }
+
     /// Adds the events before `until` to the summary.
     pub(super) fn sum_up(&mut self, until: u32) {
         let Self { events, summary, .. } = self;

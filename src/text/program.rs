@@ -22,7 +22,7 @@ pub const LINK: &str =
     "Print the URL fragment (the part after #) that opens a scenario in the browser";
 pub const AT: &str = "Open the run at this simulated time, such as 250ms";
 pub const BASE: &str = "Print a full link, using this URL for the page";
-pub const EXPORT: &str = "Export a picture or the log of a run";
+pub const EXPORT: &str = "Export pictures, an animation or the log of a run";
 pub const EXPORT_TO: &str = "What to export";
 pub const EXPORT_AT: &str =
     "Export the run at this simulated time, such as 120ms, instead of its end";
@@ -31,6 +31,16 @@ pub(crate) const EXPORT_VIEW: &str = "The view of the stage";
 pub const EXPORT_KEY: &str = "Show this key on the stage instead of the run's first key";
 pub const EXPORT_OUTPUT: &str = "Write to this file instead of standard output";
 pub const PNG_IN_TERMINAL: &str = "a terminal can't show a PNG; add --output picture.png";
+pub(crate) const EXPORT_STEPS: &str =
+    "Export these requests and faults, such as 3, 2-4 or 5-. A still shows the last";
+pub(crate) const EXPORT_NO_CAPTION: &str = "Leave out the headline and N, R and W below the stage";
+pub(crate) const NOT_STEPS: &str = "steps count from 1; write one or a range, such as 3, 2-4 or 5-";
+pub(crate) const NO_STEPS: &str = "there's no request or fault to export";
+pub(crate) const NO_REQUEST: &str = "there's no request to export; try --to run.gif";
+pub(crate) const LONG_REQUEST: &str = "the GIF would last over a minute; end it earlier with --at";
+pub(crate) const LONG_RUN: &str =
+    "the GIF would last over a minute; pick a part with --steps or --at";
+pub(crate) const NOT_DRAWN: &str = "a picture couldn't be drawn";
 pub const SCHEMA: &str = "Print the JSON Schema of scenario files, for editors";
 
 pub const NO_RUN_BUT_A_LESSON: &str = "this link opens a lesson in the browser; pass the lesson's \
@@ -107,6 +117,18 @@ pub fn run_ended(at: &str, steps: u64, fingerprint: u64) -> String {
 }
 
 /// Reports a failure to write the output, for example because the disk is full.
+pub(crate) fn file_in_terminal(name: &str) -> String {
+    format!("a terminal can't show this file; add --output {name}")
+}
+
+pub(crate) fn no_such_step(number: usize, count: usize) -> String {
+    format!("there's no step {number}; the run has {count}")
+}
+
+pub(crate) fn too_many_steps(most: usize) -> String {
+    format!("the run has over {most} steps; pick some with --steps 1-{most}")
+}
+
 pub fn unwritten(reason: &str) -> String {
     format!("couldn't write the output: {reason}")
 }

@@ -146,12 +146,25 @@ pub(crate) fn copy(text: &str) -> Option<Promise> {
     (!clipboard.is_undefined()).then(|| clipboard.write_text(text).unchecked_into())
 }
 
-fn blob_address(bytes: &[u8], media_type: &str) -> Option<String> {
+/// Returns `None` if the browser can't copy pictures.
+pub(crate) fn copy_png(bytes: &[u8]) -> Option<Promise> {
+    const PNG: &str = "image/png";
+    let forms = js_sys::Object::new();
+    Reflect::set(&forms, &PNG.into(), &blob(bytes, PNG)?.into()).ok()?;
+    let item = web_sys::ClipboardItem::new_with_record_from_str_to_blob_promise(&forms).ok()?;
+    let clipboard = window()?.navigator().clipboard();
+    (!clipboard.is_undefined()).then(|| clipboard.write(&Array::of1(&item)).unchecked_into())
+}
+
+fn blob(bytes: &[u8], media_type: &str) -> Option<Blob> {
     let options = BlobPropertyBag::new();
     options.set_type(media_type);
     let parts = Array::of1(&js_sys::Uint8Array::from(bytes));
-    let blob = Blob::new_with_u8_array_sequence_and_options(&parts, &options).ok()?;
-    Url::create_object_url_with_blob(&blob).ok()
+    Blob::new_with_u8_array_sequence_and_options(&parts, &options).ok()
+}
+
+fn blob_address(bytes: &[u8], media_type: &str) -> Option<String> {
+    Url::create_object_url_with_blob(&blob(bytes, media_type)?).ok()
 }
 
 /// Saves the contents of a blob or data URL as a file.

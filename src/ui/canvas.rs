@@ -2,9 +2,11 @@
 //! nothing, so no content security policy blocks it.
 
 use crate::checked::truncate;
-use crate::export::{Figure, Paint, Picture};
+use crate::export::{Figure, Paint, Picture, Rasterizer};
 use crate::scene::{Anchor, px};
-use js_sys::Array;
+use base64::Engine;
+use base64::engine::general_purpose::STANDARD;
+use js_sys::{Array, Object, Reflect};
 use wasm_bindgen::prelude::*;
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, Path2d};
 
@@ -15,12 +17,43 @@ const PIXELS_MAX: f64 = 4096.0 * 4096.0;
 pub(crate) fn paint(canvas: &HtmlCanvasElement, picture: &Picture) -> Result<(), JsValue> {
     let [width, height] = picture.png_size().map(f64::from);
     let shrink = (PIXELS_MAX / (width * height)).sqrt().min(1.0);
-    let scale = shrink * f64::from(Picture::PNG_SCALE);
-    let [width, height] = [width, height].map(|side| truncate::<u32>(side * shrink));
+    paint_sized(canvas, picture, [width, height].map(|side| truncate(side * shrink)))
+}
+
+impl Rasterizer for HtmlCanvasElement {
+    fn png(&self, picture: &Picture) -> Option<Vec<u8>> {
+        paint(self, picture).ok()?;
+        STANDARD.decode(self.to_data_url().ok()?.strip_prefix("data:image/png;base64,")?).ok()
+    }
+
+    fn rgba(&self, picture: &Picture, size: [u16; 2]) -> Option<Vec<u8>> {
+        paint_sized(self, picture, size.map(u32::from)).ok()?;
+        let [width, height] = size.map(f64::from);
+        Some(context(self).ok()?.get_image_data(0.0, 0.0, width, height).ok()?.data().0)
+    }
+}
+
+fn context(canvas: &HtmlCanvasElement) -> Result<CanvasRenderingContext2d, JsValue> {
+    // Without this, Chromium leaves the GPU after a few reads, and every edge changes in mid-animation.
+    let options = Object::new();
+    Reflect::set(&options, &"willReadFrequently".into(), &JsValue::TRUE)?;
+    Ok(canvas
+        .get_context_with_context_options("2d", &options)?
+        .ok_or(JsValue::NULL)?
+        .unchecked_into())
+}
+
+fn paint_sized(
+    canvas: &HtmlCanvasElement,
+    picture: &Picture,
+    [width, height]: [u32; 2],
+) -> Result<(), JsValue> {
+    let scale = f64::from(width) / pixels(picture.size.width);
     canvas.set_width(width);
     canvas.set_height(height);
-    let context: CanvasRenderingContext2d =
-        canvas.get_context("2d")?.ok_or(JsValue::NULL)?.unchecked_into();
+    let context = context(canvas)?;
+    // Hinting would make small text wider than its box.
+    Reflect::set(&context, &"textRendering".into(), &"geometricPrecision".into())?;
     context.scale(scale, scale)?;
     picture.figures.iter().try_for_each(|figure| match figure {
         Figure::Path(path, paint) => shape(&context, &Path2d::new_with_path_string(path)?, paint),

@@ -109,3 +109,43 @@ fn the_view_comes_from_the_flag_or_else_the_link_or_else_the_file() {
     assert!(drawn(&link, &[]) == quorum);
     assert!(drawn(&file, &[]) == versions);
 }
+
+#[test]
+fn steps_pick_moments_of_a_run_in_which_no_time_passes() {
+    let file = r#"{"version": 1, "network": "manual", "clients": ["Alice"], "script": [
+        {"kill": ["B"]}, {"put": {"client": "Alice", "key": "k", "value": ["milk"], "via": "A"}}, {"restart": ["B"]}
+    ]}"#;
+    let log = |steps| piped(&["export", "-", "--to", "log.txt", "--steps", steps], file);
+    let logs = ["1", "1-2", "2-"].map(|steps| log(steps).output);
+    assert!(
+        logs.windows(2).all(|pair| pair[1] != pair[0] && pair[1].starts_with(&pair[0])),
+        "{logs:?}"
+    );
+    for wrong in ["0", "4", "9-", "3-2", "x", ""] {
+        assert_eq!(log(wrong).code, 2, "{wrong}");
+    }
+}
+
+#[test]
+fn the_caption_is_optional() {
+    let has_quorum = |flags| export("stage.svg", flags).contains("N = 3");
+    assert!(has_quorum(&[]) && !has_quorum(&["--no-caption"]));
+}
+
+#[test]
+#[ignore = "slow: `cargo xtask test --native` runs it"]
+fn the_zip_has_a_numbered_png_for_each_chosen_step() {
+    let path = written("steps.zip", "");
+    export("steps.zip", &["--steps", "2-", "--output", path.to_str().expect("a path")]);
+    let zip = rawzip::ZipArchive::from_slice(std::fs::read(path).unwrap()).unwrap();
+    let mut entries = zip.entries();
+    for name in ["step-02.png", "step-03.png"] {
+        let entry = entries.next_entry().unwrap().expect(name);
+        let packed = zip.get_entry(entry.wayfinder()).unwrap();
+        let png = miniz_oxide::inflate::decompress_to_vec(packed.data()).unwrap();
+        assert_eq!(entry.file_path().as_bytes(), name.as_bytes());
+        assert_eq!(entry.crc32(), rawzip::crc32(&png));
+        assert_eq!(Pixmap::decode_png(&png).unwrap().width(), 1920);
+    }
+    assert!(entries.next_entry().unwrap().is_none());
+}

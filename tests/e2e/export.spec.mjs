@@ -5,7 +5,8 @@ import { storyEveryWay } from './hand.mjs';
 import { axe, errorsOf, open, targets } from './helpers.mjs';
 
 const RUN = { fragment: 'example=quorum&at=120000', calm: true };
-const TYPES = { json: 'application/json', svg: 'image/svg+xml', txt: 'text/plain', csv: 'text/csv', png: 'image/png' };
+const TYPES = { json: 'application/json', svg: 'image/svg+xml', txt: 'text/plain', csv: 'text/csv', png: 'image/png', zip: 'application/zip', gif: 'image/gif' };
+const MARKS = { png: 'IDAT', zip: 'step-01.png', gif: 'GIF89a' };
 
 async function download(page, press) {
   const [file] = await Promise.all([page.waitForEvent('download'), press('share-action')]);
@@ -61,7 +62,7 @@ test('every format downloads with its media type, and the dialog keeps its size 
   for (let index = 0; index < count; index += 1) {
     await formats.selectOption({ index });
     const { name, bytes } = await typedDownload('share-action');
-    expect(bytes.includes(name.endsWith('.png') ? 'IDAT' : 'Alice'), name).toBe(true);
+    expect(bytes.includes(MARKS[name.split('.').pop()] ?? 'Alice'), name).toBe(true);
     expect(await dialog.boundingBox()).toEqual(box);
   }
   expect([...endings].sort()).toEqual(Object.keys(TYPES).sort());
@@ -86,4 +87,65 @@ test('the copied iframe opens the run at this moment', async ({ page, context })
   await expect(figure.getByTestId('figure')).toHaveAttribute('data-now', '120000');
   await host.goto(await figure.getByTestId('full-page').getAttribute('href'));
   await expect(host.getByTestId('now')).toContainText('0.120 s');
+});
+
+test('the picture is copied with or without its caption', async ({ page, context }) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  await open(page, RUN);
+  await share(page, 'export-copy');
+  const copied = async () => {
+    await page.getByTestId('copy-picture').click();
+    await expect(page.getByTestId('share-dialog').getByRole('status')).not.toBeEmpty();
+    return page.evaluate(async () => {
+      const png = await (await navigator.clipboard.read())[0].getType('image/png');
+      return { bytes: png.size, width: (await createImageBitmap(png)).width };
+    });
+  };
+  const captioned = await copied();
+  await page.getByTestId('export-caption').uncheck();
+  const bare = await copied();
+  expect([captioned.width, bare.width]).toEqual([1920, 1920]);
+  expect(bare.bytes).not.toBe(captioned.bytes);
+});
+
+test('a GIF can be canceled by keyboard, and the browser decodes it to the last canvas', async ({ page }) => {
+  const [errors, downloads] = [errorsOf(page), []];
+  page.on('download', (file) => downloads.push(file));
+  await open(page, { fragment: 'example=handoff&at=290000', calm: true });
+  await share(page, 'export-gif');
+  await page.evaluate(() => {
+    const [read, repeat] = [CanvasRenderingContext2D.prototype.getImageData, setInterval];
+    CanvasRenderingContext2D.prototype.getImageData = function (...area) {
+      window.lastPixels = read.apply(this, area);
+      return window.lastPixels;
+    };
+    // A fast machine would finish before the test can cancel.
+    window.setInterval = (work, ms) => repeat(() => window.mayWork && work(), ms);
+  });
+  const progress = page.getByTestId('share-dialog').getByRole('progressbar');
+  await page.getByTestId('share-action').press('Enter');
+  await expect(progress).toBeVisible();
+  await axe(page);
+  await page.keyboard.press('Enter');
+  await expect(progress).toHaveCount(0);
+  await page.evaluate(() => {
+    window.mayWork = true;
+  });
+  const { bytes } = await download(page, () => page.keyboard.press('Enter'));
+  const gif = await page.evaluate(async (base64) => {
+    const decoder = new ImageDecoder({ type: 'image/gif', data: Uint8Array.from(atob(base64), (it) => it.charCodeAt(0)) });
+    await decoder.tracks.ready;
+    const frames = decoder.tracks.selectedTrack.frameCount;
+    const { image } = await decoder.decode({ frameIndex: frames - 1 });
+    const size = [image.displayWidth, image.displayHeight];
+    const canvas = new OffscreenCanvas(...size).getContext('2d');
+    canvas.drawImage(image, 0, 0);
+    const exact = window.lastPixels.data;
+    const error = canvas.getImageData(0, 0, ...size).data.reduce((most, it, at) => Math.max(most, Math.abs(it - exact[at])), 0);
+    return { frames, size, error };
+  }, bytes.toString('base64'));
+  expect(bytes.length).toBeLessThan(2_000_000);
+  expect(gif.frames).toBeGreaterThan(20);
+  expect(gif.error).toBeLessThanOrEqual(15);
+  expect([gif.size, downloads.length, errors]).toEqual([[1280, 720], 1, []]);
 });

@@ -1,6 +1,6 @@
 //! Messages that open, save or share a run.
 
-use crate::app::{ClusterDraft, ExportChoice};
+use crate::app::{ClusterDraft, ExportChoice, ExportMsg};
 
 /// An action that opens, saves or shares a run, or the browser's reply to one.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -28,6 +28,8 @@ pub enum FileMsg {
     /// Opens the export dialog with the previous choice.
     Export,
     ChooseExport(ExportChoice),
+    #[expect(private_interfaces, reason = "new messages are no promise")]
+    Exports(ExportMsg),
     /// Shows the HTML that embeds the share link.
     Embed,
     /// Downloads the run as a file.

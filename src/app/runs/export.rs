@@ -1,23 +1,52 @@
 //! Exports the run at the playhead.
 
-use crate::app::{ExportChoice, ExportedFile, Model, Request};
-use crate::export::FORMATS;
+use crate::app::{
+    ExportChoice, ExportMsg, ExportPreview, ExportSettings, ExportedFile, Model, Request,
+};
+use crate::export::{Content, FORMATS, Series, SeriesKind, SlideStyle};
 use crate::projection::View;
 use crate::text::page::export::file_name;
 use std::rc::Rc;
 
+/// An index into `FORMATS`.
+const STAGE_PNG: usize = 0;
+
 impl Model {
-    /// Pauses the run and renders an export, remembering the choice for next time.
     pub(in crate::app) fn export(&mut self, choice: ExportChoice) -> Vec<Request> {
-        let Some(format) = FORMATS.get(choice.format) else { return Vec::new() };
+        let preview = self.preview_export(ExportSettings { choice, ..ExportSettings::default() });
+        Vec::from_iter(preview.map(|it| Request::ShowExport(it.file)))
+    }
+
+    pub(in crate::app) fn update_export(&mut self, msg: ExportMsg) -> Vec<Request> {
+        let mut settings = self.export_settings;
+        match msg {
+            ExportMsg::Open => {}
+            ExportMsg::OpenPicture => (settings.choice.format, settings.series) = (STAGE_PNG, None),
+            ExportMsg::OpenSeries(kind) => settings.series = Some(kind),
+            ExportMsg::Choose(chosen) => settings = chosen,
+        }
+        Vec::from_iter(self.preview_export(settings).map(|it| Request::Exports(Rc::new(it))))
+    }
+
+    /// Pauses the run and renders an export, remembering the settings for next time.
+    fn preview_export(&mut self, settings: ExportSettings) -> Option<ExportPreview> {
+        let ExportSettings { choice, series: kind, omits_caption } = settings;
+        let format = FORMATS.get(kind.map_or(choice.format, |_| STAGE_PNG))?;
         self.pause();
-        self.export_choice = choice;
+        self.export_settings = settings;
         let view = View { history: &self.history, time: self.time, selection: &self.selection };
-        vec![Request::ShowExport(Rc::new(ExportedFile {
-            choice,
-            at: self.time,
-            name: file_name(self.time, format.name),
-            content: format.render_with(&view, self.history_focus(), choice.look),
-        }))]
+        let style = SlideStyle {
+            look: choice.look,
+            has_caption: !omits_caption,
+            history: self.history_focus(),
+        };
+        let series = kind.map(|kind| Series::plan(kind, &view, 0, style.clone()).map(Rc::new));
+        let content = match &series {
+            Some(Ok(series)) => Content::Png(series.last_picture()),
+            _ => format.render_with(&view, style),
+        };
+        let name = file_name(self.time, kind.map_or(format.name, SeriesKind::name));
+        let file = Rc::new(ExportedFile { choice, at: self.time, name, content });
+        Some(ExportPreview { settings, file, series, offers_caption: format.has_caption() })
     }
 }

@@ -1,7 +1,8 @@
 //! The state of the export dialog.
 
-use crate::export::{Content, Look};
+use crate::export::{Content, Look, Refusal, Series, SeriesKind};
 use crate::time::SimTime;
+use std::rc::Rc;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct ExportChoice {
@@ -17,4 +18,38 @@ pub struct ExportedFile {
     pub at: SimTime,
     pub name: String,
     pub content: Content,
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) struct ExportSettings {
+    pub choice: ExportChoice,
+    /// Takes the place of the choice's format.
+    pub series: Option<SeriesKind>,
+    pub omits_caption: bool,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum ExportMsg {
+    /// Opens the dialog with the previous settings.
+    Open,
+    /// Opens it at the stage's PNG.
+    OpenPicture,
+    OpenSeries(SeriesKind),
+    Choose(ExportSettings),
+}
+
+#[derive(Debug, PartialEq, Eq)]
+pub(crate) struct ExportPreview {
+    pub settings: ExportSettings,
+    /// Of a series, this holds only the last picture.
+    pub file: Rc<ExportedFile>,
+    pub series: Option<Result<Rc<Series>, Refusal>>,
+    pub offers_caption: bool,
+}
+
+impl From<Rc<ExportedFile>> for ExportPreview {
+    fn from(file: Rc<ExportedFile>) -> Self {
+        let settings = ExportSettings { choice: file.choice, ..ExportSettings::default() };
+        Self { settings, file, series: None, offers_caption: false }
+    }
 }

@@ -3,11 +3,12 @@
 use super::markup::{Visitor, scan_xml};
 use super::{Cause, is_picture};
 use crate::checked::saturate;
+use crate::export::CRC;
 use crate::homework::sheet::cell_bytes;
 use crate::limits::{
     ARCHIVE_BYTES_MAX, ARCHIVE_FILES_MAX, CELL_BYTES_MAX, DECODED_BYTES_MAX, MAIL_PARTS_MAX,
 };
-use crc::{CRC_32_ISO_HDLC, Crc, Digest};
+use crc::Digest;
 use miniz_oxide::inflate::decompress_to_vec_with_limit;
 use miniz_oxide::inflate::stream::{InflateState, inflate};
 use miniz_oxide::{DataFormat, MZFlush};
@@ -24,7 +25,6 @@ const SHARP_S: u8 = 225;
 const UNICODE_NAME_AT: usize = 5;
 /// How much XML is unpacked at a time.
 const CHUNK_BYTES: usize = 32_768;
-static CRC: Crc<u32> = Crc::<u32>::new(&CRC_32_ISO_HDLC);
 
 /// What a file, with everything inside it, has used so far. What is refused uses nothing.
 #[derive(Default)]

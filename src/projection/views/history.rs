@@ -20,7 +20,7 @@ use crate::sim::history::BranchId;
 use crate::sim::ledger::OpRecord;
 use crate::sort::Sorted;
 use crate::text::page::history::{self as words, Answer};
-use bars::Bars;
+use bars::{Bars, Ending};
 use proof::{Proof, Row};
 use replicas::Replicas;
 use std::rc::Rc;
@@ -35,6 +35,7 @@ pub(super) struct HistoryCache(Memo<(BranchId, usize, Vec<KeyId>, KeyId), Rc<Run
 /// Everything that the picture says.
 struct Subject {
     bars: Bars,
+    ending: Option<Ending>,
     rows: Vec<Row>,
     /// The chosen row, and which of its proofs is drawn.
     chosen: Option<(usize, usize)>,
@@ -67,7 +68,7 @@ impl Subject {
             }
         };
         rows.retain(|row| focus.rungs.is_empty() || focus.rungs.contains(&row.guarantee));
-        let fresh = focus.fresh.clone();
+        let (fresh, ending) = (focus.fresh.clone(), Ending::of(moment));
         let is_about_partition = !moment.omitted.has(Omit::Outlook)
             && focus.rungs.iter().copied().filter(|it| ladder::is_model(*it)).count()
                 == LADDER.len()
@@ -75,7 +76,7 @@ impl Subject {
                 .any(|other| (0..other).any(|one| bars.are_apart(one, other)));
         if moment.omitted.has(Omit::Verdict) || !bars.has_results {
             rows.iter_mut().for_each(|row| row.answer = Answer::Hidden);
-            return Self { bars, rows, chosen: None, fresh, replicas, is_about_partition };
+            return Self { bars, ending, rows, chosen: None, fresh, replicas, is_about_partition };
         }
         let picked = focus.choice.and_then(|choice| {
             let at = rows.iter().position(|row| row.guarantee == choice.guarantee)?;
@@ -99,7 +100,7 @@ impl Subject {
             }
         }
         let chosen = picked.or(telling.map(|at| (at, 0)));
-        Self { bars, rows, chosen, fresh, replicas, is_about_partition }
+        Self { bars, ending, rows, chosen, fresh, replicas, is_about_partition }
     }
 
     fn proof(&self) -> Option<&Proof> {

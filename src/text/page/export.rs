@@ -52,3 +52,41 @@ pub fn range(from: SimTime, to: SimTime) -> String {
 pub fn crowd(count: usize) -> String {
     format!("{count} messages, shown as bars")
 }
+
+pub(crate) const OPEN_COPY: &str = "Copy the picture…";
+pub(crate) const OPEN_STEPS: &str = "Steps for slides…";
+pub(crate) const OPEN_GIF: &str = "Animated GIF…";
+pub(crate) const STEPS: &str = "Steps (PNGs in a zip)";
+pub(crate) const REQUEST_GIF: &str = "Last request (GIF)";
+pub(crate) const RUN_GIF: &str = "Whole run (GIF)";
+pub(crate) const CAPTION: &str = "Caption";
+pub(crate) const COPY_PICTURE: &str = "Copy";
+pub(crate) const PICTURE_NOT_COPIED: &str = "Couldn't copy the picture. Download it instead.";
+pub(crate) const DRAWING: &str = "Drawing the pictures…";
+pub(crate) const SAVED: &str = "The file is ready.";
+pub(crate) const CANCELED: &str = "Canceled.";
+pub(crate) const NO_STEPS: &str = "There's no request or fault yet. Make one, or play the run.";
+pub(crate) const NO_REQUEST: &str =
+    "No client has made a request yet. Export the whole run instead.";
+pub(crate) const LONG_REQUEST: &str =
+    "This GIF would last over a minute. Rewind to just after the reply.";
+pub(crate) const LONG_RUN: &str =
+    "This GIF would last over a minute. Export the last request or the steps.";
+pub(crate) const NO_TRAFFIC: &str = "This view follows one cart, not the whole shop.";
+
+pub(crate) fn too_many_steps(most: usize) -> String {
+    format!("This run has over {most} steps. Rewind to export the first ones.")
+}
+
+pub(crate) fn pictures(count: usize) -> String {
+    format!("{}, one for each request and fault.", super::timeline::counted(count, "picture"))
+}
+
+pub(crate) fn seconds(count: u16) -> String {
+    format!("Lasts {count} s, and ends with this picture.")
+}
+
+/// Pads the number, so that the files sort in order.
+pub(crate) fn step_file(number: usize, last: usize) -> String {
+    format!("step-{number:0digits$}.png", digits = last.to_string().len().max(2))
+}

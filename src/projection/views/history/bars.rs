@@ -1,6 +1,6 @@
 //! The requests of a typed history or of a run, in the same form.
 
-use super::Moment;
+use super::{BARS_MAX, Moment};
 use crate::check::consistency::notation::TypedHistory;
 use crate::check::consistency::{Access, Request, RunHistory};
 use crate::checked::narrow;
@@ -25,6 +25,7 @@ const IDLE_LANES_MAX: usize = 3;
 
 #[derive(Default)]
 pub(super) struct Bar {
+    pub op: Option<OpId>,
     pub client: usize,
     /// The label's two halves. A narrow bar breaks it between them.
     pub words: [String; 2],
@@ -58,6 +59,38 @@ pub(super) struct Bars {
     pub faults: Vec<String>,
     /// Says what was left out.
     pub remark: Option<String>,
+}
+
+/// What the pictures of an exported series leave room for, so that they build up.
+pub(super) struct Ending {
+    pub bars: Vec<Bar>,
+    pub fault_lines: usize,
+}
+
+impl Ending {
+    /// Returns `None` outside a series, and if no picture can hold all its requests.
+    pub fn of(Moment { index, history, extras, .. }: Moment<'_>) -> Option<Self> {
+        extras.sequence.series_start?;
+        let ops = Vec::from_iter(index.ledger.iter().filter(|op| !op.is_partial));
+        let has_keys = ops.windows(2).any(|pair| pair[0].key != pair[1].key);
+        let bar = |op: &&OpRecord| {
+            let is_open = op.is_write() && op.outcome == Some(Outcome::Unknown);
+            Bar {
+                client: op.client.0.into(),
+                call: op.began().1.into(),
+                end: op.completed_event.filter(|_| !is_open).map(u64::from),
+                ..described(history.edge_world().names(), op, has_keys)
+            }
+        };
+        let has_faults = history.commands().iter().any(|it| {
+            matches!(
+                *it.command,
+                Command::Kill(_) | Command::Crash(_) | Command::Partition(_) | Command::Cut(..)
+            )
+        });
+        ((1..=BARS_MAX).contains(&ops.len()) && history.watched().is_none())
+            .then(|| Self { bars: ops.iter().map(bar).collect(), fault_lines: has_faults.into() })
+    }
 }
 
 impl Bar {
@@ -260,7 +293,7 @@ fn described(names: &Names, op: &OpRecord, has_keys: bool) -> Bar {
         _ => [words::verb(verb, key, false), String::new()],
     };
     let nodes = if op.outcome == Some(Outcome::Ok) { served.join(", ") } else { String::new() };
-    Bar { words, note, nodes, value, has_failed, ..Bar::default() }
+    Bar { op: Some(op.op), words, note, nodes, value, has_failed, ..Bar::default() }
 }
 
 /// Returns the texts of a request that a lesson's step has yet to send.

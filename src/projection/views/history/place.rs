@@ -165,7 +165,8 @@ pub(super) fn place(
         let [faults, remarks] = [(label_font(layout), &faults), (note_font(layout), &remarks)]
             .map(|(font, text)| if text.is_empty() { Vec::new() } else { font.lines(text, width) });
         let line = layout.units(LINE);
-        let heading = narrow::<i32>(faults.len() + remarks.len()) * line;
+        let reserved = subject.ending.as_ref().map_or(0, |it| it.fault_lines);
+        let heading = narrow::<i32>(faults.len().max(reserved) + remarks.len()) * line;
         let lanes = Lanes::measure(layout, subject, shown, detail, has_knobs, width)?;
         let lacking = above + (heading + lanes.height + size.below).max(size.height) - whole.height;
         if lacking > 0 {
@@ -216,10 +217,21 @@ fn remarks(subject: &Subject, shown: usize) -> String {
     if shown < count {
         remarks.push(words::undrawn(shown, count));
     }
-    if count == 0 {
+    if count == 0 && subject.ending.is_none() {
         remarks.push(words::EMPTY.to_owned());
     }
     remarks.join(" ")
+}
+
+/// Returns the bars that take room, and the index of the one that is drawn in each place.
+fn slots<'a>(subject: &'a Subject, shown: &[usize]) -> (Vec<&'a Bar>, Vec<Option<usize>>) {
+    let all = &subject.bars.all;
+    match subject.ending.as_ref().filter(|_| shown.len() == all.len()) {
+        Some(ending) => {
+            ending.bars.iter().map(|bar| (bar, all.iter().position(|it| it.op == bar.op))).unzip()
+        }
+        None => shown.iter().map(|at| (&all[*at], Some(*at))).unzip(),
+    }
 }
 
 /// The bars at their least size.
@@ -249,7 +261,7 @@ impl Lanes {
         width: i32,
     ) -> Option<Self> {
         let is_upright = time == Time::Down;
-        let bars = Vec::from_iter(shown.iter().map(|at| &subject.bars.all[*at]));
+        let (bars, drawn) = slots(subject, shown);
         let lanes = if subject.bars.has_idle_lanes { subject.bars.clients.len() } else { 0 };
         let (tracks, of_bar) = axis::tracks(&bars, lanes);
         let font = label_font(layout);
@@ -265,9 +277,12 @@ impl Lanes {
         let room = if is_upright { column - padding - gap / 2 } else { layout.units(LABEL_MAX) };
         let all =
             Vec::from_iter(subject.bars.all.iter().flat_map(|bar| &bar.words).map(String::as_str));
-        let written =
-            |(bar, at): (&&Bar, &usize)| PlacedBar::of(layout, bar, &all, *at, texts, room);
-        let placed = Vec::from_iter(bars.iter().zip(shown).map(written));
+        let written = |bar: &Bar, at| PlacedBar::of(layout, bar, &all, at, texts, room);
+        let current = |at: usize| written(&subject.bars.all[at], at);
+        let placed = Vec::from_iter(drawn.into_iter().map(|at| at.map(current)));
+        let ending = bars.iter().filter(|_| subject.ending.is_some());
+        let ending = Vec::from_iter(ending.map(|bar| written(bar, 0)));
+        let forms = || placed.iter().enumerate().map(|(at, it)| it.iter().chain(ending.get(at)));
         let height = |bar: &PlacedBar| {
             narrow::<i32>(bar.lines.len() + usize::from(bar.note.is_some())) * line
         };
@@ -277,8 +292,8 @@ impl Lanes {
             let least = layout.units(if has_knobs { 2.0 * KNOB } else { KNOB });
             least.max(if is_upright { height(bar) + gap } else { widest + 3 * gap / 2 })
         };
-        let stretches =
-            axis::stretches(&bars, of_bar, &Vec::from_iter(placed.iter().map(length)), 3 * gap / 4);
+        let lengths = Vec::from_iter(forms().map(|it| it.map(length).fold(0, i32::max)));
+        let stretches = axis::stretches(&bars, of_bar, &lengths, 3 * gap / 4);
         let length = stretches.iter().map(|it| it.end).max().unwrap_or(0);
         let names = tracks.iter().map(|it| name_font(layout).width(&subject.bars.clients[*it]));
         let foot = if time == Time::AboveReplicas { replicas::height(layout, subject) } else { 0 };
@@ -286,17 +301,17 @@ impl Lanes {
             true => (line + gap, column, line + gap + length + gap),
             false => {
                 let thickness =
-                    placed.iter().map(height).max().unwrap_or(line) + 2 * padding - gap / 2;
+                    forms().flatten().map(height).max().unwrap_or(line) + 2 * padding - gap / 2;
                 let head = names.max().unwrap_or(0).min(width / 4) + gap;
                 (head, thickness, count * (thickness + layout.units(BETWEEN.0)) + foot + line)
             }
         };
         let fits =
             if is_upright { pitch >= layout.units(COLUMN.0) } else { head + length <= width };
-        let bars = placed.into_iter().zip(stretches).collect();
+        let bars = placed.into_iter().zip(stretches).filter_map(|it| Some((it.0?, it.1)));
         fits.then_some(Self {
             is_upright,
-            bars,
+            bars: bars.collect(),
             tracks,
             head,
             length,

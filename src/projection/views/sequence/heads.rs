@@ -72,6 +72,10 @@ impl Heads {
         layout.grow((layout.units(lanes.least_height() + footer) - layout.size.height).max(0));
         let top = layout.unscaled(layout.size.height) - footer;
         lanes.spread(top);
+        // A series leaves room for the nodes that have yet to join.
+        lanes.0.retain(
+            |it| !matches!(it.owner, End::Node(node) if usize::from(node) >= layout.nodes.len()),
+        );
         let mut discs = Vec::new();
         for (at, node) in others.into_iter().enumerate() {
             let [x, y] = [at % per_row, at / per_row].map(|it| pitch * (it as f64 + 0.5));

@@ -2,8 +2,8 @@
 
 use super::labels::ROWS_MAX;
 use crate::dynamo::ids::Endpoint;
-use crate::projection::facts::Facts;
 use crate::projection::facts::chronicle::Chronicle;
+use crate::projection::facts::{Facts, stored};
 use crate::projection::layout::MARGIN;
 use crate::projection::views::Moment;
 use crate::projection::why::end;
@@ -47,6 +47,13 @@ pub(super) struct Lanes(pub Vec<Lane>);
 
 impl Lanes {
     pub fn of(moment: Moment<'_>, facts: &Facts, chronicle: &Chronicle, past: usize) -> Self {
+        let (past, mut replicas, nodes) = if moment.extras.sequence.series_start.is_some() {
+            let edge = moment.history.edge_world();
+            let key = edge.names().key_or_unused(&moment.selection.key);
+            (chronicle.columns.len(), stored::replicas(edge, key), edge.hosts().len())
+        } else {
+            (past, facts.replicas.clone(), facts.nodes.len())
+        };
         let entered = chronicle.entrances.iter().filter(|(_, column)| *column < past);
         let active = Vec::from_iter(entered.map(|(owner, _)| *owner));
         let is_finished = moment.extras.is_export || moment.history.watched().is_some();
@@ -55,9 +62,8 @@ impl Lanes {
         let mut clients =
             clients.filter(|(at, it)| *at < idle || active.contains(it)).map(|(_, it)| it);
         let mut owners = Vec::from_iter(clients.next());
-        let mut replicas = facts.replicas.clone();
         // Where every node is a replica, the hash would only shuffle the order in which the author named them.
-        if replicas.len() == facts.nodes.len() {
+        if replicas.len() == nodes {
             replicas.order();
         }
         let replicas = replicas.into_iter().map(|node| End::Node(node.0));

@@ -26,7 +26,7 @@ pub(super) struct Window<'a> {
 }
 
 impl<'a> Window<'a> {
-    /// The scale depends only on the stage, so playing on never changes it.
+    /// Outside the presenter view, the scale depends only on the stage, so playing on never changes it.
     pub fn scrolled(
         layout: &mut Layout,
         spacing: &'a Spacing,
@@ -34,7 +34,11 @@ impl<'a> Window<'a> {
         left: f64,
         offset: Option<i32>,
     ) -> Self {
-        layout.scale = scale_for(layout, USUAL_STAGE);
+        layout.scale = if layout.presents {
+            layout.least_letters / TEXT
+        } else {
+            scale_for(layout, USUAL_STAGE)
+        };
         let right = layout.unscaled(layout.size.width) - MARGIN;
         let now = spacing.columns[past - 1];
         let offset_max = (now.horizon - (right - left)).min(now.x).max(0.0);
@@ -42,7 +46,7 @@ impl<'a> Window<'a> {
         Self { spacing, columns: 0..past, left, right, offset, offset_max, stretch: 1.0 }
     }
 
-    /// Fills a slide with as many whole requests as it holds.
+    /// Fills a slide with as many whole requests as it holds. A series fills page after page, at one scale.
     pub fn of_last_requests(
         layout: &mut Layout,
         labels: Labels<'_>,
@@ -51,28 +55,30 @@ impl<'a> Window<'a> {
         (left, height): (f64, f64),
     ) -> Self {
         let room = |layout: &Layout| layout.unscaled(layout.size.width) - MARGIN - left;
-        let reach = spacing.columns[past - 1].reach;
-        let least_offset = reach - room(layout);
-        // The bands that come in from the left need room for their labels.
-        let offset_of = |first: usize| {
-            let entering =
-                labels.chronicle.holdings.iter().filter(|it| {
-                    it.span.start < first && it.span.end.is_none_or(|end| end >= first)
-                });
-            let start = |end: Option<usize>| {
-                end.filter(|it| *it < past).map_or(reach, |it| spacing.columns[it].x)
-            };
-            let starts = entering.map(|it| start(it.span.end) - labels.band_width(it));
-            starts.fold(spacing.columns[first].x - 2.0 * MARGIN, f64::min).max(0.0)
+        let (columns, most) = (&labels.chronicle.columns, room(layout));
+        let (earliest, end) = match labels.moment.extras.sequence.series_start {
+            Some(start) => (columns.partition_point(|it| it.events.end <= start), columns.len()),
+            None => (past, past),
         };
-        let cuts = cuts(labels.chronicle, past)
-            .into_iter()
-            .filter(|it| spacing.columns[*it].x >= least_offset);
-        let fitting =
-            cuts.map(|first| (first, offset_of(first))).find(|(_, it)| *it >= least_offset);
-        let (first, offset) = fitting.unwrap_or((0, least_offset));
-        layout.scale = scale_for(layout, (left + reach - offset + MARGIN, height));
-        let stretch = (room(layout) / (reach - offset)).clamp(1.0, STRETCH_MAX);
+        let mut page = Page::ending_at(end, labels, spacing, most);
+        let (mut shown, mut width) = (page, page.width);
+        while page.first >= earliest.max(1) {
+            let has_past = past <= page.first;
+            page = Page::ending_at(page.first, labels, spacing, most);
+            width = width.max(page.width);
+            if has_past {
+                shown = page;
+            }
+        }
+        // A request that is wider than the slide scrolls.
+        let least_offset = spacing.columns[past - 1].reach - most;
+        let (first, offset) = if shown.offset < least_offset {
+            (0, least_offset)
+        } else {
+            (shown.first, shown.offset)
+        };
+        layout.scale = scale_for(layout, (left + width + MARGIN, height));
+        let stretch = (room(layout) / width).clamp(1.0, STRETCH_MAX);
         let right = left + room(layout);
         Self { spacing, columns: first..past, left, right, offset, offset_max: offset, stretch }
     }
@@ -109,6 +115,40 @@ impl<'a> Window<'a> {
     pub fn clipped(&self, span: Span) -> (f64, f64) {
         let right = self.end_of(span).map_or(self.right, |end| self.x(end));
         (self.x(span.start).max(self.left), right.min(self.right))
+    }
+}
+
+/// The columns that share a slide.
+#[derive(Clone, Copy)]
+struct Page {
+    first: usize,
+    offset: f64,
+    width: f64,
+}
+
+impl Page {
+    /// Takes as many whole requests before column `end` as fit, and at least one.
+    fn ending_at(end: usize, labels: Labels<'_>, spacing: &Spacing, room: f64) -> Self {
+        let reach = spacing.columns[end - 1].reach;
+        // The bands that come in from the left need room for their labels.
+        let offset_of = |first: usize| {
+            let entering =
+                labels.chronicle.holdings.iter().filter(|it| {
+                    it.span.start < first && it.span.end.is_none_or(|last| last >= first)
+                });
+            let start = |last: Option<usize>| {
+                last.filter(|it| *it < end).map_or(reach, |it| spacing.columns[it].x)
+            };
+            let starts = entering.map(|it| start(it.span.end) - labels.band_width(it));
+            starts.fold(spacing.columns[first].x - 2.0 * MARGIN, f64::min).max(0.0)
+        };
+        let fits = |first: usize| {
+            spacing.columns[first].x >= reach - room && offset_of(first) >= reach - room
+        };
+        let cuts = cuts(labels.chronicle, end);
+        let first = cuts.iter().find(|it| fits(**it)).or(cuts.last()).map_or(0, |it| *it);
+        let offset = offset_of(first);
+        Self { first, offset, width: room.min(reach - offset) }
     }
 }
 

@@ -1,0 +1,168 @@
+//! Divides a run into steps, and picks an animation's moments. Delays are hundredths of a second, as in a GIF.
+
+use crate::projection::{Selection, View};
+use crate::scene::StageView;
+use crate::sim::command::Command;
+use crate::sim::history::{Cursor, History};
+use crate::sim::trace::{Trace, TraceEvent, TraceKind};
+use crate::sim::traffic::Shop;
+use crate::time::{SimDuration, SimTime};
+
+const FRAME: u16 = 6;
+/// For what takes no simulated time, such as a crash or a delivery by hand.
+const INSTANT: u16 = 50;
+/// For reading a step's result, and the last one before the animation repeats.
+const REST: u16 = 100;
+const LAST_REST: u16 = 300;
+const LENGTH_MAX: u16 = 6_000;
+/// The simulated time in a frame. A long wait goes faster, so that it takes only `GAP_FRAMES_MAX`.
+const FRAME_US: u64 = 1_000;
+const GAP_FRAMES_MAX: u64 = 14;
+/// The most simulated time in a frame while traffic or gossip is the subject.
+const BUSY_FRAME_US: u64 = 250_000;
+
+/// A request or a fault, and all that happens until the next one.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Step {
+    /// Just after its command.
+    start: Cursor,
+    pub end: Cursor,
+    pub ends_at: SimTime,
+    is_request: bool,
+}
+
+impl Step {
+    /// Lists the steps up to the cursor.
+    pub fn all(history: &History, playhead: SimTime) -> Vec<Self> {
+        let (mut end, mut ends_at) = (history.cursor(), playhead);
+        let mut steps = Vec::new();
+        for logged in history.done().iter().rev().filter(|it| begins_step(&it.command)) {
+            let is_request = logged.command.request().is_some();
+            steps.push(Self { start: Cursor(logged.after.0 + 1), end, ends_at, is_request });
+            (end, ends_at) = (logged.after, logged.at);
+        }
+        steps.reverse();
+        steps
+    }
+
+    pub(super) const fn result(&self) -> Shot {
+        Shot { place: Place::Cursor(self.end), time: self.ends_at, delay: REST }
+    }
+}
+
+/// Returns false for initial data, and for what only moves messages along.
+const fn begins_step(command: &Command) -> bool {
+    !matches!(
+        command,
+        Command::Seed(_)
+            | Command::Fill(_)
+            | Command::HoldAll
+            | Command::ReleaseAll
+            | Command::Deliver(_)
+            | Command::Handle(..)
+            | Command::TimeOut(_)
+            | Command::Finish(_)
+    )
+}
+
+/// Returns the last request's step, and those of the faults that came while a client still waited.
+pub(super) fn last_request<'a>(history: &History, steps: &'a [Step]) -> Option<&'a [Step]> {
+    let steps = &steps[steps.iter().rposition(|it| it.is_request)?..];
+    let is_answered =
+        |step: &Step| history.world_at(step.end).clients().iter().all(|it| it.pending.is_empty());
+    Some(steps.iter().position(is_answered).map_or(steps, |last| &steps[..=last]))
+}
+
+/// Tells apart the moments that share a time.
+#[derive(Clone, Copy, Debug)]
+enum Place {
+    Cursor(Cursor),
+    Event(u32),
+    Latest,
+}
+
+/// One picture's moment, and how long an animation shows it.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Shot {
+    place: Place,
+    pub time: SimTime,
+    pub delay: u16,
+}
+
+impl Shot {
+    pub fn view<'a>(&self, run: &'a mut History, selection: &'a Selection) -> View<'a> {
+        match self.place {
+            Place::Cursor(cursor) => run.seek(cursor),
+            Place::Event(event) => run.seek_event(event),
+            Place::Latest => run.seek_time(self.time),
+        }
+        View { history: run, time: self.time, selection }
+    }
+}
+
+/// Returns `None` if the animation would last over a minute.
+pub(super) fn animate(view: &View<'_>, steps: &[Step]) -> Option<Vec<Shot>> {
+    let events = Trace::eventful(view.history.trace());
+    let mut film = Film { shots: Vec::new(), left: LENGTH_MAX - (LAST_REST - REST) };
+    for step in steps {
+        let [first, last] = [step.start, step.end].map(|it| view.history.world_at(it));
+        let is_busy =
+            view.selection.view == StageView::Gossip || first.shop().is_some_and(Shop::is_busy);
+        let mut delay = INSTANT;
+        let mut place = Place::Cursor(step.start);
+        let mut time = first.now();
+        let own = first.trace_length()..last.trace_length();
+        for event in events.iter().filter(|it| own.contains(&it.number)) {
+            let Some(next_delay) = delay_of(event) else { continue };
+            if next_delay == INSTANT || event.at.since(time).as_us() >= FRAME_US {
+                film.add(Shot { place, time, delay })?;
+                film.pass(time, event.at, is_busy)?;
+                (time, delay) = (event.at, next_delay);
+            }
+            if event.at == time {
+                place = Place::Event(event.number);
+            }
+        }
+        film.add(Shot { place, time, delay })?;
+        film.pass(time, step.ends_at, is_busy)?;
+        film.add(step.result())?;
+    }
+    film.shots.last_mut()?.delay = LAST_REST;
+    Some(film.shots)
+}
+
+/// Returns `None` for an event that needs no frame of its own.
+fn delay_of(event: &TraceEvent) -> Option<u16> {
+    match &event.kind {
+        _ if event.flight().is_some_and(|it| it.envelope.message.kind().is_background()) => None,
+        TraceKind::Commanded(_) => Some(INSTANT),
+        TraceKind::Delivered(flight) if !flight.takes_time() => Some(INSTANT),
+        TraceKind::Fired(..) | TraceKind::Noted(..) | TraceKind::Job(..) => None,
+        _ => Some(FRAME),
+    }
+}
+
+struct Film {
+    shots: Vec<Shot>,
+    /// What remains of the minute.
+    left: u16,
+}
+
+impl Film {
+    fn add(&mut self, shot: Shot) -> Option<()> {
+        self.left = self.left.checked_sub(shot.delay)?;
+        self.shots.push(shot);
+        Some(())
+    }
+
+    /// Adds the frames strictly between two times.
+    fn pass(&mut self, from: SimTime, to: SimTime, is_busy: bool) -> Option<()> {
+        let gap = to.since(from).as_us();
+        let least = if is_busy { gap / BUSY_FRAME_US } else { 0 };
+        let frames = (gap / FRAME_US).min(GAP_FRAMES_MAX).max(least);
+        (1..frames).try_for_each(|frame| {
+            let time = from + SimDuration::from_us(gap / frames * frame);
+            self.add(Shot { place: Place::Latest, time, delay: FRAME })
+        })
+    }
+}

@@ -1,0 +1,185 @@
+//! The export dialog's choices, preview and buttons.
+
+use super::recorder::Recorder;
+use super::{Status, footer, report_copy, text_preview};
+use crate::app::{
+    ExportChoice, ExportMsg, ExportPreview, ExportSettings, ExportedFile, FileMsg, Msg,
+};
+use crate::export::{Content, FORMATS, Look, Rasterizer, Refusal, SeriesKind};
+use crate::text::page::{export, labels};
+use crate::time::SimTime;
+use crate::ui::components::choice::{Choice, SelectOption};
+use crate::ui::link::{AppLink, use_link};
+use crate::ui::{browser, canvas};
+use std::rc::Rc;
+use web_sys::HtmlCanvasElement;
+use yew::prelude::*;
+
+const PREVIEW_LINES_MAX: usize = 200;
+
+#[derive(Properties, PartialEq)]
+pub(super) struct ExportFormProps {
+    pub preview: Rc<ExportPreview>,
+}
+
+#[component]
+pub(super) fn ExportForm(props: &ExportFormProps) -> Html {
+    let (link, canvas) = (use_link(), use_node_ref());
+    let (status, is_recording) = (use_state(|| None), use_state(|| false));
+    let (painted, report, record) = (canvas.clone(), status.setter(), is_recording.setter());
+    use_effect_with(Rc::clone(&props.preview), move |preview| {
+        record.set(false);
+        report.set(match (&preview.file.content, painted.cast()) {
+            (Content::Svg(picture) | Content::Png(picture), Some(canvas)) => {
+                canvas::paint(&canvas, picture).err().map(|_| export::NOT_SAVED)
+            }
+            _ => None,
+        });
+    });
+    let (file, report, record) =
+        (Rc::clone(&props.preview.file), status.setter(), is_recording.setter());
+    let body = preview(&file.content, &canvas);
+    let footer = match &props.preview.series {
+        None => {
+            let note = status.or((file.at == SimTime::ZERO).then_some(export::AT_START));
+            let copy = copy_button(Rc::clone(&file), canvas.clone(), report.clone());
+            let save = Callback::from(move |_| {
+                report.set((!download(&file, &canvas)).then_some(export::NOT_SAVED))
+            });
+            footer(note.unwrap_or_default(), copy, export::DOWNLOAD, Some(save))
+        }
+        Some(Err(refusal)) => footer(&advice(*refusal), Html::default(), export::DOWNLOAD, None),
+        Some(Ok(series)) if *is_recording => {
+            let recorder = html! {
+                <Recorder series={Rc::clone(series)} name={file.name.clone()} status={report.clone()}
+                    is_recording={record.clone()} />
+            };
+            let cancel = Callback::from(move |event: MouseEvent| {
+                // The second click of a double-click on Download lands here.
+                if event.detail() < 2 {
+                    report.set(Some(export::CANCELED));
+                    record.set(false);
+                }
+            });
+            footer(export::DRAWING, recorder, labels::CANCEL, Some(cancel))
+        }
+        Some(Ok(series)) => {
+            let start = Callback::from(move |_| record.set(true));
+            let note = status.map_or_else(|| series.summary(), str::to_owned);
+            footer(&note, Html::default(), export::DOWNLOAD, Some(start))
+        }
+    };
+    html! { <>{ choices(&props.preview, &link) }{ body }{ footer }</> }
+}
+
+fn choose(settings: ExportSettings) -> Msg {
+    FileMsg::Exports(ExportMsg::Choose(settings)).into()
+}
+
+fn choices(preview: &ExportPreview, link: &AppLink) -> Html {
+    let settings @ ExportSettings { choice, series, omits_caption } = preview.settings;
+    let option = |index: usize, text: &'static str| SelectOption {
+        value: index.to_string().into(),
+        text: text.into(),
+    };
+    let labels = FORMATS.iter().map(|it| it.label).chain(SeriesKind::ALL.map(series_label));
+    let formats = Vec::from_iter(labels.enumerate().map(|(index, label)| option(index, label)));
+    let chosen = series.map_or(choice.format, |kind| FORMATS.len() + kind as usize);
+    let looks = Look::ALL.map(|look| option(look as usize, look_label(look))).to_vec();
+    let on_format = link.reads(move |index: String| {
+        let format: usize = index.parse().ok()?;
+        Some(choose(match format.checked_sub(FORMATS.len()) {
+            Some(kind) => ExportSettings { series: SeriesKind::ALL.get(kind).copied(), ..settings },
+            None => ExportSettings {
+                choice: ExportChoice { format, ..choice },
+                series: None,
+                ..settings
+            },
+        }))
+    });
+    let on_look = link.reads(move |index: String| {
+        let look = *Look::ALL.get(index.parse::<usize>().ok()?)?;
+        Some(choose(ExportSettings { choice: ExportChoice { look, ..choice }, ..settings }))
+    });
+    let onchange = link.sends(choose(ExportSettings { omits_caption: !omits_caption, ..settings }));
+    html! {
+        <div class="row">
+            <Choice label={export::FORMAT} name="export-format" chosen={chosen.to_string()}
+                options={formats} on_choose={on_format} />
+            <span hidden={matches!(preview.file.content, Content::Text(_))}>
+                <Choice label={export::LOOK} name="export-look" chosen={(choice.look as usize).to_string()}
+                    options={looks} on_choose={on_look} />
+            </span>
+            <label class="check" hidden={!preview.offers_caption}>
+                <input type="checkbox" data-testid="export-caption" checked={!omits_caption} {onchange} />
+                { export::CAPTION }
+            </label>
+        </div>
+    }
+}
+
+fn series_label(kind: SeriesKind) -> &'static str {
+    match kind {
+        SeriesKind::Steps => export::STEPS,
+        SeriesKind::RequestGif => export::REQUEST_GIF,
+        SeriesKind::RunGif => export::RUN_GIF,
+    }
+}
+
+fn advice(refusal: Refusal) -> String {
+    match refusal {
+        Refusal::NoSteps => export::NO_STEPS.to_owned(),
+        Refusal::NoRequest => export::NO_REQUEST.to_owned(),
+        Refusal::TooManySteps { most } => export::too_many_steps(most),
+        Refusal::LongRequest => export::LONG_REQUEST.to_owned(),
+        Refusal::LongRun => export::LONG_RUN.to_owned(),
+    }
+}
+
+fn copy_button(file: Rc<ExportedFile>, canvas: NodeRef, status: Status) -> Html {
+    let hidden = !matches!(file.content, Content::Png(_));
+    let onclick = move |_| {
+        let Content::Png(picture) = &file.content else { return };
+        let png = canvas.cast::<HtmlCanvasElement>().and_then(|it| it.png(picture));
+        report_copy(
+            png.and_then(|it| browser::copy_png(&it)),
+            export::PICTURE_NOT_COPIED,
+            status.clone(),
+        );
+    };
+    html! { <button class="button" data-testid="copy-picture" {hidden} {onclick}>{ export::COPY_PICTURE }</button> }
+}
+
+fn look_label(look: Look) -> &'static str {
+    match look {
+        Look::White => export::WHITE,
+        Look::Black => export::BLACK,
+        Look::Print => export::PRINT,
+    }
+}
+
+fn preview(content: &Content, canvas: &NodeRef) -> Html {
+    match content {
+        Content::Svg(picture) | Content::Png(picture) => html! {
+            <canvas ref={canvas} class="share-preview" role="img" aria-label={picture.title.clone()} />
+        },
+        Content::Text(text) => {
+            let mut lines = text.split_inclusive('\n');
+            let start: String = lines.by_ref().take(PREVIEW_LINES_MAX).collect();
+            text_preview(start + lines.next().map_or("", |_| "…"), "")
+        }
+    }
+}
+
+/// Starts the download. Returns true on success.
+fn download(file: &ExportedFile, canvas: &NodeRef) -> bool {
+    match &file.content {
+        Content::Text(text) => browser::save_file(&file.name, text),
+        Content::Svg(picture) => browser::save_file(&file.name, picture.svg()),
+        Content::Png(_) => {
+            let address =
+                canvas.cast::<HtmlCanvasElement>().and_then(|canvas| canvas.to_data_url().ok());
+            address.and_then(|address| browser::download(&file.name, &address)).is_some()
+        }
+    }
+}

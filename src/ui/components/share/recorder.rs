@@ -1,0 +1,57 @@
+//! Makes a zip or a GIF between the page's events, and shows the progress.
+
+use super::Status;
+use crate::export::{Recording, Series};
+use crate::text::page::export;
+use crate::ui::browser;
+use gloo_timers::callback::Interval;
+use js_sys::Date;
+use std::rc::Rc;
+use wasm_bindgen::JsCast;
+use web_sys::HtmlCanvasElement;
+use yew::prelude::*;
+
+/// How long the page may go without handling a press on Cancel.
+const SLICE_MS: f64 = 50.0;
+
+#[derive(Clone, Properties, PartialEq)]
+pub(super) struct RecorderProps {
+    pub series: Rc<Series>,
+    pub name: String,
+    pub status: Status,
+    pub is_recording: UseStateSetter<bool>,
+}
+
+/// Starts on mount, and cancels on unmount.
+#[component]
+pub(super) fn Recorder(props: &RecorderProps) -> Html {
+    let percent = use_state(|| 0);
+    let (props, progress) = (props.clone(), percent.setter());
+    use_effect_with((), move |()| {
+        let (mut recording, canvas) = (Recording::new(Rc::clone(&props.series)), new_canvas());
+        let work = Interval::new(0, move || {
+            let has_worked = canvas.as_ref().and_then(|it| record_slice(&mut recording, it));
+            if has_worked.is_some() && !recording.is_done() {
+                return progress.set(recording.percent());
+            }
+            let file = has_worked.and_then(|()| recording.file());
+            let is_saved = file.is_some_and(|file| browser::save_file(&props.name, file));
+            props.status.set(Some(if is_saved { export::SAVED } else { export::NOT_SAVED }));
+            props.is_recording.set(false);
+        });
+        move || drop(work)
+    });
+    html! { <progress max="100" value={percent.to_string()} aria-label={export::DRAWING}></progress> }
+}
+
+fn new_canvas() -> Option<HtmlCanvasElement> {
+    Some(web_sys::window()?.document()?.create_element("canvas").ok()?.unchecked_into())
+}
+
+fn record_slice(recording: &mut Recording, canvas: &HtmlCanvasElement) -> Option<()> {
+    let until = Date::now() + SLICE_MS;
+    while !recording.is_done() && Date::now() < until {
+        recording.advance(canvas)?;
+    }
+    Some(())
+}
