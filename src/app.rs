@@ -36,6 +36,7 @@ pub(crate) mod teach;
 mod tests;
 mod time_travel;
 mod update;
+mod values;
 pub mod verdicts;
 mod visit;
 
@@ -87,6 +88,7 @@ pub(crate) use lectures::state::{Bookmark, DemoPanel, DemoState, Slot};
 pub use runs::open::keeps_workbench as keeps_sandbox;
 pub use shortcuts::{KeyChoice, SHORTCUTS};
 pub use state::export::{ExportChoice, ExportedFile};
+pub(crate) use state::export::{ExportMsg, ExportPreview, ExportSettings};
 pub use state::panel::Panel;
 pub use state::put::{PutAnswer, PutChoice, PutOption};
 pub use state::snapshot::Snapshot;
@@ -105,6 +107,9 @@ pub enum Request {
     ShowCode(String),
     /// Previews a file and offers to download it.
     ShowExport(Rc<ExportedFile>),
+    /// Opens or updates the export dialog.
+    #[expect(private_interfaces, reason = "new requests are no promise")]
+    Exports(Rc<ExportPreview>),
     /// Shows the HTML that embeds the link with this fragment.
     ShowEmbed(String),
     SaveFile {

@@ -17,7 +17,7 @@
 //! - `workbench`: the workbench as it was left.
 //!
 //! The options are `at=` (microseconds), `view=`, `preview=`, `theme=`, `present=1` (for a projector), `embed=1` (for a
-//! figure in another page) and `fp=` (the run's fingerprint). `app` reads the cluster settings of
+//! figure in another page) and `fp=` (the run's fingerprint). `app` reads `values=`, and the cluster settings of
 //! hand-written links, such as `preset=riak&r=1`.
 
 mod teaching;
@@ -217,9 +217,9 @@ pub fn read(text: &str) -> Result<PageLink, LinkFault> {
 }
 
 /// The names of the parts of a link.
-pub(crate) const PARTS: [&str; 19] = [
+pub(crate) const PARTS: [&str; 20] = [
     "clocks", "history", "run", "z", "example", "scene", "lesson", "lessons", "receipt", "step",
-    "at", "theme", "present", "fp", "view", "embed", "practice", "preview", WORKBENCH,
+    "at", "theme", "present", "fp", "view", "embed", "practice", "preview", "values", WORKBENCH,
 ];
 
 /// Returns true if `text` is a URL fragment rather than a scenario.

@@ -39,6 +39,7 @@ mod time_scale;
 mod timeline;
 mod timeline_overlay;
 mod tree;
+mod values;
 mod why;
 
 pub(crate) use crate::stage_view::Chart;
@@ -80,6 +81,7 @@ pub use time_scale::{Knot, TimeScale};
 pub use timeline::*;
 pub use timeline_overlay::*;
 pub use tree::{TreeCell, TreeFound, TreePanel};
+pub(crate) use values::{ValueKind, written_to};
 pub use why::*;
 #[cfg(target_arch = "wasm32")]
 pub(crate) use {

@@ -13,5 +13,6 @@ pub(crate) mod run;
 pub mod serve;
 pub(crate) mod short_names;
 pub(crate) mod terms;
+pub(crate) mod values;
 pub mod why;
 pub mod width;

@@ -1,6 +1,7 @@
 //! Client input that hasn't been submitted yet.
 
 use crate::dynamo::crdt::DataType;
+use crate::scene::ValueKind;
 use serde::{Deserialize, Serialize};
 use std::rc::Rc;
 
@@ -21,7 +22,26 @@ pub struct Draft {
     /// The type that the first write gives the key.
     #[serde(skip)]
     pub(crate) wanted: DataType,
-    /// The item that the next add sends.
+    /// The item that the next add sends, or the text that the next put sends instead of a number.
     #[serde(skip)]
     pub(crate) item: Rc<str>,
+    /// What the key holds. A key without a value takes over the kind of the key before it.
+    #[serde(default)]
+    pub(crate) values: ValueKind,
+    /// What it held before the user chose a set or a counter.
+    #[serde(skip)]
+    pub(crate) values_before: Option<ValueKind>,
+    /// The highest number that any client has put to the key.
+    #[serde(skip)]
+    pub(crate) last_number: u32,
+}
+
+impl Draft {
+    /// Returns what a put writes, unless the key holds a cart.
+    pub(crate) fn next_text(&self) -> Option<String> {
+        (self.values == ValueKind::Numbers).then(|| match self.item.trim() {
+            "" => (u64::from(self.last_number) + 1).to_string(),
+            typed => typed.to_owned(),
+        })
+    }
 }

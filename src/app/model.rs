@@ -1,7 +1,7 @@
 //! Application state: the run, playhead, selection and drafts. The page changes it only through `update`.
 
 use super::sequence::Scroll;
-use super::{Draft, ExportChoice, Notice, Playback, Request, Snapshot, Speed, Tone};
+use super::{Draft, ExportSettings, Notice, Playback, Request, Snapshot, Speed, Tone};
 use crate::app::compare::Compare;
 use crate::app::homework::state::Homework;
 use crate::app::lectures::state::{Bookmark, OpenDemo};
@@ -67,7 +67,7 @@ pub struct Model {
     pub(super) opening: Option<Box<Opening>>,
     /// The run that this update asks the browser to store.
     pub(super) to_store: Option<Snapshot>,
-    pub(super) export_choice: ExportChoice,
+    pub(super) export_settings: ExportSettings,
     pub(super) lessons: Lessons,
     pub(super) homework: Homework,
     /// The teacher's drafts.
@@ -129,7 +129,7 @@ impl Model {
             undone: Vec::new(),
             opening: None,
             to_store: None,
-            export_choice: ExportChoice::default(),
+            export_settings: ExportSettings::default(),
             lessons: Lessons::default(),
             homework: Homework::default(),
             desk: Desk::default(),
@@ -151,7 +151,9 @@ impl Model {
         let mut drawn = self.drawn.borrow_mut();
         Rc::clone(drawn.get_or_insert_with(|| {
             let view = View { history: &self.history, time: self.time, selection: &self.selection };
-            self.cache.borrow_mut().show(self.extras());
+            self.cache
+                .borrow_mut()
+                .show(crate::scene::Extras { values: self.values(), ..self.extras() });
             let mut scene = self.cache.borrow_mut().scene(&view);
             if let Some(headline) = &mut scene.headline
                 && let Some(point) = self.demo_headline_after_cue()
@@ -257,6 +259,7 @@ impl Model {
     pub(super) fn changed(&mut self) {
         *self.drawn.get_mut() = None;
         self.editor.follow_connections(self.history.world());
+        self.editor.follow_values(&self.history);
         self.selection.offers_settings =
             self.first_minute.is_none() && !self.is_in_lesson() && !self.selection.is_figure;
         let is_demo_asking = self.demo_question().is_some() && self.own_history().is_none();

@@ -61,6 +61,9 @@ pub enum Msg {
     Sequence(super::sequence::SequenceMsg),
     #[expect(private_interfaces, reason = "new messages are no promise")]
     Change(super::change::ChangeMsg),
+    /// Chooses carts or numbers.
+    #[expect(private_interfaces, reason = "new messages are no promise")]
+    Values(crate::scene::ValueKind),
 }
 
 impl From<ClocksMsg> for Msg {

@@ -135,6 +135,7 @@ fn dispatch(model: &mut Model, msg: Msg) -> Vec<Request> {
         Msg::FirstMinute(msg) => model.update_first_minute(msg),
         Msg::Sequence(msg) => model.scroll = Scroll::after(msg, &model.history),
         Msg::Change(msg) => remember_if(model, |model| model.update_change(msg)),
+        Msg::Values(kind) => remember_if(model, |model| model.choose_values(kind)),
         Msg::History(msg) => return model.update_history(msg),
         Msg::File(msg) => return open_or_save(model, msg),
         Msg::Lesson(msg) => {
@@ -243,6 +244,7 @@ fn change_cluster(model: &mut Model, msg: ClusterMsg) -> bool {
         }
         ClusterMsg::Internal(NodeMsg::CrashAt(crash)) => model.crash_at(crash),
         ClusterMsg::RESTART_ALL => model.restart_all(),
+        ClusterMsg::SPLIT => model.split(),
         ClusterMsg::Wipe(node) => model.wipe(node),
         ClusterMsg::Replace(node) => model.replace_node(node),
         ClusterMsg::Restore { node, text } => model.restore(node, &text),
@@ -317,7 +319,7 @@ fn change_view(model: &mut Model, msg: ViewMsg) {
             model.selection.needs = needs;
         }
         ViewMsg::OpenPanel(panel) => model.panel = panel,
-        ViewMsg::Enlarge(is_large) => model.selection.is_large = is_large,
+        ViewMsg::Enlarge(is_large) => model.enlarge(is_large),
         ViewMsg::ShowBackground(show) => model.selection.show_background = show,
         ViewMsg::ResizeStage(size) => model.selection.stage = size,
         ViewMsg::ResizeTimeline(size) => model.selection.timeline = size,
@@ -365,7 +367,8 @@ fn open_or_save(model: &mut Model, msg: FileMsg) -> Vec<Request> {
             model.pause();
             return vec![Request::ShowCode(model.shortest_link())];
         }
-        FileMsg::Export => return model.export(model.export_choice),
+        FileMsg::Export => return model.export(model.export_settings.choice),
+        FileMsg::Exports(msg) => return model.update_export(msg),
         FileMsg::ChooseExport(choice) => return model.export(choice),
         FileMsg::Embed => return vec![Request::ShowEmbed(model.embed_link())],
         FileMsg::Save => {

@@ -35,7 +35,7 @@ fn played(file: &str, json: bool, until: Option<SimTime>) -> Result<CommandOutpu
 
 /// Returns the same link warnings that the page would show.
 fn link_warnings(source: &Source, played: &Played, is_cut: bool) -> String {
-    let Some(ReadLink { link, advice }) = &source.link else { return String::new() };
+    let Some(ReadLink { link, advice, .. }) = &source.link else { return String::new() };
     let mut diagnostics = Vec::new();
     let own = played.history.fingerprint();
     if !is_cut && link.fingerprint.is_some_and(|made| made != own) {

@@ -25,7 +25,7 @@ use super::ring::has_ring;
 use super::trace_index::TraceIndex;
 use super::view::Selection;
 use crate::dynamo::ids::{Key, OpId};
-use crate::scene::{Chart, Extras, Omissions, StageView};
+use crate::scene::{Chart, Extras, Omissions, StageView, ValueKind};
 use crate::sim::history::History;
 use crate::text::page::view_limits as words;
 use crate::time::SimTime;
@@ -51,6 +51,13 @@ pub(super) struct Moment<'a> {
     pub extras: &'a Extras,
     /// Combines the selection's and the lesson's.
     pub omitted: Omissions,
+}
+
+impl Moment<'_> {
+    /// Returns what to call the run's keys.
+    fn all_values(&self) -> ValueKind {
+        ValueKind::of_all_keys(self.history).unwrap_or(self.extras.values)
+    }
 }
 
 /// The last result of a function, and its input.

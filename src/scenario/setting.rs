@@ -13,7 +13,7 @@ const BASICS: [&str; 10] = ["preset", "n", "nodes", "r", "w", "pr", "pw", "dw", 
 /// One named value, as someone typed it.
 pub(crate) struct Setting<'a> {
     pub name: String,
-    value: &'a str,
+    pub value: &'a str,
 }
 
 impl<'a> Setting<'a> {

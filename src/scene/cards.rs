@@ -151,6 +151,7 @@ pub struct HeldValue {
     /// Whether the clock gets room before the writer does.
     pub clock_matters: bool,
     pub tombstone: bool,
+    pub(crate) is_row: bool,
 }
 
 impl HeldValue {

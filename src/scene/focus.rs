@@ -14,6 +14,8 @@ pub(crate) struct Extras {
     /// The run's preset, and the same run's load on a cluster with one leader.
     pub twin: Option<(&'static str, Rc<Load>)>,
     pub focus: Focus,
+    /// What the clients would write to a key that has no value yet.
+    pub values: super::ValueKind,
     pub history: HistoryFocus,
     pub sequence: super::SequenceFocus,
     /// Whether the picture goes into a file, where nobody can click.

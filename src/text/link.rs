@@ -26,6 +26,7 @@ pub(crate) fn option(name: &str) -> Option<String> {
         "step" => "Write step= once, with a lesson and a number from 1.",
         "theme" => "Write theme=light, theme=dark or theme=system.",
         "present" => "Write present=1 for the presenter view.",
+        "values" => "Write values=numbers or values=carts, once.",
         "fp" => "Leave out fp=, which only Share needs.",
         _ => return None,
     };

@@ -41,7 +41,7 @@ pub const BACKGROUND: &str = "background";
 pub const SEARCHING: &str = "Looking for the causes…";
 pub const WHAT_IF: &str = "What would have changed it?";
 pub const WHAT_IF_HELP: &str =
-    "Each put is replayed with the cart that it had here. Pick one to see it next to this run.";
+    "Each put is replayed with the value that it had here. Pick one to see it next to this run.";
 pub const TRYING: &str = "trying…";
 pub const UNDECIDED: &str = "too long to replay";
 pub const THIS_RUN: &str = "This run";

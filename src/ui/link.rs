@@ -1,6 +1,7 @@
 //! The Yew context that components use to send messages to the application.
 
 use crate::app::{DataType, MoveWord, Msg, Offer};
+use crate::scene::ValueKind;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -13,15 +14,27 @@ pub(crate) struct AppLink {
     pub offer: Offer,
     /// The type of each client's key.
     pub data_types: Rc<[DataType]>,
+    /// What the key on the stage holds.
+    pub values: ValueKind,
 }
 
 impl AppLink {
     pub(crate) fn new(send: Callback<Msg>, inspect: Callback<Msg>) -> Self {
-        Self { send, inspect, offer: Offer::default(), data_types: Rc::default() }
+        Self {
+            send,
+            inspect,
+            offer: Offer::default(),
+            data_types: Rc::default(),
+            values: ValueKind::default(),
+        }
     }
 
     pub(crate) fn offering(&self, offer: Offer, data_types: Rc<[DataType]>) -> Self {
         Self { offer, data_types, ..self.clone() }
+    }
+
+    pub(crate) fn with_values(self, values: ValueKind) -> Self {
+        Self { values, ..self }
     }
 
     /// Returns false if a lesson forbids this kind of move, so its controls must not be shown.

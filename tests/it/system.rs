@@ -214,7 +214,7 @@ fn fewer_nodes_than_copies_keep_quorums_that_overlap() {
 }
 
 #[test]
-fn starting_over_keeps_the_rules_and_what_was_typed() {
+fn starting_over_keeps_the_rules_and_resets_the_carts() {
     let mut model = Model::new();
     update(&mut model, ClusterMsg::SetQuorum { n: 3, r: 1, w: 1 });
     update(&mut model, Msg::Client(0, ClientMsg::AddItem("eggs".into())));
@@ -223,7 +223,7 @@ fn starting_over_keeps_the_rules_and_what_was_typed() {
     assert!(model.position().at_start);
     let one = Level::Count(1);
     assert_eq!(model.system().quorum, (3, one, one));
-    assert!(model.drafts()[0].items.iter().any(|item| &**item == "eggs"));
+    assert_eq!(model.drafts()[0].items, Model::new().drafts()[0].items);
     assert!(model.scene().account.is_empty());
 }
 

@@ -119,6 +119,9 @@ impl Model {
         self.selection.request = None;
         self.selection.blind_clients.retain(|blind| *blind != client);
         let is_sent = self.act(Command::Invoke(invocation));
+        if is_sent {
+            self.editor.set_edited(client, false);
+        }
         if is_sent && fails_over {
             self.editor.await_connection(client, op);
         }
@@ -136,6 +139,13 @@ impl Model {
     pub(in crate::app) fn put(&mut self, client: u16) -> bool {
         if let Some(is_sent) = self.put_update(client) {
             return is_sent;
+        }
+        if let Some(text) = self.editor.draft(client).and_then(|draft| draft.next_text()) {
+            return self.put_text(client, &text);
+        }
+        // The presenter's bar has no field for items, and two equal carts would look like one version.
+        if self.selection.is_large && !self.is_in_lesson() && !self.is_in_first_minute() {
+            self.editor.extend_repeated_cart(client, &self.history);
         }
         self.vary_cart(client);
         let Some(draft) = self.editor.draft(client) else { return false };

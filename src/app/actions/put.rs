@@ -8,6 +8,7 @@ use crate::dynamo::ids::ClientId;
 use crate::dynamo::policy::Replacing;
 use crate::dynamo::value::Value;
 use crate::limits::{ITEMS_MAX, VALUE_BYTES_MAX};
+use crate::scene::ValueKind;
 use crate::text::log;
 use crate::text::page::put::{self as words, Dropped};
 use std::rc::Rc;
@@ -124,7 +125,8 @@ impl Model {
         let mut others = self.held_siblings(client);
         others.retain(|one| one.is_covered);
         let count = others.len();
-        if !has_context || count < 2 {
+        // A new number is meant to replace the old ones.
+        if !has_context || count < 2 || self.editor.draft(client)?.values == ValueKind::Numbers {
             return None;
         }
         let name = world.names().client(ClientId(client));

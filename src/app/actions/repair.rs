@@ -39,6 +39,7 @@ impl Model {
     /// Has the first client put a change to the shown replicas' copy. Returns true if it put.
     pub(in crate::app) fn change_shown_key(&mut self) -> bool {
         let Some((pair, name)) = self.keep_shown_key() else { return false };
+        self.editor.follow_values(&self.history);
         let world = self.history.world();
         let key = world.names().key_or_unused(&name);
         let copy = |node| world.node(node)?.store().get(key.id, Replica::own(node)).cloned();
@@ -49,9 +50,11 @@ impl Model {
             true => items.retain(|item| *item != ITEM),
             false => items.push(ITEM),
         }
-        let value = Value::cart(items);
+        let Some(draft) = self.editor.draft_mut(0) else { return false };
+        let value =
+            draft.next_text().map_or_else(|| Value::cart(items), |text| Value::Text(text.into()));
+        (draft.items, draft.item) = (value.items().to_vec(), Rc::default());
         let context = WriteContext::Given(copy.clock.clone());
-        self.editor.draft_mut(0).into_iter().for_each(|draft| draft.items = value.items().to_vec());
         self.invoke(0, ClientOp::Put { value, context, timestamp_us: None, ttl: None })
     }
 

@@ -99,11 +99,12 @@ impl Model {
             policy.boundary = given.boundary;
         }
         let changes = Changes { preset: Some(preset), policy: Some(&policy), ..Changes::default() };
+        let values = self.editor.draft(0).map(|it| it.plain_values()).unwrap_or_default();
         let has_begun = self.start_new_run(changes, log::new_system());
         if has_begun {
             // Don't carry carts over from the previous system.
             self.begin_drafts();
-            self.assign_coordinators();
+            self.begin_with_values(values);
         }
         has_begun
     }
@@ -133,7 +134,11 @@ impl Model {
     pub(in crate::app) fn start_over(&mut self) -> bool {
         let policy = self.history.world().cluster().policy.clone();
         let changes = Changes { policy: Some(&policy), ..Changes::default() };
-        self.start_new_run(changes, log::emptied())
+        let has_begun = self.start_new_run(changes, log::emptied());
+        if has_begun {
+            self.editor.reset_values(self.history.world());
+        }
+        has_begun
     }
 
     /// Returns true if the current run was opened with a script and isn't a lesson.
@@ -158,6 +163,15 @@ impl Model {
         changes: Changes<'_>,
         notice: &'static str,
     ) -> bool {
+        self.start_run_from(Rc::clone(&self.header).scenario(), changes, notice)
+    }
+
+    pub(in crate::app) fn start_run_from(
+        &mut self,
+        source: &Scenario,
+        changes: Changes<'_>,
+        notice: &'static str,
+    ) -> bool {
         if self.keeps_cluster() {
             return false;
         }
@@ -165,7 +179,7 @@ impl Model {
         let is_deserted = changes.clients.is_none() && self.history.world().clients().is_empty();
         let usual = is_deserted.then(|| ["Alice", "Bob"].map(str::to_owned).into());
         let changes = Changes { clients: changes.clients.or(usual), ..changes };
-        match scenario::anew(self.header.scenario(), changes) {
+        match scenario::anew(source, changes) {
             Err(problem) => {
                 self.notify(Tone::Error, log::not_begun(&problem.to_string()));
                 false

@@ -6,7 +6,7 @@ use crate::app::{ClientMsg, Draft, Tone};
 use crate::checked::narrow;
 use crate::dynamo::crdt::{DataType, Update};
 use crate::limits::NAME_BYTES_MAX;
-use crate::scene::KeyForm;
+use crate::scene::{KeyForm, ValueKind};
 use crate::sim::command::{ClientOp, Command, Invocation};
 use crate::sim::key_types::KeyTypes;
 use crate::text::log;
@@ -16,7 +16,7 @@ use std::rc::Rc;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum UpdateMsg {
     ChooseType(DataType),
-    /// Sets the item that the next add sends.
+    /// Sets the item that the next add sends, or the text of the next put.
     TypeItem(String),
     Remove(Rc<str>),
     Decrement,
@@ -29,6 +29,11 @@ impl From<UpdateMsg> for ClientMsg {
 }
 
 impl Draft {
+    /// Returns what the client writes if it chooses a plain key.
+    pub(crate) fn plain_values(&self) -> ValueKind {
+        self.values_before.unwrap_or(self.values)
+    }
+
     /// Returns the type that the client's controls are for. A key that was written has its own.
     pub(crate) fn data_type(&self, form: &KeyForm) -> DataType {
         let wanted = Some(self.wanted).filter(|wanted| form.offered.contains(wanted));
@@ -98,11 +103,20 @@ impl Model {
             0,
         );
         let own = Some(Rc::clone(&old)).filter(|old| !old.starts_with(&*misfit));
-        let key = own.into_iter().chain((0..).map(|count| key_name(wanted, count))).find(fits)?;
+        let values = self.editor.draft(client)?.plain_values();
+        let is_number = (wanted, values) == (DataType::Plain, ValueKind::Numbers);
+        let usual = is_number.then(|| values.usual_key().into());
+        let key = own
+            .into_iter()
+            .chain(usual)
+            .chain((0..).map(|count| key_name(wanted, count)))
+            .find(fits)?;
         for client in 0..narrow::<u16>(self.editor.drafts().len()) {
             if self.editor.draft(client)?.key == old {
                 self.type_key(client, &key);
-                self.editor.draft_mut(client)?.wanted = wanted;
+                let draft = self.editor.draft_mut(client)?;
+                (draft.wanted, draft.values) = (wanted, values);
+                draft.values_before = (wanted != DataType::Plain).then_some(values);
             }
         }
         Some(())

@@ -11,7 +11,7 @@ use crate::scenario::Moment;
 use crate::scenario::format::MoveWord;
 use crate::scene::{
     HandsRow, Invitation, LessonCard, LessonEnd, LessonPart, LessonScene, Pad, PadButton,
-    PuzzleCard, Reveal, TaskCard,
+    PuzzleCard, Reveal, TaskCard, ValueKind,
 };
 use crate::text::page::lesson as words;
 use std::rc::Rc;
@@ -170,7 +170,10 @@ impl Model {
                     moves: narrow(self.moves_made()),
                     moves_most: puzzle.moves.into(),
                     allowed: words::allowed(puzzle.allow.iter().map(Into::into)).into(),
-                    in_menu: open.pad.as_deref().map(|pad| menu_moves(pad, &puzzle.allow)),
+                    in_menu: open
+                        .pad
+                        .as_deref()
+                        .map(|pad| menu_moves(pad, &puzzle.allow, self.values())),
                     is_checking: matches!(verdict, Some(PuzzleStatus::Checking)),
                     is_shown: open.is_shown && open.is_over(),
                     still: still.iter().map(missing).collect(),
@@ -257,9 +260,9 @@ impl Model {
     }
 }
 
-fn menu_moves(pad: &Pad, allowed: &[MoveWord]) -> Rc<str> {
+fn menu_moves(pad: &Pad, allowed: &[MoveWord], values: ValueKind) -> Rc<str> {
     let moves = allowed.iter().filter(|word| super::pad::is_in_menu(pad, **word));
-    words::in_menu(moves.map(Into::into), pad.buttons.contains(&PadButton::Forget)).into()
+    words::in_menu(moves.map(Into::into), pad.buttons.contains(&PadButton::Forget), values).into()
 }
 
 /// Returns the text that follows a step's script.

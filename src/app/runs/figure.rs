@@ -24,8 +24,9 @@ impl Model {
 /// If `text` opens a figure, returns the link to the same run and view on the full page.
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) fn full_page_link(text: &str) -> Option<String> {
+    use super::hand_written::{ReadLink, read_link, with_values};
     use crate::link::{self, Opens};
-    let read = super::hand_written::read_link(text).ok()?.link;
+    let ReadLink { link: read, values, .. } = read_link(text).ok()?;
     if !read.embeds || super::open::is_lesson(&read.opens) {
         return None;
     }
@@ -38,6 +39,7 @@ pub(crate) fn full_page_link(text: &str) -> Option<String> {
         // Without a run, the full page would open the visitor's own.
         _ => link::write(crate::app::examples::WORKBENCH, None, None),
     };
+    let target = with_values(target, values);
     Some(link::with_preview(link::with_view(&target, read.view), &read.preview.unwrap_or_default()))
 }
 

@@ -3,8 +3,8 @@
 use crate::app::examples::WORKBENCH;
 use crate::limits::LINK_SETTINGS_MAX;
 use crate::link::{self, LinkFault, Opens, PageLink};
-use crate::scenario::{self, Setting};
-use crate::scene::PracticeKind;
+use crate::scenario::{self, Scenario, Setting};
+use crate::scene::{PracticeKind, ValueKind};
 use crate::sim::names::without_overrides;
 use crate::sort::Sorted;
 use crate::text::link as words;
@@ -13,6 +13,7 @@ use crate::text::link as words;
 pub(crate) struct ReadLink {
     pub link: PageLink,
     pub advice: String,
+    pub values: Option<ValueKind>,
 }
 
 /// Parses any link. One without a run of its own applies its settings to the default cluster.
@@ -37,7 +38,12 @@ fn without_overrides_around_run(text: &str) -> String {
 
 fn read_settings(text: &str) -> Result<ReadLink, String> {
     let (options, parts): (Vec<_>, Vec<_>) = split(text).partition(|part| link::is_meant(part));
-    let (run, mut refused) = apply(&parts[..parts.len().min(LINK_SETTINGS_MAX)]);
+    let (mut built, mut refused) = apply(&parts[..parts.len().min(LINK_SETTINGS_MAX)]);
+    if let Some(kind) = options.iter().find_map(|part| values_in(part)) {
+        let cluster = built.or_else(|| scenario::parse(WORKBENCH).ok());
+        built = cluster.map(|it| it.with_position_of(kind.other().usual_key(), kind.usual_key()));
+    }
+    let run = built.map(|scenario| scenario.blank_text());
     refused.extend(parts.get(LINK_SETTINGS_MAX).map(|part| (*part, words::TOO_MANY.to_owned())));
     let mut options = options.join("&");
     options.extend(run.map(|run| format!("&run={run}")));
@@ -74,7 +80,7 @@ fn split(text: &str) -> impl Iterator<Item = &str> {
 }
 
 /// Returns the scenario if any part was understood, and the other parts with their reasons.
-fn apply<'a>(parts: &[&'a str]) -> (Option<String>, Vec<(&'a str, String)>) {
+fn apply<'a>(parts: &[&'a str]) -> (Option<Scenario>, Vec<(&'a str, String)>) {
     let mut settings: Vec<_> = parts.iter().map(|part| (*part, Setting::read(part))).collect();
     settings.order_by_key(|(_, setting)| setting.rank());
     let mut built = None;
@@ -100,7 +106,13 @@ fn apply<'a>(parts: &[&'a str]) -> (Option<String>, Vec<(&'a str, String)>) {
             Err(why) => refused.push((part, why)),
         }
     }
-    (built.map(|scenario| scenario.blank_text()), refused)
+    (built, refused)
+}
+
+fn values_in(part: &str) -> Option<ValueKind> {
+    let setting = Setting::read(part);
+    let is_meant = |kind: &ValueKind| kind.name().eq_ignore_ascii_case(setting.value);
+    ValueKind::ALL.into_iter().find(is_meant).filter(|_| setting.name == "values")
 }
 
 fn with_advice(mut link: PageLink, reasons: Vec<String>) -> ReadLink {
@@ -109,6 +121,8 @@ fn with_advice(mut link: PageLink, reasons: Vec<String>) -> ReadLink {
     {
         link.left_out.insert(0, link::shortened(&format!("practice={kind}")));
     }
+    let values = link.left_out.iter().find_map(|part| values_in(part));
+    link.left_out.retain(|part| values.is_none() || values_in(part) != values);
     let is_practice = matches!(link.opens, Opens::Practice { .. });
     let advise = |part: &String| {
         let setting = Setting::read(part);
@@ -122,11 +136,19 @@ fn with_advice(mut link: PageLink, reasons: Vec<String>) -> ReadLink {
         }
     };
     let advice = sentences(link.left_out.iter().map(advise).chain(reasons).collect());
-    ReadLink { link, advice }
+    ReadLink { link, advice, values }
 }
 
 /// Joins the first few different sentences.
 fn sentences(all: Vec<String>) -> String {
     let different = all.iter().enumerate().filter(|(at, one)| !all[..*at].contains(one));
     different.map(|(_, one)| one.as_str()).take(4).collect::<Vec<_>>().join(" ")
+}
+
+/// Makes a link open with this kind of value.
+pub(super) fn with_values(link: String, values: Option<ValueKind>) -> String {
+    match values {
+        Some(kind) => format!("values={}&{link}", kind.name()),
+        None => link,
+    }
 }

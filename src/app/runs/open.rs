@@ -1,6 +1,6 @@
 //! Loads runs from links, files and browser storage, and creates links to them.
 
-use super::hand_written::{ReadLink, read_link};
+use super::hand_written::{ReadLink, read_link, with_values};
 use crate::app::examples::{LECTURE, QUORUM_LIMITS, meant_example};
 use crate::app::lectures::plan::LecturePlan;
 use crate::app::lectures::state::Slot;
@@ -12,7 +12,7 @@ use crate::lesson;
 use crate::limits::{RUN_BYTES_MAX, RUN_STEPS_MAX};
 use crate::link::{self, Opens, PageLink, TeachingLink, TeachingPage};
 use crate::scenario::{self, CommandLog, Player};
-use crate::scene::{KeysChoice, StageView};
+use crate::scene::{KeysChoice, StageView, ValueKind};
 use crate::text::{self, log};
 use std::rc::Rc;
 
@@ -48,7 +48,7 @@ impl Model {
         if !read.as_ref().is_ok_and(|read| read.link.opens == Opens::Nothing) {
             self.notices.dismiss_errors();
         }
-        let ReadLink { mut link, mut advice } = match read {
+        let ReadLink { mut link, mut advice, values } = match read {
             Ok(read) => read,
             Err(why) => {
                 self.notify(Tone::Error, log::not_opened(&why));
@@ -61,6 +61,15 @@ impl Model {
         }
         self.open(&link);
         let has_failed = link.opens != Opens::Nothing && self.notices.has_error();
+        if let Some(kind) = values.filter(|_| !has_failed) {
+            let has_run = !keeps_workbench(text) && !self.is_opening();
+            if has_run && ValueKind::of_key(&self.history, &self.selection.key).is_none() {
+                self.begin_with_values(kind);
+            } else if !has_run || kind != self.values() {
+                link.left_out.push(format!("values={}", kind.name()));
+                advice = [&advice, text::values::ALREADY_WRITTEN].join(" ").trim().to_owned();
+            }
+        }
         if !link.left_out.is_empty() && !has_failed {
             let ignored = log::left_out(&link.left_out.join(", "));
             self.notify(Tone::Warning, format!("{ignored} {advice}"));
@@ -180,7 +189,7 @@ impl Model {
         if let Some(slot) = slot {
             self.begin_demo(slot);
         }
-        self.show_view(link.view.unwrap_or(self.own_view()));
+        self.show_view(link.view.unwrap_or(self.opening_view()));
         self.selection.is_figure = link.embeds;
         if let Some(at) = link.at {
             self.seek_to(at);
@@ -231,10 +240,19 @@ impl Model {
     /// Adds the current view to a link to this run, unless the run opens in it anyway.
     pub(super) fn in_current_view(&self, link: &str) -> String {
         let view = self.selection.view;
-        let link = link::with_view(link, Some(view).filter(|view| *view != self.own_view()));
+        let is_implied = view == self.own_view() && view == self.opening_view();
+        let link = link::with_view(link, (!is_implied).then_some(view));
         let choice =
             if view == StageView::Keys { self.selection.keys } else { KeysChoice::default() };
-        link::with_preview(link, &choice.written())
+        with_values(link::with_preview(link, &choice.written()), self.unwritten_values())
+    }
+
+    /// Returns the choice of numbers while no write shows it.
+    fn unwritten_values(&self) -> Option<ValueKind> {
+        let is_hidden = |kind: &ValueKind| {
+            *kind == ValueKind::Numbers && ValueKind::of_all_keys(&self.history).is_none()
+        };
+        Some(self.values()).filter(is_hidden)
     }
 
     /// Returns the shortest link, for QR codes. It needs no fingerprint, since the audience runs the same

@@ -1,6 +1,7 @@
 //! What the user is about to send: each client's draft, and how reads and scripts fill it in.
 
 mod coordinators;
+mod values;
 
 use super::put::WaitingPut;
 use crate::app::Draft;
@@ -9,6 +10,7 @@ use crate::dynamo::message::{Outcome, RequestBody};
 use crate::dynamo::value::Value;
 use crate::limits::{ITEMS_MAX, VALUE_BYTES_MAX};
 use crate::projection::Selection;
+use crate::scene::ValueKind;
 use crate::scene::conditions::seat_number;
 use crate::sim::client::{Client, OpKind};
 use crate::sim::command::{ClientOp, Command, Invocation};
@@ -17,8 +19,7 @@ use crate::sim::world::World;
 use crate::time::SimTime;
 use std::rc::Rc;
 
-/// The default key. Clients take their default items from `FIRST_ITEMS` in turn.
-const FIRST_KEY: &str = "cart:42";
+/// Clients take their default items from these in turn.
 const FIRST_ITEMS: [&str; 4] = ["milk", "bread", "eggs", "jam"];
 
 #[derive(Debug, Default)]
@@ -29,6 +30,8 @@ pub(in crate::app) struct Editor {
     readings: Vec<Option<PendingRead>>,
     /// Each client's last request that may fail over, since its coordinator was chosen.
     connecting: Vec<Option<OpId>>,
+    /// The clients whose carts the user has changed since their last request.
+    edited: Vec<u16>,
     /// Overrides the draft's coordinator for the current request.
     pub coordinator_override: Option<NodeId>,
     pub waiting_put: Option<WaitingPut>,
@@ -56,12 +59,14 @@ impl Editor {
 
     /// Resets every client's draft, using the run's first key.
     pub fn begin(&mut self, world: &World, selection: &mut Selection) {
-        let key = world.first_key().map_or_else(|| Rc::from(FIRST_KEY), Rc::clone);
+        let key = world.first_key().map_or_else(|| ValueKind::Carts.usual_key().into(), Rc::clone);
+        let values =
+            ValueKind::ALL.into_iter().find(|it| *it.usual_key() == *key).unwrap_or_default();
         let clients = world.clients().len();
         self.drafts = (0..clients)
             .map(|client| {
-                let items = vec![Rc::from(FIRST_ITEMS[client % FIRST_ITEMS.len()])];
-                Rc::new(Draft { key: Rc::clone(&key), items, ..Draft::default() })
+                let items = first_cart(client);
+                Rc::new(Draft { key: Rc::clone(&key), items, values, ..Draft::default() })
             })
             .collect();
         self.readings = vec![None; clients];
@@ -121,6 +126,7 @@ impl Editor {
         if !item.is_empty() && !draft.items.iter().any(|other| other.as_ref() == item) {
             draft.items.retain(|_| seat_number(&draft.key).is_none());
             draft.items.push(Rc::from(item));
+            self.set_edited(client, true);
         }
         true
     }
@@ -128,6 +134,7 @@ impl Editor {
     pub fn remove_item(&mut self, client: u16, item: &str) {
         if let Some(draft) = self.draft_mut(client) {
             draft.items.retain(|other| other.as_ref() != item);
+            self.set_edited(client, true);
         }
     }
 
@@ -241,6 +248,10 @@ impl Editor {
         }
         self.fill_in_names(world);
     }
+}
+
+fn first_cart(client: usize) -> Vec<Rc<str>> {
+    vec![Rc::from(FIRST_ITEMS[client % FIRST_ITEMS.len()])]
 }
 
 /// Returns the cart's items if the client holds exactly one version of the key and it is a cart. The reply to

@@ -36,7 +36,7 @@ pub(super) fn item_lines(
         Listing::Difference => (telling, 2),
         Listing::Least if value.clock.is_some() => return Vec::new(),
         Listing::Least if all.len() > 1 && font.width(&value.text) > room => {
-            return vec![carts::item_count(all.len())];
+            return vec![carts::item_count(value)];
         }
         Listing::Least => {
             let line = [font.fitted_version(value, room)];

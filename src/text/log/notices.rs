@@ -15,7 +15,7 @@ pub const fn begun_anew() -> &'static str {
 }
 
 pub const fn new_system() -> &'static str {
-    "A new cluster, with empty carts. Undo brings the old one back."
+    "A new, empty cluster. Undo brings the old one back."
 }
 
 pub fn had_no_copy(node: &str, key: &str) -> String {

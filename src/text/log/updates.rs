@@ -82,7 +82,7 @@ pub(crate) fn type_error(error: &TypeError) -> String {
     match error {
         TypeError::Mixed { key, is, wanted } => {
             let is = match is {
-                DataType::Plain => "a plain cart",
+                DataType::Plain => "a plain value",
                 DataType::Set => "a self-merging cart",
                 DataType::Counter => "a counter",
             };
@@ -92,9 +92,9 @@ pub(crate) fn type_error(error: &TypeError) -> String {
             };
             format!("{key} is {is}. {advice}")
         }
-        TypeError::Delete(key) => format!(
-            "Can't delete {key}. Deleting a self-merging cart or a counter isn't simulated."
-        ),
+        TypeError::Delete(key) => {
+            format!("Can't delete {key}. Deleting a set or a counter isn't simulated.")
+        }
         TypeError::TooManyItems(key) => {
             format!("{key} has had {ITEMS_MAX} different items. Use another key.")
         }

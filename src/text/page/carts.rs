@@ -49,8 +49,8 @@ pub(crate) fn described(cart: &HeldValue) -> String {
     format!("{}{}{}", super::held(cart), writer.unwrap_or_default(), clock.unwrap_or_default())
 }
 
-pub(crate) fn item_count(count: usize) -> String {
-    log::many(count, "item")
+pub(crate) fn item_count(value: &HeldValue) -> String {
+    log::many(value.items.len(), if value.is_row { "cell" } else { "item" })
 }
 
 /// Says how many keys a node stores, as in "148 carts".

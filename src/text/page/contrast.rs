@@ -34,8 +34,8 @@ pub(crate) fn line(contrast: &Contrast, original: &Ending<'_>) -> String {
             format!("Same result, but {} took {gap} {way}.", words.request(*op))
         }
         Contrast::Visits(totals) => visits(totals),
-        Contrast::Placement(1) => "1 cart now has other replicas.".to_owned(),
-        Contrast::Placement(carts) => format!("{carts} carts now have other replicas."),
+        Contrast::Placement(1) => "1 key now has other replicas.".to_owned(),
+        Contrast::Placement(keys) => format!("{keys} keys now have other replicas."),
         Contrast::Same => SAME.to_owned(),
     }
 }

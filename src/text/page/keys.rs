@@ -1,7 +1,7 @@
 //! The Keys view: its picture, its headline and its card.
 
 use crate::dynamo::ring::spread::Moved;
-use crate::scene::Copies;
+use crate::scene::{Copies, ValueKind};
 use crate::text::log;
 
 pub(crate) const PREVIEW: &str = "Preview";
@@ -118,6 +118,7 @@ pub(crate) enum Tense {
 /// A change of members and what it moves.
 #[derive(Clone, Debug)]
 pub(crate) struct Move<'a> {
+    pub values: ValueKind,
     pub joins: Vec<&'a str>,
     pub leaves: Vec<&'a str>,
     pub tense: Tense,
@@ -153,6 +154,7 @@ impl Move<'_> {
             (Copies::All, _) if count == 1 => ("copies", "moves, counting every replica"),
             (Copies::All, _) => ("copies", "move, counting every replica"),
         };
+        let noun = self.values.about_keys(noun);
         format!("{} {} {noun} {} {effect}.", self.event(), part(count, of), percent(self.moved))
     }
 
@@ -211,6 +213,7 @@ pub(crate) enum Reach {
 /// What the nodes that are down mean for the carts.
 #[derive(Clone, Debug)]
 pub(crate) struct Outage<'a> {
+    pub values: ValueKind,
     pub down: Vec<&'a str>,
     pub worst: Reach,
     /// The carts with the worst reach, or 0 if all have enough replicas up.
@@ -232,16 +235,24 @@ impl Outage<'_> {
             if self.down.len() == 1 { "is" } else { "are" }
         );
         let enough = counted(needed.into(), "replica", "replicas");
-        let (some, is_one) = (format!("{} stored {}", part(count, of), carts(of)), count == 1);
+        let (some, is_one) = (
+            format!("{} stored {}", part(count, of), self.values.about_keys(carts(of))),
+            count == 1,
+        );
         match self.worst {
             Reach::Replicas => {
                 let rest = missing.filter(|it| it.gone > 0).map_or_else(
-                    || format!("Each cart still has at least {enough} up."),
+                    || {
+                        format!(
+                            "Each {} still has at least {enough} up.",
+                            self.values.about_keys("cart")
+                        )
+                    },
                     Missing::without_copy,
                 );
                 let keeps =
                     if self.is_split { "" } else { ", and every stored cart keeps its quorum" };
-                format!("{down}{keeps}. {rest}")
+                format!("{down}{}. {rest}", self.values.about_keys(keeps))
             }
             Reach::StandIns => format!(
                 "{down}: {some} {} on stand-ins. With fewer than {enough} up, a read can be stale.",
@@ -276,6 +287,7 @@ impl Outage<'_> {
 /// The carts whose copies aren't all on their replicas' disks.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Missing {
+    pub values: ValueKind,
     /// Carts that lack a counted copy, but have another.
     pub short: usize,
     /// Carts without any copy.
@@ -303,7 +315,7 @@ impl Missing {
         format!(
             "{} {} {has} no copy left on any replica.",
             part(self.gone, self.of),
-            carts(self.of)
+            self.values.about_keys(carts(self.of))
         )
     }
 
@@ -318,7 +330,7 @@ impl Missing {
             (0, short) => format!(
                 "{} {} {lacks}, shown as hollow dots. Repair can refill the disk from other replicas.",
                 part(short, self.of),
-                carts(self.of)
+                self.values.about_keys(carts(self.of))
             ),
             (_, 0) => self.without_copy(),
             (_, short) => format!("{} Another {} {lacks}.", self.without_copy(), number(short)),
@@ -375,9 +387,19 @@ impl Busiest {
 }
 
 /// Lists the bars for screen readers.
-pub(crate) fn describe(copies: Copies, loads: &[(&str, usize)], fair: usize) -> String {
+pub(crate) fn describe(
+    kind: ValueKind,
+    copies: Copies,
+    loads: &[(&str, usize)],
+    fair: usize,
+) -> String {
     let loads: Vec<String> = loads.iter().map(|(node, load)| format!("{node} {load}")).collect();
-    format!("{}: {}. {}", bars_title(copies)[0], loads.join(", "), fair_share_is(fair))
+    format!(
+        "{}: {}. {}",
+        kind.about_keys(bars_title(copies)[0]),
+        loads.join(", "),
+        fair_share_is(fair)
+    )
 }
 
 /// The card's labels.
@@ -401,7 +423,7 @@ pub(crate) mod card {
     pub(crate) const NOTE_TOKENS: &str = "New tokens start a new run.";
     pub(crate) const NOTE_NODES: &str = "Use this to watch the carts move.";
 
-    pub(crate) fn store(count: u16) -> String {
-        format!("Store {} carts", super::number(count.into()))
+    pub(crate) fn store(kind: super::ValueKind, count: u16) -> String {
+        format!("Store {} {}", super::number(count.into()), kind.about_keys("carts"))
     }
 }

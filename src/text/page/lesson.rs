@@ -3,7 +3,7 @@
 use super::labels;
 use crate::dynamo::message::Outcome;
 use crate::dynamo::quorum::level::Level;
-use crate::scene::{LessonEnd, LessonPath, LessonProgress, Onward, ReviewRow};
+use crate::scene::{LessonEnd, LessonPath, LessonProgress, Onward, ReviewRow, ValueKind};
 use crate::sim::client::OpKind;
 use crate::sim::command::ClientOp;
 use crate::sim::names::isolated;
@@ -385,15 +385,21 @@ pub fn allowed<'a>(moves: impl Iterator<Item = &'a str>) -> String {
     format!("You can: {}", move_names(moves).join(" · "))
 }
 
-pub(crate) fn in_menu<'a>(moves: impl Iterator<Item = &'a str>, has_forget: bool) -> String {
+pub(crate) fn in_menu<'a>(
+    moves: impl Iterator<Item = &'a str>,
+    has_forget: bool,
+    values: ValueKind,
+) -> String {
     let names = move_names(moves).join(", or to ").replace(" a node", " it");
     let mut sentences = Vec::new();
     if !names.is_empty() {
         sentences.push(format!("Tap a node to {names}."));
     }
     if has_forget {
-        sentences
-            .push("Forget drops a client's context, as if it had never read the cart.".to_owned());
+        sentences.push(
+            values
+                .about_value("Forget drops a client's context, as if it had never read the cart."),
+        );
     }
     sentences.join(" ")
 }

@@ -4,6 +4,7 @@ use super::{actor_name, clock_event};
 use crate::dynamo::clock::Dot;
 use crate::dynamo::crdt::DataType;
 use crate::dynamo::crdt::counter::{Column, CounterRule};
+use crate::scene::ValueKind;
 use crate::sim::names::Names;
 use crate::text::log;
 use std::rc::Rc;
@@ -16,8 +17,10 @@ pub(crate) const PLUS_ONE: &str = "+1";
 pub(crate) const MINUS_ONE: &str = "−1";
 pub(crate) const NOT_READ: &str = "not read yet";
 
-pub(crate) const fn type_name(data_type: DataType) -> &'static str {
+pub(crate) const fn type_name(data_type: DataType, plain: ValueKind) -> &'static str {
     match data_type {
+        DataType::Plain if matches!(plain, ValueKind::Numbers) => "Plain value",
+        DataType::Set if matches!(plain, ValueKind::Numbers) => "Self-merging set",
         DataType::Plain => "Plain cart",
         DataType::Set => "Self-merging cart",
         DataType::Counter => "Counter",

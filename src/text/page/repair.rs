@@ -3,7 +3,8 @@
 use super::carts::BETWEEN_SIBLINGS;
 use crate::dynamo::merkle::Shape;
 use crate::dynamo::version::Record;
-use crate::text::log::{self, many, short_hash};
+use crate::scene::ValueKind;
+use crate::text::log::{self, short_hash};
 use crate::text::page::keys::number;
 use std::ops::Range;
 
@@ -14,16 +15,12 @@ pub(crate) const NO_CARTS: &str = "no carts";
 pub(crate) const WIDE_LEAF: &str = "cart:00";
 pub(crate) const SHORT_LEAF: &str = "#00";
 
-fn carts(count: usize) -> String {
-    many(count, "cart")
-}
-
 fn hashes(count: usize) -> String {
     if count == 1 { "1 hash".to_owned() } else { format!("{} hashes", number(count)) }
 }
 
-pub(crate) fn heading(node: &str, count: usize) -> [String; 3] {
-    let carts = carts(count);
+pub(crate) fn heading(kind: ValueKind, node: &str, count: usize) -> [String; 3] {
+    let carts = kind.keys(count);
     [format!("{node}'s tree, {carts}"), format!("{node}'s tree"), node.to_owned()]
 }
 
@@ -32,8 +29,8 @@ pub(crate) fn leaf_name(key: &str) -> [String; 2] {
     [key.to_owned(), key.rsplit_once(':').map_or_else(|| key.to_owned(), |it| format!("#{}", it.1))]
 }
 
-pub(crate) fn leaf_count(count: usize) -> [String; 2] {
-    [carts(count), format!("×{count}")]
+pub(crate) fn leaf_count(kind: ValueKind, count: usize) -> [String; 2] {
+    [kind.keys(count), format!("×{count}")]
 }
 
 pub(crate) fn items(copy: Option<&Record>) -> String {
@@ -46,19 +43,20 @@ pub(crate) fn more(count: usize) -> String {
     format!("and {} more", number(count))
 }
 
-pub(crate) fn counts(compared: usize, sent: usize) -> Vec<String> {
-    let (hashes, carts) = (hashes(compared), carts(sent));
+pub(crate) fn counts(kind: ValueKind, compared: usize, sent: usize) -> Vec<String> {
+    let (hashes, carts) = (hashes(compared), kind.keys(sent));
     vec![format!("{hashes} compared, {carts} sent"), format!("{hashes}, {carts}")]
 }
 
-pub(crate) fn shared(left: &str, right: &str, count: usize) -> Vec<String> {
+pub(crate) fn shared(kind: ValueKind, left: &str, right: &str, count: usize) -> Vec<String> {
     if count == 0 {
+        let none = kind.about_keys(NO_CARTS);
         return vec![
-            format!("{left} and {right} have {NO_CARTS} to compare"),
-            format!("{NO_CARTS} to compare"),
+            format!("{left} and {right} have {none} to compare"),
+            format!("{none} to compare"),
         ];
     }
-    let carts = carts(count);
+    let carts = kind.keys(count);
     vec![format!("{left} and {right} are both replicas of {carts}"), format!("{carts} to compare")]
 }
 
@@ -72,18 +70,18 @@ pub(crate) fn changed(key: &str, place: &str) -> Vec<String> {
     vec![format!("{start}, and so did every hash above it"), start]
 }
 
-pub(crate) fn many_changed(count: usize, place: &str) -> Vec<String> {
-    let start = format!("{} changed{place}", carts(count));
+pub(crate) fn many_changed(kind: ValueKind, count: usize, place: &str) -> Vec<String> {
+    let start = format!("{} changed{place}", kind.keys(count));
     vec![format!("{start}, and so did the hashes above"), start]
 }
 
-pub(crate) fn legend() -> Vec<String> {
+pub(crate) fn legend(kind: ValueKind) -> Vec<String> {
     let texts = [
         "A leaf is the hash of its carts. A parent is the hash of its children.",
         "Leaves hash carts. Parents hash their children.",
         "Each hash covers all below it.",
     ];
-    texts.map(str::to_owned).into()
+    texts.map(|text| kind.about_keys(text)).into()
 }
 
 pub(crate) fn unequal() -> Vec<String> {
@@ -110,8 +108,13 @@ pub(crate) fn levels(shown: &Range<u8>, shape: Shape) -> Vec<String> {
     ]
 }
 
-pub(crate) fn covers([left, right]: [&str; 2], hashes: [u64; 2], count: usize) -> Vec<String> {
-    let (carts, [one, other]) = (carts(count), hashes.map(short_hash));
+pub(crate) fn covers(
+    kind: ValueKind,
+    [left, right]: [&str; 2],
+    hashes: [u64; 2],
+    count: usize,
+) -> Vec<String> {
+    let (carts, [one, other]) = (kind.keys(count), hashes.map(short_hash));
     vec![
         format!("This hash covers {carts}. It's {one} on {left} and {other} on {right}."),
         format!("Covers {carts}: {one} on {left}, {other} on {right}"),
@@ -138,30 +141,41 @@ pub(crate) fn comparing(node: &str, peer: &str) -> String {
     )
 }
 
-pub(crate) fn mending(node: &str, peer: &str, count: usize) -> String {
+pub(crate) fn mending(kind: ValueKind, node: &str, peer: &str, count: usize) -> String {
     let differ = if count == 1 { "differs" } else { "differ" };
     format!(
-        "{} {differ}. {node} and {peer} merge their copies, and send no other carts.",
-        carts(count)
+        "{} {differ}. {node} and {peer} merge their copies, and send no other {}.",
+        kind.keys(count),
+        kind.about_keys("carts")
     )
 }
 
-pub(crate) fn repaired(node: &str, peer: &str, count: usize, compared: usize) -> String {
+pub(crate) fn repaired(
+    kind: ValueKind,
+    node: &str,
+    peer: &str,
+    count: usize,
+    compared: usize,
+) -> String {
     let (carts, hashes, them) =
-        (carts(count), hashes(compared), if count == 1 { "it" } else { "them" });
+        (kind.keys(count), hashes(compared), if count == 1 { "it" } else { "them" });
     format!(
         "{carts} differed, and {hashes} found {them}. {node} and {peer} have merged their copies."
     )
 }
 
-pub(crate) fn in_sync(node: &str, peer: &str) -> String {
+pub(crate) fn in_sync(kind: ValueKind, node: &str, peer: &str) -> String {
     format!(
-        "The roots are equal, so {node} and {peer} agree on their shared carts. One hash was enough."
+        "The roots are equal, so {node} and {peer} agree on their shared {}. One hash was enough.",
+        kind.about_keys("carts")
     )
 }
 
-pub(crate) fn both_empty(node: &str, peer: &str) -> String {
-    format!("Both trees are empty. {node} and {peer} store no cart that belongs on both.")
+pub(crate) fn both_empty(kind: ValueKind, node: &str, peer: &str) -> String {
+    format!(
+        "Both trees are empty. {node} and {peer} store no {} that belongs on both.",
+        kind.about_keys("cart")
+    )
 }
 
 pub(crate) fn given_up(node: &str, peer: &str) -> String {
@@ -208,8 +222,8 @@ pub(crate) fn is_busy(node: &str, peer: &str) -> String {
 }
 
 /// Replaces the title where [`as_compared`] has no line of its own.
-pub(crate) fn counts_as_compared(compared: usize, sent: usize) -> Vec<String> {
-    let [hashes, carts] = [hashes(compared), carts(sent)];
+pub(crate) fn counts_as_compared(kind: ValueKind, compared: usize, sent: usize) -> Vec<String> {
+    let [hashes, carts] = [hashes(compared), kind.keys(sent)];
     vec![
         format!("Before the repair: {hashes} compared, {carts} to send"),
         format!("Before the repair: {hashes}, {carts}"),

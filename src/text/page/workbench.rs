@@ -20,7 +20,7 @@ pub const MERGE: &str = "Merge";
 pub const CLUSTER: &str = "Cluster";
 pub const VERSIONS: &str = "Versions and clocks";
 #[cfg(any(target_arch = "wasm32", test))]
-pub(crate) const STANDS_IN_TWICE: &str = "So few nodes are up that one can count twice. A cart that is saved now survives fewer wiped disks.";
+pub(crate) const STANDS_IN_TWICE: &str = "So few nodes are up that one can count twice. A put that is saved now survives fewer wiped disks.";
 pub(crate) const RIAK_LOWERS_DW: &str =
     "At W = 1, DW is 1 here too. Real Riak waits for a majority unless you lower DW.";
 pub(crate) const FOLLOWERS_CAN_LAG: &str =
@@ -63,7 +63,7 @@ pub const fn tolerance(tolerance: Tolerance) -> [(usize, &'static str, &'static 
         (tolerance.reads, "Reads still work with", "down"),
         (
             tolerance.data,
-            "A saved cart survives",
+            "A saved put survives",
             if tolerance.data == 1 { "wiped disk" } else { "wiped disks" },
         ),
     ]

@@ -46,7 +46,9 @@ impl App {
         let (text, tone) = match (watch, &scene.headline) {
             (Some(watch), _) => (watch, "is-prompt"),
             (None, Some(headline)) => (Rc::clone(&headline.text), headline.tone.class()),
-            (None, None) if action == Some(Action::Put) => (words::INVITE.into(), "is-prompt"),
+            (None, None) if action == Some(Action::Put) => {
+                (self.model.values().about_value(words::INVITE).into(), "is-prompt")
+            }
             (None, None) => (self.model.title().into(), "is-prompt"),
         };
         let stage = html! {
@@ -86,6 +88,7 @@ impl App {
     }
 
     fn figure_button(&self, action: Action) -> Html {
+        let put = self.model.values().about_value(words::PUT);
         let (picture, label, messages): (_, _, Vec<Msg>) = match action {
             Action::Cue(label) => (Icon::Play, label, vec![TimeMsg::Cue.into()]),
             Action::Skip => (Icon::End, lecture::SKIP, vec![TimeMsg::Cue.into()]),
@@ -94,7 +97,7 @@ impl App {
                 let view = ViewMsg::ShowView(self.model.page_view());
                 (Icon::Restart, lecture::AGAIN, vec![FileMsg::OpenText(demo).into(), view.into()])
             }
-            Action::Put => (Icon::Play, words::PUT, vec![Msg::Client(0, ClientMsg::Put)]),
+            Action::Put => (Icon::Play, &*put, vec![Msg::Client(0, ClientMsg::Put)]),
             Action::Play => (Icon::Play, labels::PLAY, vec![TimeMsg::Play.into()]),
             Action::Pause => (Icon::Pause, labels::PAUSE, vec![TimeMsg::Pause.into()]),
             Action::Replay => (

@@ -3,6 +3,7 @@
 use crate::app::verdicts::CURE_LESSON;
 use crate::scene::Headline;
 use crate::text::page::{conditions, labels, lesson, workbench};
+use crate::ui::link::use_link;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -22,11 +23,12 @@ pub(crate) struct CaptionProps {
 
 #[component]
 pub(crate) fn Caption(props: &CaptionProps) -> Html {
+    let first_step = use_link().values.about_value(workbench::FIRST_STEP);
     let (text, tone) = match (&props.watch, &props.headline) {
         (Some(watch), _) => (&**watch, "is-prompt"),
         (None, Some(headline)) => (&*headline.text, headline.tone.class()),
         (None, None) if props.in_past => (labels::RUN_AHEAD, "is-prompt"),
-        (None, None) => (workbench::FIRST_STEP, "is-prompt"),
+        (None, None) => (&*first_step, "is-prompt"),
     };
     // A question matters as much as the sentence that sets it up.
     let is_question = props.watch.is_some() && text.ends_with('?');

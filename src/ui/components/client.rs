@@ -5,24 +5,29 @@ use super::clock_offset::ClockOffset;
 use super::data::variant;
 use crate::app::{ClientMsg, DataType, Draft, MoveWord, Msg};
 use crate::scene::conditions::seat_number;
-use crate::scene::{Activity, ClientPanel, End, NodeName, Replaces, RequestOutcome};
+use crate::scene::{Activity, ClientPanel, End, NodeName, Replaces, RequestOutcome, ValueKind};
 use crate::text::page::{self, labels};
+use crate::text::values::controls as words;
 use crate::ui::link::{AppLink, use_link};
 use std::rc::Rc;
 use yew::prelude::*;
 
 mod ask;
+mod bar;
 mod cart;
 mod condition;
 mod controls;
 mod merging;
+mod number;
 mod pad;
 mod sheet;
 mod siblings;
 mod target;
 
 use ask::AskButton;
+pub(crate) use bar::ClientButtons;
 pub(crate) use controls::ClientControls;
+pub(crate) use number::ValueChoice;
 pub(crate) use pad::ClientPad;
 pub(crate) use sheet::ClientSheet;
 use target::CoordinatorChoice;
@@ -35,6 +40,9 @@ pub(crate) struct ClientCardProps {
     pub is_shown: bool,
     /// Whether the client's buttons are on the stage. If so, this card omits them.
     pub is_on_stage: bool,
+    /// Whether the presenter's bar has the client's requests. If so, this card has only the rest.
+    #[prop_or_default]
+    pub is_in_bar: bool,
 }
 
 #[component]
@@ -42,22 +50,35 @@ pub(crate) fn ClientCard(props: &ClientCardProps) -> Html {
     let link = use_link();
     let (panel, draft) = (&props.panel, &props.draft);
     let heading = format!("client-{}", panel.id);
-    let has_buttons = !props.is_on_stage;
+    let has_fields = !props.is_on_stage;
+    let has_buttons = has_fields && !props.is_in_bar;
     let is_conditional = condition::is_on(panel, draft, &link);
     let data_type = draft.data_type(&panel.form);
     let is_plain = data_type == DataType::Plain;
     let sends = !is_plain
         || [MoveWord::Put, MoveWord::Get, MoveWord::Delete].iter().any(|word| link.offers(*word));
     let may_put = is_plain && link.offers(MoveWord::Put);
-    let buttons = || {
-        if is_plain {
-            actions(panel.id, is_conditional)
-        } else {
-            merging::requests(panel.id, draft, data_type, &link)
-        }
+    let buttons = || match data_type {
+        DataType::Plain => html! {
+            <>
+                { for has_buttons.then(|| put_and_get(panel.id, draft, is_conditional)) }
+                <span class="spring"></span>
+                <AskButton client={panel.id} msg={ClientMsg::Delete} name="delete" title={labels::DELETE}
+                    tip={draft.values.about_value(labels::DELETE_TIP)} class="button is-quiet" />
+            </>
+        },
+        _ if has_buttons => merging::requests(panel.id, draft, data_type, &link),
+        DataType::Set => merging::item_field(panel.id, draft, &link),
+        DataType::Counter => Html::default(),
+    };
+    let value = || match draft.values {
+        ValueKind::Carts => cart::cart(panel.id, &draft.items, has_fields, &link),
+        ValueKind::Numbers => html! {
+            <div class="cart" hidden={!has_fields}>{ for has_fields.then(|| number::field(panel.id, "value", draft, &link)) }</div>
+        },
     };
     html! {
-        <section class={classes!("card", "client-card", seat_number(&draft.key).map(|_| "is-seat"))} hidden={!props.is_shown} aria-labelledby={heading.clone()} data-testid={heading.clone()}>
+        <section class={classes!("card", "client-card", props.is_in_bar.then_some("is-compact"), seat_number(&draft.key).map(|_| "is-seat"))} hidden={!props.is_shown} aria-labelledby={heading.clone()} data-testid={heading.clone()}>
             { head(panel, heading) }
             <div class="client-where" hidden={!sends}>
                 <span class="key-label" aria-hidden="true">{ labels::KEY }</span>
@@ -67,13 +88,13 @@ pub(crate) fn ClientCard(props: &ClientCardProps) -> Html {
                 { for merging::type_choice(panel, draft, &link) }
             </div>
             { for (!is_plain).then(|| merging::last_reply(panel, &link)) }
-            { for may_put.then(|| cart::cart(panel.id, &draft.items, has_buttons, &link)) }
-            <div class="row">{ for (has_buttons && sends).then(buttons) }</div>
-            <div class="client-condition">{ for condition::controls(panel, is_conditional, has_buttons, &link).filter(|_| is_plain) }</div>
+            { for may_put.then(value) }
+            <div class="row">{ for (has_fields && sends).then(buttons) }</div>
+            <div class="client-condition">{ for condition::controls(panel, is_conditional, has_fields, &link).filter(|_| is_plain) }</div>
             { for (may_put && link.offer.has_context).then(|| context(panel, &link)) }
             <div class="client-clock">{ for clock_offset(panel).filter(|_| link.offers(MoveWord::Skew)) }</div>
             <div class="client-siblings">
-                { for (panel.siblings.len() > 1).then(|| siblings::siblings(panel, has_buttons, &link)) }
+                { for (panel.siblings.len() > 1).then(|| siblings::siblings(panel, draft, has_buttons, &link)) }
             </div>
         </section>
     }
@@ -118,19 +139,12 @@ fn activity_class(activity: Activity) -> &'static str {
     }
 }
 
-fn actions(client: u16, is_conditional: bool) -> Html {
-    html! {
-        <>
-            { put_and_get(client, is_conditional) }
-            <span class="spring"></span>
-            <AskButton {client} msg={ClientMsg::Delete} name="delete" title={labels::DELETE}
-                tip={labels::DELETE_TIP} class="button is-quiet" />
-        </>
-    }
-}
-
-fn put_and_get(client: u16, is_conditional: bool) -> Html {
-    let title = if is_conditional { page::conditions::PUT_IF } else { labels::PUT };
+fn put_and_get(client: u16, draft: &Draft, is_conditional: bool) -> Html {
+    let title = match draft.next_text() {
+        _ if is_conditional => page::conditions::PUT_IF.to_owned(),
+        Some(text) => words::put(&text),
+        None => labels::PUT.to_owned(),
+    };
     html! {
         <>
             <AskButton {client} msg={ClientMsg::PutOrAsk} name="put" {title} tip={labels::ASK_TIP}

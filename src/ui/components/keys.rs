@@ -39,11 +39,11 @@ pub(crate) fn KeysCard(KeysCardProps { panel }: &KeysCardProps) -> Html {
         (None, None) => words::NOTE,
     };
     html! {
-        <section class="card keys-card" aria-label={words::TITLE} data-testid="keys-card">
+        <section class="card keys-card" aria-label={link.values.about_keys(words::TITLE)} data-testid="keys-card">
             <div class="keys-row">
                 <button class={classes!("button", (panel.filled == 0).then_some("is-primary"))} data-testid="store-carts"
                     aria-disabled={fill.is_none().then_some("true")} onclick={fill.map(|count| link.sends(ClusterMsg::Fill(count)))}>
-                    { words::store(fill.unwrap_or(FILLS[2])) }
+                    { words::store(link.values, fill.unwrap_or(FILLS[2])) }
                 </button>
                 { nodes(panel, &link) }
             </div>
@@ -66,7 +66,7 @@ pub(crate) fn KeysCard(KeysCardProps { panel }: &KeysCardProps) -> Html {
                 <button class="button" data-testid="end-preview" aria-disabled={(!choice.is_preview()).then_some("true")}
                     onclick={link.sends(ViewMsg::ChooseKeys(choice.without_preview()))}>{ words::RESET }</button>
             </div>
-            <p class="keys-note">{ note }</p>
+            <p class="keys-note">{ link.values.about_keys(note) }</p>
             { own_ring_button(&link) }
         </section>
     }

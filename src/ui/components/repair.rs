@@ -50,15 +50,15 @@ pub(crate) fn RepairCard(props: &RepairCardProps) -> Html {
                 { button(words::COMPARE.to_owned(), "compare-trees", !is_empty, compare) }
             </div>
             <div class="keys-row">
-                { button(store(CARTS), "store-carts", is_empty, (props.filled < CARTS).then_some(ClusterMsg::Fill(CARTS))) }
+                { button(store(link.values, CARTS), "store-carts", is_empty, (props.filled < CARTS).then_some(ClusterMsg::Fill(CARTS))) }
                 { hashes(trees, &link) }
             </div>
             <div class="keys-row">
-                { button(words::change(trees.key.as_deref().unwrap_or(words::NO_CART)), "change-cart", false, change) }
+                { button(words::change(trees.key.as_deref().unwrap_or(&link.values.about_keys(words::NO_CART))), "change-cart", false, change) }
                 { button(words::wipe(right), "wipe-cart", false, trees.right_has_key.then_some(ClusterMsg::WipeShownKey)) }
             </div>
             <div class="keys-row">{ for props.shape.iter().map(|row| shapes(row, &link)) }</div>
-            <p class="keys-note">{ if is_empty { words::NOTE_EMPTY } else { words::NOTE } }</p>
+            <p class="keys-note">{ link.values.about_keys(if is_empty { words::NOTE_EMPTY } else { words::NOTE }) }</p>
         </section>
     }
 }

@@ -54,7 +54,7 @@ pub(super) fn draw(story: &Story<'_>, layout: &Layout, chart: &Chart, drawing: &
         columns.draw_row(story, node, *row, *load, before, drawing);
         drawing.bars.push(LoadBar { node: node.0, keys: *load });
     }
-    let titles = words::bars_title(placed.choice.copies);
+    let titles = words::bars_title(placed.choice.copies).map(|it| story.values.about_keys(it));
     let mut marks = Vec::from_iter(text(
         layout.font(13.0, 650),
         &titles,

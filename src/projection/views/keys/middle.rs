@@ -26,13 +26,14 @@ pub(super) fn draw(
         drawing.below.extend(label.map(|label| Shape { hue, marks: vec![Mark::Text(label)] }));
     };
     if placed.keys.is_empty() && story.missing.is_none() {
-        return write(Hue::Neutral, fitted(layout, medium, 0.0, &[words::NO_CARTS], Role::Muted));
+        let none = story.values.about_keys(words::NO_CARTS);
+        return write(Hue::Neutral, fitted(layout, medium, 0.0, &[none], Role::Muted));
     }
     let (hue, mut number, mut caption) = content(story);
     if story.counts_carts && story.moves.is_some() && story.shown_outage().is_none() {
         number =
             words::part(drawing.dots.iter().filter(|dot| dot.is_moved).count(), drawing.dots.len());
-        caption = words::MOVE_A_COPY.map(str::to_owned).into();
+        caption = words::MOVE_A_COPY.map(|text| story.values.about_keys(text)).into();
     }
     let bold = Font { size: 10.0, weight: 700 };
     let filling = layout.radius * MIDDLE * 1.6 * 100.0 / f64::from(bold.width(&number));
@@ -99,7 +100,11 @@ fn content(story: &Story<'_>) -> (Hue, String, Vec<String>) {
     }
     let (Some(moves), Some(change)) = (&story.moves, &placed.change) else {
         let count = placed.keys.len();
-        return (Hue::Neutral, words::number(count), vec![words::carts(count).to_owned()]);
+        return (
+            Hue::Neutral,
+            words::number(count),
+            vec![story.values.about_keys(words::carts(count))],
+        );
     };
     let hue = match *change.joins {
         _ if placed.choice.is_modulo => Hue::Warning,

@@ -6,7 +6,7 @@ use crate::dynamo::ids::NodeId;
 use crate::dynamo::membership::RingVersion;
 use crate::dynamo::ring::spread::Moved;
 use crate::projection::shop;
-use crate::scene::{CardTone, Copies, Headline, KeysChoice, Omit};
+use crate::scene::{CardTone, Copies, Headline, KeysChoice, Omit, ValueKind};
 use crate::sim::command::Command;
 use crate::sim::history::History;
 use crate::sim::preview::Placed;
@@ -17,6 +17,7 @@ const DESCRIBED_MAX: usize = 32;
 
 pub(super) struct Story<'a> {
     pub placed: &'a Placed<'a>,
+    pub values: ValueKind,
     /// By node ID.
     pub loads: Vec<usize>,
     /// The copies that each node keeps until a cleanup, by node ID.
@@ -42,7 +43,8 @@ pub(super) struct Story<'a> {
 }
 
 impl<'a> Story<'a> {
-    pub(super) fn of(placed: &'a Placed<'a>, Moment { history, omitted, .. }: Moment<'_>) -> Self {
+    pub(super) fn of(placed: &'a Placed<'a>, moment: Moment<'_>) -> Self {
+        let (Moment { history, omitted, .. }, values) = (moment, moment.all_values());
         let names = |nodes: &[NodeId]| nodes.iter().map(|node| name(placed, *node)).collect();
         let choice = placed.choice;
         let cluster = placed.world.cluster();
@@ -54,7 +56,7 @@ impl<'a> Story<'a> {
         let moves = placed.change.as_ref().zip(placed.moved()).map(|(change, moved)| {
             let joins = names(&change.joins);
             let leaves = names(&change.leaves);
-            Move { joins, leaves, tense, copies: choice.copies, moved }
+            Move { values, joins, leaves, tense, copies: choice.copies, moved }
         });
         let resizes = moves.as_ref().is_some_and(|it| it.joins.is_empty() != it.leaves.is_empty());
         let mut down = placed.members.nodes.clone();
@@ -63,6 +65,7 @@ impl<'a> Story<'a> {
         let reaches = if has_outage { reaches(placed) } else { Vec::new() };
         let worst = reaches.iter().copied().max().filter(|it| *it != Reach::Replicas);
         let outage = has_outage.then(|| Outage {
+            values,
             down: names(&down),
             worst: worst.unwrap_or(Reach::Replicas),
             count: reaches.iter().filter(|it| Some(**it) == worst).count(),
@@ -80,9 +83,10 @@ impl<'a> Story<'a> {
                 (0..own.keys.len()).filter(|at| own.lacks_quorum(*at)).count()
             });
         Self {
+            values,
             own_outage,
             counts_carts,
-            missing: if omitted.has(Omit::Verdict) { None } else { missing(placed) },
+            missing: if omitted.has(Omit::Verdict) { None } else { missing(placed, values) },
             with_one_token: (has_tokens && outage.is_none() && !placed.keys.is_empty())
                 .then(one_token),
             placed,
@@ -140,7 +144,7 @@ impl<'a> Story<'a> {
             if !can_store {
                 return None;
             }
-            return line(words::START.to_owned(), CardTone::Idle);
+            return line(self.values.about_keys(words::START), CardTone::Idle);
         }
         let changes_health = matches!(
             last,
@@ -206,12 +210,12 @@ impl<'a> Story<'a> {
 
     pub(super) fn description(&self) -> String {
         if self.placed.keys.is_empty() {
-            return words::NO_CARTS.to_owned();
+            return self.values.about_keys(words::NO_CARTS);
         }
         let members = self.placed.members.nodes.iter().take(DESCRIBED_MAX);
         let loads: Vec<_> =
             members.map(|node| (self.name(*node), self.loads[usize::from(node.0)])).collect();
-        let bars = words::describe(self.placed.choice.copies, &loads, self.fair_share);
+        let bars = words::describe(self.values, self.placed.choice.copies, &loads, self.fair_share);
         let moves = self.moves.iter().map(Move::headline);
         let sentences = moves.chain(self.outage.iter().map(|outage| outage.headline(None)));
         let sentences = sentences.chain(self.missing.map(Missing::headline));
@@ -250,7 +254,7 @@ fn reaches(placed: &Placed<'_>) -> Vec<Reach> {
     placed.keys.iter().copied().enumerate().map(reach).collect()
 }
 
-fn missing(placed: &Placed<'_>) -> Option<Missing> {
+fn missing(placed: &Placed<'_>, values: ValueKind) -> Option<Missing> {
     if placed.choice.is_preview() {
         return None;
     }
@@ -258,6 +262,7 @@ fn missing(placed: &Placed<'_>) -> Option<Missing> {
     let gone = placed.gone();
     let short = (0..stored).filter(|at| placed.lacks_copy(*at)).count();
     (short + gone > 0).then_some(Missing {
+        values,
         short,
         gone,
         of: stored + gone,

@@ -141,8 +141,9 @@ fn lines(
     let (plain, bold) = (layout.font(LETTERS, 500), layout.font(LETTERS, 650));
     let (room, most) = (area.width - 2 * padding, narrow::<usize>(area.height / line));
     let names = Vec::from_iter(keys.iter().map(|key| &pair.key_name(*key)[..]));
-    let mut rows =
-        Vec::from_iter(keys.is_empty().then(|| (words::NO_CARTS.to_owned(), String::new())));
+    let mut rows = Vec::from_iter(
+        keys.is_empty().then(|| (pair.values.about_keys(words::NO_CARTS), String::new())),
+    );
     for (key, left) in keys.iter().zip((0..keys.len()).rev()) {
         let (name, items) =
             (pair.key_name(*key), words::items(pair.copy(side, *key).map(AsRef::as_ref)));

@@ -7,7 +7,7 @@ use crate::dynamo::note::Note;
 use crate::dynamo::version::Record;
 use crate::projection::facts::stored;
 use crate::projection::views::Moment;
-use crate::scene::{TreeFound, TreePlace};
+use crate::scene::{TreeFound, TreePlace, ValueKind};
 use crate::sim::command::Command;
 use crate::sim::trace::TraceKind;
 use crate::sim::world::World;
@@ -20,6 +20,7 @@ use std::rc::Rc;
 pub(super) struct Pair<'a> {
     pub world: &'a World,
     pub nodes: [NodeId; 2],
+    pub values: ValueKind,
     /// The snapshots of `comparison`, or else the trees of what the replicas store now.
     trees: [Cow<'a, MerkleTree>; 2],
     /// The comparison that is running, or that has ended with nothing happening since.
@@ -55,7 +56,15 @@ impl<'a> Pair<'a> {
             distinct(keys.filter(|key| ids.is_some_and(|ids| ids.contains(&key.id))))
         });
         let marks_differences = comparison.is_none() && moment.selection.offers_settings;
-        Some(Self { world, nodes: ids, trees, comparison, changed, marks_differences })
+        Some(Self {
+            world,
+            nodes: ids,
+            values: moment.all_values(),
+            trees,
+            comparison,
+            changed,
+            marks_differences,
+        })
     }
 
     pub(super) fn shape(&self) -> Shape {

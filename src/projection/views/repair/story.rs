@@ -22,12 +22,12 @@ pub(super) fn draw(
     let note = match pointed {
         Some(place) => {
             let hashes = [0, 1].map(|side| pair.hash(side, place));
-            words::covers(names, hashes, pair.keys_below(place).len())
+            words::covers(pair.values, names, hashes, pair.keys_below(place).len())
         }
         None if !window.is_whole() => words::levels(&window.levels, window.shape),
         None if pair.comparison.is_some_and(|it| it.state.keys_sent > 0) => words::as_compared(),
         None if pair.is_marked(TreePlace::default()) => words::unequal(),
-        None => words::legend(),
+        None => words::legend(pair.values),
     };
     let roots = [0, 1].map(|side| pair.hash(side, TreePlace::default()));
     drawing.description = words::describe(names, roots, &title[0], &note[0]).into();
@@ -54,8 +54,8 @@ fn title(pair: &Pair<'_>, has_note: bool) -> Vec<String> {
     if let Some(Shown { state, .. }) = pair.comparison {
         let (compared, sent) = (state.exchange.compared().len(), state.keys_sent as usize);
         return match has_note || sent == 0 {
-            true => words::counts(compared, sent),
-            false => words::counts_as_compared(compared, sent),
+            true => words::counts(pair.values, compared, sent),
+            false => words::counts_as_compared(pair.values, compared, sent),
         };
     }
     let place = match pair.changed.each_ref().map(Vec::is_empty) {
@@ -64,11 +64,14 @@ fn title(pair: &Pair<'_>, has_note: bool) -> Vec<String> {
         _ => String::new(),
     };
     match pair.all_changed()[..] {
-        [] => {
-            words::shared(pair.name(0), pair.name(1), pair.keys_below(TreePlace::default()).len())
-        }
+        [] => words::shared(
+            pair.values,
+            pair.name(0),
+            pair.name(1),
+            pair.keys_below(TreePlace::default()).len(),
+        ),
         [only] => words::changed(pair.key_name(only), &place),
-        ref several => words::many_changed(several.len(), &place),
+        ref several => words::many_changed(pair.values, several.len(), &place),
     }
 }
 
@@ -79,12 +82,12 @@ pub(super) fn headline(pair: &Pair<'_>) -> Option<Headline> {
     let (hashes, carts) = (state.exchange.compared().len(), state.exchange.differences().len());
     let (text, tone) = match state.progress {
         Progress::Comparing => (words::comparing(node, peer), CardTone::Idle),
-        Progress::Mending => (words::mending(node, peer, carts), CardTone::Idle),
+        Progress::Mending => (words::mending(pair.values, node, peer, carts), CardTone::Idle),
         Progress::Done if carts == 0 && state.exchange.local().root() == EMPTY => {
-            (words::both_empty(node, peer), CardTone::Idle)
+            (words::both_empty(pair.values, node, peer), CardTone::Idle)
         }
-        Progress::Done if carts == 0 => (words::in_sync(node, peer), CardTone::Idle),
-        Progress::Done => (words::repaired(node, peer, carts, hashes), CardTone::Idle),
+        Progress::Done if carts == 0 => (words::in_sync(pair.values, node, peer), CardTone::Idle),
+        Progress::Done => (words::repaired(pair.values, node, peer, carts, hashes), CardTone::Idle),
         Progress::GivenUp => (words::given_up(node, peer), CardTone::Warning),
     };
     Some(Headline { has_cure: false, text: text.into(), tone, question: None })

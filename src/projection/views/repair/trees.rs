@@ -236,7 +236,7 @@ impl Tree<'_> {
         let has_several =
             |index| self.pair.own_keys(self.side, TreePlace { index, ..place }).nth(1).is_some();
         let texts = match self.window.row(place.level).any(has_several) {
-            true => words::leaf_count(count),
+            true => words::leaf_count(self.pair.values, count),
             false => words::leaf_name(first),
         };
         let cell = self.cell(place);
@@ -263,7 +263,7 @@ impl Tree<'_> {
             _ => (root.right() + gap, Anchor::Start),
         };
         let carts = self.pair.own_keys(self.side, TreePlace::default()).count();
-        let texts = words::heading(self.pair.name(self.side), carts);
+        let texts = words::heading(self.pair.values, self.pair.name(self.side), carts);
         let text = self.layout.fitted(font, &texts, root.left - gap - self.room.left);
         let label = font.label(&text, Point { x, ..root.middle() }, anchor, Role::Ink);
         Some(Shape { hue: Hue::Neutral, marks: vec![Mark::Text(label)] })

@@ -19,8 +19,8 @@ pub(super) struct AskButtonProps {
     pub msg: ClientMsg,
     /// The test ID.
     pub name: &'static str,
-    pub title: &'static str,
-    pub tip: &'static str,
+    pub title: AttrValue,
+    pub tip: AttrValue,
     pub class: &'static str,
     /// The move that a lesson has to offer, if the message doesn't tell.
     #[prop_or_default]
@@ -110,11 +110,11 @@ pub(super) fn AskButton(props: &AskButtonProps) -> Html {
             ask(None);
         }
     });
-    let ghost = drag.to.map(|to| ghost(props.title, to));
+    let ghost = drag.to.map(|to| ghost(&props.title, to));
     html! {
-        <button class={props.class} hidden={!is_offered} title={props.tip} data-testid={handle(props.name, props.client)}
+        <button class={props.class} hidden={!is_offered} title={props.tip.clone()} data-testid={handle(props.name, props.client)}
             {onclick} {onpointerdown} {onpointermove} {onpointerup}>
-            { props.title }{ for ghost }
+            { props.title.clone() }{ for ghost }
         </button>
     }
 }
@@ -124,7 +124,7 @@ fn place(event: &PointerEvent) -> (i32, i32) {
 }
 
 /// Renders the label that follows the pointer during a drag.
-fn ghost(title: &'static str, (x, y): (i32, i32)) -> Html {
+fn ghost(title: &str, (x, y): (i32, i32)) -> Html {
     html! {
         <span key="ghost" class="drag-ghost" ~style={format!("--x:{x}px;--y:{y}px")}>
             { title }{ " " }{ labels::DRAG_ONTO }

@@ -24,7 +24,7 @@ pub(super) fn type_choice(panel: &ClientPanel, draft: &Draft, link: &AppLink) ->
     }
     let option = |it: &DataType| SelectOption {
         value: <&str>::from(it).into(),
-        text: words::type_name(*it).into(),
+        text: words::type_name(*it, draft.plain_values()).into(),
     };
     let options: Vec<SelectOption> = offered.iter().map(option).collect();
     let chosen: &'static str = draft.data_type(&panel.form).into();
@@ -76,9 +76,15 @@ pub(super) fn last_seen(panel: &ClientPanel) -> Option<Html> {
     )
 }
 
-/// Renders the buttons that send updates, and Get.
+/// Renders the buttons, after a set's field.
 pub(super) fn requests(client: u16, draft: &Draft, data_type: DataType, link: &AppLink) -> Html {
-    let button = |msg, name, title, class, word: MoveWord| {
+    let field = (data_type == DataType::Set).then(|| item_field(client, draft, link));
+    html! { <>{ for field }{ buttons(client, data_type) }</> }
+}
+
+/// Renders the buttons that send updates, and Get.
+pub(super) fn buttons(client: u16, data_type: DataType) -> Html {
+    let button = |msg, name, title: &'static str, class, word: MoveWord| {
         html! { <AskButton {client} {msg} {name} {title} tip={labels::ASK_TIP} {class} word={Some(word)} /> }
     };
     let (first, second) = match data_type {
@@ -99,7 +105,7 @@ pub(super) fn requests(client: u16, draft: &Draft, data_type: DataType, link: &A
             ),
         ),
         _ => (
-            item_field(client, draft, link),
+            Html::default(),
             button(ClientMsg::Put, "add", words::ADD, "button is-primary", MoveWord::Add),
         ),
     };
@@ -107,7 +113,7 @@ pub(super) fn requests(client: u16, draft: &Draft, data_type: DataType, link: &A
 }
 
 /// Renders the field for the item to add. Enter sends the add.
-fn item_field(client: u16, draft: &Draft, link: &AppLink) -> Html {
+pub(super) fn item_field(client: u16, draft: &Draft, link: &AppLink) -> Html {
     let oninput = link.reads(move |event: InputEvent| {
         Some(message(client, UpdateMsg::TypeItem(browser::value_of(&event))))
     });

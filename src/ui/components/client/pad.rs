@@ -1,8 +1,8 @@
 //! One client's row of buttons in a puzzle or a task.
 
-use super::{handle, merging};
+use super::{handle, merging, number};
 use crate::app::{ClientMsg, Draft, IntentMsg, MergeChoice, Msg};
-use crate::scene::{ClientPanel, NodeName, Pad, PadButton};
+use crate::scene::{ClientPanel, NodeName, Pad, PadButton, ValueKind};
 use crate::text::page::{self, conditions, labels, lesson, workbench};
 use crate::ui::link::{AppLink, use_link};
 use std::rc::Rc;
@@ -31,7 +31,7 @@ pub(crate) fn ClientPad(props: &ClientPadProps) -> Html {
             if pad.has_via {
                 { super::target::next_coordinator(panel.id, draft.coordinator, coordinators, &link) }
             }
-            { for pad.buttons.iter().map(|it| button(*it, panel, &link)) }
+            { for pad.buttons.iter().map(|it| button(*it, panel, draft, &link)) }
         </div>
     }
 }
@@ -44,7 +44,7 @@ fn key_switch(client: u16, key: &Rc<str>, keys: &[Rc<str>], link: &AppLink) -> O
     })
 }
 
-fn button(button: PadButton, panel: &ClientPanel, link: &AppLink) -> Html {
+fn button(button: PadButton, panel: &ClientPanel, draft: &Draft, link: &AppLink) -> Html {
     let client = panel.id;
     let (name, title, msg) = match button {
         PadButton::Remove => return merging::last_reply(panel, link),
@@ -54,6 +54,9 @@ fn button(button: PadButton, panel: &ClientPanel, link: &AppLink) -> Html {
         PadButton::SerialGet => ("serial-get", conditions::SERIAL_GET, ClientMsg::SERIAL_GET),
         PadButton::Delete => ("delete", labels::DELETE, ClientMsg::Delete),
         PadButton::Forget => ("forget", labels::FORGET, ClientMsg::ForgetContext),
+        PadButton::Merge if draft.values == ValueKind::Numbers => {
+            return number::pick(panel, draft, link);
+        }
         PadButton::Merge => ("merge", workbench::MERGE, ClientMsg::Merge(MergeChoice::Union)),
     };
     let is_merge = button == PadButton::Merge;

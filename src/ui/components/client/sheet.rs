@@ -1,8 +1,8 @@
 //! A phone's folded sheet: one client's cart or siblings, and its requests.
 
-use super::{cart, condition, handle, merging, put_and_get, siblings};
+use super::{cart, condition, handle, merging, number, put_and_get, siblings};
 use crate::app::{DataType, Draft};
-use crate::scene::{ClientPanel, Sibling, VersionsPanel};
+use crate::scene::{ClientPanel, Sibling, ValueKind, VersionsPanel};
 use crate::text::page::{self, labels, workbench};
 use crate::ui::attributes::version_class;
 use crate::ui::components::clock::{clock, sibling_text, time_stamp, version_clock};
@@ -31,22 +31,22 @@ pub(crate) fn ClientSheet(props: &ClientSheetProps) -> Html {
                 if data_type != DataType::Plain {
                     { merging::last_reply(panel, &link) }
                 } else if panel.can_merge {
-                    { read_siblings(panel, versions) }
+                    { read_siblings(panel, draft, versions) }
                 } else {
-                    { own_cart(panel, draft, &link) }
+                    { own_value(panel, draft, &link) }
                 }
             </div>
             <div class="sheet-ask" role="group" aria-label={panel.name.clone()}
                 aria-description={page::activity(panel.activity).to_string()}>
                 <div class="sheet-first">
                     if panel.can_merge {
-                        { siblings::merge(client, workbench::MERGE, &link) }
+                        { siblings::resolve(panel, draft, workbench::MERGE, &link) }
                     } else {
                         { for condition::try_again(panel, &link) }
                     }
                 </div>
                 if data_type == DataType::Plain {
-                    { put_and_get(client, condition::is_on(panel, draft, &link)) }
+                    { put_and_get(client, draft, condition::is_on(panel, draft, &link)) }
                 } else {
                     { merging::requests(client, draft, data_type, &link) }
                 }
@@ -55,21 +55,24 @@ pub(crate) fn ClientSheet(props: &ClientSheetProps) -> Html {
     }
 }
 
-fn own_cart(panel: &ClientPanel, draft: &Draft, link: &AppLink) -> Html {
+fn own_value(panel: &ClientPanel, draft: &Draft, link: &AppLink) -> Html {
+    let is_cart = draft.values == ValueKind::Carts;
     html! {
         <>
-            <div class="sheet-cart">
-                { cart::cart(panel.id, &draft.items, false, link) }
-            </div>
+            if is_cart {
+                <div class="sheet-cart">{ cart::cart(panel.id, &draft.items, false, link) }</div>
+            } else {
+                { number::field(panel.id, "value", draft, link) }
+            }
             <span class="sheet-context" role="group" aria-label={labels::CONTEXT} hidden={panel.context.is_empty()}>
                 { clock(&panel.context) }
             </span>
-            { cart::item_field(panel.id, link) }
+            { for is_cart.then(|| cart::item_field(panel.id, link)) }
         </>
     }
 }
 
-fn read_siblings(panel: &ClientPanel, versions: &VersionsPanel) -> Html {
+fn read_siblings(panel: &ClientPanel, draft: &Draft, versions: &VersionsPanel) -> Html {
     let chip = |sibling: &Sibling| {
         let version = versions.versions.iter().find(|version| version.op == Some(sibling.id));
         let color = version.and_then(|version| version.letter).map(version_class);
@@ -83,7 +86,7 @@ fn read_siblings(panel: &ClientPanel, versions: &VersionsPanel) -> Html {
         }
     };
     html! {
-        <ul class="sheet-siblings" tabindex="0" aria-label={page::siblings_held(panel.siblings.len())}
+        <ul class="sheet-siblings" tabindex="0" aria-label={siblings::title(panel, draft)}
             data-testid={handle("siblings", panel.id)}>
             { for panel.siblings.iter().map(chip) }
         </ul>

@@ -1,34 +1,56 @@
 //! Shows the siblings in a client's last reply, with buttons to merge them or keep one.
 
-use super::handle;
-use crate::app::{ClientMsg, MergeChoice, MoveWord, Msg};
-use crate::scene::{ClientPanel, Replaces, Sibling};
+use super::{handle, number};
+use crate::app::{ClientMsg, Draft, MergeChoice, MoveWord, Msg};
+use crate::scene::{ClientPanel, Replaces, Sibling, ValueKind};
 use crate::text::page::{self, labels};
+use crate::text::values::controls as words;
 use crate::ui::components::clock::{sibling_text, time_stamp, version_clock};
 use crate::ui::components::icons::{Icon, icon};
 use crate::ui::link::AppLink;
 use yew::prelude::*;
 
-pub(super) fn siblings(panel: &ClientPanel, has_merge: bool, link: &AppLink) -> Html {
+pub(super) fn siblings(
+    panel: &ClientPanel,
+    draft: &Draft,
+    has_merge: bool,
+    link: &AppLink,
+) -> Html {
     let client = panel.id;
     let can_merge = panel.can_merge && link.offers(MoveWord::Merge);
-    let count = panel.siblings.len();
-    let title =
-        if panel.can_merge { page::siblings_held(count) } else { page::siblings_to_read(count) };
     let carts = panel.siblings.iter().enumerate();
     let carts = carts.map(|(place, sibling)| sibling_cart(client, place, sibling, can_merge, link));
     // A read can return two leaders' diverged copies, but those aren't siblings.
     let has_leader = panel.replaces == Replaces::Anything;
     html! {
         <div key="siblings" class="siblings" data-testid={handle("siblings", client)}>
-            <p class="siblings-title" hidden={has_leader}>{ title }</p>
+            <p class="siblings-title" hidden={has_leader}>{ title(panel, draft) }</p>
             <div class="siblings-row">{ for carts }</div>
-            { for (has_merge && can_merge).then(|| merge(client, labels::MERGE_UNION, link)) }
+            { for (has_merge && can_merge).then(|| resolve(panel, draft, labels::MERGE_UNION, link)) }
         </div>
     }
 }
 
-pub(super) fn merge(client: u16, title: &'static str, link: &AppLink) -> Html {
+pub(super) fn title(panel: &ClientPanel, draft: &Draft) -> String {
+    let count = panel.siblings.len();
+    match draft.values {
+        ValueKind::Numbers => words::siblings(count, panel.can_merge),
+        ValueKind::Carts if panel.can_merge => page::siblings_held(count),
+        ValueKind::Carts => page::siblings_to_read(count),
+    }
+}
+
+/// Renders the button that merges carts. Other values have no union, so the user picks one.
+pub(super) fn resolve(
+    panel: &ClientPanel,
+    draft: &Draft,
+    title: &'static str,
+    link: &AppLink,
+) -> Html {
+    if draft.values == ValueKind::Numbers {
+        return number::pick(panel, draft, link);
+    }
+    let client = panel.id;
     html! {
         <button class="button is-primary is-wide" data-testid={handle("merge", client)}
             onclick={link.sends(Msg::Client(client, ClientMsg::Merge(MergeChoice::Union)))}>

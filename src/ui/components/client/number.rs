@@ -1,0 +1,74 @@
+//! The controls for a key that holds a number or a text, and the choice between those and carts.
+
+use super::handle;
+use crate::app::{ClientMsg, Draft, MergeChoice, MoveWord, Msg, UpdateMsg};
+use crate::scene::{ClientPanel, Sibling, ValueKind};
+use crate::text::page::{self, labels};
+use crate::text::values::controls as words;
+use crate::ui::attributes::aria_bool;
+use crate::ui::browser;
+use crate::ui::components::clock::sibling_text;
+use crate::ui::link::{AppLink, use_link};
+use yew::prelude::*;
+
+#[component]
+pub(crate) fn ValueChoice() -> Html {
+    let link = use_link();
+    let button = |kind: ValueKind| {
+        html! {
+            <button class="segment" aria-pressed={aria_bool(kind == link.values)} data-testid={format!("values-{}", kind.name())}
+                onclick={link.sends(Msg::Values(kind))}>{ words::name(kind) }</button>
+        }
+    };
+    html! {
+        <div class="segments value-choice" role="group" aria-label={words::CHOICE}>{ for ValueKind::ALL.map(button) }</div>
+    }
+}
+
+/// Renders the field for the next put's value. While empty, it offers the next number. Enter puts.
+pub(super) fn field(client: u16, name: &str, draft: &Draft, link: &AppLink) -> Html {
+    let oninput = link.reads(move |event: InputEvent| {
+        Some(Msg::Client(client, UpdateMsg::TypeItem(browser::value_of(&event)).into()))
+    });
+    let onsubmit = link.reads(move |event: SubmitEvent| {
+        event.prevent_default();
+        Some(Msg::Client(client, ClientMsg::Put))
+    });
+    html! {
+        <form class="value-form" {onsubmit}>
+            <b class="chip-text" translate="no">{ words::assigns(&draft.key) }</b>
+            <input class="chip-field" aria-label={words::FIELD} maxlength="32" placeholder={draft.next_text()}
+                autocomplete="off" autocapitalize="off" enterkeyhint="send" data-testid={handle(name, client)}
+                value={draft.item.clone()} {oninput} />
+        </form>
+    }
+}
+
+/// Renders a button whose menu resolves siblings, by keeping one or putting a new value.
+pub(super) fn pick(panel: &ClientPanel, draft: &Draft, link: &AppLink) -> Html {
+    let client = panel.id;
+    let menu = handle("pick-menu", client);
+    let keep = |sibling: &Sibling| {
+        html! {
+            <button class="menu-item" data-testid={handle("keep", client)}
+                onclick={link.sends(Msg::Client(client, ClientMsg::Merge(MergeChoice::Keep(sibling.id))))}>
+                <b>{ words::keep(&sibling_text(sibling)) }</b>{ " " }{ page::written_by(&sibling.author) }
+            </button>
+        }
+    };
+    html! {
+        <>
+            <button class="button is-primary is-wide" popovertarget={menu.clone()} title={words::PICK_TIP}
+                disabled={!panel.can_merge} data-testid={handle("pick", client)}>{ words::PICK }</button>
+            if panel.can_merge {
+                <div id={menu} popover="auto" class="menu menu-pick" role="group" aria-label={words::PICK_TIP}>
+                    { for panel.siblings.iter().map(keep) }
+                    <div class="row" hidden={!link.offers(MoveWord::Put)}>
+                        { field(client, "pick-value", draft, link) }
+                        <button class="button" onclick={link.sends(Msg::Client(client, ClientMsg::Put))}>{ labels::PUT }</button>
+                    </div>
+                </div>
+            }
+        </>
+    }
+}
