@@ -1,6 +1,6 @@
 //! Built-in example scenarios.
 
-use crate::scene::QuorumVerdict;
+use crate::scene::{QuorumVerdict, StageView};
 use crate::text::page::lecture::{self as words, DemoWords, Points};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -90,9 +90,15 @@ pub struct LectureScene {
     pub(super) points: Points,
     /// The headline while each cue plays, where the run's own would change too often to read.
     pub(super) meanwhile: &'static [&'static str],
+    /// The view that shows a class the cause. Elsewhere, links keep opening the file's own.
+    pub(super) projected_view: Option<StageView>,
 }
 
 impl LectureScene {
+    const fn projected_as(self, view: StageView) -> Self {
+        Self { projected_view: Some(view), ..self }
+    }
+
     const fn making(self, points: Points) -> Self {
         Self { points, ..self }
     }
@@ -142,7 +148,8 @@ const IN_ORDER: &[LectureScene] = &[
 
 const NEW_THEN_OLD: LectureScene =
     demo("new-then-old", include_str!("../../runs/new-then-old.json"), words::NEW_THEN_OLD, &[135])
-        .making(words::NEW_THEN_OLD_POINTS);
+        .making(words::NEW_THEN_OLD_POINTS)
+        .projected_as(StageView::Sequence);
 
 const fn demo(
     name: &'static str,
@@ -157,5 +164,6 @@ const fn demo(
         cues_ms,
         points: &[],
         meanwhile: &[],
+        projected_view: None,
     }
 }

@@ -146,7 +146,13 @@ impl SceneCache {
             return stage;
         }
         let mut places: Vec<Point> = prepared.iter().map(|one| one.place(view.time)).collect();
-        make_room(&mut flights, &places, prepared, step.picture.layout().stage(), &step.obstacles);
+        make_room(
+            &mut flights,
+            &mut places,
+            prepared,
+            step.picture.layout().stage(),
+            &step.obstacles,
+        );
         stage.is_crowded = is_crowd(&flights);
         let mut lost = self.lost(view, &step);
         // A retry leaves nothing behind, unless a lesson is playing it.
@@ -211,10 +217,14 @@ impl SceneCache {
         let blank = Layout::blank(selection, history);
         let key = world.names().key_or_unused(&selection.key);
 
+        // A lesson may ask which timestamp wins.
+        let wants_stamps = !self.extras.focus.is_lesson
+            && matches!(selection.view, StageView::Ring | StageView::Quorum);
         let versions = LiveVersions::of(&index, world, key)
             .with_clocks(selection.view == StageView::Versions)
             .with_ancestors(Source { index: &index, world, key: key.id })
-            .hiding_clocks(selection.key_alias.is_some());
+            .hiding_clocks(selection.key_alias.is_some())
+            .with_stamps(Source { index: &index, world, key: key.id }, wants_stamps);
         let lost_ops = lost_writes(&index.ledger, world, world.now(), key);
         let live = &versions;
         let lost = &lost_ops[..];

@@ -18,3 +18,5 @@ pub(super) const GAP: f64 = 6.0;
 pub(super) const TEXT_SMALL: f64 = 11.0;
 pub(super) const TEXT: f64 = 12.0;
 pub(super) const TEXT_LARGE: f64 = 13.5;
+/// For values in the presenter view, where there is room.
+pub(super) const TEXT_HUGE: f64 = 16.0;

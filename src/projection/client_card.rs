@@ -12,8 +12,9 @@ use super::live_versions::{LiveVersions, Source};
 use super::nodes::{activity, activity_of, request_kind};
 use super::partition::Groups;
 use super::request::Coordinator;
-use super::trace_index::TraceIndex;
+use super::trace_index::{Subject, TraceIndex};
 use super::view::Selection;
+use crate::check::why::returned_items;
 use crate::dynamo::ids::{ClientId, Endpoint, KeyId, OpId};
 use crate::dynamo::message::{Outcome, RequestBody};
 use crate::dynamo::quorum::level::Shortfall;
@@ -64,7 +65,7 @@ pub fn next_change(index: &TraceIndex, world: &World, time: SimTime) -> Option<S
 pub(super) struct CardText {
     pub result: Texts,
     pub why: Texts,
-    /// The values written or read. Hidden if `why` is set.
+    /// The values written or read. A failure shows `why` instead.
     pub carts: Vec<HeldValue>,
     pub tone: CardTone,
 }
@@ -167,13 +168,23 @@ impl ClientCards<'_> {
             return CardText::of(page::seat::OVERWRITTEN.map(String::from).into(), CardTone::Bad);
         }
         let (result, tone) = match outcome {
-            _ if self.lost.contains(&ended.op) => (ClientResult::Lost(kind), CardTone::Bad),
+            _ if self.is_lost(ended.op) => (ClientResult::Lost(kind), CardTone::Bad),
             RequestOutcome::Ok | RequestOutcome::Pending => {
                 (ClientResult::Ended(kind, outcome), CardTone::Good)
             }
             RequestOutcome::Unknown => (ClientResult::Ended(kind, outcome), CardTone::Warning),
             _ => (ClientResult::Ended(kind, outcome), CardTone::Bad),
         };
+        let saved = self
+            .index
+            .ledger
+            .get(ended.op)
+            .filter(|_| tone == CardTone::Good && !self.focus.is_lesson);
+        let returned = saved.map(|it| returned_items(&self.index.ledger, it)).unwrap_or_default();
+        if !returned.is_empty() {
+            let text = CardText::of(page::cast::came_back(&returned), CardTone::Warning);
+            return CardText { carts: cart.into_iter().collect(), ..text };
+        }
         let what = cart.as_ref().map_or(self.world.names().key(ended.key), |cart| &cart.text);
         let result = page::client_result(&result, what);
         CardText {
@@ -182,6 +193,12 @@ impl ClientCards<'_> {
             carts: cart.into_iter().collect(),
             tone,
         }
+    }
+
+    fn is_lost(&self, write: OpId) -> bool {
+        let mut pins = self.index.pins.before(self.world.trace_length()).iter();
+        self.lost.contains(&write)
+            || !self.focus.is_lesson && pins.any(|pin| pin.subject == Subject::LostUpdate(write))
     }
 
     /// Returns the versions in a read response.
@@ -243,7 +260,10 @@ impl ClientCards<'_> {
             true => page::old_value(&answered.join(", ")),
             false => page::client_result(&result, &answered.join(", ")),
         };
-        CardText { why: why.unwrap_or_default(), ..CardText::of(result, CardTone::Warning) }
+        // Seen from afar, the old value says more than a line about what it lacks.
+        let carts =
+            read.into_iter().filter(|it| self.selection.presents() && !it.tombstone).collect();
+        CardText { why: why.unwrap_or_default(), carts, ..CardText::of(result, CardTone::Warning) }
     }
 
     /// Returns the cart that a put wrote.
@@ -252,7 +272,12 @@ impl ClientCards<'_> {
             self.index.ledger.get(op)?.value.as_ref().filter(|value| !value.is_tombstone())?;
         let is_made = self.index.ledger.get(op)?.made_event() < self.world.trace_length();
         let color = if is_made { self.index.color_of(op) } else { None };
-        let cart = HeldValue { color, ..self.live.only_peers().bare(value) };
+        let put = self.index.ledger.get(op).filter(|it| is_made && it.key == self.key);
+        let clock = put.and_then(|it| self.live.stamp(it.written.as_ref()?));
+        let is_named =
+            self.index.ledger.get(op)?.key == self.key && matches!(value, Value::Text(_));
+        let key = is_named.then(|| self.selection.key.clone());
+        let cart = HeldValue { color, clock, key, ..self.live.only_peers().bare(value) };
         let version = self.live.siblings().find(|version| version.origin == op);
         let source = Source { index: self.index, world: self.world, key: self.key };
         let sibling =

@@ -43,6 +43,8 @@ pub(super) struct Facts {
     pub blocked: Vec<(u16, u16)>,
     /// The request that the stage is about, from its start until the next action after its end.
     pub request: Option<QuorumProgress>,
+    /// Whether another client's request ran at the same time as that one.
+    pub has_rival: bool,
     /// The messages that a still picture keeps.
     pub hops: Vec<Hop>,
     /// Whether the reader has yet to learn the field's terms.
@@ -128,6 +130,7 @@ impl Facts {
             replicas: stored::replicas(world, key),
             blocked: groups.blocked_pairs(world.faults()),
             request: None,
+            has_rival: false,
             hops: Vec::new(),
             avoids_terms: selection.key_alias.is_some(),
         };
@@ -193,11 +196,32 @@ impl Facts {
             }
         }
         let shown = self.request.as_ref().map(|it| it.op);
+        let events = |op| {
+            let request = moment.index.ledger.get(op)?;
+            Some(request.invoked_event..request.completed_event.unwrap_or(u32::MAX))
+        };
+        if let Some(own) = shown.and_then(events)
+            && !moment.extras.focus.is_lesson
+        {
+            let others = self.clients.iter().filter(|row| row.latest != shown);
+            self.has_rival = others
+                .filter_map(|row| events(row.latest?))
+                .any(|other| other.start < own.end && own.start < other.end);
+        }
         for (row, client) in self.clients.iter_mut().zip(world.clients()) {
             let other = client.pending.keys().rfind(|op| Some(**op) != shown);
             let view = other
                 .and_then(|op| RequestView::of(moment.index, moment.history.trace(), Some(op.0)));
             row.waits_for = view.map(|it| it.quorum(moment.index, world));
+            let rival = row
+                .waits_for
+                .as_ref()
+                .filter(|it| it.key == moment.key.id && it.result != QuorumResult::NotLeader);
+            if self.has_rival
+                && let Some(node) = rival.and_then(|it| it.coordinator)
+            {
+                self.nodes[usize::from(node.0)].coordinates = true;
+            }
         }
     }
 

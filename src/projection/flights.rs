@@ -3,7 +3,7 @@
 
 use super::cargo;
 use super::curve::Curve;
-use super::layout::{Layout, tenths};
+use super::layout::{Layout, PointF, tenths};
 use super::live_versions::LiveVersions;
 use super::messages::{label, role};
 use super::trace_index::TraceIndex;
@@ -45,6 +45,8 @@ const QUEUE_MAX: u16 = 3;
 /// A pill leaves its route in steps of this length, in unscaled CSS pixels.
 const ASIDE_STEP: f64 = 2.0;
 const ASIDE_STEPS_MAX: i32 = 30;
+/// Above this many messages, the presenter view lets pills shrink too.
+const REFUGEES_MAX: usize = 12;
 
 /// A message with its route and label computed.
 #[derive(Clone, Debug)]
@@ -66,6 +68,8 @@ pub struct Prepared {
     is_deciding: bool,
     /// Where a deciding message stands if its route has no room for its pill.
     aside: Option<Point>,
+    /// In the presenter view, the free places on and beside its route. It takes one rather than shrink.
+    refuges: Rc<[Point]>,
     /// The thousandths of its journey that `course` stands for.
     way: u16,
     /// The size of its pill, in tenths of a CSS pixel.
@@ -115,8 +119,13 @@ impl Preparing<'_> {
         }
         // Skip this if there are too many messages to draw pills.
         if prepared.len() <= PILLS_MAX {
+            let keeps_labels =
+                self.layout.presents && !self.layout.has_shoppers && prepared.len() <= REFUGEES_MAX;
             for this in &mut prepared {
                 self.choose_text(world, &selection.key, this);
+                if keeps_labels && this.needs_label() && !this.is_still() {
+                    this.refuges = self.find_refuges(this);
+                }
                 if this.is_deciding && this.clear.is_none() {
                     this.aside = self.find_room_beside(this);
                 }
@@ -145,6 +154,7 @@ impl Preparing<'_> {
             cargo: None,
             clear: None,
             aside: None,
+            refuges: Rc::default(),
             flight: Rc::clone(flight),
             from: Rc::clone(self.names.endpoint(envelope.from)),
             to: Rc::clone(self.names.endpoint(envelope.to)),
@@ -203,6 +213,18 @@ impl Preparing<'_> {
             .flat_map(|x| offsets().map(move |y| Point { x: middle.x + x, y: middle.y + y }))
             .filter(|place| has_room(this.pill_at(*place), self.layout.stage(), self.obstacles))
             .min_by_key(|place| (place.x - middle.x).pow(2) + (place.y - middle.y).pow(2))
+    }
+
+    fn find_refuges(&self, this: &Prepared) -> Rc<[Point]> {
+        let step = this.pill.1 + self.layout.units(ASIDE_STEP);
+        let around = |point: &Point| {
+            [(0, 0), (0, -step), (0, step), (-step, 0), (step, 0)]
+                .map(|(x, y)| Point { x: point.x + x, y: point.y + y })
+        };
+        let places = this.course.0.iter().step_by(2).flat_map(around);
+        places
+            .filter(|it| has_room(this.pill_at(*it), self.layout.stage(), self.obstacles))
+            .collect()
     }
 
     /// Returns the messages lost shortly before `time`, and when each was lost.
@@ -268,6 +290,12 @@ impl Prepared {
         }
     }
 
+    /// Routine gossip needs a label only if the user has to deliver it.
+    fn needs_label(&self) -> bool {
+        self.status != FlightStatus::Waiting
+            && (self.status == FlightStatus::Held || !is_background(&self.flight))
+    }
+
     fn pill_at(&self, place: Point) -> Area {
         Area::around(place, self.pill.0, self.pill.1)
     }
@@ -306,10 +334,10 @@ pub fn is_crowd(flights: &[FlightGlyph]) -> bool {
     flights.len() > PILLS_MAX
 }
 
-/// Shrinks messages that would overlap a disc, a text or another pill. The selected message keeps its pill.
+/// Moves or shrinks messages that would overlap a disc, a text or another pill. The selected message keeps its pill.
 pub fn make_room(
     flights: &mut [FlightGlyph],
-    places: &[Point],
+    places: &mut [Point],
     prepared: &[Prepared],
     stage: Area,
     obstacles: &[Area],
@@ -328,16 +356,25 @@ pub fn make_room(
     }
     // The newest message is drawn on top.
     for (at, this) in prepared.iter().enumerate().rev() {
-        let pill = this.pill_at(places[at]);
-        let is_clear = has_room(pill, stage, obstacles) && !flights[at].is_vain_retry()
-            && this.status != FlightStatus::Waiting
-            // Routine gossip needs a label only if the user has to deliver it.
-            && (this.status == FlightStatus::Held || !is_background(&this.flight))
-            && !pills.iter().any(|other| other.meets(pill));
-        if is_clear || flights[at].selected {
-            pills.push(pill);
+        if flights[at].selected {
+            continue;
+        }
+        let wanted = places[at];
+        let is_free = |place: &Point| !pills.iter().any(|other| other.meets(this.pill_at(*place)));
+        let place = if !this.needs_label() || flights[at].is_vain_retry() {
+            None
+        } else if has_room(this.pill_at(wanted), stage, obstacles) && is_free(&wanted) {
+            Some(wanted)
         } else {
-            flights[at].shape = FlightShape::Disc;
+            let free = this.refuges.iter().copied().filter(is_free);
+            free.min_by_key(|it| tenths(PointF::from(*it).distance(wanted.into())))
+        };
+        match place {
+            Some(place) => {
+                places[at] = place;
+                pills.push(this.pill_at(place));
+            }
+            None => flights[at].shape = FlightShape::Disc,
         }
     }
 }

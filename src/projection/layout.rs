@@ -40,6 +40,8 @@ pub struct Layout {
     pub is_desk: bool,
     /// Whether the stage is on a projector.
     pub is_large: bool,
+    /// Whether the picture has the presenter view to itself, so that a client shows only its name and result.
+    pub(crate) presents: bool,
     /// Scale factor for cards and their text.
     pub scale: f64,
     /// Minimum font size, in CSS pixels.
@@ -75,6 +77,15 @@ pub(super) const MARGIN: f64 = 8.0;
 pub(super) const LETTERS_LEAST: f64 = 11.0;
 /// Minimum stage width and height, in tenths of a CSS pixel.
 const STAGE_MIN: i32 = 1_600;
+/// A narrower presenter view is laid out like a phone's stage, in the same unit.
+const PRESENTED_MIN: i32 = 6_000;
+
+impl Selection {
+    pub(super) const fn presents(&self) -> bool {
+        self.needs.least_letters > 0 && !self.needs.controls && self.stage.width >= PRESENTED_MIN
+    }
+}
+
 impl Layout {
     /// Returns a stage on which nothing has a place yet.
     pub(crate) fn blank(selection: &Selection, history: &History) -> Self {
@@ -87,7 +98,8 @@ impl Layout {
             may_grow: false,
             has_shoppers,
             has_senders: !edge.clients().is_empty() || history.watched().is_some(),
-            is_desk: needs.controls,
+            is_desk: needs.controls || selection.presents(),
+            presents: selection.presents(),
             is_large,
             scale: 1.0,
             least_letters: f64::from(needs.least_letters) / 10.0,

@@ -42,7 +42,7 @@ pub fn stages(sizes: fn(&StageRow) -> Vec<[i32; 2]>) -> Vec<(Size, bool, StageNe
         serde_json::from_str(include_str!("../e2e/stage-sizes.json")).expect("a list of stages");
     let size = |[width, height]: [i32; 2]| Size { width: width * 10, height: height * 10 };
     let needs = |row: &StageRow| StageNeeds {
-        controls: row.window[0] >= 960,
+        controls: row.window[0] >= 960 && !row.presents,
         least_letters: if row.presents { row.window[1] * 263 / 1_000 } else { 0 },
     };
     rows.iter()

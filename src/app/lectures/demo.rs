@@ -6,7 +6,7 @@ use crate::app::model::Model;
 use crate::app::state::run::played;
 use crate::check::contrast::Ending;
 use crate::dynamo::ids::Endpoint;
-use crate::scene::{Focus, LectureCard, Omit};
+use crate::scene::{Focus, LectureCard, Omit, StageView};
 use crate::sim::command::Command;
 use crate::sim::history::{Cursor, History};
 use crate::sim::variation::{Insertion, Stop, Variation};
@@ -262,10 +262,29 @@ impl Model {
         Some(DemoPanel { slot, title, state, question, remarks, way_back })
     }
 
+    /// Returns the view in which the run opens on this screen.
+    pub(in crate::app) fn opening_view(&self) -> StageView {
+        let demo = self.open_demo.as_ref().filter(|_| self.selection.is_large);
+        demo.and_then(|it| it.slot.built_in()?.projected_view).unwrap_or_else(|| self.own_view())
+    }
+
+    fn is_in_own_view(&self) -> bool {
+        [self.own_view(), self.opening_view()].contains(&self.selection.view)
+    }
+
+    /// Moves to a projector or back. A demo changes its view too, unless the lecturer has chosen another.
+    pub(in crate::app) fn enlarge(&mut self, is_large: bool) {
+        let before = self.opening_view();
+        self.selection.is_large = is_large;
+        if self.selection.view == before && self.opening_view() != before {
+            self.show_view(self.opening_view());
+        }
+    }
+
     /// Returns the demo's own headline, at the end of a cue that played as written.
     pub(in crate::app) fn demo_headline_after_cue(&self) -> Option<&'static str> {
         // Other views may have a headline of their own.
-        let is_own = self.selection.view == self.own_view() && !self.has_chosen_history();
+        let is_own = self.is_in_own_view() && !self.has_chosen_history();
         if !is_own {
             return None;
         }
@@ -276,7 +295,7 @@ impl Model {
 
     /// Returns the demo's steady headline between two of its stops, if it has one.
     pub(in crate::app) fn demo_headline_in_cue(&self) -> Option<&'static str> {
-        if self.visit.is_some() || self.selection.view != self.own_view() {
+        if self.visit.is_some() || !self.is_in_own_view() {
             return None;
         }
         let demo = self.written_demo()?;

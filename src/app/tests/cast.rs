@@ -6,6 +6,7 @@ mod sequence;
 mod shape;
 mod truth;
 mod views;
+mod wide;
 
 use crate::effort;
 use crate::projection::{SceneCache, Selection, View};

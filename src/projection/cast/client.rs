@@ -1,10 +1,11 @@
 //! A client: a card with its name, its last result, the carts of that result, and its context.
 
 use super::cart::{Chip, ChipStyle, Listing};
-use super::{GAP, GAP_SMALL, TEXT, TEXT_LARGE, TEXT_SMALL, slots};
+use super::shelf::GRID;
+use super::{GAP, GAP_SMALL, TEXT, TEXT_HUGE, TEXT_LARGE, TEXT_SMALL, slots};
 use crate::projection::facts::{ClientRow, Facts};
 use crate::projection::layout::Layout;
-use crate::scene::{Anchor, Area, CardTone, ClientForm, HeldValue, Mark, Point, Role};
+use crate::scene::{Activity, Anchor, Area, CardTone, ClientForm, HeldValue, Mark, Point, Role};
 use crate::text::page::{self, cast as words};
 
 /// The page's cart and buttons end this far below the card's top (`.client-controls` in `www/workbench.css`).
@@ -48,7 +49,8 @@ pub(in crate::projection) fn draw(
     }
     if form != ClientForm::Name {
         card.result(facts, row, form, is_wide.then_some(after_name));
-        card.details(row, is_roomy);
+        let is_free = !is_wide && form != ClientForm::Controls;
+        card.details(row, is_roomy, is_free.then_some(after_name));
     }
     let area = Area { height: (card.rest.top + down - room.top).min(room.height), ..room };
     card.marks.insert(0, Role::ClientPlate.boxed(area, across));
@@ -119,12 +121,16 @@ impl Card<'_> {
             self.marks.extend(small.pieces.into_iter().flat_map(|piece| piece.marks));
             self.marks.extend(small.labels.into_iter().map(Mark::Text));
         }
-        let font = layout.font(letters, 650);
         let texts = if form == ClientForm::Row {
             row.text.in_one_line().result
         } else {
             row.text.result.clone()
         };
+        let large = layout.font(TEXT_LARGE, 650);
+        let has_room = layout.presents
+            && line.height > layout.units(LINE)
+            && texts.first().is_some_and(|it| large.width(it) <= line.width);
+        let font = if has_room { large } else { layout.font(letters, 650) };
         let start = Point { x: line.left, ..line.middle() };
         let label = font.label(
             &layout.fitted(font, &texts, line.width),
@@ -135,16 +141,27 @@ impl Card<'_> {
         self.marks.push(Mark::Text(label));
     }
 
-    fn details(&mut self, row: &ClientRow, is_roomy: bool) {
-        if row.text.why.is_empty() {
+    fn details(&mut self, row: &ClientRow, is_roomy: bool, beside_name: Option<Area>) {
+        let is_old_value = row.glyph.activity == Activity::Stale && !row.text.carts.is_empty();
+        if row.text.why.is_empty() || is_old_value {
             self.carts(&row.text.carts, is_roomy);
         } else {
             self.remark(&row.text.why, Role::Why);
         }
         if row.glyph.offset_us != 0 {
-            self.remark(&[page::clock_badge(row.glyph.offset_us)], Role::ClockOffset);
+            let texts = [page::clock_badge, page::clock_offset].map(|it| it(row.glyph.offset_us));
+            match beside_name.filter(|_| self.rest.height < self.layout.units(LINE)) {
+                Some(line) => {
+                    let below = std::mem::replace(&mut self.rest, line);
+                    self.remark(&texts, Role::ClockOffset);
+                    self.rest = below;
+                }
+                None => self.remark(&texts, Role::ClockOffset),
+            }
         }
-        if let Some(context) = &row.context {
+        if let Some(context) = &row.context
+            && !self.layout.presents
+        {
             self.remark(&[self.layout.with_short_names(&words::context(context))], Role::Place);
         }
     }
@@ -169,8 +186,7 @@ impl Card<'_> {
     /// Draws the carts side by side, in the fullest style that fits. The result has said how many there are.
     fn carts(&mut self, carts: &[HeldValue], is_roomy: bool) {
         let layout = self.layout;
-        let gap = layout.units(GAP_SMALL);
-        if !(1..=3).contains(&carts.len()) {
+        if !(1..=if layout.presents { GRID } else { 3 }).contains(&carts.len()) {
             return;
         }
         let width = f64::from(self.rest.width) / 10.0 / layout.scale / carts.len() as f64 - 10.0;
@@ -186,30 +202,49 @@ impl Card<'_> {
         let flat = ChipStyle { is_flat: carts.len() == 1, ..small };
         let bare: Vec<HeldValue> =
             carts.iter().map(|it| HeldValue { clock: None, ..it.clone() }).collect();
-        let options = [
+        let unwrapped = ChipStyle { width: layout.unscaled(self.rest.width), ..flat };
+        let mut options = Vec::new();
+        if layout.presents {
+            options.extend(
+                [TEXT_HUGE, TEXT_LARGE].map(|letters| (carts, ChipStyle { letters, ..unwrapped })),
+            );
+        }
+        options.extend([
             (carts, if bare == carts { full } else { flat }),
             (carts, full),
             (carts, small),
-            (carts, short),
-            (&bare, small),
-            (&bare, short),
-            (carts, least),
-        ];
-        for (carts, style) in options {
-            let chips: Vec<Chip> =
-                carts.iter().map(|cart| Chip::of(layout, cart, false, style)).collect();
-            let width: i32 = chips.iter().map(|chip| chip.size.width + gap).sum();
-            let height = chips.iter().map(|chip| chip.size.height).max().unwrap_or(0) + gap;
-            if width - gap <= self.rest.width && height <= self.rest.height {
-                let line = self.take(height);
-                let mut corner = Point { x: line.left, y: line.top + gap / 3 };
-                for chip in chips {
-                    self.marks.extend(chip.marks(corner));
-                    corner.x += chip.size.width + gap;
-                }
-                return;
-            }
+        ]);
+        if layout.presents {
+            // The nodes show the clocks, and a class asks what was read.
+            options.extend([unwrapped, small, short, least].map(|style| (&bare[..], style)));
         }
+        options.extend([(carts, short), (&bare[..], small), (&bare[..], short), (carts, least)]);
+        let fitting = options.into_iter().find_map(|(carts, style)| self.chips(carts, style));
+        if let Some((marks, height)) = fitting {
+            self.take(height);
+            self.marks.extend(marks);
+        }
+    }
+
+    /// Returns the carts' marks and their height, if they fit. Only the presenter view has several rows.
+    fn chips(&self, carts: &[HeldValue], style: ChipStyle) -> Option<(Vec<Mark>, i32)> {
+        let Self { layout, rest, .. } = *self;
+        let gap = layout.units(GAP_SMALL);
+        let (mut marks, mut next, mut height) = (Vec::new(), Point::default(), 0_i32);
+        for chip in carts.iter().map(|cart| Chip::of(layout, cart, false, style)) {
+            if layout.presents && next.x + chip.size.width > rest.width {
+                next = Point { x: 0, y: height };
+            }
+            height = height.max(next.y + chip.size.height + gap);
+            if next.x + chip.size.width > rest.width || height > rest.height {
+                return None;
+            }
+            marks.extend(
+                chip.marks(Point { x: rest.left + next.x, y: rest.top + next.y + gap / 3 }),
+            );
+            next.x += chip.size.width + gap;
+        }
+        Some((marks, height))
     }
 }
 

@@ -17,6 +17,8 @@ use crate::text::page;
 
 /// In a larger cluster, only nodes with news spell out a name that their disc abbreviates.
 const NAMED_MAX: usize = 12;
+/// A style with this many carts stands them in pairs, where another has one row.
+pub(crate) const GRID: usize = 4;
 
 /// One way to write a shelf.
 #[derive(Clone, Copy)]
@@ -81,6 +83,7 @@ pub(in crate::projection) struct Shelf {
     note: Vec<(String, Role)>,
     font: Font,
     gap: i32,
+    is_grid: bool,
 }
 
 /// Returns true for carts that are never cut to fewer lines.
@@ -156,8 +159,13 @@ impl Shelf {
             )
         };
         let font = layout.font(style.chip.letters.min(TEXT), 650);
-        let mut shelf =
-            Self { chips: Vec::new(), note: Vec::new(), font, gap: layout.units(GAP_SMALL) };
+        let mut shelf = Self {
+            chips: Vec::new(),
+            note: Vec::new(),
+            font,
+            gap: layout.units(GAP_SMALL),
+            is_grid: style.carts == GRID,
+        };
         if style.carts == 0 {
             shelf.chips = carts
                 .iter()
@@ -189,23 +197,26 @@ impl Shelf {
         tenths(self.font.size * 1.2)
     }
 
+    /// Returns each line of chips, and its size.
+    fn lines(&self, is_row: bool) -> impl Iterator<Item = (&[(Subject, Chip)], Size)> {
+        let per_line = match is_row {
+            true if self.is_grid => 2,
+            true => usize::MAX,
+            false => 1,
+        };
+        self.chips.chunks(per_line).map(|line| {
+            let sizes = || line.iter().map(|(_, chip)| chip.size);
+            let width = sizes().map(|it| it.width + self.gap).sum::<i32>() - self.gap;
+            (line, Size { width, height: sizes().map(|it| it.height).fold(0, i32::max) })
+        })
+    }
+
     fn carts_size(&self, is_row: bool) -> Size {
-        let mut size = Size::default();
-        for (at, (_, chip)) in self.chips.iter().enumerate() {
-            let gap = if at == 0 { 0 } else { self.gap };
-            size = if is_row {
-                Size {
-                    width: size.width + gap + chip.size.width,
-                    height: size.height.max(chip.size.height),
-                }
-            } else {
-                Size {
-                    width: size.width.max(chip.size.width),
-                    height: size.height + gap + chip.size.height,
-                }
-            };
-        }
-        size
+        let stacked = |above: Size, line: Size| Size {
+            width: above.width.max(line.width),
+            height: above.height + self.gap + line.height,
+        };
+        self.lines(is_row).map(|(_, size)| size).reduce(stacked).unwrap_or_default()
     }
 
     /// Returns its shapes: with the carts in a column, and if there are several, in a row.
@@ -242,21 +253,19 @@ impl Shelf {
             _ => (area.top, area.bottom() - note_height),
         };
         let mut pieces = Vec::new();
-        let mut next = Point { x: left(carts.width), y: carts_top };
-        for (subject, chip) in &self.chips {
-            let corner = if is_row {
-                Point { y: carts_top, ..next }
-            } else {
-                Point { x: left(chip.size.width), ..next }
-            };
-            let area = chip.area(corner);
-            pieces.push(Piece {
-                subject: subject.clone(),
-                area,
-                marks: chip.marks(corner),
-                origin: Some(disc.middle()),
-            });
-            next = Point { x: area.right() + self.gap, y: area.bottom() + self.gap };
+        let mut y = carts_top;
+        for (line, size) in self.lines(is_row) {
+            let mut corner = Point { x: left(size.width), y };
+            for (subject, chip) in line {
+                pieces.push(Piece {
+                    subject: subject.clone(),
+                    area: chip.area(corner),
+                    marks: chip.marks(corner),
+                    origin: Some(disc.middle()),
+                });
+                corner.x += chip.size.width + self.gap;
+            }
+            y += size.height + self.gap;
         }
         for ((text, role), at) in self.note.iter().zip(0..) {
             let start = Point { x: left(0), y: note_top + self.pitch() * at + self.pitch() / 2 };

@@ -9,7 +9,7 @@ use crate::projection::request::QuorumProgress;
 use crate::projection::views::{Moment, quorum};
 use crate::scene::{HeldValue, RequestKind, StageView};
 use crate::sim::trace::{TraceKind, find};
-use crate::text::page::{self, cast as words};
+use crate::text::page::{self, cast as words, ring::Errand};
 use std::rc::Rc;
 
 impl Facts {
@@ -34,6 +34,9 @@ impl Facts {
                 None => copies.is_empty(),
             };
             if is_unchanged {
+                if self.has_rival && selection.view == StageView::Ring && copies.len() == 1 {
+                    self.nodes[usize::from(replica.holder.0)].errands.push(Errand::Answer);
+                }
                 continue;
             }
             let now = Vec::from_iter(copies.iter().flat_map(|copy| &copy.siblings));
@@ -109,7 +112,7 @@ fn value_of(
     };
     let mut value = moment.live.value(source, version, true);
     if !now.iter().any(|it| it.origin != version.origin && it.value == version.value) {
-        value.clock = None;
+        value.clock = moment.live.stamp(version);
     }
     if let [only] = now {
         let held = items(&only.value);

@@ -1,13 +1,14 @@
-//! Picks the messages that a still picture keeps: the shown request's, and the repairs since the last action.
+//! Picks the messages that a still picture keeps: the shown request's, and the repairs and moves since the last action.
 //! Each pair of endpoints keeps only the one that says most.
 
 use crate::dynamo::ids::{Endpoint, NodeId, OpId};
-use crate::dynamo::message::{Envelope, Message, Outcome};
+use crate::dynamo::message::{Envelope, Message, Outcome, Purpose};
 use crate::dynamo::note::Note;
 use crate::projection::messages::role;
 use crate::projection::request::QuorumProgress;
 use crate::projection::views::Moment;
 use crate::scene::{FlightRole, Omit};
+use crate::sim::command::Command;
 use crate::sim::flight::{Flight, Loss};
 use crate::sim::trace::{Connection, TraceEvent, TraceKind, find, place};
 use crate::text::page::ring::Errand;
@@ -74,6 +75,12 @@ impl Story {
                 story.read_request(moment, request, event);
             }
             story.read_repair(moment, event);
+            story.read_delay(moment, event);
+        }
+        if let Some(Command::Join(names)) = history.last_done().map(|it| &*it.command) {
+            for host in history.world().hosts().iter().rev().take(names.len()) {
+                story.note(moment, host.node.id(), Errand::Join);
+            }
         }
         story.hops.retain(|hop| hop.from != hop.to && Some(hop.role) != moment.selection.hidden);
         story
@@ -137,20 +144,48 @@ impl Story {
         }
     }
 
+    /// Notes a message about the key that was held or delayed beyond its time.
+    fn read_delay(&mut self, moment: Moment<'_>, event: &TraceEvent) -> Option<()> {
+        let TraceKind::Delivered(flight) = &event.kind else { return None };
+        let op = flight.resumed.and(flight.envelope.message.op())?;
+        let due = find(moment.history.trace(), flight.event)?.flight()?.ends_at?;
+        if event.at <= due || moment.index.ledger.get(op)?.key != moment.key.id {
+            return None;
+        }
+        match Hop::delivered(flight) {
+            Hop { from: Endpoint::Node(node), role: FlightRole::Reply, .. } => {
+                self.note(moment, node, Errand::LateReply);
+            }
+            Hop { to: Endpoint::Node(node), .. } => self.note(moment, node, Errand::LateArrival),
+            _ => {}
+        }
+        Some(())
+    }
+
     fn read_repair(&mut self, moment: Moment<'_>, event: &TraceEvent) {
         match &event.kind {
             TraceKind::Noted(node, Note::Stored { key, before, record, .. })
                 if *key == moment.key.id =>
             {
-                let repair = moment.index.pins.repair_at(event.number);
+                let flight =
+                    event.cause.and_then(|cause| find(moment.history.trace(), cause)?.flight());
+                let repair = match flight.map(|it| &it.envelope.message) {
+                    Some(Message::ReplicaPut { purpose: Purpose::Transfer, .. }) => {
+                        Some(Errand::Transfer)
+                    }
+                    _ => moment.index.pins.repair_at(event.number),
+                };
                 let Some(errand) = repair.filter(|it| is_taught(moment, *it)) else { return };
                 let had = || before.iter().flat_map(|it| &it.siblings);
                 let brought = record.siblings.iter().filter(|new| !had().any(|it| it.same_as(new)));
+                self.errands.retain(|it| *it != (*node, Errand::Release));
                 self.arrivals.extend(brought.map(|it| (*node, it.origin, errand)));
-                let cause = event.cause.and_then(|cause| find(moment.history.trace(), cause));
-                if let Some(flight) = cause.and_then(TraceEvent::flight) {
+                if let Some(flight) = flight {
                     self.keep(Hop::delivered(flight));
                 }
+            }
+            TraceKind::Noted(node, Note::Forgot { key, .. }) if *key == moment.key.id => {
+                self.note(moment, *node, Errand::Release);
             }
             TraceKind::Noted(node, Note::Purged { key }) if *key == moment.key.id => {
                 self.note(moment, *node, Errand::Purge);
@@ -172,5 +207,14 @@ fn is_taught(moment: Moment<'_>, errand: Errand) -> bool {
         Errand::Forward => Omit::Forwarding,
         Errand::Handoff => Omit::Handoff,
         Errand::ReadRepair | Errand::AntiEntropy | Errand::Purge => Omit::Repair,
+        // A lesson's own words tell these.
+        Errand::Answer
+        | Errand::Join
+        | Errand::Transfer
+        | Errand::Release
+        | Errand::LateArrival
+        | Errand::LateReply => {
+            return !moment.extras.focus.is_lesson;
+        }
     })
 }

@@ -11,6 +11,7 @@ use crate::sim::history::History;
 use crate::sim::traffic::Shop;
 use crate::sim::world::World;
 use crate::sort::Sorted;
+use crate::text::page::ring::Errand;
 use std::cmp::Reverse;
 use std::rc::Rc;
 
@@ -38,6 +39,8 @@ pub(crate) struct RingFacts {
     pub stand_ins: Vec<NodeId>,
     pub holders: Vec<NodeId>,
     pub down: Vec<NodeId>,
+    /// The nodes that the last action added.
+    pub joiners: Vec<NodeId>,
     /// Indexed by node ID.
     pub node_sides: Vec<Option<u16>>,
     /// Indexed like [`Facts::clients`].
@@ -71,6 +74,7 @@ impl RingFacts {
             stand_ins: those(|row| row.look() == NodeLook::StandIn),
             holders: those(NodeRow::is_holder),
             down: those(|row| row.glyph.state == NodeState::Down),
+            joiners: those(|row| row.errands.contains(&Errand::Join)),
             node_sides: facts.nodes.iter().map(|row| row.glyph.group).collect(),
             client_sides: facts.clients.iter().map(|row| row.glyph.group).collect(),
             active_clients: active_clients(facts),

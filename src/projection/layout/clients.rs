@@ -33,6 +33,11 @@ pub(crate) const GUTTER: f64 = 14.0;
 /// The least width that controls leave to the picture, and that plain cards do.
 const BESIDE_CONTROLS: f64 = 320.0;
 const BESIDE_CARDS: f64 = 460.0;
+/// The presenter view keeps a place for each of the first clients, so that a new one moves no other. These are
+/// their places in a column, from the top.
+const SEATS: [i32; 4] = [0, 3, 1, 2];
+/// The least width of such a place in a row, and its least height in a column.
+const SEAT: PointF = PointF { x: 180.0, y: 72.0 };
 
 impl Layout {
     /// Counts the clients without the shoppers.
@@ -100,11 +105,22 @@ impl Layout {
         Some(())
     }
 
+    /// Returns the distance between the [`SEATS`] along a length, if they're in use and fit.
+    fn seat(&self, length: i32, least: f64) -> Option<i32> {
+        let pitch = (length + self.units(GAP)) / narrow::<i32>(SEATS.len());
+        (self.presents && self.clients.len() <= SEATS.len() && pitch >= self.units(least + GAP))
+            .then_some(pitch)
+    }
+
     fn place_in_column(&mut self) -> Option<()> {
         let [width, height, gap, gutter] = [CARD.x, CARD.y, GAP, GUTTER].map(|it| self.units(it));
         let room = self.region;
-        let pitch = (room.height - height) / (narrow::<i32>(self.clients.len()) - 1).max(1);
-        for (card, at) in self.clients.iter_mut().zip(0..) {
+        let seat = self.seat(room.height, SEAT.y);
+        let height = seat.map_or(height, |it| height.min(it - gap));
+        let count = if seat.is_some() { SEATS.len() } else { self.clients.len() };
+        let pitch = (room.height - height) / (narrow::<i32>(count) - 1).max(1);
+        for (at, card) in self.clients.iter_mut().enumerate() {
+            let at = if seat.is_some() { SEATS[at] } else { narrow(at) };
             *card = Area { left: room.left, top: room.top + pitch * at, width, height };
         }
         self.client_form = ClientForm::Card;
@@ -117,11 +133,12 @@ impl Layout {
         let most = if least < WIDTH_MIN { least } else { WIDTH_MAX };
         let [least, most, height, gap] = [least, most, height, GAP].map(|it| self.units(it));
         let first = self.first_plain_client();
+        let has_seats = self.seat(self.region.width, SEAT.x).is_some();
         let cards = &mut self.clients[first..];
         let room = self.region.width + gap;
         let rows = cards.len().div_ceil(narrow((room / (least + gap)).max(1)));
         for row in cards.chunks_mut(cards.len().div_ceil(rows.max(1)).max(1)) {
-            let count = narrow::<i32>(row.len());
+            let count = narrow::<i32>(if has_seats { SEATS.len() } else { row.len() });
             let pitch = (room / count).min(most + gap);
             let left = self.region.left + (room - pitch * count) / 2;
             for (card, at) in row.iter_mut().zip(0..) {

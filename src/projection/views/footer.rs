@@ -9,7 +9,7 @@ use crate::projection::layout::{ClientStyle, Layout, Rank, STALL_WITH_BUTTON};
 use crate::scene::Area;
 
 /// A projector's stalls don't grow, so they have room for three lines from the start.
-const PROJECTED_SHELF: f64 = 47.0;
+const PROJECTED_SHELF: f64 = 48.0;
 const DISC: f64 = 28.0;
 /// A narrower column has its carts below the disc.
 const BESIDE_MIN: f64 = 114.0;

@@ -11,7 +11,7 @@ mod story;
 
 use super::{Arranged, Moment};
 use crate::projection::layout::Layout;
-use crate::scene::{Drawing, Omit};
+use crate::scene::{Drawing, Hue, Mark, Omit, Role};
 use crate::sim::preview::Placed;
 use story::Story;
 
@@ -35,8 +35,20 @@ pub(super) fn draw(moment: Moment<'_>, stage: &Layout) -> Option<Arranged> {
     band::draw(&story, &layout, &mut drawing);
     let looks = dots::draw(&story, &layout, current, &mut drawing);
     legend::draw(&story, &looks, (&layout, chart.legend), &mut drawing);
+    if layout.presents && story.moves.is_some() {
+        gray_out_unchanged(&mut drawing);
+    }
     middle::draw(&story, &layout, current, moment.omitted.has(Omit::Panels), &mut drawing);
     bars::draw(&story, &layout, &chart, &mut drawing);
     drawing.description = story.description().into();
     Some(Arranged { headline: story.headline(moment), ..Arranged::new(layout, drawing) })
+}
+
+/// Seen from afar, pale colors drown the few keys that moved.
+fn gray_out_unchanged(drawing: &mut Drawing) {
+    for shape in drawing.below.iter_mut().chain(&mut drawing.above) {
+        if matches!(shape.marks[..], [Mark::Path { role, .. }] if role == Role::Faint.class()) {
+            shape.hue = Hue::Neutral;
+        }
+    }
 }

@@ -78,8 +78,7 @@ impl Backdrop {
         let geometry = Geometry::of(facts, stage);
         let track = Track::of(&geometry, facts);
         let mut drawing = track.draw();
-        let power_buttons =
-            if stage.has_controls() { geometry.power_buttons() } else { Vec::new() };
+        let power_buttons = if stage.is_desk { geometry.power_buttons() } else { Vec::new() };
         let corridors = geometry.lanes.corridors();
         let mut fixtures = geometry.layout.clients.clone();
         fixtures.extend(geometry.frame.banner);

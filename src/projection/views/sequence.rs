@@ -15,15 +15,16 @@ mod window;
 
 use super::{Moment, notice};
 use crate::dynamo::ids::KeyId;
+use crate::projection::cast::TEXT;
 use crate::projection::clocks;
 use crate::projection::facts::Facts;
 use crate::projection::facts::chronicle::Reader;
-use crate::projection::layout::Layout;
+use crate::projection::layout::{LETTERS_LEAST, Layout, MARGIN};
 use crate::projection::picture::Picture;
 use crate::scene::{Order, Sequence};
 use crate::sim::history::BranchId;
 use crate::sim::traffic::Sample;
-use crate::text::page::sequence as words;
+use crate::text::page::{export, sequence as words};
 use heads::Heads;
 use labels::Labels;
 use lanes::Lanes;
@@ -31,6 +32,9 @@ use painter::Painter;
 use spacing::Spacing;
 use std::rc::Rc;
 use window::Window;
+
+/// The shares of its usual type size that the presenter view may use. They are few, so the picture rarely moves.
+const ZOOMS: [f64; 3] = [1.0, 0.86, 0.73];
 
 #[derive(Debug)]
 pub(in crate::projection) struct Diagram {
@@ -71,7 +75,8 @@ impl SequenceCache {
         let past = chronicle.columns.partition_point(|it| it.events.end <= world.trace_length());
         let has_calls = chronicle.calls.first().is_some_and(|it| it.span.start < past);
         if world.shop().is_some() && !(has_calls && reader.agrees_with(world)) {
-            return Rc::new(Picture::of(notice::draw(stage, words::NEEDS_A_VISIT), facts));
+            let text = if extras.is_export { export::NO_TRAFFIC } else { words::NEEDS_A_VISIT };
+            return Rc::new(Picture::of(notice::draw(stage, text), facts));
         }
         let labels = Labels { moment, chronicle, layout: stage };
         spacing.catch_up(labels);
@@ -88,6 +93,10 @@ impl SequenceCache {
                 (heads.width, lanes.least_height()),
             )
         } else {
+            if layout.presents {
+                let width = heads.width + spacing.columns[past - 1].horizon + MARGIN;
+                zoom_out(&mut layout, width, &heads, &lanes);
+            }
             Window::scrolled(&mut layout, spacing, past, heads.width, extras.sequence.offset)
         };
         heads.place(&mut layout, &mut lanes);
@@ -103,4 +112,16 @@ impl SequenceCache {
         let picture = heads.picture(layout, facts, &lanes, drawing);
         Rc::new(Picture { split, sequence: Some(Diagram { parts, in_flight }), ..picture })
     }
+}
+
+/// A clicker can't scroll, so the type shrinks if the whole story then fits, or else all of its lanes.
+fn zoom_out(layout: &mut Layout, width: f64, heads: &Heads, lanes: &Lanes) {
+    let sizes = ZOOMS.map(|zoom| (zoom * layout.least_letters).max(LETTERS_LEAST));
+    let holds = |letters: f64, width: f64| {
+        let mut trial = Layout { scale: letters / TEXT, ..layout.clone() };
+        heads.place(&mut trial, &mut Lanes(lanes.0.clone()));
+        trial.size == layout.size && trial.units(width) <= layout.size.width
+    };
+    let largest = |width| sizes.into_iter().find(|it| holds(*it, width));
+    layout.least_letters = largest(width).or_else(|| largest(0.0)).unwrap_or(sizes[0]);
 }

@@ -67,7 +67,14 @@ pub(crate) fn with_repair<T: AsRef<str>>(
         Errand::Handoff => "Hinted handoff",
         Errand::ReadRepair => "Read repair",
         Errand::AntiEntropy => "Anti-entropy",
-        Errand::Forward | Errand::Purge => return None,
+        Errand::Forward
+        | Errand::Purge
+        | Errand::Answer
+        | Errand::LateArrival
+        | Errand::LateReply
+        | Errand::Join
+        | Errand::Transfer
+        | Errand::Release => return None,
     };
     Some(format!("{result} {repair} updated {}.", list(nodes)))
 }

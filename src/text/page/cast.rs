@@ -57,6 +57,17 @@ pub(crate) fn title(kind: RequestKind, phase: Option<Phase>, amount: Option<&str
     }
 }
 
+/// Returns the hub's title in one line, while it could be taken for another client's.
+pub(crate) fn rival_title(
+    client: &str,
+    kind: RequestKind,
+    phase: Option<Phase>,
+    amount: &str,
+) -> Texts {
+    let whose = log::whose(client, phase.map_or(log::verb(kind), Phase::name));
+    vec![format!("{whose}: {amount}"), whose, client.to_owned()]
+}
+
 /// Returns the hub's title for someone who knows neither puts nor W.
 pub(crate) fn plain_title(kind: RequestKind, needed: u8) -> Texts {
     let noun = match (kind, needed) {
@@ -147,6 +158,12 @@ pub(crate) fn errand(errand: Errand) -> Texts {
         Errand::ReadRepair => ["by read repair", "read repair"],
         Errand::AntiEntropy => ["by anti-entropy", "anti-entropy"],
         Errand::Purge => ["tombstone purged", "purged"],
+        Errand::Answer => ["answered this", ANSWERED],
+        Errand::LateArrival => ["message came late", "got it late"],
+        Errand::LateReply => ["its reply came late", "late reply"],
+        Errand::Join => ["new node", "new"],
+        Errand::Transfer => ["moved here", "moved"],
+        Errand::Release => ["gave up its copy", "gave it up"],
     };
     texts.map(str::to_owned).into()
 }
@@ -173,4 +190,10 @@ pub(crate) fn power_button(node: &str, state: NodeState) -> String {
 /// Describes a read that misses a write which no node has anymore.
 pub(crate) fn lacks_lost_write(writer: &str) -> Texts {
     vec![format!("{writer}'s write is lost"), "write lost".to_owned(), "lost".to_owned()]
+}
+
+/// Says that a merge restored removed items.
+pub(crate) fn came_back(items: &[Rc<str>]) -> Texts {
+    let (named, counted) = (items.join(", "), log::many(items.len(), "item"));
+    vec![format!("{named} came back"), format!("{counted} came back"), format!("{counted} back")]
 }

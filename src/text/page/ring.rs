@@ -86,4 +86,15 @@ pub(crate) enum Errand {
     ReadRepair,
     AntiEntropy,
     Purge,
+    /// Its copy is what it answered to the shown get.
+    Answer,
+    Join,
+    /// A change of members brought the copy.
+    Transfer,
+    /// A change of members took the copy away.
+    Release,
+    /// The user delayed a message to the node.
+    LateArrival,
+    /// The user delayed its reply.
+    LateReply,
 }

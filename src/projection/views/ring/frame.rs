@@ -1,6 +1,7 @@
 //! Divides the stage among the ring, its hub, the carts around it and the clients. No stored value has a say, so
 //! a new one moves nothing. Lengths are in unscaled CSS pixels, unless a field says otherwise.
 
+use super::placement::FULL_DISCS_MAX;
 use crate::checked::truncate;
 use crate::projection::cast::GAP;
 use crate::projection::facts::RingFacts;
@@ -13,6 +14,15 @@ const SHELF_WIDTH: f64 = 76.0;
 const SHELF_HEIGHT: f64 = 63.0;
 /// Carts stand above and below the ring only if that leaves it this radius.
 const ROUND_RADIUS_MIN: f64 = 96.0;
+/// On a wide stage, the room beside the ring, and above and below it. A joiner at a pole needs some for its cart.
+const WIDE_MARGIN: PointF = PointF { x: 120.0, y: 12.0 };
+/// The ring takes a wide stage's height only if that makes it this much larger.
+const WIDE_GAIN: f64 = 1.1;
+/// More nodes than this can't all keep away from the poles.
+const WIDE_FOUNDERS_MAX: usize = 8;
+/// A band of tokens encircles a hub of at most this radius, if that leaves this much room up to the discs.
+const BANDED_HUB_MAX: f64 = 62.0;
+const BANDED_ROOM_MIN: f64 = 52.0;
 /// The smallest ring with room for the hub and the lanes inside it.
 const HUB_RING_MIN: f64 = 84.0;
 const HUB_MIN: f64 = 46.0;
@@ -39,6 +49,10 @@ pub(super) struct Frame {
     pub hub: f64,
     /// Whether carts stand only left and right of the ring.
     pub is_flat: bool,
+    /// Whether it's flat because there is plenty of room on both sides, rather than too little above.
+    pub is_wide: bool,
+    /// Whether the band of tokens encircles the hub, where no message crosses it.
+    pub has_inner_band: bool,
     /// The hub's place, if it isn't in the ring.
     pub banner: Option<Area>,
     pub corners: Corners,
@@ -55,6 +69,7 @@ struct Plan {
     center: PointF,
     radius: f64,
     is_flat: bool,
+    is_wide: bool,
     has_banner: bool,
 }
 
@@ -71,7 +86,7 @@ pub(super) fn divide(facts: &RingFacts, blank: &Layout) -> (Frame, Layout) {
     let bench = benched.div_ceil(bench_columns(&layout)) as f64 * (BENCH_CARD.y + GAP);
     layout.size.height = layout.size.height.max(layout.units(least_height(facts, blank) + bench));
     let room = PointF { x: width, y: unscaled(layout.size.height) - bench };
-    let plan = plan(facts, room, blank.has_controls());
+    let plan = plan(facts, room, blank);
     layout.client_form = plan.form;
     layout.center = PointF { x: plan.center.x * scale, y: plan.center.y * scale };
     layout.radius = plan.radius * scale;
@@ -79,6 +94,13 @@ pub(super) fn divide(facts: &RingFacts, blank: &Layout) -> (Frame, Layout) {
     layout.region = Area { height: layout.size.height - layout.units(bench), ..layout.stage() };
     let hub =
         if plan.has_banner { 0.25 * plan.radius } else { HUB_MIN.max(HUB_SHARE * plan.radius) };
+    let has_inner_band = blank.is_desk
+        && !plan.has_banner
+        && facts.numbered.is_none()
+        && facts.shop.is_none()
+        && facts.has_virtual_nodes()
+        && plan.radius - disc_radius(plan.radius) - hub.min(BANDED_HUB_MAX) >= BANDED_ROOM_MIN;
+    let hub = if has_inner_band { hub.min(BANDED_HUB_MAX) } else { hub };
     let banner_width = (width - 2.0 * plan.card.x - 4.0 * GAP).min(200.0);
     let banner_middle =
         Point { x: layout.size.width / 2, y: layout.units(GAP + plan.card.y / 2.0) };
@@ -87,6 +109,8 @@ pub(super) fn divide(facts: &RingFacts, blank: &Layout) -> (Frame, Layout) {
         disc: disc_radius(plan.radius) * scale,
         hub: hub * scale,
         is_flat: plan.is_flat,
+        is_wide: plan.is_wide,
+        has_inner_band,
         banner: plan
             .has_banner
             .then(|| Area::around(banner_middle, layout.units(banner_width), card.height)),
@@ -126,7 +150,13 @@ fn radius_within(reach: f64) -> f64 {
 }
 
 /// Gives the clients the largest cards that leave the ring room for its hub.
-fn plan(facts: &RingFacts, room: PointF, wants_controls: bool) -> Plan {
+fn plan(facts: &RingFacts, room: PointF, blank: &Layout) -> Plan {
+    let wants_controls = blank.has_controls();
+    // A ring that was typed in numbers keeps its lowest at the top.
+    let may_widen = blank.is_desk
+        && facts.numbered.is_none()
+        && facts.founders <= WIDE_FOUNDERS_MAX
+        && facts.names.len() <= FULL_DISCS_MAX;
     let least = HUB_RING_MIN
         + match (facts.has_virtual_nodes(), facts.numbered.is_some()) {
             (true, true) => 44.0,
@@ -139,7 +169,10 @@ fn plan(facts: &RingFacts, room: PointF, wants_controls: bool) -> Plan {
     let half = (room.y - 3.0 * GAP) / 2.0;
     let mut options = Vec::new();
     let mut offer = |form, corners, width, height, least: f64| {
-        options.push((around_hub(room, form, corners, PointF { x: width, y: height }), least));
+        options.push((
+            around_hub(room, form, corners, PointF { x: width, y: height }, may_widen),
+            least,
+        ));
     };
     if wants_controls && clients <= CORNERS && half >= CONTROLS_HEIGHT_MIN {
         let height = half.min(CONTROLS.y);
@@ -156,7 +189,12 @@ fn plan(facts: &RingFacts, room: PointF, wants_controls: bool) -> Plan {
     } else if wants_controls && is_pair {
         offer(ClientForm::Controls, Corners::Top, CONTROLS.x, CONTROLS.y, least);
     }
-    offer(ClientForm::Card, Corners::All, 156.0, half.min(90.0), least.max(112.0));
+    // A presented card has room for two rows of siblings.
+    let height = if blank.presents { 96.0 } else { 90.0 };
+    offer(ClientForm::Card, Corners::All, 156.0, half.min(height), least.max(112.0));
+    if blank.presents {
+        offer(ClientForm::Short, Corners::All, 124.0, 72.0, least.max(112.0));
+    }
     if room.y >= 310.0 || room.x >= 540.0 {
         // A band of tokens needs the room more than the cards need their third line.
         let least = if facts.has_virtual_nodes() { least.max(100.0) } else { least };
@@ -167,7 +205,13 @@ fn plan(facts: &RingFacts, room: PointF, wants_controls: bool) -> Plan {
     fitting.map_or_else(|| under_banner(room, clients), |(plan, _)| plan)
 }
 
-fn around_hub(room: PointF, form: ClientForm, corners: Corners, card: PointF) -> Plan {
+fn around_hub(
+    room: PointF,
+    form: ClientForm,
+    corners: Corners,
+    card: PointF,
+    may_widen: bool,
+) -> Plan {
     let left = if corners == Corners::Left { card.x + GAP } else { 0.0 };
     let center = PointF { x: (left + room.x) / 2.0, y: room.y / 2.0 };
     let to_card =
@@ -182,8 +226,15 @@ fn around_hub(room: PointF, form: ClientForm, corners: Corners, card: PointF) ->
     };
     let across = (room.x - center.x - shelf).min(to_card.distance(PointF::default()) - clearance);
     let round = radius_within(center.y - SHELF_HEIGHT);
-    let is_flat = round < ROUND_RADIUS_MIN;
-    let down = if is_flat { radius_within(center.y - GAP) } else { round };
+    let wide = radius_within(across.min(center.x - WIDE_MARGIN.x).min(center.y - WIDE_MARGIN.y));
+    let is_wide =
+        may_widen && corners == Corners::All && wide >= WIDE_GAIN * round.max(ROUND_RADIUS_MIN);
+    let is_flat = is_wide || round < ROUND_RADIUS_MIN;
+    let down = match (is_wide, is_flat) {
+        (true, _) => wide,
+        (false, true) => radius_within(center.y - GAP),
+        (false, false) => round,
+    };
     Plan {
         form,
         corners,
@@ -191,6 +242,7 @@ fn around_hub(room: PointF, form: ClientForm, corners: Corners, card: PointF) ->
         center,
         radius: down.min(radius_within(across)),
         is_flat,
+        is_wide,
         has_banner: false,
     }
 }
@@ -211,6 +263,7 @@ fn under_banner(room: PointF, clients: usize) -> Plan {
         center,
         radius: radius_within(reach).max(36.0),
         is_flat: true,
+        is_wide: false,
         has_banner: true,
     }
 }

@@ -14,6 +14,8 @@ use std::f64::consts::TAU;
 
 /// Two discs are close if their middles are less than this many radii apart.
 const CLOSE: f64 = 4.8;
+/// The room that a band of tokens keeps on each side for its beads, in unscaled CSS pixels.
+pub(super) const BAND_MARGIN: f64 = 12.0;
 
 #[derive(Debug)]
 pub(in crate::projection) struct Geometry {
@@ -76,9 +78,12 @@ impl Geometry {
 
     /// Returns the radius of the circle that has the tokens, in CSS pixels.
     pub(super) fn token_radius(&self) -> f64 {
-        let inset =
-            if self.placement.has_band { self.frame.disc + 12.0 * self.layout.scale } else { 0.0 };
-        self.layout.radius - inset
+        let margin = BAND_MARGIN * self.layout.scale;
+        match self.placement.has_band {
+            true if self.frame.has_inner_band => self.frame.hub + margin,
+            true => self.layout.radius - (self.frame.disc + margin),
+            false => self.layout.radius,
+        }
     }
 
     fn room_in(&self, corner: Corner, Size { width, height }: Size) -> Area {
@@ -139,7 +144,13 @@ impl Geometry {
         for at in 0..usable {
             let suits =
                 |other: &usize| is_home(at, corners[*other]) && !is_home(*other, corners[*other]);
-            let is_taken = |other: &usize| *other < facts.active_clients.len();
+            // A client that is added during a partition has no side, and must not displace the first two.
+            let is_taken = |other: &usize| {
+                facts
+                    .active_clients
+                    .get(*other)
+                    .is_some_and(|client| *other < 2 || facts.client_sides[*client].is_some())
+            };
             if !is_home(at, corners[at])
                 && let Some(other) = (0..usable).filter(suits).min_by_key(is_taken)
             {

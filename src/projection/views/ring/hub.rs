@@ -20,6 +20,7 @@ use std::ops::Range;
 /// The unscaled radius at which the hub has its smallest type, and the one from which it names the client.
 const PLAIN_RADIUS: f64 = 52.0;
 const ROOMY_RADIUS: f64 = 58.0;
+const ROOMY_WIDE_RADIUS: f64 = 56.0;
 
 #[derive(Default)]
 pub(super) struct Hub {
@@ -212,21 +213,27 @@ impl Geometry {
         }
     }
 
-    fn title(&self, facts: &Facts, request: &QuorumProgress, subject: &str) -> Vec<Line> {
+    fn title(&self, facts: &Facts, request: &QuorumProgress, client: &str) -> Vec<Line> {
         let QuorumProgress { kind, phase, needed, .. } = *request;
+        let subject = words::request(client, kind);
         let amount =
             if request.is_setting { words::setting(kind, needed) } else { needed.to_string() };
-        let is_roomy =
-            self.frame.hub >= ROOMY_RADIUS * self.layout.scale && request.conditions.len() == 1;
+        let roomy = if self.frame.is_wide { ROOMY_WIDE_RADIUS } else { ROOMY_RADIUS };
+        let is_roomy = self.frame.hub >= roomy * self.layout.scale && request.conditions.len() == 1;
         if needed == 0 {
-            vec![Line::caption(
-                [vec![subject.to_owned()], words::title(kind, phase, None)].concat(),
-            )]
+            vec![Line::caption([vec![subject], words::title(kind, phase, None)].concat())]
         } else if facts.avoids_terms {
             vec![Line::caption(words::plain_title(kind, needed))]
         } else if is_roomy && phase.is_none() {
-            let whose = [vec![subject.to_owned()], words::title(kind, None, None)].concat();
+            let short = if facts.has_rival {
+                vec![client.to_owned()]
+            } else {
+                words::title(kind, None, None)
+            };
+            let whose = [vec![subject], short].concat();
             vec![Line::caption(whose), Line::caption(vec![words::needs(&amount)])]
+        } else if facts.has_rival {
+            vec![Line::caption(words::rival_title(client, kind, phase, &amount))]
         } else {
             vec![Line::caption(words::title(kind, phase, Some(&amount)))]
         }
@@ -235,8 +242,9 @@ impl Geometry {
     fn request_hub(&self, facts: &Facts, request: &QuorumProgress) -> Hub {
         let layout = &self.layout;
         let client = facts.clients.get(usize::from(request.client.0)).or(facts.clients.last());
-        let subject = words::request(client.map_or("", |it| &it.glyph.name), request.kind);
-        let title = self.title(facts, request, &subject);
+        let client = client.map_or("", |it| &it.glyph.name);
+        let subject = words::request(client, request.kind);
+        let title = self.title(facts, request, client);
         let results = words::result(request.result, request.filled, request.needed);
         let mut result = [Line::strong(results.clone(), Role::status(slots::tone(request.result)))];
         let rows = narrow::<i32>(request.conditions.len());

@@ -1,7 +1,8 @@
 //! The ways of messages. One moves evenly in angle while its radius dips toward the hub and back, so it can't leave
 //! the band between the hub and the discs. A client's messages enter that band through a gap between two nodes.
 
-use super::geometry::Geometry;
+use super::frame::Frame;
+use super::geometry::{BAND_MARGIN, Geometry};
 use super::outside::{Outside, Reach};
 use super::placement::{FULL_DISCS_MAX, Gap, shorter_way};
 use crate::checked::{narrow, truncate};
@@ -114,8 +115,8 @@ impl Geometry {
         let side = facts.client_sides[client];
         let toward = self.layout.turn_of(self.door(client));
         // No carts stand above or below a low ring, so a way in costs least there.
-        let prefers_poles =
-            self.frame.banner.is_some() || self.frame.is_flat && self.placement.nodes.len() <= 6;
+        let prefers_poles = self.frame.banner.is_some()
+            || self.frame.is_flat && !self.frame.is_wide && self.placement.nodes.len() <= 6;
         let wanted = if prefers_poles {
             toward + 0.5 * shorter_way(2.0 * toward, 0.0) / 2.0
         } else {
@@ -170,7 +171,10 @@ impl Geometry {
             let nearest =
                 |place: PointF| way.iter().map(|it| it.distance(place)).fold(f64::MAX, f64::min);
             let overlap = (1.0 - nearest(shelf) / (SHELF_REACH * layout.scale)).max(0.0);
-            sum += overlap * if is_replica { 0.3 } else { 0.15 };
+            // On a wide stage, a cart can step aside more easily than a way.
+            if !self.frame.is_wide {
+                sum += overlap * if is_replica { 0.3 } else { 0.15 };
+            }
             if is_replica
                 && !is_cramped
                 && nearest(disc) < 3.0 * SHELF_REACH * layout.scale
@@ -236,8 +240,13 @@ impl Geometry {
     /// Returns how far inside the circle a way gets. `share` is its place across the band: 0 at the discs, 1 at the hub.
     fn depth(&self, sweep: f64, share: f64) -> f64 {
         let radius = self.layout.radius;
-        let outer = self.frame.disc.max(radius - self.token_radius() + GAP * self.layout.scale);
-        let deepest = outer + share * (radius - outer - self.frame.hub).max(0.0);
+        let Frame { disc, hub, has_inner_band, .. } = self.frame;
+        let (outer, inner) = if has_inner_band {
+            (disc, self.token_radius() + BAND_MARGIN * self.layout.scale)
+        } else {
+            (disc.max(radius - self.token_radius() + GAP * self.layout.scale), hub)
+        };
+        let deepest = outer + share * (radius - outer - inner).max(0.0);
         deepest * (0.5 + 2.1 * sweep.abs()).min(1.0)
     }
 

@@ -137,8 +137,10 @@ impl<'a> Lettering<'a> {
             Some(font.label(&name, spot.area.middle(), Anchor::Middle, Role::KeyName))
         };
         let inside = || {
+            let further: &[f64] = if geometry.frame.has_inner_band { &[-0.07, -0.1] } else { &[] };
             [0.0, -0.02, -0.04]
-                .into_iter()
+                .iter()
+                .chain(further)
                 .find_map(|aside| self.beside_track(&name, key_turn + aside, font, Role::KeyName))
         };
         // On a small stage, the carts need the room outside.

@@ -5,7 +5,7 @@ use super::outside::{Outside, Reach};
 use crate::projection::cast::cart::{ChipStyle, Listing};
 use crate::projection::cast::note::Remark;
 use crate::projection::cast::shelf::{self, NoteLength, Shelf, Spot, Style};
-use crate::projection::cast::{TEXT, TEXT_LARGE, TEXT_SMALL};
+use crate::projection::cast::{TEXT, TEXT_HUGE, TEXT_LARGE, TEXT_SMALL};
 use crate::projection::facts::{Facts, NodeRow, StoredCart};
 use crate::projection::layout::Layout;
 use crate::scene::{Area, Piece};
@@ -35,7 +35,8 @@ impl Style {
 }
 
 /// The fullest comes first.
-const STYLES: [Style; 18] = [
+const STYLES: [Style; 19] = [
+    style(TEXT_HUGE, 140.0, Listing::Whole, 3),
     style(TEXT_LARGE, 124.0, Listing::Whole, 3),
     style(TEXT, 92.0, Listing::Whole, 3),
     style(TEXT_SMALL, 60.0, Listing::Whole, 3),
@@ -65,6 +66,18 @@ const BETWEEN_STACKS: f64 = 12.0;
 /// How many orders of the holders are tried in one style.
 const TRIES_MAX: usize = 3;
 
+fn styles(geometry: &Geometry) -> Vec<Style> {
+    let layout = &geometry.layout;
+    // On a narrow stage, few shelves could keep the largest type.
+    let first =
+        usize::from(!layout.presents) + usize::from(layout.size.width < layout.units(480.0));
+    let mut styles = STYLES[first..].to_vec();
+    if geometry.frame.is_wide {
+        styles.iter_mut().filter(|it| it.carts > 2).for_each(|it| it.carts = shelf::GRID);
+    }
+    styles
+}
+
 /// A node with something to show.
 struct Tenant<'a> {
     node: usize,
@@ -82,7 +95,8 @@ pub(super) fn draw(geometry: &Geometry, facts: &Facts, taken: &[Area]) -> Vec<Ve
         facts.nodes.iter().filter_map(|row| Tenant::of(layout, facts, row)).collect();
     let place_within = |tenants: &mut [Tenant<'_>], at: usize, style: Style, reach: Reach| {
         let others = tenants.iter().filter(|it| it.node != tenants[at].node);
-        let keeps_apart = reach == Reach::Near && tenants[at].row.carts.len() > 1;
+        let has_room = reach == Reach::Near || reach == Reach::Far && geometry.frame.is_wide;
+        let keeps_apart = has_room && tenants[at].row.carts.len() > 1;
         let margin = if keeps_apart { layout.units(BETWEEN_STACKS) } else { 0 };
         let others: Vec<Area> =
             others.filter_map(|it| Some(it.placed.as_ref()?.1.area.grown(margin))).collect();
@@ -103,8 +117,7 @@ pub(super) fn draw(geometry: &Geometry, facts: &Facts, taken: &[Area]) -> Vec<Ve
     };
     let mut holders: Vec<usize> =
         (0..tenants.len()).filter(|at| !tenants[*at].row.carts.is_empty()).collect();
-    // On a narrow stage, few shelves could keep the largest type.
-    let styles = &STYLES[usize::from(layout.size.width < layout.units(480.0))..];
+    let styles = styles(geometry);
     let shared = styles.iter().position(|style| {
         // One that finds no room goes first in another try.
         for _ in 0..holders.len().clamp(1, TRIES_MAX) {
@@ -133,7 +146,9 @@ pub(super) fn draw(geometry: &Geometry, facts: &Facts, taken: &[Area]) -> Vec<Ve
         }
     }
     for at in (0..tenants.len()).filter(|at| !holders.contains(at)) {
-        styles[..5].iter().find(|style| place(&mut tenants, at, style));
+        styles[..5 + usize::from(layout.presents)]
+            .iter()
+            .find(|style| place(&mut tenants, at, style));
     }
     let mut pieces = vec![Vec::new(); facts.nodes.len()];
     for Tenant { node, placed, .. } in tenants {

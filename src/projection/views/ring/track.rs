@@ -160,6 +160,7 @@ impl<'a> Track<'a> {
             ),
         }
         self.draw_walk(&mut drawing);
+        self.draw_gains(&mut drawing);
         if placement.has_band {
             self.draw_beads(&mut drawing);
         } else if placement.nodes.len() <= FULL_DISCS_MAX {
@@ -176,6 +177,16 @@ impl<'a> Track<'a> {
         let spot = |stop: &Stop| Spot { area: stop.area, target: SpotTarget::Node(stop.owner.0) };
         drawing.spots = self.stops.iter().map(spot).collect();
         drawing
+    }
+
+    /// Lights the ranges that a new node has taken over.
+    fn draw_gains(&self, drawing: &mut Drawing) {
+        let tokens = self.facts.ring.tokens().iter().enumerate();
+        let gained = tokens.filter(|(_, token)| self.facts.joiners.contains(&token.owner));
+        let path: String = gained.map(|(at, _)| self.arc(self.range(at), 1.8)).collect();
+        if !path.is_empty() {
+            add(&mut drawing.below, Hue::Good, Role::Solid.path(path));
+        }
     }
 
     fn draw_owners(&self, drawing: &mut Drawing) {
