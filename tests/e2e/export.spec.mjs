@@ -34,7 +34,7 @@ storyEveryWay('the stage is downloaded as a PNG for a slide', async (hand, page)
 
 test('every format downloads with its media type, and the dialog keeps its size and the last choice', async ({ page }) => {
   const errors = errorsOf(page);
-  await open(page, RUN);
+  await open(page, { ...RUN, plays: true });
   await page.evaluate(() => {
     const create = URL.createObjectURL;
     URL.createObjectURL = (blob) => {
@@ -111,7 +111,7 @@ test('the picture is copied with or without its caption', async ({ page, context
 test('a GIF can be canceled by keyboard, and the browser decodes it to the last canvas', async ({ page }) => {
   const [errors, downloads] = [errorsOf(page), []];
   page.on('download', (file) => downloads.push(file));
-  await open(page, { fragment: 'example=handoff&at=290000', calm: true });
+  await open(page, { fragment: 'example=handoff&at=290000', calm: true, plays: true });
   await share(page, 'export-gif');
   await page.evaluate(() => {
     const [read, repeat] = [CanvasRenderingContext2D.prototype.getImageData, setInterval];
