@@ -1,8 +1,18 @@
-//! Drops or delays a message that has already arrived, and replays the rest of the run on a new branch.
+//! Changes one thing and keeps the run: a message that has already arrived, the rule for conflicts, or the clients.
+//! The first two replay the run on a new branch.
+
+mod client;
+mod rule;
+
+#[cfg(target_arch = "wasm32")]
+pub(crate) use rule::ConflictPanel;
+#[cfg(any(test, target_arch = "wasm32"))]
+pub(crate) use rule::ConflictRule;
+pub(crate) use rule::RuleChange;
 
 use super::sequence::{Scroll, SequenceMsg};
-use super::state::change::Change;
 pub(crate) use super::state::change::Picked;
+use super::state::change::{Change, ChangeKind};
 use super::state::notices::Topic;
 use super::state::run::Undone;
 use super::{Model, Msg, Tone};
@@ -11,11 +21,12 @@ use crate::limits::BRANCHES_MAX;
 use crate::projection::Headlines;
 use crate::scene::{Ghost, Headline, LostWrite, Point, StageView};
 use crate::sim::flight::FlightId;
-use crate::sim::history::History;
+use crate::sim::history::{History, TakenBack};
 use crate::sim::variation::{Fate, Journey, Milestone, Variation, with_replies};
 use crate::text::log;
 use crate::text::page::change as words;
 use crate::text::why::Wording;
+use crate::time::SimTime;
 use std::rc::Rc;
 
 /// A menu lists only the nearest places.
@@ -32,6 +43,8 @@ pub(crate) enum ChangeMsg {
         message: u64,
         after: u32,
     },
+    Rule(RuleChange),
+    AddClient,
 }
 
 impl From<ChangeMsg> for Msg {
@@ -68,17 +81,21 @@ impl Model {
     /// Returns the change that the caption is about. Other views may have a headline of their own.
     fn compared_change(&self) -> Option<&Change> {
         let has_arrows = matches!(self.selection.view, StageView::Ring | StageView::Sequence);
-        self.changes
-            .last_action(&self.history)
-            .filter(|it| has_arrows && it.ending.contains(&self.time))
+        let has_copies = matches!(self.selection.view, StageView::Quorum | StageView::Versions);
+        self.changes.last_action(&self.history).filter(|it| {
+            (has_arrows || has_copies && it.kind == ChangeKind::Rule)
+                && it.ending.contains(&self.time)
+        })
     }
 
     /// Returns the new result that the comparison goes with.
     pub(super) fn changed_result(&self, lost: &[LostWrite]) -> Option<Headline> {
-        let request = self.compared_change()?.request?;
+        let change = self.compared_change()?;
         let (history, mut cache) = (&self.history, self.cache.borrow_mut());
         let key = history.world().names().key_or_unused(&self.selection.key);
-        Headlines { index: cache.index(history), history, key, lost }.of_request(request)
+        let headlines = Headlines { index: cache.index(history), history, key, lost };
+        let loss = if change.kind == ChangeKind::Rule { headlines.of_last_loss() } else { None };
+        loss.or_else(|| headlines.of_request(change.request?))
     }
 
     /// Returns true if the run changed.
@@ -86,8 +103,10 @@ impl Model {
     pub(super) fn update_change(&mut self, msg: ChangeMsg) -> bool {
         self.changes.picked = None;
         match msg {
+            ChangeMsg::AddClient => return self.add_client(),
             _ if !self.offers_changes() => {}
             ChangeMsg::Close => {}
+            ChangeMsg::Rule(change) => return self.change_rule(change).is_some(),
             ChangeMsg::Pick(message, menu) => {
                 // The next action plays on.
                 if !self.playback.is_paused() {
@@ -141,6 +160,40 @@ impl Model {
         };
         let (flight, catch) = (Rc::clone(journey.flight), journey.catch(&self.history)?);
         let ghost = (!journey.is_lost()).then_some(Ghost { message, arrived: journey.end.at });
+        let (original, before) = self.replay_on_branch(&mut |run, history| {
+            Variation::of_message(run, history, catch, flight.id, fate.clone()).history
+        })?;
+        let (old, new) = (Ending::of(&original), Ending::of(&self.history));
+        let name = words::action(old.world.names(), &flight, &fate);
+        let contrast = old.contrast(&new);
+        let request = match contrast {
+            Contrast::Answer { op, .. } | Contrast::Version { op, .. } => {
+                old.ledger.get(op).and_then(|it| new.twin_of(it, &old))
+            }
+            _ => new.ledger.iter().next_back(),
+        };
+        let decided = new.ledger.iter().filter_map(|it| it.completed_at).fold(catch.at, Ord::max);
+        let (last, earlier) = self.history.commands().split_last()?;
+        let change = Change {
+            last: (earlier.len(), Rc::downgrade(&last.command)),
+            before,
+            name: name.as_str().into(),
+            comparison: words::comparison(&contrast, &old, &flight, &fate).into(),
+            request: request.map(|it| it.op),
+            ending: decided..=self.time,
+            ghost,
+            kind: ChangeKind::Message,
+        };
+        self.changes.add(change, None);
+        self.name_branch(&log::branch_with(&name));
+        Some(())
+    }
+
+    /// Shows the end of the branch that `play` adds. Returns the original run, and where Undo goes.
+    fn replay_on_branch(
+        &mut self,
+        play: &mut dyn FnMut(&History, History) -> History,
+    ) -> Option<(History, (TakenBack, SimTime))> {
         if self.history.has_all_branches() {
             self.notify(Tone::Warning, log::no_more_branches(BRANCHES_MAX));
             return None;
@@ -149,8 +202,7 @@ impl Model {
         let offset = self.scroll.and_then(|it| it.offset(&self.history));
         let original = self.run_to_vary();
         let history = std::mem::replace(&mut self.history, original.restarted());
-        self.history =
-            Variation::of_message(&original, history, catch, flight.id, fate.clone()).history;
+        self.history = play(&original, history);
         if self.history.is_full() {
             self.history.delete(self.history.current());
             self.history.do_again(before.0);
@@ -166,29 +218,7 @@ impl Model {
         self.apply_completed_reads();
         self.editor.follow_replay(original.world(), self.history.world());
         self.notices.withdraw(Topic::Branches);
-
-        let (old, new) = (Ending::of(&original), Ending::of(&self.history));
-        let name = words::action(old.world.names(), &flight, &fate);
-        let contrast = old.contrast(&new);
-        let request = match contrast {
-            Contrast::Answer { op, .. } | Contrast::Version { op, .. } => {
-                old.ledger.get(op).and_then(|it| new.twin_of(it, &old))
-            }
-            _ => new.ledger.iter().next_back(),
-        };
-        let decided = new.ledger.iter().filter_map(|it| it.completed_at).fold(catch.at, Ord::max);
-        let (last, earlier) = self.history.commands().split_last()?;
-        self.changes.add(Change {
-            last: (earlier.len(), Rc::downgrade(&last.command)),
-            before,
-            name: name.as_str().into(),
-            comparison: words::comparison(&contrast, &old, &flight, &fate).into(),
-            request: request.map(|it| it.op),
-            ending: decided..=self.time,
-            ghost,
-        });
-        self.name_branch(&log::branch_with(&name));
-        Some(())
+        Some((original, before))
     }
 
     /// Returns a copy of the branch with all its results. A demo's later cues stay a surprise.

@@ -4,6 +4,8 @@
 //!
 //! The check walks a key's writes in the store's order and tracks the acknowledged items. A put drops an item
 //! once a node that had the item, or had confirmed it, stores that put. Until then both carts still exist.
+//! Under last write wins, a plain value is one item. Siblings from before a switch to that rule count once a get
+//! has chosen among them.
 
 use crate::dynamo::ids::{KeyId, OpId};
 use crate::dynamo::value::Value;
@@ -34,9 +36,11 @@ struct Dropped<'a> {
     event: u32,
 }
 
-/// Counts the puts that lost updates of a key before trace event `until`.
+/// Counts the puts that lost a cart's items before trace event `until`. A script overwrites plain values on purpose.
 pub(crate) fn count_lost_updates(ledger: &Ledger, key: KeyId, until: u32) -> usize {
-    drops(ledger, key, until, usize::MAX).into_iter().filter_map(|it| unseen(ledger, it)).count()
+    let all = drops(ledger, key, until, usize::MAX).into_iter().filter_map(|it| unseen(ledger, it));
+    all.filter(|it| ledger.get(it.write).is_some_and(|it| matches!(it.value, Some(Value::Cart(_)))))
+        .count()
 }
 
 /// Lists the lost updates before trace event `until` in which `op` is the put or the write, the last first.
@@ -70,15 +74,24 @@ fn drops(
 ) -> Vec<(&OpRecord, Vec<Dropped<'_>>)> {
     let is_made = |op: &&OpRecord| op.key == key && op.made.is_some_and(|(_, event)| event < until);
     let mut writes: Vec<&OpRecord> = ledger.iter().rev().filter(is_made).take(count).collect();
-    writes.retain(|write| !write.is_partial && write.resolution != Some(Resolution::Siblings));
+    let first = writes.last().map(|it| it.op);
+    let since = ledger.iter().rev().take_while(|op| first.is_some_and(|first| op.op >= first));
+    let by_time = Vec::from_iter(since.filter(|op| op.key == key && went_by_time(op, until)));
+    writes.retain(|write| {
+        !write.is_partial
+            && (!has_clock(write) || by_time.first().is_some_and(|last| write.op < last.op))
+    });
     writes.order_by_key(|write| rank(write));
     let mut acknowledged: Vec<(&Rc<str>, &OpRecord)> = Vec::new();
     let mut found = Vec::new();
     for put in writes {
-        let kept = put.value.as_ref().map_or(&[][..], Value::items);
+        let kept = put.value.as_ref().map_or(&[][..], |value| items(put, value));
         let mut dropped = Vec::new();
         acknowledged.retain(|&(item, write)| {
-            let replaced = replaced_at(put, write).filter(|event| *event < until);
+            if has_clock(put) && put.covers(write) {
+                return false;
+            }
+            let replaced = replaced_at(put, write, &by_time).filter(|event| *event < until);
             let Some(event) = replaced.filter(|_| !kept.contains(item)) else { return true };
             if !put.is_delete() && !has_expired(write, event) {
                 dropped.push(Dropped { item, write: write.op, event });
@@ -92,6 +105,28 @@ fn drops(
         }
     }
     found
+}
+
+fn has_clock(write: &OpRecord) -> bool {
+    write.resolution == Some(Resolution::Siblings)
+}
+
+/// Returns true if timestamps had decided a request's version before trace event `until`.
+fn went_by_time(op: &OpRecord, until: u32) -> bool {
+    let mut read = op.record.iter().flat_map(|it| &it.siblings);
+    match op.made {
+        Some((_, event)) => event < until && op.resolution == Some(Resolution::Timestamp),
+        None => op.completed_event < Some(until) && read.any(|it| it.row.is_some()),
+    }
+}
+
+/// Returns what `put` can keep or drop of a value.
+fn items<'a>(put: &OpRecord, value: &'a Value) -> &'a [Rc<str>] {
+    let is_stamped = matches!(put.resolution, Some(Resolution::Timestamp | Resolution::Siblings));
+    match value {
+        Value::Text(text) if is_stamped && put.update().is_none() => std::slice::from_ref(text),
+        _ => value.items(),
+    }
 }
 
 fn unseen(
@@ -108,7 +143,7 @@ fn unseen(
 /// Orders writes as the store does. Of equal timestamps, a tombstone wins, and then the larger value.
 fn rank(write: &OpRecord) -> (i64, bool, Option<&Value>, u32) {
     match (write.resolution, &write.written) {
-        (Some(Resolution::Timestamp), Some(version)) => {
+        (Some(Resolution::Timestamp | Resolution::Siblings), Some(version)) => {
             (version.timestamp_us, write.is_delete(), write.value.as_ref(), write.made_event())
         }
         _ => (i64::MAX, false, None, write.made_event()),
@@ -119,8 +154,9 @@ fn acknowledged_at(write: &OpRecord) -> Option<u32> {
     write.completed_event.filter(|_| write.is_acknowledged())
 }
 
-/// Returns the event from which `put` has replaced the acknowledged `write` on some node.
-fn replaced_at(put: &OpRecord, write: &OpRecord) -> Option<u32> {
+/// Returns the event from which `put` has replaced the acknowledged `write` on some node. `by_time` lists the
+/// requests that timestamps decided.
+fn replaced_at(put: &OpRecord, write: &OpRecord, by_time: &[&OpRecord]) -> Option<u32> {
     // A put that had finished before the write began wins only by a wrong timestamp. That's a lost write.
     let is_earlier = acknowledged_at(put).is_some_and(|end| end < write.invoked_event);
     let is_other_history = put.resolution == Some(Resolution::Leader) && !put.covers(write);
@@ -132,6 +168,15 @@ fn replaced_at(put: &OpRecord, write: &OpRecord) -> Option<u32> {
         write.told_by.iter().any(|replica| replica.holder == node)
             || write.stores.iter().any(|store| store.node == node)
     };
+    if has_clock(put) {
+        let has_chosen = |get: &&&OpRecord| {
+            let end = get.completed_event.unwrap_or(0);
+            get.record.iter().flat_map(|it| &it.siblings).all(|it| it.origin == put.op)
+                && get.told_by.iter().any(|it| write.was_stored_on(it.holder, end))
+        };
+        let gets = by_time.iter().filter(|it| it.made.is_none()).filter(has_chosen);
+        return Some(gets.filter_map(|it| it.completed_event).min()?.max(acknowledged_at(write)?));
+    }
     let store = put.stores.iter().find(|store| had(store.node))?;
     Some(store.event.max(acknowledged_at(write)?))
 }
@@ -145,13 +190,13 @@ fn had_seen(ledger: &Ledger, put: &OpRecord, item: &Rc<str>) -> bool {
     let earlier = ledger.before(put.op).rev();
     let expected = put.condition().and_then(|condition| condition.expected());
     let mut own = earlier.filter(|op| (op.client, op.key) == (put.client, put.key));
-    expected.is_some_and(|value| value.items().contains(item))
+    expected.is_some_and(|value| items(put, value).contains(item))
         || own.any(|op| match op.value.as_ref().filter(|_| !op.has_failed_condition()) {
-            Some(written) => written.items().contains(item),
+            Some(written) => items(put, written).contains(item),
             None => {
                 let mut values = op.record.iter().flat_map(|copy| copy.values());
                 op.completed_event < Some(put.invoked_event)
-                    && values.any(|value| value.items().contains(item))
+                    && values.any(|value| items(put, value).contains(item))
             }
         })
 }

@@ -69,6 +69,20 @@ impl Headlines<'_> {
         self.index.pins.result_of(op).map(|pin| self.of_pin(pin))
     }
 
+    /// Returns the headline about the key's latest lost write or lost update.
+    pub fn of_last_loss(self) -> Option<Headline> {
+        let is_loss = |pin: &&Pin| {
+            matches!(pin.subject, Subject::LostUpdate(write) | Subject::LostWrite(write)
+                if self.index.ledger.get(write).is_some_and(|it| it.key == self.key.id))
+        };
+        match self.index.pins.before(self.history.world().trace_length()).iter().rfind(is_loss) {
+            Some(pin) => Some(self.of_pin(pin)),
+            None => {
+                self.of_request(OpId(self.lost.last()?.op)).filter(|it| it.tone == CardTone::Bad)
+            }
+        }
+    }
+
     fn of_pin(self, pin: &Pin) -> Headline {
         if let Some((write, text)) = self.lost_to_timestamp(pin.subject) {
             return Headline {

@@ -3,11 +3,13 @@
 use super::clocks;
 use super::trace_index::{TraceIndex, WrittenVersion, first_free};
 use crate::check::judge::whole;
+use crate::check::why::has_received;
 use crate::dynamo::ids::{Key, KeyId};
 use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::value::Value;
 use crate::dynamo::version::{Record, Version};
 use crate::scene::{HeldValue, Order, VersionLetter};
+use crate::sim::ledger::OpRecord;
 use crate::sim::world::World;
 use crate::sort::Sorted;
 use crate::text::log;
@@ -19,9 +21,12 @@ use std::rc::Rc;
 const ANCESTORS_MAX: usize = 32;
 /// A client's card has room for a value of this length.
 const SHORT_BYTES_MAX: usize = 16;
+/// Timestamps show until this many writes in a row had no conflict.
+const RIVALS_MAX: usize = 4;
 
 #[derive(Debug, Default)]
 pub struct LiveVersions {
+    key: Option<Rc<str>>,
     whole: Option<Rc<Record>>,
     /// Siblings, newest first. Empty unless there are at least two.
     lettered: Vec<(Rc<Version>, VersionLetter)>,
@@ -37,6 +42,8 @@ pub struct LiveVersions {
     shows_clocks: bool,
     /// Whether no version shows its clock, not even a sibling.
     hides_clocks: bool,
+    /// Whether timestamps decide a recent conflict, so that every version shows its own.
+    shows_stamps: bool,
 }
 
 /// Where to look up a version's writer and clock.
@@ -87,7 +94,8 @@ impl LiveVersions {
             .filter_map(|op| op.value.as_ref());
         let put = put.filter(|value| log::value(value).len() > SHORT_BYTES_MAX);
         let peers = with_peers(&[], &mut stored.chain(read).chain(put));
-        Self { whole, lettered, has_diverged, common, disputed, peers, ..Self::default() }
+        let key = world.names().keys().find(|it| it.1.id == key.id).map(|it| Rc::clone(it.0));
+        Self { key, whole, lettered, has_diverged, common, disputed, peers, ..Self::default() }
     }
 
     /// Also tells values from the key's recent versions, if they're in the picture.
@@ -111,6 +119,34 @@ impl LiveVersions {
         Self { hides_clocks, ..self }
     }
 
+    /// Shows timestamps if a recent write didn't know another client's, or has an earlier timestamp than one before it.
+    #[must_use]
+    pub(crate) fn with_stamps(self, source: Source<'_>, is_wanted: bool) -> Self {
+        let Source { index: TraceIndex { ledger, .. }, world, key } = source;
+        if !is_wanted || self.hides_clocks || clocks::order(world) != Order::Time {
+            return self;
+        }
+        // A row has a timestamp for each cell, and neither conditions nor counters go by one.
+        let is_plain = |op: &&OpRecord| {
+            op.key == key
+                && op.made.is_some_and(|(_, event)| event < world.trace_length())
+                && op.intent.is_none()
+                && !matches!(op.value, Some(Value::Row(_)))
+        };
+        let writes = Vec::from_iter(ledger.iter().rev().filter(is_plain).take(RIVALS_MAX));
+        let stamp = |write: &OpRecord| write.written.as_ref().map(|it| it.timestamp_us);
+        let shows_stamps = writes.iter().zip(writes.iter().skip(1)).any(|(later, earlier)| {
+            stamp(later) < stamp(earlier)
+                || later.client != earlier.client && !has_received(ledger, later, earlier.op)
+        });
+        Self { shows_stamps, ..self }
+    }
+
+    /// Returns a version's timestamp, if it decides a conflict.
+    pub(super) fn stamp(&self, version: &Version) -> Option<Rc<str>> {
+        self.shows_stamps.then(|| carts::short_stamp(version.timestamp_us).into())
+    }
+
     /// Keeps only the values to tell apart, so that [`Self::bare`] leaves a row in its order.
     pub(crate) fn only_peers(&self) -> Self {
         Self { peers: Rc::clone(&self.peers), ..Self::default() }
@@ -122,7 +158,7 @@ impl LiveVersions {
     }
 
     /// Returns true if another value has taken the place of this acknowledged put's.
-    pub(crate) fn has_overwritten(&self, put: &crate::sim::ledger::OpRecord) -> bool {
+    pub(crate) fn has_overwritten(&self, put: &OpRecord) -> bool {
         let mut values = self.whole.iter().flat_map(|whole| whole.values()).peekable();
         put.is_acknowledged()
             && !put.is_delete()
@@ -164,7 +200,7 @@ impl LiveVersions {
         let written = source.index.written(source.key, version).filter(|written| !written.mixed);
         let letter = self.letter(version);
         let is_sibling = has_company || letter.is_some();
-        let has_clock = (is_sibling || self.shows_clocks)
+        let has_clock = (is_sibling || self.shows_clocks || self.shows_stamps)
             && !self.hides_clocks
             && !source.index.ledger.is_merging(source.key);
         HeldValue {
@@ -199,7 +235,9 @@ impl LiveVersions {
             items.order_by_key(|item| self.common.contains(item));
         }
         let (text, tombstone) = (Rc::from(log::value(value)), value.is_tombstone());
-        HeldValue { text, items, tombstone, peers: Rc::clone(&self.peers), ..HeldValue::default() }
+        let (peers, is_row) = (Rc::clone(&self.peers), matches!(value, Value::Row(_)));
+        let key = self.key.clone().filter(|_| matches!(value, Value::Text(_)));
+        HeldValue { text, items, tombstone, peers, is_row, key, ..HeldValue::default() }
     }
 
     /// Returns the items missing from a copy (possibly none), or `None` if the copy is up to date.

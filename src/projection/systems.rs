@@ -3,6 +3,7 @@
 use crate::check::why::{Answer, Question};
 use crate::dynamo::ids::OpId;
 use crate::scene::{Difference, OutcomeRow, SkippedStep, Spotlight};
+use crate::sim::command::Command;
 use crate::sim::history::History;
 use crate::sim::ledger::{Ledger, OpRecord};
 use crate::sim::port::{Port, Remark};
@@ -29,6 +30,9 @@ pub(crate) struct Both<'a> {
     pub sides: [Side<'a>; 2],
     pub port: &'a Port,
 }
+
+/// A request in the user's run, and in the other if that sent it.
+pub(crate) type Twins = [Option<OpId>; 2];
 
 impl<'a> Side<'a> {
     fn words(self) -> Wording<'a> {
@@ -115,7 +119,7 @@ impl Both<'_> {
 
     /// Finds the first request whose results differ. Systems send other messages from the very start, so those
     /// don't count.
-    fn first_other_result(&self) -> Option<Difference> {
+    fn first_other_result(&self) -> Option<(Difference, Twins)> {
         let [run, other] = self.sides;
         let same = |request: &OpRecord| other.ledger.get(*self.port.ops.get(&request.op)?);
         let unlisted = self.unlisted_requests();
@@ -128,22 +132,29 @@ impl Both<'_> {
             same(it)
                 .is_none_or(|same| outcome(run, it.op, *place) != outcome(other, same.op, *place))
         })?;
-        let ended = request.completed_at.max(same(request).and_then(|it| it.completed_at));
+        let ends = [Some(request), same(request)].map(|it| it?.completed_at);
+        let ended = ends[0].max(ends[1]).unwrap_or_else(|| run.history.world().now());
+        // The slower side may still wait when the next action changes what made it wait.
+        let first_end = ends.into_iter().flatten().min().unwrap_or(ended);
+        let next = run.history.commands().iter().find(|it| {
+            it.at >= first_end && !matches!(*it.command, Command::Deliver(_) | Command::Handle(..))
+        });
         let (name, is_saved) = (run.words().request(request.op), OpRecord::is_acknowledged);
         let text = match same(request).filter(|same| is_saved(same) && is_saved(request)) {
             Some(same) if other.is_lost(same.op) => words::lost_later(&name, self.presets[1]),
             Some(_) if run.is_lost(request.op) => words::lost_later(&name, self.presets[0]),
             _ => words::ends_differently(&name),
         };
-        Some(Difference {
-            at: ended.unwrap_or_else(|| run.history.world().now()),
+        let difference = Difference {
+            at: next.map_or(ended, |it| it.at.min(ended)),
             text: text.into(),
             light: Spotlight { clients: vec![request.client.0], ..Spotlight::default() },
-        })
+        };
+        Some((difference, [Some(request.op), same(request).map(|it| it.op)]))
     }
 
     /// Finds the first result that differs. Shoppers leave no events, so their counts stand in.
-    pub fn first_difference(&self) -> Option<Difference> {
+    pub fn first_difference(&self) -> Option<(Difference, Twins)> {
         let [run, other] = self.sides.map(|side| side.history);
         let [ours, theirs] =
             [run, other].map(|it| it.world().shop().map_or(&[][..], Shop::seconds));
@@ -161,8 +172,8 @@ impl Both<'_> {
             light: Spotlight::default(),
         });
         match (self.first_other_result(), second) {
-            (Some(event), Some(second)) if second.at < event.at => Some(second),
-            (event, second) => event.or(second),
+            (Some(event), Some(second)) if second.at < event.0.at => Some((second, [None; 2])),
+            (event, second) => event.or(second.map(|it| (it, [None; 2]))),
         }
     }
 }

@@ -243,6 +243,24 @@ impl Scenario {
             && without_distance(head.network.clone()) == other.network
     }
 
+    /// Adds a client that the script doesn't use. The name must be valid and free.
+    pub(crate) fn add_client(&mut self, name: &Rc<str>) {
+        self.head.clients.get_or_insert_default().push(name.to_string());
+        self.setup.names.clients.push(Rc::clone(name));
+    }
+
+    /// Returns a source for blank runs in which the key `new` takes over the ring position given to `old`.
+    pub(crate) fn with_position_of(&self, old: &str, new: &str) -> Self {
+        let mut source = self.clone();
+        if let Some(positions) = source.head.cluster.as_mut().and_then(|it| it.positions.as_mut())
+            && !positions.contains_key(new)
+            && let Some(position) = positions.remove(old)
+        {
+            positions.insert(new.to_owned(), position);
+        }
+        source
+    }
+
     /// Returns true if the script is empty.
     pub fn is_blank(&self) -> bool {
         self.steps.is_empty()

@@ -63,6 +63,22 @@ pub struct Comparison {
     pub outcomes: Vec<OutcomeRow>,
 }
 
+impl Comparison {
+    /// Returns the result that goes with the pictures: the last that differs, or at a replay's first difference that one.
+    pub(crate) fn deciding_row<'a>(
+        &'a self,
+        replay: Option<&'a SystemReplay>,
+    ) -> Option<&'a OutcomeRow> {
+        let totals = replay.map_or(&[][..], |it| &it.totals);
+        let mut differing =
+            totals.iter().chain(&self.outcomes).filter(|row| row.answers[0] != row.answers[1]);
+        let is_early = replay.and(self.difference.as_ref()).is_some_and(|it| self.now <= it.at);
+        let row =
+            if is_early || !totals.is_empty() { differing.next() } else { differing.next_back() };
+        row.or(totals.first()).or(self.outcomes.last())
+    }
+}
+
 /// The first event that only one of two runs has.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Difference {

@@ -9,6 +9,7 @@ mod branches;
 mod checkpoints;
 mod contexts;
 mod excerpt;
+mod names;
 mod openings;
 mod undo;
 

@@ -13,7 +13,7 @@ use super::ledger::Ledger;
 use super::traffic::visit_of;
 use super::world::World;
 use crate::dynamo::ids::{NodeId, OpId};
-use crate::dynamo::policy::{Knob, KnobValue, Policy, QuorumCount, Topology};
+use crate::dynamo::policy::{Knob, KnobValue, Policy, QuorumCount, Topology, Versioning};
 use crate::dynamo::quorum::level::Level;
 use crate::time::SimTime;
 use std::collections::BTreeMap;
@@ -65,6 +65,8 @@ pub(crate) struct Remark {
 pub(crate) struct Port {
     /// `None` if the other run is a branch of the original, where every setting fits.
     rules: Option<Rules>,
+    /// Replaces the original's way of resolving conflicts.
+    versioning: Option<Versioning>,
     /// The original run's policy before its next command.
     policy: Policy,
     /// The number of commands translated so far.
@@ -99,9 +101,19 @@ impl Port {
         port
     }
 
+    /// Translates all of `run` for a branch that resolves conflicts by `versioning`.
+    pub fn under(run: &History, versioning: Versioning) -> Self {
+        Self { versioning: Some(versioning), ..Self::at_start(run) }
+    }
+
+    fn has_same_rules(&self) -> bool {
+        self.rules.is_none() && self.versioning.is_none_or(|it| it == self.policy.versioning)
+    }
+
     fn at_start(run: &History) -> Self {
         Self {
             rules: None,
+            versioning: None,
             policy: run.beginning().cluster().policy.clone(),
             done: 0,
             next_op: OpId(0),
@@ -154,7 +166,7 @@ impl Port {
         let policy = &world.cluster().policy;
         match &mut command {
             Command::Invoke(asked) => self.request(asked, step, [run, other], misfits)?,
-            Command::Seed(seed) if self.rules.is_some() => {
+            Command::Seed(seed) if !self.has_same_rules() => {
                 misfits.extend(self.seed(seed, run, world))
             }
             Command::Set(after) => {
@@ -163,6 +175,7 @@ impl Port {
                 if let Some(rules) = &self.rules {
                     **after = rules.carry(&before, after, cluster, misfits);
                 }
+                after.versioning = self.versioning.unwrap_or(after.versioning);
             }
             Command::Promote(..) | Command::Follow(..)
                 if policy.topology != Topology::SingleLeader =>

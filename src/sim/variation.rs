@@ -3,9 +3,11 @@
 
 mod journey;
 mod message;
+mod premise;
 
 pub(crate) use journey::{Journey, Milestone};
 pub(crate) use message::Fate;
+pub(crate) use premise::Premise;
 
 use super::command::Command;
 use super::history::{Cursor, History, Logged};

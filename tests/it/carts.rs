@@ -114,8 +114,9 @@ fn a_card_in_the_versions_view_shows_the_timestamp_that_the_version_has() {
             .collect()
     };
     update(&mut model, ViewMsg::ShowView(StageView::Ring));
-    assert_eq!(on_cards(&model), BTreeSet::new());
+    let on_ring = on_cards(&model);
     update(&mut model, ViewMsg::ShowView(StageView::Versions));
+    assert_eq!(on_cards(&model), on_ring, "the timestamp decides a conflict");
     let scene = model.scene();
     let live = scene.versions.versions.iter().find(|version| version.live).expect("a winner");
     let digits =

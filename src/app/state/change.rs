@@ -4,6 +4,7 @@ use crate::dynamo::ids::OpId;
 use crate::scene::{Ghost, Point};
 use crate::sim::command::Command;
 use crate::sim::history::{History, Logged, TakenBack};
+use crate::sim::variation::Premise;
 use crate::time::SimTime;
 use std::ops::RangeInclusive;
 use std::rc::{Rc, Weak};
@@ -36,6 +37,20 @@ pub(in crate::app) struct Change {
     /// From the replay's last result to its end.
     pub ending: RangeInclusive<SimTime>,
     pub ghost: Option<Ghost>,
+    pub kind: ChangeKind,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(in crate::app) enum ChangeKind {
+    Message,
+    Rule,
+}
+
+/// The run that the latest changes of rule began with. Replaying a replay would lose the merges that it skipped.
+#[derive(Debug)]
+pub(in crate::app) struct Basis {
+    pub run: History,
+    pub premise: Premise,
 }
 
 #[derive(Debug, Default)]
@@ -43,12 +58,24 @@ pub(in crate::app) struct Changes {
     /// It holds only at this position.
     pub picked: Option<(TakenBack, Rc<Picked>)>,
     made: Vec<Change>,
+    /// It belongs to the last of `made`.
+    basis: Option<Box<Basis>>,
 }
 
 impl Changes {
-    pub fn add(&mut self, change: Change) {
+    pub fn add(&mut self, change: Change, basis: Option<Box<Basis>>) {
+        self.basis = basis;
         self.made.retain(|it| it.last.1.strong_count() > 0);
         self.made.push(change);
+    }
+
+    /// Takes the latest change's basis, if `run` is that change's replay and nothing more.
+    pub fn take_basis(&mut self, run: &History) -> Option<Box<Basis>> {
+        let change = self.last_action(run)?;
+        let is_untouched = change.last.1.ptr_eq(&self.made.last()?.last.1)
+            && run.commands().len() == change.last.0 + 1
+            && run.edge_world().now() <= *change.ending.end();
+        self.basis.take().filter(|_| is_untouched)
     }
 
     /// Returns the current branch's latest change.

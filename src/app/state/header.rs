@@ -86,6 +86,13 @@ impl Header {
         }
     }
 
+    pub(in crate::app) fn add_client(&mut self, name: &Rc<str>) {
+        let mut scenario = self.source.take().unwrap_or_else(default_scenario);
+        scenario.add_client(name);
+        self.setup = scenario.setup().clone();
+        self.source = scenario.into();
+    }
+
     /// Returns the whole scenario, for saving, replaying and starting over.
     pub(in crate::app) fn scenario(&self) -> &Scenario {
         self.source.get_or_init(default_scenario)

@@ -102,7 +102,7 @@ impl OtherSystem {
     }
 
     fn summarize(&mut self) {
-        let SideBySide { runs, selection, summary, now, end, .. } = &mut self.sides;
+        let SideBySide { runs, selection, summary, now, end, differing, .. } = &mut self.sides;
         let sides = runs.each_mut().map(|Replay { history, cache, .. }| systems::Side {
             ledger: cache.ledger(history),
             history,
@@ -110,9 +110,11 @@ impl OtherSystem {
         let both = systems::Both { presets: self.presets, sides, port: &self.port };
         self.notes = both.notes(&selection.key).into();
         self.skipped = both.skipped().into();
+        let (difference, twins) = both.first_difference().unzip();
+        *differing = twins.unwrap_or_default();
         *summary = Some(Summary {
             change: words::title(self.presets[1]).into(),
-            difference: both.first_difference(),
+            difference,
             outcomes: both.outcomes(),
         });
         *now = *end;

@@ -1,7 +1,9 @@
 //! Two runs on one clock. Both are first played in slices, and then drawn at any time.
 
-use crate::projection::{SceneCache, Selection, View};
-use crate::scene::{self, Difference, OutcomeRow};
+use crate::dynamo::ids::OpId;
+use crate::projection::systems::Twins;
+use crate::projection::{Headlines, SceneCache, Selection, View};
+use crate::scene::{self, Difference, Headline, OutcomeRow, Stage};
 use crate::sim::command::Command;
 use crate::sim::history::History;
 use crate::sim::trace::{TraceEvent, TraceKind};
@@ -21,6 +23,8 @@ pub(in crate::app) struct SideBySide {
     pub end: SimTime,
     /// `None` until both runs have been played.
     pub summary: Option<Summary>,
+    /// The request that the stages show at the first difference.
+    pub differing: Twins,
     pub selection: Selection,
     pub now: SimTime,
     pub is_playing: bool,
@@ -79,6 +83,36 @@ impl Replay {
         is_built
     }
 
+    /// Draws the run at `time`. With a request, it shows that one, and leaves out the actions that follow at once.
+    fn draw(
+        &mut self,
+        time: SimTime,
+        selection: &Selection,
+        request: Option<OpId>,
+    ) -> (Stage, Option<Headline>) {
+        let Self { history, cache, .. } = self;
+        history.seek_time(time);
+        let Some(request) = request.and_then(|op| cache.ledger(history).get(op)).cloned() else {
+            let scene = cache.scene(&View { history, time, selection });
+            return (scene.stage, scene.headline);
+        };
+        let end = request.completed_event.filter(|_| request.completed_at <= Some(time));
+        history.seek_event(end.unwrap_or(request.invoked_event));
+        let later = &history.commands()[history.done().len()..];
+        match later.iter().find(|it| it.at == time).map(|it| it.after) {
+            Some(before_next) => history.seek(before_next),
+            None => history.seek_time(time),
+        }
+        let names = history.world().names();
+        let key = Rc::clone(names.key(request.key));
+        let selection = &Selection { request: Some(request.op.0), key, ..selection.clone() };
+        let scene = cache.scene(&View { history, time, selection });
+        let (key, lost) = (names.key_or_unused(&selection.key), &scene.versions.lost);
+        let headlines = Headlines { index: cache.index(history), history, key, lost };
+        let result = end.and_then(|_| headlines.of_request(request.op));
+        (scene.stage, result.or(scene.headline))
+    }
+
     /// Returns true if the stage shows the whole shop, not one visit.
     fn has_traffic(&self) -> bool {
         self.history.watched().is_none() && self.history.world().shop().is_some_and(Shop::is_busy)
@@ -89,7 +123,16 @@ impl SideBySide {
     pub fn new(runs: [Replay; 2], end: SimTime, selection: Selection) -> Self {
         // Nobody can act on these stages.
         let selection = Selection { offers_settings: false, ..selection };
-        Self { runs, end, summary: None, selection, now: end, is_playing: false, scene: None }
+        Self {
+            runs,
+            end,
+            summary: None,
+            differing: [None; 2],
+            selection,
+            now: end,
+            is_playing: false,
+            scene: None,
+        }
     }
 
     /// Starts or stops the clock. From the end, it restarts at the last command before the runs part.
@@ -139,10 +182,9 @@ impl SideBySide {
         self.now = self.now.min(self.end);
         self.is_playing &= self.now < self.end;
         let Self { now, end, is_playing, ref selection, .. } = *self;
-        let stages = self.runs.each_mut().map(|Replay { history, cache, .. }| {
-            history.seek_time(now);
-            let scene = cache.scene(&View { history, time: now, selection });
-            (scene.stage, scene.headline)
+        let is_at_difference = difference.as_ref().is_some_and(|it| it.at == now);
+        let stages = [0, 1].map(|side| {
+            self.runs[side].draw(now, selection, self.differing[side].filter(|_| is_at_difference))
         });
         self.scene = Some(Rc::new(scene::Comparison {
             change,

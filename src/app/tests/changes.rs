@@ -1,5 +1,7 @@
 //! Dropping or delaying a message that has arrived.
 
+mod rules;
+
 use super::lecture::{after_cues, demo_named};
 use super::live::{ALICE, BOB, click, replicas, request};
 use crate::app::change::{ChangeMsg, Picked};

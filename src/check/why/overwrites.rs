@@ -21,7 +21,9 @@ impl Candidates<'_> {
         let test = write.written.as_ref().map(|it| self.read_first(put, it, VectorClock::new()));
         let fact = Fact::Unseen { put: put.op, write: write.op, items: update.items.clone() };
         self.add(put.invoked_event, Endpoint::Client(put.client), fact, test);
-        for store in put.stores_before(self.end) {
+        // A node that stored a sibling kept both. The later change of rule is the cause.
+        let has_replaced = put.resolution != Some(Resolution::Siblings);
+        for store in put.stores_before(self.end).filter(|_| has_replaced) {
             if write.was_stored_on(store.node, store.event)
                 || write.told_by.iter().any(|replica| replica.holder == store.node)
             {

@@ -56,7 +56,10 @@ impl<'a> Witness<'a> {
                     .any(|it| it.siblings.iter().any(|a| it.siblings.iter().any(|b| a.has_seen(b))))
             }
             Fact::Unseen { put, write, ref items } => {
-                let (own, other) = (self.value(put)?.items(), self.value(write)?.items());
+                let [own, other] = [self.value(put)?, self.value(write)?].map(|it| match it {
+                    Value::Text(text) => std::slice::from_ref(text),
+                    _ => it.items(),
+                });
                 let mut reads = self.seen().filter(|(op, _)| self.value(*op).is_none());
                 self.has_invoked(put)?
                     && items.iter().all(|it| other.contains(it) && !own.contains(it))

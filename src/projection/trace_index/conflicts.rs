@@ -45,7 +45,8 @@ impl TraceIndex {
         }
         if Resolution::of_policy(&self.policy) != Resolution::Siblings {
             let is_kept = |item| record.values().any(|value| value.items().contains(item));
-            if before.is_some_and(|it| !it.values().flat_map(Value::items).all(is_kept)) {
+            let mut old = before.into_iter().flat_map(Record::values);
+            if old.any(|it| matches!(it, Value::Text(_)) || !it.items().iter().all(is_kept)) {
                 self.log_lost_updates(context, key);
             }
             return;
@@ -186,6 +187,16 @@ impl TraceIndex {
             Some(ConflictCause::Unconfirmed(ask))
         } else {
             (has_skipped && has_rival).then_some(ConflictCause::Skipped(ask))
+        }
+    }
+
+    /// Logs what a get lost by choosing among the siblings that an earlier rule left.
+    pub(super) fn log_dropped_siblings(&mut self, context: &EventContext<'_>, get: OpId) {
+        let Some(get) = self.ledger.get(get) else { return };
+        let chosen = get.record.iter().flat_map(|it| &it.siblings).find(|it| it.row.is_some());
+        let rule = chosen.and_then(|it| self.ledger.get(it.origin)?.resolution);
+        if rule == Some(Resolution::Siblings) {
+            self.log_lost_updates(context, get.key);
         }
     }
 

@@ -33,7 +33,8 @@ impl TraceIndex {
             let is_conflict = record.is_some_and(|it| it.siblings.len() > 1 && !it.is_deleted());
             let is_problem = is_conflict || self.stale.contains_key(&reply.op);
             let tone = if is_problem { CardTone::Warning } else { CardTone::Idle };
-            return self.pin(Subject::Request(reply.op), tone);
+            self.pin(Subject::Request(reply.op), tone);
+            return self.log_dropped_siblings(context, reply.op);
         }
         let write = self.ledger.get(reply.op).filter(|op| op.is_acknowledged());
         let text = self.decided(context, reply).unwrap_or_else(|| match write {

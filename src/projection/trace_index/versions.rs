@@ -12,7 +12,7 @@ use crate::dynamo::message::RequestBody;
 use crate::dynamo::value::Value;
 use crate::dynamo::version::{Record, Version};
 use crate::scene::{CardTone, Importance, LandmarkKind, VersionLetter};
-use crate::sim::ledger::Resolution;
+use crate::sim::ledger::{OpRecord, Resolution};
 use crate::sim::names::Names;
 use crate::sim::traffic::shopper_behind;
 use crate::text::log;
@@ -65,9 +65,10 @@ impl TraceIndex {
             self.on_version(context, key, None, &version);
             self.unkept.insert(op);
         }
-        let cart = self.ledger.get(op).filter(|write| matches!(write.value, Some(Value::Cart(_))));
+        let is_whole = |it: &&OpRecord| matches!(it.value, Some(Value::Cart(_) | Value::Text(_)));
+        let put = self.ledger.get(op).filter(is_whole);
         if let Some(key) =
-            cart.filter(|it| it.resolution != Some(Resolution::Siblings)).map(|it| it.key)
+            put.filter(|it| it.resolution != Some(Resolution::Siblings)).map(|it| it.key)
         {
             self.log_lost_updates(context, key);
         }

@@ -54,6 +54,10 @@ impl Checkpoints {
         &self.list[0].world
     }
 
+    pub fn worlds_mut(&mut self) -> impl Iterator<Item = &mut Rc<World>> {
+        self.list.iter_mut().map(|it| &mut it.world)
+    }
+
     /// Returns true if the newest checkpoint was taken after exactly this many steps.
     pub fn ends_at(&self, steps: u64) -> bool {
         self.list.last().is_some_and(|last| last.world.steps() == steps)

@@ -41,7 +41,7 @@ impl Port {
                 return Err(Misfit::NoSiblings);
             }
         }
-        if self.rules.is_none() {
+        if self.has_same_rules() {
             let named = run.named_contexts().source(self.next_op, asked);
             if let ClientOp::Put { context: WriteContext::Given(clock), .. } = &mut asked.operation
             {

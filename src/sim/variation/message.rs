@@ -91,9 +91,6 @@ impl Variation {
         let mut varied = Self::new(history, port);
         varied.stops.push(catch);
         varied.steering.first_new = varied.history.world().next_flight();
-        let order_of = |logged| Order::of(run, logged).filter(|it| it.flight.id != id);
-        varied.steering.ahead =
-            rest.iter().filter_map(order_of).filter(|it| it.may_apply_early(run)).collect();
         let command = match fate {
             Fate::Dropped => Some(Command::Drop(id)),
             Fate::After(milestone) => {
@@ -106,18 +103,31 @@ impl Variation {
             varied.history.act(catch.at, command);
         }
         varied.steer(catch.at);
+        varied.repeat_all(run, rest, &|logged| named_message(logged) == Some(id));
+        varied
+    }
+
+    /// Plays `rest`, which are the last commands of `run`, and ends as `run` does.
+    pub(super) fn repeat_all(
+        &mut self,
+        run: &History,
+        rest: &[Logged],
+        is_overruled: &dyn Fn(&Logged) -> bool,
+    ) {
+        let order_of = |logged| Order::of(run, logged).filter(|_| !is_overruled(logged));
+        self.steering.ahead =
+            rest.iter().filter_map(order_of).filter(|it| it.may_apply_early(run)).collect();
         for logged in rest {
-            if named_message(logged).is_none() {
-                varied.repeat_step(run, logged);
+            if named_message(logged).is_none() && !is_overruled(logged) {
+                self.repeat_step(run, logged);
                 continue;
             }
-            varied.port.skip();
+            self.port.skip();
             if let Some(order) = order_of(logged) {
-                varied.repeat_order(run, order);
+                self.repeat_order(run, order);
             }
         }
-        varied.end_like(run.edge_world());
-        varied
+        self.end_like(run.edge_world());
     }
 
     fn repeat_step(&mut self, run: &History, logged: &Logged) {

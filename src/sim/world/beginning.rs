@@ -1,10 +1,13 @@
-//! The initial state of a node.
+//! The initial state of a node or a client.
 
-use super::{Health, Host};
-use crate::dynamo::ids::NodeId;
+use super::{Health, Host, World};
+use crate::checked::narrow;
+use crate::dynamo::ids::{ClientId, NodeId};
 use crate::dynamo::membership::MembershipView;
 use crate::dynamo::node::Node;
+use crate::sim::client::Client;
 use crate::sim::job::JobQueue;
+use crate::sim::names::Names;
 use crate::sim::random::{Stream, StreamPurpose};
 use crate::time::SimTime;
 use std::rc::Rc;
@@ -32,5 +35,17 @@ impl Host {
             gossip_stream: Stream::new(seed, StreamPurpose::Gossip(id.0)),
             back_off_stream: Stream::new(seed, StreamPurpose::BackOff(id.0)),
         }
+    }
+}
+
+impl World {
+    /// Returns a copy with these names, and an idle client for each new client's name.
+    pub(in crate::sim) fn with_names(&self, names: Rc<Names>) -> Self {
+        let mut world = Self { names, ..self.clone() };
+        for id in self.clients.len()..world.names.clients.len() {
+            world.clients.push(Rc::new(Client::new(ClientId(narrow(id)), self.seed)));
+            world.client_links.push(Rc::default());
+        }
+        world
     }
 }

@@ -1,11 +1,13 @@
-//! Changing a message: its menu, the places that it can go, and the line that compares the results.
+//! Changing a message, a rule or the clients: the menus, and the line that compares the results.
 
 use super::contrast;
 use crate::check::contrast::{Contrast, Ending};
+use crate::check::judge::whole;
 use crate::check::why::{Answer, Question};
-use crate::dynamo::ids::OpId;
+use crate::dynamo::ids::{Key, OpId};
 use crate::dynamo::message::{MessageKind, MessageRole, Outcome};
 use crate::sim::flight::Flight;
+use crate::sim::ledger::Resolution;
 use crate::sim::names::Names;
 use crate::sim::variation::{Fate, Milestone};
 use crate::text::log;
@@ -18,6 +20,75 @@ pub(crate) const DRAG: &str = "Drag right to deliver it later";
 pub(crate) const INVITATION: &str = "Press an arrow to drop or delay it.";
 pub(crate) const NOTHING_LATER: &str = "To deliver it later, first send another request.";
 pub(crate) const INSTANT: &str = "It arrives as soon as it's sent, so you can't change it.";
+pub(crate) const ADD_CLIENT: &str = "Add a client";
+pub(crate) const NO_MORE_CLIENTS: &str = "This run can't take another client.";
+pub(crate) const VECTOR_CLOCKS: &str = "Vector clocks";
+pub(crate) const LAST_WRITE_WINS: &str = "Last write wins";
+pub(crate) const WRONG_CLOCK: &str = "Last write wins, with a wrong clock";
+pub(crate) const REPLAYS: &str = "Replays your whole run. Undo goes back.";
+pub(crate) const ALL_RESULTS: &str = "Details";
+
+/// Names the client with this index.
+pub(crate) fn client_name(index: usize) -> String {
+    let usual = "Alice Bob Carol Dave Erin Frank".split(' ').nth(index);
+    usual.map_or_else(|| format!("Client{}", index + 1), str::to_owned)
+}
+
+pub(crate) fn reaches_all(client: &str) -> String {
+    format!("{client} isn't cut off, and can reach every side.")
+}
+
+pub(crate) fn fast_clock(client: &str) -> String {
+    format!("{client}'s clock runs fast")
+}
+
+pub(crate) const fn rule(rule: Resolution) -> &'static str {
+    match rule {
+        Resolution::Siblings => VECTOR_CLOCKS,
+        Resolution::Timestamp => LAST_WRITE_WINS,
+        Resolution::Arrival | Resolution::Leader => "Last arrival wins",
+    }
+}
+
+/// Names a change of rule, or of a client's clock, for Undo and for its branch.
+pub(crate) fn rule_action(chosen: Resolution, clock: Option<(&str, bool)>) -> String {
+    match clock {
+        Some((client, true)) => format!("{client}'s fast clock"),
+        Some((client, false)) => format!("{client}'s correct clock"),
+        None => rule(chosen).to_ascii_lowercase(),
+    }
+}
+
+/// Begins a sentence about the original run, which had this other rule.
+pub(crate) fn earlier_rule(other: Option<Resolution>) -> String {
+    let with = |it| format!("With {}", rule(it).to_ascii_lowercase());
+    other.map_or_else(|| "Before this change".to_owned(), with)
+}
+
+/// Says how the original run ended differently: for a client, or else in what the replicas keep of `key`.
+pub(crate) fn rule_comparison(
+    earlier: &str,
+    contrast: &Contrast,
+    runs @ [original, _]: [&Ending<'_>; 2],
+    key: Key,
+) -> String {
+    let words = Wording { names: original.world.names(), ledger: &original.ledger };
+    let copies = runs.map(|it| whole(it.world, key));
+    let [before, now] =
+        copies.each_ref().map(|copy| Vec::from_iter(copy.iter().flat_map(|it| it.values())));
+    let news = match (contrast, &before[..]) {
+        (Contrast::Answer { op, answers }, _) => {
+            format!("{} {}", request(words, *op), result(words, *op, &answers[0]))
+        }
+        (_, [only]) if before != now && only.is_tombstone() => "the delete won".to_owned(),
+        (_, [only]) if before != now => format!("“{}” won", log::value(only)),
+        (_, [_, _]) if before != now => "both versions were kept".to_owned(),
+        (_, [_, ..]) if before != now => format!("all {} versions were kept", before.len()),
+        (Contrast::Same | Contrast::Duration { .. }, _) => "the results were the same".to_owned(),
+        _ => return contrast::line(contrast, original),
+    };
+    format!("{earlier}, {news}.")
+}
 
 pub(crate) fn title(words: Wording<'_>, flight: &Flight) -> String {
     let message = log::the_message(words.names, flight);

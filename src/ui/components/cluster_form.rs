@@ -1,7 +1,8 @@
 //! The form for a new cluster: nodes, clients, tokens and random seed.
 
+use crate::app::change::ChangeMsg;
 use crate::app::{ClusterDraft, FileMsg};
-use crate::text::page::labels;
+use crate::text::page::{change, labels};
 use crate::ui::browser;
 use crate::ui::link::use_link;
 use yew::prelude::*;
@@ -23,6 +24,7 @@ pub(super) fn ClusterForm(props: &ClusterFormProps) -> Html {
     let (nodes, clients) = (use_node_ref(), use_node_ref());
     let (tokens, seed) = (use_node_ref(), use_node_ref());
     let fields = [nodes.clone(), clients.clone(), tokens.clone(), seed.clone()];
+    let add_client = link.sends(ChangeMsg::AddClient);
     let onsubmit = move |event: SubmitEvent| {
         event.prevent_default();
         let [nodes, clients, tokens, seed] =
@@ -33,6 +35,7 @@ pub(super) fn ClusterForm(props: &ClusterFormProps) -> Html {
         <form class="names" {onsubmit}>
             { field(labels::NODE_NAMES, labels::NODE_NAMES_TIP, "node-names", nodes, &props.nodes) }
             { field(labels::CLIENT_NAMES, labels::CLIENT_NAMES, "client-names", clients, &props.clients) }
+            <button class="button is-small" type="button" data-testid="form-add-client" onclick={add_client}>{ change::ADD_CLIENT }</button>
             <div class="numbers">
                 { field(labels::TOKENS, labels::TOKENS_TIP, "tokens", tokens, &props.tokens.to_string()) }
                 { field(labels::SEED, labels::SEED_TIP, "seed", seed, &props.seed.to_string()) }

@@ -1,9 +1,11 @@
 //! The node that each client asks. It stays the same until the user or a failed connection changes it, so the same
 //! clicks give the same result.
 
-use super::Editor;
+use super::{Editor, first_cart};
+use crate::app::Draft;
 use crate::dynamo::ids::{NodeId, OpId};
 use crate::dynamo::policy::Topology;
+use crate::projection::Selection;
 use crate::sim::client::Client;
 use crate::sim::history::History;
 use crate::sim::world::World;
@@ -14,6 +16,24 @@ impl Editor {
     pub fn assign_coordinators(&mut self, world: &World) {
         self.drafts.iter_mut().for_each(|draft| Rc::make_mut(draft).is_assigned = true);
         self.reassign_coordinators(world);
+    }
+
+    /// Gives the world's newest client a first draft and a coordinator, for the key on the stage.
+    pub fn add_client(&mut self, world: &World, selection: &mut Selection) {
+        let Some(client) = world.clients().last() else { return };
+        let like = self.drafts.iter().find(|it| it.key == selection.key).or(self.drafts.first());
+        self.drafts.push(Rc::new(Draft {
+            key: Rc::clone(&selection.key),
+            items: first_cart(self.drafts.len()),
+            item: Rc::default(),
+            coordinator: usual_coordinator(world, client, &selection.key).map(|node| node.0),
+            is_assigned: true,
+            ..like.map(|it| Draft::clone(it)).unwrap_or_default()
+        }));
+        self.fill_in_names(world);
+        self.readings.push(None);
+        self.connecting.push(None);
+        selection.client_keys.push(Rc::clone(&selection.key));
     }
 
     /// Fits the coordinators that the user didn't choose to this run and the clients' keys.

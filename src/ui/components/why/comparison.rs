@@ -2,7 +2,7 @@
 
 use crate::app::{ReplayMsg, TimeMsg, WhyMsg};
 use crate::scene::{Comparison, OutcomeRow, SkippedStep, SystemReplay};
-use crate::text::page::{self, other_system, workbench};
+use crate::text::page::{self, change, other_system, workbench};
 use crate::text::why as words;
 use crate::time::SimTime;
 use crate::ui::link::{AppLink, use_link};
@@ -37,6 +37,14 @@ pub(crate) fn ComparisonView(props: &ComparisonViewProps) -> Html {
             </button>
         }
     });
+    let has_details = use_state(|| false);
+    let is_brief = props.presents && !*has_details;
+    let toggle = props.presents.then(|| {
+        html! {
+            <button class="button" aria-expanded={(!is_brief).to_string()} data-testid="comparison-details"
+                onclick={move |_| has_details.set(is_brief)}>{ change::ALL_RESULTS }</button>
+        }
+    });
     let body = match it {
         Some(it) => html! {
             <key="runs">
@@ -54,10 +62,11 @@ pub(crate) fn ComparisonView(props: &ComparisonViewProps) -> Html {
         },
     };
     html! {
-        <main class={classes!("comparison", replay.map(|_| "is-replay"))} data-testid="comparison" data-presents={props.presents.then_some("")}>
+        <main class={classes!("comparison", replay.map(|_| "is-replay"), is_brief.then_some("is-brief"))} data-testid="comparison" data-presents={props.presents.then_some("")}>
             <div class="comparison-head">
                 <h1 id={COMPARISON_TITLE} tabindex="-1">{ title }</h1>
                 <div class="comparison-actions">
+                    { toggle.unwrap_or_default() }
                     { onward.unwrap_or_default() }
                     <button class="button" data-testid="close-comparison" onclick={link.sends(WhyMsg::Close)}>{ close }</button>
                 </div>
@@ -70,6 +79,7 @@ pub(crate) fn ComparisonView(props: &ComparisonViewProps) -> Html {
 fn run(it: &Comparison, replay: Option<&SystemReplay>, side: usize) -> Html {
     let light = it.difference.as_ref().filter(|first| first.at == it.now);
     let light = light.map(|first| first.light.clone()).unwrap_or_default();
+    let deciding = it.deciding_row(replay);
     let (stage, headline) = &it.stages[side];
     let title: AttrValue = match replay {
         Some(replay) => Rc::clone(&replay.titles[side]).into(),
@@ -82,6 +92,10 @@ fn run(it: &Comparison, replay: Option<&SystemReplay>, side: usize) -> Html {
                 { headline.as_ref().map(|line| workbench::split(&line.text).0.to_owned()) }
             </p>
             <ForkStage stage={stage.clone()} {light} />
+            <p class="compared-result" data-testid="compared-result">
+                <span>{ deciding.map(|row| row.subject.clone()) }</span>
+                <b>{ deciding.map(|row| row.answers[side].clone()) }</b>
+            </p>
         </section>
     }
 }

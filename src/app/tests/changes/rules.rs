@@ -1,0 +1,246 @@
+//! Another rule for conflicts, another client or another system, with the same run.
+
+use super::{GET, delay_bobs_copy, deliveries, opened, with_quorum};
+use crate::app::change::{ChangeMsg, ConflictRule, RuleChange};
+use crate::app::tests::live::{ALICE, BOB, click, replicas, request};
+use crate::app::tests::run_forks;
+use crate::app::{
+    BranchMsg, ClientMsg, ClusterMsg, MergeChoice, Model, ReplayMsg, TimeMsg, ViewMsg, WhyMsg,
+    update,
+};
+use crate::check::why::Question;
+use crate::dynamo::ids::OpId;
+use crate::dynamo::message::Outcome;
+use crate::dynamo::policy::{Knob, KnobValue};
+use crate::export::svg;
+use crate::scenario;
+use crate::scene::{CardTone, End, Mark, Size, Stage, StageNeeds, StageView};
+use crate::sim::ledger::Ledger;
+use crate::text::page::carts::short_stamp;
+use crate::text::page::{cast, clock_offset, ring::Errand};
+
+const CLOCKS: ChangeMsg = ChangeMsg::Rule(RuleChange::Choose(ConflictRule::VectorClocks));
+const LAST_WRITE: ChangeMsg = ChangeMsg::Rule(RuleChange::Choose(ConflictRule::LastWriteWins));
+const FAST_ALICE: ChangeMsg =
+    ChangeMsg::Rule(RuleChange::FastClock { client: ALICE, is_fast: true });
+
+fn conflict(is_split: bool) -> Model {
+    let mut model = Model::new();
+    if is_split {
+        let side =
+            |nodes: [u16; 3], client| [&nodes.map(End::Node)[..], &[End::Client(client)]].concat();
+        let groups = vec![side([0, 1, 5], ALICE), side([2, 3, 4], BOB)];
+        click(&mut model, ClusterMsg::Partition { groups, one_way: false });
+    }
+    request(&mut model, ALICE, ClientMsg::Put);
+    request(&mut model, BOB, ClientMsg::Put);
+    model
+}
+
+fn healed() -> Model {
+    let mut model = conflict(true);
+    click(&mut model, ClusterMsg::HealPartitions);
+    model
+}
+
+fn scripted(cluster: &str, first: &str) -> Model {
+    let mut model = opened(format!(
+        r#"{{"version": 1, "cluster": {{"nodes": 3 {cluster}}}, "clients": ["Ann", "Carol"], "script": [{first}
+        {{"at": "1ms", "put": {{"client": "Ann", "key": "x", "value": "1", "via": "A"}}}},
+        {{"at": "200ms", "put": {{"client": "Carol", "key": "x", "value": "two", "via": "B"}}}},
+        {{"run_until": {{"time": "400ms"}}}}]}}"#
+    ));
+    update(&mut model, TimeMsg::JumpToEnd);
+    model
+}
+
+fn question(model: &Model) -> Option<Question> {
+    model.scene().headline.as_ref()?.question
+}
+
+fn assert_reopens(model: &Model) {
+    let saved = model.saved_run();
+    let again = scenario::play(&scenario::parse(&saved).expect(&saved)).history;
+    assert_eq!(again.fingerprint_when_over(), model.history.fingerprint_when_over(), "{saved}");
+    assert_eq!(again.world().clients(), model.history.edge_world().clients());
+}
+
+#[test]
+fn a_replay_under_last_write_wins_shows_the_loser_and_can_be_undone() {
+    let cases = [
+        (LAST_WRITE, Question::LostUpdate(OpId(0)), ALICE),
+        (FAST_ALICE, Question::LostWrite(OpId(1)), BOB),
+    ];
+    for mut model in [conflict(false), healed(), scripted("", "")] {
+        let before = model.saved_run();
+        for (change, loss, loser) in cases {
+            update(&mut model, change);
+            assert_eq!(question(&model), Some(loss), "{before}");
+            assert_eq!(model.scene().stage.clients[usize::from(loser)].tone, CardTone::Bad);
+            assert!(model.change_panel().unwrap().comparison.is_some());
+            assert!(model.conflict_panel().unwrap().is_last_write_wins);
+            assert_reopens(&model);
+            update(&mut model, BranchMsg::Undo);
+            assert_eq!(model.saved_run(), before);
+        }
+    }
+}
+
+#[test]
+fn conflicting_copies_show_their_timestamps() {
+    let mut model = conflict(true);
+    update(&mut model, FAST_ALICE);
+    for view in [StageView::Ring, StageView::Quorum, StageView::Sequence] {
+        update(&mut model, ViewMsg::ShowView(view));
+        let picture = svg(&model.scene());
+        for write in Ledger::of(model.history.trace()).iter() {
+            let stamp = short_stamp(write.written.as_ref().unwrap().timestamp_us);
+            assert!(picture.contains(&stamp), "{view:?} lacks {stamp}");
+        }
+    }
+}
+
+#[test]
+fn switching_back_brings_back_a_skipped_merge() {
+    let mut model = conflict(false);
+    request(&mut model, ALICE, ClientMsg::Get);
+    request(&mut model, ALICE, ClientMsg::Merge(MergeChoice::Union));
+    let before = model.history.fingerprint();
+    update(&mut model, CLOCKS);
+    assert_eq!(model.history.branches().count(), 1, "the rule is chosen already");
+    update(&mut model, LAST_WRITE);
+    assert_eq!(model.history.world().next_op(), OpId(3));
+    update(&mut model, CLOCKS);
+    assert_eq!(model.history.fingerprint(), before);
+}
+
+#[test]
+fn replays_of_seeds_settings_and_deliveries_by_hand_can_be_saved() {
+    let seed = r#"{"seed": {"key": "x", "value": "0"}},"#;
+    let seeded = ["", r#", "versioning": "last-write-wins""#].map(|it| scripted(it, seed));
+    for mut model in deliveries().map(|it| with_quorum(it, 1, 2)).into_iter().chain(seeded) {
+        for change in [FAST_ALICE, CLOCKS] {
+            update(&mut model, change);
+            assert_eq!(model.conflict_panel().unwrap().has_clocks, change == CLOCKS);
+            let ledger = Ledger::of(model.history.trace());
+            assert!(ledger.iter().all(|it| it.is_acknowledged()), "{}", model.saved_run());
+            assert_reopens(&model);
+        }
+    }
+}
+
+#[test]
+fn a_get_after_a_switch_in_mid_run_reports_the_lost_update() {
+    for mut model in [healed(), scripted("", "")] {
+        click(
+            &mut model,
+            ClusterMsg::SetKnob(Knob::Versioning, KnobValue::Word("last-write-wins")),
+        );
+        request(&mut model, ALICE, ClientMsg::Get);
+        assert_eq!(question(&model), Some(Question::LostUpdate(OpId(0))));
+        assert!(model.verdicts().iter().any(|it| it.has_cure()));
+        update(&mut model, WhyMsg::AskAboutStage);
+        run_forks(&mut model);
+        assert!(!model.why().unwrap().light.causes.is_empty());
+        update(&mut model, LAST_WRITE);
+        assert_eq!(model.history.branches().count(), 2, "the rule didn't hold from the start");
+    }
+}
+
+#[test]
+fn a_new_client_keeps_the_events_the_drafts_and_undo() {
+    for mut model in [conflict(true), scripted("", "")] {
+        let original = model.history.fingerprint();
+        assert!((0..9).any(|message| model.update_change(ChangeMsg::Drop(message))));
+        let state = |it: &Model| {
+            (it.history.fingerprint(), it.drafts()[..2].to_vec(), it.branches(), it.change_panel())
+        };
+        let before = state(&model);
+        update(&mut model, ChangeMsg::AddClient);
+        assert_eq!(state(&model), before);
+        let [new, old] = [2, 0].map(|at| (&model.drafts()[at].key, model.drafts()[at].next_text()));
+        assert_eq!(new, old);
+        assert_reopens(&model);
+        update(&mut model, BranchMsg::Undo);
+        assert_eq!(model.history.fingerprint(), original);
+        assert_eq!(request(&mut model, 2, ClientMsg::Get), Outcome::Ok);
+        assert_reopens(&model);
+        update(&mut model, TimeMsg::JumpToStart);
+        assert_eq!(model.scene().stage.clients.len(), 3);
+    }
+}
+
+#[test]
+fn the_most_clients_still_make_a_valid_file() {
+    let mut model = Model::new();
+    while model.can_add_client() {
+        update(&mut model, ChangeMsg::AddClient);
+    }
+    update(&mut model, ChangeMsg::AddClient);
+    assert_reopens(&model);
+}
+
+#[test]
+fn the_first_difference_shows_its_request_during_the_partition() {
+    let mut model = healed();
+    request(&mut model, ALICE, ClientMsg::Get);
+    update(&mut model, ReplayMsg::On("cassandra"));
+    run_forks(&mut model);
+    let at = model.comparison().unwrap().difference.as_ref().unwrap().at;
+    update(&mut model, WhyMsg::Seek(at));
+    let (shown, replay) = (model.comparison().unwrap(), model.system_replay());
+    assert_eq!(shown.deciding_row(replay.as_ref()), shown.outcomes.first());
+    for (stage, _) in &shown.stages {
+        assert!(stage.is_partitioned);
+        assert_eq!(stage.clients[usize::from(BOB)].tone, CardTone::Idle);
+    }
+}
+
+fn presented(model: &mut Model) -> Stage {
+    let needs = StageNeeds { controls: false, least_letters: 189 };
+    update(model, ViewMsg::Enlarge(true));
+    update(model, ViewMsg::FitStage(Size { width: 12_800, height: 5_560 }, needs));
+    model.scene().stage.clone()
+}
+
+fn says(marks: &[Mark], text: &str) -> bool {
+    marks.iter().any(|it| matches!(it, Mark::Text(label) if label.text.contains(text)))
+}
+
+#[test]
+fn a_presented_client_shows_its_fast_clock() {
+    let mut model = conflict(false);
+    update(&mut model, FAST_ALICE);
+    let alice = &presented(&mut model).clients[0];
+    assert!(says(&alice.marks, &clock_offset(alice.offset_us)));
+}
+
+#[test]
+fn only_the_node_of_a_delayed_message_says_so() {
+    let mut model = with_quorum(Model::new(), 1, 2);
+    delay_bobs_copy(&mut model, GET);
+    let texts = cast::errand(Errand::LateArrival);
+    for node in presented(&mut model).nodes.iter() {
+        let is_late = texts.iter().any(|it| says(&node.marks, it));
+        assert_eq!(is_late, node.id == replicas(&model)[1], "{}", node.name);
+    }
+}
+
+#[test]
+fn the_client_that_merges_shows_the_item_that_came_back() {
+    let mut model = Model::new();
+    for (client, msg) in [
+        (ALICE, ClientMsg::Put),
+        (BOB, ClientMsg::Get),
+        (ALICE, ClientMsg::RemoveItem("milk".to_owned())),
+        (ALICE, ClientMsg::Put),
+        (BOB, ClientMsg::Put),
+        (ALICE, ClientMsg::Get),
+        (ALICE, ClientMsg::Merge(MergeChoice::Union)),
+    ] {
+        request(&mut model, client, msg);
+    }
+    let alice = &presented(&mut model).clients[0];
+    assert_eq!(alice.tone, CardTone::Warning);
+    assert!(says(&alice.marks, &cast::came_back(&["milk".into()])[0]));
+}
