@@ -152,6 +152,8 @@ pub struct HeldValue {
     pub clock_matters: bool,
     pub tombstone: bool,
     pub(crate) is_row: bool,
+    /// Its key, if a chip may name it.
+    pub(crate) key: Option<Rc<str>>,
 }
 
 impl HeldValue {

@@ -130,6 +130,30 @@ fn a_presenter_puts_another_cart_unless_it_was_edited() {
     assert_eq!(written(&model), ["[milk]", "[milk, eggs]", "[milk]", "[milk, jam]", "[bread]"]);
 }
 
+#[test]
+fn a_number_names_its_key_on_copies_and_clients() {
+    let mut model = opened("values=numbers");
+    play(&mut model, put(0));
+    let scene = model.scene();
+    for shown in [format!("{:?}", scene.stage.cast), format!("{:?}", scene.stage.clients)] {
+        assert!(shown.contains("x = 1"));
+    }
+}
+
+#[test]
+fn a_join_gives_shares_only_of_many_keys() {
+    for (store, has_shares) in [(put(0), false), (ClusterMsg::Fill(30).into(), true)] {
+        let mut model = opened("values=numbers&view=keys");
+        play(&mut model, store);
+        play(&mut model, ClusterMsg::AddNode);
+        let scene = model.scene();
+        assert_eq!(
+            format!("{:?}", (&scene.headline, &scene.stage.drawing)).contains('%'),
+            has_shares
+        );
+    }
+}
+
 /// Checks every string in a value, so that a new field is covered too.
 fn assert_no_carts(shown: &dyn std::fmt::Debug) {
     for text in format!("{shown:?}").replace("\\\"", "").split('"').skip(1).step_by(2) {

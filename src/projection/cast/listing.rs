@@ -21,6 +21,11 @@ pub(super) fn item_lines(
         return vec![page::held(value).into_owned()];
     }
     let (room, item_max) = (layout.units(style.width), layout.units(ITEM_MAX));
+    if style.listing == Listing::Whole
+        && let Some(line) = carts::equation(value).filter(|line| font.width(line) <= room)
+    {
+        return vec![line];
+    }
     let widened = |items: &[Rc<str>], most: usize| {
         let widest = items.iter().take(most).map(|item| font.width(item) + font.width(",")).max();
         room.max(widest.unwrap_or(0).min(item_max))

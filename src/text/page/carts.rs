@@ -49,6 +49,12 @@ pub(crate) fn described(cart: &HeldValue) -> String {
     format!("{}{}{}", super::held(cart), writer.unwrap_or_default(), clock.unwrap_or_default())
 }
 
+/// Writes a number as "x = 1", which can't be taken for a part of its clock. A longer key would bury the number.
+pub(crate) fn equation(value: &HeldValue) -> Option<String> {
+    let key = value.key.as_ref().filter(|key| key.len() <= 3)?;
+    value.text.parse::<i64>().is_ok().then(|| format!("{key} = {}", value.text))
+}
+
 pub(crate) fn item_count(value: &HeldValue) -> String {
     log::many(value.items.len(), if value.is_row { "cell" } else { "item" })
 }

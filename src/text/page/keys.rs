@@ -7,6 +7,8 @@ use crate::text::log;
 pub(crate) const PREVIEW: &str = "Preview";
 pub(crate) const NO_CARTS: &str = "No carts yet";
 pub(crate) const START: &str = "Store 300 carts to see how the ring spreads them.";
+pub(crate) const TOO_FEW: &str = "Store 300 carts to see what share moves.";
+pub(crate) const FIRST_ONLY: &str = "The bars count only first replicas.";
 pub(crate) const LINK_ADVICE: &str =
     "Write preview=nodes:7,tokens:64,modulo,all or a part of that.";
 pub(crate) const ONE_TOKEN: [&str; 2] =
@@ -124,6 +126,8 @@ pub(crate) struct Move<'a> {
     pub tense: Tense,
     pub copies: Copies,
     pub moved: Moved,
+    /// Whether there are enough keys for a share to say something about the ring.
+    pub has_share: bool,
 }
 
 impl Move<'_> {
@@ -155,7 +159,9 @@ impl Move<'_> {
             (Copies::All, _) => ("copies", "move, counting every replica"),
         };
         let noun = self.values.about_keys(noun);
-        format!("{} {} {noun} {} {effect}.", self.event(), part(count, of), percent(self.moved))
+        let share =
+            if self.has_share { format!(" {}", percent(self.moved)) } else { String::new() };
+        format!("{} {} {noun}{share} {effect}.", self.event(), part(count, of))
     }
 
     const fn would(&self) -> &'static str {

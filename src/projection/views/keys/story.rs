@@ -14,6 +14,8 @@ use crate::text::page::keys::{self as words, Busiest, Missing, Move, Outage, Rea
 
 /// How many nodes the description lists.
 const DESCRIBED_MAX: usize = 32;
+/// With fewer keys, the share that moves is mostly chance.
+const SAMPLE_MIN: usize = 20;
 
 pub(super) struct Story<'a> {
     pub placed: &'a Placed<'a>,
@@ -53,10 +55,11 @@ impl<'a> Story<'a> {
             true => Tense::Done,
             false => Tense::Running,
         };
+        let has_share = placed.keys.len() >= SAMPLE_MIN || moment.extras.focus.is_lesson;
         let moves = placed.change.as_ref().zip(placed.moved()).map(|(change, moved)| {
             let joins = names(&change.joins);
             let leaves = names(&change.leaves);
-            Move { values, joins, leaves, tense, copies: choice.copies, moved }
+            Move { values, joins, leaves, tense, copies: choice.copies, moved, has_share }
         });
         let resizes = moves.as_ref().is_some_and(|it| it.joins.is_empty() != it.leaves.is_empty());
         let mut down = placed.members.nodes.clone();
@@ -97,7 +100,7 @@ impl<'a> Story<'a> {
             copies: placed.copies(),
             fair_share: placed.fair_share(),
             moves,
-            by_modulo: if resizes && !choice.is_modulo && !counts_carts {
+            by_modulo: if resizes && has_share && !choice.is_modulo && !counts_carts {
                 placed.moved_by_modulo()
             } else {
                 None
@@ -165,7 +168,7 @@ impl<'a> Story<'a> {
             // The run's own headline says if a change has to wait for a node that is down.
             (_, Some(moves)) if moves.tense == Tense::Running && self.outage.is_some() => None,
             (_, Some(moves)) if is_preview || changes_members => {
-                line(self.moves_headline(history, moves), CardTone::Idle)
+                line(self.moves_headline(history, moves, selection.offers_settings), CardTone::Idle)
             }
             _ if is_preview || matches!(last, Some(Command::Fill(_))) => {
                 line(self.load_headline(extras.is_export), CardTone::Idle)
@@ -174,8 +177,15 @@ impl<'a> Story<'a> {
         }
     }
 
-    fn moves_headline(&self, history: &History, moves: &Move<'_>) -> String {
+    fn moves_headline(&self, history: &History, moves: &Move<'_>, can_store: bool) -> String {
         let choice = self.placed.choice;
+        if !moves.has_share {
+            let mut sentences = vec![moves.headline()];
+            sentences.extend(self.all_leftovers().map(words::leftovers));
+            sentences.extend((choice.copies == Copies::First).then(|| words::FIRST_ONLY.into()));
+            sentences.extend(can_store.then(|| self.values.about_keys(words::TOO_FEW)));
+            return sentences.join(" ");
+        }
         let beside = match choice.is_modulo {
             true => {
                 let on_ring = Placed::of(history, KeysChoice { is_modulo: false, ..choice });
