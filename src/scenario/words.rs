@@ -133,10 +133,23 @@ pub(super) fn number(text: &str) -> Option<Number> {
         let text = text.strip_prefix('+').unwrap_or(&text);
         return text[..text.len() - rest.len()].parse().ok().map(Number::Whole);
     }
-    let number: f64 = text.parse().ok().filter(|number: &f64| number.is_finite())?;
+    let number = decimal(&text).filter(|number| number.is_finite())?;
     // Above 2^53 (9e15), a float can't represent every integer.
     let is_whole = number.fract() == 0.0 && number.abs() < 9e15;
     Some(if is_whole { Number::Whole(truncate(number)) } else { Number::Fraction(number) })
+}
+
+#[cfg(not(target_arch = "wasm32"))]
+fn decimal(text: &str) -> Option<f64> {
+    text.parse().ok()
+}
+
+/// Browsers round as Rust does, whose tables would add 10 KB to the page's first part.
+#[cfg(target_arch = "wasm32")]
+fn decimal(text: &str) -> Option<f64> {
+    // JavaScript also reads other bases, such as 0x10.
+    let is_decimal = text.bytes().all(|byte| byte.is_ascii_digit() || b".eE+-".contains(&byte));
+    is_decimal.then(|| wasm_bindgen::JsValue::from_str(text).unchecked_into_f64())
 }
 
 /// Returns true if the period in `number` could be a thousands separator, as in `1.000` or `12.500`.

@@ -38,3 +38,12 @@ test('a name with an accent is the same in both of its Unicode forms', async ({ 
   await expect(page.getByTestId('stage')).toContainText('Zo\u00eb');
   await expect(page.getByTestId('notices').locator('.notice')).toHaveCount(0);
 });
+
+test('a number in quotes may have an exponent, but no other base', async ({ page }) => {
+  await open(page, { fragment: `run=${encoded({ version: 1, seed: '0.4e1', clients: ['Zed'], script: [] })}`, calm: true });
+  await expect(page.getByTestId('stage')).toContainText('Zed');
+  await page.getByTestId('open-rules').click();
+  await expect(page.getByTestId('seed')).toHaveValue('4');
+  await open(page, { fragment: `run=${encoded({ version: 1, seed: '0x4', script: [] })}`, calm: true });
+  await expect(page.locator('.notice.is-error')).toHaveCount(1);
+});
