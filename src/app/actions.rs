@@ -11,6 +11,7 @@ mod panels;
 mod places;
 mod put;
 mod repair;
+mod split;
 mod system;
 pub(super) mod updates;
 mod why;

@@ -45,6 +45,8 @@ pub(crate) mod paper;
 mod partition;
 pub(crate) mod places;
 pub(crate) mod practice;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod presenter;
 pub(crate) mod put;
 pub(crate) mod quorum;
 pub(crate) mod quorum_centers;

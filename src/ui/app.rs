@@ -2,7 +2,9 @@
 //! down as props.
 
 use super::components::announcer::{self, Announcer};
-use super::components::{Blank, DELIVER_NEXT, DIALOG, MESSAGE_CARD, ONWARD, SHARE_BUTTON, Shared};
+use super::components::{
+    Blank, DELIVER_NEXT, DIALOG, MESSAGE_CARD, MORE_BUTTON, ONWARD, SHARE_BUTTON, Shared,
+};
 use super::folds::{Fold, Unfolded};
 use super::keyboard::Keyboard;
 use super::link::AppLink;
@@ -228,6 +230,9 @@ impl Component for App {
 
     fn update(&mut self, context: &Context<Self>, msg: PageMsg) -> bool {
         match msg {
+            PageMsg::App(msg @ Msg::Client(..)) if self.presents => {
+                self.apply_for_client(msg, context)
+            }
             PageMsg::App(msg) => self.apply(msg, context),
             PageMsg::Inspect(msg) => {
                 self.apply(ViewMsg::OpenPanel(Panel::Cards), context);
@@ -249,7 +254,9 @@ impl Component for App {
                 self.code = None;
                 self.shared = None;
                 // The menu that had focus is closed by now.
-                browser::after_event(|| browser::focus_if_lost(SHARE_BUTTON));
+                browser::after_event(|| {
+                    [SHARE_BUTTON, MORE_BUTTON].into_iter().for_each(browser::focus_if_lost)
+                });
             }
             PageMsg::Details(has_details) => {
                 self.has_details = has_details;

@@ -13,20 +13,29 @@ pub(crate) enum Fold {
     Versions,
     /// A phone's sheet shows all panels.
     Sheet,
+    /// The presenter view shows the request, the clocks and the view's own controls.
+    Details,
 }
 
 impl Fold {
-    const ALL: [Self; 6] =
-        [Self::Replicas, Self::Messages, Self::Log, Self::Timeline, Self::Versions, Self::Sheet];
+    const ALL: [Self; 7] = [
+        Self::Replicas,
+        Self::Messages,
+        Self::Log,
+        Self::Timeline,
+        Self::Versions,
+        Self::Sheet,
+        Self::Details,
+    ];
 
     pub(crate) fn name(self) -> &'static str {
-        ["replicas", "messages", "log", "timeline", "versions", "sheet"][self as usize]
+        ["replicas", "messages", "log", "timeline", "versions", "sheet", "details"][self as usize]
     }
 }
 
 /// The set of expanded sections.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
-pub(crate) struct Unfolded([bool; 6]);
+pub(crate) struct Unfolded([bool; 7]);
 
 impl Unfolded {
     pub(crate) fn stored() -> Self {

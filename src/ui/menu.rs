@@ -3,7 +3,7 @@
 
 use super::browser;
 use wasm_bindgen::JsCast;
-use web_sys::{Element, KeyboardEvent};
+use web_sys::{Element, HtmlElement, KeyboardEvent, MouseEvent};
 
 /// Moves focus within the enclosing menu. Text fields keep their cursor keys.
 pub(crate) fn on_key(event: &KeyboardEvent) {
@@ -28,4 +28,18 @@ pub(crate) fn on_key(event: &KeyboardEvent) {
     event.stop_propagation();
     // Focusing a visible control can't fail.
     let _ = controls[next].focus();
+}
+
+/// Closes the menu `id` when an item of one of its submenus is chosen. The browser closes only the submenu.
+pub(crate) fn close_after_choice(id: &str, event: &MouseEvent) {
+    if browser::nearest_attribute(event, "popovertargetaction").is_some() {
+        close(id);
+    }
+}
+
+pub(crate) fn close(id: &str) {
+    if let Some(menu) = browser::element(id) {
+        // This fails only if the menu is closed already.
+        let _ = menu.unchecked_into::<HtmlElement>().hide_popover();
+    }
 }

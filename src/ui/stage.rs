@@ -109,7 +109,8 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
 fn StillStage(props: &StageProps) -> Html {
     let link = use_link();
     let is_workbench = props.clients.is_some();
-    let is_desk = use_media(DESK);
+    // The presenter view keeps its stage free of forms, as a touchscreen does.
+    let is_desk = use_media(DESK) && !props.presents;
     let room = use_room(RoomOptions {
         has_controls: is_workbench && is_desk,
         presents: is_workbench && props.presents,

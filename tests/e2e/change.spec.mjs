@@ -100,7 +100,7 @@ test('the presenter view compares the results, and offers Undo', async ({ page }
   await page.keyboard.press('Enter');
   await page.getByTestId('change-drop').click();
   await isStale(page);
-  await page.getByTestId('change-undo').click();
+  await page.getByTestId('undo').click();
   await expect(caption(page)).not.toContainClass('is-warning');
 });
 

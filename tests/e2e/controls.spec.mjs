@@ -29,8 +29,8 @@ test('the bar sets the quorum, says what it guarantees, and moves nothing', asyn
     expect(await stageBox(page)).toEqual(before);
   }
   await press(page, 'shop-switch');
-  for (const view of await page.locator('.view-switch button').all()) {
-    await view.click();
+  for (const view of await page.locator('.view-switch [data-testid^=view-]').all()) {
+    await press(page, await view.getAttribute('data-testid'));
     await inSight(page, ...STEPPERS, 'sloppy', 'guarantee');
   }
   await page.getByTestId('stepper-W').getByRole('button').last().click();
@@ -82,7 +82,9 @@ for (const viewport of ['hall', 'desk']) {
     await open(page, { calm, viewport, fragment: 'present=1' });
     await press(page, 'node-1');
     await press(page, 'kill-1');
-    await inSight(page, ...STEPPERS, 'sloppy', 'guarantee', 'controls-0', 'controls-1', 'restart-1', 'play');
+    await press(page, 'node-1');
+    await press(page, 'node-details');
+    await inSight(page, ...STEPPERS, 'quorum-more', 'controls-0', 'controls-1', 'restart-1', 'undo', 'play');
     await expect(page.getByTestId(/^(leave|replace|wipe|restore)-/)).toHaveCount(0);
     expect((await stageBox(page)).height).toBeGreaterThan(0.8 * page.viewportSize().height);
     await axe(page);

@@ -41,7 +41,8 @@ storyEveryWay('the screen goes black, and comes back as it was', async (hand, pa
   await axe(page);
   await hand.press(page.getByTestId('blank').getByRole('button'));
   await expect(page.getByTestId('blank')).toHaveCount(0);
-  await expect(page.getByTestId('present-end')).toBeVisible();
+  await expect(page.getByTestId('presenter-bar')).toBeVisible();
+  await hand.open({ fragment: 'lesson=quorum&present=1' });
   await isLabeled(page.locator('.present-button'), 'controls: presenter view');
 });
 

@@ -2,7 +2,7 @@
 
 const RULES = /^(add-node|preset-|choose-|count|reset-knobs|node-names|client-names|build-cluster|tokens$|seed$|system$|quorum$)/;
 const NETWORK = /^(weather-|group-|partition-apply|one-way|link-(from|to|change|amount|apply)|wait-|hold-all-here|network$)/;
-const MORE = /^(help|open|start-over|replay|present|save-file)$/;
+const MORE = /^(help|open|start-over|replay|present|save-file|present-\w+|open-(rules|network|details)|menu-(split|heal|(add|replay)-\w+)|scenes|branches)$/;
 const CLIENT = /^(?:put|get|delete|merge|add-item|key|coordinator|context|siblings|client|conditional|key-type|clock(?:-faster|-slower)?-client)-(\d+)$/;
 const CARDS = /^(hold-all|request|versions|replicas|account|flights|waiting)$/;
 const SHEET = /^(panel-(cards|rules|network)|step-forward|to-end|unfold-timeline)$/;
@@ -11,10 +11,12 @@ const SHEET = /^(panel-(cards|rules|network)|step-forward|to-end|unfold-timeline
 function openers(name) {
   const client = CLIENT.exec(name)?.[1];
   if (client) return [`open-client-${client}`, `panel-client-${client}`, 'sheet-more'];
-  if (RULES.test(name)) return ['open-rules', 'sheet-more', 'panel-rules'];
+  if (RULES.test(name)) return ['open-rules', 'sheet-more', 'panel-rules', 'rare-rules'];
   if (NETWORK.test(name)) return ['open-network', 'sheet-more', 'panel-network'];
   if (CARDS.test(name)) return ['close-panel', 'sheet-more', 'panel-cards'];
   if (SHEET.test(name)) return ['sheet-more'];
+  if (/^view-(keys|repair|gossip|load|history)$/.test(name)) return ['other-views'];
+  if (/^rule-/.test(name)) return ['conflict-rule', 'quorum-more'];
   if (/^(sloppy|classic-)/.test(name)) return ['quorum-more'];
   return MORE.test(name) ? ['more'] : [];
 }

@@ -2,8 +2,9 @@
 
 import { expect, test } from '@playwright/test';
 import decodeQR from 'qr/decode.js';
-import { isPaused } from './checks.mjs';
+import { clientIs, isPaused } from './checks.mjs';
 import { sample, THOROUGH } from './effort.mjs';
+import { handOf } from './hand.mjs';
 import { axe, errorsOf, open, started, targets, THEMES, VIEWPORTS } from './helpers.mjs';
 import { finish, press } from './runs.mjs';
 import { says } from './sentences.mjs';
@@ -133,29 +134,29 @@ test('the presenter view leaves the ring and time, large, and a reload stays in 
   await finish(page);
   const now = await page.getByTestId('now').innerText();
   await page.keyboard.press('v');
-  await expect(page.getByTestId('present-end')).toBeVisible();
+  await expect(page.getByTestId('presenter-bar')).toBeVisible();
   for (const part of ['.top-bar', '.log-card']) await expect(page.locator(part)).toBeHidden();
   const small = await page.evaluate(() =>
-    [...document.querySelectorAll('.stage-picture text, .caption-text, .transport .button, .flight-count, .timeline *')]
+    [...document.querySelectorAll('.stage-picture text, .caption-text, .presenter-bar .button')]
       .filter((text) => text.textContent.trim() && text.checkVisibility({ visibilityProperty: true }))
       .filter((text) => Number.parseFloat(getComputedStyle(text).fontSize) < 18)
       .map((text) => `${text.textContent} ${getComputedStyle(text).fontSize}`),
   );
   expect(small, 'the back row reads it').toEqual([]);
   await axe(page);
-  await page.getByTestId('present-blank').click();
+  await press(page, 'present-blank');
   await expect(page.getByTestId('blank')).toBeVisible();
   await page.keyboard.press('PageDown');
   await expect(page.getByTestId('blank')).toBeHidden();
-  await page.getByTestId('present-code').click();
+  await press(page, 'present-code');
   await expect(code(page)).toBeVisible();
   await page.keyboard.press('Escape');
   await page.waitForLoadState('networkidle');
   await page.reload();
   await started(page);
-  await expect(page.getByTestId('present-end')).toBeVisible();
+  await expect(page.getByTestId('presenter-bar')).toBeVisible();
   await expect(page.getByTestId('now')).toHaveText(now);
-  await page.getByTestId('present-end').click();
+  await press(page, 'present-end');
   await expect(page.locator('.top-bar')).toBeVisible();
   expect(errors, 'the browser should report no error').toEqual([]);
   await page.goto('about:blank');
@@ -163,6 +164,53 @@ test('the presenter view leaves the ring and time, large, and a reload stays in 
   await expect(page.getByTestId('present-end')).toBeVisible();
   await expect(page.getByTestId('lesson')).toHaveAttribute('data-part', 'asks');
   await expect(page.getByTestId('lesson-asks')).toBeVisible();
+});
+
+/** Returns the diameter of the circle through the centers of the first three discs. */
+async function ringDiameter(page) {
+  const [a, b, c] = await page.getByTestId(/^node-\d$/).evaluateAll((nodes) =>
+    nodes.map((node) => node.getBoundingClientRect()).map(({ x, y, width, height }) => [x + width / 2, y + height / 2]));
+  const side = (from, to) => Math.hypot(from[0] - to[0], from[1] - to[1]);
+  const twiceTheArea = Math.abs((b[0] - a[0]) * (c[1] - a[1]) - (c[0] - a[0]) * (b[1] - a[1]));
+  return (side(a, b) * side(b, c) * side(c, a)) / twiceTheArea;
+}
+
+test('the ring takes the height of a laptop and of a projector', async ({ page }) => {
+  await open(page, { calm: true });
+  await page.setViewportSize({ width: 1366, height: 650 });
+  await expect.poll(async () => (await page.getByTestId('stage').boundingBox()).height).toBeLessThan(500);
+  await press(page, 'put-0');
+  await finish(page);
+  expect(await ringDiameter(page)).toBeGreaterThanOrEqual(330);
+  await open(page, { calm: true, viewport: 'hall', fragment: 'present=1' });
+  await expect.poll(() => ringDiameter(page)).toBeGreaterThanOrEqual(420);
+});
+
+test('the keyboard splits the network, shows a stale read and heals, and the stage keeps the screen', async ({ page }) => {
+  const errors = errorsOf(page);
+  const hand = handOf(page, 'keys');
+  await hand.open({ calm: true, viewport: 'hall', fragment: 'present=1' });
+  const stage = await page.getByTestId('stage').boundingBox();
+  expect(stage.width).toBe(VIEWPORTS.hall.width);
+  await hand.press('more');
+  await axe(page);
+  await hand.press('menu-split');
+  await hand.press('open-client-0');
+  await expect(page.getByTestId('coordinator-0')).toBeVisible();
+  await axe(page);
+  await hand.press('put-0');
+  await expect(page.locator('.side'), 'a request closes the card').toBeHidden();
+  await finish(page);
+  await hand.press('get-1');
+  await finish(page);
+  await clientIs(page, 1, 'stale');
+  expect(await page.getByTestId('stage').boundingBox()).toEqual(stage);
+  await hand.press('menu-heal');
+  await expect(page.getByTestId('heal-all')).toHaveCount(0);
+  await hand.press('open-network');
+  await page.keyboard.press('Escape');
+  await expect(page.getByTestId('more')).toBeFocused();
+  expect(errors).toEqual([]);
 });
 
 // The keys that two common clickers send for back, next, start/stop and blank screen.

@@ -90,7 +90,7 @@ for (const [view, viewport, fragment] of sample([['workbench', 'projector', 'wor
       await expect(page).toHaveURL(new RegExp(`#example=${name}$`));
       expect(await clicks()).toBe(1);
       // The points are read from the list of clocks, which stays open.
-      if (name === 'quorum') await press(page, 'unfold-versions').then(clicks);
+      if (name === 'quorum') await press(page, fragment === 'workbench' ? 'unfold-versions' : 'open-details').then(clicks);
       await says(page.locator('.caption-text'), `scenes: ${name}, what to watch`);
       for (const [cue, point] of points.entries()) {
         await press(page, 'cue');
@@ -110,6 +110,7 @@ for (const [view, viewport, fragment] of sample([['workbench', 'projector', 'wor
 
 test('a clicker alone gives the lecture, and a reload stays in the scene', async ({ page }) => {
   await open(page, { fragment: 'example=quorum&present=1', viewport: 'classroom' });
+  await press(page, 'open-details');
   // One press starts a cue, and a second skips to its end.
   for (const [name, points] of Object.entries(POINTS)) {
     await expect(page.getByTestId('scene')).toHaveAttribute('data-scene', name);
@@ -125,7 +126,7 @@ test('a clicker alone gives the lecture, and a reload stays in the scene', async
 
 test('the clicker goes back to the scene from a list that has the focus', async ({ page }) => {
   await open(page, { fragment: 'example=partition&present=1', viewport: 'hall', calm: true });
-  await page.locator('#open-rules').click();
+  await press(page, 'open-rules');
   await page.getByTestId('rules').getByRole('combobox').first().press('ArrowDown');
   await expect(page.getByTestId('scene')).not.toHaveAttribute('data-state', 'waiting');
   await page.keyboard.press('PageUp');
@@ -138,6 +139,7 @@ test('after a what-if, the clicker leads back to the scene', async ({ page }) =>
   for (let presses = 0; presses < 2; presses += 1) await page.keyboard.press('PageDown');
   const cue = await page.getByTestId('cue').textContent();
   for (const whatIf of ['get-1', 'preset-riak']) {
+    if (whatIf === 'preset-riak') await press(page, 'open-rules');
     await press(page, whatIf);
     await expect(scene).toHaveAttribute('data-state', 'left');
     await page.keyboard.press('PageDown');
@@ -182,7 +184,7 @@ for (const [width, height] of sample([[1280, 720], [1024, 768], [1920, 1080]], 1
       await expect.poll(() => tooSmall(page)).toEqual([]);
       await expect(page.locator('.nodes .chip').first(), 'nodes show what they store').toBeVisible();
     }
-    for (const panel of ['node-0', 'open-rules', 'scenes']) {
+    for (const panel of ['node-0', 'node-details', 'open-client-0', 'quorum-more', 'open-rules', 'scenes']) {
       await press(page, panel);
       expect(await tooSmall(page), panel).toEqual([]);
     }
@@ -194,15 +196,16 @@ for (const viewport of sample(['hall', 'classroom'], 'classroom')) {
     await open(page, { viewport, fragment: 'theme=dark' });
     await press(page, 'present');
     await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
-    await press(page, 'preset-cassandra');
-    await expect(page.getByTestId('open-rules')).toContainText('Cassandra');
     await press(page, 'open-rules');
+    await press(page, 'preset-cassandra');
+    await expect(page.getByTestId('quorum-more')).toContainText('Cassandra');
+    await press(page, 'close-panel');
     await kill(page, 0);
     await press(page, 'put-1');
     await finish(page);
     await nodeIs(page, 0, 'down');
     await clientIs(page, 1, 'ok');
-    await expect(page.getByTestId('present-end')).toBeVisible();
+    await expect(page.getByTestId('presenter-bar')).toBeVisible();
     await axe(page);
   });
 }

@@ -67,6 +67,7 @@ test('only the latest failure to open is shown', async ({ page }) => {
 
 test('a link may say how the page looks, and nothing else', async ({ page }) => {
   await open(page, { fragment: 'present=1', viewport: 'phone' });
+  await page.getByTestId('more').click();
   await expect(page.getByTestId('present-end')).toBeInViewport({ ratio: 1 });
   await expect(page.locator('.notice')).toHaveCount(0);
   await page.getByTestId('present-end').click();

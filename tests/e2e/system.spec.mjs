@@ -63,6 +63,8 @@ test('a rule is changed while the cluster runs, is marked, and is taken back', a
   await systemIs(page, 'Dynamo', 'N 3 · R 2 · W 2', 1);
   await says(rule(page, 'read_repair').locator('.knob-usual'), 'system: a rule differs', 'Dynamo', 'async');
   await says(logLines(page).last(), 'log: a rule changes', 'none');
+  await expect(rule(page, 'tombstone_grace')).toBeHidden();
+  await page.getByTestId('rare-rules').click();
   await choose(page, 'tombstone_grace', await rule(page, 'tombstone_grace').locator('option', { hasText: '10' }).textContent());
   await systemIs(page, 'Dynamo', 'N 3 · R 2 · W 2', 2);
   await page.getByTestId('reset-knobs').click();
@@ -77,6 +79,7 @@ test('what a running cluster cannot change begins a new run, and says so', async
   await press(page, 'put-0');
   await finish(page);
   await showSystem(page);
+  await page.getByTestId('rare-rules').click();
   await says(rule(page, 'hash').getByTestId('begins-anew'), 'system: a rule needs a new run');
   await choose(page, 'hash', 'murmur3');
   await notifies(page, 'information', 'a rule starts a new run');
@@ -130,6 +133,7 @@ test('by keyboard alone: Cassandra, and a rule of it', async ({ page }) => {
   await page.getByTestId('preset-cassandra').focus();
   await page.keyboard.press('Enter');
   await systemIs(page, 'Cassandra', 'N 3 · R 2 · W 2');
+  await page.getByTestId('rare-rules').press('Enter');
   await page.getByTestId('choose-digest_reads').focus();
   await page.keyboard.press('ArrowDown');
   await systemIs(page, 'Cassandra', 'N 3 · R 2 · W 2', 1);

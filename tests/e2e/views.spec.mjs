@@ -4,6 +4,7 @@ import { expect, test } from '@playwright/test';
 import { nodeIs } from './checks.mjs';
 import { sample } from './effort.mjs';
 import { axe, open } from './helpers.mjs';
+import { reveal } from './places.mjs';
 import { kill, press, siblings } from './runs.mjs';
 
 const VIEWS = ['ring', 'sequence', 'quorum', 'versions', 'keys'];
@@ -14,7 +15,7 @@ for (const view of sample(VIEWS, 'versions')) {
     await open(page, { reducedMotion: 'reduce' });
     await siblings(page);
     for (const next of [...VIEWS.filter((other) => other !== view).reverse(), view]) {
-      await page.getByTestId(`view-${next}`).focus();
+      await (await reveal(page, `view-${next}`, (button) => button.press('Enter'))).focus();
       await page.keyboard.press('Enter');
       await expect(stage(page)).toHaveAttribute('data-view', next);
       await expect(page.getByTestId('view-description')).not.toBeEmpty();
@@ -49,7 +50,8 @@ test('cards glide from where they were', async ({ page }) => {
 
 test('the presenter view and phones have a switch', async ({ page }) => {
   await open(page, { fragment: 'example=quorum&present=1' });
-  await press(page, 'view-versions');
+  await press(page, 'view-menu');
+  await press(page, 'menu-view-versions');
   await expect(stage(page)).toHaveAttribute('data-view', 'versions');
   await open(page, { viewport: 'phone' });
   await press(page, 'view-menu');
@@ -62,8 +64,8 @@ for (const [viewport, fragment] of sample([['phone', ''], ['sideways', ''], ['pr
     const page = await browser.newPage({ hasTouch: ['phone', 'sideways'].includes(viewport) });
     await open(page, { viewport, fragment: `example=regions&view=load${fragment}` });
     const menu = page.getByTestId('view-menu');
-    if (await menu.isVisible()) await menu.click();
-    const views = page.locator(':is(.view-switch, .menu-views) > button:visible');
+    await menu.or(page.getByTestId('other-views')).filter({ visible: true }).click();
+    const views = page.locator(':is(.view-switch, .menu-views) > button[aria-pressed]:visible');
     await expect(views).toHaveCount(9);
     for (const button of await views.or(page.locator('header button:visible')).all()) {
       await expect(button).toBeInViewport({ ratio: 0.99 });

@@ -1,7 +1,7 @@
 //! Tracks the panel that is open beside the stage.
 
-use crate::app::Panel;
 use crate::app::model::Model;
+use crate::app::{Notice, Panel};
 use crate::scene::FlightRole;
 
 impl Model {
@@ -19,6 +19,11 @@ impl Model {
     /// Returns the message role that is hidden on the stage and the timeline.
     pub fn hidden_messages(&self) -> Option<FlightRole> {
         self.selection.hidden
+    }
+
+    /// Returns the notices that the presenter view shows.
+    pub(crate) fn presenter_notices(&self) -> Vec<Notice> {
+        self.notices.without_passed_time()
     }
 
     /// Closes the open panel and the inspectors.

@@ -146,5 +146,7 @@ pub(crate) enum NodeMsg {
     /// Deletes the copies that the node no longer owns.
     CleanUp(u16),
     RestartAll,
+    /// Partitions the network into two sides that the page chooses.
+    Split,
     CrashAt(crate::scene::conditions::CrashAt),
 }

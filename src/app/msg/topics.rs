@@ -16,6 +16,7 @@ impl ClientMsg {
 
 impl ClusterMsg {
     pub(crate) const RESTART_ALL: Self = Self::Internal(NodeMsg::RestartAll);
+    pub(crate) const SPLIT: Self = Self::Internal(NodeMsg::Split);
 
     pub(crate) const fn clean_up(node: u16) -> Self {
         Self::Internal(NodeMsg::CleanUp(node))

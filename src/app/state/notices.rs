@@ -23,6 +23,8 @@ pub(in crate::app) struct Notices {
     next_id: u32,
     /// The ID of the latest notice about each `Topic`.
     latest: [Option<u32>; 3],
+    /// The ID of the latest notice that says how much time passed.
+    passed_time: Option<u32>,
 }
 
 impl Notices {
@@ -59,6 +61,15 @@ impl Notices {
         self.withdraw(topic);
         self.latest[topic as usize] = Some(self.next_id);
         self.show(tone, text);
+    }
+
+    pub fn show_passed_time(&mut self, text: Rc<str>) {
+        self.passed_time = Some(self.next_id);
+        self.show_about(Topic::Time, Tone::Information, text);
+    }
+
+    pub fn without_passed_time(&self) -> Vec<Notice> {
+        self.shown.iter().filter(|notice| Some(notice.id) != self.passed_time).cloned().collect()
     }
 
     pub fn withdraw(&mut self, topic: Topic) {

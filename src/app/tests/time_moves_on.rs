@@ -156,3 +156,14 @@ fn a_failures_note_goes_with_the_next_action() {
         assert!(!has_note(&model), "{link}");
     }
 }
+
+#[test]
+fn a_class_isnt_told_how_much_time_passed() {
+    let mut model = workbench("preset=dynamo");
+    let replica = replicas(&model)[1];
+    click(&mut model, ClusterMsg::Crash(replica));
+    request(&mut model, ALICE, ClientMsg::Put);
+    click(&mut model, ClusterMsg::RESTART_ALL);
+    assert_eq!(model.notices().len(), 1);
+    assert_eq!(model.presenter_notices(), []);
+}

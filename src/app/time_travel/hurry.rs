@@ -131,7 +131,7 @@ impl Model {
         if self.time >= limit {
             self.playback.hold();
         }
-        self.notify_of_time(text);
+        self.notices.show_passed_time(text.into());
     }
 
     fn has_repaired_since(&self, event: u32) -> bool {

@@ -15,11 +15,10 @@ mod window;
 
 use super::{Moment, notice};
 use crate::dynamo::ids::KeyId;
-use crate::projection::cast::TEXT;
 use crate::projection::clocks;
 use crate::projection::facts::Facts;
 use crate::projection::facts::chronicle::Reader;
-use crate::projection::layout::{LETTERS_LEAST, Layout, MARGIN};
+use crate::projection::layout::Layout;
 use crate::projection::picture::Picture;
 use crate::scene::{Order, Sequence};
 use crate::sim::history::BranchId;
@@ -32,9 +31,6 @@ use painter::Painter;
 use spacing::Spacing;
 use std::rc::Rc;
 use window::Window;
-
-/// The shares of its usual type size that the presenter view may use. They are few, so the picture rarely moves.
-const ZOOMS: [f64; 3] = [1.0, 0.86, 0.73];
 
 #[derive(Debug)]
 pub(in crate::projection) struct Diagram {
@@ -93,10 +89,6 @@ impl SequenceCache {
                 (heads.width, lanes.least_height()),
             )
         } else {
-            if layout.presents {
-                let width = heads.width + spacing.columns[past - 1].horizon + MARGIN;
-                zoom_out(&mut layout, width, &heads, &lanes);
-            }
             Window::scrolled(&mut layout, spacing, past, heads.width, extras.sequence.offset)
         };
         heads.place(&mut layout, &mut lanes);
@@ -112,16 +104,4 @@ impl SequenceCache {
         let picture = heads.picture(layout, facts, &lanes, drawing);
         Rc::new(Picture { split, sequence: Some(Diagram { parts, in_flight }), ..picture })
     }
-}
-
-/// A clicker can't scroll, so the type shrinks if the whole story then fits, or else all of its lanes.
-fn zoom_out(layout: &mut Layout, width: f64, heads: &Heads, lanes: &Lanes) {
-    let sizes = ZOOMS.map(|zoom| (zoom * layout.least_letters).max(LETTERS_LEAST));
-    let holds = |letters: f64, width: f64| {
-        let mut trial = Layout { scale: letters / TEXT, ..layout.clone() };
-        heads.place(&mut trial, &mut Lanes(lanes.0.clone()));
-        trial.size == layout.size && trial.units(width) <= layout.size.width
-    };
-    let largest = |width| sizes.into_iter().find(|it| holds(*it, width));
-    layout.least_letters = largest(width).or_else(|| largest(0.0)).unwrap_or(sizes[0]);
 }

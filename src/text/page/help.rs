@@ -1,7 +1,7 @@
 //! The help dialog: legend, glossary and shortcuts.
 
 pub const TITLE: &str = "Reading the diagram";
-pub const INTRODUCTION: &str = "A whole key-value cluster runs on this page. Clients put and get shopping carts, and you \
+pub const INTRODUCTION: &str = "A whole key-value cluster runs on this page. Clients put and get values, and you \
     see exactly what the nodes do.";
 #[cfg(target_arch = "wasm32")]
 pub(crate) const LICENSES: &str = "Licenses";

@@ -1,7 +1,6 @@
 //! Text for the speaker's window.
 
 pub(crate) const TITLE: &str = "Speaker notes";
-pub(crate) const OPEN_TIP: &str = "Speaker notes, in a second window";
 pub(crate) const NONE: &str = "No notes here.";
 pub(crate) const ON_PAGE: &str = "Show a lesson's notes to the class too";
 pub(crate) const BLOCKED: &str = "Your browser blocked the window for the notes.";

@@ -1,9 +1,10 @@
-//! The presenter view, which shows the stage, the request and the quorum settings at projector size.
+//! Enters and leaves the presenter view. `workbench/presenter.rs` renders it.
 
 use super::App;
-use crate::app::DemoPanel;
+use crate::app::{self, DemoPanel, Msg, Panel, Tone, ViewMsg};
 use crate::ui::browser;
 use crate::ui::settings::Settings;
+use yew::Context;
 
 /// The per-tab storage key for the presenter view.
 const PRESENTS: &str = "quorumscope.presents";
@@ -25,10 +26,30 @@ impl App {
         browser::keep_focus();
         browser::set_fullscreen(is_on);
         if is_on {
+            if self.model.panel() != Panel::OwnHistory {
+                app::update(&mut self.model, ViewMsg::OpenPanel(Panel::Home));
+            }
             return self.show_presenter_view();
         }
         self.presents = false;
         self.show_settings(Settings { theme: self.settings.theme, ..Settings::stored() });
+    }
+
+    /// Applies a client's action. A request clears the stage of the floating card and of earlier news.
+    pub(super) fn apply_for_client(&mut self, msg: Msg, context: &Context<Self>) {
+        let request = |app: &Self| app.model.scene().request.as_ref().map(|request| request.op);
+        let before = request(self);
+        let notices = self.model.notices().to_vec();
+        self.apply(msg, context);
+        if request(self) <= before {
+            return;
+        }
+        for notice in notices.iter().filter(|notice| notice.tone == Tone::Information) {
+            self.apply(ViewMsg::DismissNotice(notice.id), context);
+        }
+        if matches!(self.model.panel(), Panel::Client(_)) {
+            self.open_panel(Panel::Home, context);
+        }
     }
 
     /// Outside this view, a new run ends the demo.

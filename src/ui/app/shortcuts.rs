@@ -8,7 +8,6 @@ use crate::app::{
 use crate::scene::NodeState;
 use crate::text::page::help::ShortcutAction;
 use crate::ui::components::{Blank, open_demo, previous_demo, resume_demo};
-use crate::ui::screen;
 use yew::Context;
 
 impl App {
@@ -137,7 +136,7 @@ impl App {
         if let Some(node) = &scene.node {
             return Some((node.id, node.state));
         }
-        if screen::is(screen::DESK) {
+        if !self.has_short_menus() {
             return None;
         }
         let node = scene.stage.nodes.iter().find(|node| Some(node.id) == self.menu)?;

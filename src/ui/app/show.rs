@@ -1,11 +1,11 @@
 //! Opens and scrolls to the card for whatever was clicked on the stage.
 
 use super::App;
-use crate::app::{LessonMsg, Panel, PracticeMsg, ViewMsg};
+use crate::app::{LessonMsg, Panel, PracticeMsg, ViewMsg, WhyMsg};
 use crate::scene::{LessonPanel, Question};
 use crate::ui::components::{
-    COMPARISON_TITLE, HEAL_ALL, MESSAGE_CARD, NODE_ACTIONS, REPLAY_BUTTONS, SHOP_TITLE, WHY_BUTTON,
-    WHY_TITLE,
+    COMPARISON_TITLE, HEAL_ALL, MESSAGE_CARD, MORE_BUTTON, NODE_ACTIONS, REPLAY_BUTTONS,
+    SHOP_TITLE, WHY_BUTTON, WHY_TITLE,
 };
 use crate::ui::folds::Fold;
 use crate::ui::shown::Shown;
@@ -33,7 +33,10 @@ impl App {
         match now {
             Some((title, _)) => browser::after_render(|| browser::reveal_and_focus(title)),
             None if matches!(before, Some((_, None))) => browser::after_event(|| {
-                REPLAY_BUTTONS.into_iter().chain(["open-rules"]).for_each(browser::focus_if_lost);
+                REPLAY_BUTTONS
+                    .into_iter()
+                    .chain(["open-rules", MORE_BUTTON])
+                    .for_each(browser::focus_if_lost);
             }),
             None => browser::after_event(|| browser::focus_if_lost(WHY_BUTTON)),
         }
@@ -62,6 +65,9 @@ impl App {
                 Shown::Partition | Shown::Links => Panel::Network,
             };
             self.open_panel(panel, context);
+            if self.presents && panel == Panel::Cards {
+                self.unfolded.set(Fold::Details, true);
+            }
         }
         let title = match shown {
             Shown::Client(client) => format!("client-{client}"),
@@ -92,14 +98,24 @@ impl App {
             (_, Panel::Network) => "open-network".to_owned(),
             _ => String::new(),
         };
+        let had_panel = !title.is_empty() || self.unfolded.has(Fold::Details);
         if panel != Panel::Cards {
+            if self.presents {
+                self.unfolded.set(Fold::Details, false);
+                self.close_why(context);
+            }
             self.apply(ViewMsg::SelectNode(None), context);
             self.apply(ViewMsg::SelectMessage(None), context);
         }
         self.apply(ViewMsg::OpenPanel(panel), context);
         match panel {
             Panel::Home | Panel::Cards => {
-                browser::after_event(move || browser::focus_if_lost(&title));
+                // The presenter view opens most panels from its menu.
+                let fallback = self.presents.then_some(MORE_BUTTON).filter(|_| had_panel);
+                browser::after_event(move || {
+                    browser::focus_if_lost(&title);
+                    fallback.into_iter().for_each(browser::focus_if_lost);
+                });
             }
             _ => browser::after_render(move || browser::reveal_and_focus(&title)),
         }
@@ -115,14 +131,30 @@ impl App {
             Fold::Versions => "versions-title",
             Fold::Sheet => return self.toggle_sheet(context),
             Fold::Log => "log-title",
+            Fold::Details => {
+                self.close_why(context);
+                return self.apply(ViewMsg::OpenPanel(Panel::Cards), context);
+            }
             Fold::Timeline => return,
         };
         browser::after_render(move || browser::reveal(title));
     }
 
-    /// Opens or closes a node's menu. Without a mouse or the room, the workbench starts with a short one.
+    /// An explanation would hide the panel that is about to open.
+    fn close_why(&mut self, context: &Context<Self>) {
+        if self.model.why().is_some() {
+            self.apply(WhyMsg::Close, context);
+        }
+    }
+
+    /// Returns true if a node opens a short menu first, because there is no mouse or no side column.
+    pub(super) fn has_short_menus(&self) -> bool {
+        self.presents || !screen::is(screen::DESK)
+    }
+
+    /// Opens or closes a node's menu.
     pub(super) fn open_menu(&mut self, node: Option<u16>, context: &Context<Self>) {
-        if self.model.is_in_lesson() || screen::is(screen::DESK) {
+        if self.model.is_in_lesson() || !self.has_short_menus() {
             return self.show_actions(node, context);
         }
         if node.is_some() {

@@ -3,7 +3,7 @@
 use super::App;
 use crate::app::{ClusterMsg, FileMsg, Tab, WatchedVisit};
 use crate::scene::{LessonScene, Onward, Scene};
-use crate::text::page::{labels, link_code, notes};
+use crate::text::page::{labels, link_code};
 use crate::ui::components::homework::homework;
 use crate::ui::components::icons::{Icon, icon};
 use crate::ui::components::{
@@ -36,7 +36,7 @@ impl App {
             self.workbench()
         };
         html! {
-            <ContextProvider<AppLink> context={self.callbacks.link.offering(self.model.offer(), self.model.data_types())}>
+            <ContextProvider<AppLink> context={self.callbacks.link.offering(self.model.offer(), self.model.data_types()).with_values(self.model.values())}>
                 <div class="pages">{ page }</div>
                 <LiveRegion text={self.announcement.clone()} />
                 { self.help() }
@@ -127,7 +127,7 @@ impl App {
         }
     }
 
-    /// Renders the presenter's buttons: a demo's notes, QR code, blank screen and exit.
+    /// Renders a presented lesson's buttons: QR code, blank screen and exit.
     pub(super) fn presenter_buttons(&self) -> Html {
         let on_code = self.callbacks.link.sends(FileMsg::ShowCode);
         let on_blank = self.callbacks.on_blank.reform(|_: MouseEvent| Some(Blank::Black));
@@ -142,7 +142,6 @@ impl App {
         html! {
             <key="presenter">
                 <h1 class="visually-hidden">{ labels::PRODUCT }</h1>
-                { for self.model.is_in_demo().then(|| button("present-notes", notes::OPEN_TIP, Icon::Speak, self.notes_switch(false).1)) }
                 { button("present-code", link_code::SHOW, Icon::Code, on_code) }
                 { button("present-blank", labels::BLANK_BEGIN, Icon::Blank, on_blank) }
                 { button("present-end", labels::PRESENT_END, Icon::Close, on_end) }

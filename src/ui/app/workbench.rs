@@ -1,11 +1,12 @@
 //! The workbench: headline, stage, quorum bar, side column and timeline. The column keeps its width when
 //! empty so that the stage doesn't shift when a card appears.
 
+mod presenter;
 mod sheet;
 mod verdicts;
 
 use super::App;
-use crate::app::{BranchMsg, ClusterMsg, DemoState, Draft, Panel, WhyMsg};
+use crate::app::{ClusterMsg, DemoPanel, DemoState, Draft, Panel, WhyMsg};
 use crate::scene::{
     ClientPanel, Knob, MemberStatus, NodeGlyph, NodeState, Replaces, Scene, StageView,
 };
@@ -14,12 +15,12 @@ use crate::text::page::{self, labels};
 use crate::text::why;
 use crate::ui::components::icons::{Icon, icon};
 use crate::ui::components::{
-    BackToLesson, Caption, ClientCard, ClientName, ClusterCard, CompareButton, CompareCard,
-    DemoCard, DemoMenu, FoldButtons, HoldAllBar, KeysCard, LoadCard, MessageInspector,
-    NodeInspector, Notices, OwnClocks, OwnHistory, OwnRing, PanelSwitch, PlacesCard, QuorumBar,
-    QuorumDetails, RepairCard, ReplayOn, ReplicasCard, RequestCard, ShopCard, Side, SystemCard,
-    Transport, VersionList, ViewMenu, ViewSwitch, ViewSwitchProps, WHY_BUTTON, WaitingList,
-    WatchButton, WhyCard, WorkbenchBar, own_history_button, panel_button,
+    Caption, ClientCard, ClientName, ClusterCard, CompareButton, CompareCard, DemoCard,
+    FoldButtons, HoldAllBar, KeysCard, LoadCard, MessageInspector, NodeInspector, Notices,
+    OwnClocks, OwnHistory, OwnRing, PanelSwitch, PlacesCard, QuorumBar, QuorumDetails, RepairCard,
+    ReplayOn, ReplicasCard, RequestCard, RulesPlace, ShopCard, Side, SystemCard, Transport,
+    ValueChoice, VersionList, ViewSwitch, ViewSwitchProps, WHY_BUTTON, WaitingList, WatchButton,
+    WhyCard, WorkbenchBar, own_history_button,
 };
 use crate::ui::folds::Fold;
 use crate::ui::stage::overflow_style;
@@ -29,56 +30,53 @@ use yew::prelude::*;
 
 impl App {
     pub(super) fn workbench(&self) -> Html {
-        let (scene, position) = (&*self.model.scene(), self.model.position());
-        let (lecture, panel) = (self.demo_panel(), self.shown_panel(scene));
+        let scene = &*self.model.scene();
+        let panel = self.shown_panel(scene);
         // A typed history has nothing to do with the run.
-        let has_run = panel != Panel::OwnHistory;
-        let lecture = lecture.filter(|_| has_run);
-        let watch = lecture.as_ref().and_then(|card| card.question.clone());
-        let is_new_system = panel == Panel::Rules && self.is_blank() && !self.presents;
-        let watch = watch.or_else(|| {
-            is_new_system.then(|| page::workbench::cluster(&self.model.system()).into())
-        });
-        let in_past = position.in_past
-            && has_run
-            && self.model.why().is_none()
-            && lecture.as_ref().is_none_or(|card| {
-                !matches!(card.state, DemoState::Waiting(_) | DemoState::Playing)
-            });
-        let has_timeline = self.unfolded.has(Fold::Timeline) && !self.presents;
+        let demo = self.demo_panel().filter(|_| panel != Panel::OwnHistory);
+        let content = if self.presents {
+            self.presenter_parts(scene, panel, demo)
+        } else {
+            self.workbench_parts(scene, panel, demo)
+        };
+        let name = if self.presents { "presenter" } else { "workbench" };
+        html! {
+            <div key={name} class={classes!("page", name)} ~style={overflow_style(&scene.stage)} data-panel={panel.name()} data-presents={self.presents.then_some("")}
+                data-in-scene={self.model.is_in_demo().then_some("")} data-tone={scene.headline.as_ref().map(|headline| headline.tone.class())}
+                data-explains={self.model.why().map(|_| "")} data-folded={self.folded_client(scene).map(|_| "")}
+                data-blank={self.is_blank().then_some("")}>
+                { content }
+            </div>
+        }
+    }
+
+    fn workbench_parts(&self, scene: &Scene, panel: Panel, demo: Option<DemoPanel>) -> Html {
+        let has_timeline = self.unfolded.has(Fold::Timeline);
         let folded = self.folded_client(scene);
         let has_tabs = folded.is_none() && !scene.stage.has_controls;
         html! {
-            <div key="workbench" class="page workbench" ~style={overflow_style(&scene.stage)} data-panel={panel.name()} data-presents={self.presents.then_some("")}
-                data-in-scene={self.model.is_in_demo().then_some("")} data-tone={scene.headline.as_ref().map(|headline| headline.tone.class())}
-                data-explains={self.model.why().map(|_| "")} data-folded={folded.map(|_| "")}
-                data-blank={self.is_blank().then_some("")}>
-                { if self.presents { self.presenter_bar() } else { self.top_bar() } }
+            <>
+                { self.top_bar() }
                 <main class="middle" aria-label={labels::STAGE}>
                     <div class="caption-row">
-                        <Caption key="caption" headline={scene.headline.clone()} {watch} {in_past}
-                            comparison={self.model.change_panel().filter(|_| has_run).and_then(|it| it.comparison)} />
+                        { self.caption(scene, panel, demo.as_ref()) }
                         { self.why_button(scene) }
-                        { for self.undo_change() }
-                        { self.restart_all(scene) }
-                        { for scene.stage.is_partitioned.then(|| self.heal_all()) }
-                        <HoldAllBar key="hand" flights={scene.stage.flights.clone()} holds_all={scene.network.is_yours} />
+                        { self.remedies(scene) }
                     </div>
                     { self.page_view(scene, None) }
-                    <QuorumBar panel={scene.quorum.clone()} has_levels={self.model.has_levels()} is_phone={self.is_phone} />
+                    { self.quorum_bar(scene, if self.is_phone { RulesPlace::Menu } else { RulesPlace::Row }) }
                 </main>
                 // The playback controls come first so that keyboard users don't have to tab through the log.
                 <section class="time" aria-label={labels::TIME}>
-                    <Transport {position} picture={scene.timeline.clone()} waits={(scene.in_flight == 0 && !scene.stage.nodes.is_empty()).then(|| scene.waits.clone())}
+                    <Transport position={self.model.position()} picture={scene.timeline.clone()} waits={(scene.in_flight == 0 && !scene.stage.nodes.is_empty()).then(|| scene.waits.clone())}
                         branches={Rc::new(self.model.branches())} hidden={self.model.hidden_messages()}
                         has_log={self.model.system().has_log}
                         is_unfolded={has_timeline} shop={self.model.shop_panel()} on_fold={&self.callbacks.on_fold} />
                     <div class="time-lanes">{ for has_timeline.then(|| self.timeline(scene)) }</div>
                 </section>
                 <aside class="side" aria-label={labels::RIGHT}>
-                    <div>{ for (!self.presents).then(|| html! { <ViewSwitch ..self.views() /> }) }</div>
-                    <div>{ for lecture.map(|panel| html! { <DemoCard {panel} /> }) }</div>
-                    <div>{ for self.has_left_lesson().then(|| html! { <BackToLesson /> }) }</div>
+                    <div><ViewSwitch ..self.views() /></div>
+                    <div>{ for demo.map(|panel| html! { <DemoCard {panel} /> }) }</div>
                     <div>{ for has_tabs.then(|| self.panel_switch(scene, panel)) }</div>
                     if let Some(client) = folded {
                         { self.folded_sheet(scene, client) }
@@ -87,9 +85,45 @@ impl App {
                     }
                     <Notices notices={self.model.notices().to_vec()} />
                     <VerdictsCard lines={self.model.verdicts()} {panel}
-                        has_room={scene.stage.has_controls && scene.node.is_none() && scene.message.is_none() && !self.presents} />
+                        has_room={scene.stage.has_controls && scene.node.is_none() && scene.message.is_none()} />
                 </aside>
-            </div>
+            </>
+        }
+    }
+
+    fn caption(&self, scene: &Scene, panel: Panel, demo: Option<&DemoPanel>) -> Html {
+        let has_run = panel != Panel::OwnHistory;
+        let is_new_system = panel == Panel::Rules && self.is_blank() && !self.presents;
+        let watch = demo.and_then(|card| card.question.clone()).or_else(|| {
+            is_new_system.then(|| page::workbench::cluster(&self.model.system()).into())
+        });
+        let in_past = self.model.position().in_past
+            && has_run
+            && self.model.why().is_none()
+            && demo.is_none_or(|card| {
+                !matches!(card.state, DemoState::Waiting(_) | DemoState::Playing)
+            });
+        html! {
+            <Caption key="caption" headline={scene.headline.clone()} {watch} {in_past}
+                comparison={self.model.change_panel().filter(|_| has_run).and_then(|it| it.comparison)} />
+        }
+    }
+
+    /// Renders the buttons that end a fault, while there is one.
+    fn remedies(&self, scene: &Scene) -> Html {
+        html! {
+            <key="remedies">
+                { self.restart_all(scene) }
+                { for scene.stage.is_partitioned.then(|| self.heal_all()) }
+                <HoldAllBar key="hand" flights={scene.stage.flights.clone()} holds_all={scene.network.is_yours} />
+            </>
+        }
+    }
+
+    fn quorum_bar(&self, scene: &Scene, rules_place: RulesPlace) -> Html {
+        html! {
+            <QuorumBar panel={scene.quorum.clone()} has_levels={self.model.has_levels()}
+                conflicts={self.model.conflict_panel()} {rules_place} />
         }
     }
 
@@ -97,15 +131,6 @@ impl App {
         scene.stage.sequence.as_ref().filter(|it| !it.arrows.is_empty() && !self.presents)?;
         self.model.change_panel()?;
         Some(html! { <p class="change-invitation">{ page::change::INVITATION }</p> })
-    }
-
-    /// The presenter's bar has no Undo, so a changed message gets one beside its result.
-    fn undo_change(&self) -> Option<Html> {
-        self.model.change_panel()?.comparison.filter(|_| self.presents)?;
-        let onclick = self.callbacks.link.sends(BranchMsg::Undo);
-        Some(html! {
-            <button key="undo" class="button" data-testid="change-undo" {onclick}>{ page::UNDO }</button>
-        })
     }
 
     /// Returns true if nothing has happened in this run, on any branch.
@@ -167,6 +192,7 @@ impl App {
 
     fn shown_panel(&self, scene: &Scene) -> Panel {
         let has_other_way_to_act = scene.stage.has_controls
+            || self.presents
             || self.model.is_in_demo()
             || Self::shows_keys(scene)
             || Self::shows_load(scene)
@@ -209,20 +235,6 @@ impl App {
         }
     }
 
-    fn presenter_bar(&self) -> Html {
-        let label = page::controls::system(self.model.system().preset, 0);
-        html! {
-            <header class="presenter-bar">
-                <DemoMenu shown={self.model.lecture().map(|card| card.number)} />
-                { panel_button(Panel::Rules, label, self.model.panel(), &self.callbacks.on_panel) }
-                <span class="spring"></span>
-                <ViewSwitch ..self.views() />
-                <ViewMenu ..self.views() />
-                { self.presenter_buttons() }
-            </header>
-        }
-    }
-
     fn side(&self, scene: &Scene, panel: Panel) -> Html {
         if let Some(panel) = self.model.why() {
             return html! { <div class="right"><WhyCard {panel} /></div> };
@@ -230,7 +242,7 @@ impl App {
         let is_on_stage = scene.stage.has_controls;
         let client = |(client, draft): (&Rc<ClientPanel>, &Rc<Draft>)| {
             html! {
-                <ClientCard key={client.name.clone()} panel={client.clone()} draft={draft.clone()} {is_on_stage}
+                <ClientCard key={client.name.clone()} panel={client.clone()} draft={draft.clone()} {is_on_stage} is_in_bar={self.presents}
                     coordinators={scene.coordinators.clone()} is_shown={panel == Panel::Client(client.id)} />
             }
         };
@@ -252,13 +264,18 @@ impl App {
             }
             _ => None,
         };
-        let (has_cards, place_buttons) = (settings.is_none(), &scene.stage.drawing.place_buttons);
+        let has_cards = settings.is_none() && (!self.presents || self.shows_details(panel));
+        let place_buttons = &scene.stage.drawing.place_buttons;
         let has_places = !place_buttons.is_empty();
         let offers_own_history =
             has_cards && scene.stage.view == StageView::History && !self.presents;
+        // An inspector has its own button.
+        let can_close = (self.presents || is_on_stage && panel != Panel::Cards)
+            && scene.node.is_none()
+            && scene.message.is_none();
         html! {
             <>
-                <Side {panel} can_close={is_on_stage && panel != Panel::Cards && scene.node.is_none() && scene.message.is_none()}
+                <Side {panel} {can_close}
                     step={(scene.request.clone(), scene.versions.clone(), scene.clients.clone())}
                     is_empty={self.is_blank() && panel == Panel::Cards && !Self::shows_keys(scene) && !Self::shows_load(scene) && !offers_own_history} on_panel={&self.callbacks.on_panel}>
                     <NodeInspector panel={scene.node.clone()}
@@ -277,7 +294,7 @@ impl App {
                     </div>
                     <div class="cards" hidden={!has_cards}>{ self.cards(scene) }</div>
                 </Side>
-                <FoldButtons unfolded={self.unfolded} is_offered={has_cards && !self.is_blank()} presents={self.presents}
+                <FoldButtons unfolded={self.unfolded} is_offered={has_cards && !self.is_blank() && !self.presents}
                     on_fold={&self.callbacks.on_fold} />
             </>
         }
@@ -287,6 +304,7 @@ impl App {
         html! {
             <key="all-rules">
                 <SystemCard panel={self.model.system()}><ReplayOn presets={self.model.other_systems()} /></SystemCard>
+                <div class="cards">{ for (!self.presents).then(|| html! { <ValueChoice /> }) }</div>
                 <QuorumDetails panel={scene.quorum.clone()} caveat={self.model.quorum_caveat()} has_levels={self.model.has_levels()} />
                 <ClusterCard panel={self.model.system()} />
                 { self.rules() }
@@ -296,8 +314,12 @@ impl App {
 
     /// Renders the cards that have content or that the user expanded.
     fn cards(&self, scene: &Scene) -> Html {
-        let has_versions = self.unfolded.has(Fold::Versions) && !scene.versions.versions.is_empty();
-        let has_request = scene.request.is_some() && self.model.demo_question().is_none();
+        let has_versions = (self.presents || self.unfolded.has(Fold::Versions))
+            && !scene.versions.versions.is_empty();
+        // The presenter's panel opens on demand, so it mustn't be empty.
+        let needs_card = self.presents && !Self::has_view_controls(scene);
+        let has_request =
+            (scene.request.is_some() || needs_card) && self.model.demo_question().is_none();
         let is_open = |fold| self.unfolded.has(fold) && !self.presents;
         // An audience can't scroll, so the list that the lecturer asked for comes first.
         let has_audience = self.presents || self.model.is_in_demo();

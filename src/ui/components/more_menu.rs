@@ -8,8 +8,8 @@ use crate::ui::settings::{Settings, theme_title};
 use web_sys::{File, HtmlElement};
 use yew::prelude::*;
 
-const BUTTON: &str = "more";
-const MENU: &str = "more-menu";
+pub(crate) const MORE_BUTTON: &str = "more";
+pub(crate) const MORE_MENU: &str = "more-menu";
 
 #[derive(Properties, PartialEq)]
 pub(super) struct MoreMenuProps {
@@ -42,12 +42,11 @@ pub(super) fn MoreMenu(props: &MoreMenuProps) -> Html {
         }
     });
     // The dialog restores focus when it closes, but the menu item will be hidden by then.
-    let on_help = props.on_help.reform(|_| browser::focus(BUTTON));
+    let on_help = props.on_help.reform(|_| browser::focus(MORE_BUTTON));
     html! {
         <>
-            <button id={BUTTON} class="button bar-button" popovertarget={MENU} title={workbench::MORE}
-                aria-label={workbench::MORE} data-testid={BUTTON}>{ icon(Icon::More) }</button>
-            <div id={MENU} popover="auto" class="menu" data-testid={MENU}>
+            { more_button() }
+            <div id={MORE_MENU} popover="auto" class="menu" data-testid={MORE_MENU}>
                 { menu_item("present", labels::PRESENT, props.on_present.reform(|_| true)) }
                 <div>{ props.children.clone() }</div>
                 { menu_item("open", labels::OPEN, on_open) }
@@ -67,13 +66,20 @@ pub(super) fn MoreMenu(props: &MoreMenuProps) -> Html {
     }
 }
 
+pub(crate) fn more_button() -> Html {
+    html! {
+        <button id={MORE_BUTTON} class="button bar-button" popovertarget={MORE_MENU} title={workbench::MORE}
+            aria-label={workbench::MORE} data-testid={MORE_BUTTON}>{ icon(Icon::More) }</button>
+    }
+}
+
 pub(super) fn menu_item(
     name: &'static str,
     title: impl Into<AttrValue>,
     onclick: Callback<MouseEvent>,
 ) -> Html {
     html! {
-        <button class="menu-item" popovertarget={MENU} popovertargetaction="hide" data-testid={name} {onclick}>{ title.into() }</button>
+        <button class="menu-item" popovertarget={MORE_MENU} popovertargetaction="hide" data-testid={name} {onclick}>{ title.into() }</button>
     }
 }
 

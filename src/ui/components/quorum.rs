@@ -2,7 +2,7 @@
 
 mod bar;
 
-pub(crate) use bar::QuorumBar;
+pub(crate) use bar::{QuorumBar, RulesPlace};
 
 use super::CompareButton;
 use super::choice::{Choice, SelectOption};

@@ -52,7 +52,6 @@ pub(crate) fn Side(props: &SideProps) -> Html {
 pub(crate) struct FoldButtonsProps {
     pub unfolded: Unfolded,
     pub is_offered: bool,
-    pub presents: bool,
     pub on_fold: Callback<Fold>,
 }
 
@@ -67,11 +66,9 @@ pub(crate) fn FoldButtons(props: &FoldButtonsProps) -> Html {
     html! {
         <div class="fold-buttons" role="group" aria-label={workbench::SHOW} hidden={!props.is_offered}>
             { button(Fold::Versions, controls::CLOCKS) }
-            if !props.presents {
-                { button(Fold::Replicas, labels::REPLICAS) }
-                { button(Fold::Log, labels::LOG) }
-                { button(Fold::Messages, workbench::MESSAGES) }
-            }
+            { button(Fold::Replicas, labels::REPLICAS) }
+            { button(Fold::Log, labels::LOG) }
+            { button(Fold::Messages, workbench::MESSAGES) }
         </div>
     }
 }

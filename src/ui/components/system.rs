@@ -69,12 +69,28 @@ pub(crate) struct RulesCardProps {
     pub has_bar: bool,
 }
 
+/// The rules that a first course changes. The workbench folds the others away.
+const COMMON_RULES: [Knob; 7] = [
+    Knob::Versioning,
+    Knob::Topology,
+    Knob::ReadRepair,
+    Knob::HintedHandoff,
+    Knob::AntiEntropy,
+    Knob::Gossip,
+    Knob::RequestTimeout,
+];
+
 /// Renders every policy knob except N, R and W.
 #[component]
 pub(crate) fn RulesCard(props: &RulesCardProps) -> Html {
     let link = use_link();
     let panel = &props.panel;
     let rows = panel.knobs.iter().filter(|row| !(props.has_bar && row.knob == Knob::QuorumMode));
+    let (common, rare): (Vec<&KnobRow>, Vec<&KnobRow>) =
+        rows.partition(|row| !props.has_bar || COMMON_RULES.contains(&row.knob));
+    // Decided once, so that resetting a rule doesn't fold it away under the pointer.
+    let starts_open = use_state(|| rare.iter().any(|row| row.is_changed));
+    let line = |row: &&KnobRow| html! { <KnobLine key={row.knob.name()} row={(*row).clone()} preset={panel.preset} /> };
     html! {
         <section class="card rules-card" aria-labelledby="rules-title" data-testid="rules"
             data-changes={panel.changes.to_string()}>
@@ -84,11 +100,11 @@ pub(crate) fn RulesCard(props: &RulesCardProps) -> Html {
                 { for (panel.changes > 0).then(|| reset(&link)) }
             </div>
             <p class="system-about" data-testid="preset-about">{ (panel.changes > 0).then_some(labels::UNCHANGED) }{ page::preset(panel.preset).1 }</p>
-            <ul class="knobs">
-                { for rows.map(|row| html! {
-                    <KnobLine key={row.knob.name()} row={row.clone()} preset={panel.preset} />
-                }) }
-            </ul>
+            <ul class="knobs">{ for common.iter().map(line) }</ul>
+            <details class="rare-rules" open={*starts_open} hidden={rare.is_empty()}>
+                <summary data-testid="rare-rules">{ page::controls::RARE_RULES }</summary>
+                <ul class="knobs">{ for rare.iter().map(line) }</ul>
+            </details>
         </section>
     }
 }

@@ -130,12 +130,7 @@ fn panel_buttons(bar: &WorkbenchBar, on_panel: &Callback<Panel>) -> Html {
 }
 
 /// Renders a button that toggles a side panel.
-pub(crate) fn panel_button(
-    panel: Panel,
-    label: String,
-    shown: Panel,
-    on_panel: &Callback<Panel>,
-) -> Html {
+fn panel_button(panel: Panel, label: String, shown: Panel, on_panel: &Callback<Panel>) -> Html {
     let id = format!("open-{}", panel.name());
     let next = if shown == panel { Panel::Home } else { panel };
     html! {
@@ -237,7 +232,7 @@ fn share_menu(editable: Editable, link: &AppLink) -> Html {
     html! {
         <div id={SHARE_MENU} popover="auto" class="menu menu-share" data-testid="share-menu">
             { item("show-code", link_code::SHOW, FileMsg::ShowCode.into()) }
-            { item("export", export::OPEN, FileMsg::Export.into()) }
+            { super::share::export_items(SHARE_MENU, link) }
             { item("embed", export::EMBED, FileMsg::Embed.into()) }
             if editable != Editable::Nothing {
                 { item("add-to-lecture", teach::ADD_SHOWN, TeachMsg::AddShown.into()) }

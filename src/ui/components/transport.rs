@@ -75,6 +75,28 @@ pub(crate) fn ThinTransport(props: &ThinTransportProps) -> Html {
     }
 }
 
+/// Renders the presenter bar's playback controls.
+pub(crate) fn step_buttons(position: Playhead) -> Html {
+    some_buttons(position, ButtonSet::Steps)
+}
+
+/// Renders the playback controls that the presenter's bar leaves to its menu.
+pub(crate) fn seek_row(
+    position: Playhead,
+    picture: &Rc<Timeline>,
+    branches: Rc<BranchPanel>,
+) -> Html {
+    html! {
+        <div class="transport" role="group" aria-label={labels::TIME}>
+            { some_buttons(position, ButtonSet::Jumps) }
+            { seek(position.now, picture) }
+            <span class="now" translate="no" data-testid="now">{ page::time(position.now) }</span>
+            <SpeedChoice speed={position.speed} />
+            <Branches panel={branches} />
+        </div>
+    }
+}
+
 fn unfold(is_unfolded: bool, onclick: Callback<MouseEvent>) -> Html {
     html! {
         <button class="button is-quiet unfold" aria-expanded={aria_bool(is_unfolded)} aria-label={page::lesson::TIMELINE}
@@ -88,14 +110,26 @@ fn seek(now: SimTime, picture: &Rc<Timeline>) -> Html {
 }
 
 fn buttons(position: Playhead) -> Html {
+    some_buttons(position, ButtonSet::All)
+}
+
+fn some_buttons(position: Playhead, set: ButtonSet) -> Html {
     html! {
-        <Buttons is_playing={position.playback != Playback::Paused} is_quiet={position.quiet}
+        <Buttons {set} is_playing={position.playback != Playback::Paused} is_quiet={position.quiet}
             is_start={position.at_start} is_over={position.at_edge && position.quiet} />
     }
 }
 
+#[derive(Clone, Copy, PartialEq)]
+enum ButtonSet {
+    All,
+    Steps,
+    Jumps,
+}
+
 #[derive(Properties, PartialEq)]
 struct ButtonsProps {
+    set: ButtonSet,
     is_playing: bool,
     /// Whether the run is idle.
     is_quiet: bool,
@@ -112,11 +146,17 @@ fn Buttons(props: &ButtonsProps) -> Html {
         |title, name, picture, disabled, msg| button(title, name, picture, disabled, msg, &link);
     html! {
         <>
-            { button(labels::TO_START, "to-start", Icon::Start, is_start, TimeMsg::JumpToStart) }
-            { button(labels::STEP_BACK, "step-back", Icon::Back, is_start, TimeMsg::StepBack) }
-            { play(props, &link) }
-            { button(labels::STEP_FORWARD, "step-forward", Icon::Forward, is_over, TimeMsg::StepForward) }
-            { button(labels::TO_END, "to-end", Icon::End, is_over, TimeMsg::JumpToEnd) }
+            if props.set != ButtonSet::Steps {
+                { button(labels::TO_START, "to-start", Icon::Start, is_start, TimeMsg::JumpToStart) }
+            }
+            if props.set != ButtonSet::Jumps {
+                { button(labels::STEP_BACK, "step-back", Icon::Back, is_start, TimeMsg::StepBack) }
+                { play(props, &link) }
+                { button(labels::STEP_FORWARD, "step-forward", Icon::Forward, is_over, TimeMsg::StepForward) }
+            }
+            if props.set != ButtonSet::Steps {
+                { button(labels::TO_END, "to-end", Icon::End, is_over, TimeMsg::JumpToEnd) }
+            }
         </>
     }
 }

@@ -11,6 +11,8 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq)]
 pub(crate) struct UndoProps {
     pub panel: Rc<BranchPanel>,
+    #[prop_or(true)]
+    pub has_redo: bool,
 }
 
 /// Uses `aria-disabled` instead of `disabled`, so that the buttons keep focus and can explain why nothing
@@ -29,10 +31,12 @@ pub(crate) fn Undo(props: &UndoProps) -> Html {
                 { icon(Icon::Undo) }
                 <span class="undo-word">{ page::UNDO }</span>
             </button>
-            <button class="button transport-button" aria-label={again.clone()} title={again}
-                data-testid="redo" aria-disabled={off(redo)} onclick={link.sends(BranchMsg::Redo)}>
-                { icon(Icon::Redo) }
-            </button>
+            if props.has_redo {
+                <button class="button transport-button" aria-label={again.clone()} title={again}
+                    data-testid="redo" aria-disabled={off(redo)} onclick={link.sends(BranchMsg::Redo)}>
+                    { icon(Icon::Redo) }
+                </button>
+            }
         </div>
     }
 }

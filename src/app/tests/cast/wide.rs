@@ -210,25 +210,6 @@ fn the_still_after_a_join_shows_what_moved() {
 }
 
 #[test]
-fn the_presented_sequence_holds_a_conflict_from_its_first_put_to_its_merge() {
-    let steps = [
-        vec![put("A", &["milk"])],
-        vec![get("Bob", "C")],
-        vec![json!({"partition": [["Alice", "A", "B"], ["Bob", "C"]]})],
-        vec![put("A", &["milk", "eggs"]), put_by("Bob", "C", &["milk", "jam"])],
-        vec![json!({"heal": true}), json!({"advance": "20s"})],
-        vec![json!({"get": {"client": "Alice", "key": KEY, "via": "A", "r": 3}})],
-        vec![json!({"merge": {"client": "Alice", "key": KEY, "via": "A", "rule": "union"}})],
-    ];
-    let mut file = file(2, &steps.join(&wait()));
-    file["cluster"] =
-        json!({"nodes": 3, "quorum": {"n": 3, "r": 2, "w": 1}, "quorum_mode": "strict"});
-    file["network"] = json!({"latency": {"fixed": "5ms"}, "client_latency": {"fixed": "5ms"}});
-    let stage = still(&file, &Selection { view: StageView::Sequence, ..on(PRESENTER) });
-    assert_eq!((stage.overflow, stage.sequence.unwrap().offset_max), (0, 0));
-}
-
-#[test]
 fn a_presented_demo_ends_on_its_cause() {
     for (name, cues, view, text) in [
         ("figure-3", 2, StageView::Versions, "D1"),

@@ -26,7 +26,7 @@ pub(super) struct Window<'a> {
 }
 
 impl<'a> Window<'a> {
-    /// Outside the presenter view, the scale depends only on the stage, so playing on never changes it.
+    /// The scale depends only on the stage, so playing on never changes it.
     pub fn scrolled(
         layout: &mut Layout,
         spacing: &'a Spacing,

@@ -23,7 +23,7 @@ impl App {
             || scene.message.is_some()
             || self.model.why().is_some();
         match self.shown_panel(scene) {
-            Panel::Client(client) if self.is_phone && !needs_room => Some(client),
+            Panel::Client(client) if self.is_phone && !self.presents && !needs_room => Some(client),
             _ => None,
         }
     }

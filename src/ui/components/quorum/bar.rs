@@ -1,10 +1,12 @@
-//! The bar under the workbench's stage: N, W, R, the sloppy switch and what they guarantee.
+//! The bar under the workbench's stage: N, W, R, the sloppy switch, the rule for conflicts and the guarantee.
 
 use super::{answer_stepper, copies_stepper, is_w_or_r, level_choice, sloppy_switch};
 use crate::app::ClusterMsg;
+use crate::app::change::ConflictPanel;
 use crate::scene::{CountRow, QuorumCount, QuorumPanel};
 use crate::text::page::{self, controls as words, labels};
 use crate::ui::attributes::aria_bool;
+use crate::ui::components::conflict_rule::ConflictChoice;
 use crate::ui::components::data::variant;
 use crate::ui::components::icons::{Icon, icon};
 use crate::ui::link::{AppLink, use_link};
@@ -14,14 +16,24 @@ use yew::prelude::*;
 
 const GUARANTEE: &str = "guarantee";
 const MENU: &str = "quorum-menu";
+const CONFLICT_MENU: &str = "conflict-menu";
+
+/// Where the switch, the rule for conflicts and the guarantee are.
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) enum RulesPlace {
+    Row,
+    Menu,
+    /// The menu's button names them, and this preset.
+    NamedMenu(&'static str),
+}
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct QuorumBarProps {
     pub panel: Rc<QuorumPanel>,
     /// Whether W and R are chosen by name, as in Cassandra.
     pub has_levels: bool,
-    /// On a phone, the switch and the guarantee are in the bar's menu.
-    pub is_phone: bool,
+    pub conflicts: Option<Rc<ConflictPanel>>,
+    pub rules_place: RulesPlace,
 }
 
 #[component]
@@ -29,6 +41,7 @@ pub(crate) fn QuorumBar(props: &QuorumBarProps) -> Html {
     let link = use_link();
     let panel = &props.panel;
     let has_classics = panel.n_by_center.is_empty();
+    let is_in_row = props.rules_place == RulesPlace::Row;
     let answers = panel.counts.iter().filter(|row| is_w_or_r(row)).map(|row| {
         if props.has_levels { level(row, &link) } else { answer_stepper(row.count, panel, &link) }
     });
@@ -37,35 +50,80 @@ pub(crate) fn QuorumBar(props: &QuorumBarProps) -> Html {
             <div class="quorum-row">
                 { copies_stepper(panel, &link) }
                 { for answers }
-                <button class="button quorum-more" hidden={!has_classics && !props.is_phone} popovertarget={MENU}
-                    aria-label={words::MORE_SETTINGS} title={words::MORE_SETTINGS} data-testid="quorum-more">{ icon(Icon::More) }</button>
-                if !props.is_phone {
-                    { switch_and_guarantee(words::SLOPPY, panel, &link) }
+                { menu_button(props) }
+                if is_in_row {
+                    if panel.can_be_sloppy() {
+                        { sloppy_switch(words::SLOPPY, panel.sloppy, &link) }
+                    }
+                    { for props.conflicts.as_ref().map(conflict_menu) }
+                    { guarantee(panel) }
                 }
             </div>
             <div id={MENU} popover="auto" class="menu menu-quorum" data-testid={MENU} onkeydown={|event| menu::on_key(&event)}>
-                if has_classics {
-                    <h2 class="menu-title">{ words::CLASSICS }</h2>
-                    { classics(panel, &link) }
-                }
-                if props.is_phone {
-                    { switch_and_guarantee(labels::SLOPPY, panel, &link) }
+                <div>
+                    if has_classics {
+                        <h2 class="menu-title">{ words::CLASSICS }</h2>
+                        { classics(panel, &link) }
+                    }
+                    if !is_in_row {
+                        if panel.can_be_sloppy() {
+                            { sloppy_switch(labels::SLOPPY, panel.sloppy, &link) }
+                        }
+                        { guarantee(panel) }
+                    }
+                </div>
+                if !is_in_row {
+                    { for props.conflicts.as_ref().map(|panel| conflict_items(panel, MENU)) }
                 }
             </div>
         </div>
     }
 }
 
-fn switch_and_guarantee(title: &'static str, panel: &QuorumPanel, link: &AppLink) -> Html {
+fn menu_button(props: &QuorumBarProps) -> Html {
+    let panel = &props.panel;
+    let RulesPlace::NamedMenu(preset) = props.rules_place else {
+        let is_empty = props.rules_place == RulesPlace::Row && !panel.n_by_center.is_empty();
+        return html! {
+            <button class="button quorum-more" hidden={is_empty} popovertarget={MENU} aria-label={words::MORE_SETTINGS}
+                title={words::MORE_SETTINGS} data-testid="quorum-more">{ icon(Icon::More) }</button>
+        };
+    };
+    let is_sloppy = (panel.can_be_sloppy() && !props.has_levels).then_some(panel.sloppy);
+    let is_last_write_wins = props.conflicts.as_ref().is_some_and(|it| it.is_last_write_wins);
+    html! {
+        <button class="button opener named-rules" popovertarget={MENU} title={words::MORE_SETTINGS} data-testid="quorum-more">
+            { page::presenter::rules(preset, is_sloppy, is_last_write_wins) }
+        </button>
+    }
+}
+
+fn conflict_menu(panel: &Rc<ConflictPanel>) -> Html {
     html! {
         <>
-            if panel.can_be_sloppy() {
-                { sloppy_switch(title, panel.sloppy, link) }
-            }
-            <p id={GUARANTEE} class="guarantee" data-testid="guarantee" data-verdict={variant(panel.verdict)}>
-                { words::guarantee(panel) }
-            </p>
+            <button class="button opener conflict-rule" popovertarget={CONFLICT_MENU} title={words::CONFLICTS}
+                data-testid="conflict-rule">{ panel.label() }</button>
+            <div id={CONFLICT_MENU} popover="auto" class="menu menu-quorum" onkeydown={|event| menu::on_key(&event)}>
+                { conflict_items(panel, CONFLICT_MENU) }
+            </div>
         </>
+    }
+}
+
+fn conflict_items(panel: &Rc<ConflictPanel>, menu: &'static str) -> Html {
+    html! {
+        <div>
+            <h2 class="menu-title">{ words::CONFLICTS }</h2>
+            <ConflictChoice panel={panel.clone()} {menu} />
+        </div>
+    }
+}
+
+fn guarantee(panel: &QuorumPanel) -> Html {
+    html! {
+        <p id={GUARANTEE} class="guarantee" data-testid="guarantee" data-verdict={variant(panel.verdict)}>
+            { words::guarantee(panel) }
+        </p>
     }
 }
 

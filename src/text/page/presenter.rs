@@ -1,0 +1,31 @@
+//! The words of the presenter view's bar and menu.
+
+use crate::dynamo::policy::System;
+
+pub(crate) const BAR: &str = "Requests, quorums and playback";
+pub(crate) const SPLIT: &str = "Split the network";
+pub(crate) const ADD_CLIENT: &str = "Add a client";
+pub(crate) const NETWORK: &str = "Network…";
+pub(crate) const RULES: &str = "System and rules…";
+pub(crate) const RUN: &str = "Run";
+pub(crate) const DETAILS: &str = "Request and clocks…";
+pub(crate) const VIEW_CONTROLS: &str = "Controls";
+pub(crate) const REDO: &str = "Redo";
+pub(crate) const REPLAY: &str = "Replay this run on";
+pub(crate) const SCREEN: &str = "Screen";
+pub(crate) const BLANK: &str = "Black screen (B)";
+
+/// Labels the bar's menu with the rules in force. `is_sloppy` is `None` where stand-ins aren't the subject.
+pub(crate) fn rules(preset: &str, is_sloppy: Option<bool>, is_last_write_wins: bool) -> String {
+    let system = super::preset(preset).0;
+    let Some(is_sloppy) = is_sloppy else { return system.to_owned() };
+    let mut words = Vec::new();
+    if System::named(preset) != Some(System::Dynamo) {
+        words.push(system);
+    }
+    words.push(if is_sloppy { "sloppy" } else { "strict" });
+    if is_last_write_wins {
+        words.push("LWW");
+    }
+    words.join(", ")
+}
