@@ -23,7 +23,7 @@ use super::{
     waits,
 };
 use crate::check::durability::lost_writes;
-use crate::dynamo::ids::OpId;
+use crate::dynamo::ids::{Key, OpId};
 use crate::scene::{
     Area, Extras, FlightGlyph, FlightPath, LogLine, Omissions, Omit, Point, RequestPanel, Scene,
     Stage, StageView, Timeline,
@@ -217,14 +217,7 @@ impl SceneCache {
         let blank = Layout::blank(selection, history);
         let key = world.names().key_or_unused(&selection.key);
 
-        // A lesson may ask which timestamp wins.
-        let wants_stamps = !self.extras.focus.is_lesson
-            && matches!(selection.view, StageView::Ring | StageView::Quorum);
-        let versions = LiveVersions::of(&index, world, key)
-            .with_clocks(selection.view == StageView::Versions)
-            .with_ancestors(Source { index: &index, world, key: key.id })
-            .hiding_clocks(selection.key_alias.is_some())
-            .with_stamps(Source { index: &index, world, key: key.id }, wants_stamps);
+        let versions = self.live_versions(&index, view, key);
         let lost_ops = lost_writes(&index.ledger, world, world.now(), key);
         let live = &versions;
         let lost = &lost_ops[..];
@@ -292,6 +285,18 @@ impl SceneCache {
         omitted.add_if(Omit::Verdict, selection.hides_verdict);
         omitted.answer = selection.withheld;
         omitted
+    }
+
+    fn live_versions(&self, index: &TraceIndex, view: &View<'_>, key: Key) -> LiveVersions {
+        let (world, selection) = (view.history.world(), view.selection);
+        // A lesson may ask which timestamp wins.
+        let wants_stamps = !self.extras.focus.is_lesson
+            && matches!(selection.view, StageView::Ring | StageView::Quorum);
+        LiveVersions::of(index, world, key)
+            .with_clocks(selection.view == StageView::Versions)
+            .with_ancestors(Source { index, world, key: key.id })
+            .hiding_clocks(selection.key_alias.is_some())
+            .with_stamps(Source { index, world, key: key.id }, wants_stamps)
     }
 
     /// Takes the index out of the cache and brings it up to date.

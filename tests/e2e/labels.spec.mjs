@@ -49,6 +49,7 @@ test('clients, nodes and messages name their controls', async ({ page }) => {
 test('the system and the network name their controls', async ({ page }) => {
   await open(page);
   await showSystem(page);
+  await press(page, 'rare-rules');
   for (const card of ['system', 'cluster', 'rules']) await offers(page, card);
   await part(page, [4, 2]);
   for (const card of ['network', 'partition-card', 'delays', 'wait']) await offers(page, card);

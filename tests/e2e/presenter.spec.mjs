@@ -191,7 +191,7 @@ test('the keyboard splits the network, shows a stale read and heals, and the sta
   const hand = handOf(page, 'keys');
   await hand.open({ calm: true, viewport: 'hall', fragment: 'present=1' });
   const stage = await page.getByTestId('stage').boundingBox();
-  expect(stage.width).toBe(VIEWPORTS.hall.width);
+  expect(stage.width).toBe(page.viewportSize().width);
   await hand.press('more');
   await axe(page);
   await hand.press('menu-split');

@@ -63,6 +63,12 @@ for (const file of FILES) {
     if (shows.view) await expect(page.getByTestId('stage')).toHaveAttribute('data-view', shows.view);
     for (const [client, [key, items]] of shows.drafts.entries()) {
       await expect(page.getByTestId(`key-${client}`)).toHaveValue(key);
+      // A key that holds text has a field instead of a cart.
+      const field = page.getByTestId(`value-${client}`);
+      if (await field.count()) {
+        await expect(field).toHaveValue(items.join(', '));
+        continue;
+      }
       const card = page.getByRole('group').filter({ has: page.getByTestId(`add-item-${client}`) }).last();
       // A card on the stage has room for only the newest items.
       const isOnStage = await page.getByTestId(`open-client-${client}`).isVisible();

@@ -26,7 +26,7 @@ storyEveryWay('a stale read is explained, and compared with R = 2', async (hand,
   await expect(alternatives(page).nth(0)).toHaveAttribute('data-differs', 'true');
   await expect(alternatives(page).last(), 'only changes that help are listed').toHaveAttribute('data-differs', 'true');
   await expect(page.getByTestId('why-lead')).toContainText('eggs');
-  await says(page.locator('.what-if > p'), 'controls: what an alternative replays', 'cart');
+  await says(page.locator('.what-if > p'), 'controls: what an alternative replays', 'value');
 
   await hand.press(alternatives(page).first());
   await expect(page.locator('#comparison-title')).toBeFocused();

@@ -3,7 +3,7 @@
 use crate::app::Draft;
 use crate::app::model::Model;
 use crate::scenario::json;
-use crate::scene::StageView;
+use crate::scene::{StageView, ValueKind};
 use crate::time::SimTime;
 use serde::{Deserialize, Serialize};
 use std::rc::Rc;
@@ -25,10 +25,16 @@ impl Model {
 
     /// Restores the playhead, drafts and view. Ignores invalid text.
     pub(in crate::app) fn return_to(&mut self, text: &str) {
-        let Ok(place) = serde_json::from_str::<Place>(text) else { return };
+        let Ok(mut place) = serde_json::from_str::<Place>(text) else { return };
         self.show_view(place.view.unwrap_or(self.selection.view));
         self.run_on_to(SimTime(place.at_us));
         self.seek_to_cue();
+        // Up to 0.5.0, a client drafted a cart even for a key that holds text. That becomes the text to put.
+        for draft in place.drafts.iter_mut().filter(|draft| draft.values == ValueKind::Carts) {
+            if ValueKind::of_key(&self.history, &draft.key) == Some(ValueKind::Numbers) {
+                Rc::make_mut(draft).item = draft.items.join(", ").into();
+            }
+        }
         if place.drafts.len() == self.editor.drafts().len() {
             self.keep_drafts(&place.drafts);
         }

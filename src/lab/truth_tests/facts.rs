@@ -58,7 +58,7 @@ impl<'a> Witness<'a> {
             Fact::Unseen { put, write, ref items } => {
                 let [own, other] = [self.value(put)?, self.value(write)?].map(|it| match it {
                     Value::Text(text) => std::slice::from_ref(text),
-                    _ => it.items(),
+                    Value::Tombstone | Value::Cart(_) | Value::Row(_) => it.items(),
                 });
                 let mut reads = self.seen().filter(|(op, _)| self.value(*op).is_none());
                 self.has_invoked(put)?

@@ -15,10 +15,11 @@ mod window;
 
 use super::{Moment, notice};
 use crate::dynamo::ids::KeyId;
+use crate::projection::cast::TEXT;
 use crate::projection::clocks;
 use crate::projection::facts::Facts;
 use crate::projection::facts::chronicle::Reader;
-use crate::projection::layout::Layout;
+use crate::projection::layout::{LETTERS_LEAST, Layout};
 use crate::projection::picture::Picture;
 use crate::scene::{Order, Sequence};
 use crate::sim::history::BranchId;
@@ -31,6 +32,9 @@ use painter::Painter;
 use spacing::Spacing;
 use std::rc::Rc;
 use window::Window;
+
+/// The shares of its usual type size that the presenter view may use. They are few, so the picture rarely moves.
+const ZOOMS: [f64; 3] = [1.0, 0.86, 0.73];
 
 #[derive(Debug)]
 pub(in crate::projection) struct Diagram {
@@ -89,6 +93,9 @@ impl SequenceCache {
                 (heads.width, lanes.least_height()),
             )
         } else {
+            if layout.presents {
+                fit_lanes(&mut layout, &heads, &lanes);
+            }
             Window::scrolled(&mut layout, spacing, past, heads.width, extras.sequence.offset)
         };
         heads.place(&mut layout, &mut lanes);
@@ -104,4 +111,15 @@ impl SequenceCache {
         let picture = heads.picture(layout, facts, &lanes, drawing);
         Rc::new(Picture { split, sequence: Some(Diagram { parts, in_flight }), ..picture })
     }
+}
+
+/// Shrinks the type if all lanes then fit. The last lane has a client's result, and a clicker can't scroll to it.
+fn fit_lanes(layout: &mut Layout, heads: &Heads, lanes: &Lanes) {
+    let sizes = ZOOMS.map(|zoom| (zoom * layout.least_letters).max(LETTERS_LEAST));
+    let fits = |letters: &f64| {
+        let mut trial = Layout { scale: letters / TEXT, ..layout.clone() };
+        heads.place(&mut trial, &mut Lanes(lanes.0.clone()));
+        trial.size == layout.size
+    };
+    layout.least_letters = sizes.into_iter().find(fits).unwrap_or(sizes[0]);
 }

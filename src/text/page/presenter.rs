@@ -11,7 +11,9 @@ pub(crate) const RUN: &str = "Run";
 pub(crate) const DETAILS: &str = "Request and clocks…";
 pub(crate) const VIEW_CONTROLS: &str = "Controls";
 pub(crate) const REDO: &str = "Redo";
-pub(crate) const REPLAY: &str = "Replay this run on";
+pub(crate) const REPLAY: &str = "Replay on another system";
+pub(crate) const NOTHING_TO_REPLAY: &str = "Nothing has happened yet.";
+pub(crate) const NEW_VALUES: &str = "Start a new run with";
 pub(crate) const SCREEN: &str = "Screen";
 pub(crate) const BLANK: &str = "Black screen (B)";
 

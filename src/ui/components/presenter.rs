@@ -87,6 +87,7 @@ pub(crate) fn RunItems(props: &RunItemsProps) -> Html {
             <DemoMenu shown={props.demo} />
             { menu_item("open-details", words::DETAILS, props.on_fold.reform(|_| Fold::Details)) }
             { menu_item("export", export::OPEN, link.sends(FileMsg::Exports(ExportMsg::Open))) }
+            <p class="menu-note">{ words::NEW_VALUES }</p>
             <div onclick={|_| menu::close(MORE_MENU)}><ValueChoice /></div>
         </div>
     }
@@ -108,8 +109,9 @@ pub(crate) fn ReplayItems(props: &ReplayItemsProps) -> Html {
         }
     };
     html! {
-        <div hidden={props.presets.is_empty()}>
+        <div>
             <h2 class="menu-title">{ words::REPLAY }</h2>
+            <p class="menu-note" hidden={!props.presets.is_empty()}>{ words::NOTHING_TO_REPLAY }</p>
             <div class="replay-items">{ for props.presets.iter().map(item) }</div>
         </div>
     }

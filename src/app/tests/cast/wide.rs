@@ -210,6 +210,14 @@ fn the_still_after_a_join_shows_what_moved() {
 }
 
 #[test]
+fn the_presented_sequence_shows_the_lanes_of_six_nodes_and_two_clients() {
+    let split = json!({"partition": [["Alice", "A", "B", "F"], ["Bob", "C", "D", "E"]]});
+    let file = file(2, &[split, put("B", &["milk"]), wait(), get("Bob", "C")]);
+    let stage = still(&file, &Selection { view: StageView::Sequence, ..on(PRESENTER) });
+    assert_eq!(stage.overflow, 0);
+}
+
+#[test]
 fn a_presented_demo_ends_on_its_cause() {
     for (name, cues, view, text) in [
         ("figure-3", 2, StageView::Versions, "D1"),

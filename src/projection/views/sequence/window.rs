@@ -26,7 +26,7 @@ pub(super) struct Window<'a> {
 }
 
 impl<'a> Window<'a> {
-    /// The scale depends only on the stage, so playing on never changes it.
+    /// The scale depends only on the stage, so playing on never changes it. A presenter's also fits the lanes.
     pub fn scrolled(
         layout: &mut Layout,
         spacing: &'a Spacing,

@@ -42,6 +42,9 @@ pub(crate) fn QuorumBar(props: &QuorumBarProps) -> Html {
     let panel = &props.panel;
     let has_classics = panel.n_by_center.is_empty();
     let is_in_row = props.rules_place == RulesPlace::Row;
+    // A button that names the rules confirms the choice, so its menu needn't cover the stage.
+    let after_switch = matches!(props.rules_place, RulesPlace::NamedMenu(_))
+        .then(|| Callback::from(|_| menu::close(MENU)));
     let answers = panel.counts.iter().filter(|row| is_w_or_r(row)).map(|row| {
         if props.has_levels { level(row, &link) } else { answer_stepper(row.count, panel, &link) }
     });
@@ -67,7 +70,7 @@ pub(crate) fn QuorumBar(props: &QuorumBarProps) -> Html {
                     }
                     if !is_in_row {
                         if panel.can_be_sloppy() {
-                            { sloppy_switch(labels::SLOPPY, panel.sloppy, &link) }
+                            <div onclick={after_switch}>{ sloppy_switch(labels::SLOPPY, panel.sloppy, &link) }</div>
                         }
                         { guarantee(panel) }
                     }
