@@ -109,7 +109,7 @@ pub enum Request {
     ShowExport(Rc<ExportedFile>),
     /// Opens or updates the export dialog.
     #[expect(private_interfaces, reason = "new requests are no promise")]
-    Exports(Rc<ExportPreview>),
+    Exports(ExportPreview),
     /// Shows the HTML that embeds the link with this fragment.
     ShowEmbed(String),
     SaveFile {

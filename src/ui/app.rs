@@ -250,14 +250,7 @@ impl Component for App {
             PageMsg::PartitionDraft(draft) => self.partition_draft = draft,
             PageMsg::Present(presents) => self.present(presents),
             PageMsg::Notes(msg) => self.update_notes(msg, context),
-            PageMsg::CloseCode => {
-                self.code = None;
-                self.shared = None;
-                // The menu that had focus is closed by now.
-                browser::after_event(|| {
-                    [SHARE_BUTTON, MORE_BUTTON].into_iter().for_each(browser::focus_if_lost)
-                });
-            }
+            PageMsg::CloseCode => self.close_code(),
             PageMsg::Details(has_details) => {
                 self.has_details = has_details;
                 self.apply(ViewMsg::ShowBackground(has_details), context);
@@ -467,6 +460,15 @@ impl App {
             let announcement = move || scope.send_message(PageMsg::Said);
             self.speech = Some(Timeout::new(announcer::BETWEEN_MS, announcement));
         }
+    }
+
+    fn close_code(&mut self) {
+        self.code = None;
+        self.shared = None;
+        // The menu that had focus is closed by now.
+        browser::after_event(|| {
+            [SHARE_BUTTON, MORE_BUTTON].into_iter().for_each(browser::focus_if_lost)
+        });
     }
 
     fn show_help(&mut self, is_open: bool) {

@@ -25,7 +25,7 @@ impl Model {
             ExportMsg::OpenSeries(kind) => settings.series = Some(kind),
             ExportMsg::Choose(chosen) => settings = chosen,
         }
-        Vec::from_iter(self.preview_export(settings).map(|it| Request::Exports(Rc::new(it))))
+        Vec::from_iter(self.preview_export(settings).map(Request::Exports))
     }
 
     /// Pauses the run and renders an export, remembering the settings for next time.

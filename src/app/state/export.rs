@@ -38,7 +38,7 @@ pub(crate) enum ExportMsg {
     Choose(ExportSettings),
 }
 
-#[derive(Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct ExportPreview {
     pub settings: ExportSettings,
     /// Of a series, this holds only the last picture.

@@ -105,7 +105,7 @@ impl App {
             Request::ShowExport(file) => {
                 self.shared = Some(Shared::Export(std::rc::Rc::new(file.into())))
             }
-            Request::Exports(preview) => self.shared = Some(Shared::Export(preview)),
+            Request::Exports(preview) => self.shared = Some(Shared::Export(preview.into())),
             Request::ShowEmbed(fragment) => {
                 self.shared = browser::whole_link(&fragment).map(Shared::Embed)
             }

@@ -55,7 +55,7 @@ impl<'a> Story<'a> {
             true => Tense::Done,
             false => Tense::Running,
         };
-        let has_share = placed.keys.len() >= SAMPLE_MIN || moment.extras.focus.is_lesson;
+        let has_share = placed.keys.len() >= SAMPLE_MIN;
         let moves = placed.change.as_ref().zip(placed.moved()).map(|(change, moved)| {
             let joins = names(&change.joins);
             let leaves = names(&change.leaves);
