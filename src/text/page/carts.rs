@@ -49,7 +49,7 @@ pub(crate) fn described(cart: &HeldValue) -> String {
     format!("{}{}{}", super::held(cart), writer.unwrap_or_default(), clock.unwrap_or_default())
 }
 
-/// Writes a number as "x = 1", which can't be taken for a part of its clock. A longer key would bury the number.
+/// Writes a number as "x = 1", so that it stands out from its clock. Only short keys leave room for that.
 pub(crate) fn equation(value: &HeldValue) -> Option<String> {
     let key = value.key.as_ref().filter(|key| key.len() <= 3)?;
     value.text.parse::<i64>().is_ok().then(|| format!("{key} = {}", value.text))

@@ -57,7 +57,7 @@ pub(crate) fn title(kind: RequestKind, phase: Option<Phase>, amount: Option<&str
     }
 }
 
-/// Returns the hub's title in one line, while it could be taken for another client's.
+/// Returns a one-line title for the hub that names the client, for when two requests overlap.
 pub(crate) fn rival_title(
     client: &str,
     kind: RequestKind,
