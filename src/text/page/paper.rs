@@ -50,7 +50,7 @@ pub(crate) const TERMS: [(&str, &str); 44] = [
     ("hint", "a write kept for a replica that missed it"),
     ("hinted handoff", "delivering hints once the replica is back"),
     ("read repair", "updating the stale copies that a read finds"),
-    ("anti-entropy", "comparing Merkle trees to find and repair differences"),
+    ("anti-entropy", "comparing replicas to repair differences, often with Merkle trees"),
     ("stale read", "a read that misses a write acknowledged before it began"),
     ("lost update", "a put drops acknowledged items that its client never saw"),
     ("partition", "a network split"),
@@ -59,7 +59,7 @@ pub(crate) const TERMS: [(&str, &str); 44] = [
     ("sharding", "splitting the keys among the nodes; a shard is also called a partition"),
     ("failover", "promoting a follower after the leader fails"),
     ("consistency level", "Cassandra's name for R or W"),
-    ("eventual consistency", "once writes stop, all copies come to agree"),
+    ("eventual consistency", "once writes and faults stop, all copies come to agree"),
     (
         "linearizability",
         "acting like one copy, where each request takes effect between its call and its reply",

@@ -1,0 +1,135 @@
+//! Draws the figures of `docs/guide.md` and lists its terms. `UPDATE_EXPECTED=1` writes them to the docs.
+
+use crate::dynamo::ids::OpId;
+use crate::link;
+use crate::projection::{SceneCache, Selection, View};
+use crate::scenario;
+use crate::scene::{Extras, Focus, Omit, Size, StageNeeds};
+use crate::text::page::paper::TERMS;
+use serde::Deserialize;
+use serde_json::Value;
+use std::fs;
+use std::path::{Path, PathBuf};
+
+/// A phone of 390 px shows this unscaled. Like the letters, it's in tenths of a pixel.
+const WIDTH: i32 = 3600;
+const LEAST_LETTERS: i32 = 120;
+const TERMS_HEADING: &str = "\n## Terms\n";
+
+/// An entry in `docs/guide/figures.json`. It shows the end of the run that has its name.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct GuideFigure {
+    name: String,
+    lesson: String,
+    /// In pixels. The picture may need more.
+    height: i32,
+    #[serde(default)]
+    omits: Vec<Omit>,
+    /// How many requests only prepare the run, and stay out of a Sequence.
+    #[serde(default)]
+    skips: u32,
+    /// The versions whose clocks are lined up.
+    #[serde(default)]
+    compared: Vec<u32>,
+}
+
+impl GuideFigure {
+    fn all() -> Vec<Self> {
+        serde_json::from_str(&read("docs/guide/figures.json")).unwrap()
+    }
+
+    fn draw(&self, played: &scenario::Played, scenario: &scenario::Scenario) -> String {
+        let history = &played.history;
+        let key = history.world().first_key().cloned().unwrap();
+        let selection = Selection {
+            stage: Size { width: WIDTH, height: self.height * 10 },
+            needs: StageNeeds { controls: false, least_letters: LEAST_LETTERS },
+            compared: self.compared.clone(),
+            is_figure: true,
+            ..Selection::of_key(history, key, scenario.view().unwrap())
+        };
+        let mut focus = Focus {
+            first_event: Some(history.world().trace_length()),
+            first_request: Some(OpId(self.skips)),
+            ..Focus::default()
+        };
+        for part in &self.omits {
+            focus.omitted.add_if(*part, true);
+        }
+        let mut cache = SceneCache::default();
+        cache.show(Extras { focus, is_export: true, ..Extras::default() });
+        let scene = cache.scene(&View { history, time: played.ended_at, selection: &selection });
+        assert_eq!(scene.stage.size.width, WIDTH, "{} is too wide for a phone", self.name);
+        super::svg(&scene)
+    }
+
+    fn lesson_title(&self) -> String {
+        let file = read(&format!("lessons/{}.json", self.lesson));
+        serde_json::from_str::<Value>(&file).unwrap()["title"].as_str().unwrap().to_owned()
+    }
+}
+
+fn path(name: &str) -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join(name)
+}
+
+fn read(name: &str) -> String {
+    fs::read_to_string(path(name)).expect(name)
+}
+
+fn assert_current(name: &str, text: &str) {
+    if fs::read_to_string(path(name)).is_ok_and(|old| old == text) {
+        return;
+    }
+    assert!(
+        std::env::var_os("UPDATE_EXPECTED").is_some(),
+        "{name} is out of date; run UPDATE_EXPECTED=1 cargo test --lib guide_tests"
+    );
+    fs::write(path(name), text).unwrap();
+}
+
+/// A run's expectations are what its caption claims.
+#[test]
+fn the_figures_and_their_links_are_current() {
+    let mut links = String::new();
+    for figure in GuideFigure::all() {
+        let name = &figure.name;
+        let run = read(&format!("docs/guide/runs/{name}.json"));
+        let scenario = scenario::parse(&run).expect(name);
+        let played = scenario::play(&scenario);
+        assert!(!played.checked.is_empty() && played.held(), "{name}: {:?}", played.checked);
+        assert_current(&format!("docs/guide/{name}.svg"), &figure.draw(&played, &scenario));
+        let live = link::write_shortest(&run, played.ended_at);
+        links += &format!("{name}\t{live}\t{}\t{}\n", figure.lesson, figure.lesson_title());
+    }
+    assert_current("docs/guide/links.tsv", &links);
+}
+
+#[test]
+fn the_guide_shows_only_those_figures_and_ends_with_the_revision_sheets_terms() {
+    let guide = read("docs/guide.md");
+    let shown = guide.split("![").skip(1).filter_map(|it| it.split_once("](")?.1.split(')').next());
+    let drawn = GuideFigure::all().into_iter().map(|it| format!("guide/{}.svg", it.name));
+    assert_eq!(Vec::from_iter(shown), Vec::from_iter(drawn));
+
+    let (story, _) = guide.split_once(TERMS_HEADING).unwrap();
+    let mut terms = TERMS;
+    terms.sort_by_key(|(term, _)| term.to_lowercase());
+    let entries = terms.map(|(term, meaning)| {
+        format!("\n**{term}**: {meaning}.{}\n", link_to_part(story, term).unwrap_or_default())
+    });
+    assert_current("docs/guide.md", &format!("{story}{TERMS_HEADING}{}", entries.concat()));
+}
+
+/// Links to the section that introduces the term, in bold.
+fn link_to_part(story: &str, term: &str) -> Option<String> {
+    let term = term.split(',').next()?.to_lowercase();
+    let introduces = |part: &&str| {
+        ["", "s"].iter().any(|ending| part.to_lowercase().contains(&format!("**{term}{ending}**")))
+    };
+    let title = story.split("\n##").skip(1).find(introduces)?.lines().next()?;
+    let title = title.trim_start_matches(['#', ' ']);
+    let anchor = title.to_lowercase().replace([',', '.', '?', ':', '\''], "").replace(' ', "-");
+    Some(format!(" See [{title}](#{anchor})."))
+}
