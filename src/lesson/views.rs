@@ -4,7 +4,7 @@ use super::answer::Measure;
 use super::consistency::HistoryMeasure;
 use super::{Act, Lesson, Look, Question, Step};
 use crate::check::consistency::{Consistency, Judged, LADDER};
-use crate::dynamo::ids::NodeId;
+use crate::dynamo::ids::{NodeId, OpId};
 use crate::scenario::Script;
 use crate::scenario::format::TrafficWord;
 use crate::sim::ledger::Ledger;
@@ -124,7 +124,22 @@ impl Lesson {
 
     /// Returns true if the step at index `part` asks for the order of two versions that are already drawn.
     pub(crate) fn asks_order(&self, part: usize) -> bool {
-        matches!(self.steps.get(part), Some(Step { act: Act::Ask(question), .. })
+        matches!(self.steps.get(part), Some(Step { act: Act::Ask(question), setup: None, .. })
             if matches!(question.measure, Measure::Relation(..)) && question.script.is_empty())
+    }
+}
+
+impl Step {
+    /// Returns the two operations whose order it asks for, or else the two that it highlights, once both began.
+    pub(crate) fn compared(&self, operations: &[OpId]) -> Option<[OpId; 2]> {
+        let mut lit = self.look.iter().filter_map(|look| match look {
+            Look::Messages(op) => Some(*op),
+            _ => None,
+        });
+        let (one, other) = match self.act {
+            Act::Ask(Question { measure: Measure::Relation(one, other), .. }) => (one, other),
+            _ => (lit.next()?, lit.next()?),
+        };
+        Some([*operations.get(one as usize)?, *operations.get(other as usize)?])
     }
 }

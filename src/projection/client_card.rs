@@ -342,7 +342,13 @@ impl CardText {
     pub fn in_one_line(&self) -> Self {
         let mut result = self.result.clone();
         if let ([only], CardTone::Good) = (&self.carts[..], self.tone) {
-            result.insert(0, page::result_with_value(&result[0], &only.text));
+            // "Saved" is a result by itself, but "reads" isn't.
+            if result == page::client_result(&ClientResult::Found(1), "") {
+                result[0] = only.text.to_string();
+                let count = only.items.len();
+                result.extend((count > 1).then(|| page::cast::reads_items(count)));
+            }
+            result.insert(0, page::result_with_value(&self.result[0], &only.text));
         }
         Self::of(result, self.tone)
     }

@@ -181,6 +181,14 @@ impl Facts {
                 errands.push(errand);
             }
         }
+        if moment.extras.focus.is_lesson && story.arrivals.iter().any(|it| it.2 == Errand::Transfer)
+        {
+            for node in &self.replicas {
+                let carts = self.nodes[usize::from(node.0)].carts.iter_mut();
+                let moved = carts.filter(|cart| story.arrivals.iter().any(|it| it.1 == cart.write));
+                moved.for_each(|cart| cart.came_by = Some(Errand::Stay));
+            }
+        }
         for (node, write, errand) in story.arrivals {
             let carts = self.nodes[usize::from(node.0)].carts.iter_mut();
             carts.filter(|cart| cart.write == write).for_each(|cart| cart.came_by = Some(errand));

@@ -32,6 +32,8 @@ pub(crate) struct Focus {
     pub earlier_requests: u32,
     /// The first trace event after that setup, or after a puzzle's board.
     pub first_event: Option<u32>,
+    /// The earliest request that a step speaks of: one that it highlights, or else its own first.
+    pub first_request: Option<OpId>,
     pub omitted: Omissions,
     /// The ID of the message at which playback holds.
     pub deciding: Option<u64>,
@@ -43,6 +45,10 @@ pub(crate) struct Focus {
     pub goal: Option<LatencyGoal>,
     /// Whether a practice question is about two clocks, so the Versions view shows only their counters.
     pub compares_clocks: bool,
+    /// Whether the step highlights the key, so the ring shows its hash and which copies moved.
+    pub explains_placement: bool,
+    /// The two writes whose clocks the Versions view lines up.
+    pub compared: Option<[OpId; 2]>,
 }
 
 impl Focus {

@@ -3,7 +3,8 @@
 use super::state::open::{OpenLesson, Part};
 use crate::app::Model;
 use crate::checked::narrow;
-use crate::lesson::Act;
+use crate::dynamo::ids::OpId;
+use crate::lesson::{Act, Look};
 use crate::scenario::Script;
 use crate::scenario::format::ShowWord;
 use crate::scene::{Focus, Guarantee, HistoryFocus, Omissions, Omit, RungChoice};
@@ -111,9 +112,16 @@ impl OpenLesson {
         upcoming.drain(..if is_unknown { upcoming.len() } else { issued.min(upcoming.len()) });
         let earlier_requests =
             begun.world().next_op().0.saturating_sub(narrow(self.own_requests()));
+        let highlighted = step.look.iter().filter_map(|look| match look {
+            Look::Messages(index) => self.operations.get(*index as usize).copied(),
+            _ => None,
+        });
         Focus {
             upcoming,
+            first_request: highlighted.chain([OpId(earlier_requests)]).min(),
             earlier_requests,
+            explains_placement: step.look.contains(&Look::Key),
+            compared: step.compared(&self.operations),
             first_event: Some(begun.world().trace_length()),
             ..focus
         }

@@ -1,6 +1,7 @@
 //! Compares every view's marks with the trace and the nodes' stores, over seeded random runs and stage sizes.
 
 mod joins;
+mod proofs;
 mod runs;
 mod sequence;
 mod shape;

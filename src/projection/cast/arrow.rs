@@ -4,7 +4,7 @@ use super::disc::circle;
 use crate::dynamo::ids::Endpoint;
 use crate::projection::curve::Curve;
 use crate::projection::facts::Hop;
-use crate::projection::layout::Layout;
+use crate::projection::layout::{Layout, PointF};
 use crate::projection::ways::Ways;
 use crate::scene::{
     Area, End, FlightRole, Mark, Piece, Point, Role, Subject, curved_line, polyline,
@@ -57,14 +57,35 @@ fn draw(layout: &Layout, hop: &Hop, curve: &Curve) -> Piece {
     )
 }
 
+/// Returns a delivered message's way. It changes lanes to avoid a cross, under which it would look lost.
+fn clear_way(ways: &dyn Ways, hop: &Hop, crosses: &[Piece]) -> Curve {
+    let clearance = |way: &Curve| {
+        let mut least = CROSS * ways.layout().scale;
+        for cross in crosses {
+            for point in way.0.iter() {
+                least = least.min(PointF::from(*point).distance(cross.area.middle().into()));
+            }
+        }
+        least
+    };
+    let own = ways.way(hop.from, hop.to, hop.role);
+    if crosses.is_empty() {
+        return own;
+    }
+    let lane = if hop.role == FlightRole::Reply { FlightRole::Request } else { FlightRole::Reply };
+    let other = ways.way(hop.from, hop.to, lane);
+    if clearance(&other) > clearance(&own) { other } else { own }
+}
+
 /// Draws the hops. Those that are lost at the same place share a cross, and no arrow runs over one.
 pub(in crate::projection) fn draw_all(ways: &dyn Ways, hops: &[Hop]) -> Vec<Piece> {
     let mut arrows = Vec::new();
     let mut crossed: Vec<Piece> = Vec::new();
-    for hop in hops {
+    let those = |is_lost: bool| hops.iter().filter(move |hop| hop.loss.is_some() == is_lost);
+    for hop in those(true).chain(those(false)) {
         let Hop { from, to, role, loss, gone, .. } = *hop;
         let way = match loss {
-            None => ways.way(from, to, role),
+            None => clear_way(ways, hop, &crossed),
             Some(Loss::Partition) => ways.lost_way(from, to, role, Loss::Partition),
             Some(loss) => ways
                 .lost_way(from, to, role, loss)

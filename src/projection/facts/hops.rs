@@ -207,13 +207,11 @@ fn is_taught(moment: Moment<'_>, errand: Errand) -> bool {
         Errand::Forward => Omit::Forwarding,
         Errand::Handoff => Omit::Handoff,
         Errand::ReadRepair | Errand::AntiEntropy | Errand::Purge => Omit::Repair,
+        Errand::Transfer | Errand::Stay | Errand::Release => {
+            return !moment.extras.focus.is_lesson || moment.extras.focus.explains_placement;
+        }
         // A lesson's own words tell these.
-        Errand::Answer
-        | Errand::Join
-        | Errand::Transfer
-        | Errand::Release
-        | Errand::LateArrival
-        | Errand::LateReply => {
+        Errand::Answer | Errand::Join | Errand::LateArrival | Errand::LateReply => {
             return !moment.extras.focus.is_lesson;
         }
     })

@@ -34,6 +34,8 @@ pub(crate) struct RingFacts {
     pub key_number: Option<i64>,
     /// The given ring, if its numbers are shown.
     pub numbered: Option<Rc<GivenRing>>,
+    /// Whether the key's label says that its number is a hash.
+    pub spells_hash: bool,
     /// In order of preference. Empty while a question asks for them.
     pub replicas: Vec<NodeId>,
     pub stand_ins: Vec<NodeId>,
@@ -70,6 +72,7 @@ impl RingFacts {
             key_name: Rc::default(),
             key_number: world.names().number_at(key.position),
             numbered: world.names().numbered_ring().cloned(),
+            spells_hash: moment.extras.focus.explains_placement,
             replicas: Vec::new(),
             stand_ins: those(|row| row.look() == NodeLook::StandIn),
             holders: those(NodeRow::is_holder),

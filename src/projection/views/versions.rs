@@ -74,7 +74,9 @@ fn picture(lineage: Lineage<'_>, layout: &Layout, room: Area, least: f64) -> Dra
     }
     let comparison = match moment.omitted.has(Omit::Verdict) || lineage.written == 0 {
         true => Comparison::default(),
-        false if moment.extras.focus.compares_clocks => Comparison::of(&lineage),
+        false if moment.extras.focus.compares_clocks || lineage.lined_up.is_some() => {
+            Comparison::of(&lineage)
+        }
         false => Comparison::of_merge(&lineage).unwrap_or_else(|| Comparison::of(&lineage)),
     };
     if moment.extras.focus.compares_clocks {
@@ -85,17 +87,34 @@ fn picture(lineage: Lineage<'_>, layout: &Layout, room: Area, least: f64) -> Dra
     } else if lineage.order == Order::Time {
         times::draw(&mut sheet, &lineage, &comparison);
     } else {
-        let below = below_graph(&lineage, whole.width);
-        let graph = Graph::fit(&sheet, &lineage, whole.band(0.0, whole.height - below));
-        graph.draw(&mut sheet, &lineage);
-        let room = whole.band(graph.room.bottom(), below);
-        if lineage.compares_counters() {
-            table::draw_comparison(&mut sheet, room, &lineage, &comparison);
-        } else {
-            comparison.draw(&mut sheet, room);
-        }
+        draw_history(&mut sheet, &lineage, &comparison);
     }
     sheet.finish(describe(&lineage, &comparison))
+}
+
+/// Draws the graph above the comparison. A lesson's comparison takes its room from the graph, so no node moves.
+fn draw_history(sheet: &mut Sheet<'_>, lineage: &Lineage<'_>, comparison: &Comparison) {
+    let mut room = sheet.whole();
+    let has_table = lineage.compares_counters() || lineage.lined_up.is_some();
+    let reserved = below_graph(lineage, room.width);
+    let below = if has_table {
+        table::comparison_height(lineage, room.width)
+    } else if lineage.moment.extras.focus.is_lesson && verdict::defies_counters(lineage) {
+        // Unexplained, this pair would break the rule that the lessons teach.
+        verdict::height(lineage, room.width)
+    } else {
+        reserved
+    };
+    if below <= reserved || room.height - below >= graph::least_height(lineage) {
+        let graph = Graph::fit(sheet, lineage, room.band(0.0, room.height - below));
+        graph.draw(sheet, lineage);
+        room = room.band(graph.room.bottom(), below);
+    }
+    if has_table {
+        table::draw_comparison(sheet, room, lineage, comparison);
+    } else {
+        comparison.draw(sheet, room);
+    }
 }
 
 const fn empty(moment: Moment<'_>) -> &'static str {

@@ -74,6 +74,7 @@ pub(crate) fn with_repair<T: AsRef<str>>(
         | Errand::LateReply
         | Errand::Join
         | Errand::Transfer
+        | Errand::Stay
         | Errand::Release => return None,
     };
     Some(format!("{result} {repair} updated {}.", list(nodes)))

@@ -109,6 +109,14 @@ pub(crate) fn result(result: QuorumResult, filled: u8, needed: u8) -> Texts {
     texts.iter().map(|text| (*text).to_owned()).collect()
 }
 
+/// Words a result for someone who might take "2 siblings" for the two nodes above it.
+pub(crate) fn plain_result(outcome: QuorumResult, filled: u8, needed: u8) -> Texts {
+    match outcome {
+        QuorumResult::Found(count @ 2..) => vec![format!("{count} carts")],
+        _ => result(outcome, filled, needed),
+    }
+}
+
 /// Describes the hub for screen readers.
 pub(crate) fn spoken(request: &str, needed: u8, counted: &[Rc<str>], result: &str) -> String {
     let counted = if counted.is_empty() { "No node".to_owned() } else { log::list(counted) };
@@ -124,6 +132,10 @@ pub(crate) fn spoken(request: &str, needed: u8, counted: &[Rc<str>], result: &st
 /// Stands for an answer with no version, or with several.
 pub(crate) fn answer_of(versions: usize) -> String {
     if versions == 0 { "not found".to_owned() } else { log::many(versions, "sibling") }
+}
+
+pub(crate) fn reads_items(count: usize) -> String {
+    format!("reads {}", log::many(count, "item"))
 }
 
 pub(crate) fn without(item: &str) -> String {
@@ -163,6 +175,7 @@ pub(crate) fn errand(errand: Errand) -> Texts {
         Errand::LateReply => ["its reply came late", "late reply"],
         Errand::Join => ["new node", "new"],
         Errand::Transfer => ["moved here", "moved"],
+        Errand::Stay => ["stayed"; 2],
         Errand::Release => ["gave up its copy", "gave it up"],
     };
     texts.map(str::to_owned).into()

@@ -33,6 +33,10 @@ pub(crate) fn distinct_captions(key: &str, replicas: usize) -> Vec<Vec<String>> 
     ]
 }
 
+pub(crate) fn hashed(key: &str, position: &str) -> [String; 2] {
+    [format!("hash({key}) = {position}"), format!("hash({key})")]
+}
+
 pub(crate) fn description(key: &str, replicas: &[Rc<str>], is_fixed: bool) -> String {
     let replicas = replicas.join(", ");
     match is_fixed {
@@ -91,6 +95,8 @@ pub(crate) enum Errand {
     Join,
     /// A change of members brought the copy.
     Transfer,
+    /// That change left the copy where it was.
+    Stay,
     /// A change of members took the copy away.
     Release,
     /// The user delayed a message to the node.

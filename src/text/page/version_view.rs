@@ -35,7 +35,7 @@ pub(crate) enum Fate {
     Stranded,
     /// Current on the running nodes, but a node that is down has its replacement.
     Outdated,
-    /// Neither current nor replaced.
+    /// Neither current nor replaced, or withheld while a question is open.
     Unknown,
 }
 
@@ -241,6 +241,11 @@ pub(crate) fn after_others(writer: &str) -> Vec<String> {
 /// Says whose counter a write raised.
 pub(crate) fn raised(writer: &str, actor: &str) -> Vec<String> {
     vec![format!("{writer}: {actor} adds 1"), format!("{writer}: {actor} +1"), writer.to_owned()]
+}
+
+/// Captions a write whose clock lost these counters.
+pub(crate) fn dropped(actors: &[Rc<str>]) -> Vec<String> {
+    vec![format!("{} dropped", actors.join(", ")), "truncated".to_owned()]
 }
 
 pub(crate) fn whose_put(client: &str) -> [String; 2] {

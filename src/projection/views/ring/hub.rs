@@ -245,7 +245,8 @@ impl Geometry {
         let client = client.map_or("", |it| &it.glyph.name);
         let subject = words::request(client, request.kind);
         let title = self.title(facts, request, client);
-        let results = words::result(request.result, request.filled, request.needed);
+        let worded = if facts.avoids_terms { words::plain_result } else { words::result };
+        let results = worded(request.result, request.filled, request.needed);
         let mut result = [Line::strong(results.clone(), Role::status(slots::tone(request.result)))];
         let rows = narrow::<i32>(request.conditions.len());
         let mut column = self.hub_area().grown(-layout.units(GAP_SMALL));

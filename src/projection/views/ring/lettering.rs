@@ -109,33 +109,48 @@ impl<'a> Lettering<'a> {
             && !self.labels.iter().any(|other| other.area.grown(10).meets(area))
     }
 
+    fn outside_key(&self, text: &str, font: Font, taken: &[Area]) -> Option<Label> {
+        let dot = self.track.key_dot()?;
+        let height = tenths(1.15 * font.size);
+        let size = Size { width: font.width(text), height };
+        let numbers: Vec<Area> = self.labels.iter().map(|label| label.area).collect();
+        let outside = Outside {
+            geometry: self.track.geometry,
+            around: dot.grown(-dot.width / 4),
+            taken: [taken, &numbers],
+            reach: Reach::Near,
+        };
+        let spot = outside.find(&[Block { size, level: height / 2, is_row: false }])?;
+        Some(font.label(text, spot.area.middle(), Anchor::Middle, Role::KeyName))
+    }
+
+    /// Writes "hash(cart) = 10" at the key, if a lesson is about that.
+    fn equation(&self, name: &str, taken: &[Area]) -> Option<Label> {
+        let Track { geometry, facts, .. } = *self.track;
+        let number = facts.key_number.filter(|_| facts.spells_hash && facts.numbered.is_some())?;
+        let [long, short] = page::ring::hashed(name, &short_number(number, 3));
+        [(&long, TEXT), (&long, TEXT_SMALL), (&short, TEXT_SMALL)].into_iter().find_map(
+            |(text, letters)| self.outside_key(text, geometry.layout.font(letters, 700), taken),
+        )
+    }
+
     /// Returns the key's name, and its hash if there's room. The page shows that only on request.
     pub fn key_labels(&self, taken: &[Area]) -> Vec<Label> {
         let Track { geometry, facts, key_turn, .. } = *self.track;
         let layout = &geometry.layout;
-        let Some(dot) = self.track.key_dot() else { return Vec::new() };
+        if self.track.key_dot().is_none() {
+            return Vec::new();
+        }
         let font = layout.font(TEXT, 700);
         let name = font.fitted_name(&facts.key_name, layout.units(90.0));
+        if let Some(label) = self.equation(&name, taken) {
+            return vec![label];
+        }
         let small = layout.font(TEXT_SMALL, 500);
         let position =
             page::hash(&facts.key_number.map_or_else(|| hash(facts), |number| number.to_string()));
         let pitch = tenths(1.15 * font.size);
-        let numbers: Vec<Area> = self.labels.iter().map(|label| label.area).collect();
-        let outside = || {
-            let block = Block {
-                size: Size { width: font.width(&name), height: pitch },
-                level: pitch / 2,
-                is_row: false,
-            };
-            let spot = Outside {
-                geometry,
-                around: dot.grown(-dot.width / 4),
-                taken: [taken, &numbers],
-                reach: Reach::Near,
-            }
-            .find(&[block])?;
-            Some(font.label(&name, spot.area.middle(), Anchor::Middle, Role::KeyName))
-        };
+        let outside = || self.outside_key(&name, font, taken);
         let inside = || {
             let further: &[f64] = if geometry.frame.has_inner_band { &[-0.07, -0.1] } else { &[] };
             [0.0, -0.02, -0.04]

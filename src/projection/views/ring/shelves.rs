@@ -9,6 +9,7 @@ use crate::projection::cast::{TEXT, TEXT_HUGE, TEXT_LARGE, TEXT_SMALL};
 use crate::projection::facts::{Facts, NodeRow, StoredCart};
 use crate::projection::layout::Layout;
 use crate::scene::{Area, Piece};
+use std::borrow::Cow;
 
 const fn style(letters: f64, width: f64, listing: Listing, carts: usize) -> Style {
     Style {
@@ -66,11 +67,32 @@ const BETWEEN_STACKS: f64 = 12.0;
 /// How many orders of the holders are tried in one style.
 const TRIES_MAX: usize = 3;
 
+fn is_narrow(layout: &Layout) -> bool {
+    layout.size.width < layout.units(480.0)
+}
+
+/// Returns the nodes to draw. On a narrow stage, a stand-in's stack omits the clocks that a replica shows.
+fn rows<'a>(layout: &Layout, facts: &'a Facts) -> Cow<'a, [NodeRow]> {
+    let mut rows = Cow::Borrowed(&facts.nodes[..]);
+    for (node, row) in facts.nodes.iter().enumerate() {
+        for (at, cart) in row.carts.iter().enumerate() {
+            let mut all = facts.nodes.iter().flat_map(|it| &it.carts);
+            if is_narrow(layout)
+                && row.carts.len() > 1
+                && !cart.kept_for.is_empty()
+                && all.any(|it| it.kept_for.is_empty() && it.write == cart.write)
+            {
+                rows.to_mut()[node].carts[at].value.clock = None;
+            }
+        }
+    }
+    rows
+}
+
 fn styles(geometry: &Geometry) -> Vec<Style> {
     let layout = &geometry.layout;
     // On a narrow stage, few shelves could keep the largest type.
-    let first =
-        usize::from(!layout.presents) + usize::from(layout.size.width < layout.units(480.0));
+    let first = usize::from(!layout.presents) + usize::from(is_narrow(layout));
     let mut styles = STYLES[first..].to_vec();
     if geometry.frame.is_wide {
         styles.iter_mut().filter(|it| it.carts > 2).for_each(|it| it.carts = shelf::GRID);
@@ -91,8 +113,8 @@ struct Tenant<'a> {
 /// out another. Then each takes a fuller one if there's room.
 pub(super) fn draw(geometry: &Geometry, facts: &Facts, taken: &[Area]) -> Vec<Vec<Piece>> {
     let layout = &geometry.layout;
-    let mut tenants: Vec<Tenant<'_>> =
-        facts.nodes.iter().filter_map(|row| Tenant::of(layout, facts, row)).collect();
+    let rows = rows(layout, facts);
+    let mut tenants = Vec::from_iter(rows.iter().filter_map(|row| Tenant::of(layout, facts, row)));
     let place_within = |tenants: &mut [Tenant<'_>], at: usize, style: Style, reach: Reach| {
         let others = tenants.iter().filter(|it| it.node != tenants[at].node);
         let has_room = reach == Reach::Near || reach == Reach::Far && geometry.frame.is_wide;

@@ -20,6 +20,8 @@ const SHOWN_MAX: usize = 12;
 const COLUMN: (f64, f64) = (116.0, 210.0);
 const GAP: f64 = 26.0;
 const CAPTION: f64 = 15.0;
+/// The room below a cart that has no pin.
+const NO_PIN: f64 = 3.0;
 const LEGEND: f64 = 18.0;
 /// The height of the lowest lane, whose cart has two lines and nothing around it.
 const LANE_LEAST: f64 = 36.0;
@@ -54,8 +56,8 @@ const DETAILS: [Detail; 7] = [
     Detail { letters: TEXT_SMALL, ..FULL },
     LOW,
     Detail { listing: Listing::Difference, ..LOW },
-    Detail { listing: Listing::Difference, pin: 3.0, ..LOW },
-    Detail { listing: Listing::Least, pin: 3.0, ..LOW },
+    Detail { listing: Listing::Difference, pin: NO_PIN, ..LOW },
+    Detail { listing: Listing::Least, pin: NO_PIN, ..LOW },
 ];
 
 pub(super) struct Graph<'a> {
@@ -70,6 +72,8 @@ pub(super) struct Graph<'a> {
     /// The width before the first generation. It's 0 unless that forks from the empty key.
     margin: f64,
     has_captions: bool,
+    /// The gap below a caption, which clears a lined-up version's frame.
+    lift: f64,
     legend: Option<Slot>,
 }
 
@@ -103,6 +107,7 @@ impl<'a> Graph<'a> {
                 room,
                 margin,
                 has_captions: false,
+                lift: if lineage.lined_up.is_some() { 3.0 } else { 0.5 },
                 legend: None,
             };
             let is_last = most <= 1 && readings.is_empty();
@@ -148,9 +153,14 @@ impl<'a> Graph<'a> {
         self.boxes = self.chips.iter().map(|chip| sheet.chip_slot(chip, (0.0, 0.0))).collect();
         self.boxes.resize(family.parents.len(), Slot::around((0.0, 0.0), UNWRITTEN.0, UNWRITTEN.1));
         let tallest = self.boxes.iter().map(|it| it.height).fold(0.0, f64::max);
-        let lane = detail.caption + tallest + detail.pin;
+        let pin = match lineage.lined_up {
+            Some(_) => NO_PIN + detail.caption / 2.0,
+            None => detail.pin,
+        };
+        let lane = detail.caption + tallest + pin;
         // Room for two siblings keeps the form from changing at the first conflict.
-        let rows = lanes::span(&family.lanes).max(if detail.caption > 0.0 { 2.0 } else { 1.0 });
+        let may_fork = detail.caption > 0.0 && lineage.lined_up.is_none();
+        let rows = lanes::span(&family.lanes).max(if may_fork { 2.0 } else { 1.0 });
         let legend = if room.height - rows * lane >= LEGEND + 4.0 { LEGEND } else { 0.0 };
         let spare = room.height - rows * lane - legend;
         let air = (spare / rows).min(26.0);
@@ -191,8 +201,14 @@ impl<'a> Graph<'a> {
         let mut taken: Vec<Slot> = drawn.map(|at| self.boxes[at]).collect();
         taken.extend(self.draw_origin(sheet));
         for (at, entry) in written() {
-            parents[at].iter().for_each(|parent| self.arrow(sheet, self.boxes[*parent], at));
-            if lineage.is_picked(entry) {
+            for &parent in &parents[at] {
+                if lineage.has_forgotten(&entries[parent], entry) {
+                    self.styled_arrow(sheet, self.boxes[parent], at, (Role::DashedLine, Hue::Bad));
+                } else {
+                    self.arrow(sheet, self.boxes[parent], at);
+                }
+            }
+            if lineage.is_picked(entry) || lineage.lined_up.is_some() && entry.is_compared {
                 sheet.boxed(self.boxes[at].inset(-2.5, -2.5), 8.0, Role::Frame, Hue::Accent);
             }
             sheet.chip(&self.chips[at], self.boxes[at]);
@@ -224,6 +240,7 @@ impl<'a> Graph<'a> {
             ));
         }
         let mut readings = Vec::from_iter(&lineage.readings);
+        readings.retain(|_| lineage.lined_up.is_none());
         if let Some(bracket) = Bracket::fit(sheet, self, &mut readings, &taken) {
             bracket.draw(sheet, &mut taken);
         }
@@ -253,15 +270,19 @@ impl<'a> Graph<'a> {
         Some(origin)
     }
 
-    /// Draws an arrow along the parent's lane, turning just before the child.
     fn arrow(&self, sheet: &mut Sheet<'_>, from: Slot, child: usize) {
-        const HEAD: f64 = 7.0;
-        let to = self.boxes[child];
-        let (role, hue) = match self.family.entries.get(child).filter(|it| it.is_written) {
+        let style = match self.family.entries.get(child).filter(|it| it.is_written) {
             Some(entry) if entry.is_old() => (Role::Line, Hue::Neutral),
             Some(entry) => (Role::Line, entry.hue()),
             None => (Role::DashedLine, Hue::Neutral),
         };
+        self.styled_arrow(sheet, from, child, style);
+    }
+
+    /// Draws an arrow along the parent's lane, turning just before the child.
+    fn styled_arrow(&self, sheet: &mut Sheet<'_>, from: Slot, child: usize, style: (Role, Hue)) {
+        const HEAD: f64 = 7.0;
+        let to = self.boxes[child];
         // Arrows that split or join stay apart.
         let lean = ((to.middle().1 - from.middle().1) / 4.0).clamp(-6.0, 6.0);
         let start = PointF {
@@ -277,7 +298,7 @@ impl<'a> Graph<'a> {
                 .map(|it| (it.x, it.y)),
         );
         points.push((end.x + HEAD - 1.0, end.y));
-        sheet.hued_arrow(&points, HEAD, (role, hue));
+        sheet.hued_arrow(&points, HEAD, style);
     }
 
     /// Returns true if a version's counters are more than one write ahead of its drawn parents'.
@@ -294,6 +315,10 @@ impl<'a> Graph<'a> {
     /// Says who wrote a version, and what that did to its clock.
     fn caption(&self, lineage: &Lineage<'_>, at: usize) -> (Vec<String>, Style) {
         let entry = &self.family.entries[at];
+        let dropped = lineage.dropped_counters(entry);
+        if !dropped.is_empty() {
+            return (words::dropped(&dropped), SMALL.hued(Hue::Bad));
+        }
         let writer = &entry.written.author;
         let style = if entry.is_old() {
             Style { role: Role::Muted, ..SMALL }
@@ -335,7 +360,7 @@ impl<'a> Graph<'a> {
         let text = texts.iter().find(|it| self.has_captions && sheet.width(style, it) <= room)?;
         let slot = Slot {
             left,
-            top: self.boxes[at].top - CAPTION - 0.5,
+            top: self.boxes[at].top - CAPTION - self.lift,
             width: sheet.width(style, text),
             height: CAPTION,
         };

@@ -4,7 +4,10 @@ use super::lineage::{Entry, Lineage};
 
 /// Returns, for each version, the indexes of those it directly follows. They all come before it.
 pub(super) fn parents(lineage: &Lineage<'_>, entries: &[Entry<'_>]) -> Vec<Vec<usize>> {
-    direct_parents(entries.len(), &|old, new| lineage.precedes(&entries[old], &entries[new]))
+    direct_parents(entries.len(), &|old, new| {
+        let (old, new) = (&entries[old], &entries[new]);
+        lineage.precedes(old, new) || lineage.has_forgotten(old, new)
+    })
 }
 
 /// Does the same for `count` versions of any kind.

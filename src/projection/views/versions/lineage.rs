@@ -3,7 +3,7 @@
 use super::Moment;
 use crate::checked::narrow;
 use crate::dynamo::clock::{Actor, Dot, VectorClock};
-use crate::dynamo::message::Outcome;
+use crate::dynamo::message::{Outcome, RequestBody};
 use crate::dynamo::policy::Versioning;
 use crate::dynamo::precedence::replaces;
 use crate::dynamo::version::Version;
@@ -12,7 +12,7 @@ use crate::projection::facts::{Facts, Reading, stored};
 use crate::projection::live_versions::Source;
 use crate::projection::trace_index::WrittenVersion;
 use crate::projection::views::sheet::{NOTE, Sheet, Slot, Style};
-use crate::scene::{HeldValue, Hue, Order};
+use crate::scene::{HeldValue, Hue, Omit, Order};
 use crate::sim::ledger::OpRecord;
 use crate::sim::world::World;
 use crate::sort::Sorted;
@@ -41,6 +41,8 @@ pub(super) struct Lineage<'a> {
     /// The live versions, each with its place in `all`.
     live: Vec<(usize, &'a Version)>,
     picked: Vec<usize>,
+    /// The places of the two versions that a lesson's step compares.
+    pub lined_up: Option<[usize; 2]>,
     /// The places of the versions that have a pin.
     pinned: Vec<usize>,
     /// The places of the compared versions, in ascending order.
@@ -90,6 +92,7 @@ impl<'a> Lineage<'a> {
             written,
             live,
             picked,
+            lined_up: None,
             pair,
         };
         let placed = |live: &'a Rc<Version>| {
@@ -108,8 +111,16 @@ impl<'a> Lineage<'a> {
                 lineage.all[..written].iter().rposition(|(_, it)| it.version.same_as(read))
             })
             .collect();
+        lineage.lined_up = lineage.find_lined_up();
         lineage.pair = lineage.choose_pair();
         lineage
+    }
+
+    fn find_lined_up(&self) -> Option<[usize; 2]> {
+        let written = &self.all[..self.written];
+        let place = |op| written.iter().position(|(_, it)| it.version.origin == op);
+        let [one, other] = self.moment.extras.focus.compared?;
+        matches!(self.order, Order::Events | Order::Clocks).then_some([place(one)?, place(other)?])
     }
 
     /// Returns the ID that picks a version. It includes the key, so a pick never applies to another key.
@@ -121,14 +132,14 @@ impl<'a> Lineage<'a> {
         self.moment.live.whole().map_or(&[][..], |whole| &whole.siblings)
     }
 
-    /// Fills up the picks with the newest siblings, or else with the newest versions.
+    /// Fills up the picks with a lesson's pair, the newest siblings, or else the newest versions.
     fn choose_pair(&self) -> Option<[usize; 2]> {
         let mut siblings: Vec<usize> = self.live.iter().map(|(place, _)| *place).collect();
         siblings.order_by_key(|place| Reverse(*place));
         // By timestamps, the winner can be older than the last two writes.
         siblings.retain(|_| self.live.len() > 1 || self.order == Order::Time);
-        let mut choices =
-            self.picked.iter().copied().chain(siblings).chain((0..self.written).rev());
+        let wanted = self.picked.iter().chain(self.lined_up.iter().flatten());
+        let mut choices = wanted.copied().chain(siblings).chain((0..self.written).rev());
         let one = choices.next()?;
         let other = choices.find(|other| *other != one)?;
         Some([one.min(other), one.max(other)])
@@ -148,9 +159,11 @@ impl<'a> Lineage<'a> {
             .count()
     }
 
-    /// Returns true once the user has picked two versions that have counters.
+    /// Returns true once the user has picked two versions that have counters, unless a lesson has its own table.
     pub fn compares_counters(&self) -> bool {
-        self.picked.len() == 2 && matches!(self.order, Order::Events | Order::Clocks)
+        self.picked.len() == 2
+            && self.lined_up.is_none()
+            && matches!(self.order, Order::Events | Order::Clocks)
     }
 
     pub fn is_picked(&self, entry: &Entry<'_>) -> bool {
@@ -224,6 +237,7 @@ impl<'a> Lineage<'a> {
             }
             _ if live.is_some() && self.live.len() == 1 => Fate::Current,
             Order::Leader if live.is_some() => Fate::Diverged,
+            _ if live.is_some() && self.moment.omitted.has(Omit::Verdict) => Fate::Unknown,
             _ if live.is_some() => Fate::Sibling,
             _ if self.moment.lost.contains(&version.origin) => Fate::Lost,
             Order::Time if self.lost_to_earlier(version) => Fate::Lost,
@@ -300,6 +314,28 @@ impl<'a> Lineage<'a> {
                     && replaces(self.versioning, new.version, old.version)
             }
         }
+    }
+
+    /// Returns the context that a version's writer sent.
+    fn sent_context(&self, entry: &Entry<'_>) -> Option<&'a VectorClock> {
+        match &self.moment.index.operations.get(&entry.version.origin)?.request.ask {
+            RequestBody::Put { context, .. } if entry.version.dot.is_some() => Some(context),
+            _ => None,
+        }
+    }
+
+    /// Returns the owners of the counters that truncation took from a version's clock.
+    pub fn dropped_counters(&self, entry: &Entry<'_>) -> Vec<Rc<str>> {
+        let sent = self.sent_context(entry).map_or(&[][..], VectorClock::entries).iter();
+        sent.filter(|it| entry.clock.counter(it.actor) == 0)
+            .map(|it| self.actor(it.actor))
+            .collect()
+    }
+
+    /// Returns true if `new`'s writer had seen `old`, but truncation took that out of its clock.
+    pub fn has_forgotten(&self, old: &Entry<'_>, new: &Entry<'_>) -> bool {
+        let dropped = old.version.dot.filter(|dot| new.clock.counter(dot.actor) == 0);
+        dropped.is_some_and(|dot| self.sent_context(new).is_some_and(|sent| sent.contains(dot)))
     }
 
     /// Returns the owners of the counters to draw for these versions.

@@ -6,7 +6,7 @@ use crate::checked::truncate;
 use crate::dynamo::clock::Actor;
 use crate::projection::clocks;
 use crate::projection::views::sheet::{NAME, NOTE, Sheet, Slot, Style, VALUE};
-use crate::scene::{Anchor, Hue, Role};
+use crate::scene::{Anchor, Hue, Omit, Role};
 use crate::sort::Sorted;
 use crate::text::page::version_view::{self as words, Fate};
 use std::cmp::Ordering;
@@ -67,10 +67,11 @@ pub(super) fn draw_comparison(
     let panel = Slot::around(
         room.middle(),
         room.width.min(WIDTH_MAX),
-        comparison_height(lineage, room.width),
+        comparison_height(lineage, room.width).min(sheet.whole().height),
     );
     let inner = panel.inset(PADDING, PADDING);
-    let height = verdict::height(lineage, inner.width);
+    let left = inner.height - 2.0 * (RIM + ROW);
+    let height = verdict::height(lineage, inner.width).min(left);
     sheet.boxed(panel, 10.0, Role::Panel, Hue::Neutral);
     let table = Table::new(sheet, lineage, &pair, &lineage.actors(&pair), inner.width);
     table.head(sheet, inner.band(0.0, RIM), &words::COMPARE);
@@ -105,6 +106,7 @@ pub(super) fn draw_unjudged(sheet: &mut Sheet<'_>, mut lineage: Lineage<'_>) -> 
 /// The columns of a table. A row has a label, the counters and the version's fate.
 struct Table<'a> {
     lineage: &'a Lineage<'a>,
+    /// `None` while a question asks which is ahead.
     pair: Option<[Entry<'a>; 2]>,
     actors: Vec<Actor>,
     /// The number of counters that didn't fit.
@@ -122,7 +124,7 @@ impl<'a> Table<'a> {
         all: &[Actor],
         width: f64,
     ) -> Self {
-        let pair = rows(lineage);
+        let pair = rows(lineage).filter(|_| !lineage.moment.omitted.has(Omit::Verdict));
         let least = counter_width(sheet, lineage, entries, all);
         let mut actors = all.to_vec();
         // If some counters must go, keep those that decide the comparison.
@@ -177,7 +179,10 @@ impl<'a> Table<'a> {
             sheet.text(cell, Anchor::Middle, style, &[count.to_string()]);
         }
         let end = row.column(self.label + self.counter * self.actors.len() as f64, self.fate);
-        sheet.text(end, Anchor::Middle, entry.fate_style(), &[words::fate(entry.fate)]);
+        // "Sibling" would seem to mean the other row, even if that one is its ancestor.
+        if entry.fate != Fate::Sibling || !self.pair.iter().flatten().any(Entry::is_old) {
+            sheet.text(end, Anchor::Middle, entry.fate_style(), &[words::fate(entry.fate)]);
+        }
     }
 
     /// Returns the compared version whose counter is higher.

@@ -212,6 +212,13 @@ impl Write<'_> {
         (from + (to - from) * part, top + (bottom - top) * part)
     }
 
+    fn crosses(&self, axes: [f64; 2], slot: Slot) -> bool {
+        let [top, bottom] = [0.0, 1.0].map(|part| self.along(axes, part).1);
+        let [one, other] =
+            [slot.top, slot.bottom()].map(|y| self.along(axes, (y - top) / (bottom - top)).0);
+        one.min(other) <= slot.right() + PADDING && slot.left - PADDING <= one.max(other)
+    }
+
     fn draw(&self, sheet: &mut Sheet<'_>, axes: [f64; 2], decimals: u32) {
         let (entry, [_, stamped]) = (self.entry, self.columns);
         let times = [self.real_us, Some(entry.version.timestamp_us)];
@@ -273,28 +280,32 @@ impl Write<'_> {
     }
 }
 
-/// Labels the lines of wrong clocks, where a label covers no other. Returns a label that found no place.
+/// Labels the lines of wrong clocks, where a label covers no other label or line. Returns one that found no place.
 fn offsets<'a>(
     sheet: &mut Sheet<'_>,
     lineage: &Lineage<'_>,
-    writes: impl Iterator<Item = &'a Write<'a>>,
+    writes: impl Iterator<Item = &'a Write<'a>> + Clone,
     axes: [f64; 2],
 ) -> Option<(String, Hue)> {
     let between = axes[1] - axes[0] - PILL;
     let mut taken: Vec<Slot> = Vec::new();
     let mut left_over = None;
-    for write in writes {
+    for write in writes.clone() {
         let Some((text, _)) = offset(lineage, write.entry) else { continue };
         let width = sheet.width(NAME, &text) + 12.0;
-        // Stay away from the middle, where two lines cross.
-        let places = [0.22, 0.78].map(|part| Slot::around(write.along(axes, part), width, PILL));
+        let places = [0.22, 0.78, 0.5, 0.86, 0.14]
+            .map(|part| Slot::around(write.along(axes, part), width, PILL));
         let is_free = |place: &Slot| {
             let is_apart = |other: &Slot| {
                 other.right() < place.left
                     || place.right() < other.left
                     || (other.top - place.top).abs() > PILL
             };
-            place.left >= 0.0 && place.right() <= sheet.whole().width && taken.iter().all(is_apart)
+            let mut others = writes.clone().filter(|it| it.entry.place != write.entry.place);
+            !others.any(|it| it.crosses(axes, *place))
+                && place.left >= 0.0
+                && place.right() <= sheet.whole().width
+                && taken.iter().all(is_apart)
         };
         if let Some(place) = places.into_iter().find(is_free).filter(|_| between >= 3.5 * PILL) {
             sheet.boxed(place, 5.0, Role::Panel, Hue::Neutral);

@@ -17,11 +17,27 @@ const LINE: f64 = 15.5;
 /// Returns the height kept for any of this history's verdicts at this width.
 pub(super) fn height(lineage: &Lineage<'_>, width: f64) -> f64 {
     let lines = match width {
+        300.0.. if is_brief(lineage) => return LINE,
         450.0.. => 2.0,
         300.0.. => 3.0,
         _ => 5.0,
     };
     LINE * if lineage.has_skipped_numbers() { lines + 1.0 } else { lines }
+}
+
+/// Returns true if a lesson's own words give the reason, so the title is enough.
+fn is_brief(lineage: &Lineage<'_>) -> bool {
+    lineage.lined_up.is_some()
+        && lineage.moment.omitted.has(Omit::Sentences)
+        && !defies_counters(lineage)
+}
+
+/// Returns true if the compared versions are concurrent, although their counters order them.
+pub(super) fn defies_counters(lineage: &Lineage<'_>) -> bool {
+    lineage.pair.is_some_and(|pair| {
+        let [one, other] = pair.map(|place| lineage.entry(place).version);
+        by_clocks(lineage.versioning, one, other).0 == VersionRelation::ConcurrentByDots
+    })
 }
 
 /// Returns the height for the verdict, or 0 if a lesson omits it.
@@ -103,14 +119,14 @@ impl Comparison {
     pub fn draw(&self, sheet: &mut Sheet<'_>, room: Slot) {
         let title = if self.is_warning { VALUE.hued(Hue::Warning) } else { VALUE };
         let texts = [(title, &self.title), (Style { role: Role::Ink, ..NOTE }, &self.reason)];
+        let most = truncate::<usize>((room.height + 0.5) / LINE);
         let mut lines: Vec<(Style, String)> = Vec::new();
-        for (style, text) in texts {
+        for (style, text) in texts.into_iter().take(most) {
             lines.extend(
                 sheet.wrapped(style, text, room.width).into_iter().map(|line| (style, line)),
             );
         }
         // The last line takes what is left, and ends in an ellipsis.
-        let most = truncate::<usize>((room.height + 0.5) / LINE);
         let rest = lines.split_off(most.min(lines.len()));
         if let Some((_, last)) = lines.last_mut() {
             rest.iter().for_each(|(_, line)| *last = format!("{last} {line}"));
@@ -125,7 +141,11 @@ impl Comparison {
 /// Names two versions by their writers, or else by their values, or else by their clocks.
 fn names(lineage: &Lineage<'_>, pair: &[Entry<'_>; 2]) -> [String; 2] {
     let has_writers = pair.iter().all(|entry| {
-        lineage.request(entry).is_some() && lineage.siblings_by(&entry.written.author) < 2
+        // In a lesson, "Alice's version" would be taken for her newest.
+        let is_earlier = lineage.lined_up.is_some() && entry.is_old();
+        lineage.request(entry).is_some()
+            && lineage.siblings_by(&entry.written.author) < 2
+            && !is_earlier
     });
     let choices = [
         pair.each_ref().map(|entry| words::by_writer(&entry.written.author)),
