@@ -3,11 +3,13 @@
 //! Each file that the app loads becomes a `link` with the file's path as its ID. `address_of` in
 //! `src/ui/browser.rs` looks them up.
 
-use crate::systems_page;
+use crate::article::{self, Article};
 use anyhow::{Context, Result, bail};
 use base64::prelude::{BASE64_STANDARD, Engine};
 use std::fs;
 use std::path::Path;
+
+const TOKENS: &str = "www/tokens.css";
 
 /// Returns `index.html` with everything inlined. `bindings` is wasm-bindgen's output folder.
 pub fn page(root: &Path, bindings: &Path) -> Result<String> {
@@ -17,7 +19,12 @@ pub fn page(root: &Path, bindings: &Path) -> Result<String> {
         page += &match attribute(line, "rel") {
             Some("manifest" | "preload" | "copy-file" | "copy-dir" | "rust") => continue,
             Some("icon") => with_icon(root, line)?,
-            Some("css") => format!("<style>{}</style>", with_fonts(root, read(&file())?)?),
+            // The articles share the app's tokens and font, and must come before all its other parts.
+            None if line.contains("<title>") => {
+                style(root, &root.join(TOKENS))? + &articles(root)? + line
+            }
+            Some("css") if line.contains(TOKENS) => continue,
+            Some("css") => style(root, &file())?,
             None if line.contains("<script") => format!("<script>{}</script>", read(&file())?),
             // The large parts come last, so that the loading text shows early.
             None if line == "</body>" => assets(root)? + &program(bindings)? + line,
@@ -83,20 +90,25 @@ fn assets(root: &Path) -> Result<String> {
     html += &format!("<div hidden>{pictures}</div>\n");
     let font = read(&root.join("www/fonts/inter-license.txt"))?;
     let licenses = format!("{}\n{font}", read(&root.join("www/licenses.txt"))?);
-    Ok(html + &blob("licenses.txt", "text/plain", &licenses) + &systems(root)?)
+    Ok(html + &blob("licenses.txt", "text/plain", &licenses))
 }
 
-fn systems(root: &Path) -> Result<String> {
-    let page = systems_page::render(&read(&root.join("docs/systems.md"))?);
-    // A relative link back to the app wouldn't resolve from a blob.
-    let lines: Vec<&str> = page.lines().filter(|line| !line.starts_with("<nav>")).collect();
-    Ok(blob("systems.html", "text/html", &with_icon(root, &lines.join("\n"))?))
+/// Embeds the guide and the systems page, with the script that shows one of them in place of the app.
+fn articles(root: &Path) -> Result<String> {
+    let mut html = String::new();
+    for name in article::NAMES {
+        let article = Article::read(root, name)?;
+        let head = format!("<style>{}</style><script>{}</script>", article.styles, article.script);
+        let text = escape(&with_icon(root, &article.page(&head))?);
+        html += &format!("<link id=\"{name}.html\" data-article='{text}'>\n");
+    }
+    Ok(format!("{html}<script>{}</script>\n", read(&root.join("www/single-file.js"))?))
 }
 
 /// Embeds a file that opens in its own tab. Browsers refuse to navigate to a data URL.
 fn blob(id: &str, media_type: &str, text: &str) -> String {
     format!(
-        "<link id=\"{id}\" data-text=\"{}\"><script>{{
+        "<link id=\"{id}\" data-text='{}'><script>{{
   const link = document.getElementById('{id}');
   link.href = URL.createObjectURL(new Blob([link.dataset.text], {{ type: '{media_type};charset=utf-8' }}));
 }}</script>\n",
@@ -108,12 +120,13 @@ fn with_icon(root: &Path, html: &str) -> Result<String> {
     Ok(html.replace("icon.svg", &data("image/svg+xml", &root.join("www/icon.svg"))?))
 }
 
-fn with_fonts(root: &Path, mut css: String) -> Result<String> {
+fn style(root: &Path, file: &Path) -> Result<String> {
+    let mut css = read(file)?;
     let folder = root.join("www/fonts");
     for name in names(&folder, ".woff2")? {
         css = css.replace(&name, &data("font/woff2", &folder.join(&name))?);
     }
-    Ok(css)
+    Ok(format!("<style>{css}</style>"))
 }
 
 fn attribute<'a>(tag: &'a str, name: &str) -> Option<&'a str> {
@@ -124,8 +137,9 @@ fn link(id: &str, address: &str) -> String {
     format!("<link id=\"{id}\" href=\"{address}\">\n")
 }
 
+/// Escapes for single quotes, since the figures have thousands of double ones.
 fn escape(text: &str) -> String {
-    text.replace('&', "&amp;").replace('<', "&lt;").replace('"', "&quot;")
+    text.replace('&', "&amp;").replace('<', "&lt;").replace('\'', "&#39;")
 }
 
 /// Returns a file as a data URL.

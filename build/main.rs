@@ -12,8 +12,18 @@ use std::{env, fs};
 
 type Result<T> = std::result::Result<T, Box<dyn Error>>;
 
-const INPUTS: [&str; 8] =
-    ["Cargo.lock", "build", "docs/systems.md", "index.html", "lessons", "runs", "src", "www"];
+const INPUTS: [&str; 10] = [
+    "Cargo.lock",
+    "build",
+    "docs/guide",
+    "docs/guide.md",
+    "docs/systems.md",
+    "index.html",
+    "lessons",
+    "runs",
+    "src",
+    "www",
+];
 
 fn main() -> Result<()> {
     println!("cargo::rerun-if-changed=build/main.rs");

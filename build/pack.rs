@@ -1,7 +1,7 @@
 //! Turns the compiler's wasm into the single-file page. The build script runs this in the package's root.
 
+mod article;
 mod assemble;
-mod systems_page;
 
 use anyhow::{Result, bail};
 use std::path::{Path, PathBuf};

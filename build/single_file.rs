@@ -67,7 +67,7 @@ pub fn write_packer(root: &Path, folder: &Path) -> io::Result<PathBuf> {
     fs::create_dir_all(folder)?;
     // `fs::copy` would keep the read-only flag of a vendored source.
     let copy = |from: &str, to| fs::write(folder.join(to), fs::read(root.join(from))?);
-    for name in ["pack.rs", "bindgen.rs", "assemble.rs", "systems_page.rs", "systems_page.html"] {
+    for name in ["pack.rs", "bindgen.rs", "assemble.rs", "article.rs"] {
         copy(&format!("build/{name}"), name)?;
     }
     copy("Cargo.lock", "Cargo.lock")?;

@@ -17,6 +17,7 @@ mod demos;
 mod disk_restore;
 mod event_log;
 mod flight_list;
+mod guide;
 mod help;
 mod hold_all;
 pub(crate) mod homework;

@@ -1,9 +1,10 @@
 //! Checks the README, ARCHITECTURE.md, CHANGELOG.md and `docs/` against the code.
 
+#[path = "../../build/article.rs"]
+mod article;
 mod commands;
 mod examples;
 mod pages;
 mod references;
-#[path = "../../build/systems_page.rs"]
-mod systems_page;
+mod rendered;
 mod tables;

@@ -1,7 +1,7 @@
 //! Checks that links, file names and identifiers refer to things that exist.
 
+use crate::article::NAMES;
 use crate::pages::{PAGES, PATHS, Page, ROOT, Span, check, exists, read, sources};
-use crate::systems_page;
 use std::collections::BTreeSet;
 use std::path::Path;
 
@@ -46,7 +46,8 @@ fn is_missing(Span { before, code }: &Span) -> bool {
     // Build output may not exist yet, so look for its name in the build's sources.
     if let Some(built) = code.strip_prefix("dist/") {
         let build = read("xtask/src/dist.rs") + &read("index.html");
-        return !build.contains(built.trim_end_matches('/'));
+        let is_article = built.strip_suffix(".html").is_some_and(|name| NAMES.contains(&name));
+        return !is_article && !build.contains(built.trim_end_matches('/'));
     }
     matching(code).next().is_none()
 }
@@ -98,15 +99,4 @@ fn identifiers_are_in_the_named_files() {
         });
         wrong.map(|(name, file)| format!("{} in {}", name.code, file.code)).collect()
     });
-}
-
-#[test]
-fn the_rendered_systems_page_has_no_dead_relative_links() {
-    let page = PAGES.iter().find(|page| page.path == "docs/systems.md").unwrap();
-    let html = systems_page::render(&page.text);
-    let links = html.split("href=\"").skip(1).filter_map(|rest| rest.split('"').next());
-    let (external, local): (Vec<_>, Vec<_>) = links.partition(|link| link.starts_with("https://"));
-    assert_eq!(local, ["icon.svg", "./"]);
-    assert!(!external.is_empty() && html.contains("<table"));
-    assert_eq!(html.matches("<a ").count(), html.matches("</a>").count());
 }

@@ -33,7 +33,7 @@ for (const viewport of sample(['desk', 'phone'], 'phone')) {
       await expect(rows(page)).toHaveCount(LESSONS.length);
       for (const [place, name] of LESSONS.entries()) {
         const row = rows(page).nth(place);
-        await expect(row.getByRole('link')).toHaveAttribute('href', `#lesson=${name}`);
+        await expect(row.getByRole('link').first()).toHaveAttribute('href', `#lesson=${name}`);
         const share = () => row.locator('use').evaluate((use) => use.getBBox().width / use.ownerSVGElement.clientWidth);
         await expect.poll(share, name).toBeGreaterThan(1 / 3);
       }

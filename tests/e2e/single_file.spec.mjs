@@ -22,7 +22,7 @@ test('the single file saves a run and shows the systems page without loading any
   await showSystem(page);
   const [systems] = await Promise.all([context.waitForEvent('page'), page.getByTestId('systems-link').click()]);
   await expect(systems.getByRole('table').first()).toBeVisible();
-  expect(requests.filter((url) => !/^(blob|data):/.test(url))).toEqual([address]);
+  expect(requests.filter((url) => !/^(blob|data):/.test(url))).toEqual([address, `${address}?read=systems`]);
   expect(errors).toEqual([]);
 });
 

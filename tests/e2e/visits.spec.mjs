@@ -55,7 +55,7 @@ test('Back leads from a lesson to the list and on to the workbench, and Forward 
   await press(page, 'put-0');
   await finish(page);
   await page.getByTestId('tab-lessons').click();
-  await page.getByTestId('lesson-row').first().getByRole('link').click();
+  await page.getByTestId('lesson-row').first().getByRole('link').first().click();
   await expect(page.getByTestId('lesson')).toBeVisible();
   await page.goBack();
   await expect(page.getByTestId('lesson-row').first()).toBeVisible();

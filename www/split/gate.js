@@ -21,7 +21,8 @@ function holdInput(onWait, isRehearsed) {
     if (type === 'click' && queue.length === 0 && control && isRehearsed(control)) return;
     event.stopImmediatePropagation();
     if (!DEFERRED.includes(type) || isBrowserKey(event, control) || event.repeat) return;
-    if (type === 'click' && !control) return;
+    // A link to a new tab needs no program, and a replayed click would be blocked as a popup.
+    if (type === 'click' && (!control || control.target === '_blank')) return;
     // Replayed clicks trigger their default action but replayed keys don't, so only cancel clicks.
     if (type === 'click') event.preventDefault();
     queue.push([control ?? target, event]);

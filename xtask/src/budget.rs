@@ -1,7 +1,7 @@
 //! Checks the page's download size, using Brotli at maximum quality.
 
 use crate::node::Node;
-use crate::split;
+use crate::{article, split};
 use anyhow::{Context, Result, bail};
 use std::fs;
 use std::path::Path;
@@ -15,6 +15,7 @@ const LESSON_PART: usize = 660_000;
 
 /// The limit for wasm, JavaScript, styles, HTML and the font combined. It leaves out the lessons' cards,
 /// since only a lesson link loads one, and the program in one piece, which a visit takes instead of the parts.
+/// The app never loads the guide or the systems page, so they don't count either.
 const TOTAL: usize = 2_300_000;
 
 /// The single file's size on disk. Mail and course systems refuse large attachments.
@@ -63,7 +64,7 @@ pub fn check_single_file(file: &Path) -> Result<()> {
 
 fn is_left_out(path: &Path) -> bool {
     let name = path.file_name().unwrap_or_default().to_string_lossy();
-    name.starts_with(split::CARD) || name.starts_with(split::WHOLE)
+    [split::CARD, split::WHOLE].iter().chain(&article::NAMES).any(|start| name.starts_with(start))
 }
 
 fn part(files: &[Measured], start: &str) -> usize {

@@ -1,10 +1,11 @@
 //! `cargo xtask dist`: builds the folder that a static host serves.
 
+use crate::article::{self, Article};
 use crate::process::joined;
 use crate::progress::Progress;
 use crate::split::{self, Splitter};
 use crate::tools::{self, Tool};
-use crate::{assemble, node, process, rust, sources, styles, systems_page, workspace};
+use crate::{assemble, hashed, node, process, rust, sources, styles, workspace};
 use anyhow::{Context, Result};
 use clap::Args;
 use duct::{Expression, cmd};
@@ -31,7 +32,7 @@ pub struct Options {
     single_file: bool,
 }
 
-/// Builds the page and the JSON Schema for scenario files.
+/// Builds the page, the JSON Schema for scenario files and the scenes' posters.
 ///
 /// # Errors
 /// A tool cannot be installed, or the build fails.
@@ -51,7 +52,9 @@ pub fn run(options: &Options) -> Result<()> {
     } else {
         build()?
     }
-    write_schema(&rust::cargo(["run", "--quiet", "--bin", "quorumscope", "--", "schema"]))
+    let program = |command| rust::cargo(["run", "--quiet", "--bin", "quorumscope", "--", command]);
+    write_schema(&program("schema"))?;
+    split::add_posters(&workspace::dist(), &program("posters"))
 }
 
 /// Adds the JSON Schema that `command` prints to `dist/`.
@@ -160,14 +163,22 @@ fn run_trunk(build: &Build, folder: &Path) -> Result<()> {
         .env_remove("NO_COLOR")
         .run()?;
     styles::join(folder).context("cannot join the style sheets")?;
-    write_systems_page(folder).context("cannot render docs/systems.md")?;
+    for name in article::NAMES {
+        write_article(folder, name).with_context(|| format!("cannot render docs/{name}.md"))?;
+    }
     println!("Built {} in {:.1} s.", folder.display(), start.elapsed().as_secs_f64());
     Ok(())
 }
 
-fn write_systems_page(folder: &Path) -> Result<()> {
-    let markdown = fs::read_to_string(workspace::root().join("docs/systems.md"))?;
-    Ok(fs::write(folder.join("systems.html"), systems_page::render(&markdown))?)
+fn write_article(folder: &Path, name: &str) -> Result<()> {
+    let article = Article::read(&workspace::root(), name)?;
+    let styles = fs::read_to_string(workspace::root().join("www/tokens.css"))? + &article.styles;
+    let styles = hashed::write(folder, name, ".css", styles.as_bytes())?;
+    let script = hashed::write(folder, name, ".js", article.script.as_bytes())?;
+    let head = format!(
+        "<script src=\"{script}\" async></script><link rel=\"stylesheet\" href=\"{styles}\">"
+    );
+    Ok(fs::write(folder.join(format!("{name}.html")), article.page(&head))?)
 }
 
 /// Compiles the tools and the release ahead of time, hiding the page's compiler output.

@@ -1,6 +1,8 @@
 //! Development tasks: `cargo xtask COMMAND`.
 
 mod api;
+#[path = "../../build/article.rs"]
+mod article;
 #[path = "../../build/assemble.rs"]
 mod assemble;
 mod bench;
@@ -38,8 +40,6 @@ mod stages;
 mod styles;
 mod swarm;
 mod system;
-#[path = "../../build/systems_page.rs"]
-mod systems_page;
 mod test;
 mod tools;
 mod workspace;

@@ -9,12 +9,14 @@ use std::time::SystemTime;
 use walkdir::WalkDir;
 
 /// Everything that ends up in `dist/`, or decides how it's built.
-const INPUTS: [&str; 23] = [
+const INPUTS: [&str; 25] = [
     ".cargo",
     "Cargo.lock",
     "Cargo.toml",
     "Trunk.toml",
     "build",
+    "docs/guide",
+    "docs/guide.md",
     "docs/systems.md",
     "index.html",
     "lessons",

@@ -6,6 +6,8 @@ pub const OWN: &str = "Your own lesson";
 pub const PUZZLE: &str = "The puzzle";
 /// Shown in a receipt if the puzzle has since changed.
 pub const SOLUTION_GIVEN: &str = "A solution was submitted";
+pub(crate) const GUIDE: &str = "Guide";
+pub(crate) const READ_GUIDE: &str = "Read the guide";
 
 pub fn done(done: usize, all: usize) -> String {
     format!("{done} of {all} done")

@@ -5,7 +5,7 @@ use super::icons::{Icon, icon};
 use crate::app::FirstMinuteMsg;
 use crate::app::shortcuts::{Key, KeyChoice, SHORTCUTS, Shortcut};
 use crate::text::page::help::{self, PictureMark};
-use crate::text::page::{first_minute, labels};
+use crate::text::page::{first_minute, labels, lesson_list};
 use crate::ui::attributes::aria_bool;
 use crate::ui::browser;
 use crate::ui::link::use_link;
@@ -39,9 +39,12 @@ pub(crate) fn Help(props: &HelpProps) -> Html {
                 </button>
             </div>
             <p>{ help::INTRODUCTION }</p>
-            <button class="button help-replay" data-testid="replay-first-minute" onclick={on_replay}>
-                { icon(Icon::Play) }{ first_minute::REPLAY }
-            </button>
+            <div class="help-onward">
+                <button class="button" data-testid="replay-first-minute" onclick={on_replay}>
+                    { icon(Icon::Play) }{ first_minute::REPLAY }
+                </button>
+                { super::guide::link("button", "help-guide", lesson_list::READ_GUIDE) }
+            </div>
             <div class="help-columns">{ for props.is_wanted.then(|| columns(props)) }</div>
             <a class="text-button help-licenses" href={browser::address_of("licenses.txt")} target="_blank"
                 rel="noopener" data-testid="licenses-link">{ help::LICENSES }</a>

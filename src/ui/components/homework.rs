@@ -130,7 +130,7 @@ fn tool_head(title: &str, about: &str) -> Html {
     html! { <div class="homework-head is-tool">{ head(title, about) }{ teach_link(page::teach::TO_TEACH) }</div> }
 }
 
-fn page_link(page: TeachingPage, code: &str, label: &str) -> Html {
+pub(super) fn page_link(page: TeachingPage, code: &str, label: &str) -> Html {
     html! {
         <a class="button" href={format!("#{}", page.link(code))} data-testid={format!("to-{}", page.name())}>{ label }</a>
     }

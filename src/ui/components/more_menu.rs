@@ -2,7 +2,7 @@
 
 use super::icons::{Icon, icon};
 use crate::app::Theme;
-use crate::text::page::{labels, workbench};
+use crate::text::page::{labels, lesson_list, workbench};
 use crate::ui::browser;
 use crate::ui::settings::{Settings, theme_title};
 use web_sys::{File, HtmlElement};
@@ -50,6 +50,7 @@ pub(super) fn MoreMenu(props: &MoreMenuProps) -> Html {
                 { menu_item("present", labels::PRESENT, props.on_present.reform(|_| true)) }
                 <div>{ props.children.clone() }</div>
                 { menu_item("open", labels::OPEN, on_open) }
+                { super::guide::link("menu-item", "menu-guide", lesson_list::READ_GUIDE) }
                 { menu_item("help", labels::HELP, on_help) }
                 <fieldset class="menu-group">
                     <legend>{ labels::THEME }</legend>

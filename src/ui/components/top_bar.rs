@@ -151,6 +151,10 @@ fn share(editable: Editable, link: &AppLink) -> Html {
 
 fn tabs(shown: Tab, link: &AppLink) -> Html {
     let tab = |tab: Tab, name: &'static str, picture, title: &'static str| {
+        // Lessons leads from a lesson back to the list, but the workbench has nowhere to lead.
+        if (tab, shown) == (Tab::Sandbox, Tab::Sandbox) {
+            return html! { <span class="tab" aria-current="page" data-testid={name}>{ title }</span> };
+        }
         html! {
             <button class="tab" aria-label={title} aria-current={(tab == shown).then_some("page")}
                 data-testid={name} onclick={link.sends(LessonMsg::ShowTab(tab))}>
@@ -162,6 +166,7 @@ fn tabs(shown: Tab, link: &AppLink) -> Html {
         <nav class="tabs" aria-label={lesson::TABS}>
             { tab(Tab::Sandbox, "tab-sandbox", Icon::Ring, lesson::WORKBENCH) }
             { tab(Tab::Lessons, "tab-lessons", Icon::Lessons, lesson::LESSONS) }
+            { super::guide::link("tab tab-guide", "tab-guide", page::lesson_list::GUIDE) }
         </nav>
     }
 }

@@ -3,11 +3,12 @@
 use super::practice;
 use super::record::recording;
 use crate::app::LessonMsg;
+use crate::app::homework::TeachingPage;
 use crate::scene::{LessonList, LessonProgress, LessonRow};
 use crate::text::page::{lesson as words, lesson_list as list_words, recording as recording_words};
 use crate::ui::browser::{self, address_of};
-use crate::ui::components::homework;
 use crate::ui::components::icons::{Icon, icon};
+use crate::ui::components::{guide, homework};
 use crate::ui::link::{AppLink, use_link};
 use web_sys::Element;
 use yew::prelude::*;
@@ -82,7 +83,7 @@ fn content(props: &LessonsProps, link: &AppLink) -> Html {
         },
         LessonList::There { rows, .. } => html! {
             <>
-                <div class="path-bar">{ progress(rows) }</div>
+                <div class="path-bar">{ progress(rows) }{ reading() }</div>
                 { for rows.chunk_by(|_, next| next.chapter.is_none()).map(|it| chapter(it, &rows[0], rows.iter().any(|row| row.is_core))) }
                 <div id={PRACTICE} class="after-lessons" tabindex="-1">{ practice::entry() }</div>
             </>
@@ -101,6 +102,15 @@ fn progress(rows: &[LessonRow]) -> Html {
                 { next.map(|row| list_words::go_on(row.progress, rows[0].is_next)) }
             </a>
             <span data-testid="path-done">{ done(rows) }</span>
+        </p>
+    }
+}
+
+fn reading() -> Html {
+    html! {
+        <p class="path-reading">
+            { guide::link("button", "to-guide", list_words::READ_GUIDE) }
+            { homework::page_link(TeachingPage::Revision, "", crate::text::page::paper::REVISION) }
         </p>
     }
 }
@@ -126,7 +136,7 @@ fn chapter(rows: &[LessonRow], first: &LessonRow, has_core: bool) -> Html {
     }
 }
 
-/// Renders a lesson's card. The whole card is clickable.
+/// Renders a lesson's card. Its terms open their definitions, and the rest of it opens the lesson.
 fn stop(row: &LessonRow, is_first: bool) -> Html {
     let is_done = row.progress == LessonProgress::Done;
     let class =
@@ -151,12 +161,13 @@ fn stop(row: &LessonRow, is_first: bool) -> Html {
                         <span class={tag} hidden={progress.is_none()}>{ progress }</span>
                     </p>
                     <p class="path-question" dir="auto">{ row.question.clone() }</p>
-                    <p class="path-terms" hidden={row.terms.is_empty()}>{ row.terms.join(" · ") }</p>
+                    <p class="path-point" dir="auto" hidden={row.point.is_none()}>{ row.point.clone() }</p>
                     <p class="path-about">
                         <span>{ words::minutes(row.minutes) }</span>
                         <span hidden={row.needs.is_empty()}>{ words::after(&row.needs) }</span>
                     </p>
                 </div>
+                <p class="path-terms" hidden={row.terms.is_empty()}>{ for row.terms.iter().map(|term| guide::term(term)) }</p>
             </div>
         </li>
     }

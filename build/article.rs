@@ -1,0 +1,253 @@
+//! Renders the guide and the systems page from `docs/` as web pages. Tested in `tests/docs`.
+
+use pulldown_cmark::{Event, HeadingLevel, Options, Parser, Tag, TagEnd, html};
+use std::collections::BTreeSet;
+use std::path::Path;
+use std::{fs, io};
+
+/// `docs/NAME.md` becomes `NAME.html`. Its figures are in `docs/NAME/`.
+pub const NAMES: [&str; 2] = ["guide", "systems"];
+
+/// The anchor of the part whose paragraphs each define a term.
+const TERMS: &str = "terms";
+
+/// How many characters of a table fit across a phone.
+const PHONE_CHARACTERS: usize = 44;
+
+/// A page in parts, since a host's policy may forbid inline styles and scripts.
+pub struct Article {
+    html: String,
+    /// Needs `www/tokens.css` before it.
+    pub styles: String,
+    pub script: String,
+}
+
+impl Article {
+    /// Renders one of [`NAMES`].
+    pub fn read(root: &Path, name: &str) -> io::Result<Self> {
+        let read = |path: &str| {
+            fs::read_to_string(root.join(path))
+                .map_err(|error| io::Error::other(format!("cannot read {path}: {error}")))
+        };
+        Self::render(name, &read)
+    }
+
+    /// Renders a page from the files that `read` returns, by their paths in the repository.
+    pub fn render(name: &str, read: Reader) -> io::Result<Self> {
+        let markdown = read(&format!("docs/{name}.md"))?;
+        let mut blocks = blocks(&markdown).into_iter().peekable();
+        let title = blocks.peek().map(|block| text(block)).unwrap_or_default();
+        let (mut body, mut contents, mut part) = (String::new(), String::new(), String::new());
+        while let Some(block) = blocks.next() {
+            body += &match block.as_slice() {
+                [Event::Start(Tag::Heading { level, .. }), inner @ .., _] => {
+                    let (id, words) = (anchor(&text(inner)), to_html(inner));
+                    if matches!(level, HeadingLevel::H2 | HeadingLevel::H3) {
+                        contents +=
+                            &format!("<li class=\"{level}\"><a href=\"#{id}\">{words}</a></li>");
+                    }
+                    if *level == HeadingLevel::H2 {
+                        part.clone_from(&id);
+                    }
+                    format!("<{level} id=\"{id}\">{words}</{level}>\n")
+                }
+                [_, Event::Start(Tag::Image { dest_url, .. }), ..] => {
+                    let next = blocks.next_if(|next| caption(next).is_some());
+                    let caption = next.and_then(|next| caption(&next)).unwrap_or_default();
+                    figure(dest_url, &text(&block), &caption, read)?
+                }
+                [_, Event::Start(Tag::Strong), ..] if part == TERMS => term(&block),
+                [Event::Start(Tag::Table(columns)), ..] => table(&block, columns.len()),
+                _ => to_html(&block),
+            };
+        }
+        let contents = format!(
+            "<nav class=\"contents\" aria-label=\"Contents\"><ol>{contents}</ol></nav>\n<h2 "
+        );
+        let html = read("www/article.html")?
+            .replace("{name}", name)
+            .replace("{title}", &escape(&title))
+            .replace("<!-- body -->", &body.replacen("<h2 ", &contents, 1));
+        let styles = read("www/article.css")? + &color_rules(&body, &read("www/tokens.css")?);
+        Ok(Self { html, styles, script: read("www/article.js")? })
+    }
+
+    /// Returns the HTML. `head` has the tags that bring in the styles and the script.
+    pub fn page(&self, head: &str) -> String {
+        self.html.replacen("<!-- head -->", head, 1)
+    }
+}
+
+type Reader<'a> = &'a dyn Fn(&str) -> io::Result<String>;
+
+/// Returns the events of each top-level block. A link to a file that isn't deployed becomes plain text.
+fn blocks(markdown: &str) -> Vec<Vec<Event<'_>>> {
+    let (mut blocks, mut block, mut depth, mut is_linked) = (Vec::new(), Vec::new(), 0, false);
+    let options = Options::ENABLE_TABLES | Options::ENABLE_SMART_PUNCTUATION;
+    for mut event in Parser::new_ext(markdown, options) {
+        match &mut event {
+            Event::Start(Tag::Link { dest_url, .. }) => {
+                let address = deployed(dest_url);
+                is_linked = address.is_some();
+                let Some(address) = address else { continue };
+                *dest_url = address.into();
+            }
+            Event::End(TagEnd::Link) if !is_linked => continue,
+            Event::End(TagEnd::Link) => {}
+            Event::Start(_) => depth += 1,
+            Event::End(_) => depth -= 1,
+            _ => {}
+        }
+        block.push(event);
+        if depth == 0 {
+            blocks.push(std::mem::take(&mut block));
+        }
+    }
+    blocks
+}
+
+fn deployed(address: &str) -> Option<String> {
+    if address.starts_with('#') || address.contains("://") {
+        return Some(address.to_owned());
+    }
+    let (name, fragment) = address.split_once(".md")?;
+    NAMES.contains(&name).then(|| format!("{name}.html{fragment}"))
+}
+
+/// Returns the content of a paragraph in italics.
+fn caption(block: &[Event]) -> Option<String> {
+    match block {
+        [_, Event::Start(Tag::Emphasis), inner @ .., Event::End(TagEnd::Emphasis), _] => {
+            Some(to_html(inner))
+        }
+        _ => None,
+    }
+}
+
+/// Inlines an exported picture, with the links from the `links.tsv` beside it.
+fn figure(path: &str, alt: &str, caption: &str, read: Reader) -> io::Result<String> {
+    let fault = |what| io::Error::other(format!("docs/{path} {what}"));
+    let file = path.strip_suffix(".svg").and_then(|stem| stem.split_once('/'));
+    let (folder, name) = file.ok_or_else(|| fault("isn't an SVG file in a folder"))?;
+    let links = escape(&read(&format!("docs/{folder}/links.tsv"))?);
+    let mut rows = links.lines().map(|row| row.split('\t').collect::<Vec<_>>());
+    let Some(&[_, run, lesson, title]) = rows.find(|row| row[0] == name).as_deref() else {
+        return Err(fault("has no row in links.tsv"));
+    };
+    let svg = read(&format!("docs/{path}"))?;
+    // A title would show as a tooltip, so the description takes its place.
+    let parts = svg.split_once("><title>").zip(svg.split_once("</title>"));
+    let ((start, _), (_, shapes)) = parts.ok_or_else(|| fault("has no title"))?;
+    Ok(format!(
+        "<figure id=\"figure-{name}\"><div class=\"picture\" translate=\"no\">{start} aria-label=\"{}\">{shapes}</div>
+<figcaption><p>{caption}</p><p class=\"onward\"><a href=\"./#{}\">Run it live</a> \
+<a href=\"./#lesson={lesson}\">Lesson: {title}</a></p></figcaption></figure>\n",
+        escape(alt),
+        run.trim_start_matches('#'),
+    ))
+}
+
+/// Gives a definition the ID that the lesson list links to.
+fn term(block: &[Event]) -> String {
+    let name = block.split(|event| *event == Event::End(TagEnd::Strong)).next().unwrap_or(block);
+    let start = format!("<p class=\"term\" id=\"term-{}\">", anchor(&text(name)));
+    to_html(block).replacen("<p>", &start, 1)
+}
+
+/// Renders a table. If it's too wide for a phone, each cell carries its heading, so that rows can become cards.
+fn table(block: &[Event], columns: usize) -> String {
+    let cells: Vec<String> =
+        block.split(|event| *event == Event::End(TagEnd::TableCell)).map(text).collect();
+    let width = |column| {
+        let words = cells.iter().skip(column).step_by(columns).flat_map(|cell| cell.split(' '));
+        words.map(|word| word.chars().count() + 2).max().unwrap_or(0)
+    };
+    let mut html = to_html(block);
+    if (0..columns).map(width).sum::<usize>() > PHONE_CHARACTERS {
+        let mut pieces = html.split("<td");
+        let mut cards = pieces.next().unwrap_or("").replace("<table", "<table class=\"is-wide\"");
+        for (piece, heading) in pieces.zip(cells[..columns].iter().cycle()) {
+            cards += &format!("<td data-heading=\"{}\"{piece}", escape(heading));
+        }
+        html = cards;
+    }
+    // A strict policy forbids style attributes, and an empty corner is no heading.
+    let html =
+        html.replace(" style=\"text-align: ", " class=\"is-").replace("<th></th>", "<td></td>");
+    // With large text a table may still scroll sideways, and keyboard users need to focus it for that.
+    format!("<div class=\"table\" tabindex=\"0\">{html}</div>\n")
+}
+
+/// Returns the rules that make the figures follow the theme. The exporter mixes each color from a token and white.
+fn color_rules(body: &str, tokens: &str) -> String {
+    let light = tokens.split(":root").nth(1).unwrap_or("");
+    let hues: Vec<(&str, [u32; 3])> = light
+        .lines()
+        .filter_map(|line| line.trim().strip_prefix("--")?.split_once(": #"))
+        .filter(|(name, _)| is_exported(name))
+        .filter_map(|(name, value)| Some((name, channels(value)?)))
+        .collect();
+    let mut rules = String::new();
+    for property in ["fill", "stroke"] {
+        let start = format!(" {property}=\"#");
+        let used: BTreeSet<&str> =
+            body.split(&start).skip(1).filter_map(|it| it.get(..6)).collect();
+        rules.extend(used.into_iter().filter_map(|color| {
+            let value = nearest_mix(channels(color)?, &hues)?;
+            Some(format!("[{property}=\"#{color}\"] {{ {property}: {value}; }}\n"))
+        }));
+    }
+    rules
+}
+
+/// Returns true if `src/export/palette.rs` has this token.
+fn is_exported(token: &str) -> bool {
+    let roles = ["ink", "ink-3", "accent", "good", "warn", "warn-line", "bad", "role-repair"];
+    roles.contains(&token) || token.starts_with("node-") || token.starts_with("version-")
+}
+
+fn nearest_mix(color: [u32; 3], hues: &[(&str, [u32; 3])]) -> Option<String> {
+    let mixes = hues.iter().flat_map(|hue| (0..=100).map(move |percent| (hue, percent)));
+    let ((name, _), percent) = mixes.min_by_key(|((_, hue), percent)| {
+        let mixed = hue.map(|channel| (channel * percent + 255 * (100 - percent)) / 100);
+        color.into_iter().zip(mixed).map(|(one, other)| one.abs_diff(other)).sum::<u32>()
+    })?;
+    Some(match percent {
+        0 => "var(--panel)".to_owned(),
+        100 => format!("var(--{name})"),
+        _ => format!("color-mix(in srgb, var(--{name}) {percent}%, var(--panel))"),
+    })
+}
+
+fn channels(hex: &str) -> Option<[u32; 3]> {
+    let color = u32::from_str_radix(hex.get(..6)?, 16).ok()?;
+    Some([16, 8, 0].map(|shift| (color >> shift) & 0xff))
+}
+
+/// Returns the anchor that GitHub gives a heading.
+fn anchor(heading: &str) -> String {
+    let is_dropped = |letter: char| !letter.is_alphanumeric() && !"-_".contains(letter);
+    heading.to_lowercase().replace(' ', "-").replace(is_dropped, "")
+}
+
+fn text(events: &[Event]) -> String {
+    let pieces = events.iter().map(|event| match event {
+        Event::Text(text) | Event::Code(text) => &**text,
+        Event::SoftBreak => " ",
+        _ => "",
+    });
+    pieces.collect()
+}
+
+fn to_html(events: &[Event]) -> String {
+    let mut out = String::new();
+    html::push_html(&mut out, events.iter().cloned());
+    // A formula such as R + W > N stays on one line.
+    let join =
+        |out: String, sign| out.replace(&format!(" {sign} "), &format!("\u{a0}{sign}\u{a0}"));
+    ["=", "+", "&gt;"].into_iter().fold(out, join)
+}
+
+fn escape(text: &str) -> String {
+    text.replace('&', "&amp;").replace('<', "&lt;").replace('"', "&quot;")
+}

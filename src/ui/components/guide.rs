@@ -1,0 +1,25 @@
+//! Links to the guide. It opens in its own tab, so that a lesson or a run stays where it is.
+
+use crate::text::page::paper::TERMS;
+use crate::ui::browser::address_of;
+use yew::prelude::*;
+
+pub(super) fn link(class: &'static str, name: &'static str, label: &'static str) -> Html {
+    link_to("", class, name, label)
+}
+
+/// Links a term to its definition. A host's own list may have terms that the guide lacks.
+pub(super) fn term(term: &str) -> Html {
+    if !TERMS.iter().any(|(known, _)| *known == term) {
+        return html! { <span class="path-term">{ term }</span> };
+    }
+    let fragment =
+        format!("#term-{}", term.to_ascii_lowercase().replace(',', "").replace(' ', "-"));
+    link_to(&fragment, "path-term", "term", term)
+}
+
+fn link_to(fragment: &str, class: &'static str, name: &'static str, label: &str) -> Html {
+    html! {
+        <a {class} href={address_of("guide.html") + fragment} target="_blank" rel="noopener" data-testid={name}>{ label }</a>
+    }
+}
