@@ -25,6 +25,7 @@ pub use compare::CompareMsg;
 pub(crate) use file::ClocksMsg;
 pub use file::{BrowserFailure, FileMsg};
 pub(crate) use homework::HomeworkMsg;
+pub(crate) use lesson::StepsMsg;
 pub use lesson::{FirstMinuteMsg, LessonMsg, PracticeMsg};
 pub use record::{RecordField, RecordMsg};
 pub use replay::ReplayMsg;

@@ -95,7 +95,11 @@ fn close_outdated(model: &mut Model, msg: &Msg) {
         Msg::View(ViewMsg::OpenPanel(_))
             | Msg::Time(TimeMsg::Cue)
             | Msg::Lesson(
-                LessonMsg::Onward | LessonMsg::Back | LessonMsg::Again | LessonMsg::ShowTab(_)
+                LessonMsg::Onward
+                    | LessonMsg::Back
+                    | LessonMsg::Again
+                    | LessonMsg::ShowTab(_)
+                    | LessonMsg::Steps(_)
             )
     );
     if moves_on {

@@ -84,6 +84,14 @@ impl Text {
         Self::read(text, scope, place)
     }
 
+    /// Returns the text with an ellipsis for each placeholder, so it needs no run.
+    pub(crate) fn without_facts(&self) -> String {
+        self.0
+            .iter()
+            .map(|part| if let Part::Written(text) = part { text.as_str() } else { "…" })
+            .collect()
+    }
+
     /// Parses `text` with no length limit.
     pub(super) fn read(text: &str, scope: &mut Scope<'_>, place: &Place<'_>) -> Self {
         let (mut parts, mut rest) = (Vec::new(), text);

@@ -10,18 +10,16 @@ use crate::scenario::format::FactWord;
 use crate::sim::ledger::Ledger;
 
 impl Question {
-    /// Returns false if the answer is about all keys, all visits, what nodes believe or messages that no
-    /// request sends. No request's chain of events explains it.
+    /// Returns true if [`Self::why`] explains the answer itself. For a count, a verdict or a comparison, it only
+    /// explains a request nearby.
     pub(crate) fn has_why(&self) -> bool {
         match &self.measure {
-            Measure::Keys(..)
-            | Measure::Traffic(_)
-            | Measure::Served(_)
-            | Measure::Compared
-            | Measure::Consistency(_) => false,
-            Measure::Messages(None, Some(kind)) => !kind.is_background() && !kind.is_anti_entropy(),
-            Measure::Holds(claims) => !claims.are_about_beliefs(),
-            _ => true,
+            Measure::Operation(..)
+            | Measure::Node(..)
+            | Measure::PreferenceList(_)
+            | Measure::Holders(_) => true,
+            Measure::Holds(claims) => claims.sole_fact().is_some(),
+            _ => false,
         }
     }
 
@@ -30,7 +28,14 @@ impl Question {
         let history = moment.observed().history();
         let (world, ledger) = (history.world(), Ledger::of(history.trace()));
         let key = |name: &str| world.names().key_or_unused(name);
-        let request = match &self.measure {
+        let claimed = match &self.measure {
+            Measure::Holds(claims) => {
+                claims.sole_fact().map(|(op, fact)| Measure::Operation(op, fact))
+            }
+            _ => None,
+        };
+        let measure = claimed.as_ref().unwrap_or(&self.measure);
+        let request = match measure {
             Measure::Node(node, name, _) => {
                 return Some(why::Question::Copy { node: *node, key: key(name) });
             }
@@ -52,7 +57,7 @@ impl Question {
                 .and_then(|op| moment.operation(op))
                 .or(ledger.iter().next_back())?,
         };
-        Some(match self.measure {
+        Some(match measure {
             Measure::Operation(_, FactWord::Clock) if request.dot.is_some() => {
                 why::Question::Clock(request.op)
             }

@@ -2,7 +2,7 @@
 
 use super::compile::SoFar;
 use super::error::Problem;
-use super::expect::{Expected, OpIndex, Trial, Watched};
+use super::expect::{Expected, OpIndex, Subject, Trial, Watched};
 use super::format;
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::policy::Policy;
@@ -70,6 +70,15 @@ pub struct Script {
 }
 
 impl Script {
+    /// Returns true if a command follows a wait of a fixed length.
+    pub(crate) fn has_timed_move(&self) -> bool {
+        self.steps.windows(2).any(|pair| {
+            let waits = matches!(pair[0].task, Task::Advance(_))
+                || matches!(pair[1].when, When::After(wait) if wait.as_us() > 0);
+            waits && matches!(pair[1].task, Task::Command(_) | Task::Invoke { .. })
+        })
+    }
+
     /// Lists the commands that the steps will issue, as far as they are known before the run.
     pub(crate) fn commands(&self) -> Vec<Command> {
         let command = |step: &PlannedStep| match &step.task {
@@ -116,9 +125,18 @@ impl Claims {
             _ => None,
         })
     }
-    /// Returns true if they check what some node believes about a peer.
-    pub(crate) fn are_about_beliefs(&self) -> bool {
-        self.0.iter().any(Expected::is_about_beliefs)
+
+    /// Returns the request and its fact, if they check nothing else.
+    pub(crate) fn sole_fact(&self) -> Option<(OpIndex, format::FactWord)> {
+        match self.0[..] {
+            [Expected::Operation { op: Subject::Scripted(op), .. }] => {
+                Some((op, format::FactWord::Outcome))
+            }
+            [Expected::Stored { op: Subject::Scripted(op), .. }] => {
+                Some((op, format::FactWord::Holders))
+            }
+            _ => None,
+        }
     }
 }
 

@@ -108,6 +108,8 @@ pub struct LessonRow {
     pub chapter: Option<Rc<str>>,
     /// The exam's words for what it teaches.
     pub(crate) terms: Vec<Rc<str>>,
+    /// The closing sentence, once the lesson is finished.
+    pub(crate) point: Option<Rc<str>>,
     pub(crate) is_core: bool,
 }
 
@@ -225,6 +227,8 @@ pub struct LessonCard {
     pub(crate) invitation: Option<Invitation>,
     /// What the deciding message does, while playback holds there.
     pub(crate) held: Option<Rc<str>>,
+    /// The titles of the parts that the learner has seen, from the first on.
+    pub(crate) seen: Vec<Rc<str>>,
     pub(crate) may_skip: bool,
     /// The name and title of the lesson that this step links to.
     pub(crate) see: Option<(Rc<str>, Rc<str>)>,
@@ -289,7 +293,7 @@ pub enum Onward {
     Reveal,
     /// Performs the task for the learner.
     ShowMe,
-    /// Returns to the lesson list.
+    /// Leaves the lesson for the next one, or else for the list.
     ToList,
     /// Continues playback that has stopped midway.
     PlayOn,
@@ -409,6 +413,8 @@ pub struct LessonEnd {
     pub is_solved: Option<bool>,
     /// The next lesson's name and title.
     pub next: Option<(Rc<str>, Rc<str>)>,
+    /// The problem that the next lesson solves.
+    pub(crate) next_problem: Option<Rc<str>>,
     /// The name and title of the lesson that solves this one's problem.
     pub(crate) cure: Option<(Rc<str>, Rc<str>)>,
 }

@@ -54,6 +54,7 @@ test("every puzzle's buttons are on a small phone's screen, and nothing has to b
       return all.map((one) => one.getBoundingClientRect()).filter((box) => box.bottom > top || box.right > innerWidth).length;
     });
     expect(hidden, name).toBe(0);
+    expect.soft((await page.locator('.stage-room').boundingBox()).height, name).toBeGreaterThanOrEqual(200);
     if (name === 'stale-read') await targets(page, 44);
   }
 });
@@ -69,4 +70,21 @@ test('a new tab resumes at a puzzle that buttons alone have solved', async ({ pa
   const other = await context.newPage();
   await other.goto('');
   await expect(other.getByTestId('puzzle-solved')).toBeVisible();
+});
+
+test('the progress bar leads to seen steps, and the end to the next lesson', async ({ page }) => {
+  await open(page, { viewport: 'phone', fragment: 'lesson=ring&step=8' });
+  const [steps, card] = ['lesson-steps', 'lesson'].map((name) => page.getByTestId(name));
+  await expect(page.getByTestId('next-problem')).toBeInViewport({ ratio: 1 });
+  await axe(page);
+  await targets(page, 44);
+  await steps.selectOption({ index: 2 });
+  await steps.press('ArrowDown');
+  await expect(card).toHaveAttribute('data-step', '4');
+  await page.getByTestId('lesson-back').click();
+  await expect(steps).toHaveValue('2');
+  await steps.press('End');
+  await page.getByTestId('lesson-onward').press('Enter');
+  await expect(page).toHaveURL(/lesson=any-node/);
+  await expect(page.getByTestId('lesson-onward')).toBeFocused();
 });

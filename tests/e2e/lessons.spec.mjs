@@ -258,6 +258,8 @@ test('a puzzle is solved by hand, and its receipt shows the answers and replays 
 
 test('the speaker has notes and counts hands', async ({ page }) => {
   await open(page, { fragment: 'lesson=siblings' });
+  await expect(page.getByTestId('lesson-speak')).toHaveCount(0);
+  await page.keyboard.press('v');
   const [notes] = await Promise.all([page.waitForEvent('popup'), page.getByTestId('lesson-speak').click()]);
   const first = await notes.getByTestId('notes-text').textContent();
   await expect(card(page)).not.toContainText(first);
@@ -278,7 +280,7 @@ test('the speaker has notes and counts hands', async ({ page }) => {
 
 test('if the browser blocks the window, notes reach the page only on request', async ({ page }) => {
   await page.addInitScript(() => (window.open = () => null));
-  await open(page, { fragment: 'lesson=siblings' });
+  await open(page, { fragment: 'lesson=siblings&present=1' });
   await page.getByTestId('lesson-speak').click();
   await expect(page.getByTestId('lesson-note')).toHaveCount(0);
   await page.getByTestId('notes-here').click();

@@ -1,5 +1,6 @@
 //! Sets, does, marks and prints homework through the model. `tests/cli/marks.rs` covers files and receipts.
 
+mod course;
 mod teaching;
 
 use super::{HomeworkMsg, HomeworkView, PaperQuestion, Submission, Task, TeachingPage};

@@ -10,8 +10,8 @@ use crate::lesson::{Act, Missing, Press, Step, Text};
 use crate::scenario::Moment;
 use crate::scenario::format::MoveWord;
 use crate::scene::{
-    HandsRow, Invitation, LessonCard, LessonEnd, LessonPart, LessonScene, Pad, PadButton,
-    PuzzleCard, Reveal, TaskCard, ValueKind,
+    HandsRow, Invitation, LessonCard, LessonEnd, LessonPart, LessonScene, Pad, PuzzleCard, Reveal,
+    TaskCard, ValueKind,
 };
 use crate::text::page::lesson as words;
 use std::rc::Rc;
@@ -55,6 +55,7 @@ impl Model {
             heard: held.clone().unwrap_or_else(|| heard(&[&say, &asks, &outdated], &part)),
             held,
             invitation: open.press().map(|press| self.invitation(press)),
+            seen: self.lessons.seen(open),
             may_skip: open.may_skip(),
             see: step.and_then(|it| self.lessons.catalog.titled(it.see.as_deref()?)),
             recap: recap.iter().flat_map(|it| &it.lines).map(fill).collect(),
@@ -243,8 +244,7 @@ impl Model {
     fn lesson_end(&self, open: &OpenLesson) -> LessonEnd {
         let said = open.answers.values().filter(|answered| answered.said.is_some());
         let as_said = |answered: &&Answered| answered.said.as_ref() == Some(&answered.was);
-        let is_in_lecture = self.lessons.current.slot.is_some();
-        let next = if is_in_lecture { None } else { self.lessons.catalog.after(&open.name) };
+        let next = self.lessons.next();
         let asks = |step: &&Step| matches!(step.act, Act::Ask(_));
         let questions = open.lesson.steps().iter().filter(asks).count();
         let is_retired = open.receipt.as_ref().is_some_and(|receipt| receipt.has_retired_solution);
@@ -254,6 +254,7 @@ impl Model {
             is_solved: if has_puzzle { Some(open.solution.is_some()) } else { None },
             predictions: narrow(said.clone().count()),
             as_predicted: narrow(said.filter(as_said).count()),
+            next_problem: next.and_then(|_| self.lessons.catalog.problem_after(&open.name)),
             cure: self.lessons.catalog.cure_for(&open.name),
             next: next.map(|next| (Rc::clone(&next.name), Rc::clone(&next.title))),
         }
@@ -262,7 +263,7 @@ impl Model {
 
 fn menu_moves(pad: &Pad, allowed: &[MoveWord], values: ValueKind) -> Rc<str> {
     let moves = allowed.iter().filter(|word| super::pad::is_in_menu(pad, **word));
-    words::in_menu(moves.map(Into::into), pad.buttons.contains(&PadButton::Forget), values).into()
+    words::in_menu(moves.map(Into::into), pad, values).into()
 }
 
 /// Returns the text that follows a step's script.
@@ -297,6 +298,9 @@ fn heard(texts: &[&Option<Rc<str>>], part: &LessonPart) -> Rc<str> {
         LessonPart::Puzzles(PuzzleCard { still, .. }) if !still.is_empty() => Rc::clone(&still[0]),
         LessonPart::Puzzles(PuzzleCard { test: Some(test), .. }) => Rc::clone(test),
         LessonPart::Tells { after, is_over: true } => join(&[after]).into(),
+        LessonPart::Ends(LessonEnd { next_problem: Some(problem), .. }) => {
+            [&*join(texts), &**problem].join(" ").into()
+        }
         _ => join(texts).into(),
     }
 }

@@ -28,6 +28,12 @@ pub struct Listed {
     /// The name of the lesson that solves this one's problem.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     cure: Option<Rc<str>>,
+    /// What the lesson's last screen says to raise the next lesson's problem.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    next_problem: Option<Rc<str>>,
+    /// The lesson's closing sentence.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    point: Option<Rc<str>>,
     /// The exam's words for what it teaches.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(crate) terms: Vec<Rc<str>>,
@@ -140,6 +146,11 @@ impl Catalog {
         self.titled(cure)
     }
 
+    pub(super) fn problem_after(&self, name: &str) -> Option<Rc<str>> {
+        let Self::There(listed) = self else { return None };
+        listed.iter().find(|one| *one.name == *name)?.next_problem.clone()
+    }
+
     /// Returns a listed lesson's name and title.
     pub(super) fn titled(&self, name: &str) -> Option<(Rc<str>, Rc<str>)> {
         let Self::There(listed) = self else { return None };
@@ -166,6 +177,7 @@ impl Catalog {
             title: Rc::clone(&one.title),
             question: Rc::clone(&one.question),
             minutes: one.minutes,
+            point: one.point.clone().filter(|_| progress.of(&one.name) == LessonProgress::Done),
             terms: one.terms.clone(),
             is_core: is_on(LessonPath::OneLecture, &one.name),
             needs: one.needs.iter().map(title).collect(),
@@ -205,7 +217,12 @@ impl Progress {
         json::or_panic(json::compact(self))
     }
 
-    fn of(&self, name: &str) -> LessonProgress {
+    #[cfg(any(test, target_arch = "wasm32"))]
+    pub(super) fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
+    pub(super) fn of(&self, name: &str) -> LessonProgress {
         match self.0.get(name) {
             None => LessonProgress::New,
             Some(&TO_THE_END) => LessonProgress::Done,
@@ -269,6 +286,25 @@ mod tests {
         assert!(catalog().after("siblings").is_none());
         let none = Catalog::read(Some("<html>")).list(LessonPath::Everything, &progress);
         assert!(matches!(none, LessonList::Failed(_)));
+    }
+
+    #[test]
+    fn only_a_finished_card_shows_its_lessons_point() {
+        let catalog = Catalog::read(Some(include_str!("../../../www/lessons.json")));
+        let rows = |progress: &Progress| match catalog.list(LessonPath::Everything, progress) {
+            LessonList::There { rows, .. } => rows,
+            other => panic!("{other:?}"),
+        };
+        let mut progress = Progress::default();
+        for row in rows(&progress).iter() {
+            assert_eq!(row.point, None);
+            progress.finish(&row.name);
+        }
+        for row in rows(&progress).iter() {
+            let text = std::fs::read_to_string(format!("lessons/{}.json", row.name)).unwrap();
+            let file: serde_json::Value = serde_json::from_str(&text).unwrap();
+            assert_eq!(row.point.as_deref(), file["lesson"]["point"].as_str(), "www/lessons.json");
+        }
     }
 
     #[test]

@@ -28,25 +28,35 @@ impl Model {
         }
     }
 
-    /// Pauses a puzzle if a client has got its reply since `first_event`, and copies are still in flight.
+    /// Pauses a puzzle if a client has got its reply since `first_event`, and copies are still in flight. If the
+    /// solution needs a move in mid-flight, pauses whenever messages have arrived and others are on their way.
     pub(in crate::app) fn hold_at_reply(&mut self, first_event: u32) {
-        let is_open =
-            self.shown_lesson().is_some_and(|open| open.pad.is_some() && open.is_being_solved());
-        if !is_open || !self.is_learners_turn() || !self.history.is_at_edge() {
+        let Some(open) = self.shown_lesson().filter(|it| it.pad.is_some() && it.is_being_solved())
+        else {
+            return;
+        };
+        if !self.is_learners_turn() || !self.history.is_at_edge() {
             return;
         }
-        let trace = self.history.trace();
-        let has_reply = trace[place(trace, first_event)..].iter().any(|event| {
-            let TraceKind::Delivered(flight) = &event.kind else { return false };
-            matches!(flight.envelope.message, Message::Reply(_))
-        });
-        let world = self.history.world();
-        let has_copies = world.flights().any(|flight| {
-            matches!(flight.envelope.message, Message::ReplicaPut { .. })
-                && self.shows(flight)
-                && world.loss_ahead(flight).is_none()
-        });
-        if has_reply && has_copies {
+        let (trace, world) = (self.history.trace(), self.history.world());
+        let mut flying =
+            world.flights().filter(|it| self.shows(it) && world.loss_ahead(it).is_none());
+        let holds = if matches!(open.part(), Part::Puzzle(puzzle) if puzzle.solution.has_timed_move())
+        {
+            let mut latest = trace.iter().rev().take_while(|event| event.at == world.now());
+            self.history.next_at() != Some(world.now())
+                && latest
+                    .any(|event| matches!(&event.kind, TraceKind::Delivered(it) if self.shows(it)))
+                && flying.next().is_some()
+        } else {
+            let has_reply = trace[place(trace, first_event)..].iter().any(|event| {
+                let TraceKind::Delivered(flight) = &event.kind else { return false };
+                matches!(flight.envelope.message, Message::Reply(_))
+            });
+            has_reply && flying.any(|it| matches!(it.envelope.message, Message::ReplicaPut { .. }))
+        };
+        drop(flying);
+        if holds {
             self.playback.hold();
         }
     }

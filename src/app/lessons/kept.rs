@@ -45,13 +45,16 @@ impl Model {
         self.lessons.kept.merge(stored);
     }
 
-    /// Returns the link that a new tab resumes at, while a listed lesson is under way.
-    #[cfg(target_arch = "wasm32")]
+    /// Returns the link that a new tab resumes the course at. A lesson's end and the list both offer the next one.
+    #[cfg(any(test, target_arch = "wasm32"))]
     pub(crate) fn unfinished_lesson(&self) -> Option<String> {
+        if self.shows_list() && self.homework.page.is_none() && !self.lessons.progress.is_empty() {
+            return Some(crate::link::LESSONS.to_owned());
+        }
         let open = self.shown_lesson()?;
         let is_own =
             open.keeps_answers() && !open.name.is_empty() && self.lessons.current.slot.is_none();
-        if is_own && open.at < open.parts() { self.lesson_link() } else { None }
+        if is_own { self.lesson_link() } else { None }
     }
 
     pub(super) fn keep_answers(&mut self) {

@@ -34,6 +34,7 @@ impl Model {
             is_solved,
             next: None,
             cure: None,
+            next_problem: None,
         };
         rows.extend(retired_puzzle);
         open.outdated = outdated;

@@ -1,6 +1,7 @@
 //! The model's lesson state. Nothing here depends on `Model`.
 
 pub(super) mod board;
+mod course;
 pub(super) mod hold;
 pub(super) mod kept;
 pub(super) mod offer;

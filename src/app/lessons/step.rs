@@ -3,7 +3,7 @@
 use super::state::board::Board;
 use super::state::open::{OpenLesson, Part, ScriptState};
 use super::state::puzzle_test::PuzzleTest;
-use crate::app::{LessonMsg, Model, Request};
+use crate::app::{LessonMsg, Model, Request, StepsMsg};
 use crate::checked::{narrow, saturate};
 use crate::lesson::{Act, LessonRun, Step};
 use crate::link;
@@ -26,6 +26,12 @@ impl Model {
             LessonMsg::Back => self.back(),
             LessonMsg::Again => self.again(),
             LessonMsg::SkipTwist => self.skip_twist(),
+            LessonMsg::Steps(StepsMsg::Revisit(at)) => {
+                if self.lessons.prepare_revisit(at) {
+                    self.begin_part(at);
+                    self.resume_part();
+                }
+            }
             LessonMsg::CopyReceipt => self.copy_receipt(),
             other => {
                 if let Some(open) = &mut self.lessons.current.open {
@@ -107,7 +113,10 @@ impl Model {
             Onward::Play | Onward::Reveal => self.perform(),
             Onward::ShowMe => self.show_solution(),
             Onward::Next => self.enter_next_part(),
-            Onward::ToList => self.show_lessons(),
+            Onward::ToList => match self.lessons.next().map(|next| Rc::clone(&next.name)) {
+                Some(next) => self.open_lesson(&next, 1),
+                None => self.show_lessons(),
+            },
         }
     }
 
@@ -267,6 +276,7 @@ impl Model {
         self.close_panels();
         let Some(open) = &mut self.lessons.current.open else { return };
         open.at = at;
+        open.furthest = open.furthest.max(at);
         open.forget_part();
         open.has_recap = matches!(open.part(), Part::End)
             && open.lesson.recap.is_some()

@@ -59,6 +59,15 @@ pub enum LessonMsg {
     /// An action of homework.
     #[expect(private_interfaces, reason = "new messages are no promise")]
     Internal(HomeworkMsg),
+    #[expect(private_interfaces, reason = "new messages are no promise")]
+    Steps(StepsMsg),
+}
+
+/// An action on a lesson's progress bar.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum StepsMsg {
+    /// Opens the part with this index, if the learner has seen it.
+    Revisit(usize),
 }
 
 /// An action in practice.

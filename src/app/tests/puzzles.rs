@@ -2,6 +2,7 @@
 //! frame.
 
 mod on_stage;
+mod slow;
 
 use crate::app::msg::IntentMsg;
 use crate::app::{
@@ -361,7 +362,8 @@ fn the_picture_credits_what_happened() {
     let mut repairs = Learner::at("strong-consistency", 99);
     update(&mut repairs.model, LessonMsg::Back);
     assert!(repairs.solves_by(&json!([{"set": {"read_repair": "blocking"}}])));
-    assert!(said(&repairs).contains("repair"), "{}", said(&repairs));
+    let story = repairs.model.scene().stage.sequence.as_ref().unwrap().story.clone();
+    assert!(story.iter().any(|(_, sentence)| sentence.contains("repair")), "{story:?}");
 
     let mut deletes = Learner::at("clock-skew", 99);
     update(&mut deletes.model, LessonMsg::Back);

@@ -183,10 +183,6 @@ impl Expected {
         }
     }
 
-    pub(in crate::scenario) fn is_about_beliefs(&self) -> bool {
-        matches!(self, Self::Knows { .. }) || self.parts().iter().any(Self::is_about_beliefs)
-    }
-
     fn parts(&self) -> &[Self] {
         match self {
             Self::All(all) => &all.forms,

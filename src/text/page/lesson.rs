@@ -3,7 +3,9 @@
 use super::labels;
 use crate::dynamo::message::Outcome;
 use crate::dynamo::quorum::level::Level;
-use crate::scene::{LessonEnd, LessonPath, LessonProgress, Onward, ReviewRow, ValueKind};
+use crate::scene::{
+    LessonEnd, LessonPath, LessonProgress, Onward, Pad, PadButton, ReviewRow, ValueKind,
+};
 use crate::sim::client::OpKind;
 use crate::sim::command::ClientOp;
 use crate::sim::names::isolated;
@@ -71,9 +73,13 @@ pub(crate) const SKIP_TWIST: &str = "Skip it";
 pub(crate) const STEP: &str = "Step";
 pub(crate) const TIME_STOPPED: &str = "Time has stopped.";
 pub(crate) const MOVE_OR_PLAY: &str = "Make your next move, or play on.";
-pub(crate) const CUT: &str = "Cut off";
-pub(crate) const CUT_NODES: &str = "The nodes to cut off";
+pub(crate) const CUT: &str = "Split";
+pub(crate) const CUT_NODES: &str = "The nodes on one side of the split";
 pub const PUZZLE: &str = "puzzle";
+pub(crate) const GO_TO_STEP: &str = "Go to a step";
+pub(crate) const TO_PUZZLE: &str = "Puzzle";
+pub(crate) const TO_END: &str = "Summary";
+pub(crate) const NEXT_LESSON: &str = "Next lesson";
 pub const HINT: &str = "Hint";
 pub const MISSED: &str = "That's not it yet.";
 pub const DONE: &str = "Well done.";
@@ -143,7 +149,9 @@ pub fn outcome(outcome: Option<Outcome>, kind: OpKind, client: &str) -> String {
         (Some(Outcome::Ok), OpKind::Get) => "An answer".to_owned(),
         (Some(Outcome::Ok), OpKind::Delete) => "Deleted".to_owned(),
         (Some(Outcome::Ok), _) => "Saved".to_owned(),
-        (Some(Outcome::Unavailable), _) => "Try again later".to_owned(),
+        (Some(Outcome::Unavailable), OpKind::Get) => "Refused: try again later".to_owned(),
+        (Some(Outcome::Unavailable), OpKind::Delete) => "Not deleted: try again later".to_owned(),
+        (Some(Outcome::Unavailable), _) => "Not saved: try again later".to_owned(),
         (Some(Outcome::Refused), _) => "Not saved: condition failed".to_owned(),
         (Some(Outcome::NotLeader), _) => "Ask the leader".to_owned(),
         (Some(Outcome::Unknown), OpKind::Get) => "No answer".to_owned(),
@@ -176,6 +184,12 @@ pub fn progress(progress: LessonProgress) -> Option<String> {
 
 pub fn step(step: u32, steps: u32) -> String {
     if step > steps { "finished".to_owned() } else { format!("step {step} of {steps}") }
+}
+
+/// Names a step in a menu by its question, or else its first sentence.
+pub(crate) fn step_title(step: usize, text: &str) -> String {
+    let first = text.split_inclusive(". ").next().filter(|_| !text.ends_with('?'));
+    format!("{step}. {}", isolated(first.unwrap_or(text).trim_end()))
 }
 
 pub fn onward(onward: Onward) -> &'static str {
@@ -387,7 +401,7 @@ pub fn allowed<'a>(moves: impl Iterator<Item = &'a str>) -> String {
 
 pub(crate) fn in_menu<'a>(
     moves: impl Iterator<Item = &'a str>,
-    has_forget: bool,
+    pad: &Pad,
     values: ValueKind,
 ) -> String {
     let names = move_names(moves).join(", or to ").replace(" a node", " it");
@@ -395,7 +409,12 @@ pub(crate) fn in_menu<'a>(
     if !names.is_empty() {
         sentences.push(format!("Tap a node to {names}."));
     }
-    if has_forget {
+    if pad.has_cut {
+        sentences.push(format!(
+            "Pick one side's nodes, and press {CUT}. Clients can still reach both sides."
+        ));
+    }
+    if pad.buttons.contains(&PadButton::Forget) {
         sentences.push(
             values
                 .about_value("Forget drops a client's context, as if it had never read the cart."),

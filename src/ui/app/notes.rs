@@ -122,16 +122,19 @@ impl App {
         (is_open, self.callbacks.on_notes.reform(move |_| msg))
     }
 
-    /// Renders **Notes** if the step has a note, or else **Votes** if it has answers to count.
+    /// Renders **Notes** if the step has a note, or else **Votes** if it has answers to count. Only a
+    /// speaker gets them.
     pub(super) fn speaker_tool(&self, card: &LessonCard) -> Html {
         let (is_open, onclick) = self.notes_switch(card.is_speaking);
-        if self.model.has_lesson_note() {
+        let is_speaker = self.presents || card.is_speaking || self.model.lesson_slot().is_some();
+        if is_speaker && self.model.has_lesson_note() {
             return html! {
                 <LessonTool name="lesson-speak" picture={Icon::Speak} label={lesson::SPEAK} tip={lesson::SPEAK_TIP}
                     is_pressed={is_open} {onclick} />
             };
         }
-        if !matches!(card.part, LessonPart::Asks(AnswerForm::Choice(_)))
+        if !is_speaker
+            || !matches!(card.part, LessonPart::Asks(AnswerForm::Choice(_)))
             || self.notes.window.is_some()
             || self.model.task_status().is_some()
         {

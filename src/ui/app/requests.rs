@@ -22,7 +22,7 @@ const FILE_LARGEST_BYTES: u64 = 8 * 1024 * 1024;
 /// The storage key for the playhead and drafts, and the URL fragment they belong to.
 const PLACE: &str = "quorumscope.place";
 
-/// The storage key for the link to the lesson that is under way. It's empty once the learner has left it.
+/// The storage key for the learner's place in the course. It's empty once they have left the lessons.
 const LESSON: &str = "quorumscope.lesson";
 
 /// Returns the link that a new tab opens if its address has none.

@@ -5,6 +5,7 @@ mod cut;
 mod ending;
 mod list;
 mod practice;
+mod progress;
 mod puzzle;
 mod record;
 mod reveal;
@@ -23,6 +24,7 @@ use answer::AnswerFields;
 pub(crate) use cut::CutRow;
 use ending::ending;
 pub(crate) use list::Lessons;
+use progress::progress;
 use puzzle::puzzle;
 use reveal::reveal;
 use review::review;
@@ -140,6 +142,7 @@ pub(crate) fn LessonNav(props: &LessonNavProps) -> Html {
                 msg: LessonMsg| {
         html! { <LessonTool {name} {picture} {label} {tip} onclick={link.sends(msg)} /> }
     };
+    let has_next = matches!(&card.part, LessonPart::Ends(end) if end.next.is_some());
     let (onward, nudge, back_tip) = match card.practice {
         Some(_) => (
             practice_words::onward(card.onward, card.is_ready),
@@ -154,6 +157,7 @@ pub(crate) fn LessonNav(props: &LessonNavProps) -> Html {
         let has_more = has_more.clone();
         move |_| has_more.set(!*has_more)
     });
+    let onward = if has_next { words::NEXT_LESSON } else { onward };
     let is_last = props.task.is_some_and(|task| task.is_last);
     let onward = if is_last { homework::TO_CHECKLIST } else { props.onward.unwrap_or(onward) };
     let onward = card.invitation.as_ref().map_or(onward, |it| &it.button);
@@ -197,28 +201,6 @@ pub(crate) fn part_name(part: &LessonPart) -> &'static str {
         LessonPart::Puzzles(_) => "puzzles",
         LessonPart::Ends(_) => "ends",
         LessonPart::Reviews(_) => "reviews",
-    }
-}
-
-/// Draws one dash for each step.
-fn progress(card: &Card, link: &AppLink) -> Html {
-    let dash = |step: u32| html! { <i key={step} class={(step <= card.step).then_some("is-reached")}></i> };
-    html! {
-        <div class="lesson-place">
-            <h2 class="visually-hidden">{ card.title.clone() }</h2>
-            <span class="lesson-dashes" aria-hidden="true">{ for (1..=card.steps).map(dash) }</span>
-            if card.may_skip {
-                <span class="lesson-twist">
-                    { words::TWIST }
-                    <button class="text-button" data-testid="skip-twist" onclick={link.sends(LessonMsg::SkipTwist)}>{ words::SKIP_TWIST }</button>
-                </span>
-            }
-            <span class="lesson-step" hidden={card.may_skip} data-testid="lesson-step">{ match card.part {
-                LessonPart::Reviews(_) => words::RECEIPT_OPEN.to_owned(),
-                LessonPart::Puzzles(_) => words::PUZZLE.to_owned(),
-                _ => words::step(card.step, card.steps),
-            } }</span>
-        </div>
     }
 }
 

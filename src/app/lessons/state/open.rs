@@ -31,6 +31,8 @@ pub(in crate::app) struct OpenLesson {
     pub task: Option<Task>,
     /// The index of the current part. The steps come first, then the puzzle, then the ending.
     pub at: usize,
+    /// The highest `at` since the lesson was opened.
+    pub furthest: usize,
     /// The index of the part that a link opened.
     pub came_by_link: usize,
     /// A snapshot of the run at the start of each visited part.
@@ -138,6 +140,7 @@ impl OpenLesson {
             exercise: None,
             task: None,
             at: 0,
+            furthest: 0,
             came_by_link: 0,
             begun: BTreeMap::new(),
             described: None,

@@ -1,4 +1,5 @@
-//! A puzzle's buttons for a partition: pick the nodes of one side, and cut them off.
+//! A puzzle's buttons for a partition: pick the nodes of one side, and split the network there. Unlike a node's
+//! **Cut off**, that leaves the clients connected.
 
 use crate::app::{ClusterMsg, MoveWord};
 use crate::scene::{End, NodeName};

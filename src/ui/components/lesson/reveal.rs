@@ -18,13 +18,13 @@ pub(super) fn reveal(told: &Reveal, is_practice: bool, link: &AppLink) -> Html {
     let verdict = if told.is_same { same } else { was };
     html! {
         <>
-            <dl class={classes!("told", told.is_same.then_some("is-same"), is_over.then_some("is-over"))} data-testid="lesson-reveal">
+            <div class={classes!("told", told.is_same.then_some("is-same"), is_over.then_some("is-over"))} data-testid="lesson-reveal">
                 { for told.said.as_ref().filter(|_| !told.is_same).map(|said| row("said", said_title, said.clone())) }
+                <p key="because" class="told-because" dir="auto" hidden={!is_over || told.because.is_none()} data-testid="lesson-because">{ told.because.clone() }</p>
                 { row("was", verdict, told.was.clone().unwrap_or_else(|| Rc::from(words::WATCH))) }
-            </dl>
+            </div>
             <div class="hands-rows">{ for told.hands.iter().map(hands) }</div>
             <p class="lesson-after" dir="auto" hidden={!is_over}>
-                <span hidden={told.because.is_none()} data-testid="lesson-because">{ told.because.clone() }{ " " }</span>
                 <span hidden={told.after.is_none()} data-testid="lesson-after">{ told.after.as_deref().map(words::unbroken) }{ " " }</span>
                 <button id={WHY_BUTTON} dir="ltr" class="text-button lesson-why" title={words::WHY_TIP} hidden={is_practice || !told.has_why}
                     aria-pressed={aria_bool(told.is_asking_why)} data-testid="lesson-why"
@@ -38,9 +38,9 @@ pub(super) fn reveal(told: &Reveal, is_practice: bool, link: &AppLink) -> Html {
 
 fn row(name: &'static str, title: &'static str, text: Rc<str>) -> Html {
     html! {
-        <div key={name} class="told-row" data-testid={format!("lesson-{name}")}>
+        <dl key={name} class="told-row" data-testid={format!("lesson-{name}")}>
             <dt>{ title }</dt><dd>{ text }</dd>
-        </div>
+        </dl>
     }
 }
 

@@ -1,0 +1,63 @@
+//! Where a learner can go from the open lesson: back to a part they have seen, or on to the next lesson.
+
+use super::Lessons;
+use super::open::OpenLesson;
+use crate::app::lessons::catalog::Listed;
+use crate::checked::saturate;
+use crate::lesson::Act;
+use crate::scene::LessonProgress;
+use crate::text::page::lesson as words;
+use std::rc::Rc;
+
+impl Lessons {
+    /// Returns the lesson after the open one. Homework and lectures have their own order.
+    pub fn next(&self) -> Option<&Listed> {
+        let open = self.current.open.as_ref()?;
+        let is_in_course = open.task.is_none() && self.current.slot.is_none();
+        self.catalog.after(&open.name).filter(|_| is_in_course)
+    }
+
+    /// Returns the index of the furthest part that the learner has seen.
+    fn furthest(&self, open: &OpenLesson) -> usize {
+        let stored = match self.progress.of(&open.name) {
+            // In homework, a later step could give an answer away.
+            _ if open.task.is_some() => 0,
+            LessonProgress::New => 0,
+            LessonProgress::Begun(step) => saturate(step.saturating_sub(1)),
+            LessonProgress::Done => open.parts(),
+        };
+        stored.max(open.furthest).min(open.parts())
+    }
+
+    /// Names each part that the progress bar leads to.
+    pub fn seen(&self, open: &OpenLesson) -> Vec<Rc<str>> {
+        if open.review.is_some() || open.exercise.is_some() {
+            return Vec::new();
+        }
+        (0..=self.furthest(open)).map(|at| open.part_title(at).into()).collect()
+    }
+
+    /// Returns false if the learner hasn't seen this part. Otherwise brings back their stored answers, which a
+    /// fresh start would replace.
+    pub fn prepare_revisit(&mut self, at: usize) -> bool {
+        let is_seen = self.current.open.as_ref().is_some_and(|open| at < self.seen(open).len());
+        if is_seen && let Some(open) = &mut self.current.open {
+            self.kept.restore(open);
+        }
+        is_seen
+    }
+}
+
+impl OpenLesson {
+    fn part_title(&self, at: usize) -> String {
+        let Some(step) = self.lesson.steps().get(at) else {
+            return if at < self.parts() { words::TO_PUZZLE } else { words::TO_END }.to_owned();
+        };
+        let text = match &step.act {
+            Act::Ask(question) => Some(&question.text),
+            Act::You(task) => Some(&task.text),
+            Act::Tell | Act::Do(_) => step.say.as_ref(),
+        };
+        words::step_title(at + 1, &text.map(|it| it.without_facts()).unwrap_or_default())
+    }
+}
