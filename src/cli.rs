@@ -14,6 +14,7 @@ mod serve;
 mod source;
 mod why;
 
+use crate::app::lectures::poster::Poster;
 use crate::scenario::{self, parse_time};
 use crate::sim::names::{contained, is_direction_control};
 use crate::text::{self, program};
@@ -92,6 +93,9 @@ enum CliCommand {
     Marks(marks::Options),
     #[command(about = program::SCHEMA)]
     Schema,
+    // Only for `cargo xtask dist`, which would otherwise compile the library once more.
+    #[command(hide = true)]
+    Posters,
 }
 
 /// A command's stdout, stderr and exit code.
@@ -122,6 +126,7 @@ pub fn main() -> ExitCode {
         CliCommand::Export(options) => export::export(&options),
         CliCommand::Link { file, at, base } => link::link(&file, at, base.as_deref()),
         CliCommand::Marks(options) => return marks::marks(&options),
+        CliCommand::Posters => CommandOutput::default().with_json(&Poster::all()),
         CliCommand::Schema => CommandOutput {
             output: format!("{:#}\n", scenario::schema()),
             ..CommandOutput::default()

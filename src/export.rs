@@ -3,6 +3,8 @@
 
 mod csv;
 mod gif;
+#[cfg(test)]
+mod guide_tests;
 mod log;
 mod palette;
 mod picture;
@@ -105,6 +107,14 @@ pub enum Content {
 /// Renders the scene's stage as an SVG document, at the scene's size and on white.
 pub fn svg(scene: &Scene) -> String {
     stage::draw(scene, Look::White).svg()
+}
+
+/// Draws the scene's stage at the scene's size, without a background.
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) fn transparent(scene: &Scene, look: Look) -> Picture {
+    let mut picture = stage::draw(scene, look);
+    picture.figures.remove(0);
+    picture
 }
 
 /// Draws the stage and its caption at 16:9, on white.

@@ -92,10 +92,10 @@ const takesWhole = (address) => {
   // The name lacks the prefix of the user's data, because it doesn't end a first visit.
   const name = 'quorumscope-whole-program';
   const isNewHere = !isFramed && wasDownloaded(ownAddress);
-  const hasPicture = !location.hash || Boolean(lessonName());
+  const startsEarly = !location.hash || Boolean(lessonName());
   try {
-    if (isNewHere && hasPicture) localStorage.removeItem(name);
-    if (isNewHere && !hasPicture) localStorage.setItem(name, address);
+    if (isNewHere && startsEarly) localStorage.removeItem(name);
+    if (isNewHere && !startsEarly) localStorage.setItem(name, address);
     return localStorage.getItem(name) === address;
   } catch {
     return false;

@@ -6,6 +6,8 @@
 mod cues;
 mod demo;
 pub(crate) mod plan;
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) mod poster;
 pub(super) mod state;
 
 use crate::app::examples::meant_example;

@@ -16,6 +16,7 @@ mod marks;
 mod mistakes;
 mod mixed_classes;
 mod output;
+mod posters;
 mod scale;
 #[path = "../shared/scenarios.rs"]
 mod scenarios;

@@ -23,6 +23,8 @@ const AGAIN_BUDGET_MS = 1_200;
 const LESSON_SHOWN_BUDGET_MS = 2_000;
 const LESSON_PLAYS_BUDGET_MS = 5_000;
 const LESSON_PICTURE_BUDGET_MS = 2_000;
+// Relative to a lesson's picture.
+const PICTURE_BUDGET = 1.25;
 const READY_RUNS = 5;
 const FRAME_RUNS = 3;
 // Length of the first visit. Chromium caches compiled code only after some of it gets hot.
@@ -92,8 +94,8 @@ const FRAMES_LEAST = 60;
 
 const SLOWLY = `${SLOW.cpu}x slower CPU, ${SLOW.bitsPerSecond / 1e6} Mbit/s, ${SLOW.latency} ms, brotli`;
 
-/** Opens the page with throttling. Returns it with the milliseconds from navigation to usable controls. */
-async function visit(context, address) {
+/** Opens the page with throttling. Returns it with the milliseconds from navigation to a mark: by default, usable controls. */
+async function visit(context, address, mark = READY_MARK) {
   const page = await context.newPage();
   const protocol = await context.newCDPSession(page);
   await protocol.send('Network.enable');
@@ -106,8 +108,8 @@ async function visit(context, address) {
   await protocol.send('Emulation.setCPUThrottlingRate', { rate: SLOW.cpu });
   await page.goto(address, { waitUntil: 'commit' });
   const marked = (name) => performance.getEntriesByName(name)[0]?.startTime;
-  const found = await page.waitForFunction(marked, READY_MARK, { polling: 100 }).catch(() => {
-    throw new Error(`the page never set performance.mark('${READY_MARK}')`);
+  const found = await page.waitForFunction(marked, mark, { polling: 100 }).catch(() => {
+    throw new Error(`the page never set performance.mark('${mark}')`);
   });
   return { page, protocol, ready: await found.jsonValue() };
 }
@@ -168,6 +170,49 @@ async function measureLessonLink(browser) {
     byMedian('the step plays', build, measured.map((run) => run.plays), LESSON_PLAYS_BUDGET_MS),
     byMedian('the lesson is fully usable', build, measured.map((run) => run['quorumscope-loaded']), LOADED_BUDGET_MS),
   ]);
+}
+
+/** Marks the first frame with a picture. An image counts once it has loaded. */
+function watchPicture(selector) {
+  const frame = () => {
+    const picture = document.querySelector(selector);
+    if (picture && picture.naturalWidth !== 0) performance.mark('picture');
+    else requestAnimationFrame(frame);
+  };
+  requestAnimationFrame(frame);
+}
+
+const PICTURES = [
+  { what: "a lesson's picture", link: '#lesson=quorum', selector: '.lesson-stage .stage-picture text' },
+  { what: "the guide's first figure", link: 'guide.html', selector: 'figure svg' },
+  // With 300 carts, this scene has the largest poster.
+  { what: "a scene's picture", link: '#example=join', selector: '.poster img' },
+];
+
+/** Compares the first pictures of this build. The visits alternate, because the machine's speed drifts. */
+async function measurePictures(browser) {
+  // This fills the server's compression cache.
+  for (const { link } of PICTURES) {
+    const warm = await browser.newPage();
+    await warm.goto(pageAddress() + link, { waitUntil: 'networkidle', timeout: 240_000 });
+    await warm.close();
+  }
+  const times = PICTURES.map(() => []);
+  for (let run = 0; run < READY_RUNS; run += 1) {
+    for (const [place, { link, selector }] of PICTURES.entries()) {
+      const context = await browser.newContext({ viewport: VIEWPORTS.phone });
+      await context.addInitScript(watchPicture, selector);
+      times[place].push((await visit(context, pageAddress() + link, 'picture')).ready);
+      await context.close();
+    }
+  }
+  const [lesson, ...others] = PICTURES.map(({ what }, place) => byMedian(what, 0, times[place], PICTURE_BUDGET));
+  return others.map((row) => ({
+    ...row,
+    what: `${row.what}, ms (${lesson.what} takes ${lesson.median.toFixed(0)})`,
+    judged: row.median / lesson.median,
+    by: 'ratio',
+  }));
 }
 
 /** Marks the first frame in which the loading page's bar has moved. */
@@ -503,7 +548,8 @@ const rows = [];
 const frames = [ofEachBuild(measureFrames), ofEachBuild(measureKeys), ofEachBuild(measureTraffic, 1), ofEachBuild(measureLoad)];
 const sequence = [measureSequenceFrames, measureChange];
 const others = process.env.QUORUMSCOPE_ONLY_LOAD === 'true' ? [] : [measureSixNodes, ...frames, measureLongRun, measureWhy, measureCompare, measureScale, ...sequence];
-const chosen = process.env.QUORUMSCOPE_ONLY_SEQUENCE === 'true' ? sequence : [measureVisits, measureLessonLink, measureSharedLink, ...others];
+const loads = process.env.QUORUMSCOPE_ONLY_PICTURES === 'true' ? [] : [measureVisits, measureLessonLink, measureSharedLink];
+const chosen = process.env.QUORUMSCOPE_ONLY_SEQUENCE === 'true' ? sequence : [...loads, measurePictures, ...others];
 for (const measure of chosen) {
   try {
     rows.push(...(await measure(browser)));

@@ -56,6 +56,7 @@ async function untilLoaded(address, onFailure) {
 
 /** Starts the program once `canDraw` resolves. `response` is the promise of its first part, or of the whole. */
 export async function startInParts({ response, isWhole, canDraw, isFirstVisit, hasStoredNothing, lessonName, isCached }) {
+  showPoster();
   // Counting would only slow down a load from the cache.
   const counter = (total) => (isCached ? undefined : showProgress(total));
   if (isWhole) return startOnePiece(response.then(counter('whole-bytes')), canDraw);

@@ -18,12 +18,18 @@ pub struct Options {
     /// Measure the page in a browser against its budgets
     #[arg(long)]
     page: bool,
+    /// With --page: measure this build, and compile nothing
+    #[arg(long, value_name = "FOLDER", requires = "page")]
+    built: Option<PathBuf>,
     /// With --page: another build to compare against, in alternating runs
     #[arg(long, value_name = "FOLDER", requires = "page")]
     against: Option<PathBuf>,
     /// With --page: measure only the load times
     #[arg(long, requires = "page")]
     load: bool,
+    /// With --load: measure only the first picture of a lesson, the guide and a scene
+    #[arg(long, requires = "load")]
+    pictures: bool,
     /// With --page: measure only the Sequence view
     #[arg(long, requires = "page", conflicts_with = "load")]
     sequence: bool,
@@ -45,14 +51,18 @@ pub fn run(options: &Options) -> Result<()> {
     }
     if options.page || all {
         println!("=== Page");
-        dist::build()?;
+        if options.built.is_none() {
+            dist::run(&dist::Options::default())?;
+        }
+        let built = options.built.clone().unwrap_or_else(workspace::dist);
         let site = |folder| Site { brotli: Some(budget::compress), ..Site::of(folder) };
         let serve = |folder| Server::start(site(folder), 0..=0);
         let other = options.against.clone().map(serve).transpose()?;
         let addresses = other.iter().map(|server| server.address("/").into()).collect();
-        let (command, _server) = e2e::script("bench.mjs", addresses, site(workspace::dist()))?;
+        let (command, _server) = e2e::script("bench.mjs", addresses, site(built))?;
         command
             .env("QUORUMSCOPE_ONLY_LOAD", options.load.to_string())
+            .env("QUORUMSCOPE_ONLY_PICTURES", options.pictures.to_string())
             .env("QUORUMSCOPE_ONLY_SEQUENCE", options.sequence.to_string())
             .run()?;
     }

@@ -3,8 +3,10 @@
 
 mod binaryen;
 mod page;
+mod posters;
 
 pub use page::{CARD, LESSON_PART, PROGRAM, WHOLE, is_split};
+pub use posters::add_posters;
 
 use crate::node::Node;
 use crate::server::Site;

@@ -6,7 +6,7 @@ mod report;
 pub use report::{FailedTests, Failures, Report};
 
 use crate::{
-    api, browser, browsers, budget, dist, e2e, installed, javascript, rust, sources, tools,
+    api, browser, browsers, budget, dist, e2e, installed, javascript, rust, sources, split, tools,
     workspace,
 };
 use anyhow::{Context, Result};
@@ -67,6 +67,7 @@ pub enum Stage {
     /// Builds `dist/` incrementally and barely optimized.
     Preview,
     PageSize,
+    /// Adds what the native program contributes to `dist/`.
     Schema,
     EndToEnd,
     WasmTests,
@@ -90,7 +91,7 @@ impl Stage {
             Self::Page => "page",
             Self::Preview => "preview",
             Self::PageSize => "page size",
-            Self::Schema => "schema",
+            Self::Schema => "schema and posters",
             Self::EndToEnd => "end-to-end tests",
             Self::WasmTests => "tests as wasm",
             Self::Installed => "installed program",
@@ -125,7 +126,7 @@ impl Stage {
                 budget::check_single_file(&dist::single_file_for_tests()?)?;
                 budget::check(&workspace::dist())
             }
-            Self::Schema => write_schema(effort),
+            Self::Schema => write_schema_and_posters(effort),
             Self::EndToEnd => e2e::run_stage(effort, only),
             Self::WasmTests => wasm_tests(effort),
             Self::Installed => installed::run(&installed::Options::default()),
@@ -189,9 +190,11 @@ pub fn program(effort: Effort) -> Result<std::path::PathBuf> {
     Ok(std::path::absolute(workspace::scratch()?.with_file_name("debug").join("quorumscope"))?)
 }
 
-fn write_schema(effort: Effort) -> Result<()> {
+fn write_schema_and_posters(effort: Effort) -> Result<()> {
     sources::require_fresh_dist()?;
-    dist::write_schema(&cmd!(program(effort)?, "schema"))
+    let program = program(effort)?;
+    dist::write_schema(&cmd!(&program, "schema"))?;
+    split::add_posters(&workspace::dist(), &cmd!(&program, "posters"))
 }
 
 /// Runs `tests/browser`. The runner is set here rather than in Cargo's config, so plain `cargo test` works

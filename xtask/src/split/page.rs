@@ -29,7 +29,7 @@ pub fn wasm(folder: &Path) -> Result<PathBuf> {
 /// Writes the first part and the loader, and leaves the other parts empty. Returns the lesson part's path.
 pub fn install_first(folder: &Path, first: &[u8]) -> Result<PathBuf> {
     let mut script = fs::read_to_string(folder.join(find(folder, PROGRAM, ".js")?))?;
-    for name in ["gate.js", "picture.js", "lesson.js", "progress.js", "loader.js"] {
+    for name in ["gate.js", "picture.js", "lesson.js", "poster.js", "progress.js", "loader.js"] {
         script += &fs::read_to_string(workspace::root().join("www/split").join(name))?;
     }
     replace(folder, (PROGRAM, ".js"), script.as_bytes())?;
@@ -88,7 +88,7 @@ pub fn add_pictures(folder: &Path, rehearsed: &Path) -> Result<()> {
 }
 
 /// Passes a value to the loader. It splits lists at spaces.
-fn add_meta(folder: &Path, name: &str, value: &str) -> Result<()> {
+pub fn add_meta(folder: &Path, name: &str, value: &str) -> Result<()> {
     edit_index(folder, "</head>", &format!("<meta name=\"{name}\" content=\"{value}\">\n</head>"))
 }
 

@@ -1,0 +1,100 @@
+//! What a demo's link shows while the program loads: its question and its opening picture.
+//! `www/split/poster.js` reads these. See docs/first-load.md.
+
+use super::plan::LecturePlan;
+use crate::app::examples::LECTURE;
+use crate::app::{FileMsg, Model, ViewMsg, update};
+use crate::checked::ExpectOrDefault;
+use crate::export::{self, Look};
+use crate::projection::{SceneCache, Selection, View};
+use crate::scene::{Extras, HistoryFocus, Size, StageNeeds};
+use serde::Serialize;
+
+/// Sizes and their least letters, for an upright phone, a phone on its side or a low frame, and anything larger.
+/// The last may be on a projector.
+const STAGES: [(Size, i32); 3] = [
+    (Size { width: 3_900, height: 4_800 }, 0),
+    (Size { width: 7_500, height: 2_600 }, 0),
+    (Size { width: 12_800, height: 5_800 }, 200),
+];
+
+#[derive(Serialize)]
+pub(crate) struct Poster {
+    name: &'static str,
+    /// The fragments that open the demo, without options.
+    links: Vec<String>,
+    question: String,
+    view: &'static str,
+    projected_view: &'static str,
+    pictures: Vec<PosterPicture>,
+}
+
+#[derive(Serialize)]
+struct PosterPicture {
+    view: &'static str,
+    /// In pixels. A stage may be taller than it was asked to be.
+    width: i32,
+    height: i32,
+    description: String,
+    /// SVG documents.
+    light: String,
+    dark: String,
+}
+
+impl Poster {
+    pub fn all() -> Vec<Self> {
+        (0..LECTURE.len()).map(Self::of_demo).collect()
+    }
+
+    fn of_demo(index: usize) -> Self {
+        let name = LECTURE[index].example.name;
+        let mut links = vec![format!("example={name}"), format!("example={}", index + 1)];
+        let lecture = LecturePlan::from_code("").ok().expect_or_default();
+        let part = lecture.parts.iter().position(|part| part.demo() == Some(index));
+        links.extend(part.map(|at| format!("lecture&part={}", at + 1)));
+
+        let mut model = Model::new();
+        update(&mut model, FileMsg::OpenText(links[0].clone()));
+        let question = model.demo_question().expect_or_default().to_string();
+        let draw = |model: &Model| STAGES.map(|stage| PosterPicture::of(model, stage));
+        let view = model.selection.view.name();
+        let mut pictures = Vec::from(draw(&model));
+        update(&mut model, ViewMsg::Enlarge(true));
+        let projected_view = model.selection.view.name();
+        if projected_view != view {
+            pictures.extend(draw(&model));
+        }
+        Self { name, links, question, view, projected_view, pictures }
+    }
+}
+
+impl PosterPicture {
+    /// Draws what the model's stage shows, without room for controls.
+    fn of(model: &Model, (stage, least_letters): (Size, i32)) -> Self {
+        let selection = Selection {
+            stage,
+            is_large: least_letters > 0,
+            needs: StageNeeds { controls: false, least_letters },
+            offers_settings: false,
+            ..model.selection.clone()
+        };
+        let extras = model.extras();
+        let history = HistoryFocus { is_editable: false, ..extras.history.clone() };
+        let mut cache = SceneCache::default();
+        cache.show(Extras { history, values: model.values(), is_export: true, ..extras });
+        let mut scene =
+            cache.scene(&View { history: &model.history, time: model.time, selection: &selection });
+        // The question takes its place.
+        scene.headline = None;
+        let [light, dark] =
+            [Look::White, Look::Black].map(|look| export::transparent(&scene, look));
+        Self {
+            view: selection.view.name(),
+            width: light.size.width / 10,
+            height: light.size.height / 10,
+            light: light.svg(),
+            dark: dark.svg(),
+            description: light.title,
+        }
+    }
+}
