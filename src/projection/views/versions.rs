@@ -105,7 +105,8 @@ fn draw_history(sheet: &mut Sheet<'_>, lineage: &Lineage<'_>, comparison: &Compa
     } else {
         reserved
     };
-    if below <= reserved || room.height - below >= graph::least_height(lineage) {
+    // Only a table can do without the graph, because it has the clocks too.
+    if !has_table || below <= reserved || room.height - below >= graph::least_height(lineage) {
         let graph = Graph::fit(sheet, lineage, room.band(0.0, room.height - below));
         graph.draw(sheet, lineage);
         room = room.band(graph.room.bottom(), below);

@@ -116,6 +116,8 @@ pub(crate) fn level(letter: char, level: u8) -> String {
     format!("{letter} = {level}")
 }
 
+pub(crate) const W_ANY: &str = "W = any";
+
 pub(crate) fn upcoming(client: &str, is_read: bool) -> Vec<String> {
     vec![format!("{client}'s next {}", if is_read { "get" } else { "put" }), client.to_owned()]
 }

@@ -6,9 +6,9 @@ use crate::app::tests::focus::{labels, played};
 use crate::app::{ClientMsg, Model, Msg, TimeMsg, ViewMsg, update};
 use crate::projection::{SceneCache, Selection};
 use crate::scene::{Area, Mark, Point, Role, Size, Stage, Subject};
-use crate::text::page::cast;
 use crate::text::page::ring::{self, Errand};
 use crate::text::page::version_view::{self as words, Fate, VersionRelation};
+use crate::text::page::{cast, quorum};
 use serde_json::{Value, json};
 
 const PHONE: Size = Size { width: 3_900, height: 3_200 };
@@ -89,6 +89,18 @@ fn a_puzzle_explains_siblings_that_the_counters_would_order() {
 fn a_truncated_clock_names_its_dropped_counters() {
     let model = played(at("siblings", 7, PHONE));
     assert!(shows(&model, &words::dropped(&["Sx".into(), "Sz".into()])[0]));
+}
+
+#[test]
+fn a_merge_names_the_item_that_came_back() {
+    let text = &cast::came_back(&["milk".into()])[0];
+    assert_eq!([4, 6].map(|step| shows(&played(at("siblings", step, PHONE)), text)), [false, true]);
+}
+
+#[test]
+fn a_put_at_any_says_so_on_its_bar() {
+    let model = at("hinted-handoff", 7, PHONE);
+    assert!(shows(&model, quorum::W_ANY) && shows(&played(model), quorum::W_ANY));
 }
 
 #[test]

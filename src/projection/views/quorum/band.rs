@@ -5,6 +5,7 @@ use crate::dynamo::ids::{Endpoint, NodeId, OpId};
 use crate::dynamo::message::Outcome;
 use crate::dynamo::note::Note;
 use crate::dynamo::quorum::counting::Counting;
+use crate::dynamo::quorum::level::Level;
 use crate::dynamo::quorum::level::{Required, Shortfall};
 use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::version::Record;
@@ -33,6 +34,8 @@ pub(super) struct Band<'a> {
     pub level: u8,
     /// Differs from `level` during a change of members, or once a leader stops waiting for followers.
     pub needed: u8,
+    /// Whether it is a write at level ANY.
+    pub accepts_hint: bool,
     pub progress: Progress,
     /// Its consistency level, if there are several data centers.
     pub counting: Option<Counting>,
@@ -155,6 +158,8 @@ impl<'a> Band<'a> {
             OpKind::Get => Required::of_read(request.needed, quorum).answers,
             _ => Required::of_write(request.needed, quorum).answers,
         };
+        let accepts_hint =
+            record.kind != OpKind::Get && request.level(&world.cluster().policy) == Level::Any;
         let met = attempts.iter().position(|attempt| attempt.progress == Progress::Met);
         attempts.truncate(met.map_or(attempts.len(), |at| at + 1));
         let Attempt { members, needed, progress, .. } =
@@ -178,7 +183,17 @@ impl<'a> Band<'a> {
             operation.counting.or(Counting::of(centers, request, &world.cluster().policy, client));
         let quorum =
             RequestView::of(moment.index, trace, Some(record.op.0))?.quorum(moment.index, world);
-        Some(Self { record, members, quorum, level, needed, progress, counting, ended })
+        Some(Self {
+            accepts_hint,
+            record,
+            members,
+            quorum,
+            level,
+            needed,
+            progress,
+            counting,
+            ended,
+        })
     }
 
     pub fn member(&self, node: NodeId) -> Option<&Member<'a>> {

@@ -4,6 +4,7 @@ use super::band::{Band, upcoming};
 use super::paint::{Painter, Side};
 use crate::checked::narrow;
 use crate::dynamo::quorum::counting::Counting;
+use crate::dynamo::quorum::level::Level;
 use crate::projection::cast::client::person;
 use crate::projection::cast::slots::{self, Tally};
 use crate::projection::cast::{GAP, TEXT, TEXT_LARGE};
@@ -31,6 +32,7 @@ struct Heading {
 pub(super) fn level(band: &Band<'_>) -> String {
     match band.counting {
         Some(counting) if band.level == band.needed => quorum_centers::needs(counting),
+        _ if band.accepts_hint => words::W_ANY.to_owned(),
         _ => words::needs(
             if band.record.kind == OpKind::Get { 'R' } else { 'W' },
             band.level,
@@ -75,6 +77,8 @@ impl Painter<'_> {
         let conditions = match band.counting {
             // Each data center has its own slots.
             Some(it) if it.level.names_data_centers() => Vec::new(),
+            // No replica's answer was needed.
+            _ if quorum.result == QuorumResult::OnlyHinted => Vec::new(),
             // A delete's own read doesn't count toward W.
             _ if side == Side::Write && quorum.kind == RequestKind::Get => unanswered(band.needed),
             // No coordinator has said what it needs.
@@ -113,6 +117,7 @@ impl Painter<'_> {
             _ if world.names().several_centers().is_some() => {
                 heading.level = quorum_centers::needs(Counting { level, local: 0, quorum })
             }
+            (_, Side::Write) if level == Level::Any => heading.level = words::W_ANY.to_owned(),
             _ => {
                 let needed = if is_read { quorum.reads() } else { quorum.count(level) };
                 heading.level = words::level(letter, needed);

@@ -1,6 +1,7 @@
 //! The key's versions on the whole branch, and what the engine says about them at the cursor.
 
 use super::Moment;
+use super::verdict::needs_dots;
 use crate::checked::narrow;
 use crate::dynamo::clock::{Actor, Dot, VectorClock};
 use crate::dynamo::message::{Outcome, RequestBody};
@@ -138,6 +139,14 @@ impl<'a> Lineage<'a> {
         siblings.order_by_key(|place| Reverse(*place));
         // By timestamps, the winner can be older than the last two writes.
         siblings.retain(|_| self.live.len() > 1 || self.order == Order::Time);
+        if self.moment.extras.focus.is_lesson {
+            // A student most needs to hear about siblings that the counters would order.
+            let mut pairs =
+                siblings.iter().flat_map(|one| siblings.iter().map(|other| [*one, *other]));
+            if let Some(pair) = pairs.find(|pair| needs_dots(self, *pair)) {
+                siblings = pair.into();
+            }
+        }
         let wanted = self.picked.iter().chain(self.lined_up.iter().flatten());
         let mut choices = wanted.copied().chain(siblings).chain((0..self.written).rev());
         let one = choices.next()?;

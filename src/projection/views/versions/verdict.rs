@@ -34,10 +34,12 @@ fn is_brief(lineage: &Lineage<'_>) -> bool {
 
 /// Returns true if the compared versions are concurrent, although their counters order them.
 pub(super) fn defies_counters(lineage: &Lineage<'_>) -> bool {
-    lineage.pair.is_some_and(|pair| {
-        let [one, other] = pair.map(|place| lineage.entry(place).version);
-        by_clocks(lineage.versioning, one, other).0 == VersionRelation::ConcurrentByDots
-    })
+    lineage.pair.is_some_and(|pair| needs_dots(lineage, pair))
+}
+
+pub(super) fn needs_dots(lineage: &Lineage<'_>, pair: [usize; 2]) -> bool {
+    let [one, other] = pair.map(|place| lineage.entry(place).version);
+    by_clocks(lineage.versioning, one, other).0 == VersionRelation::ConcurrentByDots
 }
 
 /// Returns the height for the verdict, or 0 if a lesson omits it.
@@ -102,14 +104,7 @@ impl Comparison {
         {
             return None;
         }
-        let returned = merge.version.value.items().iter().find_map(|item| {
-            let has = |it: &WrittenVersion| it.version.value.items().contains(item);
-            let had_seen = |it: &WrittenVersion| {
-                it.parents.iter().any(|at| has(&all[*at]) && it.version.has_seen(&all[*at].version))
-            };
-            let remover = siblings.iter().find(|it| !has(it) && had_seen(it))?;
-            siblings.iter().any(|it| has(it)).then(|| words::returned(item, &remover.author))
-        });
+        let returned = returned(lineage, &merge).map(|(item, by)| words::returned(item, by));
         let is_warning = returned.is_some();
         let (title, reason) =
             returned.unwrap_or_else(|| words::merged(&merge.written.author, siblings.len()));
@@ -136,6 +131,20 @@ impl Comparison {
             sheet.text(room.band(LINE * f64::from(at), LINE), Anchor::Middle, style, &[line]);
         }
     }
+}
+
+/// Returns an item that a merge brought back, and who had removed it.
+pub(super) fn returned<'a>(lineage: &Lineage<'a>, merge: &Entry<'a>) -> Option<(&'a str, &'a str)> {
+    let all = lineage.moment.index.versions.get(&lineage.moment.key.id)?;
+    let siblings = || merge.written.parents.iter().map(|at| &all[*at]);
+    merge.version.value.items().iter().find_map(|item| {
+        let has = |it: &WrittenVersion| it.version.value.items().contains(item);
+        let had_seen = |it: &WrittenVersion| {
+            it.parents.iter().any(|at| has(&all[*at]) && it.version.has_seen(&all[*at].version))
+        };
+        let remover = siblings().find(|it| !has(it) && had_seen(it))?;
+        siblings().any(has).then_some((&**item, &*remover.author))
+    })
 }
 
 /// Names two versions by their writers, or else by their values, or else by their clocks.
