@@ -160,9 +160,10 @@ impl Model {
         }
         let mut own =
             solution.iter().filter_map(Command::request).filter(|it| it.client.0 == client);
+        // The solution's cart mustn't drop an item that the client has read since.
         let planned = own.find_map(|request| match &request.operation {
             ClientOp::Put { value: value @ Value::Cart(items), .. }
-                if !written.contains(&value) =>
+                if !written.contains(&value) && draft.items.iter().all(|it| items.contains(it)) =>
             {
                 Some(items)
             }

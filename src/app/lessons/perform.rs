@@ -2,6 +2,7 @@
 
 use super::state::board::Board;
 use super::state::open::{Answered, Part, ScriptState};
+use crate::app::time_travel::play::JUMP_MAX;
 use crate::app::{Model, Playback};
 use crate::lesson::{Act, LessonRun, Step};
 use crate::scenario::Script;
@@ -81,7 +82,18 @@ impl Model {
         if self.is_performing() {
             self.perform_until(None);
         } else if board.is_some_and(Board::is_checking) {
-            self.jump_to_end();
+            // Skipping ends at the puzzle's next stop, where the learner may have to act.
+            for _ in 0..JUMP_MAX {
+                let plays = !self.playback.is_paused() && self.playback.hurry.is_none();
+                if !plays || self.is_quiet() || !self.step_on() {
+                    break;
+                }
+            }
+            if self.playback.is_holding() {
+                self.apply_completed_reads();
+            } else {
+                self.jump_to_end();
+            }
         }
         self.skip_test();
     }

@@ -109,9 +109,13 @@ impl Model {
         });
         drop(moment);
         let is_held = self.playback.is_holding();
+        let is_waiting =
+            !is_quiet && self.history.world().clients().iter().any(|it| !it.pending.is_empty());
         // Held at a reply, the reason may still change, but "not yet" stays true.
         let agree = |now: &Judgment, later: &Judgment| {
-            now == later || is_held && !now.is_solved && !later.is_solved
+            // A mistake describes the picture, which a request under way is about to change.
+            let is_early = is_waiting && now.still.first().is_some_and(|it| it.is_mistake);
+            now == later && !is_early || is_held && !now.is_solved && !later.is_solved
         };
         let verdict = match (&judgment, &foreseen) {
             (Some(judgment), Some(later)) if agree(judgment, later) => {

@@ -371,3 +371,15 @@ fn the_picture_credits_what_happened() {
     assert!(!deletes.solves_by(&json!([{"delete": bob}, idle, {"put": bob}])));
     assert_eq!(said(&deletes).matches("lost").count(), 2, "{}", said(&deletes));
 }
+
+#[test]
+fn a_put_button_adds_to_the_cart_that_its_client_has_read() {
+    let steps = card(&Learner::at("vector-clocks", 1).model).steps as usize;
+    let mut learner = Learner::at("vector-clocks", steps);
+    for (client, msg) in [(1, ClientMsg::PutOrAsk), (0, ClientMsg::Get), (0, ClientMsg::PutOrAsk)] {
+        learner.act(Msg::Client(client, msg));
+        learner.play(|_| true);
+    }
+    let [alice, bob] = [0, 1].map(|client| learner.model.drafts()[client].items.clone());
+    assert!(alice != bob && bob.iter().all(|item| alice.contains(item)), "{alice:?} {bob:?}");
+}

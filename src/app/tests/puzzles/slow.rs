@@ -84,3 +84,20 @@ fn a_hasty_get_has_its_own_reason_and_can_be_repeated() {
         assert!(learner.solves_by(&json!([get])), "{name}");
     }
 }
+
+#[test]
+fn no_mistake_is_named_before_the_stop_and_skipping_ends_there() {
+    for name in ["one-leader", "any-node", "stale-read"] {
+        let file: Value = serde_json::from_str(&read(name)).expect("JSON");
+        let step = file["lesson"]["steps"].as_array().expect("steps").len() + 1;
+        let [mut patient, mut hasty] = [(); 2].map(|()| Learner::at(name, step));
+        for learner in [&mut patient, &mut hasty] {
+            learner.take(&file["lesson"]["puzzle"]["solution"][0]);
+        }
+        patient.watch(TimeMsg::Tick);
+        assert!(puzzle(&hasty.model).is_checking, "{name}");
+        update(&mut hasty.model, LessonMsg::Onward);
+        assert_eq!(card(&hasty.model).onward, Onward::PlayOn, "{name}");
+        assert_eq!(card(&hasty.model), card(&patient.model), "{name}");
+    }
+}
