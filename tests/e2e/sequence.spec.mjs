@@ -61,3 +61,9 @@ test('Why? numbers events, and a power button kills a node', async ({ page }) =>
   await page.getByTestId('power-1').click();
   await nodeIs(page, 1, 'down');
 });
+
+test('a lesson draws the copies in flight, even with reduced motion', async ({ page }) => {
+  await open(page, { fragment: 'lesson=stale-read&step=2', viewport: 'phone', reducedMotion: 'reduce' });
+  await expect(page.locator('.sequence .trips .thin-dashes')).toBeVisible();
+  await axe(page);
+});

@@ -105,7 +105,7 @@ impl Model {
         };
         let recent =
             self.history.trace().iter().rev().take_while(|event| event.at + CROSS > self.time);
-        if let Some(until) = recent.filter_map(crossed).min() {
+        if let Some(until) = recent.filter_map(crossed).min().filter(|_| self.shows_loss()) {
             return until;
         }
         if !self.history.is_at_edge() {

@@ -233,7 +233,11 @@ impl Model {
         !moves && !self.shows_loss()
     }
 
-    fn shows_loss(&self) -> bool {
+    /// Returns true while a cross fades. In the Sequence view it stays, so playback needn't wait for it.
+    pub(in crate::app) fn shows_loss(&self) -> bool {
+        if self.selection.view == StageView::Sequence {
+            return false;
+        }
         let recent = self.history.trace().iter().rev();
         recent
             .take_while(|event| event.at + CROSS > self.time)

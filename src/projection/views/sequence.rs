@@ -4,7 +4,10 @@
 mod arrows;
 mod bands;
 mod bars;
+mod captions;
+mod excerpt;
 mod heads;
+mod in_flight;
 mod labels;
 mod lanes;
 mod painter;
@@ -25,6 +28,7 @@ use crate::scene::{Order, Sequence};
 use crate::sim::history::BranchId;
 use crate::sim::traffic::Sample;
 use crate::text::page::{export, sequence as words};
+use excerpt::Excerpt;
 use heads::Heads;
 use labels::Labels;
 use lanes::Lanes;
@@ -39,7 +43,7 @@ const ZOOMS: [f64; 3] = [1.0, 0.86, 0.73];
 #[derive(Debug)]
 pub(in crate::projection) struct Diagram {
     pub parts: Rc<Sequence>,
-    in_flight: Vec<arrows::InFlight>,
+    in_flight: Vec<in_flight::InFlight>,
 }
 
 /// Everything that a chronicle and its spacing depend on, besides the trace's length.
@@ -78,13 +82,19 @@ impl SequenceCache {
             let text = if extras.is_export { export::NO_TRAFFIC } else { words::NEEDS_A_VISIT };
             return Rc::new(Picture::of(notice::draw(stage, text), facts));
         }
-        let labels = Labels { moment, chronicle, layout: stage };
+        let excerpt = Excerpt::of(moment, chronicle, past);
+        let labels = Labels { moment, chronicle, layout: stage, excerpt };
         spacing.catch_up(labels);
 
         let mut layout = stage.without_controls();
-        let mut lanes = Lanes::of(moment, facts, chronicle, past);
+        let mut lanes = Lanes::of(labels, facts, past);
         let heads = Heads::of(moment, stage);
-        let window = if extras.is_export {
+        if layout.presents && !extras.is_export {
+            fit_lanes(&mut layout, &heads, &lanes);
+        }
+        let window = if let Some(Excerpt { first, .. }) = excerpt {
+            Window::of_excerpt(&mut layout, labels, spacing, first..past, heads.width)
+        } else if extras.is_export {
             Window::of_last_requests(
                 &mut layout,
                 labels,
@@ -93,9 +103,6 @@ impl SequenceCache {
                 (heads.width, lanes.least_height()),
             )
         } else {
-            if layout.presents {
-                fit_lanes(&mut layout, &heads, &lanes);
-            }
             Window::scrolled(&mut layout, spacing, past, heads.width, extras.sequence.offset)
         };
         heads.place(&mut layout, &mut lanes);
@@ -106,6 +113,7 @@ impl SequenceCache {
         let (arrows, in_flight) = painter.draw_arrows();
         painter.draw_bars();
         painter.draw_notes();
+        painter.label_slow_copies(&in_flight);
         let parts = Rc::new(Sequence { bands, arrows, story: painter.story(), ..painter.frame() });
         let drawing = painter.finish(&parts);
         let picture = heads.picture(layout, facts, &lanes, drawing);
@@ -118,7 +126,7 @@ fn fit_lanes(layout: &mut Layout, heads: &Heads, lanes: &Lanes) {
     let sizes = ZOOMS.map(|zoom| (zoom * layout.least_letters).max(LETTERS_LEAST));
     let fits = |letters: &f64| {
         let mut trial = Layout { scale: letters / TEXT, ..layout.clone() };
-        heads.place(&mut trial, &mut Lanes(lanes.0.clone()));
+        heads.place(&mut trial, &mut lanes.clone());
         trial.size == layout.size
     };
     layout.least_letters = sizes.into_iter().find(fits).unwrap_or(sizes[0]);

@@ -7,6 +7,7 @@ use crate::scene::{NodeState, QuorumResult};
 use crate::sim::flight::Loss;
 use crate::sim::names::Names;
 use crate::text::log;
+use crate::time::SimDuration;
 use std::rc::Rc;
 
 pub(crate) const WINDOW: &str = "The diagram. It scrolls sideways.";
@@ -19,6 +20,10 @@ pub(crate) const NEEDS_A_VISIT: &str =
 pub(crate) const EMPTY: &str = "Events appear from left to right.";
 pub(crate) const MERGE: &str = "merge";
 pub(crate) const LOST: [&str; 2] = ["saved, but lost", "lost"];
+pub(crate) const WAITING: &str = "waiting";
+pub(crate) const STALE: &str = "stale";
+pub(crate) const OLDER: &str = "older";
+pub(crate) const ON_THE_WAY: &str = "on the way";
 /// A longer key would crowd out its value.
 const KEY_LETTERS_MAX: usize = 3;
 
@@ -37,6 +42,9 @@ pub(crate) enum Incident {
     Clock(i64),
     Wiped,
     Purged,
+    Leads,
+    /// The node has replaced its data with this leader's.
+    Rebuilt(NodeId),
 }
 
 impl Incident {
@@ -57,6 +65,8 @@ pub(crate) fn incident(incident: Incident, names: &Names) -> String {
         Incident::CannotReach(node) => format!("can't reach {}", names.node(node)),
         Incident::Clock(0) => "clock corrected".to_owned(),
         Incident::Clock(offset_us) => super::clock_badge(offset_us),
+        Incident::Leads => "new leader".to_owned(),
+        Incident::Rebuilt(leader) => format!("rebuilt from {}", names.node(leader)),
         Incident::Wiped => "disk wiped".to_owned(),
         Incident::Purged => "tombstone purged".to_owned(),
     }
@@ -104,6 +114,10 @@ pub(crate) fn update(update: &Update) -> (&'static str, Rc<str>) {
         Update::Remove(item) => ("remove ", Rc::clone(item)),
         Update::Increment(by) => ("", merging::signed(*by).into()),
     }
+}
+
+pub(crate) fn took(time: SimDuration) -> String {
+    super::visits::ms(time)
 }
 
 pub(crate) fn stamped(time: &str) -> String {

@@ -1,5 +1,7 @@
 //! Compares the Sequence view with the trace, and with the stores of a replay.
 
+mod excerpts;
+
 use super::runs::{self, Dice};
 use super::{KEY, play, put, selection, shape, stage_of};
 use crate::dynamo::ids::{Endpoint, KeyId};

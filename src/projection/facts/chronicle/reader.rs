@@ -207,6 +207,10 @@ impl Reader {
             {
                 self.report(node.into(), Incident::GivesUpOn(replica.primary));
             }
+            Note::Leads { .. } => self.report(node.into(), Incident::Leads),
+            Note::Follows { leader, dropped: 1.. } => {
+                self.report(node.into(), Incident::Rebuilt(*leader));
+            }
             Note::Purged { key } | Note::Reaped { key, .. } if *key == self.key => {
                 self.report(node.into(), Incident::Purged)
             }
@@ -230,6 +234,13 @@ impl Reader {
         let lane = |request: &ClientRequest| end(Endpoint::Client(request.client));
         self.enter(Endpoint::Client(request.client));
         if matches!(request.ask, RequestBody::Put { .. }) {
+            // The retry of a refused put keeps its color.
+            let Chronicle { calls, colors, .. } = &mut self.chronicle;
+            let refused = calls.last().filter(|it| {
+                it.request.ask == request.ask && it.written.is_none() && it.span.end.is_some()
+            });
+            let color = refused.and_then(|it| colors.get(&it.request.op).copied());
+            colors.extend(color.map(|it| (request.op, it)));
             self.give_color(request.op, request.client.0);
         }
         let is_merge = matches!(cause.map(|it| &it.kind), Some(TraceKind::Commanded(command))

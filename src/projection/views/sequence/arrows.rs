@@ -1,9 +1,9 @@
 //! Draws the messages. An arrow has the color of the one version that it carries, and no words.
 
-use super::Diagram;
+use super::in_flight::{InFlight, halo};
 use super::lanes::BAR;
 use super::painter::Painter;
-use super::spacing::{SLANT, STEP};
+use super::spacing::STEP;
 use super::window::overlaps;
 use crate::dynamo::ids::Endpoint;
 use crate::dynamo::message::Message;
@@ -13,11 +13,9 @@ use crate::projection::layout::{Layout, PointF};
 use crate::projection::route::Route;
 use crate::projection::views::sheet::{Slot, add_dot};
 use crate::projection::why::end;
-use crate::scene::{Hue, Role, SequenceArrow, Shape, polyline};
-use crate::sim::flight::{Flight, Loss};
+use crate::scene::{Hue, Omit, Role, SequenceArrow, Shape, polyline};
+use crate::sim::flight::Loss;
 use crate::sort::Sorted;
-use crate::time::SimTime;
-use std::rc::Rc;
 
 const HEAD: f64 = 8.5;
 /// The radius of the dot that tells where an arrow starts from where it only crosses a lane.
@@ -25,33 +23,28 @@ const TAIL: f64 = 2.2;
 
 /// In paint order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-enum Weight {
+pub(super) enum Weight {
     Faint,
     /// A held message, or a changed one's old way.
     Dashed,
     Plain,
     Strong,
+    /// The last stretch before a cross.
+    Lost,
 }
 
 /// An arrow on the stage, in CSS pixels.
 #[derive(Clone, Copy, Debug)]
-struct Stroke {
-    tail: PointF,
-    tip: PointF,
-    has_head: bool,
-    weight: Weight,
-    hue: Hue,
-}
-
-#[derive(Debug)]
-pub(super) struct InFlight {
-    flight: Rc<Flight>,
-    /// Its arrow if it arrived next.
-    whole: Stroke,
+pub(super) struct Stroke {
+    pub tail: PointF,
+    pub tip: PointF,
+    pub has_head: bool,
+    pub weight: Weight,
+    pub hue: Hue,
 }
 
 /// Draws what lies between two edges. Arrows that look alike share their paths, which keeps the page's frames cheap.
-fn shapes(layout: &Layout, [left, right]: [f64; 2], strokes: &[Stroke]) -> Vec<Shape> {
+pub(super) fn shapes(layout: &Layout, [left, right]: [f64; 2], strokes: &[Stroke]) -> Vec<Shape> {
     let mut kinds: Vec<(Weight, Hue, String, String)> = Vec::new();
     for &Stroke { tail, tip, has_head, weight, hue } in strokes {
         if tip.x <= left || tail.x >= right || tip.x <= tail.x {
@@ -70,7 +63,7 @@ fn shapes(layout: &Layout, [left, right]: [f64; 2], strokes: &[Stroke]) -> Vec<S
             *heads += &polyline(&[barb(1.0), tip.point(), barb(-1.0)]);
             neck = route.beside(tip, -0.9 * length, 0.0);
         }
-        if tail.x >= left && weight > Weight::Faint {
+        if tail.x >= left && !matches!(weight, Weight::Faint | Weight::Lost) {
             add_dot(heads, tail.point(), layout.units(TAIL));
         }
         *lines += &polyline(&[route.from.point(), neck.point()]);
@@ -81,28 +74,18 @@ fn shapes(layout: &Layout, [left, right]: [f64; 2], strokes: &[Stroke]) -> Vec<S
             Weight::Faint => (Role::FaintLine, Role::Faint),
             Weight::Dashed => (Role::ThinDashes, Role::Faint),
             Weight::Plain => (Role::ThinLine, Role::Solid),
-            Weight::Strong => (Role::Line, Role::Solid),
+            Weight::Strong | Weight::Lost => (Role::Line, Role::Solid),
         };
         Shape { hue, marks: vec![line.path(lines), head.path(heads)] }
     };
     kinds.into_iter().map(shape).collect()
 }
 
-impl Diagram {
-    /// Draws each message in flight as far as it has come.
-    pub fn growing_arrows(&self, layout: &Layout, now: SimTime) -> Rc<[Shape]> {
-        let grown = |InFlight { flight, whole }: &InFlight| {
-            let part = f64::from(flight.gone_at(now)) / f64::from(Flight::WHOLE_WAY);
-            // A slow message keeps up with the events that overtake it.
-            let lag = (1.0 - part) * SLANT * layout.scale;
-            Stroke {
-                tip: PointF { x: whole.tip.x - lag, ..whole.tail.towards(whole.tip, part) },
-                ..*whole
-            }
-        };
-        let edges =
-            [self.parts.window.left, self.parts.window.right()].map(|x| f64::from(x) / 10.0);
-        shapes(layout, edges, &Vec::from_iter(self.in_flight.iter().map(grown))).into()
+impl Stroke {
+    fn distance(&self, to: PointF) -> f64 {
+        let (x, y) = (self.tip.x - self.tail.x, self.tip.y - self.tail.y);
+        let part = ((to.x - self.tail.x) * x + (to.y - self.tail.y) * y) / (x * x + y * y);
+        self.tail.towards(self.tip, part.clamp(0.0, 1.0)).distance(to)
     }
 }
 
@@ -110,25 +93,29 @@ impl Painter<'_> {
     pub fn draw_arrows(&mut self) -> (Vec<SequenceArrow>, Vec<InFlight>) {
         let (layout, window) = (self.labels.layout, self.window);
         let (mut arrows, mut in_flight, mut strokes) = (Vec::new(), Vec::new(), Vec::new());
-        for (at, passage) in self.labels.chronicle.passages.iter().enumerate() {
-            if !overlaps(passage.span, &self.visible) || passage.appears >= window.columns.end {
-                continue;
-            }
-            let Some(mut stroke) = self.stroke(at, passage) else { continue };
+        let deciding = self.labels.moment.extras.focus.deciding;
+        let passages = self.labels.chronicle.passages.iter().enumerate().filter(|(_, it)| {
+            overlaps(it.span, &self.visible)
+                && it.appears < window.columns.end
+                && (deciding == Some(it.flight.id.0) || !self.labels.hides(it, window.columns.end))
+        });
+        let all = Vec::from_iter(passages.filter_map(|(at, it)| Some((it, self.stroke(at, it)?))));
+        for &(passage, mut stroke) in &all {
             strokes.extend(self.ghost(passage, stroke));
             let Some(column) = window.end_of(passage.span) else {
-                let flight = self.labels.moment.history.world().in_hand(passage.flight.id);
-                // Without one, it waits at a paused node or in a queue.
-                let is_moving = flight.is_some_and(|it| it.ends_at.is_some());
-                stroke.weight = if is_moving { Weight::Plain } else { Weight::Dashed };
-                in_flight.push(InFlight {
-                    flight: Rc::clone(flight.unwrap_or(&passage.flight)),
-                    whole: stroke,
-                });
+                in_flight.push(self.in_flight(passage, stroke));
                 continue;
             };
             if let Some(loss) = passage.loss {
-                stroke = self.cross_out(stroke, loss, column);
+                let others = all.iter().filter(|(it, _)| it.flight.id != passage.flight.id);
+                stroke =
+                    self.cross_out(stroke, loss, column, &Vec::from_iter(others.map(|it| it.1)));
+                // The red end tells whose cross it is.
+                let tail = stroke.tail.towards(stroke.tip, 0.4);
+                strokes.push(Stroke { tail, weight: Weight::Lost, hue: Hue::Bad, ..stroke });
+                if deciding == Some(passage.flight.id.0) {
+                    self.ground.cast(halo(layout, stroke.tip).marks);
+                }
             }
             strokes.push(stroke);
             arrows.push(SequenceArrow {
@@ -152,7 +139,12 @@ impl Painter<'_> {
         let downward =
             (self.lanes.get(envelope.to)?.middle - self.lanes.get(envelope.from)?.middle).signum();
         let (start, ended) = (window.tail(at, passage.span), window.end_of(passage.span));
-        let end = ended.map_or((start + SLANT).max(window.now() + STEP), |column| window.x(column));
+        let next = (start + self.labels.slant() * window.stretch).max(window.now() + STEP);
+        let end = match ended {
+            Some(column) => window.x(column),
+            None if self.labels.is_slow(passage) => next.max(window.right - 1.0),
+            None => next,
+        };
         let tail = self.edge(passage, envelope.from, passage.span.start, downward)?;
         let tip =
             self.edge(passage, envelope.to, ended.unwrap_or(window.columns.end - 1), -downward)?;
@@ -202,7 +194,8 @@ impl Painter<'_> {
 
     fn weight(&self, passage: &Passage, hue: Hue) -> Weight {
         if !self.has_mattered(passage) {
-            Weight::Faint
+            // Until quorums are taught, nothing explains why one answer is paler.
+            if self.labels.moment.omitted.has(Omit::Quorum) { Weight::Plain } else { Weight::Faint }
         } else if passage.has_counted || matches!(hue, Hue::Version(_)) {
             Weight::Strong
         } else {
@@ -210,8 +203,15 @@ impl Painter<'_> {
         }
     }
 
-    /// Ends an arrow on the first line of the partition that stopped it, or else just before its receiver.
-    fn cross_out(&mut self, stroke: Stroke, loss: Loss, column: usize) -> Stroke {
+    /// Ends an arrow on the first line of the partition that stopped it, or else in the gap before its receiver,
+    /// as clear of the other arrows as it can.
+    fn cross_out(
+        &mut self,
+        stroke: Stroke,
+        loss: Loss,
+        column: usize,
+        others: &[Stroke],
+    ) -> Stroke {
         let (layout, x) = (self.labels.layout, self.window.x(column));
         let [from, to] = [stroke.tail.y, stroke.tip.y].map(|y| y / layout.scale);
         let partitions = self.labels.chronicle.partitions.iter();
@@ -221,7 +221,17 @@ impl Painter<'_> {
             .flat_map(|it| self.lines(it))
             .filter(|y| from.min(to) < *y && *y < from.max(to));
         let line = if from < to { lines.next() } else { lines.next_back() };
-        let y = line.unwrap_or(to - (to - from).signum() * (CROSS + 1.0));
+        let clearance = |y: f64| {
+            let place = self.top.point((x, y)).into();
+            others.iter().map(|it| it.distance(place)).fold(1.5 * CROSS * layout.scale, f64::min)
+        };
+        let before = |by: f64| to - (to - from).signum() * (CROSS + by);
+        let is_in_gap = |y: &f64| {
+            self.lanes.all.iter().all(|it| (it.middle - y).abs() > it.height / 2.0 + CROSS)
+        };
+        let farther = [4.0, 8.0, 12.0].map(before).into_iter().take_while(is_in_gap);
+        let clearer = |best, y| if clearance(y) > clearance(best) { y } else { best };
+        let y = line.unwrap_or_else(|| farther.fold(before(1.0), clearer));
         let tip = self.top.point((x, y));
         if self.visible.contains(&column) {
             self.top.cast(cross(layout, tip).into());
@@ -242,7 +252,8 @@ impl Painter<'_> {
         let columns = &self.labels.chronicle.columns[..self.window.columns.end];
         let before = columns.partition_point(|it| it.at < ghost.arrived).saturating_sub(1);
         let scale = self.labels.layout.scale;
-        let x = (stroke.tail.x + SLANT * scale).max((self.window.x(before) + STEP) * scale);
+        let x = (stroke.tail.x + self.labels.slant() * scale)
+            .max((self.window.x(before) + STEP) * scale);
         Some(Stroke { tip: PointF { x, ..stroke.tip }, weight: Weight::Dashed, ..stroke })
     }
 }

@@ -14,7 +14,7 @@ const CORNER: f64 = 5.0;
 
 impl Painter<'_> {
     pub fn draw_bands(&mut self) -> Vec<SequenceBand> {
-        for lane in &self.lanes.0 {
+        for lane in &self.lanes.all {
             let ends = [self.window.left, self.window.right].map(|x| (x, lane.middle));
             self.ground.line(&ends, Role::FaintLine, Hue::Neutral);
         }

@@ -1,9 +1,9 @@
 //! Draws each request on its client's lane: what was asked, the quorum's slots, and the result.
 
-use super::labels::{LARGE, Label, PADDING, SLOT, slots_width};
+use super::labels::{LARGE, Label, Labels, PADDING, SLOT};
 use super::lanes::BAR;
 use super::painter::Painter;
-use super::spacing::{OVERHANG, SLANT};
+use super::spacing::OVERHANG;
 use super::window::overlaps;
 use crate::dynamo::ids::Endpoint;
 use crate::projection::cast::slots::{self, Slots, Tally};
@@ -18,13 +18,17 @@ use crate::text::page::sequence as words;
 
 const CORNER: f64 = 7.0;
 
-fn hue(result: QuorumResult) -> Hue {
-    match slots::tone(result) {
-        _ if matches!(result, QuorumResult::Found(2..)) => Hue::Warning,
-        CardTone::Good => Hue::Good,
-        CardTone::Warning => Hue::Warning,
-        CardTone::Bad => Hue::Bad,
-        CardTone::Idle | CardTone::Active => Hue::Accent,
+impl Labels<'_> {
+    pub fn result_hue(self, call: &Call, result: QuorumResult, is_lost: bool) -> Hue {
+        match slots::tone(result) {
+            _ if is_lost => Hue::Bad,
+            _ if self.excerpt.is_some() && self.went_back(call) => Hue::Warning,
+            _ if matches!(result, QuorumResult::Found(2..)) => Hue::Warning,
+            CardTone::Good => Hue::Good,
+            CardTone::Warning => Hue::Warning,
+            CardTone::Bad => Hue::Bad,
+            CardTone::Idle | CardTone::Active => Hue::Accent,
+        }
     }
 }
 
@@ -41,6 +45,9 @@ impl Painter<'_> {
                 self.bar(call, limit);
             }
         }
+        if self.labels.excerpt.is_some() {
+            self.draw_captions();
+        }
     }
 
     /// The result may reach as far as `limit`.
@@ -54,11 +61,12 @@ impl Painter<'_> {
             }
         };
         let (mut asked, slots) =
-            (self.labels.asked(call, window.columns.end), slots_width(quorum.needed));
+            (self.labels.on_bar(call, window.columns.end), self.labels.slots_width(quorum.needed));
         let start = window.x(call.span.start) - OVERHANG;
         let end = match ended {
             Some(column) => window.x(column) + OVERHANG,
-            None => (window.now() + SLANT).max(start + asked.width() + slots),
+            None => (window.now() + self.labels.slant())
+                .max(start.max(window.left) + asked.width() + slots),
         };
         let middle = self.lanes.get(Endpoint::Client(call.request.client))?.middle_of_bar(call.row);
         let between = |left: f64, right: f64| {
@@ -72,15 +80,12 @@ impl Painter<'_> {
             .inset(0.0, 1.0)
         };
         let is_lost = self.labels.is_lost(op);
-        let hue = match ended {
-            None => Hue::Accent,
-            Some(_) if is_lost => Hue::Bad,
-            Some(_) => hue(quorum.result),
-        };
+        let hue =
+            ended.map_or(Hue::Accent, |_| self.labels.result_hue(call, quorum.result, is_lost));
         let frame = between(start, end);
         self.top.boxed(frame, CORNER, Role::Frame, hue);
         // At the window's edge, what was asked matters more than who counted.
-        let mut text = self.labels.asked(call, 0).width() - PADDING;
+        let mut text = self.labels.on_bar(call, 0).width() - PADDING;
         if text > frame.width {
             asked = Label::plain(log::verb(quorum.kind));
             text = asked.width() - PADDING;
@@ -93,10 +98,10 @@ impl Painter<'_> {
             Style { hue: self.labels.hue(op), ..LARGE },
             None,
         );
-        if has_slots {
+        if has_slots && slots > 0.0 {
             self.slots(&quorum, between(text_end, end).inset(0.0, (frame.height - SLOT) / 2.0));
         }
-        ended?;
+        ended.filter(|_| self.labels.excerpt.is_none())?;
         let room = between(end, limit);
         let loss = words::LOST
             .map(Label::plain)

@@ -73,17 +73,17 @@ impl Heads {
         let top = layout.unscaled(layout.size.height) - footer;
         lanes.spread(top);
         // A series leaves room for the nodes that have yet to join.
-        lanes.0.retain(
+        lanes.all.retain(
             |it| !matches!(it.owner, End::Node(node) if usize::from(node) >= layout.nodes.len()),
         );
         let mut discs = Vec::new();
         for (at, node) in others.into_iter().enumerate() {
             let [x, y] = [at % per_row, at / per_row].map(|it| pitch * (it as f64 + 0.5));
-            discs.push((node, start + x, top + y, 0.86 * pitch));
+            discs.push((node, start + x, top + y, 0.88 * pitch));
         }
         let x = DISC / 2.0
             + if self.has_names { disc_start(layout) } else { self.width - MARGIN - DISC };
-        for lane in &lanes.0 {
+        for lane in &lanes.all {
             if let End::Node(node) = lane.owner {
                 discs.push((node, x, lane.middle, DISC));
             }

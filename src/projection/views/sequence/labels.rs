@@ -1,5 +1,6 @@
 //! What bands and bars say, and how much room that takes. A label's room never depends on what comes later.
 
+use super::excerpt::Excerpt;
 use crate::dynamo::ids::{Endpoint, OpId};
 use crate::dynamo::message::RequestBody;
 use crate::dynamo::value::Value;
@@ -13,7 +14,8 @@ use crate::projection::trace_index::Subject;
 use crate::projection::typeset::Font;
 use crate::projection::views::Moment;
 use crate::projection::views::sheet::{NAME, NOTE, Style};
-use crate::scene::{HeldValue, Hue, NodeState, Order, QuorumResult, RequestKind};
+use crate::scene::{HeldValue, Hue, NodeState, Omit, Order, QuorumResult, RequestKind};
+use crate::text::page::sequence::Incident;
 use crate::text::page::{cast, sequence as words};
 use crate::text::{log, page};
 use std::rc::Rc;
@@ -42,7 +44,9 @@ pub(super) struct Label {
     pub after: &'static str,
     /// For whom a copy is kept.
     pub custody: Option<String>,
-    /// It always has its room, so that nothing moves when siblings make it show.
+    /// How a copy came.
+    pub source: Option<String>,
+    /// Outside an excerpt it always has its room, so that nothing moves when siblings make it show.
     pub clock: Option<String>,
 }
 
@@ -57,7 +61,7 @@ impl Label {
 
     /// Includes the padding.
     pub fn width(&self) -> f64 {
-        let small = self.custody.iter().chain(&self.clock);
+        let small = self.custody.iter().chain(&self.source).chain(&self.clock);
         let small: f64 = small.map(|it| WORD_GAP + width(SMALL, it).min(CLOCK_WIDTH_MAX)).sum();
         2.0 * PADDING
             + width(LARGE, &self.before)
@@ -73,6 +77,8 @@ pub(super) struct Note {
     pub text: String,
     /// A cause ends at its column, and an effect begins there. So neither covers that column's arrows.
     pub is_cause: bool,
+    /// Whether later arrows keep clear of it.
+    pub takes_room: bool,
 }
 
 impl Note {
@@ -88,6 +94,7 @@ pub(super) struct Labels<'a> {
     pub moment: Moment<'a>,
     pub chronicle: &'a Chronicle,
     pub layout: &'a Layout,
+    pub excerpt: Option<Excerpt>,
 }
 
 impl Labels<'_> {
@@ -106,7 +113,7 @@ impl Labels<'_> {
         clocks::order(self.moment.history.world()) == Order::Time
     }
 
-    fn of_value(self, verb: &str, value: &Value) -> Label {
+    pub fn of_value(self, verb: &str, value: &Value) -> Label {
         let mut before = verb.to_owned();
         if matches!(value, Value::Text(_)) {
             before += &words::assignment(&self.moment.selection.key);
@@ -129,6 +136,16 @@ impl Labels<'_> {
     /// Labels each of a node's versions.
     pub fn versions(self, holding: &Holding) -> Vec<(Label, Hue)> {
         let name = |node| [Rc::clone(self.moment.history.world().names().node(node))];
+        let has_clocks = self.excerpt.is_none()
+            || self.has_timestamps()
+            || self.chronicle.first_siblings.is_some_and(|it| it <= holding.span.start);
+        let entries = &self.chronicle.columns[holding.span.start].entries;
+        let mut source = entries.iter().find_map(|entry| match *entry {
+            Entry::Incident(place, it) if place == holding.node.into() && self.is_on_band(it) => {
+                Some(words::incident(it, self.moment.history.world().names()))
+            }
+            _ => None,
+        });
         let mut rows = Vec::new();
         for held in &holding.versions {
             let custody = match held.custody {
@@ -138,7 +155,8 @@ impl Labels<'_> {
             };
             let label = Label {
                 custody: custody.map(|it| self.layout.with_short_names(&it)),
-                clock: self.clock(&held.version),
+                source: source.take(),
+                clock: self.clock(&held.version).filter(|_| has_clocks),
                 ..self.of_value("", &held.version.value)
             };
             rows.push((label, self.hue(held.version.origin)));
@@ -203,24 +221,51 @@ impl Labels<'_> {
         }
     }
 
+    /// Returns true if the incident is written on the copy that it brought, where no arrow has to avoid it.
+    const fn is_on_band(self, incident: Incident) -> bool {
+        self.excerpt.is_some()
+            && self.tells(incident)
+            && matches!(incident, Incident::ReadRepair | Incident::Handoff | Incident::AntiEntropy)
+    }
+
+    /// Returns the words on a request's bar. An excerpt has the rest in a caption.
+    pub fn on_bar(self, call: &Call, past: usize) -> Label {
+        if self.excerpt.is_none() {
+            return self.asked(call, past);
+        }
+        Label::plain(log::verb(match call.request.ask {
+            RequestBody::Get { .. } => RequestKind::Get,
+            RequestBody::Put { value: Value::Tombstone, .. } => RequestKind::Delete,
+            RequestBody::Put { .. } => RequestKind::Put,
+        }))
+    }
+
+    /// Returns the room for a quorum's slots, or for the count that replaces a long row.
+    pub fn slots_width(self, needed: u8) -> f64 {
+        if self.moment.omitted.has(Omit::Quorum) {
+            return 0.0;
+        }
+        f64::from(needed.min(5)) * (SLOT + 2.0) + 3.0
+    }
+
     /// Returns one note for each lane that has incidents in this column.
     pub fn notes(self, column: &Column) -> Vec<Note> {
         let mut notes: Vec<Note> = Vec::new();
         for entry in &column.entries {
             let Entry::Incident(place, incident) = *entry else { continue };
+            if !self.tells(incident) || self.is_on_band(incident) {
+                continue;
+            }
+            let takes_room = self.excerpt.is_none()
+                || !matches!(incident, Incident::Leads | Incident::Rebuilt(_));
             let text = self
                 .layout
                 .with_short_names(&words::incident(incident, self.moment.history.world().names()));
             match notes.iter_mut().find(|it| it.place == place) {
                 Some(note) => note.text = words::joined(&note.text, &text),
-                None => notes.push(Note { place, text, is_cause: incident.is_cause() }),
+                None => notes.push(Note { place, text, is_cause: incident.is_cause(), takes_room }),
             }
         }
         notes
     }
-}
-
-/// Returns the room for a quorum's slots, or for the count that replaces a long row.
-pub(super) fn slots_width(needed: u8) -> f64 {
-    f64::from(needed.min(5)) * (SLOT + 2.0) + 3.0
 }

@@ -1,20 +1,24 @@
 //! Which nodes and clients have a lane, and how high each lies.
 
-use super::labels::ROWS_MAX;
+use super::labels::{Labels, ROWS_MAX};
+use super::window::overlaps;
 use crate::dynamo::ids::Endpoint;
 use crate::projection::facts::chronicle::Chronicle;
 use crate::projection::facts::{Facts, stored};
 use crate::projection::layout::MARGIN;
-use crate::projection::views::Moment;
 use crate::projection::why::end;
 use crate::scene::End;
 use crate::sort::Sorted;
+use std::ops::Range;
 
 /// The heights of a row of bands and of a row of bars.
 pub(super) const BAND: f64 = 21.0;
 pub(super) const BAR: f64 = 28.0;
 /// The least gap between lanes holds a note or a cross.
 const GAP_MIN: f64 = 22.0;
+const EXCERPT_GAP_MIN: f64 = 14.0;
+/// The room for a caption.
+pub(super) const OUTSIDE: f64 = 16.0;
 const GAP_MAX: f64 = 58.0;
 /// The room for a note above the first lane.
 const TOP: f64 = 18.0;
@@ -42,11 +46,30 @@ impl Lane {
     }
 }
 
-/// From top to bottom.
-pub(super) struct Lanes(pub Vec<Lane>);
+#[derive(Clone)]
+pub(super) struct Lanes {
+    /// From top to bottom.
+    pub all: Vec<Lane>,
+    least_gap: f64,
+    /// The room below the last.
+    bottom: f64,
+}
+
+/// Returns true if a node holds a copy, sends or receives in these columns.
+fn takes_part(chronicle: &Chronicle, node: End, columns: &Range<usize>) -> bool {
+    let mut holdings = chronicle.holdings.iter().filter(|it| overlaps(it.span, columns));
+    let mut passages = chronicle
+        .passages
+        .iter()
+        .filter(|it| overlaps(it.span, columns) && it.appears < columns.end);
+    holdings.any(|it| End::Node(it.node.0) == node && !it.versions.is_empty())
+        || passages
+            .any(|it| [it.flight.envelope.from, it.flight.envelope.to].map(end).contains(&node))
+}
 
 impl Lanes {
-    pub fn of(moment: Moment<'_>, facts: &Facts, chronicle: &Chronicle, past: usize) -> Self {
+    pub fn of(labels: Labels<'_>, facts: &Facts, past: usize) -> Self {
+        let Labels { moment, chronicle, excerpt, .. } = labels;
         let (past, mut replicas, nodes) = if moment.extras.sequence.series_start.is_some() {
             let edge = moment.history.edge_world();
             let key = edge.names().key_or_unused(&moment.selection.key);
@@ -55,7 +78,14 @@ impl Lanes {
             (past, facts.replicas.clone(), facts.nodes.len())
         };
         let entered = chronicle.entrances.iter().filter(|(_, column)| *column < past);
-        let active = Vec::from_iter(entered.map(|(owner, _)| *owner));
+        let mut active = Vec::from_iter(entered.map(|(owner, _)| *owner));
+        if let Some(shown) = excerpt.map(|it| it.first..past) {
+            active.retain(|it| matches!(it, End::Client(_)) || takes_part(chronicle, *it, &shown));
+            // One more lane is no higher than the row of other nodes, and then no disc ever moves.
+            if nodes == replicas.len() + 1 && !moment.extras.is_export {
+                active.extend((0..).take(nodes).map(End::Node));
+            }
+        }
         let is_finished = moment.extras.is_export || moment.history.watched().is_some();
         let idle = if is_finished { 0 } else { IDLE_CLIENTS_MAX };
         let clients = facts.clients.iter().map(|row| End::Client(row.glyph.id)).enumerate();
@@ -77,7 +107,13 @@ impl Lanes {
             let height = if matches!(owner, End::Node(_)) { BAND } else { BAR };
             Lane { owner, middle: 0.0, height }
         };
-        let mut lanes = Self(owners.into_iter().map(lane).collect());
+        let (least_gap, bottom) = match (excerpt, &owners[..]) {
+            (None, _) => (GAP_MIN, MARGIN),
+            (_, [.., End::Client(_), End::Client(_)]) => (GAP_MIN, TOP),
+            (_, [.., End::Client(_)]) => (EXCERPT_GAP_MIN, TOP),
+            _ => (EXCERPT_GAP_MIN, MARGIN),
+        };
+        let mut lanes = Self { all: owners.into_iter().map(lane).collect(), least_gap, bottom };
         for holding in
             chronicle.holdings.iter().filter(|it| it.versions.len() > 1 && it.span.start < past)
         {
@@ -90,13 +126,13 @@ impl Lanes {
     }
 
     fn heighten(&mut self, owner: Endpoint, height: f64) {
-        if let Some(lane) = self.0.iter_mut().find(|it| it.owner == end(owner)) {
+        if let Some(lane) = self.all.iter_mut().find(|it| it.owner == end(owner)) {
             lane.height = lane.height.max(height);
         }
     }
 
     pub fn of_owner(&self, owner: End) -> Option<Lane> {
-        self.0.iter().copied().find(|it| it.owner == owner)
+        self.all.iter().copied().find(|it| it.owner == owner)
     }
 
     pub fn get(&self, owner: Endpoint) -> Option<Lane> {
@@ -109,21 +145,21 @@ impl Lanes {
 
     /// Returns the least height if every lane takes at least `reserved`.
     fn height_with(&self, reserved: f64) -> f64 {
-        let lanes: f64 = self.0.iter().map(|it| it.height.max(reserved) + GAP_MIN).sum();
-        TOP + lanes - GAP_MIN + MARGIN
+        let lanes: f64 = self.all.iter().map(|it| it.height.max(reserved) + self.least_gap).sum();
+        TOP + lanes - self.least_gap + self.bottom
     }
 
     /// Where there is room, every lane can take a second sibling without moving.
     pub fn spread(&mut self, height: f64) {
         let reserved = if self.height_with(2.0 * BAND) <= height { 2.0 * BAND } else { 0.0 };
         let (spare, gaps) =
-            (height - self.height_with(reserved), self.0.len().saturating_sub(1) as f64);
-        let widening = (spare / gaps.max(1.0)).min(GAP_MAX - GAP_MIN);
+            (height - self.height_with(reserved), self.all.len().saturating_sub(1) as f64);
+        let widening = (spare / gaps.max(1.0)).min(GAP_MAX - self.least_gap);
         let mut top = TOP + (spare - widening * gaps) / 2.0;
-        for lane in &mut self.0 {
+        for lane in &mut self.all {
             let height = lane.height.max(reserved);
             lane.middle = top + height / 2.0;
-            top += height + GAP_MIN + widening;
+            top += height + self.least_gap + widening;
         }
     }
 }

@@ -41,7 +41,7 @@ impl<'a> Painter<'a> {
         lanes: &'a Lanes,
         window: &'a Window<'a>,
     ) -> Self {
-        let Labels { moment, chronicle, layout } = labels;
+        let Labels { moment, chronicle, layout, .. } = labels;
         let visible = window.visible();
         let holdings = chronicle.holdings.iter().filter(|it| overlaps(it.span, &visible));
         let versions = holdings.flat_map(|it| &it.versions);
@@ -101,7 +101,11 @@ impl<'a> Painter<'a> {
         &self,
         label: &'b Label,
     ) -> impl Iterator<Item = &'b String> + use<'a, 'b> {
-        label.custody.iter().chain(label.clock.as_ref().filter(|_| self.shows_clocks))
+        label
+            .custody
+            .iter()
+            .chain(&label.source)
+            .chain(label.clock.as_ref().filter(|_| self.shows_clocks))
     }
 
     /// Writes a label at the start of `room`, on the fill if it has one. A part that the window's edge would cut is
@@ -131,7 +135,7 @@ impl<'a> Painter<'a> {
             |y: &f64| Slot { left, top: y - LINE / 2.0, width: width(style, text), height: LINE };
         let is_free = |slot: &Slot| {
             self.window.left <= slot.left
-                && slot.bottom() <= self.lanes.0.last().map_or(0.0, |it| it.bottom())
+                && slot.bottom() <= self.lanes.all.last().map_or(0.0, |it| it.bottom())
                 && slot.right() <= self.window.right
                 && !self.taken.iter().any(|it| it.meets(*slot))
         };
@@ -148,12 +152,16 @@ impl<'a> Painter<'a> {
                 let Some(lane) = self.lanes.get(note.place) else { continue };
                 let apart = LINE / 2.0 + 2.0;
                 let heights = [lane.top() - apart, lane.bottom() + apart];
-                self.note(&note.text, SMALL, self.window.x(at) + note.extent().0, &heights);
+                let mut left = self.window.x(at) + note.extent().0;
+                if !note.takes_room {
+                    left = left.min(self.window.right - width(SMALL, &note.text) - 1.0);
+                }
+                self.note(&note.text, SMALL, left, &heights);
             }
         }
         self.label_partitions();
         let first_call = self.labels.chronicle.calls.first();
-        if let [first, second, ..] = self.lanes.0[..]
+        if let [first, second, ..] = self.lanes.all[..]
             && first_call.is_none_or(|it| it.span.start >= self.window.columns.end)
         {
             let left = (self.window.left + self.window.right - width(NOTE, words::EMPTY)) / 2.0;
@@ -177,7 +185,7 @@ impl<'a> Painter<'a> {
             },
             offset: layout.units(window.offset),
             offset_max: layout.units(window.offset_max),
-            lanes: self.lanes.0.iter().map(|it| (it.owner, layout.units(it.middle))).collect(),
+            lanes: self.lanes.all.iter().map(|it| (it.owner, layout.units(it.middle))).collect(),
             columns: columns.map(column).collect(),
             ..Sequence::default()
         }

@@ -37,7 +37,7 @@ impl<'a> Painter<'a> {
         };
         let (mut stripes, mut above) = (Vec::new(), None);
         let mut groups =
-            self.lanes.0.chunk_by(|one, next| side_of(one) == side_of(next)).peekable();
+            self.lanes.all.chunk_by(|one, next| side_of(one) == side_of(next)).peekable();
         while let Some(group) = groups.next() {
             let edge = group[group.len() - 1].bottom();
             let bottom = groups.peek().map_or(edge + MARGIN, |next| edge.midpoint(next[0].top()));

@@ -1,17 +1,24 @@
 //! Gives each column the smallest x that keeps the order of events, slants its arrow, and leaves room for the labels
 //! that end there. It's one pass from left to right, so a later event never moves an earlier one.
 
-use super::labels::{Label, Labels, Note, PADDING, SMALL, slots_width, width};
+use super::captions::caption_width;
+use super::excerpt::Excerpt;
+use super::labels::{Label, Labels, Note, PADDING, SMALL, width};
 use crate::dynamo::ids::Endpoint;
 use crate::projection::cast::arrow::CROSS;
-use crate::projection::facts::chronicle::{Call, Chronicle, Column, Entry, Passage};
+use crate::projection::facts::chronicle::{Call, Column, Entry, Passage};
 use crate::projection::why::end;
 use crate::scene::End;
 use crate::sim::flight::Loss;
 use crate::text::page::sequence as words;
 
 /// The least horizontal length of an arrow.
-pub(super) const SLANT: f64 = 26.0;
+const SLANT: f64 = 26.0;
+/// A slow message looks slow even if nothing overtakes it.
+const SLOW_SLANT: f64 = 80.0;
+const EXCERPT_SLANT: f64 = 15.0;
+/// The room for the bands that enter an excerpt: before a request, and before a change that would end one at once.
+const LEAD_IN: [f64; 2] = [8.0, 100.0];
 /// The distance that shows which of two arrivals came first.
 pub(super) const STEP: f64 = 7.0;
 /// The distance before a request or a fault, and between two arrowheads on a lane.
@@ -28,6 +35,7 @@ enum Track {
     Bars(End, usize),
     Arrowheads(End),
     Notes(End),
+    Captions(End),
     Crosses,
 }
 
@@ -49,6 +57,17 @@ pub(super) struct Spacing {
     pub tails: Vec<f64>,
     /// The x from which each track is free.
     free: Vec<(Track, f64)>,
+    excerpt: Option<Excerpt>,
+}
+
+impl Labels<'_> {
+    pub const fn slant(self) -> f64 {
+        if self.excerpt.is_some() { EXCERPT_SLANT } else { SLANT }
+    }
+}
+
+fn captions(call: &Call) -> Track {
+    Track::Captions(end(Endpoint::Client(call.request.client)))
 }
 
 fn bars(call: &Call) -> Track {
@@ -57,8 +76,19 @@ fn bars(call: &Call) -> Track {
 
 impl Spacing {
     pub fn catch_up(&mut self, labels: Labels<'_>) {
+        if self.excerpt != labels.excerpt {
+            *self = Self { excerpt: labels.excerpt, ..Self::default() };
+            let first = labels.excerpt.map_or(0, |it| it.first);
+            self.columns.resize(first, Place::default());
+            self.tails
+                .resize(labels.chronicle.passages.partition_point(|it| it.appears < first), 0.0);
+        }
         for column in &labels.chronicle.columns[self.columns.len()..] {
-            let last = self.columns.last().copied().unwrap_or_default();
+            let mut last = self.columns.last().copied().unwrap_or_default();
+            let has_call = column.entries.iter().any(|it| matches!(it, Entry::Calls(_)));
+            if self.excerpt.is_some_and(|it| it.first == self.columns.len()) {
+                last.x = LEAD_IN[usize::from(!has_call)];
+            }
             let x = column
                 .entries
                 .iter()
@@ -67,12 +97,17 @@ impl Spacing {
             let x =
                 labels.notes(column).iter().map(|it| self.least_x_of_note(it)).fold(x, f64::max);
             self.occupy(labels, column, x);
+            // The last caption moves left instead.
+            let fixed = self.free.iter().filter(|(it, _)| !matches!(it, Track::Captions(_)));
             let reach =
-                self.free.iter().map(|(_, from)| *from).fold(last.reach.max(x + SLANT), f64::max);
-            let has_call = column.entries.iter().any(|it| matches!(it, Entry::Calls(_)));
+                fixed.map(|(_, from)| *from).fold(last.reach.max(x + labels.slant()), f64::max);
             let horizon = last.horizon.max(reach).max(if has_call { x + REQUEST_WIDTH } else { x });
             self.columns.push(Place { x, gap: x, reach, horizon });
         }
+    }
+
+    fn skips(&self, labels: Labels<'_>, passage: usize) -> bool {
+        labels.hides(&labels.chronicle.passages[passage], self.columns.len() + 1)
     }
 
     fn free_from(&self, track: Track) -> f64 {
@@ -99,15 +134,19 @@ impl Spacing {
                 })
             }
             Entry::Calls(at) => {
-                (last + PAUSE).max(self.free_from(bars(&chronicle.calls[at])) + OVERHANG)
+                let call = &chronicle.calls[at];
+                (last + PAUSE)
+                    .max(self.free_from(bars(call)) + OVERHANG)
+                    .max(self.free_from(captions(call)))
             }
             Entry::Returns(at) => {
                 let call = &chronicle.calls[at];
                 let start = self.columns.get(call.span.start).map_or(last, |it| it.x);
-                let slots = slots_width(call.quorum.as_ref().map_or(0, |it| it.needed));
+                let slots = labels.slots_width(call.quorum.as_ref().map_or(0, |it| it.needed));
                 (last + STEP)
-                    .max(start + labels.asked(call, usize::MAX).width() + slots - 2.0 * OVERHANG)
+                    .max(start + labels.on_bar(call, usize::MAX).width() + slots - 2.0 * OVERHANG)
             }
+            Entry::Appears(at) | Entry::Ends(at) if self.skips(labels, at) => last,
             Entry::Appears(at) => {
                 let is_later = chronicle.passages[at].flight.sent_at
                     > chronicle.columns[self.columns.len() - 1].at;
@@ -121,12 +160,16 @@ impl Spacing {
                     .get(at)
                     .copied()
                     .unwrap_or_else(|| self.columns[passage.span.start].gap + STEP);
-                let x =
-                    (tail + SLANT).max(last + STEP).max(self.free_from(Track::Arrowheads(lane)));
+                let x = (tail + labels.slant())
+                    .max(last + STEP)
+                    .max(self.free_from(Track::Arrowheads(lane)));
                 match passage.loss {
                     Some(_) => x
-                        .max(self.free_from(Track::Crosses))
+                        .max(self.least_x_of_cross(labels, passage, tail))
                         .max(self.free_from(Track::Notes(lane)) + CROSS),
+                    None if labels.is_slow(passage) => {
+                        x.max(tail + SLOW_SLANT).max(self.free_from(Track::Notes(lane)))
+                    }
                     None => x.max(self.free_from(Track::Notes(lane))),
                 }
             }
@@ -138,6 +181,25 @@ impl Spacing {
         }
     }
 
+    /// Messages that are lost together end almost above each other. Further apart, the longer arrow would run through
+    /// the shorter one's cross.
+    fn least_x_of_cross(&self, labels: Labels<'_>, passage: &Passage, tail: f64) -> f64 {
+        let (chronicle, last) = (labels.chronicle, self.columns.len() - 1);
+        let is_in_fan = |other: &Passage| {
+            let [one, two] = [passage, other].map(|it| &it.flight.envelope);
+            (other.span.start, other.loss, two.from) == (passage.span.start, passage.loss, one.from)
+                && one.to != two.to
+        };
+        let mut entries = chronicle.columns[last].entries.iter();
+        if passage.loss != Some(Loss::Partition)
+            && entries
+                .any(|it| matches!(it, Entry::Ends(at) if is_in_fan(&chronicle.passages[*at])))
+        {
+            return 0.0;
+        }
+        (tail + SLANT).max(self.columns[last].x + PAUSE).max(self.free_from(Track::Crosses))
+    }
+
     fn least_x_of_note(&self, note: &Note) -> f64 {
         let lane = end(note.place);
         let arrowheads =
@@ -146,14 +208,14 @@ impl Spacing {
     }
 
     /// A message that appears late, at `x`, was sent in an earlier column or in the gap after one.
-    fn add_tail(&mut self, chronicle: &Chronicle, passage: &Passage, x: f64) {
+    fn add_tail(&mut self, labels: Labels<'_>, passage: &Passage, x: f64) {
         let start = passage.span.start;
-        let is_in_gap = passage.flight.event >= chronicle.columns[start].events.end;
+        let is_in_gap = passage.flight.event >= labels.chronicle.columns[start].events.end;
         self.tails.push(match &mut self.columns[start..] {
             [] => x,
             [first, ..] if !is_in_gap => first.x,
             [last] => {
-                last.gap = last.x.max(x - SLANT);
+                last.gap = last.x.max(x - labels.slant());
                 last.gap
             }
             [first, ..] => first.gap,
@@ -173,7 +235,18 @@ impl Spacing {
                 }
                 Entry::Calls(at) => {
                     let call = &chronicle.calls[at];
-                    self.take(bars(call), x + labels.asked(call, 0).width() + slots_width(3));
+                    self.take(
+                        bars(call),
+                        x + labels.on_bar(call, 0).width()
+                            + labels.slots_width(if self.excerpt.is_some() { 1 } else { 3 }),
+                    );
+                }
+                Entry::Returns(at) if self.excerpt.is_some() => {
+                    let call = &chronicle.calls[at];
+                    let start = self.columns.get(call.span.start).map_or(x, |it| it.x);
+                    let caption = labels.caption(call, usize::MAX, false);
+                    self.take(captions(call), start + caption_width(&caption) + PADDING);
+                    self.take(bars(call), x + OVERHANG);
                 }
                 Entry::Returns(at) => {
                     let call = &chronicle.calls[at];
@@ -184,7 +257,8 @@ impl Spacing {
                         x + OVERHANG + labels.result(call).width().max(loss + 1.0),
                     );
                 }
-                Entry::Appears(at) => self.add_tail(chronicle, &chronicle.passages[at], x),
+                Entry::Appears(at) => self.add_tail(labels, &chronicle.passages[at], x),
+                Entry::Ends(at) if self.skips(labels, at) => {}
                 Entry::Ends(at) => {
                     let passage = &chronicle.passages[at];
                     self.take(Track::Arrowheads(end(passage.flight.envelope.to)), x + PAUSE);
@@ -202,7 +276,7 @@ impl Spacing {
                 Entry::Heals | Entry::Incident(..) => {}
             }
         }
-        for note in labels.notes(column) {
+        for note in labels.notes(column).iter().filter(|it| it.takes_room) {
             self.take(Track::Notes(end(note.place)), x + note.extent().1 + PADDING);
         }
     }

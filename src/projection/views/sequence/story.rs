@@ -19,7 +19,7 @@ impl Painter<'_> {
                 self.facts.clients.iter().find(|it| it.glyph.id == id).map(lane_name)
             }
         };
-        self.lanes.0.iter().filter_map(|lane| name(lane.owner).map(Rc::from)).collect()
+        self.lanes.all.iter().filter_map(|lane| name(lane.owner).map(Rc::from)).collect()
     }
 
     /// Begins with what the nodes hold at the window's left edge.
@@ -75,6 +75,10 @@ impl Painter<'_> {
                 let request = cast::request(names.client(quorum.client), quorum.kind);
                 words::returns(&request, &self.spoken(&result), &self.facts.names(&counted))
             }
+            Entry::Ends(at) if labels.hides(&chronicle.passages[at], self.window.columns.end) => {
+                return None;
+            }
+            Entry::Incident(_, incident) if !labels.tells(incident) => return None,
             Entry::Ends(at) if self.has_mattered(&chronicle.passages[at]) => {
                 let passage = &chronicle.passages[at];
                 words::ends(

@@ -4,7 +4,7 @@ use super::labels::Labels;
 use super::spacing::Spacing;
 use crate::projection::cast::TEXT;
 use crate::projection::facts::chronicle::{Chronicle, Entry, Span};
-use crate::projection::layout::{Layout, MARGIN};
+use crate::projection::layout::{LETTERS_LEAST, Layout, MARGIN};
 use crate::scene::NodeState;
 use std::ops::Range;
 
@@ -13,16 +13,21 @@ const USUAL_STAGE: (f64, f64) = (900.0, 360.0);
 const SCALE_MAX: f64 = 1.6;
 /// How much an export may widen a short story.
 const STRETCH_MAX: f64 = 1.8;
+/// The stage that an excerpt fills at the usual scale, and how much it may be widened.
+const EXCERPT_STAGE: (f64, f64) = (480.0, 340.0);
+const EXCERPT_STRETCH_MAX: f64 = 3.0;
+/// The width that an excerpt plans for its margins, and for each request.
+const PLANNED: (f64, f64) = (65.0, 95.0);
 
 pub(super) struct Window<'a> {
     spacing: &'a Spacing,
-    /// Those that have happened, without the ones that an export leaves out.
+    /// Those that have happened, without the ones that an export or an excerpt leaves out.
     pub columns: Range<usize>,
     pub left: f64,
     pub right: f64,
     pub offset: f64,
     pub offset_max: f64,
-    stretch: f64,
+    pub stretch: f64,
 }
 
 impl<'a> Window<'a> {
@@ -44,6 +49,34 @@ impl<'a> Window<'a> {
         let offset_max = (now.horizon - (right - left)).min(now.x).max(0.0);
         let offset = offset.map_or(offset_max, |it| layout.unscaled(it).clamp(0.0, offset_max));
         Self { spacing, columns: 0..past, left, right, offset, offset_max, stretch: 1.0 }
+    }
+
+    /// Spreads a step's requests over the stage. It counts those to come, so that the picture rarely has to shrink.
+    pub fn of_excerpt(
+        layout: &mut Layout,
+        labels: Labels<'_>,
+        spacing: &'a Spacing,
+        columns: Range<usize>,
+        left: f64,
+    ) -> Self {
+        let least = layout.least_letters.max(LETTERS_LEAST) / TEXT;
+        layout.scale = growth(layout, EXCERPT_STAGE).min(SCALE_MAX).max(least);
+        let right = layout.unscaled(layout.size.width) - MARGIN;
+        let (room, extras) = (right - left, labels.moment.extras);
+        let calls = labels.chronicle.calls.iter().filter(|it| columns.contains(&it.span.start));
+        let requests = (calls.count() + extras.focus.upcoming_requests().count()).max(1);
+        let planned = room / (PLANNED.0 + PLANNED.1 * requests as f64);
+        // Labels keep their width.
+        let fitting =
+            spacing.columns[columns.clone()].iter().map(|it| (room - it.reach + it.x) / it.x);
+        let stretch = fitting.fold(planned, f64::min).clamp(1.0, EXCERPT_STRETCH_MAX);
+        let now = spacing.columns[columns.end - 1];
+        let offset_max = (now.reach - room).min(now.x).max(0.0);
+        let offset = extras
+            .sequence
+            .offset
+            .map_or(offset_max, |it| layout.unscaled(it).clamp(0.0, offset_max));
+        Self { spacing, columns, left, right, offset, offset_max, stretch }
     }
 
     /// Fills a slide with as many whole requests as it holds. A series fills page after page, at one scale.
@@ -156,10 +189,12 @@ pub(super) fn overlaps(span: Span, columns: &Range<usize>) -> bool {
     span.start < columns.end && span.end.is_none_or(|end| end >= columns.start)
 }
 
-fn scale_for(layout: &Layout, (width, height): (f64, f64)) -> f64 {
-    let growth =
-        (f64::from(layout.size.width) / width).min(f64::from(layout.size.height) / height) / 10.0;
-    growth.clamp(1.0, SCALE_MAX).max(layout.least_letters / TEXT)
+fn growth(layout: &Layout, (width, height): (f64, f64)) -> f64 {
+    (f64::from(layout.size.width) / width).min(f64::from(layout.size.height) / height) / 10.0
+}
+
+fn scale_for(layout: &Layout, usual: (f64, f64)) -> f64 {
+    growth(layout, usual).clamp(1.0, SCALE_MAX).max(layout.least_letters / TEXT)
 }
 
 /// Lists the columns at which a picture may begin: a request or a fault, while no client waits.

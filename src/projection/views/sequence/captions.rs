@@ -1,0 +1,116 @@
+//! In an excerpt, a request's value and result stand outside its lane, so that they don't widen the diagram.
+
+use super::labels::{LARGE, Label, Labels, PADDING};
+use super::lanes::OUTSIDE;
+use super::painter::{LINE, Painter};
+use super::spacing::OVERHANG;
+use super::window::overlaps;
+use crate::dynamo::ids::{Endpoint, OpId};
+use crate::dynamo::message::RequestBody;
+use crate::dynamo::precedence::replaces;
+use crate::dynamo::version::Version;
+use crate::projection::facts::chronicle::Call;
+use crate::projection::views::sheet::{Slot, Style};
+use crate::projection::why::end;
+use crate::scene::{Hue, QuorumResult, Role};
+use crate::text::page::sequence as words;
+
+/// The parts of a caption share their padding.
+pub(super) fn caption_width(parts: &[(Label, Style)]) -> f64 {
+    parts.iter().map(|(label, _)| label.width() - PADDING).sum()
+}
+
+impl<'a> Labels<'a> {
+    /// Returns the one version that a get found.
+    fn found(self, call: &Call) -> Option<&'a Version> {
+        let record = self.moment.index.ledger.get(call.request.op)?.record.as_ref()?;
+        match (call.quorum.as_ref()?.result, &record.siblings[..]) {
+            (QuorumResult::Found(1) | QuorumResult::Stale, [only]) if !record.is_deleted() => {
+                Some(only)
+            }
+            _ => None,
+        }
+    }
+
+    /// Returns true if a get found an older version than its client's previous one.
+    pub fn went_back(self, call: &Call) -> bool {
+        let mut earlier = self.chronicle.calls.iter().rev().filter(|it| {
+            it.request.client == call.request.client
+                && it.span.end.is_some_and(|end| end < call.span.start)
+        });
+        let versioning = self.moment.history.world().cluster().policy.versioning_of_copies();
+        let pair = earlier.find_map(|it| self.found(it)).zip(self.found(call));
+        pair.is_some_and(|(new, old)| new.value != old.value && replaces(versioning, new, old))
+    }
+
+    /// Returns a request's value and its result after `past` columns.
+    pub fn caption(self, call: &Call, past: usize, is_lost: bool) -> Vec<(Label, Style)> {
+        let has_ended = call.span.end.is_some_and(|it| it < past);
+        let found = self.found(call).filter(|_| has_ended);
+        let colored = |label, write: OpId| (label, LARGE.hued(self.hue(write)));
+        let mut parts =
+            Vec::from_iter(found.map(|it| colored(self.of_value("", &it.value), it.origin)));
+        let mut asked = self.asked(call, past);
+        if let RequestBody::Put { value, .. } = &call.request.ask
+            && asked.value.is_some()
+            && call.request.update().is_none()
+            && call.request.condition().is_none()
+        {
+            asked.before = self.of_value("", value).before;
+        }
+        if asked.value.is_some() || call.is_merge {
+            parts.push(colored(asked, call.request.op));
+        }
+        let Some(result) = call.quorum.as_ref().filter(|_| has_ended).map(|it| it.result) else {
+            parts.push((Label::plain(words::WAITING), LARGE.hued(Hue::Accent)));
+            return parts;
+        };
+        let verdict = match found {
+            _ if is_lost => Some(Label::plain(words::LOST[0])),
+            Some(_) if result == QuorumResult::Stale => Some(Label::plain(words::STALE)),
+            Some(_) => self.went_back(call).then(|| Label::plain(words::OLDER)),
+            None => Some(self.result(call)),
+        };
+        let hue = self.result_hue(call, result, is_lost);
+        parts.extend(verdict.map(|it| (it, LARGE.hued(hue))));
+        if let Some(end) = call.span.end
+            && self.excerpt.is_some_and(|it| it.shows_waits)
+        {
+            let [start, end] = [call.span.start, end].map(|it| self.chronicle.columns[it].at);
+            parts.push((Label::plain(words::took(end.since(start))), LARGE.hued(Hue::Neutral)));
+        }
+        parts
+    }
+}
+
+impl Painter<'_> {
+    /// A caption begins with its bar, unless the next one or the window's edge pushes it left.
+    pub fn draw_captions(&mut self) {
+        let (labels, window, visible) = (self.labels, self.window, self.visible.clone());
+        for (at, lane) in self.lanes.all.iter().enumerate() {
+            let top = if at == 0 { lane.top() - OUTSIDE } else { lane.bottom() + OUTSIDE - LINE };
+            let mut limit = window.right + PADDING;
+            let calls = labels.chronicle.calls.iter().rev().filter(|it| {
+                end(Endpoint::Client(it.request.client)) == lane.owner
+                    && overlaps(it.span, &visible)
+            });
+            for call in calls {
+                let mut parts =
+                    labels.caption(call, window.columns.end, labels.is_lost(call.request.op));
+                while !parts.is_empty() && caption_width(&parts) > limit - window.left {
+                    parts.pop();
+                }
+                let (start, width) = (window.x(call.span.start) - OVERHANG, caption_width(&parts));
+                let mut left = start.max(window.left).min(limit - width);
+                limit = left - PADDING;
+                self.taken.push(Slot { left, top, width, height: LINE });
+                for (label, style) in parts {
+                    let room =
+                        Slot { left: left - PADDING, top, width: label.width(), height: LINE };
+                    self.write(&label, room, style, Some(Role::Backing));
+                    left = room.right();
+                }
+            }
+        }
+    }
+}

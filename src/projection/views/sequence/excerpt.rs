@@ -1,0 +1,64 @@
+//! A lesson's diagram. It begins with the first request that the step speaks of, and is drawn tightly enough for a
+//! phone to show a put and two gets.
+
+use super::labels::Labels;
+use crate::dynamo::message::{Message, RequestBody};
+use crate::projection::facts::chronicle::{Chronicle, Passage};
+use crate::projection::views::Moment;
+use crate::scene::{Omissions, Omit};
+use crate::text::page::sequence::Incident;
+
+/// Everything of a step that the spacing depends on.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) struct Excerpt {
+    /// The first column that is drawn.
+    pub first: usize,
+    omitted: Omissions,
+    pub shows_waits: bool,
+}
+
+impl Excerpt {
+    pub fn of(moment: Moment<'_>, chronicle: &Chronicle, past: usize) -> Option<Self> {
+        let (focus, omitted) = (&moment.extras.focus, moment.omitted);
+        omitted.has(Omit::EarlierRequests).then(|| {
+            let own =
+                chronicle.columns.partition_point(|it| Some(it.events.start) < focus.first_event);
+            let call = focus
+                .first_request
+                .and_then(|op| chronicle.calls.iter().find(|it| it.request.op >= op));
+            let first = call.map_or(own, |it| own.min(it.span.start)).clamp(1, past);
+            Self { first, omitted, shows_waits: focus.shows_waits }
+        })
+    }
+}
+
+impl Labels<'_> {
+    /// Returns true if a message isn't drawn after `past` columns: it's yet to be taught, or too late for its get.
+    pub fn hides(self, passage: &Passage, past: usize) -> bool {
+        let message = &passage.flight.envelope.message;
+        if message.kind().is_read_repair() {
+            return self.moment.omitted.has(Omit::RepairMessages);
+        }
+        if self.excerpt.is_none() || matches!(message, Message::Reply(_)) {
+            return false;
+        }
+        let call = message.op().and_then(|op| self.chronicle.call_of(op));
+        let returned = call
+            .map(|at| &self.chronicle.calls[at])
+            .filter(|it| matches!(it.request.ask, RequestBody::Get { .. }))
+            .and_then(|it| it.span.end);
+        let end = passage.span.end.filter(|it| *it < past);
+        returned.is_some_and(|it| it < end.unwrap_or(past))
+            && !(end.is_some() && passage.has_changed_copy && self.tells(Incident::ReadRepair))
+    }
+
+    pub const fn tells(self, incident: Incident) -> bool {
+        !self.moment.omitted.has(match incident {
+            Incident::ReadRepair | Incident::AntiEntropy | Incident::Purged => Omit::Repair,
+            Incident::Handoff => Omit::Handoff,
+            Incident::GivesUpOn(_) | Incident::CannotReach(_) => Omit::Suspicion,
+            Incident::Late => Omit::Sentences,
+            _ => return true,
+        })
+    }
+}

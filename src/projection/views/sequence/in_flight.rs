@@ -1,0 +1,101 @@
+//! Draws the messages that haven't arrived. A lesson often stops while they fly, so its excerpt shows where they go.
+
+use super::Diagram;
+use super::arrows::{Stroke, Weight, shapes};
+use super::labels::{Labels, SMALL, width};
+use super::painter::{LINE, Painter};
+use crate::projection::cast::disc::circle;
+use crate::projection::facts::chronicle::Passage;
+use crate::projection::layout::{Layout, PointF};
+use crate::scene::{Area, Hue, Role, Shape};
+use crate::sim::flight::Flight;
+use crate::text::page::sequence as words;
+use crate::time::{SimDuration, SimTime};
+use std::rc::Rc;
+
+/// Whole requests overtake a message that takes this long, so an excerpt aims it at the right edge.
+const SLOW: SimDuration = SimDuration::from_ms(100);
+const HALO: f64 = 13.0;
+
+#[derive(Debug)]
+pub(super) struct InFlight {
+    flight: Rc<Flight>,
+    /// Its arrow if it arrived next.
+    whole: Stroke,
+    /// How far its tip may lag behind the events that overtake it. Without a limit, it follows a dashed way.
+    lag: Option<f64>,
+    is_slow: bool,
+    /// Whether it starts slowly, because a stop halfway would seem to end on a third lane.
+    eases_in: bool,
+    is_deciding: bool,
+}
+
+/// Lights the message at which a lesson stops.
+pub(super) fn halo(layout: &Layout, at: PointF) -> Shape {
+    let area = Area::around(at.point(), 0, 0).grown(layout.units(HALO));
+    Shape { hue: Hue::Accent, marks: vec![circle(Role::Wash, area)] }
+}
+
+impl Diagram {
+    /// Draws each message in flight as far as it has come.
+    pub fn growing_arrows(&self, layout: &Layout, now: SimTime) -> Rc<[Shape]> {
+        let (mut strokes, mut light) = (Vec::new(), None);
+        for InFlight { flight, whole, lag, is_deciding, eases_in, is_slow } in &self.in_flight {
+            let part = f64::from(flight.gone_at(now)) / f64::from(Flight::WHOLE_WAY);
+            let part = if *eases_in { part * part } else { part };
+            let mut grown = Stroke { tip: whole.tail.towards(whole.tip, part), ..*whole };
+            match lag {
+                Some(lag) => grown.tip.x = whole.tip.x - (1.0 - part) * lag * layout.scale,
+                None => strokes.push(Stroke { weight: Weight::Dashed, ..*whole }),
+            }
+            grown.has_head = !is_slow || *is_deciding;
+            if *is_deciding {
+                grown.weight = Weight::Strong;
+                light = Some(halo(layout, grown.tip));
+            }
+            strokes.push(grown);
+        }
+        let edges =
+            [self.parts.window.left, self.parts.window.right()].map(|x| f64::from(x) / 10.0);
+        light.into_iter().chain(shapes(layout, edges, &strokes)).collect()
+    }
+}
+
+impl Labels<'_> {
+    pub fn is_slow(self, passage: &Passage) -> bool {
+        let flight = &passage.flight;
+        self.excerpt.is_some() && flight.ends_at.is_none_or(|it| it.since(flight.sent_at) >= SLOW)
+    }
+}
+
+impl Painter<'_> {
+    pub fn in_flight(&self, passage: &Passage, stroke: Stroke) -> InFlight {
+        let moment = self.labels.moment;
+        let flight = moment.history.world().in_hand(passage.flight.id);
+        // Without one, it waits at a paused node or in a queue.
+        let is_moving = flight.is_some_and(|it| it.ends_at.is_some());
+        let weight = if is_moving { Weight::Plain } else { Weight::Dashed };
+        let halfway = stroke.tail.y.midpoint(stroke.tip.y) / self.labels.layout.scale;
+        InFlight {
+            eases_in: self.labels.excerpt.is_some()
+                && self.lanes.all.iter().any(|it| (it.top()..it.bottom()).contains(&halfway)),
+            flight: Rc::clone(flight.unwrap_or(&passage.flight)),
+            whole: Stroke { weight, ..stroke },
+            lag: self.labels.excerpt.is_none().then(|| self.labels.slant()),
+            is_slow: is_moving && self.labels.is_slow(passage),
+            is_deciding: moment.extras.focus.deciding == Some(passage.flight.id.0),
+        }
+    }
+
+    /// Says once what the long dashed arrows mean.
+    pub fn label_slow_copies(&mut self, in_flight: &[InFlight]) {
+        let Some(Stroke { tail, tip, hue, .. }) =
+            in_flight.iter().find(|it| it.is_slow).map(|it| it.whole)
+        else {
+            return;
+        };
+        let y = tail.y / self.labels.layout.scale + (tip.y - tail.y).signum() * (LINE / 2.0 + 0.5);
+        let left = self.window.right - LINE - width(SMALL, words::ON_THE_WAY);
+        self.note(words::ON_THE_WAY, SMALL.hued(hue), left, &[y]);
+    }
+}
