@@ -99,7 +99,7 @@ fn draw_history(sheet: &mut Sheet<'_>, lineage: &Lineage<'_>, comparison: &Compa
     let reserved = below_graph(lineage, room.width);
     let below = if has_table {
         table::comparison_height(lineage, room.width)
-    } else if lineage.moment.extras.focus.is_lesson && verdict::defies_counters(lineage) {
+    } else if lineage.moment.omitted.has(Omit::Panels) && verdict::defies_counters(lineage) {
         // Unexplained, this pair would break the rule that the lessons teach.
         verdict::height(lineage, room.width)
     } else {

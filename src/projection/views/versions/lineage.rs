@@ -139,7 +139,7 @@ impl<'a> Lineage<'a> {
         siblings.order_by_key(|place| Reverse(*place));
         // By timestamps, the winner can be older than the last two writes.
         siblings.retain(|_| self.live.len() > 1 || self.order == Order::Time);
-        if self.moment.extras.focus.is_lesson {
+        if self.moment.omitted.has(Omit::Panels) {
             // A student most needs to hear about siblings that the counters would order.
             let mut pairs =
                 siblings.iter().flat_map(|one| siblings.iter().map(|other| [*one, *other]));
