@@ -3,8 +3,6 @@
 
 mod csv;
 mod gif;
-#[cfg(test)]
-mod guide_tests;
 mod log;
 mod palette;
 mod picture;

@@ -13,6 +13,7 @@ mod coordinators;
 mod copies;
 mod course;
 mod focus;
+mod guide;
 mod history;
 mod kills;
 mod lecture;

@@ -53,7 +53,19 @@ const REVISIONS: &[Revision] = &[
 ];
 
 /// The MD5 digests of released files that have since changed, but kept their steps, answers and puzzle.
-const REWORDED: &[(&str, &str)] = &[("any-node", "6200fd2bfe6bb9c1ac7920ba454ba303")];
+const REWORDED: &[(&str, &str)] = &[
+    ("any-node", "6200fd2bfe6bb9c1ac7920ba454ba303"),
+    ("cap", "8f44efbac12f87d6a5f1a644744a065c"),
+    ("clock-skew", "c22c1690ca7ac973006ab7ee458fd41c"),
+    ("hinted-handoff", "47e6260d9d462f0e63e0c33d501fa776"),
+    ("one-leader", "07e38c38bf396db8f9e182f9e8fb21f7"),
+    ("quorum", "d0725af297f3180acf45792ca14bf3c6"),
+    ("ring", "d7bee68168d50626150cc782ef40eca6"),
+    ("siblings", "3a63ada565fca4af1ffe15294bad716f"),
+    ("stale-read", "1e0a748fd95e0242e6637b4a9a2b38f8"),
+    ("strong-consistency", "4a586017bf25516a46fd442b3bf65f40"),
+    ("vector-clocks", "04682fa42a99b03a9ce7292258ee3fc3"),
+];
 
 /// Returns true if answers that a browser stored for the file with this digest still fit a built-in lesson.
 pub(crate) fn is_reworded(lesson: &str, digest: &str) -> bool {

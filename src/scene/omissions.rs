@@ -3,6 +3,7 @@
 use super::Withheld;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[cfg_attr(test, derive(serde::Deserialize))]
 pub(crate) enum Omit {
     /// A view's judgment, such as which version is newer.
     Verdict,

@@ -165,7 +165,7 @@ pub const PARTITION_APPLY: &str = "Apply";
 pub const PARTITION_STANDS: &str = "Cut off now";
 pub const HEAL_ONE: &str = "Heal";
 pub const HEAL_ALL: &str = "Heal all";
-pub const NODES: &str = "Nodes, in ring order";
+pub const NODES: &str = "Nodes";
 
 pub const TO_START: &str = "To the start";
 pub const STEP_BACK: &str = "Step back";

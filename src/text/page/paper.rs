@@ -40,7 +40,7 @@ pub(crate) const TERMS: [(&str, &str); 44] = [
     ("coordinator", "the node that sends a request to the replicas and answers the client"),
     ("quorum", "the answers that a read (R) or a write (W) waits for"),
     ("stand-in", "a node that takes the place of an unreachable replica"),
-    ("sloppy quorum", "a quorum in which stand-ins count"),
+    ("sloppy quorum", "a quorum in which other nodes may stand in for unreachable replicas"),
     ("leader, follower", "the node that orders writes, and a node that copies them"),
     ("vector clock", "counters that record which writes a version includes"),
     ("context", "the clock of what a client has read or written; its put replaces only that"),

@@ -1,6 +1,7 @@
 //! Draws the figures of `docs/guide.md` and lists its terms. `UPDATE_EXPECTED=1` writes them to the docs.
 
 use crate::dynamo::ids::OpId;
+use crate::export::svg;
 use crate::link;
 use crate::projection::{SceneCache, Selection, View};
 use crate::scenario;
@@ -61,7 +62,7 @@ impl GuideFigure {
         cache.show(Extras { focus, is_export: true, ..Extras::default() });
         let scene = cache.scene(&View { history, time: played.ended_at, selection: &selection });
         assert_eq!(scene.stage.size.width, WIDTH, "{} is too wide for a phone", self.name);
-        super::svg(&scene)
+        svg(&scene)
     }
 
     fn lesson_title(&self) -> String {
@@ -84,7 +85,7 @@ fn assert_current(name: &str, text: &str) {
     }
     assert!(
         std::env::var_os("UPDATE_EXPECTED").is_some(),
-        "{name} is out of date; run UPDATE_EXPECTED=1 cargo test --lib guide_tests"
+        "{name} is out of date; run UPDATE_EXPECTED=1 cargo test --lib guide"
     );
     fs::write(path(name), text).unwrap();
 }
