@@ -10,6 +10,7 @@ impl Model {
     pub(in crate::app) fn note_lesson_move(&mut self) {
         if let Some(open) = &mut self.lessons.current.open {
             open.is_hint_fresh = false;
+            open.is_nudged = false;
         }
         if self.is_in_lesson()
             && let Some(open) = &mut self.lessons.current.open

@@ -30,9 +30,8 @@ struct GuideFigure {
     /// How many requests only prepare the run, and stay out of a Sequence.
     #[serde(default)]
     skips: u32,
-    /// The versions whose clocks are lined up.
-    #[serde(default)]
-    compared: Vec<u32>,
+    /// The two puts whose clocks are lined up. Requests count from 0.
+    compared: Option<[u32; 2]>,
 }
 
 impl GuideFigure {
@@ -46,13 +45,13 @@ impl GuideFigure {
         let selection = Selection {
             stage: Size { width: WIDTH, height: self.height * 10 },
             needs: StageNeeds { controls: false, least_letters: LEAST_LETTERS },
-            compared: self.compared.clone(),
             is_figure: true,
             ..Selection::of_key(history, key, scenario.view().unwrap())
         };
         let mut focus = Focus {
             first_event: Some(history.world().trace_length()),
             first_request: Some(OpId(self.skips)),
+            compared: self.compared.map(|puts| puts.map(OpId)),
             ..Focus::default()
         };
         for part in &self.omits {

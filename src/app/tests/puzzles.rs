@@ -383,3 +383,16 @@ fn a_put_button_adds_to_the_cart_that_its_client_has_read() {
     let [alice, bob] = [0, 1].map(|client| learner.model.drafts()[client].items.clone());
     assert!(alice != bob && bob.iter().all(|item| alice.contains(item)), "{alice:?} {bob:?}");
 }
+
+#[test]
+fn presses_with_a_move_between_them_never_show_the_solution() {
+    let mut learner = Learner::at("siblings", 8);
+    for moves in 1..=2 {
+        learner.act(Msg::Client(0, ClientMsg::Get));
+        learner.play(|_| true);
+        assert!(!card(&learner.model).is_nudged);
+        update(&mut learner.model, LessonMsg::Onward);
+        assert!(card(&learner.model).is_nudged);
+        assert_eq!(puzzle(&learner.model).moves, moves);
+    }
+}

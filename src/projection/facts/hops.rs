@@ -7,7 +7,7 @@ use crate::dynamo::note::Note;
 use crate::projection::messages::role;
 use crate::projection::request::QuorumProgress;
 use crate::projection::views::Moment;
-use crate::scene::{FlightRole, Omit};
+use crate::scene::{FlightRole, Omit, RequestKind, StageView};
 use crate::sim::command::Command;
 use crate::sim::flight::{Flight, Loss};
 use crate::sim::trace::{Connection, TraceEvent, TraceKind, find, place};
@@ -104,7 +104,12 @@ impl Story {
                 {
                     self.note(moment, node, Errand::Forward);
                 }
-                if self.is_worth_keeping(flight, request) {
+                // Where nothing counts the acknowledgments, a put's picture is about its copies.
+                let is_unexplained = moment.omitted.has(Omit::Quorum)
+                    && moment.selection.view == StageView::Ring
+                    && request.kind != RequestKind::Get
+                    && matches!((hop.role, hop.to), (FlightRole::Reply, Endpoint::Node(_)));
+                if !is_unexplained && self.is_worth_keeping(flight, request) {
                     self.keep(hop);
                 }
             }

@@ -34,7 +34,10 @@ pub(super) fn draw(moment: Moment<'_>, facts: &Facts, stage: &Layout) -> Option<
     let has_centers = moment.history.world().names().several_centers().is_some();
     let (mut layout, mut places) =
         place::arrange(stage, &row, has_centers, !moment.omitted.has(Omit::Sentences))?;
-    let remarks = notes::remarks(facts, &bands, &row);
+    let mut remarks = notes::remarks(facts, &bands, &row);
+    if moment.omitted.has(Omit::Sentences) {
+        remarks.extend(notes::reason_for_overlap(facts, &bands));
+    }
     let lacking = Shelves { layout: &layout, facts, remarks: &remarks }.lacking_height();
     layout.deepen_stalls(lacking);
     // Behind the whole stall, a side's tint would look like a counted column.

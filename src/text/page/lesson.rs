@@ -302,7 +302,7 @@ pub(crate) fn test(number: usize, of: usize, title: Option<&str>) -> String {
 pub(crate) fn ended(counted_from: Option<usize>) -> String {
     counted_from.map_or_else(
         || ENDED.to_owned(),
-        |step| format!("{ENDED} Your score counts from step {step}, where you opened the lesson."),
+        |step| format!("{ENDED} Your score counts from step {step}, where this page was loaded."),
     )
 }
 

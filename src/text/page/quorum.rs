@@ -146,6 +146,11 @@ pub(crate) fn in_both() -> Vec<String> {
     owned(["in both groups", "in both", "both"])
 }
 
+pub(crate) fn must_overlap(wrote: usize, read: usize, n: usize) -> Vec<String> {
+    let sum = format!("{wrote} + {read} > {n}");
+    vec![format!("since {sum}"), sum]
+}
+
 pub(crate) fn stood_in(primary: &str) -> Vec<String> {
     vec![format!("stood in for {primary}"), "stood in".to_owned()]
 }

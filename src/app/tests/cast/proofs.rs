@@ -5,7 +5,7 @@ use crate::app::tests::course::open;
 use crate::app::tests::focus::{labels, played};
 use crate::app::{ClientMsg, Model, Msg, TimeMsg, ViewMsg, update};
 use crate::projection::{SceneCache, Selection};
-use crate::scene::{Area, Mark, Point, Role, Size, Stage, Subject};
+use crate::scene::{Area, End, Mark, Point, Role, Size, Stage, Subject};
 use crate::text::page::ring::{self, Errand};
 use crate::text::page::version_view::{self as words, Fate, VersionRelation};
 use crate::text::page::{cast, quorum};
@@ -179,4 +179,22 @@ fn stand_ins_on_a_phone_leave_the_clocks_to_the_replica() {
     let stage = still(&script, Size { height: 4_110, ..PHONE });
     let has = |text| [1, 4, 5].map(|node| says(&stage.nodes[node].marks, text));
     assert_eq!([has("jam"), has("B:1")], [[true; 3], [true, false, false]]);
+}
+
+#[test]
+fn the_shared_node_says_why_the_quorums_overlap() {
+    let stage = played(at("quorum", 6, PHONE)).scene().stage.clone();
+    assert_eq!([0, 1, 2].map(|it| says(&stage.nodes[it].marks, "2 + 2 > 3")), [false, true, false]);
+}
+
+#[test]
+fn before_quorums_are_taught_the_ring_draws_each_copy() {
+    let stage = played(at("any-node", 2, PHONE)).scene().stage.clone();
+    let ends = Vec::from_iter(stage.cast.arrows.iter().filter_map(|it| match it.subject {
+        Subject::Arrow { from, to, .. } => Some((from, to)),
+        _ => None,
+    }));
+    for replica in [1, 2] {
+        assert!(ends.contains(&(End::Node(0), End::Node(replica))), "{ends:?}");
+    }
 }

@@ -41,3 +41,13 @@ pub(super) fn remarks(facts: &Facts, bands: &Bands<'_>, row: &[NodeId]) -> Vec<(
     }
     remarks
 }
+
+/// Returns "2 + 2 > 3" for a node in both groups, if their sizes alone force them to overlap.
+pub(super) fn reason_for_overlap(facts: &Facts, bands: &Bands<'_>) -> Option<(NodeId, Remark)> {
+    let counted = |band: &Band<'_>| facts.replicas.iter().filter(|node| band.has(**node)).count();
+    let (wrote, read) = (counted(bands.write.as_ref()?), counted(bands.read.as_ref()?));
+    let node = bands.shared().next()?.replica.holder;
+    let n = facts.replicas.len();
+    (wrote + read > n && !bands.is_read_first())
+        .then(|| (node, Remark::optional(words::must_overlap(wrote, read, n), Role::Keepers)))
+}
