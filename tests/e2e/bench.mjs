@@ -1,4 +1,4 @@
-// Measures the page in headless Chromium against three budgets: time to interactive on a slow device and
+// Measures the page in headless Chromium against three kinds of goal: time to interactive on a slow device and
 // network, the same on a repeat visit, and script time per frame under load.
 // Run it with `cargo xtask bench --page`. `--against FOLDER` alternates between this build and another.
 
@@ -8,6 +8,7 @@ import { join } from 'node:path';
 import { chromium } from '@playwright/test';
 import { launchOptions, pageAddress, VIEWPORTS } from './browser.mjs';
 import { measureChange, measureSequenceFrames } from './bench_sequence.mjs';
+import { judge } from './bench_verdict.mjs';
 import { unfold } from './helpers.mjs';
 import { framesOf, percentile, TASKS } from './frames.mjs';
 
@@ -358,10 +359,10 @@ async function sweep(browser, page, name, drags) {
 }
 
 /** Times a step back, and panning and pointing on the timeline, in a run of 100,000 events. */
-async function measureLongRun(browser) {
+async function measureLongRun(browser, address) {
   const page = await browser.newPage({ viewport: VIEWPORTS.desk });
   await unfold(page);
-  await page.goto(`${pageAddress()}#${LONG_RUN.fragment}`);
+  await page.goto(`${address}#${LONG_RUN.fragment}`);
   await page.getByTestId('to-end').click({ timeout: 60_000 });
   await page.waitForFunction(() => document.querySelector('[data-testid=now]').textContent.startsWith('8.'));
   const steps = await page.getByTestId('step-back').evaluate(async (button, count) => {
@@ -424,7 +425,7 @@ async function measureKeys(browser, address) {
 }
 
 /** Times "Why?" from the click to the frame with its causes, and the frames in which its forks run. */
-async function measureWhy(browser) {
+async function measureWhy(browser, address) {
   // The first command is the cause, so the forks replay all of the run's 10,000 events.
   const { fragment } = busy('', 0, 10_000_000, {
     cluster: { nodes: 3, quorum: { n: 3, r: 1, w: 1 } },
@@ -438,7 +439,7 @@ async function measureWhy(browser) {
     ],
   });
   const page = await browser.newPage({ viewport: VIEWPORTS.desk });
-  await page.goto(`${pageAddress()}#${fragment}`);
+  await page.goto(`${address}#${fragment}`);
   await page.getByTestId('ask-why').waitFor();
   await browser.startTracing(page, { categories: ['devtools.timeline'] });
   const times = await page.evaluate(async (count) => {
@@ -464,9 +465,9 @@ async function measureWhy(browser) {
 
 /** Times "Compare settings" from the click to the finished table: nine settings of 1,000 visits. */
 async function measureCompare(browser) {
-  const measure = async () => {
+  const measure = async (address) => {
     const page = await browser.newPage({ viewport: VIEWPORTS.desk });
-    await page.goto(`${pageAddress()}#workbench`);
+    await page.goto(`${address}#workbench`);
     await page.locator('#open-rules').click();
     const time = await page.getByTestId('compare-settings').first().evaluate(async (button) => {
       const frame = () => new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
@@ -480,9 +481,7 @@ async function measureCompare(browser) {
     if (cells !== 9) throw new Error(`${cells} settings got 1,000 visits, not nine`);
     return time;
   };
-  const times = [];
-  while (times.length < COMPARE_RUNS) times.push(await measure());
-  return [byMedian('nine settings of 1,000 visits, ms', 0, times, COMPARE_BUDGET_MS)];
+  return (await inTurns(COMPARE_RUNS, measure)).map((times, build) => byMedian('nine settings of 1,000 visits, ms', build, times, COMPARE_BUDGET_MS));
 }
 
 /** Times the frames of the open shop early and late, with a node down. */
@@ -523,9 +522,9 @@ async function measureLoad(browser, address) {
 
 /** Times "How far does it scale?" from the click to the last point, while the shop keeps playing. */
 async function measureScale(browser) {
-  const measure = async () => {
+  const measure = async (address) => {
     const page = await browser.newPage({ viewport: VIEWPORTS.desk });
-    await page.goto(`${pageAddress()}#workbench&view=load`);
+    await page.goto(`${address}#workbench&view=load`);
     await page.getByTestId('load-begin').click();
     const time = await page.getByTestId('scale-switch').evaluate(async (button) => {
       const frame = () => new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
@@ -537,37 +536,26 @@ async function measureScale(browser) {
     await page.close();
     return time;
   };
-  const times = [];
-  while (times.length < COMPARE_RUNS) times.push(await measure());
-  return [byMedian('the plot of 16 points, ms', 0, times, SCALE_BUDGET_MS)];
+  return (await inTurns(COMPARE_RUNS, measure)).map((times, build) => byMedian('the plot of 16 points, ms', build, times, SCALE_BUDGET_MS));
 }
 
 const browser = await chromium.launch(launchOptions());
 let failed = false;
-const rows = [];
 const frames = [ofEachBuild(measureFrames), ofEachBuild(measureKeys), ofEachBuild(measureTraffic, 1), ofEachBuild(measureLoad)];
 const sequence = [measureSequenceFrames, measureChange];
-const others = process.env.QUORUMSCOPE_ONLY_LOAD === 'true' ? [] : [measureSixNodes, ...frames, measureLongRun, measureWhy, measureCompare, measureScale, ...sequence];
+const others = process.env.QUORUMSCOPE_ONLY_LOAD === 'true' ? [] : [measureSixNodes, ...frames, ofEachBuild(measureLongRun), ofEachBuild(measureWhy), measureCompare, measureScale, ...sequence];
 const loads = process.env.QUORUMSCOPE_ONLY_PICTURES === 'true' ? [] : [measureVisits, measureLessonLink, measureSharedLink];
 const chosen = process.env.QUORUMSCOPE_ONLY_SEQUENCE === 'true' ? sequence : [...loads, measurePictures, ...others];
 for (const measure of chosen) {
   try {
-    rows.push(...(await measure(browser)));
+    for (const { text, fails } of judge(await measure(browser), ADDRESSES.length > 1)) {
+      console.log(text);
+      failed ||= fails;
+    }
   } catch (error) {
     failed = true;
     console.error(`error: ${error.message}`);
   }
 }
 await browser.close();
-
-const isOther = (row) => row.build > 0;
-for (const row of rows) {
-  const verdict = row.judged <= row.budget ? 'within' : 'OVER';
-  console.log(isOther(row) ? `${row.what}, the other build` : row.what);
-  console.log(
-    `  median ${row.median.toFixed(2)}  worst ${row.worst.toFixed(1)}  ` +
-      `${row.by} ${row.judged.toFixed(2)} of ${row.budget}: ${verdict} budget`,
-  );
-}
-failed ||= rows.some((row) => !isOther(row) && row.judged > row.budget);
 process.exit(failed ? 1 : 0);

@@ -46,9 +46,9 @@ async function meanFrame(browser, page) {
   return frames.reduce((sum, time) => sum + time) / frames.length;
 }
 
-function row(what, values, budget) {
+function row(what, values, budget, by = 'median') {
   const median = percentile(values, 50);
-  return { what, median, worst: Math.max(...values), judged: median, by: 'median', budget };
+  return { what, median, worst: Math.max(...values), judged: median, by, budget };
 }
 
 /** Compares a frame with the Ring view's, and with one late in a long run. The three take turns. */
@@ -64,7 +64,7 @@ export async function measureSequenceFrames(browser) {
   const [ring, early, late] = cases.map(({ times }) => times);
   const ms = (times) => percentile(times, 50).toFixed(2);
   const ratio = (what, times, base, budget) =>
-    row(`${what} (${ms(times)} and ${ms(base)} ms of script)`, times.map((time, round) => time / base[round]), budget);
+    row(`${what} (${ms(times)} and ${ms(base)} ms of script)`, times.map((time, round) => time / base[round]), budget, 'ratio');
   return [
     ratio('a Sequence frame over a Ring frame', early, ring, RING_RATIO_MAX),
     ratio('a Sequence frame after 1,000 requests over one after 10', late, early, LENGTH_RATIO_MAX),

@@ -15,13 +15,13 @@ pub struct Options {
     /// Compare the engine's native and wasm throughput
     #[arg(long)]
     rate: bool,
-    /// Measure the page in a browser against its budgets
+    /// Measure the page in a browser against its goals
     #[arg(long)]
     page: bool,
     /// With --page: measure this build, and compile nothing
     #[arg(long, value_name = "FOLDER", requires = "page")]
     built: Option<PathBuf>,
-    /// With --page: another build to compare against, in alternating runs
+    /// With --page: another build to compare against, in alternating runs; fails where this one is over 10% worse
     #[arg(long, value_name = "FOLDER", requires = "page")]
     against: Option<PathBuf>,
     /// With --page: measure only the load times
@@ -38,7 +38,7 @@ pub struct Options {
 /// Runs the benchmarks.
 ///
 /// # Errors
-/// Fails if a benchmark can't run or the page exceeds a budget.
+/// Fails if a benchmark can't run, or the page loses a comparison.
 pub fn run(options: &Options) -> Result<()> {
     let all = !(options.engine || options.rate || options.page);
     if options.engine || all {
