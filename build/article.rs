@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use std::path::Path;
 use std::{fs, io};
 
-/// `docs/NAME.md` becomes `NAME.html`. Its figures are in `docs/NAME/`.
+/// `NAME.md` becomes `NAME.html`, whichever folder of `docs/` has it.
 pub const NAMES: [&str; 2] = ["guide", "systems"];
 
 /// The anchor of the part whose paragraphs each define a term.
@@ -34,7 +34,8 @@ impl Article {
 
     /// Renders a page from the files that `read` returns, by their paths in the repository.
     pub fn render(name: &str, read: Reader) -> io::Result<Self> {
-        let markdown = read(&format!("docs/{name}.md"))?;
+        let folder = if name == "guide" { "docs" } else { "docs/reference" };
+        let markdown = read(&format!("{folder}/{name}.md"))?;
         let mut blocks = blocks(&markdown).into_iter().peekable();
         let title = blocks.peek().map(|block| text(block)).unwrap_or_default();
         let (mut body, mut contents, mut part) = (String::new(), String::new(), String::new());
@@ -110,7 +111,8 @@ fn deployed(address: &str) -> Option<String> {
     if address.starts_with('#') || address.contains("://") {
         return Some(address.to_owned());
     }
-    let (name, fragment) = address.split_once(".md")?;
+    let (path, fragment) = address.split_once(".md")?;
+    let name = path.rsplit('/').next()?;
     NAMES.contains(&name).then(|| format!("{name}.html{fragment}"))
 }
 

@@ -1,4 +1,4 @@
-//! Builds the page that the installed program serves. See docs/deploy.md.
+//! Builds the page that the installed program serves. See docs/using/deploy.md.
 //!
 //! This script has no dependencies, so builds without the page don't pay for it.
 
@@ -17,7 +17,7 @@ const INPUTS: [&str; 10] = [
     "build",
     "docs/guide",
     "docs/guide.md",
-    "docs/systems.md",
+    "docs/reference/systems.md",
     "index.html",
     "lessons",
     "runs",
@@ -28,7 +28,7 @@ const INPUTS: [&str; 10] = [
 fn main() -> Result<()> {
     println!("cargo::rerun-if-changed=build/main.rs");
     if env::var("CARGO_CFG_TARGET_ARCH")? == "wasm32" {
-        // The parts of a split page add their functions to one table (docs/first-load.md).
+        // The parts of a split page add their functions to one table (docs/contributing/first-load.md).
         println!("cargo::rustc-link-arg-bins=--growable-table");
     }
     let out = PathBuf::from(env::var("OUT_DIR")?);

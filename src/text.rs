@@ -1,5 +1,5 @@
 //! Sentences, labels and tooltips. Other layers pass in names and numbers; this one chooses the words.
-//! `docs/terms.md` lists the terms to use.
+//! `docs/reference/terms.md` lists the terms to use.
 
 pub(crate) mod excerpt;
 pub(crate) mod history;

@@ -68,6 +68,8 @@ fn markdown_becomes_its_html() {
         ("## 3. N, R and `W`", "<h2 id=\"3-n-r-and-w\">"),
         ("## One\n## Two", "<a href=\"#two\">Two</a></li></ol></nav>\n<h2 id=\"one\""),
         ("[a](cli.md) [b](systems.md#riak)", "<p>a <a href=\"systems.html#riak\">b</a></p>"),
+        ("[a](reference/systems.md)", "<a href=\"systems.html\">"),
+        ("[a](../guide.md#terms)", "<a href=\"guide.html#terms\">"),
         ("## Terms\n**CAP theorem**: a", "id=\"term-cap-theorem\""),
         ("## Other\n**CAP theorem**: a", "<p><strong>CAP"),
         (FIGURE, "<svg aria-label=\"A &amp; B\"><g"),

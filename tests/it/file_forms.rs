@@ -1,5 +1,5 @@
 //! Variants of a file that people, editors and chat tools produce. Each gives the same run, and errors point
-//! to the right place in the original text. `docs/scenarios.md` lists the variants.
+//! to the right place in the original text. `docs/reference/scenarios.md` lists the variants.
 
 use crate::effort;
 use crate::file_tokens::{self as tokens, Token};

@@ -37,10 +37,10 @@ fn every_lesson_holds_under_many_seeds() {
     assert!(faults.is_empty(), "{}", faults.join("\n"));
 }
 
-/// The example in `docs/lessons.md` passes the lesson check.
+/// The example in `docs/reference/lessons.md` passes the lesson check.
 #[test]
 fn the_example_for_authors_is_sound() {
-    let page = include_str!("../../docs/lessons.md");
+    let page = include_str!("../../docs/reference/lessons.md");
     let (_, example) = page.split_once("```json\n").expect("an example");
     let (example, _) = example.split_once("```").expect("its end");
     for seed in std::iter::once(None).chain((0..SEEDS).map(Some)) {

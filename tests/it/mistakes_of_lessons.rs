@@ -157,7 +157,7 @@ const MISTAKES: &[(&[(&str, &str)], &str)] = &[
 
 #[test]
 fn invalid_lessons_are_rejected_with_a_specific_error() {
-    let page = include_str!("../../docs/lessons.md");
+    let page = include_str!("../../docs/reference/lessons.md");
     let (_, example) = page.split_once("```json\n").expect("an example");
     let (example, _) = example.split_once("```").expect("its end");
     let mut places = String::new();

@@ -18,7 +18,7 @@ const LITERALS: &str = "tests/released/literals.txt";
 /// catches any other path that was listed by hand.
 const HIDDEN: usize = 3559;
 
-const KEEP_PRIVATE: &str = "see \"Page internals\" in docs/extending.md";
+const KEEP_PRIVATE: &str = "see \"Page internals\" in docs/contributing/extending.md";
 
 type Paths = BTreeSet<String>;
 

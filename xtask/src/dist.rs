@@ -164,7 +164,7 @@ fn run_trunk(build: &Build, folder: &Path) -> Result<()> {
         .run()?;
     styles::join(folder).context("cannot join the style sheets")?;
     for name in article::NAMES {
-        write_article(folder, name).with_context(|| format!("cannot render docs/{name}.md"))?;
+        write_article(folder, name).with_context(|| format!("cannot render {name}.md"))?;
     }
     println!("Built {} in {:.1} s.", folder.display(), start.elapsed().as_secs_f64());
     Ok(())

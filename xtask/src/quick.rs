@@ -98,7 +98,7 @@ mod tests {
     #[test]
     fn the_changed_files_choose_the_stages() {
         let cases: [(&[&str], &[Stage]); 6] = [
-            (&["docs/testing.md"], &[Manual]),
+            (&["docs/contributing/testing.md"], &[Manual]),
             (&["www/boot.js", "README.md"], &[JavaScript, Manual]),
             (&["src/ui/app.rs", "www/base.css"], &[Format, ClippyWasm, IntegrationTests]),
             (&["README.md", "src/dynamo/ring.rs"], &STAGES),

@@ -27,8 +27,10 @@ pub struct Options {
 /// Fails if the build or the browser fails.
 pub fn run(options: &Options) -> Result<()> {
     let (script, output) = match &options.folder {
-        None if options.readme => ("animation.mjs", workspace::root().join("docs/quorumscope.gif")),
-        None if options.views => ("view_pictures.mjs", workspace::root().join("docs/views")),
+        None if options.readme => {
+            ("animation.mjs", workspace::root().join("docs/pictures/quorumscope.gif"))
+        }
+        None if options.views => ("view_pictures.mjs", workspace::root().join("docs/pictures")),
         None => ("screens.mjs", workspace::screens()?),
         // The script runs in a different working directory.
         Some(folder) => ("screens.mjs", std::path::absolute(folder)?),

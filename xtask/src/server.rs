@@ -1,4 +1,4 @@
-//! Serves a folder on localhost, with the headers that docs/deploy.md asks of a host.
+//! Serves a folder on localhost, with the headers that docs/using/deploy.md asks of a host.
 
 use anyhow::{Context, Result, anyhow, bail};
 use percent_encoding::percent_decode_str;

@@ -17,7 +17,7 @@ const INPUTS: [&str; 25] = [
     "build",
     "docs/guide",
     "docs/guide.md",
-    "docs/systems.md",
+    "docs/reference/systems.md",
     "index.html",
     "lessons",
     "runs",
@@ -119,7 +119,7 @@ mod tests {
     fn a_page_is_fresh_only_after_a_whole_build_of_the_same_sources() {
         let root = std::env::temp_dir().join(format!("xtask-sources-{}", std::process::id()));
         let page = root.join("dist");
-        for folder in ["dist", "src/text", "www", "docs"] {
+        for folder in ["dist", "src/text", "www", "docs/contributing"] {
             fs::create_dir_all(root.join(folder)).unwrap();
         }
         let write = |file: &str, text: &str| Ok(fs::write(root.join(file), text)?);
@@ -131,7 +131,7 @@ mod tests {
             ("src/text/log.rs", "edited", true),
             ("src/text/.log.rs.swp", "", true),
             ("www/stage.css", "", false),
-            ("docs/testing.md", "", true),
+            ("docs/contributing/testing.md", "", true),
         ] {
             stamp(&root, &page, || Ok(())).unwrap();
             write(file, text).unwrap();

@@ -1,5 +1,5 @@
 //! Splits the Wasm binary in three: what the intro needs, what the lessons' first steps need, and the rest.
-//! See docs/first-load.md.
+//! See docs/contributing/first-load.md.
 
 mod binaryen;
 mod page;

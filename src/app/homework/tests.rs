@@ -332,7 +332,7 @@ fn the_revision_sheet_has_every_point_and_agrees_with_the_manual() {
     let reader = Browser::at("revision");
     let Some(HomeworkView::Revision(points)) = reader.model.homework() else { panic!("no sheet") };
     assert!(points.len() > 20 && points.iter().all(|(_, point)| !point.is_empty()));
-    let (terms, systems) = (read("docs/terms.md"), read("docs/systems.md"));
+    let (terms, systems) = (read("docs/reference/terms.md"), read("docs/reference/systems.md"));
     for (term, meaning) in TERMS {
         assert!(terms.contains(&format!("| {term} | {meaning}")), "{term}");
     }

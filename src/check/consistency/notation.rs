@@ -1,4 +1,4 @@
-//! Reads a history as courses write it (`docs/cli.md`).
+//! Reads a history as courses write it (`docs/reference/cli.md`).
 //!
 //! Nothing typed is ignored. A `Cursor` moves only past what a rule uses, or past known filler, and what's left of
 //! a line is an error. `line` collects a `Draft`. Clients, keys and start values depend on the whole text, so they

@@ -95,7 +95,7 @@ impl Rules {
         policy
     }
 
-    /// Returns true if the other system's users can ask for this level. docs/systems.md has the sources.
+    /// Returns true if the other system's users can ask for this level. docs/reference/systems.md has the sources.
     pub(super) fn offers(&self, count: QuorumCount, level: Level, n: u8) -> bool {
         let target = &self.target;
         match (count, level, target.topology) {

@@ -32,7 +32,7 @@ pub(crate) const POINTS: &str = "What to remember";
 pub(crate) const TERMS_TITLE: &str = "Terms";
 pub(crate) const SYSTEMS_TITLE: &str = "Five systems";
 
-/// A test compares these with `docs/terms.md`.
+/// A test compares these with `docs/reference/terms.md`.
 pub(crate) const TERMS: [(&str, &str); 44] = [
     ("token", "one of a node's positions on the hash ring"),
     ("replica", "one of the N nodes that should hold a key"),
@@ -83,7 +83,7 @@ pub(crate) const TERMS: [(&str, &str); 44] = [
     ("tail latency", "the wait of the slowest requests, such as the 99th percentile"),
 ];
 
-/// The first row and column are headings. A test compares the first two facts with `docs/systems.md`.
+/// The first row and column are headings. A test compares the first two facts with `docs/reference/systems.md`.
 pub(crate) const SYSTEMS: [[&str; 6]; 6] = [
     ["System", "Dynamo", "Riak", "Cassandra at QUORUM", "DynamoDB", "MySQL"],
     [

@@ -70,7 +70,7 @@ impl<'a> Walk<'a> {
     }
 
     /// Returns true for a variant that wraps one private type. Other crates can neither build nor read it,
-    /// so it promises only its name (docs/extending.md).
+    /// so it promises only its name (docs/contributing/extending.md).
     fn is_opaque_variant(&self, item: &Value) -> bool {
         let fields = item["inner"]["variant"]["kind"]["tuple"].as_array().map(Vec::as_slice);
         let Some([field]) = fields else { return false };
@@ -242,7 +242,7 @@ mod tests {
 
     #[test]
     fn the_example_in_the_docs_adds_no_path() {
-        let page = include_str!("../../../docs/extending.md");
+        let page = include_str!("../../../docs/contributing/extending.md");
         let (_, rest) = page.split_once("```rust public-paths").unwrap();
         let (example, _) = rest.split_once("```").unwrap();
         assert_eq!(paths(example)[0], "Model Model::is_playing Msg Msg::Play");
