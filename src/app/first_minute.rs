@@ -187,7 +187,7 @@ impl Model {
             Beat::Merging | Beat::Merged => Beat::Merged,
         };
         self.first_minute = Some(story);
-        self.reset_pace();
+        self.lessons.reset_pace();
     }
 
     /// Skips ahead until no node suspects another. Until then, the card of the node that has caught up would

@@ -1,5 +1,7 @@
 //! Switches between the lesson list, the open lesson and the workbench. The lesson and the workbench have
 //! separate runs; the inactive one is shelved unchanged.
+//!
+//! Only this file, `step` and `perform` change the `Model`. The others work on the lessons' own types.
 
 mod card;
 pub(super) mod catalog;
@@ -14,11 +16,13 @@ mod offer;
 mod pace;
 mod pad;
 mod panels;
+mod part;
 mod perform;
 mod practice;
 mod puzzle;
 mod puzzle_test;
 mod review;
+mod script;
 pub(super) mod state;
 mod step;
 mod why;
@@ -32,7 +36,7 @@ use crate::app::teach::desk::Form;
 use crate::homework::library::LoadFailure;
 use crate::homework::receipt::Receipt;
 use crate::link;
-use crate::scene::{LessonList, LessonScene};
+use crate::scene::{Focus, LessonList, LessonScene, Withheld};
 use crate::text::{self, page::lesson as words};
 use catalog::{Catalog, Progress};
 use state::open::OpenLesson;
@@ -80,16 +84,21 @@ impl Model {
     pub fn lesson(&self) -> Option<Rc<LessonScene>> {
         let open = self.shown_lesson()?;
         let mut drawn = self.lessons.drawn.borrow_mut();
-        Some(Rc::clone(drawn.get_or_insert_with(|| Rc::new(self.lesson_scene(open)))))
+        Some(Rc::clone(drawn.get_or_insert_with(|| Rc::new(open.scene(self)))))
+    }
+
+    /// Returns what the current lesson part offers. Outside a lesson, that's everything.
+    pub fn offer(&self) -> Offer {
+        self.lessons.offer()
     }
 
     pub fn is_in_lesson(&self) -> bool {
-        self.lessons.tab == Tab::Lessons && self.lessons.current.open.is_some()
+        self.lessons.shown().is_some()
     }
 
     /// Returns the open lesson, unless the workbench is on the page.
     pub(super) fn shown_lesson(&self) -> Option<&OpenLesson> {
-        if self.is_in_lesson() { self.lessons.current.open.as_deref() } else { None }
+        self.lessons.shown()
     }
 
     pub(crate) fn has_shelved_lesson(&self) -> bool {
@@ -189,13 +198,7 @@ impl Model {
     /// Opens a lesson at this step, fetching it first if necessary.
     pub(super) fn open_lesson(&mut self, name: &str, step: u32) {
         self.lessons.current.slot = None;
-        if self
-            .lessons
-            .current
-            .open
-            .as_ref()
-            .is_some_and(|open| *open.name == *name && open.task.is_none())
-        {
+        if self.lessons.open().is_some_and(|open| *open.name == *name && open.task.is_none()) {
             if !self.is_in_lesson() {
                 self.return_to_lesson();
             }
@@ -336,6 +339,77 @@ impl Model {
             self.exchange(&mut shelf);
             self.lessons.current.shelf = Some(shelf);
         }
+    }
+
+    pub(super) fn focus(&self) -> Focus {
+        let open = self.shown_lesson().filter(|open| open.exercise.is_none());
+        match open {
+            Some(open) => open.focus(&self.history),
+            None => Focus { compares_clocks: self.lessons.practices_order(), ..self.demo_focus() },
+        }
+    }
+
+    /// Opens a receipt's lesson with its answers filled in.
+    pub(super) fn open_receipt(&mut self, code: &str) {
+        let Some(receipt) = Receipt::read(code) else {
+            return self.notify(Tone::Error, words::NO_RECEIPT);
+        };
+        if let Some(text) = receipt.text.clone() {
+            return self.open_own_lesson(&text, 1, Some(receipt));
+        }
+        // The open lesson may hold different answers.
+        self.close_lesson();
+        self.open_lesson(&receipt.lesson.clone(), 1);
+        if let Some(Awaited { receipt: awaited, .. }) = &mut self.lessons.current.awaited {
+            *awaited = Some(receipt);
+        }
+    }
+
+    /// Takes over what other tabs have stored, except for the lesson that was just answered here.
+    #[cfg(any(test, target_arch = "wasm32"))]
+    pub(crate) fn merge_answers(&mut self, stored: &str) {
+        self.lessons.kept.merge(stored);
+    }
+
+    /// Returns the link that a new tab resumes the course at. A lesson's end and the list both offer the next one.
+    #[cfg(any(test, target_arch = "wasm32"))]
+    pub(crate) fn unfinished_lesson(&self) -> Option<String> {
+        if self.shows_list() && self.homework.page.is_none() && !self.lessons.progress.is_empty() {
+            return Some(link::LESSONS.to_owned());
+        }
+        let open = self.shown_lesson()?;
+        let is_own =
+            open.keeps_answers() && !open.name.is_empty() && self.lessons.current.slot.is_none();
+        if is_own { self.lesson_link() } else { None }
+    }
+
+    #[cfg(any(test, target_arch = "wasm32"))]
+    pub(crate) fn stored_answers(&self) -> String {
+        self.lessons.kept.write()
+    }
+
+    #[cfg(any(test, target_arch = "wasm32"))]
+    pub(crate) fn recall_answers(&mut self, stored: &str) {
+        self.lessons.kept = state::kept::KeptAnswers::read(stored);
+    }
+
+    /// Returns the quorum mode to write next to a lesson's R and W.
+    #[cfg(any(target_arch = "wasm32", test))]
+    pub(crate) fn lesson_mode(&self) -> Option<crate::dynamo::policy::QuorumMode> {
+        let Offer { counts: [_, has_r, has_w], knows_mode, .. } = self.offer();
+        self.system().mode.filter(|_| knows_mode && (has_r || has_w))
+    }
+
+    pub(crate) fn lesson_table(&self) -> Option<Rc<[Vec<String>]>> {
+        self.lessons.table()
+    }
+
+    pub(crate) fn has_lesson_note(&self) -> bool {
+        self.lessons.has_note()
+    }
+
+    pub(crate) fn withheld(&self) -> Option<Withheld> {
+        self.lessons.withheld()
     }
 }
 

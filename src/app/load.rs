@@ -104,7 +104,7 @@ impl Model {
         }
         let measurement =
             if self.selection.offers_settings { self.load.measurement.as_ref() } else { None };
-        let twin = if self.shows_twin() {
+        let twin = if self.lessons.shows_twin() {
             let run = self.load.twin(&self.history, self.time, &focus);
             Some((self.header.preset, Rc::new(run)))
         } else {

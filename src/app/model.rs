@@ -228,7 +228,7 @@ impl Model {
     pub fn is_moving(&self) -> bool {
         !self.playback.is_paused()
             || self.is_opening()
-            || self.is_between_cases()
+            || self.lessons.is_between_cases()
             || self.comparison().is_some_and(|it| it.is_playing)
     }
 
@@ -263,7 +263,8 @@ impl Model {
         self.selection.offers_settings =
             self.first_minute.is_none() && !self.is_in_lesson() && !self.selection.is_figure;
         let is_demo_asking = self.demo_question().is_some() && self.own_history().is_none();
-        self.selection.hides_verdict = self.hides_verdict() || is_demo_asking;
+        self.selection.hides_verdict =
+            self.lessons.hides_verdict(self.history.world()) || is_demo_asking;
         self.selection.withheld = self.withheld();
     }
 

@@ -21,7 +21,7 @@ impl Model {
             let step = lesson::step(card.step.min(card.steps), card.steps);
             return Some(SpeakerNotes {
                 title: format!("{} · {step}", isolated(&card.title)).into(),
-                note: self.lesson_note(),
+                note: self.lessons.note(&self.history, self.time),
                 next: Some(words::next_click(
                     self.onward_in_lecture().unwrap_or(lesson::onward(card.onward)),
                 )),

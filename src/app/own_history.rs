@@ -193,7 +193,7 @@ impl Model {
                 let models = LADDER.map(Guarantee::Model).into_iter();
                 let rungs = models.filter(|_| self.is_demo_as_written()).collect();
                 let own = HistoryFocus { rungs, ..HistoryFocus::default() };
-                let focus = self.lesson_history().unwrap_or(own);
+                let focus = self.lessons.history_focus().unwrap_or(own);
                 HistoryFocus { choice: choice.or(focus.choice), ..focus }
             }
         }

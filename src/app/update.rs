@@ -78,7 +78,7 @@ fn apply(model: &mut Model, msg: Msg) -> Vec<Request> {
     model.follow_lesson();
     if is_action || model.time != time_before || model.playback.mode != mode_before {
         model.turn_page(None);
-        model.reset_pace();
+        model.lessons.reset_pace();
     }
     model.follow_why();
     model.follow_steps();

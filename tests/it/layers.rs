@@ -239,6 +239,37 @@ fn parts_of_the_model_do_not_depend_on_the_model() {
     }
 }
 
+/// Returns true if the code gives `Model` methods, or borrows one mutably, as a wrapper's field would too.
+fn can_change_model(text: &str) -> bool {
+    let mut words = words(text);
+    words.retain(|word| !word.is_empty());
+    words.windows(2).any(|pair| {
+        ["impl", "for", "mut"].contains(&pair[0]) && pair[1].rsplit("::").next() == Some("Model")
+    })
+}
+
+#[test]
+fn at_most_three_files_of_the_lessons_can_change_the_model() {
+    let lessons = Path::new(env!("CARGO_MANIFEST_DIR")).join("src/app/lessons");
+    let mut files = rust_files(&lessons);
+    files.push(lessons.with_extension("rs"));
+    files.retain(|file| can_change_model(&std::fs::read_to_string(file).expect("a text")));
+    assert!(files.len() <= 3, "put new methods on the lessons' own types: {files:#?}");
+}
+
+#[test]
+fn a_way_to_change_the_model_is_seen() {
+    for code in [
+        "impl Model {",
+        "impl Play for Model {",
+        "fn f(it: &mut crate::app::Model)",
+        "struct Stage<'a>(&'a mut Model);",
+    ] {
+        assert!(can_change_model(code), "{code}");
+    }
+    assert!(!can_change_model("fn f(&mut self, model: &Model)"));
+}
+
 #[test]
 fn views_leave_stores_health_and_placement_to_the_table_of_facts() {
     for file in rust_files(&Path::new(env!("CARGO_MANIFEST_DIR")).join("src/projection/views")) {

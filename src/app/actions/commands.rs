@@ -71,7 +71,7 @@ impl Model {
             return false;
         }
         self.undone.clear();
-        self.note_lesson_move();
+        self.lessons.note_move();
         self.time = self.time.max(self.history.world().now());
         let mode = if stays_paused { Playback::Paused } else { Playback::Following };
         self.playback.continue_in(mode, false);
@@ -87,9 +87,12 @@ impl Model {
         // Under traffic the run is never idle, wherever the clicker has left it.
         let is_busy_demo = self.open_demo.is_some() && self.traffic_pace().is_some();
         // Undo pauses, but a puzzle's next move has to play.
-        let is_after_undo = !self.undone.is_empty() && self.is_in_puzzle();
+        let is_after_undo = !self.undone.is_empty() && self.lessons.is_in_puzzle();
         self.selection.message.is_none()
-            && (is_busy_demo || is_after_undo || self.is_at_demo_stop() || self.is_at_step_end())
+            && (is_busy_demo
+                || is_after_undo
+                || self.is_at_demo_stop()
+                || self.lessons.is_at_step_end(&self.history, self.time))
     }
 
     /// Starts an operation on the key in the client's draft. Returns true on success.
@@ -147,7 +150,7 @@ impl Model {
         if self.selection.is_large && !self.is_in_lesson() && !self.is_in_first_minute() {
             self.editor.extend_repeated_cart(client, &self.history);
         }
-        self.vary_cart(client);
+        self.lessons.vary_cart(client, &mut self.editor, &self.history);
         let Some(draft) = self.editor.draft(client) else { return false };
         let value = Value::cart(draft.items.iter().map(AsRef::as_ref));
         self.write(client, value)

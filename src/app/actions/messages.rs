@@ -128,7 +128,7 @@ impl Model {
         let message = &flight.envelope.message;
         self.history.shows(message)
             && (self.selection.show_background || !message.kind().is_background())
-            && !(message.kind().is_read_repair() && self.hides_repairs())
+            && !(message.kind().is_read_repair() && self.lessons.hides_repairs())
     }
 
     /// Returns true if nothing will move until the user delivers a message.

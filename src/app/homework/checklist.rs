@@ -231,10 +231,11 @@ impl Model {
     pub(in crate::app) fn keep_attempt(&mut self) {
         let Some((task, open)) = self.task() else { return };
         let step = open.at + 1;
-        let said =
-            open.prediction.as_ref().map(|it| open.draft.answer(it.form, self.history.world()));
+        let said = open.phase.quiz().map(|quiz| quiz.said(self.history.world()));
         let puzzle = match (open.part(), &open.solution) {
-            (Part::Puzzle(_), Some(moves)) if !open.is_shown => Some(Attempt::Moves(moves.clone())),
+            (Part::Puzzle(_), Some(moves)) if !open.phase.is_shown() => {
+                Some(Attempt::Moves(moves.clone()))
+            }
             (Part::Puzzle(_), _) => Some(Attempt::Shown),
             _ => None,
         };

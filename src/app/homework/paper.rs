@@ -143,7 +143,7 @@ impl Model {
             .open
             .as_ref()
             .filter(|open| matches!(open.part(), Part::Step(_)))?;
-        Some(self.lesson_scene(open).card)
+        Some(open.scene(self).card)
     }
 }
 

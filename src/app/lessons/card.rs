@@ -1,7 +1,9 @@
 //! Builds a lesson's scene: its card and highlights.
 
+use super::state::Lessons;
 use super::state::board::PuzzleStatus;
 use super::state::open::{Answered, OpenLesson, Part, ScriptState};
+use super::state::phase::{Phase, Quiz};
 use crate::app::Model;
 use crate::checked::narrow;
 use crate::dynamo::ids::NodeId;
@@ -13,15 +15,19 @@ use crate::scene::{
     HandsRow, Invitation, LessonCard, LessonEnd, LessonPart, LessonScene, Pad, PuzzleCard, Reveal,
     TaskCard, ValueKind,
 };
+use crate::sim::history::History;
+use crate::sim::world::World;
 use crate::text::page::lesson as words;
+use crate::time::SimTime;
 use std::rc::Rc;
 
-impl Model {
-    pub(in crate::app) fn lesson_scene(&self, open: &OpenLesson) -> LessonScene {
-        let moment = self.described_moment(open);
+impl OpenLesson {
+    pub(in crate::app) fn scene(&self, model: &Model) -> LessonScene {
+        let Model { lessons, history, time, .. } = model;
+        let moment = self.described_moment(history, *time);
         let fill = |text: &Text| Rc::from(text.fill(&moment));
-        let recap = if open.has_recap { open.lesson.recap.as_ref() } else { None };
-        let (say, asks): (Option<Rc<str>>, Option<Rc<str>>) = match open.part() {
+        let recap = if self.phase.has_recap() { self.lesson.recap.as_ref() } else { None };
+        let (say, asks): (Option<Rc<str>>, Option<Rc<str>>) = match self.part() {
             Part::Step(step) => {
                 let asks = match &step.act {
                     Act::Ask(question) => Some(&question.text),
@@ -30,89 +36,184 @@ impl Model {
                 };
                 (step.say.as_ref().map(fill), asks.map(fill))
             }
-            _ if open.review.is_some() => (None, None),
+            _ if self.phase.review().is_some() => (None, None),
             Part::Puzzle(puzzle) => (None, Some(fill(&puzzle.goal))),
-            Part::End if open.has_recap => (None, recap.map(|it| fill(&it.title))),
+            Part::End if self.phase.has_recap() => (None, recap.map(|it| fill(&it.title))),
             Part::End => {
-                (Some(words::ended(open.counted_from()).into()), open.lesson.point().map(fill))
+                (Some(words::ended(self.counted_from()).into()), self.lesson.point().map(fill))
             }
         };
-        let note = if open.is_speaking { self.lesson_note() } else { None };
-        let part = self.lesson_part(open, &moment);
-        let light = self.spotlight(open, &part);
-        let outdated = words::outdated(&open.outdated).map(Rc::from);
-        let step = open.lesson.steps().get(open.at);
-        let held = match step.and_then(|step| step.stop.as_ref()) {
-            Some(stop) if open.hold.message().is_some() => Some(fill(&stop.say)),
-            _ => None,
-        };
+        let note = if self.is_speaking { lessons.note(history, *time) } else { None };
+        let part = self.card_part(model, &moment);
+        let light = model
+            .why()
+            .map_or_else(|| self.spotlight(&part, history, *time), |why| why.light.clone());
+        let outdated = words::outdated(&self.outdated).map(Rc::from);
+        let step = self.lesson.steps().get(self.at);
+        let held = self.held_text().map(fill);
         let card = LessonCard {
-            title: open.lesson.title().into(),
-            step: if open.review.is_some() { 1 } else { narrow(open.at + 1) },
-            steps: narrow(open.parts()),
-            is_speaking: open.is_speaking,
+            title: self.lesson.title().into(),
+            step: if self.phase.review().is_some() { 1 } else { narrow(self.at + 1) },
+            steps: narrow(self.parts()),
+            is_speaking: self.is_speaking,
             note,
             heard: held.clone().unwrap_or_else(|| heard(&[&say, &asks, &outdated], &part)),
             held,
-            invitation: open.press().map(|press| self.invitation(press)),
-            seen: self.lessons.seen(open),
-            may_skip: open.may_skip(),
-            see: step.and_then(|it| self.lessons.catalog.titled(it.see.as_deref()?)),
+            invitation: self.press().map(|press| invitation(press, history.world())),
+            seen: lessons.seen(self),
+            may_skip: self.may_skip(),
+            see: step.and_then(|it| lessons.catalog.titled(it.see.as_deref()?)),
             recap: recap.iter().flat_map(|it| &it.lines).map(fill).collect(),
             say,
             asks,
             outdated,
             part,
-            onward: open.onward(),
-            is_ready: open.is_ready(),
-            is_nudged: open.is_nudged && !open.is_ready(),
-            practice: open.exercise.map(|exercise| self.lessons.sitting.card(exercise)),
+            onward: self.onward(),
+            is_ready: self.is_ready(),
+            is_nudged: self.is_nudged && !self.is_ready(),
+            practice: self.exercise.map(|exercise| lessons.sitting.card(exercise)),
         };
         // Reviewing a receipt is read-only.
-        let is_review = open.review.is_some();
-        let uses = if is_review { Vec::new() } else { open.panels.clone() };
-        let panel = if is_review { None } else { open.panel.or(open.panels.first().copied()) };
+        let is_review = self.phase.review().is_some();
+        let uses = if is_review { Vec::new() } else { self.panels.clone() };
+        let panel = if is_review { None } else { self.panel.or(self.panels.first().copied()) };
         LessonScene {
             card: Rc::new(card),
             light,
-            passing: self.fast_forward_caption(),
+            passing: lessons.pace.caption(*time).filter(|_| model.is_moving()),
             uses,
             panel,
-            has_diagram: open.has_diagram,
-            pad: if is_review { None } else { open.pad.clone() },
-            has_counts: open.has_counts(),
+            has_diagram: self.has_diagram,
+            pad: if is_review { None } else { self.pad.clone() },
+            has_counts: self.has_counts(),
         }
     }
 
-    fn invitation(&self, press: &Press) -> Invitation {
-        let names = self.history.world().names();
-        // The script may add the node before it kills it.
-        let name = |node: &NodeId| names.nodes.get(usize::from(node.0)).map_or("", AsRef::as_ref);
-        match press {
-            Press::Request(request) => {
-                let button = words::send(&request.operation);
-                let sentence = words::press_as(names.client(request.client), &button);
-                Invitation { sentence: sentence.into(), button: button.into(), node: None }
-            }
-            Press::Kill(node) | Press::Restart(node) => Invitation {
-                sentence: words::press_power(name(node)).into(),
-                button: words::switch(name(node), matches!(press, Press::Restart(_))).into(),
-                node: Some(node.0),
+    /// Returns the step's sentence about the message that playback holds at.
+    fn held_text(&self) -> Option<&Text> {
+        self.hold.message()?;
+        Some(&self.lesson.steps().get(self.at)?.stop.as_ref()?.say)
+    }
+
+    fn card_part(&self, model: &Model, moment: &Moment<'_>) -> LessonPart {
+        if let Some(review) = self.phase.review() {
+            return LessonPart::Reviews(review.clone());
+        }
+        match self.part() {
+            Part::Step(step) => match &step.act {
+                Act::Tell | Act::Do(_) => LessonPart::Tells {
+                    after: explanation(self, step, moment),
+                    is_over: self.is_over(),
+                },
+                Act::Ask(_) => self.question_part(step, moment, model.why.is_some()),
+                Act::You(task) => {
+                    let hint = if self.hints > 0 { task.hint.as_ref() } else { None };
+                    let after = if self.is_over() { step.after.as_ref() } else { None };
+                    LessonPart::Acts(TaskCard {
+                        hint: hint.map(|hint| hint.fill(moment).into()),
+                        has_hint: task.hint.is_some() && self.hints == 0 && !self.is_over(),
+                        after: after.map(|after| after.fill(moment).into()),
+                        is_done: self.is_over(),
+                        is_shown: self.phase.is_shown(),
+                        is_missed: matches!(self.phase, Phase::Task { has_missed: true, .. })
+                            && matches!(self.script_state, ScriptState::Ready),
+                    })
+                }
             },
+            Part::Puzzle(puzzle) => {
+                let board = self.phase.board();
+                let verdict = board.and_then(|board| board.verdict.as_ref());
+                let still = match verdict {
+                    Some(PuzzleStatus::Known(judgment)) => &judgment.still[..],
+                    Some(PuzzleStatus::Checking) | None => &[],
+                };
+                let moves = self.moves_made(&model.history);
+                let can_go_on = !puzzle.has_tests() && moves < usize::from(puzzle.moves);
+                let hints = puzzle.hints.iter().take(self.hints);
+                LessonPart::Puzzles(PuzzleCard {
+                    moves: narrow(moves),
+                    moves_most: puzzle.moves.into(),
+                    allowed: words::allowed(puzzle.allow.iter().map(Into::into)).into(),
+                    in_menu: self
+                        .pad
+                        .as_deref()
+                        .map(|pad| menu_moves(pad, &puzzle.allow, model.values())),
+                    is_checking: matches!(verdict, Some(PuzzleStatus::Checking)),
+                    is_shown: self.phase.is_shown() && self.is_over(),
+                    still: still.iter().map(missing).collect(),
+                    met: still
+                        .first()
+                        .filter(|next| can_go_on && !next.is_mistake)
+                        .map_or(0, |next| next.index),
+                    fresh_hint: if self.is_hint_fresh {
+                        (self.hints - 1).checked_rem(puzzle.hints.len())
+                    } else {
+                        None
+                    },
+                    goals: puzzle.not_yet.len(),
+                    test: self.test().map(|test| test.title().into()),
+                    is_solved: board.is_some_and(|board| board.is_solved()),
+                    after: puzzle.after.as_ref().map(|after| after.fill(moment).into()),
+                    hints: hints.map(|hint| hint.fill(moment).into()).collect(),
+                    has_more_hints: self.hints < puzzle.hints.len(),
+                })
+            }
+            Part::End => LessonPart::Ends(model.lessons.ending(self)),
         }
     }
 
+    /// Returns the answer form, or the result once the learner has answered.
+    fn question_part(&self, step: &Step, moment: &Moment<'_>, is_asking_why: bool) -> LessonPart {
+        let Some(Quiz { prediction, draft, hands: votes, .. }) = self.phase.quiz() else {
+            return LessonPart::Tells { after: None, is_over: false };
+        };
+        let hands = if self.is_speaking { Some(&votes[..]) } else { None };
+        // Moving in time must not reorder the items in an answer.
+        let observed = moment.observed();
+        let world = observed.world();
+        if matches!(self.script_state, ScriptState::Ready) {
+            return LessonPart::Asks(draft.form(prediction, hands, world));
+        }
+        let given = draft.answer(prediction.form, world);
+        let answered = if self.is_over() { self.answers.get(&self.at) } else { None };
+        let was = answered.map(|answered| &answered.was);
+        let fill = |text: &Text| text.fill(moment).into();
+        let because = given.as_ref().and_then(|given| prediction.because(given));
+        let of = hands.map_or(0, |hands| hands.iter().sum());
+        let hands_row = |(place, choice): (usize, &crate::lesson::Choice)| HandsRow {
+            text: spoken(&choice.answer, prediction, world),
+            hands: votes.get(place).copied().unwrap_or_default(),
+            of,
+            was_so: was == Some(&choice.answer),
+        };
+        let counted = if of > 0 { &prediction.choices[..] } else { &[] };
+        // A wrong cart may be on no card any more.
+        let asked_in = self.begun.get(&self.at).map(|run| &**run.history.world());
+        LessonPart::Reveals(Reveal {
+            said: given.as_ref().map(|said| {
+                let world = if was == Some(said) { world } else { asked_in.unwrap_or(world) };
+                spoken(said, prediction, world)
+            }),
+            was: was.map(|was| spoken(was, prediction, world)),
+            is_same: was.is_some() && given.as_ref() == was,
+            because: if self.is_off_script() { None } else { because.map(fill) },
+            after: explanation(self, step, moment),
+            has_why: matches!(&step.act, Act::Ask(question) if question.has_why()),
+            is_asking_why,
+            hands: counted.iter().enumerate().map(hands_row).collect(),
+        })
+    }
+}
+
+impl Lessons {
     /// Returns the table that the open lesson ends with, if it's at its end.
-    pub(crate) fn lesson_table(&self) -> Option<Rc<[Vec<String>]>> {
-        let open = self.lessons.current.open.as_ref().filter(|open| open.review.is_none())?;
+    pub(super) fn table(&self) -> Option<Rc<[Vec<String>]>> {
+        let open = self.open().filter(|open| open.phase.review().is_none())?;
         if matches!(open.part(), Part::End) { open.lesson.table.clone() } else { None }
     }
 
-    pub(crate) fn has_lesson_note(&self) -> bool {
-        self.lessons
-            .current
-            .open
-            .as_ref()
+    pub(super) fn has_note(&self) -> bool {
+        self.open()
             .is_some_and(|open| open.speaker_note().is_some() || self.lecture_note(open).is_some())
     }
 
@@ -121,130 +222,21 @@ impl Model {
         if open.at > 0 {
             return None;
         }
-        self.lessons.current.slot.as_ref()?.note.as_deref()
+        self.current.slot.as_ref()?.note.as_deref()
     }
 
     /// Returns the step's speaker note, whether or not the card shows it.
-    pub(in crate::app) fn lesson_note(&self) -> Option<Rc<str>> {
-        let open = self.shown_lesson()?;
-        let own = open.speaker_note().map(|note| note.fill(&self.described_moment(open)));
+    pub(in crate::app) fn note(&self, history: &History, time: SimTime) -> Option<Rc<str>> {
+        let open = self.shown()?;
+        let own = open.speaker_note().map(|note| note.fill(&open.described_moment(history, time)));
         let notes = Vec::from_iter(self.lecture_note(open).into_iter().chain(own.as_deref()));
         if notes.is_empty() { None } else { Some(notes.join(" ").into()) }
     }
 
-    fn lesson_part(&self, open: &OpenLesson, moment: &Moment<'_>) -> LessonPart {
-        if let Some(review) = &open.review {
-            return LessonPart::Reviews(review.clone());
-        }
-        match open.part() {
-            Part::Step(step) => match &step.act {
-                Act::Tell | Act::Do(_) => LessonPart::Tells {
-                    after: explanation(open, step, moment),
-                    is_over: open.is_over(),
-                },
-                Act::Ask(_) => self.question_part(open, step, moment),
-                Act::You(task) => {
-                    let hint = if open.hints > 0 { task.hint.as_ref() } else { None };
-                    let after = if open.is_over() { step.after.as_ref() } else { None };
-                    LessonPart::Acts(TaskCard {
-                        hint: hint.map(|hint| hint.fill(moment).into()),
-                        has_hint: task.hint.is_some() && open.hints == 0 && !open.is_over(),
-                        after: after.map(|after| after.fill(moment).into()),
-                        is_done: open.is_over(),
-                        is_shown: open.is_shown,
-                        is_missed: open.has_missed
-                            && matches!(open.script_state, ScriptState::Ready),
-                    })
-                }
-            },
-            Part::Puzzle(puzzle) => {
-                let board = open.board.as_ref();
-                let verdict = board.and_then(|board| board.verdict.as_ref());
-                let still = match verdict {
-                    Some(PuzzleStatus::Known(judgment)) => &judgment.still[..],
-                    Some(PuzzleStatus::Checking) | None => &[],
-                };
-                let can_go_on =
-                    !puzzle.has_tests() && self.moves_made() < usize::from(puzzle.moves);
-                let hints = puzzle.hints.iter().take(open.hints);
-                LessonPart::Puzzles(PuzzleCard {
-                    moves: narrow(self.moves_made()),
-                    moves_most: puzzle.moves.into(),
-                    allowed: words::allowed(puzzle.allow.iter().map(Into::into)).into(),
-                    in_menu: open
-                        .pad
-                        .as_deref()
-                        .map(|pad| menu_moves(pad, &puzzle.allow, self.values())),
-                    is_checking: matches!(verdict, Some(PuzzleStatus::Checking)),
-                    is_shown: open.is_shown && open.is_over(),
-                    still: still.iter().map(missing).collect(),
-                    met: still
-                        .first()
-                        .filter(|next| can_go_on && !next.is_mistake)
-                        .map_or(0, |next| next.index),
-                    fresh_hint: if open.is_hint_fresh {
-                        (open.hints - 1).checked_rem(puzzle.hints.len())
-                    } else {
-                        None
-                    },
-                    goals: puzzle.not_yet.len(),
-                    test: open.test().map(|test| test.title().into()),
-                    is_solved: board.is_some_and(|board| board.is_solved()),
-                    after: puzzle.after.as_ref().map(|after| after.fill(moment).into()),
-                    hints: hints.map(|hint| hint.fill(moment).into()).collect(),
-                    has_more_hints: open.hints < puzzle.hints.len(),
-                })
-            }
-            Part::End => LessonPart::Ends(self.lesson_end(open)),
-        }
-    }
-
-    /// Returns the answer form, or the result once the learner has answered.
-    fn question_part(&self, open: &OpenLesson, step: &Step, moment: &Moment<'_>) -> LessonPart {
-        let Some(prediction) = &open.prediction else {
-            return LessonPart::Tells { after: None, is_over: false };
-        };
-        let hands = if open.is_speaking { Some(&open.hands[..]) } else { None };
-        // Moving in time must not reorder the items in an answer.
-        let observed = moment.observed();
-        let world = observed.world();
-        if matches!(open.script_state, ScriptState::Ready) {
-            return LessonPart::Asks(open.draft.form(prediction, hands, world));
-        }
-        let given = open.draft.answer(prediction.form, world);
-        let answered = if open.is_over() { open.answers.get(&open.at) } else { None };
-        let was = answered.map(|answered| &answered.was);
-        let fill = |text: &Text| text.fill(moment).into();
-        let because = given.as_ref().and_then(|given| prediction.because(given));
-        let of = hands.map_or(0, |hands| hands.iter().sum());
-        let hands_row = |(place, choice): (usize, &crate::lesson::Choice)| HandsRow {
-            text: spoken(&choice.answer, prediction, world),
-            hands: open.hands.get(place).copied().unwrap_or_default(),
-            of,
-            was_so: was == Some(&choice.answer),
-        };
-        let counted = if of > 0 { &prediction.choices[..] } else { &[] };
-        // A wrong cart may be on no card any more.
-        let asked_in = open.begun.get(&open.at).map(|run| &**run.history.world());
-        LessonPart::Reveals(Reveal {
-            said: given.as_ref().map(|said| {
-                let world = if was == Some(said) { world } else { asked_in.unwrap_or(world) };
-                spoken(said, prediction, world)
-            }),
-            was: was.map(|was| spoken(was, prediction, world)),
-            is_same: was.is_some() && given.as_ref() == was,
-            because: if open.is_off_script() { None } else { because.map(fill) },
-            after: explanation(open, step, moment),
-            has_why: matches!(&step.act, Act::Ask(question) if question.has_why()),
-            is_asking_why: self.why.is_some(),
-            hands: counted.iter().enumerate().map(hands_row).collect(),
-        })
-    }
-
-    fn lesson_end(&self, open: &OpenLesson) -> LessonEnd {
+    fn ending(&self, open: &OpenLesson) -> LessonEnd {
         let said = open.answers.values().filter(|answered| answered.said.is_some());
         let as_said = |answered: &&Answered| answered.said.as_ref() == Some(&answered.was);
-        let next = self.lessons.next();
+        let next = self.next();
         let asks = |step: &&Step| matches!(step.act, Act::Ask(_));
         let questions = open.lesson.steps().iter().filter(asks).count();
         let is_retired = open.receipt.as_ref().is_some_and(|receipt| receipt.has_retired_solution);
@@ -254,10 +246,28 @@ impl Model {
             is_solved: if has_puzzle { Some(open.solution.is_some()) } else { None },
             predictions: narrow(said.clone().count()),
             as_predicted: narrow(said.filter(as_said).count()),
-            next_problem: next.and_then(|_| self.lessons.catalog.problem_after(&open.name)),
-            cure: self.lessons.catalog.cure_for(&open.name),
+            next_problem: next.and_then(|_| self.catalog.problem_after(&open.name)),
+            cure: self.catalog.cure_for(&open.name),
             next: next.map(|next| (Rc::clone(&next.name), Rc::clone(&next.title))),
         }
+    }
+}
+
+fn invitation(press: &Press, world: &World) -> Invitation {
+    let names = world.names();
+    // The script may add the node before it kills it.
+    let name = |node: &NodeId| names.nodes.get(usize::from(node.0)).map_or("", AsRef::as_ref);
+    match press {
+        Press::Request(request) => {
+            let button = words::send(&request.operation);
+            let sentence = words::press_as(names.client(request.client), &button);
+            Invitation { sentence: sentence.into(), button: button.into(), node: None }
+        }
+        Press::Kill(node) | Press::Restart(node) => Invitation {
+            sentence: words::press_power(name(node)).into(),
+            button: words::switch(name(node), matches!(press, Press::Restart(_))).into(),
+            node: Some(node.0),
+        },
     }
 }
 

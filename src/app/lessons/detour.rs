@@ -1,19 +1,19 @@
 //! Moves that no step asked for. They can change a step's result, which its text then no longer explains.
 
+use super::state::Lessons;
 use super::state::hold::Hold;
 use super::state::open::{Detour, OpenLesson, Part, ScriptState};
-use crate::app::Model;
 use crate::lesson::{Act, Step};
 
-impl Model {
+impl Lessons {
     /// Notes that the learner made a move.
-    pub(in crate::app) fn note_lesson_move(&mut self) {
-        if let Some(open) = &mut self.lessons.current.open {
+    pub(in crate::app) fn note_move(&mut self) {
+        if let Some(open) = self.open_mut() {
             open.is_hint_fresh = false;
             open.is_nudged = false;
         }
-        if self.is_in_lesson()
-            && let Some(open) = &mut self.lessons.current.open
+        if self.shown().is_some()
+            && let Some(open) = self.open_mut()
             && matches!(open.part(), Part::Step(step) if !matches!(step.act, Act::You(_)))
         {
             open.hold = Hold::default();

@@ -1,10 +1,11 @@
 //! Tells the stage what the open step is about.
 
+use super::state::Lessons;
 use super::state::open::{OpenLesson, Part};
-use crate::app::Model;
 use crate::checked::narrow;
 use crate::dynamo::ids::OpId;
 use crate::lesson::{Act, Look};
+use crate::projection::Selection;
 use crate::scenario::Script;
 use crate::scenario::format::ShowWord;
 use crate::scene::{Focus, Guarantee, HistoryFocus, Omissions, Omit, RungChoice};
@@ -12,21 +13,13 @@ use crate::sim::command::Command;
 use crate::sim::history::History;
 use std::rc::Rc;
 
-impl Model {
-    pub(in crate::app) fn focus(&self) -> Focus {
-        let open = self.shown_lesson().filter(|open| open.exercise.is_none());
-        match open {
-            Some(open) => open.focus(&self.history),
-            None => Focus { compares_clocks: self.practices_order(), ..self.demo_focus() },
-        }
-    }
-
+impl Lessons {
     pub(in crate::app) fn hides_repairs(&self) -> bool {
-        self.shown_lesson().is_some_and(OpenLesson::hides_repairs)
+        self.shown().is_some_and(OpenLesson::hides_repairs)
     }
 
-    pub(in crate::app) fn lesson_history(&self) -> Option<HistoryFocus> {
-        let OpenLesson { lesson, at, .. } = self.shown_lesson()?;
+    pub(in crate::app) fn history_focus(&self) -> Option<HistoryFocus> {
+        let OpenLesson { lesson, at, .. } = self.shown()?;
         let rungs = |part| lesson.rungs(part).iter().map(|it| Guarantee::ALL[*it as usize]);
         let is_fresh = |rung: &Guarantee| !(0..*at).flat_map(rungs).any(|it| it == *rung);
         let asked = lesson.asked_model(*at).map(Guarantee::Model);
@@ -41,39 +34,22 @@ impl Model {
     }
 
     /// Goes back to the key that the puzzle is about, if the steps had moved on to others.
-    pub(super) fn recall_puzzle_key(&mut self) {
-        let Some(lesson) = self.lessons.current.open.as_ref().map(|open| &open.lesson) else {
+    pub(super) fn recall_puzzle_key(&self, selection: &mut Selection) {
+        let Some(lesson) = self.open().map(|open| &open.lesson) else {
             return;
         };
         let commands = lesson.puzzle().map(|it| it.solution.commands()).unwrap_or_default();
         let keys = Vec::from_iter(commands.iter().filter_map(Command::request).map(|it| &it.key));
         // Finding a new key can be the puzzle.
         let known = keys.first().filter(|key| lesson.has_key(key));
-        if let Some(key) = known.filter(|_| !keys.contains(&&self.selection.key)) {
-            self.selection.key = Rc::clone(key);
-        }
-    }
-
-    /// Shows the key of the step's first request.
-    pub(super) fn look_ahead(&mut self) {
-        if self
-            .lessons
-            .current
-            .open
-            .as_ref()
-            .is_some_and(|open| open.lesson.is_about_requests(open.at))
-        {
-            let next = self.focus().upcoming_requests().next().map(|request| request.key.clone());
-            let key = next.unwrap_or_else(|| self.selection.key.clone());
-            for client in (0..).take(self.editor.drafts().len()) {
-                self.type_key(client, &key);
-            }
+        if let Some(key) = known.filter(|_| !keys.contains(&&selection.key)) {
+            selection.key = Rc::clone(key);
         }
     }
 }
 
 impl OpenLesson {
-    fn focus(&self, history: &History) -> Focus {
+    pub(super) fn focus(&self, history: &History) -> Focus {
         let lesson = &self.lesson;
         let at = self.at;
         let focus = Focus {
@@ -85,7 +61,7 @@ impl OpenLesson {
             chart: lesson.chart(at),
             ..Focus::default()
         };
-        if self.has_recap {
+        if self.phase.has_recap() {
             return focus;
         }
         let Part::Step(step) = self.part() else {

@@ -3,25 +3,28 @@
 
 use super::panels::panel;
 use super::state::open::{OpenLesson, Part};
-use crate::app::Model;
 use crate::lesson::{Answer, Look};
 use crate::scenario::format::OutcomeWord;
 use crate::scene::{LessonPanel, LessonPart, Reveal, Spotlight, TaskCard};
 use crate::sim::client::OpKind;
+use crate::sim::history::History;
+use crate::time::SimTime;
 use std::rc::Rc;
 
-impl Model {
-    pub(super) fn spotlight(&self, open: &OpenLesson, part: &LessonPart) -> Spotlight {
-        if let Some(why) = self.why() {
-            return why.light.clone();
-        }
+impl OpenLesson {
+    pub(super) fn spotlight(
+        &self,
+        part: &LessonPart,
+        history: &History,
+        time: SimTime,
+    ) -> Spotlight {
         let mut light = Spotlight::default();
-        if open.hold.message().is_some() {
+        if self.hold.message().is_some() {
             return light;
         }
-        let Part::Step(step) = open.part() else {
+        let Part::Step(step) = self.part() else {
             // Keep the key highlighted during the puzzle if most steps focused on the ring.
-            let steps = open.lesson.steps();
+            let steps = self.lesson.steps();
             let about_ring = steps.iter().filter(|step| step.look.contains(&Look::Key)).count();
             light.panels.extend((2 * about_ring > steps.len()).then_some(LessonPanel::Key));
             return light;
@@ -35,21 +38,21 @@ impl Model {
             }
         }
         let after = match part {
-            _ if !open.is_over() => return light,
+            _ if !self.is_over() => return light,
             LessonPart::Reveals(Reveal { after, .. })
             | LessonPart::Tells { after, .. }
             | LessonPart::Acts(TaskCard { after, .. }) => after.as_deref().unwrap_or(""),
             _ => return light,
         };
         let answered =
-            open.answers.get(&open.at).filter(|_| matches!(part, LessonPart::Reveals(_)));
-        let names = self.history.world().names();
-        let asker = open.prediction.as_ref().and_then(|prediction| prediction.about);
+            self.answers.get(&self.at).filter(|_| matches!(part, LessonPart::Reveals(_)));
+        let names = history.world().names();
+        let asker = self.phase.prediction().and_then(|prediction| prediction.about);
         let asker = asker.map(|(kind, client)| (kind, &**names.client(client)));
         let named = |names: &[Rc<str>], looked_at: &[u16]| -> Vec<u16> {
             let is_named = |(id, name): &(u16, &Rc<str>)| {
                 answered.is_some_and(|answered| involves(&answered.was, asker, name))
-                    || if open.lesson.lists_shown() {
+                    || if self.lesson.lists_shown() {
                         looked_at.contains(id)
                     } else {
                         mentions(after, name, looked_at.contains(id))
@@ -58,8 +61,8 @@ impl Model {
             (0..).zip(names).filter(is_named).map(|(id, _)| id).collect()
         };
         let mut looked_at = light.nodes.clone();
-        if answered.is_some() && open.lesson.lists_shown() {
-            let behind = step.nodes_behind_answer(&self.described_moment(open));
+        if answered.is_some() && self.lesson.lists_shown() {
+            let behind = step.nodes_behind_answer(&self.described_moment(history, time));
             looked_at.extend(behind.iter().map(|node| node.0));
         }
         let nodes = named(&names.nodes, &looked_at);

@@ -1,42 +1,36 @@
 //! Decides which controls and terms the page offers in a lesson.
 
+use super::state::Lessons;
 use super::state::offer::{Offer, bit, rule_bit};
 use super::state::open::{OpenLesson, Part, ScriptState};
-use crate::app::Model;
 use crate::dynamo::policy::Knob;
 use crate::lesson::{Act, Rule, Step};
 use crate::scenario::format::{MoveWord, ShowWord};
 use crate::scene::{Chart, StageView};
+use crate::sim::world::World;
 
-impl Model {
+impl Lessons {
     /// Returns what the current lesson part offers. Outside a lesson, that's everything.
-    pub fn offer(&self) -> Offer {
-        let open = self.shown_lesson();
+    pub(super) fn offer(&self) -> Offer {
+        let open = self.shown();
         open.map_or_else(Offer::default, |open| match open.exercise {
             Some(exercise) => Offer { counts: exercise.counts(open.is_over()), ..open.offer },
             None => open.offer,
         })
     }
 
-    /// Returns the quorum mode to write next to a lesson's R and W.
-    #[cfg(any(target_arch = "wasm32", test))]
-    pub(crate) fn lesson_mode(&self) -> Option<crate::dynamo::policy::QuorumMode> {
-        let Offer { counts: [_, has_r, has_w], knows_mode, .. } = self.offer();
-        self.system().mode.filter(|_| knows_mode && (has_r || has_w))
-    }
-
     /// Returns true if the lesson shows the run's twin with one leader.
     pub(in crate::app) fn shows_twin(&self) -> bool {
-        let open = self.shown_lesson();
+        let open = self.shown();
         open.is_some_and(|open| open.lesson.shows_twin(open.at))
     }
 
     /// Returns true if a view's verdict could give away this step's answer, or the next step's.
-    pub(in crate::app) fn hides_verdict(&self) -> bool {
-        self.shown_lesson().is_some_and(|open| {
+    pub(in crate::app) fn hides_verdict(&self, world: &World) -> bool {
+        self.shown().is_some_and(|open| {
             let asks = matches!(open.part(), Part::Step(Step { act: Act::Ask(_), .. }));
             // Keys and traffic are worth watching while they move, and the learner has answered by then.
-            let has_shop = self.history.world().shop().is_some();
+            let has_shop = world.shop().is_some();
             let shows_moves = (has_shop || open.lesson.view(open.at) == StageView::Keys)
                 && !matches!(open.script_state, ScriptState::Ready);
             asks && !open.is_over() && !shows_moves || open.lesson.asks_order(open.at + 1)

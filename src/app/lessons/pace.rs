@@ -1,11 +1,12 @@
 //! Controls playback speed in lessons and the first-minute intro. Messages move slowly enough to follow. Idle
 //! stretches are fast-forwarded, with a caption showing the time skipped.
 
-use super::state::Stretch;
 use super::state::open::{Part, ScriptState};
+use super::state::{Lessons, Pace, Stretch};
 use crate::app::Model;
 use crate::lesson::Act;
 use crate::projection::CROSS;
+use crate::sim::history::History;
 use crate::sim::trace::{TraceEvent, TraceKind, place};
 use crate::text::page::lesson as words;
 use crate::time::{SimDuration, SimTime};
@@ -29,129 +30,128 @@ impl Stretch {
     fn length(&self) -> SimDuration {
         self.until.since(self.from)
     }
+
+    /// Measures the stretch from the playhead to the next visible event.
+    pub(super) fn ahead(model: &Model, usual: u64) -> Self {
+        let Model { lessons, history, time, .. } = model;
+        let until = next_seen(model);
+        let is_test = lessons.open().is_some_and(|open| open.test().is_some());
+        let pace = pace_until(model, until, usual) * if is_test { TEST_PACE } else { 1 };
+        Self { branch: history.current(), done: history.done().len(), from: *time, until, pace }
+    }
 }
 
-impl Model {
-    /// Returns the speed multiplier at the playhead, or `usual` outside lessons and the first minute.
-    pub(in crate::app) fn lesson_pace(&mut self, usual: u64) -> u64 {
-        if !self.is_in_lesson() && !self.is_in_first_minute() {
-            return usual;
-        }
-        let here = (self.history.current(), self.history.done().len());
-        let known = self.lessons.pace.stretch.filter(|stretch| {
-            (stretch.branch, stretch.done) == here
-                && (stretch.from..stretch.until).contains(&self.time)
-        });
-        let stretch = known.unwrap_or_else(|| {
-            let until = self.next_seen();
-            self.lessons.pace.stretches += 1;
-            let repeated = self.lessons.pace.stretches.saturating_sub(SPEED_UP_AFTER);
-            let hurry = 1 << (repeated / TWICE_AS_FAST_EVERY).min(20);
-            let is_test =
-                self.lessons.current.open.as_ref().is_some_and(|open| open.test().is_some());
-            let pace = self.pace_until(until, usual) * hurry * if is_test { TEST_PACE } else { 1 };
-            Stretch { branch: here.0, done: here.1, from: self.time, until, pace }
-        });
-        if known.is_none() {
-            self.lessons.pace.stretch = Some(stretch);
-            self.lesson_changed();
-        }
+impl Pace {
+    /// Returns the speed multiplier, if the playhead is still in the known stretch.
+    pub(super) fn known(&self, history: &History, time: SimTime) -> Option<u64> {
+        let stretch = self.stretch?;
+        let is_here = (stretch.branch, stretch.done) == (history.current(), history.done().len())
+            && (stretch.from..stretch.until).contains(&time);
+        is_here.then_some(stretch.pace)
+    }
+
+    /// Begins a stretch, faster if many came before it. Returns its speed multiplier.
+    pub(super) fn begin(&mut self, mut stretch: Stretch) -> u64 {
+        self.stretches += 1;
+        let repeated = self.stretches.saturating_sub(SPEED_UP_AFTER);
+        stretch.pace *= 1 << (repeated / TWICE_AS_FAST_EVERY).min(20);
+        self.stretch = Some(stretch);
         stretch.pace
     }
 
-    /// Resets the speed-up after a user action.
-    pub(in crate::app) fn reset_pace(&mut self) {
-        self.lessons.pace.stretches = 0;
-    }
-
     /// Returns the caption for the stretch being fast-forwarded.
-    pub(super) fn fast_forward_caption(&self) -> Option<Rc<str>> {
-        let stretch = self.lessons.pace.stretch.filter(|_| self.is_moving())?;
-        let is_here = (stretch.from..stretch.until).contains(&self.time);
+    pub(super) fn caption(&self, time: SimTime) -> Option<Rc<str>> {
+        let stretch = self.stretch?;
+        let is_here = (stretch.from..stretch.until).contains(&time);
         (is_here && stretch.pace > 1 && stretch.length() >= CAPTION_MIN)
             .then(|| words::passes(stretch.length()).into())
     }
+}
 
-    /// Returns the speed multiplier up to the next visible event.
-    fn pace_until(&self, until: SimTime, usual: u64) -> u64 {
-        let length = until.since(self.time).as_us();
-        if !self.is_waiting() {
-            // Don't speed up while the learner can still act on a message.
-            let pace = if self.is_learners_turn() { 1 } else { length / HOP.as_us() };
-            return pace.max(usual);
-        }
-        let idle = (self.playback.speed().us_a_second() * IDLE_US_MAX / 1_000_000).max(1);
-        if length >= CAPTION_MIN.as_us() { length.div_ceil(idle) } else { usual }
+impl Lessons {
+    /// Resets the speed-up after a user action.
+    pub(in crate::app) fn reset_pace(&mut self) {
+        self.pace.stretches = 0;
     }
 
     /// Returns true if the learner may act while messages are in flight.
-    pub(super) fn is_learners_turn(&self) -> bool {
-        let Some(open) = &self.lessons.current.open else { return false };
+    pub(super) fn is_learners_turn(&self, history: &History) -> bool {
+        let Some(open) = self.open() else { return false };
         match (&open.script_state, open.part()) {
-            _ if open.review.is_some() => false,
+            _ if open.phase.review().is_some() => false,
             (ScriptState::Ready, Part::Puzzle(puzzle)) => {
-                self.moves_made() < usize::from(puzzle.moves)
+                open.moves_made(history) < usize::from(puzzle.moves)
             }
             (ScriptState::Ready, Part::Step(step)) => matches!(step.act, Act::You(_)),
             _ => false,
         }
     }
+}
 
-    /// Returns the time of the next visible event. At the live edge, simulates a copy of the run to find it.
-    fn next_seen(&self) -> SimTime {
-        let crossed = |event: &TraceEvent| match event.kind {
-            TraceKind::Lost(..) => Some(event.at + CROSS).filter(|until| *until > self.time),
-            _ => None,
-        };
-        let recent =
-            self.history.trace().iter().rev().take_while(|event| event.at + CROSS > self.time);
-        if let Some(until) = recent.filter_map(crossed).min().filter(|_| self.shows_loss()) {
-            return until;
-        }
-        if !self.history.is_at_edge() {
-            let events = self.history.whole_trace();
-            let ahead = &events[place(events, self.history.world().trace_length())..];
-            let next = ahead.iter().find(|event| self.is_seen(event));
-            return next.map_or(self.history.edge_world().now(), |event| event.at);
-        }
-        let mut history = self.history.aside();
-        let mut performance =
-            self.lessons.current.open.as_ref().and_then(|open| match &open.script_state {
-                ScriptState::Plays(performance, _) if self.is_performing() => {
-                    Some(performance.clone())
-                }
-                _ => None,
-            });
-        let mut until = self.time;
-        for _ in 0..LOOK_AHEAD_MAX {
-            let known = history.world().trace_length();
-            let next = match &performance {
-                Some(performance) => performance.next_at(&history),
-                None => history.next_at(),
-            };
-            let Some(next) = next else { break };
-            until = until.max(next);
-            let is_over = match &mut performance {
-                Some(performance) => performance.go_on(&mut history, next),
-                None => !history.step(),
-            };
-            let events = history.trace();
-            let mut news = events[place(events, known)..].iter();
-            if is_over || news.any(|event| self.is_seen(event)) {
-                break;
-            }
-        }
-        until
+/// Returns the speed multiplier up to the next visible event.
+fn pace_until(model: &Model, until: SimTime, usual: u64) -> u64 {
+    let length = until.since(model.time).as_us();
+    if !model.is_waiting() {
+        // Don't speed up while the learner can still act on a message.
+        let pace =
+            if model.lessons.is_learners_turn(&model.history) { 1 } else { length / HOP.as_us() };
+        return pace.max(usual);
     }
+    let idle = (model.playback.speed().us_a_second() * IDLE_US_MAX / 1_000_000).max(1);
+    if length >= CAPTION_MIN.as_us() { length.div_ceil(idle) } else { usual }
+}
 
-    /// Returns true if the event is visible on the stage.
-    fn is_seen(&self, event: &TraceEvent) -> bool {
-        match &event.kind {
-            TraceKind::Sent(flight) | TraceKind::Delivered(flight) | TraceKind::Lost(flight, _) => {
-                self.shows(flight) && flight.envelope.from != flight.envelope.to
-            }
-            TraceKind::Fired(..) | TraceKind::Noted(..) => false,
-            _ => true,
+/// Returns the time of the next visible event. At the live edge, simulates a copy of the run to find it.
+fn next_seen(model: &Model) -> SimTime {
+    let crossed = |event: &TraceEvent| match event.kind {
+        TraceKind::Lost(..) => Some(event.at + CROSS).filter(|until| *until > model.time),
+        _ => None,
+    };
+    let recent =
+        model.history.trace().iter().rev().take_while(|event| event.at + CROSS > model.time);
+    if let Some(until) = recent.filter_map(crossed).min().filter(|_| model.shows_loss()) {
+        return until;
+    }
+    if !model.history.is_at_edge() {
+        let events = model.history.whole_trace();
+        let ahead = &events[place(events, model.history.world().trace_length())..];
+        let next = ahead.iter().find(|event| is_seen(model, event));
+        return next.map_or(model.history.edge_world().now(), |event| event.at);
+    }
+    let mut history = model.history.aside();
+    let mut performance = model.lessons.open().and_then(|open| match &open.script_state {
+        ScriptState::Plays(performance, _) if model.is_performing() => Some(performance.clone()),
+        _ => None,
+    });
+    let mut until = model.time;
+    for _ in 0..LOOK_AHEAD_MAX {
+        let known = history.world().trace_length();
+        let next = match &performance {
+            Some(performance) => performance.next_at(&history),
+            None => history.next_at(),
+        };
+        let Some(next) = next else { break };
+        until = until.max(next);
+        let is_over = match &mut performance {
+            Some(performance) => performance.go_on(&mut history, next),
+            None => !history.step(),
+        };
+        let events = history.trace();
+        let mut news = events[place(events, known)..].iter();
+        if is_over || news.any(|event| is_seen(model, event)) {
+            break;
         }
+    }
+    until
+}
+
+/// Returns true if the event is visible on the stage.
+fn is_seen(model: &Model, event: &TraceEvent) -> bool {
+    match &event.kind {
+        TraceKind::Sent(flight) | TraceKind::Delivered(flight) | TraceKind::Lost(flight, _) => {
+            model.shows(flight) && flight.envelope.from != flight.envelope.to
+        }
+        TraceKind::Fired(..) | TraceKind::Noted(..) => false,
+        _ => true,
     }
 }

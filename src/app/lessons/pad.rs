@@ -1,7 +1,8 @@
 //! Chooses the buttons of a puzzle or a task. The author's own attempts show which ones it needs.
 
+use super::state::Lessons;
 use super::state::open::{OpenLesson, Part};
-use crate::app::Model;
+use crate::app::state::editor::Editor;
 use crate::dynamo::ids::{Endpoint, NodeId};
 use crate::dynamo::value::Value;
 use crate::lesson::{Act, Step};
@@ -10,7 +11,8 @@ use crate::scenario::format::MoveWord;
 use crate::scene::conditions::seat_number;
 use crate::scene::{Pad, PadButton, StageView};
 use crate::sim::command::{ClientOp, Command, Invocation, WriteContext};
-use crate::sim::world::Health;
+use crate::sim::history::History;
+use crate::sim::world::{Health, World};
 use crate::sort::Sorted;
 use std::rc::Rc;
 
@@ -109,38 +111,35 @@ fn buttons(allowed: &[MoveWord], requests: &[&Invocation]) -> Vec<PadButton> {
     all.into_iter().filter_map(|(button, is_needed)| is_needed.then_some(button)).collect()
 }
 
-impl Model {
+impl Lessons {
     fn pad(&self) -> Option<&Pad> {
-        self.shown_lesson()?.pad.as_deref()
+        self.shown()?.pad.as_deref()
     }
 
     /// Points each client at a node that it can reach, if the pad shows that choice.
-    pub(super) fn prepare_coordinators(&mut self) {
+    pub(super) fn prepare_coordinators(&self, editor: &mut Editor, world: &World, view: StageView) {
         if !self.pad().is_some_and(|pad| pad.has_via) {
             return;
         }
-        let world = self.history.world();
         for client in world.clients() {
             let running = world.hosts().iter().filter(|host| host.health == Health::Up);
             let is_near = |node: &NodeId| {
                 !world.faults().blocks(Endpoint::Client(client.id), Endpoint::Node(*node))
             };
             // Siblings through one node have clocks with gaps, which no lesson teaches.
-            let has_clocks =
-                self.selection.view == StageView::Versions && !world.cluster().policy.has_leaders();
+            let has_clocks = view == StageView::Versions && !world.cluster().policy.has_leaders();
             let skipped = if has_clocks { usize::from(client.id.0) } else { 0 };
             let node = running.map(|host| host.node.id()).filter(is_near).take(skipped + 1).last();
-            self.editor.choose_coordinator(client.id.0, node.map(|it| it.0), world);
+            editor.choose_coordinator(client.id.0, node.map(|it| it.0), world);
         }
     }
 
     /// A pad has no field for items, so this changes a cart that was written before. Two equal carts would look
     /// like one version.
-    pub(in crate::app) fn vary_cart(&mut self, client: u16) {
-        let Some(open) = self.shown_lesson().filter(|open| open.pad.is_some()) else { return };
+    pub(in crate::app) fn vary_cart(&self, client: u16, editor: &mut Editor, history: &History) {
+        let Some(open) = self.shown().filter(|open| open.pad.is_some()) else { return };
         let solution = open.script().map(|it| it.commands()).unwrap_or_default();
-        let written: Vec<&Value> = self
-            .history
+        let written: Vec<&Value> = history
             .done()
             .iter()
             .filter_map(|logged| match &*logged.command {
@@ -151,7 +150,7 @@ impl Model {
                 _ => None,
             })
             .collect();
-        let Some(draft) = self.editor.draft_mut(client) else { return };
+        let Some(draft) = editor.draft_mut(client) else { return };
         let is_repeated = written.contains(&&Value::cart(draft.items.iter().map(AsRef::as_ref)));
         let is_unused =
             |spare: &&str| written.iter().flat_map(|it| it.items()).all(|item| **item != **spare);

@@ -1,11 +1,15 @@
-//! Plays a step's script on the stage, and judges the result.
+//! Plays a step's script or a puzzle's tests on the stage, and judges the result.
 
+use super::puzzle_test::REST_US;
+use super::state::Stretch;
 use super::state::board::Board;
-use super::state::open::{Answered, Part, ScriptState};
+use super::state::open::{OpenLesson, Part, ScriptState};
+use super::state::puzzle_test::PuzzleTest;
 use crate::app::time_travel::play::JUMP_MAX;
-use crate::app::{Model, Playback};
+use crate::app::{Model, Playback, Tone};
 use crate::lesson::{Act, LessonRun, Step};
 use crate::scenario::Script;
+use crate::sim::command::Command;
 use crate::time::SimTime;
 
 impl Model {
@@ -13,16 +17,19 @@ impl Model {
     pub(in crate::app) fn perform(&mut self) {
         self.pause();
         self.return_to_step_end();
-        self.predict();
+        if let Some(open) = self.lessons.open_mut() {
+            open.predict(&self.history, self.time);
+        }
         self.keep_attempt();
-        self.plan_hold();
-        if let Some(script) = self.lessons.current.open.as_ref().and_then(|open| open.script()) {
+        let Some(open) = self.lessons.open_mut() else { return };
+        open.plan_hold(&self.history, self.time);
+        if let Some(script) = open.script() {
             self.play_script(&script);
         }
     }
 
-    pub(super) fn play_script(&mut self, script: &Script) {
-        let Some(open) = &mut self.lessons.current.open else { return };
+    fn play_script(&mut self, script: &Script) {
+        let Some(open) = self.lessons.open_mut() else { return };
         let history = &mut self.history;
         let operations = &open.operations;
         let performance = open.lesson.perform(script, history, self.time, operations);
@@ -41,33 +48,14 @@ impl Model {
         )
     }
 
-    /// Returns the time of the next event in the running script.
-    pub(in crate::app) fn next_performed(&self) -> Option<SimTime> {
-        let open = self.lessons.current.open.as_ref()?;
-        match &open.script_state {
-            ScriptState::Plays(performance, _) => performance
-                .next_at(&self.history)
-                .into_iter()
-                .chain(open.hold.next_after(self.time))
-                .min(),
-            _ => None,
-        }
-    }
-
     /// Advances the script to `until`, or to its end if `None`.
     pub(in crate::app) fn perform_until(&mut self, until: Option<SimTime>) {
-        let Some(open) = &mut self.lessons.current.open else { return };
-        let ScriptState::Plays(performance, _) = &mut open.script_state else { return };
-        let is_over = performance.go_on(&mut self.history, until.unwrap_or(SimTime(u64::MAX)))
-            // Stop waiting if no events are left.
-            || performance.next_at(&self.history).is_none();
-        let now = self.history.world().now().max(performance.now());
-        let reached = until.filter(|_| !is_over).unwrap_or(now);
-        if open.hold.next_after(self.time) == Some(reached) {
-            self.playback.hold();
-        }
-        self.time = self.time.max(now).max(reached);
-        open.operations = performance.operations().to_vec();
+        let Some(open) = self.lessons.open_mut() else { return };
+        let Some(is_over) =
+            open.advance(until, &mut self.history, &mut self.time, &mut self.playback)
+        else {
+            return;
+        };
         self.follow_clients();
         if is_over {
             self.end_performance();
@@ -78,7 +66,7 @@ impl Model {
         if !self.history.is_at_edge() {
             self.jump_to_end();
         }
-        let board = self.lessons.current.open.as_ref().and_then(|open| open.board.as_ref());
+        let board = self.lessons.open().and_then(|open| open.phase.board());
         if self.is_performing() {
             self.perform_until(None);
         } else if board.is_some_and(Board::is_checking) {
@@ -104,24 +92,11 @@ impl Model {
         if self.continue_test() {
             return;
         }
-        let Some(open) = &mut self.lessons.current.open else { return };
+        let Some(open) = self.lessons.open_mut() else { return };
         self.selection.keys = open.lesson.keys(open.at, true);
-        let history = self.history.aside();
-        let operations = open.operations.clone();
-        open.described = Some(LessonRun { history, at: self.time, operations });
-        let world = self.history.world();
-        if let Part::Step(Step { act: Act::Ask(question), .. }) = open.part()
-            && let Some(prediction) = &open.prediction
-        {
-            let moment = open.lesson.moment(&self.history, self.time, &open.operations);
-            let said = open.draft.answer(prediction.form, world);
-            let was = question.outcome(prediction, &moment);
-            open.answers.insert(open.at, Answered { said, was });
-        }
-        open.judge_detour();
-        open.script_state = ScriptState::Over;
+        open.end_script(&self.history, self.time);
         if open.answers.contains_key(&open.at) {
-            self.keep_answers();
+            self.lessons.keep_answers(&mut self.requests);
         }
         self.lesson_changed();
     }
@@ -138,7 +113,7 @@ impl Model {
     fn judge_part(&mut self) {
         let now = (self.history.current(), self.history.cursor());
         let is_quiet = self.is_quiet();
-        let Some(open) = &mut self.lessons.current.open else { return };
+        let Some(open) = self.lessons.open_mut() else { return };
         match open.script_state {
             // Branching abandons the script.
             ScriptState::Plays(_, branch) if branch != now.0 => {
@@ -150,34 +125,165 @@ impl Model {
         }
         open.judged = Some((now, is_quiet));
         match open.part() {
-            Part::Step(Step { act: Act::Ask(_), .. }) => self.update_prediction(),
-            Part::Step(Step { act: Act::You(_), .. }) if is_quiet => self.judge_task(),
-            Part::Puzzle(puzzle) if puzzle.has_tests() => self.test_moves(is_quiet),
-            Part::Puzzle(_) => self.judge_moves(is_quiet),
+            Part::Step(Step { act: Act::Ask(_), .. }) => {
+                open.update_prediction(&self.history, self.time)
+            }
+            Part::Step(Step { act: Act::You(_), .. }) if is_quiet => {
+                open.judge_task(&self.history, self.time, &mut self.selection)
+            }
+            Part::Puzzle(puzzle) if puzzle.has_tests() => {
+                if open.submit_moves(&self.history, is_quiet) {
+                    self.begin_test();
+                }
+            }
+            Part::Puzzle(_) => {
+                let is_held = self.playback.is_holding();
+                if open.judge_moves(&self.history, self.time, is_quiet, is_held) {
+                    self.keep_solution();
+                }
+            }
             _ => return,
         }
         self.lesson_changed();
     }
 
-    /// Checks whether the learner has completed the task. Doesn't advance to the next step.
-    fn judge_task(&mut self) {
-        let (Some(open), Some(moment)) = (&self.lessons.current.open, self.moment()) else {
+    fn follow_hold(&mut self) {
+        let has_moved = self.lessons.open().is_some_and(|open| open.moves_made(&self.history) > 0);
+        let is_midway = has_moved && !self.is_quiet();
+        let Some(open) = self.lessons.open_mut() else { return };
+        if open.follow_hold(self.time, self.playback.is_paused(), is_midway) {
+            self.lesson_changed();
+        }
+    }
+
+    /// Pauses a puzzle if the events since `first_event` give the learner a chance to act.
+    pub(in crate::app) fn hold_at_reply(&mut self, first_event: u32) {
+        if super::hold::is_due(self, first_event) {
+            self.playback.hold();
+        }
+    }
+
+    /// Returns the speed multiplier at the playhead, or `usual` outside lessons and the first minute.
+    pub(in crate::app) fn lesson_pace(&mut self, usual: u64) -> u64 {
+        if !self.is_in_lesson() && !self.is_in_first_minute() {
+            return usual;
+        }
+        if let Some(pace) = self.lessons.pace.known(&self.history, self.time) {
+            return pace;
+        }
+        let stretch = Stretch::ahead(self, usual);
+        self.lesson_changed();
+        self.lessons.pace.begin(stretch)
+    }
+
+    /// Returns true if the command is allowed, and otherwise tells the user why not.
+    pub(in crate::app) fn allows(&mut self, command: &Command) -> bool {
+        if self.must_answer_first() {
+            return false;
+        }
+        let refusal = self.shown_lesson().and_then(|open| open.refusal(command, &self.history));
+        let Some(refusal) = refusal else { return true };
+        self.notify(Tone::Warning, refusal);
+        false
+    }
+
+    /// Returns false if undo would remove part of a puzzle's setup, or of a practice question.
+    pub(in crate::app) fn may_undo(&self) -> bool {
+        let open = self.shown_lesson();
+        open.is_none_or(|open| open.phase.board().is_none() && open.exercise.is_none())
+            && !self.awaits_first_answer()
+            || open.is_some_and(|open| open.moves_made(&self.history) > 0 && open.test().is_none())
+    }
+
+    fn keep_solution(&mut self) {
+        let solution = self.saved_run();
+        if let Some(open) = self.lessons.open_mut() {
+            open.solution = Some(solution);
+        }
+        self.keep_attempt();
+        self.lessons.keep_answers(&mut self.requests);
+        self.show_step();
+    }
+
+    fn begin_test(&mut self) {
+        let Some(open) = self.lessons.open() else { return };
+        let Part::Puzzle(puzzle) = open.part() else { return };
+        let Some(board) = open.begun.get(&open.at) else { return };
+        let operations = board.operations.clone();
+        let moment = open.lesson.moment(&self.history, self.time, &operations);
+        let judgment = puzzle.judge(&moment);
+        let cases = puzzle.test_cases(&moment);
+        drop(moment);
+        // Leaving while the test plays mustn't cost the mark.
+        if judgment.is_solved && !open.phase.is_shown() {
+            self.keep_solution();
+        }
+        let copy = self.history.aside();
+        let moves = LessonRun {
+            history: std::mem::replace(&mut self.history, copy),
+            at: self.time,
+            operations,
+        };
+        if let Some(board) = self.lessons.open_mut().and_then(|open| open.phase.board_mut()) {
+            board.test = Some(Box::new(PuzzleTest::new(moves, judgment, cases)));
+        }
+        self.play_case();
+    }
+
+    fn play_case(&mut self) {
+        let Some(PuzzleTest { moves, cases, shown, .. }) = self.lessons.puzzle_test() else {
             return;
         };
-        let Part::Step(Step { act: Act::You(task), .. }) = open.part() else { return };
-        let is_done = open.lesson.is_done(task, &moment);
-        drop(moment);
-        if !is_done {
-            let acts = self.history.done().len();
-            if let Some(open) = &mut self.lessons.current.open {
-                let before = open.begun.get(&open.at).map_or(acts, |run| run.history.done().len());
-                open.has_missed = acts > before;
-            }
-            return;
+        let run = LessonRun {
+            history: moves.history.aside(),
+            at: moves.at,
+            operations: moves.operations.clone(),
+        };
+        let script = cases[*shown].script.clone();
+        self.load_run(run);
+        self.lessons.reset_pace();
+        self.play_script(&script);
+        self.lesson_changed();
+    }
+
+    /// Moves on once a script has ended: from a shown solution to its test, or from a case to the verdict.
+    /// Returns false unless the part is a puzzle with tests.
+    fn continue_test(&mut self) -> bool {
+        let Some(open) = self.lessons.open_mut() else { return false };
+        if !matches!(open.part(), Part::Puzzle(puzzle) if puzzle.has_tests()) {
+            return false;
         }
-        if let Some(open) = &mut self.lessons.current.open {
-            open.script_state = ScriptState::Over;
-            self.selection.keys = open.lesson.keys(open.at, true);
+        if !open.end_case() {
+            self.begin_test();
+        }
+        self.lesson_changed();
+        true
+    }
+
+    /// Lets real time pass between two cases. Returns true if the next one has begun.
+    pub(in crate::app) fn rest_between_cases(&mut self, passed_us: u64) -> bool {
+        let test = self.lessons.open_mut().and_then(OpenLesson::test_mut);
+        let is_due = test.is_some_and(|test| test.rest(passed_us));
+        if is_due {
+            self.play_case();
+        }
+        is_due
+    }
+
+    /// Plays the remaining cases at once.
+    pub(super) fn skip_test(&mut self) {
+        for _ in 0..self.lessons.puzzle_test().map_or(0, |test| test.cases.len()) {
+            self.rest_between_cases(REST_US);
+            self.perform_until(None);
+        }
+    }
+
+    /// Puts the learner's moves back on the stage. Unless they are known to fail, they are tested again.
+    pub(in crate::app) fn return_to_moves(&mut self) {
+        if self.is_in_lesson()
+            && let Some(moves) = self.lessons.open_mut().and_then(OpenLesson::leave_test)
+        {
+            self.load_run(moves);
         }
     }
 }

@@ -1,31 +1,25 @@
 //! Builds a receipt's summary: each question with its answer, and the puzzle solution.
 
-use crate::app::Model;
+use super::state::open::OpenLesson;
 use crate::checked::narrow;
 use crate::homework::answer_key::AnswerKey;
+use crate::lesson::Answer;
 use crate::scene::{LessonEnd, LessonReview, ReviewRow};
 use crate::text::page::lesson_list as words;
 use std::rc::Rc;
 
-impl Model {
-    /// Shows the receipt's summary and replays the puzzle solution beside it.
-    pub(super) fn show_review(&mut self) {
-        let Some(open) = &self.lessons.current.open else { return };
-        let Some(receipt) = &open.receipt else { return };
-        let key = AnswerKey::of(Rc::clone(&open.lesson));
+impl OpenLesson {
+    /// Returns the receipt's summary, and its answers that fit no question.
+    pub(super) fn summarize_receipt(&self) -> Option<(LessonReview, Vec<Answer>)> {
+        let receipt = self.receipt.as_ref()?;
+        let key = AnswerKey::of(Rc::clone(&self.lesson));
         let mut rows = key.rows(receipt);
         let is_solved = key.is_solved(receipt);
         let is_asked = |step: usize| rows.iter().any(|row| row.step as usize == step);
         let others = receipt.answers.iter().filter(|(step, _)| !is_asked(**step));
         let outdated = others.map(|(_, answer)| answer).chain(&receipt.retired).cloned().collect();
-        let at = open.lesson.steps().len();
+        let at = self.lesson.steps().len();
         let retired_puzzle = receipt.has_retired_solution.then(|| retired_puzzle(at));
-        if open.lesson.puzzle().is_none() {
-            let stand = open.lesson.begin(at);
-            self.load_run(stand);
-        }
-        self.enter(at);
-        let Some(open) = &mut self.lessons.current.open else { return };
         let count = |is: fn(&&ReviewRow) -> bool| narrow::<u32>(rows.iter().filter(is).count());
         let total = LessonEnd {
             questions: count(|_| true),
@@ -37,11 +31,7 @@ impl Model {
             next_problem: None,
         };
         rows.extend(retired_puzzle);
-        open.outdated = outdated;
-        open.review = Some(LessonReview { total, rows });
-        if !self.history.is_at_edge() {
-            self.play();
-        }
+        Some((LessonReview { total, rows }, outdated))
     }
 }
 

@@ -6,6 +6,7 @@ pub(super) mod hold;
 pub(super) mod kept;
 pub(super) mod offer;
 pub(in crate::app) mod open;
+pub(super) mod phase;
 pub(super) mod puzzle_test;
 mod sitting;
 
@@ -53,6 +54,21 @@ pub(in crate::app) struct Lessons {
     pub(super) pace: Pace,
     /// The open lesson's card and highlights, until the next change.
     pub(super) drawn: RefCell<Option<Rc<LessonScene>>>,
+}
+
+impl Lessons {
+    pub fn open(&self) -> Option<&OpenLesson> {
+        self.current.open.as_deref()
+    }
+
+    pub fn open_mut(&mut self) -> Option<&mut OpenLesson> {
+        self.current.open.as_deref_mut()
+    }
+
+    /// Returns the open lesson, unless the workbench is on the page.
+    pub fn shown(&self) -> Option<&OpenLesson> {
+        if self.tab == Tab::Lessons { self.open() } else { None }
+    }
 }
 
 /// Everything that ends when a lesson closes.

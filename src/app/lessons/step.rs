@@ -1,14 +1,16 @@
-//! Navigates between lesson steps.
+//! Navigates between lesson steps, and between practice questions.
 
-use super::state::board::Board;
-use super::state::open::{OpenLesson, Part, ScriptState};
+use super::first_key::first_key;
+use super::state::open::{OpenLesson, Part};
 use super::state::puzzle_test::PuzzleTest;
-use crate::app::{LessonMsg, Model, Request, StepsMsg};
-use crate::checked::{narrow, saturate};
-use crate::lesson::{Act, LessonRun, Step};
-use crate::link;
-use crate::scenario::Moment;
-use crate::scene::Onward;
+use crate::app::state::notices::Topic;
+use crate::app::{LessonMsg, Model, PracticeMsg, Request, StepsMsg, Tone};
+use crate::checked::saturate;
+use crate::homework::practice::Exercise;
+use crate::lesson::{Act, LessonRun};
+use crate::scene::{Onward, PracticeKind};
+use crate::text::log;
+use crate::text::page::practice;
 use std::rc::Rc;
 
 impl Model {
@@ -32,9 +34,11 @@ impl Model {
                     self.resume_part();
                 }
             }
-            LessonMsg::CopyReceipt => self.copy_receipt(),
+            LessonMsg::CopyReceipt => {
+                self.requests.extend(self.lessons.receipt_link().map(Request::CopyLink))
+            }
             other => {
-                if let Some(open) = &mut self.lessons.current.open {
+                if let Some(open) = self.lessons.open_mut() {
                     open.record_input(other);
                 }
             }
@@ -43,7 +47,7 @@ impl Model {
 
     /// Jumps to a step (1-based), running all earlier steps as scripted.
     pub(in crate::app) fn begin_at(&mut self, step: u32) {
-        let Some(open) = &mut self.lessons.current.open else { return };
+        let Some(open) = self.lessons.open_mut() else { return };
         let at = saturate::<usize>(step.saturating_sub(1)).min(open.parts());
         open.begun.clear();
         open.detour = None;
@@ -57,52 +61,19 @@ impl Model {
     /// Returns the link to the current step.
     pub(in crate::app) fn lesson_link(&self) -> Option<String> {
         let open = self.shown_lesson()?;
-        if let Some(link) = self.task_link() {
-            return Some(link);
-        }
-        if let Some(exercise) = open.exercise {
-            return Some(exercise.link());
-        }
-        if let Some(receipt) = &open.receipt {
-            return receipt.link();
-        }
-        let step = narrow::<u32>(open.at + 1);
-        Some(match &*open.name {
-            "" => link::to_own_lesson(&open.text, step),
-            name => link::to_lesson(name, step),
-        })
+        self.task_link().or_else(|| open.link())
     }
 
     /// Updates the URL and the stored progress.
     pub(super) fn show_step(&mut self) {
-        let Some(link) = self.lesson_link() else { return };
-        let lessons = &mut self.lessons;
-        let Some(open) = &lessons.current.open else { return };
-        let step = narrow::<u32>(open.at + 1);
-        let link =
-            lessons.current.slot.as_ref().map_or(link, |slot| format!("{}&step={step}", slot.link));
-        self.requests.push(Request::ShowAddress(link));
-        // Custom lessons, practice and receipt reviews don't count as progress.
-        if open.name.is_empty() || open.receipt.is_some() {
-            return;
-        }
-        let is_further = match open.part() {
-            // Linking to the end or viewing the solution doesn't complete a lesson.
-            Part::Puzzle(_) | Part::End if open.has_finished() => {
-                lessons.progress.finish(&open.name);
-                true
-            }
-            Part::End => false,
-            _ => lessons.progress.reach(&open.name, step),
-        };
-        if is_further {
-            self.requests.push(Request::KeepProgress(lessons.progress.write()));
+        if let Some(link) = self.lesson_link() {
+            self.lessons.record_step(link, &mut self.requests);
         }
     }
 
     /// Performs the main button's action. If the learner hasn't tried yet, the first press only prompts them.
-    pub(super) fn onward(&mut self) {
-        let Some(open) = &mut self.lessons.current.open else { return };
+    fn onward(&mut self) {
+        let Some(open) = self.lessons.open_mut() else { return };
         if !open.is_ready() && !open.is_nudged {
             open.is_nudged = true;
             return;
@@ -122,30 +93,28 @@ impl Model {
 
     /// Plays the solution. Puzzles are reset first, since the learner's moves could break it.
     fn show_solution(&mut self) {
-        if let Some(open) = &self.lessons.current.open
+        if let Some(open) = self.lessons.open()
             && let Part::Puzzle(puzzle) = open.part()
         {
             let board = open.lesson.board(puzzle);
             self.load_run(board);
         }
-        if let Some(open) = &mut self.lessons.current.open {
-            open.is_shown = true;
-            open.board =
-                open.board.as_ref().map(|board| Board { before: board.before, ..Board::default() });
+        if let Some(open) = self.lessons.open_mut() {
+            open.phase.show_solution();
         }
         self.perform();
     }
 
     /// Returns from a failed test to the learner's moves, or else to the start of the previous step.
     fn back(&mut self) {
-        let Some(open) = &self.lessons.current.open else { return };
-        if open.review.is_none()
-            && !open.is_shown
+        let Some(open) = self.lessons.open() else { return };
+        if open.phase.review().is_none()
+            && !open.phase.is_shown()
             && open.test().is_some_and(PuzzleTest::has_failed)
         {
             return self.return_to_moves();
         }
-        match open.at.checked_sub(1).filter(|_| open.review.is_none()) {
+        match open.at.checked_sub(1).filter(|_| open.phase.review().is_none()) {
             None if open.receipt.is_some() => self.show_review(),
             before => self.begin_part(before.unwrap_or_default()),
         }
@@ -153,8 +122,8 @@ impl Model {
 
     /// Restarts the current step.
     pub(super) fn again(&mut self) {
-        let Some(open) = &self.lessons.current.open else { return };
-        if open.review.is_some() {
+        let Some(open) = self.lessons.open() else { return };
+        if open.phase.review().is_some() {
             return self.show_review();
         }
         let at = open.at;
@@ -163,7 +132,7 @@ impl Model {
     }
 
     fn skip_twist(&mut self) {
-        if let Some(open) = &self.lessons.current.open
+        if let Some(open) = self.lessons.open()
             && open.may_skip()
         {
             self.begin_part(open.at + 1);
@@ -172,7 +141,7 @@ impl Model {
     }
 
     fn begin_part(&mut self, at: usize) {
-        let Some(open) = &mut self.lessons.current.open else { return };
+        let Some(open) = self.lessons.open_mut() else { return };
         open.end_detour();
         let run = open.begun.remove(&at).unwrap_or_else(|| open.lesson.begin(at));
         self.load_run(run);
@@ -181,8 +150,8 @@ impl Model {
 
     fn enter_next_part(&mut self) {
         self.return_to_step_end();
-        let Some(open) = &self.lessons.current.open else { return };
-        if open.review.is_some() {
+        let Some(open) = self.lessons.open() else { return };
+        if open.phase.review().is_some() {
             return self.begin_at(1);
         }
         let at = open.at;
@@ -201,29 +170,6 @@ impl Model {
         self.autoplay();
     }
 
-    /// Returns the run as the step's text describes it, unless a script is playing or the learner has acted.
-    fn described<'a>(&self, open: &'a OpenLesson) -> Option<&'a LessonRun> {
-        let is_playing = matches!(open.script_state, ScriptState::Plays(..));
-        let commands = self.history.commands().len();
-        open.described
-            .as_ref()
-            .filter(|run| !is_playing && run.history.commands().len() == commands)
-    }
-
-    /// Returns true if the playhead is where a lesson's script left it.
-    pub(in crate::app) fn is_at_step_end(&self) -> bool {
-        let open = self.shown_lesson();
-        open.and_then(|open| self.described(open)).is_some_and(|run| run.at == self.time)
-    }
-
-    /// Returns the moment for the step's text and question. Moving in time doesn't change it.
-    pub(super) fn described_moment<'a>(&'a self, open: &'a OpenLesson) -> Moment<'a> {
-        match self.described(open) {
-            Some(run) => run.moment(&open.lesson),
-            None => open.lesson.moment(&self.history, self.time, &open.operations),
-        }
-    }
-
     /// Moves to the live edge. A script may end with a wait after its last event, and rewinding mustn't
     /// shorten that wait.
     pub(super) fn return_to_step_end(&mut self) {
@@ -231,18 +177,16 @@ impl Model {
         if !self.history.is_at_edge() {
             self.jump_to_end();
         }
-        if let Some(run) = self.lessons.current.open.as_ref().and_then(|open| self.described(open))
-        {
+        if let Some(run) = self.lessons.open().and_then(|open| open.described(&self.history)) {
             self.time = self.time.max(run.at);
         }
     }
 
     /// Undoes any playback past that moment. It could deliver a message that the lesson says is late.
     fn return_to_described(&mut self) {
-        let described = self.lessons.current.open.as_ref().and_then(|open| self.described(open));
+        let described = self.lessons.open().and_then(|open| open.described(&self.history));
         if described.is_some_and(|run| self.history.edge() > run.history.edge())
-            && let Some(run) =
-                self.lessons.current.open.as_mut().and_then(|open| open.described.take())
+            && let Some(run) = self.lessons.open_mut().and_then(|open| open.described.take())
         {
             self.load_run(run);
         }
@@ -252,9 +196,7 @@ impl Model {
     fn autoplay(&mut self) {
         if self
             .lessons
-            .current
-            .open
-            .as_ref()
+            .open()
             .is_some_and(|open| open.onward() == Onward::Play && open.press().is_none())
         {
             self.perform();
@@ -266,26 +208,17 @@ impl Model {
         let LessonRun { history, at, operations } = run;
         self.time = at;
         self.load_history(history);
-        if let Some(open) = &mut self.lessons.current.open {
+        if let Some(open) = self.lessons.open_mut() {
             open.operations = operations;
         }
     }
 
     /// Starts a part. Steps continue the current run; a puzzle gets a new one.
-    pub(super) fn enter(&mut self, at: usize) {
+    fn enter(&mut self, at: usize) {
         self.close_panels();
-        let Some(open) = &mut self.lessons.current.open else { return };
-        open.at = at;
-        open.furthest = open.furthest.max(at);
-        open.forget_part();
-        open.has_recap = matches!(open.part(), Part::End)
-            && open.lesson.recap.is_some()
-            && open.task.is_none()
-            && open.receipt.is_none()
-            && self.lessons.current.slot.is_none();
-        open.choose_offer();
-        open.choose_omissions();
-        open.pad = open.choose_pad().map(Rc::new);
+        let is_in_lecture = self.lessons.current.slot.is_some();
+        let Some(open) = self.lessons.open_mut() else { return };
+        open.enter(at, is_in_lecture);
         let lesson = Rc::clone(&open.lesson);
         let board = match open.part() {
             Part::Puzzle(puzzle) => Some(lesson.board(puzzle)),
@@ -298,38 +231,32 @@ impl Model {
         if let Some(board) = board {
             self.load_run(board);
             self.begin_moves();
-            self.recall_puzzle_key();
+            self.lessons.recall_puzzle_key(&mut self.selection);
             self.follow_clients();
             self.editor.gather_idle_clients(self.history.world(), &mut self.selection);
         }
         self.follow_clients();
-        if let Some(open) = &mut self.lessons.current.open {
-            let operations = open.operations.clone();
-            let copy = || LessonRun {
-                history: self.history.aside(),
-                at: self.time,
-                operations: operations.clone(),
-            };
-            let is_scripted =
-                matches!(open.part(), Part::Step(step) if !matches!(step.act, Act::You(_)));
-            open.described = is_scripted.then(copy);
-            open.begun.insert(at, copy());
-            open.choose_panels(copy());
+        if let Some(open) = self.lessons.open_mut() {
+            open.start_from(&self.history, self.time);
         }
         self.look_ahead();
-        self.prepare_drafts();
-        self.prepare_coordinators();
-        self.predict();
-        if let Some(open) = &mut self.lessons.current.open {
+        self.lessons.prepare_drafts(&mut self.editor);
+        self.lessons.prepare_coordinators(
+            &mut self.editor,
+            self.history.world(),
+            self.selection.view,
+        );
+        if let Some(open) = self.lessons.open_mut() {
+            open.predict(&self.history, self.time);
             open.fill_in_received(self.history.world());
         }
         self.show_step();
     }
 
     fn show_recap(&mut self) {
-        if let Some(open) = &self.lessons.current.open
+        if let Some(open) = self.lessons.open()
             && let Some(recap) = &open.lesson.recap
-            && open.has_recap
+            && open.phase.has_recap()
         {
             let view = recap.view;
             self.load_run(recap.run(&open.lesson));
@@ -337,70 +264,154 @@ impl Model {
         }
     }
 
-    /// Returns the current moment, with the lesson's operation names resolved.
-    pub(super) fn moment(&self) -> Option<Moment<'_>> {
-        let open = self.lessons.current.open.as_ref()?;
-        Some(open.lesson.moment(&self.history, self.time, &open.operations))
-    }
-
-    /// Computes the question's answers from the moment at which its script would start.
-    pub(super) fn predict(&mut self) {
-        let Some(open) = &self.lessons.current.open else { return };
-        let Part::Step(Step { act: Act::Ask(question), .. }) = open.part() else { return };
-        let mut prediction = open.lesson.predict(question, &self.described_moment(open));
-        if open.exercise.is_some() {
-            prediction.unshuffle();
-        }
-        let is_as_described = self.described(open).is_some();
-        if let Some(open) = &mut self.lessons.current.open {
-            open.prediction = Some(prediction);
-            open.is_predicted_as_described = is_as_described;
+    pub(super) fn toggle_why(&mut self) {
+        if self.why.take().is_none() {
+            if !self.history.is_at_edge() {
+                self.jump_to_end();
+            }
+            let question =
+                self.lessons.open().and_then(|open| open.why_question(&self.history, self.time));
+            self.ask_why(question);
         }
     }
 
-    /// Predicts again if the learner has changed the run. With traffic, that's too slow for every frame.
-    pub(super) fn update_prediction(&mut self) {
-        let holds =
-            |open: &OpenLesson| open.is_predicted_as_described && self.described(open).is_some();
-        if !self.lessons.current.open.as_deref().is_some_and(holds) {
-            self.predict();
+    /// Shows the lesson's first key on the ring and in every client's key field.
+    pub(super) fn show_first_key(&mut self) {
+        let open = self.lessons.open();
+        let Some(key) = open.and_then(|open| first_key(&open.lesson)) else { return };
+        self.type_key_for_all(&key);
+    }
+
+    /// Shows the key of the step's first request.
+    fn look_ahead(&mut self) {
+        if self.lessons.open().is_some_and(|open| open.lesson.is_about_requests(open.at)) {
+            let next = self.focus().upcoming_requests().next().map(|request| request.key.clone());
+            let key = next.unwrap_or_else(|| self.selection.key.clone());
+            self.type_key_for_all(&key);
         }
     }
-}
 
-impl OpenLesson {
-    /// Records the learner's input for the current part.
-    fn record_input(&mut self, msg: LessonMsg) {
-        let choices = self.prediction.as_ref().map_or(&[][..], |prediction| &prediction.choices);
+    fn type_key_for_all(&mut self, key: &str) {
+        for client in (0..).take(self.editor.drafts().len()) {
+            self.type_key(client, key);
+        }
+    }
+
+    /// Starts counting a puzzle's moves from the current position, and loads a receipt's solution.
+    fn begin_moves(&mut self) {
+        let Some(open) = self.lessons.open_mut() else { return };
+        let before = self.history.done().len();
+        if let Some(board) = open.phase.board_mut() {
+            board.before = before;
+        }
+        if let Some(run) = open.received_solution(before) {
+            self.load_run(run);
+        }
+    }
+
+    /// Brings back what the learner had done in the open part: their answer, or their solution.
+    fn resume_part(&mut self) {
+        if let Some(run) = self.lessons.resume_part(self.history.world()) {
+            self.load_run(run);
+            self.jump_to_end();
+            self.follow_lesson();
+            self.skip_test();
+        }
+    }
+
+    /// Shows the receipt's summary and replays the puzzle solution beside it.
+    pub(super) fn show_review(&mut self) {
+        let Some(open) = self.lessons.open() else { return };
+        let Some((review, outdated)) = open.summarize_receipt() else { return };
+        let at = open.lesson.steps().len();
+        if open.lesson.puzzle().is_none() {
+            self.load_run(open.lesson.begin(at));
+        }
+        self.enter(at);
+        let Some(open) = self.lessons.open_mut() else { return };
+        open.outdated = outdated;
+        open.phase.show_review(review);
+        if !self.history.is_at_edge() {
+            self.play();
+        }
+    }
+
+    /// Returns true, and says so, if a practice question is open. An action could change or reveal its answer.
+    pub(super) fn must_answer_first(&mut self) -> bool {
+        let is_open = self.withheld().is_some() || self.awaits_first_answer();
+        if is_open {
+            self.notices.show_about(
+                Topic::AnswerFirst,
+                Tone::Warning,
+                practice::ANSWER_FIRST.into(),
+            );
+        }
+        is_open
+    }
+
+    pub(super) fn update_practice(&mut self, msg: PracticeMsg) {
         match msg {
-            LessonMsg::Choose(place) => {
-                let choice = choices.get(usize::from(place));
-                self.draft.chosen = choice.map(|choice| choice.answer.clone());
+            PracticeMsg::Shuffle(number) => self.lessons.sitting.shuffled = number,
+            PracticeMsg::Switch(kind) => match self.lessons.shown_exercise() {
+                Some((_, open)) if open.kind == kind => {}
+                Some((_, open)) => self.open_unseen(kind, open.seed),
+                None => self.open_practice_link(kind.name(), None),
+            },
+            PracticeMsg::Peek => drop(self.must_answer_first()),
+        }
+    }
+
+    /// Handles a message that works differently in practice. Returns false for all others.
+    fn update_practice_step(&mut self, msg: &LessonMsg) -> bool {
+        let Some((open, exercise)) = self.lessons.shown_exercise() else { return false };
+        let Exercise { kind, seed, .. } = exercise;
+        match msg {
+            LessonMsg::Onward if open.onward() == Onward::Next => {
+                self.open_unseen(kind, seed.wrapping_add(1));
             }
-            LessonMsg::ToggleNode(node) => self.draft.toggle_node(node),
-            LessonMsg::SetCounter { actor, counter } => {
-                self.draft.clock.get_or_insert_default().insert(actor.to_string(), counter);
+            LessonMsg::Onward => self.check_answer(exercise),
+            LessonMsg::Back => self.open_practice(kind, seed.saturating_sub(1)),
+            LessonMsg::OpenPanel(_) | LessonMsg::ShowDiagram(true) => {
+                return self.must_answer_first();
             }
-            LessonMsg::TypeNumber(text) => self.draft.number = text,
-            LessonMsg::CountHand { option, is_more } => {
-                self.hands.resize(choices.len(), 0);
-                if let Some(hands) = self.hands.get_mut(usize::from(option)) {
-                    *hands = if is_more { *hands + 1 } else { hands.saturating_sub(1) };
-                }
+            _ => return false,
+        }
+        true
+    }
+
+    /// Shows the result at once, without the wait for the messages, and counts it.
+    fn check_answer(&mut self, exercise: Exercise) {
+        self.notices.withdraw(Topic::AnswerFirst);
+        self.onward();
+        self.skip_ahead();
+        self.lessons.count_answer(exercise);
+    }
+
+    /// Opens a link's question. The link's reader has already reported an unknown kind.
+    pub(in crate::app) fn open_practice_link(&mut self, kind: &str, seed: Option<u32>) {
+        let kind = PracticeKind::meant(kind).unwrap_or_default();
+        match seed {
+            Some(seed) => self.open_practice(kind, seed),
+            None => self.open_unseen(kind, self.lessons.fresh_seed()),
+        }
+    }
+
+    fn open_unseen(&mut self, kind: PracticeKind, from: u32) {
+        self.open_practice(kind, self.lessons.sitting.unseen(kind, from));
+    }
+
+    fn open_practice(&mut self, kind: PracticeKind, seed: u32) {
+        let (exercise, file) = Exercise::generate(kind, seed);
+        match OpenLesson::read("", &file) {
+            Ok((mut open, run)) => {
+                open.exercise = Some(exercise);
+                open.is_speaking =
+                    self.lessons.shown_exercise().is_some_and(|(before, _)| before.is_speaking);
+                self.notices.withdraw(Topic::AnswerFirst);
+                self.close_lesson();
+                self.show_opened(open, run, 1);
             }
-            LessonMsg::Speak(is_speaking) => self.is_speaking = is_speaking && self.task.is_none(),
-            LessonMsg::OpenPanel(panel) if panel.is_card() => {
-                if let Err(place) = self.panels.binary_search(&panel) {
-                    self.panels.insert(place, panel);
-                }
-                self.panel = Some(panel);
-            }
-            LessonMsg::ShowDiagram(is_shown) => self.has_diagram = is_shown,
-            LessonMsg::Hint => {
-                self.hints += 1;
-                self.is_hint_fresh = true;
-            }
-            _ => {}
+            Err(problem) => self.notify(Tone::Error, log::not_opened(&problem.to_string())),
         }
     }
 }

@@ -1,26 +1,16 @@
 //! "Why?" after a lesson's question.
 
-use super::state::open::Part;
-use crate::app::Model;
+use super::state::open::{OpenLesson, Part};
 use crate::check::why::Question;
 use crate::lesson::{Act, Step};
+use crate::sim::history::History;
+use crate::time::SimTime;
 
-impl Model {
-    pub(super) fn toggle_why(&mut self) {
-        if self.why.take().is_none() {
-            if !self.history.is_at_edge() {
-                self.jump_to_end();
-            }
-            self.ask_why(self.lesson_question());
-        }
-    }
-
-    fn lesson_question(&self) -> Option<Question> {
-        let Part::Step(Step { act: Act::Ask(question), .. }) =
-            self.lessons.current.open.as_ref()?.part()
-        else {
+impl OpenLesson {
+    pub(super) fn why_question(&self, history: &History, time: SimTime) -> Option<Question> {
+        let Part::Step(Step { act: Act::Ask(question), .. }) = self.part() else {
             return None;
         };
-        question.why(&self.moment()?)
+        question.why(&self.moment(history, time))
     }
 }

@@ -37,7 +37,7 @@ impl Model {
             self.continue_opening(opening, OPENED_IN_A_FRAME);
             return true;
         }
-        if self.is_between_cases() {
+        if self.lessons.is_between_cases() {
             return self.rest_between_cases(passed_us);
         }
         if self.playback.is_paused() {
@@ -112,7 +112,7 @@ impl Model {
             self.continue_opening(opening, OPENED_IN_A_BEAT);
             return;
         }
-        if self.is_between_cases() && !self.rest_between_cases(BEAT_US) {
+        if self.lessons.is_between_cases() && !self.rest_between_cases(BEAT_US) {
             return;
         }
         if self.playback.is_paused() {
@@ -162,13 +162,19 @@ impl Model {
 
     /// Returns the time of the next simulated or scripted event.
     pub(in crate::app) fn next_at(&self) -> Option<SimTime> {
-        if self.is_performing() { self.next_performed() } else { self.history.next_at() }
+        if self.is_performing() {
+            self.lessons.next_performed(&self.history, self.time)
+        } else {
+            self.history.next_at()
+        }
     }
 
     /// Advances to the next event. Returns false if no events are left.
     pub(in crate::app) fn step_on(&mut self) -> bool {
         if self.is_performing() {
-            let Some(next) = self.next_performed() else { return false };
+            let Some(next) = self.lessons.next_performed(&self.history, self.time) else {
+                return false;
+            };
             self.perform_until(Some(next));
             return true;
         }

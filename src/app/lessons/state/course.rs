@@ -31,7 +31,7 @@ impl Lessons {
 
     /// Names each part that the progress bar leads to.
     pub fn seen(&self, open: &OpenLesson) -> Vec<Rc<str>> {
-        if open.review.is_some() || open.exercise.is_some() {
+        if open.phase.review().is_some() || open.exercise.is_some() {
             return Vec::new();
         }
         (0..=self.furthest(open)).map(|at| open.part_title(at).into()).collect()

@@ -3,16 +3,16 @@
 use super::board::Board;
 use super::hold::Hold;
 use super::offer::Offer;
+use super::phase::{Phase, Quiz};
 use super::puzzle_test::PuzzleTest;
 use crate::app::homework::task::Task;
 use crate::app::state::run::Shelved;
 use crate::dynamo::ids::{NodeId, OpId};
-use crate::homework::answer::AnswerDraft;
 use crate::homework::practice::Exercise;
 use crate::homework::receipt::Receipt;
-use crate::lesson::{self, Act, Answer, Lesson, LessonRun, Prediction, Press, Step, Text};
+use crate::lesson::{self, Act, Answer, Lesson, LessonRun, Press, Step, Text};
 use crate::scenario::{self, Performance, Problem, Script};
-use crate::scene::{LessonPanel, LessonReview, Omissions, Onward, Pad};
+use crate::scene::{LessonPanel, Omissions, Onward, Pad};
 use crate::sim::history::{BranchId, Cursor, History};
 use crate::time::SimTime;
 use serde::{Deserialize, Serialize};
@@ -41,31 +41,22 @@ pub(in crate::app) struct OpenLesson {
     pub described: Option<LessonRun>,
     /// Maps the file's named operations to their IDs in the run.
     pub operations: Vec<OpId>,
+    pub phase: Phase,
+    /// Steps of every kind and puzzles play scripts, so this and `hold` are no part of `phase`.
     pub script_state: ScriptState,
     pub detour: Option<Detour>,
     pub hold: Hold,
     pub pad: Option<Rc<Pad>>,
     /// The nodes that hold a copy in any step.
     pub holders: Vec<NodeId>,
-    /// Whether the stage shows the course's summary.
-    pub has_recap: bool,
-    pub draft: AnswerDraft,
-    pub prediction: Option<Prediction>,
-    /// Whether `prediction` comes from `described`. Then moving in time needs no new one.
-    pub is_predicted_as_described: bool,
     /// The answered questions, by step index.
     pub answers: BTreeMap<usize, Answered>,
-    pub board: Option<Board>,
     /// The saved run in which the learner solved the puzzle.
     pub solution: Option<String>,
     /// The receipt under review, if any.
     pub receipt: Option<Receipt>,
     /// Receipt answers that no longer match this part. They are shown but not graded.
     pub outdated: Vec<Answer>,
-    /// The receipt's summary, while it is shown.
-    pub review: Option<LessonReview>,
-    /// Whether the learner asked to see the solution.
-    pub is_shown: bool,
     pub is_speaking: bool,
     pub offer: Offer,
     /// What the stage leaves out for the whole of this part.
@@ -75,12 +66,8 @@ pub(in crate::app) struct OpenLesson {
     pub panel: Option<LessonPanel>,
     /// Whether the timeline is expanded.
     pub has_diagram: bool,
-    /// Audience votes per option.
-    pub hands: Vec<u32>,
     /// Whether the learner was asked to try first.
     pub is_nudged: bool,
-    /// Whether the learner acted without completing the task.
-    pub has_missed: bool,
     /// The number of hints requested in this part.
     pub hints: usize,
     /// Whether the learner has asked for a hint since their last move.
@@ -135,7 +122,6 @@ impl OpenLesson {
             lesson,
             hold: Hold::default(),
             pad: None,
-            has_recap: false,
             is_hint_fresh: false,
             exercise: None,
             task: None,
@@ -144,27 +130,20 @@ impl OpenLesson {
             came_by_link: 0,
             begun: BTreeMap::new(),
             described: None,
-            has_missed: false,
             operations,
+            phase: Phase::Story,
             script_state: ScriptState::Ready,
             detour: None,
-            draft: AnswerDraft::default(),
-            prediction: None,
-            is_predicted_as_described: false,
             answers: BTreeMap::new(),
-            board: None,
             solution: None,
             receipt: None,
             outdated: Vec::new(),
-            review: None,
-            is_shown: false,
             is_speaking: false,
             offer: Offer::default(),
             omitted_in_part: Omissions::default(),
             panels: Vec::new(),
             panel: None,
             has_diagram: false,
-            hands: Vec::new(),
             is_nudged: false,
             hints: 0,
             judged: None,
@@ -189,7 +168,9 @@ impl OpenLesson {
     pub fn speaker_note(&self) -> Option<&Text> {
         match self.part() {
             // In homework, a note could give the answer away.
-            Part::Step(step) if self.review.is_none() && self.task.is_none() => step.note.as_ref(),
+            Part::Step(step) if self.phase.review().is_none() && self.task.is_none() => {
+                step.note.as_ref()
+            }
             _ => None,
         }
     }
@@ -217,11 +198,11 @@ impl OpenLesson {
 
     /// Returns the test that is on the stage.
     pub fn test(&self) -> Option<&PuzzleTest> {
-        self.board.as_ref()?.test.as_deref()
+        self.phase.board()?.test.as_deref()
     }
 
     pub fn test_mut(&mut self) -> Option<&mut PuzzleTest> {
-        self.board.as_mut()?.test.as_deref_mut()
+        self.phase.board_mut()?.test.as_deref_mut()
     }
 
     /// Homework keeps its own answers, and a receipt's are someone else's.
@@ -235,14 +216,14 @@ impl OpenLesson {
 
     /// Returns the action of the lesson's main button.
     pub fn onward(&self) -> Onward {
-        let is_solved = self.board.as_ref().is_some_and(Board::is_solved);
+        let is_solved = self.phase.board().is_some_and(Board::is_solved);
         match (&self.script_state, self.part()) {
-            _ if self.review.is_some() => Onward::Next,
+            _ if self.phase.review().is_some() => Onward::Next,
             (_, Part::End) => Onward::ToList,
             _ if self.hold.is_on => Onward::PlayOn,
             (ScriptState::Plays(..), _) => Onward::SkipAhead,
             _ if self.test().is_some_and(|test| !test.is_over()) => Onward::SkipAhead,
-            _ if self.board.as_ref().is_some_and(Board::is_checking) => Onward::SkipAhead,
+            _ if self.phase.board().is_some_and(Board::is_checking) => Onward::SkipAhead,
             (ScriptState::Ready, Part::Puzzle(_)) if !is_solved => Onward::ShowMe,
             (ScriptState::Ready, Part::Step(step)) => match step.act {
                 Act::Tell => Onward::Next,
@@ -257,7 +238,7 @@ impl OpenLesson {
     /// Returns true if the learner has completed this part. Speaker mode doesn't require an answer.
     pub fn is_ready(&self) -> bool {
         match self.onward() {
-            Onward::Reveal => self.is_speaking || self.draft.is_given(self.prediction.as_ref()),
+            Onward::Reveal => self.is_speaking || self.phase.quiz().is_some_and(Quiz::is_answered),
             Onward::ShowMe => false,
             _ => true,
         }
@@ -266,7 +247,9 @@ impl OpenLesson {
     /// Returns the button that starts the step's script, until it's pressed.
     pub fn press(&self) -> Option<&Press> {
         match (self.part(), &self.script_state) {
-            (Part::Step(step), ScriptState::Ready) if self.review.is_none() => step.press.as_ref(),
+            (Part::Step(step), ScriptState::Ready) if self.phase.review().is_none() => {
+                step.press.as_ref()
+            }
             _ => None,
         }
     }
@@ -275,7 +258,7 @@ impl OpenLesson {
         matches!(self.part(), Part::Step(step) if step.is_twist)
             && self.task.is_none()
             && (matches!(self.script_state, ScriptState::Ready)
-                || self.prediction.is_none() && !self.is_over())
+                || self.phase.prediction().is_none() && !self.is_over())
     }
 
     pub fn script(&self) -> Option<Script> {
@@ -285,24 +268,5 @@ impl OpenLesson {
             Part::Puzzle(puzzle) => Some(puzzle.solution.clone()),
             Part::End => None,
         }
-    }
-
-    /// Resets all per-part state.
-    pub fn forget_part(&mut self) {
-        self.script_state = ScriptState::Ready;
-        self.detour.iter_mut().for_each(|detour| detour.changes_result = false);
-        self.draft = AnswerDraft::default();
-        self.prediction = None;
-        self.board = None;
-        self.hold = Hold::default();
-        self.is_hint_fresh = false;
-        self.hands = Vec::new();
-        self.outdated = Vec::new();
-        self.review = None;
-        self.is_shown = false;
-        self.is_nudged = false;
-        self.hints = 0;
-        self.judged = None;
-        self.has_missed = false;
     }
 }

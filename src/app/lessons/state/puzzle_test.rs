@@ -12,11 +12,11 @@ pub(in crate::app) struct PuzzleTest {
     /// The case on the stage, and the last one to play.
     pub shown: usize,
     pub last: usize,
-    pub phase: Phase,
+    pub phase: TestPhase,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(in crate::app) enum Phase {
+pub(in crate::app) enum TestPhase {
     Plays,
     Rests { left_us: u64 },
     Over,
@@ -30,7 +30,7 @@ impl PuzzleTest {
         judgment.still.retain(|it| failed.is_none_or(|at| it.index == cases[at].index));
         let shown = failed.unwrap_or(0);
         let last = failed.unwrap_or(cases.len() - 1);
-        Self { moves, judgment, cases, shown, last, phase: Phase::Plays }
+        Self { moves, judgment, cases, shown, last, phase: TestPhase::Plays }
     }
 
     pub fn title(&self) -> String {
@@ -38,10 +38,22 @@ impl PuzzleTest {
     }
 
     pub fn is_over(&self) -> bool {
-        self.phase == Phase::Over
+        self.phase == TestPhase::Over
     }
 
     pub fn has_failed(&self) -> bool {
         self.is_over() && !self.judgment.is_solved
+    }
+
+    /// Lets real time pass between two cases. Returns true if the next one is due.
+    pub fn rest(&mut self, passed_us: u64) -> bool {
+        let TestPhase::Rests { left_us } = &mut self.phase else { return false };
+        *left_us = left_us.saturating_sub(passed_us);
+        let is_due = *left_us == 0;
+        if is_due {
+            self.shown += 1;
+            self.phase = TestPhase::Plays;
+        }
+        is_due
     }
 }

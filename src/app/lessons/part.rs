@@ -1,0 +1,202 @@
+//! Begins a part of the open lesson, and knows the moment that its text describes.
+
+use super::state::Lessons;
+use super::state::hold::Hold;
+use super::state::open::{OpenLesson, Part, ScriptState};
+use super::state::phase::{Phase, Quiz};
+use crate::app::{LessonMsg, Request};
+use crate::checked::narrow;
+use crate::lesson::{Act, LessonRun, Step};
+use crate::link;
+use crate::scenario::Moment;
+use crate::sim::history::History;
+use crate::time::SimTime;
+use std::rc::Rc;
+
+impl OpenLesson {
+    /// Moves to a part, and resets all per-part state.
+    pub(super) fn enter(&mut self, at: usize, is_in_lecture: bool) {
+        self.at = at;
+        self.furthest = self.furthest.max(at);
+        let has_recap = self.lesson.recap.is_some()
+            && self.task.is_none()
+            && self.receipt.is_none()
+            && !is_in_lecture;
+        self.phase = match self.part() {
+            Part::Step(Step { act: Act::You(_), .. }) => {
+                Phase::Task { is_shown: false, has_missed: false }
+            }
+            // `predict` opens a question, once its run is on the stage.
+            Part::Step(_) => Phase::Story,
+            Part::Puzzle(_) => {
+                Phase::Puzzle { board: Box::default(), is_shown: false, review: None }
+            }
+            Part::End if has_recap => Phase::Recap,
+            Part::End => Phase::End,
+        };
+        self.script_state = ScriptState::Ready;
+        self.detour.iter_mut().for_each(|detour| detour.changes_result = false);
+        self.hold = Hold::default();
+        self.is_hint_fresh = false;
+        self.outdated = Vec::new();
+        self.is_nudged = false;
+        self.hints = 0;
+        self.judged = None;
+        self.choose_offer();
+        self.choose_omissions();
+        self.pad = self.choose_pad().map(Rc::new);
+    }
+
+    /// Keeps the run that the part starts from, and chooses its panels.
+    pub(super) fn start_from(&mut self, history: &History, time: SimTime) {
+        let is_scripted =
+            matches!(self.part(), Part::Step(step) if !matches!(step.act, Act::You(_)));
+        self.described = is_scripted.then(|| self.snapshot(history, time));
+        self.begun.insert(self.at, self.snapshot(history, time));
+        self.choose_panels(self.snapshot(history, time));
+    }
+
+    pub(super) fn snapshot(&self, history: &History, at: SimTime) -> LessonRun {
+        LessonRun { history: history.aside(), at, operations: self.operations.clone() }
+    }
+
+    /// Returns the moment at `time`, with the lesson's operation names resolved.
+    pub(super) fn moment<'a>(&'a self, history: &'a History, time: SimTime) -> Moment<'a> {
+        self.lesson.moment(history, time, &self.operations)
+    }
+
+    /// Returns the run as the step's text describes it, unless a script is playing or the learner has acted.
+    pub(super) fn described(&self, history: &History) -> Option<&LessonRun> {
+        let is_playing = matches!(self.script_state, ScriptState::Plays(..));
+        let commands = history.commands().len();
+        self.described
+            .as_ref()
+            .filter(|run| !is_playing && run.history.commands().len() == commands)
+    }
+
+    /// Returns the moment for the step's text and question. Moving in time doesn't change it.
+    pub(super) fn described_moment<'a>(
+        &'a self,
+        history: &'a History,
+        time: SimTime,
+    ) -> Moment<'a> {
+        match self.described(history) {
+            Some(run) => run.moment(&self.lesson),
+            None => self.moment(history, time),
+        }
+    }
+
+    /// Computes the question's answers from the moment at which its script would start.
+    pub(super) fn predict(&mut self, history: &History, time: SimTime) {
+        let Part::Step(Step { act: Act::Ask(question), .. }) = self.part() else { return };
+        let mut prediction = self.lesson.predict(question, &self.described_moment(history, time));
+        if self.exercise.is_some() {
+            prediction.unshuffle();
+        }
+        let is_as_described = self.described(history).is_some();
+        self.phase.ask(prediction, is_as_described);
+    }
+
+    /// Predicts again if the learner has changed the run. With traffic, that's too slow for every frame.
+    pub(super) fn update_prediction(&mut self, history: &History, time: SimTime) {
+        let holds = self.phase.quiz().is_some_and(|quiz| quiz.is_as_described)
+            && self.described(history).is_some();
+        if !holds {
+            self.predict(history, time);
+        }
+    }
+
+    /// Records the learner's input for the current part.
+    pub(super) fn record_input(&mut self, msg: LessonMsg) {
+        match msg {
+            LessonMsg::Speak(is_speaking) => self.is_speaking = is_speaking && self.task.is_none(),
+            LessonMsg::OpenPanel(panel) if panel.is_card() => {
+                if let Err(place) = self.panels.binary_search(&panel) {
+                    self.panels.insert(place, panel);
+                }
+                self.panel = Some(panel);
+            }
+            LessonMsg::ShowDiagram(is_shown) => self.has_diagram = is_shown,
+            LessonMsg::Hint => {
+                self.hints += 1;
+                self.is_hint_fresh = true;
+            }
+            other => {
+                if let Phase::Question(quiz) = &mut self.phase {
+                    quiz.record_input(other);
+                }
+            }
+        }
+    }
+
+    pub(super) fn link(&self) -> Option<String> {
+        if let Some(exercise) = self.exercise {
+            return Some(exercise.link());
+        }
+        if let Some(receipt) = &self.receipt {
+            return receipt.link();
+        }
+        let step = narrow::<u32>(self.at + 1);
+        Some(match &*self.name {
+            "" => link::to_own_lesson(&self.text, step),
+            name => link::to_lesson(name, step),
+        })
+    }
+}
+
+impl Quiz {
+    fn record_input(&mut self, msg: LessonMsg) {
+        let choices = &self.prediction.choices;
+        match msg {
+            LessonMsg::Choose(place) => {
+                let choice = choices.get(usize::from(place));
+                self.draft.chosen = choice.map(|choice| choice.answer.clone());
+            }
+            LessonMsg::ToggleNode(node) => self.draft.toggle_node(node),
+            LessonMsg::SetCounter { actor, counter } => {
+                self.draft.clock.get_or_insert_default().insert(actor.to_string(), counter);
+            }
+            LessonMsg::TypeNumber(text) => self.draft.number = text,
+            LessonMsg::CountHand { option, is_more } => {
+                self.hands.resize(choices.len(), 0);
+                if let Some(hands) = self.hands.get_mut(usize::from(option)) {
+                    *hands = if is_more { *hands + 1 } else { hands.saturating_sub(1) };
+                }
+            }
+            _ => {}
+        }
+    }
+}
+
+impl Lessons {
+    /// Returns true if the playhead is where a lesson's script left it.
+    pub(in crate::app) fn is_at_step_end(&self, history: &History, time: SimTime) -> bool {
+        let open = self.shown();
+        open.and_then(|open| open.described(history)).is_some_and(|run| run.at == time)
+    }
+
+    /// Updates the URL and the stored progress.
+    pub(super) fn record_step(&mut self, link: String, requests: &mut Vec<Request>) {
+        let Some(open) = &self.current.open else { return };
+        let step = narrow::<u32>(open.at + 1);
+        let link =
+            self.current.slot.as_ref().map_or(link, |slot| format!("{}&step={step}", slot.link));
+        requests.push(Request::ShowAddress(link));
+        // Custom lessons, practice and receipt reviews don't count as progress.
+        if open.name.is_empty() || open.receipt.is_some() {
+            return;
+        }
+        let is_further = match open.part() {
+            // Linking to the end or viewing the solution doesn't complete a lesson.
+            Part::Puzzle(_) | Part::End if open.has_finished() => {
+                self.progress.finish(&open.name);
+                true
+            }
+            Part::End => false,
+            _ => self.progress.reach(&open.name, step),
+        };
+        if is_further {
+            requests.push(Request::KeepProgress(self.progress.write()));
+        }
+    }
+}

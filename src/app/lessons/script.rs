@@ -1,0 +1,83 @@
+//! Advances a part's script, and records how a step ended.
+
+use super::state::Lessons;
+use super::state::open::{Answered, OpenLesson, Part, ScriptState};
+use super::state::phase::Phase;
+use crate::app::state::playback::PlaybackState;
+use crate::lesson::{Act, Step};
+use crate::projection::Selection;
+use crate::sim::history::History;
+use crate::time::SimTime;
+
+impl Lessons {
+    /// Returns the time of the next event in the running script.
+    pub(in crate::app) fn next_performed(
+        &self,
+        history: &History,
+        time: SimTime,
+    ) -> Option<SimTime> {
+        let open = self.open()?;
+        match &open.script_state {
+            ScriptState::Plays(performance, _) => {
+                performance.next_at(history).into_iter().chain(open.hold.next_after(time)).min()
+            }
+            _ => None,
+        }
+    }
+}
+
+impl OpenLesson {
+    /// Advances the script to `until`, or to its end if `None`. Returns whether it's over, if one is playing.
+    pub(super) fn advance(
+        &mut self,
+        until: Option<SimTime>,
+        history: &mut History,
+        time: &mut SimTime,
+        playback: &mut PlaybackState,
+    ) -> Option<bool> {
+        let ScriptState::Plays(performance, _) = &mut self.script_state else { return None };
+        let is_over = performance.go_on(history, until.unwrap_or(SimTime(u64::MAX)))
+            // Stop waiting if no events are left.
+            || performance.next_at(history).is_none();
+        let now = history.world().now().max(performance.now());
+        let reached = until.filter(|_| !is_over).unwrap_or(now);
+        if self.hold.next_after(*time) == Some(reached) {
+            playback.hold();
+        }
+        *time = (*time).max(now).max(reached);
+        self.operations = performance.operations().to_vec();
+        Some(is_over)
+    }
+
+    /// Records the learner's answer and the actual result.
+    pub(super) fn end_script(&mut self, history: &History, time: SimTime) {
+        self.described = Some(self.snapshot(history, time));
+        if let Part::Step(Step { act: Act::Ask(question), .. }) = self.part()
+            && let Some(quiz) = self.phase.quiz()
+        {
+            let said = quiz.said(history.world());
+            let was = question.outcome(&quiz.prediction, &self.moment(history, time));
+            self.answers.insert(self.at, Answered { said, was });
+        }
+        self.judge_detour();
+        self.script_state = ScriptState::Over;
+    }
+
+    /// Checks whether the learner has completed the task. Doesn't advance to the next step.
+    pub(super) fn judge_task(
+        &mut self,
+        history: &History,
+        time: SimTime,
+        selection: &mut Selection,
+    ) {
+        let Part::Step(Step { act: Act::You(task), .. }) = self.part() else { return };
+        if self.lesson.is_done(task, &self.moment(history, time)) {
+            self.script_state = ScriptState::Over;
+            selection.keys = self.lesson.keys(self.at, true);
+        } else if let Phase::Task { has_missed, .. } = &mut self.phase {
+            let acts = history.done().len();
+            *has_missed =
+                self.begun.get(&self.at).is_some_and(|run| acts > run.history.done().len());
+        }
+    }
+}
