@@ -1,4 +1,4 @@
-// Saves a picture of each view for the docs. Run it with `cargo xtask screens --views`.
+// Saves a picture of each view and task for the docs. Run it with `cargo xtask screens --views`.
 
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -8,6 +8,7 @@ import { PNG } from 'pngjs';
 import { launchOptions, SCREENS } from './browser.mjs';
 import { open } from './helpers.mjs';
 import { opened } from './states.mjs';
+import { TASKS } from './task_pictures.mjs';
 
 const key = 'cart:42';
 const network = { latency: { fixed: '10ms' }, client_latency: { fixed: '10ms' } };
@@ -138,6 +139,15 @@ for (const [view, { ms, height = 660, script, ...run }] of Object.entries(VIEWS)
   }
   const path = join(folder, `${view}.png`);
   writeFileSync(path, shrunk(await page.getByTestId('stage').screenshot({ animations: 'disabled' })));
+  console.log(path);
+  await page.close();
+}
+for (const [name, prepare] of Object.entries(TASKS)) {
+  const page = await browser.newPage({ locale: 'en-GB', timezoneId: 'UTC' });
+  await prepare(page, folder);
+  await page.mouse.move(0, 0);
+  const path = join(folder, `${name}.png`);
+  writeFileSync(path, shrunk(await page.screenshot({ animations: 'disabled' })));
   console.log(path);
   await page.close();
 }

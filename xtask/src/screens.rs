@@ -13,7 +13,7 @@ pub struct Options {
     /// Record the README's animation instead
     #[arg(long, conflicts_with = "folder")]
     readme: bool,
-    /// Take the docs' picture of each view instead
+    /// Take the docs' pictures instead
     #[arg(long, conflicts_with_all = ["folder", "readme"])]
     views: bool,
     /// Use the release build in dist/ instead of the preview
