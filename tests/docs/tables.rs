@@ -9,9 +9,18 @@ use serde_json::{Value, json};
 const START: &str = "<!-- generated: ";
 const END: &str = "<!-- end -->";
 
-/// Objects whose fields are documented elsewhere on the page.
-const NOT_EXPANDED: [&str; 8] =
-    ["cluster", "network", "lesson", "set", "expect", "delete", "latency", "client_latency"];
+/// Objects whose fields are documented elsewhere.
+const NOT_EXPANDED: [&str; 9] = [
+    "cluster",
+    "network",
+    "lesson",
+    "set",
+    "expect",
+    "delete",
+    "latency",
+    "client_latency",
+    "remote_latency",
+];
 
 #[test]
 fn generated_tables_are_current() {
