@@ -28,7 +28,7 @@ const INPUTS: [&str; 10] = [
 fn main() -> Result<()> {
     println!("cargo::rerun-if-changed=build/main.rs");
     if env::var("CARGO_CFG_TARGET_ARCH")? == "wasm32" {
-        // The parts of a split page add their functions to one table (docs/contributing/first-load.md).
+        // The parts of a split page add their functions to one table (docs/contributing/performance.md).
         println!("cargo::rustc-link-arg-bins=--growable-table");
     }
     let out = PathBuf::from(env::var("OUT_DIR")?);

@@ -1,6 +1,6 @@
 //! Follows a run and keeps the newest things that went wrong with one key.
 //!
-//! Each reply is checked once, against a bounded excerpt of the history before it. `docs/using/why.md` lists
+//! Each reply is checked once, against a bounded excerpt of the history before it. `docs/reference/explanations.md` lists
 //! the bounds.
 
 mod excerpt;

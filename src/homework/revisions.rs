@@ -57,6 +57,7 @@ const REWORDED: &[(&str, &str)] = &[
     ("any-node", "6200fd2bfe6bb9c1ac7920ba454ba303"),
     ("cap", "8f44efbac12f87d6a5f1a644744a065c"),
     ("clock-skew", "c22c1690ca7ac973006ab7ee458fd41c"),
+    ("gossip", "db7db64dd70b64439230643e6101a7e3"),
     ("hinted-handoff", "47e6260d9d462f0e63e0c33d501fa776"),
     ("one-leader", "07e38c38bf396db8f9e182f9e8fb21f7"),
     ("quorum", "d0725af297f3180acf45792ca14bf3c6"),

@@ -226,7 +226,8 @@ fn an_archive_past_the_limit_is_refused_by_the_size_that_it_states() {
 
 #[test]
 fn the_manuals_homework_is_an_assignment() {
-    let rows = marks("manual", &[("a", Vec::new())], &["--assignment", "docs/using/teaching.md"]);
+    let rows =
+        marks("manual", &[("a", Vec::new())], &["--assignment", "docs/using/class-plans.md"]);
     assert!(
         ["ring", "quorum", "practice-partition"].iter().all(|part| rows["a"].contains_key(*part))
     );

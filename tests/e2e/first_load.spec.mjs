@@ -1,4 +1,4 @@
-// Page behavior while the two parts of the Wasm binary load. See docs/contributing/first-load.md.
+// Page behavior while the two parts of the Wasm binary load. See docs/contributing/performance.md.
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';

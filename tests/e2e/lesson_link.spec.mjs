@@ -1,4 +1,4 @@
-// A lesson link while the program loads. See docs/contributing/first-load.md.
+// A lesson link while the program loads. See docs/contributing/performance.md.
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';

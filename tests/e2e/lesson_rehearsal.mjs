@@ -1,6 +1,6 @@
 // A step of `cargo xtask dist`: plays each lesson's first step with the rest of the program instrumented. It writes
 // a profile of the functions that ran in each visit, and NAME.card, the opening page for several windows.
-// See docs/contributing/first-load.md.
+// See docs/contributing/performance.md.
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

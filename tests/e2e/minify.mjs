@@ -1,4 +1,4 @@
-// Prints a script or a style sheet, minified. The split build runs it. See docs/contributing/first-load.md.
+// Prints a script or a style sheet, minified. The split build runs it. See docs/contributing/performance.md.
 
 import { readFileSync } from 'node:fs';
 import { transformSync } from 'esbuild';

@@ -1,5 +1,5 @@
 // A step of `cargo xtask dist`: presses the buttons inside `data-early` on an instrumented build, and writes
-// a profile of the functions that ran in each visit. See docs/contributing/first-load.md.
+// a profile of the functions that ran in each visit. See docs/contributing/performance.md.
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,5 +1,5 @@
 // Keeps input away from the program until its second part has loaded. Only clicks on the buttons that the
-// build has rehearsed get through, so every other control waits by default. See docs/contributing/first-load.md.
+// build has rehearsed get through, so every other control waits by default. See docs/contributing/performance.md.
 
 /** Events that are delivered later. Others, such as pointer moves, would be out of date by then. */
 const DEFERRED = ['click', 'keydown', 'hashchange'];

@@ -1,5 +1,5 @@
 // Shows a lesson's first step and its picture while the program loads, and remembers presses on it.
-// tests/e2e/lesson_rehearsal.mjs writes the cards at build time. See docs/contributing/first-load.md.
+// tests/e2e/lesson_rehearsal.mjs writes the cards at build time. See docs/contributing/performance.md.
 /* global nearestPicture */
 /* exported linkedLesson, showLessonCard */
 

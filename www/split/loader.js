@@ -1,5 +1,5 @@
 // Starts a program that comes in three parts. `cargo xtask dist` appends the files of this folder to
-// wasm-bindgen's module, which defines the `__wbg_` functions. See docs/contributing/first-load.md.
+// wasm-bindgen's module, which defines the `__wbg_` functions. See docs/contributing/performance.md.
 
 const RETRY_MS = 2_000;
 /** The parts after the first, in the order in which they have to be linked. */

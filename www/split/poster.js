@@ -1,5 +1,5 @@
 // Shows a scene's question and opening picture above the progress bar. src/app/lectures/poster.rs draws them at build
-// time. See docs/contributing/first-load.md.
+// time. See docs/contributing/performance.md.
 /* exported showPoster */
 
 /** @typedef {{ view: string, width: number, height: number, description: string, light: string, dark: string }} PosterPicture */

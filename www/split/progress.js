@@ -1,4 +1,4 @@
-// Fills the loading page's bar as the program arrives. See docs/contributing/first-load.md.
+// Fills the loading page's bar as the program arrives. See docs/contributing/performance.md.
 /* exported showProgress */
 
 /**

@@ -1,5 +1,5 @@
 //! Splits the Wasm binary in three: what the intro needs, what the lessons' first steps need, and the rest.
-//! See docs/contributing/first-load.md.
+//! See docs/contributing/performance.md.
 
 mod binaryen;
 mod page;

@@ -161,7 +161,7 @@ impl Stage {
         } else if effort == Effort::Thorough {
             vec!["--workspace", "--all-targets"]
         } else {
-            // Only the benchmarks need criterion, stateright and turmoil.
+            // Only the benchmarks need criterion and turmoil.
             vec!["--workspace", "--lib", "--bins", "--tests", "--examples"]
         };
         rust::cargo([&["clippy"], &targets[..], &["--", "-D", "warnings"]].concat()).run()?;

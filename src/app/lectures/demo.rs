@@ -274,7 +274,7 @@ impl Model {
 
     /// Moves to a projector or back. A demo changes its view too, unless the lecturer has chosen another.
     pub(in crate::app) fn enlarge(&mut self, is_large: bool) {
-        // Finding a run's own view parses its file, which the first minute must not do (docs/contributing/first-load.md).
+        // Finding a run's own view parses its file, which the first minute must not do (docs/contributing/performance.md).
         let follows = self.open_demo.is_some() && self.selection.view == self.opening_view();
         self.selection.is_large = is_large;
         if follows && self.selection.view != self.opening_view() {

@@ -18,7 +18,7 @@ use serde_json::value::RawValue;
 use std::cell::OnceCell;
 use std::rc::Rc;
 
-/// The demos of the lecture in `docs/using/teaching.md`.
+/// The demos of the lecture in `docs/using/class-plans.md`.
 const READY_MADE: [&str; 7] =
     ["failover", "quorum", "stale-read", "write-all", "partition", "vector-clocks", "fast-clock"];
 

@@ -1,5 +1,5 @@
 //! What a demo's link shows while the program loads: its question and its opening picture.
-//! `www/split/poster.js` reads these. See docs/contributing/first-load.md.
+//! `www/split/poster.js` reads these. See docs/contributing/performance.md.
 
 use super::plan::LecturePlan;
 use crate::app::examples::LECTURE;
