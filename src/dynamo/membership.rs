@@ -215,6 +215,14 @@ impl MembershipView {
         self.change.is_none()
     }
 
+    /// Returns the nodes clockwise from the key, and then the members that own no token.
+    pub(crate) fn nodes_from(&self, key: Key) -> Vec<NodeId> {
+        let mut nodes = Vec::from_iter(self.ring.walk(key));
+        let unplaced = Vec::from_iter(self.members.iter().filter(|node| !nodes.contains(node)));
+        nodes.extend(unplaced);
+        nodes
+    }
+
     /// Returns true if the node serves requests: it's a member and is neither bootstrapping nor leaving.
     pub fn serves(&self, node: NodeId) -> bool {
         let is_member = self.members.binary_search(&node).is_ok();

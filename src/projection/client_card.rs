@@ -68,6 +68,8 @@ pub(super) struct CardText {
     /// The values written or read. A failure shows `why` instead.
     pub carts: Vec<HeldValue>,
     pub tone: CardTone,
+    /// Whether `result` says nothing without its value, like "reads" but unlike "saved".
+    needs_value: bool,
 }
 
 impl ClientCards<'_> {
@@ -188,10 +190,9 @@ impl ClientCards<'_> {
         let what = cart.as_ref().map_or(self.world.names().key(ended.key), |cart| &cart.text);
         let result = page::client_result(&result, what);
         CardText {
-            result,
             why: self.why(ended, kind, outcome),
             carts: cart.into_iter().collect(),
-            tone,
+            ..CardText::of(result, tone)
         }
     }
 
@@ -220,7 +221,7 @@ impl ClientCards<'_> {
         }
         let result = page::client_result(&ClientResult::Found(carts.len()), "");
         let tone = if carts.len() > 1 { CardTone::Warning } else { CardTone::Good };
-        CardText { carts, ..CardText::of(result, tone) }
+        CardText { carts, needs_value: true, ..CardText::of(result, tone) }
     }
 
     /// Describes a stale read: the items it missed and who wrote them.
@@ -335,15 +336,14 @@ fn plain_row(id: ClientId, name: &str, activity: Activity, text: CardText) -> Cl
 
 impl CardText {
     const fn of(result: Texts, tone: CardTone) -> Self {
-        Self { result, why: Vec::new(), carts: Vec::new(), tone }
+        Self { result, why: Vec::new(), carts: Vec::new(), tone, needs_value: false }
     }
 
     /// Puts a single value into the result, for a card with no line for it.
     pub fn in_one_line(&self) -> Self {
         let mut result = self.result.clone();
         if let ([only], CardTone::Good) = (&self.carts[..], self.tone) {
-            // "Saved" is a result by itself, but "reads" isn't.
-            if result == page::client_result(&ClientResult::Found(1), "") {
+            if self.needs_value {
                 result[0] = only.text.to_string();
                 let count = only.items.len();
                 result.extend((count > 1).then(|| page::cast::reads_items(count)));

@@ -34,10 +34,7 @@ fn between_data_centers(world: &World) -> Option<[Vec<Endpoint>; 2]> {
 /// Cuts the ring into two arcs. Each client stays with its coordinator, unless that leaves a side without any.
 fn halves(world: &World, key: &str, coordinators: &[Option<NodeId>]) -> Option<[Vec<Endpoint>; 2]> {
     let cluster = world.cluster();
-    let mut nodes = Vec::from_iter(cluster.view.ring.walk(world.names().key_or_unused(key)));
-    // A node may own no token.
-    let unplaced = Vec::from_iter(cluster.view.members.iter().filter(|it| !nodes.contains(it)));
-    nodes.extend(unplaced);
+    let mut nodes = cluster.view.nodes_from(world.names().key_or_unused(key));
     if nodes.len() < 2 {
         return None;
     }

@@ -130,10 +130,7 @@ impl World {
     pub(crate) fn coordinators_for(&self, client: ClientId, key: Key) -> Vec<NodeId> {
         let view = &self.cluster.view;
         let is_near = |node: NodeId| !self.names.are_apart(Endpoint::Client(client), node.into());
-        let mut nodes = Vec::from_iter(view.ring.walk(key));
-        // A node may own no token.
-        let unplaced = Vec::from_iter(view.members.iter().filter(|node| !nodes.contains(node)));
-        nodes.extend(unplaced);
+        let mut nodes = view.nodes_from(key);
         nodes.retain(|node| view.serves(*node) && is_near(*node));
         nodes
     }
