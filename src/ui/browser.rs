@@ -251,7 +251,7 @@ fn focused() -> Option<Element> {
 
 /// Returns the visible, usable controls inside an element, in document order.
 pub(crate) fn controls_in(element: &Element) -> Vec<HtmlElement> {
-    let found = element.query_selector_all("a[href], button:not(:disabled), input, select").ok();
+    let found = element.query_selector_all("button:not(:disabled), input, select").ok();
     let all = found.iter().flat_map(|list| (0..list.length()).filter_map(|at| list.get(at)));
     let all = all.map(JsCast::unchecked_into::<HtmlElement>);
     all.filter(|control| control.offset_width() > 0).collect()

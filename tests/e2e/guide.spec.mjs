@@ -60,7 +60,7 @@ test('the header and Help lead to the guide', async ({ page }) => {
   const leadsThere = async (name) => expect((await follow(page.getByTestId(name))).locator('body.guide')).toBeVisible();
   await leadsThere('tab-guide');
   await page.getByTestId('more').click();
-  await page.getByTestId('help').press('ArrowUp');
+  await page.getByTestId('help').press('Shift+Tab');
   await expect(page.getByTestId('menu-guide')).toBeFocused();
   await leadsThere('menu-guide');
   await page.getByTestId('help').click();
