@@ -96,6 +96,13 @@ fn expected(scene: &Scene) -> Vec<String> {
     }
 }
 
+/// Returns true if a clock's entry, such as "Sx:2", is a 2 in the column that is headed Sx.
+fn is_in_table(entry: &str, picture: &[&Label]) -> bool {
+    let Some((actor, counter)) = entry.split_once(':') else { return false };
+    let places = |text| picture.iter().filter(move |it| &*it.text == text).map(|it| it.place);
+    places(actor).any(|head| places(counter).any(|cell| cell.x == head.x && cell.y > head.y))
+}
+
 /// Returns true if a point is inside a polygon, given as an SVG path.
 pub fn is_inside(path: &str, point: Point) -> bool {
     let numbers: Vec<f64> =
@@ -157,6 +164,7 @@ fn losses(scene: &Scene) -> Vec<String> {
             .iter()
             .all(|it| !format!(" {} ", it.text.replace(',', "")).contains(&format!(" {text} ")))
     });
+    let lacking = lacking.filter(|text| !is_in_table(text, &picture));
     found.extend(lacking.map(|text| format!("{text} is missing")));
     let holders =
         stage.nodes.iter().filter(|node| node.replica.is_some() || stage.view == StageView::Ring);

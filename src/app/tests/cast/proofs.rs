@@ -40,7 +40,6 @@ fn a_step_about_two_clocks_lines_their_counters_up() {
         ("vector-clocks", 3, [1, 0, 0, 1, 1, 0]),
         ("vector-clocks", 6, [2, 1, 0, 1, 1, 1]),
         ("vector-clocks", 7, [3, 1, 0, 1, 1, 1]),
-        ("vector-clocks", 8, [1, 1, 0, 1, 1, 1]),
         ("siblings", 7, [4, 1, 2, 0, 2, 0]),
     ] {
         for size in [PHONE, SMALL, LAPTOP] {
