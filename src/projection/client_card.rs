@@ -344,9 +344,11 @@ impl CardText {
         let mut result = self.result.clone();
         if let ([only], CardTone::Good) = (&self.carts[..], self.tone) {
             if self.needs_value {
-                result[0] = only.text.to_string();
-                let count = only.items.len();
-                result.extend((count > 1).then(|| page::cast::reads_items(count)));
+                // The last wording may be cut, so it's never the value.
+                if only.items.len() > 1 {
+                    result = vec![page::cast::reads_items(only.items.len())];
+                }
+                result.insert(0, only.text.to_string());
             }
             result.insert(0, page::result_with_value(&self.result[0], &only.text));
         }
