@@ -150,7 +150,7 @@ pub(super) fn returned<'a>(lineage: &Lineage<'a>, merge: &Entry<'a>) -> Option<(
 /// Names two versions by their writers, or else by their values, or else by their clocks.
 fn names(lineage: &Lineage<'_>, pair: &[Entry<'_>; 2]) -> [String; 2] {
     let has_writers = pair.iter().all(|entry| {
-        // In a lesson, "Alice's version" would be taken for her newest.
+        // Students read "Alice's version" as her newest one.
         let is_earlier = lineage.lined_up.is_some() && entry.is_old();
         lineage.request(entry).is_some()
             && lineage.siblings_by(&entry.written.author) < 2
