@@ -177,7 +177,7 @@ export async function branches(page) {
 }
 
 /** Steps forward until `selector` matches. */
-export async function stepUntil(page, selector) {
+async function stepUntil(page, selector) {
   for (let count = 0; count < 60 && (await page.locator(selector).count()) === 0; count += 1) {
     await step(page, 1);
   }

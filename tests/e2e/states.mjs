@@ -84,7 +84,7 @@ export const IN_THREE = {
 };
 
 /** A one-way partition between two groups. */
-export const ONE_WAY = {
+const ONE_WAY = {
   cluster: { nodes: 6 },
   clients,
   script: [
