@@ -12,7 +12,7 @@ pub(crate) use rule::RuleChange;
 
 use super::sequence::{Scroll, SequenceMsg};
 pub(crate) use super::state::change::Picked;
-use super::state::change::{Change, ChangeKind};
+use super::state::change::{Basis, Change, ChangeKind, Summary};
 use super::state::notices::Topic;
 use super::state::run::Undone;
 use super::{Model, Msg, Tone};
@@ -74,7 +74,7 @@ impl Model {
         let picked = self.changes.picked.as_ref().filter(|(at, _)| *at == self.history.position());
         Some(ChangePanel {
             picked: picked.map(|(_, picked)| Rc::clone(picked)),
-            comparison: self.compared_change().map(|it| Rc::clone(&it.comparison)),
+            comparison: self.compared_change().map(|it| Rc::clone(&it.summary.comparison)),
         })
     }
 
@@ -83,14 +83,14 @@ impl Model {
         let has_arrows = matches!(self.selection.view, StageView::Ring | StageView::Sequence);
         let has_copies = matches!(self.selection.view, StageView::Quorum | StageView::Versions);
         self.changes.last_action(&self.history).filter(|it| {
-            (has_arrows || has_copies && it.kind == ChangeKind::Rule)
+            (has_arrows || has_copies && it.summary.kind == ChangeKind::Rule)
                 && it.ending.contains(&self.time)
         })
     }
 
     /// Returns the new result that the comparison goes with.
     pub(super) fn changed_result(&self, lost: &[LostWrite]) -> Option<Headline> {
-        let change = self.compared_change()?;
+        let change = &self.compared_change()?.summary;
         let (history, mut cache) = (&self.history, self.cache.borrow_mut());
         let key = history.world().names().key_or_unused(&self.selection.key);
         let headlines = Headlines { index: cache.index(history), history, key, lost };
@@ -173,19 +173,29 @@ impl Model {
             _ => new.ledger.iter().next_back(),
         };
         let decided = new.ledger.iter().filter_map(|it| it.completed_at).fold(catch.at, Ord::max);
-        let (last, earlier) = self.history.commands().split_last()?;
-        let change = Change {
-            last: (earlier.len(), Rc::downgrade(&last.command)),
-            before,
-            name: name.as_str().into(),
+        let summary = Summary {
+            name: name.into(),
             comparison: words::comparison(&contrast, &old, &flight, &fate).into(),
             request: request.map(|it| it.op),
-            ending: decided..=self.time,
             ghost,
             kind: ChangeKind::Message,
         };
-        self.changes.add(change, None);
-        self.name_branch(&log::branch_with(&name));
+        self.record_change(summary, before, decided, None)
+    }
+
+    /// Records the replay that has just ended, and names its branch. Its last result came at `decided`.
+    fn record_change(
+        &mut self,
+        summary: Summary,
+        before: (TakenBack, SimTime),
+        decided: SimTime,
+        basis: Option<Box<Basis>>,
+    ) -> Option<()> {
+        let (last, earlier) = self.history.commands().split_last()?;
+        let last = (earlier.len(), Rc::downgrade(&last.command));
+        let branch = log::branch_with(&summary.name);
+        self.changes.add(Change { last, before, ending: decided..=self.time, summary }, basis);
+        self.name_branch(&branch);
         Some(())
     }
 
@@ -239,7 +249,7 @@ impl Model {
     /// Goes back to the run as it was before a change. Returns true on success.
     pub(super) fn undo_change(&mut self, change: Change) -> bool {
         let undone =
-            Undone { taken: self.history.position(), time: self.time, action: change.name };
+            Undone { taken: self.history.position(), time: self.time, action: change.summary.name };
         let changed = Rc::clone(self.history.world());
         if !self.history.do_again(change.before.0) {
             self.notify(Tone::Warning, log::no_more_branches(BRANCHES_MAX));

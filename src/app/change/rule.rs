@@ -1,7 +1,7 @@
 //! Replays the whole run with vector clocks or last write wins, or with a client's clock running fast.
 
 use crate::app::Model;
-use crate::app::state::change::{Basis, Change, ChangeKind};
+use crate::app::state::change::{Basis, ChangeKind, Summary};
 use crate::check::contrast::{Contrast, Ending};
 use crate::checked::saturate;
 use crate::dynamo::ids::{ClientId, Endpoint};
@@ -9,7 +9,6 @@ use crate::dynamo::policy::{Policy, Versioning};
 use crate::scene::End;
 use crate::sim::ledger::Resolution;
 use crate::sim::variation::{Premise, Variation};
-use crate::text::log;
 use crate::text::page::change as words;
 use crate::time::SimTime;
 use std::rc::Rc;
@@ -131,21 +130,16 @@ impl Model {
         };
         let key = names.key_or_unused(&self.selection.key);
         let decided = new.ledger.iter().filter_map(|it| it.completed_at).max();
-        let (last, rest) = self.history.commands().split_last()?;
-        let change = Change {
-            last: (rest.len(), Rc::downgrade(&last.command)),
-            before,
-            name: name.as_str().into(),
+        let summary = Summary {
+            name: name.into(),
             comparison: words::rule_comparison(&earlier, &contrast, [&old, &new], key).into(),
             request: request.map(|it| it.op),
-            ending: decided.unwrap_or(SimTime::ZERO)..=self.time,
             ghost: None,
             kind: ChangeKind::Rule,
         };
         let run = basis.map_or(original, |it| it.run);
-        self.changes.add(change, Some(Box::new(Basis { run, premise })));
-        self.name_branch(&log::branch_with(&name));
-        Some(())
+        let basis = Box::new(Basis { run, premise });
+        self.record_change(summary, before, decided.unwrap_or(SimTime::ZERO), Some(basis))
     }
 }
 

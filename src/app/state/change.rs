@@ -30,12 +30,18 @@ pub(in crate::app) struct Change {
     pub last: (usize, Weak<Command>),
     /// Where Undo goes.
     pub before: (TakenBack, SimTime),
+    /// From the replay's last result to its end.
+    pub ending: RangeInclusive<SimTime>,
+    pub summary: Summary,
+}
+
+/// What the page shows of a change.
+#[derive(Clone, Debug)]
+pub(in crate::app) struct Summary {
     pub name: Rc<str>,
     pub comparison: Rc<str>,
     /// The request that the comparison is about, or else the last one.
     pub request: Option<OpId>,
-    /// From the replay's last result to its end.
-    pub ending: RangeInclusive<SimTime>,
     pub ghost: Option<Ghost>,
     pub kind: ChangeKind,
 }

@@ -28,7 +28,7 @@ impl Model {
             branches: self.history.branches().map(row).collect(),
             undo: self
                 .change_to_undo()
-                .map(|change| Rc::clone(&change.name))
+                .map(|change| Rc::clone(&change.summary.name))
                 .or_else(|| last.map(|last| command_name(&self.history, last).into()))
                 .or_else(|| self.has_replaced_run().then(|| log::new_run().into())),
             redo: self.undone.last().map(|undone| Rc::clone(&undone.action)),
