@@ -6,7 +6,7 @@ use crate::link;
 use crate::projection::{SceneCache, Selection, View};
 use crate::scenario;
 use crate::scene::{Extras, Focus, Omit, Size, StageNeeds};
-use crate::text::page::paper::TERMS;
+use crate::text::page::paper::{TERMS, anchor};
 use serde::Deserialize;
 use serde_json::Value;
 use std::fs;
@@ -130,6 +130,5 @@ fn link_to_part(story: &str, term: &str) -> Option<String> {
     };
     let title = story.split("\n##").skip(1).find(introduces)?.lines().next()?;
     let title = title.trim_start_matches(['#', ' ']);
-    let anchor = title.to_lowercase().replace([',', '.', '?', ':', '\''], "").replace(' ', "-");
-    Some(format!(" See [{title}](#{anchor})."))
+    Some(format!(" See [{title}](#{}).", anchor(title)))
 }

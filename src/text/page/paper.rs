@@ -83,6 +83,12 @@ pub(crate) const TERMS: [(&str, &str); 44] = [
     ("tail latency", "the wait of the slowest requests, such as the 99th percentile"),
 ];
 
+/// Returns the anchor of a term or heading in the guide. For ASCII, it's the one that `build/article.rs` writes.
+pub(crate) fn anchor(heading: &str) -> String {
+    let kept = heading.chars().filter(|it| it.is_ascii_alphanumeric() || "-_ ".contains(*it));
+    kept.map(|it| if it == ' ' { '-' } else { it.to_ascii_lowercase() }).collect()
+}
+
 /// The first row and column are headings. A test compares the first two facts with `docs/reference/systems.md`.
 pub(crate) const SYSTEMS: [[&str; 6]; 6] = [
     ["System", "Dynamo", "Riak", "Cassandra at QUORUM", "DynamoDB", "MySQL"],

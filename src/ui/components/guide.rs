@@ -1,6 +1,6 @@
 //! Links to the guide. It opens in its own tab, so that a lesson or a run stays where it is.
 
-use crate::text::page::paper::TERMS;
+use crate::text::page::paper::{TERMS, anchor};
 use crate::ui::browser::address_of;
 use yew::prelude::*;
 
@@ -13,9 +13,7 @@ pub(super) fn term(term: &str) -> Html {
     if !TERMS.iter().any(|(known, _)| *known == term) {
         return html! { <span class="path-term">{ term }</span> };
     }
-    let fragment =
-        format!("#term-{}", term.to_ascii_lowercase().replace(',', "").replace(' ', "-"));
-    link_to(&fragment, "path-term", "term", term)
+    link_to(&format!("#term-{}", anchor(term)), "path-term", "term", term)
 }
 
 fn link_to(fragment: &str, class: &'static str, name: &'static str, label: &str) -> Html {
