@@ -1,6 +1,7 @@
 //! Replays a run with one change, from the last moment that the change leaves alone.
 
 mod basis;
+mod reading;
 mod start;
 mod withheld;
 
@@ -21,6 +22,7 @@ use crate::sim::trace::{Trace, place};
 use crate::sim::traffic::visit_of;
 use crate::sim::world::{Health, World};
 use crate::time::{SimDuration, SimTime};
+use reading::Reading;
 use start::{first_change, undoes_backed_up_write};
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -95,6 +97,7 @@ pub(super) struct Fork {
     draws: Option<Draws>,
     world: World,
     ledger: Ledger,
+    reading: Reading,
     /// The fork's own events, until the ledger has read them. It reads the shared ones first.
     trace: Trace,
     /// Whether the fork gives up at once.
@@ -128,8 +131,10 @@ impl Fork {
         let events = run.last_event().saturating_sub(world.trace_length());
         let next = run.script.partition_point(|one| one.event < world.trace_length());
         let shared = &run.script[..next];
+        let reading = Reading::of(run, world.trace_length());
         let mut fork = Self {
-            unread: 0..world.trace_length(),
+            unread: reading.first_event()..world.trace_length(),
+            reading,
             commands: shared.iter().map(|one| (one.at, Rc::clone(&one.command))).collect(),
             ops: shared
                 .iter()
@@ -181,9 +186,10 @@ impl Fork {
     pub fn advance(&mut self, history: &History, run: &Evidence, steps: u32) -> Option<Trial> {
         if !self.unread.is_empty() {
             let until = self.unread.start.saturating_add(steps.saturating_mul(EVENTS_PER_STEP));
-            self.unread.start = until.min(self.unread.end);
             let trace = history.whole_trace();
-            self.ledger.catch_up(&trace[..place(trace, self.unread.start)]);
+            let from = place(trace, self.unread.start);
+            self.unread.start = until.min(self.unread.end);
+            self.reading.read(&trace[from..place(trace, self.unread.start)], &mut self.ledger);
             return None;
         }
         for _ in 0..steps {
@@ -382,7 +388,7 @@ impl Fork {
     }
 
     fn outcome(&self, op: OpId) -> Option<Outcome> {
-        self.ledger.get(*self.ops.get(&op)?)?.outcome
+        self.reading.outcome(*self.ops.get(&op)?, &self.ledger)
     }
 
     /// Returns a step if an event is due by `limit`.
@@ -397,7 +403,7 @@ impl Fork {
 
     fn read_events(&mut self) {
         if self.unread.is_empty() {
-            self.ledger.catch_up(self.trace.events());
+            self.reading.read(self.trace.events(), &mut self.ledger);
             self.draws.iter_mut().for_each(|draws| draws.read(self.trace.events()));
             self.trace.clear();
         }
