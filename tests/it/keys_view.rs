@@ -292,3 +292,16 @@ fn many_keys_have_room_at_every_size() {
         }
     }
 }
+
+/// The page matches shapes by position, and rebuilds those that shift.
+#[test]
+fn the_tokens_slider_shifts_no_shape() {
+    let history = played(&file(42, &json!({"nodes": 4}), &[json!({"fill": 400})]));
+    let hues = |tokens| {
+        let drawing = drawing(&history, KeysChoice { tokens, ..KeysChoice::default() });
+        Vec::from_iter(drawing.below.iter().map(|shape| shape.hue))
+    };
+    for tokens in [2, 3, 8, 64, 256] {
+        assert_eq!(hues(Some(tokens)), hues(None), "{tokens} tokens");
+    }
+}

@@ -27,6 +27,8 @@ struct Columns<'a> {
     most: usize,
 }
 
+/// A shape with nothing to show stays in the list. The page matches shapes by position, so one that came and went
+/// with the tokens slider would make it rebuild the others.
 pub(super) fn draw(story: &Story<'_>, layout: &Layout, chart: &Chart, drawing: &mut Drawing) {
     let placed = story.placed;
     let loads = |spread: &Spread| spread.loads(placed.choice.copies, placed.names.len());
@@ -47,10 +49,9 @@ pub(super) fn draw(story: &Story<'_>, layout: &Layout, chart: &Chart, drawing: &
     for (node, (row, load)) in (0..).map(NodeId).zip(chart.rows.iter().zip(&story.loads)) {
         let before = before.as_ref().map(|loads| loads[usize::from(node.0)]);
         let larger = with_one.map(|loads| loads[usize::from(node.0)]).filter(|it| it > load);
-        drawing.below.extend(larger.map(|load| Shape {
-            hue: Hue::Node(color(node)),
-            marks: vec![Role::Ghost.boxed(columns.bar(*row, load), layout.units(3.0))],
-        }));
+        let dashed =
+            larger.map(|load| Role::Ghost.boxed(columns.bar(*row, load), layout.units(3.0)));
+        drawing.below.push(Shape { hue: Hue::Node(color(node)), marks: Vec::from_iter(dashed) });
         columns.draw_row(story, node, *row, *load, before, drawing);
         drawing.bars.push(LoadBar { node: node.0, keys: *load });
     }
@@ -67,7 +68,8 @@ pub(super) fn draw(story: &Story<'_>, layout: &Layout, chart: &Chart, drawing: &
     }
     drawing.below.push(Shape { hue: Hue::Neutral, marks });
     if let Some(area) = chart.note {
-        drawing.below.extend(note(story, layout, area));
+        let marks = note(story, layout, area).unwrap_or_default();
+        drawing.below.push(Shape { hue: Hue::Warning, marks });
     }
 }
 
@@ -206,7 +208,7 @@ fn count_font(layout: &Layout) -> Font {
 }
 
 /// Returns the box that compares the picture with hash mod N or one token per node, or counts leftovers.
-fn note(story: &Story<'_>, layout: &Layout, note: Area) -> Option<Shape> {
+fn note(story: &Story<'_>, layout: &Layout, note: Area) -> Option<Vec<Mark>> {
     let (title, counts) = match (&story.with_one_token, story.all_leftovers()) {
         (None, Some(count)) if story.by_modulo.is_none() => {
             (words::LEFTOVERS, words::until_cleanup(count).to_vec())
@@ -233,5 +235,5 @@ fn note(story: &Story<'_>, layout: &Layout, note: Area) -> Option<Shape> {
         )?,
         text(layout.font(14.0, 700), &counts, row(note.middle().y), Anchor::Start, Role::Hued)?,
     ];
-    Some(Shape { hue: Hue::Warning, marks })
+    Some(marks)
 }

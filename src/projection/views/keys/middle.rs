@@ -23,7 +23,7 @@ pub(super) fn draw(
     let medium =
         layout.font(if layout.radius > 130.0 * layout.scale { 15.0 } else { LETTERS }, 500);
     let mut write = |hue, label: Option<Label>| {
-        drawing.below.extend(label.map(|label| Shape { hue, marks: vec![Mark::Text(label)] }));
+        drawing.below.push(Shape { hue, marks: Vec::from_iter(label.map(Mark::Text)) });
     };
     if placed.keys.is_empty() && story.missing.is_none() {
         let none = story.values.about_keys(words::NO_CARTS);
@@ -57,6 +57,9 @@ pub(super) fn draw(
     } else if placed.world.shop().is_some() {
         // The Ring view counts all of the shop's carts, even those that nobody has visited yet.
         write(Hue::Neutral, fitted(layout, small, y, &words::STORED, Role::Muted));
+    } else {
+        // This keeps the other shapes in position, as in `bars::draw`.
+        write(Hue::Accent, None);
     }
     if let Some(count) = story.own_outage {
         return write(
