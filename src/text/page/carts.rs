@@ -51,7 +51,7 @@ pub(crate) fn described(cart: &HeldValue) -> String {
 
 /// Writes a number as "x = 1", so that it stands out from its clock. Only short keys leave room for that.
 pub(crate) fn equation(value: &HeldValue) -> Option<String> {
-    let key = value.key.as_ref().filter(|key| key.len() <= 3)?;
+    let key = value.key.as_ref().filter(|key| super::sequence::is_short(key))?;
     value.text.parse::<i64>().is_ok().then(|| format!("{key} = {}", value.text))
 }
 

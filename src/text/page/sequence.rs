@@ -88,7 +88,7 @@ pub(crate) const fn state(state: NodeState) -> &'static str {
     }
 }
 
-fn is_short(key: &str) -> bool {
+pub(super) fn is_short(key: &str) -> bool {
     key.chars().count() <= KEY_LETTERS_MAX
 }
 
