@@ -220,7 +220,8 @@ fn a_cornered_sibling_keeps_its_items() {
     let mut model = Model::new();
     update(&mut model, FileMsg::OpenText(include_str!("../../lessons/tour.json").into()));
     while !matches!(model.lesson().expect("a lesson").card.part, LessonPart::Ends(_)) {
-        check(&mut model, vec![plain(432, 259), plain(492, 322)], "the tour", &mut found);
+        let rooms = vec![plain(432, 259), plain(492, 322), plain(752, 220)];
+        check(&mut model, rooms, "the tour", &mut found);
         update(&mut model, LessonMsg::Onward);
     }
     assert!(found.is_empty(), "{found:#?}");

@@ -2,7 +2,7 @@
 
 use super::geometry::Geometry;
 use super::outside::{Outside, Reach};
-use crate::projection::cast::cart::{ChipStyle, Listing};
+use crate::projection::cast::cart::{CART_LINES_MAX, ChipStyle, Listing};
 use crate::projection::cast::note::Remark;
 use crate::projection::cast::shelf::{self, NoteLength, Shelf, Spot, Style};
 use crate::projection::cast::{TEXT, TEXT_HUGE, TEXT_LARGE, TEXT_SMALL};
@@ -59,7 +59,7 @@ const STYLES: [Style; 19] = [
 ];
 
 /// The last resort of a single cart, which would otherwise lose its items.
-const OVER_RING: Style = style(TEXT_SMALL, 40.0, Listing::Difference, 1).silent();
+const CORNERED: Style = style(TEXT_SMALL, 40.0, Listing::Difference, 1).silent();
 
 /// Keeps two nodes' siblings from reading as one stack, in unscaled CSS pixels.
 const BETWEEN_STACKS: f64 = 12.0;
@@ -163,8 +163,10 @@ pub(super) fn draw(geometry: &Geometry, facts: &Facts, taken: &[Area]) -> Vec<Ve
         }
     }
     for &at in &holders {
-        if !tenants[at].lists_items && tenants[at].row.carts.len() == 1 {
-            place_within(&mut tenants, at, OVER_RING, Reach::OverRing);
+        for &reach in tenants[at].last_resorts() {
+            if !tenants[at].lists_items {
+                place_within(&mut tenants, at, CORNERED, reach);
+            }
         }
     }
     for at in (0..tenants.len()).filter(|at| !holders.contains(at)) {
@@ -192,5 +194,16 @@ impl<'a> Tenant<'a> {
             placed: None,
             lists_items: false,
         })
+    }
+
+    /// Returns where a [`CORNERED`] cart may go, the better place first.
+    fn last_resorts(&self) -> &'static [Reach] {
+        match &self.row.carts[..] {
+            [only] if only.value.items.len() <= CART_LINES_MAX => {
+                &[Reach::OverRing, Reach::Anywhere]
+            }
+            [_] => &[Reach::OverRing],
+            _ => &[],
+        }
     }
 }
