@@ -1,4 +1,4 @@
-// Decides which of the page benchmark's figures fail it. See docs/performance.md.
+// Decides which of the page benchmark's figures fail it. See docs/contributing/performance.md.
 
 /**
  * One figure. `build` is 1 for the other build, and `by` names the statistic in `judged`.
