@@ -2,6 +2,7 @@
 
 import { expect, test } from '@playwright/test';
 import { open, ownClock } from './helpers.mjs';
+import { reveal } from './places.mjs';
 import { caseFragment } from './why_cases.mjs';
 
 const STALE_READ = caseFragment('stale-reads', 'a lost copy');
@@ -33,3 +34,14 @@ for (const { buttons, target, ...options } of OPENINGS) {
     expect(await next.evaluate((element) => element === document.activeElement)).toBe(true);
   });
 }
+
+test("a key's type keeps the focus while it changes the rest of the card", async ({ page }) => {
+  await open(page, { fragment: 'preset=riak' });
+  const choice = await reveal(page, 'key-type-0');
+  await choice.focus();
+  for (const type of ['set', 'counter', 'plain']) {
+    await choice.selectOption(type);
+    await expect(choice).toHaveValue(type);
+    await expect(choice).toBeFocused();
+  }
+});

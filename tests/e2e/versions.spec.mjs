@@ -209,7 +209,7 @@ for (const [way, put] of sample(Object.entries(WAYS_TO_PUT), 'shortcut', 'node m
 
 const LOOKS = [['desk', 'light'], ['projector', 'dark'], ['phone', 'dark'], ['sideways', 'light'], ['hall', 'light']];
 
-for (const [viewport, theme] of sample(LOOKS, 'phone')) {
+for (const [viewport, theme] of sample(LOOKS, 'phone', 'hall')) {
   test(`the choice before a put fits, and Escape sends nothing: ${viewport}`, async ({ page }) => {
     await open(page, { viewport, theme, fragment: viewport === 'hall' ? 'workbench&present=1' : '' });
     await bobHoldsSiblings(page);

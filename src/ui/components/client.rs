@@ -87,11 +87,11 @@ pub(crate) fn ClientCard(props: &ClientCardProps) -> Html {
                     coordinators={props.coordinators.clone()} />
                 { for merging::type_choice(panel, draft, &link) }
             </div>
-            { for (!is_plain).then(|| merging::last_reply(panel, &link)) }
-            { for may_put.then(value) }
+            <>{ for (!is_plain).then(|| merging::last_reply(panel, &link)) }</>
+            <>{ for may_put.then(value) }</>
             <div class="row">{ for (has_fields && sends).then(buttons) }</div>
             <div class="client-condition">{ for condition::controls(panel, is_conditional, has_fields, &link).filter(|_| is_plain) }</div>
-            { for (may_put && link.offer.has_context).then(|| context(panel, &link)) }
+            <>{ for (may_put && link.offer.has_context).then(|| context(panel, &link)) }</>
             <div class="client-clock">{ for clock_offset(panel).filter(|_| link.offers(MoveWord::Skew)) }</div>
             <div class="client-siblings">
                 { for (panel.siblings.len() > 1).then(|| siblings::siblings(panel, draft, has_buttons, &link)) }

@@ -26,7 +26,7 @@ pub(crate) fn ClientButtons(props: &ClientButtonsProps) -> Html {
         <div class="client-buttons" role="group" aria-label={panel.name.clone()} data-values={draft.values.name()}
             aria-description={page::activity(panel.activity).to_string()} data-testid={handle("buttons", panel.id)}>
             { requests }
-            { for panel.can_merge.then(|| siblings::resolve(panel, draft, workbench::MERGE, &link)) }
+            <>{ for panel.can_merge.then(|| siblings::resolve(panel, draft, workbench::MERGE, &link)) }</>
         </div>
     }
 }
