@@ -15,19 +15,28 @@ struct Needed {
     names: &'static [&'static str],
     /// A description for error messages.
     what: &'static str,
+    /// The Debian package that has it.
+    package: &'static str,
 }
 
-const NEEDED: [Needed; 3] = [
-    Needed { variable: "FIREFOX_PATH", names: &["firefox-esr", "firefox"], what: "Firefox" },
-    Needed {
-        variable: "WEBKIT_DRIVER_PATH",
-        names: &["WebKitWebDriver"],
-        what: "WebKit's driver (Debian: webkit2gtk-driver)",
-    },
-    Needed { variable: "XVFB_PATH", names: &["Xvfb"], what: "Xvfb (Debian: xvfb)" },
-];
+const FIREFOX: Needed = Needed {
+    variable: "FIREFOX_PATH",
+    names: &["firefox-esr", "firefox"],
+    what: "Firefox",
+    package: "firefox-esr",
+};
 
-const PACKAGES: [&str; 3] = ["firefox-esr", "webkit2gtk-driver", "xvfb"];
+const WEBKIT: Needed = Needed {
+    variable: "WEBKIT_DRIVER_PATH",
+    names: &["WebKitWebDriver"],
+    what: "WebKit's driver",
+    package: "webkit2gtk-driver",
+};
+
+const XVFB: Needed =
+    Needed { variable: "XVFB_PATH", names: &["Xvfb"], what: "Xvfb", package: "xvfb" };
+
+const FOR_THE_TOUR: [Needed; 2] = [WEBKIT, XVFB];
 
 #[derive(Args, Default)]
 pub struct Options {
@@ -41,25 +50,48 @@ pub struct Options {
 /// # Errors
 /// Fails if a tool is missing or a test fails.
 pub fn run(options: &Options) -> Result<()> {
-    let programs = programs()?;
+    run_with(&[FIREFOX, WEBKIT, XVFB], &options.arguments)
+}
+
+/// Runs the tour in WebKit, and its README steps in Chromium.
+///
+/// # Errors
+/// Fails as [`run`] does.
+pub(crate) fn tour() -> Result<()> {
+    let words = ["tour.story.mjs", "--project=WebKit", "--project=Chromium"];
+    run_with(&FOR_THE_TOUR, &words.map(OsString::from))
+}
+
+/// Finds or installs what the tour needs.
+///
+/// # Errors
+/// Fails with installation instructions if something is missing.
+pub(crate) fn ready_for_tour() -> Result<()> {
+    programs(&FOR_THE_TOUR).map(drop)
+}
+
+fn run_with(needed: &[Needed], arguments: &[OsString]) -> Result<()> {
+    let programs = programs(needed)?;
     let words = ["--config", "browsers/playwright.config.mjs"].map(OsString::from);
-    let words = [&words, &*options.arguments].concat();
-    let (playwright, _server) = e2e::playwright(words)?;
-    let paths = NEEDED.iter().zip(programs);
+    let (playwright, _server) = e2e::playwright([&words, arguments].concat())?;
+    let paths = needed.iter().zip(programs);
     let playwright =
         paths.fold(playwright, |command, (needed, file)| command.env(needed.variable, file));
     playwright.run()?;
     Ok(())
 }
 
-/// Finds or installs the required programs.
-fn programs() -> Result<Vec<PathBuf>> {
-    if NEEDED.iter().any(|needed| needed.find().is_none()) {
-        browser::install(&PACKAGES)?;
+/// Finds or installs the programs.
+fn programs(needed: &[Needed]) -> Result<Vec<PathBuf>> {
+    let missing = needed.iter().filter(|needed| needed.find().is_none());
+    let packages = Vec::from_iter(missing.map(|needed| needed.package));
+    if !packages.is_empty() {
+        browser::install(&packages)?;
     }
-    let found = NEEDED.iter().map(|needed| {
+    let found = needed.iter().map(|needed| {
+        let Needed { what, package, variable, .. } = needed;
         needed.find().with_context(|| {
-            format!("{} is missing: install it, or set {}", needed.what, needed.variable)
+            format!("{what} is missing: install it (Debian: {package}), or set {variable}")
         })
     });
     found.collect()

@@ -70,6 +70,8 @@ pub enum Stage {
     /// Adds what the native program contributes to `dist/`.
     Schema,
     EndToEnd,
+    /// A short visit in WebKit, whose faults Chromium can't show.
+    Tour,
     WasmTests,
     Installed,
     OtherBrowsers,
@@ -93,6 +95,7 @@ impl Stage {
             Self::PageSize => "page size",
             Self::Schema => "schema and posters",
             Self::EndToEnd => "end-to-end tests",
+            Self::Tour => "tour in WebKit",
             Self::WasmTests => "tests as wasm",
             Self::Installed => "installed program",
             Self::OtherBrowsers => "Firefox and WebKit",
@@ -101,7 +104,10 @@ impl Stage {
 
     /// Returns true if the stage works on `dist/`.
     pub fn needs_page(self) -> bool {
-        matches!(self, Self::PageSize | Self::Schema | Self::EndToEnd | Self::OtherBrowsers)
+        matches!(
+            self,
+            Self::PageSize | Self::Schema | Self::EndToEnd | Self::Tour | Self::OtherBrowsers
+        )
     }
 
     /// Runs the stage. Where it consists of named tests, `only` may select some.
@@ -128,6 +134,7 @@ impl Stage {
             }
             Self::Schema => write_schema_and_posters(effort),
             Self::EndToEnd => e2e::run_stage(effort, only),
+            Self::Tour => browsers::tour(),
             Self::WasmTests => wasm_tests(effort),
             Self::Installed => installed::run(&installed::Options::default()),
             Self::OtherBrowsers => browsers::run(&browsers::Options::default()),

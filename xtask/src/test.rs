@@ -3,7 +3,7 @@
 use crate::node::Node;
 use crate::process::joined;
 use crate::stages::{Effort, Failures, Report, Stage};
-use crate::{browser, dist, rust, workspace};
+use crate::{browser, browsers, dist, rust, workspace};
 use anyhow::{Result, bail};
 use clap::Args;
 use std::thread;
@@ -29,6 +29,7 @@ const NATIVE_CHECKS: [Stage; 4] =
 const PAGE_CHECKS: [Stage; 4] =
     [Stage::PageSize, Stage::ClippyWasm, Stage::JavaScript, Stage::Schema];
 const THOROUGH_ONLY: [Stage; 3] = [Stage::WasmTests, Stage::Installed, Stage::OtherBrowsers];
+const HAS_WEBKIT: bool = cfg!(target_os = "linux");
 
 /// Runs the stages and returns true if they all pass.
 ///
@@ -41,7 +42,7 @@ pub fn run(options: &Options) -> Result<bool> {
     let effort = if options.thorough { Effort::Thorough } else { Effort::Normal };
     Failures::forget();
     let mut report = Report::new(effort);
-    let in_browser = [&[Stage::EndToEnd], &THOROUGH_ONLY[..]].concat();
+    let in_browser = [&[Stage::EndToEnd, Stage::Tour], &THOROUGH_ONLY[..]].concat();
     if options.native {
         run_each(&mut report, &[&NATIVE_CHECKS[..], &[Stage::NativeTests]].concat());
         let stages = [&[Stage::Page], &PAGE_CHECKS[..], &in_browser].concat();
@@ -52,14 +53,16 @@ pub fn run(options: &Options) -> Result<bool> {
     build_and_test_natively(&mut report, options)?;
     if options.skip_browser {
         report.leave_out(&in_browser, "because of --skip-browser");
-    } else if !options.thorough {
-        report.run(Stage::EndToEnd);
-        report.leave_out(&THOROUGH_ONLY, "runs with --thorough");
-    } else if cfg!(target_os = "linux") {
-        run_each(&mut report, &in_browser);
-    } else {
-        run_each(&mut report, &[Stage::EndToEnd, Stage::WasmTests, Stage::Installed]);
-        report.leave_out(&[Stage::OtherBrowsers], "WebKitGTK needs Linux");
+        return report.close();
+    }
+    for stage in in_browser {
+        if THOROUGH_ONLY.contains(&stage) && !options.thorough {
+            report.leave_out(&[stage], "runs with --thorough");
+        } else if matches!(stage, Stage::Tour | Stage::OtherBrowsers) && !HAS_WEBKIT {
+            report.leave_out(&[stage], "WebKitGTK needs Linux");
+        } else {
+            report.run(stage);
+        }
     }
     report.close()
 }
@@ -69,6 +72,9 @@ fn require_tools(options: &Options) -> Result<()> {
     let mut missing = Vec::from_iter(Node::find().err());
     if !options.skip_browser {
         missing.extend(browser::program().err());
+        if HAS_WEBKIT {
+            missing.extend(browsers::ready_for_tour().err());
+        }
     }
     if !missing.is_empty() {
         let advice = Vec::from_iter(missing.iter().map(|error| format!("{error:#}")));
