@@ -145,6 +145,9 @@ pub(crate) enum Keep {
     Answers,
 }
 
+#[cfg(any(target_arch = "wasm32", test))]
+pub(crate) use state::notices::NoticeButton;
+
 /// A dismissible message for the user.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Notice {

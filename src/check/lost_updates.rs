@@ -1,6 +1,6 @@
 //! Finds lost updates: a put dropped items of an acknowledged cart that its client had neither read nor
-//! written. Only a store that keeps one version does that; vector clocks would keep both carts (Dynamo
-//! section 4.4; Kingsbury, "Jepsen: Riak", 2013).
+//! written. A store that keeps one version does that (Dynamo section 4.4; Kingsbury, "Jepsen: Riak", 2013), and so
+//! does a clock per version if the put's number skips the cart's.
 //!
 //! The check walks a key's writes in the store's order and tracks the acknowledged items. A put drops an item
 //! once a node that had the item, or had confirmed it, stores that put. Until then both carts still exist.
@@ -9,7 +9,7 @@
 
 use crate::dynamo::ids::{KeyId, OpId};
 use crate::dynamo::value::Value;
-use crate::sim::ledger::{Ledger, OpRecord, Resolution};
+use crate::sim::ledger::{Ledger, OpRecord, Resolution, Skip};
 use crate::sort::Sorted;
 use std::ops::Range;
 use std::rc::Rc;
@@ -77,13 +77,14 @@ fn drops(
     let first = writes.last().map(|it| it.op);
     let since = ledger.iter().rev().take_while(|op| first.is_some_and(|first| op.op >= first));
     let by_time = Vec::from_iter(since.filter(|op| op.key == key && went_by_time(op, until)));
+    let skips = Vec::from_iter(writes.iter().rev().filter_map(|it| skipped(ledger, it, until)));
     writes.retain(|write| {
         !write.is_partial
             && (!has_clock(write) || by_time.first().is_some_and(|last| write.op < last.op))
     });
     writes.order_by_key(|write| rank(write));
     let mut acknowledged: Vec<(&Rc<str>, &OpRecord)> = Vec::new();
-    let mut found = Vec::new();
+    let mut found = skips;
     for put in writes {
         let kept = put.value.as_ref().map_or(&[][..], |value| items(put, value));
         let mut dropped = Vec::new();
@@ -105,6 +106,19 @@ fn drops(
         }
     }
     found
+}
+
+/// Returns the put that skipped a write before trace event `until`, and the items that it dropped.
+fn skipped<'a>(
+    ledger: &'a Ledger,
+    write: &'a OpRecord,
+    until: u32,
+) -> Option<(&'a OpRecord, Vec<Dropped<'a>>)> {
+    let Skip { by, event } = write.loss_by_skip().filter(|it| it.event < until)?;
+    let put = ledger.get(by).filter(|it| !it.is_delete() && !it.is_partial)?;
+    let kept = items(put, put.value.as_ref()?);
+    let gone = items(put, write.value.as_ref()?).iter().filter(|item| !kept.contains(item));
+    Some((put, gone.map(|item| Dropped { item, write: write.op, event }).collect()))
 }
 
 fn has_clock(write: &OpRecord) -> bool {

@@ -119,7 +119,7 @@ impl Placement {
 /// The versions that a client can expect its write to replace.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Replacing {
-    /// Exactly the versions in the client's context.
+    /// The versions in the client's context.
     Seen,
     /// The versions in the context, but only if the coordinator holds no others. Otherwise all are kept.
     SeenIfNothingElse,
@@ -178,7 +178,7 @@ impl Policy {
     pub fn replacing(&self) -> Replacing {
         match self.versioning {
             _ if self.has_leaders() => Replacing::Anything,
-            Versioning::DottedVersionVector => Replacing::Seen,
+            Versioning::DottedVersionVector | Versioning::ClockPerVersion => Replacing::Seen,
             Versioning::VectorClock => Replacing::SeenIfNothingElse,
             Versioning::LastWriteWins => Replacing::Older,
             Versioning::LastArrivalWins => Replacing::Anything,
@@ -191,7 +191,12 @@ impl Policy {
     }
 
     pub fn has_clocks(&self) -> bool {
-        matches!(self.versioning, Versioning::VectorClock | Versioning::DottedVersionVector)
+        match self.versioning {
+            Versioning::VectorClock
+            | Versioning::DottedVersionVector
+            | Versioning::ClockPerVersion => true,
+            Versioning::LastWriteWins | Versioning::LastArrivalWins => false,
+        }
     }
 
     /// Returns true if the coordinator must be a replica and store a write before replicating it. That counts

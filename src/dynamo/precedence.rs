@@ -9,7 +9,7 @@ use super::version::{Record, Version};
 /// Returns true if merging the two versions keeps nothing of `other`. Always false with last-arrival-wins.
 pub fn replaces(versioning: Versioning, one: &Version, other: &Version) -> bool {
     match versioning {
-        Versioning::VectorClock | Versioning::DottedVersionVector => {
+        Versioning::VectorClock | Versioning::DottedVersionVector | Versioning::ClockPerVersion => {
             one.relation(other, versioning) == Some(Relation::After)
         }
         Versioning::LastWriteWins => {

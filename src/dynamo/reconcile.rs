@@ -3,10 +3,11 @@
 //!
 //! The clock rules follow `riak_object:update/5` and `riak_object:merge/2`. A put whose context descends from
 //! the local record overwrites it, and any other put adds a sibling. With dotted version vectors (Almeida et
-//! al. 2014; `dotted_copies`), a put drops exactly the siblings its client saw. Without dots, a put with a
-//! stale context keeps them all.
+//! al. 2014; `dotted_copies`), a put drops exactly the siblings its client saw. With one clock for all
+//! siblings, a put with a stale context keeps them all. `version_clocks` has the textbooks' rule.
 
 mod dotted_copies;
+mod version_clocks;
 
 use super::cell::{Row, Stamp};
 use super::clock::{Actor, Relation, VectorClock};
@@ -47,6 +48,9 @@ pub fn merge(versioning: Versioning, mine: &Record, theirs: &Record) -> Record {
         Versioning::VectorClock => merge_by_clock(mine, theirs),
         Versioning::DottedVersionVector => {
             with_history_of(mine, theirs, dotted_copies::join(&[mine, theirs]))
+        }
+        Versioning::ClockPerVersion => {
+            with_history_of(mine, theirs, version_clocks::join(mine, theirs))
         }
         Versioning::LastWriteWins => merge_by_timestamp(mine, theirs),
         Versioning::LastArrivalWins => theirs.clone(),
@@ -135,8 +139,8 @@ pub fn absorb(versioning: Versioning, mine: &Rc<Record>, incoming: &Rc<Record>) 
         Versioning::VectorClock | Versioning::DottedVersionVector => {
             Rc::new(merge(versioning, mine, incoming))
         }
-        Versioning::LastWriteWins => {
-            let merged = merge_by_timestamp(mine, incoming);
+        Versioning::LastWriteWins | Versioning::ClockPerVersion => {
+            let merged = merge(versioning, mine, incoming);
             let whole = [mine, incoming].into_iter().find(|one| one.as_ref() == &merged);
             whole.map_or_else(|| Rc::new(merged), Rc::clone)
         }
@@ -184,6 +188,7 @@ pub(crate) fn update_with_skew(
             })
         }
         Versioning::LastArrivalWins => Record::single(plain(write, now)),
+        Versioning::ClockPerVersion => version_clocks::update(local, write, actor, now),
         Versioning::VectorClock | Versioning::DottedVersionVector => match actor {
             Actor::Client(_) => {
                 let incoming = stamped(write, write.context, actor, now);

@@ -113,6 +113,15 @@ impl Version {
         other.dot.is_some_and(|dot| self.context.contains(dot))
     }
 
+    /// Returns true if this version's counters are higher than `other`'s only because its coordinator skipped
+    /// that number. Its writer's context doesn't cover `other`.
+    pub(crate) fn skips(&self, other: &Self) -> bool {
+        let actor = |version: &Self| version.dot.map(|dot| dot.actor);
+        actor(self) == actor(other)
+            && !self.has_seen(other)
+            && self.clock().dominates(&other.clock())
+    }
+
     /// Returns the causal order of two versions, or `None` without clocks. The stage, the log and
     /// expectations all use this. Without dots it compares clocks as the paper does, which can overstate what
     /// a writer saw.
@@ -120,7 +129,9 @@ impl Version {
         let (Some(mine), Some(theirs)) = (self.dot, other.dot) else { return None };
         Some(match versioning {
             Versioning::LastWriteWins | Versioning::LastArrivalWins => return None,
-            Versioning::VectorClock => self.clock().relation(&other.clock()),
+            Versioning::VectorClock | Versioning::ClockPerVersion => {
+                self.clock().relation(&other.clock())
+            }
             Versioning::DottedVersionVector if mine == theirs && self.same_as(other) => {
                 Relation::Equal
             }
@@ -156,6 +167,13 @@ impl Version {
         }
         clock
     }
+}
+
+/// Returns the smallest clock that covers all of these versions.
+pub(crate) fn joined_clock<'a>(versions: impl IntoIterator<Item = &'a Rc<Version>>) -> VectorClock {
+    let mut clock = VectorClock::new();
+    versions.into_iter().for_each(|version| clock.merge(&version.clock()));
+    clock
 }
 
 /// The number of recent writes that a leader tracks per key for deduplication. An older request is treated as
@@ -246,6 +264,9 @@ impl Record {
     /// version's context. With dots, the siblings' own actors are kept, or no context could ever supersede
     /// those siblings.
     pub fn truncate_clock(&mut self, limit: u16, versioning: Versioning, written_by: OpId) {
+        if versioning == Versioning::ClockPerVersion {
+            return self.truncate_version(limit, written_by);
+        }
         let spares = |actor: Actor| {
             let mut dots = self.siblings.iter().filter_map(|version| version.dot);
             versioning == Versioning::DottedVersionVector && dots.any(|dot| dot.actor == actor)
@@ -259,6 +280,16 @@ impl Record {
             version.context.keep_actors(|actor| self.clock.counter(actor) > 0);
             *written = Rc::new(version);
         }
+    }
+
+    /// Drops the oldest entries from one version's own clock, and leaves its siblings' alone.
+    fn truncate_version(&mut self, limit: u16, written_by: OpId) {
+        for version in self.siblings.iter_mut().filter(|it| it.origin == written_by) {
+            let mut clock = version.clock();
+            clock.truncate_sparing(limit, |actor| version.dot.is_some_and(|it| it.actor == actor));
+            Rc::make_mut(version).context.keep_actors(|actor| clock.counter(actor) > 0);
+        }
+        self.clock = joined_clock(&self.siblings);
     }
 
     /// Merges the applied writes of two copies from the same term. The later copy's list already includes the

@@ -41,7 +41,7 @@ pub fn carried(
     };
     let few = record.filter(|record| record.siblings.len() <= SIBLINGS_MAX);
     let source = Source { index, world, key: key.id };
-    few.map(|record| live.values(source, &record.siblings)).unwrap_or_default()
+    few.map(|record| live.values(source, record)).unwrap_or_default()
 }
 
 /// Returns the key of a transfer or repair in a run with many keys, unless it's the key on the stage. Its

@@ -21,8 +21,8 @@ use crate::dynamo::quorum::level::Shortfall;
 use crate::dynamo::value::Value;
 use crate::scene::conditions::seat_number;
 use crate::scene::{
-    Activity, Area, CardTone, ClientGlyph, Focus, HeldValue, Order, Point, RequestKind,
-    RequestOutcome, Size,
+    Activity, Area, CardTone, ClientGlyph, Focus, HeldValue, Point, RequestKind, RequestOutcome,
+    Size,
 };
 use crate::sim::client::{Client, Ended};
 use crate::sim::trace::TraceEvent;
@@ -116,7 +116,7 @@ impl ClientCards<'_> {
     }
 
     fn context(&self, client: &Client) -> Option<String> {
-        let has_clocks = matches!(clocks::order(self.world), Order::Events | Order::Clocks);
+        let has_clocks = clocks::order(self.world).has_clocks();
         let is_untaught =
             self.focus.is_lesson && self.selection.view != crate::scene::StageView::Versions;
         if !has_clocks
@@ -207,11 +207,7 @@ impl ClientCards<'_> {
         let none = LiveVersions::default();
         let live = if ended.key == self.key { self.live } else { &none };
         let source = Source { index: self.index, world: self.world, key: ended.key };
-        client
-            .held
-            .get(&ended.key)
-            .map(|held| live.values(source, &held.siblings))
-            .unwrap_or_default()
+        client.held.get(&ended.key).map(|held| live.values(source, held)).unwrap_or_default()
     }
 
     fn found(&self, client: &Client, ended: Ended) -> CardText {
@@ -281,8 +277,11 @@ impl ClientCards<'_> {
         let cart = HeldValue { color, clock, key, ..self.live.only_peers().bare(value) };
         let version = self.live.siblings().find(|version| version.origin == op);
         let source = Source { index: self.index, world: self.world, key: self.key };
-        let sibling =
-            version.and_then(|one| self.live.values(source, std::slice::from_ref(one)).pop());
+        let reply = put.filter(|it| it.completed_event < Some(self.world.trace_length()));
+        let sibling = version.map(|one| match reply.and_then(|it| it.record.as_deref()) {
+            Some(copy) => self.live.value_in(source, one, copy, false),
+            None => self.live.value(source, one, false),
+        });
         // The card already names the writer.
         Some(sibling.map_or(cart, |sibling| HeldValue { writer: None, ..sibling }))
     }

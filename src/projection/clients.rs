@@ -1,6 +1,6 @@
 //! Client panels. Each one shows the key entered for that client.
 
-use super::clocks::clock;
+use super::clocks::{clock, order};
 use super::nodes::activity;
 use super::panels::siblings;
 use super::stale::stale_read;
@@ -11,6 +11,7 @@ use crate::dynamo::crdt::DataType;
 use crate::dynamo::ids::{Endpoint, KeyId};
 use crate::dynamo::message::Outcome;
 use crate::dynamo::policy::{KnobValue, Replacing, SerialConsistency};
+use crate::scene::Order;
 use crate::scene::conditions::{ConditionPanel, VotersSwitch, next_condition, seat_number};
 use crate::scene::{ClientPanel, KeyForm, Replaces};
 use crate::sim::client::Client;
@@ -79,6 +80,7 @@ fn replaces(world: &World, client: &Client, key: KeyId, is_blind: bool) -> Repla
     match (world.cluster().policy.replacing(), client.held.get(&key)) {
         (Replacing::Older, _) => Replaces::Older,
         (Replacing::Anything, _) => Replaces::Anything,
+        _ if order(world) == Order::VersionClocks => Replaces::LowerClocks,
         (_, Some(held)) if held.siblings.is_empty() => Replaces::NothingThere,
         _ if is_blind => Replaces::Nothing,
         (Replacing::Seen, _) => Replaces::Seen(seen()),

@@ -3,7 +3,7 @@
 use super::ring::color;
 use crate::dynamo::clock::{Actor, VectorClock};
 use crate::dynamo::policy::Versioning;
-use crate::dynamo::version::Version;
+use crate::dynamo::version::{Record, Version};
 use crate::scene::{ClockEntry, Order, VersionClock};
 use crate::sim::names::Names;
 use crate::sim::world::World;
@@ -21,9 +21,20 @@ pub fn order(world: &World) -> Order {
         _ if policy.has_leaders() => Order::Leader,
         Versioning::DottedVersionVector => Order::Events,
         Versioning::VectorClock => Order::Clocks,
+        Versioning::ClockPerVersion => Order::VersionClocks,
         Versioning::LastWriteWins => Order::Time,
         Versioning::LastArrivalWins => Order::Arrival,
     }
+}
+
+/// Returns true if the store keeps a version's dot apart, and the counters alone would claim more than its writer saw.
+fn needs_dot(world: &World, version: &Version) -> bool {
+    order(world) == Order::Events && !version.is_contiguous()
+}
+
+/// Returns the one clock that a copy's siblings share, if the policy gives them none of their own.
+pub(super) fn shared<'a>(world: &World, copy: &'a Record) -> Option<&'a VectorClock> {
+    (order(world) == Order::Clocks && copy.siblings.len() > 1).then_some(&copy.clock)
 }
 
 /// Returns a version's clock. The dot is listed separately unless it directly follows the context. A leader's
@@ -33,7 +44,7 @@ pub fn version_clock(world: &World, version: &Version) -> VersionClock {
         return VersionClock::default();
     }
     let names = world.names();
-    let Some(dot) = version.dot.filter(|_| !version.is_contiguous()) else {
+    let Some(dot) = version.dot.filter(|_| needs_dot(world, version)) else {
         return VersionClock { entries: clock(names, &version.clock()), ..VersionClock::default() };
     };
     let seen = version.past().counter(dot.actor);
@@ -44,15 +55,14 @@ pub fn version_clock(world: &World, version: &Version) -> VersionClock {
     }
 }
 
-/// Formats a version's clock as the paper does, as in "Sx:2 Sy:1".
-pub(super) fn counters(world: &World, version: &Version) -> String {
-    page::clock(&clock(world.names(), &version.clock()))
+/// Formats a clock as the paper does, as in "Sx:2 Sy:1".
+pub(super) fn counters(world: &World, of: &VectorClock) -> String {
+    page::clock(&clock(world.names(), of))
 }
 
 /// Formats the writer's context, if the counters claim more than it had seen.
 pub(super) fn saw(world: &World, version: &Version) -> Option<Rc<str>> {
-    let has_gap = !version.is_contiguous() && matches!(order(world), Order::Events | Order::Clocks);
-    has_gap.then(|| page::saw(&clock(world.names(), version.past())).into())
+    needs_dot(world, version).then(|| page::saw(&clock(world.names(), version.past())).into())
 }
 
 /// Returns a version's timestamp if versions are ordered by time or arrival.

@@ -16,6 +16,7 @@ use crate::sim::command::Command;
 use crate::sim::history::History;
 use crate::sim::trace::{TraceKind, find};
 use crate::sim::world::Health;
+use crate::text::why::Wording;
 use crate::text::{log, page};
 
 /// A run at its cursor, with the key on the stage.
@@ -84,7 +85,7 @@ impl Headlines<'_> {
     }
 
     fn of_pin(self, pin: &Pin) -> Headline {
-        if let Some((write, text)) = self.lost_to_timestamp(pin.subject) {
+        if let Some((write, text)) = self.lost_by_rank(pin.subject) {
             return Headline {
                 has_cure: false,
                 text: text.into(),
@@ -100,8 +101,8 @@ impl Headlines<'_> {
         Headline { has_cure: false, text, tone: pin.tone, question: self.question(pin.subject) }
     }
 
-    /// Returns the lost write behind a line, and its headline, if a later timestamp beat it.
-    fn lost_to_timestamp(self, subject: Subject) -> Option<(OpId, String)> {
+    /// Returns the lost write behind a line, and its headline, if a later timestamp or a higher number beat it.
+    fn lost_by_rank(self, subject: Subject) -> Option<(OpId, String)> {
         let write = match subject {
             Subject::LostWrite(write) => write,
             // A put's reply can come after the last copy of its value has lost.
@@ -109,7 +110,9 @@ impl Headlines<'_> {
             _ => return None,
         };
         let lost = self.lost.iter().find(|lost| lost.op == write.0)?;
-        Some((write, page::lost_to_timestamp(lost, self.wrong_clock(write, lost))?))
+        let words = Wording { names: self.history.world().names(), ledger: &self.index.ledger };
+        let by_time = || page::lost_to_timestamp(lost, self.wrong_clock(write, lost));
+        Some((write, words.lost_by_skip(write).or_else(by_time)?))
     }
 
     /// Returns the single leader's name if `event` crashed it and no other node takes writes.

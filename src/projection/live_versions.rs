@@ -182,12 +182,28 @@ impl LiveVersions {
         self.lettered.iter().map(|(live, _)| live)
     }
 
-    /// Formats a key's versions for a card or a message, sorted by color.
-    pub fn values(&self, source: Source<'_>, versions: &[Rc<Version>]) -> Vec<HeldValue> {
-        let value = |one: &Rc<Version>| self.value(source, one, versions.len() > 1);
-        let mut values: Vec<HeldValue> = versions.iter().map(value).collect();
+    /// Formats a copy's versions for a card or a message, sorted by color.
+    pub fn values(&self, source: Source<'_>, copy: &Record) -> Vec<HeldValue> {
+        let value = |one: &Rc<Version>| self.value_in(source, one, copy, false);
+        let mut values: Vec<HeldValue> = copy.siblings.iter().map(value).collect();
         values.order_by_key(|value| value.color);
         values
+    }
+
+    /// Formats one of a copy's versions. `has_rival` is true if another copy holds a sibling.
+    pub(super) fn value_in(
+        &self,
+        source: Source<'_>,
+        version: &Version,
+        copy: &Record,
+        has_rival: bool,
+    ) -> HeldValue {
+        let mut value = self.value(source, version, has_rival || copy.siblings.len() > 1);
+        if let Some((clock, shared)) = value.clock.as_mut().zip(clocks::shared(source.world, copy))
+        {
+            *clock = clocks::counters(source.world, shared).into();
+        }
+        value
     }
 
     /// Formats a version. `has_company` is true if its copy holds others too.
@@ -262,7 +278,9 @@ impl LiveVersions {
 /// Returns the clock or timestamp that orders a version. A log or the order of arrival needs neither.
 pub(super) fn clock(world: &World, version: &Version) -> Option<Rc<str>> {
     let text = match clocks::order(world) {
-        Order::Events | Order::Clocks => clocks::counters(world, version),
+        Order::Events | Order::Clocks | Order::VersionClocks => {
+            clocks::counters(world, &version.clock())
+        }
         Order::Time => carts::short_stamp(version.timestamp_us),
         Order::Leader | Order::Arrival => return None,
     };

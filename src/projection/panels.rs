@@ -1,6 +1,6 @@
 //! The quorum, replica and node panels beside the stage.
 
-use super::clocks::{clock, order, time_stamp, version_clock};
+use super::clocks::{clock, shared, time_stamp, version_clock};
 use super::live_versions::LiveVersions;
 use super::nodes::{leader_role, member_status, ring_is_old, state};
 use super::ring::{color, has_ring};
@@ -13,8 +13,8 @@ use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::value::Value;
 use crate::dynamo::version::{Record, Version};
 use crate::scene::{
-    Agreement, ClockEntry, CountRow, NodePanel, Order, QuorumPanel, ReplicaRow, ReplicasPanel,
-    Sibling, VersionClock,
+    Agreement, ClockEntry, CountRow, NodePanel, QuorumPanel, ReplicaRow, ReplicasPanel, Sibling,
+    VersionClock,
 };
 use crate::sim::world::{Health, Host, World};
 use crate::text::log;
@@ -26,19 +26,14 @@ const SIBLINGS_MAX: usize = 40;
 pub fn siblings(index: &TraceIndex, world: &World, key: Key, record: &Record) -> Vec<Sibling> {
     let newest = record.siblings.len().saturating_sub(SIBLINGS_MAX);
     let shown = record.siblings[newest..].iter();
-    let shares = shares_clock(world, record);
+    let shares = shared(world, record).is_some();
     shown.map(|version| sibling(index, world, key, version, shares)).collect()
-}
-
-/// Returns true if the siblings have no dots and share a single vector clock.
-fn shares_clock(world: &World, record: &Record) -> bool {
-    record.siblings.len() > 1 && order(world) == Order::Clocks
 }
 
 /// Returns the siblings' shared clock, or an empty list if they don't share one.
 pub fn shared_clock(world: &World, record: Option<&Record>) -> Vec<ClockEntry> {
-    let record = record.filter(|record| shares_clock(world, record));
-    record.map_or_else(Vec::new, |record| clock(world.names(), &record.clock))
+    let found = record.and_then(|record| shared(world, record));
+    found.map_or_else(Vec::new, |it| clock(world.names(), it))
 }
 
 fn sibling(

@@ -38,6 +38,9 @@ pub fn system(preset: &'static str, policy: &Policy, setup: &Setup) -> SystemPan
         mode: policy.effective_mode(),
         has_log: policy.has_leaders(),
         knobs,
+        switched_off: Vec::from_iter(
+            Knob::ALL.iter().filter_map(|knob| Some((*knob, policy.switched_off(preset, *knob)?))),
+        ),
         nodes: setup.names.nodes.clone(),
         clients: setup.names.clients.clone(),
         virtual_nodes: policy.virtual_nodes,

@@ -85,6 +85,8 @@ pub enum Replaces {
     Older,
     /// Whatever the coordinator holds.
     Anything,
+    /// Every version with lower counters, seen or not.
+    LowerClocks,
 }
 
 /// N, R and W, and the guarantees they give.

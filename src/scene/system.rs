@@ -19,6 +19,8 @@ pub struct SystemPanel {
     pub(crate) has_log: bool,
     /// All other settings.
     pub knobs: Vec<KnobRow>,
+    /// The rules that we left off although the real system runs them, each with the value that switches it on.
+    pub(crate) switched_off: Vec<(Knob, KnobValue)>,
     /// The initial nodes.
     pub nodes: Vec<Rc<str>>,
     pub clients: Vec<Rc<str>>,

@@ -6,9 +6,11 @@ mod frontier;
 mod initial;
 mod notes;
 mod resolution;
+mod skips;
 mod updates;
 
 pub(crate) use resolution::Resolution;
+pub(crate) use skips::Skip;
 pub(crate) use updates::Run;
 
 use super::client::OpKind;
@@ -96,6 +98,8 @@ pub struct OpRecord {
     pub(crate) ttl: Option<SimDuration>,
     /// Whether the clock limit dropped part of the context that the client sent.
     pub(crate) is_truncated: bool,
+    /// The write that replaced this one without covering it.
+    pub(crate) skipped: Option<Skip>,
     /// Each time that a node's copy gained the write, in order.
     pub(crate) stores: Vec<Store>,
     /// A request that is coordinated twice gets two dots.
@@ -349,6 +353,9 @@ impl Ledger {
                     && record.crdt.is_none()
                 {
                     self.read_store((*node, number), *op, before.as_deref(), record);
+                    if let Some((op, before)) = op.zip(before.as_deref()) {
+                        self.read_skips((op, number), before, record);
+                    }
                 }
             }
             TraceKind::Commanded(command) => {
@@ -439,6 +446,7 @@ fn begin(request: &ClientRequest, number: u32, at: SimTime) -> OpRecord {
         hints: Vec::new(),
         resolution: None,
         ttl: if let RequestBody::Put { ttl, .. } = request.ask { ttl } else { None },
+        skipped: None,
         stores: Vec::new(),
         dots: Vec::new(),
         intent: request.intent.clone(),

@@ -60,6 +60,7 @@ pub(crate) mod seat;
 pub(crate) mod sequence;
 pub(crate) mod shop;
 mod stage;
+pub(crate) mod switched_off;
 pub(crate) mod teach;
 pub mod timeline;
 mod trees;

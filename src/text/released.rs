@@ -148,7 +148,7 @@ pub fn versions_meaning(live: u32, known: u32, order: Order) -> &'static str {
         (Order::Arrival, _) => "Each replica keeps the write that arrives last.",
         (_, 1) if known == 1 => "The first version.",
         (_, 1) => "Each arrow points from a version to its replacement.",
-        (Order::Events, _) => {
+        (Order::Events | Order::VersionClocks, _) => {
             "Their clocks are concurrent, so they all stay until a client merges them."
         }
         (Order::Clocks, _) => "These siblings share one clock, so their order is unknown.",

@@ -227,6 +227,9 @@ impl Moment<'_> {
                     assert!(!has_read || named == siblings.len(), "{what}");
                 }
                 Replaces::Nothing => assert!(card.context.is_empty(), "{what}"),
+                Replaces::LowerClocks => {
+                    assert_eq!(world.cluster().policy.versioning, Versioning::ClockPerVersion);
+                }
                 Replaces::NothingThere => assert!(siblings.is_empty(), "{what}"),
                 Replaces::Older | Replaces::Anything => {
                     let policy = &world.cluster().policy;

@@ -13,6 +13,7 @@ mod scenarios;
 mod snapshot;
 mod stale_reads;
 mod truth;
+mod version_clocks;
 mod why;
 
 use quorumscope::lab::swarm::{self, Failure};

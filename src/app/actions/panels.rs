@@ -26,6 +26,11 @@ impl Model {
         self.notices.without_passed_time()
     }
 
+    #[cfg(any(target_arch = "wasm32", test))]
+    pub(crate) fn notice_button(&self) -> Option<crate::app::NoticeButton> {
+        self.notices.button().cloned()
+    }
+
     /// Closes the open panel and the inspectors.
     pub(in crate::app) fn close_panels(&mut self) {
         self.panel = Panel::Home;

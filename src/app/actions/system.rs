@@ -1,11 +1,11 @@
 //! Changes the preset, policy and cluster. Changes that a running cluster supports are ordinary commands. The
 //! others start a new run and notify the user.
 
-use crate::app::Tone;
 use crate::app::forms::cluster::{ClusterDraft, number_in};
 use crate::app::model::Model;
 use crate::app::state::header::Header;
 use crate::app::state::run::played;
+use crate::app::{ClusterMsg, Tone};
 use crate::checked::saturate;
 use crate::dynamo::policy::{Knob, KnobValue, Policy, System};
 use crate::projection;
@@ -51,6 +51,12 @@ impl Model {
         let repeats =
             (may_repeat && up < policy.quorum.n.into()).then_some(page::workbench::STANDS_IN_TWICE);
         repeats.or_else(|| projection::caveat(self.header.preset, policy))
+    }
+
+    /// Returns the message that switches on a rule which we left off, although the real system runs it.
+    pub(crate) fn switch_on(&self, knob: Knob) -> Option<ClusterMsg> {
+        let value = self.history.world().cluster().policy.switched_off(self.header.preset, knob)?;
+        Some(ClusterMsg::SetKnob(knob, value))
     }
 
     /// Sets a policy knob, starting a new run if it can't change at run time. Returns true if the run

@@ -62,7 +62,7 @@ impl Model {
             has_clocks: policy.has_clocks(),
             is_last_write_wins,
             clients: world.names().clients.iter().cloned().zip(fast).collect(),
-            label: words::rule(Resolution::of_policy(policy)),
+            label: words::rule_in_force(policy),
         }))
     }
 

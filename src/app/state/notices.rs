@@ -1,6 +1,6 @@
 //! The notices on screen.
 
-use crate::app::{Notice, Tone};
+use crate::app::{Msg, Notice, Tone, ViewMsg};
 use crate::sim::names::contained;
 use std::rc::Rc;
 
@@ -17,6 +17,15 @@ pub(in crate::app) enum Topic {
     Time,
 }
 
+/// A button in a notice.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct NoticeButton {
+    /// The notice's ID.
+    pub notice: u32,
+    pub label: &'static str,
+    pub messages: Vec<Msg>,
+}
+
 #[derive(Debug, Default)]
 pub(in crate::app) struct Notices {
     shown: Vec<Notice>,
@@ -25,6 +34,7 @@ pub(in crate::app) struct Notices {
     latest: [Option<u32>; 3],
     /// The ID of the latest notice that says how much time passed.
     passed_time: Option<u32>,
+    button: Option<NoticeButton>,
 }
 
 impl Notices {
@@ -61,6 +71,18 @@ impl Notices {
         self.withdraw(topic);
         self.latest[topic as usize] = Some(self.next_id);
         self.show(tone, text);
+    }
+
+    /// Gives the newest notice a button that sends these messages, and dismisses it.
+    pub fn add_button(&mut self, label: &'static str, mut messages: Vec<Msg>) {
+        let Some(notice) = self.shown.last().map(|it| it.id) else { return };
+        messages.insert(0, ViewMsg::DismissNotice(notice).into());
+        self.button = Some(NoticeButton { notice, label, messages });
+    }
+
+    #[cfg(any(target_arch = "wasm32", test))]
+    pub fn button(&self) -> Option<&NoticeButton> {
+        self.button.as_ref().filter(|button| self.shown.iter().any(|it| it.id == button.notice))
     }
 
     pub fn show_passed_time(&mut self, text: Rc<str>) {

@@ -1,5 +1,7 @@
 //! What the workbench says and offers when there are siblings.
 
+mod plain_clocks;
+
 use super::live::{ALICE, BOB, click, replicas, request, workbench};
 use crate::app::{ClientMsg, ClusterMsg, MergeChoice, Model, Msg, ViewMsg, WhyMsg, update};
 use crate::check::why::{Change, Fact, Inquiry, Question};

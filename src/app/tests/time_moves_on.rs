@@ -6,10 +6,12 @@ use crate::check::forecast::Forecast;
 use crate::check::why::Question;
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::message::Outcome;
+use crate::dynamo::policy::{Knob, KnobValue};
 use crate::scene::{End, LinkChange, NodeState, NodeStatus};
 use crate::sim::traffic::Traffic;
 use crate::sim::world::RECOVERY_MAX;
 use crate::text::log;
+use crate::text::page::switched_off;
 
 const STRICT: &str = "preset=dynamo&nodes=6&n=3&r=2&w=2&sloppy=off";
 
@@ -130,8 +132,26 @@ fn play_stops_on_the_next_repair_and_names_its_source() {
 }
 
 #[test]
-fn play_says_when_only_a_read_would_repair() {
+fn play_offers_the_anti_entropy_that_we_switched_off() {
     let (mut model, victim) = with_stale_replica("sloppy=off");
+    click(&mut model, ClusterMsg::Restart(victim));
+    click(&mut model, TimeMsg::Play);
+    assert_eq!(last_notice(&model), Some(&*switched_off::no_repair("dynamo")));
+    let knobs = |model: &Model| Vec::from_iter(model.system().switched_off.iter().map(|it| it.0));
+    assert_eq!(knobs(&model), [Knob::AntiEntropy, Knob::Gossip]);
+    let mut messages = model.notice_button().expect("an offer").messages;
+    let last = messages.pop().expect("a message");
+    messages.into_iter().for_each(|msg| drop(update(&mut model, msg)));
+    click(&mut model, last);
+    let headline = model.scene().headline.clone().expect("a headline");
+    assert!(matches!(headline.question, Some(Question::CatchUp { node, .. }) if node.0 == victim));
+    assert_eq!((model.notice_button(), knobs(&model)), (None, vec![Knob::Gossip]));
+}
+
+#[test]
+fn play_says_when_only_a_read_would_repair() {
+    let (mut model, victim) = with_stale_replica("preset=riak&sloppy=off");
+    click(&mut model, ClusterMsg::SetKnob(Knob::AntiEntropy, KnobValue::Duration(None)));
     click(&mut model, ClusterMsg::Restart(victim));
     let before = model.time;
     click(&mut model, TimeMsg::Play);

@@ -1,17 +1,19 @@
 //! Keeps the clock running where a real cluster's would: after an outage, and until the next repair. The time that
 //! passes is ordinary time in the run.
 
-use crate::app::Tone;
 use crate::app::model::Model;
 use crate::app::state::hurry::{Goal, Hurry};
 use crate::app::state::notices::Topic;
+use crate::app::{TimeMsg, Tone};
 use crate::check::forecast::{Forecast, forecast};
 use crate::dynamo::message::{ExchangeStep, Message};
 use crate::dynamo::note::Note;
+use crate::dynamo::policy::Knob;
 use crate::sim::flight::Flight;
 use crate::sim::trace::{TraceKind, place};
 use crate::sim::world::RECOVERY_MAX;
 use crate::text::log;
+use crate::text::page::switched_off;
 use crate::time::{SimDuration, SimTime};
 
 /// The speed multiplier: 20 simulated seconds take one at the default speed.
@@ -52,9 +54,17 @@ impl Model {
         if let Forecast::Within(length) = coming {
             let goal = Goal::Repair { unread: world.trace_length() };
             self.playback.hurry = Some(Hurry { goal, since: self.time, limit: self.time + length });
-        } else {
-            self.pause();
-            self.notify_of_time(log::no_repair(coming));
+            return;
+        }
+        self.pause();
+        let is_unrepaired = matches!(coming, Forecast::OnlyByRead | Forecast::Never);
+        match self.switch_on(Knob::AntiEntropy).filter(|_| is_unrepaired) {
+            Some(switch) => {
+                self.notify_of_time(switched_off::no_repair(self.header.preset));
+                let messages = vec![switch.into(), TimeMsg::Play.into()];
+                self.notices.add_button(switched_off::SWITCH_ON, messages);
+            }
+            None => self.notify_of_time(log::no_repair(coming)),
         }
     }
 

@@ -22,7 +22,8 @@ impl Candidates<'_> {
         let fact = Fact::Unseen { put: put.op, write: write.op, items: update.items.clone() };
         self.add(put.invoked_event, Endpoint::Client(put.client), fact, test);
         // A node that stored a sibling kept both. The later change of rule is the cause.
-        let has_replaced = put.resolution != Some(Resolution::Siblings);
+        let has_replaced = put.resolution != Some(Resolution::Siblings)
+            || write.skipped.is_some_and(|it| it.by == put.op);
         for store in put.stores_before(self.end).filter(|_| has_replaced) {
             if write.was_stored_on(store.node, store.event)
                 || write.told_by.iter().any(|replica| replica.holder == store.node)
@@ -88,7 +89,9 @@ impl Candidates<'_> {
 
     /// Adds that a node preferred the copy `kept` to a write.
     pub fn add_outranking(&mut self, node: NodeId, write: &OpRecord, kept: &Record, event: u32) {
-        let Some(winner) = kept.siblings.last().map(|version| version.origin) else { return };
+        let Some(last) = kept.siblings.last().map(|version| version.origin) else { return };
+        let is_kept = |op: &OpId| kept.siblings.iter().any(|version| version.origin == *op);
+        let winner = write.skipped.map(|it| it.by).filter(is_kept).unwrap_or(last);
         let is_older = |own: i64| kept.siblings.iter().all(|version| version.timestamp_us < own);
         if timestamp(write).is_some_and(is_older) {
             // The write would have won, so the node took it for another replica, or not at all.

@@ -259,8 +259,11 @@ impl Node {
         let ttl = ttl.map(|ttl| ttl + policy.expiry_delay);
         let write = ClientWrite { origin: request.op, value, context: &context, timestamp_us, ttl };
         let actor = self.actor(policy.actor, request, role, local);
-        let is_truncated =
-            policy.clock_limit.is_some() && policy.versioning == Versioning::DottedVersionVector;
+        let is_truncated = policy.clock_limit.is_some()
+            && matches!(
+                policy.versioning,
+                Versioning::DottedVersionVector | Versioning::ClockPerVersion
+            );
         let whole = local.filter(|_| is_truncated);
         let whole = whole.map(|local| self.with_own_count(key, role, actor, local));
         let local = whole.as_ref().or(local);

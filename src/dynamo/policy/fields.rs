@@ -283,7 +283,7 @@ words! {
 
     /// How versions are ordered and conflicts are resolved.
     pub enum Versioning {
-        /// One clock per record. Concurrent records become siblings.
+        /// One clock for all of a key's siblings. Concurrent records become siblings.
         VectorClock,
         /// A clock plus one dot per sibling. A write replaces exactly the versions its client saw.
         DottedVersionVector,
@@ -291,6 +291,9 @@ words! {
         LastWriteWins,
         /// The last write to reach a replica wins.
         LastArrivalWins,
+        /// One clock per version, as in textbooks. Higher counters replace lower ones, even if the writer
+        /// never saw that version.
+        ClockPerVersion,
     }
 
     /// Which actor increments the vector clock.

@@ -2,8 +2,8 @@
 
 use super::fields::DYNAMO;
 use super::{
-    ActorRule, Boundary, Detector, HintHolder, KeyHash, Offers, Placement, Policy, Quorum,
-    QuorumMode, ReadContacts, ReadRepair, Repeats, Topology, TreeShape, Versioning,
+    ActorRule, Boundary, Detector, HintHolder, KeyHash, Knob, KnobValue, Offers, Placement, Policy,
+    Quorum, QuorumMode, ReadContacts, ReadRepair, Repeats, Topology, TreeShape, Versioning,
 };
 use crate::dynamo::crdt::counter::CounterRule;
 use crate::time::SimDuration;
@@ -167,6 +167,14 @@ impl Policy {
             policy.placement = Placement::BalancedTokens;
         }
         policy.watchable()
+    }
+
+    /// Returns the value that switches on a rule which the real system runs, but its preset and this policy don't.
+    pub(crate) fn switched_off(&self, preset: &str, knob: Knob) -> Option<KnobValue> {
+        let off = KnobValue::Duration(None);
+        let on = knob.value(&Self::of_new_cluster(preset));
+        let is_off = knob.value(self) == off && knob.value(&Self::named(preset)?) == off;
+        (is_off && on != off && !self.has_leaders()).then_some(on)
     }
 
     /// Extends a single leader's request time-out, so that users can see the ten-second semi-sync time-out.

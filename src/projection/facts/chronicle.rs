@@ -6,7 +6,7 @@ mod reader;
 
 use crate::dynamo::ids::{Endpoint, NodeId, OpId};
 use crate::dynamo::message::ClientRequest;
-use crate::dynamo::version::Version;
+use crate::dynamo::version::{Record, Version};
 use crate::projection::request::QuorumProgress;
 use crate::scene::{End, NodeState, VersionLetter};
 use crate::sim::flight::{Flight, Loss};
@@ -81,6 +81,8 @@ pub(crate) struct Holding {
 pub(crate) struct Held {
     pub version: Rc<Version>,
     pub custody: Custody,
+    /// The copy that it's part of.
+    pub copy: Rc<Record>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

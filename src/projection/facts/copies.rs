@@ -129,15 +129,14 @@ impl<'a> Copies<'a> {
             })
         };
         let has_rival = !is_old && self.newest.len() > 1 && !policy.has_leaders();
-        let mut value =
-            self.live.value(self.source, version, has_rival || copy.record.siblings.len() > 1);
+        let mut value = self.live.value_in(self.source, version, copy.record, has_rival);
         let is_merge = self.source.index.is_merge(version.origin);
         // Only their clocks tell two versions of the same cart apart.
         let mut stored =
             self.all.iter().filter(|it| !it.is_hint).flat_map(|it| &it.record.siblings);
         let has_twin = stored.any(|it| it.origin != version.origin && it.value == version.value);
         if has_twin || is_merge && !is_old {
-            value.clock = self.live.value(self.source, version, true).clock;
+            value.clock = self.live.value_in(self.source, version, copy.record, true).clock;
         }
         let kept_for =
             if copy.replica.is_stand_in() { vec![copy.replica.primary] } else { Vec::new() };

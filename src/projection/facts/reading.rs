@@ -87,7 +87,11 @@ fn newest_in(moment: Moment<'_>, context: &VectorClock) -> Vec<Rc<Version>> {
         if written.event < moment.history.world().trace_length()
             && covers(context, &written.version)
         {
-            newest.retain(|older| !written.version.has_seen(older));
+            let is_skipped = |older: &Version| {
+                let skip = moment.index.ledger.get(older.origin).and_then(|it| it.skipped);
+                skip.is_some_and(|it| it.by == written.version.origin)
+            };
+            newest.retain(|older| !written.version.has_seen(older) && !is_skipped(older));
             newest.push(Rc::clone(&written.version));
         }
     }

@@ -42,7 +42,7 @@ impl Headlines<'_> {
             return self.of_pin(pin);
         }
         let lost = Question::LostWrite(op);
-        let (text, question) = match self.lost_to_timestamp(Subject::LostWrite(op)) {
+        let (text, question) = match self.lost_by_rank(Subject::LostWrite(op)) {
             Some((_, text)) => (text, lost),
             None if self.holds(lost) => (words::lost_write(&words.written(op)), lost),
             None => {

@@ -6,6 +6,7 @@ use super::centers::Centers;
 use crate::check::sweep::Setting;
 use crate::dynamo::ids::{Endpoint, NodeId};
 use crate::dynamo::policy::Topology;
+use crate::dynamo::policy::Versioning;
 use crate::dynamo::quorum::level::Level;
 use crate::projection::load::load;
 use crate::projection::nodes::member_status;
@@ -260,8 +261,12 @@ impl Story<'_> {
 
     fn why_lost(&self) -> Option<Reason<'_>> {
         let policy = &self.world().cluster().policy;
-        let keeps_siblings = policy.has_clocks() && !policy.has_leaders();
-        (!keeps_siblings && !self.has_other_losses()).then_some(Reason::Overwrites)
+        let reason = match policy.versioning {
+            _ if policy.has_leaders() || !policy.has_clocks() => Reason::Overwrites,
+            Versioning::ClockPerVersion => Reason::HigherCounters,
+            _ => return None,
+        };
+        (!self.has_other_losses()).then_some(reason)
     }
 
     /// Returns true if a write could have vanished in some other way than by a later put.

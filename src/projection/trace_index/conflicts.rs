@@ -51,6 +51,10 @@ impl TraceIndex {
             }
             return;
         }
+        let skipped = before.into_iter().flat_map(|it| &it.siblings);
+        if skipped.filter(|it| self.log_skipped_write(context, it.origin)).count() > 0 {
+            return;
+        }
         let (had, has) = (before.map_or(0, |before| before.siblings.len()), record.siblings.len());
         // Siblings that some node has held together are no news when they reach another.
         let is_news = has > 1 && self.conflicts.insert((key, fingerprint(record)));
@@ -198,6 +202,25 @@ impl TraceIndex {
         if rule == Some(Resolution::Siblings) {
             self.log_lost_updates(context, get.key);
         }
+    }
+
+    /// Logs a saved write as lost, if a higher number has replaced it as of this event. Returns true if so.
+    pub(super) fn log_skipped_write(&mut self, context: &EventContext<'_>, write: OpId) -> bool {
+        let is_now = |it: &&OpRecord| it.loss_by_skip().is_some_and(|it| it.event == context.event);
+        let Some(key) = self.ledger.get(write).filter(is_now).map(|it| it.key) else {
+            return false;
+        };
+        let words = Wording { names: context.names, ledger: &self.ledger };
+        let Some(text) = words.lost_by_skip(write) else { return false };
+        let now = context.event..context.event + 1;
+        let subject = match recent_lost_updates(&self.ledger, key, now).any(|it| it.write == write)
+        {
+            true => Subject::LostUpdate(write),
+            false => Subject::LostWrite(write),
+        };
+        self.push_landmark(context, Importance::Outcome, LandmarkKind::LostWrite, text);
+        self.pin(subject, CardTone::Bad);
+        true
     }
 
     /// Logs the puts that have just dropped acknowledged items.

@@ -72,6 +72,7 @@ impl TraceIndex {
         {
             self.log_lost_updates(context, key);
         }
+        self.log_skipped_write(context, op);
         self.log_if_lost(context, op);
     }
 
@@ -279,8 +280,10 @@ impl TraceIndex {
             .filter(|(_, other)| other.dot.is_some_and(|dot| version.context.contains(dot)))
             .collect();
         let is_superseded = |one: &Version| {
+            let skip = self.ledger.get(one.origin).and_then(|it| it.skipped);
             ancestors.iter().any(|(_, other)| {
-                other.origin != one.origin && one.dot.is_some_and(|dot| other.context.contains(dot))
+                other.origin != one.origin && other.has_seen(one)
+                    || skip.is_some_and(|it| it.by == other.origin)
             })
         };
         let newest = ancestors.iter().filter(|(_, one)| !is_superseded(one));

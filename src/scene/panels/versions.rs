@@ -51,6 +51,14 @@ pub enum Order {
     Leader,
     /// The last to arrive wins.
     Arrival,
+    /// Plain vector clocks. Each version has its own.
+    VersionClocks,
+}
+
+impl Order {
+    pub(crate) const fn has_clocks(self) -> bool {
+        matches!(self, Self::Events | Self::Clocks | Self::VersionClocks)
+    }
 }
 
 /// A version as shown in a panel.

@@ -19,7 +19,9 @@ impl Resolution {
     pub(crate) fn of_policy(policy: &Policy) -> Self {
         match policy.versioning {
             _ if policy.has_leaders() => Self::Leader,
-            Versioning::VectorClock | Versioning::DottedVersionVector => Self::Siblings,
+            Versioning::VectorClock
+            | Versioning::DottedVersionVector
+            | Versioning::ClockPerVersion => Self::Siblings,
             Versioning::LastWriteWins => Self::Timestamp,
             Versioning::LastArrivalWins => Self::Arrival,
         }

@@ -25,7 +25,7 @@ pub(crate) fn no_repair(forecast: Forecast) -> String {
         Forecast::Agreed => "Nothing to repair: the replicas agree.",
         Forecast::OutOfReach => "No repair will come while a replica is down, paused or cut off.",
         Forecast::OnlyByRead => {
-            "Only a read would repair the replicas: anti-entropy doesn't run by itself here."
+            "Only a read would repair the replicas: no anti-entropy is scheduled."
         }
         Forecast::Never => "No repair will come: read repair and anti-entropy are both off.",
         Forecast::NoData | Forecast::Within(_) => nothing_to_play(),

@@ -6,6 +6,7 @@ use crate::check::judge::whole;
 use crate::check::why::{Answer, Question};
 use crate::dynamo::ids::{Key, OpId};
 use crate::dynamo::message::{MessageKind, MessageRole, Outcome};
+use crate::dynamo::policy::{Policy, Versioning};
 use crate::sim::flight::Flight;
 use crate::sim::ledger::Resolution;
 use crate::sim::names::Names;
@@ -47,6 +48,15 @@ pub(crate) const fn rule(rule: Resolution) -> &'static str {
         Resolution::Siblings => VECTOR_CLOCKS,
         Resolution::Timestamp => LAST_WRITE_WINS,
         Resolution::Arrival | Resolution::Leader => "Last arrival wins",
+    }
+}
+
+/// Names the rule in force, and tells the kinds of vector clocks apart.
+pub(crate) fn rule_in_force(policy: &Policy) -> &'static str {
+    match (Resolution::of_policy(policy), policy.versioning) {
+        (Resolution::Siblings, Versioning::VectorClock) => "One shared clock",
+        (Resolution::Siblings, Versioning::ClockPerVersion) => "Clock per version",
+        (resolution, _) => rule(resolution),
     }
 }
 

@@ -12,8 +12,8 @@ pub(crate) const CALLS: [&str; 2] = [
     "Each node swaps news with a random peer.",
 ];
 pub(crate) const NO_GOSSIP: [&str; 2] = [
-    "These nodes don't gossip. The simulator tells them all about a join or leave at once.",
-    "No gossip: all hear of a join at once.",
+    "Gossip is switched off, so the simulator tells all nodes about a join or leave at once.",
+    "Gossip is off: all hear of a join at once.",
 ];
 pub(crate) const BY_GOSSIP: [&str; 2] = [
     "Each round, every node swaps news with a random peer. Arrows show who told whom.",
@@ -24,8 +24,8 @@ pub(crate) const BY_BROADCAST: [&str; 2] = [
     "One node announces it to everyone.",
 ];
 pub(crate) const AT_ONCE: [&str; 2] = [
-    "Without gossip, the simulator tells every node about the change at once.",
-    "No gossip: all hear of it at once.",
+    "Gossip is switched off, so the simulator tells every node about the change at once.",
+    "Gossip is off: all hear of it at once.",
 ];
 pub(crate) const NO_ROUNDS: &str = "Without gossip, there are no rounds to count.";
 pub(crate) const BY_ROUND: [&str; 3] = ["Nodes that know, by round", "Know, by round", "By round"];

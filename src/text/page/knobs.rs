@@ -14,8 +14,8 @@ pub const fn knob(knob: Knob) -> (&'static str, &'static str) {
     match knob {
         Knob::Versioning => (
             "Conflicts",
-            "Dynamo and Riak keep concurrent versions as siblings. Cassandra keeps the latest \
-             timestamp; in DynamoDB, the leader's log decides.",
+            "Vector clocks keep concurrent versions as siblings: textbooks give each version a clock, and Riak \
+             adds dots. Cassandra keeps the latest timestamp.",
         ),
         Knob::QuorumMode => (
             "Quorum",
@@ -187,6 +187,8 @@ pub fn knob_value(knob: Knob, value: KnobValue) -> Cow<'static, str> {
 /// Returns a menu label for values whose serialized name would be unclear.
 fn choice(knob: Knob, word: &str) -> Option<&'static str> {
     Some(match (knob, word) {
+        (Knob::Versioning, "vector-clock") => "one clock for all siblings",
+        (Knob::Versioning, "clock-per-version") => "a clock per version",
         (Knob::ReadContacts, "needed") => "as many as needed",
         (Knob::HintHolder, "stand-in") => "on a stand-in",
         (Knob::HintHolder, "coordinator") => "on the coordinator",
@@ -231,7 +233,7 @@ fn long(duration: SimDuration) -> String {
 
 /// Shows the preset's default for a knob that was changed.
 pub fn usual(knob: Knob, value: KnobValue, preset_name: &str) -> String {
-    format!("{} default: {}.", preset(preset_name).0, knob_value(knob, value))
+    format!("Our default for {}: {}.", preset(preset_name).0, knob_value(knob, value))
 }
 
 pub(crate) const fn quorum_mode(mode: QuorumMode) -> &'static str {
@@ -319,8 +321,8 @@ pub fn preset(name: &str) -> (&'static str, &'static str) {
         ),
         System::Dynamo => (
             "Dynamo",
-            "A replica coordinates puts, stand-ins count, and siblings are kept. Clocks here are dotted and \
-             never truncated; the paper's can lose writes or create false conflicts.",
+            "A replica coordinates puts, stand-ins count, and siblings are kept. We add dots to the \
+             paper's vector clocks, and never truncate them.",
         ),
     }
 }

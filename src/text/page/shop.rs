@@ -159,6 +159,8 @@ pub(crate) enum Reason<'a> {
     SloppyMiss,
     /// A put overwrites items that its shopper never saw. That needs no fault.
     Overwrites,
+    /// Two puts through one node, with a clock per version.
+    HigherCounters,
     /// Only the story of a visit can tell.
     AskVisit,
     Invitation,
@@ -203,7 +205,7 @@ pub(crate) fn headline(
             let (items, were) = if count == 1 { ("item", "was") } else { ("items", "were") };
             let items = format!("{} saved {items}", amount(count));
             match reason {
-                Some(Reason::Overwrites) => {
+                Some(Reason::Overwrites | Reason::HigherCounters) => {
                     format!("shoppers overwrote {items} from {from} to {to} s")
                 }
                 _ => format!("{items} {were} lost from {from} to {to} s"),
@@ -276,6 +278,9 @@ fn why(reason: Reason<'_>) -> String {
         Reason::SloppyMiss => "With stand-ins, a write and a read may use different nodes.",
         Reason::Overwrites => {
             "Without siblings or conditional writes, that happens even with no fault."
+        }
+        Reason::HigherCounters => {
+            "Without dots, a higher counter replaces a cart that it never saw."
         }
         Reason::AskVisit => "Pick a bad second below to find out why.",
         Reason::Invitation => "Click a node to break it.",

@@ -67,6 +67,8 @@ pub(crate) enum VersionRelation {
     ConcurrentByDots,
     /// The same, for two versions of one client.
     ConcurrentWithOwn,
+    /// Siblings without clocks of their own.
+    SharedClock,
     /// Concurrent by clocks that may have lost entries.
     Truncated,
     /// A counter was used twice.
@@ -121,6 +123,10 @@ pub(crate) fn verdict(
         }
         VersionRelation::ConcurrentByDots => despite_counters("its writer never saw"),
         VersionRelation::ConcurrentWithOwn => despite_counters("its context lacked"),
+        VersionRelation::SharedClock => (
+            "These siblings share one clock.".into(),
+            "It can't say which came first, so the store keeps both.".into(),
+        ),
         VersionRelation::Truncated => {
             ("By these truncated clocks, neither came first.".into(), both_ahead)
         }
@@ -183,7 +189,9 @@ fn capitalized(sentence: String) -> String {
 
 pub(crate) const fn rule(order: Order) -> &'static str {
     match order {
-        Order::Events | Order::Clocks => "Each write raises one counter of the version's clock.",
+        Order::Events | Order::Clocks | Order::VersionClocks => {
+            "Each write raises one counter of the version's clock."
+        }
         Order::Time => "The write with the highest timestamp wins.",
         Order::Leader => "The leader's log puts all writes in one order.",
         Order::Arrival => "Without clocks, each replica keeps the write that reaches it last.",
@@ -201,7 +209,7 @@ pub(crate) fn by_value(value: &str) -> String {
 /// Returns an empty name unless vector clocks order the versions.
 pub(crate) fn by_clock(order: Order, clock: Option<&str>) -> String {
     match (order, clock) {
-        (Order::Events | Order::Clocks, Some(clock)) => format!("[{clock}]"),
+        (Order::Events | Order::Clocks | Order::VersionClocks, Some(clock)) => format!("[{clock}]"),
         _ => String::new(),
     }
 }
@@ -302,6 +310,10 @@ pub(crate) const ORIGIN: &str = "empty";
 /// Captions a write whose counter skipped numbers that other writes had taken.
 pub(crate) fn took_next_number(writer: &str, actor: &str) -> Vec<String> {
     vec![format!("{writer}: {actor}'s next number"), writer.to_owned()]
+}
+
+pub(crate) fn shares_clock(writer: &str) -> Vec<String> {
+    vec![format!("{writer}: shared clock"), writer.to_owned()]
 }
 
 pub(crate) fn with_context(value: &str, saw: &str) -> String {

@@ -126,6 +126,9 @@ pub fn replaces(replaces: &Replaces) -> Cow<'static, str> {
         Replaces::SeenIfNothingElse(values) => {
             Cow::Owned(format!("Put replaces {}, if nothing else is there.", each(values)))
         }
+        Replaces::LowerClocks => {
+            Cow::Borrowed("Put replaces every version with a lower clock, seen or not.")
+        }
         Replaces::Older => Cow::Borrowed("Put replaces data with an older timestamp."),
         Replaces::Anything => Cow::Borrowed("Put replaces whatever is there."),
     }

@@ -314,9 +314,16 @@ impl Wording<'_> {
                 self.written(winner),
                 self.written(write)
             ),
-            Fact::Overwritten { write, winner } => {
-                format!("{who} kept {} instead of {}", self.written(winner), self.written(write))
-            }
+            Fact::Overwritten { write, winner } => match self.skipped_numbers(write, winner) {
+                Some([low, high]) => format!("without dots, {high} replaced the saved {low}"),
+                None => {
+                    format!(
+                        "{who} kept {} instead of {}",
+                        self.written(winner),
+                        self.written(write)
+                    )
+                }
+            },
             Fact::Merged(op) if returned_items(self.ledger, self.ledger.get(op)?).is_empty() => {
                 format!("{} had read the siblings before writing", self.client(op))
             }

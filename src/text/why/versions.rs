@@ -194,10 +194,39 @@ impl Wording<'_> {
                 format!("On {who}, {kept} replaced {loser}, because it arrived later.")
             }
             Some(Resolution::Timestamp) | None => format!("{who} kept {kept} instead of {loser}."),
-            Some(Resolution::Siblings) => format!(
-                "{who} discarded {loser}, because its clock looked older than that of {kept}."
-            ),
+            Some(Resolution::Siblings) => match self.skipped_numbers(write, winner) {
+                Some([low, high]) => format!(
+                    "On {who}, {kept} replaced {loser}, because {high} is higher than {low}. Dots would have kept both."
+                ),
+                None => format!(
+                    "{who} discarded {loser}, because its clock looked older than that of {kept}."
+                ),
+            },
         }
+    }
+
+    /// Returns the numbers that one coordinator gave to `write` and to `winner`, if the second skipped the first.
+    pub(super) fn skipped_numbers(self, write: OpId, winner: OpId) -> Option<[String; 2]> {
+        self.ledger.get(write)?.skipped.filter(|it| it.by == winner)?;
+        let number = |op| {
+            let dot = self.ledger.get(op)?.written.as_ref()?.dot?;
+            Some(format!("{}:{}", actor_name(self.names, dot.actor), dot.counter))
+        };
+        Some([number(write)?, number(winner)?])
+    }
+
+    /// Returns the headline about a saved write that a higher number replaced.
+    pub(crate) fn lost_by_skip(self, write: OpId) -> Option<String> {
+        let winner = self.ledger.get(self.ledger.get(write)?.skipped?.by)?;
+        let [low, high] = self.skipped_numbers(write, winner.op)?;
+        let (owner, writer) = (self.client(write), self.client(winner.op));
+        let cause = match owner == writer || has_received(self.ledger, winner, write) {
+            true => format!("{writer}'s context didn't cover it"),
+            false => format!("{writer} never saw it"),
+        };
+        Some(format!(
+            "{owner}'s saved write is lost: {high} replaced {low}. {cause}, and dots would have kept both."
+        ))
     }
 
     pub(super) fn own_timestamp(self, op: OpId) -> String {

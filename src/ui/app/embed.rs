@@ -68,7 +68,7 @@ impl App {
                         <span>{ words::FULL_PAGE }</span>{ icon(Icon::NewTab) }
                     </a>
                 </div>
-                <Notices notices={self.model.notices().to_vec()} />
+                <Notices notices={self.model.notices().to_vec()} button={self.model.notice_button()} />
                 <PauseOutOfView />
             </main>
         }

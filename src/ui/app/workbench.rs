@@ -7,9 +7,7 @@ mod verdicts;
 
 use super::App;
 use crate::app::{ClusterMsg, DemoPanel, DemoState, Draft, Panel, WhyMsg};
-use crate::scene::{
-    ClientPanel, Knob, MemberStatus, NodeGlyph, NodeState, Replaces, Scene, StageView,
-};
+use crate::scene::{ClientPanel, MemberStatus, NodeGlyph, NodeState, Replaces, Scene, StageView};
 use crate::text::page::views::Picture;
 use crate::text::page::{self, labels};
 use crate::text::why;
@@ -83,7 +81,7 @@ impl App {
                     } else {
                         { self.side(scene, panel) }
                     }
-                    <Notices notices={self.model.notices().to_vec()} />
+                    <Notices notices={self.model.notices().to_vec()} button={self.model.notice_button()} />
                     <VerdictsCard lines={self.model.verdicts()} {panel}
                         has_room={scene.stage.has_controls && scene.node.is_none() && scene.message.is_none()} />
                 </aside>
@@ -115,9 +113,19 @@ impl App {
             <key="remedies">
                 { self.restart_all(scene) }
                 { for scene.stage.is_partitioned.then(|| self.heal_all()) }
+                { for self.gossip_switch(scene) }
                 <HoldAllBar key="hand" flights={scene.stage.flights.clone()} holds_all={scene.network.is_yours} />
             </>
         }
+    }
+
+    fn gossip_switch(&self, scene: &Scene) -> Option<Html> {
+        let is_shown = scene.stage.view == StageView::Gossip;
+        let switch = is_shown.then(|| self.model.switch_on(Knob::Gossip)).flatten()?;
+        Some(html! {
+            <button key="gossip" class="button restart-all" data-testid="switch-gossip-on"
+                onclick={self.callbacks.link.sends(switch)}>{ page::switched_off::SWITCH_GOSSIP_ON }</button>
+        })
     }
 
     fn quorum_bar(&self, scene: &Scene, rules_place: RulesPlace) -> Html {

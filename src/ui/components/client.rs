@@ -173,7 +173,11 @@ fn context(panel: &ClientPanel, link: &AppLink) -> Html {
     } else {
         clock(&panel.context)
     };
-    let can_forget = matches!(panel.replaces, Replaces::Seen(_) | Replaces::SeenIfNothingElse(_));
+    let can_forget = match panel.replaces {
+        Replaces::Seen(_) | Replaces::SeenIfNothingElse(_) => true,
+        Replaces::LowerClocks => !panel.context.is_empty(),
+        _ => false,
+    };
     let uses_context = !matches!(panel.replaces, Replaces::Older | Replaces::Anything);
     let forget = link.sends(Msg::Client(panel.id, ClientMsg::ForgetContext));
     html! {

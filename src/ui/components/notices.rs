@@ -1,11 +1,11 @@
 //! Dismissible notices.
 
 use super::icons::{Icon, icon};
-use crate::app::{Notice, Tone, ViewMsg};
+use crate::app::{Notice, NoticeButton, Tone, ViewMsg};
 use crate::checked::saturate;
 use crate::text::page::labels;
 use crate::ui::browser;
-use crate::ui::link::use_link;
+use crate::ui::link::{AppLink, use_link};
 use gloo_timers::callback::Timeout;
 use yew::prelude::*;
 
@@ -17,6 +17,8 @@ const MS_PER_LETTER: u32 = 100;
 pub(crate) struct NoticesProps {
     /// Oldest first.
     pub notices: Vec<Notice>,
+    #[prop_or_default]
+    pub button: Option<NoticeButton>,
 }
 
 /// Shows the newest notice. Older warnings and errors are queued, and older informational notices are
@@ -29,9 +31,10 @@ pub(crate) fn Notices(props: &NoticesProps) -> Html {
             link.send(ViewMsg::DismissNotice(outdated.id));
         }
     });
+    let button = |notice: &Notice| props.button.clone().filter(|it| it.notice == notice.id);
     html! {
         <div class="notices" role="status" aria-live="polite" data-testid="notices">
-            { for props.notices.last().map(|one| html! { <OneNotice key={one.id} notice={one.clone()} /> }) }
+            { for props.notices.last().map(|one| html! { <OneNotice key={one.id} notice={one.clone()} button={button(one)} /> }) }
         </div>
     }
 }
@@ -39,15 +42,16 @@ pub(crate) fn Notices(props: &NoticesProps) -> Html {
 #[derive(Properties, PartialEq)]
 struct OneNoticeProps {
     notice: Notice,
+    button: Option<NoticeButton>,
 }
 
-/// Renders a notice. Errors stay until dismissed, and so do warnings in a frame, which may be out of view.
+/// Renders a notice. Errors and offers stay until dismissed, and so do warnings in a frame, which may be out of view.
 #[component]
 fn OneNotice(props: &OneNoticeProps) -> Html {
     let link = use_link();
     let notice = &props.notice;
     let leaves = match notice.tone {
-        Tone::Information => true,
+        Tone::Information => props.button.is_none(),
         Tone::Warning => !browser::is_framed(),
         Tone::Error => false,
     };
@@ -69,8 +73,14 @@ fn OneNotice(props: &OneNoticeProps) -> Html {
     html! {
         <div {class}>
             <span class="notice-mark">{ icon(picture) }</span>
-            <span class="notice-text">{ notice.text.clone() }</span>
+            <span class="notice-text">{ notice.text.clone() }{ for props.button.iter().map(|it| button(it, &link)) }</span>
             <button class="icon-button" aria-label={labels::CLOSE} {onclick}>{ icon(Icon::Close) }</button>
         </div>
     }
+}
+
+fn button(button: &NoticeButton, link: &AppLink) -> Html {
+    let (link, messages) = (link.clone(), button.messages.clone());
+    let onclick = move |_| messages.iter().for_each(|msg| link.send(msg.clone()));
+    html! { <button class="button is-small" data-testid="notice-button" {onclick}>{ button.label }</button> }
 }

@@ -90,7 +90,11 @@ pub(crate) fn RulesCard(props: &RulesCardProps) -> Html {
         rows.partition(|row| !props.has_bar || COMMON_RULES.contains(&row.knob));
     // Decided once, so that resetting a rule doesn't fold it away under the pointer.
     let starts_open = use_state(|| rare.iter().any(|row| row.is_changed));
-    let line = |row: &&KnobRow| html! { <KnobLine key={row.knob.name()} row={(*row).clone()} preset={panel.preset} /> };
+    let line = |row: &&KnobRow| {
+        let off = panel.switched_off.iter().find(|it| it.0 == row.knob);
+        let switch_on = off.map(|&(knob, value)| ClusterMsg::SetKnob(knob, value));
+        html! { <KnobLine key={row.knob.name()} row={(*row).clone()} preset={panel.preset} {switch_on} /> }
+    };
     html! {
         <section class="card rules-card" aria-labelledby="rules-title" data-testid="rules"
             data-changes={panel.changes.to_string()}>
@@ -144,6 +148,9 @@ fn preset(name: &'static str, panel: &SystemPanel, link: &AppLink) -> Html {
 struct KnobLineProps {
     row: KnobRow,
     preset: &'static str,
+    /// Set if we left the rule off, although the real system runs it.
+    #[prop_or_default]
+    switch_on: Option<ClusterMsg>,
 }
 
 #[component]
@@ -157,6 +164,15 @@ fn KnobLine(props: &KnobLineProps) -> Html {
     let chosen = row.choices.iter().position(|choice| *choice == row.value).unwrap_or_default();
     let link = use_link();
     let (knob, choices) = (row.knob, row.choices.clone());
+    let switched_off = props.switch_on.clone().map(|switch| {
+        html! {
+            <p class="knob-about">
+                { page::switched_off::note(props.preset) }{ " " }
+                <button class="text-button" data-testid={format!("switch-on-{}", knob.name())}
+                    onclick={link.sends(switch)}>{ page::switched_off::SWITCH_ON }</button>
+            </p>
+        }
+    });
     let on_choose = move |place: String| {
         if let Some(value) = place.parse().ok().and_then(|place: usize| choices.get(place)) {
             link.send(ClusterMsg::SetKnob(knob, *value));
@@ -175,6 +191,7 @@ fn KnobLine(props: &KnobLineProps) -> Html {
                 { for row.begins_anew.then(|| html! { <span key="anew" data-testid="begins-anew">{ " (" }{ labels::BEGINS_ANEW }{ ")" }</span> }) }
                 { for row.is_changed.then(|| html! { <span key="usual" class="knob-usual">{ " " }{ page::usual(row.knob, row.usual, props.preset) }</span> }) }
             </p>
+            { for switched_off }
         </li>
     }
 }

@@ -40,8 +40,9 @@ pub(super) fn needs_world(kind: &TraceKind, shown: KeyId, has_log: bool) -> bool
     }
 }
 
-fn held(record: &Record, custody: Custody) -> impl Iterator<Item = Held> {
-    record.siblings.iter().map(move |version| Held { version: Rc::clone(version), custody })
+fn held(copy: &Rc<Record>, custody: Custody) -> impl Iterator<Item = Held> {
+    let part = move |version| Held { version: Rc::clone(version), custody, copy: Rc::clone(copy) };
+    copy.siblings.iter().map(part)
 }
 
 fn in_order(mut versions: Vec<Held>) -> Vec<Held> {
@@ -83,7 +84,7 @@ impl Reader {
         self.holding(node).map_or(NodeState::Up, |it| it.state)
     }
 
-    pub(super) fn store(&mut self, replica: Replica, record: &Record) {
+    pub(super) fn store(&mut self, replica: Replica, record: &Rc<Record>) {
         let custody = if replica.is_stand_in() {
             Custody::StandsInFor(replica.primary)
         } else {

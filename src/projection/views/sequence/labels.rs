@@ -4,7 +4,7 @@ use super::excerpt::Excerpt;
 use crate::dynamo::ids::{Endpoint, OpId};
 use crate::dynamo::message::RequestBody;
 use crate::dynamo::value::Value;
-use crate::dynamo::version::Version;
+use crate::dynamo::version::{Record, Version};
 use crate::projection::cast::{TEXT, TEXT_LARGE};
 use crate::projection::clocks;
 use crate::projection::facts::chronicle::{Call, Chronicle, Column, Custody, Entry, Holding};
@@ -121,9 +121,13 @@ impl Labels<'_> {
         Label { before, value: Some(LiveVersions::default().bare(value)), ..Label::default() }
     }
 
-    fn clock(self, version: &Version) -> Option<String> {
+    /// `copy` is the record that holds the version, if a node does.
+    fn clock(self, version: &Version, copy: Option<&Record>) -> Option<String> {
         let Moment { history, index, key, .. } = self.moment;
-        let clock = live_versions::clock(history.world(), version)
+        let shared = copy.and_then(|it| clocks::shared(history.world(), it));
+        let clock = shared
+            .map(|it| clocks::counters(history.world(), it).into())
+            .or_else(|| live_versions::clock(history.world(), version))
             .filter(|_| !index.ledger.is_merging(key.id))?;
         if self.has_timestamps() {
             return Some(words::stamped(&clock));
@@ -156,7 +160,7 @@ impl Labels<'_> {
             let label = Label {
                 custody: custody.map(|it| self.layout.with_short_names(&it)),
                 source: source.take(),
-                clock: self.clock(&held.version).filter(|_| has_clocks),
+                clock: self.clock(&held.version, Some(&held.copy)).filter(|_| has_clocks),
                 ..self.of_value("", &held.version.value)
             };
             rows.push((label, self.hue(held.version.origin)));
@@ -199,7 +203,7 @@ impl Labels<'_> {
         };
         let written =
             call.written.as_ref().filter(|(_, column)| *column < past && self.has_timestamps());
-        Label { clock: written.and_then(|(version, _)| self.clock(version)), ..label }
+        Label { clock: written.and_then(|(version, _)| self.clock(version, None)), ..label }
     }
 
     /// Says how a request ended.

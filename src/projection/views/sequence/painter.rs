@@ -58,6 +58,10 @@ impl<'a> Painter<'a> {
         values.dedup();
         let has_siblings = chronicle.first_siblings.is_some_and(|it| it < window.columns.end)
             || moment.live.siblings().next().is_some();
+        let has_skip = chronicle.calls.iter().any(|call| {
+            let skip = moment.index.ledger.get(call.request.op).and_then(|it| it.skipped);
+            skip.is_some_and(|it| it.event < moment.history.world().trace_length())
+        });
         let sheet = || Sheet::new(layout, layout.stage());
         Self {
             labels,
@@ -70,7 +74,7 @@ impl<'a> Painter<'a> {
             top: sheet(),
             taken: Vec::new(),
             values: values.into_iter().map(|it| moment.live.bare(it)).collect(),
-            shows_clocks: (has_siblings || has_twins || labels.has_timestamps())
+            shows_clocks: (has_siblings || has_twins || has_skip || labels.has_timestamps())
                 && !facts.avoids_terms,
         }
     }

@@ -343,6 +343,7 @@ impl<'a> Graph<'a> {
             _ if lineage.request(entry).is_none() || lineage.readings.is_empty() => {
                 vec![writer.to_string()]
             }
+            Some(_) if lineage.shares_clock(entry) => words::shares_clock(writer),
             Some(dot) if !entry.version.is_contiguous() => {
                 words::took_next_number(writer, &lineage.actor(dot.actor))
             }

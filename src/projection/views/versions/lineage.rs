@@ -3,12 +3,12 @@
 use super::Moment;
 use super::verdict::needs_dots;
 use crate::checked::narrow;
-use crate::dynamo::clock::{Actor, Dot, VectorClock};
+use crate::dynamo::clock::{Actor, Dot, Relation, VectorClock};
 use crate::dynamo::message::{Outcome, RequestBody};
 use crate::dynamo::policy::Versioning;
 use crate::dynamo::precedence::replaces;
-use crate::dynamo::version::Version;
-use crate::projection::clocks::{clock_entry, order, time_stamp, version_clock};
+use crate::dynamo::version::{Version, joined_clock};
+use crate::projection::clocks::{clock_entry, counters, order, time_stamp, version_clock};
 use crate::projection::facts::{Facts, Reading, stored};
 use crate::projection::live_versions::Source;
 use crate::projection::trace_index::WrittenVersion;
@@ -78,8 +78,7 @@ impl<'a> Lineage<'a> {
         let written = all.partition_point(|(_, one)| one.event < world.trace_length());
         let versioning = world.cluster().policy.versioning_of_copies();
         let (live, picked, pair) = (Vec::new(), Vec::new(), None);
-        let readers =
-            if matches!(order, Order::Events | Order::Clocks) { world.clients() } else { &[] };
+        let readers = if order.has_clocks() { world.clients() } else { &[] };
         let readings = readers.iter().map(|client| Reading::of(moment, client)).collect();
         let mut lineage = Self {
             moment,
@@ -121,7 +120,7 @@ impl<'a> Lineage<'a> {
         let written = &self.all[..self.written];
         let place = |op| written.iter().position(|(_, it)| it.version.origin == op);
         let [one, other] = self.moment.extras.focus.compared?;
-        matches!(self.order, Order::Events | Order::Clocks).then_some([place(one)?, place(other)?])
+        self.order.has_clocks().then_some([place(one)?, place(other)?])
     }
 
     /// Returns the ID that picks a version. It includes the key, so a pick never applies to another key.
@@ -170,9 +169,7 @@ impl<'a> Lineage<'a> {
 
     /// Returns true once the user has picked two versions that have counters, unless a lesson has its own table.
     pub fn compares_counters(&self) -> bool {
-        self.picked.len() == 2
-            && self.lined_up.is_none()
-            && matches!(self.order, Order::Events | Order::Clocks)
+        self.picked.len() == 2 && self.lined_up.is_none() && self.order.has_clocks()
     }
 
     pub fn is_picked(&self, entry: &Entry<'_>) -> bool {
@@ -186,7 +183,50 @@ impl<'a> Lineage<'a> {
         let cart = self.moment.live.value(source, entry.version, false);
         let [whole, change] = entry.values();
         let difference = if whole == change { Vec::new() } else { vec![change.into()] };
-        HeldValue { color: Some(entry.written.letter), difference, ..cart }
+        let clock = match self.order {
+            Order::Clocks if cart.clock.is_some() => {
+                Some(counters(self.world, &entry.clock).into())
+            }
+            _ => cart.clock.clone(),
+        };
+        HeldValue { color: Some(entry.written.letter), difference, clock, ..cart }
+    }
+
+    /// Returns the clock that the store has for a version. With one clock for all siblings, that's the clock of a
+    /// copy that holds it among others, or of the siblings that a later write replaced.
+    fn stored_clock(&self, place: usize, version: &Version) -> VectorClock {
+        if self.order != Order::Clocks {
+            return version.clock();
+        }
+        let (key, number) = (self.moment.key.id, self.all[place].0);
+        let hosts = self.world.hosts().iter();
+        let copies = hosts.flat_map(|host| stored::copies(self.world, host.node.id(), key));
+        let holding = copies.filter(|copy| copy.siblings.iter().any(|it| it.same_as(version)));
+        let merge = self.all[..self.written].iter().find(|(_, it)| it.parents.contains(&number));
+        match (merge, holding.max_by_key(|copy| copy.siblings.len())) {
+            (Some((_, merge)), _) if !self.is_live(place) => {
+                let replaced = self.all.iter().filter(|(at, _)| merge.parents.contains(at));
+                joined_clock(replaced.map(|(_, it)| &it.version))
+            }
+            (_, Some(copy)) => copy.clock.clone(),
+            _ => version.clock(),
+        }
+    }
+
+    /// Returns true if a version has one clock together with its siblings.
+    pub fn shares_clock(&self, entry: &Entry<'_>) -> bool {
+        let is_mate = |place| {
+            place != entry.place
+                && self.entry(place).clock.relation(&entry.clock) == Relation::Equal
+        };
+        self.order == Order::Clocks && (0..self.written).any(is_mate)
+    }
+
+    /// Returns the write that replaced a version without covering it, once that has happened.
+    fn skip_of(&self, version: &Version) -> Option<&'a OpRecord> {
+        let ledger = &self.moment.index.ledger;
+        let skip = ledger.get(version.origin)?.skipped?;
+        ledger.get(skip.by).filter(|_| skip.event < self.world.trace_length())
     }
 
     pub fn siblings_by(&self, author: &str) -> usize {
@@ -250,13 +290,15 @@ impl<'a> Lineage<'a> {
             _ if live.is_some() => Fate::Sibling,
             _ if self.moment.lost.contains(&version.origin) => Fate::Lost,
             Order::Time if self.lost_to_earlier(version) => Fate::Lost,
+            _ if self.skip_of(version).is_some() => Fate::Lost,
             _ if siblings.clone().any(|live| live.holds_of(version)) => Fate::PartlyKept,
             _ if siblings.any(|live| replaces(self.versioning, live, version)) => Fate::Replaced,
             _ if self.has_down_node(&|held| held.same_as(version)) => Fate::Stranded,
             _ => Fate::Unknown,
         };
         let (is_written, is_compared) = (place < self.written, self.is_compared(place));
-        Entry { place, written, version, clock: version.clock(), is_written, is_compared, fate }
+        let clock = self.stored_clock(place, version);
+        Entry { place, written, version, clock, is_written, is_compared, fate }
     }
 
     /// Returns true if a node that is down holds such a version.
@@ -318,8 +360,11 @@ impl<'a> Lineage<'a> {
             }),
             Order::Time => replaces(self.versioning, new.version, old.version),
             // Plain clocks also order two writes through one server when neither writer saw the other.
-            Order::Events | Order::Clocks => {
+            Order::Events | Order::Clocks | Order::VersionClocks => {
+                // A context that covers the higher number covers the skipped one too, without having seen it.
+                let skip = self.skip_of(old.version).and_then(|it| it.dot);
                 new.version.has_seen(old.version)
+                    && !skip.is_some_and(|dot| new.version.context.contains(dot))
                     && replaces(self.versioning, new.version, old.version)
             }
         }
@@ -349,7 +394,7 @@ impl<'a> Lineage<'a> {
 
     /// Returns the owners of the counters to draw for these versions.
     pub fn actors(&self, entries: &[Entry<'_>]) -> Vec<Actor> {
-        if !matches!(self.order, Order::Events | Order::Clocks) {
+        if !self.order.has_clocks() {
             return Vec::new();
         }
         let used = entries.iter().flat_map(|entry| entry.clock.entries());
@@ -385,7 +430,10 @@ impl<'a> Lineage<'a> {
 
     /// Describes a version for screen readers.
     pub fn spoken(&self, entry: &Entry<'_>) -> String {
-        let clock = page::version_clock(&version_clock(self.world, entry.version));
+        let clock = match self.order {
+            Order::Clocks => counters(self.world, &entry.clock),
+            _ => page::version_clock(&version_clock(self.world, entry.version)),
+        };
         let stamp = time_stamp(self.world, entry.version);
         words::spoken(&entry.value(), &entry.written.author, &clock, stamp, entry.fate)
     }

@@ -96,7 +96,7 @@ impl Comparison {
         let siblings = Vec::from_iter(merge.written.parents.iter().map(|at| &all[*at]));
         let is_merge =
             siblings.len() > 1 && siblings.iter().all(|it| merge.version.has_seen(&it.version));
-        let has_clocks = matches!(lineage.order, Order::Events | Order::Clocks);
+        let has_clocks = lineage.order.has_clocks();
         if !is_merge
             || !has_clocks
             || merge.fate != words::Fate::Current
@@ -190,7 +190,10 @@ fn judge(lineage: &Lineage<'_>, one: &Entry<'_>, other: &Entry<'_>) -> (VersionR
                 (false, true) => (VersionRelation::EarlierWins, is_reversed),
             }
         }
-        Order::Events | Order::Clocks => {
+        Order::Clocks if one.clock.relation(&other.clock) == Relation::Equal => {
+            (VersionRelation::SharedClock, false)
+        }
+        Order::Events | Order::Clocks | Order::VersionClocks => {
             match by_clocks(lineage.versioning, one.version, other.version) {
                 (VersionRelation::Concurrent, _) if may_be_truncated(lineage, [one, other]) => {
                     (VersionRelation::Truncated, false)

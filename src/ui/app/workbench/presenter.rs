@@ -40,7 +40,7 @@ impl App {
                 </header>
                 <main class="presenter-stage" aria-label={labels::STAGE}>
                     { self.page_view(scene, None) }
-                    <Notices notices={self.model.presenter_notices()} />
+                    <Notices notices={self.model.presenter_notices()} button={self.model.notice_button()} />
                 </main>
                 { self.presenter_panel(scene, panel) }
                 <section class="presenter-foot" aria-label={words::BAR}>

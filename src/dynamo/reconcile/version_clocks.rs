@@ -1,0 +1,43 @@
+//! Vector clocks as textbooks have them: each version has its own, and higher counters replace lower ones.
+//!
+//! A coordinator's next number also covers the writes that it numbered before. So of two blind writes through one
+//! node, the second replaces the first (Preguiça et al. 2010, "Dotted Version Vectors"). Dynamo's section 4.4 wants
+//! both kept, and doesn't say how.
+
+use super::{ClientWrite, insert, plain};
+use crate::dynamo::clock::{Actor, Dot, VectorClock};
+use crate::dynamo::version::{Record, Version, joined_clock};
+use crate::time::SimTime;
+use std::rc::Rc;
+
+/// Gives a write its context as a clock, with the actor's counter set to its next number.
+pub(super) fn update(
+    local: Option<&Record>,
+    write: &ClientWrite<'_>,
+    actor: Actor,
+    now: SimTime,
+) -> Record {
+    // A client counts its own writes, and knows only its context.
+    let counting = local.filter(|_| !matches!(actor, Actor::Client(_)));
+    let counted = counting.map_or(0, |local| local.clock.counter(actor));
+    let dot = Dot { actor, counter: counted.max(write.context.counter(actor)) + 1 };
+    let context = write.context.clone();
+    let written = Record::single(Version { dot: Some(dot), context, ..plain(write, now) });
+    match local {
+        Some(local) => join(local, &written),
+        None => written,
+    }
+}
+
+/// Keeps each version that no other one outranks. Readers get the highest of all counters as their context.
+pub(super) fn join(mine: &Record, theirs: &Record) -> Record {
+    let all = || mine.siblings.iter().chain(&theirs.siblings);
+    let clocks: Vec<VectorClock> = all().map(|version| version.clock()).collect();
+    let mut siblings = Vec::new();
+    for (version, clock) in all().zip(&clocks) {
+        if !clocks.iter().any(|other| other.dominates(clock)) {
+            insert(&mut siblings, Rc::clone(version));
+        }
+    }
+    Record { clock: joined_clock(&siblings), siblings, ..Record::default() }
+}

@@ -1,0 +1,42 @@
+//! The writes that a clock per version loses: their coordinator gave a higher number to a write that didn't cover
+//! them.
+
+use super::{Ledger, OpRecord};
+use crate::dynamo::ids::OpId;
+use crate::dynamo::version::Record;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Skip {
+    pub by: OpId,
+    /// The trace event at which the coordinator dropped the skipped write.
+    pub event: u32,
+}
+
+impl OpRecord {
+    /// Returns the write that skipped this one, and the trace event from which it's both acknowledged and dropped.
+    pub(crate) fn loss_by_skip(&self) -> Option<Skip> {
+        let (skip, end) = (self.skipped?, self.completed_event?);
+        self.is_acknowledged().then_some(Skip { event: skip.event.max(end), ..skip })
+    }
+}
+
+impl Ledger {
+    /// Marks the writes that a node dropped when it stored `op`, unless some write builds on them.
+    pub(super) fn read_skips(&mut self, (op, event): (OpId, u32), before: &Record, after: &Record) {
+        let Some(written) = after.siblings.iter().find(|it| it.origin == op) else { return };
+        if written.is_contiguous() {
+            return;
+        }
+        let is_kept = |origin: OpId| after.siblings.iter().any(|it| it.origin == origin);
+        for old in before.siblings.iter().filter(|it| written.skips(it) && !is_kept(it.origin)) {
+            let Some(write) = self.ops.get(&old.origin) else { continue };
+            let mut later = self.ops.range(write.op..).map(|(_, it)| it);
+            if write.skipped.is_none()
+                && !later.any(|it| it.key == write.key && it.covers(write))
+                && let Some(write) = self.ops.get_mut(&old.origin)
+            {
+                write.skipped = Some(Skip { by: op, event });
+            }
+        }
+    }
+}
