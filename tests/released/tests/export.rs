@@ -11,6 +11,8 @@ use std::path::Path;
 const CARTS: &str = "scenarios/two-carts-at-a-fixed-pace.json";
 /// Opens in the Keys view.
 const KEYS: &str = "479f356a/scenarios/filled-carts.json";
+/// Has six steps: two puts around a partition, two more puts and a get.
+const STEPS: &str = "cc616a0b/scenarios/a-put-spares-a-write-that-its-client-never-saw.json";
 
 fn export(source: &str, format: &str, flags: &[&str]) -> String {
     let ended = quorumscope(&[&["export", source, "--to", format], flags].concat(), "");
@@ -70,11 +72,11 @@ fn the_stage_shows_the_chosen_key_and_time() {
 #[test]
 fn the_view_comes_from_the_flag_then_the_link_then_the_file() {
     let stage = |source: &str, flags: &[&str]| export(source, "stage.svg", flags);
-    let views = ["ring", "quorum", "versions", "keys", "repair", "gossip"];
+    let views = ["ring", "quorum", "versions", "keys", "repair", "gossip", "sequence"];
     let pictures = views.map(|view| stage(KEYS, &["--view", view]));
     assert!(pictures.iter().all(|svg| !labels(svg).is_empty()));
     assert_eq!(BTreeSet::from_iter(&pictures).len(), views.len());
-    let [ring, _, _, keys, _, gossip] = &pictures;
+    let [ring, _, _, keys, _, gossip, _] = &pictures;
     let link = format!("#view=gossip&run={}", read(KEYS));
     assert_eq!(&stage(KEYS, &[]), keys);
     assert_eq!(&stage(&link, &[]), gossip);
@@ -109,6 +111,29 @@ fn a_png_fills_a_slide_in_the_chosen_colors() {
         let is_gray =
             image.pixels().iter().all(|it| it.red() == it.green() && it.red() == it.blue());
         assert_eq!(is_gray, colors == "print", "{colors}");
+    }
+}
+
+#[test]
+fn steps_pick_a_moment_and_the_caption_is_optional() {
+    let end = |steps| rows(&export(STEPS, "log.csv", &["--steps", steps])).last().expect("a row").0;
+    assert_eq!([end("1"), end("1-3")], [30_000, 100_000]);
+    assert_eq!(export(STEPS, "stage.svg", &["--steps", "6-"]), export(STEPS, "stage.svg", &[]));
+    let count = |flags: &[&str]| labels(&export(CARTS, "stage.svg", flags)).len();
+    assert!(count(&["--no-caption"]) < count(&[]));
+}
+
+#[test]
+#[ignore = "slow: `cargo xtask test --native` runs it"]
+fn steps_are_a_zip_of_numbered_pictures_and_animations_are_gifs() {
+    let zip = export_file("steps.zip", "--output", &["--steps", "2-3"]);
+    let has = |name: &str| zip.windows(name.len()).any(|it| it == name.as_bytes());
+    assert!(zip.starts_with(b"PK"));
+    let names = ["step-01.png", "step-02.png", "step-03.png", "step-04.png"];
+    assert_eq!(names.map(has), [false, true, true, false]);
+    let header = [&b"GIF89a"[..], &1280_u16.to_le_bytes(), &720_u16.to_le_bytes()].concat();
+    for format in ["request.gif", "run.gif"] {
+        assert!(export_file(format, "--output", &["--at", "5ms"]).starts_with(&header), "{format}");
     }
 }
 

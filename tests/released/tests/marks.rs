@@ -6,6 +6,7 @@ use crate::program::quorumscope;
 use crate::read;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
+use std::path::Path;
 
 /// Returns the column names, and each row under its file's stem. `CORRECTED` can then name a cell: `.mixed.paxos`.
 fn table(text: &str) -> Value {
@@ -34,6 +35,7 @@ fn every_lesson_and_kind_of_question_keeps_its_marks() {
     hold_marks("7db9626f/homework", &[]);
     hold_marks("5fffe91d/homework", &[]);
     hold_marks("dab2db23/homework", &[]);
+    hold_marks("cc616a0b/homework", &[]);
 }
 
 #[test]
@@ -54,6 +56,20 @@ fn a_gradebook_is_filled_in_as_it_was() {
         let name = format!("5fffe91d/gradebook/{sheet}-filled.csv");
         let lines = |text: &str| json!({"lines": Vec::from_iter(text.split('\n'))});
         hold(&name, &lines(&read(&name)), &lines(&ended.output));
+    }
+}
+
+#[test]
+fn a_gradebook_is_filled_in_where_it_is() {
+    let file = Path::new(env!("CARGO_TARGET_TMPDIR")).join("released-gradebook.csv");
+    let path = file.to_str().expect("a path");
+    let marks = ["marks", "5fffe91d/homework/hand-ins", "--gradebook", path, "--column", "Mark"];
+    for flag in ["--output", "-o"] {
+        std::fs::write(&file, read("5fffe91d/gradebook/semicolons.csv"))
+            .expect("a writable folder");
+        let ended = quorumscope(&[&marks[..], &[flag, path]].concat(), "");
+        assert_eq!((ended.code, &*ended.output), (0, ""), "{}", ended.complaints);
+        assert_eq!(read(path), read("5fffe91d/gradebook/semicolons-filled.csv"));
     }
 }
 

@@ -24,7 +24,7 @@ fn review(link: &str) -> Value {
 
 #[test]
 fn a_receipt_keeps_its_answers_and_its_grade() {
-    let releases = ["006572b", "479f356a", "7db9626f", "5fffe91d", "dab2db23"];
+    let releases = ["006572b", "479f356a", "7db9626f", "5fffe91d", "dab2db23", "cc616a0b"];
     for recorded in
         effort::thinned(releases.iter().flat_map(|at| entries(&format!("{at}/receipts.json"))), 8)
     {

@@ -1,4 +1,4 @@
-//! A program written for dab2db23's `Run` still compiles, and gets the same answers.
+//! A program written for a release's `Run` still compiles, and gets the same answers.
 
 use quorumscope::dynamo::message::RequestOutcome;
 use quorumscope::scenario::Problem;
@@ -30,6 +30,22 @@ fn a_partition_makes_siblings_and_a_merge_ends_them() -> Result<(), Problem> {
     assert_eq!(History::fingerprint(again.history()), run.history().fingerprint());
     let warnings: &[Problem] = again.warnings();
     assert_eq!(warnings, []);
+    Ok(())
+}
+
+#[test]
+fn a_kill_lets_the_copies_in_flight_arrive() -> Result<(), Problem> {
+    let mut run = Run::from_json(
+        r#"{"version": 1, "cluster": {"nodes": 3}, "clients": ["Alice"], "script": [],
+            "network": {"latency": {"fixed": "10ms"}, "client_latency": {"fixed": "5ms"}}}"#,
+    )?;
+    run.step(r#"{"put": {"id": "write", "key": "cart", "value": ["tea"], "via": "A"}}"#)?;
+    run.wait(Duration::from_millis(10))?;
+    run.kill("A")?;
+    run.wait(Duration::from_secs(5))?;
+    assert_eq!(run.request("write")?.outcome, RequestOutcome::Unknown);
+    assert_eq!(run.stored("B", "cart")?.len(), 1);
+    assert!(run.svg("cart", "sequence")?.contains("tea"));
     Ok(())
 }
 
