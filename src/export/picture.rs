@@ -6,6 +6,9 @@ use crate::checked::truncate;
 use crate::scene::{Anchor, Area, Label, Point, Size, point_attr, push_point, px};
 use crate::text::width::{Weight, width};
 
+/// Just under the largest canvas that iOS paints. It also bounds the program's memory.
+const PIXELS_MAX: f64 = 16_700_000.0;
+
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Picture {
     pub size: Size,
@@ -55,7 +58,7 @@ impl Paint {
 }
 
 impl Picture {
-    /// The number of PNG pixels per picture pixel, along each side.
+    /// The number of PNG pixels per picture pixel, along each side. A huge picture gets fewer.
     pub const PNG_SCALE: u8 = 2;
 
     pub(super) fn new(size: Size, title: String, ground: Color) -> Self {
@@ -67,8 +70,10 @@ impl Picture {
 
     /// Returns the PNG's width and height in pixels.
     pub fn png_size(&self) -> [u32; 2] {
-        [self.size.width, self.size.height]
-            .map(|side| side.unsigned_abs() * u32::from(Self::PNG_SCALE) / 10)
+        let [width, height] = [self.size.width, self.size.height]
+            .map(|side| f64::from(side.unsigned_abs() * u32::from(Self::PNG_SCALE) / 10));
+        let shrink = (PIXELS_MAX / (width * height)).sqrt().min(1.0);
+        [width, height].map(|side| truncate(side * shrink))
     }
 
     pub(super) fn path(&mut self, path: &str, paint: Paint) {

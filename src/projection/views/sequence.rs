@@ -87,8 +87,11 @@ impl SequenceCache {
         spacing.catch_up(labels);
 
         let mut layout = stage.without_controls();
-        let mut lanes = Lanes::of(labels, facts, past);
         let heads = Heads::of(moment, stage);
+        let is_still =
+            extras.is_export && excerpt.is_none() && extras.sequence.series_start.is_none();
+        let still = is_still.then(|| Window::still(&layout, labels, spacing, past, heads.width));
+        let mut lanes = Lanes::of(labels, facts, past, still);
         if layout.presents && !extras.is_export {
             fit_lanes(&mut layout, &heads, &lanes);
         }

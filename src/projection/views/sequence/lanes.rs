@@ -3,7 +3,7 @@
 use super::labels::{Labels, ROWS_MAX};
 use super::window::overlaps;
 use crate::dynamo::ids::Endpoint;
-use crate::projection::facts::chronicle::Chronicle;
+use crate::projection::facts::chronicle::{Chronicle, Entry};
 use crate::projection::facts::{Facts, stored};
 use crate::projection::layout::MARGIN;
 use crate::projection::why::end;
@@ -67,8 +67,22 @@ fn takes_part(chronicle: &Chronicle, node: End, columns: &Range<usize>) -> bool 
             .any(|it| [it.flight.envelope.from, it.flight.envelope.to].map(end).contains(&node))
 }
 
+/// Returns true if these columns draw anything on a node's or a client's lane.
+fn is_busy(chronicle: &Chronicle, owner: End, columns: &Range<usize>) -> bool {
+    let mut calls = chronicle.calls.iter().filter(|it| overlaps(it.span, columns));
+    let mut entries = chronicle.columns[columns.clone()].iter().flat_map(|it| &it.entries);
+    takes_part(chronicle, owner, columns)
+        || calls.any(|it| End::Client(it.request.client.0) == owner)
+        || entries.any(|entry| match *entry {
+            Entry::Holds(at) => End::Node(chronicle.holdings[at].node.0) == owner,
+            Entry::Incident(place, _) => end(place) == owner,
+            _ => false,
+        })
+}
+
 impl Lanes {
-    pub fn of(labels: Labels<'_>, facts: &Facts, past: usize) -> Self {
+    /// `still` has the columns of a single slide, which omits idle lanes.
+    pub fn of(labels: Labels<'_>, facts: &Facts, past: usize, still: Option<Range<usize>>) -> Self {
         let Labels { moment, chronicle, excerpt, .. } = labels;
         let (past, mut replicas, nodes) = if moment.extras.sequence.series_start.is_some() {
             let edge = moment.history.edge_world();
@@ -79,6 +93,9 @@ impl Lanes {
         };
         let entered = chronicle.entrances.iter().filter(|(_, column)| *column < past);
         let mut active = Vec::from_iter(entered.map(|(owner, _)| *owner));
+        if let Some(shown) = still {
+            active.retain(|it| is_busy(chronicle, *it, &shown));
+        }
         if let Some(shown) = excerpt.map(|it| it.first..past) {
             active.retain(|it| matches!(it, End::Client(_)) || takes_part(chronicle, *it, &shown));
             // One more lane is no higher than the row of other nodes, and then no disc ever moves.

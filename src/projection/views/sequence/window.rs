@@ -116,6 +116,19 @@ impl<'a> Window<'a> {
         Self { spacing, columns: first..past, left, right, offset, offset_max: offset, stretch }
     }
 
+    /// Returns the columns that a single slide shows. They don't depend on its lanes.
+    pub fn still(
+        layout: &Layout,
+        labels: Labels<'_>,
+        spacing: &'a Spacing,
+        past: usize,
+        left: f64,
+    ) -> Range<usize> {
+        let room = (left, USUAL_STAGE.1);
+        Self::of_last_requests(&mut layout.clone(), labels, spacing, past, room).visible().start
+            ..past
+    }
+
     fn placed(&self, x: f64) -> f64 {
         self.left + (x - self.offset) * self.stretch
     }
