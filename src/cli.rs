@@ -8,6 +8,7 @@ mod history;
 mod link;
 mod marks;
 mod needs;
+mod output;
 mod run;
 mod scale;
 mod serve;

@@ -1,6 +1,9 @@
 //! `quorumscope export`: writes pictures, an animation or the log of a run.
 
+mod warnings;
+
 use super::CommandOutput;
+use super::output::OutputFile;
 use super::source::Source;
 use crate::export::{
     Content, FORMATS, Format, Look, Recording, Refusal, Resvg, Series, SeriesKind, SlideStyle, Step,
@@ -13,7 +16,7 @@ use crate::time::SimTime;
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 use std::error::Error;
 use std::io::{ErrorKind, IsTerminal, Write, stderr, stdout};
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::rc::Rc;
 
 #[derive(Debug, clap::Args)]
@@ -44,13 +47,19 @@ enum Target {
     Series(SeriesKind),
 }
 
+impl Target {
+    const fn name(self) -> &'static str {
+        match self {
+            Self::Single(format) => format.name,
+            Self::Series(kind) => kind.name(),
+        }
+    }
+}
+
 fn formats() -> impl TypedValueParser<Value = Target> {
-    let all = || {
-        let singles = FORMATS.iter().map(|it| (it.name, Target::Single(it)));
-        singles.chain(SeriesKind::ALL.map(|it| (it.name(), Target::Series(it))))
-    };
-    PossibleValuesParser::new(all().map(|it| it.0))
-        .try_map(move |name| all().find(|it| it.0 == name).map(|it| it.1).ok_or(name))
+    let all = || FORMATS.iter().map(Target::Single).chain(SeriesKind::ALL.map(Target::Series));
+    PossibleValuesParser::new(all().map(Target::name))
+        .try_map(move |name| all().find(|it| it.name() == name).ok_or(name))
 }
 
 /// Counts from 1, and includes both ends.
@@ -69,19 +78,45 @@ fn parse_steps(text: &str) -> Result<StepRange, &'static str> {
 }
 
 pub(super) fn export(options: &Options) -> CommandOutput {
-    let rendered = Source::read(&options.file)
-        .and_then(|source| Ok(render(options, &source, &source.scenario()?)));
-    match rendered.map(|bytes| write(&bytes?, options)) {
-        Ok(Ok(())) => CommandOutput::default(),
-        Ok(Err(error)) => CommandOutput::default().unwritten(&*error),
-        Err(error) => error.into(),
+    let read = Source::read(&options.file).and_then(|source| Ok((source.scenario()?, source)));
+    let (scenario, source) = match read {
+        Ok(read) => read,
+        Err(error) => return error.into(),
+    };
+    let mut said = CommandOutput::default();
+    let written = output_file(options, &source).and_then(|file| {
+        write(&render(options, &source, &scenario, &mut said.diagnostics)?, file.as_ref())
+    });
+    match written {
+        Ok(()) => said,
+        Err(error) => said.unwritten(&*error),
     }
+}
+
+fn output_file<'a>(
+    options: &'a Options,
+    source: &Source,
+) -> Result<Option<OutputFile<'a>>, Box<dyn Error>> {
+    let Some(path) = &options.output else { return Ok(None) };
+    let (file, input) = (OutputFile::check(path)?, Path::new(&options.file));
+    let is_scenario = if input.is_file() {
+        file.is(input)
+    } else {
+        // A pipe doesn't tell where its text came from.
+        let name = path.to_str().filter(|name| *name != "-" && path.is_file());
+        name.is_some_and(|name| Source::read(name).is_ok_and(|old| old.text == source.text))
+    };
+    if is_scenario {
+        return Err(program::output::the_scenario(path, options.to.name()).into());
+    }
+    Ok(Some(file))
 }
 
 fn render(
     options: &Options,
     source: &Source,
     scenario: &Scenario,
+    diagnostics: &mut String,
 ) -> Result<Vec<u8>, Box<dyn Error>> {
     let mut history = scenario::play(scenario).history;
     let end = history.edge_world().now();
@@ -97,13 +132,21 @@ fn render(
         history.seek_time(time);
         (time, 0)
     };
-    let first_key = history.edge_world().first_key().cloned();
-    let key = options.key.as_deref().map(Rc::from).or(first_key).unwrap_or_default();
+    let steps = Vec::from_iter(Step::all(&history, time).into_iter().skip(skipped));
+    let world = history.edge_world();
+    let usual_key = match (options.to, steps.iter().rev().find_map(|it| it.key)) {
+        (Target::Series(SeriesKind::RequestGif), Some(key)) => Some(world.names().key(key)),
+        _ => world.first_key(),
+    };
+    let key = options.key.as_deref().map(Rc::from).or(usual_key.cloned()).unwrap_or_default();
     let view =
         options.view.or(link.and_then(|link| link.view)).or(scenario.view()).unwrap_or_default();
     let keys = link.and_then(|link| KeysChoice::read(link.preview.as_ref()?)).unwrap_or_default();
     let selection = Selection { keys, ..Selection::of_key(&history, key, view) };
     let view = View { history: &history, time, selection: &selection };
+    for warning in warnings::of(options, &view, &steps) {
+        *diagnostics += &(program::warning(&warning.replace(char::is_control, " ")) + "\n");
+    }
     let style = SlideStyle { has_caption: !options.no_caption, ..options.colors.into() };
     let is_in_terminal = options.output.is_none() && stdout().is_terminal();
     match options.to {
@@ -145,10 +188,9 @@ fn record(series: Series) -> Result<Vec<u8>, Box<dyn Error>> {
     Ok(recording.file().ok_or(program::NOT_DRAWN)?)
 }
 
-fn write(bytes: &[u8], options: &Options) -> Result<(), Box<dyn Error>> {
-    if let Some(path) = &options.output {
-        return std::fs::write(path, bytes)
-            .map_err(|error| format!("{}: {error}", path.display()).into());
+fn write(bytes: &[u8], file: Option<&OutputFile<'_>>) -> Result<(), Box<dyn Error>> {
+    if let Some(file) = file {
+        return Ok(file.write(bytes)?);
     }
     match stdout().write_all(bytes).and_then(|()| stdout().flush()) {
         Err(error) if error.kind() != ErrorKind::BrokenPipe => Err(error.into()),

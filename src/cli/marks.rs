@@ -1,13 +1,16 @@
 //! `quorumscope marks`: marks hand-ins and receipts, and prints the CSV that the page saves.
 
-use super::CommandOutput;
+mod guard;
+
+use super::output::OutputFile;
 use super::source::{LoadError, Source, Why};
+use super::{CommandOutput, FAULT};
 use crate::homework::gradebook::Gradebook;
 use crate::homework::{Assignment, Library, inbox::Submission, marking::Marking};
 use crate::scenario::did_you_mean;
 use crate::text::page::gradebook;
 use crate::text::page::marks::program;
-use crate::text::program::EXPORT_OUTPUT;
+use crate::text::program::{EXPORT_OUTPUT, unwritten, warning};
 use percent_encoding::percent_decode_str;
 use std::collections::BTreeSet;
 use std::fs;
@@ -31,15 +34,53 @@ pub(super) struct Options {
     output: Option<PathBuf>,
 }
 
-pub(super) fn marks(options: &Options) -> ExitCode {
-    let printed = match options.gradebook.as_deref().zip(options.column.as_deref()) {
-        Some((path, column)) => print_gradebook(path, column, options),
-        None => marked(options).and_then(|marking| print_table(&marking, options)),
-    };
-    printed.unwrap_or_else(|refusal| CommandOutput::from(refusal).print())
+/// The marks or the filled-in gradebook, and what to say about them.
+struct Sheet {
+    bytes: Vec<u8>,
+    summary: String,
 }
 
-fn print_gradebook(path: &Path, column: &str, options: &Options) -> Result<ExitCode, LoadError> {
+/// Everything that the given paths lead to.
+#[derive(Default)]
+struct Inputs {
+    files: Vec<PathBuf>,
+    submissions: Vec<Submission>,
+}
+
+pub(super) fn marks(options: &Options) -> ExitCode {
+    deliver(options).unwrap_or_else(|reason| {
+        let diagnostics = unwritten(&reason) + "\n";
+        CommandOutput { diagnostics, code: FAULT, ..CommandOutput::default() }.print()
+    })
+}
+
+/// Fails, without printing, if the output file can't or mustn't be written.
+fn deliver(options: &Options) -> Result<ExitCode, String> {
+    let output = options.output.as_deref().map(OutputFile::check).transpose()?;
+    let mut inputs = Inputs::default();
+    let sheet = match options.gradebook.as_deref().zip(options.column.as_deref()) {
+        Some((path, column)) => fill_gradebook(path, column, options, &mut inputs),
+        None => marked(options, &mut inputs).map(|marking| table(&marking)),
+    };
+    let Sheet { bytes, summary } = match sheet {
+        Ok(sheet) => sheet,
+        Err(refusal) => return Ok(CommandOutput::from(refusal).print()),
+    };
+    let mut said = CommandOutput { diagnostics: summary + "\n", ..CommandOutput::default() };
+    let Some(output) = output else { return Ok(said.print_with(&bytes)) };
+    if let Some(sentence) = guard::check(&output, &bytes, &inputs.files, options)? {
+        said.diagnostics += &(warning(&sentence) + "\n");
+    }
+    output.write(&bytes)?;
+    Ok(said.print())
+}
+
+fn fill_gradebook(
+    path: &Path,
+    column: &str,
+    options: &Options,
+    inputs: &mut Inputs,
+) -> Result<Sheet, LoadError> {
     let refuse = |sentence: String| refusal(&path.to_string_lossy(), sentence);
     if path.is_dir() {
         return Err(refuse(crate::text::program::A_FOLDER.to_owned()));
@@ -50,7 +91,7 @@ fn print_gradebook(path: &Path, column: &str, options: &Options) -> Result<ExitC
     let column = sheet
         .column(column)
         .ok_or_else(|| refusal("--column", gradebook::program::no_column(column, &titles)))?;
-    let marking = marked(options)?;
+    let marking = marked(options, inputs)?;
     let filled = sheet.fill(column, &marking);
     let mut lines = vec![format!("{} {}", filled.summary, marking.summary())];
     lines.extend(filled.warnings.iter().map(|line| line.replace(char::is_control, " ")));
@@ -60,19 +101,11 @@ fn print_gradebook(path: &Path, column: &str, options: &Options) -> Result<ExitC
         lines.extend(list.first().map(|_| format!("{title}:")));
         lines.extend(list.iter().map(|line| format!("  {}", line.replace(char::is_control, " "))));
     }
-    deliver(&filled.file, lines.join("\n"), options)
+    Ok(Sheet { bytes: filled.file, summary: lines.join("\n") })
 }
 
-fn deliver(sheet: &[u8], summary: String, options: &Options) -> Result<ExitCode, LoadError> {
-    let said = CommandOutput { diagnostics: summary + "\n", ..CommandOutput::default() };
-    let Some(path) = &options.output else { return Ok(said.print_with(sheet)) };
-    fs::write(path, sheet).map_err(|error| refusal(&path.to_string_lossy(), error.to_string()))?;
-    Ok(said.print())
-}
-
-fn marked(options: &Options) -> Result<Marking, LoadError> {
+fn marked(options: &Options, inputs: &mut Inputs) -> Result<Marking, LoadError> {
     let given = options.assignment.as_deref().map(assignment).transpose()?;
-    let mut files = Vec::new();
     for path in &options.paths {
         if !path.exists() {
             return Err(refusal(&path.to_string_lossy(), program::NO_PATH.to_owned()));
@@ -84,9 +117,9 @@ fn marked(options: &Options) -> Result<Marking, LoadError> {
             None => path.to_string_lossy(),
         };
         let name = name.replace(std::path::MAIN_SEPARATOR, "/");
-        collect(path, name.trim_end_matches('/'), &mut BTreeSet::new(), &mut files);
+        collect(path, name.trim_end_matches('/'), &mut BTreeSet::new(), inputs);
     }
-    let mut marking = Marking::new(files, given);
+    let mut marking = Marking::new(std::mem::take(&mut inputs.submissions), given);
     let mut library = Library::default();
     for name in marking.assignment.built_in() {
         library.add(name, built_in(name));
@@ -97,9 +130,9 @@ fn marked(options: &Options) -> Result<Marking, LoadError> {
     Ok(marking)
 }
 
-fn print_table(marking: &Marking, options: &Options) -> Result<ExitCode, LoadError> {
+fn table(marking: &Marking) -> Sheet {
     let summary = if marking.is_empty() { program::NO_FILES.to_owned() } else { marking.summary() };
-    deliver(marking.csv().as_bytes(), summary, options)
+    Sheet { bytes: marking.csv().into_bytes(), summary }
 }
 
 fn built_in(name: &str) -> Option<&'static str> {
@@ -129,14 +162,14 @@ fn assignment(argument: &str) -> Result<Assignment, LoadError> {
 }
 
 /// Reads a file, or all files in a folder. `visited` keeps symbolic links from leading in a circle.
-fn collect(path: &Path, name: &str, visited: &mut BTreeSet<PathBuf>, files: &mut Vec<Submission>) {
+fn collect(path: &Path, name: &str, visited: &mut BTreeSet<PathBuf>, inputs: &mut Inputs) {
     let read = match fs::metadata(path) {
         Ok(about) if about.is_dir() => fs::read_dir(path).ok().map(|entries| {
             if fs::canonicalize(path).is_ok_and(|folder| visited.insert(folder)) {
                 for entry in entries {
                     let Ok(entry) = entry else { return vec![Submission::failed(name)] };
                     let name = format!("{name}/{}", entry.file_name().to_string_lossy());
-                    collect(&entry.path(), &name, visited, files);
+                    collect(&entry.path(), &name, visited, inputs);
                 }
             }
             Vec::new()
@@ -148,5 +181,6 @@ fn collect(path: &Path, name: &str, visited: &mut BTreeSet<PathBuf>, files: &mut
         },
         _ => None,
     };
-    files.extend(read.unwrap_or_else(|| vec![Submission::failed(name)]));
+    inputs.files.push(path.to_owned());
+    inputs.submissions.extend(read.unwrap_or_else(|| vec![Submission::failed(name)]));
 }

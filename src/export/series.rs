@@ -93,7 +93,7 @@ impl Series {
             }
             SeriesKind::Steps => steps.iter().map(Step::result).collect(),
             SeriesKind::RequestGif => {
-                let steps = shots::last_request(view.history, steps).ok_or(Refusal::NoRequest)?;
+                let steps = shots::last_request(view, steps).ok_or(Refusal::NoRequest)?;
                 shots::animate(view, steps).ok_or(Refusal::LongRequest)?
             }
             SeriesKind::RunGif => shots::animate(view, steps).ok_or(Refusal::LongRun)?,
@@ -333,6 +333,17 @@ mod tests {
         let moments = each(&series, |_, view| (view.history.cursor(), view.history.done().len()));
         assert!(moments.is_sorted() && series.shots.is_sorted_by_key(|it| it.time));
         assert_eq!((moments[0].1, moments[moments.len() - 1].1), (2, 3));
+    }
+
+    #[test]
+    fn the_last_request_is_one_for_the_key_on_the_stage() {
+        let other = PUT.replace(r#""k""#, r#""other""#);
+        for (script, done) in [(&[GET, PUT, &other][..], 2), (&[KILL, &other, &other], 3)] {
+            let series = plan(SeriesKind::RequestGif, &run(script), StageView::Ring).unwrap();
+            assert!(
+                each(&series, |_, view| view.history.done().len()).iter().all(|it| *it == done)
+            );
+        }
     }
 
     /// `gift` shares no code with the encoder, not even LZW.

@@ -97,6 +97,24 @@ impl Submission {
         LinkReader::default().read(text).iter().any(|link| link.content.is_work())
     }
 
+    #[cfg(not(target_arch = "wasm32"))]
+    pub(crate) fn is_work(&self) -> bool {
+        self.content.is_work()
+    }
+
+    #[cfg(not(target_arch = "wasm32"))]
+    pub(crate) fn is_blank(&self) -> bool {
+        self.content.is_blank()
+    }
+
+    /// Returns true if all work in `old` is in `new` too.
+    #[cfg(not(target_arch = "wasm32"))]
+    pub(crate) fn keeps_work(old: &[Self], new: &[Self]) -> bool {
+        old.iter()
+            .filter(|it| it.is_work())
+            .all(|old| new.iter().any(|it| it.content == old.content))
+    }
+
     /// Returns the first hand-in in a text.
     pub(crate) fn hand_in(text: &str) -> Option<HandIn> {
         LinkReader::default().read(text).into_iter().find_map(|link| match link.content {

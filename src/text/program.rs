@@ -1,6 +1,8 @@
 //! Help text and messages for the command-line program.
 
 #[cfg(not(target_arch = "wasm32"))]
+pub(crate) mod output;
+#[cfg(not(target_arch = "wasm32"))]
 pub(crate) mod traffic;
 
 pub const ABOUT: &str = "Run, check and share scenarios for a simulated Dynamo-style cluster";
@@ -116,7 +118,6 @@ pub fn run_ended(at: &str, steps: u64, fingerprint: u64) -> String {
     format!("The run ended at {at} after {steps} steps; its fingerprint is {fingerprint:016x}.")
 }
 
-/// Reports a failure to write the output, for example because the disk is full.
 pub(crate) fn file_in_terminal(name: &str) -> String {
     format!("a terminal can't show this file; add --output {name}")
 }
@@ -129,6 +130,7 @@ pub(crate) fn too_many_steps(most: usize) -> String {
     format!("the run has over {most} steps; pick some with --steps 1-{most}")
 }
 
+/// Reports a failure to write the output, for example because the disk is full.
 pub fn unwritten(reason: &str) -> String {
     format!("couldn't write the output: {reason}")
 }

@@ -1,8 +1,11 @@
 //! Reads the exports with XML, CSV and PNG readers.
 
 use crate::{piped, written};
+use quorumscope::export::Picture;
+use quorumscope::scene::Size;
 use resvg::tiny_skia::Pixmap;
 use roxmltree::{Document, Node};
+use serde_json::json;
 
 const ODD_NAMES: &str = r#"{
   "version": 1,
@@ -25,8 +28,8 @@ fn export(format: &str, options: &[&str]) -> String {
 
 #[test]
 fn svg_keeps_names_as_text_and_needs_no_css() {
-    for format in ["stage.svg", "timeline.svg"] {
-        let svg = export(format, &["--key", "<b>"]);
+    for (format, options) in [("stage.svg", &["--key", "<b>"][..]), ("timeline.svg", &[])] {
+        let svg = export(format, options);
         let document = Document::parse(&svg).expect("XML");
         for element in document.descendants().filter(Node::is_element) {
             assert!(["svg", "title", "g", "path", "text"].contains(&element.tag_name().name()));
@@ -130,6 +133,57 @@ fn steps_pick_moments_of_a_run_in_which_no_time_passes() {
 fn the_caption_is_optional() {
     let has_quorum = |flags| export("stage.svg", flags).contains("N = 3");
     assert!(has_quorum(&[]) && !has_quorum(&["--no-caption"]));
+}
+
+/// Returns a run in which each of 64 clients reads once. With a long pause, their requests don't overlap.
+fn crowd(pause: &str) -> String {
+    let clients = Vec::from_iter((0..64).map(|it| format!("c{it}")));
+    let gets = clients.iter().map(|it| json!({"after": pause, "get": {"client": it, "key": "x"}}));
+    let script = Vec::from_iter(gets.chain([json!({"run_until": "idle"})]));
+    json!({"version": 1, "cluster": {"nodes": 3}, "clients": clients, "script": script}).to_string()
+}
+
+#[test]
+fn a_still_has_lanes_only_for_the_requests_in_view() {
+    let svg = piped(&["export", "-", "--to", "stage.svg", "--view", "sequence"], &crowd("100ms"));
+    let document = Document::parse(&svg.output).expect("XML");
+    let texts = document.descendants().filter(|it| it.has_tag_name("text"));
+    let texts = Vec::from_iter(texts.filter_map(|it| it.text()));
+    let lanes = Vec::from_iter((0..64).filter(|it| texts.contains(&&*format!("c{it}"))));
+    let requests = texts.iter().filter(|it| it.starts_with("get")).count();
+    assert!((1..10).contains(&requests), "{texts:?}");
+    assert_eq!(lanes, Vec::from_iter(64 - requests..64));
+}
+
+#[test]
+fn a_huge_picture_is_scaled_down_and_keeps_its_shape() {
+    let size = Size { width: 76_160, height: 42_840 };
+    let [width, height] = Picture { size, title: String::new(), figures: Vec::new() }.png_size();
+    assert!((16_600_000..=16_700_000).contains(&(width * height)), "{width} × {height}");
+    assert!((width * 9 / 16).abs_diff(height) <= 1, "{width} × {height}");
+}
+
+#[test]
+#[ignore = "slow: `cargo xtask test --native` runs it"]
+fn a_png_of_many_busy_lanes_has_a_bounded_size() {
+    let path = written("crowd.png", "");
+    let output = ["--output", path.to_str().expect("a path")];
+    let command = ["export", "-", "--to", "stage.png", "--view", "sequence"];
+    assert_eq!(piped(&[&command[..], &output].concat(), &crowd("1us")).code, 0);
+    let image = Pixmap::load_png(path).expect("a PNG");
+    assert!((16_600_000..=16_700_000).contains(&image.pixels().len()));
+}
+
+#[test]
+#[ignore = "slow: `cargo xtask test --native` runs it"]
+fn the_gif_of_the_last_request_shows_that_requests_key() {
+    let gif = |name: &str, options: &[&str]| {
+        let path = written(name, "");
+        let output = ["--view", "sequence", "--output", path.to_str().expect("a path")];
+        export("request.gif", &[options, &output].concat());
+        std::fs::read(path).expect("a file")
+    };
+    assert!(gif("last.gif", &[]) == gif("chosen.gif", &["--key", NAMES[2]]));
 }
 
 #[test]

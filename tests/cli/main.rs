@@ -7,6 +7,7 @@ mod compare;
 #[path = "../shared/effort.rs"]
 mod effort;
 mod export;
+mod export_warnings;
 mod files;
 mod gradebook;
 mod history;
@@ -16,6 +17,7 @@ mod marks;
 mod mistakes;
 mod mixed_classes;
 mod output;
+mod output_file;
 mod posters;
 mod scale;
 #[path = "../shared/scenarios.rs"]

@@ -1,5 +1,6 @@
 //! Divides a run into steps, and picks an animation's moments. Delays are hundredths of a second, as in a GIF.
 
+use crate::dynamo::ids::KeyId;
 use crate::projection::{Selection, View};
 use crate::scene::StageView;
 use crate::sim::command::Command;
@@ -28,21 +29,29 @@ pub(crate) struct Step {
     start: Cursor,
     pub end: Cursor,
     pub ends_at: SimTime,
-    is_request: bool,
+    /// Set for a request.
+    pub key: Option<KeyId>,
 }
 
 impl Step {
     /// Lists the steps up to the cursor.
     pub fn all(history: &History, playhead: SimTime) -> Vec<Self> {
         let (mut end, mut ends_at) = (history.cursor(), playhead);
-        let mut steps = Vec::new();
+        let (mut steps, names) = (Vec::new(), history.edge_world().names());
         for logged in history.done().iter().rev().filter(|it| begins_step(&it.command)) {
-            let is_request = logged.command.request().is_some();
-            steps.push(Self { start: Cursor(logged.after.0 + 1), end, ends_at, is_request });
+            let key = logged.command.request().map(|it| names.key_or_unused(&it.key).id);
+            steps.push(Self { start: Cursor(logged.after.0 + 1), end, ends_at, key });
             (end, ends_at) = (logged.after, logged.at);
         }
         steps.reverse();
         steps
+    }
+
+    /// Finds the last request for the key on the stage, or else for any key.
+    pub fn last_request(view: &View<'_>, steps: &[Self]) -> Option<usize> {
+        let shown = view.history.edge_world().names().key_or_unused(&view.selection.key).id;
+        let own = steps.iter().rposition(|it| it.key == Some(shown));
+        own.or_else(|| steps.iter().rposition(|it| it.key.is_some()))
     }
 
     pub(super) const fn result(&self) -> Shot {
@@ -65,9 +74,9 @@ const fn begins_step(command: &Command) -> bool {
     )
 }
 
-/// Returns the last request's step, and those of the faults that came while a client still waited.
-pub(super) fn last_request<'a>(history: &History, steps: &'a [Step]) -> Option<&'a [Step]> {
-    let steps = &steps[steps.iter().rposition(|it| it.is_request)?..];
+/// Returns the last request's step, and those that came while a client still waited.
+pub(super) fn last_request<'a>(view: &View<'_>, steps: &'a [Step]) -> Option<&'a [Step]> {
+    let (history, steps) = (view.history, &steps[Step::last_request(view, steps)?..]);
     let is_answered =
         |step: &Step| history.world_at(step.end).clients().iter().all(|it| it.pending.is_empty());
     Some(steps.iter().position(is_answered).map_or(steps, |last| &steps[..=last]))

@@ -87,6 +87,15 @@ impl Marking {
         if self.rows.iter().any(|row| row.sender.is_known()) { &SENDER } else { &[] }
     }
 
+    /// Returns true if a line begins such a table, even after a spreadsheet saved it with other separators.
+    #[cfg(not(target_arch = "wasm32"))]
+    pub(crate) fn has_titles(line: &[u8]) -> bool {
+        let line = String::from_utf8_lossy(line);
+        let cells = line.split([',', ';', '\t']);
+        let titles = Vec::from_iter(cells.map(|it| it.trim_matches(['\u{feff}', '"'])));
+        titles.starts_with(&BEFORE) && AFTER.iter().all(|it| titles.contains(it))
+    }
+
     /// Returns the table as CSV (RFC 4180). A cell is empty where nothing was marked.
     pub(crate) fn csv(&self) -> String {
         let columns = self.columns();

@@ -1,0 +1,66 @@
+//! Finds the options that an export ignores, or that can't mean what was typed.
+
+use super::{Options, StepRange, Target};
+use crate::export::{Format, Look, SeriesKind, Step};
+use crate::projection::View;
+use crate::scenario::did_you_mean;
+use crate::scene::StageView;
+use crate::text::program::output as words;
+
+/// `steps` are the chosen ones.
+pub(super) fn of(options: &Options, view: &View<'_>, steps: &[Step]) -> Vec<String> {
+    let (name, has_stage, is_picture) = match options.to {
+        Target::Single(format) => (format.name, format.has_caption(), is_picture(format)),
+        Target::Series(kind) => (kind.name(), true, true),
+    };
+    let ignored = [
+        ("--view", options.view.is_some() && !has_stage),
+        ("--key", options.key.is_some() && !has_stage),
+        ("--no-caption", options.no_caption && !has_stage),
+        ("--colors", options.colors != Look::default() && !is_picture),
+    ];
+    let ignored = ignored.into_iter().filter(|it| it.1).map(|it| words::ignored(name, it.0));
+    let mut warnings = Vec::from_iter(ignored);
+    warnings.extend(options.steps.and_then(|it| ignored_start(options.to, it, view, steps)));
+    if has_stage && options.key.is_some() {
+        warnings.extend(unknown_key(view).or_else(|| other_key(options.to, view, steps)));
+    }
+    warnings
+}
+
+fn is_picture(format: &Format) -> bool {
+    !format.name.starts_with("log.")
+}
+
+fn ignored_start(to: Target, range: StepRange, view: &View<'_>, steps: &[Step]) -> Option<String> {
+    let (first, last) = (range.first, range.first + steps.len() - 1);
+    match to {
+        _ if first == 1 => None,
+        Target::Single(format) if format.has_caption() => {
+            (first < last).then(|| words::only_last_step(format.name, last))
+        }
+        Target::Single(format) => Some(words::from_first_step(format.name, last)),
+        Target::Series(SeriesKind::RequestGif) => {
+            let request = first + Step::last_request(view, steps)?;
+            (first < request).then(|| words::only_one_request(request))
+        }
+        Target::Series(SeriesKind::Steps | SeriesKind::RunGif) => None,
+    }
+}
+
+fn unknown_key(view: &View<'_>) -> Option<String> {
+    let (names, key) = (view.history.edge_world().names(), &*view.selection.key);
+    let known = Vec::from_iter(names.keys().map(|(name, _)| &**name));
+    let suggestion = did_you_mean(key, &known);
+    // The ring shows where any key would be stored, so there only a likely typo is a mistake.
+    let is_mistake = view.selection.view != StageView::Ring || !suggestion.is_empty();
+    (names.find_key(key).is_none() && is_mistake)
+        .then(|| words::unknown_key(key, &known, &suggestion))
+}
+
+fn other_key(to: Target, view: &View<'_>, steps: &[Step]) -> Option<String> {
+    let Target::Series(SeriesKind::RequestGif) = to else { return None };
+    let (names, key) = (view.history.edge_world().names(), &view.selection.key);
+    let shown = steps[Step::last_request(view, steps)?].key?;
+    (shown != names.key_or_unused(key).id).then(|| words::no_request_for(key, names.key(shown)))
+}

@@ -1,0 +1,149 @@
+//! Writes the file that `--output` names. A write that fails leaves the old file as it was.
+
+use crate::text::program::output as words;
+use std::fs::{self, File, Metadata};
+use std::io::{self, ErrorKind, Read, Seek, Write};
+use std::path::{Path, PathBuf, is_separator};
+use tempfile::{Builder, NamedTempFile};
+
+/// As many symbolic links as Linux follows.
+const LINKS_MAX: usize = 40;
+
+/// A path that could be written when the command began.
+pub(super) struct OutputFile<'a> {
+    pub path: &'a Path,
+    /// The regular file at the end of any symbolic links, which may be new. `None` for a pipe or a device.
+    target: Option<PathBuf>,
+}
+
+impl<'a> OutputFile<'a> {
+    /// Fails if the path can't be written, so that no work is done in vain. Changes nothing.
+    pub fn check(path: &'a Path) -> Result<Self, String> {
+        let target = match fs::metadata(path) {
+            Ok(about) if about.is_dir() => return Err(words::a_folder(path)),
+            Ok(about) if about.is_file() => {
+                File::options().write(true).open(path).map_err(|it| failure(path, &it))?;
+                behind_links(path)
+            }
+            Err(error) if is_out_of_reach(&error) => {
+                let target = behind_links(path).unwrap_or_else(|| path.to_owned());
+                temporary_beside(&target).map_err(|error| match error.kind() {
+                    ErrorKind::NotFound | ErrorKind::NotADirectory => {
+                        words::no_folder(path, folder_of(&target))
+                    }
+                    _ => failure(path, &error),
+                })?;
+                Some(target)
+            }
+            // Opening a pipe would wait for its reader, and Windows has no metadata for a device.
+            _ => None,
+        };
+        Ok(Self { path, target })
+    }
+
+    /// Returns true if both paths lead to one regular file.
+    pub fn is(&self, other: &Path) -> bool {
+        self.path.is_file()
+            && other.is_file()
+            && same_file::is_same_file(self.path, other).unwrap_or_default()
+    }
+
+    pub fn write(&self, bytes: &[u8]) -> Result<(), String> {
+        let written = match &self.target {
+            Some(target) => replace(target, bytes),
+            None => fs::write(self.path, bytes),
+        };
+        written.map_err(|error| failure(self.path, &error))
+    }
+}
+
+fn is_out_of_reach(error: &io::Error) -> bool {
+    use ErrorKind::{NotADirectory, NotFound, PermissionDenied};
+    matches!(error.kind(), NotFound | NotADirectory | PermissionDenied)
+}
+
+fn is_out_of_room(error: &io::Error) -> bool {
+    use ErrorKind::{FileTooLarge, QuotaExceeded, StorageFull};
+    matches!(error.kind(), FileTooLarge | QuotaExceeded | StorageFull)
+}
+
+fn failure(path: &Path, error: &io::Error) -> String {
+    let advice = if is_out_of_room(error) { words::MAKE_ROOM } else { words::ANOTHER_PATH };
+    words::failed(path, error, advice)
+}
+
+pub(super) fn folder_of(path: &Path) -> &Path {
+    // `parent` ignores a final slash.
+    if path.to_string_lossy().ends_with(is_separator) {
+        return path;
+    }
+    path.parent().filter(|it| !it.as_os_str().is_empty()).unwrap_or(Path::new("."))
+}
+
+/// Follows symbolic links, even to a missing file. Returns `None` for a descriptor such as `/dev/stdout`, because its
+/// owner would never see a file that took its place.
+fn behind_links(path: &Path) -> Option<PathBuf> {
+    let mut path = path.to_owned();
+    for _ in 0..=LINKS_MAX {
+        let folder = fs::canonicalize(folder_of(&path)).unwrap_or_default();
+        if folder.starts_with("/proc") || folder.starts_with("/dev/fd") {
+            break;
+        }
+        let Ok(next) = fs::read_link(&path) else { return Some(path) };
+        path = folder_of(&path).join(next);
+    }
+    None
+}
+
+/// Gives it the usual permissions of a new file. The library's own are only for the owner.
+fn temporary_beside(path: &Path) -> io::Result<NamedTempFile> {
+    Builder::new().prefix(".quorumscope-").make_in(folder_of(path), |it| File::create_new(it))
+}
+
+/// Renames a new file over the old one. A read-only folder or a mounted file doesn't allow that.
+fn replace(path: &Path, bytes: &[u8]) -> io::Result<()> {
+    let old = fs::metadata(path).ok();
+    let or_overwrite = |error| if old.is_some() { overwrite(path, bytes) } else { Err(error) };
+    let mut new = match temporary_beside(path) {
+        Ok(new) => new,
+        Err(error) => return or_overwrite(error),
+    };
+    if old.as_ref().is_some_and(|old| !take_over(new.as_file(), old)) {
+        return overwrite(path, bytes);
+    }
+    fill(new.as_file_mut(), bytes)?;
+    new.persist(path).map(drop).or_else(|failed| or_overwrite(failed.error))
+}
+
+/// Copies the owner and the permissions. Returns false if that fails, or if the old file has other hard links.
+fn take_over(new: &File, old: &Metadata) -> bool {
+    #[cfg(unix)]
+    {
+        use std::os::unix::fs::{MetadataExt, fchown};
+        if old.nlink() > 1 || fchown(new, Some(old.uid()), Some(old.gid())).is_err() {
+            return false;
+        }
+    }
+    new.set_permissions(old.permissions()).is_ok()
+}
+
+/// Writes in place, and puts the old bytes back if that fails. They keep their room on the disk until the end.
+fn overwrite(path: &Path, bytes: &[u8]) -> io::Result<()> {
+    let Ok(mut file) = File::options().read(true).write(true).open(path) else {
+        return fs::write(path, bytes);
+    };
+    let mut old = Vec::new();
+    file.read_to_end(&mut old)?;
+    fill(&mut file, bytes).inspect_err(|_| {
+        // The first error is the one to report.
+        let _ = fill(&mut file, &old);
+    })
+}
+
+fn fill(file: &mut File, bytes: &[u8]) -> io::Result<()> {
+    file.rewind()?;
+    file.write_all(bytes)?;
+    file.set_len(bytes.len() as u64)?;
+    // A network drive may report a full disk only now, and some can't sync at all.
+    file.sync_all().or_else(|error| if is_out_of_room(&error) { Err(error) } else { Ok(()) })
+}

@@ -1,0 +1,282 @@
+//! `--output` never destroys an input, and a failed write keeps the old file.
+
+use crate::marks::hand_in;
+use crate::{Ended, snapshot};
+use std::collections::BTreeMap;
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::process::{Command, Stdio};
+
+const PROGRAM: &str = env!("CARGO_BIN_EXE_quorumscope");
+const RUN: &str =
+    r#"{"version": 1, "clients": ["Al"], "script": [{"put": {"value": "1"}}, {"advance": "1s"}]}"#;
+const LOG: &str = "export run.json --to log.txt";
+const FILL: &str = "marks class --gradebook book.csv --column Lab";
+
+/// A folder with a scenario, a class's hand-ins and a gradebook, in which the program runs.
+struct Desk(PathBuf);
+
+impl Desk {
+    fn new(name: &str) -> Self {
+        let desk = Self(Path::new(env!("CARGO_TARGET_TMPDIR")).join("output").join(name));
+        let _ = fs::remove_dir_all(&desk.0);
+        fs::create_dir_all(desk.0.join("class")).expect("a writable folder");
+        let [ada, bo] = ["Ada", "Bo"].map(|student| hand_in("Week 3", student));
+        desk.write("run.json", RUN);
+        desk.write("book.csv", &format!("Name,Lab\nAda,\nBo,\n{}", "Absent,\n".repeat(300)));
+        desk.write("form.csv", &format!("Name,Link,Lab\nAda,{ada},\nBo,{bo},\n"));
+        desk.write("class/ada.txt", &ada);
+        desk.write("class/bo.txt", &bo);
+        desk.write("class/cut.htm", &bo[..bo.len() / 2]);
+        desk.write("class/late.txt", "Sorry, I lost my link.");
+        desk.write("class/scan.pdf", "%PDF-1.4");
+        desk
+    }
+
+    fn write(&self, name: &str, text: &str) {
+        fs::write(self.0.join(name), text).expect("a writable file");
+    }
+
+    fn read(&self, name: &str) -> String {
+        fs::read_to_string(self.0.join(name)).expect("a file")
+    }
+
+    fn files(&self) -> BTreeMap<PathBuf, Option<Vec<u8>>> {
+        let folders = [self.0.clone(), self.0.join("class")];
+        let entries = folders.into_iter().flat_map(|it| fs::read_dir(it).expect("a folder"));
+        entries.flatten().map(|it| (it.path(), fs::read(it.path()).ok())).collect()
+    }
+
+    fn ended(&self, command: &mut Command) -> Ended {
+        let ended = command.current_dir(&self.0).output().expect("the program runs");
+        Ended {
+            code: ended.status.code().expect("an exit code"),
+            output: String::from_utf8(ended.stdout).expect("a text"),
+            complaints: String::from_utf8(ended.stderr).expect("a text"),
+        }
+    }
+
+    /// Has the scenario on standard input.
+    fn run(&self, words: &str) -> Ended {
+        let input = Stdio::from(fs::File::open(self.0.join("run.json")).expect("a file"));
+        self.ended(Command::new(PROGRAM).args(words.split(' ')).stdin(input))
+    }
+
+    #[track_caller]
+    fn succeeds(&self, words: &str) -> Ended {
+        let ended = self.run(words);
+        assert_eq!(ended.code, 0, "{words}: {}", ended.complaints);
+        ended
+    }
+
+    /// Asserts that the command fails, names the output, and changes no file. Returns its error.
+    #[track_caller]
+    fn refuses(&self, words: &str, output: &str) -> String {
+        let (before, ended) = (self.files(), self.run(&format!("{words} -o {output}")));
+        assert!(ended.code == 2 && ended.complaints.contains(output), "{words}: {ended:?}");
+        assert!(self.files() == before, "{words} -o {output} changed a file");
+        ended.complaints
+    }
+}
+
+#[test]
+fn no_spelling_of_an_input_is_replaced() {
+    let desk = Desk::new("inputs");
+    for (command, input) in [
+        (LOG, "run.json"),
+        ("export - --to log.txt", "run.json"),
+        ("marks form.csv", "form.csv"),
+        ("marks form.csv --gradebook book.csv --column Lab", "form.csv"),
+        ("marks form.csv --gradebook form.csv --column Link", "form.csv"),
+        ("marks class", "class/ada.txt"),
+        ("marks class", "class/late.txt"),
+        (FILL, "class/scan.pdf"),
+    ] {
+        desk.refuses(command, input);
+        desk.refuses(command, &format!("./class/../{input}"));
+        fs::hard_link(desk.0.join(input), desk.0.join("hard")).expect("a link");
+        desk.refuses(command, "hard");
+        fs::remove_file(desk.0.join("hard")).expect("a link");
+    }
+}
+
+#[test]
+fn a_forgotten_name_costs_no_student_their_hand_in() {
+    let desk = Desk::new("forgotten");
+    for first in ["ada.txt", "cut.htm", "late.txt", "scan.pdf"] {
+        desk.refuses("marks class/bo.txt", &format!("class/{first}"));
+    }
+}
+
+#[test]
+fn a_refusal_says_what_to_write() {
+    let desk = Desk::new("sentences");
+    desk.write("set.txt", "#lesson=quorum");
+    for (name, command, output) in [
+        ("the scenario", LOG, "run.json"),
+        ("a hand-in", "marks form.csv", "form.csv"),
+        ("a likely hand-in", "marks class/bo.txt", "class/late.txt"),
+        ("the assignment", "marks class --assignment set.txt", "set.txt"),
+        ("a folder", LOG, "class"),
+        ("a missing folder", LOG, "slides/log.txt"),
+    ] {
+        let said = desk.refuses(command, output);
+        snapshot::sentence(&format!("program: output to {name}"), &said, &[output, "--output"]);
+    }
+}
+
+#[test]
+fn a_missing_folder_is_reported_before_the_work() {
+    let desk = Desk::new("early");
+    // The work itself would fail too.
+    for command in ["export run.json --to steps.zip --steps 9", "marks nowhere"] {
+        for output in ["slides/file", "slides/", "run.json/file"] {
+            desk.refuses(command, output);
+        }
+    }
+}
+
+#[test]
+fn a_gradebook_is_filled_in_where_it_is() {
+    let desk = Desk::new("in-place");
+    desk.write("class/book.csv", &desk.read("book.csv"));
+    for (input, book) in
+        [("form.csv", "book.csv"), ("class", "class/book.csv"), ("form.csv", "form.csv")]
+    {
+        let command = format!("marks {input} --gradebook {book} --column Lab");
+        let filled = desk.succeeds(&command).output;
+        assert_ne!(desk.read(book), filled);
+        desk.succeeds(&format!("{command} -o {book}"));
+        assert_eq!(desk.read(book), filled);
+    }
+}
+
+#[test]
+fn an_earlier_result_is_replaced_with_a_warning_if_it_was_read() {
+    let desk = Desk::new("again");
+    for (command, output, is_read) in [
+        (LOG, "log.txt", false),
+        ("marks class/ada.txt", "class/marks.txt", false),
+        ("marks class", "class/marks.csv", true),
+        (FILL, "class/filled.csv", true),
+    ] {
+        let command_to_file = format!("{command} -o {output}");
+        desk.succeeds(&command_to_file);
+        let (printed, ended) = (desk.succeeds(command), desk.succeeds(&command_to_file));
+        assert_eq!(desk.read(output), printed.output);
+        let warning = ended.complaints.strip_prefix(&printed.complaints).expect("the same summary");
+        assert_eq!(warning.contains(output), is_read, "{warning}");
+    }
+    desk.write("class/marks.csv", "\"student\";\"file\";\"ring\";\"total\";\"out_of\";\"note\"\n");
+    let said = desk.succeeds("marks class -o class/marks.csv").complaints;
+    let warning = said.lines().last().expect("a warning");
+    snapshot::sentence("program: output among the hand-ins", warning, &["class/marks.csv"]);
+}
+
+#[cfg(unix)]
+mod unix {
+    use super::{Command, Desk, Ended, FILL, LOG, PROGRAM, fs};
+    use std::io::Read;
+    use std::os::unix::fs::{FileTypeExt, MetadataExt, PermissionsExt, symlink};
+
+    impl Desk {
+        /// Runs a script, in which `$0` is the program.
+        fn shell(&self, script: &str) -> Ended {
+            self.ended(Command::new("sh").args(["-c", script, PROGRAM]))
+        }
+
+        fn set_mode(&self, name: &str, mode: u32) {
+            fs::set_permissions(self.0.join(name), PermissionsExt::from_mode(mode))
+                .expect("a file");
+        }
+
+        fn about(&self, name: &str) -> fs::Metadata {
+            fs::symlink_metadata(self.0.join(name)).expect("a file")
+        }
+    }
+
+    #[test]
+    fn a_failed_write_keeps_the_old_file_and_leaves_no_other() {
+        let desk = Desk::new("failed");
+        desk.write("linked.csv", &desk.read("book.csv"));
+        fs::hard_link(desk.0.join("linked.csv"), desk.0.join("twin.csv")).expect("a link");
+        let before = desk.files();
+        for command in [FILL, "export run.json --to stage.svg"] {
+            for (output, blocks) in
+                [("book.csv", 0), ("book.csv", 1), ("linked.csv", 1), ("new", 1)]
+            {
+                let limit = format!("trap '' XFSZ; ulimit -f {blocks}");
+                let ended = desk.shell(&format!("{limit}; \"$0\" {command} -o {output}"));
+                assert!(ended.code == 2 && ended.complaints.contains(output), "{ended:?}");
+                assert!(desk.files() == before, "{command} -o {output}");
+            }
+        }
+    }
+
+    #[test]
+    fn a_file_is_replaced_at_once_and_keeps_its_permissions() {
+        let desk = Desk::new("permissions");
+        desk.set_mode("book.csv", 0o640);
+        let (old, mut seen) = (desk.read("book.csv"), String::new());
+        let mut reader = fs::File::open(desk.0.join("book.csv")).expect("a file");
+        desk.succeeds(&format!("{FILL} -o book.csv"));
+        reader.read_to_string(&mut seen).expect("a text");
+        assert!(seen == old && desk.read("book.csv") != old);
+        assert_eq!(desk.about("book.csv").mode() & 0o777, 0o640);
+        desk.shell(&format!("umask 002; \"$0\" {LOG} -o new.txt"));
+        assert_eq!(desk.about("new.txt").mode() & 0o777, 0o664);
+    }
+
+    #[test]
+    fn links_stay_and_lead_to_the_new_file() {
+        let desk = Desk::new("links");
+        let log = desk.succeeds(LOG).output;
+        desk.write("old.txt", "old");
+        for (link, target) in [("class/old", "../old.txt"), ("class/dangling", "../new.txt")] {
+            symlink(target, desk.0.join(link)).expect("a link");
+            desk.succeeds(&format!("{LOG} -o {link}"));
+            assert!(desk.about(link).is_symlink());
+            assert_eq!(desk.read(&format!("class/{target}")), log);
+        }
+        fs::hard_link(desk.0.join("book.csv"), desk.0.join("hard")).expect("a link");
+        desk.succeeds(&format!("{LOG} -o hard"));
+        assert_eq!(desk.read("book.csv"), log);
+        for (command, input) in [(LOG, "run.json"), ("marks class", "class/late.txt")] {
+            symlink(input, desk.0.join("soft")).expect("a link");
+            desk.refuses(command, "soft");
+            fs::remove_file(desk.0.join("soft")).expect("a link");
+        }
+    }
+
+    #[test]
+    fn pipes_and_devices_are_written_to() {
+        let desk = Desk::new("pipes");
+        for command in [LOG, FILL] {
+            let printed = desk.succeeds(command).output;
+            assert_eq!(desk.succeeds(&format!("{command} -o /dev/stdout")).output, printed);
+            assert_eq!(desk.succeeds(&format!("{command} -o /dev/null")).output, "");
+            let script =
+                format!("rm -f pipe; mkfifo pipe; \"$0\" {command} -o pipe & cat pipe; wait");
+            assert_eq!(desk.shell(&script).output, printed);
+            assert!(desk.about("pipe").file_type().is_fifo());
+            desk.shell(&format!("rm -f all; (\"$0\" {command} -o /dev/stdout; echo end) >> all"));
+            assert_eq!(desk.read("all"), printed + "end\n");
+        }
+    }
+
+    #[test]
+    fn only_the_files_own_permission_counts() {
+        let desk = Desk::new("read-only");
+        let log = desk.succeeds(LOG).output;
+        desk.write("class/log.txt", "old");
+        desk.set_mode("class", 0o555);
+        let ended = desk.run(&format!("{LOG} -o class/log.txt"));
+        desk.set_mode("class", 0o755);
+        assert_eq!((ended.code, desk.read("class/log.txt")), (0, log.clone()));
+        // Root may write anyway.
+        desk.set_mode("book.csv", 0o444);
+        let may_write = fs::File::options().write(true).open(desk.0.join("book.csv")).is_ok();
+        let ended = desk.run(&format!("{LOG} -o book.csv"));
+        assert_eq!((ended.code == 0, desk.read("book.csv") == log), (may_write, may_write));
+    }
+}
