@@ -248,8 +248,7 @@ impl Model {
 
     /// Goes back to the run as it was before a change. Returns true on success.
     pub(super) fn undo_change(&mut self, change: Change) -> bool {
-        let undone =
-            Undone { taken: self.history.position(), time: self.time, action: change.summary.name };
+        let (taken, time) = (self.history.position(), self.time);
         let changed = Rc::clone(self.history.world());
         if !self.history.do_again(change.before.0) {
             self.notify(Tone::Warning, log::no_more_branches(BRANCHES_MAX));
@@ -257,7 +256,10 @@ impl Model {
         }
         self.pause();
         self.time = change.before.1;
+        let before = self.editor.drafts().to_vec();
         self.editor.follow_replay(&changed, self.history.world());
+        let drafts = before.into_iter().zip(self.editor.drafts().iter().cloned()).collect();
+        let undone = Undone { taken, time, action: change.summary.name, drafts };
         (self.selection.message, self.selection.request) = (None, None);
         if self.history.branch_name().is_empty() {
             self.name_branch(&log::branch_without(&undone.action));

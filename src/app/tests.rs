@@ -33,6 +33,7 @@ mod titles;
 mod what_ifs;
 mod wording;
 
+use super::change::{ChangeMsg, ConflictRule, RuleChange};
 use super::{
     BranchMsg, ClientMsg, ClusterMsg, FileMsg, MergeChoice, MessageMsg, Model, Msg, PutAnswer,
     Speed, TimeMsg, ViewMsg, WindowMove, update,
@@ -45,6 +46,9 @@ use crate::sim::latency::LatencyKind;
 use crate::sim::network_preset::NetworkPreset;
 use crate::time::SimTime;
 use proptest::prelude::*;
+use proptest::test_runner::{RngAlgorithm, TestRng, TestRunner};
+use std::cell::Cell;
+use std::rc::Rc;
 
 fn client() -> impl Strategy<Value = u16> {
     prop_oneof![8 => 0_u16..2, 1 => any::<u16>()]
@@ -242,8 +246,35 @@ pub(super) fn acting() -> impl Strategy<Value = Msg> {
     ]
 }
 
-fn messages() -> impl Strategy<Value = Vec<Msg>> {
+fn change_messages() -> impl Strategy<Value = ChangeMsg> {
+    let message = || prop_oneof![8 => 0_u64..24, 1 => any::<u64>()];
+    let rules = [ConflictRule::VectorClocks, ConflictRule::LastWriteWins];
+    prop_oneof![
+        1 => message().prop_map(|message| ChangeMsg::Pick(message, None)),
+        1 => Just(ChangeMsg::Close),
+        4 => message().prop_map(ChangeMsg::Drop),
+        4 => (message(), 0_u32..300).prop_map(|(message, after)| ChangeMsg::Delay { message, after }),
+        1 => prop::sample::select(rules.to_vec()).prop_map(|it| ChangeMsg::Rule(RuleChange::Choose(it))),
+        1 => (client(), any::<bool>())
+            .prop_map(|(client, is_fast)| ChangeMsg::Rule(RuleChange::FastClock { client, is_fast })),
+        1 => Just(ChangeMsg::AddClient),
+    ]
+}
+
+/// Sends a message. A delay goes to a place that its menu offers, which a random number would rarely hit.
+fn send(model: &mut Model, mut msg: Msg) {
+    if let Msg::Change(ChangeMsg::Delay { message, after }) = &mut msg
+        && let Some(picked) = changes::pick(model, *message).filter(|it| !it.places.is_empty())
+    {
+        *after = picked.places[*after as usize % picked.places.len()].0;
+    }
+    update(model, msg);
+}
+
+/// `changes` is the weight of messages that change the run. The others weigh 34 together.
+fn messages(changes: u32) -> impl Strategy<Value = Vec<Msg>> {
     let any = prop_oneof![
+        changes => change_messages().prop_map(Msg::Change),
         12 => time_messages().prop_map(Msg::Time),
         14 => acting(),
         3 => branch_messages().prop_map(Msg::Branch),
@@ -256,17 +287,47 @@ fn messages() -> impl Strategy<Value = Vec<Msg>> {
 
 fn fresh(model: &Model) -> crate::scene::Scene {
     let (history, selection) = (&model.history, &model.selection);
-    scene(&View { history, time: model.time, selection })
+    let mut scene = scene(&View { history, time: model.time, selection });
+    // A change brings its own headline.
+    scene.headline = model.changed_result(&scene.versions.lost).or(scene.headline);
+    scene
+}
+
+fn carts(model: &Model) -> Vec<Vec<Rc<str>>> {
+    model.drafts().iter().map(|it| it.items.clone()).collect()
+}
+
+#[test]
+fn undo_and_redo_restore_the_carts() {
+    let cases = effort::small_or(8, 160);
+    let config = ProptestConfig { cases, failure_persistence: None, ..ProptestConfig::default() };
+    let random = TestRng::deterministic_rng(RngAlgorithm::ChaCha);
+    let followed = Cell::new(0);
+    let result = TestRunner::new_with_rng(config, random).run(&messages(100), |all| {
+        let mut model = changes::bob_reads_two_items();
+        for msg in all {
+            send(&mut model, msg);
+            let before = carts(&model);
+            if !update(&mut model, BranchMsg::Undo).is_empty() {
+                followed.set(followed.get() + u32::from(carts(&model) != before));
+                update(&mut model, BranchMsg::Redo);
+                prop_assert_eq!(carts(&model), before);
+            }
+        }
+        Ok(())
+    });
+    result.unwrap();
+    assert!(followed.get() > 0, "no Undo changed a cart");
 }
 
 proptest! {
     #![proptest_config(ProptestConfig { cases: effort::small_or(8, 160), ..ProptestConfig::default() })]
 
     #[test]
-    fn no_message_panics_and_cached_scenes_match_fresh_ones(all in messages()) {
+    fn no_message_panics_and_cached_scenes_match_fresh_ones(all in messages(5)) {
         let mut model = Model::new();
         for msg in all {
-            update(&mut model, msg);
+            send(&mut model, msg);
             let world = model.history.world();
             prop_assert!(world.now() <= model.time);
             prop_assert!(model.history.next_at().is_none_or(|next| model.time <= next));

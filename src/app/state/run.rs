@@ -1,5 +1,6 @@
 //! Per-run state, including shelved runs.
 
+use crate::app::Draft;
 use crate::app::lectures::state::{OpenDemo, Slot};
 use crate::app::state::editor::Editor;
 use crate::app::state::header::Header;
@@ -67,6 +68,8 @@ pub(in crate::app) struct Undone {
     pub time: SimTime,
     /// The command's display name.
     pub action: Rc<str>,
+    /// Each client's draft before and after the undo. Empty unless it undid a change.
+    pub drafts: Vec<(Rc<Draft>, Rc<Draft>)>,
 }
 
 /// A long run that is simulated over several frames before it is shown.

@@ -49,7 +49,7 @@ fn with_quorum(mut model: Model, r: u8, w: u8) -> Model {
     model
 }
 
-fn opened(text: String) -> Model {
+pub(super) fn opened(text: String) -> Model {
     let mut model = Model::new();
     update(&mut model, FileMsg::OpenText(text));
     assert_eq!(model.notices(), []);
@@ -83,7 +83,7 @@ fn journey(model: &Model, message: u64) -> Journey<'_> {
     Journey::of(&model.history, FlightId(message)).expect("a finished message")
 }
 
-fn pick(model: &mut Model, message: u64) -> Option<Rc<Picked>> {
+pub(super) fn pick(model: &mut Model, message: u64) -> Option<Rc<Picked>> {
     update(model, ChangeMsg::Pick(message, None));
     model.change_panel()?.picked
 }
@@ -118,14 +118,17 @@ fn assert_link_replays(model: &Model) {
     assert_eq!(other.history.fingerprint(), model.history.fingerprint(), "{}", model.saved_run());
 }
 
-fn change_at_random(model: &mut Model, random: &mut Stream) {
+/// Returns true if the run changed. Not every message can be dropped or delayed.
+fn change_at_random(model: &mut Model, random: &mut Stream) -> bool {
     let message = random.below(model.history.world().next_flight().0.max(1));
-    let Some(picked) = pick(model, message) else { return };
+    let Some(picked) = pick(model, message) else { return false };
     let place = picked.places.get(random.next_u32() as usize % (picked.places.len() + 1));
+    let branch = model.history.current();
     update(
         model,
         place.map_or(ChangeMsg::Drop(message), |it| ChangeMsg::Delay { message, after: it.0 }),
     );
+    model.history.current() != branch
 }
 
 #[test]
@@ -225,16 +228,18 @@ fn drops_and_delays_make_reads_stale_only_without_overlap() {
         let mut model = with_quorum(model, r, w);
         two_puts_and_a_get(&mut model);
         assert!(!has_stale_read(&model));
-        let (original, mut stale) = (model.history.aside(), 0);
-        for seed in 0..effort::small_or(12, 500) {
+        let (original, seeds) = (model.history.aside(), effort::small_or(12, 500));
+        let (mut changes, mut stale) = (0, 0);
+        for seed in 0..seeds {
             let mut random = Stream::new(seed, StreamPurpose::Link(0, 0));
             model.load_history(original.aside());
             for _ in 0..4 {
-                change_at_random(&mut model, &mut random);
+                changes += u64::from(change_at_random(&mut model, &mut random));
                 stale += u32::from(has_stale_read(&model));
                 assert!(record(&model, 5).outcome.is_some(), "the last request still happens");
             }
         }
+        assert!(changes >= 3 * seeds, "R = {r}, W = {w}: only {changes} changes");
         assert_eq!(stale > 0, r + w <= 3, "R = {r}, W = {w}: {stale} stale");
     }
 }
@@ -244,16 +249,19 @@ fn changed_scenarios_are_saved_exactly() {
     let folder = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/scenarios"));
     let paths: std::collections::BTreeSet<_> =
         folder.expect("the folder").flatten().map(|it| it.path()).collect();
+    let (mut files, mut changes) = (0, 0);
     for path in effort::thinned(paths.iter().filter(|it| it.is_file()), 12) {
         let mut model = Model::new();
         click(&mut model, FileMsg::OpenText(std::fs::read_to_string(path).expect("a file")));
         update(&mut model, TimeMsg::JumpToEnd);
         let mut random = Stream::new(1, StreamPurpose::Link(0, 0));
-        (0..3).for_each(|_| change_at_random(&mut model, &mut random));
+        files += 1;
+        changes += (0..3).filter(|_| change_at_random(&mut model, &mut random)).count();
         let saved =
             scenario::parse(&model.saved_run()).unwrap_or_else(|it| panic!("{path:?}: {it:?}"));
         assert_eq!(played(&saved).fingerprint(), model.history.fingerprint_when_over(), "{path:?}");
     }
+    assert!(changes > files, "only {changes} changes in {files} files");
 }
 
 #[test]
@@ -272,17 +280,29 @@ fn traffic_offers_no_changes() {
     assert_eq!(after_cues(demo_named("shop"), 0).change_panel(), None);
 }
 
-#[test]
-fn a_readers_cart_follows_the_change_and_its_undo() {
+/// With R = 1, Bob reads the second of Alice's two carts.
+pub(super) fn bob_reads_two_items() -> Model {
     let mut model = Model::new();
     update(&mut model, ClusterMsg::SetQuorum { n: 3, r: 1, w: 2 });
     request(&mut model, ALICE, ClientMsg::Put);
     update(&mut model, Msg::Client(ALICE, ClientMsg::AddItem("eggs".into())));
     request(&mut model, ALICE, ClientMsg::Put);
     request(&mut model, BOB, ClientMsg::Get);
+    model
+}
+
+#[test]
+fn a_readers_cart_follows_the_change_its_undo_and_its_redo() {
+    let mut model = bob_reads_two_items();
     let items = |model: &Model| model.drafts()[usize::from(BOB)].items.len();
     delay_bobs_copy(&mut model, GET);
     assert_eq!(items(&model), 1);
     update(&mut model, BranchMsg::Undo);
     assert_eq!(items(&model), 2);
+    update(&mut model, BranchMsg::Redo);
+    assert_eq!(items(&model), 1);
+    update(&mut model, BranchMsg::Undo);
+    update(&mut model, Msg::Client(BOB, ClientMsg::AddItem("jam".into())));
+    update(&mut model, BranchMsg::Redo);
+    assert_eq!(items(&model), 3, "an edited cart stays");
 }

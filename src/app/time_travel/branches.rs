@@ -1,10 +1,10 @@
 //! Undo, redo and branch management.
 
 use super::naming::command_name;
-use crate::app::Tone;
 use crate::app::model::Model;
 use crate::app::state::notices::Topic;
 use crate::app::state::run::Undone;
+use crate::app::{Draft, Tone};
 use crate::checked::ExpectOrDefault;
 use crate::limits::{BRANCHES_MAX, NAME_BYTES_MAX};
 use crate::scene::{BranchPanel, BranchRow};
@@ -64,7 +64,7 @@ impl Model {
         if !self.is_in_lesson() {
             self.notify_of_branch(log::undone(&action, &page::time(at), &with));
         }
-        self.undone.push(Undone { taken, time, action: Rc::from(action) });
+        self.undone.push(Undone { taken, time, action: Rc::from(action), drafts: Vec::new() });
         true
     }
 
@@ -81,6 +81,15 @@ impl Model {
         }
         self.pause();
         self.time = undone.time;
+        for (client, (before, after)) in (0..).zip(&undone.drafts) {
+            // A cart that the user has edited since stays.
+            let is_as_undone = |it: &&mut Draft| it.key == after.key && it.items == after.items;
+            if before.items != after.items
+                && let Some(draft) = self.editor.draft_mut(client).filter(is_as_undone)
+            {
+                draft.items.clone_from(&before.items);
+            }
+        }
         if let (true, Some(next)) = (self.history.branch_name().is_empty(), self.undone.last()) {
             let name = log::branch_without(&next.action);
             self.name_branch(&name);
