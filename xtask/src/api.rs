@@ -16,7 +16,7 @@ const LITERALS: &str = "tests/released/literals.txt";
 /// The number of paths in hidden modules. They were released, so they stay, but page internals get no more,
 /// except for a released enum's plain variant, or a variant of a library enum that they re-export. This also
 /// catches any other path that was listed by hand.
-const HIDDEN: usize = 3559;
+const HIDDEN: usize = 3561;
 
 const KEEP_PRIVATE: &str = "see \"Page internals\" in docs/contributing/extending.md";
 
@@ -34,25 +34,23 @@ struct Public {
 
 #[derive(Args, Default)]
 pub struct Options {
-    /// Add new public paths and structs to the lists, except in hidden modules; this never changes an entry
+    /// Add new public paths to the list, except in hidden modules; this never changes an entry
     #[arg(long)]
     add: bool,
 }
 
-/// Checks the lists, after extending them if asked to.
+/// Checks the lists, after adding new paths if asked to.
 ///
 /// # Errors
-/// Fails if a listed path is gone, a public path isn't listed, or a struct's literal no longer compiles.
+/// Fails if a listed path is gone, a public path isn't listed, a struct's literal no longer compiles, or a new struct
+/// can't gain a field.
 pub fn run(options: &Options) -> Result<()> {
-    let (mut listed, mut literals) = (read(LIST)?, read(LITERALS)?);
-    let public = public_paths()?;
-    let new_literals = addable_literals(&literals, &public)?;
+    let (mut listed, public) = (read(LIST)?, public_paths()?);
+    compare_literals(&read(LITERALS)?, &public)?;
     if options.add {
-        extend(LIST, addable(&listed, &public), &mut listed)?;
-        extend(LITERALS, new_literals, &mut literals)?;
+        extend(addable(&listed, &public), &mut listed)?;
     }
     compare(&listed, &public)?;
-    ensure!(literals == public.literals, "{LITERALS} lacks a struct; run `cargo xtask api --add`");
     let hidden = public.hidden.len();
     ensure!(hidden == HIDDEN, "hidden modules have {hidden} paths, not {HIDDEN}; {KEEP_PRIVATE}");
     println!("The library has exactly the {} listed paths.", listed.len());
@@ -64,11 +62,11 @@ fn read(list: &str) -> Result<Paths> {
     Ok(text.with_context(|| format!("cannot read {list}"))?.lines().map(str::to_owned).collect())
 }
 
-fn extend(list: &str, added: Paths, listed: &mut Paths) -> Result<()> {
+fn extend(added: Paths, listed: &mut Paths) -> Result<()> {
     added.iter().for_each(|path| println!("Added {path}"));
     listed.extend(added);
     let text: String = listed.iter().flat_map(|path| [path, "\n"]).collect();
-    fs::write(workspace::root().join(list), text).with_context(|| format!("cannot write {list}"))
+    fs::write(workspace::root().join(LIST), text).with_context(|| format!("cannot write {LIST}"))
 }
 
 fn public_paths() -> Result<Public> {
@@ -83,8 +81,8 @@ fn addable(listed: &Paths, public: &Public) -> Paths {
     &(&public.all - &public.hidden) - listed
 }
 
-/// Returns the new structs, or fails if a listed one has changed.
-fn addable_literals(listed: &Paths, public: &Public) -> Result<Paths> {
+/// Fails if a listed struct has changed, or if programs could write a new one as a literal.
+fn compare_literals(listed: &Paths, public: &Public) -> Result<()> {
     let broken = Vec::from_iter(listed - &public.literals);
     ensure!(
         broken.is_empty(),
@@ -92,7 +90,14 @@ fn addable_literals(listed: &Paths, public: &Public) -> Result<Paths> {
         Put new data in a new type or variant:\n  {}",
         broken.join("\n  ")
     );
-    Ok(&public.literals - listed)
+    let frozen = Vec::from_iter(&public.literals - listed);
+    ensure!(
+        frozen.is_empty(),
+        "programs could write these new structs as literals, so they could never gain a field. \
+        Mark each #[non_exhaustive], give it a private field, or make it pub(crate):\n  {}",
+        frozen.join("\n  ")
+    );
+    Ok(())
 }
 
 fn compare(listed: &Paths, public: &Public) -> Result<()> {

@@ -169,7 +169,7 @@ fn name(item: &Value) -> Result<&str> {
 
 #[cfg(test)]
 mod tests {
-    use crate::api::{Public, addable_literals};
+    use crate::api::{Public, compare_literals};
     use duct::cmd;
 
     const SOURCE: &str = "
@@ -264,11 +264,40 @@ mod tests {
             ("pub struct S { a: u8, $ }", "pub b: u8", true),
             ("#[non_exhaustive] pub struct S {$}", "pub a: u8", true),
             ("pub enum E { A, $ }", "B", true),
-            ("pub struct S; $", "pub struct T; impl S { pub fn new() {} }", true),
+            ("pub struct S; $", "impl S { pub fn new() {} }", true),
         ] {
             let [old, new] = ["", addition].map(|it| public(&source.replace('$', it)));
-            let added = addable_literals(&old.literals, &new);
-            assert_eq!(added.is_ok(), is_allowed, "{source} with {addition}");
+            let compared = compare_literals(&old.literals, &new);
+            assert_eq!(compared.is_ok(), is_allowed, "{source} with {addition}");
+        }
+    }
+
+    #[test]
+    fn a_new_struct_must_be_able_to_grow() {
+        let released = "pub struct Old { pub a: u8 }";
+        let listed = public(released).literals;
+        for (new, is_allowed) in [
+            ("pub struct New { pub a: u8 }", false),
+            ("pub struct New { #[doc(hidden)] pub a: u8 }", false),
+            ("pub struct New {}", false),
+            ("pub struct New(pub u8);", false),
+            ("pub struct New();", false),
+            ("pub struct New;", false),
+            ("mod m { pub struct New; } pub use m::New;", false),
+            ("mod m { pub struct S; } pub type New = m::S;", false),
+            ("pub struct New { pub a: u8, b: u8 }", true),
+            ("pub struct New(pub u8, u8);", true),
+            ("#[non_exhaustive] pub struct New { pub a: u8 }", true),
+            ("#[non_exhaustive] pub struct New(pub u8);", true),
+            ("#[non_exhaustive] pub struct New;", true),
+            ("pub(crate) struct New;", true),
+        ] {
+            let compared = compare_literals(&listed, &public(&format!("{released} {new}")));
+            assert_eq!(compared.is_ok(), is_allowed, "{new}");
+            if let Err(error) = compared.map_err(|it| it.to_string()) {
+                assert!(error.contains("q::New") && !error.contains("q::Old"), "{error}");
+                assert!(error.contains("#[non_exhaustive]") && !error.contains("--add"), "{error}");
+            }
         }
     }
 
