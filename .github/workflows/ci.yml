@@ -1,8 +1,10 @@
-# Runs `.ci/run` and plain `cargo test` on every push, and the thorough run once a week or on request.
+# Runs `.ci/run` and plain `cargo test` for `main` and pull requests, and the thorough run once a week or on request.
 name: CI
 
 on:
+  # Other branches run once, as pull requests.
   push:
+    branches: [main]
   pull_request:
   schedule:
     - cron: "17 3 * * 1"

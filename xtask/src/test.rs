@@ -19,6 +19,9 @@ pub struct Options {
     /// Skip what `cargo test` runs, because it has just run
     #[arg(long, conflicts_with = "native")]
     after_cargo_test: bool,
+    /// Only install the tools and compile the page, which can run beside `cargo test`
+    #[arg(long, exclusive = true)]
+    prepare: bool,
     /// Run sampled tests in full, lint the benchmarks, and add the install test and other browsers
     #[arg(long)]
     thorough: bool,
@@ -26,8 +29,9 @@ pub struct Options {
 
 const NATIVE_CHECKS: [Stage; 4] =
     [Stage::Format, Stage::ClippyNative, Stage::PublicPaths, Stage::XtaskTests];
-const PAGE_CHECKS: [Stage; 4] =
-    [Stage::PageSize, Stage::ClippyWasm, Stage::JavaScript, Stage::Schema];
+/// These don't need the built page.
+const PAGE_LINTS: [Stage; 2] = [Stage::JavaScript, Stage::ClippyWasm];
+const PAGE_CHECKS: [Stage; 2] = [Stage::PageSize, Stage::Schema];
 const THOROUGH_ONLY: [Stage; 3] = [Stage::WasmTests, Stage::Installed, Stage::OtherBrowsers];
 const HAS_WEBKIT: bool = cfg!(target_os = "linux");
 
@@ -39,13 +43,18 @@ pub fn run(options: &Options) -> Result<bool> {
     if workspace::in_continuous_integration() && options.skip_browser {
         bail!("--skip-browser is not allowed when CI is set");
     }
+    if options.prepare {
+        require_tools(options)?;
+        rust::ready_for_wasm()?;
+        return dist::prepare().map(|()| true);
+    }
     let effort = if options.thorough { Effort::Thorough } else { Effort::Normal };
     Failures::forget();
     let mut report = Report::new(effort);
     let in_browser = [&[Stage::EndToEnd, Stage::Tour], &THOROUGH_ONLY[..]].concat();
     if options.native {
         run_each(&mut report, &[&NATIVE_CHECKS[..], &[Stage::NativeTests]].concat());
-        let stages = [&[Stage::Page], &PAGE_CHECKS[..], &in_browser].concat();
+        let stages = [&PAGE_LINTS[..], &[Stage::Page], &PAGE_CHECKS, &in_browser].concat();
         report.leave_out(&stages, "because of --native");
         return report.close();
     }
@@ -83,19 +92,24 @@ fn require_tools(options: &Options) -> Result<()> {
     Ok(())
 }
 
-/// The release build keeps only one core busy, so it runs in the background. If it fails, its stage repeats it and
-/// reports the error.
+/// Compiling and splitting the page keep only one core busy, so they run in the background.
 fn build_and_test_natively(report: &mut Report, options: &Options) -> Result<()> {
-    // Run these first, because concurrent rustup calls conflict.
+    // Run these first, because concurrent calls of rustup or npm conflict.
     rust::ready_for_lints()?;
     rust::ready_for_wasm()?;
+    Node::find()?.packages()?;
     thread::scope(|scope| {
-        let page = scope.spawn(dist::prepare);
+        let page = scope.spawn(|| {
+            // This hides the compiler's output. If it fails, the build repeats it and reports the error.
+            drop(dist::prepare());
+            dist::build()
+        });
         run_each(report, &NATIVE_CHECKS);
         if !options.after_cargo_test {
             report.run(Stage::NativeTests);
         }
-        report.run_after(Stage::Page, || drop(joined(page)));
+        run_each(report, &PAGE_LINTS);
+        report.record(Stage::Page, || joined(page));
     });
     run_each(report, &PAGE_CHECKS);
     Ok(())

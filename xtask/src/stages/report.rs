@@ -63,16 +63,7 @@ impl Report {
 
     /// Runs a stage and returns true if it passed.
     pub fn run(&mut self, stage: Stage) -> bool {
-        self.run_after(stage, || {})
-    }
-
-    /// Runs a stage once `wait` has returned, and counts the wait as part of it.
-    pub fn run_after(&mut self, stage: Stage, wait: impl FnOnce()) -> bool {
-        let effort = self.failures.effort;
-        self.record(stage, || {
-            wait();
-            stage.run(effort, &[])
-        })
+        self.run_only(stage, &[])
     }
 
     /// Runs only the named tests of a stage, or all of it if there are none.
@@ -81,7 +72,8 @@ impl Report {
         self.record(stage, || stage.run(effort, tests))
     }
 
-    fn record(&mut self, stage: Stage, run: impl FnOnce() -> Result<()>) -> bool {
+    /// Lists a stage whose work `run` does or waits for.
+    pub fn record(&mut self, stage: Stage, run: impl FnOnce() -> Result<()>) -> bool {
         println!("\n=== {}", stage.name());
         let start = Instant::now();
         let Err(error) = run() else {
