@@ -87,6 +87,7 @@ pub(crate) enum VersionRelation {
 
 /// Returns a verdict's title and reason. `ahead` lists the counters where each version is higher, and `dot` is
 /// the first version's.
+#[expect(clippy::too_many_lines, reason = "a table with one arm for each kind")]
 pub(crate) fn verdict(
     verdict: VersionRelation,
     [one, other]: &[String; 2],
