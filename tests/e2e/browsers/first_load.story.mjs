@@ -1,10 +1,9 @@
 // A first visit with the second part of the Wasm binary delayed. first_load.spec.mjs covers more cases in
 // Chromium.
 
-import { expect } from '@playwright/test';
 import { PAUSED } from '../checks.mjs';
 import { blockedCalls, slowHost } from '../slow_host.mjs';
-import { named, test } from './reader.mjs';
+import { expect, named, test } from './reader.mjs';
 
 test('kill, put, get, play and step never freeze while the second part is late @split', async ({ reader }) => {
   const host = await slowHost();

@@ -1,8 +1,7 @@
 // The main user flows, run in every browser.
 
-import { expect } from '@playwright/test';
 import { PAUSED } from '../checks.mjs';
-import { named, test } from './reader.mjs';
+import { expect, named, test } from './reader.mjs';
 
 const ok = `${named('request-outcome')}[data-outcome=ok]`;
 const converged = `${named('agreement')}[data-agreement=converged]`;

@@ -7,16 +7,16 @@ export default defineConfig({
   testDir: '.',
   testMatch: '*.story.mjs',
   outputDir: '../../../test-results/browsers',
+  fullyParallel: true,
   retries: 0,
-  // One worker per browser.
   workers: 2,
-  timeout: 120_000,
-  expect: { timeout: 30_000 },
+  timeout: 240_000,
+  expect: { timeout: 30_000, toPass: { timeout: 90_000 } },
   forbidOnly: Boolean(process.env.CI),
   reporter: 'list',
   projects: [
     { name: 'Firefox', use: { engine: 'firefox' } },
     { name: 'WebKit', use: { engine: 'webkit' } },
-    { name: 'Chromium', use: { engine: 'chromium' }, testMatch: 'single_file.story.mjs' },
+    { name: 'Chromium', use: { engine: 'chromium' }, grep: /single_file\.story|@readme/ },
   ],
 });

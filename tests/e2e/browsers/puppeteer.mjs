@@ -21,6 +21,17 @@ class Visit {
     this.context = context;
     this.page = page;
     this.frame = page;
+    // Unlike the reader's own watch, this also covers loading. WebKit's driver has no such event.
+    this.errors = [];
+    page.on('pageerror', (error) => this.errors.push(error.message));
+  }
+
+  resize(size) {
+    return this.page.setViewport(size);
+  }
+
+  clickAt({ x, y }) {
+    return this.page.mouse.click(x, y);
   }
 
   goTo(address) {

@@ -5,6 +5,7 @@ import { pageAddress, VIEWPORTS } from '../browser.mjs';
 import { PRIMARIES } from '../checks.mjs';
 import * as chromium from './chromium.mjs';
 import * as firefox from './firefox.mjs';
+import { failingOnFreeze } from './freeze.mjs';
 import * as webkit from './webkit.mjs';
 
 const ENGINES = { chromium, firefox, webkit };
@@ -15,10 +16,12 @@ export const named = (name) => `[data-testid="${name}"]`;
 class Reader {
   constructor(visit) {
     this.visit = visit;
+    /** Patterns for the errors that the test expects. */
+    this.allowed = [];
   }
 
-  /** Opens the page with a URL fragment and waits for it to render. */
-  async open(fragment = '') {
+  /** Opens the page with a URL fragment and waits for it to render the control `awaited`. */
+  async open(fragment = '', awaited = 'controls-0') {
     await this.visit.goTo(`${pageAddress()}#${fragment || 'workbench'}`);
     await this.sees(named('play'));
     await this.watchForFaults();
@@ -26,7 +29,7 @@ class Reader {
     await this.visit.read(() => {
       for (const fold of document.querySelectorAll('[data-testid^=unfold-]:is([aria-pressed=false], [aria-expanded=false])')) fold.click();
     });
-    await this.sees(named('controls-0'));
+    await this.sees(named(awaited));
     await this.settle();
   }
 
@@ -73,6 +76,13 @@ class Reader {
 
   async press(key, times = 1) {
     for (let count = 0; count < times; count += 1) await this.visit.press(key);
+    await this.settle();
+  }
+
+  /** Resizes the page, and waits for its new layout. */
+  async resize(size) {
+    await this.visit.resize(size);
+    await expect.poll(() => this.visit.read(() => ({ width: innerWidth, height: innerHeight }))).toEqual(size);
     await this.settle();
   }
 
@@ -123,6 +133,8 @@ class Reader {
   }
 }
 
+export { expect };
+
 export const test = base.extend({
   engine: ['firefox', { option: true, scope: 'worker' }],
   browserOfStories: [
@@ -134,14 +146,15 @@ export const test = base.extend({
     { scope: 'worker', timeout: 120_000 },
   ],
   reader: async ({ browserOfStories }, use, testInfo) => {
-    const visit = await browserOfStories.visit(VIEWPORTS.desk);
+    const visit = failingOnFreeze(await browserOfStories.visit(VIEWPORTS.desk));
     const reader = new Reader(visit);
     await use(reader);
     if (testInfo.status !== testInfo.expectedStatus) {
       await testInfo.attach('picture', { body: await visit.picture(), contentType: 'image/png' });
     }
-    const faults = await reader.faults();
+    const faults = [...(await reader.faults()), ...(visit.errors ?? [])];
     await visit.end();
-    expect(faults, 'the browser should report no error').toEqual([]);
+    const unexpected = faults.filter((fault) => !reader.allowed.some((pattern) => pattern.test(fault)));
+    expect(unexpected, 'the browser should report no error').toEqual([]);
   },
 });

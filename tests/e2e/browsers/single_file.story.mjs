@@ -2,9 +2,8 @@
 
 import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
-import { expect } from '@playwright/test';
 import { singleFile } from '../browser.mjs';
-import { named, test } from './reader.mjs';
+import { expect, named, test } from './reader.mjs';
 
 const SAVED = readFileSync(new URL('../../../runs/two-carts.json', import.meta.url), 'utf8').replaceAll('Alice', 'Carol');
 

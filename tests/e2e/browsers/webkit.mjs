@@ -4,8 +4,8 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { setTimeout } from 'node:timers/promises';
 import { Builder, By, Capabilities, Key } from 'selenium-webdriver';
+import { waitForServer } from 'selenium-webdriver/http/util.js';
 import { findFreePort } from 'selenium-webdriver/net/portprober.js';
-import { DriverService } from 'selenium-webdriver/remote/index.js';
 import { Select } from 'selenium-webdriver/lib/select.js';
 import { program } from './programs.mjs';
 
@@ -31,14 +31,24 @@ export async function start() {
 async function startDriver() {
   const screen = await startScreen();
   const port = await findFreePort();
-  const service = new DriverService(program('WEBKIT_DRIVER_PATH'), {
-    port,
-    loopback: true,
-    args: [`--port=${port}`],
+  // A frozen page outlives its driver, so they get a process group that can be killed as a whole.
+  const service = spawn(program('WEBKIT_DRIVER_PATH'), [`--port=${port}`], {
     env: { ...process.env, DISPLAY: screen.display },
     stdio: 'ignore',
+    detached: true,
   });
-  const address = await service.start();
+  const stop = () => {
+    process.off('exit', stop);
+    screen.process.kill();
+    try {
+      process.kill(-service.pid, 'SIGKILL');
+    } catch (error) {
+      if (error.code !== 'ESRCH') throw error;
+    }
+  };
+  process.on('exit', stop);
+  const address = `http://127.0.0.1:${port}`;
+  await waitForServer(address, START_MS);
   return {
     visit: async ({ width, height }) => {
       const capabilities = new Capabilities({ browserName: 'MiniBrowser' });
@@ -46,10 +56,7 @@ async function startDriver() {
       await driver.manage().window().setRect({ x: 0, y: 0, width, height });
       return new Visit(driver);
     },
-    stop: async () => {
-      await service.kill();
-      screen.process.kill();
-    },
+    stop,
   };
 }
 
@@ -65,6 +72,16 @@ async function startScreen() {
 class Visit {
   constructor(driver) {
     this.driver = driver;
+  }
+
+  /** Sizes the window so that the page, without the toolbar, has this size. */
+  async resize({ width, height }) {
+    this.toolbar ??= await this.read(() => outerHeight - innerHeight);
+    await this.driver.manage().window().setRect({ width, height: height + this.toolbar });
+  }
+
+  clickAt({ x, y }) {
+    return this.driver.actions().move({ x, y, duration: 0 }).click().perform();
   }
 
   goTo(address) {
