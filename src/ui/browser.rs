@@ -3,12 +3,14 @@
 
 mod address;
 mod defer;
+mod fullscreen;
 
 pub(crate) use address::{
     enter_depth, enter_place, forget_fragment, fragment, fragment_of, leave_place, set_fragment,
     whole_link,
 };
 pub(crate) use defer::{after_event, after_render};
+pub(crate) use fullscreen::set_fullscreen;
 
 use crate::app::without_overrides;
 use crate::checked::truncate;
@@ -17,7 +19,7 @@ use crate::scene::Point;
 use gloo_timers::callback::Timeout;
 use js_sys::{Array, Function, Promise, Reflect};
 use wasm_bindgen::prelude::*;
-use wasm_bindgen_futures::{JsFuture, spawn_local};
+use wasm_bindgen_futures::JsFuture;
 use web_sys::{
     Blob, BlobPropertyBag, Document, Element, Event, EventTarget, File, FocusOptions,
     HtmlAnchorElement, HtmlDialogElement, HtmlElement, HtmlInputElement, MediaQueryList,
@@ -307,23 +309,6 @@ pub(crate) fn get(object: &JsValue, name: &str) -> JsValue {
 pub(crate) fn call(object: &JsValue, name: &str, arguments: &Array) -> JsValue {
     let method = get(object, name).dyn_into::<Function>();
     method.and_then(|method| method.apply(object, arguments)).unwrap_or_default()
-}
-
-/// Enters or exits full screen, unless the browser refuses. Entering requires a user gesture.
-pub(crate) fn set_fullscreen(is_whole: bool) {
-    let Some(document) = document() else { return };
-    // web-sys discards the promises of these methods, which turns a refusal into an uncaught error.
-    let reply = match document.document_element() {
-        Some(page) if is_whole => call(&page, "requestFullscreen", &Array::new()),
-        _ if document.fullscreen_element().is_some() => {
-            call(&document, "exitFullscreen", &Array::new())
-        }
-        _ => return,
-    };
-    if let Ok(promise) = reply.dyn_into::<Promise>() {
-        let settled = JsFuture::from(promise);
-        spawn_local(async { drop(settled.await) });
-    }
 }
 
 /// Opens or closes a dialog.

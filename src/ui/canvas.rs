@@ -13,6 +13,28 @@ use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, Path2d};
 /// The largest canvas that iOS paints.
 const PIXELS_MAX: f64 = 4096.0 * 4096.0;
 
+/// How far a color's channel may stray. Some privacy settings add noise that nobody can see.
+const NOISE_MAX: u8 = 16;
+
+pub(crate) fn create() -> Option<HtmlCanvasElement> {
+    Some(super::browser::document()?.create_element("canvas").ok()?.unchecked_into())
+}
+
+/// Returns true if the browser hands out other pixels than were painted, as Firefox does with
+/// `privacy.resistFingerprinting`. Ask each time, because the user can allow the real ones.
+pub(crate) fn is_scrambled() -> bool {
+    let read_back = || {
+        let context = context(&create()?).ok()?;
+        context.set_fill_style_str("rgb(40,120,200)");
+        context.fill_rect(0.0, 0.0, 4.0, 4.0);
+        Some(context.get_image_data(0.0, 0.0, 4.0, 4.0).ok()?.data().0)
+    };
+    read_back().is_some_and(|bytes| {
+        let painted = [40, 120, 200, 255].into_iter().cycle();
+        bytes.into_iter().zip(painted).any(|(read, painted)| read.abs_diff(painted) > NOISE_MAX)
+    })
+}
+
 /// Resizes the canvas to the size of the picture's PNG, or as near as iOS allows, and paints it.
 pub(crate) fn paint(canvas: &HtmlCanvasElement, picture: &Picture) -> Result<(), JsValue> {
     let [width, height] = picture.png_size().map(f64::from);

@@ -62,6 +62,8 @@ pub(crate) const RUN_GIF: &str = "Whole run (GIF)";
 pub(crate) const CAPTION: &str = "Caption";
 pub(crate) const COPY_PICTURE: &str = "Copy";
 pub(crate) const PICTURE_NOT_COPIED: &str = "Couldn't copy the picture. Download it instead.";
+pub(crate) const SCRAMBLED: &str =
+    "This browser's privacy setting scrambles PNGs and GIFs. Export an SVG instead.";
 pub(crate) const DRAWING: &str = "Drawing the pictures…";
 pub(crate) const SAVED: &str = "The file is ready.";
 pub(crate) const CANCELED: &str = "Canceled.";
@@ -89,4 +91,15 @@ pub(crate) fn seconds(count: u16) -> String {
 /// Pads the number, so that the files sort in order.
 pub(crate) fn step_file(number: usize, last: usize) -> String {
     format!("step-{number:0digits$}.png", digits = last.to_string().len().max(2))
+}
+
+/// Names the key of a picture.
+pub(crate) fn key(name: &str) -> String {
+    format!("key: {name}")
+}
+
+/// Adds to a headline about another key which key the picture shows.
+pub(crate) fn other_key(headline: &str, shown: &str) -> String {
+    let (first, rest) = super::workbench::split(headline);
+    format!("{first} The picture shows another key, {shown}.{rest}")
 }

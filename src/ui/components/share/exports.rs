@@ -44,6 +44,9 @@ pub(super) fn ExportForm(props: &ExportFormProps) -> Html {
             let note = status.or((file.at == SimTime::ZERO).then_some(export::AT_START));
             let copy = copy_button(Rc::clone(&file), canvas.clone(), report.clone());
             let save = Callback::from(move |_| {
+                if matches!(file.content, Content::Png(_)) && canvas::is_scrambled() {
+                    return report.set(Some(export::SCRAMBLED));
+                }
                 report.set((!download(&file, &canvas)).then_some(export::NOT_SAVED))
             });
             footer(note.unwrap_or_default(), copy, export::DOWNLOAD, Some(save))
@@ -64,7 +67,12 @@ pub(super) fn ExportForm(props: &ExportFormProps) -> Html {
             footer(export::DRAWING, recorder, labels::CANCEL, Some(cancel))
         }
         Some(Ok(series)) => {
-            let start = Callback::from(move |_| record.set(true));
+            let start = Callback::from(move |_| {
+                if canvas::is_scrambled() {
+                    return report.set(Some(export::SCRAMBLED));
+                }
+                record.set(true);
+            });
             let note = status.map_or_else(|| series.summary(), str::to_owned);
             footer(&note, Html::default(), export::DOWNLOAD, Some(start))
         }
@@ -140,6 +148,9 @@ fn copy_button(file: Rc<ExportedFile>, canvas: NodeRef, status: Status) -> Html 
     let hidden = !matches!(file.content, Content::Png(_));
     let onclick = move |_| {
         let Content::Png(picture) = &file.content else { return };
+        if canvas::is_scrambled() {
+            return status.set(Some(export::SCRAMBLED));
+        }
         let png = canvas.cast::<HtmlCanvasElement>().and_then(|it| it.png(picture));
         report_copy(
             png.and_then(|it| browser::copy_png(&it)),

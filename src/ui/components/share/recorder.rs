@@ -3,11 +3,10 @@
 use super::Status;
 use crate::export::{Recording, Series};
 use crate::text::page::export;
-use crate::ui::browser;
+use crate::ui::{browser, canvas};
 use gloo_timers::callback::Interval;
 use js_sys::Date;
 use std::rc::Rc;
-use wasm_bindgen::JsCast;
 use web_sys::HtmlCanvasElement;
 use yew::prelude::*;
 
@@ -28,7 +27,7 @@ pub(super) fn Recorder(props: &RecorderProps) -> Html {
     let percent = use_state(|| 0);
     let (props, progress) = (props.clone(), percent.setter());
     use_effect_with((), move |()| {
-        let (mut recording, canvas) = (Recording::new(Rc::clone(&props.series)), new_canvas());
+        let (mut recording, canvas) = (Recording::new(Rc::clone(&props.series)), canvas::create());
         let work = Interval::new(0, move || {
             let has_worked = canvas.as_ref().and_then(|it| record_slice(&mut recording, it));
             if has_worked.is_some() && !recording.is_done() {
@@ -42,10 +41,6 @@ pub(super) fn Recorder(props: &RecorderProps) -> Html {
         move || drop(work)
     });
     html! { <progress max="100" value={percent.to_string()} aria-label={export::DRAWING}></progress> }
-}
-
-fn new_canvas() -> Option<HtmlCanvasElement> {
-    Some(web_sys::window()?.document()?.create_element("canvas").ok()?.unchecked_into())
 }
 
 fn record_slice(recording: &mut Recording, canvas: &HtmlCanvasElement) -> Option<()> {
