@@ -1,9 +1,9 @@
 // Checks every page state in both themes and three sizes for axe violations, small targets, overlapping text
 // and overflow.
 
-import { expect, test } from '@playwright/test';
 import { sample } from './effort.mjs';
-import { axe, errorsOf, open, started, targets, VIEWPORTS } from './helpers.mjs';
+import { CRASH, expect, test } from './fixtures.mjs';
+import { axe, open, started, targets, VIEWPORTS } from './helpers.mjs';
 import { STATES } from './states.mjs';
 
 async function fits(page, target) {
@@ -28,8 +28,8 @@ for (const viewport of ['desk', 'phone']) {
   test.describe(isPhone ? 'on a phone' : 'on a desk and a projector', () => {
     test.use({ hasTouch: isPhone, isMobile: isPhone });
     for (const [name, { fragment, steps, fails }] of sample(STATES.map((state) => [state.name, state]), ...USUAL[viewport])) {
-      test(`${name} is accessible in both themes`, async ({ page }) => {
-        const errors = errorsOf(page);
+      test(`${name} is accessible in both themes`, async ({ page, pageErrors }) => {
+        if (fails) pageErrors.allow(CRASH);
         // Reduce motion so that colors aren't checked in the middle of a theme transition.
         await open(page, { viewport, fragment, reducedMotion: 'reduce', lanes: !isPhone || name === 'sixty-operations' });
         await steps(page);
@@ -45,7 +45,6 @@ for (const viewport of ['desk', 'phone']) {
           await axe(page, ['target-size', 'scrollable-region-focusable', 'button-name']);
           await fits(page, 24);
         }
-        if (!fails) expect(errors, 'the browser should report no error').toEqual([]);
       });
     }
   });

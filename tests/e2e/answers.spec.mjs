@@ -2,9 +2,9 @@
 // run does every lesson by keyboard.
 
 import { readdirSync } from 'node:fs';
-import { expect, test } from '@playwright/test';
 import { sample, THOROUGH } from './effort.mjs';
-import { errorsOf, open } from './helpers.mjs';
+import { expect, test } from './fixtures.mjs';
+import { open } from './helpers.mjs';
 
 const LESSONS = readdirSync(new URL('../../lessons', import.meta.url)).map((file) => file.replace('.json', ''));
 /** Together, these ask for a choice, nodes, a number and a clock. */
@@ -97,7 +97,6 @@ for (const [way, hand, viewport, lessons] of WAYS) {
       test.slow();
       const context = await browser.newContext({ hasTouch: hand === FINGER, locale: 'en-GB', timezoneId: 'UTC' });
       const page = await context.newPage();
-      const errors = errorsOf(page);
       await open(page, { viewport, fragment: `lesson=${lesson}` });
       for (let press = 0; press < PRESSES_MAX && (await part(page)) !== 'ends'; press += 1) {
         const { width } = await page.locator('.lesson-time').boundingBox();
@@ -117,7 +116,6 @@ for (const [way, hand, viewport, lessons] of WAYS) {
         await hand.onward(page);
       }
       expect(await part(page)).toBe('ends');
-      expect(errors, 'the browser should report no error').toEqual([]);
       await context.close();
     });
   }

@@ -1,5 +1,5 @@
-import { expect, test } from '@playwright/test';
 import { judge } from './bench_verdict.mjs';
+import { expect, test } from './fixtures.mjs';
 
 const row = (judged, build, by = 'p95') => ({ what: 'a frame', median: judged, worst: judged, judged, by, budget: 16, build });
 const failures = (rows, hasOtherBuild) => judge(rows, hasOtherBuild).map((verdict) => verdict.fails);

@@ -1,8 +1,9 @@
 // If the app fails to start, the page shows an error instead of staying blank.
 
-import { chromium, expect, test } from '@playwright/test';
+import { chromium } from '@playwright/test';
 import { launchOptions, pageAddress } from './browser.mjs';
 import { sample } from './effort.mjs';
+import { expect, failedLoad, test } from './fixtures.mjs';
 import { axe, started, VIEWPORTS } from './helpers.mjs';
 import { hold, says } from './sentences.mjs';
 import { stateOf } from './states.mjs';
@@ -14,13 +15,17 @@ async function explains(page, cause) {
   hold(`boot: ${cause}`, text.replace(/ \(.*/s, ''));
 }
 
+/** Matches the cause, which the page logs before it explains. */
+const CAUSE = /^console: \w*Error: /;
+
 const PARTS = [
-  ['wasm', '**/*.wasm'],
-  ['JavaScript around it', '**/quorumscope-*.js'],
+  ['wasm', '**/*.wasm', /\.wasm/],
+  ['JavaScript around it', '**/quorumscope-*.js', /quorumscope-.*\.js/],
 ];
 
-for (const [part, pattern] of sample(PARTS, 'wasm')) {
-  test(`says so when the ${part} is missing`, async ({ page }) => {
+for (const [part, pattern, file] of sample(PARTS, 'wasm')) {
+  test(`says so when the ${part} is missing`, async ({ page, pageErrors }) => {
+    pageErrors.allow(failedLoad(file), CAUSE);
     await page.route(pattern, (route) => route.fulfill({ status: 404, body: 'not here' }));
     await page.goto('');
     await explains(page, 'the program did not load');
@@ -28,15 +33,17 @@ for (const [part, pattern] of sample(PARTS, 'wasm')) {
   });
 }
 
-for (const [part, pattern] of sample(PARTS, 'JavaScript around it')) {
-  test(`says so when the ${part} is blocked`, async ({ page }) => {
+for (const [part, pattern, file] of sample(PARTS, 'JavaScript around it')) {
+  test(`says so when the ${part} is blocked`, async ({ page, pageErrors }) => {
+    pageErrors.allow(failedLoad(file), CAUSE);
     await page.route(pattern, (route) => route.abort('blockedbyclient'));
     await page.goto('');
     await explains(page, 'the program did not load');
   });
 }
 
-test('says so when the wasm came damaged', async ({ page }) => {
+test('says so when the wasm came damaged', async ({ page, pageErrors }) => {
+  pageErrors.allow(CAUSE);
   await page.route('**/*.wasm', async (route) => {
     const response = await route.fetch();
     const body = await response.body();
@@ -64,7 +71,8 @@ test('says so when the browser is too old, and shows nothing else', async ({ pag
   await expect(page.locator('.page')).toHaveCount(0);
 });
 
-test('explains itself where JavaScript is switched off', async ({ browser, baseURL }) => {
+test('explains itself where JavaScript is switched off', async ({ browser, baseURL, pageErrors }) => {
+  pageErrors.allow(/^request: .*\.js csp$/);
   const context = await browser.newContext({ javaScriptEnabled: false, viewport: VIEWPORTS.desk });
   const page = await context.newPage();
   await page.goto(baseURL);
@@ -111,15 +119,17 @@ async function codeEvents(context, awaited) {
   return seen;
 }
 
-test('a second visit uses the code cached by the first', async ({}, testInfo) => {
+test('a second visit uses the code cached by the first', async ({ pageErrors }, testInfo) => {
   // Make Chromium cache the code as soon as any of it is hot.
   const soon = '--js-flags=--wasm-caching-threshold=1 --wasm-caching-timeout-ms=0';
   const options = { ...launchOptions(), args: [...launchOptions().args, soon] };
   const profile = testInfo.outputPath('profile');
   const first = await chromium.launchPersistentContext(profile, options);
+  pageErrors.watch(first);
   await codeEvents(first, 'v8.wasm.cachedModule');
   await first.close();
   const second = await chromium.launchPersistentContext(profile, options);
+  pageErrors.watch(second);
   const seen = await codeEvents(second, 'v8.wasm.moduleCacheHit');
   expect([...seen]).not.toContain('v8.wasm.moduleCacheInvalid');
   await second.close();

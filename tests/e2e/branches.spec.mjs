@@ -1,18 +1,10 @@
 // Undo, redo and the branches of a run: by pointer, by keyboard alone, and by touch.
 
-import { expect, test } from '@playwright/test';
 import { nodeIs } from './checks.mjs';
-import { axe, errorsOf, open, targets } from './helpers.mjs';
+import { expect, test } from './fixtures.mjs';
+import { axe, open, targets } from './helpers.mjs';
 import { finish, kill, press, primaries } from './runs.mjs';
 import { isLabeled, notifies, says } from './sentences.mjs';
-
-let errors;
-test.beforeEach(async ({ page }) => {
-  errors = errorsOf(page);
-});
-test.afterEach(() => {
-  expect(errors, 'the browser should report no error').toEqual([]);
-});
 
 const undoes = (page) => page.getByTestId('undo');
 const branchNames = (page) => page.locator('.branch-name');

@@ -1,17 +1,9 @@
 // Dropping or delaying a finished message: by mouse, by touch and by keyboard.
 
-import { expect, test } from '@playwright/test';
 import { swipe } from './finger.mjs';
-import { axe, errorsOf, open } from './helpers.mjs';
+import { expect, test } from './fixtures.mjs';
+import { axe, open } from './helpers.mjs';
 import { finish, press } from './runs.mjs';
-
-let errors;
-test.beforeEach(({ page }) => {
-  errors = errorsOf(page);
-});
-test.afterEach(() => {
-  expect(errors, 'the browser should report no error').toEqual([]);
-});
 
 const caption = (page) => page.getByTestId('caption');
 const menu = (page) => page.getByTestId('change-menu');

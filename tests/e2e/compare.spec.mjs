@@ -1,11 +1,10 @@
 // Compare settings.
 
-import { expect, test } from '@playwright/test';
-import { axe, errorsOf, open } from './helpers.mjs';
+import { expect, test } from './fixtures.mjs';
+import { axe, open } from './helpers.mjs';
 import { showSystem } from './runs.mjs';
 
 test('settings are compared and chosen by keyboard, with reduced motion', async ({ page }) => {
-  const errors = errorsOf(page);
   const card = page.getByTestId('compare');
   const cell = (r, w) => page.getByTestId(`compare-cell-${r}-${w}`);
   await open(page, { fragment: 'n=2&r=2&w=2', reducedMotion: 'reduce', calm: true });
@@ -26,7 +25,6 @@ test('settings are compared and chosen by keyboard, with reduced motion', async 
   await expect(cell(2, 2)).toHaveAttribute('aria-pressed', 'false');
   await expect(card).not.toHaveAttribute('data-outdated');
   await axe(page);
-  expect(errors).toEqual([]);
 });
 
 test('two regions are compared level by level on a phone', async ({ page }) => {

@@ -1,8 +1,8 @@
 // The quorum bar, a phone's sheet, the menu at a node, and the presenter's controls.
 
-import { expect, test } from '@playwright/test';
 import { quorumIs } from './checks.mjs';
-import { axe, errorsOf, nextFrame, open, targets } from './helpers.mjs';
+import { expect, test } from './fixtures.mjs';
+import { axe, nextFrame, open, targets } from './helpers.mjs';
 import { finish, press, siblings } from './runs.mjs';
 import { says } from './sentences.mjs';
 import { MOMENTS } from './states.mjs';
@@ -115,7 +115,6 @@ test.describe('on a phone', () => {
 
   for (const [width, height, least, theme] of [[390, 664, 395, 'light'], [360, 560, 300, 'dark'], [750, 342, 245, 'light']]) {
     test(`the stage, the quorum and a merge fit ${width} x ${height}`, async ({ page }) => {
-      const errors = errorsOf(page);
       await open(page, { calm, theme, viewport: 'phone' });
       await page.setViewportSize({ width, height });
       await nextFrame(page);
@@ -140,7 +139,6 @@ test.describe('on a phone', () => {
       await page.keyboard.press('Escape');
       await page.getByTestId('sheet-more').tap();
       await inSight(page, 'coordinator-0');
-      expect(errors).toEqual([]);
     });
   }
 

@@ -1,8 +1,8 @@
 // What only a browser shows of the core course: pressing, holding, fitting a small phone, and resuming in a new tab.
 
 import { readFileSync } from 'node:fs';
-import { expect, test } from '@playwright/test';
 import { sample } from './effort.mjs';
+import { expect, test } from './fixtures.mjs';
 import { axe, nextFrame, open, targets } from './helpers.mjs';
 import { lessonMoments } from './lesson_moments.mjs';
 

@@ -1,9 +1,9 @@
 // The cures for a lost update: conditional puts, self-merging carts and counters.
 
 import { readFileSync } from 'node:fs';
-import { expect, test } from '@playwright/test';
 import { clientIs } from './checks.mjs';
 import { sample } from './effort.mjs';
+import { expect, test } from './fixtures.mjs';
 import { open } from './helpers.mjs';
 import { choose, finish, press } from './runs.mjs';
 

@@ -1,8 +1,8 @@
 // What leaves the page: the size of a canvas, shared links, and the license notices.
 
 import { pathToFileURL } from 'node:url';
-import { expect, test } from '@playwright/test';
 import { pageAddress, singleFile } from './browser.mjs';
+import { expect, test } from './fixtures.mjs';
 import { open } from './helpers.mjs';
 import { openHelp } from './runs.mjs';
 import { notifies } from './sentences.mjs';

@@ -1,11 +1,11 @@
 // The page as a guest in a course page, on the same host, so that the two share their storage.
 
-import { expect, test } from '@playwright/test';
 import { pageAddress } from './browser.mjs';
 import { outcomeIs, requestIs } from './checks.mjs';
 import { sample } from './effort.mjs';
 import { swipe } from './finger.mjs';
-import { errorsOf, open } from './helpers.mjs';
+import { expect, test } from './fixtures.mjs';
+import { open } from './helpers.mjs';
 import { finish, press } from './runs.mjs';
 
 const EMBEDS = { lesson: 'lesson=quorum', first: 'example=stale-read', second: 'example=vector-clocks' };
@@ -50,7 +50,6 @@ async function put(frame) {
 }
 
 test('a lesson and two scenes leave the scroll position, focus, history and stored run alone', async ({ page }) => {
-  const errors = errorsOf(page);
   await open(page, { calm: true });
   await press(page, 'put-1');
   await finish(page);
@@ -82,7 +81,6 @@ test('a lesson and two scenes leave the scroll position, focus, history and stor
   expect(page.frames().slice(1).map((frame) => new URL(frame.url()).hash.slice(1))).toEqual(Object.values(EMBEDS));
   await page.goto('empty.html');
   expect(await storageOf(page)).toEqual(stored);
-  expect(errors).toEqual([]);
 });
 
 test('each embed opens as its author wrote it, whatever was done in the others', async ({ page }) => {

@@ -1,8 +1,8 @@
 // The dialogs under Share. tests/cli/export.rs checks the files' contents.
 import { readFile } from 'node:fs/promises';
-import { expect, test } from '@playwright/test';
+import { expect, test } from './fixtures.mjs';
 import { storyEveryWay } from './hand.mjs';
-import { axe, errorsOf, open, targets } from './helpers.mjs';
+import { axe, open, targets } from './helpers.mjs';
 
 const RUN = { fragment: 'example=quorum&at=120000', calm: true };
 const TYPES = { json: 'application/json', svg: 'image/svg+xml', txt: 'text/plain', csv: 'text/csv', png: 'image/png', zip: 'application/zip', gif: 'image/gif' };
@@ -19,7 +19,7 @@ async function share(page, entry) {
   await expect(page.getByTestId('share-dialog')).toBeVisible();
 }
 
-storyEveryWay('the stage is downloaded as a PNG for a slide', async (hand, page) => {
+storyEveryWay('touch', 'the stage is downloaded as a PNG for a slide', async (hand, page) => {
   await hand.open(RUN);
   await hand.press('share');
   await hand.press('export');
@@ -33,7 +33,6 @@ storyEveryWay('the stage is downloaded as a PNG for a slide', async (hand, page)
 });
 
 test('every format downloads with its media type, and the dialog keeps its size and the last choice', async ({ page }) => {
-  const errors = errorsOf(page);
   await open(page, { ...RUN, plays: true });
   await page.evaluate(() => {
     const create = URL.createObjectURL;
@@ -70,7 +69,6 @@ test('every format downloads with its media type, and the dialog keeps its size 
   await expect(dialog).toHaveCount(0);
   await share(page, 'export');
   await expect(formats).toHaveValue(String(count - 1));
-  expect(errors).toEqual([]);
 });
 
 test('the copied iframe opens the run at this moment', async ({ page, context }) => {
@@ -109,7 +107,7 @@ test('the picture is copied with or without its caption', async ({ page, context
 });
 
 test('a GIF can be canceled by keyboard, and the browser decodes it to the last canvas', async ({ page }) => {
-  const [errors, downloads] = [errorsOf(page), []];
+  const downloads = [];
   page.on('download', (file) => downloads.push(file));
   await open(page, { fragment: 'example=handoff&at=290000', calm: true, plays: true });
   await share(page, 'export-gif');
@@ -147,5 +145,5 @@ test('a GIF can be canceled by keyboard, and the browser decodes it to the last 
   expect(bytes.length).toBeLessThan(2_000_000);
   expect(gif.frames).toBeGreaterThan(20);
   expect(gif.error).toBeLessThanOrEqual(15);
-  expect([gif.size, downloads.length, errors]).toEqual([[1280, 720], 1, []]);
+  expect([gif.size, downloads.length]).toEqual([[1280, 720], 1]);
 });

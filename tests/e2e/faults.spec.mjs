@@ -1,21 +1,13 @@
 // Injecting faults (wiped disks, clock skew, partitions) by pointer, keyboard and touch.
 
-import { expect, test } from '@playwright/test';
 import { captionText, logLines } from './checks.mjs';
 import { sample } from './effort.mjs';
-import { errorsOf, open, targets } from './helpers.mjs';
+import { expect, test } from './fixtures.mjs';
+import { open, targets } from './helpers.mjs';
 import { reveal } from './places.mjs';
 import { finish, part, press, primaries, showNetwork, showPartition } from './runs.mjs';
 import { notifies, says } from './sentences.mjs';
 import { IN_THREE, opened } from './states.mjs';
-
-let errors;
-test.beforeEach(async ({ page }) => {
-  errors = errorsOf(page);
-});
-test.afterEach(() => {
-  expect(errors, 'the browser should report no error').toEqual([]);
-});
 
 const CASSANDRA = opened({ cluster: { preset: 'cassandra', nodes: 5 }, clients: ['Alice', 'Bob'] }, 0);
 const standing = (page) => page.locator('.standing-group');

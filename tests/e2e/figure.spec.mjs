@@ -1,9 +1,9 @@
 // The figure that embed=1 shows in an article or a slide, and the link part view=.
 
-import { expect, test } from '@playwright/test';
 import { pageAddress } from './browser.mjs';
 import { sample, share } from './effort.mjs';
-import { axe, errorsOf, open, ownClock, reload, started, targets } from './helpers.mjs';
+import { expect, test } from './fixtures.mjs';
+import { axe, open, ownClock, reload, started, targets } from './helpers.mjs';
 import { finish, press } from './runs.mjs';
 
 const SCENES = ['quorum', 'stale-read', 'write-all', 'vector-clocks', 'fast-clock', 'failover', 'join', 'partition', 'shop', 'handoff', 'merkle', 'regions'];
@@ -40,7 +40,6 @@ const overflowing = (page) =>
 
 for (const size of share(SIZES, 0, SIZES.length)) {
   test(`every scene fits ${size.width} x ${size.height}, and the stage keeps its size`, async ({ page }) => {
-    const errors = errorsOf(page);
     await open(page, { fragment: 'embed=1&example=quorum' });
     await page.setViewportSize(size);
     const stage = await page.locator('.stage-room').boundingBox();
@@ -64,7 +63,6 @@ for (const size of share(SIZES, 0, SIZES.length)) {
     await targets(page, 44);
     await button(page).click();
     await expect(button(page)).toHaveAttribute('data-action', 'cue');
-    expect(errors).toEqual([]);
   });
 }
 

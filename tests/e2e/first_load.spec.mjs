@@ -1,9 +1,9 @@
 // Page behavior while the two parts of the Wasm binary load. See docs/contributing/performance.md.
 
 import { readFileSync } from 'node:fs';
-import { expect, test } from '@playwright/test';
 import { sample } from './effort.mjs';
-import { axe, errorsOf, open, ownClock, started } from './helpers.mjs';
+import { CRASH, expect, failedLoad, test } from './fixtures.mjs';
+import { axe, open, ownClock, started } from './helpers.mjs';
 import { refuseToDraw } from './runs.mjs';
 import { says } from './sentences.mjs';
 import { blockedCalls, slowHost } from './slow_host.mjs';
@@ -31,13 +31,8 @@ async function openPicture(page) {
 }
 
 test.describe('without a freeze @split', () => {
-  let errors;
-  test.beforeEach(({ page }) => {
-    errors = errorsOf(page);
-  });
   test.afterEach(async ({ page }) => {
     expect(await page.evaluate(blockedCalls), 'the rehearsal should cover every call').toEqual([]);
-    expect(errors, 'the browser should report no error').toEqual([]);
   });
 
   test('kill, put, get, play and step work while the second part is five seconds late', async ({ page }) => {
@@ -143,7 +138,8 @@ test.describe('without a freeze @split', () => {
   });
 });
 
-test('a second part that fails is reported and fetched again @split', async ({ page }) => {
+test('a second part that fails is reported and fetched again @split', async ({ page, pageErrors }) => {
+  pageErrors.allow(failedLoad(/second-part-/));
   await page.route(SECOND_PART, (route) => route.abort());
   await open(page, { bare: true, early: true });
   await says(status(page), 'boot: the second part did not load');
@@ -160,7 +156,8 @@ test('a call that no rehearsal made loads the second part itself @split', async 
   expect(await page.evaluate(blockedCalls)).toHaveLength(1);
 });
 
-test('a panic before the second part shows the banner and a run @split', async ({ page }) => {
+test('a panic before the second part shows the banner and a run @split', async ({ page, pageErrors }) => {
+  pageErrors.allow(CRASH);
   await openEarly(page);
   await refuseToDraw(page);
   await click(page, 'node-1');

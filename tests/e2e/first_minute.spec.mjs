@@ -1,21 +1,13 @@
 // The introduction for first-time visitors, and when it is skipped.
 
-import { expect, test } from '@playwright/test';
 import { sample } from './effort.mjs';
-import { axe, errorsOf, open, ownClock, reload, targets } from './helpers.mjs';
+import { expect, test } from './fixtures.mjs';
+import { axe, open, ownClock, reload, targets } from './helpers.mjs';
 
 const CONTROLS_MOST = 3;
 const WORDS_MOST = 40;
 /** The beats where the intro waits for input, excluding the first. */
 const BEATS = ['saved', 'returned', 'conflict', 'merged'];
-
-let errors;
-test.beforeEach(({ page }) => {
-  errors = errorsOf(page);
-});
-test.afterEach(() => {
-  expect(errors, 'the browser should report no error').toEqual([]);
-});
 
 const story = (page) => page.getByTestId('first-minute');
 const onward = (page) => page.getByTestId('first-onward');

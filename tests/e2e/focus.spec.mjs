@@ -1,6 +1,6 @@
 // A busy browser handles the next key before a timer that is due. A stopped clock forces that order.
 
-import { expect, test } from '@playwright/test';
+import { expect, test } from './fixtures.mjs';
 import { open, ownClock } from './helpers.mjs';
 import { reveal } from './places.mjs';
 import { caseFragment } from './why_cases.mjs';

@@ -1,9 +1,9 @@
 // All text uses the bundled font, regardless of installed fonts, and glyph widths match the layout's.
 
 import { readFileSync } from 'node:fs';
-import { expect, test } from '@playwright/test';
 import { pageAddress } from './browser.mjs';
 import { sample } from './effort.mjs';
+import { expect, test } from './fixtures.mjs';
 import { open } from './helpers.mjs';
 import { stateOf } from './states.mjs';
 

@@ -1,9 +1,9 @@
 // The guide as a web page, and the ways to it and back.
 
 import { pathToFileURL } from 'node:url';
-import { expect, test } from '@playwright/test';
 import { pageAddress, SCREENS, singleFile } from './browser.mjs';
-import { axe, errorsOf, open } from './helpers.mjs';
+import { expect, test } from './fixtures.mjs';
+import { axe, open } from './helpers.mjs';
 
 async function follow(link) {
   const [tab] = await Promise.all([link.page().context().waitForEvent('page'), link.click()]);
@@ -12,7 +12,6 @@ async function follow(link) {
 }
 
 test('the guide fits a phone, follows the theme and prints in light colors', async ({ page }) => {
-  const errors = errorsOf(page);
   await page.setViewportSize(SCREENS.phone);
   await page.goto(`${pageAddress()}guide.html`);
   const overflowing = (all) => all.filter((one) => one.scrollWidth > one.clientWidth).length;
@@ -31,7 +30,6 @@ test('the guide fits a phone, follows the theme and prints in light colors', asy
   await page.evaluate(() => dispatchEvent(new Event('beforeprint')));
   await expect(label).toHaveCSS('fill', light);
   await expect(page.getByRole('navigation')).toHaveCount(0);
-  expect(errors).toEqual([]);
 });
 
 for (const [place, address] of Object.entries({ 'a host': pageAddress, 'the single file': () => pathToFileURL(singleFile()).href })) {

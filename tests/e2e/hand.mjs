@@ -1,9 +1,9 @@
 // Runs the same test by pointer, by keyboard, or by touch on a phone. Controls are found by test id;
 // labels.spec.mjs checks their roles and names.
 
-import { expect, test } from '@playwright/test';
-import { share } from './effort.mjs';
-import { errorsOf, open as openPage } from './helpers.mjs';
+import { sample } from './effort.mjs';
+import { expect, test } from './fixtures.mjs';
+import { open as openPage } from './helpers.mjs';
 import { reveal } from './places.mjs';
 
 /** Browser options and viewport for each input method. */
@@ -19,8 +19,8 @@ const INSIDE = { inspect: 'replicas' };
 /** Tests a story by pointer only. Use it if another story covers the same controls by keyboard and touch. */
 export const story = (title, live) => storyBy(['pointer'], title, live);
 
-/** Tests a story whose controls or layout differ by pointer, keyboard and touch. An ordinary run takes one way. */
-export const storyEveryWay = (title, live) => storyBy(share(Object.keys(WAYS), title.length % 3, 3), title, live);
+/** Tests a story whose controls or layout differ by pointer, keyboard and touch. An ordinary run takes only `usual`. */
+export const storyEveryWay = (usual, title, live) => storyBy(sample(Object.keys(WAYS), usual), title, live);
 
 function storyBy(ways, title, live) {
   for (const way of ways) {
@@ -28,9 +28,7 @@ function storyBy(ways, title, live) {
     test.describe(how, () => {
       test.use(use);
       test(title, async ({ page }) => {
-        const errors = errorsOf(page);
         await live(handOf(page, way), page);
-        expect(errors, 'the browser should report no error').toEqual([]);
       });
     });
   }

@@ -1,7 +1,7 @@
 // Manipulating messages and branches.
 
-import { expect } from '@playwright/test';
 import { messageIs, nodeIs, outcomeIs, putsInFlight, silentReplicas, stores } from './checks.mjs';
+import { expect } from './fixtures.mjs';
 import { story, storyEveryWay } from './hand.mjs';
 import { axe, targets } from './helpers.mjs';
 import { notifies, says } from './sentences.mjs';
@@ -20,7 +20,7 @@ async function openCopy(hand, page) {
   await expect(card(page)).toContainText('B → D');
 }
 
-storyEveryWay('a message is held, released, delayed, duplicated, and delivered at once', async (hand, page) => {
+storyEveryWay('touch', 'a message is held, released, delayed, duplicated, and delivered at once', async (hand, page) => {
   await openCopy(hand, page);
   await stores(page, 3, []);
   await hand.press('hold');
@@ -69,7 +69,7 @@ story('dropping a past message keeps the original branch', async (hand, page) =>
   await outcomeIs(page, 'ok');
 });
 
-storyEveryWay('all messages are held, and a put succeeds as they are delivered one by one', async (hand, page) => {
+storyEveryWay('touch', 'all messages are held, and a put succeeds as they are delivered one by one', async (hand, page) => {
   await hand.open({ plays: true });
   await hand.show('inspect');
   await hand.press('hold-all');
@@ -89,7 +89,7 @@ storyEveryWay('all messages are held, and a put succeeds as they are delivered o
   await expect(copies, 'the other copy waits still').toHaveCount(1);
 });
 
-storyEveryWay('a kill is taken back and done again; branches are named, listed, shown and deleted', async (hand, page) => {
+storyEveryWay('keys', 'a kill is taken back and done again; branches are named, listed, shown and deleted', async (hand, page) => {
   await hand.open();
   await hand.press('put-0');
   await hand.finish();

@@ -1,8 +1,8 @@
 // Changing faults, the network and the cluster type from the page.
 
-import { expect } from '@playwright/test';
 import { captionText, LAW, LINK_CHANGE, logLines, nodeIs, putsInFlight, silentReplicas, stores } from './checks.mjs';
 import { THOROUGH } from './effort.mjs';
+import { expect } from './fixtures.mjs';
 import { story, storyEveryWay } from './hand.mjs';
 import { axe, targets } from './helpers.mjs';
 import { isLabeled, notifies, says } from './sentences.mjs';
@@ -18,7 +18,7 @@ async function group(hand, page, member, number) {
   await expect(choice).toBeChecked();
 }
 
-storyEveryWay('a node is killed, started again, paused, woken, and loses its disk', async (hand, page) => {
+storyEveryWay('pointer', 'a node is killed, started again, paused, woken, and loses its disk', async (hand, page) => {
   await hand.open();
   for (const [action, state] of [['kill', 'down'], ['restart', 'up'], ['pause', 'paused'], ['resume', 'up'], ['wipe', 'up']]) {
     await hand.toNode(3, action);
@@ -55,7 +55,7 @@ story('a node is cut off from all others, and reached again', async (hand, page)
 
 // An ordinary run has these flows in faults.spec.mjs.
 if (THOROUGH) {
-  storyEveryWay('the clock of a node is set five seconds ahead', async (hand, page) => {
+  storyEveryWay('pointer', 'the clock of a node is set five seconds ahead', async (hand, page) => {
     await hand.open();
     const menu = await hand.menuOf(5);
     await hand.type('clock-node-5', '5 s', menu);
@@ -75,7 +75,7 @@ if (THOROUGH) {
     await expect(page.locator('.clients .clock-offset')).toHaveText(/\+5 s/);
   });
 
-  storyEveryWay('a partition in three groups is made, healed in part, and as a whole', async (hand, page) => {
+  storyEveryWay('keys', 'a partition in three groups is made, healed in part, and as a whole', async (hand, page) => {
     await hand.open();
     await hand.show('network');
     for (const [member, number] of [[2, 2], [3, 2], [4, 3], [5, 3]]) await group(hand, page, member, number);
@@ -123,7 +123,7 @@ story('on all links messages are slow, some are lost, and some come twice', asyn
   await expect(putsInFlight(page, 'B → D')).toHaveCount(2);
 });
 
-storyEveryWay('on one link all messages are lost until it is cleared', async (hand, page) => {
+storyEveryWay('touch', 'on one link all messages are lost until it is cleared', async (hand, page) => {
   await hand.open();
   await hand.show('network');
   await hand.choose('link-from', { label: 'B' });
@@ -148,7 +148,7 @@ storyEveryWay('on one link all messages are lost until it is cleared', async (ha
   await says(rule.locator('.standing-words > span'), 'network: a delayed link', '2 s');
 });
 
-storyEveryWay('the cluster becomes like Cassandra; a rule of it is changed, and changed back', async (hand, page) => {
+storyEveryWay('touch', 'the cluster becomes like Cassandra; a rule of it is changed, and changed back', async (hand, page) => {
   await hand.open();
   await hand.show('system');
   await hand.press('preset-cassandra');

@@ -1,7 +1,7 @@
 // Using the presenter view, and using controls during playback.
 
-import { expect } from '@playwright/test';
 import { isPaused, isPlaying } from './checks.mjs';
+import { expect } from './fixtures.mjs';
 import { story, storyEveryWay } from './hand.mjs';
 import { axe, targets } from './helpers.mjs';
 import { isLabeled } from './sentences.mjs';
@@ -13,7 +13,7 @@ const SLOW = {
   plays: true,
 };
 
-storyEveryWay('the presenter view hides the header and the details, time goes on in it, and they come back', async (hand, page) => {
+storyEveryWay('keys', 'the presenter view hides the header and the details, time goes on in it, and they come back', async (hand, page) => {
   await hand.open();
   await hand.press('put-0');
   await hand.finish();
@@ -32,7 +32,7 @@ storyEveryWay('the presenter view hides the header and the details, time goes on
   await expect(panels).not.toHaveCount(0);
 });
 
-storyEveryWay('the screen goes black, and comes back as it was', async (hand, page) => {
+storyEveryWay('touch', 'the screen goes black, and comes back as it was', async (hand, page) => {
   await hand.open();
   await hand.press('more');
   await hand.press('present');
@@ -46,7 +46,7 @@ storyEveryWay('the screen goes black, and comes back as it was', async (hand, pa
   await isLabeled(page.locator('.present-button'), 'controls: presenter view');
 });
 
-storyEveryWay('the link is shown as a code for the phones of a room', async (hand, page) => {
+storyEveryWay('keys', 'the link is shown as a code for the phones of a room', async (hand, page) => {
   await hand.open();
   await hand.press('share');
   await axe(page);

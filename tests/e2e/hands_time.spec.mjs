@@ -1,6 +1,6 @@
 // The timeline of a long run.
 
-import { expect } from '@playwright/test';
+import { expect } from './fixtures.mjs';
 import { story, storyEveryWay } from './hand.mjs';
 import { axe, targets } from './helpers.mjs';
 import { says } from './sentences.mjs';
@@ -57,7 +57,7 @@ async function drag(hand, page, [x, y], by) {
 
 const middle = ({ x, y, width, height }) => [x + width / 2, y + height / 2];
 
-storyEveryWay('buttons show less and more, the selected request, and the whole run', async (hand, page) => {
+storyEveryWay('keys', 'buttons show less and more, the selected request, and the whole run', async (hand, page) => {
   await hand.open({ ...SIXTY, lanes: true });
   const before = await length(page);
   await hand.press('zoom-in');
@@ -75,7 +75,7 @@ storyEveryWay('buttons show less and more, the selected request, and the whole r
   await axe(page);
 });
 
-storyEveryWay('the timeline zooms without a button, and the moment stays', async (hand, page) => {
+storyEveryWay('pointer', 'the timeline zooms without a button, and the moment stays', async (hand, page) => {
   await hand.open({ ...SIXTY, lanes: true });
   const before = await length(page);
   const [x, y] = middle(await lanes(page).boundingBox());
@@ -95,7 +95,7 @@ storyEveryWay('the timeline zooms without a button, and the moment stays', async
   expect(await page.evaluate(() => window.visualViewport.scale), 'the page itself does not zoom').toBe(1);
 });
 
-storyEveryWay('the window in the overview can be moved anywhere', async (hand, page) => {
+storyEveryWay('pointer', 'the window in the overview can be moved anywhere', async (hand, page) => {
   await hand.open({ ...SIXTY, lanes: true });
   const before = await from(page);
   const long = await length(page);
@@ -116,7 +116,7 @@ storyEveryWay('the window in the overview can be moved anywhere', async (hand, p
   await expect(now(page), 'the moment stays').toHaveText('1.200 s');
 });
 
-storyEveryWay('panning reveals earlier events', async (hand, page) => {
+storyEveryWay('pointer', 'panning reveals earlier events', async (hand, page) => {
   await hand.open({ ...SIXTY, lanes: true });
   const before = await from(page);
   if (hand.way === 'touch') {

@@ -104,14 +104,14 @@ export async function ownClock(page) {
   });
 }
 
-/** Collects what the browser reports as errors: exceptions, console errors, failed requests. */
-export function errorsOf(page) {
+/** Collects what a context's pages report as errors: exceptions, console errors, failed requests. */
+export function errorsOf(context) {
   const errors = [];
-  page.on('pageerror', (error) => errors.push(`exception: ${error.message}`));
-  page.on('console', (message) => {
-    if (message.type() === 'error') errors.push(`console: ${message.text()}`);
+  context.on('weberror', (report) => errors.push(`exception: ${report.error().message}`));
+  context.on('console', (message) => {
+    if (message.type() === 'error') errors.push(`console: ${message.text()} (${message.location().url})`);
   });
-  page.on('requestfailed', (request) => {
+  context.on('requestfailed', (request) => {
     // Navigating away aborts pending requests.
     if (request.failure()?.errorText === 'net::ERR_ABORTED') return;
     errors.push(`request: ${request.url()} ${request.failure()?.errorText}`);

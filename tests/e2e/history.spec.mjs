@@ -1,12 +1,11 @@
 // Typing a history from an exam, and changing it in the picture.
 
-import { expect, test } from '@playwright/test';
-import { axe, errorsOf, open } from './helpers.mjs';
+import { expect, test } from './fixtures.mjs';
+import { axe, open } from './helpers.mjs';
 
 const linearizable = (page, answer) => page.getByRole('button', { name: `Linearizable: ${answer}` });
 
 test('the ladder follows a tap, the arrow keys and a drag, and a reload keeps the result', async ({ page }) => {
-  const errors = errorsOf(page);
   const [text, knob] = [page.getByTestId('own-history-text'), page.getByRole('slider', { name: /^P3.*call/ })];
   await open(page, { calm: true, plays: true, viewport: 'phone', fragment: 'history=' });
   const example = await text.inputValue();
@@ -44,5 +43,4 @@ test('the ladder follows a tap, the arrow keys and a drag, and a reload keeps th
     await page.reload();
     await expect(text).toHaveValue(unfinished);
   }
-  expect(errors).toEqual([]);
 });

@@ -2,9 +2,9 @@
 
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
-import { expect, test } from '@playwright/test';
 import { programPath } from './browser.mjs';
-import { errorsOf, open, reload } from './helpers.mjs';
+import { expect, test } from './fixtures.mjs';
+import { open, reload } from './helpers.mjs';
 
 /** Presses a button, and saves the file that it offers. */
 async function saved(page, button, path) {
@@ -25,7 +25,6 @@ async function answer(page, isRight) {
 }
 
 test('a teacher sets homework, two students do it, and page and program write the same CSV', async ({ page }, info) => {
-  const errors = errorsOf(page);
   await open(page, { fragment: 'lessons' });
   await page.getByTestId('to-teach').click();
   await page.getByTestId('to-homework').click();
@@ -73,5 +72,4 @@ test('a teacher sets homework, two students do it, and page and program write th
 
   await page.getByTestId('marks-row').first().getByRole('button').click();
   await expect(page.locator('[data-testid=review-row].is-right')).toHaveCount(3);
-  expect(errors).toEqual([]);
 });

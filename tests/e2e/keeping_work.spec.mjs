@@ -2,8 +2,8 @@
 
 import { createHash } from 'node:crypto';
 import { deflateRawSync } from 'node:zlib';
-import { expect, test } from '@playwright/test';
 import { pageAddress } from './browser.mjs';
+import { expect, test } from './fixtures.mjs';
 import { open } from './helpers.mjs';
 
 /** @param {string} title */

@@ -1,8 +1,8 @@
 // Everything works by keyboard, and shortcuts don't interfere with typing.
 
-import { expect, test } from '@playwright/test';
 import { hasLiveVersions, hintedCopies, nodeIs, outcomeIs } from './checks.mjs';
-import { errorsOf, open, reload } from './helpers.mjs';
+import { expect, test } from './fixtures.mjs';
+import { open, reload } from './helpers.mjs';
 import { reveal } from './places.mjs';
 import { finish, primaries } from './runs.mjs';
 
@@ -17,7 +17,6 @@ async function tabTo(page, name) {
 
 test('the whole run is made without a mouse', async ({ page }) => {
   test.slow();
-  const errors = errorsOf(page);
   await open(page);
   const [first, second] = await primaries(page);
   // Alice talks to the first replica.
@@ -66,7 +65,6 @@ test('the whole run is made without a mouse', async ({ page }) => {
   await expect(page.getByTestId('scrubber')).not.toHaveAttribute('aria-valuenow', '0');
   await page.keyboard.press('End');
   await expect(page.getByTestId('past-note')).toBeHidden();
-  expect(errors, 'the browser should report no error').toEqual([]);
 });
 
 test('every control that is seen is reached with Tab, in an order, and shows its focus', async ({ page }) => {

@@ -1,8 +1,8 @@
 // The Keys view's card and dots, with a pointer and with the keyboard.
 
-import { expect, test } from '@playwright/test';
 import { captionText } from './checks.mjs';
 import { sample } from './effort.mjs';
+import { expect, test } from './fixtures.mjs';
 import { axe, open, targets } from './helpers.mjs';
 import { press } from './runs.mjs';
 

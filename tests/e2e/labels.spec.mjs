@@ -1,6 +1,6 @@
 // Checks the controls' roles and accessible names. Other specs use test ids and don't depend on labels.
 
-import { expect, test } from '@playwright/test';
+import { expect, test } from './fixtures.mjs';
 import { open } from './helpers.mjs';
 import { reveal } from './places.mjs';
 import { branches, openMenu, part, press, showSystem, siblings, step } from './runs.mjs';
@@ -17,7 +17,7 @@ test('the bars and menus name their controls', async ({ page }) => {
   await open(page);
   await branches(page);
   for (const bar of ['top-bar', 'transport', 'timeline', 'fold-buttons', 'quorum-bar']) await offers(page, bar, page.locator(`.${bar}`));
-  for (const menu of ['branches', 'scenes', 'more', 'share']) {
+  for (const menu of ['branches', 'scenes', 'more', 'share', 'wait']) {
     await openMenu(page, menu);
     await offers(page, `${menu}-menu`);
     await page.keyboard.press('Escape');
@@ -52,7 +52,7 @@ test('the system and the network name their controls', async ({ page }) => {
   await press(page, 'rare-rules');
   for (const card of ['system', 'cluster', 'rules']) await offers(page, card);
   await part(page, [4, 2]);
-  for (const card of ['network', 'partition-card', 'delays', 'wait']) await offers(page, card);
+  for (const card of ['network', 'partition-card', 'delays']) await offers(page, card);
 });
 
 test('a phone names its panels', async ({ page }) => {

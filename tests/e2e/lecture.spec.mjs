@@ -2,9 +2,9 @@
 // action is a click, key press, list choice, field entry or dragged request. Playback continues between
 // actions, on a fake clock that runs at a human pace.
 
-import { expect, test } from '@playwright/test';
 import { THOROUGH } from './effort.mjs';
-import { errorsOf, open, ownClock } from './helpers.mjs';
+import { expect, test } from './fixtures.mjs';
+import { open, ownClock } from './helpers.mjs';
 import { reveal } from './places.mjs';
 import { finish, primaries } from './runs.mjs';
 
@@ -14,14 +14,6 @@ const BEGIN_MOST = 3;
 const PACE_MS = 1_500;
 /** The longest wait for an expected result. */
 const WAIT_MOST_MS = 60_000;
-
-let errors;
-test.beforeEach(async ({ page }) => {
-  errors = errorsOf(page);
-});
-test.afterEach(() => {
-  expect(errors, 'the browser should report no error').toEqual([]);
-});
 
 const card = (page, client) => page.getByTestId(`client-${client}`);
 const saved = (page) => card(page, 0).locator('[data-activity=ok]');

@@ -1,9 +1,9 @@
 // A lesson link while the program loads. See docs/contributing/performance.md.
 
 import { readFileSync } from 'node:fs';
-import { expect, test } from '@playwright/test';
 import { sample } from './effort.mjs';
-import { axe, errorsOf, VIEWPORTS } from './helpers.mjs';
+import { expect, failedLoad, INTERRUPTED, test } from './fixtures.mjs';
+import { axe, VIEWPORTS } from './helpers.mjs';
 import { blockedCalls } from './slow_host.mjs';
 
 const NAMES = JSON.parse(readFileSync(new URL('../../www/lessons.json', import.meta.url))).map(({ name }) => name);
@@ -30,7 +30,6 @@ function recordButton() {
 
 test.describe('@split', () => {
   test('the first step shows without any Wasm, and two presses play it once', async ({ page }) => {
-    const errors = errorsOf(page);
     await page.setViewportSize(VIEWPORTS.phone);
     await page.addInitScript(recordButton);
     const release = holdBack(page, '**/*_bg.wasm');
@@ -45,7 +44,6 @@ test.describe('@split', () => {
     await expect(onward(page)).toHaveAttribute('data-does', 'play-on');
     expect(await page.evaluate(() => window.offered)).toEqual(['play', 'skip-ahead', 'play-on']);
     expect((await onward(page).boundingBox()).y).toBeCloseTo(before.y, -1);
-    expect(errors).toEqual([]);
   });
 
   for (const name of sample(NAMES, 'cap', 'quorum', 'how-consistent')) {
@@ -85,7 +83,6 @@ test.describe('@split', () => {
   });
 
   test('a call that no rehearsal made loads the second part itself, and the lesson goes on', async ({ page }) => {
-    const errors = errorsOf(page);
     holdBack(page, '**/second-part-*.wasm');
     await page.goto('#lesson=quorum');
     await expect(onward(page)).toBeVisible();
@@ -96,11 +93,11 @@ test.describe('@split', () => {
     await list.click();
     await expect.poll(() => page.evaluate(blockedCalls)).toHaveLength(1);
     await expect(onward(page)).toBeHidden();
-    expect(errors).toEqual([]);
   });
 
   for (const missing of ['card-*.html', 'lesson-part-*.wasm']) {
-    test(`a lesson opens although a request for ${missing} fails`, async ({ page }) => {
+    test(`a lesson opens although a request for ${missing} fails`, async ({ page, pageErrors }) => {
+      pageErrors.allow(failedLoad(new RegExp(missing.replace('*', '.*'))));
       await page.route(`**/${missing}`, (route) => route.abort(), { times: 1 });
       await page.goto('#lesson=quorum');
       await onward(page).click();
@@ -109,7 +106,8 @@ test.describe('@split', () => {
   }
 });
 
-test('other links say what is loading', async ({ page }) => {
+test('other links say what is loading', async ({ page, pageErrors }) => {
+  pageErrors.allow(INTERRUPTED);
   await page.route('**/*.wasm', () => {});
   const messages = new Set();
   const links = ['workbench', 'example=two-carts', 'practice=ring', 'assignment=x'];

@@ -1,20 +1,12 @@
 // The lesson list, including thumbnails and learning paths, and the lesson editor.
 
 import { readFileSync } from 'node:fs';
-import { expect, test } from '@playwright/test';
 import { sample } from './effort.mjs';
-import { axe, errorsOf, open, THEMES } from './helpers.mjs';
+import { expect, test } from './fixtures.mjs';
+import { axe, open, THEMES } from './helpers.mjs';
 
 const CATALOG = JSON.parse(readFileSync(new URL('../../www/lessons.json', import.meta.url)));
 const LESSONS = CATALOG.map(({ name }) => name);
-
-let errors;
-test.beforeEach(async ({ page }) => {
-  errors = errorsOf(page);
-});
-test.afterEach(() => {
-  expect(errors, 'the browser should report no error').toEqual([]);
-});
 
 const rows = (page) => page.getByTestId('lesson-row');
 const scrollsSideways = (page) => page.getByTestId('lessons').evaluate((list) => list.scrollWidth > list.clientWidth);

@@ -1,23 +1,15 @@
 // Navigating lessons by clicker, keyboard, touch and link.
 
 import { readdirSync, readFileSync } from 'node:fs';
-import { expect, test } from '@playwright/test';
 import { ROOMS } from './browser.mjs';
 import { isPlaying } from './checks.mjs';
 import { sample, THOROUGH } from './effort.mjs';
-import { axe, errorsOf, open, targets } from './helpers.mjs';
+import { expect, test } from './fixtures.mjs';
+import { axe, open, targets } from './helpers.mjs';
 
 const LESSONS = readdirSync(new URL('../../lessons', import.meta.url)).flatMap((file) => file.match(/^(.*)\.json$/)?.[1] ?? []);
 /** Enough presses to finish any lesson. */
 const PRESSES_MAX = 80;
-
-let errors;
-test.beforeEach(async ({ page }) => {
-  errors = errorsOf(page);
-});
-test.afterEach(() => {
-  expect(errors, 'the browser should report no error').toEqual([]);
-});
 
 const card = (page) => page.getByTestId('lesson');
 const onward = (page) => page.getByTestId('lesson-onward');

@@ -1,10 +1,10 @@
 // A link opens the same run, paused at the same moment. A broken link shows one notice.
 
 import { readFileSync } from 'node:fs';
-import { expect, test } from '@playwright/test';
 import { isPaused, outcomeIs, quorumIs } from './checks.mjs';
 import { sample } from './effort.mjs';
-import { errorsOf, open, ownClock, reload, started, unfold } from './helpers.mjs';
+import { expect, test } from './fixtures.mjs';
+import { open, ownClock, reload, started, unfold } from './helpers.mjs';
 import { finish, moment, openFile, press, siblings, step } from './runs.mjs';
 import { notifies, says } from './sentences.mjs';
 
@@ -24,7 +24,6 @@ test('a shared link opens the same run at the same moment, paused', async ({ pag
   const here = await moment(page);
 
   const other = await (await browser.newContext({ locale: 'en-GB', timezoneId: 'UTC' })).newPage();
-  const errors = errorsOf(other);
   await other.setViewportSize(page.viewportSize());
   await unfold(other);
   await other.goto(link);
@@ -39,7 +38,6 @@ test('a shared link opens the same run at the same moment, paused', async ({ pag
   await finish(page);
   await finish(other);
   expect(await moment(other)).toEqual(await moment(page));
-  expect(errors, 'the browser should report no error').toEqual([]);
   await other.close();
 });
 
@@ -47,7 +45,6 @@ test('a packed link, as the program prints it, opens as the same run', async ({ 
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   const fragment = readFileSync(new URL('../shared/link.txt', import.meta.url), 'utf8').trim();
   const [, fingerprint] = /^at=230000&fp=([0-9a-f]{16})&z=/.exec(fragment);
-  const errors = errorsOf(page);
   await open(page, { fragment });
   // A fingerprint mismatch would show a notice.
   await expect(notices(page)).toHaveCount(0);
@@ -57,7 +54,6 @@ test('a packed link, as the program prints it, opens as the same run', async ({ 
   await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toContain('#');
   const shared = await page.evaluate(() => navigator.clipboard.readText());
   expect(shared).toContain(`#at=230000&fp=${fingerprint}&`);
-  expect(errors, 'the browser should report no error').toEqual([]);
 });
 
 test('a link that another version made says so once, and opens', async ({ page }) => {
@@ -130,7 +126,6 @@ const BAD = [
 
 for (const [what, fragment, ...names] of sample(BAD, 'a run that is no JSON', 'a theme that is none')) {
   test(`a link with ${what} gives one notice that names it, and a page that works`, async ({ page }) => {
-    const errors = errorsOf(page);
     await open(page, { fragment });
     await expect(notices(page)).toHaveCount(1);
     await says(notices(page), `notices: a link with ${what}`, ...names);
@@ -143,7 +138,6 @@ for (const [what, fragment, ...names] of sample(BAD, 'a run that is no JSON', 'a
     await outcomeIs(page, 'ok');
     await notices(page).getByRole('button').click();
     await expect(notices(page)).toHaveCount(0);
-    expect(errors, 'the browser should report no error').toEqual([]);
   });
 }
 

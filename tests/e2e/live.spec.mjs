@@ -1,7 +1,7 @@
 // A live demo: each client's node, Restart all, and runs that another has displaced.
 
-import { expect, test } from '@playwright/test';
 import { isPaused, nodeIs, outcomeIs } from './checks.mjs';
+import { expect, test } from './fixtures.mjs';
 import { axe, open, reload, targets } from './helpers.mjs';
 
 async function put(page, client = 0) {

@@ -1,7 +1,7 @@
 // The Load view: reaching it, its controls, and the plot of visits against nodes.
 
-import { expect, test } from '@playwright/test';
 import { captionText, isPlaying } from './checks.mjs';
+import { expect, test } from './fixtures.mjs';
 import { axe, open } from './helpers.mjs';
 import { press } from './runs.mjs';
 

@@ -70,7 +70,7 @@ const browser = await chromium.launch(launchOptions());
 for (const viewport of screens) {
   for (const theme of wanted.themes) {
     const page = await browser.newPage({ locale: 'en-GB', timezoneId: 'UTC' });
-    const errors = errorsOf(page);
+    const errors = errorsOf(page.context());
     await open(page, { theme, viewport, fragment, bare, calm });
     await page.waitForLoadState('networkidle');
     await steps?.(page);

@@ -1,20 +1,12 @@
 // Marks on the stage are readable, and everything that looks clickable opens its detail card.
 
-import { expect, test } from '@playwright/test';
 import { LINK_CHANGE, requestIs } from './checks.mjs';
 import { sample } from './effort.mjs';
-import { axe, errorsOf, open } from './helpers.mjs';
+import { expect, test } from './fixtures.mjs';
+import { axe, open } from './helpers.mjs';
 import { finish, press, primaries, siblings } from './runs.mjs';
 import { says } from './sentences.mjs';
 import { opened } from './states.mjs';
-
-let errors;
-test.beforeEach(async ({ page }) => {
-  errors = errorsOf(page);
-});
-test.afterEach(() => {
-  expect(errors, 'the browser should report no error').toEqual([]);
-});
 
 const inspector = (page) => page.getByTestId('node-inspector');
 const held = (page) => page.locator('.node').evaluateAll((all) => all.map((one) => [...one.querySelectorAll('.value')].map((text) => text.textContent)));

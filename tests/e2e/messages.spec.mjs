@@ -1,18 +1,10 @@
 // Acting on single messages, past messages and manual delivery, by pointer, keyboard and touch.
 
-import { expect, test } from '@playwright/test';
 import { hasInFlight, isPaused, messageIs, outcomeIs } from './checks.mjs';
-import { axe, errorsOf, open, targets } from './helpers.mjs';
+import { expect, test } from './fixtures.mjs';
+import { axe, open, targets } from './helpers.mjs';
 import { finish, midPut, press } from './runs.mjs';
 import { isLabeled, notifies, says } from './sentences.mjs';
-
-let errors;
-test.beforeEach(async ({ page }) => {
-  errors = errorsOf(page);
-});
-test.afterEach(() => {
-  expect(errors, 'the browser should report no error').toEqual([]);
-});
 
 const card = (page) => page.getByTestId('message-inspector');
 const end = (page) => page.getByTestId('message-end');

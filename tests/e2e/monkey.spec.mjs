@@ -2,10 +2,9 @@
 // For a longer run, use `cargo xtask monkey --minutes 10 --seed 7`.
 
 import { createHash } from 'node:crypto';
-import { expect, test } from '@playwright/test';
 import { pageAddress } from './browser.mjs';
 import { THOROUGH } from './effort.mjs';
-import { errorsOf } from './helpers.mjs';
+import { expect, test } from './fixtures.mjs';
 import { Monkey } from './monkey.mjs';
 import { STATES } from './states.mjs';
 
@@ -17,10 +16,9 @@ const SEED = Number(process.env.QUORUMSCOPE_MONKEY_SEED ?? 1);
 const ROUND = 150;
 const SAID = 25;
 
-test(`${IS_TIMED ? `for ${MINUTES} min` : `${ACTIONS} actions`}, seed ${SEED}: random input causes no error`, async ({ page }) => {
+test(`${IS_TIMED ? `for ${MINUTES} min` : `${ACTIONS} actions`}, seed ${SEED}: random input causes no error`, async ({ page, pageErrors }) => {
   const { timeout } = test.info();
   test.setTimeout(timeout + (IS_TIMED ? MINUTES * 60_000 : timeout * Math.ceil(ACTIONS / ROUND)));
-  const errors = errorsOf(page);
   page.on('dialog', (dialog) => dialog.accept());
   page.on('download', (download) => download.cancel());
   // A listener keeps the dialog from opening. It picks nothing, because a folder's input refuses an empty list.
@@ -33,7 +31,7 @@ test(`${IS_TIMED ? `for ${MINUTES} min` : `${ACTIONS} actions`}, seed ${SEED}: r
   const goesOn = () => monkey.done.length < ACTIONS && Date.now() < until;
   try {
     while (goesOn()) {
-      await round(page, monkey, errors, goesOn);
+      await round(page, monkey, pageErrors, goesOn);
       rounds.push(await counts(page, protocol));
     }
   } catch (error) {
@@ -45,13 +43,13 @@ test(`${IS_TIMED ? `for ${MINUTES} min` : `${ACTIONS} actions`}, seed ${SEED}: r
 });
 
 /** Opens a run and performs random actions on it. */
-async function round(page, monkey, errors, goesOn) {
+async function round(page, monkey, pageErrors, goesOn) {
   const { fragment = 'example=two-carts' } = monkey.draw(STATES.filter((state) => !state.fails));
   monkey.note(`open #${fragment}`);
   await page.evaluate((hash) => (window.location.hash = hash), fragment);
   for (let count = 0; count < ROUND && goesOn(); count += 1) {
     await monkey.act();
-    expect(errors, 'the browser should report no error').toEqual([]);
+    pageErrors.check();
     expect(await page.getByTestId('crash').count(), 'the program should not stop').toBe(0);
   }
 }

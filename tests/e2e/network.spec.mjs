@@ -1,19 +1,11 @@
 // Changing network presets, latency, loss and single links, by pointer, keyboard and touch.
 
-import { expect, test } from '@playwright/test';
 import { LAW, LINK_CHANGE, logLines, outcomeIs } from './checks.mjs';
 import { sample } from './effort.mjs';
-import { errorsOf, open, reload } from './helpers.mjs';
+import { expect, test } from './fixtures.mjs';
+import { open, reload } from './helpers.mjs';
 import { finish, press, showNetwork } from './runs.mjs';
 import { isLabeled, notifies, says } from './sentences.mjs';
-
-let errors;
-test.beforeEach(async ({ page }) => {
-  errors = errorsOf(page);
-});
-test.afterEach(() => {
-  expect(errors, 'the browser should report no error').toEqual([]);
-});
 
 const weather = (page, name) => page.getByTestId(`weather-${name}`);
 const about = (page) => page.getByTestId('weather-about');

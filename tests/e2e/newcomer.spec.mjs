@@ -1,19 +1,11 @@
 // Regression tests for usability problems that no other spec covers.
 
-import { expect, test } from '@playwright/test';
 import { logLines, quorumIs, routes } from './checks.mjs';
-import { axe, errorsOf, open, started } from './helpers.mjs';
+import { expect, test } from './fixtures.mjs';
+import { axe, open, started } from './helpers.mjs';
 import { finish, press, primaries, siblings } from './runs.mjs';
 import { hold, says } from './sentences.mjs';
 import { reveal } from './places.mjs';
-
-let errors;
-test.beforeEach(async ({ page }) => {
-  errors = errorsOf(page);
-});
-test.afterEach(() => {
-  expect(errors, 'the browser should report no error').toEqual([]);
-});
 
 const standing = (page) => page.locator('.standing-group');
 

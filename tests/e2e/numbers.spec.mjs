@@ -1,6 +1,6 @@
 // Numbers instead of carts: x = 1, x = 2.
 
-import { expect, test } from '@playwright/test';
+import { expect, test } from './fixtures.mjs';
 import { axe, open } from './helpers.mjs';
 
 async function ask(page, id) {

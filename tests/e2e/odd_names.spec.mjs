@@ -1,6 +1,6 @@
 // Unusual names and items leave the page around them intact.
 
-import { expect, test } from '@playwright/test';
+import { expect, test } from './fixtures.mjs';
 import { open } from './helpers.mjs';
 
 test('names of 60 letters stay inside the request card', async ({ page }) => {

@@ -1,7 +1,7 @@
 // Manual failover in a single-leader cluster.
 
-import { expect, test } from '@playwright/test';
 import { stores } from './checks.mjs';
+import { expect, test } from './fixtures.mjs';
 import { open } from './helpers.mjs';
 import { finish, press } from './runs.mjs';
 import { says } from './sentences.mjs';

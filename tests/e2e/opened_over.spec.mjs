@@ -1,8 +1,8 @@
 // Opening a run over another gives the same page as opening it in a fresh tab.
 
-import { expect, test } from '@playwright/test';
 import { sample } from './effort.mjs';
-import { errorsOf, open, VIEWPORTS } from './helpers.mjs';
+import { expect, test } from './fixtures.mjs';
+import { open, VIEWPORTS } from './helpers.mjs';
 import { finish, openFile, press, step } from './runs.mjs';
 
 const FIRST = {
@@ -65,7 +65,6 @@ const WAYS = {
 for (const viewport of sample(Object.keys(VIEWPORTS), 'phone')) {
   for (const [way, openSecond] of sample(Object.entries(WAYS), 'link')) {
     test(`nothing is left of the run before, opened by ${way} on a ${viewport}`, async ({ page, context }) => {
-      const errors = errorsOf(page);
       await open(page, { viewport, fragment: link(FIRST) });
       const before = await texts(page);
       for (const name of FIRST.clients) expect(before.join('\n')).toContain(name);
@@ -84,7 +83,6 @@ for (const viewport of sample(Object.keys(VIEWPORTS), 'phone')) {
       const fresh = await context.newPage();
       await open(fresh, { viewport, fragment: link(SECOND) });
       expect(now).toEqual(await texts(fresh));
-      expect(errors, 'the browser should report no error').toEqual([]);
     });
   }
 }

@@ -1,11 +1,10 @@
 // Typing vector clocks from an exam.
 
-import { expect, test } from '@playwright/test';
-import { axe, errorsOf, open } from './helpers.mjs';
+import { expect, test } from './fixtures.mjs';
+import { axe, open } from './helpers.mjs';
 import { showSystem } from './runs.mjs';
 
 test('typed clocks survive a mistake and show what a read returns', async ({ page }) => {
-  const errors = errorsOf(page);
   const [text, problem] = [page.getByTestId('own-clocks-text'), page.getByTestId('own-clocks-problem')];
   await page.setViewportSize({ width: 390, height: 844 });
   await open(page);
@@ -21,7 +20,6 @@ test('typed clocks survive a mistake and show what a read returns', async ({ pag
   await expect(problem).toBeEmpty();
   await expect(page.getByTestId('own-clocks-summary')).toContainText(/b and c.*\(2, 3\)/);
   await axe(page);
-  expect(errors).toEqual([]);
 });
 
 test('a link opens its clocks', async ({ page }) => {

@@ -1,12 +1,11 @@
 // Typing a ring from an exam.
 
-import { expect, test } from '@playwright/test';
 import { captionText } from './checks.mjs';
-import { axe, errorsOf, open } from './helpers.mjs';
+import { expect, test } from './fixtures.mjs';
+import { axe, open } from './helpers.mjs';
 import { finish, showSystem } from './runs.mjs';
 
 test('a typed ring survives a mistake, places its key and lets a node join', async ({ page }) => {
-  const errors = errorsOf(page);
   const ring = 'n1: 5, 8\nn2: 11, 15\nn3: −2, 12\nn4: −5, 20\nkey row: −1\njoin n5: −4, ';
   const [text, problem] = [page.getByTestId('own-ring-text'), page.getByTestId('own-ring-problem')];
   await page.setViewportSize({ width: 390, height: 844 });
@@ -29,5 +28,4 @@ test('a typed ring survives a mistake, places its key and lets a node join', asy
   await page.getByTestId('own-ring-join').click();
   await finish(page);
   await expect(captionText(page)).toContainText(/−4\].*n3.*9\].*n2/);
-  expect(errors).toEqual([]);
 });

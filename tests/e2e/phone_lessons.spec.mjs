@@ -1,8 +1,8 @@
 // Lessons in the part of a phone's screen that its browser shows.
 
 import { readFileSync } from 'node:fs';
-import { expect, test } from '@playwright/test';
 import { sample } from './effort.mjs';
+import { expect, test } from './fixtures.mjs';
 import { axe, nextFrame, open } from './helpers.mjs';
 import { lessonMoments } from './lesson_moments.mjs';
 

@@ -1,7 +1,7 @@
 // Finds controls that are hidden in the workbench's panels and menus.
 
 const RULES = /^(add-node|preset-|choose-|count|reset-knobs|node-names|client-names|build-cluster|tokens$|seed$|system$|quorum$)/;
-const NETWORK = /^(weather-|group-|partition-apply|one-way|link-(from|to|change|amount|apply)|wait-|hold-all-here|network$)/;
+const NETWORK = /^(weather-|group-|partition-apply|one-way|link-(from|to|change|amount|apply)|hold-all-here|network$)/;
 const MORE = /^(help|open|start-over|replay|present|save-file|present-\w+|open-(rules|network|details)|menu-(split|heal|(add|replay)-\w+)|scenes|branches)$/;
 const CLIENT = /^(?:put|get|delete|merge|add-item|key|coordinator|context|siblings|client|conditional|key-type|clock(?:-faster|-slower)?-client)-(\d+)$/;
 const CARDS = /^(hold-all|request|versions|replicas|account|flights|waiting)$/;

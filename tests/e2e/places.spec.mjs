@@ -1,6 +1,6 @@
 // Two regions in the workbench: their buttons on the stage with the keyboard, and in a card by touch.
 
-import { expect, test } from '@playwright/test';
+import { expect, test } from './fixtures.mjs';
 import { axe, open, targets } from './helpers.mjs';
 import { press } from './runs.mjs';
 

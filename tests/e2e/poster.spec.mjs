@@ -1,8 +1,8 @@
 // A scene's link shows its question and opening picture while the program loads.
 
-import { expect, test } from '@playwright/test';
 import { pageAddress, VIEWPORTS } from './browser.mjs';
-import { axe, errorsOf, started } from './helpers.mjs';
+import { expect, failedLoad, INTERRUPTED, test } from './fixtures.mjs';
+import { axe, started } from './helpers.mjs';
 
 /** Holds the matching requests until the returned function is called. */
 async function hold(page, pattern) {
@@ -21,7 +21,6 @@ async function open(page, link) {
 }
 
 test('the poster moves nothing, and asks what the scene asks @split', async ({ page }) => {
-  const errors = errorsOf(page);
   await page.setViewportSize(VIEWPORTS.phone);
   const [sendPoster, sendProgram] = [await hold(page, '**/poster-*'), await hold(page, '**/*.wasm')];
   await open(page, '#example=figure-3');
@@ -35,10 +34,10 @@ test('the poster moves nothing, and asks what the scene asks @split', async ({ p
   sendProgram();
   await started(page);
   await expect(page.locator('#app')).toContainText(question);
-  expect(errors).toEqual([]);
 });
 
-test('links have the same picture only if they open the same one @split', async ({ page }) => {
+test('links have the same picture only if they open the same one @split', async ({ page, pageErrors }) => {
+  pageErrors.allow(INTERRUPTED);
   await hold(page, '**/*.wasm');
   const groups = [
     ['#example=quorum', '?Scene=QUORUM', '#embed=1&amp;scene=1', '#lecture&part=2&present=1'],
@@ -59,7 +58,8 @@ test('links have the same picture only if they open the same one @split', async 
   await expect(page.getByRole('img')).toHaveCount(0);
 });
 
-test('another moment or a missing poster leaves only the bar @split', async ({ page }) => {
+test('another moment or a missing poster leaves only the bar @split', async ({ page, pageErrors }) => {
+  pageErrors.allow(failedLoad(/poster-join-/), INTERRUPTED);
   await hold(page, '**/*.wasm');
   await page.route('**/poster-join-*', (route) => route.fulfill({ status: 404 }));
   const cases = [

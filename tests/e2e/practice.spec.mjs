@@ -1,11 +1,10 @@
 // Practice questions: the way in, the keyboard, the address and accessibility.
 
-import { expect, test } from '@playwright/test';
 import { sample } from './effort.mjs';
-import { axe, errorsOf, open, reload } from './helpers.mjs';
+import { expect, test } from './fixtures.mjs';
+import { axe, open, reload } from './helpers.mjs';
 
 test('the keyboard answers each kind, and the address follows', async ({ page }) => {
-  const errors = errorsOf(page);
   const card = page.getByTestId('lesson');
   const onward = page.getByTestId('lesson-onward');
   await open(page, { viewport: 'phone', fragment: 'lessons' });
@@ -36,7 +35,6 @@ test('the keyboard answers each kind, and the address follows', async ({ page })
 
   await page.goBack();
   await expect(page.getByTestId('path-done')).toHaveText(/^0\D/);
-  expect(errors).toEqual([]);
 });
 
 for (const kind of sample(['ring', 'clocks', 'quorum', 'partition', 'merkle', 'lww'], 'partition')) {

@@ -1,11 +1,11 @@
 // Presenting: the QR code, the blank screen, the presenter view and clickers.
 
-import { expect, test } from '@playwright/test';
 import decodeQR from 'qr/decode.js';
 import { clientIs, isPaused } from './checks.mjs';
 import { sample, THOROUGH } from './effort.mjs';
+import { expect, test } from './fixtures.mjs';
 import { handOf } from './hand.mjs';
-import { axe, errorsOf, open, started, targets, THEMES, VIEWPORTS } from './helpers.mjs';
+import { axe, open, started, targets, THEMES, VIEWPORTS } from './helpers.mjs';
 import { finish, press } from './runs.mjs';
 import { says } from './sentences.mjs';
 import { opened } from './states.mjs';
@@ -31,7 +31,6 @@ const code = (page) => page.getByTestId('link-code');
 
 for (const viewport of sample(Object.keys(VIEWPORTS), 'phone')) {
   test(`Q shows a code on a ${viewport} that opens this run at this moment`, async ({ page }) => {
-    const errors = errorsOf(page);
     await open(page, { viewport, reducedMotion: 'reduce' });
     await press(page, 'put-0');
     await finish(page);
@@ -53,7 +52,6 @@ for (const viewport of sample(Object.keys(VIEWPORTS), 'phone')) {
     await started(page);
     await expect(page.getByTestId('now')).toHaveText(now);
     await isPaused(page);
-    expect(errors, 'the browser should report no error').toEqual([]);
   });
 }
 
@@ -78,7 +76,6 @@ test('Share leads to the code, and Escape gives the focus back', async ({ page }
 });
 
 test('a blank screen hides everything, and any key or press brings back the same picture', async ({ page }) => {
-  const errors = errorsOf(page);
   await open(page, { reducedMotion: 'reduce' });
   await press(page, 'put-0');
   await finish(page);
@@ -102,7 +99,6 @@ test('a blank screen hides everything, and any key or press brings back the same
   await page.mouse.click(700, 400);
   await expect(blank).toHaveCount(0);
   await expect(page.getByTestId('node-menu')).toHaveCount(0);
-  expect(errors, 'the browser should report no error').toEqual([]);
 });
 
 test('a run that is too long for a code is offered as a link and as a file', async ({ page, context }) => {
@@ -128,7 +124,6 @@ test('a run that is too long for a code is offered as a link and as a file', asy
 });
 
 test('the presenter view leaves the ring and time, large, and a reload stays in it', async ({ page }) => {
-  const errors = errorsOf(page);
   await open(page, { reducedMotion: 'reduce' });
   await press(page, 'put-0');
   await finish(page);
@@ -158,7 +153,6 @@ test('the presenter view leaves the ring and time, large, and a reload stays in 
   await expect(page.getByTestId('now')).toHaveText(now);
   await press(page, 'present-end');
   await expect(page.locator('.top-bar')).toBeVisible();
-  expect(errors, 'the browser should report no error').toEqual([]);
   await page.goto('about:blank');
   await open(page, { fragment: 'lesson=siblings&step=2&present=1' });
   await expect(page.getByTestId('present-end')).toBeVisible();
@@ -187,7 +181,6 @@ test('the ring takes the height of a laptop and of a projector', async ({ page }
 });
 
 test('the keyboard splits the network, shows a stale read and heals, and the stage keeps the screen', async ({ page }) => {
-  const errors = errorsOf(page);
   const hand = handOf(page, 'keys');
   await hand.open({ calm: true, viewport: 'hall', fragment: 'present=1' });
   const stage = await page.getByTestId('stage').boundingBox();
@@ -210,7 +203,6 @@ test('the keyboard splits the network, shows a stale read and heals, and the sta
   await hand.press('open-network');
   await page.keyboard.press('Escape');
   await expect(page.getByTestId('more')).toBeFocused();
-  expect(errors).toEqual([]);
 });
 
 // The keys that two common clickers send for back, next, start/stop and blank screen.
@@ -221,7 +213,6 @@ const CLICKERS = {
 
 for (const [clicker, keys] of sample(Object.entries(CLICKERS), 'Logitech R400')) {
   test(`a ${clicker} steps, blanks the screen, and does no harm`, async ({ page }) => {
-    const errors = errorsOf(page);
     await open(page, { reducedMotion: 'reduce' });
     await press(page, 'put-0');
     await finish(page);
@@ -245,7 +236,6 @@ for (const [clicker, keys] of sample(Object.entries(CLICKERS), 'Logitech R400'))
     }
     await page.keyboard.press(keys.on);
     await expect(now).not.toHaveText(before);
-    expect(errors, 'the browser should report no error').toEqual([]);
   });
 }
 

@@ -1,7 +1,7 @@
-// A browser may refuse full screen, the clipboard or a lock. The page carries on without an uncaught error.
+// A browser may refuse full screen, the clipboard, a canvas's pixels or a lock. The page carries on without an uncaught error.
 
-import { expect, test } from '@playwright/test';
-import { errorsOf, nextFrame, open } from './helpers.mjs';
+import { expect, test } from './fixtures.mjs';
+import { nextFrame, open } from './helpers.mjs';
 import { press } from './runs.mjs';
 import { notifies, says } from './sentences.mjs';
 
@@ -15,15 +15,10 @@ async function refuse(page, type, method) {
   }, [type, method]);
 }
 
-let errors;
-test.beforeEach(({ page }) => {
-  errors = errorsOf(page);
-});
 test.afterEach(async ({ page }) => {
   // The browser reports an unhandled refusal in a later task.
   await nextFrame(page);
   expect(await page.evaluate(() => window.wasRefused), 'the page should ask').toBe(true);
-  expect(errors, 'the browser should report no error').toEqual([]);
 });
 
 test('the presenter view opens and closes without full screen', async ({ page }) => {
@@ -41,6 +36,55 @@ test('the presenter view closes even if full screen stays', async ({ page }) => 
   await expect(page.locator(':fullscreen')).toBeAttached();
   await press(page, 'present-end');
   await expect(page.getByTestId('share')).toBeVisible();
+});
+
+test('full screen asks for Escape in both ways, and opens although both locks are refused', async ({ page }) => {
+  await page.addInitScript(() => {
+    window.locks = [];
+    const refuseLock = (lock, name) => {
+      window.locks.push(lock);
+      window.wasRefused = true;
+      return Promise.reject(new DOMException('no lock', name));
+    };
+    const enter = Element.prototype.requestFullscreen;
+    Element.prototype.requestFullscreen = function (options) {
+      return options?.keyboardLock ? refuseLock(options.keyboardLock, 'NotSupportedError') : enter.call(this);
+    };
+    navigator.keyboard.lock = (keys) => refuseLock(keys, 'InvalidStateError');
+  });
+  await open(page);
+  await page.keyboard.press('v');
+  await expect(page.locator(':fullscreen')).toBeAttached();
+  expect(await page.evaluate(() => window.locks)).toEqual(['browser', ['Escape']]);
+});
+
+test('a browser that scrambles pixels gets an SVG, and a PNG only with faint noise', async ({ page }) => {
+  const files = [];
+  page.on('download', (file) => files.push(file.suggestedFilename().split('.').pop()));
+  await page.addInitScript(() => {
+    window.noise = 128;
+    const read = CanvasRenderingContext2D.prototype.getImageData;
+    CanvasRenderingContext2D.prototype.getImageData = function (...area) {
+      window.wasRefused = true;
+      const pixels = read.apply(this, area);
+      pixels.data.set(pixels.data.map((byte) => byte ^ window.noise));
+      return pixels;
+    };
+  });
+  await open(page, { fragment: 'example=quorum&at=120000', calm: true });
+  const status = page.getByTestId('share-dialog').getByRole('status');
+  for (const [entry, button] of [['export-steps', 'share-action'], ['export-gif', 'share-action'], ['export-copy', 'copy-picture'], ['export-copy', 'share-action']]) {
+    for (const name of ['share', entry, button]) await press(page, name);
+    await says(status, 'sharing: the browser scrambles pictures', 'SVG');
+    await press(page, 'share-close');
+  }
+  for (const name of ['share', 'export']) await press(page, name);
+  for (const [index, noise] of [[1, 128], [0, 1]]) {
+    await page.evaluate((bits) => Object.assign(window, { noise: bits }).noise, noise);
+    await page.getByTestId('export-format').selectOption({ index });
+    await Promise.all([page.waitForEvent('download'), press(page, 'share-action')]);
+  }
+  expect(files).toEqual(['svg', 'png']);
 });
 
 test('the page starts without its lock', async ({ page }) => {

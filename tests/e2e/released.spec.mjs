@@ -2,8 +2,8 @@
 // browser.
 
 import { readdirSync, readFileSync } from 'node:fs';
-import { expect, test } from '@playwright/test';
-import { errorsOf, open, reload } from './helpers.mjs';
+import { expect, test } from './fixtures.mjs';
+import { open, reload } from './helpers.mjs';
 import { press } from './runs.mjs';
 
 const FIXTURES = new URL('../released/', import.meta.url);
@@ -32,7 +32,6 @@ async function takeBackAll(page) {
 for (const file of FILES) {
   test(`stored state is restored: ${file}`, async ({ page }) => {
     const { local, session, shows } = JSON.parse(readFileSync(new URL(file, FIXTURES), 'utf8'));
-    const errors = errorsOf(page);
     await page.addInitScript(
       ([ofBrowser, ofTab]) => {
         for (const [key, text] of Object.entries(ofBrowser)) localStorage.setItem(key, text);
@@ -91,7 +90,6 @@ for (const file of FILES) {
       const row = rows.filter({ has: page.locator(`a[href^="#lesson=${lesson}"]`) });
       await expect(row.locator('.tag')).toBeVisible();
     }
-    expect(errors, 'the browser should report no error').toEqual([]);
   });
 }
 

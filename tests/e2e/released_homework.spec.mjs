@@ -3,9 +3,9 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { expect, test } from '@playwright/test';
 import { programPath } from './browser.mjs';
-import { errorsOf, open } from './helpers.mjs';
+import { expect, test } from './fixtures.mjs';
+import { open } from './helpers.mjs';
 
 const pathOf = (name) => fileURLToPath(new URL(`../released/7db9626f/${name}`, import.meta.url));
 const read = (name) => readFileSync(pathOf(name), 'utf8').trim();
@@ -17,7 +17,6 @@ function marksOf(files) {
 }
 
 test('stored homework resumes for both students, and earns the marks of their hand-ins', async ({ page }, info) => {
-  const errors = errorsOf(page);
   await page.addInitScript((stored) => (localStorage['quorumscope.homework'] ??= stored), read('homework/stored.json'));
   await open(page, { fragment: read('homework/assignment.txt').split('#')[1] });
   const handIn = async (name) => {
@@ -32,7 +31,6 @@ test('stored homework resumes for both students, and earns the marks of their ha
   await handIn('right.txt');
   const names = ['mixed.txt', 'right.txt'];
   expect(marksOf(names.map((name) => info.outputPath(name)))).toEqual(marksOf(names.map((name) => pathOf(`homework/hand-ins/${name}`))));
-  expect(errors).toEqual([]);
 });
 
 const LINKS = ['links.json', '../5fffe91d/links.json'].flatMap((name) => JSON.parse(read(name)));

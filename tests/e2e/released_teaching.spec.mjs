@@ -2,8 +2,8 @@
 
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { expect, test } from '@playwright/test';
-import { errorsOf, open } from './helpers.mjs';
+import { expect, test } from './fixtures.mjs';
+import { open } from './helpers.mjs';
 
 const pathOf = (name) => fileURLToPath(new URL(`../released/5fffe91d/lecture/${name}`, import.meta.url));
 const read = (name) => readFileSync(pathOf(name), 'utf8').trim();
@@ -11,14 +11,6 @@ const read = (name) => readFileSync(pathOf(name), 'utf8').trim();
 const LINK = read('link.txt');
 const LECTURE = JSON.parse(read('lecture.json'));
 const { stored, drafts } = JSON.parse(read('drafts.json'));
-
-let errors;
-test.beforeEach(async ({ page }) => {
-  errors = errorsOf(page);
-});
-test.afterEach(() => {
-  expect(errors, 'the browser should report no error').toEqual([]);
-});
 
 /** Asserts that the form's fields have these values, which are listed by test ID. */
 async function formHolds(page, fields) {

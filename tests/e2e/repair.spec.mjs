@@ -1,6 +1,6 @@
 // The Repair view's card and hashes, with a pointer and with the keyboard.
 
-import { expect, test } from '@playwright/test';
+import { expect, test } from './fixtures.mjs';
 import { axe, open, targets } from './helpers.mjs';
 import { press } from './runs.mjs';
 

@@ -1,5 +1,5 @@
 // Replaying a run on another system. src/app/other_system/tests.rs checks the replays themselves.
-import { expect, test } from '@playwright/test';
+import { expect, test } from './fixtures.mjs';
 import { handOf } from './hand.mjs';
 import { axe, targets } from './helpers.mjs';
 

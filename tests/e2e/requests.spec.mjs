@@ -1,10 +1,10 @@
 // How requests and their messages are shown: routes, waits, quorum counts and lost messages. Also checks that
 // the stage is never half drawn.
 
-import { expect, test } from '@playwright/test';
 import { hasInFlight, logLines, messageIs, outcomeIs, quorumCount, routes } from './checks.mjs';
 import { sample } from './effort.mjs';
-import { errorsOf, open } from './helpers.mjs';
+import { expect, test } from './fixtures.mjs';
+import { open } from './helpers.mjs';
 import { choose, finish, kill, press, primaries, step } from './runs.mjs';
 import { says } from './sentences.mjs';
 import { reveal } from './places.mjs';
@@ -14,14 +14,6 @@ const path = (page) => page.getByTestId('request-path');
 const waits = (page) => page.getByTestId('request-waits');
 const count = (page) => page.locator('.flight-count');
 const letter = (node) => String.fromCharCode('A'.charCodeAt(0) + node);
-
-let errors;
-test.beforeEach(async ({ page }) => {
-  errors = errorsOf(page);
-});
-test.afterEach(() => {
-  expect(errors, 'the browser should report no error').toEqual([]);
-});
 
 /** Returns a node that isn't a replica of the key. */
 async function outsider(page) {

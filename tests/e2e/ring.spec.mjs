@@ -1,7 +1,7 @@
 // The ring's buttons and motion. What its marks say is tested natively, in src/app/tests/cast.rs.
 
-import { expect, test } from '@playwright/test';
 import { nodeIs } from './checks.mjs';
+import { expect, test } from './fixtures.mjs';
 import { axe, holdAnimations, open } from './helpers.mjs';
 import { finish, press } from './runs.mjs';
 

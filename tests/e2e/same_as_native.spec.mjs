@@ -1,7 +1,7 @@
 // The shipped page computes what the native engine does. `tests/browser` checks the same in a thorough run.
 
 import { readFileSync } from 'node:fs';
-import { expect, test } from '@playwright/test';
+import { expect, test } from './fixtures.mjs';
 import { open } from './helpers.mjs';
 
 /** @param {string} name */

@@ -1,9 +1,9 @@
 // The prepared lecture scenes and the presenter view.
 
-import { expect, test } from '@playwright/test';
 import { clientIs, hasLiveVersions, nodeIs } from './checks.mjs';
 import { sample } from './effort.mjs';
-import { axe, errorsOf, open, reload } from './helpers.mjs';
+import { expect, test } from './fixtures.mjs';
+import { axe, open, reload } from './helpers.mjs';
 import { finish, kill, press } from './runs.mjs';
 import { says } from './sentences.mjs';
 import { crowd, MOMENTS, opened } from './states.mjs';
@@ -77,7 +77,6 @@ const tooSmall = (page) =>
 
 for (const [view, viewport, fragment] of sample([['workbench', 'projector', 'workbench'], ['presenter view', 'hall', 'present=1']], 'presenter view')) {
   test(`in the ${view}, one click leads to the next scene and at most two to its point`, async ({ page }) => {
-    const errors = errorsOf(page);
     await open(page, { viewport, fragment, calm: true, plays: true });
     await page.evaluate(() => addEventListener('click', () => (window.clicks += 1), true));
     const clicks = () => page.evaluate(() => [window.clicks, (window.clicks = 0)][0]);
@@ -104,7 +103,6 @@ for (const [view, viewport, fragment] of sample([['workbench', 'projector', 'wor
       expect(await clicks()).toBeLessThanOrEqual(2);
     }
     await axe(page);
-    expect(errors).toEqual([]);
   });
 }
 

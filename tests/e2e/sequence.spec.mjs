@@ -1,18 +1,10 @@
 // The Sequence view: scrolling, its list for screen readers, kills and Why?'s numbers.
 
-import { expect, test } from '@playwright/test';
 import { nodeIs } from './checks.mjs';
-import { axe, errorsOf, open } from './helpers.mjs';
+import { expect, test } from './fixtures.mjs';
+import { axe, open } from './helpers.mjs';
 import { finish, press } from './runs.mjs';
 import { opened, STALE } from './states.mjs';
-
-let errors;
-test.beforeEach(({ page }) => {
-  errors = errorsOf(page);
-});
-test.afterEach(() => {
-  expect(errors, 'the browser should report no error').toEqual([]);
-});
 
 const put = (number) => ({ at: `${number}00ms`, put: { client: 'Alice', key: 'k', value: [`item${number}`], via: 'A' } });
 const LONG = { view: 'sequence', cluster: { nodes: 3 }, clients: ['Alice'], script: [1, 2, 3, 4, 5, 6, 7, 8, 9].map(put) };

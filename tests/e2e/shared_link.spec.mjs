@@ -3,9 +3,9 @@
 import { once } from 'node:events';
 import { createServer, get } from 'node:http';
 import { buffer } from 'node:stream/consumers';
-import { expect, test } from '@playwright/test';
 import { pageAddress } from './browser.mjs';
-import { axe, errorsOf, started } from './helpers.mjs';
+import { expect, INTERRUPTED, test } from './fixtures.mjs';
+import { axe, started } from './helpers.mjs';
 
 /**
  * Starts a proxy that sends half of each wasm file, and the rest after `release`.
@@ -30,7 +30,6 @@ async function halfwayHost() {
 
 for (const [visit, fragment] of [['a shared scene', '#example=two-carts'], ['a return to the workbench', '']]) {
   test(`${visit} shows how much has arrived @split`, async ({ page }) => {
-    const errors = errorsOf(page);
     const host = await halfwayHost();
     await page.addInitScript(() => localStorage.setItem('quorumscope.theme', 'dark'));
     await page.goto(host.address + fragment);
@@ -39,7 +38,6 @@ for (const [visit, fragment] of [['a shared scene', '#example=two-carts'], ['a r
     host.release();
     await started(page);
     await expect(page.getByRole('progressbar')).toHaveCount(0);
-    expect(errors).toEqual([]);
   });
 }
 
@@ -72,7 +70,8 @@ test('a load from the cache counts nothing @split', async ({ page }) => {
   }
 });
 
-test('a visit after an interrupted download shows how much has arrived @split', async ({ page }) => {
+test('a visit after an interrupted download shows how much has arrived @split', async ({ page, pageErrors }) => {
+  pageErrors.allow(INTERRUPTED);
   const host = await halfwayHost();
   await page.addInitScript(() => localStorage.setItem('quorumscope.theme', 'dark'));
   for (let visit = 0; visit < 2; visit += 1) {

@@ -1,8 +1,8 @@
 // The shop's traffic: opening it, the strip, and its settings.
 
-import { expect, test } from '@playwright/test';
 import { captionText, isPaused, isPlaying } from './checks.mjs';
 import { sample } from './effort.mjs';
+import { expect, test } from './fixtures.mjs';
 import { axe, open, targets } from './helpers.mjs';
 import { kill, press } from './runs.mjs';
 

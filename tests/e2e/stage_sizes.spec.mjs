@@ -1,8 +1,8 @@
 // The actual stage sizes match those used by the native overlap test (tests/it/stage_boxes.rs).
 
 import { readFileSync } from 'node:fs';
-import { expect, test } from '@playwright/test';
 import { share } from './effort.mjs';
+import { expect, test } from './fixtures.mjs';
 import { nextFrame, open } from './helpers.mjs';
 import { crowd, opened } from './states.mjs';
 

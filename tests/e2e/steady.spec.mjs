@@ -1,9 +1,9 @@
 // Updates preserve typed text, focus and the button under the pointer. Time passes only when the user allows
 // it.
 
-import { expect, test } from '@playwright/test';
 import { slowDown } from './browser.mjs';
 import { captionText } from './checks.mjs';
+import { expect, test } from './fixtures.mjs';
 import { story } from './hand.mjs';
 import { holdAnimations, open } from './helpers.mjs';
 import { finish, press, showNetwork, showSystem } from './runs.mjs';
@@ -82,13 +82,16 @@ test('a run that was opened at its beginning asks to be played', async ({ page }
 
 story('one press skips an hour, and the next action happens at the new time', async (hand, page) => {
   await hand.open();
-  await hand.show('network');
-  await hand.press('wait-3600s');
-  await expect(page.getByTestId('now')).toHaveText('3600.000 s');
+  await hand.press('get-1');
+  await hand.finish();
+  await hand.press('wait');
+  await hand.press('wait-menu-3600s');
+  await expect(page.getByTestId('wait-menu')).toBeHidden();
+  await expect(page.getByTestId('now')).toHaveText(/^1 h 0\.\d+ s$/);
   await hand.show('client-0');
   await hand.press('put-0');
   await hand.finish();
-  await expect(page.getByTestId('now')).toContainText(/^36\d\d\.\d+ s/);
+  await expect(page.getByTestId('now')).toContainText(/^1 h \d+\.\d+ s/);
 });
 
 story('seven nodes of two tokens each are built, with chance from another seed', async (hand, page) => {

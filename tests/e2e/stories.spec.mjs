@@ -1,8 +1,8 @@
 // The core user flows, tested with pointer input against the production build.
 
-import { expect, test } from '@playwright/test';
 import { clientIs, hasConverged, hasLiveVersions, hintedCopies, logLines, logOutcomes, outcomeIs, quorumCount, stores } from './checks.mjs';
-import { errorsOf, open } from './helpers.mjs';
+import { expect, test } from './fixtures.mjs';
+import { open } from './helpers.mjs';
 import { reveal } from './places.mjs';
 import {
   account, finish, hintForDown, kill, moment, press, primaries, restart, siblings, step, strictWithOneLeft,
@@ -11,13 +11,8 @@ import { hold, isLabeled, notifies, says } from './sentences.mjs';
 
 const outcome = (page) => page.getByTestId('request-outcome');
 
-let errors;
 test.beforeEach(async ({ page }) => {
-  errors = errorsOf(page);
   await open(page);
-});
-test.afterEach(() => {
-  expect(errors, 'the browser should report no error').toEqual([]);
 });
 
 /** Steps to the end of the run and collects the results of `read`, skipping repeats. */

@@ -1,8 +1,8 @@
 // On a phone, the time controls lie right below the stage, where a swipe cuts the network.
 
-import { expect, test } from '@playwright/test';
 import { sample } from './effort.mjs';
 import { swipe } from './finger.mjs';
+import { expect, test } from './fixtures.mjs';
 import { open } from './helpers.mjs';
 
 test.use({ hasTouch: true, isMobile: true });

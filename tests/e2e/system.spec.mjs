@@ -1,9 +1,9 @@
 // Cluster settings: presets, rules, names and starting over.
 
-import { expect, test } from '@playwright/test';
 import { clientIs, logLines, logOutcomes, quorumIs } from './checks.mjs';
 import { sample, THOROUGH } from './effort.mjs';
-import { errorsOf, open, ownClock, reload } from './helpers.mjs';
+import { expect, test } from './fixtures.mjs';
+import { open, ownClock, reload } from './helpers.mjs';
 import { finish, press, showSystem } from './runs.mjs';
 import { notifies, says } from './sentences.mjs';
 import { reveal } from './places.mjs';
@@ -19,14 +19,6 @@ async function systemIs(page, preset, quorum, changes = 0) {
   await says(badge(page), `system: ${preset} ${quorum}, ${changes} changed`, preset);
   await quorumIs(page, ...quorum.match(/\d+/g));
 }
-
-let errors;
-test.beforeEach(async ({ page }) => {
-  errors = errorsOf(page);
-});
-test.afterEach(() => {
-  expect(errors, 'the browser should report no error').toEqual([]);
-});
 
 test('a preset is one press, and its name stands beside the results', async ({ page }) => {
   await open(page);

@@ -2,10 +2,10 @@
 import { readFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { deflateRawSync } from 'node:zlib';
-import { expect, test } from '@playwright/test';
 import { singleFile } from './browser.mjs';
 import { clientIs } from './checks.mjs';
-import { axe, errorsOf, open, reload } from './helpers.mjs';
+import { expect, test } from './fixtures.mjs';
+import { axe, open, reload } from './helpers.mjs';
 import { finish, press } from './runs.mjs';
 
 const MARKUP = 'Is <b>milk</b> &amp; <img src=x> saved?';
@@ -16,7 +16,6 @@ async function click(page, times) {
 }
 
 test('a lecture of two scenes and a run survives a reload, and a clicker plays its link', async ({ page, browser }) => {
-  const errors = errorsOf(page);
   await open(page);
   await press(page, 'put-0');
   await finish(page);
@@ -51,7 +50,6 @@ test('a lecture of two scenes and a run survives a reload, and a clicker plays i
   await page.getByTestId('edit-link').fill(link);
   await page.keyboard.press('Enter');
   await expect(page.getByTestId('part-question').nth(1)).toHaveValue(MARKUP);
-  expect(errors).toEqual([]);
 });
 
 for (const [fault, code] of [['damaged', pack('{"version": 1, "lecture": []}').slice(0, 12)], ['too large', pack(' '.repeat(2_000_000))]]) {

@@ -1,7 +1,7 @@
 // Playback keeps the chosen speed, doesn't jump after a hidden tab returns, and steps with reduced motion.
 
-import { expect, test } from '@playwright/test';
 import { hasInFlight, isPaused, outcomeIs } from './checks.mjs';
+import { expect, test } from './fixtures.mjs';
 import { open, ownClock } from './helpers.mjs';
 import { choose, press } from './runs.mjs';
 

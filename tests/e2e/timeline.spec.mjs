@@ -1,22 +1,14 @@
 // The timeline of long runs: zooming and panning by pointer, keyboard and touch, selecting messages, and
 // finding one event among sixty operations.
 
-import { expect, test } from '@playwright/test';
 import { captionText, hasLiveVersions } from './checks.mjs';
 import { sample } from './effort.mjs';
-import { axe, errorsOf, open, targets, THEMES } from './helpers.mjs';
+import { expect, test } from './fixtures.mjs';
+import { axe, open, targets, THEMES } from './helpers.mjs';
 import { finish, press } from './runs.mjs';
 import { says } from './sentences.mjs';
 import { OPERATIONS, opened } from './states.mjs';
 import { reveal } from './places.mjs';
-
-let errors;
-test.beforeEach(async ({ page }) => {
-  errors = errorsOf(page);
-});
-test.afterEach(() => {
-  expect(errors, 'the browser should report no error').toEqual([]);
-});
 
 const overview = (page) => page.getByTestId('overview');
 const lanes = (page) => page.getByTestId('scrubber');

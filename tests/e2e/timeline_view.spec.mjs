@@ -1,6 +1,6 @@
 // Tracing messages and explanations on the timeline.
 
-import { expect, test } from '@playwright/test';
+import { expect, test } from './fixtures.mjs';
 import { open } from './helpers.mjs';
 import { finish, press } from './runs.mjs';
 import { opened, STALE } from './states.mjs';

@@ -1,8 +1,8 @@
 // The page under the browser's translation. Each test does the same in a translated page and a plain one.
 
-import { expect, test } from '@playwright/test';
 import { hasLiveVersions, nodeIs, outcomeIs } from './checks.mjs';
-import { errorsOf, open } from './helpers.mjs';
+import { expect, test } from './fixtures.mjs';
+import { open } from './helpers.mjs';
 import { finish, kill, press, step } from './runs.mjs';
 
 /**
@@ -38,7 +38,6 @@ const textsOf = (page) =>
 async function followsTheRun(browser, fragment, actions) {
   const pages = [await browser.newPage(), await browser.newPage()];
   const [translated, plain] = pages;
-  const errors = errorsOf(translated);
   for (const page of pages) await open(page, { fragment, lanes: false });
   await translated.evaluate(translate, false);
   for (const [name, act] of Object.entries(actions)) {
@@ -51,7 +50,6 @@ async function followsTheRun(browser, fragment, actions) {
     }).toPass();
   }
   expect(await translated.locator('font > font').count()).toBeGreaterThan(20);
-  expect(errors).toEqual([]);
   for (const page of pages) await page.close();
 }
 

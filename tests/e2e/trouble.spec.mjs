@@ -3,10 +3,10 @@
 
 import { createServer } from 'node:http';
 import { readFileSync } from 'node:fs';
-import { expect, test } from '@playwright/test';
 import { pageAddress } from './browser.mjs';
 import { hasLiveVersions, outcomeIs } from './checks.mjs';
-import { axe, errorsOf, open, reload, started, targets } from './helpers.mjs';
+import { CRASH, expect, test } from './fixtures.mjs';
+import { axe, open, reload, started, targets } from './helpers.mjs';
 import { finish, openFile, overwriteMemory, press, refuseToDraw, siblings } from './runs.mjs';
 import { hold, notifies, says } from './sentences.mjs';
 
@@ -24,7 +24,6 @@ async function isKept(page, step) {
 }
 
 test('full storage is reported once, and the run can be saved', async ({ page }) => {
-  const errors = errorsOf(page);
   await page.addInitScript(() => {
     window.refused = 0;
     Storage.prototype.setItem = () => {
@@ -43,11 +42,9 @@ test('full storage is reported once, and the run can be saved', async ({ page })
   await expect(notices(page)).toHaveCount(1);
   const [download] = await Promise.all([page.waitForEvent('download'), page.getByTestId('save').click()]);
   expect(JSON.parse(readFileSync(await download.path(), 'utf8')).version).toBe(1);
-  expect(errors, 'the browser should report no error').toEqual([]);
 });
 
 test('the page works with storage blocked', async ({ page }) => {
-  const errors = errorsOf(page);
   await page.addInitScript(() => {
     Object.defineProperty(window, 'localStorage', {
       get() {
@@ -61,7 +58,6 @@ test('the page works with storage blocked', async ({ page }) => {
   await page.getByTestId('more').click();
   await page.getByTestId('more-menu').locator('label:has([value=dark])').click();
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
-  expect(errors, 'the browser should report no error').toEqual([]);
 });
 
 test('a run that is remembered is there again after a reload', async ({ page }) => {
@@ -102,7 +98,8 @@ async function sandboxed(page, use) {
   }
 }
 
-test('a frame that may only run scripts shows the page, where its host allows that', async ({ page }) => {
+test('a frame that may only run scripts shows the page, where its host allows that', async ({ page, pageErrors }) => {
+  pageErrors.allow(/Clipboard API has been blocked/);
   // A sandboxed frame has an opaque origin, so the page's host must send CORS headers.
   await page.route(`${pageAddress()}**`, async (route) => {
     const response = await route.fetch();
@@ -117,7 +114,8 @@ test('a frame that may only run scripts shows the page, where its host allows th
   });
 });
 
-test('a frame that may only run scripts says so, where its host allows nothing', async ({ page }) => {
+test('a frame that may only run scripts says so, where its host allows nothing', async ({ page, pageErrors }) => {
+  pageErrors.allow(/blocked by CORS policy/, /net::ERR_FAILED/, /^console: TypeError: Failed to fetch/);
   await sandboxed(page, async (frame) => {
     const text = await frame.locator('[data-boot] [role=alert]').textContent();
     hold('boot: the program did not load', text.replace(/ \(.*/s, ''));
@@ -128,7 +126,8 @@ for (const [what, fail] of [
   ['a panic', refuseToDraw],
   ['a trap', overwriteMemory],
 ]) {
-  test(`${what} shows a clear message, and the run can still be saved`, async ({ page }) => {
+  test(`${what} shows a clear message, and the run can still be saved`, async ({ page, pageErrors }) => {
+    pageErrors.allow(CRASH);
     await open(page);
     await siblings(page);
     await isKept(page, '"get"');
@@ -157,7 +156,8 @@ for (const [what, fail] of [
   });
 }
 
-test('a crash during startup is reported', async ({ page }) => {
+test('a crash during startup is reported', async ({ page, pageErrors }) => {
+  pageErrors.allow(CRASH);
   await page.addInitScript(() => {
     Node.prototype.insertBefore = () => {
       throw new DOMException('refused', 'NotFoundError');
@@ -168,7 +168,8 @@ test('a crash during startup is reported', async ({ page }) => {
   await axe(page);
 });
 
-test('a fault in a run that came from a link saves that run with its last action', async ({ page }) => {
+test('a fault in a run that came from a link saves that run with its last action', async ({ page, pageErrors }) => {
+  pageErrors.allow(CRASH);
   const run = JSON.stringify({ version: 1, clients: ['Carol'] });
   await open(page, { fragment: `at=0&run=${encodeURIComponent(run)}` });
   await refuseToDraw(page);
@@ -181,7 +182,8 @@ test('a fault in a run that came from a link saves that run with its last action
   expect(saved).toMatchObject({ clients: ['Carol'], script: [{ put: { client: 'Carol' } }] });
 });
 
-test('errors of other scripts are not taken for faults of the program', async ({ page }) => {
+test('errors of other scripts are not taken for faults of the program', async ({ page, pageErrors }) => {
+  pageErrors.allow(/^exception: .*JSON/);
   await open(page);
   await page.evaluate(() => setTimeout(() => JSON.parse('{')));
   await page.evaluate(() => Promise.reject(new Error('of an extension')).catch(() => {}));

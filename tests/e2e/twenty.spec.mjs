@@ -1,10 +1,10 @@
 // Regression tests for twenty usability problems on a first visit.
 
-import { expect, test } from '@playwright/test';
 import {
   captionText, clientIs, hasLiveVersions, hintedCopies, isPaused, logLines, logOutcomes, messageIs, nodeIs, requestIs,
 } from './checks.mjs';
 import { sample } from './effort.mjs';
+import { expect, test } from './fixtures.mjs';
 import { handOf, story, storyEveryWay, WAYS } from './hand.mjs';
 import { open, reload } from './helpers.mjs';
 import { finish, hintForDown } from './runs.mjs';
@@ -38,7 +38,7 @@ story('two simultaneous puts have concurrent clocks', async (hand, page) => {
   await expect(page.locator('.version-row[data-live=true][data-event="C:2"][data-clock="B:1"]')).toBeVisible();
 });
 
-storyEveryWay('a stale read says so, and leads to the write that it missed', async (hand, page) => {
+storyEveryWay('touch', 'a stale read says so, and leads to the write that it missed', async (hand, page) => {
   await hand.open({ fragment: opened(STALE, 160_000) });
   await hand.finish();
   await hand.show('client-1');
@@ -62,7 +62,7 @@ story('back at the start nothing has happened, and Start over forgets everything
   await says(account.locator('.empty:visible'), 'log: empty');
 });
 
-storyEveryWay('a node shows what it holds: a cart, two siblings, or that it was deleted', async (hand, page) => {
+storyEveryWay('pointer', 'a node shows what it holds: a cart, two siblings, or that it was deleted', async (hand, page) => {
   await hand.open();
   const held = page.locator('.node:has(.value)').first().locator('.value');
   await ask(hand, page, ALICE, 'put');
@@ -75,7 +75,7 @@ storyEveryWay('a node shows what it holds: a cart, two siblings, or that it was 
   await says(held, `stage: a deleted cart on a ${WAYS[hand.way].viewport}`);
 });
 
-storyEveryWay('the notice of a file that does not open covers no story, and goes when one opens', async (hand, page) => {
+storyEveryWay('touch', 'the notice of a file that does not open covers no story, and goes when one opens', async (hand, page) => {
   await hand.open();
   const openFile = async (text) => {
     const [chooser] = await Promise.all([page.waitForEvent('filechooser'), hand.press('open')]);
@@ -114,7 +114,7 @@ story('in a long run the timeline shows the messages of one request alone', asyn
   expect(shown).toMatch(/1\.1\d\d s\D+1\.2\d\d s\D+2\.\d+ s/);
 });
 
-storyEveryWay('a lesson that was chosen says its title, waits for Play, and outlives a reload', async (hand, page) => {
+storyEveryWay('pointer', 'a lesson that was chosen says its title, waits for Play, and outlives a reload', async (hand, page) => {
   await hand.open();
   await hand.press('tab-lessons');
   const link = page.getByTestId('lesson-row').locator('a[href="#lesson=siblings"]');
@@ -193,7 +193,7 @@ for (const [way, pressAgain] of sample(Object.entries(PRESS_AGAIN), 'pointer')) 
   });
 }
 
-storyEveryWay('a put works and is reported at double zoom or on a narrow phone', async (hand, page) => {
+storyEveryWay('pointer', 'a put works and is reported at double zoom or on a narrow phone', async (hand, page) => {
   await hand.open();
   await page.setViewportSize(hand.way === 'touch' ? { width: 320, height: 640 } : { width: 512, height: 309 });
   await hand.press('put-0');
@@ -215,7 +215,7 @@ story('Share says that the link is copied, and a reload keeps the cart and the m
   await expect(page.locator('.chip-text:visible', { hasText: 'jam' })).toBeVisible();
 });
 
-storyEveryWay('the card of a node that was chosen comes into sight', async (hand, page) => {
+storyEveryWay('pointer', 'the card of a node that was chosen comes into sight', async (hand, page) => {
   await hand.open();
   await hand.show('inspect');
   await hand.press(page.locator('.replica-row[data-holder="3"]').getByRole('button'));

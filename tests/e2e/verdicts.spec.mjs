@@ -1,6 +1,6 @@
 // Goes from the quorum card to an example, its verdict and its explanation.
 
-import { expect, test } from '@playwright/test';
+import { expect, test } from './fixtures.mjs';
 import { axe, open } from './helpers.mjs';
 
 test('the quorum card opens a stale read that can be explained', async ({ page }) => {

@@ -1,22 +1,14 @@
 // How the page shows versions, clocks, timestamps, contexts and stale reads.
 
 import { readFileSync } from 'node:fs';
-import { expect, test } from '@playwright/test';
 import { clientIs, hasLiveVersions, logOutcomes, outcomeIs, requestIs, viewsVersions } from './checks.mjs';
 import { sample, share } from './effort.mjs';
-import { axe, errorsOf, open, targets } from './helpers.mjs';
+import { expect, test } from './fixtures.mjs';
+import { axe, open, targets } from './helpers.mjs';
 import { finish, press, threePuts } from './runs.mjs';
 import { isLabeled, says } from './sentences.mjs';
 import { FAST_CLOCK, opened, SHARED_CLOCK, STALE, STATES } from './states.mjs';
 import { reveal } from './places.mjs';
-
-let errors;
-test.beforeEach(async ({ page }) => {
-  errors = errorsOf(page);
-});
-test.afterEach(() => {
-  expect(errors, 'the browser should report no error').toEqual([]);
-});
 
 /** Parses a listed version into its dot, if shown separately, and its context. */
 function clockOf({ clock, event }) {

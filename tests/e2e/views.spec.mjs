@@ -1,8 +1,8 @@
 // Every view works with the switch, the keyboard, node menus, Why? and the comparison.
 
-import { expect, test } from '@playwright/test';
 import { nodeIs } from './checks.mjs';
 import { sample } from './effort.mjs';
+import { expect, test } from './fixtures.mjs';
 import { axe, open } from './helpers.mjs';
 import { reveal } from './places.mjs';
 import { kill, press, siblings } from './runs.mjs';

@@ -1,7 +1,7 @@
 // Goes from a bad second of the shop to one of its visits, asks why, and returns.
 
-import { expect, test } from '@playwright/test';
 import { isPaused, outcomeIs } from './checks.mjs';
+import { expect, test } from './fixtures.mjs';
 import { axe, open, targets } from './helpers.mjs';
 
 const run = {

@@ -1,8 +1,8 @@
 // The page's state after a reload, in a second tab, and after the browser's Back button.
 
-import { expect, test } from '@playwright/test';
 import { nodeIs } from './checks.mjs';
-import { errorsOf, open, reload } from './helpers.mjs';
+import { expect, test } from './fixtures.mjs';
+import { open, reload } from './helpers.mjs';
 import { finish, kill, press } from './runs.mjs';
 
 const now = (page) => page.getByTestId('now');
@@ -23,7 +23,6 @@ test('a reload and the first tab of a visit bring the run back, a second tab beg
   await finish(second);
 
   // Each tab keeps its own run.
-  const errors = errorsOf(page);
   await reload(page);
   await isNotEmpty(page);
   await nodeIs(page, 0, 'up');
@@ -32,7 +31,6 @@ test('a reload and the first tab of a visit bring the run back, a second tab beg
   const next = await context.newPage();
   await open(next, { bare: true });
   await isNotEmpty(next);
-  expect(errors).toEqual([]);
 });
 
 test('after a reload one starts over with an empty cluster, or replays the run', async ({ page }) => {

@@ -1,6 +1,6 @@
 // Asking why, and comparing a fork with its run. tests/it/why_cases.rs checks the explanations themselves.
-import { expect, test } from '@playwright/test';
 import { sample } from './effort.mjs';
+import { expect, test } from './fixtures.mjs';
 import { story, storyEveryWay } from './hand.mjs';
 import { axe, open, targets } from './helpers.mjs';
 import { says } from './sentences.mjs';
@@ -10,7 +10,7 @@ const STALE = { fragment: caseFragment('stale-reads', 'a lost copy'), calm: true
 const alternatives = (page) => page.getByTestId('alternative');
 const asks = (page, question) => expect(page.getByTestId('why')).toHaveAttribute('data-question', question);
 
-storyEveryWay('a stale read is explained, and compared with R = 2', async (hand, page) => {
+storyEveryWay('touch', 'a stale read is explained, and compared with R = 2', async (hand, page) => {
   await hand.open(STALE);
   // An explanation unfolds a phone's sheet, which takes its room from the stage.
   if (hand.way === 'touch') await hand.press('sheet-more');

@@ -1,6 +1,6 @@
 // Screen readers announce the log's outcomes one at a time, at a limited rate.
 
-import { expect, test } from '@playwright/test';
+import { expect, test } from './fixtures.mjs';
 import { open, ownClock } from './helpers.mjs';
 import { account, finish, kill, press, primaries, siblings } from './runs.mjs';
 import { hold } from './sentences.mjs';

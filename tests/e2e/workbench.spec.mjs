@@ -1,7 +1,7 @@
 // The workbench hides empty cards, keeps its layout stable, and keeps every control reachable.
 
-import { expect, test } from '@playwright/test';
 import { sample } from './effort.mjs';
+import { expect, test } from './fixtures.mjs';
 import { axe, open, reload } from './helpers.mjs';
 import { reveal } from './places.mjs';
 import { finish, kill, press, siblings, step } from './runs.mjs';

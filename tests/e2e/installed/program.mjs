@@ -5,9 +5,9 @@ import { randomBytes } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { expect, test as base } from '@playwright/test';
 import { outcomeIs } from '../checks.mjs';
-import { errorsOf, open } from '../helpers.mjs';
+import { expect, test as base } from '../fixtures.mjs';
+import { open } from '../helpers.mjs';
 
 const folder = () => join(process.env.QUORUMSCOPE_INSTALLS, base.info().project.name);
 const program = () => join(folder(), 'bin/quorumscope');
@@ -26,14 +26,12 @@ const test = base.extend({
 });
 
 test('serve shows the page on this machine, and a put succeeds', async ({ page, start }) => {
-  const errors = errorsOf(page);
   const address = await start('serve');
   expect(address.hostname).toBe('127.0.0.1');
   await open(page, { address: address.href });
   await page.getByTestId('put-0').click();
   await page.getByTestId('to-end').click();
   await outcomeIs(page, 'ok');
-  expect(errors).toEqual([]);
   expect((await fetch(`${address}bin/quorumscope`)).status).toBe(404);
 });
 

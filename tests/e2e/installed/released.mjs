@@ -6,7 +6,7 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
-import { expect, test as base } from '@playwright/test';
+import { expect, test as base } from '../fixtures.mjs';
 
 const FIXTURES = fileURLToPath(new URL('../../released/', import.meta.url));
 const CARTS = 'scenarios/two-carts-at-a-fixed-pace.json';
