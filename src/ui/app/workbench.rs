@@ -7,7 +7,9 @@ mod verdicts;
 
 use super::App;
 use crate::app::{ClusterMsg, DemoPanel, DemoState, Draft, Panel, WhyMsg};
-use crate::scene::{ClientPanel, MemberStatus, NodeGlyph, NodeState, Replaces, Scene, StageView};
+use crate::scene::{
+    ClientPanel, Knob, MemberStatus, NodeGlyph, NodeState, Replaces, Scene, StageView,
+};
 use crate::text::page::views::Picture;
 use crate::text::page::{self, labels};
 use crate::text::why;
