@@ -2,12 +2,14 @@
 
 use quorumscope::check::why::{Inquiry, Question};
 use quorumscope::lab::swarm;
+use quorumscope::scenario;
 use quorumscope::sim::ledger::Ledger;
 use std::hint::black_box;
 use std::time::Instant;
 
 const EVENTS: std::ops::Range<u32> = 10_000..15_000;
 const RUNS: usize = 20;
+const ELEVEN_DAYS: &str = include_str!("../tests/scenarios/a-delete-comes-back-after-a-wait.json");
 
 fn main() {
     let runs =
@@ -24,4 +26,15 @@ fn main() {
     let [median, p95, worst] = [50, 95, 100].map(|rank| times[(times.len() - 1) * rank / 100]);
     println!("{} explanations in {RUNS} random runs of {EVENTS:?} events", times.len());
     println!("median {median:.1?}, 95th percentile {p95:.1?}, worst {worst:.1?}");
+    explain_after_wait();
+}
+
+fn explain_after_wait() {
+    let run = scenario::play(&scenario::parse(ELEVEN_DAYS).expect("a valid scenario")).history;
+    let read = Ledger::of(run.trace()).iter().last().expect("the read").op;
+    let start = Instant::now();
+    black_box(Inquiry::explain(&run, run.world().now(), Question::Reply(read)));
+    let (took, events) = (start.elapsed(), run.world().trace_length());
+    println!("a read after a wait of eleven days, in {events} events: {took:.1?}");
+    assert!(took.as_secs() < 1, "it should take under a second");
 }

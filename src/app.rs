@@ -67,7 +67,7 @@ pub use msg::{
     LessonMsg, MergeChoice, MessageMsg, Msg, PracticeMsg, RecordField, RecordMsg, ReplayMsg,
     ShopMsg, TimeMsg, ViewMsg, VisitMsg, WhyMsg, WindowMove,
 };
-pub(crate) use msg::{ClocksMsg, IntentMsg, LoadMsg, NodeMsg, StepsMsg, TeachMsg};
+pub(crate) use msg::{ClocksMsg, IntentMsg, LoadMsg, NodeMsg, StepsMsg, TeachMsg, WaitMsg};
 #[cfg(target_arch = "wasm32")]
 pub(crate) use notes::SpeakerNotes;
 pub(crate) use own_history::HistoryMsg;

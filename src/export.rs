@@ -20,7 +20,7 @@ pub use palette::{Color, Look};
 pub use picture::{Figure, Paint, Picture};
 pub use qr::{QrPicture, qr};
 pub(crate) use series::{Rasterizer, Recording, Refusal, Series, SeriesKind};
-pub(crate) use stage::SlideStyle;
+pub(crate) use stage::{Part, SlideStyle};
 pub use svg::embed_code;
 pub(crate) use zip::CRC;
 #[cfg(not(target_arch = "wasm32"))]
@@ -44,10 +44,19 @@ pub struct Format {
 
 impl Format {
     pub(crate) fn render_with(&self, view: &View<'_>, style: SlideStyle) -> Content {
-        match self.of_stage {
-            Some(wrap) => wrap(stage::for_slide(view, style)),
-            None => (self.render)(view, style.look),
-        }
+        self.render_part(view, style, Part::default()).0
+    }
+
+    /// Also returns how many requests a diagram leaves out, before and after those that it shows.
+    pub(crate) fn render_part(
+        &self,
+        view: &View<'_>,
+        style: SlideStyle,
+        part: Part,
+    ) -> (Content, [usize; 2]) {
+        let Some(wrap) = self.of_stage else { return ((self.render)(view, style.look), [0, 0]) };
+        let (picture, hidden) = stage::still(view, style, part);
+        (wrap(picture), hidden)
     }
 
     pub(crate) const fn has_caption(&self) -> bool {

@@ -54,7 +54,7 @@ pub use css::{point_attr, push_point, px};
 pub use drawing::{Anchor, Area, Label, Mark};
 pub use first_minute::{Beat, FirstMinuteScene};
 pub use flights::*;
-pub(crate) use focus::{Extras, Focus};
+pub(crate) use focus::{Extras, Focus, Purpose};
 pub use headline::{Headline, LectureCard};
 pub(crate) use history::{BarEnd, Guarantee, Handle, HistoryAction, HistoryFocus, RungChoice};
 pub use lesson::*;

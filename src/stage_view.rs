@@ -55,6 +55,11 @@ impl StageView {
         Self::History,
     ];
 
+    /// Returns true if the view draws the copies of a single key.
+    pub(crate) const fn shows_one_key(self) -> bool {
+        matches!(self, Self::Ring | Self::Quorum | Self::Versions | Self::Sequence)
+    }
+
     /// Returns the name used in links and files.
     pub(crate) fn name(self) -> &'static str {
         self.into()

@@ -349,6 +349,13 @@ impl Model {
         }
     }
 
+    pub(super) fn purpose(&self) -> crate::scene::Purpose {
+        match self.shown_lesson().filter(|open| open.exercise.is_none()) {
+            Some(_) => crate::scene::Purpose::Lesson,
+            None => crate::scene::Purpose::Workbench,
+        }
+    }
+
     /// Opens a receipt's lesson with its answers filled in.
     pub(super) fn open_receipt(&mut self, code: &str) {
         let Some(receipt) = Receipt::read(code) else {

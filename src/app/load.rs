@@ -91,13 +91,17 @@ impl Model {
     }
 
     pub(in crate::app) fn extras(&self) -> Extras {
+        Extras { purpose: self.purpose(), ..self.extras_of_view() }
+    }
+
+    fn extras_of_view(&self) -> Extras {
         let focus = self.focus();
         if self.selection.view == StageView::History {
             return Extras { focus, history: self.history_focus(), ..Extras::default() };
         } else if self.selection.view == StageView::Sequence {
             let offset = self.scroll.and_then(|it| it.offset(&self.history));
             let ghost = self.changes.latest(&self.history).and_then(|it| it.summary.ghost);
-            let sequence = SequenceFocus { offset, ghost, series_start: None };
+            let sequence = SequenceFocus { offset, ghost, ..SequenceFocus::default() };
             return Extras { focus, sequence, ..Extras::default() };
         } else if self.selection.view != StageView::Load {
             return Extras { focus, ..Extras::default() };

@@ -32,6 +32,7 @@ pub use replay::ReplayMsg;
 pub(crate) use shop::LoadMsg;
 pub use shop::ShopMsg;
 pub(crate) use teach::TeachMsg;
+pub(crate) use time::WaitMsg;
 pub use time::{BranchMsg, TimeMsg};
 pub use view::{ViewMsg, WindowMove};
 pub use visit::VisitMsg;
@@ -65,6 +66,8 @@ pub enum Msg {
     /// Chooses carts or numbers.
     #[expect(private_interfaces, reason = "new messages are no promise")]
     Values(crate::scene::ValueKind),
+    #[expect(private_interfaces, reason = "new messages are no promise")]
+    Wait(WaitMsg),
 }
 
 impl From<ClocksMsg> for Msg {

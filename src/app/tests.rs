@@ -30,6 +30,7 @@ mod textbook;
 mod time_moves_on;
 mod timeline;
 mod titles;
+mod waits;
 mod what_ifs;
 mod wording;
 

@@ -58,7 +58,11 @@ fn apply(model: &mut Model, msg: Msg) -> Vec<Request> {
     // Actions happen at the playhead, so the timeline should show it afterward.
     let is_action = matches!(
         msg,
-        Msg::Client(..) | Msg::Cluster(_) | Msg::Shop(_) | Msg::Compare(CompareMsg::Use(_))
+        Msg::Client(..)
+            | Msg::Cluster(_)
+            | Msg::Wait(_)
+            | Msg::Shop(_)
+            | Msg::Compare(CompareMsg::Use(_))
     );
     if is_action {
         model.timeline.span = None;
@@ -140,6 +144,7 @@ fn dispatch(model: &mut Model, msg: Msg) -> Vec<Request> {
         Msg::Sequence(msg) => model.scroll = Scroll::after(msg, &model.history),
         Msg::Change(msg) => remember_if(model, |model| model.update_change(msg)),
         Msg::Values(kind) => remember_if(model, |model| model.choose_values(kind)),
+        Msg::Wait(super::WaitMsg(length)) => remember_if(model, |model| model.wait(length)),
         Msg::History(msg) => return model.update_history(msg),
         Msg::File(msg) => return open_or_save(model, msg),
         Msg::Lesson(msg) => {

@@ -5,6 +5,8 @@
 
 mod excerpt;
 
+pub(crate) use excerpt::check_read;
+
 use super::judge::initial;
 use super::lost_updates::recent_lost_updates;
 use super::merging::{self, Fault};
@@ -137,5 +139,6 @@ fn check(history: &History, ledger: &Ledger, op: &OpRecord) -> Option<Finding> {
         return (!items.is_empty()).then_some(Finding::ReturnedItems(items));
     }
     let key = history.world().names().key(op.key);
-    excerpt::check_read(ledger, history.world(), op, initial(history.commands(), key).as_ref())
+    let policy = &history.world().cluster().policy;
+    check_read(ledger, (key, policy), op, initial(history.commands(), key).as_ref())
 }

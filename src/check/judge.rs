@@ -12,6 +12,7 @@ use crate::dynamo::clock::Dot;
 use crate::dynamo::ids::{Key, OpId};
 use crate::dynamo::message::Outcome;
 use crate::dynamo::paxos::writer_of;
+use crate::dynamo::policy::Policy;
 use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::reconcile;
 use crate::dynamo::value::Value;
@@ -113,11 +114,11 @@ fn numbered_history(
 }
 
 pub(super) fn version_order(world: &World) -> VersionOrder {
-    if world.cluster().policy.has_clocks() {
-        VersionOrder::Causal
-    } else {
-        VersionOrder::LastWriteWins
-    }
+    order_under(&world.cluster().policy)
+}
+
+pub(super) fn order_under(policy: &Policy) -> VersionOrder {
+    if policy.has_clocks() { VersionOrder::Causal } else { VersionOrder::LastWriteWins }
 }
 
 /// Returns a key's initial value: the newest seed before its first operation. Later seeds count as restored

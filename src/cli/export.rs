@@ -6,7 +6,8 @@ use super::CommandOutput;
 use super::output::OutputFile;
 use super::source::Source;
 use crate::export::{
-    Content, FORMATS, Format, Look, Recording, Refusal, Resvg, Series, SeriesKind, SlideStyle, Step,
+    Content, FORMATS, Format, Look, Part, Recording, Refusal, Resvg, Series, SeriesKind,
+    SlideStyle, Step,
 };
 use crate::projection::{Selection, View};
 use crate::scenario::{self, Scenario, parse_time};
@@ -132,34 +133,47 @@ fn render(
         history.seek_time(time);
         (time, 0)
     };
-    let steps = Vec::from_iter(Step::all(&history, time).into_iter().skip(skipped));
-    let world = history.edge_world();
-    let usual_key = match (options.to, steps.iter().rev().find_map(|it| it.key)) {
-        (Target::Series(SeriesKind::RequestGif), Some(key)) => Some(world.names().key(key)),
-        _ => world.first_key(),
-    };
+    let done = Step::all(&history, time);
+    let (steps, world) = (done.get(skipped..).unwrap_or_default(), history.edge_world());
+    let last_key = done.iter().rev().find_map(|it| it.key);
+    let usual_key = last_key.map(|key| world.names().key(key)).or(world.first_key());
     let key = options.key.as_deref().map(Rc::from).or(usual_key.cloned()).unwrap_or_default();
     let view =
         options.view.or(link.and_then(|link| link.view)).or(scenario.view()).unwrap_or_default();
     let keys = link.and_then(|link| KeysChoice::read(link.preview.as_ref()?)).unwrap_or_default();
     let selection = Selection { keys, ..Selection::of_key(&history, key, view) };
     let view = View { history: &history, time, selection: &selection };
-    for warning in warnings::of(options, &view, &steps) {
+    let mut warn = |warning: String| {
         *diagnostics += &(program::warning(&warning.replace(char::is_control, " ")) + "\n");
-    }
+    };
+    warnings::of(options, &view, steps).into_iter().for_each(&mut warn);
     let style = SlideStyle { has_caption: !options.no_caption, ..options.colors.into() };
     let is_in_terminal = options.output.is_none() && stdout().is_terminal();
     match options.to {
         Target::Series(kind) if is_in_terminal => {
             Err(program::file_in_terminal(kind.name()).into())
         }
-        Target::Series(kind) => record(Series::plan(kind, &view, skipped, style).map_err(advice)?),
-        Target::Single(format) => match format.render_with(&view, style) {
-            Content::Text(text) => Ok(text.into_bytes()),
-            Content::Svg(picture) => Ok(picture.svg().into_bytes()),
-            Content::Png(_) if is_in_terminal => Err(program::PNG_IN_TERMINAL.into()),
-            Content::Png(picture) => picture.png(),
-        },
+        Target::Series(kind) => {
+            let series = Series::plan(kind, &view, skipped, style).map_err(advice)?;
+            record(if options.key.is_some() { series.of_key(&selection) } else { series })
+        }
+        Target::Single(format) => {
+            let event = |step: &Step| step.event(&history);
+            let part = Part {
+                first: steps.first().filter(|_| skipped > 0).map_or(0, event),
+                last: options.steps.and(steps.last()).map(event),
+            };
+            let (content, hidden) = format.render_part(&view, style, part);
+            warnings::left_out(options, format, &view, (skipped, steps), hidden)
+                .into_iter()
+                .for_each(warn);
+            match content {
+                Content::Text(text) => Ok(text.into_bytes()),
+                Content::Svg(picture) => Ok(picture.svg().into_bytes()),
+                Content::Png(_) if is_in_terminal => Err(program::PNG_IN_TERMINAL.into()),
+                Content::Png(picture) => picture.png(),
+            }
+        }
     }
 }
 

@@ -9,7 +9,7 @@ use super::{Look, Paint, Picture};
 use crate::projection::{SceneCache, Selection, View};
 use crate::scene::{
     Anchor, Area, Extras, FlightGlyph, FlightShape, FlightStatus, HistoryFocus, LinkFate, Piece,
-    Point, Scene, SequenceFocus, Shape, Size, Stage, StageNeeds,
+    Point, Purpose, Scene, SequenceFocus, Shape, Size, Stage, StageNeeds,
 };
 use crate::text::log;
 use crate::time::SimTime;
@@ -18,6 +18,8 @@ use roles::Card;
 /// How often a slide grows, and by how much for each ninth of its height.
 const GROWTHS_MAX: i32 = 12;
 const GROWTH: i32 = 300;
+/// How often a still is widened for its story. A wider stage can have another scale, and then lack a little again.
+const WIDENINGS_MAX: usize = 4;
 
 #[derive(Clone, Debug)]
 pub(crate) struct SlideStyle {
@@ -33,11 +35,37 @@ impl From<Look> for SlideStyle {
     }
 }
 
-pub(super) fn for_slide(view: &View<'_>, style: SlideStyle) -> Picture {
-    Slide::new(style, None).fitted(view)
+/// The steps that a picture shows, by their commands' trace events. The default is the whole run.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct Part {
+    /// Where a diagram begins.
+    pub first: u32,
+    /// The step that the caption names.
+    pub last: Option<u32>,
 }
 
-/// Draws moments of one run at 16:9 and without controls, whatever the size of the window.
+pub(super) fn for_slide(view: &View<'_>, style: SlideStyle) -> Picture {
+    still(view, style, Part::default()).0
+}
+
+/// Also returns how many requests a diagram leaves out, before and after those that it shows.
+pub(super) fn still(view: &View<'_>, style: SlideStyle, part: Part) -> (Picture, [usize; 2]) {
+    let mut slide = Slide::new(style, None, part.first);
+    slide.make_room(view);
+    let hidden = slide.scene(view).stage.sequence.map(|it| it.hidden);
+    (slide.draw(view, part.last), hidden.unwrap_or_default())
+}
+
+/// Returns true if the picture is about one of the run's keys, and so has to say which.
+fn needs_key(view: &View<'_>) -> bool {
+    let (world, Selection { key, view: shown, .. }) = (view.history.edge_world(), view.selection);
+    let is_shop = world.shop().is_some() && view.history.watched_visit().is_none();
+    let has_others = world.names().keys().any(|(name, _)| name != key);
+    shown.shows_one_key() && has_others && !is_shop && !key.is_empty()
+}
+
+/// Draws moments of one run at 16:9 and without controls, whatever the size of the window. Only a still with a long
+/// story is wider.
 pub(super) struct Slide {
     cache: SceneCache,
     style: SlideStyle,
@@ -47,20 +75,24 @@ pub(super) struct Slide {
     spare: i32,
     /// The picture's least unit, if the stage fits no slide and gets a wider margin instead.
     outer_unit: i32,
+    /// The width that a still's story needs beyond 16:9.
+    widening: i32,
+    names_key: bool,
 }
 
 impl Slide {
-    pub fn new(style: SlideStyle, series_start: Option<u32>) -> Self {
+    pub fn new(style: SlideStyle, series_start: Option<u32>, first_event: u32) -> Self {
         let mut cache = SceneCache::default();
         let history =
             HistoryFocus { is_editable: false, has_caption: false, ..style.history.clone() };
-        let sequence = SequenceFocus { series_start, ..SequenceFocus::default() };
-        cache.show(Extras { history, sequence, is_export: true, ..Extras::default() });
-        Self { cache, style, unit: 0, spare: 0, outer_unit: 0 }
+        let sequence = SequenceFocus { series_start, first_event, ..SequenceFocus::default() };
+        cache.show(Extras { history, sequence, purpose: Purpose::Slide, ..Extras::default() });
+        Self { cache, style, unit: 0, spare: 0, outer_unit: 0, widening: 0, names_key: false }
     }
 
     /// Grows until it also holds this moment, because a slide can't scroll.
     pub fn make_room(&mut self, view: &View<'_>) {
+        self.names_key |= needs_key(view);
         let least = if view.history.world().hosts().len() <= 8 { 600 } else { 900 };
         let (first, spare) = (self.unit.max(least), self.spare);
         let units = (0..=GROWTHS_MAX).map(|times| least + times * GROWTH);
@@ -74,41 +106,68 @@ impl Slide {
 
     /// Returns the stage's new height.
     fn resize(&mut self, view: &View<'_>, unit: i32, spare: i32) -> i32 {
-        (self.unit, self.spare) = (unit, spare);
+        (self.unit, self.spare, self.widening) = (unit, spare, 0);
+        self.widen(view);
         self.spare = spare.max(self.scene(view).stage.overflow);
+        self.widen(view);
         self.scene(view).stage.size.height
     }
 
-    fn room(&self) -> i32 {
-        9 * self.unit - if self.style.has_caption { caption::height(self.unit) } else { 0 }
+    fn widen(&mut self, view: &View<'_>) {
+        for _ in 0..WIDENINGS_MAX {
+            match self.scene(view).stage.sequence.map_or(0, |it| it.lacking_width) {
+                ..=0 => return,
+                // Whole pixels keep the picture's edge sharp.
+                lacking => self.widening += (lacking + 9) / 10 * 10,
+            }
+        }
     }
 
-    pub fn scene(&mut self, view: &View<'_>) -> Scene {
-        let selection = Selection {
-            stage: Size { width: 16 * self.unit, height: self.room() - self.spare },
+    fn room(&self) -> i32 {
+        let below = match (self.style.has_caption, self.names_key) {
+            (true, _) => caption::height(self.unit),
+            (false, true) => caption::height_of_key(self.unit),
+            (false, false) => 0,
+        };
+        9 * self.unit - below
+    }
+
+    fn width(&self) -> i32 {
+        16 * self.unit + self.widening
+    }
+
+    fn selection(&self, view: &View<'_>) -> Selection {
+        Selection {
+            stage: Size { width: self.width(), height: self.room() - self.spare },
             is_large: false,
             needs: StageNeeds::default(),
             offers_settings: false,
             node: None,
             message: None,
             ..view.selection.clone()
-        };
+        }
+    }
+
+    pub fn scene(&mut self, view: &View<'_>) -> Scene {
+        let selection = self.selection(view);
         self.cache.scene(&View { selection: &selection, ..*view })
     }
 
-    pub fn fitted(mut self, view: &View<'_>) -> Picture {
-        self.make_room(view);
-        self.draw(view)
-    }
-
-    pub fn draw(&mut self, view: &View<'_>) -> Picture {
-        let (scene, unit, look) =
-            (self.scene(view), self.unit.max(self.outer_unit), self.style.look);
-        let mut picture = draw_on(Size { width: 16 * unit, height: 9 * unit }, &scene, look);
+    /// `step` is the trace event of the command that the caption names.
+    pub fn draw(&mut self, view: &View<'_>, step: Option<u32>) -> Picture {
+        let selection = self.selection(view);
+        let scene = self.cache.captioned(&View { selection: &selection, ..*view }, step);
+        let (unit, look) = (self.unit.max(self.outer_unit), self.style.look);
+        let size = Size { width: self.width().max(16 * unit), height: 9 * unit };
+        let mut picture = draw_on(size, &scene, look);
+        let key = self.names_key.then_some(&*selection.key);
         if self.style.has_caption {
             let has_run = self.style.history.typed.is_none();
             let policy = has_run.then(|| &view.history.world().cluster().policy);
-            caption::draw(&mut picture, &scene, policy, unit, look.palette());
+            caption::draw(&mut picture, &scene, (policy, key), unit, look.palette());
+        } else if let Some(key) = key {
+            let middle = size.height - caption::height_of_key(unit) / 2;
+            caption::name_key(&mut picture, key, middle, unit, look.palette());
         }
         picture
     }

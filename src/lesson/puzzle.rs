@@ -232,6 +232,7 @@ pub(crate) fn move_of(command: &Command) -> Option<MoveWord> {
         | Command::Fill(_)
         | Command::Traffic(_)
         | Command::TimeOut(_)
+        | Command::Wait(_)
         | Command::Finish(_) => {
             return None;
         }

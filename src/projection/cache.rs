@@ -1,6 +1,7 @@
 //! Builds scenes incrementally, sharing unchanged parts with the previous scene. If only the time changed,
 //! only in-flight messages are repositioned.
 
+mod caption;
 mod share;
 mod stage;
 
@@ -156,7 +157,9 @@ impl SceneCache {
         stage.is_crowded = is_crowd(&flights);
         let mut lost = self.lost(view, &step);
         // A retry leaves nothing behind, unless a lesson is playing it.
-        lost.retain(|(one, _)| self.extras.focus.is_lesson || !one.flight(None).is_vain_retry());
+        lost.retain(|(one, _)| {
+            self.extras.purpose.is_lesson() || !one.flight(None).is_vain_retry()
+        });
         flights.extend(lost.iter().map(|(one, _)| one.flight(selected)));
         places.extend(lost.iter().map(|(one, at)| one.place(*at)));
         if !lost.is_empty() {
@@ -212,7 +215,10 @@ impl SceneCache {
     fn make_step(&mut self, view: &View<'_>, before: Option<&Stage>) -> StepPicture {
         let View { history, time: now, selection } = *view;
         let world = history.world();
-        let index = self.take_index(history);
+        let mut index = self.take_index(history);
+        index.withholds_verdicts = self.extras.purpose.is_lesson()
+            || selection.hides_verdict
+            || selection.withheld.is_some();
         let groups = Groups::of(world);
         let blank = Layout::blank(selection, history);
         let key = world.names().key_or_unused(&selection.key);
@@ -290,7 +296,7 @@ impl SceneCache {
     fn live_versions(&self, index: &TraceIndex, view: &View<'_>, key: Key) -> LiveVersions {
         let (world, selection) = (view.history.world(), view.selection);
         // A lesson may ask which timestamp wins.
-        let wants_stamps = !self.extras.focus.is_lesson
+        let wants_stamps = !self.extras.purpose.is_lesson()
             && matches!(selection.view, StageView::Ring | StageView::Quorum);
         LiveVersions::of(index, world, key)
             .with_clocks(selection.view == StageView::Versions)
@@ -390,11 +396,9 @@ impl StepPicture {
             network: Rc::new(network::panel(world, Rc::clone(&ends))),
             partition: Rc::new(partition::panel(world, &Groups::of(world), ends)),
             request: request_view.as_ref().map(|request_view| request(index, world, request_view)),
-            headline: self
-                .picture
-                .headline
-                .clone()
-                .or_else(|| Headlines { index, history, key, lost: &versions.lost }.current()),
+            headline: self.picture.headline.clone().or_else(|| {
+                caption::on_page(Headlines { index, history, key, lost: &versions.lost }, selection)
+            }),
             versions: Rc::new(versions),
             replicas: Rc::new(panels::replicas(index, world, name, (key, &self.live))),
             node: selection.node.and_then(|node| panels::node(world, key, node)).map(Rc::new),

@@ -21,8 +21,8 @@ use crate::dynamo::quorum::level::Shortfall;
 use crate::dynamo::value::Value;
 use crate::scene::conditions::seat_number;
 use crate::scene::{
-    Activity, Area, CardTone, ClientGlyph, Focus, HeldValue, Point, RequestKind, RequestOutcome,
-    Size,
+    Activity, Area, CardTone, ClientGlyph, Focus, HeldValue, Point, Purpose, RequestKind,
+    RequestOutcome, Size,
 };
 use crate::sim::client::{Client, Ended};
 use crate::sim::trace::TraceEvent;
@@ -42,6 +42,7 @@ pub struct ClientCards<'a> {
     pub lost: &'a [OpId],
     pub selection: &'a Selection,
     pub(crate) focus: &'a Focus,
+    pub(crate) purpose: Purpose,
 }
 
 /// Minimum time a failure stays visible, even if another request starts: 1.3 s at normal speed.
@@ -118,7 +119,7 @@ impl ClientCards<'_> {
     fn context(&self, client: &Client) -> Option<String> {
         let has_clocks = clocks::order(self.world).has_clocks();
         let is_untaught =
-            self.focus.is_lesson && self.selection.view != crate::scene::StageView::Versions;
+            self.purpose.is_lesson() && self.selection.view != crate::scene::StageView::Versions;
         if !has_clocks
             || is_untaught
             || self.selection.withheld.is_some()
@@ -181,7 +182,7 @@ impl ClientCards<'_> {
             .index
             .ledger
             .get(ended.op)
-            .filter(|_| tone == CardTone::Good && !self.focus.is_lesson);
+            .filter(|_| tone == CardTone::Good && !self.purpose.is_lesson());
         let returned = saved.map(|it| returned_items(&self.index.ledger, it)).unwrap_or_default();
         if !returned.is_empty() {
             let text = CardText::of(page::cast::came_back(&returned), CardTone::Warning);
@@ -199,7 +200,8 @@ impl ClientCards<'_> {
     fn is_lost(&self, write: OpId) -> bool {
         let mut pins = self.index.pins.before(self.world.trace_length()).iter();
         self.lost.contains(&write)
-            || !self.focus.is_lesson && pins.any(|pin| pin.subject == Subject::LostUpdate(write))
+            || !self.purpose.is_lesson()
+                && pins.any(|pin| pin.subject == Subject::LostUpdate(write))
     }
 
     /// Returns the versions in a read response.
@@ -214,6 +216,10 @@ impl ClientCards<'_> {
         let mut carts = self.read(client, ended);
         if carts.iter().all(|cart| cart.tombstone) {
             carts.clear();
+        }
+        if let Some(finding) = self.index.odd_read(ended.op) {
+            let text = CardText::of(page::odd_reads::on_card(finding), CardTone::Warning);
+            return CardText { carts, ..text };
         }
         let result = page::client_result(&ClientResult::Found(carts.len()), "");
         let tone = if carts.len() > 1 { CardTone::Warning } else { CardTone::Good };

@@ -2,7 +2,7 @@
 
 use super::ring::color;
 use crate::dynamo::clock::{Actor, VectorClock};
-use crate::dynamo::policy::Versioning;
+use crate::dynamo::policy::{Policy, Versioning};
 use crate::dynamo::version::{Record, Version};
 use crate::scene::{ClockEntry, Order, VersionClock};
 use crate::sim::names::Names;
@@ -16,7 +16,10 @@ pub fn clock(names: &Names, clock: &VectorClock) -> Vec<ClockEntry> {
 
 /// Returns how the current policy orders versions.
 pub fn order(world: &World) -> Order {
-    let policy = &world.cluster().policy;
+    order_under(&world.cluster().policy)
+}
+
+pub(super) fn order_under(policy: &Policy) -> Order {
     match policy.versioning_of_copies() {
         _ if policy.has_leaders() => Order::Leader,
         Versioning::DottedVersionVector => Order::Events,
@@ -28,13 +31,13 @@ pub fn order(world: &World) -> Order {
 }
 
 /// Returns true if the store keeps a version's dot apart, and the counters alone would claim more than its writer saw.
-fn needs_dot(world: &World, version: &Version) -> bool {
-    order(world) == Order::Events && !version.is_contiguous()
+fn needs_dot(order: Order, version: &Version) -> bool {
+    order == Order::Events && !version.is_contiguous()
 }
 
 /// Returns the one clock that a copy's siblings share, if the policy gives them none of their own.
-pub(super) fn shared<'a>(world: &World, copy: &'a Record) -> Option<&'a VectorClock> {
-    (order(world) == Order::Clocks && copy.siblings.len() > 1).then_some(&copy.clock)
+pub(super) fn shared(order: Order, copy: &Record) -> Option<&VectorClock> {
+    (order == Order::Clocks && copy.siblings.len() > 1).then_some(&copy.clock)
 }
 
 /// Returns a version's clock. The dot is listed separately unless it directly follows the context. A leader's
@@ -44,7 +47,7 @@ pub fn version_clock(world: &World, version: &Version) -> VersionClock {
         return VersionClock::default();
     }
     let names = world.names();
-    let Some(dot) = version.dot.filter(|_| needs_dot(world, version)) else {
+    let Some(dot) = version.dot.filter(|_| needs_dot(order(world), version)) else {
         return VersionClock { entries: clock(names, &version.clock()), ..VersionClock::default() };
     };
     let seen = version.past().counter(dot.actor);
@@ -61,8 +64,8 @@ pub(super) fn counters(world: &World, of: &VectorClock) -> String {
 }
 
 /// Formats the writer's context, if the counters claim more than it had seen.
-pub(super) fn saw(world: &World, version: &Version) -> Option<Rc<str>> {
-    needs_dot(world, version).then(|| page::saw(&clock(world.names(), version.past())).into())
+pub(super) fn saw(world: &World, order: Order, version: &Version) -> Option<Rc<str>> {
+    needs_dot(order, version).then(|| page::saw(&clock(world.names(), version.past())).into())
 }
 
 /// Returns a version's timestamp if versions are ordered by time or arrival.

@@ -119,11 +119,21 @@ impl Facts {
             selected: selection.node,
             coordinators: RequestView::all_coordinators(index, world, trace, latest.as_ref()),
             shows_load,
-            is_lesson: focus.is_lesson,
+            is_lesson: moment.extras.purpose.is_lesson(),
             marks_hidden: moment.omitted.answer == Some(Withheld::Value),
         };
-        let clients =
-            ClientCards { index, trace, world, now, key: key.id, live, lost, selection, focus };
+        let clients = ClientCards {
+            purpose: moment.extras.purpose,
+            index,
+            trace,
+            world,
+            now,
+            key: key.id,
+            live,
+            lost,
+            selection,
+            focus,
+        };
         let mut facts = Self {
             nodes: nodes.rows(groups, is_blank),
             clients: clients.rows(groups),
@@ -181,7 +191,8 @@ impl Facts {
                 errands.push(errand);
             }
         }
-        if moment.extras.focus.is_lesson && story.arrivals.iter().any(|it| it.2 == Errand::Transfer)
+        if moment.extras.purpose.is_lesson()
+            && story.arrivals.iter().any(|it| it.2 == Errand::Transfer)
         {
             for node in &self.replicas {
                 let carts = self.nodes[usize::from(node.0)].carts.iter_mut();
@@ -209,7 +220,7 @@ impl Facts {
             Some(request.invoked_event..request.completed_event.unwrap_or(u32::MAX))
         };
         if let Some(own) = shown.and_then(events)
-            && !moment.extras.focus.is_lesson
+            && !moment.extras.purpose.is_lesson()
         {
             let others = self.clients.iter().filter(|row| row.latest != shown);
             self.has_rival = others

@@ -1,17 +1,19 @@
 //! Picks the headline: the pinned line, or else the latest step. It also picks the question that **Why?**
 //! asks, so that both have one subject.
 
+mod captions;
 mod causes;
 mod data_centers;
 mod pending;
 mod question;
 mod repairs;
 mod visit;
+mod wait;
 
 use super::trace_index::{Pin, Subject, TraceIndex};
 use crate::check::why::Question;
 use crate::dynamo::ids::{Key, OpId};
-use crate::scene::{CardTone, Headline, LostWrite};
+use crate::scene::{CardTone, Headline, LogLine, LostWrite};
 use crate::sim::command::Command;
 use crate::sim::history::History;
 use crate::sim::trace::{TraceKind, find};
@@ -29,25 +31,42 @@ pub(crate) struct Headlines<'a> {
     pub lost: &'a [LostWrite],
 }
 
-impl Headlines<'_> {
+impl<'a> Headlines<'a> {
     pub fn current(self) -> Option<Headline> {
-        let (steps, happened) = (&self.index.steps, self.history.world().trace_length());
         if let Some((fate, sample)) = self.history.watched_visit() {
             if let Some(headline) = self.of_visit(fate, sample) {
                 return Some(headline);
             }
-        } else if let Some(pin) = self.index.pins.standing(happened)
-            && !(matches!(pin.subject, Subject::CatchUp(..)) && self.interrupts_request(pin.event))
-        {
+        } else if let Some(headline) = self.of_wait() {
+            return Some(headline);
+        } else if let Some(pin) = self.standing_pin() {
             let headline = self.of_pin(pin);
             let text = self.with_repeated_node(&headline.text).map_or(headline.text, Into::into);
             let text = self.with_repairs(pin, &text).map_or(text, Into::into);
             return Some(Headline { text, ..headline });
         }
-        let past = &steps[..steps.partition_point(|line| line.event < happened)];
-        let line = past.iter().rfind(|line| !self.interrupts_request(line.event))?;
+        Some(self.of_line(self.last_line()?))
+    }
+
+    fn standing_pin(self) -> Option<&'a Pin> {
+        self.index.pins.standing(self.history.world().trace_length()).filter(|pin| {
+            !(matches!(pin.subject, Subject::CatchUp(..)) && self.interrupts_request(pin.event))
+        })
+    }
+
+    /// Returns the log's steps up to the cursor.
+    fn past(self) -> &'a [LogLine] {
+        let (steps, happened) = (&self.index.steps, self.history.world().trace_length());
+        &steps[..steps.partition_point(|line| line.event < happened)]
+    }
+
+    fn last_line(self) -> Option<&'a LogLine> {
+        self.past().iter().rfind(|line| !self.interrupts_request(line.event))
+    }
+
+    fn of_line(self, line: &LogLine) -> Headline {
         let question = self.index.pins.subject_at(line.event).and_then(|it| self.question(it));
-        Some(match self.crashed_leader(line.event) {
+        match self.crashed_leader(line.event) {
             Some(leader) => Headline {
                 has_cure: false,
                 text: log::leader_crashed(leader).into(),
@@ -62,7 +81,7 @@ impl Headlines<'_> {
                 tone: CardTone::Idle,
                 question,
             },
-        })
+        }
     }
 
     /// Returns the headline about a request's result, even if something else took its place.
@@ -98,6 +117,17 @@ impl Headlines<'_> {
             _ => None,
         };
         let text = with_cause.map_or_else(|| pin.text.clone(), Into::into);
+        if let Subject::Request(op) = pin.subject
+            && let Some(finding) = self.index.odd_read(op)
+            && let Some(read) = self.index.ledger.get(op)
+        {
+            let client = self.history.world().names().client(read.client);
+            let (text, question) = (
+                page::odd_reads::headline(finding, client, &text).into(),
+                self.question(pin.subject),
+            );
+            return Headline { has_cure: false, text, tone: CardTone::Warning, question };
+        }
         Headline { has_cure: false, text, tone: pin.tone, question: self.question(pin.subject) }
     }
 
@@ -112,7 +142,14 @@ impl Headlines<'_> {
         let lost = self.lost.iter().find(|lost| lost.op == write.0)?;
         let words = Wording { names: self.history.world().names(), ledger: &self.index.ledger };
         let by_time = || page::lost_to_timestamp(lost, self.wrong_clock(write, lost));
-        Some((write, words.lost_by_skip(write).or_else(by_time)?))
+        let by_tie = || {
+            // A read's own line names the tie, and has the result too.
+            let is_read = matches!(subject, Subject::Request(op) if op != write);
+            lost.by.as_ref().filter(|by| by.stamp_us == by.lost_stamp_us && !is_read)?;
+            let mut past = self.index.ledger.before(self.history.world().next_op());
+            past.find_map(|other| words.lost_tie(write, other.op))
+        };
+        Some((write, words.lost_by_skip(write).or_else(by_time).or_else(by_tie)?))
     }
 
     /// Returns the single leader's name if `event` crashed it and no other node takes writes.

@@ -82,7 +82,8 @@ const PRESENTED_MIN: i32 = 6_000;
 
 impl Selection {
     pub(super) const fn presents(&self) -> bool {
-        self.needs.least_letters > 0 && !self.needs.controls && self.stage.width >= PRESENTED_MIN
+        let has_room = self.needs.least_letters > 0 && self.stage.width >= PRESENTED_MIN;
+        self.is_large && !self.needs.controls && has_room
     }
 }
 

@@ -13,7 +13,7 @@ use crate::sim::ledger::OpRecord;
 use crate::sim::world::World;
 use crate::sort::Sorted;
 use crate::text::log;
-use crate::text::page::carts;
+use crate::text::page::{self, carts};
 use std::cmp::Reverse;
 use std::rc::Rc;
 
@@ -23,6 +23,8 @@ const ANCESTORS_MAX: usize = 32;
 const SHORT_BYTES_MAX: usize = 16;
 /// Timestamps show until this many writes in a row had no conflict.
 const RIVALS_MAX: usize = 4;
+/// More timestamps than any picture shows.
+const STAMPS_MAX: usize = 64;
 
 #[derive(Debug, Default)]
 pub struct LiveVersions {
@@ -44,6 +46,8 @@ pub struct LiveVersions {
     hides_clocks: bool,
     /// Whether timestamps decide a recent conflict, so that every version shows its own.
     shows_stamps: bool,
+    /// Whether timestamps need their microseconds.
+    has_close_stamps: bool,
 }
 
 /// Where to look up a version's writer and clock.
@@ -94,8 +98,19 @@ impl LiveVersions {
             .filter_map(|op| op.value.as_ref());
         let put = put.filter(|value| log::value(value).len() > SHORT_BYTES_MAX);
         let peers = with_peers(&[], &mut stored.chain(read).chain(put));
+        let has_close_stamps = has_close_stamps(index, world, key.id);
         let key = world.names().keys().find(|it| it.1.id == key.id).map(|it| Rc::clone(it.0));
-        Self { key, whole, lettered, has_diverged, common, disputed, peers, ..Self::default() }
+        Self {
+            key,
+            whole,
+            lettered,
+            has_diverged,
+            common,
+            disputed,
+            peers,
+            has_close_stamps,
+            ..Self::default()
+        }
     }
 
     /// Also tells values from the key's recent versions, if they're in the picture.
@@ -144,7 +159,25 @@ impl LiveVersions {
 
     /// Returns a version's timestamp, if it decides a conflict.
     pub(super) fn stamp(&self, version: &Version) -> Option<Rc<str>> {
-        self.shows_stamps.then(|| carts::short_stamp(version.timestamp_us).into())
+        self.shows_stamps.then(|| self.timestamp(version).into())
+    }
+
+    /// Formats a version's timestamp, so that it reads differently from the key's other ones.
+    pub(super) fn timestamp(&self, version: &Version) -> String {
+        let us = version.timestamp_us;
+        page::time_stamp(if self.has_close_stamps { us } else { carts::in_whole_ms(us) })
+    }
+
+    /// Returns the clock or timestamp that orders a version. A log or the order of arrival needs neither.
+    fn clock(&self, world: &World, version: &Version) -> Option<Rc<str>> {
+        let text = match clocks::order(world) {
+            Order::Events | Order::Clocks | Order::VersionClocks => {
+                clocks::counters(world, &version.clock())
+            }
+            Order::Time => self.timestamp(version),
+            Order::Leader | Order::Arrival => return None,
+        };
+        (!text.is_empty()).then(|| text.into())
     }
 
     /// Keeps only the values to tell apart, so that [`Self::bare`] leaves a row in its order.
@@ -199,7 +232,8 @@ impl LiveVersions {
         has_rival: bool,
     ) -> HeldValue {
         let mut value = self.value(source, version, has_rival || copy.siblings.len() > 1);
-        if let Some((clock, shared)) = value.clock.as_mut().zip(clocks::shared(source.world, copy))
+        if let Some((clock, shared)) =
+            value.clock.as_mut().zip(clocks::shared(clocks::order(source.world), copy))
         {
             *clock = clocks::counters(source.world, shared).into();
         }
@@ -223,8 +257,8 @@ impl LiveVersions {
             letter,
             color: written.map(|written| written.letter),
             writer: written.filter(|_| is_sibling).map(|written| Rc::clone(&written.author)),
-            clock: has_clock.then(|| clock(source.world, version)).flatten(),
-            saw: clocks::saw(source.world, version),
+            clock: has_clock.then(|| self.clock(source.world, version)).flatten(),
+            saw: clocks::saw(source.world, clocks::order(source.world), version),
             clock_matters: self.shows_clocks,
             difference: if is_sibling { self.difference(&version.value) } else { Vec::new() },
             ..self.bare(&version.value)
@@ -275,16 +309,20 @@ impl LiveVersions {
     }
 }
 
-/// Returns the clock or timestamp that orders a version. A log or the order of arrival needs neither.
-pub(super) fn clock(world: &World, version: &Version) -> Option<Rc<str>> {
-    let text = match clocks::order(world) {
-        Order::Events | Order::Clocks | Order::VersionClocks => {
-            clocks::counters(world, &version.clock())
-        }
-        Order::Time => carts::short_stamp(version.timestamp_us),
-        Order::Leader | Order::Arrival => return None,
+/// Returns true if two of a key's recent timestamps differ by so little that milliseconds would hide it.
+fn has_close_stamps(index: &TraceIndex, world: &World, key: KeyId) -> bool {
+    let writes = index.ledger.before(world.next_op()).rev().take(STAMPS_MAX);
+    let is_made = |op: &&OpRecord| {
+        op.key == key && op.made.is_some_and(|(_, event)| event < world.trace_length())
     };
-    (!text.is_empty()).then(|| text.into())
+    let written = writes.filter(is_made).filter_map(|op| op.written.as_ref());
+    let known = index.versions.get(&key).into_iter().flatten();
+    let stored = known.rev().filter(|it| it.event < world.trace_length()).take(STAMPS_MAX);
+    let all = written.chain(stored.map(|it| &it.version)).filter(|it| it.row.is_some());
+    let mut stamps = Vec::from_iter(all.map(|it| it.timestamp_us));
+    stamps.order();
+    stamps.dedup();
+    stamps.windows(2).any(|pair| carts::in_whole_ms(pair[0]) == carts::in_whole_ms(pair[1]))
 }
 
 /// Pairs each sibling with its letter. Two can have the same one if a replaced version is live again, as it is

@@ -1,6 +1,6 @@
 //! The quorum, replica and node panels beside the stage.
 
-use super::clocks::{clock, shared, time_stamp, version_clock};
+use super::clocks::{clock, order, shared, time_stamp, version_clock};
 use super::live_versions::LiveVersions;
 use super::nodes::{leader_role, member_status, ring_is_old, state};
 use super::ring::{color, has_ring};
@@ -26,13 +26,13 @@ const SIBLINGS_MAX: usize = 40;
 pub fn siblings(index: &TraceIndex, world: &World, key: Key, record: &Record) -> Vec<Sibling> {
     let newest = record.siblings.len().saturating_sub(SIBLINGS_MAX);
     let shown = record.siblings[newest..].iter();
-    let shares = shared(world, record).is_some();
+    let shares = shared(order(world), record).is_some();
     shown.map(|version| sibling(index, world, key, version, shares)).collect()
 }
 
 /// Returns the siblings' shared clock, or an empty list if they don't share one.
 pub fn shared_clock(world: &World, record: Option<&Record>) -> Vec<ClockEntry> {
-    let found = record.and_then(|record| shared(world, record));
+    let found = record.and_then(|record| shared(order(world), record));
     found.map_or_else(Vec::new, |it| clock(world.names(), it))
 }
 
@@ -132,6 +132,12 @@ fn row(index: &TraceIndex, world: &World, key: Key, replica: Replica) -> Option<
     let names = world.names();
     let host = world.hosts().get(usize::from(replica.holder.0))?;
     let record = host.node.store().get(key.id, replica);
+    let mut siblings = record.map_or_else(Vec::new, |record| siblings(index, world, key, record));
+    if let ([shown], Some([version])) = (&mut siblings[..], record.map(|it| &it.siblings[..]))
+        && world.has_expired(replica.holder, version)
+    {
+        shown.items = vec![crate::text::page::labels::EXPIRED_TOMBSTONE.into()];
+    }
     Some(ReplicaRow {
         node: replica.holder.0,
         name: Rc::clone(names.node(replica.holder)),
@@ -139,7 +145,7 @@ fn row(index: &TraceIndex, world: &World, key: Key, replica: Replica) -> Option<
         state: state(host.health),
         since: host.since,
         stands_in_for: replica.is_stand_in().then(|| Rc::clone(names.node(replica.primary))),
-        siblings: record.map_or_else(Vec::new, |record| siblings(index, world, key, record)),
+        siblings,
         shared_clock: shared_clock(world, record.map(AsRef::as_ref)),
     })
 }

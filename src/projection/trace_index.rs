@@ -15,6 +15,7 @@ mod letters;
 mod lines;
 mod members;
 mod notes;
+mod odd_reads;
 mod operations;
 mod path;
 mod pins;
@@ -28,11 +29,13 @@ mod versions;
 pub use activity::Activity;
 pub(super) use letters::first_free;
 pub use operations::RequestRecord;
+pub(crate) use pins::Repair;
 pub use pins::{Pin, Subject};
 pub use stale::Stale;
 pub use tracks::{End, Track};
 pub use versions::WrittenVersion;
 
+use crate::check::findings::Finding;
 use crate::dynamo::clock::Dot;
 use crate::dynamo::ids::{KeyId, NodeId, OpId};
 use crate::dynamo::policy::Policy;
@@ -86,6 +89,10 @@ pub struct TraceIndex {
     /// What each key held before its first operation.
     seeds: BTreeMap<KeyId, Seed>,
     pub stale: BTreeMap<OpId, Stale>,
+    /// The verdicts on the other reads.
+    odd_reads: BTreeMap<OpId, Finding>,
+    /// Whether the stage leaves those out, because a lesson or a question may ask for them.
+    pub(super) withholds_verdicts: bool,
     /// Messages, sorted by ID.
     pub tracks: Vec<Track>,
     /// Whether a partition is in effect.
@@ -160,6 +167,8 @@ impl TraceIndex {
             ledger: Ledger::default(),
             seeds: BTreeMap::new(),
             stale: BTreeMap::new(),
+            odd_reads: BTreeMap::new(),
+            withholds_verdicts: false,
             tracks: Vec::new(),
             members: members::MemberChanges::default(),
             handovers: handovers::Handovers::default(),

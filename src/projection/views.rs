@@ -127,6 +127,7 @@ pub(super) fn draw(
             Some(chart) => visits::draw(moment, stage, chart),
         },
     };
-    let why_not = if moment.extras.is_export { words::TOO_LARGE } else { words::TOO_NARROW };
+    let why_not =
+        if moment.extras.purpose.is_export() { words::TOO_LARGE } else { words::TOO_NARROW };
     Rc::new(Picture::of(drawn.unwrap_or_else(|| notice::draw(stage, why_not)), facts))
 }

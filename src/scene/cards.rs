@@ -151,6 +151,8 @@ pub struct HeldValue {
     /// Whether the clock gets room before the writer does.
     pub clock_matters: bool,
     pub tombstone: bool,
+    /// Whether it's a tombstone that reads ignore by now.
+    pub(crate) is_expired: bool,
     pub(crate) is_row: bool,
     /// Its key, if a chip may name it.
     pub(crate) key: Option<Rc<str>>,

@@ -18,14 +18,43 @@ pub(crate) struct Extras {
     pub values: super::ValueKind,
     pub history: HistoryFocus,
     pub sequence: super::SequenceFocus,
-    /// Whether the picture goes into a file, where nobody can click.
-    pub is_export: bool,
+    pub purpose: Purpose,
+}
+
+/// What a picture is for. The presenter view shows the first two in large type.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) enum Purpose {
+    #[default]
+    Workbench,
+    Lesson,
+    /// An exported still, or one picture of a series.
+    Slide,
+    /// A scene's picture while the page loads.
+    Poster,
+    /// A figure in the guide. A test draws them.
+    #[cfg(test)]
+    Figure,
+}
+
+impl Purpose {
+    /// Returns true if the picture goes into a file, where nobody can click.
+    pub(crate) const fn is_export(self) -> bool {
+        !matches!(self, Self::Workbench | Self::Lesson)
+    }
+
+    pub(crate) const fn is_lesson(self) -> bool {
+        matches!(self, Self::Lesson)
+    }
+
+    /// Returns true if a diagram shows only what the words beside it speak of.
+    pub(crate) const fn has_excerpt(self) -> bool {
+        !matches!(self, Self::Workbench | Self::Slide | Self::Poster)
+    }
 }
 
 /// The default hides nothing and adds nothing.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Focus {
-    pub is_lesson: bool,
     /// The commands that the step has yet to issue.
     pub upcoming: Vec<Command>,
     /// The number of requests before the step's setup.

@@ -15,6 +15,12 @@ pub(crate) struct Sequence {
     pub offset: i32,
     /// The offset that shows the playhead.
     pub offset_max: i32,
+    /// How wide the diagram's unit of length is drawn, in thousandths of a pixel.
+    pub zoom: i32,
+    /// How many requests are out of sight: earlier ones, and later ones.
+    pub hidden: [usize; 2],
+    /// How much wider a still must be to hold its story.
+    pub lacking_width: i32,
     /// From top to bottom, each with the y of its middle.
     pub lanes: Vec<(End, i32)>,
     /// The first trace event of each column, and its x. One column beyond each edge is included.
@@ -70,6 +76,8 @@ pub(crate) struct SequenceFocus {
     /// The trace's length in the first picture of an exported series. From there to the branch's edge, all pictures
     /// share their scale and lanes.
     pub series_start: Option<u32>,
+    /// An export leaves out what came before this trace event.
+    pub first_event: u32,
 }
 
 /// A changed message, as it was before the change.

@@ -229,6 +229,8 @@ pub enum Command {
     Traffic(Option<Traffic>),
     /// Gives one node its own capacity, in jobs a second. `None` restores the cluster's.
     Capacity(NodeId, Option<u32>),
+    /// Lets this much time pass, and skips the background rounds that can change nothing. The next command cuts it short.
+    Wait(SimDuration),
 }
 
 impl Command {

@@ -12,7 +12,7 @@ use crate::dynamo::ids::{ClientId, Endpoint, NodeId, OpId};
 use crate::dynamo::message::{ClientReply, ClientRequest, Message, Outcome};
 use crate::dynamo::node::{Effects, Timer};
 use crate::dynamo::note::{Note, Reason};
-use crate::time::SimTime;
+use crate::time::{SimDuration, SimTime};
 use std::rc::Rc;
 
 /// A connection attempt that fails.
@@ -52,6 +52,8 @@ pub enum TraceKind {
     GaveUp(ClientId, OpId, Outcome),
     /// A job entered a node's queue, left it, or found no room.
     Job(Job, JobStep),
+    /// A wait ended after this much time. If a command cut it short, that command is the next event.
+    Waited(SimDuration),
 }
 
 /// One thing that happened in a run, with its time and cause.

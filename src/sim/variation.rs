@@ -55,7 +55,7 @@ impl Insertion {
     /// Returns false for requests, and for commands that belong to one moment or message.
     pub fn can_move(command: &Command) -> bool {
         use Command::{
-            Deliver, Drop, Finish, Handle, HoldAll, Invoke, ReleaseAll, Restore, TimeOut,
+            Deliver, Drop, Finish, Handle, HoldAll, Invoke, ReleaseAll, Restore, TimeOut, Wait,
         };
         !matches!(
             command,
@@ -68,6 +68,7 @@ impl Insertion {
                 | Restore(_)
                 | HoldAll
                 | ReleaseAll
+                | Wait(_)
         )
     }
 

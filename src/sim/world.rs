@@ -19,8 +19,10 @@ mod membership;
 mod placement;
 mod queue;
 mod quiet;
+mod record;
 mod send;
 mod visits;
+mod wait;
 mod weight;
 
 pub use ahead::Ahead;
@@ -36,7 +38,7 @@ use super::job::{JobQueue, Work};
 use super::names::Names;
 use super::random::Stream;
 use super::setup::{Network, Setup};
-use super::trace::{Connection, Trace, TraceEvent, TraceKind};
+use super::trace::{Connection, Trace, TraceKind};
 use super::traffic::Shop;
 use super::usage::Usage;
 use crate::checked::narrow;
@@ -50,6 +52,7 @@ use placement::BeforeChange;
 use queue::{Due, Queue};
 use std::collections::BTreeMap;
 use std::rc::Rc;
+use wait::Wait;
 
 /// Whether a node is running, crashed or paused.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -87,18 +90,40 @@ enum Event {
     /// A message arrives or is lost.
     Flight(Rc<Flight>),
     /// A node's timer fires.
-    Timer { node: NodeId, incarnation: u32, timer: Timer, event: Option<u32> },
+    Timer {
+        node: NodeId,
+        incarnation: u32,
+        timer: Timer,
+        event: Option<u32>,
+    },
     /// A client's attempt times out.
-    ClientTimeout { client: ClientId, op: OpId, attempt: u8, event: u32 },
+    ClientTimeout {
+        client: ClientId,
+        op: OpId,
+        attempt: u8,
+        event: u32,
+    },
     /// A connection attempt times out. Ignored if `count` no longer matches the client's attempt or the
     /// node's incarnation.
-    Unconnected { connection: Rc<Connection>, count: u32, event: u32 },
+    Unconnected {
+        connection: Rc<Connection>,
+        count: u32,
+        event: u32,
+    },
     /// The shop's next visit begins. Ignored if the command at trace event `opening` is no longer in force.
-    Visit { opening: u32 },
+    Visit {
+        opening: u32,
+    },
     /// A shopper's pause ends.
-    Reload { visit: u32, event: u32 },
+    Reload {
+        visit: u32,
+        event: u32,
+    },
     /// A node has served the first job in its queue.
     JobDone(NodeId),
+    /// A wait's parked timers must run again.
+    Wake,
+    WaitEnds,
 }
 
 /// The complete simulation state at one moment.
@@ -130,6 +155,7 @@ pub struct World {
     filled: Filled,
     shop: Option<Box<Shop>>,
     usage: Usage,
+    wait: Option<Box<Wait>>,
 }
 
 impl World {
@@ -173,6 +199,7 @@ impl World {
             filled: Filled::default(),
             shop: None,
             usage: Usage::default(),
+            wait: None,
         };
         world.schedule_anti_entropy(None);
         world.begin_gossip(None);
@@ -326,7 +353,10 @@ impl World {
             }
             self.now = self.now.max(at);
             self.steps += 1;
-            self.process(event, trace);
+            match self.wait {
+                Some(_) => self.process_in_wait(event, trace),
+                None => self.process(event, trace),
+            }
             self.count_losses();
             return Some(self.now);
         }
@@ -336,6 +366,7 @@ impl World {
     fn is_canceled(&self, event: &Event) -> bool {
         match event {
             Event::Flight(_) | Event::Reload { .. } | Event::JobDone(_) => false,
+            Event::Wake | Event::WaitEnds => false,
             Event::Visit { opening } => self.shop().and_then(Shop::opening) != Some(*opening),
             Event::Timer { node, incarnation, timer, .. } => {
                 self.hosts.get(usize::from(node.0)).is_none_or(|host| {
@@ -369,6 +400,8 @@ impl World {
             Event::Visit { opening } => self.begin_visit(opening, trace),
             Event::Reload { visit, event } => self.reload(visit, event, trace),
             Event::JobDone(node) => self.end_job(node, trace),
+            Event::Wake => self.wait.iter_mut().for_each(|wait| wait.stir(self.now)),
+            Event::WaitEnds => self.end_wait(trace),
             Event::Timer { node, event: cause, timer, .. } => {
                 let at = usize::from(node.0);
                 if self.hosts[at].health == Health::Paused {
@@ -460,27 +493,5 @@ impl World {
         if !self.is_manual() || matches!(event, Event::Timer { timer: Timer::Expiry, .. }) {
             self.queue.insert(self.now + after, event);
         }
-    }
-
-    #[inline]
-    fn record(&mut self, cause: Option<u32>, kind: TraceKind, trace: &mut Trace) -> u32 {
-        let (number, at) = (self.next_event, self.now);
-        self.next_event += 1;
-        match &mut self.shop {
-            Some(shop) => {
-                record_with_shop(shop, TraceEvent { number, at, cause, kind, reason: None }, trace)
-            }
-            None => trace.push(TraceEvent { number, at, cause, kind, reason: None }),
-        }
-        number
-    }
-}
-
-/// Not inlined, so that runs without traffic can write each event straight into the trace.
-#[inline(never)]
-fn record_with_shop(shop: &mut Shop, event: TraceEvent, trace: &mut Trace) {
-    match shop.observe(&event) {
-        true => trace.push_traffic(event),
-        false => trace.push(event),
     }
 }

@@ -1,5 +1,7 @@
 //! Cuts a text down to the part that tells it from similar ones.
 
+mod row;
+
 use super::page::carts::REST;
 use unicode_segmentation::UnicodeSegmentation;
 
@@ -20,16 +22,25 @@ pub(crate) fn could_mean(shown: &str, text: &str) -> bool {
 /// Returns an excerpt, such as "Meet…on Friday", that can't be read as another of `all`. If `fits` accepts
 /// none, the text's number in `all` sets it apart.
 pub(crate) fn excerpt(text: &str, all: &[&str], fits: &dyn Fn(&str) -> bool) -> String {
+    match row::cells(text) {
+        Some(cells) => row::excerpt(text, &cells, all, fits),
+        None => of_text(text, all, fits),
+    }
+}
+
+fn of_text(text: &str, all: &[&str], fits: &dyn Fn(&str) -> bool) -> String {
     let others = Vec::from_iter(all.iter().copied().filter(|other| *other != text));
     let telling = |pieces: Vec<&str>| Excerpt::of(pieces).telling(text, &others, fits);
     let words = text.split_inclusive(|it: char| it == ' ' || it.is_ascii_punctuation());
     let found = telling(words.collect()).or_else(|| telling(text.graphemes(true).collect()));
-    found.unwrap_or_else(|| {
-        let number = all.iter().take_while(|other| **other != text).count() + 1;
-        let starts = text.grapheme_indices(true).skip(1);
-        let cuts = starts.map(|(end, _)| format!("{}{REST}#{number}", text[..end].trim_end()));
-        cuts.take_while(|cut| fits(cut)).last().unwrap_or_else(|| format!("#{number}"))
-    })
+    found.unwrap_or_else(|| numbered(text, all, fits))
+}
+
+fn numbered(text: &str, all: &[&str], fits: &dyn Fn(&str) -> bool) -> String {
+    let number = all.iter().take_while(|other| **other != text).count() + 1;
+    let starts = text.grapheme_indices(true).skip(1);
+    let cuts = starts.map(|(end, _)| format!("{}{REST}#{number}", text[..end].trim_end()));
+    cuts.take_while(|cut| fits(cut)).last().unwrap_or_else(|| format!("#{number}"))
 }
 
 /// A text, split into words or letters. Each piece is kept or cut.

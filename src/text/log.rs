@@ -157,9 +157,26 @@ pub fn length(length: SimDuration) -> String {
     match us {
         0..1_000_000 if us.is_multiple_of(1_000) => format!("{} ms", us / 1_000),
         0..1_000_000 => format!("{}.{} ms", us / 1_000, us % 1_000 / 100),
+        LONG_US.. => long_length(us / 1_000_000),
         _ if us.is_multiple_of(1_000_000) => format!("{} s", us / 1_000_000),
         _ => format!("{}.{} s", us / 1_000_000, us % 1_000_000 / 100_000),
     }
+}
+
+/// From two minutes on, a number of seconds is hard to read.
+pub(crate) const LONG_US: u64 = 120_000_000;
+
+/// Formats a duration in its largest unit and the one after that, as in "1 hour 5 min".
+fn long_length(seconds: u64) -> String {
+    let named =
+        |count: u64, unit: &str| format!("{count} {unit}{}", if count == 1 { "" } else { "s" });
+    let (minutes, hours) = (seconds / 60, seconds / 3_600);
+    let (whole, rest, part) = match hours {
+        0 => (format!("{minutes} min"), seconds % 60, format!("{} s", seconds % 60)),
+        1..24 => (named(hours, "hour"), minutes % 60, format!("{} min", minutes % 60)),
+        _ => (named(hours / 24, "day"), hours % 24, named(hours % 24, "hour")),
+    };
+    if rest == 0 { whole } else { format!("{whole} {part}") }
 }
 
 pub fn quoted(value: &Value) -> String {

@@ -38,6 +38,7 @@ pub(crate) mod merging;
 mod messages;
 mod network;
 pub(crate) mod notes;
+pub(crate) mod odd_reads;
 pub(crate) mod other_system;
 pub(crate) mod own_clocks;
 pub(crate) mod own_ring;
@@ -95,10 +96,17 @@ pub const fn no_title() -> &'static str {
     "Run"
 }
 
-/// Formats a time in seconds with three decimals.
+/// Formats a time in seconds with three decimals. A late one begins with its days, hours and minutes.
 pub fn time(time: SimTime) -> String {
-    let us = time.as_us();
-    format!("{}.{:03} s", us / 1_000_000, us % 1_000_000 / 1_000)
+    let minutes = if time.as_us() < super::log::LONG_US { 0 } else { time.as_us() / 60_000_000 };
+    let us = time.as_us() - minutes * 60_000_000;
+    let mut text = String::new();
+    for (count, unit) in [(minutes / 1_440, "d"), (minutes / 60 % 24, "h"), (minutes % 60, "min")] {
+        if count > 0 {
+            text += &format!("{count} {unit} ");
+        }
+    }
+    format!("{text}{}.{:03} s", us / 1_000_000, us % 1_000_000 / 1_000)
 }
 
 /// Formats microseconds as milliseconds with at most one decimal.
@@ -247,6 +255,7 @@ pub fn and_more(text: &str, more: u32) -> String {
 
 pub fn held(value: &HeldValue) -> Cow<'_, str> {
     match value.tombstone {
+        true if value.is_expired => Cow::Borrowed("× expired"),
         true => Cow::Borrowed("× deleted"),
         false => Cow::Borrowed(&value.text),
     }

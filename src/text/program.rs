@@ -30,11 +30,10 @@ pub const EXPORT_AT: &str =
     "Export the run at this simulated time, such as 120ms, instead of its end";
 pub const EXPORT_COLORS: &str = "Draw for a white or black slide, or for printing without color";
 pub(crate) const EXPORT_VIEW: &str = "The view of the stage";
-pub const EXPORT_KEY: &str = "Show this key on the stage instead of the run's first key";
+pub const EXPORT_KEY: &str = "Show this key on the stage instead of the request's";
 pub const EXPORT_OUTPUT: &str = "Write to this file instead of standard output";
 pub const PNG_IN_TERMINAL: &str = "a terminal can't show a PNG; add --output picture.png";
-pub(crate) const EXPORT_STEPS: &str =
-    "Export these requests and faults, such as 3, 2-4 or 5-. A still shows the last";
+pub(crate) const EXPORT_STEPS: &str = "Export these requests and faults, such as 3, 2-4 or 5-. A still shows the last, or all of them in the sequence view";
 pub(crate) const EXPORT_NO_CAPTION: &str = "Leave out the headline and N, R and W below the stage";
 pub(crate) const NOT_STEPS: &str = "steps count from 1; write one or a range, such as 3, 2-4 or 5-";
 pub(crate) const NO_STEPS: &str = "there's no request or fault to export";

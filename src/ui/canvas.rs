@@ -1,7 +1,6 @@
 //! Paints exported pictures on a canvas. Unlike an SVG image, a canvas can use the page's font and loads
 //! nothing, so no content security policy blocks it.
 
-use crate::checked::truncate;
 use crate::export::{Figure, Paint, Picture, Rasterizer};
 use crate::scene::{Anchor, px};
 use base64::Engine;
@@ -9,9 +8,6 @@ use base64::engine::general_purpose::STANDARD;
 use js_sys::{Array, Object, Reflect};
 use wasm_bindgen::prelude::*;
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, Path2d};
-
-/// The largest canvas that iOS paints.
-const PIXELS_MAX: f64 = 4096.0 * 4096.0;
 
 /// How far a color's channel may stray. Some privacy settings add noise that nobody can see.
 const NOISE_MAX: u8 = 16;
@@ -35,11 +31,9 @@ pub(crate) fn is_scrambled() -> bool {
     })
 }
 
-/// Resizes the canvas to the size of the picture's PNG, or as near as iOS allows, and paints it.
+/// Resizes the canvas to the size of the picture's PNG, and paints it.
 pub(crate) fn paint(canvas: &HtmlCanvasElement, picture: &Picture) -> Result<(), JsValue> {
-    let [width, height] = picture.png_size().map(f64::from);
-    let shrink = (PIXELS_MAX / (width * height)).sqrt().min(1.0);
-    paint_sized(canvas, picture, [width, height].map(|side| truncate(side * shrink)))
+    paint_sized(canvas, picture, picture.png_size())
 }
 
 impl Rasterizer for HtmlCanvasElement {

@@ -11,7 +11,7 @@ mod wheel;
 
 pub(crate) use escape::use_escape;
 pub(crate) use frame::use_frame;
-pub(crate) use glide::{Glide, use_glide};
+pub(crate) use glide::{Glide, use_glide, use_rescale};
 pub(crate) use media::use_media;
 pub(crate) use size::use_size;
 pub(crate) use steady::use_scroll_anchor;

@@ -305,7 +305,7 @@ fn picture(
             <svg {class} translate="no" viewBox={view_box(stage.size)} aria-hidden="true" {onclick}>
                 <Definitions />
                 if let Some(sequence) = &stage.sequence {
-                    <Follow offset={sequence.offset_max} size={stage.size}>
+                    <Follow offset={sequence.offset_max} zoom={sequence.zoom} left={sequence.window.left} size={stage.size}>
                         { sides() }
                         { shapes(Depth::Below) }
                         <TripLayer />

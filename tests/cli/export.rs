@@ -151,7 +151,7 @@ fn a_still_has_lanes_only_for_the_requests_in_view() {
     let texts = Vec::from_iter(texts.filter_map(|it| it.text()));
     let lanes = Vec::from_iter((0..64).filter(|it| texts.contains(&&*format!("c{it}"))));
     let requests = texts.iter().filter(|it| it.starts_with("get")).count();
-    assert!((1..10).contains(&requests), "{texts:?}");
+    assert_eq!(requests, 12, "{texts:?}");
     assert_eq!(lanes, Vec::from_iter(64 - requests..64));
 }
 

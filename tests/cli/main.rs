@@ -7,6 +7,8 @@ mod compare;
 #[path = "../shared/effort.rs"]
 mod effort;
 mod export;
+mod export_captions;
+mod export_stories;
 mod export_warnings;
 mod files;
 mod gradebook;
@@ -18,12 +20,14 @@ mod mistakes;
 mod mixed_classes;
 mod output;
 mod output_file;
+mod pictures;
 mod posters;
 mod scale;
 #[path = "../shared/scenarios.rs"]
 mod scenarios;
 #[path = "../shared/snapshot.rs"]
 mod snapshot;
+mod true_labels;
 mod typed_text;
 mod usage;
 mod why;

@@ -66,7 +66,7 @@ pub const OF_OTHER_SCRIPTS: &[(&str, &str)] = &[
     ("a pause that fills the shop", r#"{"traffic": {"pause": "1m"}}"#),
     (
         "steps of other systems",
-        r#"{"write": {}}, {"read": {}}, {"stop": ["A"]}, {"recover": ["A"]}, {"wait": "1s"}, {"sleep": 1}, {"time": "1s", "heal": true}"#,
+        r#"{"write": {}}, {"read": {}}, {"stop": ["A"]}, {"recover": ["A"]}, {"sleep": 1}, {"time": "1s", "heal": true}"#,
     ),
     (
         "levels of Cassandra",

@@ -14,6 +14,7 @@ mod snapshot;
 mod stale_reads;
 mod truth;
 mod version_clocks;
+mod waits;
 mod why;
 
 use quorumscope::lab::swarm::{self, Failure};

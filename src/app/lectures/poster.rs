@@ -81,7 +81,12 @@ impl PosterPicture {
         let extras = model.extras();
         let history = HistoryFocus { is_editable: false, ..extras.history.clone() };
         let mut cache = SceneCache::default();
-        cache.show(Extras { history, values: model.values(), is_export: true, ..extras });
+        cache.show(Extras {
+            history,
+            values: model.values(),
+            purpose: crate::scene::Purpose::Poster,
+            ..extras
+        });
         let mut scene =
             cache.scene(&View { history: &model.history, time: model.time, selection: &selection });
         // The question takes its place.

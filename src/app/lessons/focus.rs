@@ -53,7 +53,6 @@ impl OpenLesson {
         let lesson = &self.lesson;
         let at = self.at;
         let focus = Focus {
-            is_lesson: true,
             shows_waits: self.shows(ShowWord::Waits),
             omitted: self.omitted(),
             deciding: self.hold.message(),

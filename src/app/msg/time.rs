@@ -33,6 +33,10 @@ pub enum TimeMsg {
     SetSpeed(Speed),
 }
 
+/// Waits for this long, as a step of the run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct WaitMsg(pub SimDuration);
+
 /// An undo, redo or branch action.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum BranchMsg {

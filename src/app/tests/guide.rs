@@ -58,7 +58,7 @@ impl GuideFigure {
             focus.omitted.add_if(*part, true);
         }
         let mut cache = SceneCache::default();
-        cache.show(Extras { focus, is_export: true, ..Extras::default() });
+        cache.show(Extras { focus, purpose: crate::scene::Purpose::Figure, ..Extras::default() });
         let scene = cache.scene(&View { history, time: played.ended_at, selection: &selection });
         assert_eq!(scene.stage.size.width, WIDTH, "{} is too wide for a phone", self.name);
         svg(&scene)

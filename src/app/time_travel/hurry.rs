@@ -103,7 +103,7 @@ impl Model {
     }
 
     /// Returns true while a client waits, or data is on its way to a node that will get it.
-    fn has_something_to_watch(&self) -> bool {
+    pub(super) fn has_something_to_watch(&self) -> bool {
         let world = self.history.world();
         let is_routine = |flight: &Flight| match &flight.envelope.message {
             Message::Compare { step, .. } => {

@@ -49,7 +49,9 @@ impl Model {
         }
         let speed = if self.is_in_first_minute() { FIRST_MINUTE } else { self.playback.speed() };
         let mut left = self.playback.simulated_us(passed_us, speed);
-        if self.hurry_on(SimDuration::from_us(left * hurry::PACE), STEPS_MAX) {
+        if self.skip_idle_wait(STEPS_MAX)
+            || self.hurry_on(SimDuration::from_us(left * hurry::PACE), STEPS_MAX)
+        {
             return true;
         }
         // At a thousand steps a second, rounding the time left after each would make the clock slow.
@@ -122,7 +124,7 @@ impl Model {
             self.wait_on(until, OPENED_IN_A_BEAT);
             return;
         }
-        if self.hurry_on(RECOVERY_MAX, JUMP_MAX) {
+        if self.skip_idle_wait(JUMP_MAX) || self.hurry_on(RECOVERY_MAX, JUMP_MAX) {
             return;
         }
         if self.traffic_pace().is_some() || self.rounds_pace().is_some() {

@@ -1,9 +1,37 @@
 //! Fast-forwards time so that hints and grace periods expire and anti-entropy runs.
 
 use crate::app::model::Model;
+use crate::sim::command::Command;
 use crate::time::{SimDuration, SimTime};
 
+/// The most steps of a wait that run at once. Under random loss or traffic, the rest take more frames.
+const AT_ONCE: u64 = 50_000;
+
 impl Model {
+    /// Waits from the playhead on. Returns true if the run changed.
+    pub(in crate::app) fn wait(&mut self, length: SimDuration) -> bool {
+        if !self.act(Command::Wait(length)) {
+            return false;
+        }
+        let until = self.history.world().now() + length;
+        self.playback.fast_forward(until);
+        self.wait_on(until, AT_ONCE);
+        true
+    }
+
+    /// Plays through the idle part of a wait without animation. Returns false if the playhead isn't in one.
+    pub(super) fn skip_idle_wait(&mut self, steps_max: u32) -> bool {
+        let before = self.history.cursor();
+        for _ in 0..steps_max {
+            let is_idle =
+                self.history.world().wait_end().is_some() && !self.has_something_to_watch();
+            if !is_idle || self.playback.is_paused() || self.has_finished_cue() || !self.step_on() {
+                break;
+            }
+        }
+        self.history.cursor() != before
+    }
+
     /// Starts fast-forwarding by `length` over the next frames.
     pub(in crate::app) fn let_pass(&mut self, length: SimDuration) {
         self.playback.fast_forward(self.time + length);

@@ -3,7 +3,7 @@
 //! An excerpt keeps every write that its reads could have returned. Otherwise a correct read would look wrong.
 
 use super::{Finding, success};
-use crate::check::judge::{key_history, version_order, was_refused};
+use crate::check::judge::{key_history, order_under, was_refused};
 use crate::check::staleness::missed_by;
 use crate::check::{
     KeyHistory, ResurrectedDelete, VersionOrder, linearizable_within, resurrected_deletes,
@@ -11,10 +11,11 @@ use crate::check::{
 };
 use crate::dynamo::clock::Dot;
 use crate::dynamo::ids::OpId;
+use crate::dynamo::policy::Policy;
 use crate::dynamo::value::Value;
 use crate::sim::ledger::{Ledger, OpRecord, Resolution};
-use crate::sim::world::World;
 use crate::sort::Sorted;
+use std::rc::Rc;
 
 /// An excerpt starts from this many reads and this many writes.
 const RECENT: usize = 12;
@@ -22,9 +23,10 @@ const RECENT: usize = 12;
 const WRITES_MAX: usize = 64;
 const SEARCH_STEPS: u32 = 1_000;
 
-pub(super) fn check_read(
+/// `key` is the name of the read's key.
+pub(crate) fn check_read(
     ledger: &Ledger,
-    world: &World,
+    (key, policy): (&Rc<str>, &Policy),
     read: &OpRecord,
     initial: Option<&Value>,
 ) -> Option<Finding> {
@@ -32,9 +34,9 @@ pub(super) fn check_read(
         || missed_by(ledger, read.op, initial).map(|by| Finding::StaleRead { missed: by.write });
     let ops = (!ledger.is_merging(read.key)).then(|| select(ledger, read));
     let Some(ops) = ops.flatten() else { return stale() };
-    let seeds = ledger.seeds(world.names().key(read.key)).collect();
+    let seeds = ledger.seeds(key).collect();
     let excerpt = Excerpt { ledger, read: read.op, ops, seeds, initial };
-    excerpt.regression(version_order(world)).or_else(stale).or_else(|| excerpt.impossible_order())
+    excerpt.regression(order_under(policy)).or_else(stale).or_else(|| excerpt.impossible_order())
 }
 
 /// Picks the requests in the order they began, or returns `None` if there are too many.

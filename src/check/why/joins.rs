@@ -113,6 +113,7 @@ impl Absentees {
             | Command::TimeOut(_)
             | Command::Finish(_)
             | Command::Fill(_)
+            | Command::Wait(_)
             | Command::Traffic(_) => true,
         };
         stays.then_some(command)

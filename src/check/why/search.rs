@@ -107,6 +107,8 @@ impl Candidates<'_> {
         one.event < self.end
             && match *one.command {
                 Command::Set(_) => false,
+                // The time would pass without it too, only round by round.
+                Command::Wait(_) => false,
                 // It goes without saying that a total or a set depends on each of its updates.
                 Command::Invoke(Invocation { operation: ClientOp::Update(_), .. }) => false,
                 _ if is_about_ring => one.command.changes_members(),

@@ -1,4 +1,4 @@
-//! Finds the options that an export ignores, or that can't mean what was typed.
+//! Finds the options that an export ignores, or that can't mean what was typed, and what a still leaves out.
 
 use super::{Options, StepRange, Target};
 use crate::export::{Format, Look, SeriesKind, Step};
@@ -28,6 +28,29 @@ pub(super) fn of(options: &Options, view: &View<'_>, steps: &[Step]) -> Vec<Stri
     warnings
 }
 
+/// Reports the chosen requests that a diagram lacks: those that it has no room for, and those for other keys.
+pub(super) fn left_out(
+    options: &Options,
+    format: &Format,
+    view: &View<'_>,
+    (skipped, steps): (usize, &[Step]),
+    [earlier, later]: [usize; 2],
+) -> Vec<String> {
+    if !format.has_caption() || view.selection.view != StageView::Sequence {
+        return Vec::new();
+    }
+    let (names, name) = (view.history.edge_world().names(), &view.selection.key);
+    let Some(key) = names.find_key(name).map(|it| it.id) else { return Vec::new() };
+    let own = |steps: &[Step]| steps.iter().filter(|it| it.key == Some(key)).count();
+    // The diagram also counts the requests before `--steps`, which nobody asked for.
+    let unasked = Step::all(view.history, view.time).get(..skipped).map_or(0, own);
+    let hidden = earlier.saturating_sub(unasked) + later;
+    let mut others = steps.iter().filter_map(|it| it.key).filter(|it| *it != key);
+    let other = others.next().map(|it| words::other_keys(name, names.key(it), others.count() + 1));
+    let crowded = (hidden > 0).then(|| words::no_room(format.name, hidden, own(steps)));
+    crowded.into_iter().chain(other.filter(|_| options.key.is_none())).collect()
+}
+
 fn is_picture(format: &Format) -> bool {
     !format.name.starts_with("log.")
 }
@@ -36,9 +59,9 @@ fn ignored_start(to: Target, range: StepRange, view: &View<'_>, steps: &[Step]) 
     let (first, last) = (range.first, range.first + steps.len() - 1);
     match to {
         _ if first == 1 => None,
-        Target::Single(format) if format.has_caption() => {
-            (first < last).then(|| words::only_last_step(format.name, last))
-        }
+        Target::Single(format) if format.has_caption() => (first < last
+            && view.selection.view != StageView::Sequence)
+            .then(|| words::only_last_step(format.name, last)),
         Target::Single(format) => Some(words::from_first_step(format.name, last)),
         Target::Series(SeriesKind::RequestGif) => {
             let request = first + Step::last_request(view, steps)?;

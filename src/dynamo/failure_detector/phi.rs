@@ -110,6 +110,11 @@ impl ArrivalWindow {
         self.last
     }
 
+    /// Moves the latest heartbeat `length` later, but not past `now`.
+    pub(crate) fn skip(&mut self, length: SimDuration, now: SimTime) {
+        self.last = self.last.map(|last| now.min(last + length));
+    }
+
     fn forget_oldest(&mut self) {
         let first = self.pieces.front().map_or(&self.newest, Rc::as_ref);
         let Some(oldest) = first.get(usize::from(self.gone)) else { return };
@@ -172,6 +177,11 @@ pub struct LocalPause {
 impl LocalPause {
     pub const fn new(now: SimTime) -> Self {
         Self { last_asked: now, last_pause: None }
+    }
+
+    /// Keeps skipped rounds from counting as a pause.
+    pub(crate) fn skip(&mut self, length: SimDuration) {
+        self.last_asked += length;
     }
 
     /// Returns true if the node may convict peers now. Call it once per round. `every` is the normal time

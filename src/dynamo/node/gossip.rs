@@ -138,6 +138,16 @@ impl Node {
         }));
     }
 
+    /// Acts as if the rounds of the `length` after `from` had run: the peers that were heard of then still are.
+    pub(crate) fn skip_gossip(&mut self, from: SimTime, length: SimDuration, now: SimTime) {
+        let Some(gossip) = &mut self.volatile.gossip else { return };
+        let gossip = Rc::make_mut(gossip);
+        gossip.pause.skip(length);
+        for heard in gossip.heard.values_mut().filter(|it| !it.window.convicts(from, THRESHOLD)) {
+            Rc::make_mut(&mut heard.window).skip(length, now);
+        }
+    }
+
     /// Switches to lazy failure detection. Convicted peers get a retry time, or they would stay suspected
     /// until they sent a message.
     pub fn judge_by_silence(&mut self, now: SimTime, policy: &Policy) {

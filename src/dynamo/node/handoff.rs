@@ -13,7 +13,7 @@ use crate::time::SimDuration;
 use std::rc::Rc;
 
 /// The maximum number of times the retry interval doubles after rounds without progress.
-const DOUBLINGS_MAX: u8 = 2;
+pub(super) const DOUBLINGS_MAX: u8 = 2;
 
 impl Node {
     /// Schedules a handoff round if there's anything to send.

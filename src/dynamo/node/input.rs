@@ -5,6 +5,7 @@ use crate::dynamo::ids::{Endpoint, KeyId, NodeId, OpId};
 use crate::dynamo::membership::MembershipView;
 use crate::dynamo::message::{ClientRequest, Envelope, Message};
 use crate::dynamo::note::{Decision, DecisionStep, Note, Reason};
+use crate::dynamo::policy::Policy;
 use crate::time::SimDuration;
 use std::fmt;
 use std::rc::Rc;
@@ -153,5 +154,19 @@ impl Effects {
 
     pub(super) fn note(&mut self, note: Note) {
         self.0.push(Effect::Note(note));
+    }
+}
+
+impl Timer {
+    /// Returns the time between a background timer's rounds, while they achieve nothing.
+    pub(crate) fn period(self, policy: &Policy) -> Option<SimDuration> {
+        let doubled = |times: u8| SimDuration::from_us(policy.handoff_every.as_us() << times);
+        match self {
+            Self::Gossip => policy.gossip,
+            Self::AntiEntropy => policy.anti_entropy,
+            Self::Handoff => Some(doubled(super::handoff::DOUBLINGS_MAX)),
+            Self::Transfer => Some(doubled(super::transfer::DOUBLINGS_MAX)),
+            _ => None,
+        }
     }
 }

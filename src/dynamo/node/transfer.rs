@@ -18,7 +18,7 @@ use std::rc::Rc;
 /// The maximum number of keys in flight.
 pub(crate) const KEYS_AT_ONCE: usize = 4;
 /// The maximum number of times the retry interval doubles after rounds without progress.
-const DOUBLINGS_MAX: u8 = 5;
+pub(super) const DOUBLINGS_MAX: u8 = 5;
 
 /// The state of a node's outgoing transfers.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

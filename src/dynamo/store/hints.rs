@@ -37,8 +37,12 @@ pub struct HintLife {
 impl HintLife {
     /// Returns true if the hint hasn't expired. `grace` is the current tombstone grace period.
     pub fn lasts(self, now: SimTime, grace: Option<SimDuration>) -> bool {
-        let graces = [self.grace, grace].into_iter().flatten();
-        graces.min().is_none_or(|grace| now < self.kept_at + grace)
+        self.end(grace).is_none_or(|end| now < end)
+    }
+
+    /// Returns when the hint expires, if it does.
+    pub(crate) fn end(self, grace: Option<SimDuration>) -> Option<SimTime> {
+        [self.grace, grace].into_iter().flatten().min().map(|grace| self.kept_at + grace)
     }
 
     /// Returns a life that ends no later than either.

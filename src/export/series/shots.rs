@@ -8,6 +8,7 @@ use crate::sim::history::{Cursor, History};
 use crate::sim::trace::{Trace, TraceEvent, TraceKind};
 use crate::sim::traffic::Shop;
 use crate::time::{SimDuration, SimTime};
+use std::rc::Rc;
 
 const FRAME: u16 = 6;
 /// For what takes no simulated time, such as a crash or a delivery by hand.
@@ -54,8 +55,14 @@ impl Step {
         own.or_else(|| steps.iter().rposition(|it| it.key.is_some()))
     }
 
-    pub(super) const fn result(&self) -> Shot {
-        Shot { place: Place::Cursor(self.end), time: self.ends_at, delay: REST }
+    /// Returns the trace event of its command.
+    pub fn event(&self, history: &History) -> u32 {
+        history.world_at(Cursor(self.start.0 - 1)).trace_length()
+    }
+
+    pub(super) fn result(&self, history: &History) -> Shot {
+        let step = Some(self.event(history));
+        Shot { step, key: self.key, ..Shot::new(Place::Cursor(self.end), self.ends_at, REST) }
     }
 }
 
@@ -96,10 +103,23 @@ pub(super) struct Shot {
     place: Place,
     pub time: SimTime,
     pub delay: u16,
+    /// The trace event of a step's command, if this is its result.
+    pub step: Option<u32>,
+    /// The key of the step's request.
+    pub key: Option<KeyId>,
 }
 
 impl Shot {
-    pub fn view<'a>(&self, run: &'a mut History, selection: &'a Selection) -> View<'a> {
+    const fn new(place: Place, time: SimTime, delay: u16) -> Self {
+        Self { place, time, delay, step: None, key: None }
+    }
+
+    /// Moves the run to this moment, and selects the request's key.
+    pub fn view<'a>(&self, run: &'a mut History, selection: &'a mut Selection) -> View<'a> {
+        if let Some(key) = self.key {
+            selection.key = Rc::clone(run.edge_world().names().key(key));
+            selection.client_keys.fill(Rc::clone(&selection.key));
+        }
         match self.place {
             Place::Cursor(cursor) => run.seek(cursor),
             Place::Event(event) => run.seek_event(event),
@@ -117,6 +137,7 @@ pub(super) fn animate(view: &View<'_>, steps: &[Step]) -> Option<Vec<Shot>> {
         let [first, last] = [step.start, step.end].map(|it| view.history.world_at(it));
         let is_busy =
             view.selection.view == StageView::Gossip || first.shop().is_some_and(Shop::is_busy);
+        let earlier = film.shots.len();
         let mut delay = INSTANT;
         let mut place = Place::Cursor(step.start);
         let mut time = first.now();
@@ -124,7 +145,7 @@ pub(super) fn animate(view: &View<'_>, steps: &[Step]) -> Option<Vec<Shot>> {
         for event in events.iter().filter(|it| own.contains(&it.number)) {
             let Some(next_delay) = delay_of(event) else { continue };
             if next_delay == INSTANT || event.at.since(time).as_us() >= FRAME_US {
-                film.add(Shot { place, time, delay })?;
+                film.add(Shot::new(place, time, delay))?;
                 film.pass(time, event.at, is_busy)?;
                 (time, delay) = (event.at, next_delay);
             }
@@ -132,9 +153,10 @@ pub(super) fn animate(view: &View<'_>, steps: &[Step]) -> Option<Vec<Shot>> {
                 place = Place::Event(event.number);
             }
         }
-        film.add(Shot { place, time, delay })?;
+        film.add(Shot::new(place, time, delay))?;
         film.pass(time, step.ends_at, is_busy)?;
-        film.add(step.result())?;
+        film.add(step.result(view.history))?;
+        film.shots[earlier..].iter_mut().for_each(|shot| shot.key = step.key);
     }
     film.shots.last_mut()?.delay = LAST_REST;
     Some(film.shots)
@@ -171,7 +193,7 @@ impl Film {
         let frames = (gap / FRAME_US).min(GAP_FRAMES_MAX).max(least);
         (1..frames).try_for_each(|frame| {
             let time = from + SimDuration::from_us(gap / frames * frame);
-            self.add(Shot { place: Place::Latest, time, delay: FRAME })
+            self.add(Shot::new(Place::Latest, time, FRAME))
         })
     }
 }

@@ -1,4 +1,4 @@
-//! Draws the band below an exported stage: the headline on the left, and N, R and W on the right.
+//! Draws the band below an exported stage: the headline on the left, and the key and N, R and W on the right.
 
 use crate::checked::narrow;
 use crate::dynamo::policy::Policy;
@@ -7,7 +7,7 @@ use crate::export::picture::{WEIGHT, label};
 use crate::export::{Paint, Picture};
 use crate::scene::{Anchor, CardTone, Point, Scene};
 use crate::text::page;
-use crate::text::width::{shortened, width, wrap};
+use crate::text::width::{shortened, width, without_middle, wrap};
 
 /// The headline's font sizes in hundredths of a unit, each with the number of lines that fit the band.
 const SIZES: [(i32, usize); 4] = [(33, 2), (28, 2), (24, 3), (19, 4)];
@@ -17,10 +17,28 @@ pub(super) const fn height(unit: i32) -> i32 {
     unit * 11 / 10
 }
 
+/// Returns the height of a band that only names the key.
+pub(super) const fn height_of_key(unit: i32) -> i32 {
+    unit / 2
+}
+
+const fn small_print(unit: i32) -> i32 {
+    unit * 27 / 100
+}
+
+/// Names the picture's key at the right margin, and returns the label's left edge.
+pub(super) fn name_key(out: &mut Picture, key: &str, y: i32, unit: i32, colors: &Palette) -> i32 {
+    let (text, size) = (page::export::key(key), small_print(unit));
+    let text = without_middle(&text, size as f32, WEIGHT, (5 * unit) as f32);
+    let name = label(&text, Point { x: out.size.width - unit / 3, y }, Anchor::End, size);
+    out.text(&name, colors.ink);
+    name.area.left
+}
+
 pub(super) fn draw(
     out: &mut Picture,
     scene: &Scene,
-    policy: Option<&Policy>,
+    (policy, key): (Option<&Policy>, Option<&str>),
     unit: i32,
     colors: &Palette,
 ) {
@@ -31,7 +49,8 @@ pub(super) fn draw(
     let at = Point { x: right, y: middle };
     let mut left = right;
     if let Some(policy) = policy {
-        let (counts, size) = ((policy.quorum.n, policy.quorum.r, policy.quorum.w), unit * 27 / 100);
+        let (counts, size) =
+            ((policy.quorum.n, policy.quorum.r, policy.quorum.w), small_print(unit));
         let quorum = label(&page::lesson::quorum(counts), at, Anchor::End, size);
         if let Some(mode) = policy.effective_mode() {
             let below = Point { y: middle + size * 6 / 5, ..at };
@@ -39,6 +58,9 @@ pub(super) fn draw(
         }
         out.text(&quorum, colors.muted);
         left = quorum.area.left;
+    }
+    if let Some(key) = key {
+        left = left.min(name_key(out, key, middle - small_print(unit) * 6 / 5, unit, colors));
     }
     let Some(headline) = &scene.headline else { return };
     let ink = match headline.tone {

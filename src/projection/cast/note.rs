@@ -93,7 +93,7 @@ pub(in crate::projection) fn states(
     {
         let is_essential = row.carts.len() == 1;
         states.push(Remark { texts: words::errand(errand), role: Role::Status, is_essential });
-    } else if row.answered.is_some() && row.carts.len() == 1 {
+    } else if row.answered.is_some() && row.carts.len() == 1 && !cart.value.is_expired {
         states.push(optional(words::NOW));
     }
     states

@@ -14,7 +14,7 @@ use crate::text::page::{self, ClientResult};
 impl ClientCards<'_> {
     pub(super) fn in_lesson(&self, client: &Client) -> Option<CardText> {
         match client.ended {
-            _ if !self.focus.is_lesson || !client.pending.is_empty() => None,
+            _ if !self.purpose.is_lesson() || !client.pending.is_empty() => None,
             Some(ended) if !self.focus.is_earlier(ended.op) => self.odd_read(client, ended),
             _ => self.before_its_turn(client),
         }

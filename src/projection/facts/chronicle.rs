@@ -1,17 +1,21 @@
 //! One key's story, as far as it has been read: what each node held, the requests and the messages that matter.
 //! Reading on only adds to it, so every earlier moment is a prefix.
 
+mod commands;
+mod gaps;
 mod holdings;
+mod partitions;
 mod reader;
 
 use crate::dynamo::ids::{Endpoint, NodeId, OpId};
 use crate::dynamo::message::ClientRequest;
+use crate::dynamo::node::Cluster;
 use crate::dynamo::version::{Record, Version};
 use crate::projection::request::QuorumProgress;
-use crate::scene::{End, NodeState, VersionLetter};
+use crate::scene::{End, NodeState, Order, VersionLetter};
 use crate::sim::flight::{Flight, Loss};
 use crate::text::page::sequence::Incident;
-use crate::time::SimTime;
+use crate::time::{SimDuration, SimTime};
 pub(in crate::projection) use reader::Reader;
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -31,6 +35,12 @@ pub(crate) struct Chronicle {
     pub entrances: Vec<(End, usize)>,
     /// The first column in which a copy or a reply has siblings.
     pub first_siblings: Option<usize>,
+    /// The first column in which clocks explain something else: a read repair, or a new rule for conflicts.
+    pub first_comparison: Option<usize>,
+    /// What the user did to the whole cluster, or to nodes without a lane.
+    pub remarks: Vec<String>,
+    /// When the nodes that joined or left were members.
+    pub memberships: BTreeMap<NodeId, Span>,
 }
 
 /// An event with its immediate effects.
@@ -53,6 +63,9 @@ pub(crate) enum Entry {
     Splits(usize),
     Heals,
     Incident(Endpoint, Incident),
+    Remark(usize),
+    /// This much time passes just before the column.
+    Gap(SimDuration),
 }
 
 /// The columns in which something begins and ends.
@@ -73,6 +86,10 @@ pub(crate) struct Holding {
     pub node: NodeId,
     pub span: Span,
     pub state: NodeState,
+    /// The rule for conflicts when it began.
+    pub order: Order,
+    /// The node's holding before this one.
+    previous: Option<usize>,
     /// Its own come first.
     pub versions: Vec<Held>,
 }
@@ -83,6 +100,8 @@ pub(crate) struct Held {
     pub custody: Custody,
     /// The copy that it's part of.
     pub copy: Rc<Record>,
+    /// Whether it's a tombstone that reads ignore by now.
+    pub is_expired: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -97,6 +116,8 @@ pub(crate) struct Call {
     pub request: Rc<ClientRequest>,
     pub span: Span,
     pub is_merge: bool,
+    /// The cluster's rules when it began.
+    pub cluster: Rc<Cluster>,
     /// Counts from 0. One client's overlapping requests have different rows.
     pub row: usize,
     /// Its quorum when the client stopped waiting.
@@ -125,9 +146,26 @@ pub(crate) struct Passage {
 pub(crate) struct Partition {
     pub span: Span,
     pub sides: Vec<Vec<Endpoint>>,
+    /// It names the direction if only one is cut.
+    pub label: String,
+    /// Whether it cuts off only nodes without a lane, so that a remark stands for it.
+    is_elsewhere: bool,
 }
 
 impl Chronicle {
+    /// Returns true if the node's previous band has the same label for this version.
+    pub fn repeats(&self, holding: &Holding, held: &Held) -> bool {
+        let is_alike = |old: &Held| {
+            old == held
+                && old.is_expired == held.is_expired
+                && (holding.order != Order::Clocks || old.copy.clock == held.copy.clock)
+        };
+        holding.previous.map(|at| &self.holdings[at]).is_some_and(|before| {
+            (before.state, before.order) == (NodeState::Up, holding.order)
+                && before.versions.iter().any(is_alike)
+        })
+    }
+
     pub fn call_of(&self, op: OpId) -> Option<usize> {
         self.calls.binary_search_by_key(&op, |call| call.request.op).ok()
     }

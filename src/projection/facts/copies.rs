@@ -78,7 +78,9 @@ impl<'a> Copies<'a> {
             }
             // A leader's log for a follower isn't a hint.
             if !policy.has_leaders() {
-                for hint in store.hints().iter().filter(|hint| hint.key.id == key) {
+                for hint in
+                    world.valid_hints(&host.node, world.now()).filter(|hint| hint.key.id == key)
+                {
                     add(hint.target, &hint.record, true);
                 }
             }
@@ -130,6 +132,7 @@ impl<'a> Copies<'a> {
         };
         let has_rival = !is_old && self.newest.len() > 1 && !policy.has_leaders();
         let mut value = self.live.value_in(self.source, version, copy.record, has_rival);
+        value.is_expired = self.source.world.has_expired(copy.replica.holder, version);
         let is_merge = self.source.index.is_merge(version.origin);
         // Only their clocks tell two versions of the same cart apart.
         let mut stored =

@@ -68,9 +68,11 @@ impl Story {
             (None, None) => trace.len(),
         };
         let mut story = Self::default();
-        for event in
-            trace[first..].iter().take(if extras.focus.is_lesson { usize::MAX } else { EVENTS_MAX })
-        {
+        for event in trace[first..].iter().take(if extras.purpose.is_lesson() {
+            usize::MAX
+        } else {
+            EVENTS_MAX
+        }) {
             if let Some(request) = request {
                 story.read_request(moment, request, event);
             }
@@ -213,11 +215,11 @@ fn is_taught(moment: Moment<'_>, errand: Errand) -> bool {
         Errand::Handoff => Omit::Handoff,
         Errand::ReadRepair | Errand::AntiEntropy | Errand::Purge => Omit::Repair,
         Errand::Transfer | Errand::Stay | Errand::Release => {
-            return !moment.extras.focus.is_lesson || moment.extras.focus.explains_placement;
+            return !moment.extras.purpose.is_lesson() || moment.extras.focus.explains_placement;
         }
         // A lesson's own words tell these.
         Errand::Answer | Errand::Join | Errand::LateArrival | Errand::LateReply => {
-            return !moment.extras.focus.is_lesson;
+            return !moment.extras.purpose.is_lesson();
         }
     })
 }

@@ -47,6 +47,10 @@ pub(in crate::projection) fn holders(moment: Moment<'_>, facts: &Facts) -> Vec<N
     facts.nodes.iter().filter(|row| row.is_holder()).for_each(|row| add(NodeId(row.glyph.id)));
     let walk: Vec<NodeId> = edge.cluster().view.ring.walk(key).collect();
     holders.order_by_key(|node| walk.iter().position(|it| it == node).unwrap_or(usize::MAX));
+    // Where every node is a replica, the hash would only shuffle the order in which the author named them.
+    if replicas(edge, key).len() == edge.hosts().len() && !moment.extras.purpose.is_lesson() {
+        holders.order();
+    }
     if let Some(all) = edge.names().several_centers() {
         holders.order_by_key(|node| all.center_of(*node));
     }

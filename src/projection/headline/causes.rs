@@ -32,7 +32,8 @@ impl<'a> Headlines<'a> {
                     return Some(text);
                 }
                 return self
-                    .with_unreachable_holders(operation, pin)
+                    .deleted_but_back(op)
+                    .or_else(|| self.with_unreachable_holders(operation, pin))
                     .or_else(|| self.read_of_unconfirmed(op, pin));
             }
             Outcome::Unknown => {

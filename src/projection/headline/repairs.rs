@@ -2,7 +2,7 @@
 
 use super::Headlines;
 use crate::dynamo::ids::by_number;
-use crate::projection::trace_index::{Pin, Subject};
+use crate::projection::trace_index::{Pin, Repair, Subject};
 use crate::text::log;
 
 impl Headlines<'_> {
@@ -12,7 +12,15 @@ impl Headlines<'_> {
         let world = self.history.world();
         let request = self.index.ledger.get(op)?;
         let since = self.index.pins.repairs_during(request.invoked_event..world.trace_length());
-        let repairs = || since.iter().filter(|it| it.key == request.key);
+        self.with_latest_repair(
+            text,
+            &Vec::from_iter(since.iter().filter(|it| it.key == request.key)),
+        )
+    }
+
+    pub(super) fn with_latest_repair(self, text: &str, repairs: &[&Repair]) -> Option<String> {
+        let world = self.history.world();
+        let repairs = || repairs.iter();
         let errand = repairs().next_back()?.errand;
         let nodes =
             by_number(repairs().filter(|it| it.errand == errand).map(|it| it.node).collect());

@@ -1,13 +1,15 @@
 //! A request's quorum as its coordinator reported it: what it needs, and which nodes have counted.
 
 use super::{Coordinated, RequestView};
+use crate::check::findings::Finding;
 use crate::dynamo::ids::{ClientId, KeyId, NodeId, OpId};
 use crate::dynamo::message::Part;
 use crate::dynamo::note::Note;
 use crate::dynamo::paxos::Phase;
 use crate::dynamo::quorum::plan::Replica;
+use crate::projection::cast::slots;
 use crate::projection::trace_index::TraceIndex;
-use crate::scene::{QuorumResult, ReplicaAnswer, RequestKind, RequestOutcome};
+use crate::scene::{CardTone, QuorumResult, ReplicaAnswer, RequestKind, RequestOutcome};
 use crate::sim::world::World;
 use crate::text::page::cast as words;
 use crate::time::SimTime;
@@ -30,10 +32,18 @@ pub(crate) struct QuorumProgress {
     pub counted: Vec<Replica>,
     pub conditions: Vec<Condition>,
     pub result: QuorumResult,
+    /// What is wrong with a read that has ended and isn't stale.
+    pub verdict: Option<Finding>,
     /// The stand-ins that were asked, without those that stayed silent.
     pub stand_ins: Vec<Replica>,
     /// From the coordinator's start to its time-out, while it waits.
     pub wait: Option<Range<SimTime>>,
+}
+
+impl QuorumProgress {
+    pub(crate) const fn tone(&self) -> CardTone {
+        if self.verdict.is_some() { CardTone::Warning } else { slots::tone(self.result) }
+    }
 }
 
 /// One row of slots.
@@ -110,6 +120,10 @@ impl RequestView<'_> {
             counted: counted.to_vec(),
             conditions,
             result: self.result(index, attempt),
+            verdict: index
+                .odd_read(request.op)
+                .filter(|_| self.ended == RequestOutcome::Ok)
+                .cloned(),
             stand_ins: heard.filter(|it| it.is_stand_in()).collect(),
             wait: attempt.and_then(|it| self.wait(world, it)),
         }

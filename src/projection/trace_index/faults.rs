@@ -53,6 +53,7 @@ impl TraceIndex {
             Command::Invoke(_) => return,
             Command::Seed(seed) => return self.on_seed(context, seed),
             Command::Fill(count) => return self.on_fill(context, *count),
+            Command::Wait(length) => (log::wait_begins(*length), None),
             Command::Traffic(traffic) => (log::traffic_set(*traffic), None),
             Command::Capacity(node, jobs) => {
                 let text = log::own_capacity_set(context.node(*node), *jobs);
@@ -169,6 +170,7 @@ impl TraceIndex {
             Command::Invoke(_)
             | Command::Seed(_)
             | Command::Fill(_)
+            | Command::Wait(_)
             | Command::Traffic(_)
             | Command::Capacity(..)
             | Command::Set(_)

@@ -58,6 +58,9 @@ impl TraceIndex {
             TraceKind::NoConnection(connection) => self.on_no_connection(context, connection),
             TraceKind::GaveUp(_, op, outcome) => self.on_gave_up(context, *op, *outcome),
             TraceKind::Job(job, step) => self.on_job(context, job, *step),
+            TraceKind::Waited(passed) => {
+                self.push_line(context, Importance::Outcome, log::wait_ended(*passed));
+            }
             TraceKind::Fired(..) => {}
         }
     }

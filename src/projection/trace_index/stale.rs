@@ -6,6 +6,7 @@ use crate::dynamo::ids::{OpId, by_number};
 use crate::scene::{Importance, LandmarkKind, RequestKind};
 use crate::sim::ledger::OpRecord;
 use crate::text::log;
+use crate::text::why::Wording;
 
 /// A read that missed an acknowledged write.
 #[derive(Clone, Copy, Debug)]
@@ -21,6 +22,9 @@ impl TraceIndex {
         let key = self.ledger.get(op).map(|read| read.key);
         let initial = key.and_then(|key| self.seeds.get(&key)).map(|seed| &seed.value);
         let Some(missed) = missed_by(&self.ledger, op, initial) else {
+            if let Some(finding) = self.judge_order(context, op, initial) {
+                self.odd_reads.insert(op, finding);
+            }
             return self.push_line(context, Importance::Outcome, found);
         };
         let Some((read, write)) = self.ledger.get(op).zip(self.ledger.get(missed.write)) else {
@@ -38,9 +42,12 @@ impl TraceIndex {
             && !self.ledger.before(op).any(is_newer);
         let (what, names) =
             (self.missed(context.names, missed), context.nodes(&by_number(answered().collect())));
-        let text = match is_simple {
-            true => log::stale_read(&found, &what, missed.before, &names),
-            false => {
+        let words = Wording { names: context.names, ledger: &self.ledger };
+        let mut returned = read.record.iter().flat_map(|record| &record.siblings);
+        let text = match returned.find_map(|it| words.lost_tie(write.op, it.origin)) {
+            Some(tie) => log::stale_by_tie(&tie, &found),
+            None if is_simple => log::stale_read(&found, &what, missed.before, &names),
+            None => {
                 log::missed_write(context.names.client(read.client), &what, missed.before, &found)
             }
         };

@@ -54,7 +54,7 @@ impl Subject {
         let (bars, mut rows) = match &focus.typed {
             Some(typed) => {
                 let bars = Bars::typed(&typed.history, focus.is_editable);
-                let rows = proof::of_typed(typed, &bars, moment.extras.is_export);
+                let rows = proof::of_typed(typed, &bars, moment.extras.purpose.is_export());
                 (bars, rows)
             }
             None => {

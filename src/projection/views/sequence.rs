@@ -11,7 +11,9 @@ mod in_flight;
 mod labels;
 mod lanes;
 mod painter;
+mod remarks;
 mod sides;
+mod slides;
 mod spacing;
 mod story;
 mod window;
@@ -19,12 +21,11 @@ mod window;
 use super::{Moment, notice};
 use crate::dynamo::ids::KeyId;
 use crate::projection::cast::TEXT;
-use crate::projection::clocks;
 use crate::projection::facts::Facts;
 use crate::projection::facts::chronicle::Reader;
-use crate::projection::layout::{LETTERS_LEAST, Layout};
+use crate::projection::layout::{LETTERS_LEAST, Layout, MARGIN};
 use crate::projection::picture::Picture;
-use crate::scene::{Order, Sequence};
+use crate::scene::{Purpose, Sequence};
 use crate::sim::history::BranchId;
 use crate::sim::traffic::Sample;
 use crate::text::page::{export, sequence as words};
@@ -33,6 +34,7 @@ use heads::Heads;
 use labels::Labels;
 use lanes::Lanes;
 use painter::Painter;
+use slides::Story;
 use spacing::Spacing;
 use std::rc::Rc;
 use window::Window;
@@ -52,11 +54,72 @@ struct Source {
     branch: BranchId,
     key: (KeyId, Rc<str>),
     visit: Option<Sample>,
-    order: Order,
+}
+
+/// The places of the columns, with all labels and arrows and without the dispensable ones.
+#[derive(Debug, Default)]
+struct Spacings {
+    full: Spacing,
+    thin: Spacing,
+}
+
+/// How a picture makes its story fit.
+#[derive(Clone, Copy)]
+enum Fit {
+    /// A phone keeps its scale.
+    Scroll,
+    /// The page fills its width, down to this scale.
+    Fill(f64),
+    Excerpt(Excerpt),
+    Slide(Story),
+}
+
+impl Fit {
+    fn of(labels: Labels<'_>, past: usize) -> Self {
+        let layout = labels.layout;
+        match (labels.excerpt, labels.moment.extras.purpose) {
+            (Some(excerpt), _) => Self::Excerpt(excerpt),
+            (_, Purpose::Slide | Purpose::Poster) => Self::Slide(Story::of(labels, past)),
+            _ if layout.is_desk => Self::Fill(
+                (ZOOMS[ZOOMS.len() - 1] * layout.least_letters).max(LETTERS_LEAST) / TEXT,
+            ),
+            _ => Self::Scroll,
+        }
+    }
+}
+
+impl Spacings {
+    /// Returns the full spacing if the story fits the stage that way, beside heads of the width `left`.
+    fn choose<'a>(
+        &mut self,
+        labels: Labels<'a>,
+        layout: &Layout,
+        (fit, past): (Fit, usize),
+        left: f64,
+    ) -> (Labels<'a>, &Spacing) {
+        let room = |scale: f64| f64::from(layout.size.width) / 10.0 / scale - MARGIN - left;
+        let page = room(Window::usual_scale(layout));
+        self.full.catch_up(labels, if matches!(fit, Fit::Fill(_)) { page } else { f64::MAX });
+        let fits = match fit {
+            Fit::Scroll | Fit::Excerpt(_) => true,
+            Fit::Fill(_) => {
+                past <= self.full.columns.len() && self.full.planned(past).reach <= page
+            }
+            Fit::Slide(story) => {
+                story.width(labels, &self.full) <= room((layout.least_letters / TEXT).max(1.0))
+            }
+        };
+        if fits {
+            return (labels, &self.full);
+        }
+        let labels = Labels { is_thin: true, ..labels };
+        self.thin.catch_up(labels, f64::MAX);
+        (labels, &self.thin)
+    }
 }
 
 #[derive(Debug, Default)]
-pub(super) struct SequenceCache(Option<(Source, Reader, Spacing)>);
+pub(super) struct SequenceCache(Option<(Source, Reader, Spacings)>);
 
 impl SequenceCache {
     pub fn draw(&mut self, moment: Moment<'_>, facts: &Rc<Facts>, stage: &Layout) -> Rc<Picture> {
@@ -68,45 +131,44 @@ impl SequenceCache {
             branch: history.current(),
             key: (key, Rc::clone(&selection.key)),
             visit: history.watched_visit().map(|(_, sample)| sample),
-            order: clocks::order(world),
         };
         self.0.take_if(|(known, ..)| *known != source);
-        let (_, reader, spacing) = self.0.get_or_insert_with(|| {
-            (source, Reader::new(history.beginning(), key), Spacing::default())
+        let (_, reader, spacings) = self.0.get_or_insert_with(|| {
+            (source, Reader::new(history.beginning(), key), Spacings::default())
         });
         reader.catch_up(moment);
         let chronicle = &reader.chronicle;
         let past = chronicle.columns.partition_point(|it| it.events.end <= world.trace_length());
         let has_calls = chronicle.calls.first().is_some_and(|it| it.span.start < past);
         if world.shop().is_some() && !(has_calls && reader.agrees_with(world)) {
-            let text = if extras.is_export { export::NO_TRAFFIC } else { words::NEEDS_A_VISIT };
+            let text =
+                if extras.purpose.is_export() { export::NO_TRAFFIC } else { words::NEEDS_A_VISIT };
             return Rc::new(Picture::of(notice::draw(stage, text), facts));
         }
         let excerpt = Excerpt::of(moment, chronicle, past);
-        let labels = Labels { moment, chronicle, layout: stage, excerpt };
-        spacing.catch_up(labels);
-
+        let labels = Labels { moment, chronicle, layout: stage, excerpt, is_thin: false };
+        let (fit, heads) = (Fit::of(labels, past), Heads::of(moment, stage));
         let mut layout = stage.without_controls();
-        let heads = Heads::of(moment, stage);
-        let is_still =
-            extras.is_export && excerpt.is_none() && extras.sequence.series_start.is_none();
-        let still = is_still.then(|| Window::still(&layout, labels, spacing, past, heads.width));
-        let mut lanes = Lanes::of(labels, facts, past, still);
-        if layout.presents && !extras.is_export {
+        let mut lanes = Lanes::of(labels, facts, past, None);
+        if layout.presents && !extras.purpose.is_export() {
             fit_lanes(&mut layout, &heads, &lanes);
         }
-        let window = if let Some(Excerpt { first, .. }) = excerpt {
-            Window::of_excerpt(&mut layout, labels, spacing, first..past, heads.width)
-        } else if extras.is_export {
-            Window::of_last_requests(
-                &mut layout,
-                labels,
-                spacing,
-                past,
-                (heads.width, lanes.least_height()),
-            )
-        } else {
-            Window::scrolled(&mut layout, spacing, past, heads.width, extras.sequence.offset)
+        let (labels, spacing) = spacings.choose(labels, &layout, (fit, past), heads.width);
+        let (left, offset) = (heads.width, extras.sequence.offset);
+        let window = match fit {
+            Fit::Scroll => Window::scrolled(&mut layout, spacing, past, left, offset),
+            Fit::Fill(least) => Window::fitted(&mut layout, spacing, past, (left, least), offset),
+            Fit::Excerpt(Excerpt { first, .. }) => {
+                Window::of_excerpt(&mut layout, labels, spacing, first..past, left)
+            }
+            Fit::Slide(story) => {
+                if extras.sequence.series_start.is_none() {
+                    // The columns in view don't depend on the lanes.
+                    let trial = story.window(&mut layout.clone(), labels, spacing, (left, 1.0));
+                    lanes = Lanes::of(labels, facts, past, Some(trial.visible().start..past));
+                }
+                story.window(&mut layout, labels, spacing, (left, lanes.least_height()))
+            }
         };
         heads.place(&mut layout, &mut lanes);
         let mut painter =
@@ -115,7 +177,9 @@ impl SequenceCache {
         let bands = painter.draw_bands();
         let (arrows, in_flight) = painter.draw_arrows();
         painter.draw_bars();
+        painter.draw_remarks();
         painter.draw_notes();
+        painter.label_held(&in_flight);
         painter.label_slow_copies(&in_flight);
         let parts = Rc::new(Sequence { bands, arrows, story: painter.story(), ..painter.frame() });
         let drawing = painter.finish(&parts);

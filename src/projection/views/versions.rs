@@ -119,7 +119,7 @@ fn draw_history(sheet: &mut Sheet<'_>, lineage: &Lineage<'_>, comparison: &Compa
 }
 
 const fn empty(moment: Moment<'_>) -> &'static str {
-    if moment.extras.is_export { words::EMPTY } else { labels::VERSIONS_EMPTY }
+    if moment.extras.purpose.is_export() { words::EMPTY } else { labels::VERSIONS_EMPTY }
 }
 
 /// How many versions the description lists.

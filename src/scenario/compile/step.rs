@@ -105,6 +105,7 @@ fn task(scope: &mut Scope<'_>, action: &Action, place: &Place<'_>) -> Option<Tas
             Command::Replace(node, name)
         }
         Action::Set(cluster) => return Some(set(scope, cluster, place)),
+        Action::Wait(length) => Command::Wait(within_a_run(scope, *length, place)),
         Action::Advance(length) => {
             return Some(Task::Advance(within_a_run(scope, *length, place)));
         }

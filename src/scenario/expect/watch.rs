@@ -86,6 +86,7 @@ fn can_change_what_is_held(event: &TraceEvent) -> bool {
         | TraceKind::Connects(_)
         | TraceKind::NoConnection(_) => false,
         TraceKind::Commanded(_)
+        | TraceKind::Waited(_)
         | TraceKind::Invoked(..)
         | TraceKind::Noted(..)
         | TraceKind::Answered(..)

@@ -152,6 +152,8 @@ pub enum Action {
     Increment(Box<Increment>),
     /// Changes how many jobs one node serves a second.
     Capacity(NodeCapacity),
+    /// Lets this much time pass as a step of its own, and skips the background rounds that can change nothing.
+    Wait(SimDuration),
 }
 
 /// When to stop running.

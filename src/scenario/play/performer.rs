@@ -1,10 +1,11 @@
 //! The state machine that executes script steps on a borrowed history.
 
-use super::super::compiled::{PlannedStep, Task};
+use super::super::compiled::{PlannedStep, Task, When};
 use super::super::expect::{Expected, Finding};
 use super::limit::ended_by;
 use super::{CheckedExpectation, Runner, ScriptState};
 use crate::dynamo::ids::OpId;
+use crate::sim::command::Command;
 use crate::sim::history::History;
 use crate::time::SimTime;
 use std::rc::Rc;
@@ -64,7 +65,9 @@ impl Performer {
                         return false;
                     }
                     match next.filter(|_| !self.script.is_cut) {
-                        Some(PlannedStep { task, .. }) => self.perform(history, task),
+                        Some(PlannedStep { task, .. }) => {
+                            self.perform(history, task, steps.get(self.step + 1))
+                        }
                         None => self.end(),
                     }
                 }
@@ -97,14 +100,22 @@ impl Performer {
         }
     }
 
-    fn perform(&mut self, history: &mut History, task: &Task) {
+    fn perform(&mut self, history: &mut History, task: &Task, next: Option<&PlannedStep>) {
         let mut runner = Runner { history, script: &mut self.script };
         runner.check_wait(task, self.step);
         match runner.goal_of(task) {
             Some(goal) => self.stage = Stage::Awaits(goal),
             None => {
                 let finding = runner.perform(task, self.step);
-                self.note(history, finding, Some(task));
+                match task {
+                    Task::Command(Command::Wait(length)) => {
+                        let end = self.script.at + *length;
+                        self.stage = Stage::Awaits(Goal::Time(
+                            next.and_then(fixed_time).map_or(end, |at| at.min(end)),
+                        ));
+                    }
+                    _ => self.note(history, finding, Some(task)),
+                }
             }
         }
     }
@@ -134,5 +145,13 @@ impl Performer {
 
     fn end(&mut self) {
         self.stage = self.script.until.map_or(Stage::Over, Stage::Ends);
+    }
+}
+
+/// Returns the time that a step names. A wait before it lasts only until then, as in a run that was saved mid-wait.
+fn fixed_time(step: &PlannedStep) -> Option<SimTime> {
+    match (step.when, &step.task) {
+        (When::At(at), _) | (_, &Task::UntilTime(at)) => Some(at),
+        _ => None,
     }
 }

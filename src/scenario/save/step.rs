@@ -51,6 +51,7 @@ pub(super) fn action(names: &Names, command: &Command) -> Action {
             from: write.endpoints(from),
             to: write.endpoints(to),
         })),
+        Command::Wait(length) => Action::Wait(*length),
         Command::Heal => Action::Heal(Heal::All(Switch::On(true))),
         Command::HealEnds(ends) => Action::Heal(Heal::Ends(write.endpoints(ends))),
         Command::Link(rule) => Action::Link(Box::new(write.link(rule))),

@@ -83,7 +83,7 @@ const FIELDS: &[OtherFields] = &[
     (&["unpause", "continue"], "resume", "[\"A\"]"),
     (&["bootstrap", "add_node"], "join", "[\"F\"]"),
     (&["decommission", "remove_node"], "leave", "[\"A\"]"),
-    (&["wait", "sleep"], "advance", "\"1s\""),
+    (&["sleep"], "advance", "\"1s\""),
     (&["split", "disconnect"], "partition", "[[\"A\"], [\"B\", \"C\"]]"),
     (&["assert"], "expect", "{\"op\": \"p1\", \"outcome\": \"ok\"}"),
     (&["repair"], "anti_entropy", "{\"between\": [\"A\", \"B\"]}"),

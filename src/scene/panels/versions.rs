@@ -66,7 +66,8 @@ impl Order {
 pub struct Sibling {
     /// Stable identity within the run.
     pub id: u32,
-    /// The items of the cart, or the plain value as the only item; empty for an empty cart.
+    /// The items of the cart, or the plain value as the only item; empty for an empty cart. A tombstone has
+    /// none, or a word that says that it has expired.
     pub items: Vec<Rc<str>>,
     pub tombstone: bool,
     /// Empty if the siblings share a clock.

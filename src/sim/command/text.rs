@@ -42,6 +42,7 @@ impl Display for Command {
                 groups.iter().try_for_each(|group| write!(formatter, " {}", List(group)))
             }
             Self::Cut(from, to) => write!(formatter, "partition {} to {}", List(from), List(to)),
+            Self::Wait(length) => write!(formatter, "wait {}us", length.as_us()),
             Self::Heal => formatter.write_str("heal"),
             Self::HealEnds(ends) => write!(formatter, "heal {}", List(ends)),
             Self::Link(rule) => rule.fmt(formatter),

@@ -1,6 +1,7 @@
 //! Independent copies of a run, and access to its past states.
 
 use super::{BranchId, Cursor, History};
+use crate::sim::trace::{TraceKind, find};
 use crate::sim::world::World;
 use crate::time::SimTime;
 use std::rc::Rc;
@@ -8,10 +9,13 @@ use std::rc::Rc;
 impl History {
     /// Returns the first world of the current branch that has at least `count` trace events.
     pub fn world_with_events(&self, count: u32) -> Rc<World> {
-        match count.checked_sub(1) {
-            Some(last) => self.branch().world_after(last, &self.here),
-            None => Rc::clone(self.beginning()),
-        }
+        let Some(last) = count.checked_sub(1) else { return Rc::clone(self.beginning()) };
+        let world = self.branch().world_after(last, &self.here);
+        // A command shares its step with the end of the wait that it cuts short.
+        let has_command = world.trace_length() > count
+            && find(self.whole_trace(), count)
+                .is_some_and(|it| matches!(it.kind, TraceKind::Commanded(_)));
+        if has_command { self.world_with_events(last) } else { world }
     }
 
     pub fn world_at(&self, cursor: Cursor) -> Rc<World> {

@@ -56,6 +56,7 @@ impl fmt::Display for TraceKind {
             Self::Connects(Connection { from, to, op, until }) => {
                 write!(formatter, "connect {from} {to} for {op} until {}", until.as_us())
             }
+            Self::Waited(length) => write!(formatter, "waited {}us", length.as_us()),
             Self::NoConnection(Connection { from, to, op, .. }) => {
                 write!(formatter, "no connection {from} {to} for {op}")
             }

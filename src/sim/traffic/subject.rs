@@ -37,7 +37,7 @@ impl Subject {
                 Self::Request(*op)
             }
             TraceKind::Fired(_, Timer::Term(key) | Timer::Reap(key)) => Self::Key(*key),
-            TraceKind::Fired(..) | TraceKind::Commanded(_) => Self::Cluster,
+            TraceKind::Fired(..) | TraceKind::Commanded(_) | TraceKind::Waited(_) => Self::Cluster,
         }
     }
 

@@ -50,7 +50,9 @@ impl World {
                 Event::Flight(_)
                 | Event::Visit { .. }
                 | Event::Reload { .. }
-                | Event::JobDone(_) => {}
+                | Event::JobDone(_)
+                | Event::Wake
+                | Event::WaitEnds => {}
                 event if self.is_canceled(event) => {}
                 Event::Timer { node, timer, .. } => ahead.timers.push((due.at, *node, *timer)),
                 Event::ClientTimeout { client, op, .. } => {

@@ -25,6 +25,7 @@ impl World {
     pub fn apply(&mut self, at: SimTime, command: &Rc<Command>, trace: &mut Trace) {
         self.now = self.now.max(at);
         self.steps += 1;
+        self.end_wait(trace);
         let cause = self.record(None, TraceKind::Commanded(Rc::clone(command)), trace);
         self.execute(command, cause, trace);
         if !matches!(command.as_ref(), Command::Invoke(_)) {
@@ -101,6 +102,7 @@ impl World {
             Command::AntiEntropy(from, to) => self.exchange(*from, *to, cause, trace),
             Command::Compact(nodes) => self.for_each(nodes, cause, trace, Self::compact),
             Command::Cleanup(nodes) => self.for_each(nodes, cause, trace, Self::clean_up),
+            Command::Wait(length) => self.begin_wait(*length, cause),
         }
     }
 

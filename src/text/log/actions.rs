@@ -44,6 +44,7 @@ pub fn command_name(names: &Names, command: &Command, flight: Option<&Flight>) -
         Command::Join(joined) => format!("{} joining", list(joined)),
         Command::Leave(of) => format!("{} leaving", nodes(of)),
         Command::Replace(of, _) => format!("the replacement of {}", node(*of)),
+        Command::Wait(length) => format!("the wait of {}", super::length(*length)),
         Command::Set(_) => "the rule change".to_owned(),
         Command::Deliver(_) => format!("the delivery of {which}"),
         Command::Drop(_) => format!("the loss of {which}"),

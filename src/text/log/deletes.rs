@@ -47,3 +47,18 @@ pub fn has_read_back(node: &str, ask: RequestSubject<'_>, is_everywhere: bool) -
 pub fn nothing_to_delete(ask: RequestSubject<'_>) -> String {
     format!("{} found nothing to delete.", ask.of())
 }
+
+/// Explains a read that returns a deleted value. `missed` names the nodes that answered and never got the delete.
+pub(crate) fn deleted_but_back<T: AsRef<str>>(
+    reader: &str,
+    value: &str,
+    tombstones: usize,
+    missed: &[T],
+) -> String {
+    let noun = if tombstones == 1 { "tombstone" } else { "tombstones" };
+    let read = format!("Deleted, but back: the {noun} expired. {reader} reads {value}");
+    match missed {
+        [] => format!("{read}."),
+        _ => format!("{read}, because {} missed the delete.", list(missed)),
+    }
+}

@@ -130,7 +130,7 @@ pub fn too_long(most: u32) -> String {
 }
 
 pub const fn nothing_to_play() -> &'static str {
-    "Nothing to play: try a put or a get first. To skip ahead, use “Let time pass” under Network."
+    "Nothing to play: try a put or a get first."
 }
 
 pub const fn not_remembered() -> &'static str {

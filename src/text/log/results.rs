@@ -151,3 +151,8 @@ pub(crate) const COUNTS_TWICE: &str = "counted more than once";
 pub(crate) fn counts_twice(node: &str) -> String {
     format!("{node} {COUNTS_TWICE}, as a stand-in.")
 }
+
+/// Reports a read that missed a write because that write lost a tie, not because a replica never got it.
+pub(crate) fn stale_by_tie(tie: &str, found: &str) -> String {
+    format!("Stale read: {tie} {found}")
+}

@@ -1,8 +1,48 @@
-//! Notices about time that passed by itself, and about repairs that won't come.
+//! Sentences about waits, about time that passed by itself, and about repairs that won't come.
 
-use super::{length, nothing_to_play};
+use super::{length, list, nothing_to_play};
 use crate::check::forecast::Forecast;
 use crate::time::SimDuration;
+
+/// What went away during a wait.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct Lapses {
+    pub tombstones: usize,
+    pub hints: usize,
+    pub values: usize,
+    /// The tombstones that nodes removed from their disks.
+    pub reaped: usize,
+}
+
+pub(crate) const NOTHING_LAPSED: &str = "nothing expired, and nothing was repaired.";
+pub(crate) const COPIES_CHANGED: &str = "some copies were updated.";
+
+pub(crate) fn wait_begins(wait: SimDuration) -> String {
+    format!("A wait of {} begins.", length(wait))
+}
+
+pub(crate) fn wait_ended(passed: SimDuration) -> String {
+    format!("{} passed.", rounded(passed))
+}
+
+/// Begins the headline after a wait.
+pub(crate) fn later(passed: SimDuration) -> String {
+    format!("{} later:", rounded(passed))
+}
+
+/// Continues [`later`], unless nothing went away.
+pub(crate) fn lapsed(Lapses { tombstones, hints, values, reaped }: Lapses) -> Option<String> {
+    let some = |(count, noun): (usize, &str)| {
+        (count > 0).then(|| format!("{count} {noun}{}", if count == 1 { "" } else { "s" }))
+    };
+    let expired = [(tombstones, "tombstone"), (hints, "hint"), (values, "value")];
+    let expired = Vec::from_iter(expired.into_iter().filter_map(some));
+    let expired = (!expired.is_empty()).then(|| format!("{} expired", list(&expired)));
+    let verb = if reaped == 1 { "was" } else { "were" };
+    let removed = some((reaped, "tombstone")).map(|what| format!("{what} {verb} removed"));
+    let clauses = Vec::from_iter(expired.into_iter().chain(removed));
+    (!clauses.is_empty()).then(|| clauses.join(", and ") + ".")
+}
 
 pub(crate) fn recovered_after(passed: SimDuration) -> String {
     format!("{} passed, until the other nodes had noticed.", rounded(passed))

@@ -1,6 +1,5 @@
 //! Text for the carts on cards and messages.
 
-use super::time_stamp;
 use crate::scene::{FlightLabel, HeldValue, KeyCount};
 use crate::text::log;
 use crate::text::terms::LOG_ENTRY;
@@ -36,9 +35,9 @@ fn first_items<T: AsRef<str>>(items: &[T], kept: usize, rest: &str) -> String {
     shown.join(", ") + if kept < items.len() { rest } else { "" }
 }
 
-/// Formats a timestamp for a card, to the millisecond.
-pub(crate) fn short_stamp(us: i64) -> String {
-    time_stamp(if us == i64::MIN { us } else { us - us % 1_000 })
+/// Rounds a timestamp in microseconds to a whole millisecond, as the Versions view does.
+pub(crate) fn in_whole_ms(us: i64) -> i64 {
+    if us == i64::MIN { us } else { us.saturating_add(500).div_euclid(1_000) * 1_000 }
 }
 
 /// Describes a version in full, for screen readers and tooltips.

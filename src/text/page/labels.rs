@@ -60,6 +60,7 @@ pub const KEEP: &str = "Keep only this";
 pub const EMPTY_CART: &str = "empty cart";
 /// A deleted value.
 pub const TOMBSTONE: &str = "deleted";
+pub(crate) const EXPIRED_TOMBSTONE: &str = "tombstone expired";
 
 pub const QUORUM: &str = "Quorum";
 pub const N_MEANING: &str = "copies";
@@ -203,6 +204,7 @@ pub const REPLAY: &str = "Replay";
 pub const RULES: &str = "Rules";
 pub const NETWORK_TAB: &str = "Network";
 pub const RUN_AHEAD: &str = "Press Play to see what happens.";
+pub(crate) const WAIT: &str = "Wait";
 pub const WAIT_TITLE: &str = "Let time pass";
 pub const WAIT_ABOUT: &str = "Skip ahead until hints and tombstones expire, or anti-entropy runs.";
 pub const NETWORK_TITLE: &str = "Network conditions";

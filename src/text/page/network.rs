@@ -10,7 +10,7 @@ use crate::time::SimDuration;
 
 pub use crate::text::released::law_of;
 
-/// The durations and labels of the "Let time pass" buttons.
+/// The durations and labels of the Wait menu.
 pub const WAITS: [(SimDuration, &str); 5] = [
     (SimDuration::from_s(1), "1 s"),
     (SimDuration::from_s(60), "1 min"),

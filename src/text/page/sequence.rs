@@ -1,8 +1,11 @@
 //! The words of the Sequence view.
 
+pub(crate) mod remarks;
+
 use super::{cast, merging};
 use crate::dynamo::crdt::Update;
 use crate::dynamo::ids::NodeId;
+use crate::dynamo::quorum::level::Level;
 use crate::scene::{NodeState, QuorumResult};
 use crate::sim::flight::Loss;
 use crate::sim::names::Names;
@@ -12,7 +15,6 @@ use std::rc::Rc;
 
 pub(crate) const WINDOW: &str = "The diagram. It scrolls sideways.";
 pub(crate) const STORY: &str = "What happened, in order";
-pub(crate) const PARTITION: &str = "partition";
 pub(crate) const HEALS: &str = "The partition ends.";
 pub(crate) const OTHER_NODES: &str = "other nodes";
 pub(crate) const NEEDS_A_VISIT: &str =
@@ -22,6 +24,9 @@ pub(crate) const MERGE: &str = "merge";
 pub(crate) const LOST: [&str; 2] = ["saved, but lost", "lost"];
 pub(crate) const WAITING: &str = "waiting";
 pub(crate) const STALE: &str = "stale";
+pub(crate) const WENT_BACK: &str = ": back in time";
+pub(crate) const EXPIRED: &str = "expired";
+pub(crate) const TOMBSTONE_EXPIRED: &str = "tombstone expired";
 pub(crate) const OLDER: &str = "older";
 pub(crate) const ON_THE_WAY: &str = "on the way";
 /// A longer key would crowd out its value.
@@ -45,6 +50,30 @@ pub(crate) enum Incident {
     Leads,
     /// The node has replaced its data with this leader's.
     Rebuilt(NodeId),
+    /// A copy with the same timestamp as the node's own has lost to it.
+    LostTie,
+    HintExpired,
+    /// The user has told a node to do this, or done it to the node.
+    Told(Intervention),
+}
+
+/// What the user can do to one node, besides stopping it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Intervention {
+    Join,
+    Leave,
+    ReplacedBy(NodeId),
+    Restore,
+    Suspect(NodeId),
+    Trust(NodeId),
+    HandOff(NodeId),
+    Compare(NodeId),
+    Follow(NodeId),
+    Promote,
+    Compact,
+    CleanUp,
+    /// In jobs a second.
+    Capacity(Option<u32>),
 }
 
 impl Incident {
@@ -69,6 +98,28 @@ pub(crate) fn incident(incident: Incident, names: &Names) -> String {
         Incident::Rebuilt(leader) => format!("rebuilt from {}", names.node(leader)),
         Incident::Wiped => "disk wiped".to_owned(),
         Incident::Purged => "tombstone purged".to_owned(),
+        Incident::LostTie => "loses the tie".to_owned(),
+        Incident::HintExpired => "hint expired".to_owned(),
+        Incident::Told(what) => intervention(what, names),
+    }
+}
+
+fn intervention(what: Intervention, names: &Names) -> String {
+    match what {
+        Intervention::Join => "joins".to_owned(),
+        Intervention::Leave => "leaves".to_owned(),
+        Intervention::ReplacedBy(node) => format!("replaced by {}", names.node(node)),
+        Intervention::Restore => "disk restored".to_owned(),
+        Intervention::Suspect(node) => format!("suspects {}", names.node(node)),
+        Intervention::Trust(node) => format!("trusts {}", names.node(node)),
+        Intervention::HandOff(node) => format!("hands off to {}", names.node(node)),
+        Intervention::Compare(node) => format!("compares with {}", names.node(node)),
+        Intervention::Follow(node) => format!("told to follow {}", names.node(node)),
+        Intervention::Promote => "promoted".to_owned(),
+        Intervention::Compact => "compacts".to_owned(),
+        Intervention::CleanUp => "cleans up".to_owned(),
+        Intervention::Capacity(Some(jobs)) => format!("{jobs} jobs a second"),
+        Intervention::Capacity(None) => "usual capacity".to_owned(),
     }
 }
 
@@ -118,6 +169,28 @@ pub(crate) fn update(update: &Update) -> (&'static str, Rc<str>) {
 
 pub(crate) fn took(time: SimDuration) -> String {
     super::visits::ms(time)
+}
+
+pub(crate) fn held_for(receiver: &str) -> String {
+    format!("held for {receiver}")
+}
+
+/// Marks the left and the right edge, beyond which these many requests lie.
+pub(crate) fn out_of_sight(hidden: [usize; 2]) -> [Option<String>; 2] {
+    let requests = |count: usize| if count == 1 { "request" } else { "requests" };
+    let [earlier, later] = hidden.map(|count| (count > 0).then_some(count));
+    [
+        earlier.map(|count| format!("← {count} earlier {}", requests(count))),
+        later.map(|count| format!("{count} later {} →", requests(count))),
+    ]
+}
+
+/// Names what a request asks for beyond the cluster's rules, as in "W = 1".
+pub(crate) fn terms(counts: &[(&str, Level)], ttl: Option<SimDuration>) -> Option<String> {
+    let counts = counts.iter().map(|(name, level)| format!("{name} = {}", super::level(*level)));
+    let ttl = ttl.map(|it| format!("TTL {}", log::length(it)));
+    let all = Vec::from_iter(counts.chain(ttl));
+    (!all.is_empty()).then(|| all.join(cast::BETWEEN_NOTES))
 }
 
 pub(crate) fn stamped(time: &str) -> String {

@@ -100,7 +100,7 @@ pub fn idle(length: SimDuration) -> String {
         0 => format!("0.{:03} ms gap", length.as_us()),
         ms @ 1..1_000 => format!("{ms} ms gap"),
         _ if tenths < 1_000 => format!("{}.{} s gap", tenths / 10, tenths % 10),
-        _ => format!("{} s gap", tenths / 10),
+        _ => format!("{} gap", crate::text::log::length(SimDuration::from_s(tenths / 10))),
     }
 }
 
@@ -138,7 +138,7 @@ mod tests {
     fn idle_labels_round_down() {
         let said = [17, 999, 1_000, 2_149, 99_999, 100_000, 3_600_000]
             .map(|ms| idle(SimDuration::from_ms(ms)));
-        let wanted = ["17 ms", "999 ms", "1.0 s", "2.1 s", "99.9 s", "100 s", "3600 s"];
+        let wanted = ["17 ms", "999 ms", "1.0 s", "2.1 s", "99.9 s", "100 s", "1 hour"];
         for (said, length) in said.iter().zip(wanted) {
             assert!(said.contains(length), "{said} lacks {length}");
         }

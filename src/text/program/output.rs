@@ -60,6 +60,19 @@ pub(crate) fn only_last_step(format: &str, last: usize) -> String {
     )
 }
 
+pub(crate) fn no_room(format: &str, hidden: usize, requests: usize) -> String {
+    format!(
+        "{format} leaves out {hidden} of {requests} requests; pick up to twelve with --steps, or write --to steps.zip"
+    )
+}
+
+pub(crate) fn other_keys(shown: &str, other: &str, requests: usize) -> String {
+    let requests = crate::text::log::many(requests, "request");
+    format!(
+        "the diagram shows \"{shown}\", and leaves out {requests} for other keys; choose one with --key, such as \"{other}\""
+    )
+}
+
 pub(crate) fn only_one_request(step: usize) -> String {
     format!("request.gif starts at the request in step {step}; write --to run.gif for every step")
 }

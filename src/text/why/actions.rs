@@ -182,6 +182,7 @@ impl Wording<'_> {
                 format!("{} was limited to {}", node(of), log::jobs_a_second(*jobs))
             }
             Command::Capacity(of, None) => format!("{} got its usual capacity back", node(of)),
+            Command::Wait(length) => format!("{} passed", log::length(*length)),
             Command::Fill(_) => "The carts were stored".to_owned(),
             Command::Traffic(Some(_)) => "The shop opened".to_owned(),
             Command::Traffic(None) => "The shop closed".to_owned(),

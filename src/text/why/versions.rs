@@ -5,6 +5,8 @@ use crate::check::why::{has_received, removed_items, returned_items};
 use crate::dynamo::clock::VectorClock;
 use crate::dynamo::ids::{OpId, by_number};
 use crate::dynamo::message::Outcome;
+use crate::dynamo::policy::Versioning;
+use crate::dynamo::precedence::replaces;
 use crate::dynamo::version::{Record, Version};
 use crate::sim::ledger::{OpRecord, Resolution};
 use crate::text::log;
@@ -155,9 +157,41 @@ impl Wording<'_> {
         Some(self.ledger.get(op)?.written.as_ref()?.timestamp_us)
     }
 
+    /// Names the rule that ranks two writes with one timestamp. It follows the order of a cell's `Content`.
+    fn tie_rule(self, write: OpId, winner: OpId) -> &'static str {
+        let expiry = |op| self.ledger.get(op)?.written.as_ref()?.row.as_ref()?.expires_at();
+        match (expiry(winner), expiry(write)) {
+            _ if self.ledger.get(winner).is_some_and(OpRecord::is_delete) => {
+                "a tombstone wins a tie"
+            }
+            (Some(_), None) => "a value that expires wins a tie",
+            (Some(late), Some(early)) if late > early => "the later expiry wins a tie",
+            _ => "the larger value wins a tie",
+        }
+    }
+
+    /// Says that `write` lost to `winner`, if both have the same timestamp.
+    pub(crate) fn lost_tie(self, write: OpId, winner: OpId) -> Option<String> {
+        let (lost, kept) = (self.ledger.get(write)?, self.ledger.get(winner)?);
+        let (low, high) = (lost.written.as_ref()?, kept.written.as_ref()?);
+        let is_tie = lost.resolution == Some(Resolution::Timestamp)
+            && lost.update().is_none()
+            && lost.key == kept.key
+            && low.timestamp_us == high.timestamp_us
+            && replaces(Versioning::LastWriteWins, high, low);
+        is_tie.then(|| {
+            format!(
+                "{} lost a tie with {}. Both have the timestamp {}, and {}.",
+                self.written(write),
+                self.written(winner),
+                time_stamp(high.timestamp_us),
+                self.tie_rule(write, winner)
+            )
+        })
+    }
+
     pub(super) fn outranked(self, who: &str, write: OpId, winner: OpId) -> String {
         let (loser, kept) = (self.written(write), self.written(winner));
-        let is_delete = self.ledger.get(winner).is_some_and(OpRecord::is_delete);
         match (self.timestamp(winner), self.timestamp(write)) {
             _ if self.ledger.get(write).is_some_and(|it| it.update().is_some()) => {
                 format!("On {who}, a subtotal without {loser} won, because its version was higher.")
@@ -170,7 +204,7 @@ impl Wording<'_> {
             (Some(high), Some(low)) if high == low => format!(
                 "On {who}, {kept} won over {loser}. Both have the timestamp {}, and {}.",
                 time_stamp(high),
-                if is_delete { "a tombstone wins a tie" } else { "the tie goes by value" }
+                self.tie_rule(write, winner)
             ),
             _ => format!("On {who}, {kept} won over {loser} by its timestamp."),
         }

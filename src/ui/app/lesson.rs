@@ -8,8 +8,8 @@ use crate::text::page::{labels, lesson as words, with_mode};
 use crate::ui::attributes::aria_bool;
 use crate::ui::components::{
     ClientCard, ClientPad, CutRow, HoldAllBar, LessonCard, LessonNav, MessageInspector, Notices,
-    PuzzleRules, QuorumCard, ReplicasCard, RequestCard, ThinTransport, WaitingList, WhyCard,
-    part_name,
+    PuzzleRules, QuorumCard, ReplicasCard, RequestCard, ThinTransport, WaitCard, WaitingList,
+    WhyCard, part_name,
 };
 use crate::ui::stage::overflow_style;
 use std::rc::Rc;
@@ -163,7 +163,12 @@ impl App {
                 </>
             },
             LessonPanel::Rules => self.rules(),
-            LessonPanel::Network => self.network(scene),
+            LessonPanel::Network => html! {
+                <key="network-and-time">
+                    { self.network(scene) }
+                    <WaitCard />
+                </>
+            },
             LessonPanel::Key | LessonPanel::Versions | LessonPanel::Diagram => Html::default(),
         }
     }

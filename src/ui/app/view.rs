@@ -9,7 +9,6 @@ use crate::ui::components::icons::{Icon, icon};
 use crate::ui::components::{
     Blank, BlankScreen, ComparisonView, Editable, FlightList, Help, Lessons, LinkCode, LiveRegion,
     NetworkCard, Notices, PartitionCard, PutDialog, RulesCard, ShareDialog, TopBar, TrafficStrip,
-    WaitCard,
 };
 use crate::ui::link::AppLink;
 use crate::ui::motion::Motion;
@@ -92,7 +91,6 @@ impl App {
                     <PartitionCard panel={scene.partition.clone()} draft={self.partition_draft.clone()}
                         on_draft={&callbacks.on_partition_draft} />
                 </NetworkCard>
-                <WaitCard />
             </>
         }
     }

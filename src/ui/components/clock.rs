@@ -56,7 +56,7 @@ pub(crate) fn shared_clock(entries: &[ClockEntry]) -> Html {
 
 /// Formats a version's value on one line.
 pub(crate) fn sibling_text(sibling: &Sibling) -> Rc<str> {
-    if sibling.tombstone {
+    if sibling.tombstone && sibling.items.is_empty() {
         Rc::from(labels::TOMBSTONE)
     } else if sibling.items.is_empty() {
         Rc::from(labels::EMPTY_CART)

@@ -109,6 +109,7 @@ fn run_items(bar: &WorkbenchBar, link: &AppLink) -> Html {
             { menu_item("start-over", labels::START_OVER, link.sends(FileMsg::StartOver)) }
             { for replay.then(|| menu_item("replay", labels::REPLAY, link.sends(FileMsg::Replay))) }
             { menu_item("save-file", labels::SAVE_TIP, link.sends(FileMsg::Save)) }
+            { super::wait::wait_row() }
             <fieldset class="menu-group earlier-runs" hidden={bar.earlier_runs.is_empty()}>
                 <legend>{ workbench::EARLIER_RUNS }</legend>
                 <div>{ for bar.earlier_runs.iter().map(earlier) }</div>

@@ -6,6 +6,7 @@ use super::choice::{Choice, SelectOption};
 use super::icons::{Icon, icon};
 use super::seek::Seek;
 use super::shop::ShopSwitch;
+use super::wait::WaitMenu;
 use crate::app::{LessonMsg, Playback, Playhead, ShopPanel, Speed, TimeMsg, ViewMsg};
 use crate::scene::{BranchPanel, FlightRole, Timeline, Wait};
 use crate::text::page::{self, labels, workbench};
@@ -39,6 +40,7 @@ pub(crate) fn Transport(props: &TransportProps) -> Html {
     html! {
         <div class="transport" role="group" aria-label={labels::TIME}>
             { buttons(position) }
+            <WaitMenu />
             <ShopSwitch panel={props.shop} />
             { seek(position.now, &props.picture) }
             <span class="flight-count muted">{ waits.map(|waits| page::waits(waits)) }</span>
@@ -89,6 +91,7 @@ pub(crate) fn seek_row(
     html! {
         <div class="transport" role="group" aria-label={labels::TIME}>
             { some_buttons(position, ButtonSet::Jumps) }
+            <WaitMenu />
             { seek(position.now, picture) }
             <span class="now" translate="no" data-testid="now">{ page::time(position.now) }</span>
             <SpeedChoice speed={position.speed} />

@@ -28,3 +28,19 @@ pub(crate) fn use_glide(card: Area, stage: Size) -> Glide {
     (*place, *size) = (now, stage);
     glide.clone()
 }
+
+/// Starts a sideways stretch from the last zoom to a new one. Resizing the stage rescales at once.
+#[hook]
+pub(crate) fn use_rescale(zoom: i32, stage: Size) -> Glide {
+    let state = use_mut_ref(|| (zoom, stage, Glide::default()));
+    let (last, size, glide) = &mut *state.borrow_mut();
+    if *size != stage {
+        *glide = Glide::default();
+    } else if *last != zoom {
+        let class = if glide.class == Some("rescales") { "rescales-again" } else { "rescales" };
+        let style = format!("--from-scale:{}%", 100 * *last / zoom.max(1));
+        *glide = Glide { class: Some(class), style };
+    }
+    (*last, *size) = (zoom, stage);
+    glide.clone()
+}

@@ -2,9 +2,9 @@
 
 use super::node_button::over;
 use crate::app::sequence::SequenceMsg;
-use crate::scene::{Area, Sequence, Size};
+use crate::scene::{Area, Sequence, Size, px};
 use crate::text::page::sequence as words;
-use crate::ui::hooks::{Glide, use_glide};
+use crate::ui::hooks::{Glide, use_glide, use_rescale};
 use crate::ui::link::use_link;
 use std::rc::Rc;
 use web_sys::{Element, HtmlElement};
@@ -70,14 +70,23 @@ pub(super) fn story(sequence: &Sequence) -> Html {
 pub(super) struct FollowProps {
     /// The offset that shows the playhead.
     pub offset: i32,
+    pub zoom: i32,
+    /// The left of the window, which stays in place while the scale changes.
+    pub left: i32,
     pub size: Size,
     pub children: Html,
 }
 
-/// Slides the diagram when the playhead needs more room.
+/// Slides the diagram when the playhead needs more room, and lets its scale glide.
 #[component]
 pub(super) fn Follow(props: &FollowProps) -> Html {
     let Glide { class, style } =
         use_glide(Area { left: -props.offset, ..Area::default() }, props.size);
-    html! { <g class={classes!("sequence", class)} ~style={style}>{ props.children.clone() }</g> }
+    let rescale = use_rescale(props.zoom, props.size);
+    let origin = format!("transform-origin:{}px 0;{}", px(props.left), rescale.style);
+    html! {
+        <g class={rescale.class} ~style={origin}>
+            <g class={classes!("sequence", class)} ~style={style}>{ props.children.clone() }</g>
+        </g>
+    }
 }

@@ -1,6 +1,8 @@
 //! Compares the Sequence view with the trace, and with the stores of a replay.
 
 mod excerpts;
+mod fit;
+mod told;
 
 use super::runs::{self, Dice};
 use super::{KEY, play, put, selection, shape, stage_of};
@@ -15,6 +17,7 @@ use crate::sim::history::{Cursor, History};
 use crate::sim::trace::{TraceEvent, TraceKind, find};
 use crate::sim::world::{Health, Host};
 use crate::text::log;
+use crate::text::page::sequence as words;
 use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -140,6 +143,9 @@ fn bands_are_labelled(stage: &Stage, sequence: &Sequence) -> bool {
         .marks()
         .filter_map(|it| if let Mark::Text(label) = it { Some(label) } else { None });
     let labels = Vec::from_iter(labels);
+    let says = |text: &str, value: &str| {
+        text == value || value == log::deleted() && text.ends_with(words::EXPIRED)
+    };
     sequence.bands.iter().filter(|it| it.state == NodeState::Up && it.copies.len() <= 3).all(
         |band| {
             let (x, y) = (
@@ -151,7 +157,7 @@ fn bands_are_labelled(stage: &Stage, sequence: &Sequence) -> bool {
             });
             band.copies
                 .iter()
-                .all(|(value, _)| value.len() > 16 || near.clone().any(|it| it.text == *value))
+                .all(|(value, _)| value.len() > 16 || near.clone().any(|it| says(&it.text, value)))
         },
     )
 }

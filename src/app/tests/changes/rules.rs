@@ -16,7 +16,7 @@ use crate::export::svg;
 use crate::scenario;
 use crate::scene::{CardTone, End, Mark, Size, Stage, StageNeeds, StageView};
 use crate::sim::ledger::Ledger;
-use crate::text::page::carts::short_stamp;
+use crate::text::page::carts::in_whole_ms;
 use crate::text::page::{cast, clock_offset, ring::Errand};
 
 const CLOCKS: ChangeMsg = ChangeMsg::Rule(RuleChange::Choose(ConflictRule::VectorClocks));
@@ -94,7 +94,9 @@ fn conflicting_copies_show_their_timestamps() {
         update(&mut model, ViewMsg::ShowView(view));
         let picture = svg(&model.scene());
         for write in Ledger::of(model.history.trace()).iter() {
-            let stamp = short_stamp(write.written.as_ref().unwrap().timestamp_us);
+            let stamp = crate::text::page::time_stamp(in_whole_ms(
+                write.written.as_ref().unwrap().timestamp_us,
+            ));
             assert!(picture.contains(&stamp), "{view:?} lacks {stamp}");
         }
     }

@@ -1,13 +1,13 @@
 //! Follows what each node holds. The trace has every copy that a node stores. For all other changes, such as a wipe
 //! or an expiry, it's only the cue to look at the replayed world.
 
-use super::{Custody, Entry, Held, Holding, Partition, Reader, Span};
+use super::{Custody, Entry, Held, Holding, Reader, Span};
 use crate::dynamo::ids::{KeyId, NodeId, OpId};
 use crate::dynamo::node::Node;
 use crate::dynamo::note::Note;
 use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::version::Record;
-use crate::projection::partition::Groups;
+use crate::projection::clocks::order;
 use crate::scene::{NodeState, VersionLetter};
 use crate::sim::command::Command;
 use crate::sim::trace::TraceKind;
@@ -41,7 +41,12 @@ pub(super) fn needs_world(kind: &TraceKind, shown: KeyId, has_log: bool) -> bool
 }
 
 fn held(copy: &Rc<Record>, custody: Custody) -> impl Iterator<Item = Held> {
-    let part = move |version| Held { version: Rc::clone(version), custody, copy: Rc::clone(copy) };
+    let part = move |version| Held {
+        version: Rc::clone(version),
+        custody,
+        copy: Rc::clone(copy),
+        is_expired: false,
+    };
     copy.siblings.iter().map(part)
 }
 
@@ -117,19 +122,30 @@ impl Reader {
             };
             self.hold(host.node.id(), state, self.versions(host.node.id()).to_vec());
         }
-        let (sides, now) = (Groups::of(world).all().to_vec(), self.now());
-        let partitions = &mut self.chronicle.partitions;
-        match partitions.last_mut().filter(|it| it.span.end.is_none()) {
-            Some(standing) if standing.sides == sides => return,
-            Some(standing) => {
-                standing.span.end = Some(now);
-                self.column.entries.push(Entry::Heals);
-            }
-            None => {}
+        for host in world.hosts().iter().filter(|it| it.node.has_left()) {
+            let now = self.now();
+            let span = self.chronicle.memberships.entry(host.node.id()).or_insert(Span::open(0));
+            span.end.get_or_insert(now);
         }
-        if !sides.is_empty() {
-            self.column.entries.push(Entry::Splits(partitions.len()));
-            partitions.push(Partition { span: Span::open(now), sides });
+    }
+
+    /// Begins new bands for the tombstones that have expired by now. No event marks that moment.
+    pub(super) fn read_expiries(&mut self) {
+        let nodes = Vec::from_iter(self.current.keys().copied());
+        self.next_expiry = None;
+        for node in nodes {
+            if self.versions(node).iter().any(|it| it.version.value.is_tombstone()) {
+                self.hold(node, self.state(node), self.versions(node).to_vec());
+            }
+        }
+    }
+
+    fn mark_expired(&mut self, node: NodeId, versions: &mut [Held]) {
+        for held in versions.iter_mut().filter(|it| it.version.value.is_tombstone()) {
+            let expiry = self.world.tombstone_expiry(node, &held.version);
+            held.is_expired = expiry.is_some_and(|at| at <= self.column.at);
+            let ahead = expiry.filter(|_| !held.is_expired);
+            self.next_expiry = self.next_expiry.into_iter().chain(ahead).min();
         }
     }
 
@@ -144,8 +160,13 @@ impl Reader {
         })
     }
 
-    fn hold(&mut self, node: NodeId, state: NodeState, versions: Vec<Held>) {
-        if self.state(node) == state && self.versions(node) == versions {
+    fn hold(&mut self, node: NodeId, state: NodeState, mut versions: Vec<Held>) {
+        if state == NodeState::Up {
+            self.mark_expired(node, &mut versions);
+        }
+        let mut pairs = self.versions(node).iter().zip(&versions);
+        let has_same_expiries = pairs.all(|(old, new)| old.is_expired == new.is_expired);
+        if self.state(node) == state && self.versions(node) == versions && has_same_expiries {
             return;
         }
         let now = self.now();
@@ -156,11 +177,12 @@ impl Reader {
         if versions.windows(2).any(|pair| pair[0].custody == pair[1].custody) {
             self.chronicle.first_siblings.get_or_insert(now);
         }
-        let holding = Holding { node, span: Span::open(now), state, versions };
+        let (order, previous) = (order(&self.world), self.current.get(&node).copied());
+        let holding = Holding { node, span: Span::open(now), state, order, previous, versions };
         let holdings = &mut self.chronicle.holdings;
         if let Some(last) = self.current.get(&node).map(|at| &mut holdings[*at]) {
             if last.span.start == now {
-                *last = holding;
+                *last = Holding { previous: last.previous, ..holding };
                 return;
             }
             last.span.end = Some(now);

@@ -1,20 +1,24 @@
 //! Reads the trace's new events into a chronicle.
 
+use super::gaps::Gaps;
 use super::holdings::needs_world;
 use super::{Call, Chronicle, Column, Custody, Entry, Passage, Span};
 use crate::dynamo::ids::{Endpoint, KeyId, NodeId, OpId};
 use crate::dynamo::message::{ClientRequest, MessageKind, RequestBody};
-use crate::dynamo::note::{DecisionStep, Note};
+use crate::dynamo::note::{DecisionStep, HintFate, Note};
 use crate::projection::clocks;
+use crate::projection::facts::stored;
 use crate::projection::request::RequestView;
 use crate::projection::views::Moment;
 use crate::projection::why::end;
 use crate::scene::{Order, QuorumResult};
-use crate::sim::command::{ClientOp, Command};
+use crate::sim::command::ClientOp;
 use crate::sim::flight::{Flight, FlightId, Loss};
 use crate::sim::trace::{TraceEvent, TraceKind, find, place};
 use crate::sim::world::World;
 use crate::text::page::sequence::Incident;
+use crate::time::SimTime;
+use std::cmp::Ordering;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
@@ -35,6 +39,13 @@ pub(in crate::projection) struct Reader {
     has_counted: bool,
     /// The world after the step being read, if its copies may differ from the trace's.
     outcome: Option<Rc<World>>,
+    /// The world after the latest command, whose rules are in force.
+    pub(super) world: Rc<World>,
+    /// When the next stored tombstone expires.
+    pub(super) next_expiry: Option<SimTime>,
+    pub(super) gaps: Gaps,
+    /// The last node to take the lead of the key.
+    leader: Option<NodeId>,
     /// The number of the next event.
     next: u32,
 }
@@ -59,7 +70,7 @@ fn is_foreground(flight: &Flight) -> bool {
 }
 
 impl Reader {
-    pub fn new(beginning: &World, key: KeyId) -> Self {
+    pub fn new(beginning: &Rc<World>, key: KeyId) -> Self {
         let mut reader = Self {
             chronicle: Chronicle::default(),
             key,
@@ -71,6 +82,10 @@ impl Reader {
             latest_ended: None,
             has_counted: false,
             outcome: None,
+            world: Rc::clone(beginning),
+            next_expiry: None,
+            gaps: Gaps::default(),
+            leader: None,
             next: 0,
         };
         reader.read_copies(beginning);
@@ -99,7 +114,11 @@ impl Reader {
             if let TraceKind::Delivered(flight) = &first.kind {
                 self.arrive(moment, flight);
             }
+            if self.next_expiry.is_some_and(|at| at <= first.at) {
+                self.read_expiries();
+            }
             if !self.column.entries.is_empty() {
+                self.mark_gap();
                 self.chronicle.columns.push(std::mem::take(&mut self.column));
             }
         }
@@ -121,15 +140,23 @@ impl Reader {
         let history = moment.history;
         // The visits before a watched one have left copies, but no events.
         let is_visit = history.watched().is_some() && matches!(event.kind, TraceKind::Invoked(..));
+        let before = matches!(event.kind, TraceKind::Commanded(_)).then(|| Rc::clone(&self.world));
         if self.outcome.is_none()
             && (is_visit || needs_world(&event.kind, self.key, moment.index.has_log()))
         {
             let world = history.world_with_events(event.number + 1);
+            if before.is_some() {
+                self.world = Rc::clone(&world);
+            }
             self.read_faults(&world);
+            self.read_partition(moment, &world);
             self.outcome = Some(world);
         }
         match &event.kind {
-            TraceKind::Commanded(command) => self.read_command(moment, command),
+            TraceKind::Commanded(command) => {
+                before.iter().for_each(|before| self.read_command(moment, command, before));
+            }
+            TraceKind::Waited(passed) => self.end_wait(*passed),
             TraceKind::Invoked(request, _) if request.key.id == self.key => {
                 self.call(request, event.cause.and_then(|it| find(history.trace(), it)));
             }
@@ -149,7 +176,7 @@ impl Reader {
                     passage.loss = Some(*loss);
                 }
             }
-            TraceKind::Noted(node, note) => self.read_note(*node, note),
+            TraceKind::Noted(node, note) => self.read_note(moment, *node, note),
             TraceKind::Answered(_, reply, true) => self.end_call(moment, reply.op),
             TraceKind::GaveUp(_, op, _) => self.end_call(moment, *op),
             TraceKind::NoConnection(link) if self.chronicle.call_of(link.op).is_some() => {
@@ -160,20 +187,7 @@ impl Reader {
         }
     }
 
-    fn read_command(&mut self, moment: Moment<'_>, command: &Command) {
-        match command {
-            Command::Skew(clock, offset_us) => self.report(*clock, Incident::Clock(*offset_us)),
-            Command::Wipe(nodes, key) if key.iter().all(|it| *it == moment.selection.key) => {
-                for &node in nodes {
-                    self.wipe(node);
-                    self.report(node.into(), Incident::Wiped);
-                }
-            }
-            _ => {}
-        }
-    }
-
-    fn read_note(&mut self, node: NodeId, note: &Note) {
+    fn read_note(&mut self, moment: Moment<'_>, node: NodeId, note: &Note) {
         let now = self.now();
         match note {
             Note::Stored { key, replica, record, .. } if *key == self.key => {
@@ -208,6 +222,16 @@ impl Reader {
                 self.report(node.into(), Incident::GivesUpOn(replica.primary));
             }
             Note::Leads { .. } => self.report(node.into(), Incident::Leads),
+            Note::LeadsKey { key, .. } if *key == self.key => {
+                let key = self.world.names().key_or_unused(&moment.selection.key);
+                let first = stored::replicas(&self.world, key).first().copied();
+                if self.leader.replace(node).or(first) != Some(node) {
+                    self.report(node.into(), Incident::Leads);
+                }
+            }
+            Note::Hint { key, fate: HintFate::Expired, .. } if *key == self.key => {
+                self.report(node.into(), Incident::HintExpired);
+            }
             Note::Follows { leader, dropped: 1.. } => {
                 self.report(node.into(), Incident::Rebuilt(*leader));
             }
@@ -218,8 +242,14 @@ impl Reader {
         }
     }
 
-    fn report(&mut self, place: Endpoint, incident: Incident) {
-        self.column.entries.push(Entry::Incident(place, incident));
+    pub(super) fn report(&mut self, place: Endpoint, incident: Incident) {
+        let (entry, now) = (Entry::Incident(place, incident), self.now());
+        if incident == Incident::ReadRepair {
+            self.chronicle.first_comparison.get_or_insert(now);
+        }
+        if !self.column.entries.contains(&entry) {
+            self.column.entries.push(entry);
+        }
     }
 
     fn call_mut(&mut self, op: OpId) -> Option<&mut Call> {
@@ -260,6 +290,7 @@ impl Reader {
             request: Rc::clone(request),
             span,
             is_merge,
+            cluster: Rc::clone(self.world.cluster()),
             row,
             quorum: None,
             written: None,
@@ -334,7 +365,7 @@ impl Reader {
         if has_counted || has_changed_copy || is_handoff {
             self.show(flight);
         }
-        if let Some(incident) = self.incident(moment, flight, has_changed_copy || is_handoff) {
+        if let Some(incident) = self.incident(flight, has_changed_copy || is_handoff) {
             self.report(flight.envelope.to, incident);
         }
         let Some(passage) = self.finish(flight) else { return };
@@ -354,12 +385,11 @@ impl Reader {
     }
 
     /// Returns what an arrival's arrow alone wouldn't tell.
-    fn incident(&self, moment: Moment<'_>, flight: &Flight, has_effect: bool) -> Option<Incident> {
+    fn incident(&self, flight: &Flight, has_effect: bool) -> Option<Incident> {
         let message = &flight.envelope.message;
         match message.kind() {
             MessageKind::Put if !has_effect => {
-                let is_by_time = clocks::order(moment.history.world()) == Order::Time;
-                (is_by_time && self.is_outdated(flight)?).then_some(Incident::OlderTimestamp)
+                self.rejection(flight).filter(|_| clocks::order(&self.world) == Order::Time)
             }
             _ if !has_effect => None,
             MessageKind::Put if self.latest_ended? > flight.event => Some(Incident::Late),
@@ -369,11 +399,18 @@ impl Reader {
         }
     }
 
-    /// Returns true if the receiver has a later timestamp than the write in the message.
-    fn is_outdated(&self, flight: &Flight) -> Option<bool> {
+    /// Returns why the receiver kept its own copy instead of the write in the message.
+    fn rejection(&self, flight: &Flight) -> Option<Incident> {
         let Endpoint::Node(node) = flight.envelope.to else { return None };
         let call = &self.chronicle.calls[self.chronicle.call_of(flight.envelope.message.op()?)?];
-        let own = self.versions(node).iter().find(|it| it.custody == Custody::Own)?;
-        Some(call.written.as_ref()?.0.timestamp_us < own.version.timestamp_us)
+        let own = &self.versions(node).iter().find(|it| it.custody == Custody::Own)?.version;
+        let written = &call.written.as_ref()?.0;
+        match written.timestamp_us.cmp(&own.timestamp_us) {
+            Ordering::Less => Some(Incident::OlderTimestamp),
+            Ordering::Equal if !own.holds_of(written) && own.value != written.value => {
+                Some(Incident::LostTie)
+            }
+            Ordering::Equal | Ordering::Greater => None,
+        }
     }
 }

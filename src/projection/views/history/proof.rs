@@ -181,7 +181,7 @@ pub(super) fn of_run(moment: Moment<'_>, run: &RunHistory, bars: &Bars) -> Vec<R
                 &rungs[model as usize],
                 &run.requests,
                 bars,
-                moment.extras.is_export,
+                moment.extras.purpose.is_export(),
             ),
             Err(unfit) => Row::unfit(guarantee, *unfit),
         },

@@ -171,7 +171,7 @@ impl<'a> Story<'a> {
                 line(self.moves_headline(history, moves, selection.offers_settings), CardTone::Idle)
             }
             _ if is_preview || matches!(last, Some(Command::Fill(_))) => {
-                line(self.load_headline(extras.is_export), CardTone::Idle)
+                line(self.load_headline(extras.purpose.is_export()), CardTone::Idle)
             }
             _ => None,
         }

@@ -68,11 +68,12 @@ impl Painter<'_> {
             titles = page::of_other_key(&seat, titles);
         }
         let quorum = &band.quorum;
-        let results = match quorum.result {
-            QuorumResult::Waiting | QuorumResult::Met => {
+        let results = match (&quorum.verdict, quorum.result) {
+            (Some(finding), _) => page::odd_reads::result(finding),
+            (None, QuorumResult::Waiting | QuorumResult::Met) => {
                 vec![cast::without_count(quorum.result).to_owned()]
             }
-            result => cast::result(result, quorum.filled, quorum.needed),
+            (None, result) => cast::result(result, quorum.filled, quorum.needed),
         };
         let conditions = match band.counting {
             // Each data center has its own slots.
@@ -87,7 +88,7 @@ impl Painter<'_> {
         };
         Heading {
             titles,
-            result: Some((results, Role::status(slots::tone(quorum.result)))),
+            result: Some((results, Role::status(quorum.tone()))),
             level: level(band),
             conditions,
         }

@@ -12,7 +12,7 @@ use crate::projection::facts::Facts;
 use crate::projection::layout::{Layout, Stall, tenths};
 use crate::projection::typeset::Font;
 use crate::projection::views::Moment;
-use crate::scene::{Anchor, Area, Drawing, Hue, Mark, Point, Role, Shape};
+use crate::scene::{Anchor, Area, Drawing, Hue, Mark, Point, QuorumResult, Role, Shape};
 use crate::text::page::quorum as words;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -33,6 +33,12 @@ pub(super) struct Painter<'a> {
 }
 
 impl Painter<'_> {
+    /// A lesson's band keeps its color, because the lesson may ask what went wrong.
+    fn has_verdict(&self, read: &Band<'_>) -> bool {
+        let is_stale = read.quorum.result == QuorumResult::Stale;
+        read.quorum.verdict.is_some() || is_stale && !self.moment.index.withholds_verdicts
+    }
+
     pub fn paint(&mut self, verdict: &Conclusion) {
         let corner = self.layout.units(9.0);
         for (side, band) in [(Side::Write, &self.bands.write), (Side::Read, &self.bands.read)] {
@@ -41,6 +47,7 @@ impl Painter<'_> {
                 Side::Write => Hue::Accent,
                 // A read that came before the write would look like an overlap.
                 Side::Read if self.bands.is_read_first() => Hue::Neutral,
+                Side::Read if band.as_ref().is_some_and(|it| self.has_verdict(it)) => Hue::Warning,
                 Side::Read => Hue::Good,
             };
             let columns = band.as_ref().map(|it| self.columns(side, it)).unwrap_or_default();

@@ -26,7 +26,7 @@ impl Conclusion {
         let names = moment.history.world().names();
         let (hue, sentences) = match (&bands.write, &bands.read) {
             _ if moment.selection.key.is_empty() => {
-                (Hue::Neutral, words::no_key(moment.extras.is_export))
+                (Hue::Neutral, words::no_key(moment.extras.purpose.is_export()))
             }
             _ if moment.omitted.answer.is_some() => (Hue::Neutral, words::meaning()),
             (None, None) if moment.omitted.has(Omit::Verdict) => (Hue::Neutral, Vec::new()),
@@ -171,8 +171,9 @@ impl Pair<'_> {
             None => (Hue::Neutral, Finding::Sent { by: &senders, is_final }),
             Some(got) if shows(read.record.record.as_deref(), write.record) => {
                 // The read can show this write and still miss another.
-                let is_stale = moment.index.stale.contains_key(&read.record.op);
-                let hue = if is_stale { Hue::Warning } else { Hue::Good };
+                let is_wrong = moment.index.stale.contains_key(&read.record.op)
+                    || read.quorum.verdict.is_some();
+                let hue = if is_wrong { Hue::Warning } else { Hue::Good };
                 let is_due_to_overlap = bands.shared().any(|it| {
                     self.sent_write(it)
                         || (matches!(it.answer, Answer::Digest) && !self.is_early(it))

@@ -13,6 +13,7 @@ use crate::projection::typeset::Font;
 use crate::scene::{
     Anchor, Area, CardTone, Hue, Label, Piece, Point, QuorumResult, Role, Shape, Subject,
 };
+use crate::text::page::odd_reads;
 use crate::text::page::{self, Texts, cast as words, ranges, ring, shop};
 use crate::time::SimTime;
 use std::ops::Range;
@@ -54,7 +55,7 @@ impl Geometry {
             (None, Some(request)) => self.request_hub(facts, request),
             (None, None) => self.idle_hub(ring, facts),
         };
-        let role = match facts.request.as_ref().map(|it| slots::tone(it.result)) {
+        let role = match facts.request.as_ref().map(QuorumProgress::tone) {
             Some(CardTone::Good) => Role::HubGood,
             Some(CardTone::Warning) => Role::HubWarning,
             Some(CardTone::Bad) => Role::HubBad,
@@ -246,8 +247,11 @@ impl Geometry {
         let subject = words::request(client, request.kind);
         let title = self.title(facts, request, client);
         let worded = if facts.avoids_terms { words::plain_result } else { words::result };
-        let results = worded(request.result, request.filled, request.needed);
-        let mut result = [Line::strong(results.clone(), Role::status(slots::tone(request.result)))];
+        let results = match &request.verdict {
+            Some(finding) => odd_reads::result(finding),
+            None => worded(request.result, request.filled, request.needed),
+        };
+        let mut result = [Line::strong(results.clone(), Role::status(request.tone()))];
         let rows = narrow::<i32>(request.conditions.len());
         let mut column = self.hub_area().grown(-layout.units(GAP_SMALL));
         let text_height = self.height(&title) + self.height(&result);

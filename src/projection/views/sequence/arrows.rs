@@ -1,6 +1,7 @@
 //! Draws the messages. An arrow has the color of the one version that it carries, and no words.
 
 use super::in_flight::{InFlight, halo};
+use super::labels::Labels;
 use super::lanes::BAR;
 use super::painter::Painter;
 use super::spacing::STEP;
@@ -89,6 +90,19 @@ impl Stroke {
     }
 }
 
+impl Labels<'_> {
+    /// Returns true if a message has counted or changed something, after `past` columns.
+    pub fn has_mattered(self, passage: &Passage, past: usize) -> bool {
+        let ghost = self.moment.extras.sequence.ghost;
+        passage.has_counted
+            || passage.has_changed_copy
+            || passage.loss.is_some()
+            || passage.answered.is_some_and(|column| column < past)
+            || matches!(passage.flight.envelope.message, Message::Request(_) | Message::Reply(_))
+            || ghost.is_some_and(|it| it.message == passage.flight.id.0)
+    }
+}
+
 impl Painter<'_> {
     pub fn draw_arrows(&mut self) -> (Vec<SequenceArrow>, Vec<InFlight>) {
         let (layout, window) = (self.labels.layout, self.window);
@@ -97,6 +111,7 @@ impl Painter<'_> {
         let passages = self.labels.chronicle.passages.iter().enumerate().filter(|(_, it)| {
             overlaps(it.span, &self.visible)
                 && it.appears < window.columns.end
+                && !self.omits(it)
                 && (deciding == Some(it.flight.id.0) || !self.labels.hides(it, window.columns.end))
         });
         let all = Vec::from_iter(passages.filter_map(|(at, it)| Some((it, self.stroke(at, it)?))));
@@ -178,18 +193,17 @@ impl Painter<'_> {
     }
 
     pub fn has_mattered(&self, passage: &Passage) -> bool {
-        passage.has_counted
-            || passage.has_changed_copy
-            || passage.loss.is_some()
-            || passage.answered.is_some_and(|column| column < self.window.columns.end)
-            || matches!(passage.flight.envelope.message, Message::Request(_) | Message::Reply(_))
-            || self
-                .labels
-                .moment
-                .extras
-                .sequence
-                .ghost
-                .is_some_and(|it| it.message == passage.flight.id.0)
+        self.labels.has_mattered(passage, self.window.columns.end)
+    }
+
+    /// Returns true if a thin diagram leaves out a question whose answer came too late.
+    fn omits(&self, passage: &Passage) -> bool {
+        let chronicle = self.labels.chronicle;
+        let call = passage.flight.envelope.message.op().and_then(|op| chronicle.call_of(op));
+        self.labels.is_thin
+            && self.window.end_of(passage.span).is_some()
+            && call.is_some_and(|at| self.window.end_of(chronicle.calls[at].span).is_some())
+            && !self.has_mattered(passage)
     }
 
     fn weight(&self, passage: &Passage, hue: Hue) -> Weight {

@@ -7,7 +7,7 @@ use super::window::overlaps;
 use crate::dynamo::ids::NodeId;
 use crate::projection::facts::chronicle::{Custody, Held, Holding};
 use crate::projection::views::sheet::{Slot, Style};
-use crate::scene::{Hue, NodeState, Role, SequenceBand};
+use crate::scene::{End, Hue, NodeState, Role, SequenceBand};
 use crate::text::log;
 
 const CORNER: f64 = 5.0;
@@ -15,8 +15,20 @@ const CORNER: f64 = 5.0;
 impl Painter<'_> {
     pub fn draw_bands(&mut self) -> Vec<SequenceBand> {
         for lane in &self.lanes.all {
-            let ends = [self.window.left, self.window.right].map(|x| (x, lane.middle));
-            self.ground.line(&ends, Role::FaintLine, Hue::Neutral);
+            let membership = match lane.owner {
+                End::Node(node) => self.labels.chronicle.memberships.get(&NodeId(node)),
+                End::Client(_) => None,
+            };
+            let (left, right) = match membership {
+                Some(span) if span.start >= self.window.columns.end => continue,
+                Some(span) if span.start == 0 => (self.window.left, self.window.clipped(*span).1),
+                Some(span) => self.window.clipped(*span),
+                None => (self.window.left, self.window.right),
+            };
+            if left < right {
+                let ends = [left, right].map(|x| (x, lane.middle));
+                self.ground.line(&ends, Role::FaintLine, Hue::Neutral);
+            }
         }
         let (holdings, visible) = (&self.labels.chronicle.holdings, self.visible.clone());
         holdings
@@ -32,7 +44,7 @@ impl Painter<'_> {
         let rows = self.labels.rows(holding);
         let mut top = lane.middle - BAND * rows.len() as f64 / 2.0;
         let is_up = holding.state == NodeState::Up;
-        for (label, hue) in rows.into_iter().filter(|_| right - left > CORNER) {
+        for (row, (label, hue)) in rows.into_iter().enumerate().filter(|_| right - left > CORNER) {
             let slot = Slot { left, top, width: right - left - 1.5, height: BAND }.inset(0.0, 0.5);
             let outline =
                 if is_up && label.custody.is_none() { Role::ThinLine } else { Role::ThinDashes };
@@ -43,7 +55,9 @@ impl Painter<'_> {
             };
             self.ground.boxed(slot, CORNER, fill, hue);
             self.ground.boxed(slot, CORNER, outline, hue);
-            self.write(&label, slot, style, Some(fill));
+            if holding.span.start < self.visible.start || !self.labels.omits_label(holding, row) {
+                self.write(&label, slot, style, Some(fill));
+            }
             top += BAND;
         }
         let after = |column: usize| self.labels.chronicle.columns[column].events.end;

@@ -22,7 +22,7 @@ impl Labels<'_> {
     pub fn result_hue(self, call: &Call, result: QuorumResult, is_lost: bool) -> Hue {
         match slots::tone(result) {
             _ if is_lost => Hue::Bad,
-            _ if self.excerpt.is_some() && self.went_back(call) => Hue::Warning,
+            _ if self.went_back(call) => Hue::Warning,
             _ if matches!(result, QuorumResult::Found(2..)) => Hue::Warning,
             CardTone::Good => Hue::Good,
             CardTone::Warning => Hue::Warning,
@@ -68,7 +68,8 @@ impl Painter<'_> {
             None => (window.now() + self.labels.slant())
                 .max(start.max(window.left) + asked.width() + slots),
         };
-        let middle = self.lanes.get(Endpoint::Client(call.request.client))?.middle_of_bar(call.row);
+        let lane = self.lanes.get(Endpoint::Client(call.request.client))?;
+        let middle = lane.middle_of_bar(call.row);
         let between = |left: f64, right: f64| {
             let left = left.max(window.left);
             Slot {
@@ -83,7 +84,10 @@ impl Painter<'_> {
         let hue =
             ended.map_or(Hue::Accent, |_| self.labels.result_hue(call, quorum.result, is_lost));
         let frame = between(start, end);
-        self.top.boxed(frame, CORNER, Role::Frame, hue);
+        // Where bars stack, one's arrows pass over the other.
+        let is_stacked = lane.height > BAR;
+        let sheet = if is_stacked { &mut self.ground } else { &mut self.top };
+        sheet.boxed(frame, CORNER, Role::Frame, hue);
         // At the window's edge, what was asked matters more than who counted.
         let mut text = self.labels.on_bar(call, 0).width() - PADDING;
         if text > frame.width {
@@ -96,7 +100,7 @@ impl Painter<'_> {
             &asked,
             between(start, text_end),
             Style { hue: self.labels.hue(op), ..LARGE },
-            None,
+            is_stacked.then_some(Role::Backing),
         );
         if has_slots && slots > 0.0 {
             self.slots(&quorum, between(text_end, end).inset(0.0, (frame.height - SLOT) / 2.0));

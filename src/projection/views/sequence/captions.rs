@@ -32,14 +32,15 @@ impl<'a> Labels<'a> {
         }
     }
 
-    /// Returns true if a get found an older version than its client's previous one.
+    /// Returns true if a get found an older version than the get before it. A lesson compares only one client's.
     pub fn went_back(self, call: &Call) -> bool {
         let mut earlier = self.chronicle.calls.iter().rev().filter(|it| {
-            it.request.client == call.request.client
+            (self.excerpt.is_none() || it.request.client == call.request.client)
                 && it.span.end.is_some_and(|end| end < call.span.start)
         });
-        let versioning = self.moment.history.world().cluster().policy.versioning_of_copies();
-        let pair = earlier.find_map(|it| self.found(it)).zip(self.found(call));
+        let versioning = call.cluster.policy.versioning_of_copies();
+        let pair =
+            self.found(call).and_then(|own| Some((earlier.find_map(|it| self.found(it))?, own)));
         pair.is_some_and(|(new, old)| new.value != old.value && replaces(versioning, new, old))
     }
 

@@ -2,7 +2,7 @@
 //! phone to show a put and two gets.
 
 use super::labels::Labels;
-use crate::dynamo::message::{Message, RequestBody};
+use crate::dynamo::message::{Message, MessageRole, RequestBody};
 use crate::projection::facts::chronicle::{Chronicle, Passage};
 use crate::projection::views::Moment;
 use crate::scene::{Omissions, Omit};
@@ -20,7 +20,7 @@ pub(super) struct Excerpt {
 impl Excerpt {
     pub fn of(moment: Moment<'_>, chronicle: &Chronicle, past: usize) -> Option<Self> {
         let (focus, omitted) = (&moment.extras.focus, moment.omitted);
-        omitted.has(Omit::EarlierRequests).then(|| {
+        moment.extras.purpose.has_excerpt().then(|| {
             let own =
                 chronicle.columns.partition_point(|it| Some(it.events.start) < focus.first_event);
             let call = focus
@@ -33,11 +33,18 @@ impl Excerpt {
 }
 
 impl Labels<'_> {
-    /// Returns true if a message isn't drawn after `past` columns: it's yet to be taught, or too late for its get.
+    /// Returns true if a message isn't drawn after `past` columns: it's yet to be taught, too late for its get, or
+    /// a faint answer in a thin diagram.
     pub fn hides(self, passage: &Passage, past: usize) -> bool {
         let message = &passage.flight.envelope.message;
         if message.kind().is_read_repair() {
             return self.moment.omitted.has(Omit::RepairMessages);
+        }
+        if self.is_thin {
+            let has_arrived = passage.span.end.is_some_and(|it| it < past);
+            return has_arrived
+                && message.kind().role() == MessageRole::Reply
+                && !self.has_mattered(passage, past);
         }
         if self.excerpt.is_none() || matches!(message, Message::Reply(_)) {
             return false;
@@ -58,6 +65,7 @@ impl Labels<'_> {
             Incident::Handoff => Omit::Handoff,
             Incident::GivesUpOn(_) | Incident::CannotReach(_) => Omit::Suspicion,
             Incident::Late => Omit::Sentences,
+            Incident::HintExpired | Incident::Told(_) => return self.excerpt.is_none(),
             _ => return true,
         })
     }

@@ -54,7 +54,7 @@ impl Heads {
         Self {
             width: nodes.max(clients).min(most) + MARGIN,
             has_names,
-            is_export: moment.extras.is_export,
+            is_export: moment.extras.purpose.is_export(),
         }
     }
 

@@ -2,7 +2,7 @@
 
 use super::Diagram;
 use super::arrows::{Stroke, Weight, shapes};
-use super::labels::{Labels, SMALL, width};
+use super::labels::{Labels, PADDING, SMALL, width};
 use super::painter::{LINE, Painter};
 use crate::projection::cast::disc::circle;
 use crate::projection::facts::chronicle::Passage;
@@ -16,6 +16,8 @@ use std::rc::Rc;
 /// Whole requests overtake a message that takes this long, so an excerpt aims it at the right edge.
 const SLOW: SimDuration = SimDuration::from_ms(100);
 const HALO: f64 = 13.0;
+/// How far before its receiver a held message stands. Halfway, it could seem to end on a third lane.
+const HELD_GAP: f64 = 11.0;
 
 #[derive(Debug)]
 pub(super) struct InFlight {
@@ -25,6 +27,8 @@ pub(super) struct InFlight {
     /// How far its tip may lag behind the events that overtake it. Without a limit, it follows a dashed way.
     lag: Option<f64>,
     is_slow: bool,
+    /// The share of its way at which a held message stands.
+    stop: Option<f64>,
     /// Whether it starts slowly, because a stop halfway would seem to end on a third lane.
     eases_in: bool,
     is_deciding: bool,
@@ -40,9 +44,10 @@ impl Diagram {
     /// Draws each message in flight as far as it has come.
     pub fn growing_arrows(&self, layout: &Layout, now: SimTime) -> Rc<[Shape]> {
         let (mut strokes, mut light) = (Vec::new(), None);
-        for InFlight { flight, whole, lag, is_deciding, eases_in, is_slow } in &self.in_flight {
+        for InFlight { flight, whole, lag, is_deciding, eases_in, is_slow, stop } in &self.in_flight
+        {
             let part = f64::from(flight.gone_at(now)) / f64::from(Flight::WHOLE_WAY);
-            let part = if *eases_in { part * part } else { part };
+            let part = stop.unwrap_or(if *eases_in { part * part } else { part });
             let mut grown = Stroke { tip: whole.tail.towards(whole.tip, part), ..*whole };
             match lag {
                 Some(lag) => grown.tip.x = whole.tip.x - (1.0 - part) * lag * layout.scale,
@@ -76,7 +81,10 @@ impl Painter<'_> {
         let is_moving = flight.is_some_and(|it| it.ends_at.is_some());
         let weight = if is_moving { Weight::Plain } else { Weight::Dashed };
         let halfway = stroke.tail.y.midpoint(stroke.tip.y) / self.labels.layout.scale;
+        let way = (stroke.tip.y - stroke.tail.y).abs() / self.labels.layout.scale;
+        let is_held = flight.is_some() && !is_moving && self.labels.excerpt.is_none();
         InFlight {
+            stop: is_held.then(|| 1.0 - (HELD_GAP / way).min(0.5)),
             eases_in: self.labels.excerpt.is_some()
                 && self.lanes.all.iter().any(|it| (it.top()..it.bottom()).contains(&halfway)),
             flight: Rc::clone(flight.unwrap_or(&passage.flight)),
@@ -84,6 +92,30 @@ impl Painter<'_> {
             lag: self.labels.excerpt.is_none().then(|| self.labels.slant()),
             is_slow: is_moving && self.labels.is_slow(passage),
             is_deciding: moment.extras.focus.deciding == Some(passage.flight.id.0),
+        }
+    }
+
+    /// Names the receiver of each held message that has passed another lane.
+    pub fn label_held(&mut self, in_flight: &[InFlight]) {
+        let layout = self.labels.layout;
+        for InFlight { flight, whole, stop, .. } in in_flight {
+            let Some(part) = stop else { continue };
+            let [from, to] = [whole.tail.y, whole.tip.y].map(|y| y / layout.scale);
+            if !self
+                .lanes
+                .all
+                .iter()
+                .any(|it| from.min(to) < it.top() && it.bottom() < from.max(to))
+            {
+                continue;
+            }
+            let receiver = self.labels.moment.history.world().names().endpoint(flight.envelope.to);
+            let text = layout.with_short_names(&words::held_for(receiver));
+            let (x, y) = (whole.tip.x / layout.scale, [from + part * (to - from)]);
+            let style = SMALL.hued(whole.hue);
+            if !self.note(&text, style, x + PADDING / 2.0, &y) {
+                self.note(&text, style, x - 4.0 * PADDING - width(style, &text), &y);
+            }
         }
     }
 

@@ -4,12 +4,12 @@ use super::excerpt::Excerpt;
 use crate::dynamo::ids::{Endpoint, OpId};
 use crate::dynamo::message::RequestBody;
 use crate::dynamo::value::Value;
-use crate::dynamo::version::{Record, Version};
+use crate::dynamo::version::Version;
 use crate::projection::cast::{TEXT, TEXT_LARGE};
 use crate::projection::clocks;
-use crate::projection::facts::chronicle::{Call, Chronicle, Column, Custody, Entry, Holding};
+use crate::projection::facts::chronicle::{Call, Chronicle, Column, Custody, Entry, Held, Holding};
 use crate::projection::layout::Layout;
-use crate::projection::live_versions::{self, LiveVersions};
+use crate::projection::live_versions::LiveVersions;
 use crate::projection::trace_index::Subject;
 use crate::projection::typeset::Font;
 use crate::projection::views::Moment;
@@ -27,7 +27,10 @@ pub(super) const PADDING: f64 = 7.0;
 pub(super) const WORD_GAP: f64 = 5.0;
 pub(super) const SLOT: f64 = 20.0;
 const VALUE_WIDTH_MAX: f64 = 140.0;
-pub(super) const CLOCK_WIDTH_MAX: f64 = 130.0;
+/// A row needs room for its cells' names too.
+const ROW_WIDTH_MAX: f64 = 320.0;
+/// An excerpt leaves the writer's context out of a wider clock.
+const EXCERPT_CLOCK_WIDTH_MAX: f64 = 130.0;
 /// A band with more rows counts the rest in its last.
 pub(super) const ROWS_MAX: usize = 3;
 
@@ -48,6 +51,10 @@ pub(super) struct Label {
     pub source: Option<String>,
     /// Outside an excerpt it always has its room, so that nothing moves when siblings make it show.
     pub clock: Option<String>,
+    /// A timestamp, and the room for it. That may include microseconds which a later one makes show.
+    pub stamp: Option<(String, f64)>,
+    /// What a request asks for beyond the cluster's rules.
+    pub terms: Option<String>,
 }
 
 impl Label {
@@ -56,13 +63,20 @@ impl Label {
     }
 
     pub fn value_width(&self) -> f64 {
-        self.value.as_ref().map_or(0.0, |it| width(LARGE, &page::held(it)).min(VALUE_WIDTH_MAX))
+        self.value.as_ref().map_or(0.0, |it| {
+            width(LARGE, &page::held(it)).min(if it.is_row {
+                ROW_WIDTH_MAX
+            } else {
+                VALUE_WIDTH_MAX
+            })
+        })
     }
 
     /// Includes the padding.
     pub fn width(&self) -> f64 {
-        let small = self.custody.iter().chain(&self.source).chain(&self.clock);
-        let small: f64 = small.map(|it| WORD_GAP + width(SMALL, it).min(CLOCK_WIDTH_MAX)).sum();
+        let small = [&self.custody, &self.source, &self.terms, &self.clock].into_iter().flatten();
+        let small = small.map(|it| width(SMALL, it)).chain(self.stamp.iter().map(|it| it.1));
+        let small: f64 = small.map(|it| WORD_GAP + it).sum();
         2.0 * PADDING
             + width(LARGE, &self.before)
             + self.value_width()
@@ -95,6 +109,8 @@ pub(super) struct Labels<'a> {
     pub chronicle: &'a Chronicle,
     pub layout: &'a Layout,
     pub excerpt: Option<Excerpt>,
+    /// Whether repeated labels and faint arrows are left out, to save room.
+    pub is_thin: bool,
 }
 
 impl Labels<'_> {
@@ -109,10 +125,6 @@ impl Labels<'_> {
         lost.contains(&write) || pins.iter().any(|pin| pin.subject == Subject::LostUpdate(write))
     }
 
-    pub fn has_timestamps(self) -> bool {
-        clocks::order(self.moment.history.world()) == Order::Time
-    }
-
     pub fn of_value(self, verb: &str, value: &Value) -> Label {
         let mut before = verb.to_owned();
         if matches!(value, Value::Text(_)) {
@@ -121,28 +133,52 @@ impl Labels<'_> {
         Label { before, value: Some(LiveVersions::default().bare(value)), ..Label::default() }
     }
 
-    /// `copy` is the record that holds the version, if a node does.
-    fn clock(self, version: &Version, copy: Option<&Record>) -> Option<String> {
-        let Moment { history, index, key, .. } = self.moment;
-        let shared = copy.and_then(|it| clocks::shared(history.world(), it));
-        let clock = shared
-            .map(|it| clocks::counters(history.world(), it).into())
-            .or_else(|| live_versions::clock(history.world(), version))
-            .filter(|_| !index.ledger.is_merging(key.id))?;
-        if self.has_timestamps() {
-            return Some(words::stamped(&clock));
+    /// Returns a version's vector clock, as the rule of its time has it.
+    fn clock(self, held: &Held, order: Order) -> Option<String> {
+        let (world, own) = (self.moment.history.world(), held.version.clock());
+        let counters = clocks::counters(world, clocks::shared(order, &held.copy).unwrap_or(&own));
+        if !order.has_clocks() || counters.is_empty() {
+            return None;
         }
-        let parts =
-            Vec::from_iter([clock].into_iter().chain(clocks::saw(history.world(), version)));
-        Some(self.layout.with_short_names(&parts.join(cast::BETWEEN_NOTES)))
+        let saw = clocks::saw(world, order, &held.version);
+        let whole = saw.map(|saw| [&*counters, &saw].join(cast::BETWEEN_NOTES));
+        let fits =
+            |it: &String| self.excerpt.is_none() || width(SMALL, it) <= EXCERPT_CLOCK_WIDTH_MAX;
+        let whole = whole.map(|it| self.layout.with_short_names(&it)).filter(fits);
+        Some(whole.unwrap_or_else(|| self.layout.with_short_names(&counters)))
+    }
+
+    fn stamp(self, version: &Version, order: Order) -> Option<(String, f64)> {
+        (order == Order::Time && !self.is_merging()).then(|| {
+            let text = words::stamped(&self.moment.live.timestamp(version));
+            let longest = words::stamped(&page::time_stamp(version.timestamp_us));
+            let room = if self.excerpt.is_some() { 0.0 } else { width(SMALL, &longest) };
+            let room = room.max(width(SMALL, &text));
+            (text, room)
+        })
+    }
+
+    /// Returns true for a set or a counter, whose versions have no order.
+    fn is_merging(self) -> bool {
+        self.moment.index.ledger.is_merging(self.moment.key.id)
+    }
+
+    /// Names a tombstone that no longer counts, or that a value left behind when its TTL ran out.
+    fn expiry(self, held: &Held) -> Option<&'static str> {
+        let write = self.moment.index.ledger.get(held.version.origin);
+        match held.version.value {
+            Value::Tombstone if write.is_some_and(|it| !it.is_delete()) => Some(words::EXPIRED),
+            Value::Tombstone if held.is_expired => Some(words::TOMBSTONE_EXPIRED),
+            _ => None,
+        }
     }
 
     /// Labels each of a node's versions.
     pub fn versions(self, holding: &Holding) -> Vec<(Label, Hue)> {
         let name = |node| [Rc::clone(self.moment.history.world().names().node(node))];
-        let has_clocks = self.excerpt.is_none()
-            || self.has_timestamps()
-            || self.chronicle.first_siblings.is_some_and(|it| it <= holding.span.start);
+        let has_clocks = !self.is_merging()
+            && (self.excerpt.is_none()
+                || self.chronicle.first_siblings.is_some_and(|it| it <= holding.span.start));
         let entries = &self.chronicle.columns[holding.span.start].entries;
         let mut source = entries.iter().find_map(|entry| match *entry {
             Entry::Incident(place, it) if place == holding.node.into() && self.is_on_band(it) => {
@@ -157,15 +193,25 @@ impl Labels<'_> {
                 Custody::StandsInFor(node) => Some(cast::meant_for(&name(node))),
                 Custody::HintFor(node) => cast::hint_for(&name(node)).into_iter().next(),
             };
-            let label = Label {
-                custody: custody.map(|it| self.layout.with_short_names(&it)),
-                source: source.take(),
-                clock: self.clock(&held.version, Some(&held.copy)).filter(|_| has_clocks),
-                ..self.of_value("", &held.version.value)
+            let custody = custody.map(|it| self.layout.with_short_names(&it));
+            let (label, hue) = match self.expiry(held) {
+                Some(word) => (Label::plain(word), Hue::Neutral),
+                None => {
+                    let clock = self.clock(held, holding.order).filter(|_| has_clocks);
+                    let stamp = self.stamp(&held.version, holding.order);
+                    let label = Label { clock, stamp, ..self.of_value("", &held.version.value) };
+                    (label, self.hue(held.version.origin))
+                }
             };
-            rows.push((label, self.hue(held.version.origin)));
+            rows.push((Label { custody, source: source.take(), ..label }, hue));
         }
         rows
+    }
+
+    /// Returns true if the band before has labelled this row.
+    pub fn omits_label(self, holding: &Holding, row: usize) -> bool {
+        let is_whole = holding.state == NodeState::Up && holding.versions.len() <= ROWS_MAX;
+        self.is_thin && is_whole && self.chronicle.repeats(holding, &holding.versions[row])
     }
 
     pub fn rows(self, holding: &Holding) -> Vec<(Label, Hue)> {
@@ -183,7 +229,9 @@ impl Labels<'_> {
     }
 
     pub fn band_width(self, holding: &Holding) -> f64 {
-        self.rows(holding).iter().map(|(label, _)| label.width()).fold(0.0, f64::max)
+        let rows = self.rows(holding).into_iter().enumerate();
+        let labelled = rows.filter(|(row, _)| !self.omits_label(holding, *row));
+        labelled.map(|(_, (label, _))| label.width()).fold(0.0, f64::max)
     }
 
     /// Says what a client asked, with the timestamp that its write got in the first `past` columns.
@@ -201,9 +249,10 @@ impl Labels<'_> {
                 self.of_value(words::put(call.request.condition().is_some()), value)
             }
         };
-        let written =
-            call.written.as_ref().filter(|(_, column)| *column < past && self.has_timestamps());
-        Label { clock: written.and_then(|(version, _)| self.clock(version, None)), ..label }
+        let written = call.written.as_ref().filter(|(_, column)| *column < past);
+        let order = clocks::order_under(&call.cluster.policy);
+        let stamp = written.and_then(|(version, _)| self.stamp(version, order));
+        Label { stamp, terms: terms(call).filter(|_| self.excerpt.is_none()), ..label }
     }
 
     /// Says how a request ended.
@@ -213,7 +262,10 @@ impl Labels<'_> {
         };
         let reply = self.moment.index.ledger.get(call.request.op).and_then(|it| it.record.as_ref());
         let versions = reply.filter(|it| !it.is_deleted()).map_or(&[][..], |it| &it.siblings);
-        let [before, after] = words::read(result == QuorumResult::Stale);
+        let [before, mut after] = words::read(result == QuorumResult::Stale);
+        if result != QuorumResult::Stale && self.went_back(call) {
+            after = words::WENT_BACK;
+        }
         match (result, versions) {
             (QuorumResult::Found(_) | QuorumResult::Stale, [only]) => {
                 Label { before: before.to_owned(), after, ..self.of_value("", &only.value) }
@@ -272,4 +324,20 @@ impl Labels<'_> {
         }
         notes
     }
+}
+
+/// Names a request's own counts, where they differ from the cluster's, and its TTL.
+fn terms(call: &Call) -> Option<String> {
+    let (own, usual) = (call.request.needed, call.cluster.policy.quorum);
+    let (counts, ttl) = match call.request.ask {
+        RequestBody::Get { .. } => {
+            (vec![("R", own.answers, Some(usual.r)), ("PR", own.primaries, usual.pr)], None)
+        }
+        RequestBody::Put { ttl, .. } => {
+            let (w, pw) = (("W", own.answers, Some(usual.w)), ("PW", own.primaries, usual.pw));
+            (vec![w, pw, ("DW", own.stored, usual.dw)], ttl)
+        }
+    };
+    let differing = counts.into_iter().filter(|(_, own, usual)| own != usual);
+    words::terms(&Vec::from_iter(differing.filter_map(|(name, own, _)| Some((name, own?)))), ttl)
 }

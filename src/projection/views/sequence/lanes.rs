@@ -99,11 +99,11 @@ impl Lanes {
         if let Some(shown) = excerpt.map(|it| it.first..past) {
             active.retain(|it| matches!(it, End::Client(_)) || takes_part(chronicle, *it, &shown));
             // One more lane is no higher than the row of other nodes, and then no disc ever moves.
-            if nodes == replicas.len() + 1 && !moment.extras.is_export {
+            if nodes == replicas.len() + 1 && !moment.extras.purpose.is_export() {
                 active.extend((0..).take(nodes).map(End::Node));
             }
         }
-        let is_finished = moment.extras.is_export || moment.history.watched().is_some();
+        let is_finished = moment.extras.purpose.is_export() || moment.history.watched().is_some();
         let idle = if is_finished { 0 } else { IDLE_CLIENTS_MAX };
         let clients = facts.clients.iter().map(|row| End::Client(row.glyph.id)).enumerate();
         let mut clients =

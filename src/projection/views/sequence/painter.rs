@@ -1,7 +1,7 @@
 //! What all parts of the diagram share while they're drawn. Texts come last, each on a fill of its own, so that no
 //! arrow crosses one.
 
-use super::labels::{CLOCK_WIDTH_MAX, LARGE, Label, Labels, PADDING, SMALL, WORD_GAP, width};
+use super::labels::{LARGE, Label, Labels, PADDING, SMALL, WORD_GAP, width};
 use super::lanes::Lanes;
 use super::window::{Window, overlaps};
 use crate::projection::cast::listing::clarified;
@@ -43,7 +43,10 @@ impl<'a> Painter<'a> {
     ) -> Self {
         let Labels { moment, chronicle, layout, .. } = labels;
         let visible = window.visible();
-        let holdings = chronicle.holdings.iter().filter(|it| overlaps(it.span, &visible));
+        // A series shortens a value alike on every slide.
+        let is_series = moment.extras.sequence.series_start.is_some();
+        let compared = if is_series { 0..chronicle.columns.len() } else { visible.clone() };
+        let holdings = chronicle.holdings.iter().filter(|it| overlaps(it.span, &compared));
         let versions = holdings.flat_map(|it| &it.versions);
         let mut writes = Vec::from_iter(versions.map(|it| (&it.version.value, it.version.origin)));
         writes.order();
@@ -51,7 +54,7 @@ impl<'a> Painter<'a> {
         let has_twins =
             writes.windows(2).any(|pair| pair[0].0 == pair[1].0 && pair[0].1 != pair[1].1);
         let mut values = Vec::from_iter(writes.into_iter().map(|(value, _)| value));
-        let calls = chronicle.calls.iter().filter(|it| overlaps(it.span, &visible));
+        let calls = chronicle.calls.iter().filter(|it| overlaps(it.span, &compared));
         values
             .extend(calls.filter_map(|it| moment.index.ledger.get(it.request.op)?.value.as_ref()));
         values.order();
@@ -62,6 +65,8 @@ impl<'a> Painter<'a> {
             let skip = moment.index.ledger.get(call.request.op).and_then(|it| it.skipped);
             skip.is_some_and(|it| it.event < moment.history.world().trace_length())
         });
+        let has_compared = labels.excerpt.is_none()
+            && chronicle.first_comparison.is_some_and(|it| it < window.columns.end);
         let sheet = || Sheet::new(layout, layout.stage());
         Self {
             labels,
@@ -74,7 +79,7 @@ impl<'a> Painter<'a> {
             top: sheet(),
             taken: Vec::new(),
             values: values.into_iter().map(|it| moment.live.bare(it)).collect(),
-            shows_clocks: (has_siblings || has_twins || has_skip || labels.has_timestamps())
+            shows_clocks: (has_siblings || has_twins || has_skip || has_compared)
                 && !facts.avoids_terms,
         }
     }
@@ -105,11 +110,13 @@ impl<'a> Painter<'a> {
         &self,
         label: &'b Label,
     ) -> impl Iterator<Item = &'b String> + use<'a, 'b> {
-        label
-            .custody
-            .iter()
-            .chain(&label.source)
-            .chain(label.clock.as_ref().filter(|_| self.shows_clocks))
+        let clock = label.clock.as_ref().filter(|_| self.shows_clocks);
+        let stamp = label.stamp.as_ref().filter(|_| !self.facts.avoids_terms).map(|it| &it.0);
+        [&label.custody, &label.source, &label.terms]
+            .into_iter()
+            .flatten()
+            .chain(clock)
+            .chain(stamp)
     }
 
     /// Writes a label at the start of `room`, on the fill if it has one. A part that the window's edge would cut is
@@ -117,11 +124,11 @@ impl<'a> Painter<'a> {
     pub fn write(&mut self, label: &Label, room: Slot, style: Style, fill: Option<Role>) {
         let value = label.value.as_ref().map(|it| self.shortened(it, label.value_width()));
         let text = format!("{}{}{}", label.before, value.unwrap_or_default(), label.after);
-        let small = self.small_print(label).map(|it| (it, SMALL.hued(style.hue), CLOCK_WIDTH_MAX));
+        let small = self.small_print(label).map(|it| (it, SMALL.hued(style.hue)));
         let line = Slot::around(room.middle(), room.width, LINE);
         let mut start = PADDING;
-        for (text, style, most) in [(&text, style, f64::MAX)].into_iter().chain(small) {
-            let slot = line.column(start, width(style, text).min(most));
+        for (text, style) in [(&text, style)].into_iter().chain(small) {
+            let slot = line.column(start, width(style, text));
             if slot.right() > room.right() {
                 return;
             }
@@ -133,8 +140,8 @@ impl<'a> Painter<'a> {
         }
     }
 
-    /// Writes a note at the first of these heights that is free and in view.
-    pub fn note(&mut self, text: &str, style: Style, left: f64, heights: &[f64]) {
+    /// Writes a note at the first of these heights that is free and in view. Returns false if none is.
+    pub fn note(&mut self, text: &str, style: Style, left: f64, heights: &[f64]) -> bool {
         let slot =
             |y: &f64| Slot { left, top: y - LINE / 2.0, width: width(style, text), height: LINE };
         let is_free = |slot: &Slot| {
@@ -143,14 +150,15 @@ impl<'a> Painter<'a> {
                 && slot.right() <= self.window.right
                 && !self.taken.iter().any(|it| it.meets(*slot))
         };
-        if let Some(slot) = heights.iter().map(slot).find(is_free) {
-            self.top.boxed(slot.inset(-2.0, 0.0), 3.0, Role::Backing, style.hue);
-            self.top.text(slot, Anchor::Start, style, &[text]);
-            self.taken.push(slot);
-        }
+        let Some(slot) = heights.iter().map(slot).find(is_free) else { return false };
+        self.top.boxed(slot.inset(-2.0, 0.0), 3.0, Role::Backing, style.hue);
+        self.top.text(slot, Anchor::Start, style, &[text]);
+        self.taken.push(slot);
+        true
     }
 
     pub fn draw_notes(&mut self) {
+        self.label_partitions();
         for at in self.visible.clone() {
             for note in self.labels.notes(&self.labels.chronicle.columns[at]) {
                 let Some(lane) = self.lanes.get(note.place) else { continue };
@@ -163,7 +171,6 @@ impl<'a> Painter<'a> {
                 self.note(&note.text, SMALL, left, &heights);
             }
         }
-        self.label_partitions();
         let first_call = self.labels.chronicle.calls.first();
         if let [first, second, ..] = self.lanes.all[..]
             && first_call.is_none_or(|it| it.span.start >= self.window.columns.end)
@@ -187,8 +194,11 @@ impl<'a> Painter<'a> {
                 width: layout.units(window.right - window.left),
                 ..layout.stage()
             },
-            offset: layout.units(window.offset),
-            offset_max: layout.units(window.offset_max),
+            offset: layout.units(window.offset * window.stretch),
+            offset_max: layout.units(window.offset_max * window.stretch),
+            zoom: layout.units(100.0 * window.stretch),
+            hidden: self.hidden_requests(),
+            lacking_width: window.lacking_width,
             lanes: self.lanes.all.iter().map(|it| (it.owner, layout.units(it.middle))).collect(),
             columns: columns.map(column).collect(),
             ..Sequence::default()
@@ -198,7 +208,7 @@ impl<'a> Painter<'a> {
     pub fn finish(self, parts: &Sequence) -> Drawing {
         let moment = self.labels.moment;
         let mut description = words::description(&moment.selection.key, &self.lane_names());
-        if moment.extras.is_export {
+        if moment.extras.purpose.is_export() {
             description.extend(parts.story.iter().flat_map(|(_, text)| [" ", text]));
         }
         let below = self.ground.finish(String::new()).above.into_iter().chain(self.arrows);

@@ -1,6 +1,6 @@
 //! Draws partitions: each lane has its side's tint, and a line runs between neighbors of different sides.
 
-use super::labels::{PADDING, SMALL, width};
+use super::labels::{Labels, PADDING, SMALL, width};
 use super::lanes::Lane;
 use super::painter::Painter;
 use super::window::overlaps;
@@ -9,7 +9,6 @@ use crate::projection::layout::{MARGIN, PointF};
 use crate::projection::partition::{Split, ground};
 use crate::projection::why::end;
 use crate::scene::{Area, Hue, Role};
-use crate::text::page::sequence as words;
 
 /// Neighboring lanes of one side.
 struct Stripe {
@@ -75,10 +74,19 @@ impl<'a> Painter<'a> {
     pub fn label_partitions(&mut self) {
         for partition in self.partitions() {
             let (left, right) = self.window.clipped(partition.span);
-            let start = right - PADDING - width(SMALL, words::PARTITION);
-            if start >= left {
-                self.note(words::PARTITION, SMALL.hued(Hue::Bad), start, &self.lines(partition));
+            let text = self.labels.partition(partition);
+            let (width, lines) = (width(SMALL, &text), self.lines(partition));
+            // Lost messages have their crosses on the line, so it takes the last free place.
+            let mut start = right - PADDING - width;
+            while start >= left && !self.note(&text, SMALL.hued(Hue::Bad), start, &lines) {
+                start -= PADDING;
             }
         }
+    }
+}
+
+impl Labels<'_> {
+    pub fn partition(self, partition: &Partition) -> String {
+        self.layout.with_short_names(&partition.label)
     }
 }

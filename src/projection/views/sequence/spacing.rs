@@ -4,13 +4,16 @@
 use super::captions::caption_width;
 use super::excerpt::Excerpt;
 use super::labels::{Label, Labels, Note, PADDING, SMALL, width};
+use super::remarks::BREAK;
 use crate::dynamo::ids::Endpoint;
 use crate::projection::cast::arrow::CROSS;
+use crate::projection::clocks::order_under;
 use crate::projection::facts::chronicle::{Call, Column, Entry, Passage};
 use crate::projection::why::end;
-use crate::scene::End;
+use crate::scene::{End, Ghost, Order};
 use crate::sim::flight::Loss;
 use crate::text::page::sequence as words;
+use crate::time::SimDuration;
 
 /// The least horizontal length of an arrow.
 const SLANT: f64 = 26.0;
@@ -28,6 +31,9 @@ pub(super) const OVERHANG: f64 = 6.0;
 /// The room that a new request gets at once, so that the view scrolls once for it, and not at each message.
 const REQUEST_WIDTH: f64 = 230.0;
 
+/// The scale waits for a message that is due within this time.
+const SOON: SimDuration = SimDuration::from_ms(100);
+
 /// Something that has room for only one thing at a time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Track {
@@ -37,6 +43,8 @@ enum Track {
     Notes(End),
     Captions(End),
     Crosses,
+    /// The line above the lanes.
+    Remarks,
 }
 
 #[derive(Clone, Copy, Debug, Default)]
@@ -48,6 +56,12 @@ pub(super) struct Place {
     pub reach: f64,
     /// The same, with room for the latest request to go on.
     pub horizon: f64,
+    /// Where the break before the column ends, if it has one.
+    pub break_end: Option<f64>,
+    /// The latest column that settled the scale, which stays while a request is under way.
+    pub settled: usize,
+    /// Whether no client waits, and no message is about to arrive.
+    pub is_calm: bool,
 }
 
 #[derive(Debug, Default)]
@@ -57,7 +71,11 @@ pub(super) struct Spacing {
     pub tails: Vec<f64>,
     /// The x from which each track is free.
     free: Vec<(Track, f64)>,
-    excerpt: Option<Excerpt>,
+    /// The calls and the messages that are under way.
+    waiting: usize,
+    flying: Vec<usize>,
+    /// What the places depend on, besides the chronicle.
+    made_for: (Option<Excerpt>, Option<Ghost>),
 }
 
 impl Labels<'_> {
@@ -75,35 +93,100 @@ fn bars(call: &Call) -> Track {
 }
 
 impl Spacing {
-    pub fn catch_up(&mut self, labels: Labels<'_>) {
-        if self.excerpt != labels.excerpt {
-            *self = Self { excerpt: labels.excerpt, ..Self::default() };
+    /// Places the new columns, but stops once they reach beyond `limit`.
+    pub fn catch_up(&mut self, labels: Labels<'_>, limit: f64) {
+        let ghost = labels.moment.extras.sequence.ghost.filter(|_| labels.is_thin);
+        if self.made_for != (labels.excerpt, ghost) {
+            *self = Self { made_for: (labels.excerpt, ghost), ..Self::default() };
             let first = labels.excerpt.map_or(0, |it| it.first);
             self.columns.resize(first, Place::default());
             self.tails
                 .resize(labels.chronicle.passages.partition_point(|it| it.appears < first), 0.0);
         }
         for column in &labels.chronicle.columns[self.columns.len()..] {
-            let mut last = self.columns.last().copied().unwrap_or_default();
-            let has_call = column.entries.iter().any(|it| matches!(it, Entry::Calls(_)));
-            if self.excerpt.is_some_and(|it| it.first == self.columns.len()) {
-                last.x = LEAD_IN[usize::from(!has_call)];
+            let last = self.columns.last().copied().unwrap_or_default();
+            if last.reach > limit {
+                return;
             }
-            let x = column
-                .entries
-                .iter()
-                .map(|it| self.least_x(labels, *it, last.x))
-                .fold(last.x, f64::max);
-            let x =
-                labels.notes(column).iter().map(|it| self.least_x_of_note(it)).fold(x, f64::max);
-            self.occupy(labels, column, x);
-            // The last caption moves left instead.
-            let fixed = self.free.iter().filter(|(it, _)| !matches!(it, Track::Captions(_)));
-            let reach =
-                fixed.map(|(_, from)| *from).fold(last.reach.max(x + labels.slant()), f64::max);
-            let horizon = last.horizon.max(reach).max(if has_call { x + REQUEST_WIDTH } else { x });
-            self.columns.push(Place { x, gap: x, reach, horizon });
+            self.add(labels, column, last);
         }
+    }
+
+    /// Returns the place up to which the scale is planned, after `past` columns. A new request gets its room at once.
+    pub fn planned(&self, past: usize) -> Place {
+        let place = self.columns[self.columns[past - 1].settled];
+        if place.is_calm {
+            place
+        } else {
+            Place { x: place.horizon, reach: place.horizon, ..place }
+        }
+    }
+
+    fn add(&mut self, labels: Labels<'_>, column: &Column, mut last: Place) {
+        let has_call = column.entries.iter().any(|it| matches!(it, Entry::Calls(_)));
+        let is_first = labels.excerpt.is_some_and(|it| it.first == self.columns.len());
+        if is_first {
+            last.x = LEAD_IN[usize::from(!has_call)];
+        }
+        let gap = labels.gap(column).filter(|_| !is_first);
+        let break_end = gap.map(|text| self.add_break(labels, &text, last));
+        last.x = break_end.unwrap_or(last.x);
+        let x = column
+            .entries
+            .iter()
+            .map(|it| self.least_x(labels, *it, last.x))
+            .fold(last.x, f64::max);
+        let x = labels.notes(column).iter().map(|it| self.least_x_of_note(it)).fold(x, f64::max);
+        self.occupy(labels, column, x);
+        // The last caption moves left instead.
+        let fixed = self.free.iter().filter(|(it, _)| !matches!(it, Track::Captions(_)));
+        let reach = fixed.map(|(_, from)| *from).fold(last.reach.max(x + labels.slant()), f64::max);
+        let reach = reach.max(self.room_for_partition(labels));
+        let horizon = last.horizon.max(reach).max(if has_call { x + REQUEST_WIDTH } else { x });
+        let begins_request = has_call && self.waiting == 0;
+        let is_calm = self.follow_activity(labels, column);
+        let settled = if is_calm || begins_request { self.columns.len() } else { last.settled };
+        self.columns.push(Place { x, gap: x, reach, horizon, break_end, settled, is_calm });
+    }
+
+    /// Returns where the label of a standing partition ends, after the last cross on its line.
+    fn room_for_partition(&self, labels: Labels<'_>) -> f64 {
+        let (now, mut partitions) = (self.columns.len(), labels.chronicle.partitions.iter());
+        let standing = partitions
+            .rfind(|it| it.span.start <= now)
+            .filter(|it| labels.excerpt.is_none() && it.span.end.is_none_or(|end| end > now));
+        standing.map_or(0.0, |it| {
+            self.free_from(Track::Crosses) + width(SMALL, &labels.partition(it)) + PADDING
+        })
+    }
+
+    /// Makes room for a break after all labels so far, and returns where it ends.
+    fn add_break(&mut self, labels: Labels<'_>, text: &str, last: Place) -> f64 {
+        let overhang = (width(SMALL, text) - BREAK) / 2.0 + PADDING;
+        if labels.excerpt.is_some() {
+            return last.reach + BREAK;
+        }
+        let end = last.reach.max(self.free_from(Track::Remarks) + overhang) + BREAK;
+        self.take(Track::Remarks, end + overhang);
+        end
+    }
+
+    /// Returns true if the column leaves no client waiting, and no message that is about to arrive.
+    fn follow_activity(&mut self, labels: Labels<'_>, column: &Column) -> bool {
+        for entry in &column.entries {
+            match *entry {
+                Entry::Calls(_) => self.waiting += 1,
+                Entry::Returns(_) => self.waiting = self.waiting.saturating_sub(1),
+                Entry::Appears(at) => self.flying.push(at),
+                Entry::Ends(at) => self.flying.retain(|other| *other != at),
+                _ => {}
+            }
+        }
+        let is_near = |at: &usize| {
+            let due = labels.chronicle.passages[*at].flight.ends_at;
+            due.is_some_and(|due| due >= column.at && due.since(column.at) < SOON)
+        };
+        self.waiting == 0 && !self.flying.iter().any(is_near)
     }
 
     fn skips(&self, labels: Labels<'_>, passage: usize) -> bool {
@@ -175,9 +258,15 @@ impl Spacing {
             }
             Entry::Splits(_) => last + PAUSE,
             Entry::Heals => {
-                (last + PAUSE).max(self.free_from(Track::Crosses) + width(SMALL, words::PARTITION))
+                let ended =
+                    chronicle.partitions.iter().rfind(|it| it.span.end == Some(self.columns.len()));
+                let label = ended.map_or(0.0, |it| width(SMALL, &labels.partition(it)));
+                (last + PAUSE).max(self.free_from(Track::Crosses) + label)
             }
-            Entry::Incident(..) => last,
+            Entry::Remark(_) if labels.excerpt.is_none() => {
+                (last + PAUSE).max(self.free_from(Track::Remarks))
+            }
+            Entry::Incident(..) | Entry::Remark(_) | Entry::Gap(_) => last,
         }
     }
 
@@ -238,10 +327,10 @@ impl Spacing {
                     self.take(
                         bars(call),
                         x + labels.on_bar(call, 0).width()
-                            + labels.slots_width(if self.excerpt.is_some() { 1 } else { 3 }),
+                            + labels.slots_width(if labels.excerpt.is_some() { 1 } else { 3 }),
                     );
                 }
-                Entry::Returns(at) if self.excerpt.is_some() => {
+                Entry::Returns(at) if labels.excerpt.is_some() => {
                     let call = &chronicle.calls[at];
                     let start = self.columns.get(call.span.start).map_or(x, |it| it.x);
                     let caption = labels.caption(call, usize::MAX, false);
@@ -250,7 +339,11 @@ impl Spacing {
                 }
                 Entry::Returns(at) => {
                     let call = &chronicle.calls[at];
-                    let may_be_lost = call.written.is_some() && labels.has_timestamps();
+                    let may_be_lost = call.written.is_some()
+                        && matches!(
+                            order_under(&call.cluster.policy),
+                            Order::Time | Order::VersionClocks
+                        );
                     let loss = if may_be_lost { Label::plain(words::LOST[0]).width() } else { 0.0 };
                     self.take(
                         bars(call),
@@ -273,8 +366,11 @@ impl Spacing {
                     }
                 }
                 Entry::Splits(_) => self.take(Track::Crosses, x + 2.0 * CROSS),
-                Entry::Heals | Entry::Incident(..) => {}
+                Entry::Heals | Entry::Incident(..) | Entry::Remark(_) | Entry::Gap(_) => {}
             }
+        }
+        if let Some(text) = labels.remark(column) {
+            self.take(Track::Remarks, x + width(SMALL, &text) + 2.0 * PADDING);
         }
         for note in labels.notes(column).iter().filter(|it| it.takes_room) {
             self.take(Track::Notes(end(note.place)), x + note.extent().1 + PADDING);

@@ -95,6 +95,9 @@ impl Painter<'_> {
                 words::splits(&Vec::from_iter(chronicle.partitions[at].sides.iter().map(named)))
             }
             Entry::Heals => words::HEALS.to_owned(),
+            Entry::Gap(passed) => words::remarks::later(passed) + ".",
+            Entry::Remark(_) if labels.excerpt.is_some() => return None,
+            Entry::Remark(at) => chronicle.remarks[at].clone() + ".",
             Entry::Incident(place, incident) => {
                 words::noted(names.endpoint(place), &words::incident(incident, names))
             }

@@ -3,16 +3,17 @@
 use super::labels::Labels;
 use super::spacing::Spacing;
 use crate::projection::cast::TEXT;
-use crate::projection::facts::chronicle::{Chronicle, Entry, Span};
+use crate::projection::facts::chronicle::Span;
 use crate::projection::layout::{LETTERS_LEAST, Layout, MARGIN};
-use crate::scene::NodeState;
 use std::ops::Range;
 
 /// Text grows on a stage that is larger than this, which holds about four requests on six lanes.
 const USUAL_STAGE: (f64, f64) = (900.0, 360.0);
-const SCALE_MAX: f64 = 1.6;
-/// How much an export may widen a short story.
-const STRETCH_MAX: f64 = 1.8;
+pub(super) const SCALE_MAX: f64 = 1.6;
+/// A shrinking story takes this many steps for a whole unit of scale, so that its type rarely changes.
+const SCALE_STEPS: f64 = 24.0;
+/// How much the page may widen a short story.
+const STRETCH_MAX: f64 = 3.0;
 /// The stage that an excerpt fills at the usual scale, and how much it may be widened.
 const EXCERPT_STAGE: (f64, f64) = (480.0, 340.0);
 const EXCERPT_STRETCH_MAX: f64 = 3.0;
@@ -20,7 +21,7 @@ const EXCERPT_STRETCH_MAX: f64 = 3.0;
 const PLANNED: (f64, f64) = (65.0, 95.0);
 
 pub(super) struct Window<'a> {
-    spacing: &'a Spacing,
+    pub spacing: &'a Spacing,
     /// Those that have happened, without the ones that an export or an excerpt leaves out.
     pub columns: Range<usize>,
     pub left: f64,
@@ -28,10 +29,49 @@ pub(super) struct Window<'a> {
     pub offset: f64,
     pub offset_max: f64,
     pub stretch: f64,
+    /// How much wider a still must be to hold its story, in the stage's units.
+    pub lacking_width: i32,
 }
 
 impl<'a> Window<'a> {
-    /// The scale depends only on the stage, so playing on never changes it. A presenter's also fits the lanes.
+    pub const fn new(spacing: &'a Spacing, columns: Range<usize>, [left, right]: [f64; 2]) -> Self {
+        let (offset, offset_max, stretch, lacking_width) = (0.0, 0.0, 1.0, 0);
+        Self { spacing, columns, left, right, offset, offset_max, stretch, lacking_width }
+    }
+
+    /// Returns the scale of a story that fits.
+    pub fn usual_scale(layout: &Layout) -> f64 {
+        let least = layout.least_letters / TEXT;
+        if layout.presents {
+            least
+        } else {
+            growth(layout, USUAL_STAGE).clamp(1.0, SCALE_MAX).max(least)
+        }
+    }
+
+    /// Widens or shrinks the story so that it fills the stage, down to the scale `least`. The rest scrolls.
+    pub fn fitted(
+        layout: &mut Layout,
+        spacing: &'a Spacing,
+        past: usize,
+        (left, least): (f64, f64),
+        offset: Option<i32>,
+    ) -> Self {
+        let (stage, planned) = (f64::from(layout.size.width) / 10.0, spacing.planned(past));
+        let filling = (stage / (left + planned.reach + MARGIN) * SCALE_STEPS).floor() / SCALE_STEPS;
+        layout.scale = filling.min(Self::usual_scale(layout)).max(least);
+        layout.least_letters = layout.least_letters.min(layout.scale * TEXT);
+        let room = layout.unscaled(layout.size.width) - MARGIN - left;
+        // Labels keep their width.
+        let stretch =
+            ((room - planned.reach + planned.x) / planned.x.max(1.0)).clamp(1.0, STRETCH_MAX);
+        let window = Self { stretch, ..Self::new(spacing, 0..past, [left, left + room]) };
+        let now = spacing.columns[past - 1];
+        let fits = window.placed(now.x) + now.reach - now.x <= window.right + 0.5;
+        if fits { window } else { window.scrolled_to(layout, offset) }
+    }
+
+    /// The scale depends only on the stage, so playing on never changes it.
     pub fn scrolled(
         layout: &mut Layout,
         spacing: &'a Spacing,
@@ -39,16 +79,18 @@ impl<'a> Window<'a> {
         left: f64,
         offset: Option<i32>,
     ) -> Self {
-        layout.scale = if layout.presents {
-            layout.least_letters / TEXT
-        } else {
-            scale_for(layout, USUAL_STAGE)
-        };
+        layout.scale = Self::usual_scale(layout);
         let right = layout.unscaled(layout.size.width) - MARGIN;
-        let now = spacing.columns[past - 1];
-        let offset_max = (now.horizon - (right - left)).min(now.x).max(0.0);
-        let offset = offset.map_or(offset_max, |it| layout.unscaled(it).clamp(0.0, offset_max));
-        Self { spacing, columns: 0..past, left, right, offset, offset_max, stretch: 1.0 }
+        Self::new(spacing, 0..past, [left, right]).scrolled_to(layout, offset)
+    }
+
+    /// Without an offset, it follows the playhead.
+    fn scrolled_to(self, layout: &Layout, offset: Option<i32>) -> Self {
+        let now = self.spacing.columns[self.columns.end - 1];
+        let ahead = (self.right - self.left - (now.horizon - now.x)) / self.stretch;
+        let offset_max = (now.x - ahead).min(now.x).max(0.0);
+        let chosen = offset.map(|it| (layout.unscaled(it) / self.stretch).clamp(0.0, offset_max));
+        Self { offset: chosen.unwrap_or(offset_max), offset_max, ..self }
     }
 
     /// Spreads a step's requests over the stage. It counts those to come, so that the picture rarely has to shrink.
@@ -76,57 +118,7 @@ impl<'a> Window<'a> {
             .sequence
             .offset
             .map_or(offset_max, |it| layout.unscaled(it).clamp(0.0, offset_max));
-        Self { spacing, columns, left, right, offset, offset_max, stretch }
-    }
-
-    /// Fills a slide with as many whole requests as it holds. A series fills page after page, at one scale.
-    pub fn of_last_requests(
-        layout: &mut Layout,
-        labels: Labels<'_>,
-        spacing: &'a Spacing,
-        past: usize,
-        (left, height): (f64, f64),
-    ) -> Self {
-        let room = |layout: &Layout| layout.unscaled(layout.size.width) - MARGIN - left;
-        let (columns, most) = (&labels.chronicle.columns, room(layout));
-        let (earliest, end) = match labels.moment.extras.sequence.series_start {
-            Some(start) => (columns.partition_point(|it| it.events.end <= start), columns.len()),
-            None => (past, past),
-        };
-        let mut page = Page::ending_at(end, labels, spacing, most);
-        let (mut shown, mut width) = (page, page.width);
-        while page.first >= earliest.max(1) {
-            let has_past = past <= page.first;
-            page = Page::ending_at(page.first, labels, spacing, most);
-            width = width.max(page.width);
-            if has_past {
-                shown = page;
-            }
-        }
-        // A request that is wider than the slide scrolls.
-        let least_offset = spacing.columns[past - 1].reach - most;
-        let (first, offset) = if shown.offset < least_offset {
-            (0, least_offset)
-        } else {
-            (shown.first, shown.offset)
-        };
-        layout.scale = scale_for(layout, (left + width + MARGIN, height));
-        let stretch = (room(layout) / width).clamp(1.0, STRETCH_MAX);
-        let right = left + room(layout);
-        Self { spacing, columns: first..past, left, right, offset, offset_max: offset, stretch }
-    }
-
-    /// Returns the columns that a single slide shows. They don't depend on its lanes.
-    pub fn still(
-        layout: &Layout,
-        labels: Labels<'_>,
-        spacing: &'a Spacing,
-        past: usize,
-        left: f64,
-    ) -> Range<usize> {
-        let room = (left, USUAL_STAGE.1);
-        Self::of_last_requests(&mut layout.clone(), labels, spacing, past, room).visible().start
-            ..past
+        Self { offset, offset_max, stretch, ..Self::new(spacing, columns, [left, right]) }
     }
 
     fn placed(&self, x: f64) -> f64 {
@@ -135,6 +127,11 @@ impl<'a> Window<'a> {
 
     pub fn x(&self, column: usize) -> f64 {
         if column < self.columns.start { 0.0 } else { self.placed(self.spacing.columns[column].x) }
+    }
+
+    /// Returns the right of the break before a column.
+    pub fn break_end(&self, column: usize) -> Option<f64> {
+        self.spacing.columns[column].break_end.map(|it| self.placed(it))
     }
 
     pub fn now(&self) -> f64 {
@@ -164,70 +161,10 @@ impl<'a> Window<'a> {
     }
 }
 
-/// The columns that share a slide.
-#[derive(Clone, Copy)]
-struct Page {
-    first: usize,
-    offset: f64,
-    width: f64,
-}
-
-impl Page {
-    /// Takes as many whole requests before column `end` as fit, and at least one.
-    fn ending_at(end: usize, labels: Labels<'_>, spacing: &Spacing, room: f64) -> Self {
-        let reach = spacing.columns[end - 1].reach;
-        // The bands that come in from the left need room for their labels.
-        let offset_of = |first: usize| {
-            let entering =
-                labels.chronicle.holdings.iter().filter(|it| {
-                    it.span.start < first && it.span.end.is_none_or(|last| last >= first)
-                });
-            let start = |last: Option<usize>| {
-                last.filter(|it| *it < end).map_or(reach, |it| spacing.columns[it].x)
-            };
-            let starts = entering.map(|it| start(it.span.end) - labels.band_width(it));
-            starts.fold(spacing.columns[first].x - 2.0 * MARGIN, f64::min).max(0.0)
-        };
-        let fits = |first: usize| {
-            spacing.columns[first].x >= reach - room && offset_of(first) >= reach - room
-        };
-        let cuts = cuts(labels.chronicle, end);
-        let first = cuts.iter().find(|it| fits(**it)).or(cuts.last()).map_or(0, |it| *it);
-        let offset = offset_of(first);
-        Self { first, offset, width: room.min(reach - offset) }
-    }
-}
-
 pub(super) fn overlaps(span: Span, columns: &Range<usize>) -> bool {
     span.start < columns.end && span.end.is_none_or(|end| end >= columns.start)
 }
 
 fn growth(layout: &Layout, (width, height): (f64, f64)) -> f64 {
     (f64::from(layout.size.width) / width).min(f64::from(layout.size.height) / height) / 10.0
-}
-
-fn scale_for(layout: &Layout, usual: (f64, f64)) -> f64 {
-    growth(layout, usual).clamp(1.0, SCALE_MAX).max(layout.least_letters / TEXT)
-}
-
-/// Lists the columns at which a picture may begin: a request or a fault, while no client waits.
-fn cuts(chronicle: &Chronicle, past: usize) -> Vec<usize> {
-    let (mut cuts, mut waiting) = (vec![0], 0);
-    for (at, column) in chronicle.columns[..past].iter().enumerate() {
-        for entry in &column.entries {
-            let begins = match *entry {
-                Entry::Holds(holding) => chronicle.holdings[holding].state != NodeState::Up,
-                other => matches!(other, Entry::Calls(_) | Entry::Splits(_)),
-            };
-            if begins && waiting == 0 {
-                cuts.push(at);
-            }
-            match entry {
-                Entry::Calls(_) => waiting += 1,
-                Entry::Returns(_) => waiting -= 1,
-                _ => {}
-            }
-        }
-    }
-    cuts
 }

@@ -317,7 +317,7 @@ impl Painter<'_, '_> {
             let name = client_of(self.moment, story.record.op);
             self.sheet.text(label(y), Anchor::Middle, VALUE.hued(hue_of(is_second)), &[name]);
             if let Some((outcome, took)) = result(self.moment, story) {
-                let (word, hue) = ending(outcome, story.record);
+                let (word, hue) = ending(self.moment, outcome, story.record);
                 self.whole_text(note(y), VALUE.hued(hue), &words::result(word, took));
             }
         }
@@ -355,7 +355,11 @@ impl Painter<'_, '_> {
                 (self.grid.x(left), self.grid.node(node)),
                 (self.grid.x(left + LEAD * 0.9), client),
             ];
-            self.sheet.hued_arrow(&reply, HEAD, (Role::Line, ending(outcome, story.record).1));
+            self.sheet.hued_arrow(
+                &reply,
+                HEAD,
+                (Role::Line, ending(self.moment, outcome, story.record).1),
+            );
         }
     }
 
@@ -436,9 +440,12 @@ fn got_reply(moment: Moment<'_>, story: &Story<'_>) -> bool {
     end.is_some_and(|end| matches!(end.kind, TraceKind::Answered(..)))
 }
 
-fn ending(outcome: Outcome, record: &OpRecord) -> (&'static str, Hue) {
+fn ending(moment: Moment<'_>, outcome: Outcome, record: &OpRecord) -> (&'static str, Hue) {
+    let is_wrong =
+        moment.index.stale.contains_key(&record.op) || moment.index.odd_read(record.op).is_some();
     match (outcome, record.kind) {
         _ if record.is_unsent() => (crate::text::page::NOT_SENT, Hue::Bad),
+        (Outcome::Ok, OpKind::Get) if is_wrong => (words::READ, Hue::Warning),
         (Outcome::Ok, OpKind::Get) => (words::READ, Hue::Good),
         (Outcome::Ok, _) => (words::SAVED, Hue::Good),
         (Outcome::Refused, _) => (words::NOT_SAVED, Hue::Warning),

@@ -191,7 +191,7 @@ impl<'a> Graph<'a> {
             let texts = if lineage.moment.omitted.has(Omit::Sentences) {
                 Vec::from_iter(words::earlier(left_out))
             } else {
-                let can_pick = lineage.pair.is_some() && !lineage.moment.extras.is_export;
+                let can_pick = lineage.pair.is_some() && !lineage.moment.extras.purpose.is_export();
                 words::captions(lineage.order, left_out, can_pick).into()
             };
             sheet.text(legend, Anchor::Middle, NOTE, &texts);

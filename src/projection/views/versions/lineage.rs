@@ -189,7 +189,9 @@ impl<'a> Lineage<'a> {
             }
             _ => cart.clock.clone(),
         };
-        HeldValue { color: Some(entry.written.letter), difference, clock, ..cart }
+        let is_expired =
+            self.world.hosts().iter().all(|it| self.world.has_expired(it.node.id(), entry.version));
+        HeldValue { color: Some(entry.written.letter), difference, clock, is_expired, ..cart }
     }
 
     /// Returns the clock that the store has for a version. With one clock for all siblings, that's the clock of a
@@ -388,8 +390,17 @@ impl<'a> Lineage<'a> {
 
     /// Returns true if `new`'s writer had seen `old`, but truncation took that out of its clock.
     pub fn has_forgotten(&self, old: &Entry<'_>, new: &Entry<'_>) -> bool {
-        let dropped = old.version.dot.filter(|dot| new.clock.counter(dot.actor) == 0);
-        dropped.is_some_and(|dot| self.sent_context(new).is_some_and(|sent| sent.contains(dot)))
+        // A clock that siblings share has the dropped counters again, so each version's own decides.
+        let (Some(sent), own) = (self.sent_context(new), new.version.clock()) else { return false };
+        match old.version.dot {
+            Some(dot) if own.counter(dot.actor) == 0 => sent.contains(dot),
+            _ => {
+                let seen = old.version.clock();
+                sent.descends(&seen)
+                    && !own.descends(&seen)
+                    && !replaces(self.versioning, new.version, old.version)
+            }
+        }
     }
 
     /// Returns the owners of the counters to draw for these versions.

@@ -164,7 +164,7 @@ impl<'a> Table<'a> {
         sheet.text(label.column(0.0, taken), Anchor::Start, VALUE.hued(entry.hue()), &[writer]);
         let rest = label.column(taken + 4.0, label.width - taken - 4.0);
         let mut texts = Vec::from(entry.values());
-        if let Some(saw) = clocks::saw(self.lineage.world, entry.version) {
+        if let Some(saw) = clocks::saw(self.lineage.world, self.lineage.order, entry.version) {
             texts.splice(..0, entry.values().map(|value| words::with_context(&value, &saw)));
         }
         sheet.text(rest, Anchor::Start, Style { weight: 500, ..VALUE }, &texts);

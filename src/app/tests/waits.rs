@@ -1,0 +1,97 @@
+//! Waiting as a step of the workbench.
+
+use crate::app::{BranchMsg, ClientMsg, ClusterMsg, FileMsg, Model, Msg, TimeMsg, WaitMsg, update};
+use crate::dynamo::ids::NodeId;
+use crate::scene::{CardTone, Headline};
+use crate::text::log::{self, Lapses};
+use crate::time::SimDuration;
+
+const MINUTE: SimDuration = SimDuration::from_s(60);
+const TEN_DAYS: SimDuration = SimDuration::from_s(864_000);
+
+fn act(model: &mut Model, msg: impl Into<Msg>) {
+    update(model, msg);
+    update(model, TimeMsg::JumpToEnd);
+}
+
+fn wait(model: &mut Model, length: SimDuration) {
+    update(model, Msg::Wait(WaitMsg(length)));
+}
+
+fn headline(model: &Model) -> Headline {
+    model.scene().headline.clone().expect("a headline")
+}
+
+/// Returns a cluster in which C is down and has missed a delete.
+fn after_missed_delete() -> Model {
+    let mut model = Model::new();
+    update(&mut model, FileMsg::OpenText("preset=cassandra&values=numbers&nodes=3".to_owned()));
+    update(&mut model, Msg::Client(0, ClientMsg::ChooseCoordinator(Some(0))));
+    act(&mut model, Msg::Client(0, ClientMsg::Put));
+    act(&mut model, ClusterMsg::Crash(2));
+    act(&mut model, Msg::Client(0, ClientMsg::Delete));
+    model
+}
+
+fn expired_copies(model: &Model) -> usize {
+    let scene = model.scene();
+    scene.stage.nodes.iter().flat_map(|node| &node.holds).filter(|it| it.is_expired).count()
+}
+
+#[test]
+fn a_wait_ends_at_once_and_shows_what_expired() {
+    let mut model = after_missed_delete();
+    let before = model.time;
+    assert_eq!(expired_copies(&model), 0);
+    wait(&mut model, TEN_DAYS);
+    assert_eq!(model.time, before + TEN_DAYS);
+    assert!(!model.is_moving());
+    let lapsed = log::lapsed(Lapses { tombstones: 2, hints: 1, ..Lapses::default() });
+    assert!(headline(&model).text.ends_with(&lapsed.expect("words")), "{}", headline(&model).text);
+    assert_eq!(expired_copies(&model), 2);
+
+    act(&mut model, ClusterMsg::Restart(2));
+    act(&mut model, Msg::Client(1, ClientMsg::AskOnce(2, Box::new(ClientMsg::Get))));
+    let (Headline { text, tone, .. }, c) =
+        (headline(&model), model.history.world().names().node(NodeId(2)));
+    assert!(text.starts_with(&log::deleted_but_back("Bob", "“1”", 2, &[c])), "{text}");
+    assert_eq!(tone, CardTone::Warning);
+}
+
+#[test]
+fn undo_takes_a_wait_back() {
+    let mut model = after_missed_delete();
+    let before = model.time;
+    wait(&mut model, TEN_DAYS);
+    update(&mut model, BranchMsg::Undo);
+    assert_eq!((model.time, expired_copies(&model)), (before, 0));
+    update(&mut model, BranchMsg::Redo);
+    assert_eq!((model.time, expired_copies(&model)), (before + TEN_DAYS, 2));
+}
+
+#[test]
+fn a_wait_in_the_past_starts_there() {
+    let mut model = after_missed_delete();
+    let commands = model.history.commands().len();
+    let last = model.history.world().trace_length() - 1;
+    act(&mut model, ClusterMsg::Restart(2));
+    update(&mut model, TimeMsg::SeekToEvent(last));
+    let past = model.time;
+    wait(&mut model, MINUTE);
+    assert_eq!(model.time, past + MINUTE);
+    assert_eq!(model.history.commands().len(), commands + 1, "the restart stays on the old branch");
+    assert!(headline(&model).text.ends_with(log::NOTHING_LAPSED), "{}", headline(&model).text);
+}
+
+#[test]
+fn playback_crosses_a_recorded_wait_in_moments() {
+    let mut model = after_missed_delete();
+    let before = model.time;
+    wait(&mut model, TEN_DAYS);
+    update(&mut model, TimeMsg::SeekTo(before));
+    update(&mut model, TimeMsg::Play);
+    for _ in 0..600 {
+        update(&mut model, TimeMsg::Frame(16_667));
+    }
+    assert!(model.time >= before + TEN_DAYS, "{}", model.time);
+}

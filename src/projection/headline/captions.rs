@@ -1,0 +1,126 @@
+//! Keeps a headline true to its picture: about the picture's key, and on a slide about that slide's step.
+
+use super::Headlines;
+use crate::dynamo::ids::{KeyId, OpId};
+use crate::projection::trace_index::Subject;
+use crate::scene::{CardTone, Headline};
+use crate::sim::command::Command;
+use crate::sim::trace::{TraceKind, find};
+use crate::text::page::export as words;
+
+/// A line's request is looked for among this many of the latest.
+const REQUESTS_MAX: usize = 64;
+
+impl Headlines<'_> {
+    /// Returns the current headline, for a picture of the key. If it's about another key, it says so.
+    pub(crate) fn beside_key(self, name: &str) -> Option<Headline> {
+        Some(self.marked(self.current()?, self.current_key(), name))
+    }
+
+    /// Returns a still's caption. The key's last result takes the place of news about another key.
+    pub(crate) fn of_key(self, name: &str) -> Option<Headline> {
+        let world = self.history.world();
+        let last_result = || {
+            let past = self.index.ledger.before(world.next_op());
+            let ended = past.filter(|it| it.key == self.key.id).filter_map(|it| {
+                Some((it.completed_event.filter(|end| *end < world.trace_length())?, it.op))
+            });
+            self.of_request(ended.max()?.1)
+        };
+        let replaced = self.is_other(self.current_key()).then(last_result).flatten();
+        replaced.or_else(|| self.beside_key(name))
+    }
+
+    /// Returns the caption of the step whose command is this trace event. `name` is set for a picture of one key.
+    pub(crate) fn of_step(self, event: u32, name: Option<&str>) -> Option<Headline> {
+        let TraceKind::Commanded(command) = &find(self.history.trace(), event)?.kind else {
+            return None;
+        };
+        // A wait's headline already sums it up.
+        if matches!(**command, Command::Wait(_)) {
+            return self.beside_key(name.unwrap_or_default());
+        }
+        let past = self.past();
+        let since = &past[past.partition_point(|line| line.event < event)..];
+        let first = since.first()?;
+        let request = command.request().and_then(|_| self.request_at(first.event));
+        let pin = self.standing_pin().filter(|pin| pin.event >= event);
+        let key = request.and_then(|op| self.key_of(Subject::Request(op)));
+        let is_foreign = match (key, self.current_key()) {
+            (Some(own), Some(other)) => own != other,
+            (None, other) => name.is_some() && self.is_other(other),
+            (Some(_), None) => false,
+        };
+        let news = pin.filter(|_| !is_foreign).and_then(|_| self.current());
+        let result = request.filter(|op| self.has_ended(*op)).and_then(|op| self.of_request(op));
+        let caption = match (result, pin.map(|it| it.subject)) {
+            (Some(own), Some(Subject::Request(op))) if Some(op) != request => {
+                joined(own, news.filter(|it| it.tone != CardTone::Idle))
+            }
+            (Some(own), _) => news.unwrap_or(own),
+            (None, _) => {
+                // A change of settings can take several lines.
+                let lines = since.iter().skip(1).take_while(|line| line.event == first.event);
+                let add = |own, line| joined(own, Some(self.of_line(line)));
+                joined(lines.fold(self.of_line(first), add), news)
+            }
+        };
+        Some(self.marked(caption, key, name.unwrap_or_default()))
+    }
+
+    fn has_ended(self, op: OpId) -> bool {
+        let end = self.index.ledger.get(op).and_then(|it| it.completed_event);
+        end.is_some_and(|end| end < self.history.world().trace_length())
+    }
+
+    fn is_other(self, key: Option<KeyId>) -> bool {
+        key.is_some_and(|key| key != self.key.id)
+    }
+
+    fn marked(self, headline: Headline, about: Option<KeyId>, name: &str) -> Headline {
+        match self.is_other(about) && !name.is_empty() {
+            true => Headline { text: words::other_key(&headline.text, name).into(), ..headline },
+            false => headline,
+        }
+    }
+
+    /// Returns the key that the current headline is about, if it's about one.
+    fn current_key(self) -> Option<KeyId> {
+        if self.history.watched_visit().is_some() || self.of_wait().is_some() {
+            return None;
+        }
+        if let Some(pin) = self.standing_pin() {
+            return self.key_of(pin.subject);
+        }
+        let event = self.last_line()?.event;
+        let subject = self.index.pins.subject_at(event);
+        self.key_of(subject.or_else(|| self.request_at(event).map(Subject::Request))?)
+    }
+
+    fn key_of(self, subject: Subject) -> Option<KeyId> {
+        match subject {
+            Subject::Request(op)
+            | Subject::Merge(op)
+            | Subject::LostWrite(op)
+            | Subject::LostUpdate(op) => Some(self.index.ledger.get(op)?.key),
+            Subject::Siblings(_, key) | Subject::CatchUp(_, key) => Some(key),
+            _ => None,
+        }
+    }
+
+    fn request_at(self, event: u32) -> Option<OpId> {
+        let past = self.index.operations.range(..self.history.world().next_op());
+        let mut recent = past.rev().take(REQUESTS_MAX);
+        recent.find(|(_, it)| it.events.contains(&event)).map(|(op, _)| *op)
+    }
+}
+
+/// Adds what came of a step to its own sentence.
+fn joined(own: Headline, news: Option<Headline>) -> Headline {
+    let Some(news) = news else { return own };
+    if news.text.contains(&*own.text) {
+        return news;
+    }
+    let tone = if news.tone == CardTone::Idle { own.tone } else { news.tone };
+    Headline { text: format!("{} {}", own.text, news.text).into(), tone, ..own }
+}

@@ -1,0 +1,114 @@
+//! Headlines about time that passed: what a wait changed, and the read that an expired tombstone let through.
+
+use super::Headlines;
+use crate::dynamo::ids::{NodeId, OpId, by_number};
+use crate::dynamo::note::{HintFate, Note};
+use crate::scene::{CardTone, Headline};
+use crate::sim::command::Command;
+use crate::sim::trace::{TraceEvent, TraceKind, place};
+use crate::sim::world::World;
+use crate::text::log::{self, Lapses};
+use crate::time::SimTime;
+use std::collections::BTreeSet;
+
+impl Headlines<'_> {
+    /// Sums up the last command if it's a wait that has ended. A problem, or any news since, comes first.
+    pub(super) fn of_wait(self) -> Option<Headline> {
+        let Command::Wait(_) = self.history.last_command()? else { return None };
+        let (trace, world) = (self.history.trace(), self.history.world());
+        if world.wait_end().is_some() {
+            return None;
+        }
+        let (end, passed) = trace.iter().rev().find_map(|event| match event.kind {
+            TraceKind::Waited(passed) => Some((event, passed)),
+            _ => None,
+        })?;
+        let pin = self.index.pins.standing(world.trace_length());
+        if pin.is_some_and(|pin| pin.tone != CardTone::Idle || pin.event > end.number) {
+            return None;
+        }
+        let start = end.cause?;
+        let events = &trace[place(trace, start)..place(trace, end.number)];
+        let later = log::later(passed);
+        let lapsed = log::lapsed(self.lapses(events, end)).map(|it| format!("{later} {it}"));
+        let repairs = Vec::from_iter(self.index.pins.repairs_during(start..end.number));
+        let repaired = self.with_latest_repair(lapsed.as_ref().unwrap_or(&later), &repairs);
+        let text = repaired.or(lapsed).unwrap_or_else(|| {
+            let pinned = pin.map(|pin| self.of_pin(pin).text);
+            let news = match pinned.as_deref() {
+                Some(text) => text,
+                None if events.iter().any(changes_copy) => log::COPIES_CHANGED,
+                None => log::NOTHING_LAPSED,
+            };
+            format!("{later} {news}")
+        });
+        let question = pin.and_then(|pin| self.question(pin.subject));
+        Some(Headline { has_cure: false, text: text.into(), tone: CardTone::Idle, question })
+    }
+
+    /// Counts what went away during a wait's `events`.
+    fn lapses(self, events: &[TraceEvent], end: &TraceEvent) -> Lapses {
+        let (mut lapses, mut values) = (Lapses::default(), BTreeSet::<OpId>::new());
+        for event in events {
+            match &event.kind {
+                TraceKind::Noted(_, Note::Hint { fate: HintFate::Expired, .. }) => {
+                    lapses.hints += 1
+                }
+                TraceKind::Noted(_, Note::Reaped { .. }) => lapses.reaped += 1,
+                TraceKind::Noted(_, Note::Expired { writes, .. }) => values.extend(writes.iter()),
+                _ => {}
+            }
+        }
+        // A hint expires a while before its holder drops it, and no event marks a tombstone's expiry.
+        let (world, start) = (self.history.world(), events.first().unwrap_or(end));
+        let since = start.at;
+        lapses.hints += expired_hints(world, end.at);
+        if lapses.hints > 0 {
+            let before = expired_hints(&self.history.world_with_events(start.number), since);
+            lapses.hints = lapses.hints.saturating_sub(before);
+        }
+        for node in world.hosts().iter().map(|host| &host.node) {
+            let versions = node.store().own().flat_map(|(_, copy)| &copy.siblings);
+            let expiries = versions.filter_map(|it| world.tombstone_expiry(node.id(), it));
+            lapses.tombstones += expiries.filter(|at| since < *at && *at <= end.at).count();
+        }
+        Lapses { values: values.len(), ..lapses }
+    }
+
+    /// Explains a read that missed a delete because the nodes that had it ignored their expired tombstones.
+    pub(super) fn deleted_but_back(self, op: OpId) -> Option<String> {
+        let (ledger, world) = (&self.index.ledger, self.history.world());
+        let (read, delete) =
+            (ledger.get(op)?, ledger.get(self.index.stale.get(&op)?.missed.write)?);
+        let tombstone = delete.written.as_ref()?;
+        let [version] = &read.record.as_ref().filter(|it| !it.is_deleted())?.siblings[..] else {
+            return None;
+        };
+        let (had, missed): (Vec<NodeId>, Vec<NodeId>) =
+            by_number(read.told_by.iter().map(|replica| replica.holder).collect())
+                .into_iter()
+                .partition(|node| delete.was_stored_on(*node, read.invoked_event));
+        let had_expired = |node: &NodeId| {
+            world.tombstone_expiry(*node, tombstone).is_some_and(|at| Some(at) <= read.completed_at)
+        };
+        if had.is_empty() || !had.iter().all(had_expired) {
+            return None;
+        }
+        let names = world.names();
+        let missed = Vec::from_iter(missed.into_iter().map(|node| names.node(node)));
+        let tombstones = delete.stores_before(read.invoked_event).count();
+        let value = log::quoted(&version.value);
+        Some(log::deleted_but_back(names.client(read.client), &value, tombstones, &missed))
+    }
+}
+
+/// Counts the stored hints that have expired by `at`.
+fn expired_hints(world: &World, at: SimTime) -> usize {
+    let hints = world.hosts().iter().flat_map(|host| host.node.store().hints().iter());
+    hints.filter(|hint| !hint.life.lasts(at, world.cluster().policy.hint_grace())).count()
+}
+
+fn changes_copy(event: &TraceEvent) -> bool {
+    matches!(&event.kind, TraceKind::Noted(_, Note::Stored { before, record, .. })
+        if !before.as_ref().is_some_and(|before| before.same_as(record)))
+}

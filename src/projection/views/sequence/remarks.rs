@@ -1,0 +1,98 @@
+//! Draws what concerns all lanes: breaks in time, changed settings, and how many requests are out of sight.
+
+use super::labels::{Labels, PADDING, SMALL, width};
+use super::painter::{LINE, Painter};
+use crate::projection::facts::chronicle::{Column, Entry};
+use crate::projection::views::sheet::{Slot, Style};
+use crate::scene::{Hue, Role};
+use crate::text::page::sequence::{self as words, remarks};
+
+/// The width of a break, and the height of one of its zigzags.
+pub(super) const BREAK: f64 = 22.0;
+const TOOTH: f64 = 11.0;
+
+impl Labels<'_> {
+    /// Says how much time passes before a column, if it has a break.
+    pub fn gap(self, column: &Column) -> Option<String> {
+        column.entries.iter().find_map(|entry| match entry {
+            Entry::Gap(passed) => Some(remarks::later(*passed)),
+            _ => None,
+        })
+    }
+
+    /// A lesson says in its own words what was changed.
+    pub fn remark(self, column: &Column) -> Option<String> {
+        column.entries.iter().filter(|_| self.excerpt.is_none()).find_map(|entry| match entry {
+            Entry::Remark(at) => Some(self.layout.with_short_names(&self.chronicle.remarks[*at])),
+            _ => None,
+        })
+    }
+}
+
+impl Painter<'_> {
+    /// Counts the requests that lie wholly left of the window, and right of it.
+    pub fn hidden_requests(&self) -> [usize; 2] {
+        let calls = &self.labels.chronicle.calls;
+        let begun = |column: usize| calls.partition_point(|it| it.span.start < column);
+        let before = calls[..begun(self.visible.start)].iter();
+        let earlier = before.filter(|it| it.span.end.is_some_and(|end| end < self.visible.start));
+        [earlier.count(), begun(self.window.columns.end).saturating_sub(begun(self.visible.end))]
+    }
+
+    pub fn draw_remarks(&mut self) {
+        let (Some(first), Some(last)) = (self.lanes.all.first(), self.lanes.all.last()) else {
+            return;
+        };
+        let ends = [first.top(), last.bottom()];
+        if self.labels.excerpt.is_none() {
+            self.mark_edges();
+        }
+        for at in self.visible.clone() {
+            let column = &self.labels.chronicle.columns[at];
+            if let Some((text, right)) = self.labels.gap(column).zip(self.window.break_end(at))
+                && right - BREAK >= self.window.left
+            {
+                self.draw_break(right, ends);
+                let style = SMALL.hued(Hue::Accent);
+                self.heading(&text, style, right - (BREAK + width(style, &text)) / 2.0);
+            }
+            if let Some(text) = self.labels.remark(column) {
+                let x = self.window.x(at);
+                self.ground.line(
+                    &[(x, ends[0] - LINE), (x, ends[1])],
+                    Role::ThinDashes,
+                    Hue::Accent,
+                );
+                self.heading(&text, SMALL.hued(Hue::Accent), x + PADDING / 2.0);
+            }
+        }
+    }
+
+    fn mark_edges(&mut self) {
+        let [earlier, later] = words::out_of_sight(self.hidden_requests());
+        if let Some(text) = earlier {
+            self.heading(&text, SMALL, self.window.left);
+        }
+        if let Some(text) = later {
+            self.heading(&text, SMALL, self.window.right);
+        }
+    }
+
+    /// Writes above the first lane, or else between the highest lanes that have room.
+    fn heading(&mut self, text: &str, style: Style, left: f64) {
+        let left = left.min(self.window.right - width(style, text) - 1.0).max(self.window.left);
+        let heights = Vec::from_iter(self.lanes.all.iter().map(|it| it.top() - LINE / 2.0 - 2.0));
+        self.note(text, style, left, &heights);
+    }
+
+    fn draw_break(&mut self, right: f64, [top, bottom]: [f64; 2]) {
+        let slot = Slot { left: right - BREAK, top, width: BREAK, height: bottom - top };
+        self.ground.boxed(slot.inset(2.0, 0.0), 0.0, Role::Backing, Hue::Neutral);
+        for x in [slot.left + 2.0, right - 4.0] {
+            let heights = (0..).map(|tooth| top + TOOTH * f64::from(tooth));
+            let sides = [-2.0, 2.0].into_iter().cycle();
+            let points = sides.zip(heights.take_while(|y| *y <= bottom)).map(|(by, y)| (x + by, y));
+            self.ground.line(&Vec::from_iter(points), Role::ThinLine, Hue::Accent);
+        }
+    }
+}

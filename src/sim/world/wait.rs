@@ -1,0 +1,206 @@
+//! Waiting. Once the cluster has settled, its background rounds can change nothing, so a wait parks their timers
+//! until something happens. Messages, time-outs and expiries go on as usual.
+
+use super::{Event, Health, World};
+use crate::checked::saturate;
+use crate::dynamo::ids::NodeId;
+use crate::dynamo::node::Timer;
+use crate::dynamo::note::Note;
+use crate::dynamo::version::Version;
+use crate::sim::faults::LinkEffect;
+use crate::sim::trace::{Trace, TraceKind};
+use crate::sim::traffic::Shop;
+use crate::time::{SimDuration, SimTime};
+use std::rc::Rc;
+
+/// Covers the fixed time-outs, such as a net tick's.
+const SETTLING: SimDuration = SimDuration::from_s(60);
+/// The accrual detector convicts after at most 37 silent rounds.
+const GOSSIP_ROUNDS: u64 = 40;
+/// The messages in a row that it takes two nodes to trust each other again, with some to spare.
+const HOPS: u64 = 8;
+
+/// A wait under way.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Wait {
+    /// The command's trace event.
+    event: u32,
+    since: SimTime,
+    until: SimTime,
+    changed_at: SimTime,
+    /// The longest flight that began during the wait.
+    slowest: SimDuration,
+    /// Timers, each with the time at which it came due.
+    parked: Vec<(SimTime, Event)>,
+    /// Whether something has changed since the timers were parked.
+    is_stirred: bool,
+}
+
+impl Wait {
+    #[inline(never)]
+    pub fn observe(&mut self, kind: &TraceKind, now: SimTime) {
+        match kind {
+            TraceKind::Sent(flight) => {
+                self.slowest = self.slowest.max(flight.ends_at.unwrap_or(now).since(now));
+            }
+            TraceKind::Noted(_, note) if is_change(note) => self.stir(now),
+            _ => {}
+        }
+    }
+
+    pub fn stir(&mut self, now: SimTime) {
+        self.changed_at = now;
+        self.is_stirred = true;
+    }
+}
+
+/// Returns false for the notes that background rounds can repeat forever.
+fn is_change(note: &Note) -> bool {
+    match note {
+        Note::Stored { before, record, .. } => {
+            !before.as_ref().is_some_and(|it| it.same_as(record))
+        }
+        Note::Suspects(_)
+        | Note::Trusts(_)
+        | Note::Compares(_)
+        | Note::HashesDiffer { .. }
+        | Note::KeysDiffer { .. }
+        | Note::StreamsLeaves { .. }
+        | Note::ExchangeDone { .. }
+        | Note::ExchangeGivenUp(_)
+        | Note::Ignores { .. }
+        | Note::Defers { .. }
+        | Note::ChangeWaits(_) => false,
+        _ => true,
+    }
+}
+
+fn times(count: u64, length: SimDuration) -> SimDuration {
+    SimDuration::from_us(length.as_us().saturating_mul(count))
+}
+
+impl World {
+    /// Returns when the wait under way ends.
+    pub(crate) fn wait_end(&self) -> Option<SimTime> {
+        self.wait.as_ref().map(|wait| wait.until)
+    }
+
+    /// Returns the time from which the node's reads ignore this version, if it's a tombstone that expires.
+    pub(crate) fn tombstone_expiry(&self, node: NodeId, version: &Version) -> Option<SimTime> {
+        let policy = &self.cluster.policy;
+        let expires = policy.tombstones_expire && version.value.is_tombstone();
+        let last = version.written_at + policy.tombstone_grace.filter(|_| expires)?;
+        let shown_us = saturate::<i64>(last.as_us()).saturating_add(1);
+        Some(SimTime(saturate(shown_us.saturating_sub(self.node(node)?.skew_us()))))
+    }
+
+    /// Returns true if the version is a tombstone that the node's reads ignore by now.
+    pub(crate) fn has_expired(&self, node: NodeId, version: &Version) -> bool {
+        self.tombstone_expiry(node, version).is_some_and(|expiry| expiry <= self.now)
+    }
+
+    pub(super) fn begin_wait(&mut self, length: SimDuration, event: u32) {
+        let (since, until) = (self.now, self.now + length);
+        self.wait = Some(Box::new(Wait {
+            event,
+            since,
+            until,
+            changed_at: since,
+            slowest: SimDuration::ZERO,
+            parked: Vec::new(),
+            is_stirred: false,
+        }));
+        self.queue.insert(until, Event::WaitEnds);
+    }
+
+    pub(super) fn end_wait(&mut self, trace: &mut Trace) {
+        self.unpark();
+        let Some(wait) = self.wait.take() else { return };
+        self.queue.retain(|event| *event != Event::WaitEnds);
+        self.record(Some(wait.event), TraceKind::Waited(self.now.since(wait.since)), trace);
+    }
+
+    /// Parks the event that has come due, or else processes it.
+    pub(super) fn process_in_wait(&mut self, event: Event, trace: &mut Trace) {
+        let wake_at = self.parks_until(&event);
+        match (&mut self.wait, wake_at) {
+            (Some(wait), Some(at)) => {
+                if wait.parked.is_empty() {
+                    self.queue.insert(at, Event::Wake);
+                }
+                wait.parked.push((self.now, event));
+            }
+            _ => self.process(event, trace),
+        }
+        if self.wait.as_mut().is_some_and(|wait| std::mem::take(&mut wait.is_stirred)) {
+            self.unpark();
+        }
+    }
+
+    /// Returns when the rounds must go on at the latest, or `None` if this event can't be put off.
+    fn parks_until(&self, event: &Event) -> Option<SimTime> {
+        let (Some(wait), Event::Timer { node, timer, .. }) = (&self.wait, event) else {
+            return None;
+        };
+        let is_settled = self.now.since(wait.changed_at) >= self.settling_time(*timer, wait)?;
+        let is_running = self.hosts[usize::from(node.0)].health == Health::Up;
+        if !is_settled || !is_running || self.depends_on_chance() {
+            return None;
+        }
+        // A slow link needs time to fill with heartbeats again.
+        let warm_up = SimTime(wait.until.as_us().saturating_sub(times(HOPS, wait.slowest).as_us()));
+        // No event marks a hint's expiry. The next round of handoff drops it.
+        let grace = self.cluster.policy.hint_grace();
+        let running = self.hosts.iter().filter(|host| host.health == Health::Up);
+        let hints = running.flat_map(|host| host.node.store().hints().iter());
+        let wake_at = hints.filter_map(|hint| hint.life.end(grace)).fold(warm_up, SimTime::min);
+        (wake_at > self.now).then_some(wake_at)
+    }
+
+    /// Returns how long after a change this timer's rounds can still change something, or `None` if it has no rounds.
+    fn settling_time(&self, timer: Timer, wait: &Wait) -> Option<SimDuration> {
+        let policy = &self.cluster.policy;
+        let period = timer.period(policy)?;
+        let own = match timer {
+            Timer::Gossip => SimDuration::ZERO,
+            // Each round compares with one peer, and an unanswered exchange lasts until its time-out.
+            Timer::AntiEntropy => {
+                let exchange = policy.request_timeout + times(HOPS, wait.slowest);
+                times(self.hosts.len() as u64 + 1, period + exchange)
+            }
+            _ => times(2, period),
+        };
+        let joiner = policy.joiner_timeout.filter(|_| !self.cluster.view.is_settled());
+        let gossip = times(GOSSIP_ROUNDS, policy.gossip.unwrap_or_default());
+        let detection = SETTLING + gossip + policy.suspicion + joiner.unwrap_or_default();
+        Some(detection + times(HOPS, wait.slowest) + own)
+    }
+
+    /// Returns true if any round may be the first to get through, or the shop sends requests.
+    fn depends_on_chance(&self) -> bool {
+        let of_links = self.faults.rules.iter().filter_map(|rule| match &rule.effect {
+            LinkEffect::Travel(conditions) => conditions.loss,
+            _ => None,
+        });
+        of_links.chain(self.network().map(|network| network.loss)).any(|loss| loss.of > 0)
+            || self.shop().is_some_and(Shop::is_busy)
+    }
+
+    /// Requeues the parked timers. Each skips whole periods, so it fires when it would have without the wait.
+    fn unpark(&mut self) {
+        let Some(wait) = self.wait.as_mut().filter(|wait| !wait.parked.is_empty()) else { return };
+        let parked = std::mem::take(&mut wait.parked);
+        self.queue.retain(|event| *event != Event::Wake);
+        for (due, event) in parked {
+            let Event::Timer { node, timer, .. } = event else { continue };
+            let period = timer.period(&self.cluster.policy).unwrap_or_default();
+            let skipped =
+                times(self.now.since(due).as_us().div_ceil(period.as_us().max(1)), period);
+            if timer == Timer::Gossip {
+                let node = Rc::make_mut(&mut self.hosts[usize::from(node.0)].node);
+                node.skip_gossip(due, skipped, self.now);
+            }
+            self.queue.insert(self.now.max(due + skipped), event);
+        }
+    }
+}

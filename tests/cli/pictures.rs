@@ -1,0 +1,88 @@
+//! Exports a run's stage, and reads the texts that a viewer sees.
+
+use crate::piped;
+use roxmltree::Document;
+use serde_json::{Value, json};
+
+#[derive(Debug)]
+pub struct Text {
+    pub words: String,
+    pub x: f64,
+    pub y: f64,
+    pub color: String,
+}
+
+pub struct Still {
+    pub width: f64,
+    pub height: f64,
+    pub texts: Vec<Text>,
+    pub warnings: String,
+}
+
+impl Still {
+    pub fn of(run: &str, options: &str) -> Self {
+        let command = ["export", "-", "--to", "stage.svg"].into_iter();
+        let ended = piped(&Vec::from_iter(command.chain(options.split_whitespace())), run);
+        assert_eq!(ended.code, 0, "{}\n{run}", ended.complaints);
+        let document = Document::parse(&ended.output).expect("XML");
+        let number = |node: roxmltree::Node<'_, '_>, name: &str| -> f64 {
+            node.attribute(name).and_then(|it| it.parse().ok()).expect("a number")
+        };
+        let texts = document.descendants().filter(|it| it.has_tag_name("text")).map(|it| Text {
+            words: it.text().unwrap_or_default().to_owned(),
+            x: number(it, "x"),
+            y: number(it, "y"),
+            color: it.attribute("fill").unwrap_or_default().to_owned(),
+        });
+        let root = document.root_element();
+        let (width, height) = (number(root, "width"), number(root, "height"));
+        let texts = texts.collect();
+        Self { width, height, texts, warnings: ended.complaints }
+    }
+
+    pub fn words(&self) -> Vec<&str> {
+        self.texts.iter().map(|it| it.words.as_str()).collect()
+    }
+
+    pub fn shows(&self, part: &str) -> bool {
+        self.texts.iter().any(|it| it.words.contains(part))
+    }
+
+    fn band(&self) -> impl Iterator<Item = &Text> {
+        self.texts.iter().filter(|it| it.y > self.height * 7.9 / 9.0)
+    }
+
+    /// Returns the sentences at the left of the band below the stage.
+    pub fn caption(&self) -> String {
+        let lines = self.band().filter(|it| it.x < self.width / 2.0);
+        Vec::from_iter(lines.map(|it| it.words.as_str())).join(" ")
+    }
+
+    /// Returns true if the right of that band has this text.
+    pub fn is_marked(&self, part: &str) -> bool {
+        self.band().any(|it| it.x > self.width / 2.0 && it.words.contains(part))
+    }
+
+    /// Counts the labels that begin a request's bar.
+    pub fn requests(&self) -> usize {
+        let verbs = ["put", "get", "delete", "merge", "add", "remove"];
+        let is_request =
+            |it: &&Text| it.words.split(' ').next().is_some_and(|it| verbs.contains(&it));
+        self.texts.iter().filter(is_request).count()
+    }
+}
+
+/// Writes a run of Alice and Bob, in which each step has a second to finish. Requests are Alice's unless they say so.
+pub fn run(cluster: &Value, steps: &[Value]) -> String {
+    let mut script = Vec::new();
+    for mut step in steps.iter().cloned() {
+        for verb in ["put", "get"] {
+            if let Some(request) = step.get_mut(verb).and_then(Value::as_object_mut) {
+                request.entry("client").or_insert("Alice".into());
+            }
+        }
+        script.extend([step, json!({"advance": "1s"})]);
+    }
+    json!({"version": 1, "cluster": cluster, "clients": ["Alice", "Bob"], "script": script})
+        .to_string()
+}
