@@ -147,3 +147,26 @@ fn a_red_arrow_leaves_a_seed_that_a_truncated_clock_no_longer_covers() {
     };
     assert_eq!([json!(2), json!(3)].map(has_red_arrow), [true, false]);
 }
+
+#[test]
+fn a_get_that_brings_a_deleted_value_back_explains_its_arrows() {
+    let text = include_str!("../scenarios/a-delete-comes-back-after-a-wait.json");
+    let still = Still::of(text, "--view sequence --no-caption");
+    for word in ["digest", "repair", "hint expired"] {
+        assert!(still.shows(word), "{word}: {:?}", still.words());
+    }
+    let tombstones = still.words().iter().filter(|it| it.contains("tombstone")).count();
+    assert_eq!(tombstones, 2, "one for each node that had the delete: {:?}", still.words());
+}
+
+#[test]
+fn a_copy_that_a_join_takes_away_ends_with_a_note() {
+    let cluster = json!({"nodes": ["A", "B"], "quorum": {"n": 1, "r": 1, "w": 1},
+        "ring": {"from": 0, "to": 99}, "tokens": {"A": [40], "B": [80], "C": [20]},
+        "positions": {"x": 10}});
+    let steps = [json!({"put": {"key": "x", "value": "1"}}), json!({"join": ["C"]})];
+    let has_note = |count: usize| {
+        Still::of(&run(&cluster, &steps[..count]), "--view sequence --no-caption").shows("replica")
+    };
+    assert_eq!([1, 2].map(has_note), [false, true]);
+}

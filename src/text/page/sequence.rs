@@ -53,6 +53,11 @@ pub(crate) enum Incident {
     /// A copy with the same timestamp as the node's own has lost to it.
     LostTie,
     HintExpired,
+    DigestsDiffer,
+    /// A get waits for a repair that the node's own copy outranks.
+    RepairIgnored,
+    /// A change of members has taken the key away from the node.
+    Released,
     /// The user has told a node to do this, or done it to the node.
     Told(Intervention),
 }
@@ -100,6 +105,9 @@ pub(crate) fn incident(incident: Incident, names: &Names) -> String {
         Incident::Purged => "tombstone purged".to_owned(),
         Incident::LostTie => "loses the tie".to_owned(),
         Incident::HintExpired => "hint expired".to_owned(),
+        Incident::DigestsDiffer => "digests differ".to_owned(),
+        Incident::RepairIgnored => "repair changes nothing".to_owned(),
+        Incident::Released => "no longer a replica".to_owned(),
         Incident::Told(what) => intervention(what, names),
     }
 }

@@ -20,6 +20,12 @@ struct Wait {
     is_drawn: bool,
 }
 
+impl Gaps {
+    pub(super) const fn is_waiting(&self) -> bool {
+        self.wait.is_some()
+    }
+}
+
 /// Rounds to whole days, hours or minutes, since the events around a gap blur its length.
 fn rounded(passed: SimDuration) -> SimDuration {
     let seconds = passed.as_us() / 1_000_000;

@@ -114,7 +114,9 @@ impl Reader {
             if let TraceKind::Delivered(flight) = &first.kind {
                 self.arrive(moment, flight);
             }
-            if self.next_expiry.is_some_and(|at| at <= first.at) {
+            // During a wait, an expiry shares the next column instead of taking its own.
+            let is_shown = !self.gaps.is_waiting() || !self.column.entries.is_empty();
+            if is_shown && self.next_expiry.is_some_and(|at| at <= first.at) {
                 self.read_expiries();
             }
             if !self.column.entries.is_empty() {
@@ -231,6 +233,12 @@ impl Reader {
             }
             Note::Hint { key, fate: HintFate::Expired, .. } if *key == self.key => {
                 self.report(node.into(), Incident::HintExpired);
+            }
+            Note::DigestsDiffer { op } if self.is_undecided(*op) => {
+                self.report(node.into(), Incident::DigestsDiffer);
+            }
+            Note::Forgot { key, replica } if *key == self.key && !replica.is_stand_in() => {
+                self.report(node.into(), Incident::Released);
             }
             Note::Follows { leader, dropped: 1.. } => {
                 self.report(node.into(), Incident::Rebuilt(*leader));
@@ -390,6 +398,9 @@ impl Reader {
         match message.kind() {
             MessageKind::Put if !has_effect => {
                 self.rejection(flight).filter(|_| clocks::order(&self.world) == Order::Time)
+            }
+            MessageKind::Repair if !has_effect => {
+                self.is_undecided(message.op()?).then_some(Incident::RepairIgnored)
             }
             _ if !has_effect => None,
             MessageKind::Put if self.latest_ended? > flight.event => Some(Incident::Late),

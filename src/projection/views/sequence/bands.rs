@@ -55,7 +55,9 @@ impl Painter<'_> {
             };
             self.ground.boxed(slot, CORNER, fill, hue);
             self.ground.boxed(slot, CORNER, outline, hue);
-            if holding.span.start < self.visible.start || !self.labels.omits_label(holding, row) {
+            let is_needed =
+                holding.span.start < self.visible.start || !self.labels.omits_label(holding, row);
+            if is_needed || label.width() <= slot.width {
                 self.write(&label, slot, style, Some(fill));
             }
             top += BAND;

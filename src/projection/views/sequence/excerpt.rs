@@ -65,7 +65,11 @@ impl Labels<'_> {
             Incident::Handoff => Omit::Handoff,
             Incident::GivesUpOn(_) | Incident::CannotReach(_) => Omit::Suspicion,
             Incident::Late => Omit::Sentences,
-            Incident::HintExpired | Incident::Told(_) => return self.excerpt.is_none(),
+            Incident::HintExpired
+            | Incident::DigestsDiffer
+            | Incident::RepairIgnored
+            | Incident::Released
+            | Incident::Told(_) => return self.excerpt.is_none(),
             _ => return true,
         })
     }

@@ -208,7 +208,7 @@ impl Labels<'_> {
         rows
     }
 
-    /// Returns true if the band before has labelled this row.
+    /// Returns true if the band before has labelled this row, so that it gets no room of its own.
     pub fn omits_label(self, holding: &Holding, row: usize) -> bool {
         let is_whole = holding.state == NodeState::Up && holding.versions.len() <= ROWS_MAX;
         self.is_thin && is_whole && self.chronicle.repeats(holding, &holding.versions[row])
