@@ -159,8 +159,10 @@ fn render(
         }
         Target::Single(format) => {
             let event = |step: &Step| step.event(&history);
+            // A single step names a moment, so its diagram keeps what led there.
+            let is_range = skipped > 0 && steps.len() > 1;
             let part = Part {
-                first: steps.first().filter(|_| skipped > 0).map_or(0, event),
+                first: steps.first().filter(|_| is_range).map_or(0, event),
                 last: options.steps.and(steps.last()).map(event),
             };
             let (content, hidden) = format.render_part(&view, style, part);
