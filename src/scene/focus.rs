@@ -30,6 +30,7 @@ pub(crate) enum Purpose {
     /// An exported still, or one picture of a series.
     Slide,
     /// A scene's picture while the page loads.
+    #[cfg_attr(target_arch = "wasm32", expect(dead_code, reason = "the program draws them"))]
     Poster,
     /// A figure in the guide. A test draws them.
     #[cfg(test)]

@@ -67,7 +67,10 @@ fn discs_follow_the_key_in_the_order_of_their_tokens() {
 #[test]
 fn a_walk_over_the_discs_finds_the_engines_replicas_in_every_file() {
     let mut checked = 0;
-    for path in effort::thinned(files(), 31) {
+    // Most files list their replicas, and a small sample must still have some that don't.
+    let mut files = Vec::from_iter(files());
+    files.sort_by_cached_key(|path| read(path).contains("\"preference\""));
+    for path in effort::thinned(files, 31) {
         let stage = stage_at_end(&read(&path));
         if stage.key.as_ref().is_none_or(|key| key.walk.is_empty()) {
             continue;

@@ -168,8 +168,7 @@ fn a_context_that_cannot_cover_its_own_write_stays_on_what_was_read() {
 fn every_border_between_two_sides_in_a_row_is_dashed() {
     let mut model = workbench("nodes=3");
     update(&mut model, ViewMsg::ShowView(StageView::Quorum));
-    let row = replicas(&model);
-    let groups = vec![vec![End::Node(row[0]), End::Node(row[2])], vec![End::Node(row[1])]];
+    let groups = vec![vec![End::Node(0), End::Node(2)], vec![End::Node(1)]];
     update(&mut model, ClusterMsg::Partition { groups, one_way: false });
     let scene = model.scene();
     let mut places = Vec::from_iter(

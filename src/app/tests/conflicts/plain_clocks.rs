@@ -95,5 +95,7 @@ fn siblings_under_one_clock_all_show_that_clock() {
     for item in ["tea", "jam"] {
         assert!(graph.windows(2).any(|pair| pair == [item, "Oslo:2"]), "{graph:?}");
     }
-    assert!(!graph.iter().any(|it| it.contains("Oslo:1")), "{graph:?}");
+    // Ann's card, which comes last, still has the clock of her reply.
+    let mut stored = graph.iter().take_while(|it| *it != "Ann");
+    assert!(!stored.any(|it| it.contains("Oslo:1")), "{graph:?}");
 }

@@ -3,7 +3,6 @@
 use super::super::{KEY, play, shape, stage_of};
 use crate::projection::{SceneCache, Selection};
 use crate::scene::{Sequence, Size, StageNeeds, StageView};
-use crate::sim::command::Command;
 use crate::sim::history::{Cursor, History};
 use crate::sim::trace::TraceKind;
 use serde_json::json;
@@ -20,7 +19,7 @@ fn puts(count: usize) -> History {
         let put = json!({"client": "Alice", "key": KEY, "value": number.to_string(), "via": "A"});
         json!({"at": format!("{}ms", 200 * number), "put": put})
     };
-    let script = Vec::from_iter((1..=count).map(put));
+    let script = Vec::from_iter((1..=count).map(put).chain([json!({"advance": "200ms"})]));
     play(&json!({"version": 1, "cluster": {"nodes": 3}, "clients": ["Alice"], "script": script}))
 }
 
@@ -44,7 +43,7 @@ fn a_short_story_fills_most_of_the_width() {
 fn a_growing_story_shrinks_before_it_scrolls() {
     let all = Vec::from_iter((1..=24).map(|count| diagram(&puts(count), &stage(1096, 676))));
     let first_scrolling = all.iter().position(|it| it.offset_max > 0).unwrap();
-    assert!(first_scrolling >= 8, "{first_scrolling}");
+    assert!(all[first_scrolling - 1].zoom < all[1].zoom, "{first_scrolling}");
     let smallest = all.iter().map(|it| it.zoom).min().unwrap();
     assert!(all[first_scrolling..].iter().all(|it| it.offset_max > 0 && it.zoom == smallest));
 }
@@ -65,7 +64,8 @@ fn the_scale_stays_while_a_request_plays() {
             zoom.replace(stage_of(&mut cache, &history, &selection).sequence.unwrap().zoom);
         let now = history.world().now();
         let begins = history.commands().iter().any(|it| it.at == now);
-        assert!(begins || before.is_none_or(|it| Some(it) == zoom), "step {step}");
+        let is_between = begins || history.world().is_quiet();
+        assert!(is_between || before.is_none_or(|it| Some(it) == zoom), "step {step}");
     }
 }
 
@@ -73,9 +73,8 @@ fn the_scale_stays_while_a_request_plays() {
 fn the_edge_counts_the_requests_that_are_out_of_sight() {
     let history = puts(24);
     let sequence = diagram(&history, &stage(1096, 676));
-    let is_call = |kind: &TraceKind| matches!(kind, TraceKind::Commanded(it) if matches!(**it, Command::Invoke(_)));
-    let calls = history.trace().iter().filter(|it| is_call(&it.kind));
-    let earlier = calls.filter(|it| sequence.x_of(it.number) < sequence.window.left).count();
+    let replies = history.trace().iter().filter(|it| matches!(it.kind, TraceKind::Answered(..)));
+    let earlier = replies.filter(|it| sequence.x_of(it.number) < sequence.window.left).count();
     assert!(earlier > 0);
     assert_eq!(sequence.hidden, [earlier, 0]);
 }

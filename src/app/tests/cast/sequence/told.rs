@@ -15,7 +15,7 @@ fn put(client: &str, value: &str) -> Value {
 fn labels(preset: &str, steps: &[Value]) -> Vec<Label> {
     let pause = json!({"advance": "400ms"});
     let script = Vec::from_iter(steps.iter().flat_map(|step| [step, &pause]));
-    let cluster = json!({"preset": preset, "nodes": 3});
+    let cluster = json!({"preset": preset, "nodes": 4});
     let clients = ["Alice", "Bob"];
     let file = json!({"version": 1, "cluster": cluster, "clients": clients, "script": script});
     let stage = stage_of(&mut SceneCache::default(), &play(&file), &whole(KEY));
@@ -32,8 +32,8 @@ fn each_intervention_adds_its_own_words() {
     let rows = [
         ("dynamo", json!({"wait": "11d"}), "11"),
         ("dynamo", json!({"advance": "5m"}), "5"),
-        ("dynamo", json!({"set": {"r": 1}}), "R"),
-        ("dynamo", json!({"set": {"reconcile": "last-write-wins"}}), ""),
+        ("dynamo", json!({"set": {"quorum": {"n": 3, "r": 1, "w": 2}}}), "R"),
+        ("dynamo", json!({"set": {"versioning": "last-write-wins"}}), ""),
         ("dynamo", json!({"join": ["Quito"]}), ""),
         ("dynamo", json!({"leave": ["C"]}), ""),
         ("dynamo", json!({"partition": {"from": ["A"], "to": ["C"]}}), "C"),
@@ -54,7 +54,7 @@ fn each_intervention_adds_its_own_words() {
 #[test]
 fn a_change_of_rule_leaves_earlier_labels_as_they_were() {
     let before = [put("Alice", "x"), put("Bob", "y")];
-    let after = [json!({"set": {"reconcile": "last-write-wins"}}), put("Alice", "z")];
+    let after = [json!({"set": {"versioning": "last-write-wins"}}), put("Alice", "z")];
     let (early, late) = (labels("dynamo", &before), labels("dynamo", &[before, after].concat()));
     let count = |labels: &[Label], text: &str| labels.iter().filter(|it| *it.text == *text).count();
     assert!(early.iter().any(|it| it.text.contains("A:2")), "{early:?}");
