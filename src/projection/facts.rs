@@ -12,7 +12,7 @@ pub(super) mod stored;
 pub(super) use copies::{Copies, StoredCart};
 pub(super) use hops::Hop;
 pub(super) use reading::Reading;
-pub(super) use ring::{RingFacts, ShopFacts};
+pub(super) use ring::{RingFacts, ShopFacts, Tokens};
 
 use super::client_card::{CardText, ClientCards, shoppers};
 use super::live_versions::LiveVersions;

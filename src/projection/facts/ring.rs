@@ -2,6 +2,7 @@
 
 use super::{Facts, NodeRow};
 use crate::dynamo::ids::{Key, KeyId, NodeId, Position};
+use crate::dynamo::policy::Repeats;
 use crate::dynamo::ring::Ring;
 use crate::dynamo::ring::given::GivenRing;
 use crate::projection::shop::{Outage, on_stage};
@@ -18,10 +19,22 @@ use std::rc::Rc;
 /// How many clients count as active.
 const ACTIVE_MAX: usize = 4;
 
+/// Where the Ring view draws the tokens.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Tokens {
+    /// No node has more than one, so the discs stand for them.
+    AtDiscs,
+    /// Only those on the key's walk are drawn, in their order.
+    Magnified,
+    /// Typed numbers and the shop's carts need the true scale, which a band inside the discs has.
+    OnBand,
+}
+
 #[derive(Debug, PartialEq)]
 pub(crate) struct RingFacts {
     pub ring: Rc<Ring>,
-    /// The token that each node's disc stands at, indexed by node ID. Empty if nodes have too many for that.
+    pub tokens: Tokens,
+    /// The token that each node's disc stands at, indexed by node ID. Empty if a band has too many for that.
     pub homes: Vec<Option<Position>>,
     /// How many nodes the run began with. Those that joined have the higher IDs.
     pub founders: usize,
@@ -38,6 +51,7 @@ pub(crate) struct RingFacts {
     pub spells_hash: bool,
     /// In order of preference. Empty while a question asks for them.
     pub replicas: Vec<NodeId>,
+    /// If a node's tokens count one by one, as in Riak, it's listed once for each replica that it replaces.
     pub stand_ins: Vec<NodeId>,
     pub holders: Vec<NodeId>,
     pub down: Vec<NodeId>,
@@ -65,6 +79,7 @@ impl RingFacts {
         };
         let mut found = Self {
             ring: ring_of(world),
+            tokens: Tokens::AtDiscs,
             homes: Vec::new(),
             founders: history.beginning().hosts().len(),
             names: facts.nodes.iter().map(|row| Rc::clone(&row.glyph.name)).collect(),
@@ -74,7 +89,7 @@ impl RingFacts {
             numbered: world.names().numbered_ring().cloned(),
             spells_hash: moment.extras.focus.explains_placement,
             replicas: Vec::new(),
-            stand_ins: those(|row| row.look() == NodeLook::StandIn),
+            stand_ins: stand_ins(facts, world.cluster().policy.repeats),
             holders: those(NodeRow::is_holder),
             down: those(|row| row.glyph.state == NodeState::Down),
             joiners: those(|row| row.errands.contains(&Errand::Join)),
@@ -85,6 +100,10 @@ impl RingFacts {
             blocked: facts.blocked.clone(),
             shop: on_stage(history).map(|shop| ShopFacts::of(world, shop)),
         };
+        if found.has_virtual_nodes() {
+            let is_to_scale = found.numbered.is_some() || found.shop.is_some();
+            found.tokens = if is_to_scale { Tokens::OnBand } else { Tokens::Magnified };
+        }
         found.homes = found.find_homes(history);
         if found.shop.is_none() {
             found.key_name = Rc::clone(selection.key_alias.as_ref().unwrap_or(&selection.key));
@@ -97,17 +116,21 @@ impl RingFacts {
 
     /// Finds each node's token, also if it's still joining or has left.
     fn find_homes(&self, history: &History) -> Vec<Option<Position>> {
-        let (first, has_several) = (ring_of(history.beginning()), self.has_virtual_nodes());
-        if has_several && first.tokens().len() > self.founders + self.founders / 3 {
+        let (first, has_band) = (ring_of(history.beginning()), self.tokens == Tokens::OnBand);
+        if has_band && first.tokens().len() > self.founders + self.founders / 3 {
             return Vec::new();
         }
         // While most nodes have one token, a disc stays beside the first that it had.
-        let preferred = Rc::clone(if has_several { &first } else { &self.ring });
+        let preferred = Rc::clone(if has_band { &first } else { &self.ring });
         let rings =
             [preferred, Rc::clone(&self.ring)].into_iter().chain(history.world().coming_rings());
         let mut homes = vec![None; self.names.len()];
         for ring in rings.chain([ring_of(history.edge_world()), first]) {
-            for token in ring.tokens() {
+            let start = match self.tokens {
+                Tokens::Magnified => ring.first_token(self.key.position) as usize,
+                Tokens::AtDiscs | Tokens::OnBand => 0,
+            };
+            for token in ring.tokens()[start..].iter().chain(&ring.tokens()[..start]) {
                 if let Some(home) = homes.get_mut(usize::from(token.owner.0)) {
                     home.get_or_insert(token.position);
                 }
@@ -116,13 +139,28 @@ impl RingFacts {
         homes
     }
 
+    /// Returns how far the key's walk goes until it reaches a token.
+    pub fn ahead(&self, token: Position) -> u128 {
+        let first = self.ring.tokens().get(self.ring.first_token(self.key.position) as usize);
+        match token.0.wrapping_sub(self.key.position.0) {
+            // The engine decides whether a token at the key's own position is the first or the last.
+            0 if first.is_some_and(|it| it.position != token) => u128::MAX,
+            distance => distance,
+        }
+    }
+
+    /// Returns the same for a node's disc. One that never has a token comes last.
+    pub fn home_ahead(&self, node: usize) -> u128 {
+        self.homes[node].map_or(u128::MAX, |token| self.ahead(token))
+    }
+
     /// Returns the number of the token with this index, if the ring shows numbers.
     pub fn token_number(&self, token: usize) -> Option<i64> {
         self.numbered.as_ref()?.whole_number_at(self.ring.tokens().get(token)?.position)
     }
 
     /// Returns true if some node has several tokens, so a walk can meet it twice.
-    pub fn has_virtual_nodes(&self) -> bool {
+    fn has_virtual_nodes(&self) -> bool {
         let mut is_seen = vec![false; self.names.len()];
         let mut owners = self.ring.tokens().iter().map(|token| usize::from(token.owner.0));
         owners.any(|owner| std::mem::replace(&mut is_seen[owner], true))
@@ -139,6 +177,18 @@ impl RingFacts {
 
 fn ring_of(world: &World) -> Rc<Ring> {
     Rc::clone(&world.cluster().view.ring)
+}
+
+fn stand_ins(facts: &Facts, repeats: Repeats) -> Vec<NodeId> {
+    let duties = |row: &NodeRow| match (row.look(), repeats) {
+        (NodeLook::StandIn | NodeLook::Replica, Repeats::Kept) => {
+            let asked = row.asked_for.iter().filter(|it| !row.keeps_for.contains(it));
+            row.keeps_for.len() + asked.count()
+        }
+        (look, _) => usize::from(look == NodeLook::StandIn),
+    };
+    let listed = |row: &NodeRow| std::iter::repeat_n(NodeId(row.glyph.id), duties(row));
+    facts.nodes.iter().flat_map(listed).collect()
 }
 
 fn active_clients(facts: &Facts) -> Vec<usize> {

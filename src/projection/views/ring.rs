@@ -7,6 +7,7 @@ mod geometry;
 mod hub;
 mod lanes;
 mod lettering;
+mod magnified;
 mod outside;
 mod placement;
 #[cfg(not(target_arch = "wasm32"))]
@@ -20,7 +21,7 @@ pub(in crate::projection) use geometry::Geometry;
 
 use super::Memo;
 use crate::projection::cast::{arrow, client};
-use crate::projection::facts::{Facts, RingFacts};
+use crate::projection::facts::{Facts, RingFacts, Tokens};
 use crate::projection::layout::Layout;
 use crate::projection::partition::Split;
 use crate::projection::picture::{self, Picture};
@@ -29,8 +30,9 @@ use crate::scene::{
     Role, Shape, Spot, SpotTarget, Subject,
 };
 use lettering::Lettering;
+use magnified::TokenRemark;
 use std::rc::Rc;
-use track::Track;
+use track::{Form, Track};
 
 /// What few steps change. A ring can have thousands of arcs.
 #[derive(Debug)]
@@ -41,6 +43,7 @@ pub(in crate::projection) struct Backdrop {
     key: Option<KeyMark>,
     pub grounds: Vec<GroupArea>,
     key_labels: Vec<Label>,
+    remarks: Vec<TokenRemark>,
     drawing: Drawing,
     power_buttons: Rc<[PowerButton]>,
     /// What nothing may cover, apart from the discs.
@@ -76,9 +79,9 @@ impl RingCache {
 impl Backdrop {
     fn of(facts: &RingFacts, stage: &Layout) -> Self {
         let geometry = Geometry::of(facts, stage);
-        let track = Track::of(&geometry, facts);
-        let mut drawing = track.draw();
         let power_buttons = if stage.is_desk { geometry.power_buttons() } else { Vec::new() };
+        let track = Track::of(&geometry, facts, &power_buttons);
+        let mut drawing = track.draw();
         let corridors = geometry.lanes.corridors();
         let mut fixtures = geometry.layout.clients.clone();
         fixtures.extend(geometry.frame.banner);
@@ -87,9 +90,7 @@ impl Backdrop {
         let key_labels = lettering.key_labels(&[&fixtures[..], &corridors].concat());
         fixtures.extend(lettering.labels.iter().chain(key_labels.first()).map(|label| label.area));
         fixtures.extend(track.key_dot());
-        if geometry.placement.has_band {
-            fixtures.extend(track.stops.iter().map(|stop| stop.area));
-        }
+        fixtures.extend(track.stops.iter().filter(|it| it.form == Form::Bead).map(|it| it.area));
         drawing.spots.extend(
             key_labels.first().map(|name| Spot { area: name.area, target: SpotTarget::Key }),
         );
@@ -103,6 +104,7 @@ impl Backdrop {
             band,
             key,
             key_labels,
+            remarks: if facts.tokens == Tokens::Magnified { track.remarks() } else { Vec::new() },
             grounds: geometry.grounds(),
             drawing,
             power_buttons: power_buttons.into(),
@@ -120,8 +122,8 @@ fn texts(labels: &[Label]) -> Shape {
 fn draw(backdrop: &Rc<Backdrop>, ring: &RingFacts, facts: &Facts) -> Picture {
     let geometry = &backdrop.geometry;
     let layout = &geometry.layout;
-    let shelves =
-        shelves::draw(geometry, facts, &[&backdrop.fixtures[..], &backdrop.corridors].concat());
+    let fixed = [&backdrop.fixtures[..], &backdrop.corridors].concat();
+    let shelves = shelves::draw(geometry, facts, &fixed);
     let hub = geometry.hub(ring, facts);
     let mut obstacles: Vec<Area> = shelves.iter().flatten().map(|piece| piece.area).collect();
     let description = (hub.description + &facts.spoken_answers()).into();
@@ -132,6 +134,12 @@ fn draw(backdrop: &Rc<Backdrop>, ring: &RingFacts, facts: &Facts) -> Picture {
     });
     obstacles.extend(labels.iter().map(|label| label.area));
     drawing.above.push(texts(&labels));
+    for remark in &backdrop.remarks {
+        if let Some(label) = remark.place(geometry, [&obstacles, &fixed]) {
+            obstacles.push(label.area);
+            drawing.above.push(Shape { hue: remark.hue, marks: vec![Mark::Text(label)] });
+        }
+    }
     let rooms = layout.clients.iter().zip(&geometry.client_forms);
     let clients = facts.clients.iter().zip(rooms).map(|(row, (room, form))| {
         let (area, marks) = client::draw(layout, facts, row, *room, *form);

@@ -33,6 +33,22 @@ pub(crate) fn distinct_captions(key: &str, replicas: usize) -> Vec<Vec<String>> 
     ]
 }
 
+/// The words beside a token whose node is a replica already. Like those below, the longest comes first.
+pub(crate) fn skipped(node: &str) -> [String; 2] {
+    [format!("{node} again: skipped"), "skipped".to_owned()]
+}
+
+/// The words beside a token that makes its node count once more, as a stand-in.
+pub(crate) fn counts_again(node: &str) -> [String; 2] {
+    [format!("{node} counts again"), "counts again".to_owned()]
+}
+
+pub(crate) fn more_tokens(count: usize) -> [String; 2] {
+    let noun = if count == 1 { "token" } else { "tokens" };
+    let count = super::keys::number(count);
+    [format!("{count} more {noun}"), format!("{count} more")]
+}
+
 pub(crate) fn hashed(key: &str, position: &str) -> [String; 2] {
     [format!("hash({key}) = {position}"), format!("hash({key})")]
 }

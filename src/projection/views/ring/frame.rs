@@ -4,7 +4,7 @@
 use super::placement::FULL_DISCS_MAX;
 use crate::checked::truncate;
 use crate::projection::cast::GAP;
-use crate::projection::facts::RingFacts;
+use crate::projection::facts::{RingFacts, Tokens};
 use crate::projection::layout::clients::{CONTROLS, CONTROLS_HEIGHT_MIN};
 use crate::projection::layout::{Layout, PointF};
 use crate::scene::{Area, ClientForm, Point, Size};
@@ -20,9 +20,6 @@ const WIDE_MARGIN: PointF = PointF { x: 120.0, y: 12.0 };
 const WIDE_GAIN: f64 = 1.1;
 /// More nodes than this can't all keep away from the poles.
 const WIDE_FOUNDERS_MAX: usize = 8;
-/// A band of tokens encircles a hub of at most this radius, if that leaves this much room up to the discs.
-const BANDED_HUB_MAX: f64 = 62.0;
-const BANDED_ROOM_MIN: f64 = 52.0;
 /// The smallest ring with room for the hub and the lanes inside it.
 const HUB_RING_MIN: f64 = 84.0;
 const HUB_MIN: f64 = 46.0;
@@ -51,8 +48,6 @@ pub(super) struct Frame {
     pub is_flat: bool,
     /// Whether it's flat because there is plenty of room on both sides, rather than too little above.
     pub is_wide: bool,
-    /// Whether the band of tokens encircles the hub, where no message crosses it.
-    pub has_inner_band: bool,
     /// The hub's place, if it isn't in the ring.
     pub banner: Option<Area>,
     pub corners: Corners,
@@ -94,13 +89,6 @@ pub(super) fn divide(facts: &RingFacts, blank: &Layout) -> (Frame, Layout) {
     layout.region = Area { height: layout.size.height - layout.units(bench), ..layout.stage() };
     let hub =
         if plan.has_banner { 0.25 * plan.radius } else { HUB_MIN.max(HUB_SHARE * plan.radius) };
-    let has_inner_band = blank.is_desk
-        && !plan.has_banner
-        && facts.numbered.is_none()
-        && facts.shop.is_none()
-        && facts.has_virtual_nodes()
-        && plan.radius - disc_radius(plan.radius) - hub.min(BANDED_HUB_MAX) >= BANDED_ROOM_MIN;
-    let hub = if has_inner_band { hub.min(BANDED_HUB_MAX) } else { hub };
     let banner_width = (width - 2.0 * plan.card.x - 4.0 * GAP).min(200.0);
     let banner_middle =
         Point { x: layout.size.width / 2, y: layout.units(GAP + plan.card.y / 2.0) };
@@ -110,7 +98,6 @@ pub(super) fn divide(facts: &RingFacts, blank: &Layout) -> (Frame, Layout) {
         hub: hub * scale,
         is_flat: plan.is_flat,
         is_wide: plan.is_wide,
-        has_inner_band,
         banner: plan
             .has_banner
             .then(|| Area::around(banner_middle, layout.units(banner_width), card.height)),
@@ -130,7 +117,7 @@ fn least_height(facts: &RingFacts, blank: &Layout) -> f64 {
     match facts.names.len() {
         // A clicker can't scroll.
         _ if blank.is_large => 170.0,
-        _ if facts.numbered.is_some() && facts.has_virtual_nodes() => 300.0,
+        _ if facts.numbered.is_some() && facts.tokens == Tokens::OnBand => 300.0,
         13.. => 300.0,
         _ if facts.has_shoppers => 170.0,
         _ if facts.client_sides.len() > 3 => 300.0,
@@ -158,7 +145,7 @@ fn plan(facts: &RingFacts, room: PointF, blank: &Layout) -> Plan {
         && facts.founders <= WIDE_FOUNDERS_MAX
         && facts.names.len() <= FULL_DISCS_MAX;
     let least = HUB_RING_MIN
-        + match (facts.has_virtual_nodes(), facts.numbered.is_some()) {
+        + match (facts.tokens == Tokens::OnBand, facts.numbered.is_some()) {
             (true, true) => 44.0,
             (true, false) => 2.0,
             (false, true) => 12.0,
@@ -197,7 +184,7 @@ fn plan(facts: &RingFacts, room: PointF, blank: &Layout) -> Plan {
     }
     if room.y >= 310.0 || room.x >= 540.0 {
         // A band of tokens needs the room more than the cards need their third line.
-        let least = if facts.has_virtual_nodes() { least.max(100.0) } else { least };
+        let least = if facts.tokens == Tokens::OnBand { least.max(100.0) } else { least };
         offer(ClientForm::Short, Corners::All, 106.0, 60.0, least);
     }
     offer(ClientForm::Row, Corners::All, 106.0, 39.0, least);

@@ -15,7 +15,7 @@ use std::f64::consts::TAU;
 /// Two discs are close if their middles are less than this many radii apart.
 const CLOSE: f64 = 4.8;
 /// The room that a band of tokens keeps on each side for its beads, in unscaled CSS pixels.
-pub(super) const BAND_MARGIN: f64 = 12.0;
+const BAND_MARGIN: f64 = 12.0;
 
 #[derive(Debug)]
 pub(in crate::projection) struct Geometry {
@@ -78,10 +78,8 @@ impl Geometry {
 
     /// Returns the radius of the circle that has the tokens, in CSS pixels.
     pub(super) fn token_radius(&self) -> f64 {
-        let margin = BAND_MARGIN * self.layout.scale;
-        match self.placement.has_band {
-            true if self.frame.has_inner_band => self.frame.hub + margin,
-            true => self.layout.radius - (self.frame.disc + margin),
+        match self.placement.has_band() {
+            true => self.layout.radius - (self.frame.disc + BAND_MARGIN * self.layout.scale),
             false => self.layout.radius,
         }
     }
@@ -173,7 +171,7 @@ impl Geometry {
         {
             let to_key = shorter_way(placed.turn, placement.key) * circumference;
             let is_key_there =
-                !placement.has_band && (0.0..placed.radius + 1.3 * side).contains(&to_key);
+                !placement.has_band() && (0.0..placed.radius + 1.3 * side).contains(&to_key);
             // Between close neighbors, it would be unclear whose button it is.
             let is_crowded = circumference < CLOSE * self.frame.disc * placement.nodes.len() as f64
                 || placement.nodes.iter().enumerate().any(|(other, it)| {

@@ -6,7 +6,7 @@ use super::geometry::Geometry;
 use crate::checked::narrow;
 use crate::dynamo::ids::NodeId;
 use crate::projection::cast::{GAP, GAP_SMALL, TEXT_LARGE, TEXT_SMALL, slots};
-use crate::projection::facts::{Facts, RingFacts, ShopFacts};
+use crate::projection::facts::{Facts, RingFacts, ShopFacts, Tokens};
 use crate::projection::layout::tenths;
 use crate::projection::request::QuorumProgress;
 use crate::projection::typeset::Font;
@@ -172,7 +172,7 @@ impl Geometry {
             return Hub { words: self.write_fullest(&[lines]), ..Hub::default() };
         }
         let is_fixed = ring.ring.fixed_walk(ring.key.id).is_some();
-        let captions = if count > 1 && !is_fixed && self.placement.has_band {
+        let captions = if count > 1 && !is_fixed && ring.tokens != Tokens::AtDiscs {
             ring::distinct_captions(&subject, count)
         } else {
             ring::captions(&subject, count, is_fixed)

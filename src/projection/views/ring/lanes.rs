@@ -2,7 +2,7 @@
 //! the band between the hub and the discs. A client's messages enter that band through a gap between two nodes.
 
 use super::frame::Frame;
-use super::geometry::{BAND_MARGIN, Geometry};
+use super::geometry::Geometry;
 use super::outside::{Outside, Reach};
 use super::placement::{FULL_DISCS_MAX, Gap, shorter_way};
 use crate::checked::{narrow, truncate};
@@ -73,6 +73,11 @@ impl Lanes {
         };
         let approaches = (0..facts.client_sides.len()).map(both).collect();
         Self { approaches, sides: facts.client_sides.clone(), known: RefCell::default() }
+    }
+
+    /// Returns the angles at which the clients' ways meet the circle.
+    pub fn gates(&self) -> impl Iterator<Item = f64> {
+        self.approaches.iter().map(|[request, reply]| request.gate.midpoint(reply.gate))
     }
 
     /// Returns small boxes that cover the clients' ways outside the ring.
@@ -240,13 +245,9 @@ impl Geometry {
     /// Returns how far inside the circle a way gets. `share` is its place across the band: 0 at the discs, 1 at the hub.
     fn depth(&self, sweep: f64, share: f64) -> f64 {
         let radius = self.layout.radius;
-        let Frame { disc, hub, has_inner_band, .. } = self.frame;
-        let (outer, inner) = if has_inner_band {
-            (disc, self.token_radius() + BAND_MARGIN * self.layout.scale)
-        } else {
-            (disc.max(radius - self.token_radius() + GAP * self.layout.scale), hub)
-        };
-        let deepest = outer + share * (radius - outer - inner).max(0.0);
+        let Frame { disc, hub, .. } = self.frame;
+        let outer = disc.max(radius - self.token_radius() + GAP * self.layout.scale);
+        let deepest = outer + share * (radius - outer - hub).max(0.0);
         deepest * (0.5 + 2.1 * sweep.abs()).min(1.0)
     }
 
@@ -290,7 +291,7 @@ impl Geometry {
             let part = (wanted - before).rem_euclid(1.0) / (after - before).rem_euclid(1.0);
             (part <= 1.0).then_some(gap.from + part * (gap.to - gap.from))
         });
-        if self.placement.has_band { wanted } else { moved.unwrap_or(wanted) }
+        if self.placement.has_band() { wanted } else { moved.unwrap_or(wanted) }
     }
 
     /// All shoppers share the last card.

@@ -85,7 +85,7 @@ impl<'a> Lettering<'a> {
         let layout = &geometry.layout;
         let (sine, cosine) = sine_cosine(turn);
         let depth = sine.abs() * f64::from(font.width(text)) / 10.0 + cosine.abs() * font.size;
-        let outward: &[f64] = if geometry.placement.has_band { &[9.0, 13.0] } else { &[] };
+        let outward: &[f64] = if geometry.placement.has_band() { &[9.0, 13.0] } else { &[] };
         let gaps = [-7.0, -11.0].iter().chain(outward).chain(&[-17.0, -22.0, -27.0]);
         let mut labels = gaps.map(|gap: &f64| {
             let distance =
@@ -152,14 +152,12 @@ impl<'a> Lettering<'a> {
         let pitch = tenths(1.15 * font.size);
         let outside = || self.outside_key(&name, font, taken);
         let inside = || {
-            let further: &[f64] = if geometry.frame.has_inner_band { &[-0.07, -0.1] } else { &[] };
             [0.0, -0.02, -0.04]
                 .iter()
-                .chain(further)
                 .find_map(|aside| self.beside_track(&name, key_turn + aside, font, Role::KeyName))
         };
         // On a small stage, the carts need the room outside.
-        let label = if geometry.placement.has_band
+        let label = if geometry.placement.has_band()
             || layout.size.width < layout.units(480.0) && geometry.frame.is_flat
         {
             inside().or_else(outside)

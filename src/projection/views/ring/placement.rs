@@ -3,7 +3,7 @@
 use super::frame::Frame;
 use crate::checked::{narrow, truncate};
 use crate::dynamo::ids::NodeId;
-use crate::projection::facts::RingFacts;
+use crate::projection::facts::{RingFacts, Tokens};
 use crate::projection::layout::Layout;
 use crate::projection::ring::turn;
 use crate::sort::Sorted;
@@ -15,6 +15,9 @@ pub(super) const FULL_DISCS_MAX: usize = 12;
 pub(super) const KEY_DOT: f64 = 5.0;
 /// The least distance between two discs' middles, in radii. It leaves room for the key's dot.
 const PITCH: f64 = 2.9;
+/// On a magnified ring: how much wider than the others the gap with the dotted arc is, and how far into it the key is.
+const REST_WIDTH: f64 = 1.6;
+const KEY_SHARE: f64 = 0.72;
 
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct PlacedNode {
@@ -42,8 +45,7 @@ pub(super) struct Placement {
     pub key: f64,
     /// The angle of the ring's lowest position.
     pub zero: f64,
-    /// Whether the tokens have a band of their own, because nodes have several.
-    pub has_band: bool,
+    pub tokens: Tokens,
 }
 
 /// Returns the shorter way from one angle to another, which is negative if it's counterclockwise.
@@ -57,12 +59,13 @@ pub(super) fn clockwise(from: f64, to: f64) -> f64 {
 
 impl Placement {
     pub fn of(facts: &RingFacts, frame: &Frame, layout: &Layout) -> Self {
-        let has_band = facts.has_virtual_nodes();
+        let is_magnified = facts.tokens == Tokens::Magnified;
         let count = facts.names.len();
-        let wanted = wanted_turns(facts);
+        let wanted = if is_magnified { turns_along_walk(facts) } else { wanted_turns(facts) };
         let circumference = TAU * layout.radius;
-        // A large ring has no spare room, so all its nodes share it anew.
-        let settled = if count > FULL_DISCS_MAX { count } else { facts.founders.min(count) };
+        // A large or magnified ring has no spare room, so all its nodes share it anew.
+        let is_full = count > FULL_DISCS_MAX || is_magnified;
+        let settled = if is_full { count } else { facts.founders.min(count) };
         let mut order: Vec<usize> = (0..settled).collect();
         order.order_by(|one, other| wanted[*one].total_cmp(&wanted[*other]));
         let widths = sector_widths(facts, settled, frame, circumference);
@@ -100,7 +103,10 @@ impl Placement {
         };
         let mut gaps: Vec<Gap> = (0..count).map(gap).collect();
         let mut key = turn(facts.key.position);
-        if has_band || facts.key_name.is_empty() || count == 0 {
+        let margin = (KEY_DOT + 5.0) * layout.scale / circumference;
+        if let Some(last) = gaps.last_mut().filter(|_| is_magnified) {
+            key = last.take(last.from + KEY_SHARE * (last.to - last.from), margin) - 1.0;
+        } else if facts.tokens == Tokens::OnBand || facts.key_name.is_empty() || count == 0 {
             key += zero;
         } else {
             // At a token's own position, the engine decides on which side the key is.
@@ -113,10 +119,13 @@ impl Placement {
             };
             let next = order.iter().position(is_after).unwrap_or(count);
             let lap = if next == 0 { 1.0 } else { 0.0 };
-            let margin = (KEY_DOT + 5.0) * layout.scale / circumference;
             key = gaps[(next + count - 1) % count].take(key + zero + lap, margin);
         }
-        Self { nodes, gaps, key, zero, has_band }
+        Self { nodes, gaps, key, zero, tokens: facts.tokens }
+    }
+
+    pub fn has_band(&self) -> bool {
+        self.tokens == Tokens::OnBand
     }
 }
 
@@ -140,6 +149,18 @@ impl Gap {
         }
         taken
     }
+}
+
+/// Spaces the nodes evenly, in the order in which the key's walk meets them.
+fn turns_along_walk(facts: &RingFacts) -> Vec<f64> {
+    let count = facts.names.len();
+    let mut order = Vec::from_iter(0..count);
+    order.order_by_key(|node| facts.home_ahead(*node));
+    let mut turns = vec![0.0; count];
+    for (rank, node) in order.into_iter().enumerate() {
+        turns[node] = (rank as f64 + REST_WIDTH / 2.0) / (count as f64 - 1.0 + REST_WIDTH);
+    }
+    turns
 }
 
 /// Returns the angle of each node's token. Without one to stand at, the first nodes stand evenly, and a later one
@@ -195,8 +216,12 @@ fn nearest_between(from: f64, to: f64, wanted: f64, margin: f64) -> f64 {
 fn sector_widths(facts: &RingFacts, count: usize, frame: &Frame, circumference: f64) -> Vec<f64> {
     let even = 1.0 / count as f64;
     if count <= FULL_DISCS_MAX {
-        let for_carts =
-            if frame.is_flat || circumference < 42.0 * frame.disc { 1.0 / 6.0 } else { 1.0 / 8.0 };
+        let is_tight = frame.is_flat || circumference < 42.0 * frame.disc;
+        let for_carts = match is_tight {
+            true if frame.is_wide && facts.tokens == Tokens::Magnified => 1.0 / (5.0 + REST_WIDTH),
+            true => 1.0 / 6.0,
+            false => 1.0 / 8.0,
+        };
         return vec![even.min(for_carts); count];
     }
     let holders = facts.holders.len() as f64;

@@ -1,7 +1,7 @@
 //! The ring as values, for library users who draw it themselves. Only native builds have them.
 
 use super::band::{along, hash};
-use super::track::Track;
+use super::track::{Form, Track};
 use crate::projection::layout::tenths;
 use crate::projection::ring::color;
 use crate::scene::{Anchor, Arc, ArcNumber, ArcPart, Band, KeyMark, Label, Role};
@@ -38,6 +38,7 @@ pub(super) fn band(track: &Track<'_>) -> Band {
                 area: disc.area,
                 label: label(&number.to_string(), Role::NumberText),
             }),
+            _ if disc.form == Form::Dot => {}
             _ => owners[disc.token] = Some(label(facts.name(disc.owner), Role::ArcOwner)),
         }
     }

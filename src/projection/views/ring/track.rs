@@ -1,31 +1,41 @@
-//! Draws the circle and the key's walk along it. If nodes have several tokens, these lie on a thin band inside the
-//! discs, where beads name the owners that the walk meets.
+//! Draws the circle and the key's walk along it. If several tokens for each node keep their true scale, they lie on a
+//! thin band inside the discs, where beads name the owners that the walk meets.
 
 use super::band::{along, range, sector};
 use super::geometry::Geometry;
+use super::magnified::Rest;
 use super::placement::{FULL_DISCS_MAX, KEY_DOT, clockwise, shorter_way, spread};
 use super::walk::Walk;
 use crate::checked::truncate;
 use crate::dynamo::ids::NodeId;
 use crate::projection::cast::disc::{circle, name};
-use crate::projection::facts::{RingFacts, ShopFacts};
+use crate::projection::facts::{RingFacts, ShopFacts, Tokens};
 use crate::projection::layout::{Layout, tenths};
 use crate::projection::ring::{color, turn};
 use crate::projection::views::sheet::{add, add_dot, island, line, polyline};
-use crate::scene::{ArcPart, Area, Drawing, Hue, Label, Mark, Role, Spot, SpotTarget};
+use crate::scene::{ArcPart, Area, Drawing, Hue, Label, Mark, PowerButton, Role, Spot, SpotTarget};
 use std::f64::consts::TAU;
 
 /// A bead's radius, in unscaled CSS pixels.
-const BEAD: f64 = 8.5;
+pub(super) const BEAD: f64 = 8.5;
 /// Makes up for rounded positions and the band's curve, in CSS pixels.
 const ROUNDING: f64 = 0.3;
 
-/// A token that has a disc or a bead.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Form {
+    Disc,
+    Bead,
+    /// A bead without room for its letter.
+    Dot,
+}
+
+/// A token that is drawn.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Stop {
     pub token: usize,
     pub owner: NodeId,
     pub part: ArcPart,
+    pub form: Form,
     pub turn: f64,
     pub area: Area,
 }
@@ -37,10 +47,12 @@ pub(super) struct Track<'a> {
     /// Clockwise from the key.
     pub stops: Vec<Stop>,
     pub key_turn: f64,
+    /// Set if a magnified ring leaves tokens out.
+    pub rest: Option<Rest>,
 }
 
 impl<'a> Track<'a> {
-    pub fn of(geometry: &'a Geometry, facts: &'a RingFacts) -> Self {
+    pub fn of(geometry: &'a Geometry, facts: &'a RingFacts, buttons: &[PowerButton]) -> Self {
         let Geometry { layout, placement, .. } = geometry;
         let walk = Walk::of(facts);
         let tokens = facts.ring.tokens();
@@ -52,14 +64,17 @@ impl<'a> Track<'a> {
                 token,
                 owner,
                 part: walk.part(token),
+                form: Form::Disc,
                 turn: placement.nodes[node].turn,
                 area: layout.nodes[node],
             }
         };
         let stops = (0..tokens.len()).map(stop).collect();
-        let mut track = Self { geometry, facts, walk, stops, key_turn: placement.key };
-        if placement.has_band {
-            track.thread_beads();
+        let mut track = Self { geometry, facts, walk, stops, key_turn: placement.key, rest: None };
+        match facts.tokens {
+            Tokens::AtDiscs => {}
+            Tokens::Magnified => track.magnify(buttons),
+            Tokens::OnBand => track.thread_beads(),
         }
         track
     }
@@ -87,6 +102,7 @@ impl<'a> Track<'a> {
         }
         let turns = spread(&things);
         for (stop, turn) in self.stops.iter_mut().zip(&turns[1..]) {
+            stop.form = Form::Bead;
             stop.turn = self.key_turn + turn;
             let middle = layout.at(stop.turn, geometry.token_radius()).point();
             stop.area = Area::around(middle, 0, 0).grown(layout.units(BEAD));
@@ -96,7 +112,7 @@ impl<'a> Track<'a> {
 
     /// Returns the distance between two beads' middles, in CSS pixels. On a slant, the corners of wide names meet
     /// before the beads do.
-    fn bead_spacing(&self) -> f64 {
+    pub fn bead_spacing(&self) -> f64 {
         let layout = &self.geometry.layout;
         let bead = Area::around(layout.center.point(), 0, 0).grown(layout.units(BEAD));
         let labels =
@@ -128,12 +144,16 @@ impl<'a> Track<'a> {
     pub fn range(&self, token: usize) -> (f64, f64) {
         let placement = &self.geometry.placement;
         let tokens = self.facts.ring.tokens();
-        if placement.has_band || tokens.len() == 1 {
+        if placement.has_band() || tokens.len() == 1 {
             let (from, to) = range(&self.facts.ring, token);
             return (from + placement.zero, to + placement.zero);
         }
-        let [from, to] = [token + tokens.len() - 1, token]
-            .map(|at| placement.nodes[usize::from(tokens[at % tokens.len()].owner.0)].turn);
+        let [from, to] = [(token + tokens.len() - 1) % tokens.len(), token].map(|at| {
+            match self.facts.tokens {
+                Tokens::Magnified => self.magnified_turn(at),
+                _ => placement.nodes[usize::from(tokens[at].owner.0)].turn,
+            }
+        });
         (from, from + clockwise(from, to))
     }
 
@@ -150,21 +170,24 @@ impl<'a> Track<'a> {
         }
         match &self.facts.shop {
             Some(shop) => self.draw_outages(shop, &mut drawing),
-            None if placement.has_band && !self.facts.replicas.is_empty() => {
+            None if placement.has_band() && !self.facts.replicas.is_empty() => {
                 self.draw_owners(&mut drawing)
             }
-            None => add(
-                &mut drawing.below,
-                Hue::Neutral,
-                Role::RingTrack.path(self.arc((0.0, 1.0), 1.0)),
-            ),
+            None => {
+                let turns = self.rest.map_or((0.0, 1.0), |rest| (rest.to - 1.0, rest.from));
+                add(&mut drawing.below, Hue::Neutral, Role::RingTrack.path(self.arc(turns, 1.0)));
+            }
+        }
+        if let Some(rest) = self.rest {
+            self.draw_rest(rest, &mut drawing);
         }
         self.draw_walk(&mut drawing);
         self.draw_gains(&mut drawing);
-        if placement.has_band {
-            self.draw_beads(&mut drawing);
-        } else if placement.nodes.len() <= FULL_DISCS_MAX {
-            self.draw_ticks(&mut drawing);
+        match self.facts.tokens {
+            Tokens::OnBand => self.draw_beads(&mut drawing),
+            Tokens::Magnified => self.draw_small_tokens(&mut drawing),
+            Tokens::AtDiscs if placement.nodes.len() > FULL_DISCS_MAX => {}
+            Tokens::AtDiscs => self.draw_ticks(&mut drawing),
         }
         if let Some(dot) = self.key_dot() {
             add(
@@ -175,7 +198,7 @@ impl<'a> Track<'a> {
             add(&mut drawing.above, Hue::Accent, circle(Role::Solid, dot));
         }
         let spot = |stop: &Stop| Spot { area: stop.area, target: SpotTarget::Node(stop.owner.0) };
-        drawing.spots = self.stops.iter().map(spot).collect();
+        drawing.spots = self.stops.iter().filter(|it| it.form != Form::Dot).map(spot).collect();
         drawing
     }
 
@@ -263,12 +286,15 @@ impl<'a> Track<'a> {
             } else {
                 Hue::Node(color(stop.owner))
             };
-            add(&mut drawing.above, hue, circle(fill, stop.area));
-            if let Some(label) =
-                bead_name(&self.geometry.layout, self.facts.name(stop.owner), stop.area, ink)
-            {
-                add(&mut drawing.above, hue, Mark::Text(label));
-            }
+            self.draw_bead(stop, hue, [fill, ink], drawing);
+        }
+    }
+
+    pub fn draw_bead(&self, stop: &Stop, hue: Hue, [fill, ink]: [Role; 2], drawing: &mut Drawing) {
+        add(&mut drawing.above, hue, circle(fill, stop.area));
+        let name = self.facts.name(stop.owner);
+        if let Some(label) = bead_name(&self.geometry.layout, name, stop.area, ink) {
+            add(&mut drawing.above, hue, Mark::Text(label));
         }
     }
 

@@ -34,14 +34,16 @@ impl Walk {
             if is_complete && waiting.is_empty() {
                 break;
             }
-            parts.push(if met.contains(&owner) {
+            let may_stand_in = is_complete || !replicas.contains(&owner);
+            let duty = waiting.iter().position(|node| may_stand_in && *node == owner);
+            parts.push(if let Some(at) = duty {
+                waiting.remove(at);
+                ArcPart::StandIn
+            } else if met.contains(&owner) {
                 if is_complete || is_fixed { ArcPart::Outside } else { ArcPart::Skipped }
             } else if let Some(at) = replicas.iter().position(|replica| *replica == owner) {
                 met.push(owner);
                 ArcPart::Replica(saturate(at + 1))
-            } else if waiting.contains(&owner) {
-                waiting.retain(|node| *node != owner);
-                ArcPart::StandIn
             } else {
                 ArcPart::Outside
             });
@@ -49,9 +51,13 @@ impl Walk {
         Self { begins: Some(turn(key.position)), first, parts, tokens: tokens.len(), is_fixed }
     }
 
+    /// Counts the tokens that the walk meets before the one with this index.
+    pub fn step(&self, token: usize) -> usize {
+        (token + self.tokens - self.first) % self.tokens
+    }
+
     /// Returns what the walk does at the token with this index.
     pub fn part(&self, token: usize) -> ArcPart {
-        let step = (token + self.tokens - self.first) % self.tokens;
-        self.parts.get(step).copied().unwrap_or(ArcPart::Outside)
+        self.parts.get(self.step(token)).copied().unwrap_or(ArcPart::Outside)
     }
 }
