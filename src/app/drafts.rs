@@ -19,6 +19,9 @@ pub struct Draft {
     /// Whether puts require the key to be as the client last saw it, where the system can check that.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) is_conditional: bool,
+    /// Whether puts and deletes carry no context.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) is_blind: bool,
     /// The type that the first write gives the key.
     #[serde(skip)]
     pub(crate) wanted: DataType,

@@ -260,6 +260,7 @@ impl Model {
         *self.drawn.get_mut() = None;
         self.editor.follow_connections(self.history.world());
         self.editor.follow_values(&self.history);
+        self.editor.keep_blind(&mut self.selection);
         self.selection.offers_settings =
             self.first_minute.is_none() && !self.is_in_lesson() && !self.selection.is_figure;
         let is_demo_asking = self.demo_question().is_some() && self.own_history().is_none();

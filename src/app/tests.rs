@@ -2,6 +2,7 @@
 //! not on navigation history or caching.
 
 mod badges;
+mod bar;
 mod branches;
 mod captions;
 mod cassandra;

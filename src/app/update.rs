@@ -226,6 +226,8 @@ fn act_as_client(model: &mut Model, client: u16, msg: ClientMsg) -> bool {
         ClientMsg::Internal(IntentMsg::SetConditional(is_on)) => {
             model.set_conditional(client, is_on)
         }
+        ClientMsg::Internal(IntentMsg::SetBlind(is_on)) => model.set_blind(client, is_on),
+        ClientMsg::PUT_PROPOSED => return model.put_proposed(client),
         ClientMsg::TRY_AGAIN => return model.put_again(client),
         ClientMsg::SERIAL_GET => return model.serial_get(client),
         ClientMsg::Internal(IntentMsg::Update(msg)) => {

@@ -96,11 +96,6 @@ impl ClientCards<'_> {
         let mut row = plain_row(client.id, self.world.names().client(client.id), activity, text);
         row.glyph.group = groups.number(Endpoint::Client(client.id));
         row.glyph.offset_us = client.skew_us;
-        row.button = match activity {
-            Activity::Ended(_, RequestOutcome::Refused) => 72.0,
-            _ if client.key_to_merge().is_some() => 54.0,
-            _ => 0.0,
-        };
         row.context = self.context(client);
         row.latest = client.pending.keys().next_back().copied().or(client.ended.map(|it| it.op));
         row
@@ -336,7 +331,7 @@ fn plain_row(id: ClientId, name: &str, activity: Activity, text: CardText) -> Cl
         place: Point::default(),
         size: Size::default(),
     };
-    ClientRow { glyph, text, button: 0.0, context: None, latest: None, waits_for: None }
+    ClientRow { glyph, text, context: None, latest: None, waits_for: None }
 }
 
 impl CardText {

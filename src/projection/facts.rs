@@ -78,8 +78,6 @@ pub(super) struct ClientRow {
     /// It has no place or marks yet.
     pub glyph: ClientGlyph,
     pub text: CardText,
-    /// The width of the button beside its result, in unscaled CSS pixels.
-    pub button: f64,
     /// The context that its pending put has sent, or else the one that its next put would.
     pub context: Option<String>,
     pub latest: Option<OpId>,

@@ -384,13 +384,13 @@ fn has_room(label: Area, stage: Area, obstacles: &[Area]) -> bool {
 }
 
 pub fn pill_font(layout: &Layout) -> Font {
-    Font { size: LETTERS * layout.client_scale(), weight: PILL_WEIGHT }
+    Font { size: LETTERS * layout.scale, weight: PILL_WEIGHT }
 }
 
 /// Returns the width and height of a pill with this text, in tenths of a CSS pixel.
 pub fn pill_size(layout: &Layout, text: &str) -> (i32, i32) {
     let width = pill_font(layout).width(text) + layout.units(2.0 * PILL_PADDING);
-    (width, tenths(PILL_HEIGHT * layout.client_scale()))
+    (width, tenths(PILL_HEIGHT * layout.scale))
 }
 
 /// Returns the width of an unscaled pill with this text, in tenths of a CSS pixel.

@@ -36,18 +36,16 @@ pub struct Layout {
     pub has_shoppers: bool,
     /// Whether any client's messages are drawn. Otherwise the shoppers' card is only a caption.
     pub has_senders: bool,
-    /// Whether nodes get power buttons where there is room.
+    /// Whether nodes get power buttons where there is room, and a client shows only its name and result.
     pub is_desk: bool,
     /// Whether the stage is on a projector.
     pub is_large: bool,
-    /// Whether the picture has the presenter view to itself, so that a client shows only its name and result.
+    /// Whether the picture has the presenter view to itself.
     pub(crate) presents: bool,
     /// Scale factor for cards and their text.
     pub scale: f64,
     /// Minimum font size, in CSS pixels.
     pub least_letters: f64,
-    /// The scale of clients' controls, which is the same in every view.
-    pub controls_scale: f64,
     /// The discs, by node ID.
     pub nodes: Vec<Area>,
     /// By node ID. Outside the ring, a node without a stall is only a disc.
@@ -94,7 +92,7 @@ impl Layout {
         let edge = history.edge_world();
         let nodes = history.world().hosts().len();
         let has_shoppers = edge.shop().is_some();
-        let blank = Self {
+        Self {
             size: Size { width: stage.width.max(STAGE_MIN), height: stage.height.max(STAGE_MIN) },
             may_grow: false,
             has_shoppers,
@@ -104,12 +102,11 @@ impl Layout {
             is_large,
             scale: 1.0,
             least_letters: f64::from(needs.least_letters) / 10.0,
-            controls_scale: 1.0,
             nodes: vec![Area::default(); nodes],
             stalls: vec![None; nodes],
             headroom: 0,
             is_circle: false,
-            client_form: if needs.controls { ClientForm::Controls } else { ClientForm::Card },
+            client_form: ClientForm::Card,
             clients: vec![Area::default(); edge.clients().len() + usize::from(has_shoppers)],
             region: Area::default(),
             center: PointF::default(),
@@ -117,8 +114,7 @@ impl Layout {
             thickness: 0.0,
             node_names: Rc::new(ShortNames::of(edge.names().nodes.iter().cloned())),
             client_names: Rc::new(ShortNames::of(edge.names().clients.iter().cloned())),
-        };
-        Self { controls_scale: blank.full_scale(), ..blank }
+        }
     }
 
     /// Shortens the long names of nodes in a text.
@@ -154,18 +150,9 @@ impl Layout {
         area.copied().unwrap_or_else(|| Area::around(self.region.middle(), 0, 0))
     }
 
-    /// Returns the scale of the clients and their messages.
-    pub(crate) fn client_scale(&self) -> f64 {
-        if self.has_controls() { self.controls_scale } else { self.scale }
-    }
-
-    pub(crate) fn has_controls(&self) -> bool {
-        self.client_form == ClientForm::Controls
-    }
-
-    /// Leaves the clients' buttons to the side panel.
-    pub(crate) fn without_controls(&self) -> Self {
-        Self { client_form: ClientForm::Card, ..self.clone() }
+    /// Returns true if buttons as small as a label can be pressed.
+    pub(crate) const fn has_mouse(&self) -> bool {
+        self.is_desk && !self.presents
     }
 
     /// Returns the point `distance` from the ring's center, `turn` turns clockwise from the top.

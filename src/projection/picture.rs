@@ -4,7 +4,7 @@ use super::cast::note::Remark;
 use super::cast::shelf::{Flank, Shelves};
 use super::cast::slots::Slots;
 use super::cast::{arrow, client, disc};
-use super::facts::{Facts, Hop};
+use super::facts::{ClientRow, Facts, Hop};
 use super::layout::Layout;
 use super::partition::Split;
 use super::views::Backdrop;
@@ -12,8 +12,7 @@ use super::ways::{Arcs, Ways};
 use crate::checked::narrow;
 use crate::dynamo::ids::{Endpoint, NodeId};
 use crate::scene::{
-    Area, Cast, ClientForm, ClientGlyph, Drawing, Headline, KeyMark, Label, Mark, NodeGlyph, Piece,
-    PowerButton,
+    Area, Cast, ClientGlyph, Drawing, Headline, KeyMark, Label, Mark, NodeGlyph, Piece, PowerButton,
 };
 use std::rc::Rc;
 
@@ -143,17 +142,11 @@ pub(super) fn add_nodes(
 }
 
 fn clients(layout: &Layout, facts: &Facts) -> Rc<[Rc<ClientGlyph>]> {
-    let scaled = Layout { scale: layout.client_scale(), ..layout.clone() };
-    let mut glyphs = Vec::new();
-    for (row, room) in facts.clients.iter().zip(&layout.clients) {
-        let (area, marks) = if layout.has_controls() && glyphs.len() == layout.named_clients() {
-            client::draw(layout, facts, row, *room, ClientForm::Row)
-        } else {
-            client::draw(&scaled, facts, row, *room, layout.client_form)
-        };
-        glyphs.push(row.drawn(area, marks));
-    }
-    glyphs.into()
+    let glyph = |(row, room): (&ClientRow, &Area)| {
+        let (area, marks) = client::draw(layout, facts, row, *room, layout.client_form);
+        row.drawn(area, marks)
+    };
+    facts.clients.iter().zip(&layout.clients).map(glyph).collect()
 }
 
 /// Puts a button beside each disc that has room for one. Nodes without a stall get one only if all nodes do.

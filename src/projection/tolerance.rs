@@ -3,7 +3,7 @@
 
 mod places;
 
-use crate::dynamo::policy::{Policy, QuorumMode, Repeats, System, Topology};
+use crate::dynamo::policy::{Policy, Repeats, System, Topology};
 use crate::dynamo::quorum::level::Level;
 use crate::scene::{LeaderRisk, Outages, QuorumVerdict, Tolerance};
 use crate::sim::world::World;
@@ -21,9 +21,7 @@ pub fn verdict(policy: &Policy) -> QuorumVerdict {
         (Some(_), 0) => QuorumVerdict::FollowerReads,
         (Some(risk), by) => QuorumVerdict::LeaderOverlap { by, risk },
         (None, 0) => QuorumVerdict::Gap,
-        (None, by) if policy.quorum_mode == QuorumMode::Sloppy => {
-            QuorumVerdict::SloppyOverlap { by }
-        }
+        (None, by) if policy.uses_stand_ins() => QuorumVerdict::SloppyOverlap { by },
         (None, by) => QuorumVerdict::Overlap { by },
     }
 }

@@ -83,11 +83,7 @@ impl Arcs {
         let end = self.rim(disc, 0.0);
         let level = (end.y - self.headroom() * (lane + 0.1).min(0.9)).max(2.0);
         // Only this much of a card is always there.
-        let door = Area {
-            top: card.top + layout.units(16.0),
-            height: layout.units(if layout.has_controls() { 70.0 } else { 2.0 }),
-            ..card
-        };
+        let door = Area { top: card.top + layout.units(16.0), height: layout.units(2.0), ..card };
         let start = PointF::from(door.nearest(PointF { y: level, ..end }.point()));
         let gutter = start.x + inward * GUTTER * layout.scale * lane.min(0.8);
         let bend = ((level - start.y) / 2.0).clamp(-12.0, 12.0);

@@ -21,7 +21,8 @@ pub enum CardForm {
 /// A client card's level of detail.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ClientForm {
-    /// A card with room for its cart and buttons.
+    #[doc(hidden)]
+    #[deprecated(note = "never used, because a client's controls are in the bar")]
     Controls,
     /// Name, last result and a line of detail.
     Card,
@@ -255,7 +256,7 @@ pub enum Activity {
 /// Layout requirements other than the stage's size.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct StageNeeds {
-    /// Whether client cards should include carts and buttons when they fit.
+    /// Whether the stage is the workbench's on a desk, where nodes have buttons for a mouse.
     pub controls: bool,
     /// Minimum font size in tenths of a CSS pixel, or 0 to scale with the stage.
     pub least_letters: i32,

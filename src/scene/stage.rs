@@ -17,7 +17,8 @@ pub struct Stage {
     pub size: Size,
     /// By how much it's taller, in tenths of a CSS pixel.
     pub(crate) overflow: i32,
-    /// Whether the clients' cards leave room for their carts and buttons.
+    #[doc(hidden)]
+    #[deprecated(note = "always false, because a client's controls are in the bar")]
     pub has_controls: bool,
     pub view: StageView,
     pub drawing: Rc<Drawing>,

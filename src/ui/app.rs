@@ -8,9 +8,10 @@ use super::components::{
 use super::folds::{Fold, Unfolded};
 use super::keyboard::Keyboard;
 use super::link::AppLink;
+use super::screen::Screen;
 use super::settings::{Settings, store_keys, stored_keys};
 use super::shown::Shown;
-use super::{browser, crash, screen};
+use super::{browser, crash};
 use crate::app::{
     self, CompareMsg, EarlierRuns, FileMsg, FirstMinuteMsg, KeyChoice, LessonMsg, LinkDraft, Model,
     Msg, Panel, PartitionDraft, PracticeMsg, Snapshot, Tab, TimeMsg, ViewMsg,
@@ -24,6 +25,7 @@ use std::rc::Rc;
 use web_sys::File;
 use yew::prelude::*;
 
+mod bar;
 mod earlier_runs;
 mod embed;
 mod first_minute;
@@ -54,8 +56,10 @@ pub(crate) enum PageMsg {
     Menu(Option<u16>),
     /// Closes a node's inspector.
     CloseNode,
-    /// The window became as small as a phone's, or larger.
+    /// The window became another kind of screen.
     Resized,
+    /// Makes a phone's bar show this client.
+    TurnTo(u16),
     /// Shows the card for something clicked on the stage.
     Show(Shown),
     LinkDraft(LinkDraft),
@@ -93,6 +97,7 @@ pub(crate) enum PageMsg {
 /// Callbacks passed down as props. They are created once to avoid needless re-renders.
 struct Callbacks {
     link: AppLink,
+    on_page: Callback<PageMsg>,
     on_panel: Callback<Panel>,
     on_fold: Callback<Fold>,
     on_menu: Callback<Option<u16>>,
@@ -118,6 +123,7 @@ impl Callbacks {
         let scope = context.link();
         Self {
             link: AppLink::new(scope.callback(PageMsg::App), scope.callback(PageMsg::Inspect)),
+            on_page: scope.callback(|msg: PageMsg| msg),
             on_panel: scope.callback(PageMsg::Panel),
             on_fold: scope.callback(PageMsg::Toggle),
             on_menu: scope.callback(PageMsg::Menu),
@@ -146,7 +152,9 @@ pub(crate) struct App {
     settings: Settings,
     keyboard: Rc<Keyboard>,
     menu: Option<u16>,
-    is_phone: bool,
+    screen: Screen,
+    /// The client that a phone's bar shows.
+    phone_client: u16,
     unfolded: Unfolded,
     /// Form input lives here so that it survives hiding the card.
     link_draft: LinkDraft,
@@ -190,7 +198,8 @@ impl Component for App {
             callbacks: Callbacks::new(context),
             settings,
             menu: None,
-            is_phone: screen::is(screen::PHONE),
+            screen: Screen::now(),
+            phone_client: 0,
             unfolded: Unfolded::stored(),
             link_draft: LinkDraft::default(),
             partition_draft: PartitionDraft::default(),
@@ -244,7 +253,8 @@ impl Component for App {
             PageMsg::Help(is_open) => self.show_help(is_open),
             PageMsg::Menu(node) => self.open_menu(node, context),
             PageMsg::CloseNode => self.show_actions(None, context),
-            PageMsg::Resized => self.is_phone = screen::is(screen::PHONE),
+            PageMsg::Resized => self.screen = Screen::now(),
+            PageMsg::TurnTo(client) => self.turn_to(client, context),
             PageMsg::Show(shown) => self.show(shown, context),
             PageMsg::LinkDraft(draft) => self.link_draft = draft,
             PageMsg::PartitionDraft(draft) => self.partition_draft = draft,

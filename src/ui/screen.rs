@@ -2,11 +2,51 @@
 
 use super::browser;
 
-/// Matches screens large enough to show client buttons on the stage. Touchscreens and small screens use a
-/// panel instead.
+/// Matches screens with a mouse and a side column. Elsewhere a node opens a short menu.
 pub(crate) const DESK: &str = "(not (pointer: coarse)) and (height >= 30rem) and ((width >= 60rem) or ((width >= 45rem) and (orientation: landscape)))";
 /// Matches phones, upright or sideways.
-pub(crate) const PHONE: &str = "(width < 37rem), (width < 75rem) and (height < 30rem)";
+const PHONE: &str = "(width < 37rem), (width < 75rem) and (height < 30rem)";
+const TINY: &str = "(width < 22.5rem)";
+const NARROW: &str = "(width < 60rem)";
+const WIDE: &str = "(width >= 80rem)";
+const LOW: &str = "(height < 30rem)";
+
+/// The queries that decide a [`Screen`].
+pub(crate) const QUERIES: [&str; 5] = [PHONE, TINY, NARROW, WIDE, LOW];
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) struct Screen {
+    pub is_phone: bool,
+    pub views: ViewsPlace,
+    /// Whether the header has room for Present.
+    pub has_present: bool,
+    /// Whether a figure has room for the bar.
+    pub fits_bar: bool,
+}
+
+/// Where the switch of views is.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum ViewsPlace {
+    /// Beside the headline, with a button for each main view.
+    Row,
+    /// Beside the headline, as one menu.
+    Menu,
+    /// A phone's headline needs the whole width.
+    Header,
+}
+
+impl Screen {
+    pub(crate) fn now() -> Self {
+        let is_phone = is(PHONE);
+        let views = match is(WIDE) {
+            true => ViewsPlace::Row,
+            false if is_phone && !is(TINY) => ViewsPlace::Header,
+            false => ViewsPlace::Menu,
+        };
+        let has_present = !is_phone && !is(NARROW);
+        Self { is_phone, views, has_present, fits_bar: !is(NARROW) && !is(LOW) }
+    }
+}
 
 pub(crate) fn is(query: &str) -> bool {
     browser::media(query).is_some_and(|list| list.matches())

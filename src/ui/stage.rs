@@ -5,14 +5,13 @@
 
 use super::attributes::view_box;
 use super::browser;
-use super::components::ClientControls;
 use super::hooks::{use_media, use_size};
 use super::link::use_link;
 use super::screen::DESK;
 use super::shown::Shown;
 use crate::app::change::ChangePanel;
-use crate::app::{Draft, LessonMsg, Msg, ViewMsg, WhyMsg};
-use crate::scene::{self, ClientPanel, LessonPanel, NodePanel, Size, Spotlight, StageNeeds, px};
+use crate::app::{LessonMsg, Msg, ViewMsg, WhyMsg};
+use crate::scene::{self, LessonPanel, NodePanel, Size, Spotlight, StageNeeds};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -61,25 +60,13 @@ use sequence::{Follow, SequenceWindow};
 use shapes::{Countdown, Depth, ShapeLayer, StageButtons, TripLayer};
 use trails::TrailLayer;
 
-/// What the clients' controls show. Both lists are in the order of the clients' IDs.
-#[derive(Clone, PartialEq)]
-pub(crate) struct Clients {
-    pub panels: Vec<Rc<ClientPanel>>,
-    pub drafts: Vec<Rc<Draft>>,
-}
-
 /// The ID of an element whose height equals the presenter view's minimum font size.
 const LEAST_LETTERS: &str = "least-letters";
 
 #[derive(Clone, Properties, PartialEq)]
 pub(crate) struct StageProps {
     pub stage: scene::Stage,
-    /// The clients and their carts. Set only in the workbench.
-    pub clients: Option<Clients>,
-    /// The nodes that a client can ask.
-    pub coordinators: Rc<[scene::NodeName]>,
-    /// Whether the key has siblings.
-    pub has_conflict: bool,
+    pub is_workbench: bool,
     pub presents: bool,
     /// The selected node's panel, which lists its anti-entropy peers.
     pub inspected: Option<Rc<NodePanel>>,
@@ -108,11 +95,11 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
 #[component]
 fn StillStage(props: &StageProps) -> Html {
     let link = use_link();
-    let is_workbench = props.clients.is_some();
-    // The presenter view keeps its stage free of forms, as a touchscreen does.
+    let is_workbench = props.is_workbench;
+    // The presenter view has short menus at its nodes, as a touchscreen does.
     let is_desk = use_media(DESK) && !props.presents;
     let room = use_room(RoomOptions {
-        has_controls: is_workbench && is_desk,
+        is_desk: is_workbench && is_desk,
         presents: is_workbench && props.presents,
         is_fork: false,
     });
@@ -149,7 +136,6 @@ fn StillStage(props: &StageProps) -> Html {
             { picture(&props.stage, &props.light, Some((on_press, ring_targets(props)))) }
             <div>{ for scroller(&props.stage, drag_layer(props)) }</div>
             <span id={LEAST_LETTERS}></span>
-            <div>{ for controls(props) }</div>
             <NodeButtons nodes={props.stage.nodes.clone()} menu={open}
                 chosen={props.chosen.clone()} invitation={props.invitation.clone()} on_menu={props.on_menu.clone()} />
             <PowerButtons buttons={props.stage.cast.power_buttons.clone()} nodes={props.stage.nodes.clone()} />
@@ -237,8 +223,8 @@ pub(crate) fn PlainStage(props: &PlainStageProps) -> Html {
 
 #[derive(Clone, Copy, Default, PartialEq)]
 struct RoomOptions {
-    /// Whether the clients' cards need room for their controls.
-    has_controls: bool,
+    /// Whether this is the workbench's stage, with a mouse.
+    is_desk: bool,
     /// Whether the presenter view's minimum font size applies.
     presents: bool,
     /// Whether this is one of the two stages of a comparison.
@@ -254,7 +240,7 @@ fn use_room(options: RoomOptions) -> NodeRef {
         let probe = if options.presents { browser::element(LEAST_LETTERS) } else { None };
         let least_letters =
             probe.map_or(0, |probe| browser::tenths(probe.get_bounding_client_rect().height()));
-        let needs = StageNeeds { controls: options.has_controls, least_letters };
+        let needs = StageNeeds { controls: options.is_desk, least_letters };
         if options.is_fork {
             link.send(WhyMsg::FitStages(size, needs));
         } else {
@@ -346,22 +332,6 @@ fn picture(
     }
 }
 
-fn controls(props: &StageProps) -> impl Iterator<Item = Html> {
-    let stage = &props.stage;
-    let has_conflict = props.has_conflict;
-    let clients = if stage.has_controls { props.clients.as_ref() } else { None };
-    let clients =
-        clients.into_iter().flat_map(|clients| clients.panels.iter().zip(&clients.drafts));
-    clients.zip(&*stage.clients).map(move |((panel, draft), glyph)| {
-        let style = format!("{};font-size:{}px", node_button::over(glyph.area), px(stage.letters));
-        html! {
-            <ClientControls key={glyph.id} panel={panel.clone()} draft={draft.clone()} {style} {has_conflict} card={glyph.area} stage={stage.size}
-                coordinators={props.coordinators.clone()}
-                on_menu={props.menu.map(|_| props.on_menu.clone())} on_show={&props.on_show} />
-        }
-    })
-}
-
 fn list(props: &StageProps) -> Option<Html> {
     let nodes = &props.stage.nodes;
     if !node_list::is_needed(nodes) {
@@ -372,7 +342,7 @@ fn list(props: &StageProps) -> Option<Html> {
 
 /// Renders the partition tag's button, unless an open menu could overlap it.
 fn partition_button(props: &StageProps) -> Option<Html> {
-    let has_menu = props.menu.is_some() && props.clients.is_none();
+    let has_menu = props.menu.is_some() && !props.is_workbench;
     if has_menu {
         return None;
     }
@@ -385,7 +355,7 @@ fn open_menu(props: &StageProps) -> Option<Html> {
     let stage = &props.stage;
     let glyph = stage.nodes.iter().find(|glyph| Some(glyph.id) == props.menu)?;
     let panel = props.inspected.as_ref().filter(|panel| panel.id == glyph.id);
-    let on_details = if props.clients.is_some() { Some(props.on_show.clone()) } else { None };
+    let on_details = props.is_workbench.then(|| props.on_show.clone());
     Some(html! {
         <NodeMenu key={glyph.id} glyph={glyph.clone()} panel={panel.cloned()}
             stage_width={stage.size.width} is_partitioned={stage.is_partitioned}

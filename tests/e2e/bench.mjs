@@ -10,6 +10,7 @@ import { launchOptions, pageAddress, VIEWPORTS } from './browser.mjs';
 import { measureChange, measureSequenceFrames } from './bench_sequence.mjs';
 import { judge } from './bench_verdict.mjs';
 import { unfold } from './helpers.mjs';
+import { reveal } from './places.mjs';
 import { framesOf, percentile, TASKS } from './frames.mjs';
 
 const ADDRESSES = [pageAddress(), ...process.argv.slice(2)];
@@ -488,7 +489,8 @@ async function measureCompare(browser) {
 async function measureTraffic(browser, address) {
   const page = await browser.newPage({ viewport: VIEWPORTS.desk });
   await page.goto(`${address}#workbench`);
-  await page.getByTestId('shop-switch').click();
+  await (await reveal(page, 'shop-switch')).click();
+  await reveal(page, 'speed');
   await page.getByTestId('node-1').click();
   await page.getByTestId('kill-1').click();
   await page.keyboard.press('Escape');

@@ -3,6 +3,7 @@
 import { nodeIs } from './checks.mjs';
 import { expect, test } from './fixtures.mjs';
 import { axe, open, targets } from './helpers.mjs';
+import { reveal } from './places.mjs';
 import { finish, kill, press, primaries } from './runs.mjs';
 import { isLabeled, notifies, says } from './sentences.mjs';
 
@@ -111,10 +112,10 @@ test('on a phone undo and the branches are in reach of a thumb', async ({ browse
   await finish(page);
   await page.getByTestId('undo').tap();
   await isLabeled(undoes(page), 'branches: undo a put', 'Alice');
-  await page.getByTestId('panel-client-1').tap();
+  await page.getByTestId('turn-to-1').tap();
   await page.getByTestId('put-1').tap();
   await finish(page);
-  await page.getByTestId('branches').tap();
+  await (await reveal(page, 'branches', (button) => button.tap())).tap();
   await expect(branchNames(page)).toHaveCount(2);
   await targets(page, 44);
   await axe(page);

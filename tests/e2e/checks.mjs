@@ -1,6 +1,7 @@
 // Reads engine state from classes and data attributes, so tests don't depend on the page's wording.
 
 import { expect } from '@playwright/test';
+import { reveal } from './places.mjs';
 
 /** Selects the Play button while the run is paused. */
 export const PAUSED = '[data-testid=play]:has([data-icon=play])';
@@ -35,10 +36,7 @@ export async function messageIs(page, end, loss) {
 }
 
 export async function viewsVersions(page) {
-  const menu = page.getByTestId('view-menu');
-  const isFolded = await menu.isVisible();
-  if (isFolded) await menu.click();
-  await page.getByTestId(isFolded ? 'menu-view-versions' : 'view-versions').click();
+  await (await reveal(page, 'view-versions')).click();
   await expect(page.locator('[data-view=versions]')).toBeVisible();
   return page.getByTestId('view-description');
 }

@@ -1,6 +1,6 @@
-// The quorum bar, a phone's sheet, the menu at a node, and the presenter's controls.
+// The bar, a phone's sheet, the menu at a node, and the presenter's controls.
 
-import { quorumIs } from './checks.mjs';
+import { hasLiveVersions, quorumIs } from './checks.mjs';
 import { expect, test } from './fixtures.mjs';
 import { axe, nextFrame, open, targets } from './helpers.mjs';
 import { finish, press, siblings } from './runs.mjs';
@@ -29,12 +29,59 @@ test('the bar sets the quorum, says what it guarantees, and moves nothing', asyn
     expect(await stageBox(page)).toEqual(before);
   }
   await press(page, 'shop-switch');
-  for (const view of await page.locator('.view-switch [data-testid^=view-]').all()) {
+  for (const view of await page.locator('.view-switch [aria-pressed]').all()) {
     await press(page, await view.getAttribute('data-testid'));
     await inSight(page, ...STEPPERS, 'sloppy', 'guarantee');
   }
   await page.getByTestId('stepper-W').getByRole('button').last().click();
   await quorumIs(page, 3, 2, 3);
+});
+
+for (const [viewport, fragment] of [['desk', ''], ['phone', ''], ['hall', '&present=1']]) {
+  test(`Put stays at the same pixel in every view: ${viewport}`, async ({ page }) => {
+    await open(page, { calm, viewport, fragment: `workbench${fragment}` });
+    const before = await page.getByTestId('put-0').boundingBox();
+    await siblings(page);
+    for (const view of ['sequence', 'quorum', 'versions', 'keys', 'repair', 'gossip', 'history', 'ring']) {
+      await press(page, `view-${view}`);
+      await expect(page.getByTestId('stage')).toHaveAttribute('data-view', view);
+      const { x, y } = await page.getByTestId('put-0').boundingBox();
+      expect([x, y], view).toEqual([before.x, before.y]);
+    }
+  });
+}
+
+test('the bar proposes a new item, and a switch makes every put blind', async ({ page }) => {
+  await open(page);
+  await press(page, 'blind-0');
+  const field = page.getByTestId('add-item-0');
+  for (const count of [1, 2, 3]) {
+    const proposal = (await field.getAttribute('placeholder')).replace('+ ', '');
+    await press(page, 'put-0');
+    await finish(page);
+    await hasLiveVersions(page, count);
+    if (count > 1) await expect(page.locator('.version-row').last()).toContainText(proposal);
+    await expect(page.getByTestId('replaces-0')).toHaveAttribute('data-replaces', 'nothing');
+  }
+});
+
+test('a switch without an effect is dimmed, and says why', async ({ page }) => {
+  await open(page, { calm, fragment: 'preset=cassandra' });
+  await press(page, 'open-client-0');
+  for (const name of ['sloppy', 'blind-0']) {
+    await expect(page.getByTestId(name)).toContainClass('is-idle');
+    await says(page.getByTestId(name).locator('.muted:visible'), `controls: why ${name} is dimmed`);
+  }
+  await axe(page);
+});
+
+test('a large figure has the bar', async ({ page }) => {
+  await open(page, { calm, viewport: 'projector', fragment: 'embed=1' });
+  await press(page, 'put-1');
+  await press(page, 'to-end');
+  await expect(page.locator('.node.is-keeper').first()).toContainText('bread');
+  await press(page, 'key-1');
+  await axe(page);
 });
 
 test('the bar offers what each system has, once', async ({ page }) => {
@@ -121,7 +168,7 @@ test.describe('on a phone', () => {
       const before = await stageBox(page);
       expect(before.height).toBeGreaterThanOrEqual(least);
       const fits = async (...names) => {
-        await inSight(page, ...STEPPERS, 'panel-client-1', 'put-0', 'get-0', 'play', ...names);
+        await inSight(page, ...STEPPERS, 'turn-to-1', 'put-0', 'get-0', 'play', ...names);
         expect(await stageBox(page)).toEqual(before);
         expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBe(height);
         await targets(page, 44);
@@ -129,15 +176,14 @@ test.describe('on a phone', () => {
       };
       await fits('add-item-0');
       await siblings(page);
-      await expect(page.getByTestId('siblings-0').getByRole('listitem')).toHaveText([/:1/, /:1/]);
-      await fits('merge-0', 'siblings-0', 'step-back');
+      await fits('merge-0', 'step-back');
       await page.getByTestId('merge-0').tap();
       await finish(page);
-      await expect(page.getByTestId('sheet').locator('.chip-text')).toHaveCount(2);
+      await expect(page.getByTestId('client-0').locator('.chip-text')).toHaveCount(2);
       await page.getByTestId('quorum-more').tap();
       await inSight(page, 'sloppy', 'guarantee');
       await page.keyboard.press('Escape');
-      await page.getByTestId('sheet-more').tap();
+      await page.getByTestId('open-client-0').tap();
       await inSight(page, 'coordinator-0');
     });
   }
@@ -157,6 +203,6 @@ test.describe('on a phone', () => {
     await page.getByTestId('node-details').tap();
     await expect(page.getByTestId('replace-1')).toBeVisible();
     await page.getByTestId('sheet-less').tap();
-    await inSight(page, 'sheet');
+    await inSight(page, 'sheet-more');
   });
 });

@@ -62,9 +62,9 @@ for (const [viewport, theme, hasTouch] of sample([['projector', 'light', false],
       }
       await expect(page.getByTestId('path-next')).toBeVisible();
       await page.getByTestId('tab-sandbox').click();
-      await expect(page.getByTestId(/^(client-0|sheet)$/).first()).toContainText('tea');
+      await expect(page.getByTestId('controls-0')).toContainText('tea');
       await reload(page);
-      await expect(page.getByTestId(/^(client-0|sheet)$/).first()).toContainText('tea');
+      await expect(page.getByTestId('controls-0')).toContainText('tea');
     });
   });
 }

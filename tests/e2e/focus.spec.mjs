@@ -14,7 +14,7 @@ const OPENINGS = [
   { buttons: ['open-rules', 'open-own-ring'], target: '#own-ring-title' },
   { buttons: ['open-rules', 'open-own-clocks'], target: '#own-clocks-title' },
   { buttons: ['open-rules', 'compare-settings'], target: '#compare-title' },
-  { buttons: ['other-views', 'view-history', 'open-own-history'], target: '#own-history-title' },
+  { buttons: ['view-menu', 'view-history', 'open-own-history'], target: '#own-history-title' },
   { buttons: ['ask-why'], target: '#why-title', fragment: STALE_READ },
   { buttons: ['node-1'], target: '[data-testid=kill-1]', viewport: 'phone' },
   { buttons: ['sheet-more'], target: '[data-testid=sheet-less]', viewport: 'phone' },

@@ -41,7 +41,7 @@ storyEveryWay('touch', 'the screen goes black, and comes back as it was', async 
   await axe(page);
   await hand.press(page.getByTestId('blank').getByRole('button'));
   await expect(page.getByTestId('blank')).toHaveCount(0);
-  await expect(page.getByTestId('presenter-bar')).toBeVisible();
+  await expect(page.getByTestId('bar')).toBeVisible();
   await hand.open({ fragment: 'lesson=quorum&present=1' });
   await isLabeled(page.locator('.present-button'), 'controls: presenter view');
 });

@@ -45,7 +45,7 @@ for (const viewport of sample(['phone', 'sideways'], 'sideways')) {
   test(`the card is at hand on a ${viewport} screen`, async ({ page }) => {
     await open(page, { viewport, calm: true, theme: 'dark' });
     await press(page, 'view-menu');
-    await press(page, 'menu-view-keys');
+    await press(page, 'view-keys');
     for (const name of ['store-carts', 'more-nodes']) {
       await expect(page.getByTestId(name)).toBeInViewport({ ratio: 1 });
       await press(page, name);

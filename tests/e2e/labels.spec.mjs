@@ -16,7 +16,7 @@ async function offers(page, name, area = page.getByTestId(name)) {
 test('the bars and menus name their controls', async ({ page }) => {
   await open(page);
   await branches(page);
-  for (const bar of ['top-bar', 'transport', 'timeline', 'fold-buttons', 'quorum-bar']) await offers(page, bar, page.locator(`.${bar}`));
+  for (const bar of ['top-bar', 'bar-time', 'transport', 'timeline', 'fold-buttons', 'quorum-bar']) await offers(page, bar, page.locator(`.${bar}`));
   for (const menu of ['branches', 'scenes', 'more', 'share', 'wait']) {
     await openMenu(page, menu);
     await offers(page, `${menu}-menu`);
@@ -59,7 +59,7 @@ test('a phone names its panels', async ({ page }) => {
   await open(page, { viewport: 'phone' });
   await offers(page, 'panel-switch', page.locator('.panel-switch'));
   await press(page, 'sheet-less');
-  await offers(page, 'sheet');
+  await offers(page, 'bar on a phone', page.getByTestId('bar'));
   await press(page, 'node-1');
   await offers(page, 'node-menu on a phone', page.getByTestId('node-menu'));
   await press(page, 'quorum-more');

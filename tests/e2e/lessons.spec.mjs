@@ -127,7 +127,7 @@ const PARTS = [
   ['desk', 'open-rules'],
   ['desk', 'open-network'],
   ['desk', 'node-2'],
-  ['phone', 'panel-client-1'],
+  ['phone', 'open-client-0'],
   ['phone', 'panel-rules'],
   ['phone', 'panel-cards'],
   ['phone', 'panel-network'],

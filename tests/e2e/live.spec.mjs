@@ -16,9 +16,9 @@ async function kill(page, node) {
 
 const storedRun = (page) => page.evaluate(() => localStorage['quorumscope.run']);
 
-test('a client fails over and stays, one click moves it on, and Restart all brings the quorum back', async ({ page }) => {
+test('a client fails over and stays, another node can be chosen, and Restart all brings the quorum back', async ({ page }) => {
   await open(page, { fragment: 'sloppy=off' });
-  const via = page.getByTestId('via-list-0');
+  const via = page.getByTestId('coordinator-0');
   await expect(via).toHaveValue('1');
   await expect(page.getByTestId('restart-all')).toBeHidden();
   for (const node of [1, 2]) await kill(page, node);
@@ -34,7 +34,7 @@ test('a client fails over and stays, one click moves it on, and Restart all brin
   await isPaused(page);
   await put(page);
   await outcomeIs(page, 'ok');
-  await page.getByTestId('via-0').click();
+  await via.selectOption('4');
   await expect(via).toHaveValue('4');
   await via.selectOption('');
   await expect(via).toHaveValue('');

@@ -9,7 +9,7 @@ test('the open shop offers the Load view, and the keyboard fills its nodes', asy
   await open(page, { plays: true });
   await expect(page.getByTestId('view-load')).toHaveCount(0);
   await press(page, 'shop-switch');
-  await page.getByTestId('other-views').click();
+  await page.getByTestId('view-menu').click();
   await page.getByTestId('view-load').click();
   await page.getByTestId('load-begin').focus();
   await page.keyboard.press('Enter');

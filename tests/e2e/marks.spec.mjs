@@ -26,7 +26,7 @@ for (const viewport of sample(['desk', 'projector', 'phone'], 'projector')) {
     await finish(page);
     await press(page, 'delete-0');
     await finish(page);
-    await expect(page.locator(`.replica-row[data-holder="${first}"] .sibling-line`)).toContainClass('is-tombstone');
+    await expect(page.locator(`.replica-row[data-holder="${first}"] .version-chip`)).toContainClass('is-tombstone');
     await says(page.locator('.node').nth(first).locator('.value'), `stage: a deleted cart on a ${viewport}`);
     await expect(page.locator('.node .letter'), 'the version that replaced the siblings shows its clock').toHaveCount(3);
   });

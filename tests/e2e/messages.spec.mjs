@@ -114,10 +114,8 @@ test('on a phone the messages that wait are a list in reach', async ({ browser }
   await open(page, { viewport: 'phone', plays: true });
   await page.getByTestId('panel-cards').tap();
   await page.getByTestId('hold-all').tap();
-  await page.getByTestId('panel-client-0').tap();
   await page.getByTestId('put-0').tap();
   await isPaused(page);
-  await page.getByTestId('panel-cards').tap();
   await expect(waiting(page)).not.toHaveCount(0);
   await targets(page, 44);
   await axe(page);

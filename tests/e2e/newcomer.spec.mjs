@@ -137,13 +137,11 @@ test('R, W and what is asked of primaries are set in words, and shown in them', 
 test.describe('on a phone', () => {
   test.use({ hasTouch: true, isMobile: true });
 
-  test('siblings are visible without scrolling, and the tab indicates them', async ({ page }) => {
+  test('siblings are visible without scrolling, and the bar offers Merge', async ({ page }) => {
     await open(page, { viewport: 'phone', calm: true });
     await siblings(page);
-    await says(page.getByTestId('panel-client-0').locator('.tag'), 'clients: siblings on a tab', '2');
-    for (const cart of await page.getByTestId('siblings-0').getByRole('listitem').all()) {
-      await expect(cart).toBeInViewport({ ratio: 1 });
-    }
+    const replica = page.locator('.node.is-keeper').first();
+    for (const item of ['milk', 'bread']) await expect(replica.getByText(item)).toBeInViewport({ ratio: 1 });
     await expect(page.getByTestId('merge-0')).toBeInViewport({ ratio: 0.9 });
   });
 

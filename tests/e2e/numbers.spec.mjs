@@ -8,6 +8,12 @@ async function ask(page, id) {
   await page.keyboard.press('End');
 }
 
+/** Asserts Bob's next number. The presenter's bar has it on Put, and the workbench's in a field. */
+function offers(page, number) {
+  const field = page.getByTestId('controls-1').getByPlaceholder(number, { exact: true });
+  return expect(field.or(page.getByTestId('put-1').filter({ hasText: number }))).toBeVisible();
+}
+
 /** Lists the texts and labels about carts, apart from the ways to choose them. */
 const aboutCarts = (page) =>
   page.evaluate(() =>
@@ -25,14 +31,14 @@ for (const [name, option] of [['workbench', ''], ['presenter view', '&present=1'
     await open(page, { fragment: `values=numbers${option}` });
     expect(await aboutCarts(page)).toEqual([]);
     for (const id of ['put-0', 'put-1', 'get-0']) await ask(page, id);
-    await expect(page.getByTestId('put-1')).toContainText('3');
+    await offers(page, '3');
     await page.getByTestId('pick-0').press('Enter');
     await expect(page.getByTestId('keep-0')).toHaveCount(2);
     expect(await aboutCarts(page)).toEqual([]);
     await axe(page);
     for (const key of ['Tab', 'Tab', 'Tab', '7', 'Enter']) await page.keyboard.press(key);
     await expect(page.getByTestId('pick-0')).toHaveCount(0);
-    await expect(page.getByTestId('put-1')).toContainText('8');
+    await offers(page, '8');
     await expect(page.locator('body')).not.toBeFocused();
   });
 }

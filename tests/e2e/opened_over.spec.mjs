@@ -73,8 +73,8 @@ for (const viewport of sample(Object.keys(VIEWPORTS), 'phone')) {
       for (const name of NAMES) expect(filled).toContain(name);
       await openSecond(page);
       if (viewport === 'phone') {
-        await expect(page.getByTestId('panel-client-0')).toHaveText('Carol');
-        await expect(page.getByTestId('panel-client-1')).toHaveText('Dave');
+        await expect(page.getByTestId('open-client-0')).toHaveText('Carol');
+        await expect(page.getByTestId('turn-to-1')).toHaveText('Dave');
       }
       const now = await texts(page);
       for (const name of NAMES) {

@@ -2,22 +2,26 @@
 
 const RULES = /^(add-node|preset-|choose-|count|reset-knobs|node-names|client-names|build-cluster|tokens$|seed$|system$|quorum$)/;
 const NETWORK = /^(weather-|group-|partition-apply|one-way|link-(from|to|change|amount|apply)|hold-all-here|network$)/;
-const MORE = /^(help|open|start-over|replay|present|save-file|present-\w+|open-(rules|network|details)|menu-(split|heal|(add|replay)-\w+)|scenes|branches)$/;
-const CLIENT = /^(?:put|get|delete|merge|add-item|key|coordinator|context|siblings|client|conditional|key-type|clock(?:-faster|-slower)?-client)-(\d+)$/;
+const MORE = /^(help|open|start-over|replay|present|save-file|split|present-\w+|open-(rules|network|details)|menu-(add|replay)-\w+|scenes)$/;
+const IN_BAR = /^(?:put|get|merge|pick|value|controls|open-client)-(\d+)$/;
+const CLIENT = /^(?:delete|add-item|key|coordinator|context|blind|siblings|client|conditional|key-type|clock(?:-faster|-slower)?-client)-(\d+)$/;
 const CARDS = /^(hold-all|request|versions|replicas|account|flights|waiting)$/;
-const SHEET = /^(panel-(cards|rules|network)|step-forward|to-end|unfold-timeline)$/;
+const SHEET = /^(panel-(cards|rules|network)|step-forward|to-end)$/;
+const TIMELINE = /^(branches|speed|to-start|hide-messages)$/;
 
 /** Returns the buttons that reveal a control, in the order to try them. */
 function openers(name) {
-  const client = CLIENT.exec(name)?.[1];
-  if (client) return [`open-client-${client}`, `panel-client-${client}`, 'sheet-more'];
+  const [inBar, client] = [IN_BAR, CLIENT].map((pattern) => pattern.exec(name)?.[1]);
+  if (inBar) return [`turn-to-${inBar}`];
+  if (client) return [`turn-to-${client}`, `open-client-${client}`];
   if (RULES.test(name)) return ['open-rules', 'sheet-more', 'panel-rules', 'rare-rules'];
   if (NETWORK.test(name)) return ['open-network', 'sheet-more', 'panel-network'];
   if (CARDS.test(name)) return ['close-panel', 'sheet-more', 'panel-cards'];
   if (SHEET.test(name)) return ['sheet-more'];
-  if (/^view-(keys|repair|gossip|load|history)$/.test(name)) return ['other-views'];
-  if (/^rule-/.test(name)) return ['conflict-rule', 'quorum-more'];
-  if (/^(sloppy|classic-)/.test(name)) return ['quorum-more'];
+  if (name === 'unfold-timeline') return ['sheet-more', 'panel-cards'];
+  if (TIMELINE.test(name)) return ['sheet-more', 'panel-cards', 'unfold-timeline', 'more'];
+  if (/^(view-(?!menu|controls)\w+|shop-switch)$/.test(name)) return ['view-menu'];
+  if (/^(sloppy|classic-|rule-|fast-clock-)/.test(name)) return ['quorum-more'];
   return MORE.test(name) ? ['more'] : [];
 }
 

@@ -129,10 +129,10 @@ test('the presenter view leaves the ring and time, large, and a reload stays in 
   await finish(page);
   const now = await page.getByTestId('now').innerText();
   await page.keyboard.press('v');
-  await expect(page.getByTestId('presenter-bar')).toBeVisible();
+  await expect(page.getByTestId('bar')).toBeVisible();
   for (const part of ['.top-bar', '.log-card']) await expect(page.locator(part)).toBeHidden();
   const small = await page.evaluate(() =>
-    [...document.querySelectorAll('.stage-picture text, .caption-text, .presenter-bar .button')]
+    [...document.querySelectorAll('.stage-picture text, .caption-text, .bar .button')]
       .filter((text) => text.textContent.trim() && text.checkVisibility({ visibilityProperty: true }))
       .filter((text) => Number.parseFloat(getComputedStyle(text).fontSize) < 18)
       .map((text) => `${text.textContent} ${getComputedStyle(text).fontSize}`),
@@ -149,7 +149,7 @@ test('the presenter view leaves the ring and time, large, and a reload stays in 
   await page.waitForLoadState('networkidle');
   await page.reload();
   await started(page);
-  await expect(page.getByTestId('presenter-bar')).toBeVisible();
+  await expect(page.getByTestId('bar')).toBeVisible();
   await expect(page.getByTestId('now')).toHaveText(now);
   await press(page, 'present-end');
   await expect(page.locator('.top-bar')).toBeVisible();
@@ -187,7 +187,7 @@ test('the keyboard splits the network, shows a stale read and heals, and the sta
   expect(stage.width).toBe(page.viewportSize().width);
   await hand.press('more');
   await axe(page);
-  await hand.press('menu-split');
+  await hand.press('split');
   await hand.press('open-client-0');
   await expect(page.getByTestId('coordinator-0')).toBeVisible();
   await axe(page);
@@ -198,7 +198,7 @@ test('the keyboard splits the network, shows a stale read and heals, and the sta
   await finish(page);
   await clientIs(page, 1, 'stale');
   expect(await page.getByTestId('stage').boundingBox()).toEqual(stage);
-  await hand.press('menu-heal');
+  await hand.press('heal-all');
   await expect(page.getByTestId('heal-all')).toHaveCount(0);
   await hand.press('open-network');
   await page.keyboard.press('Escape');

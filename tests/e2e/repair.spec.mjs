@@ -42,7 +42,7 @@ test('the keyboard picks a pair and a hash, and keeps its focus', async ({ page 
 test('a phone reaches the view and its card', async ({ page }) => {
   await open(page, { viewport: 'phone', calm: true });
   await press(page, 'view-menu');
-  await press(page, 'menu-view-repair');
+  await press(page, 'view-repair');
   for (const name of ['store-carts', 'compare-trees']) {
     await expect(page.getByTestId(name)).toBeInViewport({ ratio: 1 });
   }

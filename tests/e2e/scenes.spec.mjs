@@ -203,7 +203,7 @@ for (const viewport of sample(['hall', 'classroom'], 'classroom')) {
     await finish(page);
     await nodeIs(page, 0, 'down');
     await clientIs(page, 1, 'ok');
-    await expect(page.getByTestId('presenter-bar')).toBeVisible();
+    await expect(page.getByTestId('bar')).toBeVisible();
     await axe(page);
   });
 }

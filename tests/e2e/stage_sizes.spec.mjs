@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { share } from './effort.mjs';
 import { expect, test } from './fixtures.mjs';
 import { nextFrame, open } from './helpers.mjs';
+import { press } from './runs.mjs';
 import { crowd, opened } from './states.mjs';
 
 const STAGES = JSON.parse(readFileSync(new URL('stage-sizes.json', import.meta.url), 'utf8'));
@@ -38,9 +39,7 @@ for (const { window, stage, above_strip: aboveStrip, lesson, presents } of share
     await open(page, { calm: true, fragment: presents ? 'present=1' : '' });
     await page.setViewportSize({ width, height });
     await hasSize(stage);
-    const isInMenu = await page.getByTestId('shop-switch').isHidden();
-    if (isInMenu) await page.getByTestId('more').click();
-    await page.getByTestId(isInMenu ? 'menu-shop' : 'shop-switch').click();
+    await press(page, 'shop-switch');
     await page.getByTestId('strip').waitFor();
     await hasSize(aboveStrip);
     await page.evaluate((fragment) => location.assign(`#${fragment}`), opened(LESSON, 0));

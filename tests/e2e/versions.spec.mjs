@@ -75,7 +75,7 @@ test('a clock that skipped a number also shows what its writer saw', async ({ pa
   const drawn = page.locator('.version-row[data-live=true]', { hasText: 'jam' }).locator('> .clock');
   await says(drawn, 'versions: an event apart, drawn', 'B:2', 'C:1');
   const row = page.getByTestId('replicas').locator('.replica-row').first();
-  await says(row.locator('.sibling-line', { hasText: 'jam' }), 'versions: an event apart, on a replica', 'B:2', 'C:1');
+  await says(row.locator('.version-chip', { hasText: 'jam' }), 'versions: an event apart, on a replica', 'B:2', 'C:1');
   await says(await viewsVersions(page), 'versions: dots decide', 'jam', 'bread', 'B:1');
 });
 

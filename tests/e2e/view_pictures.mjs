@@ -132,11 +132,6 @@ for (const [view, { ms, height = 660, script, ...run }] of Object.entries(VIEWS)
   SCREENS.docs = { width: 1_096, height };
   await open(page, { viewport: 'docs', calm: true, fragment: opened(scenario, ms * 1_000) });
   await expect(page.locator('.stage')).toHaveAttribute('data-view', view);
-  // A card shows where the client's next request goes. Make that the node of its last one.
-  for (const { client, via } of script.flatMap((step) => step.put ?? step.get ?? [])) {
-    const choice = page.getByTestId(`via-list-${scenario.clients.indexOf(client)}`);
-    if (await choice.isVisible()) await choice.selectOption(String('ABC'.indexOf(via)));
-  }
   const path = join(folder, `${view}.png`);
   writeFileSync(path, shrunk(await page.getByTestId('stage').screenshot({ animations: 'disabled' })));
   console.log(path);

@@ -51,11 +51,11 @@ test('cards glide from where they were', async ({ page }) => {
 test('the presenter view and phones have a switch', async ({ page }) => {
   await open(page, { fragment: 'example=quorum&present=1' });
   await press(page, 'view-menu');
-  await press(page, 'menu-view-versions');
+  await press(page, 'view-versions');
   await expect(stage(page)).toHaveAttribute('data-view', 'versions');
   await open(page, { viewport: 'phone' });
   await press(page, 'view-menu');
-  await press(page, 'menu-view-ring');
+  await press(page, 'view-ring');
   await expect(stage(page)).toHaveAttribute('data-view', 'ring');
 });
 
@@ -63,8 +63,7 @@ for (const [viewport, fragment] of sample([['phone', ''], ['sideways', ''], ['pr
   test(`the switch has room for nine views: ${viewport}`, async ({ browser }) => {
     const page = await browser.newPage({ hasTouch: ['phone', 'sideways'].includes(viewport) });
     await open(page, { viewport, fragment: `example=regions&view=load${fragment}` });
-    const menu = page.getByTestId('view-menu');
-    await menu.or(page.getByTestId('other-views')).filter({ visible: true }).click();
+    await press(page, 'view-menu');
     const views = page.locator(':is(.view-switch, .menu-views) > button[aria-pressed]:visible');
     await expect(views).toHaveCount(9);
     for (const button of await views.or(page.locator('header button:visible')).all()) {

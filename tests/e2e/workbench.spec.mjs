@@ -125,7 +125,7 @@ for (const [screen, [width, height]] of sample(Object.entries(SMALL), '320 px', 
       await open(page, { calm, fragment: MOMENTS.stale });
       await page.setViewportSize({ width, height });
       const tooWide = () =>
-        page.locator('html, .top-bar, .transport, .right, .panel-switch, .caption, .menu, dialog').evaluateAll((all) =>
+        page.locator('html, .top-bar, .bar, .transport, .right, .panel-switch, .caption, .menu, dialog').evaluateAll((all) =>
           all.filter((one) => one.scrollWidth > one.clientWidth + 1).map((one) => one.className),
         );
       await expect(page.locator('.caption-text')).toBeInViewport({ ratio: 1 });

@@ -54,13 +54,10 @@ fn a_failure_shows_its_whole_reason_on_every_stage() {
             let scene = model.scene();
             let (stage, alice) = (&scene.stage, &scene.stage.clients[0]);
             let mut why = said(&alice.marks, "why").concat();
-            let mut counted = BTreeSet::new();
             // A small card leaves the numbers to the hub, and to the note on the coordinator.
-            if !stage.has_controls {
-                why = stage.ring_words().map(|it| &*it.text).collect();
-                why.extend(said(&stage.nodes[usize::from(replica(2))].marks, "status"));
-                counted = in_slots(&scene);
-            }
+            why.extend(stage.ring_words().map(|it| &*it.text));
+            why.extend(said(&stage.nodes[usize::from(replica(2))].marks, "status"));
+            let counted = in_slots(&scene);
             assert_eq!(alice.tone, tone);
             assert!(why.contains('3') && !why.contains('…'), "{why} on {size:?}");
             assert!(

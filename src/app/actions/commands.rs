@@ -146,9 +146,9 @@ impl Model {
         if let Some(text) = self.editor.draft(client).and_then(|draft| draft.next_text()) {
             return self.put_text(client, &text);
         }
-        // The presenter's bar has no field for items, and two equal carts would look like one version.
+        // On a projector, two equal carts would look like one version.
         if self.selection.is_large && !self.is_in_lesson() && !self.is_in_first_minute() {
-            self.editor.extend_repeated_cart(client, &self.history);
+            self.editor.add_proposal(client, &self.history);
         }
         self.lessons.vary_cart(client, &mut self.editor, &self.history);
         let Some(draft) = self.editor.draft(client) else { return false };

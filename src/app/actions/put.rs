@@ -4,6 +4,7 @@
 use crate::app::model::Model;
 use crate::app::state::put::WaitingPut;
 use crate::app::{PutAnswer, PutChoice, PutOption, Tone};
+use crate::dynamo::crdt::DataType;
 use crate::dynamo::ids::ClientId;
 use crate::dynamo::policy::Replacing;
 use crate::dynamo::value::Value;
@@ -82,6 +83,30 @@ impl Model {
         // Another reply would change what the put replaces.
         self.pause();
         false
+    }
+
+    /// Returns the item that the bar's Put would add, so that two puts never look alike.
+    pub(crate) fn proposed_item(&self, client: u16) -> Option<Rc<str>> {
+        let world = self.history.world();
+        let draft = self.editor.draft(client).filter(|_| !self.is_in_lesson())?;
+        let is_plain = self.data_types().get(usize::from(client)) == Some(&DataType::Plain);
+        let held = world.names().find_key(&draft.key).zip(world.clients().get(usize::from(client)));
+        // With siblings in hand, Put asks what to do about them.
+        let must_merge = held.is_some_and(|(key, it)| it.key_to_merge() == Some(key.id));
+        self.editor.proposal(client, &self.history).filter(|_| is_plain && !must_merge)
+    }
+
+    pub(in crate::app) fn put_proposed(&mut self, client: u16) -> bool {
+        if self.proposed_item(client).is_some() {
+            self.editor.add_proposal(client, &self.history);
+        }
+        self.put_or_ask(client)
+    }
+
+    pub(in crate::app) fn set_blind(&mut self, client: u16, is_blind: bool) {
+        let Some(draft) = self.editor.draft_mut(client) else { return };
+        draft.is_blind = is_blind;
+        self.selection.blind_clients.retain(|other| *other != client);
     }
 
     /// Sends or cancels the waiting put. Returns true if it put.

@@ -16,6 +16,18 @@ use crate::text::{log, page};
 use std::rc::Rc;
 
 impl Model {
+    /// Says why the sloppy switch has no effect, if it has none.
+    #[cfg(any(target_arch = "wasm32", test))]
+    pub(crate) fn why_sloppy_is_idle(&self) -> Option<&'static str> {
+        use crate::dynamo::policy::{HintHolder, QuorumMode};
+        use crate::text::page::controls::{NEEDS_HINTS, NEEDS_STAND_INS};
+        let policy = self.history.world().cluster().policy.clone();
+        let sloppy = crate::dynamo::policy::Policy { quorum_mode: QuorumMode::Sloppy, ..policy };
+        let reason =
+            if sloppy.hint_holder == HintHolder::StandIn { NEEDS_HINTS } else { NEEDS_STAND_INS };
+        (!sloppy.uses_stand_ins()).then_some(reason)
+    }
+
     /// Returns the System panel, cached until the policy changes.
     pub fn system(&self) -> Rc<SystemPanel> {
         let policy = &self.history.world().cluster().policy;

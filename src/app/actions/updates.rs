@@ -123,7 +123,6 @@ impl Model {
     }
 
     /// Returns the type that each client's controls are for.
-    #[cfg(any(target_arch = "wasm32", test))]
     pub(crate) fn data_types(&self) -> Rc<[DataType]> {
         let form = |client, key| self.cache.borrow_mut().key_form(&self.history, client, key);
         let drafts = (0..).zip(self.editor.drafts());

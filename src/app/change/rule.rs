@@ -38,13 +38,8 @@ pub(crate) struct ConflictPanel {
     pub is_last_write_wins: bool,
     /// Each client's name, and whether a fast clock decides its puts.
     pub clients: Vec<(Rc<str>, bool)>,
-    label: &'static str,
-}
-
-impl ConflictPanel {
-    pub fn label(&self) -> &'static str {
-        self.label
-    }
+    /// The rule in force, unless it's the system's own.
+    pub changed_rule: Option<&'static str>,
 }
 
 impl Model {
@@ -58,11 +53,12 @@ impl Model {
         let policy = &world.cluster().policy;
         let is_last_write_wins = policy.versioning == Versioning::LastWriteWins;
         let fast = world.clients().iter().map(|it| is_last_write_wins && it.skew_us > 0);
+        let is_changed = policy.versioning != Policy::named(self.header.preset)?.versioning;
         Some(Rc::new(ConflictPanel {
             has_clocks: policy.has_clocks(),
             is_last_write_wins,
             clients: world.names().clients.iter().cloned().zip(fast).collect(),
-            label: words::rule_in_force(policy),
+            changed_rule: is_changed.then(|| words::rule_in_force(policy)),
         }))
     }
 

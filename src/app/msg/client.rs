@@ -20,7 +20,7 @@ pub enum ClientMsg {
     AskOnce(u16, Box<ClientMsg>),
     /// Drops the context so that the next put is a blind write.
     ForgetContext,
-    /// Works like `Put`, but first offers a choice if that would drop a sibling. The page's controls send this.
+    /// Works like `Put`, but first offers a choice if that would drop a sibling.
     PutOrAsk,
     /// Answers [`Model::put_choice`](crate::app::Model::put_choice).
     AnswerPut(PutAnswer),
@@ -41,6 +41,10 @@ pub enum MergeChoice {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum IntentMsg {
     SetConditional(bool),
+    /// Makes the client write without a context, until it's switched off.
+    SetBlind(bool),
+    /// Works like `PutOrAsk`, but first adds the item that the bar proposes.
+    PutProposed,
     /// Repeats the change whose condition failed, on the value that the reply showed.
     TryAgain,
     SerialGet,

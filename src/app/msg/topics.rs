@@ -7,6 +7,7 @@ use crate::scene::conditions::CrashAt;
 
 impl ClientMsg {
     pub(crate) const SERIAL_GET: Self = Self::Internal(IntentMsg::SerialGet);
+    pub(crate) const PUT_PROPOSED: Self = Self::Internal(IntentMsg::PutProposed);
     pub(crate) const TRY_AGAIN: Self = Self::Internal(IntentMsg::TryAgain);
 
     pub(crate) const fn intent(msg: IntentMsg) -> Self {

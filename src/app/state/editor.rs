@@ -32,6 +32,7 @@ pub(in crate::app) struct Editor {
     connecting: Vec<Option<OpId>>,
     /// The clients whose carts the user has changed since their last request.
     edited: Vec<u16>,
+    proposals: values::Proposals,
     /// Overrides the draft's coordinator for the current request.
     pub coordinator_override: Option<NodeId>,
     pub waiting_put: Option<WaitingPut>,
@@ -111,6 +112,15 @@ impl Editor {
             }
         }
         selection.key = key;
+    }
+
+    /// Forgets the contexts of the clients that always write without one.
+    pub fn keep_blind(&self, selection: &mut Selection) {
+        for (draft, client) in self.drafts.iter().zip(0..) {
+            if draft.is_blind && !selection.blind_clients.contains(&client) {
+                selection.blind_clients.push(client);
+            }
+        }
     }
 
     /// Adds an item, unless it's blank or in the cart already. Returns false if the cart has no room.

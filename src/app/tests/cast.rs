@@ -5,6 +5,7 @@ mod proofs;
 mod runs;
 mod sequence;
 mod shape;
+mod tokens;
 mod truth;
 mod views;
 mod wide;

@@ -8,12 +8,13 @@ use crate::scene::{Band, Stage};
 use std::rc::Rc;
 
 /// Returns the stage without its messages and links.
+#[expect(deprecated, reason = "fills in released fields")]
 pub(super) fn still_stage(selection: &Selection, picture: &Picture) -> Stage {
     let layout = picture.layout();
     Stage {
         size: layout.size,
         overflow: (layout.size.height - selection.stage.height).max(0),
-        has_controls: layout.has_controls(),
+        has_controls: false,
         view: selection.view,
         drawing: Rc::clone(&picture.drawing),
         band: picture

@@ -8,10 +8,6 @@ use crate::projection::layout::Layout;
 use crate::scene::{Activity, Anchor, Area, CardTone, ClientForm, HeldValue, Mark, Point, Role};
 use crate::text::page::{self, cast as words};
 
-/// The page's cart and buttons end this far below the card's top (`.client-controls` in `www/workbench.css`).
-const CONTROLS_END: f64 = 96.0;
-/// The width of "via" and the menu's button, beside the name.
-const CONTROLS_BESIDE_NAME: f64 = 96.0;
 const LINE: f64 = 15.0;
 /// The heights of the wide cards, whose result stands beside the name. The second has a line for the carts.
 pub(crate) const ONE_LINE: f64 = 24.0;
@@ -32,7 +28,7 @@ pub(in crate::projection) fn draw(
     room: Area,
     form: ClientForm,
 ) -> (Area, Vec<Mark>) {
-    let is_roomy = matches!(form, ClientForm::Controls | ClientForm::Card);
+    let is_roomy = form == ClientForm::Card;
     let across = layout.units(if is_roomy { 10.0 } else { 7.0 });
     let down = layout.units(if is_roomy { GAP } else { GAP_SMALL });
     let rest =
@@ -44,13 +40,9 @@ pub(in crate::projection) fn draw(
     let is_wide = matches!(form, ClientForm::Row | ClientForm::Short)
         && room.height <= layout.units(if form == ClientForm::Row { ONE_LINE } else { TWO_LINES });
     let after_name = card.name(row, form, is_wide);
-    if form == ClientForm::Controls {
-        card.take(room.top + layout.units(CONTROLS_END) - card.rest.top);
-    }
     if form != ClientForm::Name {
         card.result(facts, row, form, is_wide.then_some(after_name));
-        let is_free = !is_wide && form != ClientForm::Controls;
-        card.details(row, is_roomy, is_free.then_some(after_name));
+        card.details(row, is_roomy, (!is_wide).then_some(after_name));
     }
     let area = Area { height: (card.rest.top + down - room.top).min(room.height), ..room };
     card.marks.insert(0, Role::ClientPlate.boxed(area, across));
@@ -68,18 +60,14 @@ impl Card<'_> {
     /// Returns the rest of the line.
     fn name(&mut self, row: &ClientRow, form: ClientForm, shares_line: bool) -> Area {
         let layout = self.layout;
-        let is_roomy = matches!(form, ClientForm::Controls | ClientForm::Card);
+        let is_roomy = form == ClientForm::Card;
         let line = self.take(layout.units(if is_roomy { 22.0 } else { 17.0 }));
         let mut start = Point { x: line.left, ..line.middle() };
         if form != ClientForm::Name && !(shares_line && line.width < layout.units(130.0)) {
             self.marks.extend(person(layout, start, Role::Person));
             start.x += layout.units(15.0);
         }
-        let beside = match form {
-            ClientForm::Controls => layout.units(CONTROLS_BESIDE_NAME),
-            _ if shares_line => line.width * 2 / 5,
-            _ => 0,
-        };
+        let beside = if shares_line { line.width * 2 / 5 } else { 0 };
         let font = layout.font(if is_roomy { TEXT_LARGE } else { TEXT }, 700);
         let name =
             font.name_among(&row.glyph.name, &layout.client_names, line.right() - start.x - beside);
@@ -102,14 +90,10 @@ impl Card<'_> {
             return;
         }
         let (height, letters) = match form {
-            ClientForm::Controls => (24.0, TEXT),
             ClientForm::Card => (18.0, TEXT),
             _ => (LINE, TEXT_SMALL),
         };
         let mut line = beside_name.unwrap_or_else(|| self.take(layout.units(height)));
-        if form == ClientForm::Controls {
-            line.width -= layout.units(row.button);
-        }
         if let Some(quorum) = &row.waits_for
             && line.width >= layout.units(80.0)
         {
@@ -160,7 +144,7 @@ impl Card<'_> {
             }
         }
         if let Some(context) = &row.context
-            && !self.layout.presents
+            && !self.layout.is_desk
         {
             self.remark(&[self.layout.with_short_names(&words::context(context))], Role::Place);
         }

@@ -1,13 +1,12 @@
-//! Places the clients outside the ring. Those with controls take the same corners as around it. Sizes are in
-//! unscaled CSS pixels.
+//! Places the clients in the views other than the ring. Sizes are in unscaled CSS pixels.
 
-use super::{Layout, PointF, tenths};
+use super::{Layout, PointF};
 use crate::checked::narrow;
 use crate::projection::cast::GAP;
 use crate::projection::cast::client::{ONE_LINE, TWO_LINES};
 use crate::scene::{Area, ClientForm};
 
-/// Where clients without controls go, and how much they say.
+/// Where clients go, and how much they say.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum ClientStyle {
     /// Full cards in a column.
@@ -18,10 +17,6 @@ pub(crate) enum ClientStyle {
     Line,
 }
 
-/// A card with a cart and buttons. `www/workbench.css` places the buttons.
-pub(crate) const CONTROLS: PointF = PointF { x: 178.0, y: 164.0 };
-/// Such a card needs this height for its result.
-pub(crate) const CONTROLS_HEIGHT_MIN: f64 = 142.0;
 const CARD: PointF = PointF { x: 156.0, y: 90.0 };
 /// The widths of a card in a row: the most, the least that says more than a name, and a name's.
 pub(crate) const WIDTH_MAX: f64 = 220.0;
@@ -30,10 +25,9 @@ const NAME: f64 = 64.0;
 const DOT: f64 = 11.0;
 /// The space between a column of clients and the picture. Their messages travel in it.
 pub(crate) const GUTTER: f64 = 14.0;
-/// The least width that controls leave to the picture, and that plain cards do.
-const BESIDE_CONTROLS: f64 = 320.0;
+/// The least width that a column of cards leaves to the picture.
 const BESIDE_CARDS: f64 = 460.0;
-/// The presenter view keeps a place for each of the first clients, so that a new one moves no other. These are
+/// A large stage keeps a place for each of the first clients, so that a new one moves no other. These are
 /// their places in a column, from the top.
 const SEATS: [i32; 4] = [0, 3, 1, 2];
 /// The least width of such a place in a row, and its least height in a column.
@@ -45,46 +39,13 @@ impl Layout {
         self.clients.len().saturating_sub(self.has_shoppers.into())
     }
 
-    /// Puts the named clients into the corners, and takes their columns from the region.
-    pub(super) fn place_controls(&mut self) -> Option<()> {
-        let [width, most, least, gap, gutter] =
-            [CONTROLS.x, CONTROLS.y, CONTROLS_HEIGHT_MIN, GAP, GUTTER]
-                .map(|it| tenths(it * self.controls_scale));
-        let inner = self.stage().grown(-gap);
-        let half = (inner.height - gap) / 2;
-        let per_column = if half >= least { 2 } else { 1 };
-        let height = if half >= least { half.min(most) } else { most };
-        let count = self.named_clients();
-        if !(1..=2 * per_column).contains(&count) || height > inner.height {
-            return None;
-        }
-        for (at, card) in self.clients[..count].iter_mut().enumerate() {
-            let left = if at < per_column { inner.left } else { inner.right() - width };
-            let top = if at % per_column == 0 { inner.top } else { inner.bottom() - height };
-            *card = Area { left, top, width, height };
-        }
-        let left = inner.left + width + gutter;
-        let right =
-            if count > per_column { inner.right() - width - gutter } else { self.region.right() };
-        self.region = Area { left, width: right - left, ..self.region };
-        (self.region.width >= self.units(BESIDE_CONTROLS)).then_some(())
-    }
-
-    /// Returns the index of the first client without controls.
-    pub(crate) fn first_plain_client(&self) -> usize {
-        if self.has_controls() { self.named_clients() } else { 0 }
-    }
-
-    /// Places the clients that have no controls, and takes their room from the region.
+    /// Places the clients, and takes their room from the region.
     pub(crate) fn place_clients(&mut self, style: ClientStyle) -> Option<()> {
         let count = narrow::<i32>(self.clients.len());
         let holds = |width: f64, rows: i32| {
             count <= rows * ((self.region.width + self.units(GAP)) / self.units(width + GAP))
         };
         match style {
-            _ if self.has_controls() => {
-                self.place_in_rows(ClientForm::Controls, WIDTH_MIN, ONE_LINE)
-            }
             _ if count == 0 => {}
             ClientStyle::Left => return self.place_in_column(),
             ClientStyle::Short if holds(150.0, 1) => {
@@ -108,7 +69,7 @@ impl Layout {
     /// Returns the distance between the [`SEATS`] along a length, if they're in use and fit.
     fn seat(&self, length: i32, least: f64) -> Option<i32> {
         let pitch = (length + self.units(GAP)) / narrow::<i32>(SEATS.len());
-        (self.presents && self.clients.len() <= SEATS.len() && pitch >= self.units(least + GAP))
+        (self.is_desk && self.clients.len() <= SEATS.len() && pitch >= self.units(least + GAP))
             .then_some(pitch)
     }
 
@@ -132,9 +93,8 @@ impl Layout {
     fn place_in_rows(&mut self, form: ClientForm, least: f64, height: f64) {
         let most = if least < WIDTH_MIN { least } else { WIDTH_MAX };
         let [least, most, height, gap] = [least, most, height, GAP].map(|it| self.units(it));
-        let first = self.first_plain_client();
         let has_seats = self.seat(self.region.width, SEAT.x).is_some();
-        let cards = &mut self.clients[first..];
+        let cards = self.clients.as_mut_slice();
         let room = self.region.width + gap;
         let rows = cards.len().div_ceil(narrow((room / (least + gap)).max(1)));
         for row in cards.chunks_mut(cards.len().div_ceil(rows.max(1)).max(1)) {

@@ -31,9 +31,6 @@ impl Layout {
         let mut attempt = |scale, at, may_grow| {
             let mut layout = Self { scale, may_grow, ..self.clone() };
             layout.region = layout.stage().grown(-layout.units(MARGIN));
-            if layout.has_controls() {
-                layout.place_controls()?;
-            }
             place(&mut layout, at).then_some(layout)
         };
         let [least, wanted, largest] = self.scales();
@@ -46,13 +43,9 @@ impl Layout {
                 return Some(layout);
             }
         }
-        // A clicker can't scroll, so a projector gives up the buttons first.
-        let grown = (0..count).filter(|_| !(self.is_large && self.has_controls()));
-        match grown.filter_map(|at| Some((attempt(least, at, true)?.size.height, at))).min() {
-            Some((_, at)) => attempt(least, at, true),
-            None if self.has_controls() => self.without_controls().search(count, roomy, place),
-            None => None,
-        }
+        let grown = (0..count).filter_map(|at| Some((attempt(least, at, true)?.size.height, at)));
+        let (_, at) = grown.min()?;
+        attempt(least, at, true)
     }
 
     /// Text grows on a large stage, and more so on a projector.

@@ -183,6 +183,7 @@ impl TraceIndex {
             self.ledger.get(it.origin).is_none_or(|it| it.client != later.client)
         };
         let has_rival = earlier.record.iter().flat_map(|it| &it.siblings).any(is_foreign);
+        let gives_context = self.operations.get(&later.op).is_some_and(|it| it.gives_context);
         if later.covers(earlier) {
             None
         } else if earlier.completed_event.is_none_or(|end| end > later.invoked_event) {
@@ -190,7 +191,7 @@ impl TraceIndex {
         } else if earlier.outcome == Some(Outcome::Unknown) {
             Some(ConflictCause::Unconfirmed(ask))
         } else {
-            (has_skipped && has_rival).then_some(ConflictCause::Skipped(ask))
+            (has_skipped && has_rival && !gives_context).then_some(ConflictCause::Skipped(ask))
         }
     }
 

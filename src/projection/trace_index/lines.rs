@@ -7,6 +7,7 @@ use crate::dynamo::ids::{NodeId, OpId};
 use crate::dynamo::message::{ClientRequest, Message, Part, ReadsFirst, RequestBody};
 use crate::dynamo::note::{Note, Reason};
 use crate::scene::{CardTone, Importance, LandmarkKind};
+use crate::sim::command::{ClientOp, WriteContext};
 use crate::sim::flight::{Flight, Handling, Loss};
 use crate::sim::trace::TraceKind;
 use crate::text::log;
@@ -87,7 +88,10 @@ impl TraceIndex {
         let may_read =
             matches!(&request.ask, RequestBody::Put { reads_first: ReadsFirst::Yes, .. });
         let reads_first = may_read && self.policy.reads_before_deletes();
+        let gives_context = matches!(context.cause().map(|it| &it.kind), Some(TraceKind::Commanded(it))
+            if it.request().is_some_and(|it| matches!(it.operation, ClientOp::Put { context: WriteContext::Given(_), .. })));
         let operation = RequestRecord {
+            gives_context,
             request: Rc::clone(request),
             event: context.event,
             invoked: context.at,

@@ -17,6 +17,8 @@ use std::rc::Rc;
 #[derive(Clone, Debug)]
 pub struct RequestRecord {
     pub request: Rc<ClientRequest>,
+    /// Whether the user chose its context, instead of the client's last reply.
+    pub gives_context: bool,
     /// The invocation event.
     pub event: u32,
     pub invoked: SimTime,

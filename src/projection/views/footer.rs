@@ -76,8 +76,7 @@ pub(super) fn place(
         layout.headroom = headroom;
         rank.place(layout, row, disc, flank);
         if clients_height > 0 {
-            let first = layout.first_plain_client();
-            layout.clients[first..].iter_mut().for_each(|card| card.top += clients.top - whole.top);
+            layout.clients.iter_mut().for_each(|card| card.top += clients.top - whole.top);
         }
         (rank.pitch >= gap).then_some(picture)
     })?;

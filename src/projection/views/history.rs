@@ -192,26 +192,20 @@ pub(super) fn draw(
     cache: &mut HistoryCache,
 ) -> Arranged {
     let subject = Subject::of(moment, facts, cache);
-    // A typed history has nothing to do with the run's clients.
-    let stage = if moment.extras.history.typed.is_some() {
-        stage.without_controls()
-    } else {
-        stage.clone()
-    };
-    let stage = Layout { nodes: Vec::new(), ..stage };
+    let stage = Layout { nodes: Vec::new(), ..stage.clone() };
     let mut drawing = Drawing { description: subject.description().into(), ..Drawing::default() };
     let fitted = subject
         .selections()
         .into_iter()
         .find_map(|shown| place::place(&stage, &subject, &shown, &moment.extras.history));
-    let mut layout = fitted.map_or(stage.without_controls(), |(layout, parts)| {
+    let mut layout = fitted.map_or(stage, |(layout, parts)| {
         ladder::draw(&layout, &subject, &parts.rungs, &mut drawing);
         paint::draw(&layout, &subject, &parts, &mut drawing);
         replicas::draw(&layout, &subject, &parts, &mut drawing);
         layout
     });
-    // The lanes name the clients, so only their controls stay.
-    layout.clients.truncate(layout.first_plain_client());
+    // The lanes name the clients.
+    layout.clients.clear();
     layout.has_shoppers = false;
     Arranged { headline: subject.headline(), ..Arranged::new(layout, drawing) }
 }

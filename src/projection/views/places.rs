@@ -249,7 +249,7 @@ impl Painter<'_> {
             if !name.is_empty() && font.width(&named) <= room.width / 3 { &named } else { verb };
         let width = font.width(text) + 2 * space;
         // Only a mouse can hit buttons as small as a rack's label.
-        if !layout.has_controls() || room.width < width + 3 * space {
+        if !layout.has_mouse() || room.width < width + 3 * space {
             return;
         }
         let Some(button) = self.buttons.iter().find(|it| it.action == action) else {

@@ -148,7 +148,7 @@ impl SequenceCache {
         let excerpt = Excerpt::of(moment, chronicle, past);
         let labels = Labels { moment, chronicle, layout: stage, excerpt, is_thin: false };
         let (fit, heads) = (Fit::of(labels, past), Heads::of(moment, stage));
-        let mut layout = stage.without_controls();
+        let mut layout = stage.clone();
         let mut lanes = Lanes::of(labels, facts, past, None);
         if layout.presents && !extras.purpose.is_export() {
             fit_lanes(&mut layout, &heads, &lanes);

@@ -1,15 +1,24 @@
-//! The words of the quorum bar, a phone's sheet and a node's short menu.
+//! The words of the bar, a phone's sheet and a node's short menu.
 
 use crate::scene::{LeaderRisk, QuorumPanel, QuorumVerdict};
 
-pub(crate) const BAR: &str = "Quorum settings";
+pub(crate) const BAR: &str = "Requests, quorums and playback";
+pub(crate) const QUORUM: &str = "Quorum settings";
+pub(crate) const SPLIT: &str = "Split";
+pub(crate) const SPLIT_TIP: &str = "Split the network in two";
+pub(crate) const PRESENT: &str = "Present";
+/// Why the sloppy switch has no effect.
+pub(crate) const NEEDS_HINTS: &str = "needs hints";
+pub(crate) const NEEDS_STAND_INS: &str = "no stand-ins";
+pub(crate) const NO_CONTEXT: &str = "Write without a context";
+pub(crate) const NO_CONTEXT_MEANING: &str = "Makes every put and delete blind.";
+pub(crate) const IGNORES_CONTEXTS: &str = "No effect: this rule for conflicts uses no context.";
 pub(crate) const MORE_SETTINGS: &str = "More quorum settings";
 pub(crate) const CLASSICS: &str = "Classic settings";
 pub(crate) const RARE_COUNTS: &str = "PW, PR, DW";
 pub(crate) const RARE_RULES: &str = "Rare rules";
 pub(crate) const CONFLICTS: &str = "Conflicts";
 pub(crate) const SLOPPY: &str = "Sloppy";
-pub(crate) const CLIENTS: &str = "Clients";
 pub(crate) const CLOCKS: &str = "Clocks";
 pub(crate) const NOT_ASKED: &str = "not asked";
 pub(crate) const LESS: &str = "Fewer controls";
@@ -18,6 +27,19 @@ pub(crate) const LESS: &str = "Fewer controls";
 pub(crate) const fn classics(n: u8) -> [(&'static str, u8, u8); 3] {
     let majority = n / 2 + 1;
     [("Majorities", majority, majority), ("Fastest", 1, 1), ("Write all, read one", n, 1)]
+}
+
+pub(crate) fn turn_to(client: &str) -> String {
+    format!("Switch to {client}")
+}
+
+pub(crate) fn items_left_out(count: usize) -> String {
+    format!("+{count}")
+}
+
+/// Shows the item that a put adds unless the user types another.
+pub(crate) fn proposal(item: &str) -> String {
+    format!("+ {item}")
 }
 
 pub(crate) fn setting(w: u8, r: u8) -> String {

@@ -2,8 +2,6 @@
 
 use crate::dynamo::policy::System;
 
-pub(crate) const BAR: &str = "Requests, quorums and playback";
-pub(crate) const SPLIT: &str = "Split the network";
 pub(crate) const ADD_CLIENT: &str = "Add a client";
 pub(crate) const NETWORK: &str = "Network…";
 pub(crate) const RULES: &str = "System and rules…";

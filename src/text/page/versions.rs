@@ -111,7 +111,7 @@ pub fn wrapped(text: &str, letters: usize) -> Vec<String> {
 }
 
 pub fn siblings_held(count: usize) -> String {
-    format!("{count} siblings from concurrent writes. Merge them:")
+    format!("{count} siblings from concurrent writes. Merge them, or keep one:")
 }
 
 pub(crate) fn siblings_to_read(count: usize) -> String {

@@ -1,5 +1,5 @@
 //! The figure that `embed=1` shows: the headline, the stage, the system, one button and a link to the full
-//! page.
+//! page. With room for it, the bar takes the button's place, except in a scene.
 
 use super::App;
 use crate::app::examples::LECTURE;
@@ -7,8 +7,8 @@ use crate::app::{ClientMsg, FileMsg, Msg, Playback, TimeMsg, ViewMsg};
 use crate::scene::{LectureCard, Scene, Size, Spotlight};
 use crate::text::page::{self, embed as words, labels, lecture, workbench};
 use crate::ui::browser;
-use crate::ui::components::Notices;
 use crate::ui::components::icons::{Icon, icon};
+use crate::ui::components::{Notices, VersionColors};
 use crate::ui::hooks::use_size;
 use crate::ui::link::use_link;
 use crate::ui::stage::PlainStage;
@@ -41,6 +41,7 @@ impl App {
         let (scene, system) = (&*self.model.scene(), self.model.system());
         let card = self.model.lecture();
         let action = self.figure_action(scene, card.as_ref());
+        let has_bar = self.screen.fits_bar && card.is_none();
         let watch = card.and_then(|card| card.watch);
         let is_prompt = watch.is_some() || scene.headline.is_none();
         let (text, tone) = match (watch, &scene.headline) {
@@ -58,11 +59,12 @@ impl App {
             <main key="figure" class="page figure" data-testid="figure" data-now={scene.now.as_us().to_string()}>
                 <Headline {text} {tone} {is_prompt} />
                 { super::view::with_strip(stage, scene, false, None) }
+                <div class="figure-controls">{ for has_bar.then(|| self.figure_controls(scene)) }</div>
                 <div class="figure-bar">
                     <p class="figure-system" data-testid="figure-system">
                         { page::badge(system.preset, system.quorum, system.mode, 0) }
                     </p>
-                    <div>{ for action.map(|action| self.figure_button(action)) }</div>
+                    <div>{ for action.filter(|_| !has_bar).map(|action| self.figure_button(action)) }</div>
                     <a class="button figure-link" href={browser::whole_link(full_page)} target="_blank" rel="noopener"
                         aria-label={words::FULL_PAGE_TIP} title={words::FULL_PAGE_TIP} data-testid="full-page">
                         <span>{ words::FULL_PAGE }</span>{ icon(Icon::NewTab) }
@@ -71,6 +73,15 @@ impl App {
                 <Notices notices={self.model.notices().to_vec()} button={self.model.notice_button()} />
                 <PauseOutOfView />
             </main>
+        }
+    }
+
+    fn figure_controls(&self, scene: &Scene) -> Html {
+        html! {
+            <ContextProvider<VersionColors> context={VersionColors(scene.versions.clone())}>
+                { self.bar(scene, Html::default()) }
+                { self.client_panels(scene) }
+            </ContextProvider<VersionColors>>
         }
     }
 

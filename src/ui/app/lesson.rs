@@ -143,7 +143,7 @@ impl App {
                 client.map_or_else(Html::default, |(panel, draft)| {
                     html! {
                         <ClientCard key={id} panel={panel.clone()} draft={draft.clone()}
-                            coordinators={scene.coordinators.clone()} is_shown=true is_on_stage=false />
+                            coordinators={scene.coordinators.clone()} is_shown=true />
                     }
                 })
             }

@@ -33,9 +33,9 @@ pub(super) fn listen(context: &Context<App>, keyboard: &Rc<Keyboard>) -> Vec<Eve
     listeners.push(EventListener::new(&window, "pagehide", move |_| {
         scope.send_message(PageMsg::Leave);
     }));
-    if let Some(phone) = browser::media(screen::PHONE) {
+    for query in screen::QUERIES.into_iter().filter_map(browser::media) {
         let scope = context.link().clone();
-        listeners.push(EventListener::new(&phone, "change", move |_| {
+        listeners.push(EventListener::new(&query, "change", move |_| {
             scope.send_message(PageMsg::Resized);
         }));
     }

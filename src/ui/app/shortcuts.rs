@@ -14,7 +14,7 @@ impl App {
     /// Runs a shortcut's action. Does nothing if the action has no target.
     pub(super) fn act(&mut self, act: ShortcutAction, key: &str, context: &Context<Self>) {
         let get = |client| Msg::Client(client, ClientMsg::Get);
-        let put = |client| Msg::Client(client, ClientMsg::PutOrAsk);
+        let put = |client| Msg::Client(client, ClientMsg::PUT_PROPOSED);
         let is_about_screen = matches!(
             act,
             ShortcutAction::Present

@@ -98,6 +98,9 @@ impl App {
             (_, Panel::Network) => "open-network".to_owned(),
             _ => String::new(),
         };
+        if let Panel::Client(client) = panel {
+            self.phone_client = client;
+        }
         let had_panel = !title.is_empty() || self.unfolded.has(Fold::Details);
         if panel != Panel::Cards {
             if self.presents {
@@ -118,6 +121,14 @@ impl App {
                 });
             }
             _ => browser::after_render(move || browser::reveal_and_focus(&title)),
+        }
+    }
+
+    /// An open client's panel follows the bar.
+    pub(super) fn turn_to(&mut self, client: u16, context: &Context<Self>) {
+        self.phone_client = client;
+        if matches!(self.model.panel(), Panel::Client(_)) {
+            self.apply(ViewMsg::OpenPanel(Panel::Client(client)), context);
         }
     }
 

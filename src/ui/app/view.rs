@@ -12,7 +12,7 @@ use crate::ui::components::{
 };
 use crate::ui::link::AppLink;
 use crate::ui::motion::Motion;
-use crate::ui::stage::{Clients, Stage};
+use crate::ui::stage::Stage;
 use yew::prelude::*;
 
 impl App {
@@ -64,7 +64,7 @@ impl App {
 
     pub(super) fn top_bar(&self) -> Html {
         html! {
-            <TopBar has_run={!self.model.shows_list()} title={self.model.title().to_owned()} settings={self.settings}
+            <TopBar has_run={!self.model.shows_list()} title={self.model.title().to_owned()} settings={self.settings} screen={self.screen}
                 has_own_title={self.model.has_own_title() && !self.model.is_in_demo()} editable={self.editable()}
                 workbench={(self.model.tab() == Tab::Sandbox).then(|| self.workbench_bar())}
                 on_settings={&self.callbacks.on_settings} on_file={&self.callbacks.on_file}
@@ -102,9 +102,7 @@ impl App {
     pub(super) fn page_view(&self, scene: &Scene, lesson: Option<&LessonScene>) -> Html {
         let view = html! {
             <Stage stage={scene.stage.clone()} inspected={scene.node.clone()} menu={self.menu}
-                clients={lesson.is_none().then(|| Clients { panels: scene.clients.clone(), drafts: self.model.drafts().to_vec() })}
-                coordinators={scene.coordinators.clone()} change={self.model.change_panel()}
-                has_conflict={scene.versions.live > 1} presents={self.presents}
+                is_workbench={lesson.is_none()} change={self.model.change_panel()} presents={self.presents}
                 light={lesson.map(|lesson| lesson.light.clone()).or_else(|| Some(self.model.why()?.light.clone())).unwrap_or_default()}
                 chosen={lesson.and_then(|lesson| lesson.card.chosen_nodes())}
                 invitation={lesson.filter(|it| it.card.onward == Onward::Play).and_then(|it| it.card.invitation.clone())}

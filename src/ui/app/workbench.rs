@@ -1,4 +1,4 @@
-//! The workbench: headline, stage, quorum bar, side column and timeline. The column keeps its width when
+//! The workbench: headline, stage, bar, side column and timeline. The column keeps its width when
 //! empty so that the stage doesn't shift when a card appears.
 
 mod presenter;
@@ -6,23 +6,22 @@ mod sheet;
 mod verdicts;
 
 use super::App;
-use crate::app::{ClusterMsg, DemoPanel, DemoState, Draft, Panel, WhyMsg};
-use crate::scene::{
-    ClientPanel, Knob, MemberStatus, NodeGlyph, NodeState, Replaces, Scene, StageView,
-};
+use crate::app::{ClusterMsg, DemoPanel, DemoState, Panel, WhyMsg};
+use crate::scene::{Knob, MemberStatus, NodeGlyph, NodeState, Scene, StageView};
 use crate::text::page::views::Picture;
 use crate::text::page::{self, labels};
 use crate::text::why;
 use crate::ui::components::icons::{Icon, icon};
 use crate::ui::components::{
-    Caption, ClientCard, ClientName, ClusterCard, CompareButton, CompareCard, DemoCard,
-    FoldButtons, HoldAllBar, KeysCard, LoadCard, MessageInspector, NodeInspector, Notices,
-    OwnClocks, OwnHistory, OwnRing, PanelSwitch, PlacesCard, QuorumBar, QuorumDetails, RepairCard,
-    ReplayOn, ReplicasCard, RequestCard, RulesPlace, ShopCard, Side, SystemCard, Transport,
-    ValueChoice, VersionList, ViewSwitch, ViewSwitchProps, WHY_BUTTON, WaitingList, WatchButton,
-    WhyCard, WorkbenchBar, own_history_button,
+    BarForm, Caption, ClusterCard, CompareButton, CompareCard, DemoCard, FoldButtons, HoldAllBar,
+    KeysCard, LoadCard, MessageInspector, NodeInspector, Notices, OwnClocks, OwnHistory, OwnRing,
+    PanelSwitch, PlacesCard, QuorumDetails, RepairCard, ReplayOn, ReplicasCard, RequestCard,
+    ShopCard, Side, SystemCard, ValueChoice, VersionColors, VersionList, ViewSwitch,
+    ViewSwitchProps, WHY_BUTTON, WaitingList, WatchButton, WhyCard, WorkbenchBar,
+    own_history_button,
 };
 use crate::ui::folds::Fold;
+use crate::ui::screen::ViewsPlace;
 use crate::ui::stage::overflow_style;
 use std::rc::Rc;
 use verdicts::VerdictsCard;
@@ -31,7 +30,7 @@ use yew::prelude::*;
 impl App {
     pub(super) fn workbench(&self) -> Html {
         let scene = &*self.model.scene();
-        let panel = self.shown_panel(scene);
+        let panel = self.shown_panel();
         // A typed history has nothing to do with the run.
         let demo = self.demo_panel().filter(|_| panel != Panel::OwnHistory);
         let content = if self.presents {
@@ -43,49 +42,47 @@ impl App {
         html! {
             <div key={name} class={classes!("page", name)} ~style={overflow_style(&scene.stage)} data-panel={panel.name()} data-presents={self.presents.then_some("")}
                 data-in-scene={self.model.is_in_demo().then_some("")} data-tone={scene.headline.as_ref().map(|headline| headline.tone.class())}
-                data-explains={self.model.why().map(|_| "")} data-folded={self.folded_client(scene).map(|_| "")}
+                data-explains={self.model.why().map(|_| "")} data-folded={self.is_folded(scene).then_some("")}
                 data-blank={self.is_blank().then_some("")}>
-                { content }
+                <ContextProvider<VersionColors> context={VersionColors(scene.versions.clone())}>{ content }</ContextProvider<VersionColors>>
             </div>
         }
     }
 
     fn workbench_parts(&self, scene: &Scene, panel: Panel, demo: Option<DemoPanel>) -> Html {
         let has_timeline = self.unfolded.has(Fold::Timeline);
-        let folded = self.folded_client(scene);
-        let has_tabs = folded.is_none() && !scene.stage.has_controls;
+        let is_folded = self.is_folded(scene);
+        let views = Some(self.views()).filter(|it| it.place != ViewsPlace::Header);
+        let has_cards = matches!(panel, Panel::Cards | Panel::Client(_))
+            && !self.is_blank()
+            && self.model.why().is_none();
         html! {
             <>
                 { self.top_bar() }
                 <main class="middle" aria-label={labels::STAGE}>
                     <div class="caption-row">
                         { self.caption(scene, panel, demo.as_ref()) }
-                        { self.why_button(scene) }
-                        { self.remedies(scene) }
+                        <div class="stage-tools">
+                            <div>{ for views.map(|views| html! { <ViewSwitch ..views /> }) }</div>
+                            <div>{ self.remedies(scene) }{ self.why_button(scene) }</div>
+                        </div>
                     </div>
                     { self.page_view(scene, None) }
-                    { self.quorum_bar(scene, if self.is_phone { RulesPlace::Menu } else { RulesPlace::Row }) }
                 </main>
-                // The playback controls come first so that keyboard users don't have to tab through the log.
-                <section class="time" aria-label={labels::TIME}>
-                    <Transport position={self.model.position()} picture={scene.timeline.clone()} waits={(scene.in_flight == 0 && !scene.stage.nodes.is_empty()).then(|| scene.waits.clone())}
-                        branches={Rc::new(self.model.branches())} hidden={self.model.hidden_messages()}
-                        has_log={self.model.system().has_log}
-                        is_unfolded={has_timeline} shop={self.model.shop_panel()} on_fold={&self.callbacks.on_fold} />
+                // The bar comes first so that keyboard users don't have to tab through the log.
+                { self.bar(scene, is_folded.then(|| self.unfold_button()).unwrap_or_default()) }
+                <section class="time" hidden={!has_timeline} aria-label={page::lesson::TIMELINE}>
                     <div class="time-lanes">{ for has_timeline.then(|| self.timeline(scene)) }</div>
+                    { self.timeline_tools(None) }
                 </section>
                 <aside class="side" aria-label={labels::RIGHT}>
-                    <div><ViewSwitch ..self.views() /></div>
                     <div>{ for demo.map(|panel| html! { <DemoCard {panel} /> }) }</div>
-                    <div>{ for has_tabs.then(|| self.panel_switch(scene, panel)) }</div>
-                    if let Some(client) = folded {
-                        { self.folded_sheet(scene, client) }
-                    } else {
-                        { self.side(scene, panel) }
-                    }
+                    <PanelSwitch shown={panel} on_choose={&self.callbacks.on_panel}>{ for self.fold_button(scene) }</PanelSwitch>
+                    { self.side(scene, panel) }
                     <Notices notices={self.model.notices().to_vec()} button={self.model.notice_button()} />
                     <VerdictsCard lines={self.model.verdicts()} {panel}
-                        has_room={scene.stage.has_controls && scene.node.is_none() && scene.message.is_none()} />
+                        has_room={!self.has_short_menus() && scene.node.is_none() && scene.message.is_none()} />
+                    <FoldButtons unfolded={self.unfolded} {has_cards} on_fold={&self.callbacks.on_fold} />
                 </aside>
             </>
         }
@@ -111,10 +108,12 @@ impl App {
 
     /// Renders the buttons that end a fault, while there is one.
     fn remedies(&self, scene: &Scene) -> Html {
+        // Elsewhere the bar has it.
+        let has_heal = scene.stage.is_partitioned && self.bar_form() == BarForm::Phone;
         html! {
             <key="remedies">
                 { self.restart_all(scene) }
-                { for scene.stage.is_partitioned.then(|| self.heal_all()) }
+                { for has_heal.then(|| self.heal_all()) }
                 { for self.gossip_switch(scene) }
                 <HoldAllBar key="hand" flights={scene.stage.flights.clone()} holds_all={scene.network.is_yours} />
             </>
@@ -128,13 +127,6 @@ impl App {
             <button key="gossip" class="button restart-all" data-testid="switch-gossip-on"
                 onclick={self.callbacks.link.sends(switch)}>{ page::switched_off::SWITCH_GOSSIP_ON }</button>
         })
-    }
-
-    fn quorum_bar(&self, scene: &Scene, rules_place: RulesPlace) -> Html {
-        html! {
-            <QuorumBar panel={scene.quorum.clone()} has_levels={self.model.has_levels()}
-                conflicts={self.model.conflict_panel()} {rules_place} />
-        }
     }
 
     fn invitation_to_change(&self, scene: &Scene) -> Option<Html> {
@@ -200,16 +192,9 @@ impl App {
         }
     }
 
-    fn shown_panel(&self, scene: &Scene) -> Panel {
-        let has_other_way_to_act = scene.stage.has_controls
-            || self.presents
-            || self.model.is_in_demo()
-            || Self::shows_keys(scene)
-            || Self::shows_load(scene)
-            || scene.strip.is_some();
+    fn shown_panel(&self) -> Panel {
         match self.model.panel() {
-            Panel::Home if has_other_way_to_act || scene.clients.is_empty() => Panel::Cards,
-            Panel::Home => Panel::Client(0),
+            Panel::Home => Panel::Cards,
             panel => panel,
         }
     }
@@ -226,7 +211,6 @@ impl App {
             demo: self.model.lecture().map(|card| card.number),
             is_blank: self.is_blank(),
             can_replay: self.model.can_replay(),
-            shop: self.model.shop_panel(),
             earlier_runs: self.earlier_runs.others(),
             on_reopen: self.callbacks.on_reopen.clone(),
         }
@@ -242,6 +226,8 @@ impl App {
             shown: self.model.page_view(),
             picture,
             has_load: self.model.offers_load(),
+            shop: self.model.shop_panel(),
+            place: if self.presents { ViewsPlace::Menu } else { self.screen.views },
         }
     }
 
@@ -249,13 +235,6 @@ impl App {
         if let Some(panel) = self.model.why() {
             return html! { <div class="right"><WhyCard {panel} /></div> };
         }
-        let is_on_stage = scene.stage.has_controls;
-        let client = |(client, draft): (&Rc<ClientPanel>, &Rc<Draft>)| {
-            html! {
-                <ClientCard key={client.name.clone()} panel={client.clone()} draft={draft.clone()} {is_on_stage} is_in_bar={self.presents}
-                    coordinators={scene.coordinators.clone()} is_shown={panel == Panel::Client(client.id)} />
-            }
-        };
         let settings = match panel {
             Panel::Rules => Some(self.all_rules(scene)),
             Panel::Network => Some(self.network(scene)),
@@ -280,33 +259,29 @@ impl App {
         let offers_own_history =
             has_cards && scene.stage.view == StageView::History && !self.presents;
         // An inspector has its own button.
-        let can_close = (self.presents || is_on_stage && panel != Panel::Cards)
+        let can_close = (self.presents || panel != Panel::Cards)
             && scene.node.is_none()
             && scene.message.is_none();
         html! {
-            <>
-                <Side {panel} {can_close}
-                    step={(scene.request.clone(), scene.versions.clone(), scene.clients.clone())}
-                    is_empty={self.is_blank() && panel == Panel::Cards && !Self::shows_keys(scene) && !Self::shows_load(scene) && !offers_own_history} on_panel={&self.callbacks.on_panel}>
-                    <NodeInspector panel={scene.node.clone()}
-                        prompts={scene.node.as_ref().map(|node| self.model.prompts(node.id)).unwrap_or_default()}
-                        is_partitioned={scene.stage.is_partitioned}
-                        presents={self.presents} on_close={&self.callbacks.on_node_close} />
-                    <MessageInspector panel={scene.message.clone()} />
-                    <div class="cards">{ for scene.clients.iter().zip(self.model.drafts()).map(client) }</div>
-                    <div class="cards">{ for settings.or_else(|| self.invitation_to_change(scene)) }</div>
-                    <div class="cards">{ for offers_own_history.then(|| own_history_button(&self.callbacks.link)) }</div>
-                    <div class="cards" hidden={!has_cards}>
-                        { for Self::shows_keys(scene).then(|| self.view_card(scene)) }
-                    </div>
-                    <div class="cards" hidden={!has_cards}>
-                        { for has_places.then(|| html! { <PlacesCard buttons={place_buttons.clone()} /> }) }
-                    </div>
-                    <div class="cards" hidden={!has_cards}>{ self.cards(scene) }</div>
-                </Side>
-                <FoldButtons unfolded={self.unfolded} is_offered={has_cards && !self.is_blank() && !self.presents}
-                    on_fold={&self.callbacks.on_fold} />
-            </>
+            <Side {panel} {can_close}
+                step={(scene.request.clone(), scene.versions.clone(), scene.clients.clone())}
+                is_empty={self.is_blank() && panel == Panel::Cards && !Self::shows_keys(scene) && !Self::shows_load(scene) && !offers_own_history} on_panel={&self.callbacks.on_panel}>
+                <NodeInspector panel={scene.node.clone()}
+                    prompts={scene.node.as_ref().map(|node| self.model.prompts(node.id)).unwrap_or_default()}
+                    is_partitioned={scene.stage.is_partitioned}
+                    presents={self.presents} on_close={&self.callbacks.on_node_close} />
+                <MessageInspector panel={scene.message.clone()} />
+                { self.client_panels(scene) }
+                <div class="cards">{ for settings.or_else(|| self.invitation_to_change(scene)) }</div>
+                <div class="cards">{ for offers_own_history.then(|| own_history_button(&self.callbacks.link)) }</div>
+                <div class="cards" hidden={!has_cards}>
+                    { for Self::shows_keys(scene).then(|| self.view_card(scene)) }
+                </div>
+                <div class="cards" hidden={!has_cards}>
+                    { for has_places.then(|| html! { <PlacesCard buttons={place_buttons.clone()} /> }) }
+                </div>
+                <div class="cards" hidden={!has_cards}>{ self.cards(scene) }</div>
+            </Side>
         }
     }
 
@@ -372,22 +347,5 @@ impl App {
                 <WatchButton {worst} />
             </ShopCard>
         })
-    }
-
-    fn panel_switch(&self, scene: &Scene, shown: Panel) -> Html {
-        let name = |panel: &Rc<ClientPanel>| {
-            let siblings =
-                if panel.replaces == Replaces::Anything { 0 } else { panel.siblings.len() };
-            let (id, name) = (panel.id, panel.name.clone());
-            ClientName { id, name, siblings, is_stale: panel.stale.is_some() }
-        };
-        let clients: Vec<ClientName> = scene.clients.iter().map(name).collect();
-        let is_folded = self.folded_client(scene).is_some();
-        let can_fold = self.is_phone && !is_folded && !clients.is_empty();
-        html! {
-            <PanelSwitch {clients} {shown} {is_folded} on_choose={&self.callbacks.on_panel}>
-                { for can_fold.then(|| self.fold_button()) }
-            </PanelSwitch>
-        }
     }
 }

@@ -1,12 +1,14 @@
-//! A client's card: its draft cart, coordinator and last reply.
+//! A client's panel: its key, its whole cart, its context and its last reply. In a lesson it also has the requests.
 
+use super::BarForm;
 use super::clock::clock;
 use super::clock_offset::ClockOffset;
 use super::data::variant;
-use crate::app::{ClientMsg, DataType, Draft, MoveWord, Msg};
+use super::switch::Switch;
+use crate::app::{ClientMsg, DataType, Draft, IntentMsg, MoveWord, Msg};
 use crate::scene::conditions::seat_number;
 use crate::scene::{Activity, ClientPanel, End, NodeName, Replaces, RequestOutcome, ValueKind};
-use crate::text::page::{self, labels};
+use crate::text::page::{self, controls, labels};
 use crate::text::values::controls as words;
 use crate::ui::link::{AppLink, use_link};
 use std::rc::Rc;
@@ -16,20 +18,16 @@ mod ask;
 mod bar;
 mod cart;
 mod condition;
-mod controls;
 mod merging;
 mod number;
 mod pad;
-mod sheet;
 mod siblings;
 mod target;
 
 use ask::AskButton;
-pub(crate) use bar::ClientButtons;
-pub(crate) use controls::ClientControls;
+pub(crate) use bar::BarClient;
 pub(crate) use number::ValueChoice;
 pub(crate) use pad::ClientPad;
-pub(crate) use sheet::ClientSheet;
 use target::CoordinatorChoice;
 
 #[derive(Properties, PartialEq)]
@@ -38,11 +36,9 @@ pub(crate) struct ClientCardProps {
     pub draft: Rc<Draft>,
     pub coordinators: Rc<[NodeName]>,
     pub is_shown: bool,
-    /// Whether the client's buttons are on the stage. If so, this card omits them.
-    pub is_on_stage: bool,
-    /// Whether the presenter's bar has the client's requests. If so, this card has only the rest.
+    /// The panel has only what this bar lacks. A lesson has no bar.
     #[prop_or_default]
-    pub is_in_bar: bool,
+    pub bar: Option<BarForm>,
 }
 
 #[component]
@@ -50,8 +46,11 @@ pub(crate) fn ClientCard(props: &ClientCardProps) -> Html {
     let link = use_link();
     let (panel, draft) = (&props.panel, &props.draft);
     let heading = format!("client-{}", panel.id);
-    let has_fields = !props.is_on_stage;
-    let has_buttons = has_fields && !props.is_in_bar;
+    let has_fields = !props.bar.is_some_and(BarForm::has_value);
+    let has_buttons = props.bar.is_none();
+    let via = (!props.bar.is_some_and(BarForm::has_via)).then(|| {
+        html! { <CoordinatorChoice client={panel.id} chosen={draft.coordinator} coordinators={props.coordinators.clone()} /> }
+    });
     let is_conditional = condition::is_on(panel, draft, &link);
     let data_type = draft.data_type(&panel.form);
     let is_plain = data_type == DataType::Plain;
@@ -61,15 +60,15 @@ pub(crate) fn ClientCard(props: &ClientCardProps) -> Html {
     let buttons = || match data_type {
         DataType::Plain => html! {
             <>
-                { for has_buttons.then(|| put_and_get(panel.id, draft, is_conditional)) }
+                { for has_buttons.then(|| put_and_get(panel.id, draft, is_conditional, false)) }
                 <span class="spring"></span>
                 <AskButton client={panel.id} msg={ClientMsg::Delete} name="delete" title={labels::DELETE}
                     tip={draft.values.about_value(labels::DELETE_TIP)} class="button is-quiet" />
             </>
         },
         _ if has_buttons => merging::requests(panel.id, draft, data_type, &link),
-        DataType::Set => merging::item_field(panel.id, draft, &link),
-        DataType::Counter => Html::default(),
+        DataType::Set if has_fields => merging::item_field(panel.id, draft, &link),
+        DataType::Set | DataType::Counter => Html::default(),
     };
     let value = || match draft.values {
         ValueKind::Carts => cart::cart(panel.id, &draft.items, has_fields, &link),
@@ -78,20 +77,20 @@ pub(crate) fn ClientCard(props: &ClientCardProps) -> Html {
         },
     };
     html! {
-        <section class={classes!("card", "client-card", props.is_in_bar.then_some("is-compact"), seat_number(&draft.key).map(|_| "is-seat"))} hidden={!props.is_shown} aria-labelledby={heading.clone()} data-testid={heading.clone()}>
+        <section class={classes!("card", "client-card", props.bar.map(|_| "is-compact"), seat_number(&draft.key).map(|_| "is-seat"))} hidden={!props.is_shown} aria-labelledby={heading.clone()} data-testid={heading.clone()}>
             { head(panel, heading) }
             <div class="client-where" hidden={!sends}>
                 <span class="key-label" aria-hidden="true">{ labels::KEY }</span>
                 { target::key_field(panel.id, &draft.key, &link) }
-                <CoordinatorChoice client={panel.id} chosen={draft.coordinator}
-                    coordinators={props.coordinators.clone()} />
+                <>{ for via }</>
                 { for merging::type_choice(panel, draft, &link) }
             </div>
             <>{ for (!is_plain).then(|| merging::last_reply(panel, &link)) }</>
             <>{ for may_put.then(value) }</>
-            <div class="row">{ for (has_fields && sends).then(buttons) }</div>
-            <div class="client-condition">{ for condition::controls(panel, is_conditional, has_fields, &link).filter(|_| is_plain) }</div>
-            <>{ for (may_put && link.offer.has_context).then(|| context(panel, &link)) }</>
+            <div class="row">{ for sends.then(buttons) }</div>
+            <div class="client-condition">{ for condition::controls(panel, is_conditional, has_buttons, &link).filter(|_| is_plain) }</div>
+            <>{ for (may_put && link.offer.has_context).then(|| context(panel, has_buttons, &link)) }</>
+            <div class="client-blind">{ for (may_put && !has_buttons).then(|| blind_switch(panel, draft, &link)) }</div>
             <div class="client-clock">{ for clock_offset(panel).filter(|_| link.offers(MoveWord::Skew)) }</div>
             <div class="client-siblings">
                 { for (panel.siblings.len() > 1).then(|| siblings::siblings(panel, draft, has_buttons, &link)) }
@@ -139,15 +138,16 @@ fn activity_class(activity: Activity) -> &'static str {
     }
 }
 
-fn put_and_get(client: u16, draft: &Draft, is_conditional: bool) -> Html {
-    let title = match draft.next_text() {
+/// `has_field` tells whether a field beside Put already shows the number.
+fn put_and_get(client: u16, draft: &Draft, is_conditional: bool, has_field: bool) -> Html {
+    let title = match draft.next_text().filter(|_| !has_field) {
         _ if is_conditional => page::conditions::PUT_IF.to_owned(),
         Some(text) => words::put(&text),
         None => labels::PUT.to_owned(),
     };
     html! {
         <>
-            <AskButton {client} msg={ClientMsg::PutOrAsk} name="put" {title} tip={labels::ASK_TIP}
+            <AskButton {client} msg={ClientMsg::PUT_PROPOSED} name="put" {title} tip={labels::ASK_TIP}
                 class="button is-primary" />
             <AskButton {client} msg={ClientMsg::Get} name="get" title={labels::GET} tip={labels::ASK_TIP}
                 class="button" />
@@ -166,8 +166,21 @@ fn clock_offset(panel: &ClientPanel) -> Option<Html> {
     })
 }
 
-/// Renders the context that the next put will send.
-fn context(panel: &ClientPanel, link: &AppLink) -> Html {
+fn uses_context(panel: &ClientPanel) -> bool {
+    !matches!(panel.replaces, Replaces::Older | Replaces::Anything)
+}
+
+fn blind_switch(panel: &ClientPanel, draft: &Draft, link: &AppLink) -> Html {
+    let toggle = ClientMsg::intent(IntentMsg::SetBlind(!draft.is_blind));
+    html! {
+        <Switch name={handle("blind", panel.id)} title={controls::NO_CONTEXT} meaning={controls::NO_CONTEXT_MEANING}
+            is_on={draft.is_blind} idle={(!uses_context(panel)).then_some(controls::IGNORES_CONTEXTS)}
+            on_press={link.sends(Msg::Client(panel.id, toggle))} />
+    }
+}
+
+/// Renders the context that the next put will send. A lesson's move forgets it just once.
+fn context(panel: &ClientPanel, has_forget: bool, link: &AppLink) -> Html {
     let held = if panel.context.is_empty() {
         html! { <span class="muted">{ labels::CONTEXT_EMPTY }</span> }
     } else {
@@ -178,13 +191,13 @@ fn context(panel: &ClientPanel, link: &AppLink) -> Html {
         Replaces::LowerClocks => !panel.context.is_empty(),
         _ => false,
     };
-    let uses_context = !matches!(panel.replaces, Replaces::Older | Replaces::Anything);
+    let uses_context = uses_context(panel);
     let forget = link.sends(Msg::Client(panel.id, ClientMsg::ForgetContext));
     html! {
         <div class="context" data-testid={handle("context", panel.id)}>
             <span class="context-word" hidden={!uses_context} title={labels::CONTEXT_TIP}>{ labels::CONTEXT }</span>
             <span class="context-held" hidden={!uses_context}>{ held }</span>
-            <button class="text-button" hidden={!can_forget} title={labels::FORGET_TIP} onclick={forget}>
+            <button class="text-button" hidden={!can_forget || !has_forget} title={labels::FORGET_TIP} onclick={forget}>
                 { labels::FORGET }
             </button>
             <p class="replaces" data-testid={handle("replaces", panel.id)} data-replaces={variant(&panel.replaces)}>

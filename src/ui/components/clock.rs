@@ -2,9 +2,9 @@
 
 use super::icons::{Icon, icon};
 use crate::app::ViewMsg;
-use crate::scene::{ClockEntry, NodeColor, Sibling, VersionClock};
+use crate::scene::{ClockEntry, NodeColor, Sibling, VersionClock, VersionsPanel};
 use crate::text::page::{self, labels};
-use crate::ui::attributes::color_class;
+use crate::ui::attributes::{color_class, version_class};
 use crate::ui::link::AppLink;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -12,9 +12,7 @@ use yew::prelude::*;
 pub(crate) fn clock(entries: &[ClockEntry]) -> Html {
     let entry = |entry: &ClockEntry| {
         html! {
-            <span class={classes!("clock-entry", entry.color.map(color_class))} translate="no">
-                { page::clock_entry(entry) }
-            </span>
+            <span class="clock-entry" translate="no">{ page::clock_entry(entry) }</span>
         }
     };
     html! { <span class="clock" title={labels::CLOCK_TIP}>{ for entries.iter().map(entry) }</span> }
@@ -34,7 +32,7 @@ pub(crate) fn version_clock(shown: &VersionClock) -> Html {
 }
 
 /// Renders a version's timestamp if timestamps resolve conflicts.
-pub(crate) fn time_stamp(sibling: &Sibling) -> Html {
+fn time_stamp(sibling: &Sibling) -> Html {
     let text = sibling.stamp_us.map(page::time_stamp).unwrap_or_default();
     html! {
         <span class="time-stamp" title={labels::TIME_STAMP} hidden={text.is_empty()}>
@@ -65,17 +63,32 @@ pub(crate) fn sibling_text(sibling: &Sibling) -> Rc<str> {
     }
 }
 
-/// Renders one line per version, with its clock.
+/// Renders one chip per version.
 pub(crate) fn sibling_lines(siblings: &[Sibling]) -> Html {
-    html! {
-        <span class="sibling-lines">{ for siblings.iter().enumerate().map(sibling_line) }</span>
-    }
+    let chip = |sibling: &Sibling| html! { <VersionChip sibling={sibling.clone()} /> };
+    html! { <span class="sibling-lines">{ for siblings.iter().map(chip) }</span> }
 }
 
-fn sibling_line((place, sibling): (usize, &Sibling)) -> Html {
-    let class = classes!("sibling-line", sibling.tombstone.then_some("is-tombstone"));
+/// The versions of the key on the stage, which give the panels' chips the same colors.
+#[derive(Clone, PartialEq)]
+pub(crate) struct VersionColors(pub Rc<VersionsPanel>);
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct VersionChipProps {
+    pub sibling: Sibling,
+}
+
+/// Draws a version as the stage does: in its color, or gray once it's old.
+#[component]
+pub(crate) fn VersionChip(VersionChipProps { sibling }: &VersionChipProps) -> Html {
+    let colors = use_context::<VersionColors>();
+    let mut versions = colors.iter().flat_map(|it| &it.0.versions);
+    let look = versions.find(|it| it.op == Some(sibling.id)).and_then(|it| match it.live {
+        true => it.letter.map(version_class),
+        false => Some("is-old"),
+    });
     html! {
-        <span key={place} {class}>
+        <span class={classes!("version-chip", look, sibling.tombstone.then_some("is-tombstone"))}>
             <span class="sibling-items" translate="no">{ sibling_text(sibling) }</span>
             { version_clock(&sibling.clock) }
             { time_stamp(sibling) }

@@ -41,6 +41,7 @@ pub(crate) enum Icon {
     Fit,
     Earlier,
     Later,
+    Swap,
 }
 
 impl Icon {
@@ -90,6 +91,7 @@ impl Icon {
             Self::Undo => "M9 5.500L4.500 10 9 14.500M5 10h9a5 5 0 0 1 0 10h-3",
             Self::Redo => "M15 5.500L19.500 10 15 14.500M19 10h-9a5 5 0 0 0 0 10h3",
             Self::Fit => "M4 9V5h4M20 9V5h-4M4 15v4h4M20 15v4h-4",
+            Self::Swap => "M5 8.500h14l-3.500-3.500M19 15.500H5L8.500 19",
             Self::Earlier => "M14.500 6l-6 6 6 6",
             Self::Later => "M9.500 6l6 6-6 6",
             // A clock.

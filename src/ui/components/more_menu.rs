@@ -15,7 +15,8 @@ pub(crate) const MORE_MENU: &str = "more-menu";
 pub(super) struct MoreMenuProps {
     pub settings: Settings,
     pub on_change: Callback<Settings>,
-    pub on_present: Callback<bool>,
+    /// Set if the header has no room for Present.
+    pub on_present: Option<Callback<bool>>,
     pub on_file: Callback<File>,
     pub on_help: Callback<()>,
     /// Menu items for the current run.
@@ -47,7 +48,7 @@ pub(super) fn MoreMenu(props: &MoreMenuProps) -> Html {
         <>
             { more_button() }
             <div id={MORE_MENU} popover="auto" class="menu" data-testid={MORE_MENU}>
-                { menu_item("present", labels::PRESENT, props.on_present.reform(|_| true)) }
+                <div>{ for props.on_present.iter().map(|it| menu_item("present", labels::PRESENT, it.reform(|_| true))) }</div>
                 <div>{ props.children.clone() }</div>
                 { menu_item("open", labels::OPEN, on_open) }
                 { super::guide::link("menu-item", "menu-guide", lesson_list::READ_GUIDE) }

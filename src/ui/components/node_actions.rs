@@ -269,7 +269,7 @@ fn asked_by(target: &Target<'_>, link: &AppLink) -> Html {
         html! {
             <div key={*client} class="asker">
                 <span class="asker-name" translate="no" title={name.clone()}>{ name.clone() }</span>
-                { for link.offers(word).then(|| ask(*client, name, title, "put", ClientMsg::PutOrAsk)) }
+                { for link.offers(word).then(|| ask(*client, name, title, "put", ClientMsg::PUT_PROPOSED)) }
                 { for link.offers(MoveWord::Get).then(|| ask(*client, name, labels::GET, "get", ClientMsg::Get)) }
             </div>
         }

@@ -1,68 +1,31 @@
-//! The parts of the presenter view's bar and menu. Each is a component, so that a frame renders none again.
+//! The parts of the presenter view's menu. Each is a component, so that a frame renders none again.
 
 use super::blank::Blank;
-use super::client::{ClientButtons, ValueChoice};
+use super::client::ValueChoice;
 use super::demos::DemoMenu;
 use super::more_menu::{MORE_MENU, menu_item};
 use crate::app::change::ChangeMsg;
-use crate::app::{
-    BranchMsg, ClusterMsg, Draft, ExportMsg, FileMsg, Msg, Panel, ReplayMsg, ShopPanel,
-};
-use crate::scene::ClientPanel;
+use crate::app::{BranchMsg, ClusterMsg, ExportMsg, FileMsg, Msg, Panel, ReplayMsg};
 use crate::text::page::{self, export, labels, link_code, notes, presenter as words, workbench};
-use crate::ui::attributes::aria_bool;
 use crate::ui::folds::Fold;
 use crate::ui::link::use_link;
 use crate::ui::menu;
-use std::rc::Rc;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
-pub(crate) struct BarClientProps {
-    pub panel: Rc<ClientPanel>,
-    pub draft: Rc<Draft>,
-    pub is_open: bool,
-    pub on_panel: Callback<Panel>,
-}
-
-/// A client's requests. Its name opens the same card as a press on the stage.
-#[component]
-pub(crate) fn BarClient(props: &BarClientProps) -> Html {
-    let panel = &props.panel;
-    let id = format!("open-client-{}", panel.id);
-    let next = if props.is_open { Panel::Home } else { Panel::Client(panel.id) };
-    html! {
-        <div class="bar-client" data-testid={format!("controls-{}", panel.id)}>
-            <button id={id.clone()} class="button bar-client-name" translate="no" aria-expanded={aria_bool(props.is_open)}
-                title={workbench::client_panel(&panel.name)} data-testid={id} onclick={props.on_panel.reform(move |_| next)}>
-                { panel.name.clone() }
-            </button>
-            <ClientButtons panel={panel.clone()} draft={props.draft.clone()} />
-        </div>
-    }
-}
-
-#[derive(Properties, PartialEq)]
 pub(crate) struct ClusterItemsProps {
-    pub can_split: bool,
-    pub can_heal: bool,
     pub can_add_client: bool,
-    pub shop: ShopPanel,
     pub on_panel: Callback<Panel>,
 }
 
 #[component]
 pub(crate) fn ClusterItems(props: &ClusterItemsProps) -> Html {
     let link = use_link();
-    let (shop_label, shop_switch) = props.shop.switch();
     html! {
         <div>
             <h2 class="menu-title">{ workbench::CLUSTER }</h2>
-            { item_if(props.can_split, "menu-split", words::SPLIT, link.sends(ClusterMsg::SPLIT)) }
-            { item_if(props.can_heal, "menu-heal", labels::HEAL, link.sends(ClusterMsg::HealPartitions)) }
             { menu_item("menu-add-node", labels::ADD_NODE, link.sends(ClusterMsg::AddNode)) }
             { item_if(props.can_add_client, "menu-add-client", words::ADD_CLIENT, link.sends(Msg::Change(ChangeMsg::AddClient))) }
-            { menu_item("menu-shop", shop_label, link.sends(shop_switch)) }
             { menu_item("open-network", words::NETWORK, props.on_panel.reform(|_| Panel::Network)) }
             { menu_item("open-rules", words::RULES, props.on_panel.reform(|_| Panel::Rules)) }
         </div>

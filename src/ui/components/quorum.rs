@@ -2,16 +2,16 @@
 
 mod bar;
 
-pub(crate) use bar::{QuorumBar, RulesPlace};
+pub(crate) use bar::QuorumBar;
 
 use super::CompareButton;
 use super::choice::{Choice, SelectOption};
 use super::icons::{Icon, icon};
+use super::switch::Switch;
 use crate::app::examples::quorum_limit;
 use crate::app::{ClusterMsg, FileMsg, MoveWord, Panel, Rule, ViewMsg};
 use crate::scene::{CountRow, LeaderRisk, QuorumCount, QuorumPanel, QuorumVerdict};
 use crate::text::page::{self, controls, labels, workbench};
-use crate::ui::attributes::aria_bool;
 use crate::ui::link::{AppLink, use_link};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -48,7 +48,7 @@ pub(crate) fn QuorumCard(props: &QuorumCardProps) -> Html {
             <div class="card-head"><h2 id="quorum-title" class="card-title">{ labels::QUORUM }</h2></div>
             { if panel.n_by_center.is_empty() { steppers(panel, &link) } else { levels(panel, &link) } }
             if panel.can_be_sloppy() && link.offer.has_sloppy_switch {
-                { sloppy_switch(labels::SLOPPY, panel.sloppy, &link) }
+                { sloppy_switch(labels::SLOPPY, panel.sloppy, None, &link) }
             }
             { verdict(panel.verdict, props.caveat) }
             if link.offers(MoveWord::Join) {
@@ -265,17 +265,15 @@ fn level_choice(row: &CountRow, has_capitals: bool, link: &AppLink) -> Html {
     }
 }
 
-fn sloppy_switch(title: &'static str, is_sloppy: bool, link: &AppLink) -> Html {
-    let onclick = link.sends(ClusterMsg::SetSloppy(!is_sloppy));
+fn sloppy_switch(
+    title: &'static str,
+    is_on: bool,
+    idle: Option<&'static str>,
+    link: &AppLink,
+) -> Html {
     html! {
-        <button class="switch" role="switch" aria-checked={aria_bool(is_sloppy)} data-testid="sloppy"
-            title={labels::SLOPPY_MEANING} {onclick}>
-            <span class="switch-words">
-                <b>{ title }</b>
-                <span class="muted">{ labels::SLOPPY_MEANING }</span>
-            </span>
-            <span class="switch-track" aria-hidden="true"></span>
-        </button>
+        <Switch name="sloppy" {title} meaning={labels::SLOPPY_MEANING} {is_on} {idle}
+            on_press={link.sends(ClusterMsg::SetSloppy(!is_on))} />
     }
 }
 

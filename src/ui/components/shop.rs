@@ -1,4 +1,4 @@
-//! The shop's card with its settings, and the button that opens and closes the shop.
+//! The shop's card with its settings.
 
 use super::choice::{Choice, SelectOption};
 use crate::app::{ShopMsg, ShopPanel};
@@ -29,15 +29,6 @@ impl ShopPanel {
         } else {
             (words::OPEN, ShopMsg::Open(self.traffic))
         }
-    }
-}
-
-#[component]
-pub(crate) fn ShopSwitch(props: &ShopProps) -> Html {
-    let (link, (label, msg)) = (use_link(), props.panel.switch());
-    html! {
-        <button class="button shop-switch" title={(!props.panel.is_open).then_some(words::OPEN_TIP)}
-            data-testid="shop-switch" onclick={link.sends(msg)}>{ label }</button>
     }
 }
 

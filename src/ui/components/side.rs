@@ -3,7 +3,7 @@
 use super::icons::{Icon, icon};
 use crate::app::Panel;
 use crate::scene::{ClientPanel, RequestPanel, VersionsPanel};
-use crate::text::page::{controls, labels, workbench};
+use crate::text::page::{controls, labels, lesson, workbench};
 use crate::ui::attributes::aria_bool;
 use crate::ui::folds::{Fold, Unfolded};
 use crate::ui::hooks::use_scroll_anchor;
@@ -51,7 +51,8 @@ pub(crate) fn Side(props: &SideProps) -> Html {
 #[derive(Properties, PartialEq)]
 pub(crate) struct FoldButtonsProps {
     pub unfolded: Unfolded,
-    pub is_offered: bool,
+    /// Whether the cards can show now. The timeline always can.
+    pub has_cards: bool,
     pub on_fold: Callback<Fold>,
 }
 
@@ -59,16 +60,17 @@ pub(crate) struct FoldButtonsProps {
 pub(crate) fn FoldButtons(props: &FoldButtonsProps) -> Html {
     let button = |fold: Fold, title: &'static str| {
         html! {
-            <button class="panel-tab" aria-pressed={aria_bool(props.unfolded.has(fold))}
+            <button class="panel-tab" hidden={fold != Fold::Timeline && !props.has_cards} aria-pressed={aria_bool(props.unfolded.has(fold))}
                 data-testid={format!("unfold-{}", fold.name())} onclick={props.on_fold.reform(move |_| fold)}>{ title }</button>
         }
     };
     html! {
-        <div class="fold-buttons" role="group" aria-label={workbench::SHOW} hidden={!props.is_offered}>
+        <div class="fold-buttons" role="group" aria-label={workbench::SHOW}>
             { button(Fold::Versions, controls::CLOCKS) }
             { button(Fold::Replicas, labels::REPLICAS) }
             { button(Fold::Log, labels::LOG) }
             { button(Fold::Messages, workbench::MESSAGES) }
+            { button(Fold::Timeline, lesson::TIMELINE) }
         </div>
     }
 }

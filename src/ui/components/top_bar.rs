@@ -4,12 +4,15 @@ use super::demos::DemoMenu;
 use super::icons::{Icon, icon};
 use super::more_menu::{MoreMenu, menu_item};
 use super::undo::Undo;
-use super::view_switch::{ViewMenu, ViewSwitchProps};
-use crate::app::{EarlierRun, FileMsg, LessonMsg, Msg, Panel, RecordMsg, ShopPanel, Tab, TeachMsg};
+use super::view_switch::{ViewSwitch, ViewSwitchProps};
+use crate::app::{
+    ClusterMsg, EarlierRun, FileMsg, LessonMsg, Msg, Panel, RecordMsg, Tab, TeachMsg,
+};
 use crate::scene::{BranchPanel, NetworkPanel, SystemPanel};
 use crate::text::page::{self, export, labels, lesson, link_code, recording, teach, workbench};
 use crate::ui::attributes::aria_bool;
 use crate::ui::link::{AppLink, use_link};
+use crate::ui::screen::{Screen, ViewsPlace};
 use crate::ui::settings::Settings;
 use std::rc::Rc;
 use web_sys::File;
@@ -28,7 +31,6 @@ pub(crate) struct WorkbenchBar {
     pub is_blank: bool,
     /// Whether the run was opened with a script.
     pub can_replay: bool,
-    pub shop: ShopPanel,
     pub earlier_runs: Vec<EarlierRun>,
     pub on_reopen: Callback<Rc<str>>,
 }
@@ -52,6 +54,7 @@ pub(crate) struct TopBarProps {
     pub has_run: bool,
     pub title: AttrValue,
     pub has_own_title: bool,
+    pub screen: Screen,
     pub settings: Settings,
     pub on_settings: Callback<Settings>,
     pub on_file: Callback<File>,
@@ -64,6 +67,14 @@ pub(crate) struct TopBarProps {
 pub(crate) fn TopBar(props: &TopBarProps) -> Html {
     let link = use_link();
     let bar = props.workbench.as_ref();
+    let views = bar.map(|bar| &bar.views).filter(|it| it.place == ViewsPlace::Header);
+    let present = props.screen.has_present.then(|| {
+        html! {
+            <BarButton title={page::controls::PRESENT} tip={labels::PRESENT} name="present" picture={Icon::Speak}
+                on_press={props.on_present.reform(|_| true)} />
+        }
+    });
+    let on_present = present.is_none().then(|| props.on_present.clone());
     html! {
         <header class="top-bar">
             { brand() }
@@ -72,11 +83,12 @@ pub(crate) fn TopBar(props: &TopBarProps) -> Html {
             { title(props) }
             <span class="spring"></span>
             <div class="bar-group bar-panels">{ for bar.map(|bar| panel_buttons(bar, &props.on_panel)) }</div>
-            <div class="bar-group">{ for bar.map(|bar| html! { <ViewMenu ..bar.views.clone() /> }) }</div>
+            <div class="bar-group">{ for views.map(|views| html! { <ViewSwitch ..views.clone() /> }) }</div>
+            <div class="bar-group">{ for present }</div>
             <div class="bar-group">{ for props.has_run.then(|| share(props.editable, &link)) }</div>
-            <MoreMenu settings={props.settings} on_change={&props.on_settings} on_present={&props.on_present}
+            <MoreMenu settings={props.settings} on_change={&props.on_settings} {on_present}
                 on_file={&props.on_file} on_help={&props.on_help}>
-                { for bar.map(|bar| run_items(bar, &link)) }
+                { for bar.map(|bar| run_items(bar, props.screen, &link)) }
             </MoreMenu>
         </header>
     }
@@ -96,20 +108,23 @@ fn run_buttons(bar: &WorkbenchBar, link: &AppLink) -> Html {
     }
 }
 
-fn run_items(bar: &WorkbenchBar, link: &AppLink) -> Html {
+fn run_items(bar: &WorkbenchBar, screen: Screen, link: &AppLink) -> Html {
     let replay = bar.can_replay && bar.demo.is_none();
-    let (label, switch) = bar.shop.switch();
+    // A phone's bar has no room for these.
+    let faults = screen.is_phone.then(|| {
+        let split = || menu_item("split", page::controls::SPLIT_TIP, link.sends(ClusterMsg::SPLIT));
+        html! { <><div>{ for (!bar.is_partitioned).then(split) }</div>{ super::wait::wait_row() }</> }
+    });
     let earlier = |run: &EarlierRun| {
         let text = Rc::clone(&run.text);
         menu_item("earlier-run", run.label.clone(), bar.on_reopen.reform(move |_| Rc::clone(&text)))
     };
     html! {
         <>
-            { menu_item("menu-shop", label, link.sends(switch)) }
             { menu_item("start-over", labels::START_OVER, link.sends(FileMsg::StartOver)) }
             { for replay.then(|| menu_item("replay", labels::REPLAY, link.sends(FileMsg::Replay))) }
             { menu_item("save-file", labels::SAVE_TIP, link.sends(FileMsg::Save)) }
-            { super::wait::wait_row() }
+            <div>{ for faults }</div>
             <fieldset class="menu-group earlier-runs" hidden={bar.earlier_runs.is_empty()}>
                 <legend>{ workbench::EARLIER_RUNS }</legend>
                 <div>{ for bar.earlier_runs.iter().map(earlier) }</div>

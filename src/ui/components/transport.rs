@@ -1,54 +1,48 @@
 //! Playback controls: play, step, seek, speed and branches. They are split into small components to limit
 //! re-rendering per frame.
 
+use super::BarForm;
 use super::branches::Branches;
 use super::choice::{Choice, SelectOption};
 use super::icons::{Icon, icon};
 use super::seek::Seek;
-use super::shop::ShopSwitch;
-use super::wait::WaitMenu;
-use crate::app::{LessonMsg, Playback, Playhead, ShopPanel, Speed, TimeMsg, ViewMsg};
-use crate::scene::{BranchPanel, FlightRole, Timeline, Wait};
+use crate::app::{LessonMsg, Playback, Playhead, Speed, TimeMsg, ViewMsg};
+use crate::scene::{BranchPanel, FlightRole, Timeline};
 use crate::text::page::{self, labels, workbench};
 use crate::time::SimTime;
 use crate::ui::attributes::aria_bool;
-use crate::ui::folds::Fold;
 use crate::ui::link::{AppLink, use_link};
 use std::rc::Rc;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
-pub(crate) struct TransportProps {
+pub(crate) struct TimelineToolsProps {
     pub position: Playhead,
-    pub picture: Rc<Timeline>,
-    /// Pending time-outs, shown while no message is in flight.
-    pub waits: Option<Rc<Vec<Wait>>>,
     pub branches: Rc<BranchPanel>,
     pub hidden: Option<FlightRole>,
     pub has_log: bool,
-    pub is_unfolded: bool,
-    pub shop: ShopPanel,
-    pub on_fold: Callback<Fold>,
+    /// Set in the presenter view, whose bar has no slider and no jump to the end.
+    #[prop_or_default]
+    pub picture: Option<Rc<Timeline>>,
 }
 
+/// Renders what goes with the timeline: the time, the speed, the branches and the filter for messages.
 #[component]
-pub(crate) fn Transport(props: &TransportProps) -> Html {
+pub(crate) fn TimelineTools(props: &TimelineToolsProps) -> Html {
     let position = props.position;
-    let onclick = use_callback(props.on_fold.clone(), |_, on_fold| on_fold.emit(Fold::Timeline));
-    let waits = props.waits.as_ref().filter(|waits| !waits.is_empty());
-    let has_filter = props.is_unfolded || props.hidden.is_some();
+    let set = if props.picture.is_some() { ButtonSet::Jumps } else { ButtonSet::Start };
+    let filter = props
+        .picture
+        .is_none()
+        .then(|| html! { <MessageFilter hidden={props.hidden} has_log={props.has_log} /> });
     html! {
-        <div class="transport" role="group" aria-label={labels::TIME}>
-            { buttons(position) }
-            <WaitMenu />
-            <ShopSwitch panel={props.shop} />
-            { seek(position.now, &props.picture) }
-            <span class="flight-count muted">{ waits.map(|waits| page::waits(waits)) }</span>
-            <Branches panel={props.branches.clone()} />
-            <span class="message-filter">{ for has_filter.then(|| html! { <MessageFilter hidden={props.hidden} has_log={props.has_log} /> }) }</span>
+        <div class="transport">
+            { some_buttons(position, set) }
+            <>{ for props.picture.iter().map(|picture| seek(position.now, picture)) }</>
             <span class="now" translate="no" data-testid="now">{ page::time(position.now) }</span>
             <SpeedChoice speed={position.speed} />
-            { unfold(props.is_unfolded, onclick) }
+            <Branches panel={props.branches.clone()} />
+            <span class="message-filter">{ for filter }</span>
         </div>
     }
 }
@@ -77,27 +71,10 @@ pub(crate) fn ThinTransport(props: &ThinTransportProps) -> Html {
     }
 }
 
-/// Renders the presenter bar's playback controls.
-pub(crate) fn step_buttons(position: Playhead) -> Html {
-    some_buttons(position, ButtonSet::Steps)
-}
-
-/// Renders the playback controls that the presenter's bar leaves to its menu.
-pub(crate) fn seek_row(
-    position: Playhead,
-    picture: &Rc<Timeline>,
-    branches: Rc<BranchPanel>,
-) -> Html {
-    html! {
-        <div class="transport" role="group" aria-label={labels::TIME}>
-            { some_buttons(position, ButtonSet::Jumps) }
-            <WaitMenu />
-            { seek(position.now, picture) }
-            <span class="now" translate="no" data-testid="now">{ page::time(position.now) }</span>
-            <SpeedChoice speed={position.speed} />
-            <Branches panel={branches} />
-        </div>
-    }
+/// Renders the bar's playback controls.
+pub(crate) fn step_buttons(position: Playhead, form: BarForm) -> Html {
+    let set = if form == BarForm::Presenter { ButtonSet::Steps } else { ButtonSet::StepsAndEnd };
+    some_buttons(position, set)
 }
 
 fn unfold(is_unfolded: bool, onclick: Callback<MouseEvent>) -> Html {
@@ -107,7 +84,7 @@ fn unfold(is_unfolded: bool, onclick: Callback<MouseEvent>) -> Html {
     }
 }
 
-fn seek(now: SimTime, picture: &Rc<Timeline>) -> Html {
+pub(crate) fn seek(now: SimTime, picture: &Rc<Timeline>) -> Html {
     // Clamp to the last event so that the slider stops re-rendering there.
     html! { <Seek now={now.min(picture.edge)} picture={picture.clone()} /> }
 }
@@ -127,7 +104,9 @@ fn some_buttons(position: Playhead, set: ButtonSet) -> Html {
 enum ButtonSet {
     All,
     Steps,
+    StepsAndEnd,
     Jumps,
+    Start,
 }
 
 #[derive(Properties, PartialEq)]
@@ -149,15 +128,15 @@ fn Buttons(props: &ButtonsProps) -> Html {
         |title, name, picture, disabled, msg| button(title, name, picture, disabled, msg, &link);
     html! {
         <>
-            if props.set != ButtonSet::Steps {
+            if matches!(props.set, ButtonSet::All | ButtonSet::Jumps | ButtonSet::Start) {
                 { button(labels::TO_START, "to-start", Icon::Start, is_start, TimeMsg::JumpToStart) }
             }
-            if props.set != ButtonSet::Jumps {
+            if !matches!(props.set, ButtonSet::Jumps | ButtonSet::Start) {
                 { button(labels::STEP_BACK, "step-back", Icon::Back, is_start, TimeMsg::StepBack) }
                 { play(props, &link) }
                 { button(labels::STEP_FORWARD, "step-forward", Icon::Forward, is_over, TimeMsg::StepForward) }
             }
-            if props.set != ButtonSet::Steps {
+            if !matches!(props.set, ButtonSet::Steps | ButtonSet::Start) {
                 { button(labels::TO_END, "to-end", Icon::End, is_over, TimeMsg::JumpToEnd) }
             }
         </>

@@ -22,7 +22,6 @@ test('a put plays by itself until its quorum has stored it', async ({ reader }) 
 test('a killed replica gets its copy from a stand-in once it is back', async ({ reader }) => {
   await reader.open();
   const [first, second] = await reader.replicas();
-  await reader.click('open-client-0');
   await reader.choose('coordinator-0', String(first));
   await reader.toNode(second, 'kill');
   await reader.click('put-0');

@@ -138,7 +138,7 @@ function arrowheads() {
   });
 }
 
-test("in the Sequence view, every arrowhead takes a press, and Bob's tab hides Alice's siblings", async ({ reader }) => {
+test("in the Sequence view, every arrowhead takes a press, and both clients can pick a sibling", async ({ reader }) => {
   await reader.open('values=numbers&view=sequence', 'put-0');
   await ask(reader, 'put-0');
   const heads = await reader.visit.read(arrowheads);
@@ -149,12 +149,9 @@ test("in the Sequence view, every arrowhead takes a press, and Bob's tab hides A
   await reader.press('Escape');
   await reader.counts(named('change-menu'), 0);
 
-  await reader.click('panel-client-1');
   await ask(reader, 'put-1');
-  await reader.click('panel-client-0');
   await ask(reader, 'get-0');
   await reader.sees(named('pick-0'));
-  await reader.click('panel-client-1');
   await ask(reader, 'get-1');
   await reader.sees(named('pick-1'));
 });

@@ -4,9 +4,12 @@ use super::{Editor, first_cart};
 use crate::dynamo::value::{Value, seat_number};
 use crate::projection::Selection;
 use crate::scene::{ValueKind, written_to};
+use crate::sim::command::Command;
 use crate::sim::history::History;
 use crate::sim::world::World;
 use crate::text::values::MORE_ITEMS;
+use std::cell::RefCell;
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 impl Editor {
@@ -57,27 +60,60 @@ impl Editor {
         self.edited.extend(is_edited.then_some(client));
     }
 
-    /// Adds an item that no cart has had, unless the cart is new already, or the user has made it so.
-    pub fn extend_repeated_cart(&mut self, client: u16, history: &History) {
-        let Some(draft) = self.draft(client).cloned() else { return };
-        let written = || written_to(history, &draft.key).flat_map(Value::items);
-        let is_used = |item: &str| written().any(|other| **other == *item);
-        if self.edited.contains(&client)
-            || seat_number(&draft.key).is_some()
-            || !draft.items.iter().all(|item| is_used(item))
-        {
-            return;
+    /// Returns the item that would set the client's next put apart, unless its cart is new already, or the user has
+    /// made it so.
+    pub fn proposal(&self, client: u16, history: &History) -> Option<Rc<str>> {
+        let draft = self.draft(client).filter(|it| it.values == ValueKind::Carts)?;
+        if self.edited.contains(&client) || seat_number(&draft.key).is_some() {
+            return None;
         }
-        let mut spares = (1_u32..).flat_map(|round| {
+        let used = self.proposals.used_items(history, &draft.key);
+        if !draft.items.iter().all(|item| used.contains(item)) {
+            return None;
+        }
+        let spares = (1_u32..).flat_map(|round| {
             MORE_ITEMS
                 .map(|item| if round == 1 { item.to_owned() } else { format!("{item} {round}") })
         });
         let is_drafted =
             |item: &str| self.drafts.iter().flat_map(|it| &it.items).any(|it| **it == *item);
-        if let Some(spare) = spares.find(|item| !is_used(item) && !is_drafted(item)) {
+        let mut spares = spares.filter(|item| !used.contains(&**item) && !is_drafted(item));
+        spares.next().map(Rc::from)
+    }
+
+    pub fn add_proposal(&mut self, client: u16, history: &History) {
+        if let Some(item) = self.proposal(client, history) {
             // A full cart goes out as it is.
-            let _ = self.add_item(client, &spare);
+            let _ = self.add_item(client, &item);
         }
+    }
+}
+
+/// The items that were written to the last key asked for. The bar asks in every frame.
+#[derive(Debug, Default)]
+pub(super) struct Proposals(RefCell<Option<UsedItems>>);
+
+#[derive(Debug)]
+struct UsedItems {
+    key: Rc<str>,
+    /// The last command before the cursor, which stands for all before it.
+    until: Option<Rc<Command>>,
+    items: Rc<BTreeSet<Rc<str>>>,
+}
+
+impl Proposals {
+    fn used_items(&self, history: &History, key: &Rc<str>) -> Rc<BTreeSet<Rc<str>>> {
+        let last = history.done().last().map(|it| &it.command);
+        let mut known = self.0.borrow_mut();
+        known.take_if(|it| {
+            it.key != *key || it.until.as_ref().map(Rc::as_ptr) != last.map(Rc::as_ptr)
+        });
+        let known = known.get_or_insert_with(|| {
+            let mut items = BTreeSet::new();
+            items.extend(written_to(history, key).flat_map(Value::items).cloned());
+            UsedItems { key: Rc::clone(key), until: last.cloned(), items: Rc::new(items) }
+        });
+        Rc::clone(&known.items)
     }
 }
 

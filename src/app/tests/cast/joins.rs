@@ -39,7 +39,7 @@ fn a_join_moves_only_the_discs_that_are_in_its_way() {
         let mut dice = Dice::new(seed);
         let mut cluster = match seed % 4 {
             0 => json!({"ring": {"from": 0, "to": 359}}),
-            1 => json!({"preset": "cassandra"}),
+            1 => json!({"preset": "cassandra", "virtual_nodes": 1}),
             _ => json!({"placement": "random-tokens", "virtual_nodes": 1}),
         };
         cluster["nodes"] = (3 + dice.below(8)).into();

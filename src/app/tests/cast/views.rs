@@ -4,7 +4,7 @@ use crate::app::tests::live::{ALICE, BOB, replicas, request, workbench};
 use crate::app::{
     ClientMsg, ClusterMsg, FileMsg, LessonMsg, MergeChoice, Model, Msg, ViewMsg, update,
 };
-use crate::scene::{Area, End, Hue, Mark, Role, Size, StageNeeds, StageView};
+use crate::scene::{Area, End, Hue, Mark, Role, Size, StageView};
 
 fn versions(link: &str, width: i32, height: i32) -> Model {
     let mut model = workbench(link);
@@ -111,41 +111,6 @@ fn equal_timestamps_stand_together() {
         .marks()
         .filter(|it| matches!(it, Mark::Text(label) if label.text.starts_with("5.0")));
     assert_eq!(stamps.count(), 1);
-}
-
-#[test]
-fn a_clients_controls_have_one_place_in_every_view() {
-    use StageView::{Gossip, History, Keys, Load, Quorum, Repair, Ring, Versions};
-    for (width, height, least_letters) in
-        [(10_960, 6_760, 0), (7_280, 4_240, 0), (9_340, 5_740, 189)]
-    {
-        let mut first = None;
-        for link in ["workbench", "preset=mysql"] {
-            let mut model = workbench(link);
-            request(&mut model, ALICE, ClientMsg::Put);
-            update(
-                &mut model,
-                ViewMsg::FitStage(
-                    Size { width, height },
-                    StageNeeds { controls: true, least_letters },
-                ),
-            );
-            update(&mut model, ViewMsg::Enlarge(least_letters > 0));
-            for view in [Ring, Quorum, Versions, Keys, Repair, Gossip, Load, History] {
-                update(&mut model, ViewMsg::ShowView(view));
-                let stage = &model.scene().stage;
-                assert!(stage.has_controls, "{link}, {view:?} at {width}");
-                let places: Vec<i32> = stage
-                    .clients
-                    .iter()
-                    .flat_map(|it| [it.area.left, it.area.top, it.area.width])
-                    .collect();
-                let on_ring = first.get_or_insert_with(|| places.clone());
-                assert_eq!(*on_ring, places, "{link}, {view:?} at {width}");
-                assert_eq!(stage.is_ring, view == Ring && link == "workbench");
-            }
-        }
-    }
 }
 
 #[test]

@@ -13,16 +13,16 @@ use crate::time::SimDuration;
 use serde_json::{Value, json};
 
 /// A stage's width and height, and the presenter view's least type size, in tenths of a CSS pixel.
-type Room = (i32, i32, i32);
+pub(super) type Room = (i32, i32, i32);
 
-const LAPTOP: Room = (10_220, 4_260, 0);
-const PRESENTER: Room = (12_800, 5_560, 189);
+pub(super) const LAPTOP: Room = (10_220, 4_200, 0);
+pub(super) const PRESENTER: Room = (12_800, 5_560, 189);
 /// A demo's cue takes a row.
 const DEMO: Room = (12_800, 5_250, 189);
 const ROOMS: [Room; 5] = [PRESENTER, LAPTOP, DEMO, (9_300, 5_560, 189), (10_240, 5_700, 201)];
 const CLIENTS: [&str; 4] = ["Alice", "Bob", "Carol", "Dave"];
 
-fn on((width, height, least_letters): Room) -> Selection {
+pub(super) fn on((width, height, least_letters): Room) -> Selection {
     Selection {
         key: KEY.into(),
         stage: Size { width, height },
@@ -96,7 +96,7 @@ fn the_marks_agree_with_the_trace() {
 }
 
 #[test]
-fn a_new_client_leaves_the_others_their_places_and_controls() {
+fn a_new_client_leaves_the_others_their_places() {
     let split = [json!({"partition": [["Alice", "A", "B", "C"], ["Bob", "D", "E", "F"]]})];
     for room in [PRESENTER, LAPTOP, (10_960, 6_760, 0), (15_760, 8_560, 0)] {
         for view in [StageView::Ring, StageView::Quorum, StageView::Versions] {
@@ -105,7 +105,6 @@ fn a_new_client_leaves_the_others_their_places_and_controls() {
                 let stage = still(&file(clients, &split), &Selection { view, ..on(room) });
                 let now = Vec::from_iter(stage.clients.iter().map(|it| it.area));
                 assert!(now.starts_with(&before), "{clients} in {view:?} on {room:?}");
-                assert_eq!(stage.has_controls, room != PRESENTER);
                 before = now;
             }
         }
@@ -122,22 +121,6 @@ fn a_clients_arrow_enters_by_the_gap_that_faces_it() {
             let gate = way.iter().rfind(|it| distance(**it, stage.band.center) < radius).unwrap();
             let detour = distance(door, *gate) + radius - distance(door, stage.band.center);
             assert!(detour < 0.15 * radius, "{client} on {room:?}: {detour}");
-        }
-    }
-}
-
-#[test]
-fn no_arrow_crosses_the_walk_among_many_tokens() {
-    for room in [PRESENTER, LAPTOP, (10_960, 6_760, 0)] {
-        for via in ["A", "C", "F"] {
-            let mut file = file(2, &[put(via, &["milk"])]);
-            file["cluster"] = json!({"preset": "riak", "nodes": 6});
-            let stage = still(&file, &on(room));
-            assert_eq!(stage.band.numbers.len(), 3);
-            let bead = stage.band.numbers[0].area;
-            let reach = f64::from(stage.band.radius + bead.width / 2) / 10.0;
-            let mut points = arrows(&stage).flat_map(|(_, way)| way);
-            assert!(points.all(|it| distance(*it, stage.band.center) > reach), "{room:?}");
         }
     }
 }

@@ -70,11 +70,10 @@ pub(super) fn arrange(
     let found = stage.fit(&details, 4, |layout, detail| {
         match detail.clients {
             Some(style) => layout.place_clients(style)?,
-            None if layout.has_controls() => {}
             None => layout.client_form = ClientForm::Row,
         }
         let mut arrangement =
-            fill(layout, all, holders, detail, has_buttons && layout.has_controls())?;
+            fill(layout, all, holders, detail, has_buttons && layout.has_mouse())?;
         if detail.clients.is_none() {
             arrangement.place_in_titles(all)?;
         }
@@ -182,17 +181,15 @@ impl Arrangement {
             [NAME, CLIENT, clients::WIDTH_MAX, ONE_LINE, GAP.0].map(|it| self.layout.units(it));
         let (count, link) = (self.layout.clients.len(), self.link(0));
         let home = |card: usize| homes[card].or(link.is_none().then_some(0));
-        let first = self.layout.first_plain_client();
-        for card in (first..count).rev() {
+        for card in (0..count).rev() {
             self.layout.clients[card] = match (home(card), link) {
                 (None, Some(link)) => {
                     let width = most.min(link.width * 2 / 5);
                     Area { left: link.left, ..Area::around(link.middle(), width, height) }
                 }
                 (center, _) => {
-                    let sharing = narrow::<i32>(
-                        (first..=card).filter(|other| home(*other) == center).count(),
-                    );
+                    let sharing =
+                        narrow::<i32>((0..=card).filter(|other| home(*other) == center).count());
                     let title = &mut self.bands[usize::from(center?)].title;
                     let width = Some(((title.width - name) / sharing - gap).min(most))
                         .filter(|it| *it >= least)?;

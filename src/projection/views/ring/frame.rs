@@ -5,7 +5,6 @@ use super::placement::FULL_DISCS_MAX;
 use crate::checked::truncate;
 use crate::projection::cast::GAP;
 use crate::projection::facts::{RingFacts, Tokens};
-use crate::projection::layout::clients::{CONTROLS, CONTROLS_HEIGHT_MIN};
 use crate::projection::layout::{Layout, PointF};
 use crate::scene::{Area, ClientForm, Point, Size};
 
@@ -35,8 +34,6 @@ pub(super) const CORNERS: usize = 4;
 pub(super) enum Corners {
     All,
     Top,
-    /// The ring stands to their right.
-    Left,
 }
 
 #[derive(Clone, Debug)]
@@ -138,7 +135,6 @@ fn radius_within(reach: f64) -> f64 {
 
 /// Gives the clients the largest cards that leave the ring room for its hub.
 fn plan(facts: &RingFacts, room: PointF, blank: &Layout) -> Plan {
-    let wants_controls = blank.has_controls();
     // A ring that was typed in numbers keeps its lowest at the top.
     let may_widen = blank.is_desk
         && facts.numbered.is_none()
@@ -152,70 +148,42 @@ fn plan(facts: &RingFacts, room: PointF, blank: &Layout) -> Plan {
             (false, false) => 0.0,
         };
     let clients = facts.client_sides.len();
-    let is_pair = clients - usize::from(facts.has_shoppers) <= 2;
     let half = (room.y - 3.0 * GAP) / 2.0;
     let mut options = Vec::new();
-    let mut offer = |form, corners, width, height, least: f64| {
-        options.push((
-            around_hub(room, form, corners, PointF { x: width, y: height }, may_widen),
-            least,
-        ));
+    let mut offer = |form, width, height, least: f64| {
+        options.push((around_hub(room, form, PointF { x: width, y: height }, may_widen), least));
     };
-    if wants_controls && clients <= CORNERS && half >= CONTROLS_HEIGHT_MIN {
-        let height = half.min(CONTROLS.y);
-        offer(
-            ClientForm::Controls,
-            Corners::All,
-            CONTROLS.x,
-            height,
-            if is_pair { least.max(108.0) } else { least },
-        );
-        if is_pair {
-            offer(ClientForm::Controls, Corners::Left, CONTROLS.x, height, least);
-        }
-    } else if wants_controls && is_pair {
-        offer(ClientForm::Controls, Corners::Top, CONTROLS.x, CONTROLS.y, least);
-    }
     // A presented card has room for two rows of siblings.
     let height = if blank.presents { 96.0 } else { 90.0 };
-    offer(ClientForm::Card, Corners::All, 156.0, half.min(height), least.max(112.0));
+    offer(ClientForm::Card, 156.0, half.min(height), least.max(112.0));
     if blank.presents {
-        offer(ClientForm::Short, Corners::All, 124.0, 72.0, least.max(112.0));
+        offer(ClientForm::Short, 124.0, 72.0, least.max(112.0));
     }
     if room.y >= 310.0 || room.x >= 540.0 {
         // A band of tokens needs the room more than the cards need their third line.
         let least = if facts.tokens == Tokens::OnBand { least.max(100.0) } else { least };
-        offer(ClientForm::Short, Corners::All, 106.0, 60.0, least);
+        offer(ClientForm::Short, 106.0, 60.0, least);
     }
-    offer(ClientForm::Row, Corners::All, 106.0, 39.0, least);
+    offer(ClientForm::Row, 106.0, 39.0, least);
     let fitting = options.into_iter().find(|(plan, least)| plan.radius >= *least);
     fitting.map_or_else(|| under_banner(room, clients), |(plan, _)| plan)
 }
 
-fn around_hub(
-    room: PointF,
-    form: ClientForm,
-    corners: Corners,
-    card: PointF,
-    may_widen: bool,
-) -> Plan {
-    let left = if corners == Corners::Left { card.x + GAP } else { 0.0 };
-    let center = PointF { x: (left + room.x) / 2.0, y: room.y / 2.0 };
+fn around_hub(room: PointF, form: ClientForm, card: PointF, may_widen: bool) -> Plan {
+    let center = PointF { x: room.x / 2.0, y: room.y / 2.0 };
     let to_card =
         PointF { x: (center.x - card.x - GAP).max(0.0), y: (center.y - card.y - GAP).max(0.0) };
-    // On a narrow projector, buttons on the cards matter more than unwrapped carts.
-    let shelf = if corners == Corners::Left && room.x < 560.0 { 62.0 } else { SHELF_WIDTH };
     // Carts can stand between two cards only if those are far enough apart.
     let clearance = match form {
-        _ if to_card.y < 56.0 => shelf,
-        ClientForm::Controls | ClientForm::Card => 46.0,
+        _ if to_card.y < 56.0 => SHELF_WIDTH,
+        ClientForm::Card => 46.0,
         _ => 14.0,
     };
-    let across = (room.x - center.x - shelf).min(to_card.distance(PointF::default()) - clearance);
+    let across =
+        (room.x - center.x - SHELF_WIDTH).min(to_card.distance(PointF::default()) - clearance);
     let round = radius_within(center.y - SHELF_HEIGHT);
     let wide = radius_within(across.min(center.x - WIDE_MARGIN.x).min(center.y - WIDE_MARGIN.y));
-    let is_wide =
-        may_widen && corners == Corners::All && wide >= WIDE_GAIN * round.max(ROUND_RADIUS_MIN);
+    let is_wide = may_widen && wide >= WIDE_GAIN * round.max(ROUND_RADIUS_MIN);
     let is_flat = is_wide || round < ROUND_RADIUS_MIN;
     let down = match (is_wide, is_flat) {
         (true, _) => wide,
@@ -224,7 +192,7 @@ fn around_hub(
     };
     Plan {
         form,
-        corners,
+        corners: Corners::All,
         card,
         center,
         radius: down.min(radius_within(across)),

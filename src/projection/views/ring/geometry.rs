@@ -62,13 +62,8 @@ impl Geometry {
     /// Returns the part of the stage that belongs to the nodes.
     pub(super) fn field(&self) -> Area {
         let region = self.layout.region;
-        let left = if self.frame.corners == Corners::Left {
-            self.frame.card.width + self.layout.units(2.0 * GAP)
-        } else {
-            0
-        };
         let top = self.frame.banner.map_or(0, |it| it.bottom() + self.layout.units(GAP) / 2);
-        Area { left, top, width: region.width - left, height: region.height - top }
+        Area { left: 0, top, width: region.width, height: region.height - top }
     }
 
     /// Returns the distance from the ring's center to an area, in CSS pixels.
@@ -101,14 +96,8 @@ impl Geometry {
         self.client_forms = vec![ClientForm::Name; count];
         self.layout.clients = vec![Area::default(); count];
         for (client, corner) in facts.active_clients.iter().zip(self.choose_corners(facts)) {
-            let mut form = self.layout.client_form;
-            let mut size = self.frame.card;
-            if form == ClientForm::Controls && facts.has_shoppers && client + 1 == count {
-                form = ClientForm::Short;
-                size = Size { width: self.layout.units(110.0), height: self.layout.units(60.0) };
-            }
-            self.client_forms[*client] = form;
-            self.layout.clients[*client] = self.room_in(corner, size);
+            self.client_forms[*client] = self.layout.client_form;
+            self.layout.clients[*client] = self.room_in(corner, self.frame.card);
         }
         let layout = &mut self.layout;
         let columns = frame::bench_columns(layout);
@@ -132,7 +121,6 @@ impl Geometry {
             }
             Corners::All => ([TopLeft, BottomLeft, TopRight, BottomRight], CORNERS),
             Corners::Top => ([TopLeft, TopRight, BottomLeft, BottomRight], 2),
-            Corners::Left => ([TopLeft, BottomLeft, TopRight, BottomRight], 2),
         };
         let is_home = |at: usize, corner: Corner| {
             let side = facts.active_clients.get(at).and_then(|client| facts.client_sides[*client]);

@@ -106,8 +106,6 @@ impl Geometry {
                 };
                 return Point { x, y: room.bottom() + layout.units(GAP_SMALL) }.into();
             }
-            ClientForm::Controls if !is_top => 108.0,
-            ClientForm::Controls => 40.0,
             _ if is_top => 17.0,
             _ => 28.0,
         };

@@ -186,11 +186,8 @@ impl Geometry {
         let width = |at: usize| if at < lettered { spacing } else { dot };
         let pitches = Vec::from_iter((1..count).map(|at| width(at - 1).midpoint(width(at))));
         let packed: f64 = pitches.iter().sum();
-        let squeeze = if lettered == 0 && packed > thread.length() {
-            thread.length() / packed
-        } else {
-            1.0
-        };
+        let squeeze =
+            if lettered == 0 && packed > thread.length() { thread.length() / packed } else { 1.0 };
         let slack = (thread.length() - squeeze * packed).max(0.0) / (count + 1) as f64;
         let mut distance = slack;
         for (at, stop) in beads.iter_mut().enumerate() {

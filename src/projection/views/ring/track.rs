@@ -148,12 +148,11 @@ impl<'a> Track<'a> {
             let (from, to) = range(&self.facts.ring, token);
             return (from + placement.zero, to + placement.zero);
         }
-        let [from, to] = [(token + tokens.len() - 1) % tokens.len(), token].map(|at| {
-            match self.facts.tokens {
+        let [from, to] =
+            [(token + tokens.len() - 1) % tokens.len(), token].map(|at| match self.facts.tokens {
                 Tokens::Magnified => self.magnified_turn(at),
                 _ => placement.nodes[usize::from(tokens[at].owner.0)].turn,
-            }
-        });
+            });
         (from, from + clockwise(from, to))
     }
 

@@ -7,8 +7,8 @@ use crate::text::page::{labels, presenter as words};
 use crate::ui::app::App;
 use crate::ui::attributes::aria_bool;
 use crate::ui::components::{
-    BackToLesson, BarClient, ClusterItems, DemoCard, MORE_MENU, NamedViewMenu, Notices,
-    ReplayItems, RulesPlace, RunItems, ScreenItems, Undo, more_button, seek_row, step_buttons,
+    BackToLesson, ClusterItems, DemoCard, MORE_MENU, Notices, ReplayItems, RunItems, ScreenItems,
+    Undo, ViewSwitch, more_button,
 };
 use crate::ui::folds::Fold;
 use crate::ui::menu;
@@ -28,10 +28,11 @@ impl App {
                 <header class="caption-row">
                     <h1 class="visually-hidden">{ labels::PRODUCT }</h1>
                     { self.caption(scene, panel, demo.as_ref()) }
-                    <div class="presenter-tools">
+                    <div class="stage-tools">
                         <div>
                             { self.why_button(scene) }
-                            <NamedViewMenu ..self.views() />
+                            <Undo panel={branches.clone()} has_redo=false />
+                            <ViewSwitch ..self.views() />
                             { more_button() }
                             { self.presenter_menu(scene, &branches) }
                         </div>
@@ -43,11 +44,11 @@ impl App {
                     <Notices notices={self.model.presenter_notices()} button={self.model.notice_button()} />
                 </main>
                 { self.presenter_panel(scene, panel) }
-                <section class="presenter-foot" aria-label={words::BAR}>
+                <footer class="presenter-foot">
                     <div>{ for demo.map(|panel| html! { <DemoCard {panel} /> }) }</div>
                     <div>{ for self.has_left_lesson().then(|| html! { <BackToLesson /> }) }</div>
-                    { self.presenter_bar(scene, panel, branches) }
-                </section>
+                    { self.bar(scene, Html::default()) }
+                </footer>
             </>
         }
     }
@@ -89,34 +90,13 @@ impl App {
         }
     }
 
-    fn presenter_bar(&self, scene: &Scene, panel: Panel, branches: Rc<BranchPanel>) -> Html {
-        let clients = scene.clients.iter().zip(self.model.drafts()).map(|(client, draft)| {
-            html! {
-                <BarClient key={client.id} panel={client.clone()} draft={draft.clone()}
-                    is_open={panel == Panel::Client(client.id)} on_panel={&self.callbacks.on_panel} />
-            }
-        });
-        html! {
-            <div class="presenter-bar" data-testid="presenter-bar">
-                <div class="bar-clients">{ for clients }</div>
-                { self.quorum_bar(scene, RulesPlace::NamedMenu(self.model.system().preset)) }
-                <div class="bar-playback">
-                    <Undo panel={branches} has_redo=false />
-                    { step_buttons(self.model.position()) }
-                </div>
-            </div>
-        }
-    }
-
     fn presenter_menu(&self, scene: &Scene, branches: &Rc<BranchPanel>) -> Html {
         let callbacks = &self.callbacks;
-        let is_partitioned = scene.stage.is_partitioned;
         html! {
             <div id={MORE_MENU} popover="auto" class="menu menu-presenter" data-testid={MORE_MENU}
                 onclick={|event| menu::close_after_choice(MORE_MENU, &event)}>
                 <div class="menu-columns" onkeydown={|event| menu::on_key(&event)}>
-                    <ClusterItems can_split={!is_partitioned && scene.coordinators.len() > 1} can_heal={is_partitioned}
-                        can_add_client={self.model.can_add_client()} shop={self.model.shop_panel()} on_panel={&callbacks.on_panel} />
+                    <ClusterItems can_add_client={self.model.can_add_client()} on_panel={&callbacks.on_panel} />
                     <RunItems can_redo={branches.redo.is_some()} demo={self.model.lecture().map(|card| card.number)}
                         on_fold={&callbacks.on_fold} />
                     <div>
@@ -125,7 +105,7 @@ impl App {
                         <ReplayItems presets={self.model.other_systems()} />
                     </div>
                 </div>
-                { seek_row(self.model.position(), &scene.timeline, branches.clone()) }
+                { self.timeline_tools(Some(scene.timeline.clone())) }
             </div>
         }
     }

@@ -1,12 +1,11 @@
-//! A phone's bottom sheet. Folded, it has one client's controls and leaves the rest of the screen to the
-//! stage. Unfolded, it has all that a desk's side column has.
+//! A phone's bottom sheet, which has all that a desk's side column has. Folded, it leaves the screen to the stage and
+//! the bar.
 
 use crate::app::{Panel, ViewMsg};
 use crate::scene::Scene;
 use crate::text::page::{controls as words, workbench};
 use crate::ui::app::App;
 use crate::ui::browser;
-use crate::ui::components::ClientSheet;
 use crate::ui::components::icons::{Icon, icon};
 use crate::ui::folds::Fold;
 use yew::prelude::*;
@@ -15,54 +14,51 @@ use yew::prelude::*;
 const TOGGLE: &str = "sheet-toggle";
 
 impl App {
-    /// Returns the client whose controls the sheet shows, if it's folded.
-    pub(super) fn folded_client(&self, scene: &Scene) -> Option<u16> {
+    /// Returns false where the sheet has a scene's cue or the view's own controls.
+    fn can_fold(&self, scene: &Scene) -> bool {
+        let has_own_controls = self.model.is_in_demo()
+            || Self::shows_keys(scene)
+            || Self::shows_load(scene)
+            || scene.strip.is_some();
+        self.screen.is_phone && !self.presents && !has_own_controls
+    }
+
+    pub(super) fn is_folded(&self, scene: &Scene) -> bool {
         let needs_room = self.unfolded.has(Fold::Sheet)
             || self.unfolded.has(Fold::Timeline)
             || scene.node.is_some()
             || scene.message.is_some()
             || self.model.why().is_some();
-        match self.shown_panel(scene) {
-            Panel::Client(client) if self.is_phone && !self.presents && !needs_room => Some(client),
-            _ => None,
-        }
+        self.can_fold(scene) && self.model.panel() == Panel::Home && !needs_room
     }
 
-    pub(super) fn folded_sheet(&self, scene: &Scene, client: u16) -> Html {
-        let mut clients = scene.clients.iter().zip(self.model.drafts());
+    pub(super) fn unfold_button(&self) -> Html {
         let verdicts = self.model.verdicts().len();
         html! {
-            <div class="sheet" data-testid="sheet">
-                { self.panel_switch(scene, Panel::Client(client)) }
-                if let Some((panel, draft)) = clients.find(|(panel, _)| panel.id == client) {
-                    <ClientSheet panel={panel.clone()} draft={draft.clone()} versions={scene.versions.clone()} />
-                }
-                <button id={TOGGLE} class="button sheet-more" aria-expanded="false" aria-label={words::more(verdicts)}
-                    data-testid="sheet-more" onclick={self.callbacks.on_fold.reform(|_| Fold::Sheet)}>
-                    { icon(Icon::Earlier) }{ workbench::MORE }
-                    <span class="tag tag-wait" hidden={verdicts == 0}>{ verdicts }</span>
-                </button>
-            </div>
+            <button id={TOGGLE} class="button sheet-more" aria-expanded="false" aria-label={words::more(verdicts)}
+                data-testid="sheet-more" onclick={self.callbacks.on_fold.reform(|_| Fold::Sheet)}>
+                { icon(Icon::Earlier) }{ workbench::MORE }
+                <span class="tag tag-wait" hidden={verdicts == 0}>{ verdicts }</span>
+            </button>
         }
     }
 
-    pub(super) fn fold_button(&self) -> Html {
-        html! {
+    pub(super) fn fold_button(&self, scene: &Scene) -> Option<Html> {
+        (self.can_fold(scene) && !self.is_folded(scene)).then(|| html! {
             <button id={TOGGLE} class="icon-button sheet-less" aria-expanded="true" aria-label={words::LESS}
                 data-testid="sheet-less" onclick={self.callbacks.on_fold.reform(|_| Fold::Sheet)}>{ icon(Icon::Later) }</button>
-        }
+        })
     }
 
     /// Unfolds the sheet, or closes everything that keeps it unfolded.
     pub(in crate::ui::app) fn toggle_sheet(&mut self, context: &Context<Self>) {
-        let was_folded = self.folded_client(&self.model.scene()).is_some();
+        let was_folded = self.is_folded(&self.model.scene());
         self.unfolded.set(Fold::Sheet, was_folded);
         if !was_folded {
-            let client = if let Panel::Client(client) = self.model.panel() { client } else { 0 };
             self.unfolded.set(Fold::Timeline, false);
             self.apply(ViewMsg::SelectNode(None), context);
             self.apply(ViewMsg::SelectMessage(None), context);
-            self.apply(ViewMsg::OpenPanel(Panel::Client(client)), context);
+            self.apply(ViewMsg::OpenPanel(Panel::Home), context);
         }
         browser::after_render(|| browser::focus(TOGGLE));
     }

@@ -1,32 +1,116 @@
-//! A client's requests in the presenter's bar.
+//! A client in the bar: its name, its next value, its requests and its coordinator.
 
-use super::{condition, handle, merging, put_and_get, siblings};
-use crate::app::{DataType, Draft};
-use crate::scene::ClientPanel;
-use crate::text::page::{self, workbench};
-use crate::ui::link::use_link;
+use super::target::CoordinatorChoice;
+use super::{cart, condition, handle, merging, number, put_and_get, siblings};
+use crate::app::{DataType, Draft, Panel};
+use crate::scene::{ClientPanel, NodeName, ValueKind};
+use crate::text::page::{self, controls as words, workbench};
+use crate::ui::attributes::aria_bool;
+use crate::ui::components::BarForm;
+use crate::ui::link::{AppLink, use_link};
 use std::rc::Rc;
 use yew::prelude::*;
 
+/// The padding of an item's chip, and the width of Merge, in average characters.
+const CHIP: usize = 5;
+const MERGE: usize = 9;
+
 #[derive(Properties, PartialEq)]
-pub(crate) struct ClientButtonsProps {
+pub(crate) struct BarClientProps {
     pub panel: Rc<ClientPanel>,
     pub draft: Rc<Draft>,
+    pub coordinators: Rc<[NodeName]>,
+    /// The item that Put would add to the cart.
+    pub proposal: Option<Rc<str>>,
+    pub form: BarForm,
+    /// The room for the cart's chips, in average characters.
+    pub room: usize,
+    /// Whether the nodes still have siblings. Another client may have merged them.
+    pub has_conflict: bool,
+    pub is_open: bool,
+    pub on_panel: Callback<Panel>,
+    /// Goes after the name.
+    #[prop_or_default]
+    pub children: Html,
 }
 
 #[component]
-pub(crate) fn ClientButtons(props: &ClientButtonsProps) -> Html {
+pub(crate) fn BarClient(props: &BarClientProps) -> Html {
     let link = use_link();
-    let ClientButtonsProps { panel, draft } = props;
-    let requests = match draft.data_type(&panel.form) {
-        DataType::Plain => put_and_get(panel.id, draft, condition::is_on(panel, draft, &link)),
-        other => merging::buttons(panel.id, other),
+    let BarClientProps { panel, draft, form, .. } = props;
+    let (client, data_type) = (panel.id, draft.data_type(&panel.form));
+    let id = handle("open-client", client);
+    let next = if props.is_open { Panel::Home } else { Panel::Client(client) };
+    let requests = match data_type {
+        DataType::Plain => {
+            put_and_get(client, draft, condition::is_on(panel, draft, &link), form.has_value())
+        }
+        other => merging::buttons(client, other),
     };
+    let follow_up = match panel.can_merge {
+        true => Some(siblings::resolve(panel, draft, workbench::MERGE, &link)),
+        false => condition::try_again(panel, &link),
+    };
+    let via = form.has_via().then(|| {
+        html! { <CoordinatorChoice {client} chosen={draft.coordinator} coordinators={props.coordinators.clone()} /> }
+    });
     html! {
-        <div class="client-buttons" role="group" aria-label={panel.name.clone()} data-values={draft.values.name()}
-            aria-description={page::activity(panel.activity).to_string()} data-testid={handle("buttons", panel.id)}>
-            { requests }
-            <>{ for panel.can_merge.then(|| siblings::resolve(panel, draft, workbench::MERGE, &link)) }</>
+        <div class={classes!("bar-client", (panel.can_merge && props.has_conflict).then_some("has-conflict"))}
+            role="group" aria-label={panel.name.clone()} aria-description={page::activity(panel.activity).to_string()}
+            data-values={draft.values.name()} data-testid={handle("controls", client)}>
+            <div class="bar-who">
+                <button id={id.clone()} class="button opener bar-name" aria-expanded={aria_bool(props.is_open)}
+                    title={workbench::client_panel(&panel.name)} data-testid={id} onclick={props.on_panel.reform(move |_| next)}>
+                    <span translate="no">{ panel.name.clone() }</span>
+                </button>
+                <>{ props.children.clone() }</>
+                <>{ for form.has_value().then(|| value(props, data_type, &link)) }</>
+                <div class="bar-follow-up">{ for follow_up }</div>
+            </div>
+            <div class="bar-ask"><>{ requests }</><>{ for via }</></div>
         </div>
     }
+}
+
+/// Renders what the next request writes, or what the client last saw of a set or a counter.
+fn value(props: &BarClientProps, data_type: DataType, link: &AppLink) -> Html {
+    let BarClientProps { panel, draft, .. } = props;
+    let client = panel.id;
+    let is_plain = data_type == DataType::Plain;
+    if is_plain && draft.values == ValueKind::Numbers {
+        return html! { <div class="bar-value">{ number::field(client, "value", draft, link) }</div> };
+    }
+    let items = if is_plain { &draft.items } else { &panel.form.items };
+    let chip = if is_plain { cart::chip } else { merging::chip };
+    let room = props.room.saturating_sub(if panel.can_merge { MERGE } else { 0 });
+    let (left_out, shown) = items.split_at(items.len() - fitting(items, room));
+    let rest = (!left_out.is_empty()).then(|| {
+        html! {
+            <button class="chip" aria-label={workbench::more_items(left_out.len())} data-testid={handle("more-items", client)}
+                onclick={props.on_panel.reform(move |_| Panel::Client(client))}>{ words::items_left_out(left_out.len()) }</button>
+        }
+    });
+    let field = match data_type {
+        DataType::Plain => Some(cart::item_field(client, props.proposal.as_deref(), link)),
+        DataType::Set => Some(merging::item_field(client, draft, link)),
+        DataType::Counter => None,
+    };
+    let chips = shown.iter().map(|item| chip(client, item, link));
+    html! {
+        <div class="bar-value" role="group" aria-label={draft.values.about_value(page::labels::CART)}>
+            <>{ for rest }</>
+            <>{ for chips.chain(merging::last_seen(panel).filter(|_| !is_plain)) }</>
+            <>{ for field }</>
+        </div>
+    }
+}
+
+/// Returns how many of the newest items fit.
+fn fitting(items: &[Rc<str>], room: usize) -> usize {
+    let width = |count: usize| {
+        let chips: usize =
+            items.iter().rev().take(count).map(|item| item.chars().count() + CHIP).sum();
+        chips + if count < items.len() { CHIP } else { 0 }
+    };
+    (1..=items.len().min(room / CHIP)).rfind(|count| width(*count) <= room).unwrap_or(0)
 }

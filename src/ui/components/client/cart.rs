@@ -2,7 +2,7 @@
 
 use super::handle;
 use crate::app::{ClientMsg, Msg};
-use crate::text::page::{self, labels};
+use crate::text::page::{self, controls, labels};
 use crate::ui::browser;
 use crate::ui::components::icons::{Icon, icon};
 use crate::ui::link::AppLink;
@@ -15,14 +15,14 @@ pub(super) fn cart(client: u16, items: &[Rc<str>], has_field: bool, link: &AppLi
     html! {
         <div class="cart" role="group" aria-label={labels::CART}>
             { for items.iter().map(|item| chip(client, item, link)) }
-            { for has_field.then(|| item_field(client, link)) }
+            { for has_field.then(|| item_field(client, None, link)) }
         </div>
     }
 }
 
 /// Renders the field for a new item. It submits on Enter and on blur, so clicking Put includes the typed
 /// item.
-pub(super) fn item_field(client: u16, link: &AppLink) -> Html {
+pub(super) fn item_field(client: u16, proposal: Option<&str>, link: &AppLink) -> Html {
     let add = move |text: String| Msg::Client(client, ClientMsg::AddItem(text));
     let onsubmit = link.reads(move |event: SubmitEvent| {
         event.prevent_default();
@@ -35,9 +35,9 @@ pub(super) fn item_field(client: u16, link: &AppLink) -> Html {
         Some(add(text))
     });
     html! {
-        <form class="chip chip-add" {onsubmit}>
+        <form class={classes!("chip", "chip-add", proposal.map(|_| "has-proposal"))} {onsubmit}>
             <input class="chip-field" aria-label={labels::ADD_ITEM} maxlength="32"
-                placeholder={labels::ADD_ITEM_PLACEHOLDER} autocomplete="off" enterkeyhint="done"
+                placeholder={proposal.map_or_else(|| labels::ADD_ITEM_PLACEHOLDER.to_owned(), controls::proposal)} autocomplete="off" enterkeyhint="done"
                 data-testid={handle("add-item", client)} {onchange} />
         </form>
     }

@@ -5,7 +5,7 @@ use crate::app::{ClientMsg, ClusterMsg, Draft, IntentMsg, MoveWord, Msg};
 use crate::scene::conditions::ConditionPanel;
 use crate::scene::{ClientPanel, Knob};
 use crate::text::page::conditions as words;
-use crate::ui::attributes::aria_bool;
+use crate::ui::components::switch::Switch;
 use crate::ui::link::AppLink;
 use yew::prelude::*;
 
@@ -36,20 +36,14 @@ pub(super) fn controls(
         }
     });
     let toggle = sends(panel, IntentMsg::SetConditional(!is_on), link);
-    let conditional = switch(
-        handle("conditional", panel.id),
-        (condition.title, &condition.meaning),
-        is_on,
-        toggle,
-    );
+    let conditional = html! {
+        <Switch name={handle("conditional", panel.id)} title={condition.title} meaning={condition.meaning.to_string()} {is_on} on_press={toggle} />
+    };
     let local = condition.voters.as_ref().filter(|_| is_on).map(|voters| {
-        let toggle = link.sends(ClusterMsg::SetKnob(Knob::SerialConsistency, voters.other));
-        switch(
-            handle("local-serial", panel.id),
-            (words::LOCAL_SWITCH, &voters.meaning),
-            voters.is_local,
-            toggle,
-        )
+        html! {
+            <Switch name={handle("local-serial", panel.id)} title={words::LOCAL_SWITCH} meaning={voters.meaning.to_string()}
+                is_on={voters.is_local} on_press={link.sends(ClusterMsg::SetKnob(Knob::SerialConsistency, voters.other))} />
+        }
     });
     Some(html! {
         <div key="condition">
@@ -58,24 +52,6 @@ pub(super) fn controls(
             <div class="row">{ for serial.into_iter().chain(try_again(panel, link).filter(|_| has_buttons)) }</div>
         </div>
     })
-}
-
-fn switch(
-    id: impl Into<AttrValue>,
-    (title, meaning): (&'static str, &str),
-    is_on: bool,
-    onclick: Callback<MouseEvent>,
-) -> Html {
-    let id: AttrValue = id.into();
-    html! {
-        <button class="switch" role="switch" aria-checked={aria_bool(is_on)} data-testid={id} {onclick}>
-            <span class="switch-words">
-                <b>{ title }</b>
-                <span class="muted">{ meaning }</span>
-            </span>
-            <span class="switch-track" aria-hidden="true"></span>
-        </button>
-    }
 }
 
 pub(super) fn try_again(panel: &ClientPanel, link: &AppLink) -> Option<Html> {

@@ -5,7 +5,7 @@ use crate::app::{ClientMsg, Draft, MergeChoice, MoveWord, Msg};
 use crate::scene::{ClientPanel, Replaces, Sibling, ValueKind};
 use crate::text::page::{self, labels};
 use crate::text::values::controls as words;
-use crate::ui::components::clock::{sibling_text, time_stamp, version_clock};
+use crate::ui::components::clock::{VersionChip, sibling_text};
 use crate::ui::components::icons::{Icon, icon};
 use crate::ui::link::AppLink;
 use yew::prelude::*;
@@ -31,7 +31,7 @@ pub(super) fn siblings(
     }
 }
 
-pub(super) fn title(panel: &ClientPanel, draft: &Draft) -> String {
+fn title(panel: &ClientPanel, draft: &Draft) -> String {
     let count = panel.siblings.len();
     match draft.values {
         ValueKind::Numbers => words::siblings(count, panel.can_merge),
@@ -72,9 +72,7 @@ fn sibling_cart(
     html! {
         <div key={place} class="sibling-cart">
             <span class="sibling-author">{ page::written_by(&sibling.author) }</span>
-            <span class="sibling-items" translate="no">{ text }</span>
-            { version_clock(&sibling.clock) }
-            { time_stamp(sibling) }
+            <VersionChip sibling={sibling.clone()} />
             <button class="button is-small" hidden={!can_keep} aria-label={keep} {onclick}>{ labels::KEEP }</button>
         </div>
     }

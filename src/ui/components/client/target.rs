@@ -21,21 +21,7 @@ pub(super) fn key_field(client: u16, key: &Rc<str>, link: &AppLink) -> Html {
     }
 }
 
-/// Renders the client's coordinator as a button that moves on to the next node, with the whole list beside it.
-pub(super) fn stepper(
-    client: u16,
-    chosen: Option<u16>,
-    coordinators: &Rc<[NodeName]>,
-    link: &AppLink,
-) -> Html {
-    html! {
-        <div class="via-stepper">
-            { next_coordinator(client, chosen, coordinators, link) }
-            <CoordinatorChoice {client} {chosen} coordinators={coordinators.clone()} name="via-list" />
-        </div>
-    }
-}
-
+/// Renders the client's coordinator as a button that moves on to the next node.
 pub(super) fn next_coordinator(
     client: u16,
     chosen: Option<u16>,
@@ -59,9 +45,6 @@ pub(super) struct CoordinatorChoiceProps {
     /// `None` lets the client pick a node.
     pub chosen: Option<u16>,
     pub coordinators: Rc<[NodeName]>,
-    /// The test ID.
-    #[prop_or("coordinator")]
-    pub name: &'static str,
 }
 
 /// Renders the coordinator selector. A node that has left appears unselected, but rewinding selects it again.
@@ -83,7 +66,7 @@ pub(super) fn CoordinatorChoice(props: &CoordinatorChoiceProps) -> Html {
     html! {
         <label class="via">
             <span class="via-word">{ labels::VIA }</span>
-            <Choice label={labels::COORDINATOR} name={handle(props.name, client)} {chosen} {options}
+            <Choice label={labels::COORDINATOR} name={handle("coordinator", client)} {chosen} {options}
                 {on_choose} />
         </label>
     }

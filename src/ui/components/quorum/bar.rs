@@ -1,4 +1,4 @@
-//! The bar under the workbench's stage: N, W, R, the sloppy switch, the rule for conflicts and the guarantee.
+//! The quorum's part of the bar: N, W, R, the sloppy switch and the guarantee. Its menu has the rule for conflicts.
 
 use super::{answer_stepper, copies_stepper, is_w_or_r, level_choice, sloppy_switch};
 use crate::app::ClusterMsg;
@@ -6,6 +6,7 @@ use crate::app::change::ConflictPanel;
 use crate::scene::{CountRow, QuorumCount, QuorumPanel};
 use crate::text::page::{self, controls as words, labels};
 use crate::ui::attributes::aria_bool;
+use crate::ui::components::BarForm;
 use crate::ui::components::conflict_rule::ConflictChoice;
 use crate::ui::components::data::variant;
 use crate::ui::components::icons::{Icon, icon};
@@ -16,16 +17,6 @@ use yew::prelude::*;
 
 const GUARANTEE: &str = "guarantee";
 const MENU: &str = "quorum-menu";
-const CONFLICT_MENU: &str = "conflict-menu";
-
-/// Where the switch, the rule for conflicts and the guarantee are.
-#[derive(Clone, Copy, PartialEq)]
-pub(crate) enum RulesPlace {
-    Row,
-    Menu,
-    /// The menu's button names them, and this preset.
-    NamedMenu(&'static str),
-}
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct QuorumBarProps {
@@ -33,7 +24,10 @@ pub(crate) struct QuorumBarProps {
     /// Whether W and R are chosen by name, as in Cassandra.
     pub has_levels: bool,
     pub conflicts: Option<Rc<ConflictPanel>>,
-    pub rules_place: RulesPlace,
+    /// Why the sloppy switch has no effect.
+    pub idle_sloppy: Option<&'static str>,
+    pub preset: &'static str,
+    pub form: BarForm,
 }
 
 #[component]
@@ -41,24 +35,23 @@ pub(crate) fn QuorumBar(props: &QuorumBarProps) -> Html {
     let link = use_link();
     let panel = &props.panel;
     let has_classics = panel.n_by_center.is_empty();
-    let is_in_row = props.rules_place == RulesPlace::Row;
+    let is_in_row = props.form == BarForm::Desk;
     // A button that names the rules confirms the choice, so its menu needn't cover the stage.
-    let after_switch = matches!(props.rules_place, RulesPlace::NamedMenu(_))
-        .then(|| Callback::from(|_| menu::close(MENU)));
+    let after_switch =
+        (props.form == BarForm::Presenter).then(|| Callback::from(|_| menu::close(MENU)));
     let answers = panel.counts.iter().filter(|row| is_w_or_r(row)).map(|row| {
         if props.has_levels { level(row, &link) } else { answer_stepper(row.count, panel, &link) }
     });
     html! {
-        <div class="quorum-bar" role="group" aria-label={words::BAR} aria-describedby={GUARANTEE} data-testid="quorum-bar">
+        <div class="quorum-bar" role="group" aria-label={words::QUORUM} aria-describedby={GUARANTEE} data-testid="quorum-bar">
             <div class="quorum-row">
                 { copies_stepper(panel, &link) }
                 { for answers }
                 { menu_button(props) }
                 if is_in_row {
                     if panel.can_be_sloppy() {
-                        { sloppy_switch(words::SLOPPY, panel.sloppy, &link) }
+                        { sloppy_switch(words::SLOPPY, panel.sloppy, props.idle_sloppy, &link) }
                     }
-                    { for props.conflicts.as_ref().map(conflict_menu) }
                     { guarantee(panel) }
                 }
             </div>
@@ -70,54 +63,44 @@ pub(crate) fn QuorumBar(props: &QuorumBarProps) -> Html {
                     }
                     if !is_in_row {
                         if panel.can_be_sloppy() {
-                            <div onclick={after_switch}>{ sloppy_switch(labels::SLOPPY, panel.sloppy, &link) }</div>
+                            <div onclick={after_switch}>{ sloppy_switch(labels::SLOPPY, panel.sloppy, props.idle_sloppy, &link) }</div>
                         }
                         { guarantee(panel) }
                     }
                 </div>
-                if !is_in_row {
-                    { for props.conflicts.as_ref().map(|panel| conflict_items(panel, MENU)) }
-                }
+                { for props.conflicts.as_ref().map(conflicts) }
             </div>
         </div>
     }
 }
 
+/// Names the rules in force where the bar has room, and where nothing else does.
 fn menu_button(props: &QuorumBarProps) -> Html {
-    let panel = &props.panel;
-    let RulesPlace::NamedMenu(preset) = props.rules_place else {
-        let is_empty = props.rules_place == RulesPlace::Row && !panel.n_by_center.is_empty();
-        return html! {
-            <button class="button quorum-more" hidden={is_empty} popovertarget={MENU} aria-label={words::MORE_SETTINGS}
-                title={words::MORE_SETTINGS} data-testid="quorum-more">{ icon(Icon::More) }</button>
-        };
+    let (panel, conflicts) = (&props.panel, props.conflicts.as_ref());
+    let rules = match props.form {
+        BarForm::Presenter => {
+            let is_sloppy = (panel.can_be_sloppy() && !props.has_levels)
+                .then_some(panel.sloppy && props.idle_sloppy.is_none());
+            let is_last_write_wins = conflicts.is_some_and(|it| it.is_last_write_wins);
+            Some(page::presenter::rules(props.preset, is_sloppy, is_last_write_wins))
+        }
+        BarForm::Desk => conflicts.and_then(|it| it.changed_rule).map(String::from),
+        BarForm::Phone => None,
     };
-    let is_sloppy = (panel.can_be_sloppy() && !props.has_levels).then_some(panel.sloppy);
-    let is_last_write_wins = props.conflicts.as_ref().is_some_and(|it| it.is_last_write_wins);
+    let is_empty =
+        props.form == BarForm::Desk && !panel.n_by_center.is_empty() && conflicts.is_none();
     html! {
-        <button class="button opener named-rules" popovertarget={MENU} title={words::MORE_SETTINGS} data-testid="quorum-more">
-            { page::presenter::rules(preset, is_sloppy, is_last_write_wins) }
-        </button>
+        <button class={classes!("button", if rules.is_some() { "opener named-rules" } else { "quorum-more" })} hidden={is_empty}
+            popovertarget={MENU} aria-label={rules.is_none().then_some(words::MORE_SETTINGS)} title={words::MORE_SETTINGS}
+            data-testid="quorum-more">{ rules.map_or_else(|| icon(Icon::More), Html::from) }</button>
     }
 }
 
-fn conflict_menu(panel: &Rc<ConflictPanel>) -> Html {
-    html! {
-        <>
-            <button class="button opener conflict-rule" popovertarget={CONFLICT_MENU} title={words::CONFLICTS}
-                data-testid="conflict-rule">{ panel.label() }</button>
-            <div id={CONFLICT_MENU} popover="auto" class="menu menu-quorum" onkeydown={|event| menu::on_key(&event)}>
-                { conflict_items(panel, CONFLICT_MENU) }
-            </div>
-        </>
-    }
-}
-
-fn conflict_items(panel: &Rc<ConflictPanel>, menu: &'static str) -> Html {
+fn conflicts(panel: &Rc<ConflictPanel>) -> Html {
     html! {
         <div>
             <h2 class="menu-title">{ words::CONFLICTS }</h2>
-            <ConflictChoice panel={panel.clone()} {menu} />
+            <ConflictChoice panel={panel.clone()} menu={MENU} />
         </div>
     }
 }

@@ -1,0 +1,95 @@
+//! What the bar proposes, and what its switches do.
+
+use crate::app::{ClientMsg, ClusterMsg, FileMsg, IntentMsg, Model, Msg, TimeMsg, update};
+use crate::scene::{QuorumVerdict, Replaces, RequestKind, written_to};
+use crate::text::log::{self, ConflictCause, RequestSubject};
+use serde_json::json;
+use std::collections::BTreeSet;
+
+fn opened(link: &str) -> Model {
+    let mut model = Model::new();
+    update(&mut model, FileMsg::OpenText(link.to_owned()));
+    model
+}
+
+fn ask(model: &mut Model, client: u16, msg: ClientMsg) {
+    update(model, Msg::Client(client, msg));
+    update(model, TimeMsg::JumpToEnd);
+}
+
+fn blind(is_on: bool) -> ClientMsg {
+    ClientMsg::intent(IntentMsg::SetBlind(is_on))
+}
+
+#[test]
+fn no_two_puts_from_the_bar_look_alike() {
+    let mut model = opened("preset=cassandra");
+    for turn in 0..24 {
+        let client = u16::from(turn % 3 == 0);
+        let proposal = model.proposed_item(client);
+        ask(&mut model, client, ClientMsg::PUT_PROPOSED);
+        let cart = &model.drafts()[usize::from(client)].items;
+        assert!(proposal.is_none_or(|item| cart.last() == Some(&item)), "turn {turn}");
+        if turn % 5 == 0 {
+            ask(&mut model, 1 - client, ClientMsg::Get);
+        }
+    }
+    let carts = written_to(&model.history, &model.drafts()[0].key).map(log::value);
+    assert_eq!(BTreeSet::from_iter(carts).len(), 24);
+}
+
+#[test]
+fn a_cart_that_the_user_has_changed_goes_out_as_it_is() {
+    let mut model = opened("workbench");
+    assert_eq!(model.proposed_item(0), None);
+    ask(&mut model, 0, ClientMsg::AddItem("kelp".to_owned()));
+    ask(&mut model, 0, ClientMsg::PUT_PROPOSED);
+    assert!(model.proposed_item(0).is_some());
+    ask(&mut model, 0, ClientMsg::RemoveItem("kelp".to_owned()));
+    assert_eq!(model.proposed_item(0), None);
+    ask(&mut model, 0, ClientMsg::PUT_PROPOSED);
+    assert_eq!(model.drafts()[0].items, ["milk".into()]);
+}
+
+#[test]
+fn a_blind_client_replaces_nothing_until_its_switch_is_off() {
+    let mut model = opened("preset=riak&values=numbers");
+    ask(&mut model, 0, ClientMsg::Put);
+    ask(&mut model, 1, ClientMsg::Put);
+    ask(&mut model, 0, blind(true));
+    for siblings in [3, 4] {
+        assert_eq!(model.scene().clients[0].replaces, Replaces::Nothing);
+        ask(&mut model, 0, ClientMsg::Put);
+        assert_eq!(model.scene().versions.live, siblings);
+        let put = RequestSubject { client: "Alice", kind: RequestKind::Put, key: "x" };
+        let cause = log::conflict("", "x", 2, ConflictCause::NoContext(put));
+        let (headline, cause) =
+            (model.scene().headline.clone().unwrap().text, cause.split('.').next());
+        assert_eq!(headline.split('.').next(), cause);
+    }
+    ask(&mut model, 0, blind(false));
+    let Replaces::Seen(replaced) = model.scene().clients[0].replaces.clone() else { panic!() };
+    ask(&mut model, 0, ClientMsg::Put);
+    assert_eq!(usize::try_from(model.scene().versions.live), Ok(5 - replaced.len()));
+}
+
+#[test]
+fn sloppy_is_dimmed_exactly_where_it_cannot_save_a_put() {
+    let clusters = [json!({}), json!({"hinted_handoff": false}), json!({"preset": "cassandra"})];
+    for mut cluster in clusters {
+        cluster["nodes"] = json!(["A", "B", "C", "D", "E"]);
+        cluster["preference"] = json!({"*": ["A", "B", "C"]});
+        let file = json!({"version": 1, "cluster": cluster, "clients": ["Alice"], "script": []});
+        let mut model = opened(&file.to_string());
+        update(&mut model, ClusterMsg::SetSloppy(true));
+        for node in [1, 2] {
+            update(&mut model, ClusterMsg::Crash(node));
+        }
+        ask(&mut model, 0, ClientMsg::AskOnce(0, Box::new(ClientMsg::Put)));
+        let ended = model.history.world().clients()[0].ended.unwrap();
+        let is_saved = ended.outcome == crate::dynamo::message::Outcome::Ok;
+        assert_eq!(model.why_sloppy_is_idle().is_none(), is_saved, "{cluster}");
+        let verdict = model.scene().quorum.verdict;
+        assert_eq!(matches!(verdict, QuorumVerdict::SloppyOverlap { .. }), is_saved, "{cluster}");
+    }
+}

@@ -1,0 +1,98 @@
+//! The bar: what the user can do now. Every view has it, in the workbench, the presenter view and a large figure.
+
+use super::{App, PageMsg};
+use crate::app::{Draft, Panel};
+use crate::checked::narrow;
+use crate::scene::{ClientPanel, Scene};
+use crate::text::page::{self, controls as words};
+use crate::ui::components::icons::{Icon, icon};
+use crate::ui::components::{
+    BarClient, BarForm, ClientCard, QuorumBar, SplitSwitch, WaitMenu, seek, step_buttons,
+};
+use std::rc::Rc;
+use yew::prelude::*;
+
+impl App {
+    pub(super) fn bar_form(&self) -> BarForm {
+        match self.screen.is_phone {
+            _ if self.presents => BarForm::Presenter,
+            true => BarForm::Phone,
+            false => BarForm::Desk,
+        }
+    }
+
+    /// `last` ends the row of playback buttons.
+    pub(super) fn bar(&self, scene: &Scene, last: Html) -> Html {
+        let (form, position) = (self.bar_form(), self.model.position());
+        let waits =
+            (scene.in_flight == 0 && !scene.stage.nodes.is_empty() && !scene.waits.is_empty())
+                .then(|| page::waits(&scene.waits));
+        // A phone has these in the header's menu.
+        let faults = (form != BarForm::Phone).then(|| {
+            html! {
+                <>
+                    <SplitSwitch is_partitioned={scene.stage.is_partitioned} can_split={scene.coordinators.len() > 1} />
+                    <WaitMenu />
+                </>
+            }
+        });
+        html! {
+            <section class="bar" aria-label={words::BAR} data-form={<&str>::from(form)} data-testid="bar">
+                <div class="bar-clients">{ for self.bar_clients(scene, form) }</div>
+                <QuorumBar panel={scene.quorum.clone()} has_levels={self.model.has_levels()} idle_sloppy={self.model.why_sloppy_is_idle()}
+                    conflicts={self.model.conflict_panel()} preset={self.model.system().preset} {form} />
+                <div class="bar-time" role="group" aria-label={page::labels::TIME}>
+                    <>{ for faults }</>
+                    { step_buttons(position, form) }
+                    <>{ last }</>
+                </div>
+                <div class="bar-seek">{ for (form == BarForm::Desk).then(|| seek(position.now, &scene.timeline)) }</div>
+                <span class="flight-count muted">{ waits }</span>
+            </section>
+        }
+    }
+
+    fn bar_clients(&self, scene: &Scene, form: BarForm) -> impl Iterator<Item = Html> {
+        let count = scene.clients.len();
+        let only = (form == BarForm::Phone).then(|| usize::from(self.phone_client) % count.max(1));
+        let room = match form {
+            BarForm::Desk if count <= 2 => 20,
+            BarForm::Phone => 18,
+            _ => 16,
+        };
+        let clients = scene.clients.iter().zip(self.model.drafts()).enumerate();
+        clients.filter(move |(at, _)| only.is_none_or(|it| it == *at)).map(move |(at, (panel, draft))| {
+            let next = only.filter(|_| count > 1).map(|_| &scene.clients[(at + 1) % count]);
+            // On a phone, one element serves all clients, so that its button for the next keeps the focus.
+            let key = if only.is_some() { 0 } else { at };
+            html! {
+                <BarClient {key} panel={panel.clone()} draft={draft.clone()} coordinators={scene.coordinators.clone()}
+                    proposal={self.model.proposed_item(narrow(at))} {form} {room} has_conflict={scene.versions.live > 1}
+                    is_open={self.model.panel() == Panel::Client(panel.id)} on_panel={&self.callbacks.on_panel}>
+                    { for next.map(|next| self.turn_button(next)) }
+                </BarClient>
+            }
+        })
+    }
+
+    fn turn_button(&self, next: &ClientPanel) -> Html {
+        let (id, label) = (next.id, words::turn_to(&next.name));
+        html! {
+            <button class="button bar-turn" aria-label={label.clone()} title={label} data-testid={format!("turn-to-{id}")}
+                onclick={self.callbacks.on_page.reform(move |_| PageMsg::TurnTo(id))}>
+                { icon(Icon::Swap) }<span translate="no">{ next.name.clone() }</span>
+            </button>
+        }
+    }
+
+    /// Renders each client's panel. Only the open one shows.
+    pub(super) fn client_panels(&self, scene: &Scene) -> Html {
+        let card = |(client, draft): (&Rc<ClientPanel>, &Rc<Draft>)| {
+            html! {
+                <ClientCard key={client.name.clone()} panel={client.clone()} draft={draft.clone()} bar={self.bar_form()}
+                    coordinators={scene.coordinators.clone()} is_shown={self.model.panel() == Panel::Client(client.id)} />
+            }
+        };
+        html! { <div class="cards">{ for scene.clients.iter().zip(self.model.drafts()).map(card) }</div> }
+    }
+}

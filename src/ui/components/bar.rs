@@ -1,0 +1,49 @@
+//! The bar's forms, and its buttons that belong to no client.
+
+use crate::app::ClusterMsg;
+use crate::text::page::{controls as words, labels};
+use crate::ui::link::use_link;
+use yew::prelude::*;
+
+/// How much room the bar has. A client's panel offers what the bar leaves out.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr)]
+#[strum(serialize_all = "kebab-case")]
+pub(crate) enum BarForm {
+    /// Two rows, with every client.
+    Desk,
+    /// One client at a time.
+    Phone,
+    /// One row, in large type.
+    Presenter,
+}
+
+impl BarForm {
+    pub(crate) fn has_value(self) -> bool {
+        self != Self::Presenter
+    }
+
+    pub(crate) fn has_via(self) -> bool {
+        self == Self::Desk
+    }
+}
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct SplitSwitchProps {
+    pub is_partitioned: bool,
+    /// A single node can't be split.
+    pub can_split: bool,
+}
+
+/// Splits the network in two, or heals it. It's one button, so it keeps the focus.
+#[component]
+pub(crate) fn SplitSwitch(props: &SplitSwitchProps) -> Html {
+    let link = use_link();
+    let (name, label, title, msg) = match props.is_partitioned {
+        true => ("heal-all", labels::HEAL_ONE, labels::HEAL_TIP, ClusterMsg::HealPartitions),
+        false => ("split", words::SPLIT, words::SPLIT_TIP, ClusterMsg::SPLIT),
+    };
+    html! {
+        <button class={classes!("button", "bar-split", props.is_partitioned.then_some("heal-all"))} {title}
+            disabled={!props.is_partitioned && !props.can_split} data-testid={name} onclick={link.sends(msg)}>{ label }</button>
+    }
+}
