@@ -254,13 +254,16 @@ impl ClientCards<'_> {
             ClientResult::Stale
         };
         let mut values = client.held.get(&ended.key).into_iter().flat_map(|held| held.values());
-        let result = match values.any(|value| !matches!(value, Value::Cart(_))) {
+        let is_plain = values.any(|value| !matches!(value, Value::Cart(_)));
+        let result = match is_plain {
             true => page::old_value(&answered.join(", ")),
             false => page::client_result(&result, &answered.join(", ")),
         };
-        // Seen from afar, the old value says more than a line about what it lacks.
-        let carts =
-            read.into_iter().filter(|it| self.selection.presents() && !it.tombstone).collect();
+        // The old value says more than a line about what it lacks, if it's seen from afar or lacks no items.
+        let missed = self.index.stale.get(&ended.op).map(|it| it.missed.write);
+        let lacks_items = !is_plain && missed.and_then(|it| self.written(it)).is_some();
+        let shows_value = self.selection.presents() || !lacks_items && !self.purpose.is_lesson();
+        let carts = read.into_iter().filter(|it| shows_value && !it.tombstone).collect();
         CardText { why: why.unwrap_or_default(), carts, ..CardText::of(result, CardTone::Warning) }
     }
 

@@ -2,7 +2,7 @@
 
 use crate::app::{BranchMsg, ClientMsg, ClusterMsg, FileMsg, Model, Msg, TimeMsg, WaitMsg, update};
 use crate::dynamo::ids::NodeId;
-use crate::scene::{CardTone, Headline};
+use crate::scene::{CardTone, Headline, Mark};
 use crate::text::log::{self, Lapses};
 use crate::time::SimDuration;
 
@@ -94,4 +94,25 @@ fn playback_crosses_a_recorded_wait_in_moments() {
         update(&mut model, TimeMsg::Frame(16_667));
     }
     assert!(model.time >= before + TEN_DAYS, "{}", model.time);
+}
+
+#[test]
+fn a_stale_reads_headline_leads_with_its_value_and_the_card_shows_it() {
+    for length in [MINUTE, TEN_DAYS] {
+        let mut model = after_missed_delete();
+        wait(&mut model, length);
+        act(&mut model, ClusterMsg::Crash(0));
+        if length == MINUTE {
+            act(&mut model, ClusterMsg::Crash(1));
+            act(&mut model, ClusterMsg::SetQuorum { n: 3, r: 1, w: 2 });
+        }
+        act(&mut model, ClusterMsg::Restart(2));
+        update(&mut model, Msg::Client(1, ClientMsg::ChooseCoordinator(Some(2))));
+        act(&mut model, Msg::Client(1, ClientMsg::Get));
+        let text = headline(&model).text;
+        assert!(crate::text::page::workbench::split(&text).0.contains("“1”"), "{text}");
+        let scene = model.scene();
+        let has_value = |mark: &Mark| matches!(mark, Mark::Text(it) if it.text.ends_with('1'));
+        assert!(scene.stage.clients[1].marks.iter().any(has_value), "{text}");
+    }
 }

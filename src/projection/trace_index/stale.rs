@@ -44,13 +44,15 @@ impl TraceIndex {
             (self.missed(context.names, missed), context.nodes(&by_number(answered().collect())));
         let words = Wording { names: context.names, ledger: &self.ledger };
         let mut returned = read.record.iter().flat_map(|record| &record.siblings);
-        let text = match returned.find_map(|it| words.lost_tie(write.op, it.origin)) {
-            Some(tie) => log::stale_by_tie(&tie, &found),
-            None if is_simple => log::stale_read(&found, &what, missed.before, &names),
-            None => {
-                log::missed_write(context.names.client(read.client), &what, missed.before, &found)
-            }
+        let cause = match returned.find_map(|it| words.lost_tie(write.op, it.origin)) {
+            Some(tie) => tie,
+            None if is_simple => log::lacked_write(&names, &what, missed.before),
+            None => log::missed_write(&what, missed.before),
         };
+        let versions = read.record.iter().filter(|it| !it.is_deleted()).flat_map(|it| &it.siblings);
+        let values = Vec::from_iter(versions.map(|version| &version.value));
+        let (client, key) = (context.names.client(read.client), context.names.key(read.key));
+        let text = format!("{} {cause}", log::stale_result(client, key, &values));
         self.stale.insert(op, Stale { event: context.event, missed });
         self.push_landmark(context, Importance::Outcome, LandmarkKind::StaleRead, text);
     }

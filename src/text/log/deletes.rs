@@ -56,9 +56,9 @@ pub(crate) fn deleted_but_back<T: AsRef<str>>(
     missed: &[T],
 ) -> String {
     let noun = if tombstones == 1 { "tombstone" } else { "tombstones" };
-    let read = format!("Deleted, but back: the {noun} expired. {reader} reads {value}");
+    let read = format!("Deleted, but back: {reader} reads {value}. The {noun} expired");
     match missed {
         [] => format!("{read}."),
-        _ => format!("{read}, because {} missed the delete.", list(missed)),
+        _ => format!("{read}, and {} missed the delete.", list(missed)),
     }
 }

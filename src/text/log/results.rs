@@ -84,10 +84,33 @@ pub(crate) fn read_expired(ask: RequestSubject<'_>) -> String {
     format!("{} reads {}: it has expired.", ask.client, ask.key)
 }
 
-/// Reports a stale read without blaming nodes for the latest write. `found` is the line about its result.
-pub(crate) fn missed_write(client: &str, missed: &str, before: SimDuration, found: &str) -> String {
-    let when = if before == SimDuration::ZERO { "just".to_owned() } else { length(before) };
-    format!("Stale read: {client} missed {missed}. The write was saved {when} before. {found}")
+/// Returns the first sentence about a stale read. `values` is empty if it found nothing, or only tombstones.
+pub(crate) fn stale_result(client: &str, key: &str, values: &[&Value]) -> String {
+    let values = Vec::from_iter(values.iter().map(|value| quoted(value)));
+    let result = if values.is_empty() { "“not found”".to_owned() } else { list(&values) };
+    format!("Stale read of {key}: {client} gets {result}.")
+}
+
+fn time_before(before: SimDuration) -> String {
+    if before == SimDuration::ZERO { "just".to_owned() } else { length(before) }
+}
+
+/// Explains a stale read by the nodes that answered it.
+pub(crate) fn lacked_write<T: AsRef<str>>(
+    answered: &[T],
+    missed: &str,
+    before: SimDuration,
+) -> String {
+    let who = if answered.is_empty() { "The answer".to_owned() } else { list(answered) };
+    format!(
+        "{who} didn't have the latest write. {missed} was saved {} before.",
+        time_before(before)
+    )
+}
+
+/// Explains a stale read without blaming nodes for the latest write.
+pub(crate) fn missed_write(missed: &str, before: SimDuration) -> String {
+    format!("It missed {missed}, which was saved {} before.", time_before(before))
 }
 
 pub(crate) fn are_down<T: AsRef<str>>(nodes: &[T]) -> String {
@@ -150,9 +173,4 @@ pub(crate) const COUNTS_TWICE: &str = "counted more than once";
 
 pub(crate) fn counts_twice(node: &str) -> String {
     format!("{node} {COUNTS_TWICE}, as a stand-in.")
-}
-
-/// Reports a read that missed a write because that write lost a tie, not because a replica never got it.
-pub(crate) fn stale_by_tie(tie: &str, found: &str) -> String {
-    format!("Stale read: {tie} {found}")
 }

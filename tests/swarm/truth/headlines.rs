@@ -109,7 +109,7 @@ impl Moment<'_> {
             });
             return Some(("had it", holders.count() >= count.parse::<usize>().ok()?));
         }
-        if let Some(list) = between(sentence, "Stale read: ", " didn't have") {
+        if let Some(list) = between(sentence, "", " didn't have the latest") {
             return Some(("didn't have", self.had_missed(&self.nodes(list)?, op?)?));
         }
         if let Some((node, count)) =
