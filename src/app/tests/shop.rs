@@ -92,3 +92,23 @@ fn the_shop_closes_before_the_run_is_full() {
     }
     assert!(tenths < 900 && !model.notices().is_empty());
 }
+
+#[test]
+fn nodes_that_leave_together_are_reported_together() {
+    let mut model = Model::new();
+    update(&mut model, FileMsg::OpenText("preset=riak&nodes=9".to_owned()));
+    update(&mut model, ShopMsg::Open(Traffic::default()));
+    watch(&mut model, 10);
+    update(&mut model, TimeMsg::Pause);
+    for node in 6..9 {
+        update(&mut model, ClusterMsg::Leave(node));
+    }
+    update(&mut model, TimeMsg::Play);
+    watch(&mut model, 50);
+    assert_eq!(model.history.world().cluster().view.members.len(), 6);
+    let scene = model.scene();
+    let headline = &scene.headline.as_ref().expect("a headline").text;
+    assert!(headline.starts_with(&crate::text::log::list(&["G", "H", "I"])), "{headline}");
+    let marks = &scene.strip.as_ref().expect("a strip").marks;
+    assert!(matches!(&marks[..], [only] if only.lines.concat().contains('3')), "{marks:?}");
+}

@@ -1,6 +1,7 @@
 //! The faults and changes of settings that the strip marks.
 
 use crate::checked::narrow;
+use crate::dynamo::ids::{NodeId, by_number};
 use crate::projection::typeset::Font;
 use crate::projection::view::Selection;
 use crate::scene::StripMark;
@@ -10,6 +11,7 @@ use crate::sim::traffic::Second;
 use crate::text::page::shop as words;
 use crate::text::width::wrap;
 use crate::time::SimTime;
+use std::borrow::Cow;
 use std::ops::Range;
 
 /// The font size of a mark's label in CSS pixels, as in `www/shop.css`.
@@ -17,7 +19,7 @@ const MARK_LETTERS: f64 = 12.5;
 
 pub(super) struct Change<'a> {
     pub at: SimTime,
-    pub command: &'a Command,
+    pub command: Cow<'a, Command>,
     /// Whether it changes other rules than the quorum.
     pub keeps_quorum: bool,
     text: String,
@@ -27,15 +29,20 @@ pub(super) struct Change<'a> {
 /// it last opened. The gap in the bars shows that, so it gets no mark.
 pub(super) fn changes(history: &History, count: usize) -> (Vec<Change<'_>>, SimTime) {
     let (mut policy, names) = (&history.beginning().cluster().policy, history.edge_world().names());
-    let (mut changes, mut opened_at, mut is_open) = (Vec::new(), None, false);
+    let (mut changes, mut opened_at, mut is_open) = (Vec::<Change<'_>>::new(), None, false);
     for logged in &history.commands()[..count] {
         let command = &*logged.command;
         if matches!(command, Command::Traffic(Some(_))) && !is_open {
             opened_at = Some(logged.at);
         } else if opened_at.is_some() {
-            let text = words::mark(names, command, policy);
             let keeps_quorum =
                 matches!(command, Command::Set(next) if next.quorum == policy.quorum);
+            // Marks at one time would hide each other.
+            let twin = changes.last().filter(|last| last.at == logged.at);
+            let both = twin.and_then(|last| combined(&last.command, command));
+            changes.pop_if(|_| both.is_some());
+            let command = both.map_or(Cow::Borrowed(command), Cow::Owned);
+            let text = words::mark(names, &command, policy);
             changes.extend(text.map(|text| Change { at: logged.at, command, keeps_quorum, text }));
         }
         match command {
@@ -45,6 +52,28 @@ pub(super) fn changes(history: &History, count: usize) -> (Vec<Change<'_>>, SimT
         }
     }
     (changes, opened_at.unwrap_or_default())
+}
+
+/// Returns one command for two that do the same to different nodes.
+fn combined(first: &Command, second: &Command) -> Option<Command> {
+    use Command::{Crash, Kill, Leave, Pause, Restart, Resume};
+    Some(match (first, second) {
+        (Crash(one) | Kill(one), Crash(two) | Kill(two)) => Kill([&one[..], two].concat()),
+        (Restart(one), Restart(two)) => Restart([&one[..], two].concat()),
+        (Pause(one), Pause(two)) => Pause([&one[..], two].concat()),
+        (Resume(one), Resume(two)) => Resume([&one[..], two].concat()),
+        (Leave(one), Leave(two)) => Leave([&one[..], two].concat()),
+        _ => return None,
+    })
+}
+
+/// Returns the nodes that the latest changes told to leave, if nothing else came between.
+pub(super) fn last_leavers(changes: &[Change<'_>]) -> Vec<NodeId> {
+    let leaves = changes.iter().rev().map_while(|change| match &*change.command {
+        Command::Leave(nodes) => Some(nodes),
+        _ => None,
+    });
+    by_number(leaves.flatten().copied().collect())
 }
 
 /// Places the changes within these seconds. A label ends before the next mark, on two lines if it must.
@@ -85,7 +114,7 @@ mod tests {
     fn a_label_wraps_or_goes_before_it_would_cover_other_seconds() {
         let changes = [1, 14, 15].map(|second| Change {
             at: SimTime(second * 1_000_000),
-            command: &Command::Heal,
+            command: Cow::Owned(Command::Heal),
             keeps_quorum: false,
             text: "N = 12, R = 1, W = 1".to_owned(),
         });

@@ -26,6 +26,8 @@ pub(super) struct Story<'a> {
     pub shop: &'a Shop,
     /// The last command that the strip marks.
     pub change: Option<&'a Command>,
+    /// The nodes that the latest changes told to leave.
+    pub leavers: Vec<NodeId>,
     /// The visits since then. `None` if it's too early to tell, or a lesson is asking.
     pub totals: Option<&'a Totals>,
     /// The seconds at which `totals` begin and end.
@@ -121,6 +123,14 @@ impl Story<'_> {
             _ if !paused.is_empty() => State::Paused(self.named(&paused)),
             Some(Command::Restart(nodes) | Command::Resume(nodes)) if !nodes.is_empty() => {
                 State::Back(self.named(nodes))
+            }
+            Some(Command::Leave(_)) if !self.leavers.is_empty() => {
+                let has_left =
+                    |node: &NodeId| member_status(self.world(), *node) == MemberStatus::Left;
+                match self.leavers.iter().all(has_left) {
+                    true => State::Left(self.named(&self.leavers)),
+                    false => State::Leaving(self.named(&self.leavers)),
+                }
             }
             Some(Command::Heal | Command::HealEnds(_)) => State::Healed,
             Some(Command::Set(_)) if quorum.centers.has_any() => {

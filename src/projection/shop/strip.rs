@@ -1,7 +1,7 @@
 //! Builds the strip and the headline from the shop's totals. Only the newest seconds change between frames, so
 //! the rest are reused.
 
-use super::marks::{changes, marks};
+use super::marks::{changes, last_leavers, marks};
 use super::story::Story;
 use crate::checked::saturate;
 use crate::projection::load;
@@ -100,7 +100,8 @@ impl StripCache {
                     Story {
                         history,
                         shop,
-                        change: changes.last().filter(|it| !it.keeps_quorum).map(|it| it.command),
+                        change: changes.last().filter(|it| !it.keeps_quorum).map(|it| &*it.command),
+                        leavers: last_leavers(&changes),
                         totals: Some(&totals)
                             .filter(|_| !counted.is_empty() && !selection.hides_verdict),
                         seconds: (counted.start, counted.end),

@@ -93,6 +93,8 @@ pub(crate) enum State<'a> {
     /// With the nodes that are down besides.
     Split(Vec<&'a str>),
     Back(Vec<&'a str>),
+    Leaving(Vec<&'a str>),
+    Left(Vec<&'a str>),
     Healed,
     Quorum {
         r: Level,
@@ -178,6 +180,9 @@ impl State<'_> {
             Self::Paused(nodes) => are(nodes, "paused"),
             Self::DownOrPaused(nodes) => are(nodes, "down or paused"),
             Self::Back(nodes) => are(nodes, "back"),
+            Self::Leaving(nodes) => are(nodes, "leaving"),
+            Self::Left(nodes) if nodes.len() > 3 => format!("{} nodes left", nodes.len()),
+            Self::Left(nodes) => format!("{} left", log::list(nodes)),
             Self::Split(down) if down.is_empty() => "The network is split".to_owned(),
             Self::Split(down) => format!("{} and the network is split", are(down, "down")),
             Self::Healed => "The network is whole again".to_owned(),
