@@ -236,6 +236,10 @@ impl Model {
                 if has_change { DemoState::Changed } else { DemoState::Left }
             }
             Some(_) if demo.until.is_some() && self.visit.is_none() => DemoState::Playing,
+            // The cue's label names an action that has already happened.
+            Some(cue) if self.has_acted_between(demo.stops[cue], here) => {
+                DemoState::Waiting(words::RESUME.into())
+            }
             Some(cue) => DemoState::Waiting(Rc::clone(&demo.labels[cue])),
             None => DemoState::Over,
         };
@@ -260,6 +264,10 @@ impl Model {
             _ => slot.untitled.clone(),
         };
         Some(DemoPanel { slot, title, state, question, remarks, way_back })
+    }
+
+    fn has_acted_between(&self, from: Stop, to: Stop) -> bool {
+        self.history.commands().iter().any(|it| (from.cursor..to.cursor).contains(&it.after))
     }
 
     /// Returns the view in which the run opens on this screen.

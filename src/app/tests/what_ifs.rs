@@ -5,7 +5,7 @@ use super::live::click;
 use crate::app::examples::LECTURE;
 use crate::app::lectures::state::DemoState;
 use crate::app::state::run::played;
-use crate::app::{ClusterMsg, Model, TimeMsg, update};
+use crate::app::{ClusterMsg, FileMsg, Model, TimeMsg, update};
 use crate::check::contrast::{Contrast, Ending};
 use crate::check::why::Answer;
 use crate::dynamo::ids::OpId;
@@ -73,4 +73,19 @@ fn a_corrected_clock_replays_the_write_that_it_stamped() {
 fn a_demo_with_traffic_compares_its_visits() {
     let contrast = ending(changed("shop", ClusterMsg::SetSloppy(true)));
     assert!(matches!(contrast, Contrast::Visits(both) if both[1].not_saved < both[0].not_saved));
+}
+
+#[test]
+fn a_scene_never_offers_an_action_that_has_happened() {
+    let state = |at: u64| {
+        let mut model = Model::new();
+        update(&mut model, FileMsg::OpenText(format!("example=handoff&at={at}")));
+        let is_up = model.history.world().hosts()[2].health == crate::sim::world::Health::Up;
+        (is_up, model.demo_panel().expect("a demo").state)
+    };
+    let [(was_up, before), (is_up, after)] = [299_000, 400_000].map(state);
+    assert!(!was_up && is_up);
+    assert!(
+        matches!((&before, &after), (DemoState::Waiting(one), DemoState::Waiting(two)) if one != two)
+    );
 }

@@ -140,6 +140,7 @@ pub const AGAIN: &str = "Replay scene";
 pub(crate) const BACK: &str = "Back to the scene";
 pub(crate) const BACK_TO_LESSON: &str = "Back to the lesson";
 pub const SKIP: &str = "Skip ahead";
+pub(crate) const RESUME: &str = "Continue";
 
 /// Prefixes a scene's title with its number. `number` is zero-based.
 pub fn numbered(number: usize, title: &str) -> String {
