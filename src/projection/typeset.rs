@@ -4,7 +4,7 @@ use crate::checked::truncate;
 use crate::scene::{Anchor, Area, HeldValue, Label, Point, Role};
 use crate::text::excerpt::{could_mean, excerpt};
 use crate::text::page;
-use crate::text::short_names::ShortNames;
+use crate::text::short_names::{ShortNames, is_numbered_word};
 use crate::text::width::{Weight, shortened, width, without_middle, wrap};
 use std::rc::Rc;
 
@@ -96,10 +96,15 @@ impl Font {
     /// Works like [`Self::fitted_name`], but never returns what could be another of `names`.
     pub(crate) fn name_among(self, name: &str, names: &ShortNames, room: i32) -> String {
         let cut = self.fitted_name(name, room);
-        if cut == name || !cut.is_empty() && names.is_clear(&cut, name) {
+        if cut == name {
             return cut;
         }
-        names.forms(name).iter().find(|it| self.width(it) <= room).cloned().unwrap_or_default()
+        let form = || names.forms(name).iter().find(|it| self.width(it) <= room).cloned();
+        let clear_cut = Some(cut).filter(|cut| !cut.is_empty() && names.is_clear(cut, name));
+        // "C1" reads better than "Cli…t 1".
+        let short =
+            if is_numbered_word(name) { form().or(clear_cut) } else { clear_cut.or_else(form) };
+        short.unwrap_or_default()
     }
 
     /// Works like [`Self::shortened`], but never returns what could be another of `all`.
@@ -156,6 +161,20 @@ mod tests {
     use super::*;
 
     const FONT: Font = Font { size: 10.0, weight: 600 };
+
+    #[test]
+    fn a_numbered_name_keeps_its_number_and_is_never_cut_in_the_middle() {
+        for all in [&["Client 1", "Client 2"][..], &["Alice", "Client 12"], &["node7", "node8"]] {
+            let (names, name) = (ShortNames::of(all.iter().copied()), all[1]);
+            for room in FONT.width("C12")..FONT.width(name) - 1 {
+                let short = FONT.name_among(name, &names, room);
+                assert!(
+                    !short.contains('…') && short.ends_with(&name[name.len() - 1..]),
+                    "{short}"
+                );
+            }
+        }
+    }
 
     #[test]
     fn a_cart_wraps_and_counts_the_items_that_it_hides() {

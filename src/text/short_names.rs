@@ -69,6 +69,13 @@ impl ShortNames {
     }
 }
 
+/// Returns true for one word and a number, such as "Client 1" or "node12".
+pub(crate) fn is_numbered_word(name: &str) -> bool {
+    let digits = number(name);
+    let word = name[..name.len() - digits.len()].trim_end_matches(is_separator);
+    !digits.is_empty() && !word.is_empty() && word.chars().all(char::is_alphabetic)
+}
+
 fn all_forms(names: &[Rc<str>]) -> Vec<Vec<String>> {
     let split = Vec::from_iter(names.iter().map(|name| words(name)));
     let cores = Vec::from_iter(split.iter().map(|own| core(own, &split)));
