@@ -128,7 +128,9 @@ impl Series {
     }
 
     fn slide(&self) -> Slide {
-        Slide::new(self.style.clone(), Some(self.start), self.first_event)
+        let mut slide = Slide::new(self.style.clone(), Some(self.start), self.first_event);
+        slide.is_film = self.kind != SeriesKind::Steps;
+        slide
     }
 
     pub fn last_picture(&self) -> Picture {
@@ -236,6 +238,7 @@ mod tests {
     use crate::export::{Figure, Look, Resvg, slide};
     use crate::scenario;
     use crate::scene::StageView;
+    use crate::sim::trace::TraceKind;
     use crate::text::log;
 
     const PUT: &str = r#"{"put": {"client": "Alice", "key": "k", "value": ["milk"], "via": "A"}}, {"advance": "200ms"}"#;
@@ -422,9 +425,60 @@ mod tests {
             count += 1;
         }
         assert!(count > 20);
-        let still = resvg.rgba(&viewed(&history, StageView::Ring, slide), [1_280, 720]).unwrap();
+        let still = viewed(&history, StageView::Ring, |view| {
+            let mut film = Slide::new(Look::White.into(), None, 0);
+            film.is_film = true;
+            film.make_room(view);
+            film.draw(view, None)
+        });
+        assert_eq!(still.title, viewed(&history, StageView::Ring, slide).title);
+        let still = resvg.rgba(&still, [1_280, 720]).unwrap();
         let error =
             screen.as_flattened().iter().zip(still).map(|(it, exact)| it.abs_diff(exact)).max();
         assert!(error <= Some(15), "{error:?}");
+    }
+
+    #[test]
+    fn an_animations_ring_fills_most_of_the_stages_height() {
+        let series = plan(SeriesKind::RunGif, &run(&[PUT]), StageView::Ring).unwrap();
+        for stage in each(&series, |slide, view| slide.scene(view).stage) {
+            let middles = Vec::from_iter(stage.nodes.iter().map(|node| node.area.middle()));
+            // Of six evenly spaced nodes, the first and the fourth are opposite.
+            let across = f64::from(middles[0].x - middles[3].x)
+                .hypot(f64::from(middles[0].y - middles[3].y));
+            assert!(across > 0.75 * f64::from(stage.size.height), "{across} of {:?}", stage.size);
+        }
+    }
+
+    #[test]
+    fn a_captions_small_print_keeps_away_from_the_bottom_edge() {
+        let other = PUT.replace(r#""k""#, r#""plums""#);
+        for history in [run(&[PUT]), run(&[&other, PUT])] {
+            let picture =
+                plan(SeriesKind::Steps, &history, StageView::Ring).unwrap().last_picture();
+            for figure in &picture.figures {
+                let Figure::Text(label, _) = figure else { continue };
+                let is_small_print = label.anchor == crate::scene::Anchor::End;
+                let gap = picture.size.height - label.area.bottom();
+                assert!(!is_small_print || gap > label.size * 3 / 4, "{}", label.text);
+            }
+        }
+    }
+
+    #[test]
+    fn a_caption_names_a_dropped_message_once() {
+        let rule = r#"{"link": {"from": "A", "to": "C", "drop": true}}"#;
+        let history = run(&[rule, PUT]);
+        let mut losses = history.trace().iter().filter(|it| matches!(it.kind, TraceKind::Lost(..)));
+        let event = losses.next().expect("a drop").number;
+        let lines = crate::projection::whole_log(&history);
+        let line = &lines.iter().find(|line| line.event == event).expect("its line").text;
+        let step = plan(SeriesKind::Steps, &history, StageView::Ring).unwrap().last_picture();
+        let still = viewed(&history, StageView::Ring, |view| {
+            crate::export::stage::for_slide(view, Look::White.into())
+        });
+        for picture in [step, still] {
+            assert_eq!(picture.title.matches(&**line).count(), 1, "{}", picture.title);
+        }
     }
 }

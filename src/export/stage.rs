@@ -9,7 +9,7 @@ use super::{Look, Paint, Picture};
 use crate::projection::{SceneCache, Selection, View};
 use crate::scene::{
     Anchor, Area, Extras, FlightGlyph, FlightShape, FlightStatus, HistoryFocus, LinkFate, Piece,
-    Point, Purpose, Scene, SequenceFocus, Shape, Size, Stage, StageNeeds,
+    Point, Purpose, Scene, SequenceFocus, Shape, Size, Stage, StageNeeds, StageView,
 };
 use crate::text::log;
 use crate::time::SimTime;
@@ -78,6 +78,8 @@ pub(super) struct Slide {
     /// The width that a still's story needs beyond 16:9.
     widening: i32,
     names_key: bool,
+    /// Whether it's an animation, which people watch from afar instead of reading it.
+    pub is_film: bool,
 }
 
 impl Slide {
@@ -87,7 +89,16 @@ impl Slide {
             HistoryFocus { is_editable: false, has_caption: false, ..style.history.clone() };
         let sequence = SequenceFocus { series_start, first_event, ..SequenceFocus::default() };
         cache.show(Extras { history, sequence, purpose: Purpose::Slide, ..Extras::default() });
-        Self { cache, style, unit: 0, spare: 0, outer_unit: 0, widening: 0, names_key: false }
+        Self {
+            cache,
+            style,
+            unit: 0,
+            spare: 0,
+            outer_unit: 0,
+            widening: 0,
+            names_key: false,
+            is_film: false,
+        }
     }
 
     /// Grows until it also holds this moment, because a slide can't scroll.
@@ -137,10 +148,13 @@ impl Slide {
     }
 
     fn selection(&self, view: &View<'_>) -> Selection {
+        // The presenter view's ring takes the whole height.
+        let presents = self.is_film && view.selection.view == StageView::Ring;
+        let least_letters = if presents { self.unit / 5 } else { 0 };
         Selection {
             stage: Size { width: self.width(), height: self.room() - self.spare },
-            is_large: false,
-            needs: StageNeeds::default(),
+            is_large: presents,
+            needs: StageNeeds { controls: false, least_letters },
             offers_settings: false,
             node: None,
             message: None,

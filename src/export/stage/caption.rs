@@ -46,21 +46,27 @@ pub(super) fn draw(
     let (right, middle) = (out.size.width - margin, top + height(unit) / 2);
     let rule = [Point { x: margin, y: top }, Point { x: right, y: top }];
     out.line(&rule, Paint::line(colors.tint(colors.muted, 45), 10));
-    let at = Point { x: right, y: middle };
-    let mut left = right;
+    let (size, mut left) = (small_print(unit), right);
+    let mut rules = Vec::new();
     if let Some(policy) = policy {
-        let (counts, size) =
-            ((policy.quorum.n, policy.quorum.r, policy.quorum.w), small_print(unit));
-        let quorum = label(&page::lesson::quorum(counts), at, Anchor::End, size);
-        if let Some(mode) = policy.effective_mode() {
-            let below = Point { y: middle + size * 6 / 5, ..at };
-            out.text(&label(page::quorum_mode(mode), below, Anchor::End, size), colors.muted);
-        }
-        out.text(&quorum, colors.muted);
-        left = quorum.area.left;
+        rules.push(page::lesson::quorum((policy.quorum.n, policy.quorum.r, policy.quorum.w)));
+        rules.extend(policy.effective_mode().map(|mode| page::quorum_mode(mode).to_owned()));
     }
+    // The band has room for two lines of small print.
+    if key.is_some() && rules.len() > 1 {
+        rules = vec![rules.join(page::export::BETWEEN_RULES)];
+    }
+    let (lines, step) = (narrow::<i32>(rules.len()) + i32::from(key.is_some()), size * 6 / 5);
+    let mut y = middle - step * (lines - 1) / 2;
     if let Some(key) = key {
-        left = left.min(name_key(out, key, middle - small_print(unit) * 6 / 5, unit, colors));
+        left = name_key(out, key, y, unit, colors);
+        y += step;
+    }
+    for line in &rules {
+        let line = label(line, Point { x: right, y }, Anchor::End, size);
+        out.text(&line, colors.muted);
+        left = left.min(line.area.left);
+        y += step;
     }
     let Some(headline) = &scene.headline else { return };
     let ink = match headline.tone {

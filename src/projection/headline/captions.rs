@@ -5,11 +5,14 @@ use crate::dynamo::ids::{KeyId, OpId};
 use crate::projection::trace_index::Subject;
 use crate::scene::{CardTone, Headline};
 use crate::sim::command::Command;
+use crate::sim::flight::Loss;
 use crate::sim::trace::{TraceKind, find};
 use crate::text::page::export as words;
 
 /// A line's request is looked for among this many of the latest.
 const REQUESTS_MAX: usize = 64;
+/// A caption has room for this many dropped messages.
+const DROPS_MAX: usize = 2;
 
 impl Headlines<'_> {
     /// Returns the current headline, for a picture of the key. If it's about another key, it says so.
@@ -28,7 +31,33 @@ impl Headlines<'_> {
             self.of_request(ended.max()?.1)
         };
         let replaced = self.is_other(self.current_key()).then(last_result).flatten();
-        replaced.or_else(|| self.beside_key(name))
+        let caption = replaced.or_else(|| self.beside_key(name))?;
+        let request = self.index.ledger.before(world.next_op()).next_back();
+        let mut since =
+            self.history.done().iter().rev().take_while(|it| it.command.request().is_none());
+        let is_latest =
+            since.all(|it| matches!(*it.command, Command::Drop(_) | Command::Deliver(_)));
+        Some(match request.filter(|it| is_latest && it.key == self.key.id) {
+            Some(request) => self.with_drops(caption, request.invoked_event),
+            None => caption,
+        })
+    }
+
+    /// Adds the messages that were dropped on purpose since this trace event. A slide has no log to show them.
+    fn with_drops(self, caption: Headline, event: u32) -> Headline {
+        let past = self.past();
+        let drops = past[past.partition_point(|line| line.event < event)..].iter().filter(|line| {
+            matches!(find(self.history.trace(), line.event).map(|it| &it.kind),
+                Some(TraceKind::Lost(flight, Loss::Dropped)) if !flight.envelope.message.kind().is_background())
+        });
+        drops.take(DROPS_MAX).fold(caption, |caption, line| {
+            match caption.text.contains(&*line.text) {
+                true => caption,
+                false => {
+                    Headline { text: format!("{} {}", caption.text, line.text).into(), ..caption }
+                }
+            }
+        })
     }
 
     /// Returns the caption of the step whose command is this trace event. `name` is set for a picture of one key.
@@ -65,7 +94,7 @@ impl Headlines<'_> {
                 joined(lines.fold(self.of_line(first), add), news)
             }
         };
-        Some(self.marked(caption, key, name.unwrap_or_default()))
+        Some(self.marked(self.with_drops(caption, event), key, name.unwrap_or_default()))
     }
 
     fn has_ended(self, op: OpId) -> bool {

@@ -103,3 +103,6 @@ pub(crate) fn other_key(headline: &str, shown: &str) -> String {
     let (first, rest) = super::workbench::split(headline);
     format!("{first} The picture shows another key, {shown}.{rest}")
 }
+
+/// Separates the quorum from its mode on one line.
+pub(crate) const BETWEEN_RULES: &str = " · ";
