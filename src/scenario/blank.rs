@@ -7,6 +7,7 @@ use super::{json, letter_name, parse};
 use crate::dynamo::policy::{Placement, Policy, System, Topology};
 use crate::sim::command::Seed;
 use crate::sim::names::without_overrides;
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 /// Overrides for [`blank_from`]. `None` keeps the original setting.
@@ -37,7 +38,7 @@ pub fn blank_from(scenario: &Scenario, changes: Changes<'_>) -> Result<Scenario,
     }
     if let Some(preset) = changes.preset {
         // Another system places tokens its own way, unless the file lists them.
-        if cluster.tokens.is_none() && preset != scenario.preset() {
+        if !lists_tokens(&cluster) && preset != scenario.preset() {
             cluster.drop_given_ring();
         }
         cluster = Cluster {
@@ -59,7 +60,7 @@ pub fn blank_from(scenario: &Scenario, changes: Changes<'_>) -> Result<Scenario,
             pin_keyspace(&mut cluster, policy, scenario);
         }
     }
-    if changes.virtual_nodes.is_some() {
+    if changes.virtual_nodes.is_some() && cluster.has_given_ring() {
         cluster.drop_given_ring();
     }
     if cluster.has_given_ring() {
@@ -94,7 +95,7 @@ pub fn blank_from(scenario: &Scenario, changes: Changes<'_>) -> Result<Scenario,
         center.clients.iter_mut().for_each(|names| names.retain(stays));
     }
     let seed = changes.seed.or(head.seed);
-    let shape = |it: &Cluster| (it.data_centers.is_some(), it.tokens.is_some());
+    let shape = |it: &Cluster| (it.data_centers.is_some(), lists_tokens(it));
     let is_reshaped = head.cluster.as_ref().is_some_and(|old| shape(old) != shape(&cluster));
     let mut file =
         File { cluster: Some(cluster), network, clients, seed, script: None, ..head.clone() };
@@ -171,6 +172,10 @@ pub(crate) fn blank_on_ring(
         lesson: None,
     };
     parse(&json::compact(&file)?)
+}
+
+fn lists_tokens(cluster: &Cluster) -> bool {
+    cluster.tokens.is_some() && !cluster.places_only_keys()
 }
 
 /// Writes out the settings that would otherwise adapt to the nodes and the distance.
@@ -257,6 +262,17 @@ impl Scenario {
             && let Some(position) = positions.remove(old)
         {
             positions.insert(new.to_owned(), position);
+        }
+        source
+    }
+
+    /// Returns a source for blank runs whose keys keep their given positions when they get new tokens.
+    pub(crate) fn keeping_positions(&self) -> Self {
+        let mut source = self.clone();
+        if let Some(cluster) = &mut source.head.cluster
+            && cluster.positions.is_some()
+        {
+            cluster.tokens = Some(BTreeMap::new());
         }
         source
     }

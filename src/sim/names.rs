@@ -66,6 +66,8 @@ pub struct Names {
     pub hash: KeyHash,
     /// The positions that the scenario gives to nodes and keys, by name.
     pub(crate) given_ring: Option<Rc<GivenRing>>,
+    /// The positions that the scenario gives to some keys, on a ring whose tokens the simulator places.
+    pub(crate) given_keys: Option<Rc<GivenRing>>,
     /// Where the nodes and clients are, if the cluster has data centers.
     pub(crate) data_centers: Option<Rc<DataCenters>>,
     /// Empty until the shop opens.
@@ -209,7 +211,22 @@ impl Names {
     pub fn position_of(&self, name: &str) -> Position {
         let name = composed(name);
         let hash = position_of(self.hash, &name);
-        self.given_ring.as_ref().map_or(hash, |given| given.key_position(&name, hash))
+        let given = self.given_ring.as_ref().or_else(|| self.listing(&name));
+        given.map_or(hash, |given| given.key_position(&name, hash))
+    }
+
+    /// Returns true if the scenario gives this key its position.
+    pub(crate) fn has_given_position(&self, name: &str) -> bool {
+        self.listing(name).is_some()
+    }
+
+    fn listing(&self, name: &str) -> Option<&Rc<GivenRing>> {
+        let given = self.given_positions()?;
+        given.positions.binary_search_by(|(key, _)| (**key).cmp(name)).ok().map(|_| given)
+    }
+
+    fn given_positions(&self) -> Option<&Rc<GivenRing>> {
+        self.given_ring.as_ref().or(self.given_keys.as_ref())
     }
 
     /// Returns a token's or key's position as the scenario numbers it, or `None` without a given ring.
@@ -225,7 +242,7 @@ impl Names {
     /// Returns the key to show by default: the first one used, or else the first with a given position. Keys
     /// of a fill or of the shop come last.
     pub(in crate::sim) fn first_key(&self, filled: &Filled) -> Option<&Rc<str>> {
-        let given = || self.given_ring.as_ref()?.positions.first().map(|(name, _)| name);
+        let given = || self.given_positions()?.positions.first().map(|(name, _)| name);
         let mut used = self.keys.iter().map(|(name, _)| name);
         let is_of_shop =
             |name: &str| !self.shoppers.is_empty() && traffic::cart_number(name).is_some();

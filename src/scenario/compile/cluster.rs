@@ -49,7 +49,11 @@ pub(super) fn setup(file: &File, problems: &mut Problems) -> Setup {
         policy.quorum = policy.quorum.at_most(most);
     }
     placement(cluster, &mut policy, nodes, problems);
-    names.given_ring = given_ring(cluster, &names, &mut policy, problems).map(Rc::new);
+    let given = given_ring(cluster, &names, &mut policy, problems).map(Rc::new);
+    match cluster.places_only_keys() {
+        true => names.given_keys = given,
+        false => names.given_ring = given,
+    }
     policy.count_replicas(usize::from(nodes));
     names.data_centers = data_centers(cluster, &names, &mut policy, problems).map(Rc::new);
     // The network's problems are reported after the cluster's.

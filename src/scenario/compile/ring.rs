@@ -13,14 +13,14 @@ use std::rc::Rc;
 
 const CLUSTER: Place<'_> = Place::Root.field("cluster");
 
-/// Returns the cluster's given ring, if it has one, and sets the policy's number of tokens to match.
+/// Returns the cluster's given positions, if it has any. A given ring also sets the policy's number of tokens.
 pub(super) fn given_ring(
     cluster: &Cluster,
     names: &Names,
     policy: &mut Policy,
     problems: &mut Problems,
 ) -> Option<GivenRing> {
-    if !cluster.has_given_ring() {
+    if !cluster.has_given_ring() && !cluster.places_only_keys() {
         return None;
     }
     let range @ RingRange { from, to } = cluster.ring.unwrap_or_default();
@@ -30,10 +30,14 @@ pub(super) fn given_ring(
         problems.error(&CLUSTER.field("ring"), sentence);
         return None;
     }
-    let tokens = cluster.tokens.as_ref().map(|given| tokens(given, range, names, problems));
+    let listed = cluster.tokens.as_ref().filter(|_| cluster.has_given_ring());
+    let tokens = listed.map(|given| tokens(given, range, names, problems));
     let positions = cluster.positions.as_ref().map(|given| positions(given, range, problems));
     let (tokens, positions) = (tokens.unwrap_or_default(), positions.unwrap_or_default());
     let ring = GivenRing { from, to, boundary: policy.boundary, tokens, positions };
+    if cluster.places_only_keys() {
+        return Some(ring);
+    }
     let nodes = names.nodes.len();
     if cluster.tokens.is_none() && ring.size() < nodes as u128 {
         let sentence =

@@ -111,7 +111,13 @@ policy_fields!(cluster);
 impl Cluster {
     /// Returns true if the file places the tokens, instead of the simulator.
     pub(in crate::scenario) fn has_given_ring(&self) -> bool {
-        self.ring.is_some() || self.tokens.is_some() || self.positions.is_some()
+        (self.ring.is_some() || self.tokens.is_some() || self.positions.is_some())
+            && !self.places_only_keys()
+    }
+
+    /// Returns true if the file gives some keys a position, and leaves the tokens to the simulator.
+    pub(in crate::scenario) fn places_only_keys(&self) -> bool {
+        self.positions.is_some() && self.tokens.as_ref().is_some_and(BTreeMap::is_empty)
     }
 
     /// Leaves the placement of tokens and keys to the simulator.
