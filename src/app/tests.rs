@@ -2,6 +2,7 @@
 //! not on navigation history or caching.
 
 mod badges;
+mod balance;
 mod bar;
 mod branches;
 mod captions;
@@ -26,6 +27,7 @@ mod puzzles;
 mod repairs;
 mod seats;
 mod shop;
+mod stored_carts;
 mod strip;
 mod textbook;
 mod time_moves_on;

@@ -263,7 +263,7 @@ fn change_cluster(model: &mut Model, msg: ClusterMsg) -> bool {
         ClusterMsg::ChangeShownKey => model.change_shown_key(),
         ClusterMsg::WipeShownKey => model.wipe_shown_key(),
         ClusterMsg::AddNode => model.add_node(),
-        ClusterMsg::Fill(count) => count > 0 && model.act(Command::Fill(count)),
+        ClusterMsg::Fill(count) => count > 0 && model.store_carts(count),
         ClusterMsg::Leave(node) => model.leave(node),
         ClusterMsg::Promote { node, fence } => model.act(Command::Promote(NodeId(node), fence)),
         ClusterMsg::Follow(node) => model.follow(node),

@@ -71,6 +71,8 @@ pub(super) struct NodeRow {
     /// Its percentage of the traffic's messages.
     pub load: Option<u32>,
     pub shows_key_count: bool,
+    /// How many keys it should store, while it has fewer after a wipe.
+    pub keys_due: Option<usize>,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -142,6 +144,10 @@ impl Facts {
             hops: Vec::new(),
             avoids_terms: selection.key_alias.is_some(),
         };
+        for row in facts.nodes.iter_mut().filter(|row| row.shows_key_count) {
+            row.keys_due =
+                super::key_count::after_wipe(history, NodeId(row.glyph.id)).map(|(_, due)| due);
+        }
         if history.edge_world().shop().is_some() {
             facts.clients.push(shoppers(&clients));
         }

@@ -170,6 +170,7 @@ impl NodeReader<'_> {
             errands: Vec::new(),
             load: if has_load { super::shop::load_percent(self.world, id) } else { None },
             shows_key_count: !self.shows_load && !self.is_lesson,
+            keys_due: None,
         }
     }
 

@@ -88,6 +88,8 @@ pub struct TraceIndex {
     pub ledger: Ledger,
     /// What each key held before its first operation.
     seeds: BTreeMap<KeyId, Seed>,
+    /// The blank carts since the last fill. The next one reports them as its own.
+    blank_carts: usize,
     pub stale: BTreeMap<OpId, Stale>,
     /// The verdicts on the other reads.
     odd_reads: BTreeMap<OpId, Finding>,
@@ -166,6 +168,7 @@ impl TraceIndex {
             operations: BTreeMap::new(),
             ledger: Ledger::default(),
             seeds: BTreeMap::new(),
+            blank_carts: 0,
             stale: BTreeMap::new(),
             odd_reads: BTreeMap::new(),
             withholds_verdicts: false,

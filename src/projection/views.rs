@@ -27,6 +27,7 @@ use super::view::Selection;
 use crate::dynamo::ids::{Key, OpId};
 use crate::scene::{Chart, Extras, Omissions, StageView, ValueKind};
 use crate::sim::history::History;
+use crate::sim::preview::TypicalLoads;
 use crate::text::page::view_limits as words;
 use crate::time::SimTime;
 pub(super) use gossip::next_change;
@@ -83,6 +84,7 @@ impl<K: PartialEq, V: Clone> Memo<K, V> {
 pub(super) struct ViewCache {
     ring: RingCache,
     load: load::LoadCache,
+    typical_loads: TypicalLoads,
     history: history::HistoryCache,
     sequence: sequence::SequenceCache,
 }
@@ -107,7 +109,7 @@ pub(super) fn draw(
         StageView::Keys if !has_ring(world) => {
             Some(notice::draw(stage, words::LEADER_HAS_ALL_KEYS))
         }
-        StageView::Keys => keys::draw(moment, stage),
+        StageView::Keys => keys::draw(moment, stage, &mut cache.typical_loads),
         StageView::Repair if !has_ring(world) => {
             Some(notice::draw(stage, words::LEADER_HAS_NO_TREES))
         }

@@ -11,6 +11,7 @@ use super::error::Problem;
 use super::format::Action;
 use super::format::{File, RunUntil, Step, Until};
 use super::json;
+use crate::sim::command::Command;
 use crate::sim::history::{History, Logged, NamedContexts};
 use crate::sim::names::Names;
 use crate::time::{SimDuration, SimTime};
@@ -103,8 +104,16 @@ impl CommandLog {
         names.data_centers.clone_from(&scenario.setup.names.data_centers);
         let mut operations = Operations::of(&self.commands, &self.contexts);
         let mut script = Vec::new();
+        let mut has_clocks = scenario.setup.policy.has_clocks();
         for logged in &self.commands {
             let mut action = step::action(&names, &logged.command);
+            if let Command::Set(policy) = &*logged.command {
+                has_clocks = policy.has_clocks();
+            }
+            if let (Action::Seed(seed), true) = (&mut action, has_clocks) {
+                // A seed without this field would get the default clock, and not an empty one.
+                seed.clock.get_or_insert_default();
+            }
             operations.name(&logged.command, &mut action);
             script.push(step_at(logged.at.as_us(), action));
             names.follow(&logged.command);

@@ -48,6 +48,17 @@ pub(crate) fn seed(cart: u16, has_clocks: bool) -> Seed {
     }
 }
 
+/// Returns an empty cart with an empty clock, which any put replaces. A later fill leaves it alone.
+pub(crate) fn blank(key: Rc<str>) -> Seed {
+    let (value, clock) = (Value::cart([""; 0]), VectorClock::new());
+    Seed { key, value, on: None, clock, dot: None, timestamp_us: Seed::OLDEST_US }
+}
+
+/// Returns true if the command stores a [`blank`] cart that a fill could have stored.
+pub(crate) fn is_blank(command: &Command) -> bool {
+    matches!(command, Command::Seed(seed) if number(&seed.key).is_some() && *seed == blank(Rc::clone(&seed.key)))
+}
+
 /// The carts that a run's fills have stored so far.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Filled {
@@ -55,6 +66,8 @@ pub(crate) struct Filled {
     pub count: u16,
     /// The carts that were written or seeded before a fill reached them.
     taken: Rc<BTreeSet<u16>>,
+    /// Those of them that started [`blank`].
+    blanks: Rc<BTreeSet<u16>>,
 }
 
 impl Filled {
@@ -77,11 +90,14 @@ impl Filled {
         if let Some(cart) = written.filter(|cart| *cart > self.count && !self.taken.contains(cart))
         {
             Rc::make_mut(&mut self.taken).insert(cart);
+            if is_blank(command) {
+                Rc::make_mut(&mut self.blanks).insert(cart);
+            }
         }
     }
 
     /// Returns the carts that a fill of `count` would store now.
-    fn missing(&self, count: u16) -> impl Iterator<Item = u16> {
+    pub(crate) fn missing(&self, count: u16) -> impl Iterator<Item = u16> {
         let carts = (self.count..count).map(|before| before + 1);
         carts.filter(|cart| u32::from(*cart) <= KEYS_MAX && !self.taken.contains(cart))
     }
@@ -89,6 +105,12 @@ impl Filled {
     /// Returns true if the run has had a fill.
     pub(crate) fn is_used(&self) -> bool {
         self.count > 0
+    }
+
+    /// Returns true if a fill stored this key, or left it blank for its client.
+    pub(crate) fn covers(&self, key: &str) -> bool {
+        self.has(key)
+            || number(key).is_some_and(|cart| cart <= self.count && self.blanks.contains(&cart))
     }
 
     /// Returns true if a fill stored this key.

@@ -1,6 +1,10 @@
 //! Where a run's keys are, or where they would be with other tokens, other members or hash mod N. A preview
 //! uses the run's own placement code and random streams, so doing it for real gives the same ring.
 
+mod typical;
+
+pub(crate) use typical::TypicalLoads;
+
 use super::command::Command;
 use super::history::History;
 use super::world::{Health, World};
@@ -137,7 +141,9 @@ impl<'a> Placed<'a> {
         let members = with_tokens(members);
         let hashes = (choice.is_modulo || choice.tokens.is_some()).then(|| hashes(world, &keys));
         for (key, hash) in keys.iter_mut().zip(hashes.iter().flatten()) {
-            key.position = *hash;
+            if !world.names().has_given_position(world.names().key(key.id)) {
+                key.position = *hash;
+            }
         }
         let n = world.cluster().policy.quorum.n;
         let place = |members: &Members| match hashes.as_ref().filter(|_| choice.is_modulo) {
@@ -223,7 +229,7 @@ impl<'a> Placed<'a> {
     pub(crate) fn gone(&self) -> usize {
         let (filled, names) = (self.world.filled(), self.world.names());
         let is_stored = |key: &Key| self.keys.binary_search_by_key(&key.id, |it| it.id).is_ok();
-        names.keys().filter(|(name, key)| !is_stored(key) && filled.has(name)).count()
+        names.keys().filter(|(name, key)| !is_stored(key) && filled.covers(name)).count()
     }
 
     /// Returns how many copies are counted once every replica has its own.
@@ -280,9 +286,10 @@ impl<'a> Placed<'a> {
 /// Returns each key's own hash. A given ring rounds or replaces it.
 fn hashes(world: &World, keys: &[Key]) -> Vec<Position> {
     let names = world.names();
-    let hash = |key: &Key| match names.given_ring {
-        Some(_) => position_of(names.hash, names.key(key.id)),
-        None => key.position,
+    let hash = |key: &Key| {
+        let name = names.key(key.id);
+        let is_given = names.given_ring.is_some() || names.has_given_position(name);
+        if is_given { position_of(names.hash, name) } else { key.position }
     };
     keys.iter().map(hash).collect()
 }

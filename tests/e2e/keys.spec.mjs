@@ -19,6 +19,9 @@ test('the keyboard stores carts, previews a ring and uses it', async ({ page }) 
   await key('store-carts', 'Enter');
   await expect(captionText(page)).toContainText('300');
   const even = await description(page).textContent();
+  await key('keys-tokens', 'ArrowRight');
+  await expect(page.getByTestId('keys-tokens')).toHaveAttribute('aria-valuetext', '1');
+  await expect(description(page)).not.toHaveText(even);
   await key('keys-tokens', 'End');
   await expect(page.getByTestId('keys-tokens')).toHaveAttribute('aria-valuetext', '256');
   await expect(description(page)).not.toHaveText(even);

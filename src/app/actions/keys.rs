@@ -9,6 +9,7 @@ use crate::scenario::Changes;
 use crate::scenario::format::Nodes;
 use crate::scene::KeysChoice;
 use crate::sim::command::Command;
+use crate::sim::fill;
 use crate::sim::preview::{Members, Placed};
 use crate::text::log;
 use std::ops::RangeInclusive;
@@ -24,23 +25,50 @@ pub(crate) struct KeysPanel {
     pub choice: KeysChoice,
     pub nodes: u16,
     pub nodes_range: RangeInclusive<u16>,
-    /// The average, if nodes have different numbers.
-    pub tokens: u16,
+    pub slider: TokenSlider,
     /// How many carts the run was filled with.
     pub filled: u16,
 }
 
+/// The slider for the tokens per node.
+#[cfg(any(test, target_arch = "wasm32"))]
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct TokenSlider {
+    /// What each stop previews. `None` is the run's own ring.
+    pub stops: Vec<Option<u16>>,
+    /// An index into `stops`.
+    pub at: usize,
+    pub label: String,
+}
+
 impl Model {
+    /// A given ring has its own stop, so that the first step from it changes only how tokens are picked.
+    #[cfg(any(test, target_arch = "wasm32"))]
+    pub(in crate::app) fn token_slider(&self) -> TokenSlider {
+        /// The first few tokens make the most difference.
+        const TOKENS: [u16; 16] = [1, 2, 3, 4, 6, 8, 12, 16, 24, 32, 48, 64, 96, 128, 192, 256];
+        let world = self.history.world();
+        let (given, now) = (world.names().given_ring.as_ref(), Members::of(world));
+        let stops = Vec::from_iter(given.map(|_| None).into_iter().chain(TOKENS.map(Some)));
+        if let (Some(given), None) = (given, self.selection.keys.tokens) {
+            let label = crate::text::page::keys::own_tokens(!given.tokens.is_empty()).to_owned();
+            return TokenSlider { stops, at: 0, label };
+        }
+        let average = now.ring.tokens().len().div_ceil(now.nodes.len().max(1));
+        let tokens = self.selection.keys.tokens.unwrap_or(narrow(average));
+        let at = stops.iter().rposition(|stop| *stop <= Some(tokens)).unwrap_or(0);
+        TokenSlider { stops, at, label: tokens.to_string() }
+    }
+
     #[cfg(target_arch = "wasm32")]
     pub(crate) fn keys_panel(&self) -> KeysPanel {
         let choice = self.selection.keys;
         let now = Members::of(self.history.world());
-        let tokens = now.ring.tokens().len().div_ceil(now.nodes.len().max(1));
         KeysPanel {
             choice,
             nodes: choice.nodes.unwrap_or(narrow(now.nodes.len())),
             nodes_range: self.previewable_nodes(&now),
-            tokens: choice.tokens.unwrap_or(narrow(tokens)),
+            slider: self.token_slider(),
             filled: self.history.world().filled().count,
         }
     }
@@ -74,6 +102,22 @@ impl Model {
         }
     }
 
+    /// Stores `count` carts. The clients' own start blank, or their first put would conflict with a stranger's.
+    pub(in crate::app) fn store_carts(&mut self, count: u16) -> bool {
+        let (world, command) = (self.history.world(), Command::Fill(count));
+        let mut own = Vec::new();
+        if world.cluster().policy.has_clocks()
+            && world.has_keys_for(&command)
+            && !self.is_in_lesson()
+        {
+            let is_own = |key: &Rc<str>| self.editor.drafts().iter().any(|draft| draft.key == *key);
+            own.extend(world.filled().missing(count).map(fill::name).filter(is_own));
+        }
+        self.fits_types(&command)
+            && own.into_iter().all(|key| self.act(Command::Seed(fill::blank(key))))
+            && self.act(command)
+    }
+
     pub(in crate::app) fn select_key(&mut self, key: Rc<str>) {
         for client in 0..narrow::<u16>(self.editor.drafts().len()) {
             self.type_key(client, &key);
@@ -105,11 +149,13 @@ impl Model {
                     virtual_nodes: Some(tokens),
                     ..Changes::default()
                 };
-                let has_begun = self.start_new_run(changes, log::begun_anew());
+                let source = self.header.scenario().keeping_positions();
+                let has_begun = self.start_run_from(&source, changes, log::begun_anew());
                 self.selection.keys = choice;
-                if has_begun && filled > 0 && self.act(Command::Fill(filled)) {
+                if has_begun && filled > 0 && self.store_carts(filled) {
                     // The carts are part of the new run, so one Undo brings back the old one.
-                    self.replaced.iter_mut().for_each(|replaced| replaced.begun_with = 1);
+                    let count = self.history.commands().len();
+                    self.replaced.iter_mut().for_each(|replaced| replaced.begun_with = count);
                 }
                 has_begun
             }

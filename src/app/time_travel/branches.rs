@@ -8,6 +8,8 @@ use crate::app::{Draft, Tone};
 use crate::checked::ExpectOrDefault;
 use crate::limits::{BRANCHES_MAX, NAME_BYTES_MAX};
 use crate::scene::{BranchPanel, BranchRow};
+use crate::sim::command::Command;
+use crate::sim::fill;
 use crate::sim::history::BranchId;
 use crate::text::{log, page};
 use std::rc::Rc;
@@ -49,11 +51,17 @@ impl Model {
         };
         let at = last.at;
         let action = command_name(&self.history, last);
-        let time = self.time;
+        let (time, is_fill) = (self.time, matches!(*last.command, Command::Fill(_)));
         let Some(taken) = self.history.take_back() else {
             self.notify(Tone::Warning, log::no_more_branches(BRANCHES_MAX));
             return false;
         };
+        // One press stored the clients' blank carts and the rest.
+        while is_fill && self.history.last_command().is_some_and(fill::is_blank) {
+            if self.history.take_back().is_none() {
+                break;
+            }
+        }
         self.pause();
         self.time = at;
         if self.history.branch_name().is_empty() {

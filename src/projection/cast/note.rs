@@ -146,7 +146,14 @@ fn background(facts: &Facts, row: &NodeRow) -> Option<Remark> {
             Some(Remark::optional(page::status_of(&node.name, status), Role::StatusWarning))
         }
         _ if row.shows_key_count => {
-            Some(Remark::optional(page::carts::key_counts(node.key_count?).into(), Role::Status))
+            let count = node.key_count?;
+            Some(match row.keys_due {
+                Some(due) => Remark::optional(
+                    page::carts::keys_of_due(count, due).into(),
+                    Role::StatusWarning,
+                ),
+                None => Remark::optional(page::carts::key_counts(count).into(), Role::Status),
+            })
         }
         _ => None,
     }

@@ -51,7 +51,14 @@ impl TraceIndex {
         let (text, kind) = match command {
             // Logged by the `Invoked` event.
             Command::Invoke(_) => return,
-            Command::Seed(seed) => return self.on_seed(context, seed),
+            Command::Seed(seed) => {
+                self.on_seed(context, seed);
+                if self.policy.has_clocks() && fill::is_blank(command) {
+                    self.blank_carts += 1;
+                    return;
+                }
+                (log::seeded(&seed.key, &log::value(&seed.value)), None)
+            }
             Command::Fill(count) => return self.on_fill(context, *count),
             Command::Wait(length) => (log::wait_begins(*length), None),
             Command::Traffic(traffic) => (log::traffic_set(*traffic), None),
@@ -222,8 +229,6 @@ impl TraceIndex {
                 self.seeds.insert(key.id, seed.clone());
             }
         }
-        let text = log::seeded(&seed.key, &log::value(&seed.value));
-        self.push_line(context, Importance::Step, text);
     }
 
     /// Indexes the filled carts. They share one operation ID, and each is its key's first version.
@@ -237,7 +242,8 @@ impl TraceIndex {
             self.on_version(context, key.id, None, &version);
             self.seeds.insert(key.id, seed);
         }
-        self.push_line(context, Importance::Outcome, log::filled(count, carts.len()));
+        let new = (carts.len() + std::mem::take(&mut self.blank_carts)).min(count.into());
+        self.push_line(context, Importance::Outcome, log::filled(count, new));
     }
 
     fn on_policy(&mut self, context: &EventContext<'_>, policy: &Policy) {

@@ -12,21 +12,27 @@ mod story;
 use super::{Arranged, Moment};
 use crate::projection::layout::Layout;
 use crate::scene::{Drawing, Hue, Mark, Omit, Role};
-use crate::sim::preview::Placed;
+use crate::sim::preview::{Placed, TypicalLoads};
 use story::Story;
 
-pub(super) fn draw(moment: Moment<'_>, stage: &Layout) -> Option<Arranged> {
+pub(super) fn draw(
+    moment: Moment<'_>,
+    stage: &Layout,
+    typical: &mut TypicalLoads,
+) -> Option<Arranged> {
     let Moment { history, selection, .. } = moment;
     let mut placed = Placed::of(history, selection.keys);
     placed.change.take_if(|_| moment.omitted.has(Omit::Verdict) || placed.keys.is_empty());
-    let story = Story::of(&placed, moment);
+    let story = Story::of(&placed, moment, typical);
     // One spare row keeps the bars in place when a node is added.
     let rows = history.edge_world().hosts().len().max(history.beginning().hosts().len() + 1);
     let rows = rows.max(placed.names.len());
     // The workbench's headline repeats the note. A lesson keeps its room, so that no disc moves.
     let needs_note = moment.omitted.has(Omit::Sentences)
         || !selection.offers_settings
-            && (story.by_modulo.is_some() || story.with_one_token.is_some());
+            && (story.by_modulo.is_some()
+                || story.with_one_token.is_some()
+                || story.typical.is_some());
     let (layout, chart) = place::place(stage, rows, needs_note)?;
     let mut drawing = Drawing::default();
     // Lessons are about all keys, so they don't single one out.

@@ -127,9 +127,19 @@ impl World {
 
     /// Returns the ring that a new run of `members` would start with, given this many random tokens each.
     pub(in crate::sim) fn random_ring(&self, members: &[NodeId], virtual_nodes: u16) -> Ring {
+        self.random_ring_from(self.seed, members, virtual_nodes)
+    }
+
+    /// Works like [`Self::random_ring`] for a run with another seed.
+    pub(in crate::sim) fn random_ring_from(
+        &self,
+        seed: u64,
+        members: &[NodeId],
+        virtual_nodes: u16,
+    ) -> Ring {
         let (placement, policy) = (Placement::RandomTokens, self.cluster.policy.clone());
         let policy = Policy { placement, virtual_nodes, ..policy };
-        let mut stream = Stream::new(self.seed, StreamPurpose::Tokens);
+        let mut stream = Stream::new(seed, StreamPurpose::Tokens);
         let count = narrow::<u16>(members.len());
         let ring = placement::ring(&policy, count, || stream.next_u128());
         // A new run numbers its nodes from zero.

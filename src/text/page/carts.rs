@@ -68,6 +68,12 @@ pub(crate) fn key_counts(count: KeyCount) -> [String; 2] {
     [key_count(count), format!("×{}", count.keys)]
 }
 
+/// Says how many of its keys a wiped node has again, longest first.
+pub(crate) fn keys_of_due(count: KeyCount, due: usize) -> [String; 3] {
+    let (has, all) = (super::keys::number(count.keys), key_count(KeyCount { keys: due, ..count }));
+    [format!("{has} of {all}"), super::keys::part(count.keys, due), format!("{}/{due}", count.keys)]
+}
+
 /// Labels a message about a key other than the one on the stage.
 pub(crate) fn of_other_key(label: &FlightLabel, key: &str) -> String {
     match label {

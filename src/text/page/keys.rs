@@ -1,5 +1,9 @@
 //! The Keys view: its picture, its headline and its card.
 
+mod balance;
+
+pub(crate) use balance::{Busiest, TYPICAL, Typical};
+
 use crate::dynamo::ring::spread::Moved;
 use crate::scene::{Copies, ValueKind};
 use crate::text::log;
@@ -52,6 +56,17 @@ fn nodes(names: &[&str]) -> String {
 
 pub(crate) const fn carts(count: usize) -> &'static str {
     if count == 1 { "cart" } else { "carts" }
+}
+
+/// Returns the words under the number of carts, while each counts several times.
+pub(crate) fn times_copies(carts: &str, copies: usize) -> [String; 2] {
+    [format!("{carts} × {copies} copies"), format!("{carts} × {copies}")]
+}
+
+/// Names the slider's first stop, on a ring whose tokens aren't random.
+#[cfg(any(test, target_arch = "wasm32"))]
+pub(crate) const fn own_tokens(are_listed: bool) -> &'static str {
+    if are_listed { "given" } else { "even" }
 }
 
 /// `node` is the first that reuses a color.
@@ -341,54 +356,6 @@ impl Missing {
             (_, 0) => self.without_copy(),
             (_, short) => format!("{} Another {} {lacks}.", self.without_copy(), number(short)),
         }
-    }
-}
-
-/// The load on the busiest node.
-#[derive(Clone, Copy, Debug)]
-pub(crate) struct Busiest {
-    pub count: usize,
-    pub of: usize,
-    pub copies: Copies,
-}
-
-impl Busiest {
-    fn has(self) -> String {
-        let (one, many) = match self.copies {
-            Copies::First => ("first copy", "first copies"),
-            Copies::All => ("copy", "copies"),
-        };
-        format!("has {} of {}", number(self.count), counted(self.of, one, many))
-    }
-
-    pub(crate) fn in_run(self, fair: usize) -> String {
-        format!("The busiest node {}. {}", self.has(), fair_share_is(fair))
-    }
-
-    pub(crate) fn evenly_spaced(self, is_export: bool) -> String {
-        let invitation = if is_export { "" } else { ": try the slider" };
-        format!(
-            "With evenly spaced tokens, the busiest node {}. Many systems pick tokens at random instead{invitation}.",
-            self.has()
-        )
-    }
-
-    pub(crate) fn by_modulo(self, nodes: usize, is_export: bool) -> String {
-        let invitation = if is_export { "" } else { " Add a node to see what moves." };
-        let (modulo, has) = (modulo(nodes), self.has());
-        format!("With {modulo}, the busiest node {has}.{invitation}")
-    }
-
-    pub(crate) fn with_one_token(self, fair: usize) -> String {
-        let (has, fair) = (self.has(), fair_share_is(fair));
-        format!("With one random token each, the busiest node {has}. {fair}")
-    }
-
-    pub(crate) fn with_tokens(self, tokens: u16, with_one: usize) -> String {
-        let (has, with_one) = (self.has(), number(with_one));
-        format!(
-            "With {tokens} random tokens each, the busiest node {has}. With one random token each, the busiest has {with_one}."
-        )
     }
 }
 

@@ -5,7 +5,7 @@ use crate::dynamo::merkle::Shape;
 use crate::dynamo::version::Record;
 use crate::scene::ValueKind;
 use crate::text::log::{self, short_hash};
-use crate::text::page::keys::number;
+use crate::text::page::keys::{number, part};
 use std::ops::Range;
 
 /// Stands for the hash of an empty subtree, where "empty" doesn't fit.
@@ -22,6 +22,12 @@ fn hashes(count: usize) -> String {
 pub(crate) fn heading(kind: ValueKind, node: &str, count: usize) -> [String; 3] {
     let carts = kind.keys(count);
     [format!("{node}'s tree, {carts}"), format!("{node}'s tree"), node.to_owned()]
+}
+
+/// Replaces [`heading`] for a wiped node. Its tree covers only the keys that it shares with one peer.
+pub(crate) fn refilled(kind: ValueKind, node: &str, has: usize, due: usize) -> [String; 3] {
+    let all = format!("{node} has {} of {}", number(has), kind.keys(due));
+    [all, format!("{node}: {}", part(has, due)), node.to_owned()]
 }
 
 pub(crate) fn leaf_name(key: &str) -> [String; 2] {

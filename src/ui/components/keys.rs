@@ -12,8 +12,6 @@ use yew::prelude::*;
 
 /// The numbers of carts that the button stores, one after the other.
 const FILLS: [u16; 3] = [300, 1_000, 4_000];
-/// The slider's stops. The first few tokens make the most difference.
-const TOKENS: [u16; 16] = [1, 2, 3, 4, 6, 8, 12, 16, 24, 32, 48, 64, 96, 128, 192, 256];
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct KeysCardProps {
@@ -94,18 +92,18 @@ fn nodes(panel: &KeysPanel, link: &AppLink) -> Html {
 }
 
 fn tokens(panel: &KeysPanel, link: &AppLink) -> Html {
-    let choice = panel.choice;
+    let (choice, slider) = (panel.choice, &panel.slider);
+    let stops = slider.stops.clone();
     let oninput = link.reads(move |event: InputEvent| {
-        let tokens = TOKENS.get(browser::value_of(&event).parse::<usize>().ok()?).copied();
+        let tokens = *stops.get(browser::value_of(&event).parse::<usize>().ok()?)?;
         Some(ViewMsg::ChooseKeys(KeysChoice { tokens, is_modulo: false, ..choice }).into())
     });
-    let stop = TOKENS.iter().rposition(|stop| *stop <= panel.tokens).unwrap_or(0);
     html! {
         <label class="keys-tokens" title={words::TOKENS_TIP}>
             <span>{ words::TOKENS }{ " " }<span class="stepper-meaning">{ words::VIRTUAL_NODES }</span></span>
-            <b translate="no" aria-hidden="true">{ panel.tokens }</b>
-            <input class="seek" type="range" max={(TOKENS.len() - 1).to_string()} value={stop.to_string()}
-                aria-valuetext={panel.tokens.to_string()} data-testid="keys-tokens" {oninput} />
+            <b translate="no" aria-hidden="true">{ slider.label.clone() }</b>
+            <input class="seek" type="range" max={(slider.stops.len() - 1).to_string()} value={slider.at.to_string()}
+                aria-valuetext={slider.label.clone()} data-testid="keys-tokens" {oninput} />
         </label>
     }
 }

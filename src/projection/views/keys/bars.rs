@@ -207,9 +207,10 @@ fn count_font(layout: &Layout) -> Font {
     layout.font(13.0, 650)
 }
 
-/// Returns the box that compares the picture with hash mod N or one token per node, or counts leftovers.
+/// Returns the box that compares the picture with hash mod N, one token per node or many rings, or counts leftovers.
 fn note(story: &Story<'_>, layout: &Layout, note: Area) -> Option<Vec<Mark>> {
     let (title, counts) = match (&story.with_one_token, story.all_leftovers()) {
+        _ if story.typical.is_some() => (words::TYPICAL, story.typical?.counts()),
         (None, Some(count)) if story.by_modulo.is_none() => {
             (words::LEFTOVERS, words::until_cleanup(count).to_vec())
         }

@@ -103,11 +103,12 @@ fn content(story: &Story<'_>) -> (Hue, String, Vec<String>) {
     }
     let (Some(moves), Some(change)) = (&story.moves, &placed.change) else {
         let count = placed.keys.len();
-        return (
-            Hue::Neutral,
-            words::number(count),
-            vec![story.values.about_keys(words::carts(count))],
+        let carts = story.values.about_keys(words::carts(count));
+        let mut caption = Vec::from_iter(
+            story.copies_each.into_iter().flat_map(|it| words::times_copies(&carts, it)),
         );
+        caption.push(carts);
+        return (Hue::Neutral, words::number(count), caption);
     };
     let hue = match *change.joins {
         _ if placed.choice.is_modulo => Hue::Warning,

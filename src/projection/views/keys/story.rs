@@ -9,8 +9,10 @@ use crate::projection::shop;
 use crate::scene::{CardTone, Copies, Headline, KeysChoice, Omit, ValueKind};
 use crate::sim::command::Command;
 use crate::sim::history::History;
-use crate::sim::preview::Placed;
-use crate::text::page::keys::{self as words, Busiest, Missing, Move, Outage, Reach, Tense};
+use crate::sim::preview::{Placed, TypicalLoads};
+use crate::text::page::keys::{
+    self as words, Busiest, Missing, Move, Outage, Reach, Tense, Typical,
+};
 
 /// How many nodes the description lists.
 const DESCRIBED_MAX: usize = 32;
@@ -36,16 +38,20 @@ pub(super) struct Story<'a> {
     pub reaches: Vec<Reach>,
     /// `None` in a preview, and if the disks hold everything.
     pub missing: Option<Missing>,
-    /// The loads with one random token per node, while a preview shows more.
+    /// What many rings give, while a preview shows random tokens. A lesson stays with its own ring.
+    pub typical: Option<Typical>,
+    /// The loads with one random token per node, while a preview shows more and nothing typical.
     pub with_one_token: Option<Vec<usize>>,
     /// In a lesson's preview of other tokens: the keys that lack a quorum on the run's own ring.
     pub own_outage: Option<usize>,
     /// A lesson's question counts the carts that move a copy, as the dots do, and not the copies.
     pub counts_carts: bool,
+    /// How many copies of each cart the bars count, if the ring's middle says so.
+    pub copies_each: Option<usize>,
 }
 
 impl<'a> Story<'a> {
-    pub(super) fn of(placed: &'a Placed<'a>, moment: Moment<'_>) -> Self {
+    pub(super) fn of(placed: &'a Placed<'a>, moment: Moment<'_>, known: &mut TypicalLoads) -> Self {
         let (Moment { history, omitted, .. }, values) = (moment, moment.all_values());
         let names = |nodes: &[NodeId]| nodes.iter().map(|node| name(placed, *node)).collect();
         let choice = placed.choice;
@@ -77,7 +83,15 @@ impl<'a> Story<'a> {
             is_by_center: cluster.policy.quorum.counts_by_center(),
             is_split: !placed.world.faults().cuts.is_empty(),
         });
-        let has_tokens = choice.tokens > Some(1) && !choice.is_modulo && moves.is_none();
+        let has_extras = !omitted.has(Omit::Panels);
+        let is_about_balance =
+            !choice.is_modulo && moves.is_none() && outage.is_none() && !placed.keys.is_empty();
+        let typical = choice.tokens.filter(|_| is_about_balance && has_extras).and_then(|tokens| {
+            let busiest = known.busiest(placed, tokens)?;
+            Some(Typical { tokens, busiest, with_one: known.busiest(placed, 1)? })
+        });
+        let has_tokens = choice.tokens > Some(1) && is_about_balance && typical.is_none();
+        let copies = placed.copies();
         let one_token = || Placed::of(history, KeysChoice { tokens: Some(1), ..choice }).loads();
         let counts_carts = omitted.has(Omit::Panels) && choice.copies == Copies::All;
         let own_outage =
@@ -90,14 +104,17 @@ impl<'a> Story<'a> {
             own_outage,
             counts_carts,
             missing: if omitted.has(Omit::Verdict) { None } else { missing(placed, values) },
-            with_one_token: (has_tokens && outage.is_none() && !placed.keys.is_empty())
-                .then(one_token),
+            typical,
+            with_one_token: has_tokens.then(one_token),
+            copies_each: copies
+                .checked_div(placed.keys.len())
+                .filter(|each| *each > 1 && has_extras),
             placed,
             loads: placed.loads(),
             leftovers: Vec::from_iter(
                 (0..).map(NodeId).take(placed.names.len()).map(|node| placed.leftovers(node)),
             ),
-            copies: placed.copies(),
+            copies,
             fair_share: placed.fair_share(),
             moves,
             by_modulo: if resizes && has_share && !choice.is_modulo && !counts_carts {
@@ -209,6 +226,9 @@ impl<'a> Story<'a> {
         let given = self.placed.world.names().given_ring.as_ref();
         let is_even = given.is_some_and(|ring| ring.tokens.is_empty())
             && self.placed.world.cluster().view.version == RingVersion::default();
+        if let Some(typical) = self.typical {
+            return busiest.beside_typical(typical);
+        }
         match (choice.tokens, self.with_one_token.as_deref().and_then(most)) {
             _ if choice.is_modulo => busiest.by_modulo(self.placed.members.nodes.len(), is_export),
             (Some(tokens), Some(with_one)) => busiest.with_tokens(tokens, with_one),

@@ -6,8 +6,9 @@ use crate::dynamo::node::{Comparison, Node};
 use crate::dynamo::note::Note;
 use crate::dynamo::version::Record;
 use crate::projection::facts::stored;
+use crate::projection::key_count;
 use crate::projection::views::Moment;
-use crate::scene::{TreeFound, TreePlace, ValueKind};
+use crate::scene::{Omit, TreeFound, TreePlace, ValueKind};
 use crate::sim::command::Command;
 use crate::sim::trace::TraceKind;
 use crate::sim::world::World;
@@ -27,6 +28,8 @@ pub(super) struct Pair<'a> {
     pub comparison: Option<Shown<'a>>,
     /// The shared keys whose copies have changed since the last command. Empty during a comparison.
     pub changed: [Vec<Key>; 2],
+    /// How many keys a wiped replica has, and how many it should have. A lesson counts only the trees' keys.
+    pub refills: [Option<(usize, usize)>; 2],
     /// Whether to mark what differs before the nodes have compared it. A lesson asks about that.
     marks_differences: bool,
 }
@@ -56,7 +59,10 @@ impl<'a> Pair<'a> {
             distinct(keys.filter(|key| ids.is_some_and(|ids| ids.contains(&key.id))))
         });
         let marks_differences = comparison.is_none() && moment.selection.offers_settings;
+        let history = Some(moment.history).filter(|_| !moment.omitted.has(Omit::Panels));
+        let refills = ids.map(|node| key_count::after_wipe(history?, node));
         Some(Self {
+            refills,
             world,
             nodes: ids,
             values: moment.all_values(),

@@ -263,7 +263,11 @@ impl Tree<'_> {
             _ => (root.right() + gap, Anchor::Start),
         };
         let carts = self.pair.own_keys(self.side, TreePlace::default()).count();
-        let texts = words::heading(self.pair.values, self.pair.name(self.side), carts);
+        let (values, name) = (self.pair.values, self.pair.name(self.side));
+        let texts = match self.pair.refills[self.side] {
+            Some((has, due)) => words::refilled(values, name, has, due),
+            None => words::heading(values, name, carts),
+        };
         let text = self.layout.fitted(font, &texts, root.left - gap - self.room.left);
         let label = font.label(&text, Point { x, ..root.middle() }, anchor, Role::Ink);
         Some(Shape { hue: Hue::Neutral, marks: vec![Mark::Text(label)] })
