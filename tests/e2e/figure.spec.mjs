@@ -113,6 +113,7 @@ test("a figure in its own tab leaves the visitor's stored run alone", async ({ p
   await reload(page);
   const stored = await page.evaluate(() => localStorage['quorumscope.run']);
   expect(stored).toContain('Bob');
+  await page.setViewportSize({ width: 800, height: 450 });
   await page.goto('#embed=1');
   await reload(page);
   await expect(button(page)).toHaveAttribute('data-action', 'put');

@@ -31,6 +31,8 @@ test.describe('on a phone', () => {
     await targets(page, 44);
     await page.getByTestId('places-card').getByRole('button').first().tap();
     await expect(down(page)).toHaveCount(6);
+    // A node that has scrolled half under the header counts as a small target.
+    await page.evaluate(() => scrollTo(0, 0));
     await axe(page);
   });
 });

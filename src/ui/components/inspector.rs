@@ -5,7 +5,7 @@ use super::icons::{Icon, icon};
 use super::node_actions::{NODE_ACTIONS, Target, node_actions};
 use super::why::prompts;
 use crate::app::ViewMsg;
-use crate::scene::{NodePanel, NodeState, Prompt};
+use crate::scene::{MemberStatus, NodePanel, NodeState, Prompt};
 use crate::text::page::{self, labels, ranges};
 use crate::ui::link::{AppLink, use_link};
 use crate::ui::menu;
@@ -59,8 +59,12 @@ fn listed(texts: impl Iterator<Item = String>, none: &'static str) -> Html {
 }
 
 fn node_card(node: &NodePanel, props: &NodeInspectorProps, link: &AppLink) -> Html {
-    let class = if node.state == NodeState::Up { "tag tag-good" } else { "tag tag-wait" };
     let NodePanel { id, ref name, offset_us, state, member_status, role, .. } = *node;
+    let (class, status) = match (member_status, state) {
+        (MemberStatus::Left, _) => ("tag tag-idle", page::member_status(member_status)),
+        (_, NodeState::Up) => ("tag tag-good", page::node_state(state).to_string()),
+        _ => ("tag tag-wait", page::node_state(state).to_string()),
+    };
     let (clients, peers) = (&node.clients, &node.fellows);
     let can_clean_up = node.can_clean_up;
     let target =
@@ -70,7 +74,7 @@ fn node_card(node: &NodePanel, props: &NodeInspectorProps, link: &AppLink) -> Ht
             <div class="card-head">
                 { pip(&node.name, node.color) }
                 <h2 class="card-title">{ page::node_title(&node.name) }</h2>
-                <span {class} title={page::node_state_since(state, node.since)}>{ page::node_state(state) }</span>
+                <span {class} title={page::node_state_since(state, node.since)}>{ status }</span>
                 <span class="spring"></span>
                 <button class="icon-button" aria-label={labels::CLOSE} onclick={props.on_close.reform(|_| ())}>{ icon(Icon::Close) }</button>
             </div>

@@ -38,7 +38,7 @@ fn each_intervention_adds_its_own_words() {
         ("dynamo", json!({"leave": ["C"]}), ""),
         ("dynamo", json!({"partition": {"from": ["A"], "to": ["C"]}}), "C"),
         ("dynamo", json!({"pause": ["C"]}), ""),
-        ("dynamo", json!({"wipe": ["C"]}), ""),
+        ("dynamo", json!({"wipe": {"nodes": ["C"]}}), ""),
         ("dynamo", json!({"get": {"client": "Bob", "key": KEY, "r": 3}}), "R"),
         ("mysql", json!({"promote": "B"}), ""),
     ];
