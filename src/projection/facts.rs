@@ -87,20 +87,23 @@ pub(super) struct ClientRow {
     pub waits_for: Option<QuorumProgress>,
 }
 
+/// Returns the request that the picture is about, unless it's no longer news.
+fn latest_request(moment: Moment<'_>) -> Option<RequestView<'_>> {
+    let Moment { index, history, selection, extras, .. } = moment;
+    let latest = RequestView::of(index, history.trace(), selection.request)?;
+    let is_old_failure =
+        selection.request.is_none() && latest.is_old_failure(index, history.trace());
+    let is_earlier = history.world().next_op().0 <= extras.focus.earlier_requests;
+    (!is_old_failure && !is_earlier).then_some(latest)
+}
+
 impl Facts {
     pub fn of(moment: Moment<'_>, groups: &Groups) -> Self {
         let Moment { index, history, selection, key, lost, now, extras, .. } = moment;
         let world = history.world();
         let trace = history.trace();
         let focus = &extras.focus;
-        let mut latest = RequestView::of(index, trace, selection.request);
-        let is_old_failure =
-            |it: &RequestView<'_>| selection.request.is_none() && it.is_old_failure(index, trace);
-        if world.next_op().0 <= focus.earlier_requests
-            || latest.as_ref().is_some_and(is_old_failure)
-        {
-            latest = None;
-        }
+        let latest = latest_request(moment);
         let shows_load = selection.view == StageView::Ring && shop::on_stage(history).is_some();
         let hides_copies =
             shows_load || moment.omitted.answer.is_some_and(|it| it != Withheld::Sides);
@@ -144,10 +147,7 @@ impl Facts {
             hops: Vec::new(),
             avoids_terms: selection.key_alias.is_some(),
         };
-        for row in facts.nodes.iter_mut().filter(|row| row.shows_key_count) {
-            row.keys_due =
-                super::key_count::after_wipe(history, NodeId(row.glyph.id)).map(|(_, due)| due);
-        }
+        facts.add_keys_due(moment);
         if history.edge_world().shop().is_some() {
             facts.clients.push(shoppers(&clients));
         }
@@ -169,6 +169,13 @@ impl Facts {
                 .for_each(|cart| cart.value.clock = None);
         }
         facts
+    }
+
+    fn add_keys_due(&mut self, moment: Moment<'_>) {
+        for row in self.nodes.iter_mut().filter(|row| row.shows_key_count) {
+            let counts = super::key_count::after_wipe(moment.history, NodeId(row.glyph.id));
+            row.keys_due = counts.map(|(_, due)| due);
+        }
     }
 
     fn omit(&mut self, omitted: Omissions, view: StageView) {

@@ -21,7 +21,6 @@ pub enum CardForm {
 /// A client card's level of detail.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ClientForm {
-    #[doc(hidden)]
     #[deprecated(note = "never used, because a client's controls are in the bar")]
     Controls,
     /// Name, last result and a line of detail.

@@ -291,6 +291,12 @@ pub(crate) fn reveal_end(id: &str) {
     column.scroll_by_with_x_and_y(0.0, (below + CLEARANCE).max(0.0));
 }
 
+pub(crate) fn scroll_to_top() {
+    if let Some(window) = window() {
+        window.scroll_to_with_x_and_y(0.0, 0.0);
+    }
+}
+
 /// The margin above a card that was scrolled into view, in CSS pixels.
 const CLEARANCE: f64 = 8.0;
 

@@ -165,7 +165,7 @@ test('what a put replaces is said before it is sent', async ({ page }) => {
   await press(page, 'get-0');
   await finish(page);
   await says(page.getByTestId('replaces-0'), 'clients: a put replaces siblings', 'milk', 'bread');
-  await (await reveal(page, 'context-0')).getByRole('button').click();
+  await press(page, 'blind-0');
   await isBlind(page);
 });
 

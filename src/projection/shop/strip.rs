@@ -53,6 +53,12 @@ pub(in crate::projection) struct StripCache {
     summary: Option<(SummaryKey, Rc<Figures>, Option<Headline>)>,
 }
 
+/// Returns the latest second with the worst fate.
+fn worst_second(bars: &[Rc<SecondBar>]) -> Option<(u64, Fate)> {
+    let worst = bars.iter().filter_map(|bar| Some((bar.worst?, bar.second))).max();
+    worst.map(|(fate, second)| (second, fate))
+}
+
 impl StripCache {
     /// Returns the strip, and the traffic's headline once the shop has opened.
     pub fn draw(&mut self, history: &History, selection: &Selection) -> (Strip, Option<Headline>) {
@@ -117,11 +123,7 @@ impl StripCache {
         let strip = Strip {
             slots,
             first,
-            worst: bars
-                .iter()
-                .filter_map(|bar| Some((bar.worst?, bar.second)))
-                .max()
-                .map(|(fate, at)| (at, fate)),
+            worst: worst_second(&bars),
             bars,
             marks: marks(&changes, first..first + slots, selection),
             figures: (!selection.hides_verdict).then(|| Rc::clone(figures)),

@@ -42,12 +42,18 @@ fn went_down(context: &EventContext<'_>, nodes: &[NodeId]) -> String {
     if was_sending { log::crashed_while_sending(&names) } else { log::crashed(&names) }
 }
 
+fn fault(text: String) -> (String, Option<LandmarkKind>) {
+    (text, Some(LandmarkKind::Fault))
+}
+
+fn healed(text: String) -> (String, Option<LandmarkKind>) {
+    (text, Some(LandmarkKind::Healed))
+}
+
 impl TraceIndex {
     pub(super) fn on_command(&mut self, context: &EventContext<'_>, command: &Command) {
         // After a partial heal, the next partition's log line doesn't mention any remaining cuts.
         self.is_cut &= !matches!(command, Command::Heal | Command::HealEnds(_));
-        let fault = |text: String| (text, Some(LandmarkKind::Fault));
-        let healed = |text: String| (text, Some(LandmarkKind::Healed));
         let (text, kind) = match command {
             // Logged by the `Invoked` event.
             Command::Invoke(_) => return,
@@ -92,6 +98,29 @@ impl TraceIndex {
                 healed(log::resumed(&context.nodes(nodes)))
             }
             Command::Wipe(..) | Command::Restore(_) => fault(disk(context, command)),
+            Command::Skew(of, offset) => fault(log::skewed(context.names.endpoint(*of), *offset)),
+            _ => match self
+                .network_change(context, command)
+                .or_else(|| self.manual_action(context, command))
+            {
+                Some(told) => told,
+                None => return,
+            },
+        };
+        match kind {
+            Some(kind) => self.push_landmark(context, Importance::Outcome, kind, text),
+            None => self.push_line(context, Importance::Step, text),
+        }
+        subject(command).into_iter().for_each(|subject| self.set_subject(subject));
+    }
+
+    /// Returns `None` for a command that leaves the network as it is.
+    fn network_change(
+        &mut self,
+        context: &EventContext<'_>,
+        command: &Command,
+    ) -> Option<(String, Option<LandmarkKind>)> {
+        Some(match command {
             Command::Partition(groups) => {
                 let bridges: Vec<Endpoint> = faults::bridges(groups).into_iter().collect();
                 let groups: Vec<String> =
@@ -113,17 +142,8 @@ impl TraceIndex {
             }
             Command::HoldAll => fault(log::holds_all().to_owned()),
             Command::ReleaseAll => healed(log::releases_all().to_owned()),
-            Command::Skew(of, offset) => fault(log::skewed(context.names.endpoint(*of), *offset)),
-            _ => match self.manual_action(context, command) {
-                Some(told) => told,
-                None => return,
-            },
-        };
-        match kind {
-            Some(kind) => self.push_landmark(context, Importance::Outcome, kind, text),
-            None => self.push_line(context, Importance::Step, text),
-        }
-        subject(command).into_iter().for_each(|subject| self.set_subject(subject));
+            _ => return None,
+        })
     }
 
     /// Describes a manual intervention. Returns `None` if it's logged elsewhere.

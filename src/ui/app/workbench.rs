@@ -70,7 +70,7 @@ impl App {
                     { self.page_view(scene, None) }
                 </main>
                 // The bar comes first so that keyboard users don't have to tab through the log.
-                { self.bar(scene, is_folded.then(|| self.unfold_button()).unwrap_or_default()) }
+                { self.bar(scene, if is_folded { self.unfold_button() } else { Html::default() }) }
                 <section class="time" hidden={!has_timeline} aria-label={page::lesson::TIMELINE}>
                     <div class="time-lanes">{ for has_timeline.then(|| self.timeline(scene)) }</div>
                     { self.timeline_tools(None) }

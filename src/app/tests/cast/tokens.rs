@@ -31,7 +31,9 @@ fn drawn_tokens(stage: &Stage) -> Vec<Token> {
     let (center, key) = (stage.band.center, stage.key.as_ref().unwrap().place);
     let letter_in = |area: Area| {
         stage.drawing.marks().find_map(|mark| match mark {
-            Mark::Text(label) if label.place == area.middle() => Some(label.text.to_string()),
+            Mark::Text(label) if area.contains(Area::around(label.place, 0, 0)) => {
+                Some(label.text.to_string())
+            }
             _ => None,
         })
     };
@@ -92,7 +94,8 @@ fn the_discs_and_beads_follow_the_engines_walk() {
         }
         counted += remarks(&stage, Hue::Neutral, words::more_tokens(owners.len() - drawn.len()));
     }
-    assert!(beads > 100 && counted > 60, "{beads} beads, {counted} counts of the rest");
+    // The lowest stages have no room for the count.
+    assert!(beads > 100 && counted > 45, "{beads} beads, {counted} counts of the rest");
 }
 
 #[test]

@@ -50,17 +50,20 @@ pub(super) struct Story<'a> {
     pub copies_each: Option<usize>,
 }
 
+fn tense(placed: &Placed<'_>) -> Tense {
+    match placed.world.cluster().view.is_settled() {
+        _ if placed.choice.is_preview() => Tense::Preview,
+        true => Tense::Done,
+        false => Tense::Running,
+    }
+}
+
 impl<'a> Story<'a> {
     pub(super) fn of(placed: &'a Placed<'a>, moment: Moment<'_>, known: &mut TypicalLoads) -> Self {
         let (Moment { history, omitted, .. }, values) = (moment, moment.all_values());
         let names = |nodes: &[NodeId]| nodes.iter().map(|node| name(placed, *node)).collect();
         let choice = placed.choice;
-        let cluster = placed.world.cluster();
-        let tense = match cluster.view.is_settled() {
-            _ if choice.is_preview() => Tense::Preview,
-            true => Tense::Done,
-            false => Tense::Running,
-        };
+        let (cluster, tense) = (placed.world.cluster(), tense(placed));
         let has_share = placed.keys.len() >= SAMPLE_MIN;
         let moves = placed.change.as_ref().zip(placed.moved()).map(|(change, moved)| {
             let joins = names(&change.joins);

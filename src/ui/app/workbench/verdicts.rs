@@ -4,6 +4,7 @@ use crate::app::verdicts::{CURE_LESSON, VerdictLine};
 use crate::app::{HistoryMsg, Panel, WhyMsg};
 use crate::text::page::{conditions, history, lesson, workbench as words};
 use crate::text::why::WHY;
+use crate::ui::browser;
 use crate::ui::link::use_link;
 use yew::prelude::*;
 
@@ -42,9 +43,11 @@ struct LineProps {
 #[component]
 fn Line(LineProps { line }: &LineProps) -> Html {
     let link = use_link();
+    // A phone's page may have scrolled past the picture.
+    let show = link.sends(HistoryMsg::ShowClash).reform(|_| browser::scroll_to_top());
     let (onclick, label) = match line.intervals.is_empty() {
         true => (link.sends(WhyMsg::Ask(line.question)), WHY),
-        false => (link.sends(HistoryMsg::ShowClash), history::labels::SHOW),
+        false => (show, history::labels::SHOW),
     };
     let cure = line.has_cure().then(|| html! {
         <a class="text-button cure-link" href={lesson::address(CURE_LESSON)} data-testid="cure">{ conditions::CURE }</a>

@@ -40,7 +40,7 @@ fn each_intervention_adds_its_own_words() {
         ("dynamo", json!({"pause": ["C"]}), ""),
         ("dynamo", json!({"wipe": {"nodes": ["C"]}}), ""),
         ("dynamo", json!({"get": {"client": "Bob", "key": KEY, "r": 3}}), "R"),
-        ("mysql", json!({"promote": "B"}), ""),
+        ("mysql", json!({"promote": {"node": "B"}}), ""),
     ];
     for (preset, step, named) in rows {
         let get = json!({"get": {"client": "Bob", "key": KEY}});
