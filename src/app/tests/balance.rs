@@ -124,3 +124,15 @@ fn the_rings_middle_multiplies_to_the_bars_sum() {
     });
     assert_eq!(factor.map(|it| it * 300), Some(drawing.bars.iter().map(|bar| bar.keys).sum()));
 }
+
+#[test]
+fn a_few_keys_are_not_compared_across_token_counts() {
+    let mut model = Model::new();
+    update(&mut model, ViewMsg::ShowView(StageView::Keys));
+    update(&mut model, ClusterMsg::Fill(1));
+    let headlines = [16, 256].map(|tokens| {
+        update(&mut model, ViewMsg::ChooseKeys(with_tokens(tokens)));
+        model.scene().headline.clone().expect("a headline").text
+    });
+    assert!(!headlines[0].contains("16") && !headlines[1].contains("256"), "{headlines:?}");
+}

@@ -88,7 +88,7 @@ impl<'a> Story<'a> {
         });
         let has_extras = !omitted.has(Omit::Panels);
         let is_about_balance =
-            !choice.is_modulo && moves.is_none() && outage.is_none() && !placed.keys.is_empty();
+            !choice.is_modulo && moves.is_none() && outage.is_none() && has_share;
         let typical = choice.tokens.filter(|_| is_about_balance && has_extras).and_then(|tokens| {
             let busiest = known.busiest(placed, tokens)?;
             Some(Typical { tokens, busiest, with_one: known.busiest(placed, 1)? })
