@@ -213,7 +213,8 @@ impl Model {
         self.history_form.forget_choice();
         // These views have their controls among the cards.
         let has_card = matches!(view, PageView::Keys | PageView::Repair | PageView::Load);
-        let is_card_covered = has_card && matches!(self.panel, Panel::Client(_));
+        let is_card_covered =
+            has_card && matches!(self.panel, Panel::Client(_) | Panel::Rules | Panel::Network);
         if is_card_covered || self.panel == Panel::OwnHistory {
             self.panel = Panel::Home;
         }

@@ -2,7 +2,7 @@
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Panel {
-    /// Shows the first client if its buttons don't fit on the stage, and otherwise the cards.
+    /// The cards, or on a phone a folded sheet.
     #[default]
     Home,
     /// The non-empty cards: request, versions, and the selected node or message.

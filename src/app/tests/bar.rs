@@ -1,7 +1,10 @@
 //! What the bar proposes, and what its switches do.
 
-use crate::app::{ClientMsg, ClusterMsg, FileMsg, IntentMsg, Model, Msg, TimeMsg, update};
-use crate::scene::{QuorumVerdict, Replaces, RequestKind, written_to};
+use crate::app::{
+    ClientMsg, ClusterMsg, FileMsg, IntentMsg, MergeChoice, Model, Msg, Panel, TimeMsg, ViewMsg,
+    update,
+};
+use crate::scene::{QuorumVerdict, Replaces, RequestKind, StageView, written_to};
 use crate::text::log::{self, ConflictCause, RequestSubject};
 use serde_json::json;
 use std::collections::BTreeSet;
@@ -91,5 +94,29 @@ fn sloppy_is_dimmed_exactly_where_it_cannot_save_a_put() {
         assert_eq!(model.why_sloppy_is_idle().is_none(), is_saved, "{cluster}");
         let verdict = model.scene().quorum.verdict;
         assert_eq!(matches!(verdict, QuorumVerdict::SloppyOverlap { .. }), is_saved, "{cluster}");
+    }
+}
+
+#[test]
+fn a_blind_client_still_merges_with_its_context() {
+    let mut model = opened("preset=riak");
+    ask(&mut model, 0, blind(true));
+    for msg in [ClientMsg::PUT_PROPOSED, ClientMsg::PUT_PROPOSED, ClientMsg::Get] {
+        ask(&mut model, 0, msg);
+    }
+    assert_eq!(model.scene().versions.live, 2);
+    ask(&mut model, 0, ClientMsg::Merge(MergeChoice::Union));
+    assert_eq!(model.scene().versions.live, 1);
+}
+
+#[test]
+fn a_view_with_controls_closes_the_panel_that_would_cover_them() {
+    for panel in [Panel::Client(0), Panel::Rules, Panel::Network] {
+        let mut model = opened("workbench");
+        update(&mut model, ViewMsg::OpenPanel(panel));
+        update(&mut model, ViewMsg::ShowView(StageView::Sequence));
+        assert_eq!(model.panel(), panel);
+        update(&mut model, ViewMsg::ShowView(StageView::Keys));
+        assert_eq!(model.panel(), Panel::Home);
     }
 }

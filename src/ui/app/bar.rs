@@ -9,6 +9,7 @@ use crate::ui::components::icons::{Icon, icon};
 use crate::ui::components::{
     BarClient, BarForm, ClientCard, QuorumBar, SplitSwitch, WaitMenu, seek, step_buttons,
 };
+use crate::ui::screen::ViewsPlace;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -56,6 +57,7 @@ impl App {
         let count = scene.clients.len();
         let only = (form == BarForm::Phone).then(|| usize::from(self.phone_client) % count.max(1));
         let room = match form {
+            BarForm::Desk if count <= 2 && self.screen.views == ViewsPlace::Row => 25,
             BarForm::Desk if count <= 2 => 20,
             BarForm::Phone => 18,
             _ => 16,
