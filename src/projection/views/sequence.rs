@@ -103,7 +103,9 @@ impl Spacings {
         let fits = match fit {
             Fit::Scroll | Fit::Excerpt(_) => true,
             Fit::Fill(_) => {
-                past <= self.full.columns.len() && self.full.planned(past).reach <= page
+                // A wider stage may have placed columns beyond the page.
+                let is_on_page = self.full.columns.get(past - 1).is_some_and(|it| it.reach <= page);
+                is_on_page && self.full.planned(past).reach <= page
             }
             Fit::Slide(story) => {
                 story.width(labels, &self.full) <= room((layout.least_letters / TEXT).max(1.0))
