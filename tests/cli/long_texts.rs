@@ -135,8 +135,12 @@ impl Case {
     fn faults_of_export(&self, view: &View<'_>) -> Vec<String> {
         let format = FORMATS.iter().find(|it| it.name == "stage.svg").unwrap();
         let Content::Svg(picture) = (format.render)(view, Look::White) else { panic!("no SVG") };
+        // The Sequence view shows all requests, and may widen for each.
+        let requests = i32::try_from(view.history.world().next_op().0).unwrap();
+        let is_story = view.selection.view == StageView::Sequence;
+        let (width, most) = (picture.size.width, if is_story { 6_000 * requests } else { 0 });
         let mut faults =
-            Vec::from_iter((picture.size.width > 20_000).then(|| "tiny type".to_owned()));
+            Vec::from_iter((width > most.max(20_000)).then(|| format!("tiny type at {width}")));
         for figure in &picture.figures {
             let Figure::Text(label, _) = figure else { continue };
             faults.extend(self.ambiguity(&label.text));

@@ -80,6 +80,10 @@ fn broken(font: Font, items: &[Rc<str>], room: i32, most: usize) -> Option<Vec<S
             }
             line += word;
         }
+        // An ellipsis alone would look like an item of its own.
+        if line == carts::REST {
+            return None;
+        }
         lines.push(line);
     }
     Some(lines)
