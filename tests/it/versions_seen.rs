@@ -333,7 +333,7 @@ fn shows(names: &Names, shown: &VersionClock, version: &Version) -> bool {
 
 /// Asserts that the displayed clock is exactly the version's context plus its dot.
 fn assert_clock(
-    names: &Names,
+    world: &World,
     shown: &VersionClock,
     version: &Version,
     what: &str,
@@ -343,15 +343,18 @@ fn assert_clock(
         assert_eq!(*shown, VersionClock::default(), "{what}");
         return;
     };
-    let past = version.past();
+    let (names, past) = (world.names(), version.past());
+    let has_dots = world.cluster().policy.versioning_of_copies() == Versioning::DottedVersionVector;
     match &shown.event {
         None => {
             seen.insert("list");
-            assert_eq!(past.counter(actor) + 1, counter, "{what}: {version:?}");
+            // A plain clock can't say that its writer skipped a number.
+            assert!(!has_dots || past.counter(actor) + 1 == counter, "{what}: {version:?}");
             assert_eq!(shown.entries, entries(names, &version.clock()), "{what}");
         }
         Some(event) => {
             seen.insert("apart");
+            assert!(has_dots, "{what}");
             assert_ne!(past.counter(actor) + 1, counter, "{what}: {version:?}");
             assert_eq!(
                 (&event.actor, event.counter),
@@ -375,13 +378,13 @@ fn assert_siblings(world: &World, shown: &[Sibling], held: &[Rc<Version>], what:
         assert_eq!(shown.id, version.origin.0, "{what}");
         let of_copies = policy.versioning_of_copies();
         let by_time = !policy.has_leaders()
-            && !matches!(of_copies, Versioning::DottedVersionVector | Versioning::VectorClock);
+            && matches!(of_copies, Versioning::LastWriteWins | Versioning::LastArrivalWins);
         assert_eq!(shown.stamp_us, by_time.then_some(version.timestamp_us), "{what}");
         let shares = policy.versioning == Versioning::VectorClock && held.len() > 1;
         if shares || policy.has_leaders() {
             assert_eq!(shown.clock, VersionClock::default(), "{what}");
         } else {
-            assert_clock(world.names(), &shown.clock, version, what, &mut none);
+            assert_clock(world, &shown.clock, version, what, &mut none);
         }
     }
 }

@@ -128,7 +128,7 @@ impl Moment<'_> {
                 assert_eq!(glyph.clock, VersionClock::default(), "{what}");
                 seen.insert("shared");
             } else if panel.order != Order::Leader {
-                assert_clock(world.names(), &glyph.clock, version, what, seen);
+                assert_clock(world, &glyph.clock, version, what, seen);
             }
         }
         if panel.order == Order::Events && world.cluster().policy.clock_limit.is_none() {
