@@ -28,10 +28,15 @@ async function halfwayHost() {
   return { address: `http://127.0.0.1:${server.address().port}/`, release };
 }
 
+/** Makes the visitor a returning one. Runs in each page, and a blank one has no storage. */
+function storeTheme() {
+  if (location.protocol !== 'about:') localStorage.setItem('quorumscope.theme', 'dark');
+}
+
 for (const [visit, fragment] of [['a shared scene', '#example=two-carts'], ['a return to the workbench', '']]) {
   test(`${visit} shows how much has arrived @split`, async ({ page }) => {
     const host = await halfwayHost();
-    await page.addInitScript(() => localStorage.setItem('quorumscope.theme', 'dark'));
+    await page.addInitScript(storeTheme);
     await page.goto(host.address + fragment);
     await expect(page.getByRole('progressbar')).toHaveJSProperty('position', 0.5);
     await axe(page);
@@ -56,8 +61,8 @@ for (const [first, fragment, count] of [['a shared scene', '#example=two-carts',
 }
 
 test('a load from the cache counts nothing @split', async ({ page }) => {
+  await page.addInitScript(storeTheme);
   await page.addInitScript(() => {
-    localStorage.setItem('quorumscope.theme', 'dark');
     addEventListener('DOMContentLoaded', () => {
       window.progressRow = document.querySelector('[data-boot-progress]');
     });
@@ -73,7 +78,7 @@ test('a load from the cache counts nothing @split', async ({ page }) => {
 test('a visit after an interrupted download shows how much has arrived @split', async ({ page, pageErrors }) => {
   pageErrors.allow(INTERRUPTED);
   const host = await halfwayHost();
-  await page.addInitScript(() => localStorage.setItem('quorumscope.theme', 'dark'));
+  await page.addInitScript(storeTheme);
   for (let visit = 0; visit < 2; visit += 1) {
     await page.goto('about:blank');
     await page.goto(`${host.address}#example=two-carts`);
