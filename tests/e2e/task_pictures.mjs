@@ -34,14 +34,14 @@ async function staleNumber(page) {
 
 /** Each name, where its line starts and where it points, in pixels. Move them when the layout changes. */
 const PARTS = [
-  ['card', 92, 225, 92, 170],
-  ['disc', 400, 26, 400, 66],
-  ['hub', 690, 233, 464, 233],
-  ['slot', 215, 239, 366, 239],
-  ['cart', 690, 307, 636, 307],
-  ['note', 690, 370, 610, 337],
-  ['lane', 270, 420, 345, 316],
-  ['stall', 385, 730, 440, 690],
+  ['card', 84, 125, 84, 80],
+  ['disc', 570, 26, 510, 50],
+  ['hub', 400, 100, 400, 143],
+  ['slot', 510, 225, 436, 231],
+  ['cart', 690, 390, 603, 390],
+  ['note', 690, 425, 592, 412],
+  ['lane', 150, 130, 236, 110],
+  ['stall', 365, 730, 430, 690],
 ];
 
 /** Names the parts on the pictures of the Ring and Quorum views. */
@@ -54,7 +54,7 @@ async function parts(page, folder) {
   await page.setContent(`<body style="margin: 0; font: bold 16px sans-serif">
     <svg width="800" height="878" fill="purple" stroke="purple" stroke-width="2" text-anchor="middle">
       ${image('ring', 0)}${image('quorum', 472)}${labels.join('')}
-      <rect x="440" y="588" width="110" height="108" fill="none" stroke-dasharray="5"/>
+      <rect x="430" y="588" width="110" height="108" fill="none" stroke-dasharray="5"/>
     </svg>`);
 }
 
