@@ -31,6 +31,7 @@ pub(crate) mod sequence;
 mod shop;
 pub mod shortcuts;
 mod state;
+pub(crate) mod story;
 pub(crate) mod teach;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
@@ -167,4 +168,10 @@ pub enum Tone {
 }
 
 #[cfg(target_arch = "wasm32")]
-pub(crate) use {actions::keys::KeysPanel, load::LoadPanel, shop::ShopPanel};
+pub(crate) use {
+    crate::sim::story::{Direction, Timing},
+    actions::keys::KeysPanel,
+    load::LoadPanel,
+    shop::ShopPanel,
+    state::steps::{NodeChoice, OpenStep, SetupPanel, StepField, StepList, StepRow},
+};

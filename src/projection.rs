@@ -67,11 +67,13 @@ pub use flights::CROSS;
 #[doc(hidden)]
 pub use flights::pill_width;
 pub use messages::role;
+pub(crate) use network::panel as network_panel;
+pub(crate) use panels::quorum as quorum_panel;
 pub use ring::color;
 pub use system::system;
 pub(crate) use timeline::{Focus, OverlayDrawing, times_of_steps};
 pub use timeline::{FoldedTime, Stretch, TimeWindow, Zoom};
 pub(crate) use tolerance::caveat;
 pub use view::{Selection, View};
-pub(crate) use views::nodes_at;
 pub(crate) use views::versions::lanes;
+pub(crate) use views::{nodes_at, place_buttons};

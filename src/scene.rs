@@ -33,6 +33,7 @@ mod sequence;
 mod shapes;
 mod shop;
 mod stage;
+mod steps;
 mod stroke;
 mod system;
 mod time_scale;
@@ -75,13 +76,14 @@ pub use shapes::{
 };
 pub(crate) use shop::{Figure, Figures, SecondBar, Strip, StripMark};
 pub use stage::*;
+pub(crate) use steps::{Action, ActionGroup, Lock};
 pub use stroke::{Stroke, StrokePart, stroke_at};
 pub use system::{KnobRow, SystemPanel};
 pub use time_scale::{Knot, TimeScale};
 pub use timeline::*;
 pub use timeline_overlay::*;
 pub use tree::{TreeCell, TreeFound, TreePanel};
-pub(crate) use values::{ValueKind, written_to};
+pub(crate) use values::{ValueKind, written_in};
 pub use why::*;
 #[cfg(target_arch = "wasm32")]
 pub(crate) use {

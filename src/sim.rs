@@ -25,13 +25,14 @@ pub(crate) mod preview;
 pub mod random;
 pub mod setup;
 #[doc(hidden)]
+pub(crate) mod story;
 pub mod summary;
 #[doc(hidden)]
 pub mod thin;
 pub mod trace;
 pub mod traffic;
 pub(crate) mod usage;
-pub(crate) mod variation;
+
 pub mod world;
 
 // Re-exported for backward compatibility.

@@ -12,6 +12,6 @@ mod places;
 mod put;
 mod repair;
 mod split;
-mod system;
+pub(super) mod system;
 pub(super) mod updates;
 mod why;

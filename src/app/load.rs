@@ -100,7 +100,7 @@ impl Model {
             return Extras { focus, history: self.history_focus(), ..Extras::default() };
         } else if self.selection.view == StageView::Sequence {
             let offset = self.scroll.and_then(|it| it.offset(&self.history));
-            let ghost = self.changes.latest(&self.history).and_then(|it| it.summary.ghost);
+            let ghost = self.editions.latest(&self.history).and_then(|it| it.summary.ghost);
             let sequence = SequenceFocus { offset, ghost, ..SequenceFocus::default() };
             return Extras { focus, sequence, ..Extras::default() };
         } else if self.selection.view != StageView::Load {

@@ -2,6 +2,7 @@
 
 use super::sequence::Scroll;
 use super::{Draft, ExportSettings, Notice, Playback, Request, Snapshot, Speed, Tone};
+use crate::app::change::Picked;
 use crate::app::compare::Compare;
 use crate::app::homework::state::Homework;
 use crate::app::lectures::state::{Bookmark, OpenDemo};
@@ -9,7 +10,7 @@ use crate::app::lessons::state::Lessons;
 use crate::app::own_clocks::ClocksForm;
 use crate::app::own_history::HistoryForm;
 use crate::app::own_ring::RingForm;
-use crate::app::state::change::Changes;
+use crate::app::state::editions::Editions;
 use crate::app::state::editor::Editor;
 use crate::app::state::first_minute::FirstMinute;
 use crate::app::state::header::Header;
@@ -19,6 +20,7 @@ use crate::app::state::other_system::OtherSystem;
 use crate::app::state::panel::Panel;
 use crate::app::state::playback::PlaybackState;
 use crate::app::state::run::{Opening, ReplacedRun, Shelved, Undone};
+use crate::app::state::steps::Steps;
 use crate::app::state::timeline::TimelineState;
 use crate::app::state::why::Why;
 use crate::app::teach::desk::Desk;
@@ -28,7 +30,7 @@ use crate::dynamo::policy::Policy;
 use crate::projection::{SceneCache, Selection, View};
 use crate::scenario;
 use crate::scene::{CardTone, Headline, Scene, SystemPanel};
-use crate::sim::history::{Cursor, History};
+use crate::sim::history::{Cursor, History, TakenBack};
 use crate::text::{log, page};
 use crate::time::SimTime;
 use std::cell::RefCell;
@@ -44,7 +46,10 @@ pub struct Model {
     pub(super) selection: Selection,
     pub(super) timeline: TimelineState,
     pub(super) scroll: Option<Scroll>,
-    pub(super) changes: Changes,
+    /// The message that the user is about to change. It holds only at this position.
+    pub(super) picked: Option<(TakenBack, Rc<Picked>)>,
+    pub(super) editions: Editions,
+    pub(super) steps: Steps,
     pub(super) panel: Panel,
     pub(super) ring_form: RingForm,
     pub(super) clocks_form: ClocksForm,
@@ -111,7 +116,9 @@ impl Model {
             selection: Selection::default(),
             timeline: TimelineState::default(),
             scroll: None,
-            changes: Changes::default(),
+            picked: None,
+            editions: Editions::default(),
+            steps: Steps::default(),
             panel: Panel::default(),
             ring_form: RingForm::default(),
             clocks_form: ClocksForm::default(),
@@ -260,6 +267,7 @@ impl Model {
     pub(super) fn changed(&mut self) {
         *self.drawn.get_mut() = None;
         self.editor.follow_connections(self.history.world());
+        self.editor.sees_later_steps = !self.history.is_at_edge() && self.adds_steps();
         self.editor.follow_values(&self.history);
         self.editor.keep_blind(&mut self.selection);
         self.selection.offers_settings =
@@ -287,6 +295,8 @@ impl Model {
     /// Puts another history of the same cluster on the stage, paused.
     pub(super) fn load_history(&mut self, history: History) {
         self.history = history;
+        self.editions = Editions::default();
+        self.steps.reset();
         self.playback.reset();
         self.undone.clear();
         self.name_first_branch();
@@ -308,7 +318,8 @@ impl Model {
         *self.findings.get_mut() = Findings::default();
         self.timeline = TimelineState::default();
         self.why = None;
-        self.changes.picked = None;
+        self.picked = None;
+        self.steps.forget_rows();
         self.other_system = None;
         self.editor.waiting_put = None;
         *self.system.get_mut() = None;

@@ -68,6 +68,8 @@ pub enum Msg {
     Values(crate::scene::ValueKind),
     #[expect(private_interfaces, reason = "new messages are no promise")]
     Wait(WaitMsg),
+    #[expect(private_interfaces, reason = "new messages are no promise")]
+    Story(super::story::StoryMsg),
 }
 
 impl From<ClocksMsg> for Msg {

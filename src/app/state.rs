@@ -1,6 +1,6 @@
 //! Data types stored in the model. None of them depends on `Model`.
 
-pub(super) mod change;
+pub(super) mod editions;
 pub(super) mod editor;
 pub(super) mod export;
 pub(super) mod first_minute;
@@ -15,5 +15,6 @@ pub(super) mod put;
 pub(super) mod run;
 pub(super) mod side_by_side;
 pub(super) mod snapshot;
+pub(super) mod steps;
 pub(super) mod timeline;
 pub(super) mod why;

@@ -12,7 +12,7 @@ use crate::lesson;
 use crate::link::{self, Opens, TeachingLink, TeachingPage};
 use crate::scenario::{self, format::File, json};
 use crate::sim::history::History;
-use crate::sim::variation;
+use crate::sim::story;
 use crate::text;
 use crate::text::page::{self, recording, teach as words};
 use desk::{Desk, DraftKind, Form};
@@ -257,7 +257,7 @@ impl Model {
                 let title = if title.is_empty() { words::own_run(&actions) } else { title };
                 // The teacher may not have waited for the last reply.
                 let whole = scenario::parse(&self.saved_run()).ok();
-                let file = whole.map(|it| self.file_of(&variation::with_replies(played(&it))));
+                let file = whole.map(|it| self.file_of(&story::with_replies(played(&it))));
                 self.add_file(Source::Run, file, &title)
             }
         }

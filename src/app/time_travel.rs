@@ -9,5 +9,6 @@ pub(super) mod naming;
 mod overlay;
 pub(super) mod play;
 mod rounds;
+pub(super) mod travel;
 mod wait;
 mod window;

@@ -45,6 +45,7 @@ fn apply(model: &mut Model, msg: Msg) -> Vec<Request> {
     if let Msg::Time(TimeMsg::Frame(passed_us)) = msg {
         let before = model.time;
         if model.move_in_visit(TimeMsg::Frame(passed_us)) || model.frame(passed_us) {
+            model.follow_story();
             model.follow_demo();
             model.turn_page(Some(before));
             model.follow_lesson();
@@ -61,6 +62,7 @@ fn apply(model: &mut Model, msg: Msg) -> Vec<Request> {
         Msg::Client(..)
             | Msg::Cluster(_)
             | Msg::Wait(_)
+            | Msg::Story(_)
             | Msg::Shop(_)
             | Msg::Compare(CompareMsg::Use(_))
     );
@@ -71,12 +73,15 @@ fn apply(model: &mut Model, msg: Msg) -> Vec<Request> {
     let ends_preview = (is_action && !matches!(msg, Msg::Cluster(ClusterMsg::Fill(_))))
         || matches!(msg, Msg::Time(msg) if msg != TimeMsg::Tick)
         || matches!(msg, Msg::Branch(_) | Msg::View(ViewMsg::ShowView(_)));
-    let mut requests = dispatch(model, msg);
+    let is_setup =
+        matches!(&msg, Msg::Cluster(it) if it.is_setting()) && model.is_before_first_step();
+    let mut requests = dispatch(model, if is_setup { msg.for_setup() } else { msg });
     if ends_preview {
         model.end_preview();
     }
     model.follow_visit();
     model.deselect_undone_message();
+    model.follow_story();
     model.follow_demo();
     model.follow_first_minute();
     model.follow_lesson();
@@ -121,12 +126,15 @@ fn close_outdated(model: &mut Model, msg: &Msg) {
     if moves_on {
         model.other_system = None;
     }
+    if !matches!(msg, Msg::Why(_) | Msg::View(_) | Msg::Time(_)) {
+        model.steps.sides = None;
+    }
     if outdates_choice(msg) {
         model.editor.waiting_put = None;
     }
 }
 
-fn dispatch(model: &mut Model, msg: Msg) -> Vec<Request> {
+pub(super) fn dispatch(model: &mut Model, msg: Msg) -> Vec<Request> {
     match msg {
         Msg::Time(msg) if model.move_in_visit(msg) => {}
         Msg::Time(msg) => move_playhead(model, msg),
@@ -145,6 +153,7 @@ fn dispatch(model: &mut Model, msg: Msg) -> Vec<Request> {
         Msg::Change(msg) => remember_if(model, |model| model.update_change(msg)),
         Msg::Values(kind) => remember_if(model, |model| model.choose_values(kind)),
         Msg::Wait(super::WaitMsg(length)) => remember_if(model, |model| model.wait(length)),
+        Msg::Story(msg) => remember_if(model, |model| model.update_story(msg)),
         Msg::History(msg) => return model.update_history(msg),
         Msg::File(msg) => return open_or_save(model, msg),
         Msg::Lesson(msg) => {

@@ -1,4 +1,4 @@
-//! The data of the verdicts card: what the checkers found for the key on the stage.
+//! What the checkers found, in words.
 
 use crate::app::model::Model;
 use crate::check::findings::{Finding, Findings};
@@ -73,7 +73,12 @@ pub(crate) fn lines(
     found.iter().map(|(op, finding)| line(*op, finding, wording, history.world())).collect()
 }
 
-fn line(op: OpId, finding: &Finding, wording: Wording<'_>, world: &World) -> VerdictLine {
+pub(super) fn line(
+    op: OpId,
+    finding: &Finding,
+    wording: Wording<'_>,
+    world: &World,
+) -> VerdictLine {
     let (title, text) = words::finding(op, finding, wording, world);
     let (question, intervals) = match finding {
         Finding::Internal(fault) if fault.is_loss() => (Question::LostWrite(op), Vec::new()),

@@ -1,13 +1,14 @@
 //! Finds what a what-if changed, by comparing its run with the original.
 
 use super::durability::lost_writes;
-use super::why::{Answer, Question, key_of};
+use super::why::{Answer, Question};
 use crate::dynamo::ids::OpId;
 use crate::sim::history::History;
 use crate::sim::ledger::{Ledger, OpRecord};
 use crate::sim::traffic::Totals;
 use crate::sim::world::World;
 use crate::time::SimDuration;
+use std::collections::BTreeMap;
 
 /// A smaller change of a request's duration isn't worth telling.
 const NOTICEABLE: SimDuration = SimDuration::from_ms(1);
@@ -46,21 +47,28 @@ pub(crate) enum Contrast {
 pub(crate) struct Ending<'a> {
     pub world: &'a World,
     pub ledger: Ledger,
+    /// The varied run's number for each request whose step it kept. Without it, requests pair up by client and kind.
+    pub twins: Option<BTreeMap<OpId, Option<OpId>>>,
 }
 
 impl<'a> Ending<'a> {
     pub fn of(run: &'a History) -> Self {
-        Self { world: run.edge_world(), ledger: Ledger::of(run.whole_trace()) }
+        Self { world: run.edge_world(), ledger: Ledger::of(run.whole_trace()), twins: None }
     }
 
     fn answer(&self, op: OpId) -> Answer {
         Question::Reply(op).answer(&self.ledger, self.world, self.world.now())
     }
 
-    fn has_lost(&self, write: &OpRecord) -> bool {
-        key_of(self.world, write.key).is_some_and(|key| {
-            lost_writes(&self.ledger, self.world, self.world.now(), key).contains(&write.op)
-        })
+    /// Lists the acknowledged writes that are gone.
+    fn lost(&self) -> Vec<OpId> {
+        let keys = self
+            .world
+            .names()
+            .keys()
+            .filter(|(_, key)| self.ledger.iter().any(|it| it.key == key.id));
+        keys.flat_map(|(_, key)| lost_writes(&self.ledger, self.world, self.world.now(), key))
+            .collect()
     }
 
     /// Returns the latest of the writes that a read returned.
@@ -69,7 +77,10 @@ impl<'a> Ending<'a> {
     }
 
     /// Returns the request that corresponds to one of `original`'s. A skipped step shifts the numbers.
-    pub fn twin_of(&self, request: &OpRecord, original: &Self) -> Option<&OpRecord> {
+    fn twin_of(&self, request: &OpRecord, original: &Self) -> Option<&OpRecord> {
+        if let Some(twins) = &original.twins {
+            return self.ledger.get((*twins.get(&request.op)?)?);
+        }
         let is_alike =
             |other: &&OpRecord| (other.client, other.kind) == (request.client, request.kind);
         let earlier = original.ledger.before(request.op).filter(is_alike).count();
@@ -82,7 +93,9 @@ impl<'a> Ending<'a> {
             return Contrast::Visits(Box::new([before.totals(), after.totals()]));
         }
         let mut pairs = Vec::new();
-        for request in self.ledger.iter() {
+        let is_kept =
+            |it: &&OpRecord| self.twins.as_ref().is_none_or(|all| all.contains_key(&it.op));
+        for request in self.ledger.iter().filter(is_kept) {
             let twin = varied.twin_of(request, self);
             let answers =
                 [self.answer(request.op), twin.map_or(Answer::Absent, |it| varied.answer(it.op))];
@@ -91,7 +104,7 @@ impl<'a> Ending<'a> {
             }
             pairs.extend(twin.map(|twin| (request, twin)));
         }
-        if pairs.is_empty() {
+        if pairs.is_empty() && self.twins.is_none() {
             return self.placement(varied);
         }
         for (request, twin) in pairs.iter().filter(|(request, _)| !request.is_write()) {
@@ -101,9 +114,10 @@ impl<'a> Ending<'a> {
                 return Contrast::Version { op: request.op, is_older: now.op < before.op };
             }
         }
+        let lost = [self, varied].map(Self::lost);
         for (request, twin) in pairs.iter().filter(|(request, _)| request.is_write()) {
-            let is_lost = varied.has_lost(twin);
-            if is_lost != self.has_lost(request) {
+            let is_lost = lost[1].contains(&twin.op);
+            if is_lost != lost[0].contains(&request.op) {
                 return Contrast::Loss { op: request.op, is_lost };
             }
         }

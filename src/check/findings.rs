@@ -4,8 +4,10 @@
 //! the bounds.
 
 mod excerpt;
+mod verdicts;
 
 pub(crate) use excerpt::check_read;
+pub(crate) use verdicts::{Judged, Verdicts, lost_requests};
 
 use super::judge::initial;
 use super::lost_updates::recent_lost_updates;
@@ -15,6 +17,7 @@ use crate::dynamo::ids::{KeyId, OpId};
 use crate::dynamo::message::Outcome;
 use crate::sim::history::{BranchId, History};
 use crate::sim::ledger::{Ledger, OpRecord};
+use crate::sim::world::World;
 use crate::sort::Sorted;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -122,7 +125,9 @@ impl Findings {
         let ops = ledger.iter().rev().filter(|op| op.key == key && !op.is_partial);
         let replies = ops.filter_map(|op| Some((success(op).filter(|end| *end < until)?, op)));
         for (end, op) in replies.take(REPLIES_MAX) {
-            let finding = known.remove(&(end, op.op)).unwrap_or_else(|| check(history, ledger, op));
+            let finding = known
+                .remove(&(end, op.op))
+                .unwrap_or_else(|| check(history, history.world(), ledger, op));
             self.checked.insert((end, op.op), finding);
         }
     }
@@ -133,12 +138,12 @@ fn success(op: &OpRecord) -> Option<u32> {
     op.completed_event.filter(|_| op.outcome == Some(Outcome::Ok))
 }
 
-fn check(history: &History, ledger: &Ledger, op: &OpRecord) -> Option<Finding> {
+fn check(history: &History, world: &World, ledger: &Ledger, op: &OpRecord) -> Option<Finding> {
     if op.is_write() {
         let items = returned_items(ledger, op);
         return (!items.is_empty()).then_some(Finding::ReturnedItems(items));
     }
-    let key = history.world().names().key(op.key);
-    let policy = &history.world().cluster().policy;
+    let key = world.names().key(op.key);
+    let policy = &world.cluster().policy;
     check_read(ledger, (key, policy), op, initial(history.commands(), key).as_ref())
 }

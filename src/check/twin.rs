@@ -5,13 +5,13 @@ use super::why::nearest_preset;
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::policy::System;
 use crate::sim::history::{History, Logged};
-use crate::sim::port::{Port, Rules};
+use crate::sim::port::{Rules, Shadow};
 use crate::sim::setup::Setup;
 use crate::time::SimTime;
 
 #[derive(Debug)]
 pub(crate) struct LeaderTwin {
-    port: Port,
+    shadow: Shadow,
     history: History,
     /// The run's commands that it has been given.
     given: Vec<Logged>,
@@ -25,7 +25,8 @@ impl LeaderTwin {
     pub(crate) fn new(run: &History) -> Self {
         let start = run.beginning();
         let (own, nodes) = (&start.cluster().policy, start.hosts().len());
-        let rules = Rules::new(nearest_preset(own, nodes).0.name(), Self::SYSTEM.name());
+        let presets = [nearest_preset(own, nodes).0.name(), Self::SYSTEM.name()];
+        let rules = Rules::new(presets[0], presets[1]);
         let mut names = start.names().as_ref().clone();
         names.data_centers = None;
         let setup = Setup {
@@ -36,13 +37,13 @@ impl LeaderTwin {
             preference: Vec::new(),
             network: start.network().cloned(),
         };
-        let (port, history) = (Port::new(run, rules, &[]), History::new(&setup));
-        Self { port, history, given: Vec::new(), reached: SimTime::ZERO }
+        let (shadow, history) = (Shadow::new(presets, &[]), History::new(&setup));
+        Self { shadow, history, given: Vec::new(), reached: SimTime::ZERO }
     }
 
     /// Returns the twin at time `at`. It starts over if the run's past has changed.
     pub(crate) fn follow(&mut self, run: &History, at: SimTime) -> &History {
-        let is_late = self.port.next_at(run).is_some_and(|due| due < self.reached);
+        let is_late = self.shadow.next_at(run).is_some_and(|due| due < self.reached);
         if is_late || !run.commands().starts_with(&self.given) {
             *self = Self::new(run);
         }
@@ -50,7 +51,7 @@ impl LeaderTwin {
             self.history.seek(self.history.edge());
             while let Some(next) = run.commands().get(self.given.len()).filter(|it| it.at <= at) {
                 self.play_until(next.at);
-                if let Some(command) = self.port.translate(run, &self.history) {
+                if let Some(command) = self.shadow.translate(run, &self.history) {
                     self.history.act(next.at, command);
                 }
                 self.given.push(next.clone());

@@ -10,6 +10,8 @@ mod repairs;
 mod visit;
 mod wait;
 
+pub(crate) use wait::lapses_of_wait;
+
 use super::trace_index::{Pin, Subject, TraceIndex};
 use crate::check::why::Question;
 use crate::dynamo::ids::{Key, OpId};

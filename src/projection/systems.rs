@@ -1,4 +1,4 @@
-//! Compares a run with its replay on another system.
+//! Compares a run with its replay, on another system or after an edit.
 
 use crate::check::why::{Answer, Question};
 use crate::dynamo::ids::OpId;
@@ -6,12 +6,13 @@ use crate::scene::{Difference, OutcomeRow, SkippedStep, Spotlight};
 use crate::sim::command::Command;
 use crate::sim::history::History;
 use crate::sim::ledger::{Ledger, OpRecord};
-use crate::sim::port::{Port, Remark};
+use crate::sim::port::Remark;
 use crate::sim::traffic::{Second, Shop, Totals};
 use crate::sim::world::World;
 use crate::text::page::{self, NOT_SENT, other_system as words};
 use crate::text::why::Wording;
 use crate::time::SimTime;
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 /// Longer lists lose their oldest requests and their newest skipped steps, and say so.
@@ -28,7 +29,9 @@ pub(crate) struct Side<'a> {
 pub(crate) struct Both<'a> {
     pub presets: [&'static str; 2],
     pub sides: [Side<'a>; 2],
-    pub port: &'a Port,
+    /// The other run's number for each request that it has too.
+    pub twins: &'a BTreeMap<OpId, OpId>,
+    pub remarks: &'a [Remark],
 }
 
 /// A request in the user's run, and in the other if that sent it.
@@ -69,7 +72,7 @@ impl Both<'_> {
     pub fn outcomes(&self) -> Vec<OutcomeRow> {
         let [run, other] = self.sides;
         let row = |request: &OpRecord| {
-            let same = self.port.ops.get(&request.op);
+            let same = self.twins.get(&request.op);
             let answer = same.map_or_else(|| NOT_SENT.to_owned(), |op| other.outcome(*op));
             let subject = run.words().detailed(request.op);
             OutcomeRow {
@@ -77,7 +80,13 @@ impl Both<'_> {
                 answers: [run.outcome(request.op).into(), answer.into()],
             }
         };
-        run.ledger.iter().skip(self.unlisted_requests()).map(row).collect()
+        let added =
+            other.ledger.iter().filter(|it| !self.twins.values().any(|twin| *twin == it.op));
+        let added = added.map(|request| OutcomeRow {
+            subject: words::step_at(&other.words().detailed(request.op), request.invoked_at).into(),
+            answers: [NOT_SENT.into(), other.outcome(request.op).into()],
+        });
+        run.ledger.iter().skip(self.unlisted_requests()).map(row).chain(added).collect()
     }
 
     fn unlisted_requests(&self) -> usize {
@@ -90,7 +99,7 @@ impl Both<'_> {
             step: words::step(names, remark).into(),
             reason: words::reason(preset, remark.misfit).into(),
         };
-        self.port.remarks.iter().take(ROWS_MAX).map(line).collect()
+        self.remarks.iter().take(ROWS_MAX).map(line).collect()
     }
 
     /// Says where the other system stores `key`, and what the lists leave out.
@@ -106,7 +115,7 @@ impl Both<'_> {
         };
         let is_waiting = end.clients().iter().any(|client| !client.pending.is_empty());
         let held = is_waiting && end.held().next().is_some();
-        let more = self.port.remarks.len().saturating_sub(ROWS_MAX);
+        let more = self.remarks.len().saturating_sub(ROWS_MAX);
         let notes = [
             Some(placement),
             held.then(|| words::still_held(preset)),
@@ -121,7 +130,7 @@ impl Both<'_> {
     /// don't count.
     fn first_other_result(&self) -> Option<(Difference, Twins)> {
         let [run, other] = self.sides;
-        let same = |request: &OpRecord| other.ledger.get(*self.port.ops.get(&request.op)?);
+        let same = |request: &OpRecord| other.ledger.get(*self.twins.get(&request.op)?);
         let unlisted = self.unlisted_requests();
         // Finding out whether a write was lost is too slow for every request of a long run.
         let outcome = |side: Side<'_>, op, place| match place < unlisted {
@@ -141,6 +150,7 @@ impl Both<'_> {
         });
         let (name, is_saved) = (run.words().request(request.op), OpRecord::is_acknowledged);
         let text = match same(request).filter(|same| is_saved(same) && is_saved(request)) {
+            _ if self.presets[0] == self.presets[1] => words::ends_differently(&name),
             Some(same) if other.is_lost(same.op) => words::lost_later(&name, self.presets[1]),
             Some(_) if run.is_lost(request.op) => words::lost_later(&name, self.presets[0]),
             _ => words::ends_differently(&name),

@@ -31,7 +31,7 @@ use crate::sim::preview::TypicalLoads;
 use crate::text::page::view_limits as words;
 use crate::time::SimTime;
 pub(super) use gossip::next_change;
-pub(crate) use places::nodes_at;
+pub(crate) use places::{nodes_at, place_buttons};
 use ring::RingCache;
 pub(super) use ring::{Backdrop, Geometry};
 use std::rc::Rc;

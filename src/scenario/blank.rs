@@ -7,6 +7,7 @@ use super::{json, letter_name, parse};
 use crate::dynamo::policy::{Placement, Policy, System, Topology};
 use crate::sim::command::Seed;
 use crate::sim::names::without_overrides;
+use crate::sim::setup;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
@@ -275,6 +276,23 @@ impl Scenario {
             cluster.tokens = Some(BTreeMap::new());
         }
         source
+    }
+
+    /// Returns an empty run that starts with this policy and this network.
+    ///
+    /// # Errors
+    /// If the resulting settings are invalid.
+    pub(crate) fn starting_with(
+        &self,
+        policy: &Policy,
+        network: Option<&setup::Network>,
+    ) -> Result<Self, Problem> {
+        let mut source = self.clone();
+        if let Some(network) = network.filter(|it| Some(*it) != self.setup.network.as_ref()) {
+            source.head.network = Some(Network::Conditions(super::save::network::network(network)));
+            (source.head.title, source.head.about) = (None, None);
+        }
+        blank_from(&source, Changes { policy: Some(policy), ..Changes::default() })
     }
 
     /// Returns true if the script is empty.

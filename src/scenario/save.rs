@@ -1,7 +1,7 @@
 //! Saves a run as a scenario file: the setup plus every command with its time. Replaying the file reproduces
 //! the run exactly, so a link needs nothing else.
 
-mod network;
+pub(super) mod network;
 mod operations;
 mod step;
 mod update;

@@ -62,6 +62,21 @@ impl Sequence {
         self.columns.get(at).map_or(self.window.left, |(_, x)| *x)
     }
 
+    /// Returns the part of the window that shows these trace events. It has no width if none is in sight.
+    #[cfg(any(test, target_arch = "wasm32"))]
+    pub fn area_of(&self, events: &Range<u32>) -> Area {
+        /// A request's bar begins a little before its column.
+        const OVERHANG: i32 = 80;
+        let (first, last) = (self.window.left, self.window.left + self.window.width);
+        let next = self.columns.iter().find(|(event, _)| *event >= events.end);
+        let is_over = self.columns.first().is_some_and(|(event, _)| *event >= events.end);
+        let ends =
+            if is_over { first } else { next.map_or(last, |_| self.x_of(events.end) - OVERHANG) };
+        let [left, right] =
+            [self.x_of(events.start) - OVERHANG, ends].map(|x| x.clamp(first, last));
+        Area { left, width: right - left, ..self.window }
+    }
+
     pub fn y_of(&self, end: End) -> Option<i32> {
         self.lanes.iter().find(|(owner, _)| *owner == end).map(|(_, y)| *y)
     }

@@ -3,7 +3,7 @@
 use crate::dynamo::crdt::DataType;
 use crate::dynamo::value::Value;
 use crate::sim::command::{ClientOp, Command, MergeRule};
-use crate::sim::history::History;
+use crate::sim::history::{History, Logged};
 use crate::sim::{fill, traffic};
 use serde::{Deserialize, Serialize};
 
@@ -82,12 +82,12 @@ impl ValueKind {
     }
 }
 
-/// Lists the values that the commands up to the cursor have sent to a key.
-pub(crate) fn written_to<'a>(
-    history: &'a History,
+/// Lists the values that these commands have sent to a key.
+pub(crate) fn written_in<'a>(
+    commands: &'a [Logged],
     key: &'a str,
 ) -> impl Iterator<Item = &'a Value> {
-    let writes = history.done().iter().filter_map(|logged| written(&logged.command));
+    let writes = commands.iter().filter_map(|logged| written(&logged.command));
     writes.filter(move |it| it.0 == key).map(|it| it.1)
 }
 

@@ -238,6 +238,55 @@ impl Command {
         if let Self::Invoke(request) = self { Some(request) } else { None }
     }
 
+    /// Returns true if the command gets the next request number.
+    pub(crate) const fn takes_op(&self) -> bool {
+        matches!(self, Self::Invoke(_) | Self::Seed(_) | Self::Fill(_))
+    }
+
+    /// Returns false for initial data, and for what only moves messages along. Exports and the list of steps number
+    /// the others.
+    pub(crate) const fn is_numbered(&self) -> bool {
+        !matches!(
+            self,
+            Self::Seed(_)
+                | Self::Fill(_)
+                | Self::HoldAll
+                | Self::ReleaseAll
+                | Self::Deliver(_)
+                | Self::Handle(..)
+                | Self::TimeOut(_)
+                | Self::Finish(_)
+        )
+    }
+
+    /// Returns the message that the command acts on.
+    pub(crate) const fn message(&self) -> Option<FlightId> {
+        match self {
+            Self::Deliver(id) | Self::Drop(id) | Self::Handle(id, _) => Some(*id),
+            _ => None,
+        }
+    }
+
+    /// Returns the node of a fault that hits just one.
+    pub(crate) fn only_node_mut(&mut self) -> Option<&mut NodeId> {
+        match self {
+            Self::Kill(nodes)
+            | Self::Crash(nodes)
+            | Self::Restart(nodes)
+            | Self::Wipe(nodes, _)
+            | Self::Pause(nodes)
+            | Self::Resume(nodes)
+            | Self::Leave(nodes)
+            | Self::Compact(nodes)
+            | Self::Cleanup(nodes) => match &mut nodes[..] {
+                [node] => Some(node),
+                _ => None,
+            },
+            Self::Skew(Endpoint::Node(node), _) | Self::Promote(node, _) => Some(node),
+            _ => None,
+        }
+    }
+
     /// Returns true if the command can erase copies, or put them out of reach for good.
     pub(in crate::sim) fn may_destroy_copies(&self) -> bool {
         self.changes_members()

@@ -11,6 +11,7 @@ mod contexts;
 mod excerpt;
 mod names;
 mod openings;
+mod roots;
 mod undo;
 
 pub use branches::BranchSummary;

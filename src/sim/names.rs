@@ -98,6 +98,14 @@ impl Names {
         Some(node)
     }
 
+    /// Returns true if no node, client or actor has this name, in any case.
+    pub(crate) fn is_free(&self, name: &str) -> bool {
+        ![&self.nodes, &self.clients, &self.actors]
+            .into_iter()
+            .flatten()
+            .any(|it| it.eq_ignore_ascii_case(name))
+    }
+
     /// Notes that nodes were told to leave, which makes room in their racks.
     pub(crate) fn vacate(&mut self, nodes: &[NodeId]) {
         if let Some(centers) = &mut self.data_centers {

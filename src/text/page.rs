@@ -7,6 +7,7 @@ use crate::time::SimTime;
 use std::borrow::Cow;
 use std::rc::Rc;
 
+pub(crate) mod actions;
 mod branches;
 pub(crate) mod carts;
 pub(crate) mod cast;
@@ -59,8 +60,10 @@ pub(crate) mod ring;
 pub(crate) mod scale;
 pub(crate) mod seat;
 pub(crate) mod sequence;
+pub(crate) mod setup;
 pub(crate) mod shop;
 mod stage;
+pub(crate) mod steps;
 pub(crate) mod switched_off;
 pub(crate) mod teach;
 pub mod timeline;

@@ -38,23 +38,14 @@ impl ValueKind {
 
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod controls {
-    use crate::scene::ValueKind;
     use crate::text::page::labels::PUT;
 
-    pub(crate) const CHOICE: &str = "Values";
     pub(crate) const FIELD: &str = "Value to put";
     pub(crate) const PICK: &str = "Pick";
     pub(crate) const PICK_TIP: &str = "Keep one sibling, or put a new value";
 
     /// The widest value that fits on a button, in digits.
     const SHOWN_MAX: usize = 2;
-
-    pub(crate) const fn name(kind: ValueKind) -> &'static str {
-        match kind {
-            ValueKind::Carts => "Carts",
-            ValueKind::Numbers => "Numbers",
-        }
-    }
 
     pub(crate) fn put(value: &str) -> String {
         let fits = value.len() <= SHOWN_MAX && value.parse::<i8>().is_ok();

@@ -7,7 +7,6 @@ use super::components::{
 };
 use super::folds::{Fold, Unfolded};
 use super::keyboard::Keyboard;
-use super::link::AppLink;
 use super::screen::Screen;
 use super::settings::{Settings, store_keys, stored_keys};
 use super::shown::Shown;
@@ -16,16 +15,19 @@ use crate::app::{
     self, CompareMsg, EarlierRuns, FileMsg, FirstMinuteMsg, KeyChoice, LessonMsg, LinkDraft, Model,
     Msg, Panel, PartitionDraft, PracticeMsg, Snapshot, Tab, TimeMsg, ViewMsg,
 };
-use crate::scene::StandingGroup;
+use crate::scene::{Action, StandingGroup};
 use crate::text::page::help::ShortcutAction;
+use callbacks::Callbacks;
 use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
 use notes::{Notes, NotesMsg};
+use std::ops::Range;
 use std::rc::Rc;
 use web_sys::File;
 use yew::prelude::*;
 
 mod bar;
+mod callbacks;
 mod earlier_runs;
 mod embed;
 mod first_minute;
@@ -45,11 +47,16 @@ const RUN: &str = "quorumscope.run";
 
 pub(crate) enum PageMsg {
     App(Msg),
-    /// Applies a selection message and opens the cards panel.
+    /// Applies a selection message and shows its panel.
     Inspect(Msg),
     /// A shortcut's action and the key that triggered it.
     Act(ShortcutAction, String),
     Panel(Panel),
+    LeavePanel,
+    /// Opens an action under "Add a step".
+    Action(Option<Action>),
+    /// Lights these trace events in the Sequence view.
+    Point(Option<Range<u32>>),
     Toggle(Fold),
     Help(bool),
     /// Opens a node's menu. `None` closes it.
@@ -94,58 +101,6 @@ pub(crate) enum PageMsg {
     LinkFollowed(String),
 }
 
-/// Callbacks passed down as props. They are created once to avoid needless re-renders.
-struct Callbacks {
-    link: AppLink,
-    on_page: Callback<PageMsg>,
-    on_panel: Callback<Panel>,
-    on_fold: Callback<Fold>,
-    on_menu: Callback<Option<u16>>,
-    on_node_close: Callback<()>,
-    on_show: Callback<Shown>,
-    on_link_draft: Callback<LinkDraft>,
-    on_partition_draft: Callback<PartitionDraft>,
-    on_details: Callback<bool>,
-    on_settings: Callback<Settings>,
-    on_keys: Callback<KeyChoice>,
-    on_file: Callback<File>,
-    on_reopen: Callback<Rc<str>>,
-    on_help: Callback<()>,
-    on_help_close: Callback<()>,
-    on_present: Callback<bool>,
-    on_notes: Callback<NotesMsg>,
-    on_code_close: Callback<()>,
-    on_blank: Callback<Option<Blank>>,
-}
-
-impl Callbacks {
-    fn new(context: &Context<App>) -> Self {
-        let scope = context.link();
-        Self {
-            link: AppLink::new(scope.callback(PageMsg::App), scope.callback(PageMsg::Inspect)),
-            on_page: scope.callback(|msg: PageMsg| msg),
-            on_panel: scope.callback(PageMsg::Panel),
-            on_fold: scope.callback(PageMsg::Toggle),
-            on_menu: scope.callback(PageMsg::Menu),
-            on_node_close: scope.callback(|()| PageMsg::CloseNode),
-            on_show: scope.callback(PageMsg::Show),
-            on_link_draft: scope.callback(PageMsg::LinkDraft),
-            on_partition_draft: scope.callback(PageMsg::PartitionDraft),
-            on_details: scope.callback(PageMsg::Details),
-            on_settings: scope.callback(PageMsg::Settings),
-            on_keys: scope.callback(PageMsg::Keys),
-            on_file: scope.callback(PageMsg::FileChosen),
-            on_reopen: scope.callback(PageMsg::Reopen),
-            on_help: scope.callback(|()| PageMsg::Help(true)),
-            on_help_close: scope.callback(|()| PageMsg::Help(false)),
-            on_present: scope.callback(PageMsg::Present),
-            on_notes: scope.callback(PageMsg::Notes),
-            on_code_close: scope.callback(|()| PageMsg::CloseCode),
-            on_blank: scope.callback(PageMsg::Blank),
-        }
-    }
-}
-
 pub(crate) struct App {
     model: Model,
     callbacks: Callbacks,
@@ -156,6 +111,10 @@ pub(crate) struct App {
     /// The client that a phone's bar shows.
     phone_client: u16,
     unfolded: Unfolded,
+    /// The open action under "Add a step".
+    action: Option<Action>,
+    /// The trace events of the step under the pointer.
+    pointed: Option<Range<u32>>,
     /// Form input lives here so that it survives hiding the card.
     link_draft: LinkDraft,
     partition_draft: PartitionDraft,
@@ -201,6 +160,8 @@ impl Component for App {
             screen: Screen::now(),
             phone_client: 0,
             unfolded: Unfolded::stored(),
+            action: None,
+            pointed: None,
             link_draft: LinkDraft::default(),
             partition_draft: PartitionDraft::default(),
             current_groups: Vec::new(),
@@ -223,6 +184,7 @@ impl Component for App {
             _listeners: listeners::listen(context, &keyboard),
             keyboard,
         };
+        app.model.follow_list_rules();
         app.show_settings(settings);
         crash::note_run(Rc::new(app.model.snapshot()));
         if let Some(progress) = browser::stored(requests::PROGRESS) {
@@ -243,9 +205,11 @@ impl Component for App {
                 self.apply_for_client(msg, context)
             }
             PageMsg::App(msg) => self.apply(msg, context),
-            PageMsg::Inspect(msg) => {
-                self.apply(ViewMsg::OpenPanel(Panel::Cards), context);
-                self.apply(msg, context);
+            PageMsg::Inspect(msg) => self.inspect(msg, context),
+            PageMsg::LeavePanel => self.leave_panel(context),
+            PageMsg::Action(action) => self.action = action,
+            PageMsg::Point(events) => {
+                return std::mem::replace(&mut self.pointed, events) != self.pointed;
             }
             PageMsg::Act(act, key) => self.act(act, &key, context),
             PageMsg::Panel(panel) => self.open_panel(panel, context),
@@ -393,6 +357,8 @@ impl App {
         }
         if let Some(lesson) = self.model.lesson() {
             self.announcer.tell(lesson.card.heard.clone());
+        } else if let Some(line) = self.model.change_line() {
+            self.announcer.tell(line.text);
         } else if self.model.page_view() == crate::scene::StageView::Keys
             && let Some(headline) = &self.model.scene().headline
             && self.model.keys_panel().choice.is_preview()

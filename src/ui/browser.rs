@@ -394,13 +394,6 @@ pub(crate) fn closest_at((x, y): (i32, i32), selector: &str) -> Option<Element> 
     document()?.element_from_point(x as f32, y as f32)?.closest(selector).ok()?
 }
 
-/// Returns an element's offset from the top of the column's content in CSS pixels, or `None` if it is no
-/// longer in the column.
-pub(crate) fn offset_in(element: &Element, column: &Element) -> Option<f64> {
-    let top = element.get_bounding_client_rect().top() - column.get_bounding_client_rect().top();
-    column.contains(Some(element)).then(|| top + f64::from(column.scroll_top()))
-}
-
 /// Returns true if the event's target is inside a control or a node menu.
 pub(crate) fn is_on_control(event: &Event) -> bool {
     let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());

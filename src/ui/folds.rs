@@ -6,36 +6,31 @@ const UNFOLDED: &str = "quorumscope.unfolded";
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Fold {
+    Request,
+    /// The copies of the key on the stage.
     Replicas,
-    Messages,
     Log,
     Timeline,
-    Versions,
-    /// A phone's sheet shows all panels.
+    /// A phone's sheet shows the side column.
     Sheet,
-    /// The presenter view shows the request, the clocks and the view's own controls.
+    /// The presenter view shows the side column.
     Details,
 }
 
 impl Fold {
-    const ALL: [Self; 7] = [
-        Self::Replicas,
-        Self::Messages,
-        Self::Log,
-        Self::Timeline,
-        Self::Versions,
-        Self::Sheet,
-        Self::Details,
-    ];
+    const ALL: [Self; 6] =
+        [Self::Request, Self::Replicas, Self::Log, Self::Timeline, Self::Sheet, Self::Details];
+    /// Only one of these is open, because each takes the place of the steps.
+    const PANELS: [Self; 3] = [Self::Request, Self::Replicas, Self::Log];
 
     pub(crate) fn name(self) -> &'static str {
-        ["replicas", "messages", "log", "timeline", "versions", "sheet", "details"][self as usize]
+        ["request", "replicas", "log", "timeline", "sheet", "details"][self as usize]
     }
 }
 
 /// The set of expanded sections.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
-pub(crate) struct Unfolded([bool; 7]);
+pub(crate) struct Unfolded([bool; 6]);
 
 impl Unfolded {
     pub(crate) fn stored() -> Self {
@@ -47,7 +42,15 @@ impl Unfolded {
         self.0[fold as usize]
     }
 
+    /// Closes the panel that has taken the place of the steps.
+    pub(crate) fn close_panel(&mut self) {
+        Fold::PANELS.into_iter().for_each(|fold| self.set(fold, false));
+    }
+
     pub(crate) fn set(&mut self, fold: Fold, is_open: bool) {
+        if is_open && Fold::PANELS.contains(&fold) {
+            self.close_panel();
+        }
         self.0[fold as usize] = is_open;
         let open = Fold::ALL.into_iter().filter(|fold| self.has(*fold));
         browser::keep_in_tab(UNFOLDED, &open.map(Fold::name).collect::<Vec<_>>().join(" "));

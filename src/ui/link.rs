@@ -11,6 +11,7 @@ use yew::prelude::*;
 pub(crate) struct AppLink {
     send: Callback<Msg>,
     inspect: Callback<Msg>,
+    is_for_setup: bool,
     pub offer: Offer,
     /// The type of each client's key.
     pub data_types: Rc<[DataType]>,
@@ -23,6 +24,7 @@ impl AppLink {
         Self {
             send,
             inspect,
+            is_for_setup: false,
             offer: Offer::default(),
             data_types: Rc::default(),
             values: ValueKind::default(),
@@ -37,16 +39,25 @@ impl AppLink {
         Self { values, ..self }
     }
 
+    /// Returns a link whose settings hold from the run's start.
+    pub(crate) fn for_setup(&self) -> Self {
+        Self { is_for_setup: true, ..self.clone() }
+    }
+
+    fn sender(&self) -> Callback<Msg> {
+        if self.is_for_setup { self.send.reform(Msg::for_setup) } else { self.send.clone() }
+    }
+
     /// Returns false if a lesson forbids this kind of move, so its controls must not be shown.
     pub(crate) fn offers(&self, word: MoveWord) -> bool {
         self.offer.has(word)
     }
 
     pub(crate) fn send(&self, msg: impl Into<Msg>) {
-        self.send.emit(msg.into());
+        self.sender().emit(msg.into());
     }
 
-    /// Sends a selection message and opens the cards panel.
+    /// Sends a selection message and shows its panel.
     pub(crate) fn inspect(&self, msg: impl Into<Msg>) {
         self.inspect.emit(msg.into());
     }
@@ -54,7 +65,7 @@ impl AppLink {
     /// Returns a callback that ignores its event and sends `msg`.
     pub(crate) fn sends<E: 'static>(&self, msg: impl Into<Msg>) -> Callback<E> {
         let msg = msg.into();
-        self.send.reform(move |_| msg.clone())
+        self.sender().reform(move |_| msg.clone())
     }
 
     /// Returns a callback that passes `msg` to `inspect`.
@@ -68,7 +79,7 @@ impl AppLink {
         &self,
         read: impl Fn(E) -> Option<Msg> + 'static,
     ) -> Callback<E> {
-        let send = self.send.clone();
+        let send = self.sender();
         Callback::from(move |event| {
             if let Some(msg) = read(event) {
                 send.emit(msg);

@@ -85,6 +85,9 @@ pub(crate) struct StageProps {
     pub invitation: Option<scene::Invitation>,
     /// Set if finished messages can be changed.
     pub change: Option<ChangePanel>,
+    /// The trace events of the step that the user points at.
+    #[prop_or_default]
+    pub pointed: Option<std::ops::Range<u32>>,
 }
 
 #[component]
@@ -135,6 +138,7 @@ fn StillStage(props: &StageProps) -> Html {
             onpointermove={cut.on_move} onpointerup={cut.on_up} onpointercancel={cut.on_cancel} {onpointerover} {onpointerleave}>
             { picture(&props.stage, &props.light, Some((on_press, ring_targets(props)))) }
             <div>{ for scroller(&props.stage, drag_layer(props)) }</div>
+            <div>{ for props.stage.sequence.as_deref().zip(props.pointed.as_ref()).map(sequence::step_light) }</div>
             <span id={LEAST_LETTERS}></span>
             <NodeButtons nodes={props.stage.nodes.clone()} menu={open}
                 chosen={props.chosen.clone()} invitation={props.invitation.clone()} on_menu={props.on_menu.clone()} />

@@ -19,7 +19,7 @@ use crate::text::{log, page};
 use std::rc::Rc;
 
 impl Model {
-    /// Applies a command at the playhead. In the past, this creates a branch named after the command. Returns
+    /// Applies a command at the playhead. In the past, this inserts a step or creates a branch. Returns
     /// false if a puzzle forbids the command or a limit was reached.
     pub(in crate::app) fn act(&mut self, command: Command) -> bool {
         if !self.allows(&command) || !self.fits_types(&command) {
@@ -28,6 +28,9 @@ impl Model {
         if !self.history.world().has_keys_for(&command) {
             self.notify(Tone::Warning, log::too_many_keys(KEYS_MAX as usize));
             return false;
+        }
+        if let Some(has_changed) = self.add_step(&command) {
+            return has_changed;
         }
         let before = self.history.current();
         let parent = Rc::clone(self.history.branch_name());
@@ -403,10 +406,13 @@ impl Model {
             // Cassandra's N may exceed the number of nodes.
             _ => n.clamp(1, nodes.max(now.quorum.n).clamp(1, REPLICAS_MAX)),
         };
+        let names_levels = self.steps.is_on && self.has_levels() && n != now.quorum.n;
         self.set_policy(|policy| {
             let now = policy.quorum;
             // Keep a named level such as "quorum" unless the user changed it, so that it scales with N.
             let level = |level: Level, number: u8| {
+                let level =
+                    if names_levels { page::setup::named_level(level, now.n) } else { level };
                 let is_unchanged = now.count(level).min(n) == number;
                 if level.word().is_some() && level.of(n) <= n && is_unchanged {
                     level

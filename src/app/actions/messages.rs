@@ -16,6 +16,11 @@ impl Model {
     pub(in crate::app) fn change_message(&mut self, id: u64, msg: &MessageMsg) -> bool {
         let id = FlightId(id);
         let command = match msg {
+            MessageMsg::NeverHappened
+                if self.adds_steps() && self.vary_message(id.0, None).is_some() =>
+            {
+                return true;
+            }
             MessageMsg::NeverHappened => return self.never_happened(id),
             MessageMsg::Deliver => Command::Deliver(id),
             MessageMsg::Drop => Command::Drop(id),

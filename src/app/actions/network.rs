@@ -111,7 +111,7 @@ impl Model {
         is_ruled && self.act(Command::ClearLink(from, to))
     }
 
-    fn read_delay(&mut self, text: &str) -> Option<SimDuration> {
+    pub(in crate::app) fn read_delay(&mut self, text: &str) -> Option<SimDuration> {
         let us = scenario::read_us(text);
         let delay = us.filter(|us| *us <= RUN_US_MAX).map(SimDuration::from_us);
         if delay.is_none() {

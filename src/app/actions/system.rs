@@ -7,25 +7,27 @@ use crate::app::state::header::Header;
 use crate::app::state::run::played;
 use crate::app::{ClusterMsg, Tone};
 use crate::checked::saturate;
-use crate::dynamo::policy::{Knob, KnobValue, Policy, System};
+use crate::dynamo::policy::{HintHolder, Knob, KnobValue, Policy, QuorumMode, System};
 use crate::projection;
 use crate::scenario::{self, Changes, Scenario};
 use crate::scene::SystemPanel;
 use crate::sim::history::History;
+use crate::text::page::controls::{NEEDS_HINTS, NEEDS_STAND_INS};
 use crate::text::{log, page};
 use std::rc::Rc;
 
+/// Says why the sloppy switch has no effect, if it has none.
+pub(in crate::app) fn why_sloppy_is_idle(policy: &Policy) -> Option<&'static str> {
+    let sloppy = Policy { quorum_mode: QuorumMode::Sloppy, ..policy.clone() };
+    let reason =
+        if sloppy.hint_holder == HintHolder::StandIn { NEEDS_HINTS } else { NEEDS_STAND_INS };
+    (!sloppy.uses_stand_ins()).then_some(reason)
+}
+
 impl Model {
-    /// Says why the sloppy switch has no effect, if it has none.
     #[cfg(any(target_arch = "wasm32", test))]
     pub(crate) fn why_sloppy_is_idle(&self) -> Option<&'static str> {
-        use crate::dynamo::policy::{HintHolder, QuorumMode};
-        use crate::text::page::controls::{NEEDS_HINTS, NEEDS_STAND_INS};
-        let policy = self.history.world().cluster().policy.clone();
-        let sloppy = crate::dynamo::policy::Policy { quorum_mode: QuorumMode::Sloppy, ..policy };
-        let reason =
-            if sloppy.hint_holder == HintHolder::StandIn { NEEDS_HINTS } else { NEEDS_STAND_INS };
-        (!sloppy.uses_stand_ins()).then_some(reason)
+        why_sloppy_is_idle(&self.history.world().cluster().policy)
     }
 
     /// Returns the System panel, cached until the policy changes.
@@ -49,6 +51,14 @@ impl Model {
     pub(crate) fn has_levels(&self) -> bool {
         System::named(self.header.preset) == Some(System::Cassandra)
             || self.history.world().names().data_centers.is_some()
+    }
+
+    /// Returns true if last write wins, although the system has vector clocks.
+    #[cfg(target_arch = "wasm32")]
+    pub(crate) fn has_other_rule(&self) -> bool {
+        let versioning = self.history.world().cluster().policy.versioning;
+        versioning == crate::dynamo::policy::Versioning::LastWriteWins
+            && Policy::named(self.header.preset).is_some_and(|it| it.has_clocks())
     }
 
     /// Returns what the quorum card says about the real system at the current W.

@@ -33,9 +33,19 @@ impl Model {
         self.other_system.is_some() || self.comparison().is_some()
     }
 
+    /// Returns true if the side-by-side view shows the run before and after an edit.
+    #[cfg(target_arch = "wasm32")]
+    pub(crate) fn compares_editions(&self) -> bool {
+        self.steps.sides.is_some()
+    }
+
     fn sides(&self) -> Option<&SideBySide> {
         let of_why = || Some(&self.why.as_ref()?.comparison.as_ref()?.sides);
-        self.other_system.as_ref().map(|it| &it.sides).or_else(of_why)
+        self.other_system
+            .as_ref()
+            .map(|it| &it.sides)
+            .or(self.steps.sides.as_deref())
+            .or_else(of_why)
     }
 
     /// Returns true while [`WhyMsg::Work`] has something to do.
@@ -61,6 +71,7 @@ impl Model {
             }
             WhyMsg::Work => self.run_forks(),
             WhyMsg::Compare(index) => _ = self.open_fork(index),
+            WhyMsg::Close if self.steps.sides.is_some() => self.steps.sides = None,
             WhyMsg::Close if self.other_system.is_some() => self.other_system = None,
             WhyMsg::Close => _ = self.why.take_if(|why| why.comparison.take().is_none()),
             WhyMsg::FitStages(size, needs) => {
@@ -157,7 +168,8 @@ impl Model {
 
     fn change_comparison(&mut self, change: impl FnOnce(&mut SideBySide)) {
         let of_why = self.why.as_mut().and_then(|why| Some(&mut why.comparison.as_mut()?.sides));
-        if let Some(sides) = self.other_system.as_mut().map(|it| &mut it.sides).or(of_why) {
+        let of_system = self.other_system.as_mut().map(|it| &mut it.sides);
+        if let Some(sides) = of_system.or(self.steps.sides.as_deref_mut()).or(of_why) {
             change(sides);
             sides.draw();
         }

@@ -18,14 +18,18 @@ impl Model {
             return false;
         }
         let (first, last) = (self.history.beginning().names(), self.history.edge_world().names());
-        let taken = [&first.nodes, &last.nodes, &last.clients, &last.actors];
-        let is_free =
-            |name: &String| !taken.into_iter().flatten().any(|it| it.eq_ignore_ascii_case(name));
+        let is_free = |name: &String| first.is_free(name) && last.is_free(name);
         let free = (last.clients.len()..usize::MAX).map(words::client_name).find(is_free);
         let Some(name) = free.map(Rc::<str>::from) else { return false };
         self.return_from_visit();
         Rc::make_mut(&mut self.header).add_client(&name);
-        self.history.add_names(&|names| names.clients.push(Rc::clone(&name)));
+        self.editions.headers_mut().for_each(|header| Rc::make_mut(header).add_client(&name));
+        // Another edition may have other names.
+        self.history.add_names(&|names| {
+            if !names.clients.contains(&name) {
+                names.clients.push(Rc::clone(&name));
+            }
+        });
         self.editor.add_client(self.history.edge_world(), &mut self.selection);
         self.clear_caches();
         if !self.history.world().faults().cuts.is_empty() {

@@ -3,7 +3,7 @@
 use crate::app::time_travel::naming::command_name;
 use crate::sim::command::Command;
 use crate::sim::history::History;
-use crate::sim::variation::Stop;
+use crate::sim::story::Stop;
 use crate::text::page::lecture as words;
 use crate::time::SimTime;
 use std::rc::Rc;

@@ -3,13 +3,15 @@
 use super::cues::own_cues;
 use crate::app::lectures::state::{Bookmark, DemoPanel, DemoState, OpenDemo, Slot};
 use crate::app::model::Model;
+use crate::app::state::header::Header;
 use crate::app::state::run::played;
 use crate::check::contrast::Ending;
 use crate::dynamo::ids::Endpoint;
+use crate::limits::RUN_STEPS_MAX;
 use crate::scene::{Focus, LectureCard, Omit, StageView};
 use crate::sim::command::Command;
 use crate::sim::history::{Cursor, History};
-use crate::sim::variation::{Insertion, Stop, Variation};
+use crate::sim::story::{Stop, Story, WhatIf};
 use crate::text::log;
 use crate::text::page::{contrast, lecture as words};
 use crate::time::{SimDuration, SimTime};
@@ -57,9 +59,8 @@ impl Model {
             script: run.commands().to_vec(),
             written_stops: stops.clone(),
             stops,
-            changes: Vec::new(),
-            deviations: Vec::new(),
-            recovery: SimDuration::ZERO,
+            varied: None,
+            has_ended: false,
             contrast: None,
             until: None,
         };
@@ -84,33 +85,29 @@ impl Model {
         if !is_changed {
             return false;
         }
-        let Some(mut demo) = self.open_demo.take() else { return false };
+        let Some(demo) = self.open_demo.take() else { return false };
         let own = demo.own_commands(&self.history);
         let has_new_rule =
             own.iter().any(|it| matches!(*it.command, Command::Set(_) | Command::Skew(..)));
         let cue = if has_new_rule { 0 } else { demo.cue_at(Stop::before(&own[0])).unwrap_or(0) };
-        for change in &mut demo.changes {
-            change.stop = change.stop.min(cue);
-        }
-        for logged in own.iter().filter(|it| Insertion::can_move(&it.command)) {
-            let change = Insertion::new(cue, &self.history, logged);
-            demo.changes.pop_if(|last| change.overrides(last));
-            demo.changes.push(change);
-        }
-        let original = played(self.header.scenario());
-        let Variation { history, stops, deviations, recovery, .. } =
-            Variation::play(&original, self.header.preset, &demo.written_stops, &demo.changes);
+        let (original, Header { preset, setup, .. }) =
+            (played(self.header.scenario()), &*self.header);
+        let mut story = match &demo.varied {
+            Some(varied) => varied.story.clone(),
+            None => Story::of_scene(preset, setup, &original, &demo.written_stops),
+        };
+        story.add_what_ifs(cue, &self.history, own);
+        let (history, varied) = story.play(RUN_STEPS_MAX);
         let before = Ending::of(&original);
         let after = Ending::of(&history);
         let contrast = contrast::line(&before.contrast(&after), &before);
-        let clocks = Vec::from_iter(demo.changes.iter().filter_map(Insertion::clock));
-        let stamped = first_stamped(&history, &after, &clocks);
-        let earlier_start = stamped.filter(|write| cue == 0 && *write < stops[0]);
+        let stamped = first_stamped(&history, &after, &story.what_if_clocks());
+        let earlier_start = stamped.filter(|write| cue == 0 && *write < varied.stops[0]);
         let demo = OpenDemo {
             script: history.commands().to_vec(),
-            stops,
-            deviations,
-            recovery,
+            stops: varied.stops.clone(),
+            varied: Some(varied),
+            has_ended: false,
             contrast: Some(contrast),
             until: None,
             ..demo
@@ -128,12 +125,6 @@ impl Model {
 
     fn here(&self) -> Stop {
         Stop { at: self.time, cursor: self.history.cursor() }
-    }
-
-    fn seek_to_stop(&mut self, stop: Stop) {
-        self.pause();
-        self.history.seek(stop.cursor);
-        self.time = stop.at;
     }
 
     /// Moves back before a cue that begins at this very time. Links and reloads know only the time.
@@ -191,6 +182,16 @@ impl Model {
         self.scripted_demo().is_some_and(|demo| demo.cue_at(self.here()).is_some())
     }
 
+    /// Returns true in a scene, unless an edit has replayed its run.
+    pub(in crate::app) fn is_scene_as_opened(&self) -> bool {
+        self.open_demo.is_some() && self.history.root().0 == 0
+    }
+
+    /// Returns true until a scene has been played to its end once.
+    pub(in crate::app) fn has_unplayed_cue(&self) -> bool {
+        self.is_scene_as_opened() && self.open_demo.as_ref().is_some_and(|demo| !demo.has_ended)
+    }
+
     /// Returns the card of a built-in demo.
     #[doc(alias = "demo_card")]
     pub fn lecture(&self) -> Option<LectureCard> {
@@ -227,12 +228,10 @@ impl Model {
         let cue = demo.cue_at(here);
         let state = match cue {
             // The replayed script would pass for the lecturer's own commands.
-            _ if self.changes.latest(&self.history).is_some() => DemoState::Left,
+            _ if !self.is_scene_as_opened() => DemoState::Left,
             _ if !demo.is_on_script(&self.history) => {
-                let has_change = demo
-                    .own_commands(&self.history)
-                    .iter()
-                    .any(|it| Insertion::can_move(&it.command));
+                let has_change =
+                    demo.own_commands(&self.history).iter().any(|it| WhatIf::can_be(&it.command));
                 if has_change { DemoState::Changed } else { DemoState::Left }
             }
             Some(_) if demo.until.is_some() && self.visit.is_none() => DemoState::Playing,
@@ -244,22 +243,23 @@ impl Model {
             None => DemoState::Over,
         };
         let begun = cue.map_or(usize::MAX, |cue| cue + usize::from(state == DemoState::Playing));
-        for deviation in
-            demo.deviations.iter().filter(|it| it.stop < begun && demo.is_on_script(&self.history))
-        {
-            let remark = words::deviation(self.history.edge_world().names(), deviation);
-            if !remarks.contains(&remark) {
-                remarks.push(remark);
+        if let Some(varied) = demo.varied.as_ref().filter(|_| demo.is_on_script(&self.history)) {
+            for deviation in varied.deviations.iter().filter(|it| it.stop < begun) {
+                let remark = words::deviation(self.history.edge_world().names(), deviation);
+                if !remarks.contains(&remark) {
+                    remarks.push(remark);
+                }
             }
-        }
-        if demo.recovery > SimDuration::ZERO && demo.is_on_script(&self.history) {
-            remarks.push(log::recovered_after(demo.recovery));
+            remarks.extend(
+                (varied.recovery > SimDuration::ZERO)
+                    .then(|| log::recovered_after(varied.recovery)),
+            );
         }
         if state == DemoState::Over {
             remarks.extend(demo.contrast.clone());
         }
         let title = match state {
-            _ if !demo.changes.is_empty() => words::varied(&slot.untitled),
+            _ if demo.varied.is_some() => words::varied(&slot.untitled),
             DemoState::Over => slot.title.clone(),
             _ => slot.untitled.clone(),
         };
@@ -347,10 +347,10 @@ impl Model {
         self.scripted_demo().is_some_and(|demo| demo.stop_at(self.here()).is_some())
     }
 
-    /// Returns true if playback has reached the end of its cue. An open shop would go on by itself.
+    /// Returns true if playback has reached the end of its cue or inserted step. An open shop would go on by itself.
     pub(in crate::app) fn has_finished_cue(&self) -> bool {
         let until = self.open_demo.as_ref().and_then(|demo| demo.until);
-        until.is_some_and(|until| self.here() >= until)
+        until.is_some_and(|until| self.here() >= until) || self.has_finished_step()
     }
 
     pub(in crate::app) fn play_cue(&mut self) {
@@ -381,6 +381,7 @@ impl Model {
         }
         if is_on_script {
             self.editor.follow_script(&self.history);
+            demo.has_ended |= demo.cue_at(self.here()).is_none();
         }
         let is_playing = is_on_script && !self.playback.is_paused();
         let playing = if is_playing { demo.cue_at(self.here()) } else { None };

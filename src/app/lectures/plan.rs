@@ -11,7 +11,7 @@ use crate::limits::{LECTURE_PARTS_MAX, SCENARIO_BYTES_MAX};
 use crate::link::{self, LinkFault, TeachingPage};
 use crate::scenario::{self, EmbeddedFile, json};
 use crate::sim::command::Command;
-use crate::sim::variation::Stop;
+use crate::sim::story::Stop;
 use crate::text::page::{lecture, teach as words};
 use serde::{Deserialize, Serialize};
 use serde_json::value::RawValue;

@@ -2,9 +2,9 @@
 
 use crate::app::examples::{LECTURE, LectureScene};
 use crate::sim::history::{History, Logged};
-use crate::sim::variation::{Deviation, Insertion, Stop};
+use crate::sim::story::{PlayedStory, Stop};
 use crate::text::page::lecture as words;
-use crate::time::{SimDuration, SimTime};
+use crate::time::SimTime;
 use std::rc::Rc;
 
 /// A demo's or a lesson's place in a teacher's lecture, or among the built-in demos.
@@ -70,11 +70,10 @@ pub(in crate::app) struct OpenDemo {
     pub stops: Vec<Stop>,
     /// The same without the lecturer's changes.
     pub written_stops: Vec<Stop>,
-    /// The lecturer's changes that `script` includes.
-    pub changes: Vec<Insertion>,
-    pub deviations: Vec<Deviation>,
-    /// The time that the script waits after the lecturer's restarts and heals.
-    pub recovery: SimDuration,
+    /// The story that `script` is from, once the lecturer has changed it.
+    pub varied: Option<PlayedStory>,
+    /// Whether the script has played to its end, so that it holds no surprise.
+    pub has_ended: bool,
     /// Says how `script` ends differently from the demo as written.
     pub contrast: Option<String>,
     /// The end of the current cue.
@@ -87,7 +86,7 @@ impl OpenDemo {
     }
 
     pub fn is_as_written(&self, run: &History) -> bool {
-        self.is_on_script(run) && self.changes.is_empty()
+        self.is_on_script(run) && self.varied.is_none()
     }
 
     /// Returns the index of the first cue that isn't over at this position.

@@ -22,6 +22,8 @@ impl Model {
         swap(&mut self.editor, &mut shelf.editor);
         swap(&mut self.selection, &mut shelf.selection);
         swap(&mut self.undone, &mut shelf.undone);
+        swap(&mut self.editions, &mut shelf.editions);
+        self.steps.reset();
         swap(&mut self.open_demo, &mut shelf.open_demo);
         // Layout and display options belong to the page, not the run.
         let left = &shelf.selection;

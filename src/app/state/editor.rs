@@ -5,7 +5,7 @@ mod values;
 
 use super::put::WaitingPut;
 use crate::app::Draft;
-use crate::dynamo::ids::{KeyId, NodeId, OpId};
+use crate::dynamo::ids::{ClientId, KeyId, NodeId, OpId};
 use crate::dynamo::message::{Outcome, RequestBody};
 use crate::dynamo::value::Value;
 use crate::limits::{ITEMS_MAX, VALUE_BYTES_MAX};
@@ -15,6 +15,8 @@ use crate::scene::conditions::seat_number;
 use crate::sim::client::{Client, OpKind};
 use crate::sim::command::{ClientOp, Command, Invocation};
 use crate::sim::history::History;
+use crate::sim::ledger::Ledger;
+use crate::sim::story::cart_of;
 use crate::sim::world::World;
 use crate::time::SimTime;
 use std::rc::Rc;
@@ -33,6 +35,8 @@ pub(in crate::app) struct Editor {
     /// The clients whose carts the user has changed since their last request.
     edited: Vec<u16>,
     proposals: values::Proposals,
+    /// Whether a new value must differ from those of the steps after the playhead too.
+    pub sees_later_steps: bool,
     /// Overrides the draft's coordinator for the current request.
     pub coordinator_override: Option<NodeId>,
     pub waiting_put: Option<WaitingPut>,
@@ -176,16 +180,35 @@ impl Editor {
         }
     }
 
-    /// Gives each client the cart that it has in another version of the run, unless the user has edited it.
-    pub(in crate::app) fn follow_replay(&mut self, old: &World, new: &World) {
-        for ((old, new), draft) in old.clients().iter().zip(new.clients()).zip(&mut self.drafts) {
-            if let Some(ended) = new.ended.filter(|it| it.outcome == Outcome::Ok)
-                && one_cart(old, ended.key).as_ref() == Some(&draft.items)
-                && let Some(items) = one_cart(new, ended.key)
-            {
+    /// Gives each client the cart that it has in `world`, unless the user has edited it.
+    pub fn follow_run(&mut self, ledger: &Ledger, world: &World) {
+        for (client, draft) in (0..).zip(&mut self.drafts).filter(|it| !self.edited.contains(&it.0))
+        {
+            let key = world.names().find_key(&draft.key);
+            let cart = key.and_then(|key| cart_of(ledger, world, ClientId(client), key.id));
+            let items = cart.unwrap_or_else(|| first_cart(client.into()));
+            if draft.items != items && seat_number(&draft.key).is_none() {
                 Rc::make_mut(draft).items = items;
             }
         }
+    }
+
+    /// Fits the drafts to another edition of the run, which may have other clients and nodes.
+    pub fn fit(&mut self, world: &World, selection: &mut Selection) {
+        let clients = world.clients().len();
+        self.drafts.truncate(clients);
+        selection.client_keys.truncate(clients);
+        selection.blind_clients.retain(|it| usize::from(*it) < clients);
+        while self.drafts.len() < clients {
+            self.add_client(world, selection);
+        }
+        (self.readings, self.connecting) = (vec![None; clients], vec![None; clients]);
+        for draft in &mut self.drafts {
+            if draft.coordinator.is_some_and(|node| world.node(NodeId(node)).is_none()) {
+                Rc::make_mut(draft).is_assigned = true;
+            }
+        }
+        self.reassign_coordinators(world);
     }
 
     /// Fills each cart with what its client last wrote or read, so that the cards match a newly opened run.

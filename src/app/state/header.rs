@@ -26,6 +26,8 @@ pub(in crate::app) struct Header {
     pub setup: Setup,
     /// True if the run was opened with a script.
     pub has_script: bool,
+    /// The header that this one is on another system, if nothing else has changed since.
+    pub first_system: Option<Rc<Self>>,
     /// Initialized lazily for the default cluster, and eagerly for all others.
     source: OnceCell<Scenario>,
 }
@@ -41,6 +43,7 @@ impl Header {
             preset: scenario.preset(),
             setup: scenario.setup().clone(),
             has_script: !scenario.is_blank(),
+            first_system: None,
             source: scenario.into(),
         }
     }
@@ -82,14 +85,29 @@ impl Header {
             preset: System::default().name(),
             setup,
             has_script: false,
+            first_system: None,
             source: OnceCell::new(),
         }
     }
 
+    /// Returns the header for the same story with another setup.
+    pub(in crate::app) fn with(&self, scenario: Scenario) -> Self {
+        let mut header = Self { is_opened: self.is_opened, ..Self::of(scenario) };
+        // The commands' clocks refer to these actors by number.
+        header.setup.names.actors.clone_from(&self.setup.names.actors);
+        header
+    }
+
     pub(in crate::app) fn add_client(&mut self, name: &Rc<str>) {
+        if !self.setup.names.is_free(name) {
+            return;
+        }
+        if let Some(first) = &mut self.first_system {
+            Rc::make_mut(first).add_client(name);
+        }
         let mut scenario = self.source.take().unwrap_or_else(default_scenario);
         scenario.add_client(name);
-        self.setup = scenario.setup().clone();
+        self.setup.names.clients.push(Rc::clone(name));
         self.source = scenario.into();
     }
 

@@ -6,7 +6,7 @@ use crate::projection::{Selection, systems};
 use crate::scenario::{self, Problem, Scenario};
 use crate::scene::SkippedStep;
 use crate::sim::history::{BranchId, History};
-use crate::sim::port::{Port, Rules};
+use crate::sim::port::{Rules, Shadow};
 use crate::sim::trace::Trace;
 use crate::sim::world::World;
 use crate::text::page::other_system as words;
@@ -26,7 +26,7 @@ pub(in crate::app) struct OtherSystem {
     pub scenario: Scenario,
     /// The branch that is replayed, and its number of commands. A change ends the replay.
     pub run: (BranchId, usize),
-    pub port: Port,
+    pub shadow: Shadow,
     pub sides: SideBySide,
     /// Both are empty until the runs are complete.
     pub notes: Rc<[Rc<str>]>,
@@ -57,7 +57,7 @@ impl OtherSystem {
             presets: [header.preset, preset],
             scenario,
             run: (run.current(), run.commands().len()),
-            port: Port::new(run, rules, &misfits),
+            shadow: Shadow::new([header.preset, preset], &misfits),
             sides: SideBySide::new(runs, end, selection),
             notes: Rc::default(),
             skipped: Rc::default(),
@@ -86,11 +86,11 @@ impl OtherSystem {
         let other = &mut self.sides.runs[1];
         let mut steps = other.slice(SLICE_STEPS);
         while steps > 0 {
-            let due = self.port.next_at(run).filter(|_| !other.history.is_full());
+            let due = self.shadow.next_at(run).filter(|_| !other.history.is_full());
             if other.step(due.unwrap_or(self.sides.end)) {
                 steps -= 1;
             } else if let Some(at) = due {
-                let command = self.port.translate(run, &other.history);
+                let command = self.shadow.translate(run, &other.history);
                 command.into_iter().for_each(|command| _ = other.history.act(at, command));
                 steps = steps.saturating_sub(COMMAND_STEPS);
             } else {
@@ -107,7 +107,12 @@ impl OtherSystem {
             ledger: cache.ledger(history),
             history,
         });
-        let both = systems::Both { presets: self.presets, sides, port: &self.port };
+        let both = systems::Both {
+            presets: self.presets,
+            sides,
+            twins: &self.shadow.ops,
+            remarks: &self.shadow.remarks,
+        };
         self.notes = both.notes(&selection.key).into();
         self.skipped = both.skipped().into();
         let (difference, twins) = both.first_difference().unzip();

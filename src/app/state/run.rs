@@ -1,14 +1,14 @@
 //! Per-run state, including shelved runs.
 
-use crate::app::Draft;
 use crate::app::lectures::state::{OpenDemo, Slot};
+use crate::app::state::editions::{Editions, Return};
 use crate::app::state::editor::Editor;
 use crate::app::state::header::Header;
 use crate::limits::RUN_BYTES_MAX;
 use crate::link::PageLink;
 use crate::projection::Selection;
 use crate::scenario::{self, Player, Scenario};
-use crate::sim::history::{History, TakenBack};
+use crate::sim::history::History;
 use crate::time::SimTime;
 use std::rc::Rc;
 
@@ -21,6 +21,7 @@ pub(in crate::app) struct Shelved {
     pub editor: Editor,
     pub selection: Selection,
     pub undone: Vec<Undone>,
+    pub editions: Editions,
     pub open_demo: Option<OpenDemo>,
     /// A run that is still loading and will replace this one.
     pub opening: Option<Box<Opening>>,
@@ -48,8 +49,18 @@ impl Shelved {
 
     pub(in crate::app) fn with_header(header: Header, history: History, time: SimTime) -> Self {
         let header = Rc::new(header);
-        let (editor, selection, undone, opening) = Default::default();
-        Self { header, history, time, editor, selection, undone, opening, open_demo: None }
+        let (editor, selection, undone, editions, opening) = Default::default();
+        Self {
+            header,
+            history,
+            time,
+            editor,
+            selection,
+            undone,
+            editions,
+            opening,
+            open_demo: None,
+        }
     }
 
     /// Returns true if the run has commands or branches worth keeping.
@@ -63,13 +74,9 @@ impl Shelved {
 /// An entry on the redo stack.
 #[derive(Clone, Debug)]
 pub(in crate::app) struct Undone {
-    pub taken: TakenBack,
-    /// The playhead before the undo.
-    pub time: SimTime,
+    pub to: Return,
     /// The command's display name.
     pub action: Rc<str>,
-    /// Each client's draft before and after the undo. Empty unless it undid a change.
-    pub drafts: Vec<(Rc<Draft>, Rc<Draft>)>,
 }
 
 /// A long run that is simulated over several frames before it is shown.

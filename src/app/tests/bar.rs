@@ -4,7 +4,7 @@ use crate::app::{
     ClientMsg, ClusterMsg, FileMsg, IntentMsg, MergeChoice, Model, Msg, Panel, TimeMsg, ViewMsg,
     update,
 };
-use crate::scene::{QuorumVerdict, Replaces, RequestKind, StageView, written_to};
+use crate::scene::{QuorumVerdict, Replaces, RequestKind, StageView, written_in};
 use crate::text::log::{self, ConflictCause, RequestSubject};
 use serde_json::json;
 use std::collections::BTreeSet;
@@ -37,7 +37,7 @@ fn no_two_puts_from_the_bar_look_alike() {
             ask(&mut model, 1 - client, ClientMsg::Get);
         }
     }
-    let carts = written_to(&model.history, &model.drafts()[0].key).map(log::value);
+    let carts = written_in(model.history.done(), &model.drafts()[0].key).map(log::value);
     assert_eq!(BTreeSet::from_iter(carts).len(), 24);
 }
 

@@ -18,8 +18,8 @@ use crate::scene::CardTone;
 use crate::sim::flight::FlightId;
 use crate::sim::ledger::{Ledger, OpRecord};
 use crate::sim::random::{Stream, StreamPurpose};
+use crate::sim::story::Journey;
 use crate::sim::trace::TraceEvent;
-use crate::sim::variation::Journey;
 use std::rc::Rc;
 
 const SECOND_PUT: u32 = 1;

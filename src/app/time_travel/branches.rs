@@ -1,16 +1,16 @@
 //! Undo, redo and branch management.
 
 use super::naming::command_name;
+use super::travel::Destination;
+use crate::app::Tone;
 use crate::app::model::Model;
+use crate::app::state::editions::Edit;
 use crate::app::state::notices::Topic;
 use crate::app::state::run::Undone;
-use crate::app::{Draft, Tone};
 use crate::checked::ExpectOrDefault;
 use crate::limits::{BRANCHES_MAX, NAME_BYTES_MAX};
 use crate::scene::{BranchPanel, BranchRow};
-use crate::sim::command::Command;
-use crate::sim::fill;
-use crate::sim::history::BranchId;
+use crate::sim::history::{BranchId, Logged};
 use crate::text::{log, page};
 use std::rc::Rc;
 
@@ -25,11 +25,11 @@ impl Model {
             last_at: branch.last_at,
             is_shown: branch.id == shown,
         };
-        let last = self.history.last_done().filter(|_| self.may_undo());
+        let last = self.command_to_undo();
         BranchPanel {
             branches: self.history.branches().map(row).collect(),
             undo: self
-                .change_to_undo()
+                .edit_to_undo()
                 .map(|change| Rc::clone(&change.summary.name))
                 .or_else(|| last.map(|last| command_name(&self.history, last).into()))
                 .or_else(|| self.has_replaced_run().then(|| log::new_run().into())),
@@ -37,66 +37,69 @@ impl Model {
         }
     }
 
-    /// Undoes the last command before the playhead and pauses there. Returns true on success.
+    /// Returns the edit that Undo would take back.
+    pub(in crate::app) fn edit_to_undo(&self) -> Option<&Rc<Edit>> {
+        let edit = self.editions.last_action(&self.history)?;
+        let is_newest = !self.adds_steps() || self.history.commands().len() == edit.played.commands;
+        self.history.name_of(edit.before.position.branch()).filter(|_| is_newest).map(|_| edit)
+    }
+
+    /// With the list of steps, the playhead only says where the user looks, so Undo takes back the last step.
+    fn command_to_undo(&self) -> Option<&Logged> {
+        match self.adds_steps() && !self.has_replaced_run() {
+            true => self.history.commands().last(),
+            false => self.history.last_done().filter(|_| self.may_undo()),
+        }
+    }
+
+    /// Undoes the last edit or command, and pauses there. Returns true on success.
     pub(in crate::app) fn undo(&mut self) -> bool {
-        if let Some(change) = self.change_to_undo() {
-            return self.undo_change(change.clone());
-        }
-        if self.has_replaced_run() {
-            return self.restore_replaced_run();
-        }
-        let Some(last) = self.history.last_done().filter(|_| self.may_undo()) else {
-            self.notify(Tone::Information, log::nothing_to_undo());
-            return false;
+        let edit = self.edit_to_undo().cloned();
+        let (action, to) = match (&edit, self.command_to_undo()) {
+            (Some(edit), _) => (Rc::clone(&edit.summary.name), Destination::Return(&edit.before)),
+            _ if self.has_replaced_run() => return self.restore_replaced_run(),
+            (None, Some(last)) => {
+                (command_name(&self.history, last).into(), Destination::BeforeLastCommand)
+            }
+            (None, None) => {
+                self.notify(Tone::Information, log::nothing_to_undo());
+                return false;
+            }
         };
-        let at = last.at;
-        let action = command_name(&self.history, last);
-        let (time, is_fill) = (self.time, matches!(*last.command, Command::Fill(_)));
-        let Some(taken) = self.history.take_back() else {
+        if edit.is_none()
+            && self.adds_steps()
+            && self.history.done().len() < self.history.commands().len()
+        {
+            self.seek_to_edge();
+        }
+        let Some(back) = self.travel(to) else {
             self.notify(Tone::Warning, log::no_more_branches(BRANCHES_MAX));
             return false;
         };
-        // One press stored the clients' blank carts and the rest.
-        while is_fill && self.history.last_command().is_some_and(fill::is_blank) {
-            if self.history.take_back().is_none() {
-                break;
-            }
-        }
-        self.pause();
-        self.time = at;
         if self.history.branch_name().is_empty() {
             self.name_branch(&log::branch_without(&action));
         }
-        let with = self.history.name_of(taken.branch()).unwrap_or_default();
-        // A lesson has no list of branches.
-        if !self.is_in_lesson() {
-            self.notify_of_branch(log::undone(&action, &page::time(at), &with));
+        let with = self.history.name_of(back.position.branch()).unwrap_or_default();
+        match edit {
+            Some(_) => self.notify_of_branch(page::change::undone(&action)),
+            // A lesson has no list of branches.
+            None if self.is_in_lesson() => {}
+            None => self.notify_of_branch(log::undone(&action, &page::time(self.time), &with)),
         }
-        self.undone.push(Undone { taken, time, action: Rc::from(action), drafts: Vec::new() });
+        self.undone.push(Undone { to: back, action });
         true
     }
 
-    /// Redoes the last undone command. Returns true on success.
+    /// Redoes what was last undone. Returns true on success.
     pub(in crate::app) fn redo(&mut self) -> bool {
         let Some(undone) = self.undone.pop() else {
             self.notify(Tone::Information, log::nothing_to_redo());
             return false;
         };
-        if !self.history.do_again(undone.taken) {
+        if self.travel(Destination::Return(&undone.to)).is_none() {
             self.undone.push(undone);
             self.notify(Tone::Warning, log::no_more_branches(BRANCHES_MAX));
             return false;
-        }
-        self.pause();
-        self.time = undone.time;
-        for (client, (before, after)) in (0..).zip(&undone.drafts) {
-            // A cart that the user has edited since stays.
-            let is_as_undone = |it: &&mut Draft| it.key == after.key && it.items == after.items;
-            if before.items != after.items
-                && let Some(draft) = self.editor.draft_mut(client).filter(is_as_undone)
-            {
-                draft.items.clone_from(&before.items);
-            }
         }
         if let (true, Some(next)) = (self.history.branch_name().is_empty(), self.undone.last()) {
             let name = log::branch_without(&next.action);
@@ -108,10 +111,9 @@ impl Model {
 
     /// Switches to the end of a branch. Returns false if it doesn't exist.
     pub(in crate::app) fn switch_branch(&mut self, branch: u32) -> bool {
-        if !self.history.switch(BranchId(branch)) {
+        if !self.leave_branch(Destination::Branch(BranchId(branch))) {
             return false;
         }
-        self.pause_at_end();
         self.notify_of_branch(log::switched(self.history.branch_name()));
         true
     }
@@ -137,23 +139,25 @@ impl Model {
     pub(in crate::app) fn delete_branch(&mut self, branch: u32) -> bool {
         let branch = BranchId(branch);
         let Some(name) = self.history.name_of(branch) else { return false };
-        let is_shown = self.history.current() == branch;
-        if !self.history.delete(branch) {
+        let is_deleted = match self.history.current() == branch {
+            true => self.leave_branch(Destination::WithoutBranch),
+            false => self.history.delete(branch),
+        };
+        if !is_deleted {
             return false;
         }
-        self.undone.retain(|undone| self.history.name_of(undone.taken.branch()).is_some());
-        if is_shown {
-            self.pause_at_end();
-        }
+        self.undone.retain(|undone| self.history.name_of(undone.to.position.branch()).is_some());
         self.notify_of_branch(log::branch_deleted(&name, self.history.branch_name()));
         true
     }
 
-    fn pause_at_end(&mut self) {
-        self.pause();
-        self.selection.message = None;
-        self.time = self.history.world().now();
-        self.undone.clear();
+    fn leave_branch(&mut self, to: Destination<'_>) -> bool {
+        let has_left = self.travel(to).is_some();
+        if has_left {
+            self.selection.message = None;
+            self.undone.clear();
+        }
+        has_left
     }
 
     /// Gives a new run's branch its default name.

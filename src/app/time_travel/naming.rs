@@ -12,13 +12,17 @@ pub(in crate::app) fn command_name(history: &History, logged: &Logged) -> String
     log::command_name(history.edge_world().names(), &logged.command, flight)
 }
 
-/// Returns the message a command acted on, taken from the next trace event.
-fn message_of<'a>(history: &'a History, logged: &Logged) -> Option<&'a Flight> {
+/// Returns the place of a command's event in the whole trace.
+pub(in crate::app) fn event_of(history: &History, logged: &Logged) -> Option<usize> {
     let trace = history.whole_trace();
     let from = trace.partition_point(|event| event.at < logged.at);
     let is_it = |kind: &TraceKind| matches!(kind, TraceKind::Commanded(command) if Rc::ptr_eq(command, &logged.command));
-    let place = trace[from..].iter().position(|event| is_it(&event.kind))?;
-    match &trace.get(from + place + 1)?.kind {
+    Some(from + trace[from..].iter().position(|event| is_it(&event.kind))?)
+}
+
+/// Returns the message a command acted on, taken from the next trace event.
+pub(in crate::app) fn message_of<'a>(history: &'a History, logged: &Logged) -> Option<&'a Flight> {
+    match &history.whole_trace().get(event_of(history, logged)? + 1)?.kind {
         TraceKind::Delivered(flight)
         | TraceKind::Lost(flight, _)
         | TraceKind::Handled(flight, _) => Some(flight),

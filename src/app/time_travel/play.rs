@@ -7,8 +7,9 @@ use crate::app::state::playback::GAP_US_MAX;
 use crate::app::{Playback, Speed, Tone};
 use crate::scene::StageView;
 use crate::sim::history::Cursor;
+use crate::sim::story::Stop;
 use crate::sim::trace::TraceKind;
-use crate::sim::world::{Health, Host, RECOVERY_MAX};
+use crate::sim::world::RECOVERY_MAX;
 use crate::text::log;
 use crate::time::{SimDuration, SimTime};
 
@@ -215,24 +216,11 @@ impl Model {
     pub(in crate::app) fn is_quiet(&self) -> bool {
         let world = self.history.world();
         let is_idle = world.is_quiet()
-            && !self.is_spreading()
+            && !world.is_spreading()
             && !self.is_performing()
             && self.playback.hurry.is_none();
         // A lesson's script decides how long the nodes wait.
         self.history.is_at_edge() && is_idle && (self.is_in_lesson() || !self.is_deciding())
-    }
-
-    /// Returns true while gossip is spreading a membership change.
-    pub(super) fn is_spreading(&self) -> bool {
-        let world = self.history.world();
-        let newest = &world.cluster().view;
-        let is_behind = |host: &Host| {
-            let is_up = host.health == Health::Up && host.node.gossip().is_some();
-            is_up && host.node.view().version < newest.version
-        };
-        world.cluster().policy.gossip.is_some()
-            && !world.cluster().manual
-            && (!newest.is_settled() || world.hosts().iter().any(is_behind))
     }
 
     /// Returns true if nothing moves on the stage until the next event.
@@ -291,9 +279,7 @@ impl Model {
     pub(in crate::app) fn jump_to_end(&mut self) {
         self.pause();
         if !self.history.is_at_edge() {
-            self.history.seek(self.history.edge());
-            self.time = self.history.world().now();
-            return;
+            return self.seek_to_edge();
         }
         // Stop when a lesson's script ends, even with messages in flight, so that the stage matches its text.
         let was_performing = self.is_performing();
@@ -312,6 +298,17 @@ impl Model {
         }
         self.pause();
         self.apply_completed_reads();
+    }
+
+    pub(in crate::app) fn seek_to_edge(&mut self) {
+        self.history.seek(self.history.edge());
+        self.time = self.time.max(self.history.world().now());
+    }
+
+    pub(in crate::app) fn seek_to_stop(&mut self, stop: Stop) {
+        self.pause();
+        self.history.seek(stop.cursor);
+        self.time = stop.at;
     }
 
     /// Simulates on to `time` and moves the playhead there. A stored run ends at its last command.

@@ -33,7 +33,7 @@ impl Model {
             _ if is_asked || is_announced => return None,
             _ if news::is_spreading(world) => (news::period(world)?, SPREADING_MS),
             Some(Detector::NetTick) if self.is_deciding() => (NET_TICK_ROUND, WAITING_MS),
-            _ if self.is_deciding() || self.is_spreading() => (news::period(world)?, WAITING_MS),
+            _ if self.is_deciding() || world.is_spreading() => (news::period(world)?, WAITING_MS),
             _ => return None,
         };
         Some((round.as_us() / (Speed::COMMON_US_A_SECOND * ms / 1_000)).max(1))

@@ -13,18 +13,23 @@ impl Model {
         if !self.act(Command::Wait(length)) {
             return false;
         }
+        if self.finish_step() {
+            return true;
+        }
         let until = self.history.world().now() + length;
         self.playback.fast_forward(until);
         self.wait_on(until, AT_ONCE);
         true
     }
 
-    /// Plays through the idle part of a wait without animation. Returns false if the playhead isn't in one.
+    /// Plays through the idle part of a wait or an inserted step without animation. Returns false if the playhead
+    /// isn't in one.
     pub(super) fn skip_idle_wait(&mut self, steps_max: u32) -> bool {
         let before = self.history.cursor();
         for _ in 0..steps_max {
-            let is_idle =
-                self.history.world().wait_end().is_some() && !self.has_something_to_watch();
+            let is_in_gap = self.steps.until.is_some() && !self.shows_loss();
+            let is_idle = (is_in_gap || self.history.world().wait_end().is_some())
+                && !self.has_something_to_watch();
             if !is_idle || self.playback.is_paused() || self.has_finished_cue() || !self.step_on() {
                 break;
             }

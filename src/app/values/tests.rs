@@ -4,7 +4,7 @@ use crate::app::{
     ViewMsg, WhyMsg, update,
 };
 use crate::scene::ValueKind::{Carts, Numbers};
-use crate::scene::{Size, StageView, written_to};
+use crate::scene::{Size, StageView, written_in};
 use rand_core::RngCore;
 use rand_pcg::Pcg32;
 
@@ -28,7 +28,7 @@ fn typed(text: &str) -> Msg {
 }
 
 fn written(model: &Model) -> Vec<String> {
-    written_to(&model.history, &model.selection.key).map(ToString::to_string).collect()
+    written_in(model.history.done(), &model.selection.key).map(ToString::to_string).collect()
 }
 
 #[test]

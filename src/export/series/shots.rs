@@ -3,7 +3,6 @@
 use crate::dynamo::ids::KeyId;
 use crate::projection::{Selection, View};
 use crate::scene::StageView;
-use crate::sim::command::Command;
 use crate::sim::history::{Cursor, History};
 use crate::sim::trace::{Trace, TraceEvent, TraceKind};
 use crate::sim::traffic::Shop;
@@ -39,7 +38,7 @@ impl Step {
     pub fn all(history: &History, playhead: SimTime) -> Vec<Self> {
         let (mut end, mut ends_at) = (history.cursor(), playhead);
         let (mut steps, names) = (Vec::new(), history.edge_world().names());
-        for logged in history.done().iter().rev().filter(|it| begins_step(&it.command)) {
+        for logged in history.done().iter().rev().filter(|it| it.command.is_numbered()) {
             let key = logged.command.request().map(|it| names.key_or_unused(&it.key).id);
             steps.push(Self { start: Cursor(logged.after.0 + 1), end, ends_at, key });
             (end, ends_at) = (logged.after, logged.at);
@@ -64,21 +63,6 @@ impl Step {
         let step = Some(self.event(history));
         Shot { step, key: self.key, ..Shot::new(Place::Cursor(self.end), self.ends_at, REST) }
     }
-}
-
-/// Returns false for initial data, and for what only moves messages along.
-const fn begins_step(command: &Command) -> bool {
-    !matches!(
-        command,
-        Command::Seed(_)
-            | Command::Fill(_)
-            | Command::HoldAll
-            | Command::ReleaseAll
-            | Command::Deliver(_)
-            | Command::Handle(..)
-            | Command::TimeOut(_)
-            | Command::Finish(_)
-    )
 }
 
 /// Returns the last request's step, and those that came while a client still waited.

@@ -5,11 +5,47 @@ use crate::dynamo::ids::{NodeId, OpId, by_number};
 use crate::dynamo::note::{HintFate, Note};
 use crate::scene::{CardTone, Headline};
 use crate::sim::command::Command;
+use crate::sim::history::History;
 use crate::sim::trace::{TraceEvent, TraceKind, place};
 use crate::sim::world::World;
 use crate::text::log::{self, Lapses};
 use crate::time::SimTime;
 use std::collections::BTreeSet;
+
+/// Counts what went away during a wait's `events`.
+fn lapses(history: &History, world: &World, events: &[TraceEvent], end: &TraceEvent) -> Lapses {
+    let (mut lapses, mut values) = (Lapses::default(), BTreeSet::<OpId>::new());
+    for event in events {
+        match &event.kind {
+            TraceKind::Noted(_, Note::Hint { fate: HintFate::Expired, .. }) => lapses.hints += 1,
+            TraceKind::Noted(_, Note::Reaped { .. }) => lapses.reaped += 1,
+            TraceKind::Noted(_, Note::Expired { writes, .. }) => values.extend(writes.iter()),
+            _ => {}
+        }
+    }
+    // A hint expires a while before its holder drops it, and no event marks a tombstone's expiry.
+    let start = events.first().unwrap_or(end);
+    let since = start.at;
+    lapses.hints += expired_hints(world, end.at);
+    if lapses.hints > 0 {
+        let before = expired_hints(&history.world_with_events(start.number), since);
+        lapses.hints = lapses.hints.saturating_sub(before);
+    }
+    for node in world.hosts().iter().map(|host| &host.node) {
+        let versions = node.store().own().flat_map(|(_, copy)| &copy.siblings);
+        let expiries = versions.filter_map(|it| world.tombstone_expiry(node.id(), it));
+        lapses.tombstones += expiries.filter(|at| since < *at && *at <= end.at).count();
+    }
+    Lapses { values: values.len(), ..lapses }
+}
+
+/// Counts what went away during the wait whose command is at this place of the trace, once it has ended.
+pub(crate) fn lapses_of_wait(history: &History, start: usize) -> Option<Lapses> {
+    let events = &history.whole_trace()[start..];
+    let length = events.iter().position(|it| matches!(it.kind, TraceKind::Waited(_)))?;
+    let end = &events[length];
+    Some(lapses(history, &history.world_with_events(end.number + 1), &events[..length], end))
+}
 
 impl Headlines<'_> {
     /// Sums up the last command if it's a wait that has ended. A problem, or any news since, comes first.
@@ -30,7 +66,8 @@ impl Headlines<'_> {
         let start = end.cause?;
         let events = &trace[place(trace, start)..place(trace, end.number)];
         let later = log::later(passed);
-        let lapsed = log::lapsed(self.lapses(events, end)).map(|it| format!("{later} {it}"));
+        let lapsed =
+            log::lapsed(lapses(self.history, world, events, end)).map(|it| format!("{later} {it}"));
         let repairs = Vec::from_iter(self.index.pins.repairs_during(start..end.number));
         let repaired = self.with_latest_repair(lapsed.as_ref().unwrap_or(&later), &repairs);
         let text = repaired.or(lapsed).unwrap_or_else(|| {
@@ -44,35 +81,6 @@ impl Headlines<'_> {
         });
         let question = pin.and_then(|pin| self.question(pin.subject));
         Some(Headline { has_cure: false, text: text.into(), tone: CardTone::Idle, question })
-    }
-
-    /// Counts what went away during a wait's `events`.
-    fn lapses(self, events: &[TraceEvent], end: &TraceEvent) -> Lapses {
-        let (mut lapses, mut values) = (Lapses::default(), BTreeSet::<OpId>::new());
-        for event in events {
-            match &event.kind {
-                TraceKind::Noted(_, Note::Hint { fate: HintFate::Expired, .. }) => {
-                    lapses.hints += 1
-                }
-                TraceKind::Noted(_, Note::Reaped { .. }) => lapses.reaped += 1,
-                TraceKind::Noted(_, Note::Expired { writes, .. }) => values.extend(writes.iter()),
-                _ => {}
-            }
-        }
-        // A hint expires a while before its holder drops it, and no event marks a tombstone's expiry.
-        let (world, start) = (self.history.world(), events.first().unwrap_or(end));
-        let since = start.at;
-        lapses.hints += expired_hints(world, end.at);
-        if lapses.hints > 0 {
-            let before = expired_hints(&self.history.world_with_events(start.number), since);
-            lapses.hints = lapses.hints.saturating_sub(before);
-        }
-        for node in world.hosts().iter().map(|host| &host.node) {
-            let versions = node.store().own().flat_map(|(_, copy)| &copy.siblings);
-            let expiries = versions.filter_map(|it| world.tombstone_expiry(node.id(), it));
-            lapses.tombstones += expiries.filter(|at| since < *at && *at <= end.at).count();
-        }
-        Lapses { values: values.len(), ..lapses }
     }
 
     /// Explains a read that missed a delete because the nodes that had it ignored their expired tombstones.

@@ -15,7 +15,7 @@ use crate::scene::{
     Anchor, Area, Drawing, Hue, Mark, MemberStatus, Place, PlaceAction, PlaceButton, Point, Role,
     Shape, StageAction, StageButton,
 };
-use crate::sim::world::{Host, World};
+use crate::sim::world::{Health, Host, World};
 use crate::text::page::places as words;
 use crate::text::page::view_limits::TOO_NARROW;
 use crate::text::short_names::ShortNames;
@@ -46,7 +46,7 @@ pub(super) fn draw(moment: Moment<'_>, facts: &Facts, stage: &Layout) -> Option<
     let world = moment.history.world();
     let selection = moment.selection;
     let all = world.names().data_centers.as_ref()?;
-    let state = State { world, facts, all };
+    let state = State { world, all };
     let buttons = if selection.offers_settings { state.buttons() } else { Vec::new() };
     // Under traffic, every node has a share to show.
     let holders = if stage.has_shoppers {
@@ -74,10 +74,19 @@ pub(super) fn draw(moment: Moment<'_>, facts: &Facts, stage: &Layout) -> Option<
     Some(Arranged::new(arrangement.layout, drawing))
 }
 
+/// Lists what can be done to each rack and data center.
+pub(crate) fn place_buttons(world: &World) -> Vec<PlaceButton> {
+    world
+        .names()
+        .data_centers
+        .as_deref()
+        .map(|all| State { world, all }.buttons())
+        .unwrap_or_default()
+}
+
 #[derive(Clone, Copy)]
 struct State<'a> {
     world: &'a World,
-    facts: &'a Facts,
     all: &'a DataCenters,
 }
 
@@ -87,7 +96,7 @@ impl State<'_> {
     }
 
     fn is_down(self, place: Place) -> bool {
-        nodes_at(self.world, self.all, place).all(|host| self.facts.is_down(host.node.id()))
+        nodes_at(self.world, self.all, place).all(|host| host.health == Health::Down)
     }
 
     /// Returns true if none of the data center's nodes reaches a node elsewhere.
@@ -144,7 +153,7 @@ struct Painter<'a> {
 
 impl Painter<'_> {
     fn paint(&mut self) {
-        let State { world, all, .. } = self.state;
+        let State { world, all } = self.state;
         let arrangement = self.arrangement;
         let layout = &arrangement.layout;
         let mut description = String::new();

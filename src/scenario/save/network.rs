@@ -6,7 +6,7 @@ use crate::sim::latency::Latency;
 use crate::sim::setup::Network;
 
 /// Writes every field, so that the step doesn't depend on earlier settings.
-pub(super) fn network(network: &Network) -> Conditions {
+pub(in crate::scenario) fn network(network: &Network) -> Conditions {
     Conditions {
         latency: Some(latency(&network.latency)),
         client_latency: Some(latency(&network.client_latency)),

@@ -21,7 +21,7 @@ impl Operations {
             _ => None,
         });
         let mut all = Self { meant: meant.collect(), sources: BTreeMap::new(), next: 0 };
-        let numbered = commands.iter().filter(|logged| takes_a_number(&logged.command));
+        let numbered = commands.iter().filter(|logged| logged.command.takes_op());
         for (op, logged) in (0..).map(OpId).zip(numbered) {
             if let Some(source) = logged.command.request().and_then(|it| contexts.source(op, it)) {
                 all.meant.insert(source);
@@ -33,7 +33,7 @@ impl Operations {
 
     /// Sets the action's id if a later command refers to its operation.
     pub(super) fn name(&mut self, command: &Command, action: &mut Action) {
-        if !takes_a_number(command) {
+        if !command.takes_op() {
             return;
         }
         let op = OpId(self.next);
@@ -53,10 +53,6 @@ impl Operations {
             _ => {}
         }
     }
-}
-
-fn takes_a_number(command: &Command) -> bool {
-    matches!(command, Command::Invoke(_) | Command::Seed(_) | Command::Fill(_))
 }
 
 /// Returns an operation's id in a saved file.

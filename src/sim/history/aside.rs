@@ -1,6 +1,6 @@
 //! Independent copies of a run, and access to its past states.
 
-use super::{BranchId, Cursor, History};
+use super::{Branch, BranchId, Cursor, History};
 use crate::sim::trace::{TraceKind, find};
 use crate::sim::world::World;
 use crate::time::SimTime;
@@ -33,15 +33,19 @@ impl History {
     /// Returns an independent copy of the run up to the cursor.
     #[must_use]
     pub fn aside(&self) -> Self {
-        let (mut branch, of_trace) = self.branch().fork(BranchId(0), &self.here);
-        branch.parent = None;
+        self.copy_up_to(self.branch(), &self.here)
+    }
+
+    pub(super) fn copy_up_to(&self, branch: &Branch, here: &Rc<World>) -> Self {
+        let (mut branch, of_trace) = branch.fork(BranchId(0), here);
+        (branch.parent, branch.root) = (None, BranchId(0));
         let bytes = of_trace + branch.checkpoints.bytes();
         Self {
             branches: vec![branch],
             next_branch: 1,
             place: 0,
-            cursor: self.cursor,
-            here: self.here.clone(),
+            cursor: Cursor(here.steps()),
+            here: Rc::clone(here),
             bytes,
             max_bytes: self.max_bytes,
             max_steps: self.max_steps,

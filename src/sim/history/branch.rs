@@ -12,9 +12,13 @@ use std::rc::Rc;
 #[derive(Debug)]
 pub(super) struct Branch {
     pub id: BranchId,
+    /// The branch that it was played from the start in. Forks share their parent's root, and with it the setup.
+    pub root: BranchId,
     pub name: Rc<str>,
     /// Whether to keep the branch even if it adds nothing to its parent.
     pub is_kept: bool,
+    /// Whether the user chose its name.
+    pub is_named: bool,
     /// The branch it forked from, if that still exists.
     pub parent: Option<BranchId>,
     pub forked_at: SimTime,
@@ -36,8 +40,10 @@ impl Branch {
     pub fn new(world: &Rc<World>) -> Self {
         Self {
             id: BranchId(0),
+            root: BranchId(0),
             name: Rc::from(""),
             is_kept: true,
+            is_named: false,
             parent: None,
             forked_at: SimTime::ZERO,
             forked: Cursor(0),
@@ -59,8 +65,10 @@ impl Branch {
         let trace = self.trace_up_to(here);
         let fork = Self {
             id,
+            root: self.root,
             name: Rc::from(""),
             is_kept: false,
+            is_named: false,
             parent: Some(self.id),
             forked_at: here.now(),
             forked: Cursor(here.steps()),

@@ -50,7 +50,7 @@ impl History {
     pub fn rename(&mut self, branch: BranchId, name: Rc<str>) -> bool {
         let Some(place) = self.index_of(branch) else { return false };
         let branch = &mut self.branches[place];
-        (branch.name, branch.is_kept) = (name, true);
+        (branch.name, branch.is_kept, branch.is_named) = (name, true, true);
         true
     }
 

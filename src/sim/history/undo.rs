@@ -17,6 +17,10 @@ impl TakenBack {
     pub fn branch(self) -> BranchId {
         self.branch
     }
+
+    pub(super) fn end(self) -> Option<Cursor> {
+        self.end
+    }
 }
 
 impl History {

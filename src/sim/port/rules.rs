@@ -3,6 +3,7 @@
 
 use super::Misfit;
 use crate::checked::saturate;
+use crate::dynamo::node::Cluster;
 use crate::dynamo::policy::{Knob, KnobValue, Policy, QuorumCount, ReadRepair, System, Topology};
 use crate::dynamo::quorum::level::Level;
 
@@ -145,4 +146,35 @@ impl Rules {
         let is_reset = value == knob.value(&self.source[1]);
         has_choice.then(|| if is_reset { knob.value(target) } else { value })
     }
+}
+
+/// Applies what `after` changed in the cluster `then` to the policy of the cluster `other`, of the same system.
+pub(crate) fn carry_changes(then: &Cluster, after: &Policy, other: &Cluster) -> Policy {
+    let (before, now, nodes) = (&then.policy, &other.policy, other.view.members.len());
+    let has_other_size = nodes != then.view.members.len();
+    let mut policy = after.clone();
+    if before != now {
+        policy = now.clone();
+        for knob in Knob::ALL.iter().filter(|it| it.value(before) != it.value(after)) {
+            knob.set(&mut policy, knob.value(after));
+        }
+        for count in QuorumCount::ALL
+            .into_iter()
+            .filter(|it| it.level(before.quorum) != it.level(after.quorum))
+        {
+            count.set(&mut policy.quorum, count.level(after.quorum));
+        }
+        if before.capacity != after.capacity {
+            policy.capacity = after.capacity;
+        }
+        if before.quorum.n != after.quorum.n && policy.topology != Topology::SingleLeader {
+            policy.quorum.n = after.quorum.n;
+        }
+    }
+    // Cassandra's N may exceed the number of nodes, but no edit makes it so.
+    if before != now || has_other_size {
+        let most = saturate::<u8>(nodes).max(now.quorum.n);
+        policy.quorum = policy.quorum.at_most(policy.quorum.n.min(most));
+    }
+    policy
 }

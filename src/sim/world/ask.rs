@@ -135,6 +135,13 @@ impl World {
         nodes
     }
 
+    /// Returns a replica of the key that the client's neighbors don't use.
+    pub(crate) fn usual_coordinator(&self, client: ClientId, key: Key) -> Option<NodeId> {
+        let nodes = self.coordinators_for(client, key);
+        let replicas = usize::from(self.cluster.policy.quorum.n).max(2).min(nodes.len());
+        Some(nodes[usize::from(client.0).checked_rem(replicas)?])
+    }
+
     /// Returns the first untried node that follows the last of `tried`.
     fn next_on_ring(&self, client: ClientId, key: Key, tried: &[NodeId]) -> Option<NodeId> {
         let mut nodes = self.coordinators_for(client, key);

@@ -1,6 +1,6 @@
 //! Decides whether the cluster has anything left to do.
 
-use super::{Health, World};
+use super::{Health, Host, World};
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::node::{Comparison, Node};
 use crate::dynamo::policy::Topology;
@@ -55,6 +55,18 @@ impl World {
             (is_member && members.iter().any(|peer| doubts(&host.node, *peer)))
                 || self.can_hand_off(&host.node)
         })
+    }
+
+    /// Returns true while gossip is spreading a membership change.
+    pub(crate) fn is_spreading(&self) -> bool {
+        let newest = &self.cluster.view;
+        let is_behind = |host: &Host| {
+            let is_up = host.health == Health::Up && host.node.gossip().is_some();
+            is_up && host.node.view().version < newest.version
+        };
+        self.cluster.policy.gossip.is_some()
+            && !self.cluster.manual
+            && (!newest.is_settled() || self.hosts.iter().any(is_behind))
     }
 
     /// Returns true unless traffic or the user's own deliveries set the pace.

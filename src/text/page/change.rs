@@ -1,16 +1,14 @@
-//! Changing a message, a rule or the clients: the menus, and the line that compares the results.
+//! Changing a message or the clients, and the line that compares an edit's results.
 
 use super::contrast;
 use crate::check::contrast::{Contrast, Ending};
 use crate::check::judge::whole;
 use crate::check::why::{Answer, Question};
-use crate::dynamo::ids::{Key, OpId};
+use crate::dynamo::ids::OpId;
 use crate::dynamo::message::{MessageKind, MessageRole, Outcome};
-use crate::dynamo::policy::{Policy, Versioning};
 use crate::sim::flight::Flight;
-use crate::sim::ledger::Resolution;
 use crate::sim::names::Names;
-use crate::sim::variation::{Fate, Milestone};
+use crate::sim::story::{Fate, Milestone};
 use crate::text::log;
 use crate::text::why::Wording;
 
@@ -23,10 +21,6 @@ pub(crate) const NOTHING_LATER: &str = "To deliver it later, first send another 
 pub(crate) const INSTANT: &str = "It arrives as soon as it's sent, so you can't change it.";
 pub(crate) const ADD_CLIENT: &str = "Add a client";
 pub(crate) const NO_MORE_CLIENTS: &str = "This run can't take another client.";
-pub(crate) const VECTOR_CLOCKS: &str = "Vector clocks";
-pub(crate) const LAST_WRITE_WINS: &str = "Last write wins";
-pub(crate) const WRONG_CLOCK: &str = "Last write wins, with a wrong clock";
-pub(crate) const REPLAYS: &str = "Replays your whole run. Undo goes back.";
 pub(crate) const ALL_RESULTS: &str = "Details";
 
 /// Names the client with this index.
@@ -39,51 +33,15 @@ pub(crate) fn reaches_all(client: &str) -> String {
     format!("{client} isn't cut off, and can reach every side.")
 }
 
-pub(crate) fn fast_clock(client: &str) -> String {
-    format!("{client}'s clock runs fast")
-}
-
-pub(crate) const fn rule(rule: Resolution) -> &'static str {
-    match rule {
-        Resolution::Siblings => VECTOR_CLOCKS,
-        Resolution::Timestamp => LAST_WRITE_WINS,
-        Resolution::Arrival | Resolution::Leader => "Last arrival wins",
-    }
-}
-
-/// Names the rule in force, and tells the kinds of vector clocks apart.
-pub(crate) fn rule_in_force(policy: &Policy) -> &'static str {
-    match (Resolution::of_policy(policy), policy.versioning) {
-        (Resolution::Siblings, Versioning::VectorClock) => "One shared clock",
-        (Resolution::Siblings, Versioning::ClockPerVersion) => "Clock per version",
-        (resolution, _) => rule(resolution),
-    }
-}
-
-/// Names a change of rule, or of a client's clock, for Undo and for its branch.
-pub(crate) fn rule_action(chosen: Resolution, clock: Option<(&str, bool)>) -> String {
-    match clock {
-        Some((client, true)) => format!("{client}'s fast clock"),
-        Some((client, false)) => format!("{client}'s correct clock"),
-        None => rule(chosen).to_ascii_lowercase(),
-    }
-}
-
-/// Begins a sentence about the original run, which had this other rule.
-pub(crate) fn earlier_rule(other: Option<Resolution>) -> String {
-    let with = |it| format!("With {}", rule(it).to_ascii_lowercase());
-    other.map_or_else(|| "Before this change".to_owned(), with)
-}
-
 /// Says how the original run ended differently: for a client, or else in what the replicas keep of `key`.
-pub(crate) fn rule_comparison(
+pub(crate) fn edit_comparison(
     earlier: &str,
     contrast: &Contrast,
     runs @ [original, _]: [&Ending<'_>; 2],
-    key: Key,
+    key: &str,
 ) -> String {
     let words = Wording { names: original.world.names(), ledger: &original.ledger };
-    let copies = runs.map(|it| whole(it.world, key));
+    let copies = runs.map(|it| whole(it.world, it.world.names().key_or_unused(key)));
     let [before, now] =
         copies.each_ref().map(|copy| Vec::from_iter(copy.iter().flat_map(|it| it.values())));
     let news = match (contrast, &before[..]) {
@@ -95,6 +53,16 @@ pub(crate) fn rule_comparison(
         (_, [_, _]) if before != now => "both versions were kept".to_owned(),
         (_, [_, ..]) if before != now => format!("all {} versions were kept", before.len()),
         (Contrast::Same | Contrast::Duration { .. }, _) => "the results were the same".to_owned(),
+        (Contrast::Version { op, is_older }, _) => {
+            format!(
+                "{} read {} version",
+                request(words, *op),
+                if *is_older { "a newer" } else { "an older" }
+            )
+        }
+        (Contrast::Loss { op, is_lost }, _) => {
+            format!("{} was {}", request(words, *op), if *is_lost { "kept" } else { "lost" })
+        }
         _ => return contrast::line(contrast, original),
     };
     format!("{earlier}, {news}.")
@@ -161,7 +129,7 @@ fn short_name(names: &Names, flight: &Flight) -> String {
 pub(crate) fn action(names: &Names, flight: &Flight, fate: &Fate) -> String {
     let noun = match fate {
         Fate::Dropped => "loss",
-        Fate::After(_) => "delay",
+        Fate::After(..) => "delay",
     };
     format!("the {noun} of {}", short_name(names, flight))
 }
@@ -179,7 +147,7 @@ pub(crate) fn comparison(
     let words = Wording { names: original.world.names(), ledger: &original.ledger };
     let verb = match fate {
         Fate::Dropped => "dropped",
-        Fate::After(_) => "delayed",
+        Fate::After(..) => "delayed",
     };
     let change = format!("{verb} {}", short_name(words.names, flight));
     if let Contrast::Version { op, is_older } = contrast {
@@ -205,6 +173,7 @@ fn result(words: Wording<'_>, op: OpId, answer: &Answer) -> String {
         Answer::Outcome(Some(_)) => "was refused",
         Answer::Outcome(None) => "was still waiting",
         Answer::Absent => "was skipped",
+        Answer::Values(values) if values.is_empty() => "found nothing",
         _ => return format!("read {}", words.answer(Question::Reply(op), answer)),
     }
     .to_owned()

@@ -16,10 +16,7 @@ pub(crate) const IGNORES_CONTEXTS: &str = "No effect: this rule for conflicts us
 pub(crate) const MORE_SETTINGS: &str = "More quorum settings";
 pub(crate) const CLASSICS: &str = "Classic settings";
 pub(crate) const RARE_COUNTS: &str = "PW, PR, DW";
-pub(crate) const RARE_RULES: &str = "Rare rules";
-pub(crate) const CONFLICTS: &str = "Conflicts";
 pub(crate) const SLOPPY: &str = "Sloppy";
-pub(crate) const CLOCKS: &str = "Clocks";
 pub(crate) const NOT_ASKED: &str = "not asked";
 pub(crate) const LESS: &str = "Fewer controls";
 
@@ -88,22 +85,12 @@ pub(crate) fn guarantee(panel: &QuorumPanel) -> &'static str {
     }
 }
 
-/// Labels the button that opens the system's panel.
-pub(crate) fn system(preset: &str, changes: usize) -> String {
-    let name = super::preset(preset).0;
-    match changes {
-        0 => name.to_owned(),
-        1 => format!("{name} · 1 change"),
-        _ => format!("{name} · {changes} changes"),
-    }
-}
-
 /// Returns the accessible name of the button that unfolds a phone's sheet.
 pub(crate) fn more(verdicts: usize) -> String {
     match verdicts {
-        0 => "More controls".to_owned(),
-        1 => "More controls, and 1 verdict".to_owned(),
-        _ => format!("More controls, and {verdicts} verdicts"),
+        0 => "Steps and more controls".to_owned(),
+        1 => "Steps and more controls, and 1 verdict".to_owned(),
+        _ => format!("Steps and more controls, and {verdicts} verdicts"),
     }
 }
 

@@ -175,7 +175,7 @@ pub const PAUSE: &str = "Pause";
 pub const STEP_FORWARD: &str = "Step forward";
 pub const TO_END: &str = "To the end";
 pub const SPEED: &str = "Speed";
-pub const IN_PAST: &str = "You're in the past. Any change will start a new branch.";
+pub const IN_PAST: &str = "You're in the past. If you act here, the run as it is remains a branch.";
 pub const IN_PAST_SHORT: &str = "in the past";
 pub const SCRUBBER: &str = "Playback position";
 pub const LANDMARKS: &str = "Key moments";
@@ -197,7 +197,7 @@ pub const TOKENS_TIP: &str = "Ring positions per node";
 pub const SEED: &str = "Seed";
 pub const SEED_TIP: &str =
     "Random seed. A different seed changes delays, losses and ring positions";
-pub const BUILD_CLUSTER: &str = "Start a new run";
+pub const BUILD_CLUSTER: &str = "Apply";
 pub const BEGINS_ANEW: &str = "starts a new run";
 pub const START_OVER: &str = "Start over";
 pub const REPLAY: &str = "Replay";

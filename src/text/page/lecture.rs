@@ -2,7 +2,8 @@
 //! `runs/`.
 
 use crate::sim::names::{Names, balanced};
-use crate::sim::variation::{Deviation, Hindrance};
+use crate::sim::port::Misfit;
+use crate::sim::story::{Deviation, Hindrance};
 use crate::text::log;
 
 /// A title, the label of each cue, and the speaker's note.
@@ -182,8 +183,14 @@ pub(crate) fn deviation(names: &Names, Deviation { command, hindrance, .. }: &De
         Hindrance::NotRunning(node) => {
             format!("Skipped {step}: {} isn't running.", names.node(node))
         }
-        Hindrance::Done => format!("Skipped {step}: it would change nothing."),
-        Hindrance::NoSiblings => format!("Skipped {step}: the client has no siblings to merge."),
-        Hindrance::Unfit => format!("Skipped {step}: it isn't possible in this run."),
+        Hindrance::Done | Hindrance::NotDown(_) => {
+            format!("Skipped {step}: it would change nothing.")
+        }
+        Hindrance::Unfit(Misfit::NoSiblings) => {
+            format!("Skipped {step}: the client has no siblings to merge.")
+        }
+        Hindrance::Unfit(_) | Hindrance::Absent(_) | Hindrance::Full => {
+            format!("Skipped {step}: it isn't possible in this run.")
+        }
     }
 }

@@ -11,7 +11,6 @@ use std::rc::Rc;
 pub const REPLAY_ON: &str = "Replay on";
 pub const MENU_TITLE: &str = "Replay this run on";
 pub const MENU_NOTE: &str = "Plays the same actions side by side. Your run stays as it is.";
-pub const NEW_RUN: &str = "Start a new, empty run with";
 pub const CLOSE: &str = "Close";
 pub const PROGRESS: &str = "Replaying…";
 pub const SAME_COUNTS: &str = "In every whole second, visits end the same way on both sides.";
@@ -105,7 +104,8 @@ pub(crate) fn step_at(step: &str, at: SimTime) -> String {
 
 pub(crate) fn step(names: &Names, remark: &Remark) -> String {
     let Some(step) = &remark.step else { return "Your settings".to_owned() };
-    let text = step_at(&log::command_name(names, &step.command, remark.flight.as_deref()), step.at);
+    let flight = step.target().map(|it| &*it.flight);
+    let text = step_at(&log::command_name(names, &step.command, flight), step.origin.at);
     text.strip_prefix("the ").map_or_else(|| text.clone(), |rest| format!("The {rest}"))
 }
 
@@ -138,6 +138,7 @@ pub(crate) fn reason(preset: &str, misfit: Misfit) -> String {
         (Misfit::Serial { .. }, _) => "has no serial reads, so this is a plain get",
         (Misfit::NotLeader, _) => "takes writes only at the leader, so the client asks the leader",
         (Misfit::NoSiblings, _) => "returned no siblings, so the client has nothing to merge",
+        (Misfit::NoSuchSibling, _) => "didn't return the sibling that this merge keeps",
         (Misfit::Context, _) => "has no contexts, so the write goes without one",
         (Misfit::Timestamp, _) => "doesn't order writes by a client's timestamp, so it's left out",
         (Misfit::SeedClock, _) => "has no vector clocks, so timestamps order the initial values",

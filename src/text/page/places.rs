@@ -9,7 +9,7 @@ pub(crate) mod card {
     use crate::scene::Places;
 
     pub(crate) const TITLE: &str = "Racks and regions";
-    pub(crate) const NOTE: &str = "Racks and regions use Cassandra.";
+    pub(crate) const NOTE: &str = "Racks and regions use Cassandra, and start a new run.";
 
     pub(crate) const CHOICES: [(Places, &str); 3] = [
         (Places::OneDataCenter, "One data center"),

@@ -2,16 +2,9 @@
 
 use crate::dynamo::policy::System;
 
-pub(crate) const ADD_CLIENT: &str = "Add a client";
-pub(crate) const NETWORK: &str = "Network…";
-pub(crate) const RULES: &str = "System and rules…";
 pub(crate) const RUN: &str = "Run";
-pub(crate) const DETAILS: &str = "Request and clocks…";
 pub(crate) const VIEW_CONTROLS: &str = "Controls";
 pub(crate) const REDO: &str = "Redo";
-pub(crate) const REPLAY: &str = "Replay on another system";
-pub(crate) const NOTHING_TO_REPLAY: &str = "Nothing has happened yet.";
-pub(crate) const NEW_VALUES: &str = "Start a new run with";
 pub(crate) const SCREEN: &str = "Screen";
 pub(crate) const BLANK: &str = "Black screen (B)";
 

@@ -1,7 +1,7 @@
 //! The bar: what the user can do now. Every view has it, in the workbench, the presenter view and a large figure.
 
 use super::{App, PageMsg};
-use crate::app::{Draft, Panel};
+use crate::app::Panel;
 use crate::checked::narrow;
 use crate::scene::{ClientPanel, Scene};
 use crate::text::page::{self, controls as words};
@@ -10,7 +10,6 @@ use crate::ui::components::{
     BarClient, BarForm, ClientCard, QuorumBar, SplitSwitch, WaitMenu, seek, step_buttons,
 };
 use crate::ui::screen::ViewsPlace;
-use std::rc::Rc;
 use yew::prelude::*;
 
 impl App {
@@ -41,7 +40,7 @@ impl App {
             <section class="bar" aria-label={words::BAR} data-form={<&str>::from(form)} data-testid="bar">
                 <div class="bar-clients">{ for self.bar_clients(scene, form) }</div>
                 <QuorumBar panel={scene.quorum.clone()} has_levels={self.model.has_levels()} idle_sloppy={self.model.why_sloppy_is_idle()}
-                    conflicts={self.model.conflict_panel()} preset={self.model.system().preset} {form} />
+                    has_other_rule={self.model.has_other_rule()} preset={self.model.system().preset} {form} />
                 <div class="bar-time" role="group" aria-label={page::labels::TIME}>
                     <>{ for faults }</>
                     { step_buttons(position, form) }
@@ -87,14 +86,15 @@ impl App {
         }
     }
 
-    /// Renders each client's panel. Only the open one shows.
-    pub(super) fn client_panels(&self, scene: &Scene) -> Html {
-        let card = |(client, draft): (&Rc<ClientPanel>, &Rc<Draft>)| {
-            html! {
-                <ClientCard key={client.name.clone()} panel={client.clone()} draft={draft.clone()} bar={self.bar_form()}
-                    coordinators={scene.coordinators.clone()} is_shown={self.model.panel() == Panel::Client(client.id)} />
-            }
+    pub(super) fn client_panel(&self, scene: &Scene) -> Html {
+        let mut clients = scene.clients.iter().zip(self.model.drafts());
+        let Some((client, draft)) = clients.find(|it| self.model.panel() == Panel::Client(it.0.id))
+        else {
+            return Html::default();
         };
-        html! { <div class="cards">{ for scene.clients.iter().zip(self.model.drafts()).map(card) }</div> }
+        html! {
+            <ClientCard key={client.name.clone()} panel={client.clone()} draft={draft.clone()} bar={self.bar_form()}
+                coordinators={scene.coordinators.clone()} is_shown=true />
+        }
     }
 }

@@ -80,7 +80,7 @@ impl App {
         html! {
             <ContextProvider<VersionColors> context={VersionColors(scene.versions.clone())}>
                 { self.bar(scene, Html::default()) }
-                { self.client_panels(scene) }
+                { self.client_panel(scene) }
             </ContextProvider<VersionColors>>
         }
     }

@@ -29,6 +29,7 @@ impl App {
             if self.model.panel() != Panel::OwnHistory {
                 app::update(&mut self.model, ViewMsg::OpenPanel(Panel::Home));
             }
+            self.unfolded.close_panel();
             return self.show_presenter_view();
         }
         self.presents = false;

@@ -184,7 +184,7 @@ impl App {
         {
             self.apply(VisitMsg::Leave, context);
         } else {
-            self.open_panel(Panel::Home, context);
+            self.leave_panel(context);
         }
     }
 }

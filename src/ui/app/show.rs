@@ -1,11 +1,13 @@
 //! Opens and scrolls to the card for whatever was clicked on the stage.
 
 use super::App;
-use crate::app::{LessonMsg, Panel, PracticeMsg, ViewMsg, WhyMsg};
-use crate::scene::{LessonPanel, Question};
+use super::workbench::Column;
+use crate::app::{LessonMsg, Msg, Panel, PracticeMsg, ViewMsg, WhyMsg};
+use crate::scene::{Action, LessonPanel, Question};
 use crate::ui::components::{
-    COMPARISON_TITLE, HEAL_ALL, MESSAGE_CARD, MORE_BUTTON, NODE_ACTIONS, REPLAY_BUTTONS,
-    SHOP_TITLE, WHY_BUTTON, WHY_TITLE,
+    ACTION_SEARCH, ACTIONS_TITLE, COMPARISON_TITLE, HEAL_ALL, MESSAGE_CARD, MORE_BUTTON,
+    NODE_ACTIONS, REPLAY_BUTTONS, SETUP_TITLE, SHOP_TITLE, SIDE_BY_SIDE, STEPS_TITLE, WHY_BUTTON,
+    WHY_TITLE,
 };
 use crate::ui::folds::Fold;
 use crate::ui::shown::Shown;
@@ -15,9 +17,9 @@ use yew::Context;
 
 impl App {
     /// Returns the element that should have the focus at this stage of asking why, and the question.
-    /// A replay on another system has no question.
+    /// A comparison of systems or of editions has no question.
     pub(super) fn why_focus(&self) -> Option<(&'static str, Option<Question>)> {
-        if self.model.shows_other_system() {
+        if self.model.shows_other_system() || self.model.compares_editions() {
             return Some((COMPARISON_TITLE, None));
         }
         let title = if self.model.comparison().is_some() { COMPARISON_TITLE } else { WHY_TITLE };
@@ -35,7 +37,7 @@ impl App {
             None if matches!(before, Some((_, None))) => browser::after_event(|| {
                 REPLAY_BUTTONS
                     .into_iter()
-                    .chain(["open-rules", MORE_BUTTON])
+                    .chain([SIDE_BY_SIDE, "open-rules", MORE_BUTTON])
                     .for_each(browser::focus_if_lost);
             }),
             None => browser::after_event(|| browser::focus_if_lost(WHY_BUTTON)),
@@ -54,19 +56,19 @@ impl App {
             self.apply(ViewMsg::SelectMessage(None), context);
             self.apply(LessonMsg::OpenPanel(panel), context);
         } else {
-            let panel = match shown {
-                Shown::Client(client) => Panel::Client(client),
-                Shown::Key => {
-                    self.unfolded.set(Fold::Replicas, true);
-                    Panel::Cards
-                }
+            let (panel, action) = match shown {
+                Shown::Client(client) => (Panel::Client(client), None),
                 Shown::Node(node) => return self.show_actions(Some(node), context),
-                Shown::Shop => Panel::Cards,
-                Shown::Partition | Shown::Links => Panel::Network,
+                Shown::Key | Shown::Shop => (Panel::Cards, None),
+                Shown::Partition => (Panel::Network, Some(Action::Partition)),
+                Shown::Links => (Panel::Network, Some(Action::Link)),
             };
             self.open_panel(panel, context);
-            if self.presents && panel == Panel::Cards {
-                self.unfolded.set(Fold::Details, true);
+            self.action = action;
+            match shown {
+                Shown::Key => self.unfolded.set(Fold::Replicas, true),
+                Shown::Shop if self.presents => self.unfolded.set(Fold::Details, true),
+                _ => {}
             }
         }
         let title = match shown {
@@ -80,48 +82,66 @@ impl App {
         browser::after_render(move || browser::reveal_and_focus(&title));
     }
 
-    /// Replaces the inspectors with a panel and moves focus to it.
+    /// Gives the side column to a panel, and moves the focus there or back to what opened the last one.
     pub(super) fn open_panel(&mut self, panel: Panel, context: &Context<Self>) {
         let title = match (panel, self.model.panel()) {
-            (Panel::Rules, _) => "system-title".to_owned(),
-            (Panel::Network, _) => "network-title".to_owned(),
+            (Panel::Rules, _) => SETUP_TITLE.to_owned(),
+            // A finger's keyboard would cover the list.
+            (Panel::Network, _) if self.has_short_menus() && !self.presents => {
+                ACTIONS_TITLE.to_owned()
+            }
+            (Panel::Network, _) => ACTION_SEARCH.to_owned(),
             (Panel::Client(client), _) => format!("client-{client}"),
             (_, Panel::Client(client)) => format!("open-client-{client}"),
-            (
-                _,
-                Panel::Rules
-                | Panel::OwnRing
-                | Panel::OwnClocks
-                | Panel::OwnHistory
-                | Panel::Compare,
-            ) => "open-rules".to_owned(),
             (_, Panel::Network) => "open-network".to_owned(),
-            _ => String::new(),
+            (_, Panel::Home | Panel::Cards) => STEPS_TITLE.to_owned(),
+            _ => "open-rules".to_owned(),
         };
         if let Panel::Client(client) = panel {
             self.phone_client = client;
         }
-        let had_panel = !title.is_empty() || self.unfolded.has(Fold::Details);
-        if panel != Panel::Cards {
-            if self.presents {
-                self.unfolded.set(Fold::Details, false);
-                self.close_why(context);
-            }
-            self.apply(ViewMsg::SelectNode(None), context);
-            self.apply(ViewMsg::SelectMessage(None), context);
-        }
+        self.action = None;
+        self.clear_column(context);
         self.apply(ViewMsg::OpenPanel(panel), context);
         match panel {
-            Panel::Home | Panel::Cards => {
-                // The presenter view opens most panels from its menu.
-                let fallback = self.presents.then_some(MORE_BUTTON).filter(|_| had_panel);
+            Panel::Home | Panel::Cards => browser::after_render(move || {
                 browser::after_event(move || {
-                    browser::focus_if_lost(&title);
-                    fallback.into_iter().for_each(browser::focus_if_lost);
+                    [title.as_str(), "open-steps"].into_iter().for_each(browser::focus_if_lost)
                 });
-            }
+            }),
             _ => browser::after_render(move || browser::reveal_and_focus(&title)),
         }
+    }
+
+    /// Closes whatever would hide the panel that is about to open.
+    fn clear_column(&mut self, context: &Context<Self>) {
+        self.unfolded.close_panel();
+        if self.model.why().is_some() {
+            self.apply(WhyMsg::Close, context);
+        }
+        self.apply(ViewMsg::SelectNode(None), context);
+        self.apply(ViewMsg::SelectMessage(None), context);
+    }
+
+    /// Leads back to the steps, or from there closes the presenter view's column.
+    pub(super) fn leave_panel(&mut self, context: &Context<Self>) {
+        if self.column(&self.model.scene()) == Column::Steps {
+            self.unfolded.set(Fold::Details, false);
+        }
+        self.open_panel(Panel::Home, context);
+    }
+
+    /// Shows what a message selects.
+    pub(super) fn inspect(&mut self, msg: Msg, context: &Context<Self>) {
+        if matches!(msg, Msg::View(ViewMsg::SelectRequest(_))) && !self.model.is_in_lesson() {
+            self.clear_column(context);
+            self.unfolded.set(Fold::Request, true);
+            browser::after_render(|| {
+                browser::after_event(|| browser::focus_if_lost("close-panel"))
+            });
+        }
+        self.apply(ViewMsg::OpenPanel(Panel::Cards), context);
+        self.apply(msg, context);
     }
 
     /// An open client's panel follows the bar.
@@ -133,29 +153,15 @@ impl App {
     }
 
     pub(super) fn toggle(&mut self, fold: Fold, context: &Context<Self>) {
-        if fold != Fold::Sheet {
-            self.unfolded.set(fold, !self.unfolded.has(fold));
-        }
-        let title = match fold {
-            Fold::Replicas => "replicas-title",
-            Fold::Messages => "flights-title",
-            Fold::Versions => "versions-title",
+        let was_open = match fold {
             Fold::Sheet => return self.toggle_sheet(context),
-            Fold::Log => "log-title",
-            Fold::Details => {
-                self.close_why(context);
-                return self.apply(ViewMsg::OpenPanel(Panel::Cards), context);
-            }
-            Fold::Timeline => return,
+            Fold::Log => self.column(&self.model.scene()) == Column::Log,
+            _ => self.unfolded.has(fold),
         };
-        browser::after_render(move || browser::reveal(title));
-    }
-
-    /// An explanation would hide the panel that is about to open.
-    fn close_why(&mut self, context: &Context<Self>) {
-        if self.model.why().is_some() {
-            self.apply(WhyMsg::Close, context);
+        if fold != Fold::Timeline {
+            self.open_panel(Panel::Cards, context);
         }
+        self.unfolded.set(fold, !was_open);
     }
 
     /// Returns true if a node opens a short menu first, because there is no mouse or no side column.

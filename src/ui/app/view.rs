@@ -28,7 +28,7 @@ impl App {
             self.list_page(html! { <Lessons {list} needs_reload={self.model.needs_reload()} /> })
         } else if self.model.shares_clock() {
             let (comparison, replay) = (self.model.comparison(), self.model.system_replay());
-            html! { <ComparisonView key="comparison" {comparison} {replay} presents={self.presents} /> }
+            html! { <ComparisonView key="comparison" {comparison} {replay} is_of_edit={self.model.compares_editions()} presents={self.presents} /> }
         } else if let Some(lesson) = self.model.lesson() {
             self.lesson_page(&lesson)
         } else {
@@ -68,7 +68,7 @@ impl App {
                 has_own_title={self.model.has_own_title() && !self.model.is_in_demo()} editable={self.editable()}
                 workbench={(self.model.tab() == Tab::Sandbox).then(|| self.workbench_bar())}
                 on_settings={&self.callbacks.on_settings} on_file={&self.callbacks.on_file}
-                on_help={&self.callbacks.on_help} on_panel={&self.callbacks.on_panel}
+                on_help={&self.callbacks.on_help}
                 on_present={&self.callbacks.on_present} />
         }
     }
@@ -96,13 +96,13 @@ impl App {
     }
 
     pub(super) fn rules(&self) -> Html {
-        html! { <RulesCard key="rules" panel={self.model.system()} has_bar={!self.model.is_in_lesson()} /> }
+        html! { <RulesCard key="rules" panel={self.model.system()} /> }
     }
 
     pub(super) fn page_view(&self, scene: &Scene, lesson: Option<&LessonScene>) -> Html {
         let view = html! {
             <Stage stage={scene.stage.clone()} inspected={scene.node.clone()} menu={self.menu}
-                is_workbench={lesson.is_none()} change={self.model.change_panel()} presents={self.presents}
+                is_workbench={lesson.is_none()} change={self.model.change_panel()} pointed={self.pointed.clone()} presents={self.presents}
                 light={lesson.map(|lesson| lesson.light.clone()).or_else(|| Some(self.model.why()?.light.clone())).unwrap_or_default()}
                 chosen={lesson.and_then(|lesson| lesson.card.chosen_nodes())}
                 invitation={lesson.filter(|it| it.card.onward == Onward::Play).and_then(|it| it.card.invitation.clone())}

@@ -1,5 +1,7 @@
 //! The headline above the stage. It isn't a live region, because the announcer handles screen readers.
 
+use super::ChangeOffers;
+use crate::app::change::ChangeLine;
 use crate::app::verdicts::CURE_LESSON;
 use crate::scene::Headline;
 use crate::text::page::{conditions, labels, lesson, workbench};
@@ -15,10 +17,13 @@ pub(crate) struct CaptionProps {
     pub headline: Option<Headline>,
     /// A tip on what to watch for, shown before a demo starts or after choosing a preset.
     pub watch: Option<Rc<str>>,
-    /// Whether acting now creates a branch.
+    /// Whether the playhead is in the past.
     pub in_past: bool,
-    /// What a changed message did to the results. It replaces the headline's details.
-    pub comparison: Option<Rc<str>>,
+    /// What the last change did. It replaces the headline's details.
+    pub line: Option<ChangeLine>,
+    /// A phone has no room here for the line's buttons.
+    #[prop_or_default]
+    pub has_offers: bool,
 }
 
 #[component]
@@ -33,13 +38,13 @@ pub(crate) fn Caption(props: &CaptionProps) -> Html {
     // A question matters as much as the sentence that sets it up.
     let is_question = props.watch.is_some() && text.ends_with('?');
     let (reason, detail) = if is_question { (text, "") } else { workbench::split(text) };
-    let comparison = props.comparison.as_ref().map(|line| format!(" {line}"));
+    let comparison = props.line.as_ref().map(|line| format!(" {}", line.text));
     let detail = comparison.as_deref().unwrap_or(detail);
     let is_long = reason.len() > LONG && (is_question || !detail.is_empty())
         || reason.len() + detail.len() > 2 * LONG;
     // The second sentence gives the cause. A long one stays small, so that the stage keeps its size.
     let (cause, rest) = match workbench::split(detail) {
-        (cause, rest) if cause.len() <= LONG && !is_long => (cause, rest),
+        (cause, rest) if cause.len() <= LONG && !is_long && comparison.is_none() => (cause, rest),
         _ => ("", detail),
     };
     let has_cure = comparison.is_none()
@@ -51,10 +56,15 @@ pub(crate) fn Caption(props: &CaptionProps) -> Html {
         }
         false => html! { lesson::unbroken(rest) },
     };
+    let offers = props
+        .line
+        .clone()
+        .filter(|_| props.has_offers)
+        .map(|line| html! { <ChangeOffers {line} /> });
     let [reason, cause] = [reason, if has_cure { "" } else { cause }].map(lesson::unbroken);
     html! {
         <p class={classes!("caption", tone, is_long.then_some("is-long"))} data-testid="caption" data-compares={comparison.is_some().then_some("")}>
-            <span class="caption-text" dir={props.watch.is_some().then_some("auto")}><b class="caption-reason">{ reason }</b><span class="caption-cause">{ cause }</span>{ rest }</span>
+            <span class="caption-text" dir={props.watch.is_some().then_some("auto")}><b class="caption-reason">{ reason }</b><span class="caption-cause">{ cause }</span>{ rest }{ for offers }</span>
             <span class="past-note" hidden={!props.in_past} title={labels::IN_PAST} data-testid="past-note">
                 { labels::IN_PAST_SHORT }
             </span>

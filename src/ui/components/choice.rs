@@ -43,3 +43,36 @@ pub(crate) fn Choice(props: &ChoiceProps) -> Html {
         </select>
     }
 }
+
+/// Renders a list of these texts, which calls back with the value of the chosen one.
+pub(crate) fn choice_of<T: Clone + PartialEq + 'static>(
+    label: &'static str,
+    name: &str,
+    options: Vec<(String, T)>,
+    chosen: &T,
+    on_choose: Callback<T>,
+) -> Html {
+    let chosen = options.iter().position(|it| it.1 == *chosen).unwrap_or_default();
+    let (texts, values): (Vec<String>, Vec<T>) = options.into_iter().unzip();
+    let on_place = Callback::from(move |place: usize| {
+        values.get(place).cloned().into_iter().for_each(|it| on_choose.emit(it))
+    });
+    numbered_choice(label, name, texts, chosen, on_place)
+}
+
+/// The part of [`choice_of`] that needn't be compiled for each type.
+fn numbered_choice(
+    label: &'static str,
+    name: &str,
+    texts: Vec<String>,
+    chosen: usize,
+    on_place: Callback<usize>,
+) -> Html {
+    let option = |(place, text): (usize, String)| SelectOption {
+        value: place.to_string().into(),
+        text: text.into(),
+    };
+    let options = Vec::from_iter(texts.into_iter().enumerate().map(option));
+    let on_choose = move |place: String| place.parse().into_iter().for_each(|it| on_place.emit(it));
+    html! { <Choice {label} name={name.to_owned()} chosen={chosen.to_string()} {options} {on_choose} /> }
+}

@@ -26,7 +26,6 @@ mod target;
 
 use ask::AskButton;
 pub(crate) use bar::BarClient;
-pub(crate) use number::ValueChoice;
 pub(crate) use pad::ClientPad;
 use target::CoordinatorChoice;
 

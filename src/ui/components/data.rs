@@ -1,6 +1,5 @@
 //! Values of `data-*` attributes. Tests read state from them, so they don't depend on wording.
 
-use crate::scene::ClockEntry;
 use std::fmt::Debug;
 
 /// Returns the name of an enum's variant in kebab case: `no-connection` for `NoConnection(..)`.
@@ -13,10 +12,4 @@ pub(super) fn variant(value: impl Debug) -> String {
         name.push(letter.to_ascii_lowercase());
     }
     name
-}
-
-/// Returns clock entries as `A:1 B:2`.
-pub(super) fn counters(entries: &[ClockEntry]) -> String {
-    let entries = entries.iter().map(|entry| format!("{}:{}", entry.actor, entry.counter));
-    entries.collect::<Vec<_>>().join(" ")
 }

@@ -37,7 +37,7 @@ pub(crate) fn NetworkCard(props: &NetworkCardProps) -> Html {
                 { if panel.weathers.is_empty() { manual_note() } else { presets(panel, &link) } }
             </section>
             { props.children.clone() }
-            { for (has_settings && !panel.weathers.is_empty()).then(|| settings(props, &link)) }
+            { for (has_settings && !panel.weathers.is_empty()).then(|| settings(props)) }
         </>
     }
 }
@@ -59,16 +59,37 @@ fn presets(panel: &NetworkPanel, link: &AppLink) -> Html {
     }
 }
 
-fn settings(props: &NetworkCardProps, link: &AppLink) -> Html {
+fn settings(props: &NetworkCardProps) -> Html {
     let panel = &props.panel;
     html! {
         <section class="card" aria-labelledby="delays-title" data-testid="delays">
             <h2 id="delays-title" class="card-title">{ page::workbench::LINKS }</h2>
             <LinkRules panel={panel.clone()} draft={props.draft.clone()} on_draft={&props.on_draft} />
             <HoldAllSwitch holds_all={panel.is_yours} name="hold-all-here" />
-            { for panel.routes.iter().map(|row| html! { <Delay key={page::route(row.route)} row={row.clone()} /> }) }
-            { chances(panel, link) }
+            <Delays {panel} />
         </section>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct ConditionsProps {
+    pub panel: Rc<NetworkPanel>,
+}
+
+#[component]
+pub(crate) fn NetworkPresets(props: &ConditionsProps) -> Html {
+    presets(&props.panel, &use_link())
+}
+
+/// Renders the latencies, the loss and the duplication. Manual delivery has none.
+#[component]
+pub(crate) fn Delays(ConditionsProps { panel }: &ConditionsProps) -> Html {
+    let link = use_link();
+    html! {
+        <>
+            <>{ for panel.routes.iter().map(|row| html! { <Delay key={page::route(row.route)} row={row.clone()} /> }) }</>
+            { for (!panel.chances.is_empty()).then(|| chances(panel, &link)) }
+        </>
     }
 }
 

@@ -5,7 +5,7 @@ mod bar;
 pub(crate) use bar::QuorumBar;
 
 use super::CompareButton;
-use super::choice::{Choice, SelectOption};
+use super::choice::choice_of;
 use super::icons::{Icon, icon};
 use super::switch::Switch;
 use crate::app::examples::quorum_limit;
@@ -18,7 +18,7 @@ use yew::prelude::*;
 
 impl QuorumPanel {
     /// Returns false with leaders or data centers, which never use stand-ins.
-    fn can_be_sloppy(&self) -> bool {
+    pub(super) fn can_be_sloppy(&self) -> bool {
         self.n_by_center.is_empty()
             && matches!(
                 self.verdict,
@@ -90,7 +90,7 @@ pub(crate) fn QuorumDetails(props: &QuorumDetailsProps) -> Html {
     }
 }
 
-pub(super) fn add_node(link: &AppLink) -> Html {
+fn add_node(link: &AppLink) -> Html {
     html! {
         <button class="button is-small" data-testid="add-node" onclick={link.sends(ClusterMsg::AddNode)}>
             { icon(Icon::Plus) }{ labels::ADD_NODE }
@@ -160,7 +160,7 @@ fn answer_stepper(count: QuorumCount, panel: &QuorumPanel, link: &AppLink) -> Ht
     }
 }
 
-fn is_w_or_r(row: &CountRow) -> bool {
+pub(super) fn is_w_or_r(row: &CountRow) -> bool {
     matches!(row.count, QuorumCount::W | QuorumCount::R)
 }
 
@@ -245,24 +245,35 @@ fn count(row: &CountRow, has_capitals: bool, link: &AppLink) -> Html {
 
 fn level_choice(row: &CountRow, has_capitals: bool, link: &AppLink) -> Html {
     let (letters, _) = page::quorum_count_name(row.count);
-    let options = row.choices.iter().enumerate().map(|(place, choice)| SelectOption {
-        value: place.to_string().into(),
-        text: match page::count_choice(*choice) {
-            text if has_capitals => text.to_ascii_uppercase().into(),
-            text => text.into_owned().into(),
-        },
-    });
-    let chosen = row.choices.iter().position(|choice| *choice == row.level).unwrap_or_default();
-    let (count, choices, link) = (row.count, row.choices.clone(), link.clone());
-    let on_choose = move |place: String| {
-        if let Some(level) = place.parse().ok().and_then(|place: usize| choices.get(place)) {
-            link.send(ClusterMsg::SetCount(count, *level));
-        }
+    let text = |level| match page::count_choice(level) {
+        text if has_capitals => text.to_ascii_uppercase(),
+        text => text.into_owned(),
     };
-    html! {
-        <Choice label={letters} name={format!("count-{letters}")} chosen={chosen.to_string()}
-            options={options.collect::<Vec<_>>()} {on_choose} />
-    }
+    let (options, count) = (row.choices.iter().map(|it| (text(*it), *it)).collect(), row.count);
+    choice_of(
+        letters,
+        &format!("count-{letters}"),
+        options,
+        &row.level,
+        link.reads(move |it| Some(ClusterMsg::SetCount(count, it).into())),
+    )
+}
+
+/// Renders W or R as Cassandra names them.
+pub(super) fn named_levels(row: &CountRow, n: u8, name: &str, link: &AppLink) -> Html {
+    let (places, chosen) = page::setup::listed_levels(row, n);
+    let options = places
+        .into_iter()
+        .map(|at| (page::count_choice(row.choices[at]).to_ascii_uppercase(), row.choices[at]));
+    let count = row.count;
+    let on_choose = link.reads(move |it| Some(ClusterMsg::SetCount(count, it).into()));
+    choice_of(
+        page::quorum_count_name(count).0,
+        name,
+        options.collect(),
+        &row.choices[chosen],
+        on_choose,
+    )
 }
 
 fn sloppy_switch(

@@ -1,48 +1,51 @@
-//! The workbench's sidebar, with buttons to expand additional cards.
+//! The frame of the side column's panel, and the buttons at its foot.
 
 use super::icons::{Icon, icon};
-use crate::app::Panel;
-use crate::scene::{ClientPanel, RequestPanel, VersionsPanel};
-use crate::text::page::{controls, labels, lesson, workbench};
+use crate::text::page::{labels, lesson, steps, workbench};
 use crate::ui::attributes::aria_bool;
 use crate::ui::folds::{Fold, Unfolded};
-use crate::ui::hooks::use_scroll_anchor;
-use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// The data that can change card heights during playback.
-type Step = (Option<Rc<RequestPanel>>, Rc<VersionsPanel>, Vec<Rc<ClientPanel>>);
+/// Where a panel's button leads.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Exit {
+    ToSteps,
+    /// The presenter view has the column only on demand.
+    Close,
+}
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct SideProps {
-    pub panel: Panel,
-    pub can_close: bool,
-    pub is_empty: bool,
-    pub step: Step,
-    pub on_panel: Callback<Panel>,
+    /// The panel's name. Each starts at its top.
+    pub name: &'static str,
+    pub exit: Option<Exit>,
+    pub on_exit: Callback<()>,
     pub children: Html,
 }
 
-/// Scrolls so that nothing moves under the pointer when a card above it grows.
 #[component]
 pub(crate) fn Side(props: &SideProps) -> Html {
     let column = use_node_ref();
-    use_scroll_anchor(&column, props.step.clone());
     // A new column is at its top already, and scrolling it would force a layout of the whole page.
     let is_new = use_mut_ref(|| true);
-    use_effect_with((props.panel, column.clone()), move |(_, column)| {
+    use_effect_with((props.name, column.clone()), move |(_, column)| {
         if !is_new.replace(false)
-            && let Some(column) = column.cast::<Element>().filter(|it| it.has_attribute("tabindex"))
+            && let Some(column) = column.cast::<Element>()
         {
             column.set_scroll_top(0);
         }
     });
-    let onclick = use_callback(props.on_panel.clone(), |_, on_panel| on_panel.emit(Panel::Home));
+    let exit = props.exit.map(|exit| {
+        let (label, content) = match exit {
+            Exit::ToSteps => (steps::BACK, html! { <>{ icon(Icon::Earlier) }{ steps::TITLE }</> }),
+            Exit::Close => (labels::CLOSE, icon(Icon::Close)),
+        };
+        html! { <button id="close-panel" class="plain-button side-exit" aria-label={label} data-testid="close-panel" onclick={props.on_exit.reform(|_| ())}>{ content }</button> }
+    });
     html! {
-        <div ref={column} class="right" role="group" aria-label={workbench::DETAILS} tabindex={(!props.is_empty).then_some("0")}>
-            <button class="icon-button side-close" hidden={!props.can_close} aria-label={labels::CLOSE}
-                data-testid="close-panel" {onclick}>{ icon(Icon::Close) }</button>
+        <div ref={column} class="right" role="group" aria-label={workbench::DETAILS}>
+            <>{ for exit }</>
             { props.children.clone() }
         </div>
     }
@@ -51,26 +54,25 @@ pub(crate) fn Side(props: &SideProps) -> Html {
 #[derive(Properties, PartialEq)]
 pub(crate) struct FoldButtonsProps {
     pub unfolded: Unfolded,
-    /// Whether the cards can show now. The timeline always can.
-    pub has_cards: bool,
+    pub shows_log: bool,
     pub on_fold: Callback<Fold>,
+    /// Ends the row.
+    pub children: Html,
 }
 
 #[component]
 pub(crate) fn FoldButtons(props: &FoldButtonsProps) -> Html {
-    let button = |fold: Fold, title: &'static str| {
+    let button = |fold: Fold, title: &'static str, is_open: bool| {
         html! {
-            <button class="panel-tab" hidden={fold != Fold::Timeline && !props.has_cards} aria-pressed={aria_bool(props.unfolded.has(fold))}
-                data-testid={format!("unfold-{}", fold.name())} onclick={props.on_fold.reform(move |_| fold)}>{ title }</button>
+            <button class="panel-tab" aria-pressed={aria_bool(is_open)} data-testid={format!("unfold-{}", fold.name())}
+                onclick={props.on_fold.reform(move |_| fold)}>{ title }</button>
         }
     };
     html! {
         <div class="fold-buttons" role="group" aria-label={workbench::SHOW}>
-            { button(Fold::Versions, controls::CLOCKS) }
-            { button(Fold::Replicas, labels::REPLICAS) }
-            { button(Fold::Log, labels::LOG) }
-            { button(Fold::Messages, workbench::MESSAGES) }
-            { button(Fold::Timeline, lesson::TIMELINE) }
+            { button(Fold::Log, labels::LOG, props.shows_log) }
+            { button(Fold::Timeline, lesson::TIMELINE, props.unfolded.has(Fold::Timeline)) }
+            { props.children.clone() }
         </div>
     }
 }

@@ -5,12 +5,9 @@ use super::icons::{Icon, icon};
 use super::more_menu::{MoreMenu, menu_item};
 use super::undo::Undo;
 use super::view_switch::{ViewSwitch, ViewSwitchProps};
-use crate::app::{
-    ClusterMsg, EarlierRun, FileMsg, LessonMsg, Msg, Panel, RecordMsg, Tab, TeachMsg,
-};
-use crate::scene::{BranchPanel, NetworkPanel, SystemPanel};
+use crate::app::{ClusterMsg, EarlierRun, FileMsg, LessonMsg, Msg, RecordMsg, Tab, TeachMsg};
+use crate::scene::BranchPanel;
 use crate::text::page::{self, export, labels, lesson, link_code, recording, teach, workbench};
-use crate::ui::attributes::aria_bool;
 use crate::ui::link::{AppLink, use_link};
 use crate::ui::screen::{Screen, ViewsPlace};
 use crate::ui::settings::Settings;
@@ -20,12 +17,9 @@ use yew::prelude::*;
 
 #[derive(PartialEq)]
 pub(crate) struct WorkbenchBar {
-    pub system: Rc<SystemPanel>,
-    pub network: Rc<NetworkPanel>,
     pub is_partitioned: bool,
     pub views: ViewSwitchProps,
     pub branches: Rc<BranchPanel>,
-    pub panel: Panel,
     /// The index of the current lecture demo.
     pub demo: Option<usize>,
     pub is_blank: bool,
@@ -59,7 +53,6 @@ pub(crate) struct TopBarProps {
     pub on_settings: Callback<Settings>,
     pub on_file: Callback<File>,
     pub on_help: Callback<()>,
-    pub on_panel: Callback<Panel>,
     pub on_present: Callback<bool>,
 }
 
@@ -82,7 +75,6 @@ pub(crate) fn TopBar(props: &TopBarProps) -> Html {
             <div class="bar-group">{ for bar.map(|bar| run_buttons(bar, &link)) }</div>
             { title(props) }
             <span class="spring"></span>
-            <div class="bar-group bar-panels">{ for bar.map(|bar| panel_buttons(bar, &props.on_panel)) }</div>
             <div class="bar-group">{ for views.map(|views| html! { <ViewSwitch ..views.clone() /> }) }</div>
             <div class="bar-group">{ for present }</div>
             <div class="bar-group">{ for props.has_run.then(|| share(props.editable, &link)) }</div>
@@ -121,7 +113,6 @@ fn run_items(bar: &WorkbenchBar, screen: Screen, link: &AppLink) -> Html {
     };
     html! {
         <>
-            { menu_item("start-over", labels::START_OVER, link.sends(FileMsg::StartOver)) }
             { for replay.then(|| menu_item("replay", labels::REPLAY, link.sends(FileMsg::Replay))) }
             { menu_item("save-file", labels::SAVE_TIP, link.sends(FileMsg::Save)) }
             <div>{ for faults }</div>
@@ -130,28 +121,6 @@ fn run_items(bar: &WorkbenchBar, screen: Screen, link: &AppLink) -> Html {
                 <div>{ for bar.earlier_runs.iter().map(earlier) }</div>
             </fieldset>
         </>
-    }
-}
-
-fn panel_buttons(bar: &WorkbenchBar, on_panel: &Callback<Panel>) -> Html {
-    let SystemPanel { preset, changes, .. } = *bar.system;
-    // Don't count changes made by a lecture demo as user changes.
-    let changes = if bar.demo.is_some() { 0 } else { changes };
-    html! {
-        <>
-            { panel_button(Panel::Rules, page::controls::system(preset, changes), bar.panel, on_panel) }
-            { panel_button(Panel::Network, workbench::network(&bar.network, bar.is_partitioned), bar.panel, on_panel) }
-        </>
-    }
-}
-
-/// Renders a button that toggles a side panel.
-fn panel_button(panel: Panel, label: String, shown: Panel, on_panel: &Callback<Panel>) -> Html {
-    let id = format!("open-{}", panel.name());
-    let next = if shown == panel { Panel::Home } else { panel };
-    html! {
-        <button id={id.clone()} class="button opener" aria-expanded={aria_bool(shown == panel)} data-testid={id}
-            title={(panel == Panel::Rules).then_some(labels::SYSTEM_TIP)} onclick={on_panel.reform(move |_| next)}>{ label }</button>
     }
 }
 

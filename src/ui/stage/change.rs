@@ -176,14 +176,13 @@ pub(super) fn ChangeControls(props: &ChangeProps) -> Html {
     let is_choosing = picked.is_some() && menu.is_none();
     let onblur = link.reads(move |_: FocusEvent| is_choosing.then(|| ChangeMsg::Close.into()));
     let name = picked.map(|it| Rc::clone(&it.name));
-    let spoken = name.clone().or_else(|| props.panel.comparison.clone());
     html! {
         <>
             <button id={CHOOSER} class="change-label change-chooser" hidden={props.arrows.ways().is_empty()}
                 aria-expanded={aria_bool(menu.is_some())} data-testid={CHOOSER} {onkeydown} {onclick} {onblur}>
                 { name.clone().unwrap_or_else(|| words::CHOOSE.into()) }
             </button>
-            <span class="visually-hidden" aria-live={spoken.is_some().then_some("polite")}>{ spoken.clone() }</span>
+            <span class="visually-hidden" aria-live={name.is_some().then_some("polite")}>{ name.clone() }</span>
             if let Some((picked, place)) = menu {
                 <ChangeMenu key={picked.message} picked={picked.clone()} {place} />
             }

@@ -18,9 +18,9 @@ impl Editor {
         self.reassign_coordinators(world);
     }
 
-    /// Gives the world's newest client a first draft and a coordinator, for the key on the stage.
+    /// Gives the first client without one a draft and a coordinator, for the key on the stage.
     pub fn add_client(&mut self, world: &World, selection: &mut Selection) {
-        let Some(client) = world.clients().last() else { return };
+        let Some(client) = world.clients().get(self.drafts.len()) else { return };
         let like = self.drafts.iter().find(|it| it.key == selection.key).or(self.drafts.first());
         self.drafts.push(Rc::new(Draft {
             key: Rc::clone(&selection.key),
@@ -113,8 +113,8 @@ fn usual_coordinator(world: &World, client: &Client, key: &str) -> Option<NodeId
     if policy.topology == Topology::SingleLeader {
         return None;
     }
-    let nodes = world.coordinators_for(client.id, world.names().key_or_unused(key));
+    let key = world.names().key_or_unused(key);
+    let nodes = world.coordinators_for(client.id, key);
     let reached = client.connection.map(|(_, node)| node).filter(|node| nodes.contains(node));
-    let replicas = usize::from(policy.quorum.n).max(2).min(nodes.len());
-    reached.or_else(|| Some(nodes[usize::from(client.id.0).checked_rem(replicas)?]))
+    reached.or_else(|| world.usual_coordinator(client.id, key))
 }

@@ -3,9 +3,9 @@
 use super::{Editor, first_cart};
 use crate::dynamo::value::{Value, seat_number};
 use crate::projection::Selection;
-use crate::scene::{ValueKind, written_to};
+use crate::scene::{ValueKind, written_in};
 use crate::sim::command::Command;
-use crate::sim::history::History;
+use crate::sim::history::{History, Logged};
 use crate::sim::world::World;
 use crate::text::values::MORE_ITEMS;
 use std::cell::RefCell;
@@ -36,13 +36,18 @@ impl Editor {
         self.fill_in_names(world);
     }
 
+    fn known<'a>(&self, history: &'a History) -> &'a [Logged] {
+        if self.sees_later_steps { history.commands() } else { history.done() }
+    }
+
     /// Fits each draft to what the run has written to its key.
     pub fn follow_values(&mut self, history: &History) {
+        let commands = self.known(history);
         // Clients mostly share a key, and this runs in every frame.
         for same in self.drafts.chunk_by_mut(|one, next| one.key == next.key) {
             let written = ValueKind::of_key(history, &same[0].key);
-            let last_number = match written {
-                Some(ValueKind::Numbers) => highest_number(history, &same[0].key),
+            let last_number = match written.or(Some(same[0].values)) {
+                Some(ValueKind::Numbers) => highest_number(commands, &same[0].key),
                 _ => 0,
             };
             for draft in same {
@@ -67,7 +72,7 @@ impl Editor {
         if self.edited.contains(&client) || seat_number(&draft.key).is_some() {
             return None;
         }
-        let used = self.proposals.used_items(history, &draft.key);
+        let used = self.proposals.used_items(self.known(history), &draft.key);
         if !draft.items.iter().all(|item| used.contains(item)) {
             return None;
         }
@@ -96,29 +101,29 @@ pub(super) struct Proposals(RefCell<Option<UsedItems>>);
 #[derive(Debug)]
 struct UsedItems {
     key: Rc<str>,
-    /// The last command before the cursor, which stands for all before it.
+    /// The last command, which stands for all before it.
     until: Option<Rc<Command>>,
     items: Rc<BTreeSet<Rc<str>>>,
 }
 
 impl Proposals {
-    fn used_items(&self, history: &History, key: &Rc<str>) -> Rc<BTreeSet<Rc<str>>> {
-        let last = history.done().last().map(|it| &it.command);
+    fn used_items(&self, commands: &[Logged], key: &Rc<str>) -> Rc<BTreeSet<Rc<str>>> {
+        let last = commands.last().map(|it| &it.command);
         let mut known = self.0.borrow_mut();
         known.take_if(|it| {
             it.key != *key || it.until.as_ref().map(Rc::as_ptr) != last.map(Rc::as_ptr)
         });
         let known = known.get_or_insert_with(|| {
             let mut items = BTreeSet::new();
-            items.extend(written_to(history, key).flat_map(Value::items).cloned());
+            items.extend(written_in(commands, key).flat_map(Value::items).cloned());
             UsedItems { key: Rc::clone(key), until: last.cloned(), items: Rc::new(items) }
         });
         Rc::clone(&known.items)
     }
 }
 
-fn highest_number(history: &History, key: &str) -> u32 {
-    let numbers = written_to(history, key).filter_map(|value| match value {
+fn highest_number(commands: &[Logged], key: &str) -> u32 {
+    let numbers = written_in(commands, key).filter_map(|value| match value {
         Value::Text(text) => text.parse().ok(),
         _ => None,
     });

@@ -12,7 +12,7 @@ use crate::scenario;
 use crate::scene::{NodeStatus, StageView};
 use crate::sim::ledger::Ledger;
 use crate::sim::random::{Stream, StreamPurpose};
-use crate::sim::variation::Hindrance;
+use crate::sim::story::Hindrance;
 
 /// Makes changes after some cues, and clicks to the demo's end.
 fn varied(

@@ -1,14 +1,14 @@
 //! The workbench in the presenter view: a headline, the stage and one bar. Panels open on demand.
 
-use super::VerdictsCard;
+use super::Column;
 use crate::app::{DemoPanel, Panel};
 use crate::scene::{BranchPanel, Scene, px};
-use crate::text::page::{labels, presenter as words};
+use crate::text::page::{labels, presenter as words, steps};
 use crate::ui::app::App;
 use crate::ui::attributes::aria_bool;
 use crate::ui::components::{
-    BackToLesson, ClusterItems, DemoCard, MORE_MENU, Notices, ReplayItems, RunItems, ScreenItems,
-    Undo, ViewSwitch, more_button,
+    BackToLesson, DemoCard, MORE_MENU, Notices, RunItems, ScreenItems, Undo, ViewSwitch,
+    more_button,
 };
 use crate::ui::folds::Fold;
 use crate::ui::menu;
@@ -19,7 +19,7 @@ impl App {
     pub(super) fn presenter_parts(
         &self,
         scene: &Scene,
-        panel: Panel,
+        panel: Column,
         demo: Option<DemoPanel>,
     ) -> Html {
         let branches = Rc::new(self.model.branches());
@@ -36,7 +36,7 @@ impl App {
                             { more_button() }
                             { self.presenter_menu(scene, &branches) }
                         </div>
-                        <div>{ self.remedies(scene) }{ self.view_controls_button(scene, panel) }</div>
+                        <div>{ self.remedies(scene) }{ self.steps_button(scene) }</div>
                     </div>
                 </header>
                 <main class="presenter-stage" aria-label={labels::STAGE}>
@@ -53,39 +53,34 @@ impl App {
         }
     }
 
-    pub(super) fn shows_details(&self, panel: Panel) -> bool {
-        panel == Panel::Cards && self.unfolded.has(Fold::Details)
-    }
-
-    pub(super) fn has_view_controls(scene: &Scene) -> bool {
-        Self::shows_keys(scene)
+    fn steps_button(&self, scene: &Scene) -> Html {
+        let has_view_controls = Self::shows_keys(scene)
             || Self::shows_load(scene)
             || scene.strip.is_some()
-            || !scene.stage.drawing.place_buttons.is_empty()
-    }
-
-    fn view_controls_button(&self, scene: &Scene, panel: Panel) -> Html {
+            || !scene.stage.drawing.place_buttons.is_empty();
         html! {
-            <button class="button opener" hidden={!Self::has_view_controls(scene)} aria-expanded={aria_bool(self.shows_details(panel))}
-                data-testid="view-controls" onclick={self.callbacks.on_fold.reform(|_| Fold::Details)}>{ words::VIEW_CONTROLS }</button>
+            <button id="open-steps" class="button" aria-expanded={aria_bool(self.unfolded.has(Fold::Details))} data-testid="open-steps"
+                onclick={self.callbacks.on_fold.reform(|_| Fold::Details)}>
+                { if has_view_controls { words::VIEW_CONTROLS } else { steps::TITLE } }
+            </button>
         }
     }
 
     /// A client's card floats in the client's corner. Any other panel takes a column, so that it covers nothing.
-    fn presenter_panel(&self, scene: &Scene, panel: Panel) -> Html {
-        let inspects =
-            self.model.why().is_some() || scene.node.is_some() || scene.message.is_some();
-        let has_details = self.shows_details(panel);
-        let hidden = panel == Panel::Cards && !inspects && !has_details;
-        let floats = matches!(panel, Panel::Client(_)) && !inspects;
-        let client = scene.stage.clients.iter().find(|client| panel == Panel::Client(client.id));
+    fn presenter_panel(&self, scene: &Scene, panel: Column) -> Html {
+        let hidden = panel == Column::Steps && !self.unfolded.has(Fold::Details);
+        let floats = panel == Column::Client && !self.unfolded.has(Fold::Details);
+        let client = scene
+            .stage
+            .clients
+            .iter()
+            .find(|client| self.model.panel() == Panel::Client(client.id));
         let is_high =
             client.is_some_and(|client| 2 * client.area.middle().y < scene.stage.size.height);
         let style = client.map(|client| format!("--client-left:{}px", px(client.area.left)));
         html! {
             <aside {hidden} class={classes!("side", floats.then_some("is-floating"), is_high.then_some("is-high"))} ~style={style.unwrap_or_default()} aria-label={labels::RIGHT}>
-                { self.side(scene, panel) }
-                <VerdictsCard lines={if has_details { self.model.verdicts() } else { Vec::new() }} {panel} has_room=false />
+                { for (!hidden).then(|| self.side(scene, panel)) }
             </aside>
         }
     }
@@ -96,14 +91,9 @@ impl App {
             <div id={MORE_MENU} popover="auto" class="menu menu-presenter" data-testid={MORE_MENU}
                 onclick={|event| menu::close_after_choice(MORE_MENU, &event)}>
                 <div class="menu-columns" onkeydown={|event| menu::on_key(&event)}>
-                    <ClusterItems can_add_client={self.model.can_add_client()} on_panel={&callbacks.on_panel} />
-                    <RunItems can_redo={branches.redo.is_some()} demo={self.model.lecture().map(|card| card.number)}
-                        on_fold={&callbacks.on_fold} />
-                    <div>
-                        <ScreenItems on_notes={self.model.is_in_demo().then(|| self.notes_switch(false).1)}
-                            on_blank={&callbacks.on_blank} on_present={&callbacks.on_present} />
-                        <ReplayItems presets={self.model.other_systems()} />
-                    </div>
+                    <RunItems can_redo={branches.redo.is_some()} demo={self.model.lecture().map(|card| card.number)} on_panel={&callbacks.on_panel} />
+                    <ScreenItems on_notes={self.model.is_in_demo().then(|| self.notes_switch(false).1)}
+                        on_blank={&callbacks.on_blank} on_present={&callbacks.on_present} />
                 </div>
                 { self.timeline_tools(Some(scene.timeline.clone())) }
             </div>

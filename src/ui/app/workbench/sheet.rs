@@ -3,7 +3,7 @@
 
 use crate::app::{Panel, ViewMsg};
 use crate::scene::Scene;
-use crate::text::page::{controls as words, workbench};
+use crate::text::page::{controls as words, steps};
 use crate::ui::app::App;
 use crate::ui::browser;
 use crate::ui::components::icons::{Icon, icon};
@@ -26,9 +26,7 @@ impl App {
     pub(super) fn is_folded(&self, scene: &Scene) -> bool {
         let needs_room = self.unfolded.has(Fold::Sheet)
             || self.unfolded.has(Fold::Timeline)
-            || scene.node.is_some()
-            || scene.message.is_some()
-            || self.model.why().is_some();
+            || self.column(scene) != super::Column::Steps;
         self.can_fold(scene) && self.model.panel() == Panel::Home && !needs_room
     }
 
@@ -37,7 +35,7 @@ impl App {
         html! {
             <button id={TOGGLE} class="button sheet-more" aria-expanded="false" aria-label={words::more(verdicts)}
                 data-testid="sheet-more" onclick={self.callbacks.on_fold.reform(|_| Fold::Sheet)}>
-                { icon(Icon::Earlier) }{ workbench::MORE }
+                { icon(Icon::Earlier) }{ steps::TITLE }
                 <span class="tag tag-wait" hidden={verdicts == 0}>{ verdicts }</span>
             </button>
         }
@@ -58,6 +56,7 @@ impl App {
             self.unfolded.set(Fold::Timeline, false);
             self.apply(ViewMsg::SelectNode(None), context);
             self.apply(ViewMsg::SelectMessage(None), context);
+            self.unfolded.close_panel();
             self.apply(ViewMsg::OpenPanel(Panel::Home), context);
         }
         browser::after_render(|| browser::focus(TOGGLE));

@@ -2,28 +2,13 @@
 
 use super::handle;
 use crate::app::{ClientMsg, Draft, MergeChoice, MoveWord, Msg, UpdateMsg};
-use crate::scene::{ClientPanel, Sibling, ValueKind};
+use crate::scene::{ClientPanel, Sibling};
 use crate::text::page::{self, labels};
 use crate::text::values::controls as words;
-use crate::ui::attributes::aria_bool;
 use crate::ui::browser;
 use crate::ui::components::clock::sibling_text;
-use crate::ui::link::{AppLink, use_link};
+use crate::ui::link::AppLink;
 use yew::prelude::*;
-
-#[component]
-pub(crate) fn ValueChoice() -> Html {
-    let link = use_link();
-    let button = |kind: ValueKind| {
-        html! {
-            <button class="segment" aria-pressed={aria_bool(kind == link.values)} data-testid={format!("values-{}", kind.name())}
-                onclick={link.sends(Msg::Values(kind))}>{ words::name(kind) }</button>
-        }
-    };
-    html! {
-        <div class="segments value-choice" role="group" aria-label={words::CHOICE}>{ for ValueKind::ALL.map(button) }</div>
-    }
-}
 
 /// Renders the field for the next put's value. While empty, it offers the next number. Enter puts.
 pub(super) fn field(client: u16, name: &str, draft: &Draft, link: &AppLink) -> Html {

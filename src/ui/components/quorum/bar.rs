@@ -1,13 +1,11 @@
-//! The quorum's part of the bar: N, W, R, the sloppy switch and the guarantee. Its menu has the rule for conflicts.
+//! The quorum's part of the bar: N, W, R, the sloppy switch and the guarantee.
 
-use super::{answer_stepper, copies_stepper, is_w_or_r, level_choice, sloppy_switch};
+use super::{answer_stepper, copies_stepper, is_w_or_r, named_levels, sloppy_switch};
 use crate::app::ClusterMsg;
-use crate::app::change::ConflictPanel;
 use crate::scene::{CountRow, QuorumCount, QuorumPanel};
 use crate::text::page::{self, controls as words, labels};
 use crate::ui::attributes::aria_bool;
 use crate::ui::components::BarForm;
-use crate::ui::components::conflict_rule::ConflictChoice;
 use crate::ui::components::data::variant;
 use crate::ui::components::icons::{Icon, icon};
 use crate::ui::link::{AppLink, use_link};
@@ -23,7 +21,8 @@ pub(crate) struct QuorumBarProps {
     pub panel: Rc<QuorumPanel>,
     /// Whether W and R are chosen by name, as in Cassandra.
     pub has_levels: bool,
-    pub conflicts: Option<Rc<ConflictPanel>>,
+    /// Whether last write wins, although the system has vector clocks.
+    pub has_other_rule: bool,
     /// Why the sloppy switch has no effect.
     pub idle_sloppy: Option<&'static str>,
     pub preset: &'static str,
@@ -40,7 +39,11 @@ pub(crate) fn QuorumBar(props: &QuorumBarProps) -> Html {
     let after_switch =
         (props.form == BarForm::Presenter).then(|| Callback::from(|_| menu::close(MENU)));
     let answers = panel.counts.iter().filter(|row| is_w_or_r(row)).map(|row| {
-        if props.has_levels { level(row, &link) } else { answer_stepper(row.count, panel, &link) }
+        if props.has_levels {
+            level(row, panel.n, &link)
+        } else {
+            answer_stepper(row.count, panel, &link)
+        }
     });
     html! {
         <div class="quorum-bar" role="group" aria-label={words::QUORUM} aria-describedby={GUARANTEE} data-testid="quorum-bar">
@@ -68,7 +71,6 @@ pub(crate) fn QuorumBar(props: &QuorumBarProps) -> Html {
                         { guarantee(panel) }
                     }
                 </div>
-                { for props.conflicts.as_ref().map(conflicts) }
             </div>
         </div>
     }
@@ -76,32 +78,20 @@ pub(crate) fn QuorumBar(props: &QuorumBarProps) -> Html {
 
 /// Names the rules in force where the bar has room, and where nothing else does.
 fn menu_button(props: &QuorumBarProps) -> Html {
-    let (panel, conflicts) = (&props.panel, props.conflicts.as_ref());
+    let panel = &props.panel;
     let rules = match props.form {
         BarForm::Presenter => {
             let is_sloppy = (panel.can_be_sloppy() && !props.has_levels)
                 .then_some(panel.sloppy && props.idle_sloppy.is_none());
-            let is_last_write_wins = conflicts.is_some_and(|it| it.is_last_write_wins);
-            Some(page::presenter::rules(props.preset, is_sloppy, is_last_write_wins))
+            Some(page::presenter::rules(props.preset, is_sloppy, props.has_other_rule))
         }
-        BarForm::Desk => conflicts.and_then(|it| it.changed_rule).map(String::from),
-        BarForm::Phone => None,
+        BarForm::Desk | BarForm::Phone => None,
     };
-    let is_empty =
-        props.form == BarForm::Desk && !panel.n_by_center.is_empty() && conflicts.is_none();
+    let is_empty = props.form == BarForm::Desk && !panel.n_by_center.is_empty();
     html! {
         <button class={classes!("button", if rules.is_some() { "opener named-rules" } else { "quorum-more" })} hidden={is_empty}
             popovertarget={MENU} aria-label={rules.is_none().then_some(words::MORE_SETTINGS)} title={words::MORE_SETTINGS}
             data-testid="quorum-more">{ rules.map_or_else(|| icon(Icon::More), Html::from) }</button>
-    }
-}
-
-fn conflicts(panel: &Rc<ConflictPanel>) -> Html {
-    html! {
-        <div>
-            <h2 class="menu-title">{ words::CONFLICTS }</h2>
-            <ConflictChoice panel={panel.clone()} menu={MENU} />
-        </div>
     }
 }
 
@@ -113,9 +103,10 @@ fn guarantee(panel: &QuorumPanel) -> Html {
     }
 }
 
-fn level(row: &CountRow, link: &AppLink) -> Html {
+fn level(row: &CountRow, n: u8, link: &AppLink) -> Html {
+    let letter = page::quorum_count_name(row.count).0;
     html! {
-        <label class="level"><b>{ page::quorum_count_name(row.count).0 }</b>{ level_choice(row, true, link) }</label>
+        <label class="level"><b>{ letter }</b>{ named_levels(row, n, &format!("count-{letter}"), link) }</label>
     }
 }
 

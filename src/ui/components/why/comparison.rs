@@ -2,7 +2,7 @@
 
 use crate::app::{ReplayMsg, TimeMsg, WhyMsg};
 use crate::scene::{Comparison, OutcomeRow, SkippedStep, SystemReplay};
-use crate::text::page::{self, change, other_system, workbench};
+use crate::text::page::{self, change, other_system, setup, workbench};
 use crate::text::why as words;
 use crate::time::SimTime;
 use crate::ui::link::{AppLink, use_link};
@@ -20,6 +20,8 @@ pub(crate) struct ComparisonViewProps {
     pub comparison: Option<Rc<Comparison>>,
     /// `None` if the second run is a fork.
     pub replay: Option<SystemReplay>,
+    /// Whether the runs are those before and after an edit.
+    pub is_of_edit: bool,
     pub presents: bool,
 }
 
@@ -28,6 +30,7 @@ pub(crate) fn ComparisonView(props: &ComparisonViewProps) -> Html {
     let (link, it, replay) = (use_link(), props.comparison.as_deref(), props.replay.as_ref());
     let (title, close) = match replay {
         Some(replay) => (other_system::title(replay.presets[1]), other_system::CLOSE),
+        None if props.is_of_edit => (setup::SIDES_TITLE.to_owned(), other_system::CLOSE),
         None => (it.map(|it| words::what_if(&it.change)).unwrap_or_default(), words::BACK),
     };
     let onward = replay.map(|replay| {
@@ -45,13 +48,14 @@ pub(crate) fn ComparisonView(props: &ComparisonViewProps) -> Html {
                 onclick={move |_| has_details.set(is_brief)}>{ change::ALL_RESULTS }</button>
         }
     });
+    let names = if props.is_of_edit { setup::SIDES } else { [words::THIS_RUN, words::THE_FORK] };
     let body = match it {
         Some(it) => html! {
             <key="runs">
-                { run(it, replay, 0) }
-                { run(it, replay, 1) }
-                { clock(it, replay, &link) }
-                { replay.map_or_else(|| table([words::THIS_RUN, words::THE_FORK], &[], it), |replay| details(it, replay)) }
+                { run(it, replay, (0, names[0])) }
+                { run(it, replay, (1, names[1])) }
+                { clock(it, replay, props.is_of_edit, &link) }
+                { replay.map_or_else(|| table(names, &[], it), |replay| details(it, replay)) }
             </>
         },
         None => html! {
@@ -76,14 +80,18 @@ pub(crate) fn ComparisonView(props: &ComparisonViewProps) -> Html {
     }
 }
 
-fn run(it: &Comparison, replay: Option<&SystemReplay>, side: usize) -> Html {
+fn run(
+    it: &Comparison,
+    replay: Option<&SystemReplay>,
+    (side, name): (usize, &'static str),
+) -> Html {
     let light = it.difference.as_ref().filter(|first| first.at == it.now);
     let light = light.map(|first| first.light.clone()).unwrap_or_default();
     let deciding = it.deciding_row(replay);
     let (stage, headline) = &it.stages[side];
     let title: AttrValue = match replay {
         Some(replay) => Rc::clone(&replay.titles[side]).into(),
-        None => [words::THIS_RUN, words::THE_FORK][side].into(),
+        None => name.into(),
     };
     html! {
         <section class="compared-run" aria-label={&title} data-testid="compared-run">
@@ -131,7 +139,7 @@ fn details(it: &Comparison, replay: &SystemReplay) -> Html {
     }
 }
 
-fn clock(it: &Comparison, replay: Option<&SystemReplay>, link: &AppLink) -> Html {
+fn clock(it: &Comparison, replay: Option<&SystemReplay>, is_of_edit: bool, link: &AppLink) -> Html {
     let end = it.end.as_us().max(1);
     let position = |at: SimTime| (at.as_us() * SLIDER_STEPS + end / 2) / end;
     let oninput = link.reads(move |event: InputEvent| {
@@ -146,8 +154,8 @@ fn clock(it: &Comparison, replay: Option<&SystemReplay>, link: &AppLink) -> Html
     let difference = it.difference.as_ref().map_or_else(
         || match replay {
             _ if has_traffic => other_system::SAME_COUNTS,
-            Some(_) => other_system::SAME_RESULTS,
-            None => words::NO_DIFFERENCE,
+            None if !is_of_edit => words::NO_DIFFERENCE,
+            _ => other_system::SAME_RESULTS,
         }.into(),
         |first| html! {
             <>

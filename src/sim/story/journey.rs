@@ -4,12 +4,12 @@ use crate::dynamo::ids::OpId;
 use crate::sim::command::Command;
 use crate::sim::flight::{Flight, FlightId, Handling};
 use crate::sim::history::{Cursor, History};
+use crate::sim::story::Stop;
 use crate::sim::trace::{TraceEvent, TraceKind};
-use crate::sim::variation::Stop;
 use crate::time::SimTime;
 use std::rc::Rc;
 
-/// An event of the original run that a variation can recognize in its own.
+/// An event of the original run that a replay can recognize in its own.
 #[derive(Clone, Debug)]
 pub(crate) enum Milestone {
     /// The request's client has its reply, or has given up.

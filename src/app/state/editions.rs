@@ -1,0 +1,105 @@
+//! The editions of a run's story. Each edit plays a new one as a branch, and that branch's forks belong to it too.
+
+use super::header::Header;
+use crate::app::Draft;
+use crate::dynamo::ids::OpId;
+use crate::scene::Ghost;
+use crate::sim::command::Command;
+use crate::sim::history::{BranchId, History, TakenBack};
+use crate::sim::story::{PlayedStory, StepId};
+use crate::time::SimTime;
+use std::collections::BTreeMap;
+use std::ops::RangeInclusive;
+use std::rc::{Rc, Weak};
+
+/// Where Undo or Redo leads.
+#[derive(Clone, Debug)]
+pub(in crate::app) struct Return {
+    pub position: TakenBack,
+    pub time: SimTime,
+    /// Each client's draft there, and after leaving.
+    pub drafts: Vec<(Rc<Draft>, Rc<Draft>)>,
+}
+
+/// An edit, and the story that it made.
+#[derive(Debug)]
+pub(in crate::app) struct Edit {
+    pub played: PlayedStory,
+    /// The replay's last command. A fork from before it has another story.
+    pub last: Option<Weak<Command>>,
+    pub before: Return,
+    pub summary: Summary,
+}
+
+/// What the page says about an edit.
+#[derive(Debug)]
+pub(in crate::app) struct Summary {
+    pub name: Rc<str>,
+    /// `None` if neither story has a step.
+    pub comparison: Option<Rc<str>>,
+    /// From the replay's last result to its end.
+    pub ending: RangeInclusive<SimTime>,
+    /// The request that the comparison is about.
+    pub request: Option<OpId>,
+    /// Whether the replay loses a write that was kept before.
+    pub has_new_loss: bool,
+    pub ghost: Option<Ghost>,
+    pub old_results: BTreeMap<StepId, Rc<str>>,
+    /// The replay's number for each request that both runs have.
+    pub twins: BTreeMap<OpId, OpId>,
+    /// Makes the same change to the setup at the old run's end instead.
+    pub from_now: Option<Command>,
+}
+
+#[derive(Debug)]
+struct Edition {
+    root: BranchId,
+    header: Rc<Header>,
+    edit: Option<Rc<Edit>>,
+}
+
+/// Empty until the first edit.
+#[derive(Debug, Default)]
+pub(in crate::app) struct Editions(Vec<Edition>);
+
+impl Editions {
+    fn of(&self, root: BranchId) -> Option<&Edition> {
+        self.0.iter().find(|it| it.root == root)
+    }
+
+    pub fn header(&self, root: BranchId) -> Option<&Rc<Header>> {
+        self.of(root).map(|it| &it.header)
+    }
+
+    pub fn headers_mut(&mut self) -> impl Iterator<Item = &mut Rc<Header>> {
+        self.0.iter_mut().map(|it| &mut it.header)
+    }
+
+    /// Notes a root's header, unless it's known.
+    pub fn add(&mut self, root: BranchId, header: &Rc<Header>) {
+        if self.of(root).is_none() {
+            self.0.push(Edition { root, header: Rc::clone(header), edit: None });
+        }
+    }
+
+    /// Notes the edit that made the current branch, and forgets the editions whose branches are gone.
+    pub fn describe(&mut self, run: &History, edit: Edit) {
+        self.0.retain(|it| run.has_root(it.root));
+        if let Some(edition) = self.0.iter_mut().find(|it| it.root == run.root()) {
+            edition.edit = Some(Rc::new(edit));
+        }
+    }
+
+    /// Returns the edit whose replay the current branch begins with.
+    pub fn latest(&self, run: &History) -> Option<&Rc<Edit>> {
+        let edit = self.of(run.root())?.edit.as_ref()?;
+        let Some(last) = &edit.last else { return Some(edit) };
+        let own = run.commands().get(edit.played.commands - 1)?;
+        (Rc::as_ptr(&own.command) == last.as_ptr()).then_some(edit)
+    }
+
+    /// Returns that edit, unless the playhead is past a later action.
+    pub fn last_action(&self, run: &History) -> Option<&Rc<Edit>> {
+        self.latest(run).filter(|it| run.done().len() <= it.played.commands)
+    }
+}

@@ -1,0 +1,168 @@
+//! The list of steps: its rows, and what the user is doing with it.
+
+use super::header::Header;
+use super::side_by_side::SideBySide;
+use crate::app::ClusterDraft;
+use crate::app::verdicts::VerdictLine;
+use crate::check::findings::Verdicts;
+use crate::dynamo::node::Cluster;
+use crate::dynamo::policy::{Knob, KnobValue};
+use crate::scene::{CardTone, Lock, NetworkPanel, QuorumPanel, SystemPanel};
+use crate::sim::history::{BranchId, Cursor, History};
+use crate::sim::story::{StepId, Stop, Timing};
+use crate::sim::world::World;
+use crate::text::page::steps::Phrase;
+use crate::time::SimDuration;
+use std::cell::RefCell;
+use std::ops::Range;
+use std::rc::Rc;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct StepList {
+    pub rows: Rc<[Rc<StepRow>]>,
+    /// How many of the rows have begun at the playhead.
+    pub begun: usize,
+    /// How many steps a long run has before and after the rows.
+    pub unlisted: [usize; 2],
+    pub lock: Option<Lock>,
+    pub open: Option<Rc<OpenStep>>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct StepRow {
+    pub id: StepId,
+    /// As `export --steps` counts.
+    pub number: Option<usize>,
+    pub phrase: Phrase,
+    pub result: Option<(Rc<str>, CardTone)>,
+    /// The result before the last edit, if it was another.
+    pub old_result: Option<Rc<str>>,
+    pub verdict: Option<VerdictLine>,
+    /// Why the step doesn't apply.
+    pub skipped: Option<String>,
+    /// Whether it began while a client waited, or during a wait.
+    pub is_during: bool,
+    pub request: Option<u32>,
+    /// Its part of the trace. The last step's is open-ended.
+    pub events: Range<u32>,
+    /// Where its command is. A skipped step has the place of the step before it.
+    pub(in crate::app) after: Option<Cursor>,
+    /// `None` for the run's end.
+    pub(in crate::app) end: Option<Stop>,
+}
+
+/// What the open row lets the user change.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct OpenStep {
+    pub id: StepId,
+    pub fields: Vec<StepField>,
+    /// `None` if the step has nothing to be timed by.
+    pub timing: Option<Timing>,
+    /// Earlier, and later.
+    pub can_move: [bool; 2],
+    pub is_setting: bool,
+    /// What a wait changed.
+    pub note: Option<String>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum StepField {
+    Value(String),
+    Via(NodeChoice),
+    Node(NodeChoice),
+    Wait(SimDuration),
+    Delay(SimDuration),
+    /// In microseconds.
+    Offset(i64),
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct NodeChoice {
+    /// `None` if the client picks a node itself.
+    pub chosen: Option<Rc<str>>,
+    pub nodes: Vec<Rc<str>>,
+}
+
+/// The settings that the run starts with, or the current ones if it can't be replayed.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct SetupPanel {
+    pub system: Rc<SystemPanel>,
+    pub quorum: Rc<QuorumPanel>,
+    pub network: Rc<NetworkPanel>,
+    /// Each rule, whether it's on, and the value that a press gives it.
+    pub switches: Vec<(Knob, bool, KnobValue)>,
+    /// The cluster with one node fewer, and with one more.
+    pub nodes: [Option<ClusterDraft>; 2],
+    pub has_levels: bool,
+    pub idle_sloppy: Option<&'static str>,
+    /// How the real system differs at this W.
+    pub caveat: Option<&'static str>,
+    pub summary: [String; 2],
+    /// Each client's name, and whether its clock is ahead. Empty unless timestamps decide conflicts.
+    pub clocks: Vec<(Rc<str>, bool)>,
+    pub lock: Option<Lock>,
+    pub has_steps: bool,
+}
+
+/// Changes whenever a step or a result may have.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(in crate::app) struct Progress {
+    branch: BranchId,
+    commands: usize,
+    pending: usize,
+    is_quiet: bool,
+}
+
+impl Progress {
+    pub fn of(run: &History, world: &World, commands: usize) -> Self {
+        let pending = world.clients().iter().map(|it| it.pending.len()).sum();
+        let is_quiet = pending == 0 && world.wait_end().is_none() && world.is_quiet();
+        Self { branch: run.current(), commands, pending, is_quiet }
+    }
+}
+
+#[derive(Debug)]
+pub(in crate::app) struct Rows {
+    /// With the first listed command.
+    pub made_at: (Progress, usize, Option<Lock>),
+    pub rows: Rc<[Rc<StepRow>]>,
+    pub unlisted: [usize; 2],
+    pub open: Option<Rc<OpenStep>>,
+}
+
+#[derive(Debug)]
+pub(in crate::app) struct KnownSetup {
+    pub header: Rc<Header>,
+    pub cluster: Rc<Cluster>,
+    /// The branch, its commands in force, and the lock.
+    pub made_at: (BranchId, usize, Option<Lock>),
+    pub panel: Rc<SetupPanel>,
+}
+
+#[derive(Debug, Default)]
+pub(in crate::app) struct Steps {
+    /// Whether actions follow the list's rules. Released messages alone always branch in the past.
+    pub is_on: bool,
+    pub open: Option<StepId>,
+    /// The end of the inserted step that is playing.
+    pub until: Option<Stop>,
+    /// Where the carts last followed the playhead, and whether that was the past.
+    pub followed: Option<(Progress, bool)>,
+    /// The run before the last edit, next to the run after it.
+    pub sides: Option<Box<SideBySide>>,
+    pub rows: RefCell<Option<Rows>>,
+    pub setup: RefCell<Option<KnownSetup>>,
+    pub verdicts: RefCell<Verdicts>,
+}
+
+impl Steps {
+    /// Clears what was built from the trace.
+    pub fn forget_rows(&mut self) {
+        (self.sides, self.rows, self.verdicts) = Default::default();
+    }
+
+    /// Forgets all that belongs to one run.
+    pub fn reset(&mut self) {
+        *self = Self { is_on: self.is_on, ..Self::default() };
+    }
+}

@@ -1,0 +1,232 @@
+//! The run as a story that the user edits. Editing a step or the setup replays it, and any other action adds a step.
+
+#[cfg(any(test, target_arch = "wasm32"))]
+mod actions;
+mod insert;
+mod open_step;
+mod replay;
+mod rows;
+mod setup;
+
+#[cfg(any(test, target_arch = "wasm32"))]
+pub(crate) use actions::Offered;
+pub(in crate::app) use replay::{Description, Original};
+
+use super::{Model, Msg, Panel, Tone};
+use crate::dynamo::value::Value;
+use crate::limits::{ITEMS_MAX, RUN_US_MAX, VALUE_BYTES_MAX};
+use crate::scenario;
+use crate::scene::Lock;
+use crate::sim::command::{ClientOp, Command};
+use crate::sim::story::{Direction, Revision, Step, StepId, Timing};
+use crate::text::log;
+use crate::text::page::{setup as words, steps};
+use crate::time::SimDuration;
+use std::rc::Rc;
+
+/// A longer run can't be edited, because its replay would take noticeable time.
+const STEPS_MAX: usize = 200;
+/// The same for the simulator's steps.
+const EVENTS_MAX: u64 = 200_000;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum StoryMsg {
+    /// Opens a row and goes to its end, or closes it again.
+    Toggle(StepId),
+    Edit(StepId, RowEdit),
+    /// Goes to a row's end, and lists the actions.
+    AddAfter(StepId),
+    /// Removes the steps after the playhead.
+    RemoveLater,
+    /// Makes a setting hold from the start.
+    FromStart(Box<Msg>),
+    /// Takes the last change of the setup back, and makes it a step.
+    OnlyFromNow,
+    /// Makes this client's clock run fast from the start, and the others' correct.
+    FastClock(Option<u16>),
+    SideBySide,
+    /// Goes to the run's end, unless a scene hasn't played that far.
+    ShowAllResults,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum RowEdit {
+    Remove,
+    Move(Direction),
+    Retime(Timing),
+    /// The delay of a step that starts during the previous one.
+    TypeStart(String),
+    TypeValue(String),
+    ChooseNode(Rc<str>),
+    ChooseLength(SimDuration),
+    TypeLength(String),
+    TypeOffset(String),
+    /// Moves a setting into the setup.
+    ToSetup,
+}
+
+impl From<StoryMsg> for Msg {
+    fn from(msg: StoryMsg) -> Self {
+        Self::Story(msg)
+    }
+}
+
+impl Model {
+    /// Makes the bar and the stage add steps. Without this, acting in the past only branches, as released.
+    #[cfg(any(test, target_arch = "wasm32"))]
+    pub(crate) fn follow_list_rules(&mut self) {
+        self.steps.is_on = true;
+    }
+
+    /// Returns true if nothing has happened in this run, on any branch.
+    #[cfg(target_arch = "wasm32")]
+    pub(crate) fn is_blank(&self) -> bool {
+        let position = self.position();
+        position.at_start && position.at_edge && !self.history.has_commands()
+    }
+
+    /// Says why the steps can't be edited, if they can't.
+    pub(crate) fn lock(&self) -> Option<Lock> {
+        let (run, world) = (&self.history, self.history.edge_world());
+        let holds_all = || run.commands().iter().any(|it| *it.command == Command::HoldAll);
+        match () {
+            () if world.shop().is_some() => Some(Lock::Traffic),
+            () if self.has_unplayed_cue() => Some(Lock::Scene),
+            () if run.commands().len() > STEPS_MAX || run.edge().0 > EVENTS_MAX => {
+                Some(Lock::TooLong)
+            }
+            () if world.is_manual() || holds_all() => Some(Lock::ManualDelivery),
+            () => None,
+        }
+    }
+
+    fn can_edit(&self) -> bool {
+        !self.is_in_lesson()
+            && !self.is_in_first_minute()
+            && !self.is_opening()
+            && self.lock().is_none()
+    }
+
+    /// Returns true if the bar and the stage follow the list's rules. In a scene they make a what-if instead.
+    pub(in crate::app) fn adds_steps(&self) -> bool {
+        self.steps.is_on && !self.is_scene_as_opened() && self.can_edit()
+    }
+
+    /// Returns true if the run changed.
+    #[inline(never)]
+    pub(super) fn update_story(&mut self, msg: StoryMsg) -> bool {
+        match msg {
+            StoryMsg::FromStart(msg) => return self.change_setup(*msg),
+            _ if self.is_in_lesson() => {}
+            StoryMsg::Toggle(id) if self.steps.open == Some(id) && self.is_at_row(id) => {
+                self.steps.open = None
+            }
+            StoryMsg::Toggle(id) => self.steps.open = self.seek_to_row(id).map(|()| id),
+            StoryMsg::AddAfter(id) => {
+                self.panel = self.seek_to_row(id).map_or(self.panel, |()| Panel::Network)
+            }
+            StoryMsg::SideBySide => _ = self.compare_with_last_edition(),
+            StoryMsg::ShowAllResults if self.has_unplayed_cue() => {}
+            StoryMsg::ShowAllResults => self.seek_to_edge(),
+            StoryMsg::FastClock(client) => return self.set_fast_clock(client).is_some(),
+            _ if !self.can_edit() => {}
+            StoryMsg::Edit(id, edit) => return self.edit_step(id, edit).is_some(),
+            StoryMsg::RemoveLater => return self.remove_later_steps().is_some(),
+            StoryMsg::OnlyFromNow => return self.apply_from_now().is_some(),
+        }
+        false
+    }
+
+    fn edit_step(&mut self, id: StepId, edit: RowEdit) -> Option<()> {
+        let original = self.original()?;
+        let mut story = original.played.story.clone();
+        let step = story.steps()[story.index_of(id)?].clone();
+        let name = log::command_name(
+            &step.origin.names,
+            &step.command,
+            step.target().map(|it| &*it.flight),
+        );
+        let mut description = Description::new(words::edit_of(words::CHANGE, &name));
+        match edit {
+            RowEdit::ToSetup => return self.move_to_setup(original, &step),
+            RowEdit::Remove => {
+                story.remove(id)?;
+                description = Description::new(words::edit_of(words::REMOVAL, &name))
+                    .after(words::with(&name));
+            }
+            RowEdit::Move(direction) => {
+                story.shift(id, direction)?;
+                description = Description::new(words::edit_of(words::MOVE, &name));
+            }
+            RowEdit::Retime(timing) => story.retime(id, timing)?,
+            RowEdit::TypeStart(text) => {
+                story.retime(id, Timing::During(self.read_delay(&text)?))?
+            }
+            edit => {
+                let revision = self.revision(&step, edit)?;
+                story = original.played.revised(&original.run, id, revision)?;
+                if matches!(*step.command, Command::Wait(_)) {
+                    description = description.after(words::with(&name));
+                }
+            }
+        }
+        let header = Rc::clone(&self.header);
+        self.replay_story(&original, story, header, description)
+    }
+
+    /// Reads what the user has typed or chosen, and says what is wrong with it.
+    fn revision(&mut self, step: &Step, edit: RowEdit) -> Option<Revision> {
+        Some(match edit {
+            RowEdit::TypeValue(text) => Revision::Value(self.read_value(step, text.trim())?),
+            RowEdit::ChooseNode(name) => Revision::Node(name),
+            RowEdit::ChooseLength(length) => Revision::Length(length),
+            RowEdit::TypeLength(text) => Revision::Length(self.read_delay(&text)?),
+            RowEdit::TypeOffset(text) => {
+                let offset_us =
+                    scenario::read_signed_us(&text).filter(|it| it.unsigned_abs() <= RUN_US_MAX);
+                if offset_us.is_none() {
+                    self.notify(Tone::Warning, log::no_offset(&text));
+                }
+                Revision::Offset(offset_us?)
+            }
+            _ => return None,
+        })
+    }
+
+    /// A cart's items are separated by commas.
+    fn read_value(&mut self, step: &Step, text: &str) -> Option<Value> {
+        let (ClientOp::Put { value, .. } | ClientOp::PutIf { value, .. }) =
+            &step.command.request()?.operation
+        else {
+            return None;
+        };
+        let typed = match value {
+            // An item of a file may have a comma of its own.
+            Value::Cart(items) if items.join(", ") == text => value.clone(),
+            Value::Cart(_) => {
+                Value::cart(text.split(',').map(str::trim).filter(|it| !it.is_empty()))
+            }
+            _ => Value::Text(text.into()),
+        };
+        let problem = match () {
+            () if text.len() > VALUE_BYTES_MAX as usize
+                || typed.items().len() > ITEMS_MAX as usize =>
+            {
+                log::too_long(VALUE_BYTES_MAX)
+            }
+            () if typed == Value::Text("".into()) => steps::NO_VALUE.to_owned(),
+            () => return Some(typed),
+        };
+        self.notify(Tone::Warning, problem);
+        None
+    }
+
+    fn remove_later_steps(&mut self) -> Option<()> {
+        let original = self.original()?;
+        let mut story = original.played.story.clone();
+        story.truncate(self.steps_before_playhead(&original.played));
+        let description = Description::new(words::edit_of(words::REMOVAL, words::LATER_STEPS));
+        let header = Rc::clone(&self.header);
+        self.replay_story(&original, story, header, description)
+    }
+}

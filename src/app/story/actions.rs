@@ -1,0 +1,172 @@
+//! What each action under "Add a step" can be done to.
+
+use crate::app::change::ChangeMsg;
+use crate::app::{ClientMsg, ClusterMsg, MergeChoice, Model, Msg, ShopMsg, WaitMsg};
+use crate::dynamo::ids::NodeId;
+use crate::dynamo::policy::Topology;
+use crate::limits::NODES_MAX;
+use crate::scene::Action;
+use crate::sim::client::Client;
+use crate::sim::world::Health;
+use crate::text::page::{self, actions as words};
+use std::rc::Rc;
+
+/// As many as the Keys view stores.
+const CARTS: u16 = 300;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Offered {
+    /// The action needs no choice.
+    AtOnce(Msg),
+    /// Each has its label. Without any, the action isn't possible now.
+    Choices(Vec<(Rc<str>, Msg)>),
+    /// The page has a form for it.
+    Form,
+}
+
+impl Offered {
+    fn at_once(is_possible: bool, msg: impl Into<Msg>) -> Self {
+        if is_possible { Self::AtOnce(msg.into()) } else { Self::Choices(Vec::new()) }
+    }
+}
+
+impl Model {
+    pub(crate) fn offered(&self, action: Action) -> Offered {
+        let world = self.history.world();
+        let (policy, is_split) = (&world.cluster().policy, !world.faults().cuts.is_empty());
+        let is = |wanted: Health| move |_, health| health == wanted;
+        let is_follower = |node, health| {
+            policy.topology == Topology::SingleLeader
+                && health == Health::Up
+                && world.newest_leader() != Some(node)
+        };
+        match action {
+            Action::Put => self.for_clients(&|_| true, &ClientMsg::PUT_PROPOSED),
+            Action::Get => self.for_clients(&|_| true, &ClientMsg::Get),
+            Action::Delete => self.for_clients(&|_| true, &ClientMsg::Delete),
+            Action::Merge => self.for_clients(
+                &|it| it.key_to_merge().is_some(),
+                &ClientMsg::Merge(MergeChoice::Union),
+            ),
+            Action::Kill => self.for_nodes(&|_, health| health != Health::Down, ClusterMsg::Crash),
+            Action::Restart => self.for_nodes(&is(Health::Down), ClusterMsg::Restart),
+            Action::Pause => self.for_nodes(&is(Health::Up), ClusterMsg::PauseNode),
+            Action::Resume => self.for_nodes(&is(Health::Paused), ClusterMsg::ResumeNode),
+            Action::Wipe => self.for_nodes(&|_, _| true, ClusterMsg::Wipe),
+            Action::CutOff => self.for_nodes(&|_, _| true, |node| ClusterMsg::CutOff(vec![node])),
+            Action::Leave => self.for_nodes(&|_, _| true, ClusterMsg::Leave),
+            Action::Replace => self.for_nodes(&is(Health::Down), ClusterMsg::Replace),
+            Action::CleanUp => self.for_nodes(&is(Health::Up), ClusterMsg::clean_up),
+            Action::Promote => {
+                self.for_nodes(&is_follower, |node| ClusterMsg::Promote { node, fence: true })
+            }
+            Action::Follow => self.for_nodes(&is_follower, ClusterMsg::Follow),
+            Action::Split => {
+                Offered::at_once(!is_split && world.hosts().len() > 1, ClusterMsg::SPLIT)
+            }
+            Action::Heal => Offered::at_once(is_split, ClusterMsg::HealPartitions),
+            Action::Join => {
+                Offered::at_once(world.hosts().len() < usize::from(NODES_MAX), ClusterMsg::AddNode)
+            }
+            Action::StoreCarts => {
+                Offered::at_once(world.filled().count < CARTS, ClusterMsg::Fill(CARTS))
+            }
+            Action::AddClient => Offered::at_once(self.can_add_client(), ChangeMsg::AddClient),
+            Action::Shop => match world.shop().filter(|it| it.is_open()) {
+                Some(_) => Offered::AtOnce(ShopMsg::Close.into()),
+                None => Offered::AtOnce(
+                    ShopMsg::Open(world.shop().map(|it| it.traffic()).unwrap_or_default()).into(),
+                ),
+            },
+            Action::Wait => Offered::Choices(
+                page::WAITS.map(|(length, name)| (name.into(), Msg::Wait(WaitMsg(length)))).into(),
+            ),
+            Action::Compare => self.for_pairs(),
+            Action::Place => self.for_places(),
+            Action::Restore if world.hosts().iter().all(|it| it.health != Health::Down) => {
+                Offered::Choices(Vec::new())
+            }
+            Action::Restore
+            | Action::Clock
+            | Action::Partition
+            | Action::Link
+            | Action::Network
+            | Action::Messages
+            | Action::Rule => Offered::Form,
+        }
+    }
+
+    /// Lists each client's and member's clock, with its name and its offset in microseconds.
+    #[cfg(target_arch = "wasm32")]
+    pub(crate) fn clocks(&self) -> Vec<(crate::scene::End, Rc<str>, i64)> {
+        use crate::scene::End;
+        let (world, names) = (self.history.world(), self.history.world().names());
+        let clients = world
+            .clients()
+            .iter()
+            .map(|it| (End::Client(it.id.0), Rc::clone(names.client(it.id)), it.skew_us));
+        let nodes = world.cluster().view.members.iter().filter_map(|it| world.node(*it));
+        clients
+            .chain(
+                nodes
+                    .map(|it| (End::Node(it.id().0), Rc::clone(names.node(it.id())), it.skew_us())),
+            )
+            .collect()
+    }
+
+    fn for_clients(&self, fits: &dyn Fn(&Client) -> bool, msg: &ClientMsg) -> Offered {
+        let world = self.history.world();
+        let choice = |it: &Rc<Client>| {
+            (Rc::clone(world.names().client(it.id)), Msg::Client(it.id.0, msg.clone()))
+        };
+        Offered::Choices(world.clients().iter().filter(|it| fits(it)).map(choice).collect())
+    }
+
+    fn for_nodes(
+        &self,
+        fits: &dyn Fn(NodeId, Health) -> bool,
+        msg: fn(u16) -> ClusterMsg,
+    ) -> Offered {
+        let world = self.history.world();
+        let members = world.cluster().view.members.iter();
+        let members = members.filter(|it| fits(**it, world.hosts()[usize::from(it.0)].health));
+        Offered::Choices(
+            members.map(|it| (Rc::clone(world.names().node(*it)), msg(it.0).into())).collect(),
+        )
+    }
+
+    /// Pairs the running replicas of the key on the stage.
+    fn for_pairs(&self) -> Offered {
+        let world = self.history.world();
+        let (cluster, names) = (world.cluster(), world.names());
+        let mut replicas = cluster
+            .view
+            .ring
+            .primaries(names.key_or_unused(&self.selection.key), cluster.policy.quorum.n);
+        replicas.retain(|it| {
+            cluster.policy.compares_copies()
+                && world.hosts()[usize::from(it.0)].health == Health::Up
+        });
+        let mut choices = Vec::new();
+        for (at, node) in replicas.iter().enumerate() {
+            for peer in replicas[at + 1..].iter().filter(|it| *it != node) {
+                let label = words::pair(names.node(*node), names.node(*peer));
+                choices.push((
+                    label.into(),
+                    ClusterMsg::Compare { node: node.0, peer: peer.0 }.into(),
+                ));
+            }
+        }
+        Offered::Choices(choices)
+    }
+
+    fn for_places(&self) -> Offered {
+        let buttons = crate::projection::place_buttons(self.history.world());
+        Offered::Choices(
+            buttons
+                .into_iter()
+                .map(|it| (it.label, ClusterMsg::AtPlace(it.action).into()))
+                .collect(),
+        )
+    }
+}

@@ -1,0 +1,141 @@
+//! Acting in the past inserts a step there, and plays just that step.
+
+use super::Description;
+use crate::app::state::steps::Progress;
+use crate::app::{Model, Playback, Tone};
+use crate::dynamo::policy::Policy;
+use crate::sim::command::Command;
+use crate::sim::history::History;
+use crate::sim::story::{PlayedStory, Stop};
+use crate::text::log;
+use crate::text::page::setup as words;
+use crate::time::SimTime;
+use std::rc::Rc;
+
+/// Returns true if two policies differ only in what the bar sets.
+fn differ_in_quorum(one: &Policy, other: &Policy) -> bool {
+    *other == Policy { quorum: other.quorum, quorum_mode: other.quorum_mode, ..one.clone() }
+}
+
+/// Returns true if `command` changes the quorum again, right after the last command did.
+fn continues_setting(run: &History, now: SimTime, command: &Command) -> bool {
+    let (Command::Set(new), Some(last)) = (command, run.last_done()) else { return false };
+    let Command::Set(earlier) = &*last.command else { return false };
+    last.at == now
+        && differ_in_quorum(earlier, new)
+        && differ_in_quorum(&run.world_at(last.after).cluster().policy, new)
+}
+
+fn changes_nothing(command: &Command, run: &History) -> bool {
+    matches!(command, Command::Set(policy) if **policy == run.world().cluster().policy)
+}
+
+impl Model {
+    /// Adds a step by the list's rules, and says whether the run changed. Returns `None` if the command simply goes at
+    /// the run's end, or begins a part that can't be replayed.
+    pub(in crate::app) fn add_step(&mut self, command: &Command) -> Option<bool> {
+        if !self.adds_steps() || matches!(command, Command::HoldAll | Command::Traffic(_)) {
+            return None;
+        }
+        let run = &self.history;
+        let replaces_last = continues_setting(run, self.time, command);
+        let replayed = self.editions.latest(run).map_or(0, |it| it.played.commands);
+        if run.done().len() < run.commands().len() || replaces_last && run.done().len() <= replayed
+        {
+            return Some(self.insert_step(command, replaces_last).is_some());
+        }
+        self.steps.open = None;
+        if replaces_last && self.history.retract() && changes_nothing(command, &self.history) {
+            return Some(true);
+        }
+        None
+    }
+
+    /// Counts the steps before the playhead. Skipped steps count up to the open row.
+    pub(super) fn steps_before_playhead(&self, played: &PlayedStory) -> usize {
+        let done = played.steps_before(self.history.done().len());
+        let open =
+            self.steps.open.and_then(|id| played.story.index_of(id)).filter(|at| *at >= done);
+        let is_skipped =
+            |last: &usize| played.steps[done..=*last].iter().all(|it| it.command.is_none());
+        open.filter(is_skipped).map_or(done, |last| last + 1)
+    }
+
+    fn insert_step(&mut self, command: &Command, replaces_last: bool) -> Option<()> {
+        let (original, mut past) = (self.original()?, self.history.aside());
+        let at = self.steps_before_playhead(&original.played);
+        let last = past.commands().len().checked_sub(1).filter(|_| replaces_last && past.retract());
+        let replaced = original
+            .played
+            .iter()
+            .find(|it| last.is_some() && it.1.command == last)
+            .map(|it| it.0.id);
+        let is_undone = changes_nothing(command, &past);
+        if !past.act(self.time, command.clone()) {
+            self.notify(Tone::Error, log::full());
+            return None;
+        }
+        let (mut story, id) = original.played.with_last_of(&past, at)?;
+        for id in replaced.into_iter().chain(is_undone.then_some(id)) {
+            story.remove(id);
+        }
+        let flight = story.index_of(id).and_then(|at| story.steps()[at].target());
+        let name = log::command_name(past.world().names(), command, flight.map(|it| &*it.flight));
+        let mut description = Description::new(name.clone()).after(words::without(&name));
+        description.shown = Some(id);
+        let (header, time) = (Rc::clone(&self.header), self.time);
+        self.steps.open = None;
+        self.replay_story(&original, story, header, description)?;
+        if is_undone {
+            self.history.seek(
+                self.history.commands().get(last?).map_or(self.history.edge(), |it| it.after),
+            );
+            self.time =
+                time.min(self.history.next_at().unwrap_or(time)).max(self.history.world().now());
+        } else if !matches!(command, Command::Set(_)) {
+            let later = &self.history.commands()[self.history.done().len()..];
+            let next = later.iter().find(|it| it.command.is_numbered()).map(Stop::before);
+            self.steps.until = Some(next.unwrap_or_else(|| Stop::at_edge(&self.history)));
+            self.playback.continue_in(Playback::Playing, false);
+        }
+        Some(())
+    }
+
+    pub(in crate::app) fn has_finished_step(&self) -> bool {
+        self.steps.until.is_some_and(|until| self.history.cursor() >= until.cursor)
+    }
+
+    /// Goes to the end of the inserted step that is playing. Returns false if none is.
+    pub(in crate::app) fn finish_step(&mut self) -> bool {
+        self.steps.until.take().map(|until| self.seek_to_stop(until)).is_some()
+    }
+
+    /// Stops at the end of an inserted step, and gives the clients the carts that they have at the playhead.
+    pub(in crate::app) fn follow_story(&mut self) {
+        if self.playback.is_paused() {
+            self.steps.until = None;
+        } else if self.has_finished_step() {
+            self.finish_step();
+        }
+        if !self.steps.is_on
+            || self.history.is_at_edge() && self.steps.followed.is_none_or(|it| !it.1)
+        {
+            return;
+        }
+        let before = self.steps.followed;
+        self.note_carts_followed();
+        if before != self.steps.followed && self.adds_steps() {
+            self.follow_carts();
+        }
+    }
+
+    pub(in crate::app) fn note_carts_followed(&mut self) {
+        let run = &self.history;
+        self.steps.followed =
+            Some((Progress::of(run, run.world(), run.done().len()), !run.is_at_edge()));
+    }
+
+    pub(in crate::app) fn follow_carts(&mut self) {
+        self.editor.follow_run(self.cache.get_mut().ledger(&self.history), self.history.world());
+    }
+}

@@ -1,0 +1,85 @@
+//! What the open row offers to change.
+
+use crate::app::Model;
+use crate::app::state::steps::{NodeChoice, OpenStep, StepField};
+use crate::app::time_travel::naming::event_of;
+use crate::dynamo::ids::NodeId;
+use crate::dynamo::value::Value;
+use crate::projection::headline::lapses_of_wait;
+use crate::sim::command::{ClientOp, Command};
+use crate::sim::faults::{LinkEffect, LinkRule};
+use crate::sim::names::Names;
+use crate::sim::story::StepId;
+use crate::text::log;
+use std::rc::Rc;
+
+/// `own` are the names that the command's numbers belong to, and `nodes` the cluster's nodes at its time.
+fn fields(command: &Command, own: &Names, nodes: &[Rc<str>]) -> Vec<StepField> {
+    let choice = |node: Option<NodeId>| NodeChoice {
+        chosen: node.map(|it| Rc::clone(own.node(it))),
+        nodes: nodes.to_vec(),
+    };
+    let mut fields = Vec::from_iter(
+        command.clone().only_node_mut().map(|it| StepField::Node(choice(Some(*it)))),
+    );
+    match command {
+        Command::Invoke(request) => {
+            if let ClientOp::Put { value, .. } | ClientOp::PutIf { value, .. } = &request.operation
+            {
+                fields.extend(match value {
+                    Value::Cart(items) => Some(StepField::Value(items.join(", "))),
+                    Value::Text(text) => Some(StepField::Value(text.to_string())),
+                    Value::Row(_) | Value::Tombstone => None,
+                });
+            }
+            fields.push(StepField::Via(choice(request.via)));
+        }
+        Command::Wait(length) => fields.push(StepField::Wait(*length)),
+        Command::Link(LinkRule { effect: LinkEffect::Delay(delay), .. }) => {
+            fields.push(StepField::Delay(*delay))
+        }
+        Command::Skew(_, offset_us) => fields.push(StepField::Offset(*offset_us)),
+        _ => {}
+    }
+    fields
+}
+
+impl Model {
+    pub(super) fn open_step(&self, id: StepId) -> OpenStep {
+        let read_only = OpenStep {
+            id,
+            fields: Vec::new(),
+            timing: None,
+            can_move: [false; 2],
+            is_setting: false,
+            note: None,
+        };
+        self.can_edit().then(|| self.editable_step(id)).flatten().unwrap_or(read_only)
+    }
+
+    fn editable_step(&self, id: StepId) -> Option<OpenStep> {
+        let original = self.original()?;
+        let (run, played) = (&original.run, &original.played);
+        let (at, steps) = (played.story.index_of(id)?, played.story.steps());
+        let (step, logged) = (&steps[at], played.steps[at].command.map(|it| &run.commands()[it]));
+        let world = logged.map_or_else(|| Rc::clone(run.edge_world()), |it| run.world_at(it.after));
+        let members = &world.cluster().view.members;
+        let nodes = Vec::from_iter(members.iter().map(|it| Rc::clone(world.names().node(*it))));
+        let (command, names) =
+            logged.map_or((&step.command, &step.origin.names), |it| (&it.command, world.names()));
+        let wait = logged
+            .filter(|it| matches!(*it.command, Command::Wait(_)))
+            .and_then(|it| event_of(run, it));
+        // Any other step about a message follows that message, wherever it is in the list.
+        let is_movable = step.target().is_none() || matches!(**command, Command::Deliver(_));
+        Some(OpenStep {
+            id,
+            fields: fields(command, names, &nodes),
+            timing: step.timing().filter(|_| at > 0),
+            can_move: [at > 0, at + 1 < steps.len()].map(|it| it && is_movable),
+            is_setting: logged.is_some()
+                && matches!(**command, Command::Set(_) | Command::Network(_)),
+            note: wait.and_then(|at| lapses_of_wait(run, at)).and_then(log::lapsed),
+        })
+    }
+}

@@ -1,0 +1,209 @@
+//! Replays an edited story as a new branch, and compares it with the run as it was.
+
+use super::EVENTS_MAX;
+use crate::app::sequence::{Scroll, SequenceMsg};
+use crate::app::state::editions::{Edit, Summary};
+use crate::app::state::header::Header;
+use crate::app::state::notices::Topic;
+use crate::app::state::side_by_side::{self, Replay, SideBySide};
+use crate::app::time_travel::travel::Destination;
+use crate::app::{Model, Tone};
+use crate::check::contrast::{Contrast, Ending};
+use crate::check::findings::lost_requests;
+use crate::dynamo::ids::OpId;
+use crate::limits::BRANCHES_MAX;
+use crate::projection::{Selection, systems};
+use crate::scene::Ghost;
+use crate::sim::command::Command;
+use crate::sim::flight::Flight;
+use crate::sim::history::{Cursor, History};
+use crate::sim::story::{Fate, PlayedStory, StepId, Stop, Story, with_replies};
+use crate::text::log;
+use crate::text::page::{change, setup as words, steps};
+use crate::text::why::Wording;
+use crate::time::SimTime;
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::rc::Rc;
+
+/// The run that an edit starts from, with all its results.
+pub(in crate::app) struct Original {
+    pub run: History,
+    pub played: PlayedStory,
+}
+
+/// How to name an edit, and where to show its replay.
+pub(in crate::app) struct Description {
+    /// For Undo and for its branch.
+    name: String,
+    /// Begins a sentence about the run as it was.
+    earlier: String,
+    pub message: Option<(Rc<Flight>, Fate, Option<Ghost>)>,
+    pub from_now: Option<Command>,
+    /// The picture goes to the start of this step, and not to the end.
+    pub shown: Option<StepId>,
+}
+
+impl Description {
+    pub fn new(name: String) -> Self {
+        Self { name, earlier: words::BEFORE.to_owned(), message: None, from_now: None, shown: None }
+    }
+
+    pub fn after(self, earlier: String) -> Self {
+        Self { earlier, ..self }
+    }
+}
+
+impl Model {
+    /// Records the current branch. A scene's later cues stay a surprise.
+    pub(in crate::app) fn original(&self) -> Option<Original> {
+        let run = match self.has_unplayed_cue() && self.has_cue_ahead() {
+            true => self.history.aside(),
+            false => self.history.copy_of(self.history.position())?,
+        };
+        let is_by_hand = run.world().held().next().is_some();
+        let run = if is_by_hand { run } else { with_replies(run) };
+        let kept = self.editions.latest(&self.history).map(|it| &it.played);
+        let played = PlayedStory::of(self.header.preset, &self.header.setup, &run, kept);
+        Some(Original { run, played })
+    }
+
+    /// Plays `story` with the setup of `header`. Returns `None` if the run stays as it is.
+    pub(in crate::app) fn replay_story(
+        &mut self,
+        original: &Original,
+        mut story: Story,
+        header: Rc<Header>,
+        description: Description,
+    ) -> Option<()> {
+        (story.preset, story.setup) = (header.preset, header.setup.clone());
+        if story == original.played.story {
+            return None;
+        }
+        let (run, played) = story.play(2 * EVENTS_MAX.max(original.run.edge().0));
+        if run.is_full() {
+            self.notify(Tone::Error, steps::TOO_LONG);
+            return None;
+        }
+        let shown =
+            description.shown.and_then(|id| played.step(id)?.command).map(|it| &run.commands()[it]);
+        let end = Stop { at: played.ends_at, cursor: run.edge() };
+        let stop = shown.map_or(end, |it| Stop { at: it.at, cursor: Cursor(it.after.0 + 1) });
+        let scroll = self
+            .scroll
+            .and_then(|it| it.offset(&self.history))
+            .filter(|_| description.message.is_some());
+        let summary = summarize(original, (&run, &played), description, &self.selection.key);
+        let last = run.commands().last().map(|it| Rc::downgrade(&it.command));
+        let Some(before) = self.travel(Destination::Replay { run: Box::new(run), header, stop })
+        else {
+            self.notify(Tone::Warning, log::no_more_branches(BRANCHES_MAX));
+            return None;
+        };
+        // The next action plays on.
+        self.playback.hold();
+        self.undone.clear();
+        self.notices.withdraw(Topic::Branches);
+        self.notices.withdraw(Topic::Time);
+        // A changed arrow stays in sight.
+        self.scroll = scroll.and_then(|it| Scroll::after(SequenceMsg::ScrollTo(it), &self.history));
+        self.name_branch(&log::branch_with(&summary.name));
+        self.steps.open.take_if(|id| played.step(*id).is_none());
+        self.editions.describe(&self.history, Edit { played, last, before, summary });
+        Some(())
+    }
+
+    pub(super) fn compare_with_last_edition(&mut self) -> Option<()> {
+        let edit = Rc::clone(self.editions.last_action(&self.history)?);
+        let old = with_replies(self.history.copy_of(edit.before.position)?);
+        let new = self.history.copy_of(self.history.position())?;
+        let presets = [
+            self.editions.header(self.history.root_of(edit.before.position)?)?.preset,
+            self.header.preset,
+        ];
+        let end = old.world().now().max(new.world().now());
+        let selection = Selection {
+            request: None,
+            node: None,
+            message: None,
+            compared: Vec::new(),
+            ..self.selection.clone()
+        };
+        let mut sides =
+            SideBySide::new([old, new].map(|it| Replay::new(it, VecDeque::new())), end, selection);
+        let runs = sides.runs.each_mut().map(|Replay { history, cache, .. }| systems::Side {
+            ledger: cache.ledger(history),
+            history,
+        });
+        let both = systems::Both { presets, sides: runs, twins: &edit.summary.twins, remarks: &[] };
+        let (difference, twins) = both.first_difference().unzip();
+        let summary = side_by_side::Summary {
+            change: words::SIDES_TITLE.into(),
+            difference,
+            outcomes: both.outcomes(),
+        };
+        (sides.differing, sides.summary) = (twins.unwrap_or_default(), Some(summary));
+        sides.draw();
+        self.pause();
+        self.why = None;
+        self.steps.sides = Some(Box::new(sides));
+        Some(())
+    }
+}
+
+fn lost_in(ending: &Ending<'_>) -> BTreeSet<OpId> {
+    let mut keys = BTreeSet::new();
+    keys.extend(ending.ledger.iter().map(|it| it.key));
+    let mut lost = BTreeSet::new();
+    lost.extend(keys.into_iter().flat_map(|key| lost_requests(&ending.ledger, ending.world, key)));
+    lost
+}
+
+fn summarize(
+    original: &Original,
+    (run, played): (&History, &PlayedStory),
+    description: Description,
+    key: &str,
+) -> Summary {
+    let (mut old, new) = (Ending::of(&original.run), Ending::of(run));
+    let (mut twins, mut old_results, mut kept) =
+        (BTreeMap::new(), BTreeMap::new(), BTreeMap::new());
+    let (was_lost, is_lost) = (lost_in(&old), lost_in(&new));
+    let words = Wording { names: old.world.names(), ledger: &old.ledger };
+    for (step, before) in original.played.iter() {
+        let (Some(op), Some(now)) =
+            (before.op.filter(|it| old.ledger.get(*it).is_some()), played.step(step.id))
+        else {
+            continue;
+        };
+        old_results
+            .insert(step.id, steps::result(words, op, old.world, was_lost.contains(&op)).0.into());
+        twins.extend(now.op.map(|twin| (op, twin)));
+        kept.insert(op, now.op);
+    }
+    let is_lost_again = |op: &OpId| was_lost.iter().any(|it| twins.get(it) == Some(op));
+    let has_new_loss = description.message.is_none() && !is_lost.iter().all(is_lost_again);
+    old.twins = Some(kept);
+    let contrast = old.contrast(&new);
+    let changed = match contrast {
+        Contrast::Answer { op, .. } | Contrast::Version { op, .. } => twins.get(&op).copied(),
+        _ => description.message.as_ref().and(new.ledger.iter().next_back()).map(|it| it.op),
+    };
+    let comparison = match &description.message {
+        Some((flight, fate, _)) => change::comparison(&contrast, &old, flight, fate),
+        None => change::edit_comparison(&description.earlier, &contrast, [&old, &new], key),
+    };
+    let decided = new.ledger.iter().filter_map(|it| it.completed_at);
+    let last_step = run.commands().last().filter(|_| description.message.is_none()).map(|it| it.at);
+    let has_steps = !original.played.steps.is_empty() && !played.steps.is_empty();
+    Summary {
+        name: description.name.into(),
+        comparison: has_steps.then(|| comparison.into()),
+        ending: decided.chain(last_step).fold(SimTime::ZERO, Ord::max)..=played.ends_at,
+        request: changed,
+        has_new_loss,
+        ghost: description.message.and_then(|it| it.2),
+        old_results,
+        twins,
+        from_now: description.from_now,
+    }
+}

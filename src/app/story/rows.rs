@@ -1,0 +1,254 @@
+//! Makes the list of steps from the run's commands, and from the skipped steps that its last edit kept.
+
+use super::STEPS_MAX;
+use crate::app::state::steps::{Progress, Rows, StepList, StepRow};
+use crate::app::time_travel::naming::{event_of, message_of};
+use crate::app::{Model, verdicts};
+use crate::check::findings::Judged;
+use crate::dynamo::ids::OpId;
+use crate::scene::{CardTone, Lock};
+use crate::sim::command::Command;
+use crate::sim::fill;
+use crate::sim::history::History;
+use crate::sim::ledger::Ledger;
+use crate::sim::names::Names;
+use crate::sim::story::{Hindrance, PlayedStory, Step, StepId, Stop};
+use crate::sim::world::World;
+use crate::text::page::steps::{self as words, Setting};
+use crate::text::why::Wording;
+use crate::time::SimTime;
+use std::ops::Range;
+use std::rc::Rc;
+
+/// A long run lists this many steps around the playhead.
+const PAGE: usize = 20;
+
+/// A run, as far as its results may be shown.
+struct Known<'a> {
+    run: &'a History,
+    ledger: &'a Ledger,
+    world: &'a World,
+    names_keys: bool,
+}
+
+impl Known<'_> {
+    /// Makes a row for each of these commands, without results.
+    fn rows(&self, listed: Range<usize>) -> Vec<StepRow> {
+        let (run, mut names) = (self.run, Names::clone(self.run.beginning().names()));
+        let (mut number, mut next_op, mut busy_until, mut rows) = (0, 0, SimTime::ZERO, Vec::new());
+        for (index, logged) in run.commands().iter().enumerate().take(listed.end) {
+            let request =
+                self.ledger.get(OpId(next_op)).filter(|_| logged.command.request().is_some());
+            number += usize::from(logged.command.is_numbered());
+            if index >= listed.start {
+                let is_set = matches!(*logged.command, Command::Set(_));
+                let world =
+                    if is_set { run.world_at(logged.after) } else { Rc::clone(run.beginning()) };
+                let has_ended = |end: u32| end < self.world.trace_length();
+                let setting = Setting {
+                    names: &names,
+                    policy: &world.cluster().policy,
+                    flight: logged.command.message().and_then(|_| message_of(run, logged)),
+                    reached: request
+                        .filter(|it| it.completed_event.is_some_and(has_ended))
+                        .and_then(|it| it.asked.last().copied()),
+                    names_keys: self.names_keys,
+                };
+                let next = run.commands()[index + 1..].iter().find(|it| it.command.is_numbered());
+                let event =
+                    |it| event_of(run, it).map_or(u32::MAX, |at| run.whole_trace()[at].number);
+                rows.push(StepRow {
+                    number: logged.command.is_numbered().then_some(number),
+                    is_during: logged.at < busy_until,
+                    request: request.map(|it| it.op.0),
+                    events: event(logged)..next.map_or(u32::MAX, event),
+                    after: Some(logged.after),
+                    end: next.map(Stop::before),
+                    ..StepRow::new(StepId(index), setting.phrase(&logged.command))
+                });
+            }
+            if let Some(request) = request {
+                busy_until = busy_until.max(request.completed_at.unwrap_or(SimTime(u64::MAX)));
+            }
+            next_op += u32::from(logged.command.takes_op());
+            names.follow(&logged.command);
+        }
+        rows
+    }
+
+    fn skipped_row(&self, step: &Step, hindrance: Hindrance, preset: &str) -> StepRow {
+        let names = &step.origin.names;
+        let flight = step.target().map(|it| &*it.flight);
+        let setting = Setting {
+            names,
+            policy: &step.origin.cluster.policy,
+            flight,
+            reached: None,
+            names_keys: self.names_keys,
+        };
+        let reason = words::skipped(hindrance, preset, names, self.run.edge_world().names());
+        StepRow { skipped: Some(reason), ..StepRow::new(step.id, setting.phrase(&step.command)) }
+    }
+
+    /// Puts the rows of a replay in its story's order, with its skipped steps. The user's later commands follow.
+    fn in_story_order(&self, mut rows: Vec<StepRow>, kept: Option<&PlayedStory>) -> Vec<StepRow> {
+        let mut all: Vec<StepRow> = Vec::new();
+        for (step, played) in kept.into_iter().flat_map(PlayedStory::iter) {
+            match (played.command, played.hindrance) {
+                (Some(index), _) => all.push(StepRow { id: step.id, ..rows[index].clone() }),
+                (None, Some(hindrance)) => {
+                    let first = self.run.commands().first().map(Stop::before);
+                    let (after, end) = all.last().map_or((None, first), |it| (it.after, it.end));
+                    let preset = kept.map_or("", |it| it.story.preset);
+                    all.push(StepRow { after, end, ..self.skipped_row(step, hindrance, preset) });
+                }
+                (None, None) => {}
+            }
+        }
+        let later = rows.drain(kept.map_or(0, |it| it.commands)..);
+        all.extend(
+            later.map(|row| StepRow { id: PlayedStory::id_of_later(kept, row.id.0), ..row }),
+        );
+        all
+    }
+
+    fn add_result(&self, row: &mut StepRow, judged: &Judged) {
+        let request = row.request.and_then(|op| self.ledger.get(OpId(op)));
+        let Some(op) =
+            request.filter(|it| it.invoked_event < self.world.trace_length()).map(|it| it.op)
+        else {
+            return;
+        };
+        let wording = Wording { names: self.world.names(), ledger: self.ledger };
+        let (text, tone) = words::result(wording, op, self.world, judged.lost.contains(&op));
+        row.verdict =
+            judged.findings.get(&op).map(|it| verdicts::line(op, it, wording, self.world));
+        let is_flawed = row.verdict.is_some() && tone != CardTone::Bad;
+        row.result = Some((text.into(), if is_flawed { CardTone::Warning } else { tone }));
+    }
+}
+
+impl StepRow {
+    fn new(id: StepId, phrase: words::Phrase) -> Self {
+        Self {
+            id,
+            number: None,
+            phrase,
+            result: None,
+            old_result: None,
+            verdict: None,
+            skipped: None,
+            is_during: false,
+            request: None,
+            events: 0..0,
+            after: None,
+            end: None,
+        }
+    }
+}
+
+impl Model {
+    pub(crate) fn step_list(&self) -> StepList {
+        let (run, lock) = (&self.history, self.lock());
+        let (done, all) = (run.done().len(), run.commands().len());
+        let hides_future = self.has_unplayed_cue();
+        let progress = match hides_future {
+            true => Progress::of(run, run.world(), done),
+            false => Progress::of(run, run.edge_world(), all),
+        };
+        let first = if all > STEPS_MAX { (done / PAGE * PAGE).saturating_sub(PAGE) } else { 0 };
+        let mut known = self.steps.rows.borrow_mut();
+        let outdated = known.take_if(|it| it.made_at != (progress, first, lock));
+        let known = known.get_or_insert_with(|| {
+            let listed = first..if all > STEPS_MAX { all.min(first + 2 * PAGE) } else { all };
+            let unlisted = [listed.start, all - listed.end];
+            let earlier = outdated.as_ref().map_or(&[][..], |it| &it.rows);
+            // An unchanged row keeps its pointer, so the page needn't compare it.
+            let shared = |(at, row): (usize, StepRow)| {
+                earlier.get(at).filter(|it| ***it == row).cloned().unwrap_or_else(|| Rc::new(row))
+            };
+            let rows =
+                self.rows(listed, hides_future).into_iter().enumerate().map(shared).collect();
+            Rows { made_at: (progress, first, lock), rows, unlisted, open: None }
+        });
+        known.open.take_if(|it| Some(it.id) != self.steps.open);
+        if known.open.is_none() {
+            known.open = self.steps.open.map(|id| Rc::new(self.open_step(id)));
+        }
+        let is_ahead = |row: &Rc<StepRow>| row.after.is_some_and(|it| it >= run.cursor());
+        let begun = known.rows.iter().rposition(|it| !is_ahead(it)).map_or(0, |last| last + 1);
+        StepList {
+            rows: Rc::clone(&known.rows),
+            begun,
+            unlisted: known.unlisted,
+            lock,
+            open: known.open.clone(),
+        }
+    }
+
+    fn rows(&self, listed: Range<usize>, hides_future: bool) -> Vec<StepRow> {
+        let (run, mut cache) = (&self.history, self.cache.borrow_mut());
+        let world = if hides_future { run.world() } else { run.edge_world() };
+        let mut keys =
+            run.commands().iter().filter_map(|it| it.command.request()).map(|it| &it.key);
+        let names_keys = keys.next().is_some_and(|first| keys.any(|it| it != first));
+        let known = Known { run, ledger: cache.ledger(run), world, names_keys };
+        let edit = self.editions.latest(run).filter(|_| listed.len() == run.commands().len());
+        let mut rows = known.in_story_order(known.rows(listed), edit.map(|it| &it.played));
+        // One press stored the clients' blank carts and the rest.
+        let blanks = Vec::from_iter(
+            run.commands().iter().filter(|it| fill::is_blank(&it.command)).map(|it| Some(it.after)),
+        );
+        rows.retain(|row| row.skipped.is_some() || !blanks.contains(&row.after));
+        let requests = Vec::from_iter(rows.iter().filter_map(|it| it.request.map(OpId)));
+        let judged = self.steps.verdicts.borrow_mut().judge(run, known.ledger, world, &requests);
+        let compared = edit.filter(|it| it.played.commands == run.commands().len());
+        for row in &mut rows {
+            known.add_result(row, &judged);
+            let old = compared.and_then(|it| it.summary.old_results.get(&row.id));
+            row.old_result =
+                old.filter(|old| row.result.as_ref().is_some_and(|new| new.0 != **old)).cloned();
+        }
+        rows
+    }
+
+    /// Returns where a row ends, unless it's a scene's that hasn't begun.
+    fn end_of_row(&self, id: StepId) -> Option<Stop> {
+        let list = self.step_list();
+        let at = list.rows.iter().position(|it| it.id == id)?;
+        let edge = Stop::at_edge(&self.history);
+        let end = list.rows[at].end.unwrap_or_else(|| {
+            let replayed = self.editions.last_action(&self.history).map(|it| it.played.ends_at);
+            let rests_at = Some(self.time).filter(|_| self.history.is_at_edge()).or(replayed);
+            let latest = self.history.edge_world().next_event_at().unwrap_or(SimTime(u64::MAX));
+            Stop { at: rests_at.unwrap_or(edge.at).clamp(edge.at, latest.max(edge.at)), ..edge }
+        });
+        let here = Stop { at: self.time, cursor: self.history.cursor() };
+        match list.lock {
+            Some(Lock::Scene | Lock::Traffic) if self.has_unplayed_cue() => {
+                (at < list.begun).then(|| end.min(here))
+            }
+            _ => Some(end),
+        }
+    }
+
+    pub(super) fn is_at_row(&self, id: StepId) -> bool {
+        self.end_of_row(id).is_some_and(|end| end.cursor == self.history.cursor())
+    }
+
+    pub(super) fn seek_to_row(&mut self, id: StepId) -> Option<()> {
+        self.return_from_visit();
+        self.seek_to_stop(self.end_of_row(id)?);
+        // The next action plays.
+        self.playback.hold();
+        self.selection.request = None;
+        let list = self.step_list();
+        let op = list.rows.iter().find(|it| it.id == id)?.request;
+        if let Some(request) =
+            op.and_then(|op| self.cache.get_mut().ledger(&self.history).get(OpId(op)))
+        {
+            self.selection.key = Rc::clone(self.history.world().names().key(request.key));
+        }
+        Some(())
+    }
+}

@@ -1,0 +1,287 @@
+//! The setup: what its panel shows, and how a change to it replays the story.
+
+use super::{Description, Original, StoryMsg};
+use crate::app::state::header::Header;
+use crate::app::state::steps::{KnownSetup, SetupPanel};
+use crate::app::update::dispatch;
+use crate::app::{ClusterDraft, ClusterMsg, FileMsg, Model, Msg, Tone};
+use crate::checked::saturate;
+use crate::dynamo::ids::{ClientId, Endpoint};
+use crate::dynamo::policy::{Knob, KnobValue, Policy, System};
+use crate::limits::NODES_MAX;
+use crate::projection;
+use crate::scenario::{self, Scenario};
+use crate::scene::End;
+use crate::sim::command::Command;
+use crate::sim::history::History;
+use crate::sim::ledger::Resolution;
+use crate::sim::names::Names;
+use crate::sim::port::{Rules, carry_changes};
+use crate::sim::setup::{Network, Setup};
+use crate::sim::story::{Step, Story};
+use crate::sim::world::World;
+use crate::text::log;
+use crate::text::page::setup as words;
+use std::rc::Rc;
+
+/// A fast clock is ahead by a multiple of this.
+const LEAD_US: u64 = 60_000_000;
+
+const SWITCHES: [Knob; 3] = [Knob::ReadRepair, Knob::HintedHandoff, Knob::AntiEntropy];
+
+/// Returns a switch, unless the system has no such rule. It switches on the system's own kind, or else Dynamo's.
+fn switch(knob: Knob, preset: &str, policy: &Policy) -> Option<(Knob, bool, KnobValue)> {
+    let off = words::off(knob);
+    let usual = [preset, System::Dynamo.name()].map(|it| knob.value(&Policy::of_new_cluster(it)));
+    let on = usual.into_iter().find(|it| *it != off).filter(|_| !policy.has_leaders())?;
+    let is_on = knob.value(policy) != off;
+    Some((knob, is_on, if is_on { off } else { on }))
+}
+
+/// Returns the form for one node more or fewer. The others keep their names, and racks fix the number.
+fn resized(names: &Names, change: isize) -> Option<ClusterDraft> {
+    let count = names
+        .nodes
+        .len()
+        .checked_add_signed(change)
+        .filter(|it| (1..=NODES_MAX.into()).contains(it))?;
+    let nodes =
+        Vec::from_iter(names.nodes.iter().cloned().chain(names.free_node_names()).take(count));
+    names
+        .data_centers
+        .is_none()
+        .then(|| ClusterDraft { nodes: nodes.join(", "), ..ClusterDraft::default() })
+}
+
+impl ClusterMsg {
+    /// Returns true for a change of the rules or of the whole network.
+    pub(crate) const fn is_setting(&self) -> bool {
+        matches!(
+            self,
+            Self::SetQuorum { .. }
+                | Self::SetCount(..)
+                | Self::SetSloppy(_)
+                | Self::SetKnob(..)
+                | Self::ResetKnobs
+                | Self::ChooseWeather(_)
+                | Self::ChooseLaw(..)
+                | Self::TypeLatency { .. }
+                | Self::TypeShare(..)
+        )
+    }
+}
+
+impl Msg {
+    /// Makes a setting hold from the start. Any other message stays as it is.
+    pub(crate) fn for_setup(self) -> Self {
+        let is_setting = match &self {
+            Self::Cluster(msg) => msg.is_setting(),
+            Self::File(msg) => matches!(msg, FileMsg::ChoosePreset(_) | FileMsg::BuildCluster(_)),
+            _ => false,
+        };
+        if is_setting { StoryMsg::FromStart(Box::new(self)).into() } else { self }
+    }
+}
+
+/// Returns the command that makes the same change at the end of `run`, if one can.
+fn from_now(run: &History, old: &Setup, new: &Setup) -> Option<Command> {
+    let only_rules = Setup { policy: new.policy.clone(), ..old.clone() };
+    let only_network = Setup { network: new.network.clone(), ..old.clone() };
+    let moves_keys = old.policy.virtual_nodes != new.policy.virtual_nodes
+        || Knob::ALL
+            .iter()
+            .any(|it| it.is_fixed() && it.value(&old.policy) != it.value(&new.policy));
+    if *new == only_rules && !moves_keys {
+        let (first, last) = (run.beginning().cluster(), run.edge_world().cluster());
+        let policy = carry_changes(first, &new.policy, last);
+        return (policy != last.policy).then(|| Command::Set(Box::new(policy)));
+    }
+    new.network.clone().filter(|_| *new == only_network).map(|it| Command::Network(Box::new(it)))
+}
+
+impl Model {
+    pub(crate) fn setup_panel(&self) -> Rc<SetupPanel> {
+        let (run, lock) = (&self.history, self.lock());
+        let world = if lock.is_some() { run.world() } else { run.beginning() };
+        let made_at =
+            (run.current(), if lock.is_some() { run.done() } else { run.commands() }.len(), lock);
+        let mut known = self.steps.setup.borrow_mut();
+        known.take_if(|it| {
+            it.made_at != made_at
+                || !Rc::ptr_eq(&it.header, &self.header)
+                || !Rc::ptr_eq(&it.cluster, world.cluster())
+        });
+        let known = known.get_or_insert_with(|| KnownSetup {
+            header: Rc::clone(&self.header),
+            cluster: Rc::clone(world.cluster()),
+            made_at,
+            panel: Rc::new(self.describe_setup(world)),
+        });
+        Rc::clone(&known.panel)
+    }
+
+    fn describe_setup(&self, world: &World) -> SetupPanel {
+        let (Header { preset, setup, .. }, policy) = (&*self.header, &world.cluster().policy);
+        let (lock, has_levels) = (self.lock(), self.has_levels());
+        let latest = if lock.is_some() { world } else { self.history.edge_world() };
+        let fast = latest.clients().iter().map(|it| it.skew_us > 0);
+        let has_timestamps = Resolution::of_policy(policy) == Resolution::Timestamp;
+        let mut system = projection::system(preset, policy, setup);
+        system.knobs.iter_mut().for_each(|row| row.begins_anew &= lock.is_some());
+        SetupPanel {
+            system: Rc::new(system),
+            switches: SWITCHES.iter().filter_map(|knob| switch(*knob, preset, policy)).collect(),
+            nodes: [-1, 1].map(|change| resized(&setup.names, change)),
+            quorum: Rc::new(projection::quorum_panel(world)),
+            network: Rc::new(projection::network_panel(world, Rc::default())),
+            has_levels,
+            idle_sloppy: crate::app::actions::system::why_sloppy_is_idle(policy),
+            caveat: projection::caveat(preset, policy),
+            summary: words::summary(preset, world.cluster().view.members.len(), policy, has_levels),
+            clocks: world
+                .names()
+                .clients
+                .iter()
+                .cloned()
+                .zip(fast)
+                .filter(|_| has_timestamps)
+                .collect(),
+            lock,
+            has_steps: self.has_steps(),
+        }
+    }
+
+    fn has_steps(&self) -> bool {
+        let kept = self.editions.latest(&self.history);
+        !self.history.commands().is_empty() || kept.is_some_and(|it| !it.played.steps.is_empty())
+    }
+
+    /// Returns true if a setting in the bar changes the setup, because no step has happened yet.
+    pub(in crate::app) fn is_before_first_step(&self) -> bool {
+        self.history.last_done().is_none() && self.adds_steps()
+    }
+
+    /// Returns true if the run changed.
+    pub(super) fn change_setup(&mut self, msg: Msg) -> bool {
+        let header = match &msg {
+            _ if !self.can_edit() => None,
+            // Without steps, a system brings its own ring.
+            Msg::File(FileMsg::ChoosePreset(_)) if !self.has_steps() => None,
+            Msg::File(FileMsg::ChoosePreset(preset)) => self.on_system(preset),
+            _ => match self.after_setting(msg.clone()) {
+                Some(scenario) => Some(Rc::new(self.header.with(scenario))),
+                None => return false,
+            },
+        };
+        let Some(header) = header else {
+            dispatch(self, msg);
+            return false;
+        };
+        let Some(original) = self.original() else { return false };
+        let story = original.played.story.clone();
+        self.replay_with_setup(&original, story, header).is_some()
+    }
+
+    /// Returns the setup that an empty run has after a setting, which is refused for the same reasons as anywhere.
+    fn after_setting(&mut self, msg: Msg) -> Option<Scenario> {
+        let mut empty = Self::new();
+        (empty.header, empty.history) = (Rc::clone(&self.header), History::new(&self.header.setup));
+        empty.begin_drafts();
+        empty.steps.is_on = self.steps.is_on;
+        dispatch(&mut empty, msg);
+        for notice in empty.notices().iter().filter(|it| it.tone != Tone::Information) {
+            self.notify(notice.tone, Rc::clone(&notice.text));
+        }
+        if empty.history.commands().is_empty() {
+            return (!Rc::ptr_eq(&empty.header, &self.header))
+                .then(|| empty.header.scenario().clone());
+        }
+        let world = empty.history.world();
+        self.starting_with(&world.cluster().policy, world.network())
+    }
+
+    fn starting_with(&mut self, policy: &Policy, network: Option<&Network>) -> Option<Scenario> {
+        let scenario = self.header.scenario().starting_with(policy, network);
+        scenario.map_err(|it| self.notify(Tone::Error, log::not_begun(&it.to_string()))).ok()
+    }
+
+    /// Returns the same ring under another system, unless only a new run can have it. Going from system to system starts
+    /// from the first, so that the way back restores the settings that the others lack.
+    fn on_system(&self, preset: &str) -> Option<Rc<Header>> {
+        let preset = System::named(preset)?.name();
+        let first = self.header.first_system.as_ref().unwrap_or(&self.header);
+        if first.preset == preset {
+            return Some(Rc::clone(first));
+        }
+        let rules = Rules::new(first.preset, preset);
+        let policy =
+            rules.start(&first.setup.policy, first.setup.names.nodes.len(), &mut Vec::new());
+        let scenario =
+            scenario::blank_on_system(first.scenario(), preset, &policy, &self.selection.key)
+                .ok()?;
+        let mut header = first.with(scenario);
+        header.first_system = Some(Rc::clone(first));
+        Some(Rc::new(header))
+    }
+
+    fn replay_with_setup(
+        &mut self,
+        original: &Original,
+        story: Story,
+        header: Rc<Header>,
+    ) -> Option<()> {
+        let (old, new) = (&*self.header, &*header);
+        let difference = words::difference((old.preset, &old.setup), (new.preset, &new.setup));
+        let mut description =
+            Description::new(difference.clone()).after(words::replayed(&difference));
+        if old.preset == new.preset && story == original.played.story {
+            description.from_now = from_now(&original.run, &old.setup, &new.setup);
+        }
+        self.replay_story(original, story, header, description)
+    }
+
+    pub(super) fn move_to_setup(&mut self, original: Original, step: &Step) -> Option<()> {
+        let logged = &original.run.commands()[original.played.step(step.id)?.command?];
+        let (first, then) = (original.run.beginning(), original.run.world_at(logged.after));
+        let scenario = match &*logged.command {
+            Command::Set(policy) => self.starting_with(
+                &carry_changes(then.cluster(), policy, first.cluster()),
+                first.network(),
+            ),
+            Command::Network(network) => self.starting_with(&first.cluster().policy, Some(network)),
+            _ => None,
+        }?;
+        let mut story = original.played.story.clone();
+        story.remove(step.id)?;
+        let header = Rc::new(self.header.with(scenario));
+        self.replay_with_setup(&original, story, header)
+    }
+
+    pub(super) fn apply_from_now(&mut self) -> Option<()> {
+        let command = self.edit_to_undo()?.summary.from_now.clone()?;
+        self.undo().then_some(())?;
+        self.notices.withdraw(crate::app::state::notices::Topic::Branches);
+        self.seek_to_edge();
+        self.act(command).then_some(())
+    }
+
+    pub(super) fn set_fast_clock(&mut self, fast: Option<u16>) -> Option<()> {
+        let world = Rc::clone(self.history.edge_world());
+        // The client's first put must beat everyone's last.
+        let lead_us = saturate::<i64>((2 * world.now().as_us() + 1).next_multiple_of(LEAD_US));
+        let offset_us = |client: ClientId| if fast == Some(client.0) { lead_us } else { 0 };
+        let clients = world.clients().iter().map(|it| it.id);
+        if !self.can_edit() {
+            let changed = clients.filter(|it| self.set_clock(End::Client(it.0), offset_us(*it)));
+            return (changed.count() > 0).then_some(());
+        }
+        let original = self.original()?;
+        let mut story = original.played.story.clone();
+        clients.for_each(|it| story.set_clock(original.run.beginning(), it, offset_us(it)));
+        let name = fast.map(|it| &**world.names().endpoint(Endpoint::Client(ClientId(it))));
+        let change = words::clock_change(name);
+        let description = Description::new(change.clone()).after(words::replayed(&change));
+        let header = Rc::clone(&self.header);
+        self.replay_story(&original, story, header, description)
+    }
+}

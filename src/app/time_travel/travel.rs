@@ -1,0 +1,105 @@
+//! Puts another version of the run on the stage. Edits, Undo, Redo and a switch of branches all come through here, so
+//! the setup, the caches and the clients' carts always belong to what is shown.
+
+use crate::app::model::Model;
+use crate::app::state::editions::Return;
+use crate::app::state::header::Header;
+use crate::sim::command::Command;
+use crate::sim::fill;
+use crate::sim::history::{BranchId, History};
+use crate::sim::story::Stop;
+use std::rc::Rc;
+
+pub(in crate::app) enum Destination<'a> {
+    /// A replay, which becomes a new branch.
+    Replay {
+        run: Box<History>,
+        header: Rc<Header>,
+        stop: Stop,
+    },
+    Return(&'a Return),
+    /// The end of a branch.
+    Branch(BranchId),
+    /// The end of the branch that the current one leaves when it's deleted.
+    WithoutBranch,
+    BeforeLastCommand,
+}
+
+impl Model {
+    /// Pauses at the destination, and returns the way back. Returns `None` if there's no such place, or no room.
+    pub(in crate::app) fn travel(&mut self, to: Destination<'_>) -> Option<Return> {
+        let (position, time, root) = (self.history.position(), self.time, self.history.root());
+        let drafts = self.editor.drafts().to_vec();
+        // The cart of a put that is taken back is what the user typed, and may want to put again.
+        let is_write = |it: &Command| it.request().is_none_or(|it| !it.operation.is_read());
+        let keeps_carts = self.is_in_lesson()
+            || matches!(to, Destination::BeforeLastCommand)
+                && self.history.last_command().is_some_and(is_write);
+        let known = if let Destination::Return(known) = &to { &known.drafts[..] } else { &[] };
+        self.move_history(to)?;
+        self.pause();
+        self.steps.until = None;
+        if self.history.root() != root {
+            self.enter_edition();
+        }
+        if !keeps_carts {
+            self.follow_carts();
+        }
+        for (((there, left), here), client) in known.iter().zip(&drafts).zip(0..) {
+            // A cart that the user has edited since stays.
+            let is_as_left = here.key == left.key && here.items == left.items;
+            if is_as_left
+                && self.editor.draft(client).is_some_and(|it| it.items != there.items)
+                && let Some(draft) = self.editor.draft_mut(client)
+            {
+                draft.items.clone_from(&there.items);
+            }
+        }
+        self.note_carts_followed();
+        let drafts = drafts.into_iter().zip(self.editor.drafts().iter().cloned()).collect();
+        Some(Return { position, time, drafts })
+    }
+
+    fn move_history(&mut self, to: Destination<'_>) -> Option<()> {
+        let history = &mut self.history;
+        self.time = match to {
+            Destination::Replay { run, header, stop } => {
+                self.editions.add(history.root(), &self.header);
+                history.adopt(*run).then_some(())?;
+                self.editions.add(history.root(), &header);
+                history.seek(stop.cursor);
+                stop.at
+            }
+            Destination::Return(known) => history.do_again(known.position).then_some(known.time)?,
+            Destination::Branch(branch) => history.switch(branch).then(|| history.world().now())?,
+            Destination::WithoutBranch => {
+                history.delete(history.current()).then(|| history.world().now())?
+            }
+            Destination::BeforeLastCommand => {
+                let last = history.last_done()?;
+                let (at, is_fill) = (last.at, matches!(*last.command, Command::Fill(_)));
+                history.take_back()?;
+                // One press stored the clients' blank carts and the rest.
+                while is_fill
+                    && history.last_command().is_some_and(fill::is_blank)
+                    && history.take_back().is_some()
+                {}
+                at
+            }
+        };
+        Some(())
+    }
+
+    /// Another edition may have another cluster, and numbers its requests and messages anew.
+    fn enter_edition(&mut self) {
+        if let Some(header) = self.editions.header(self.history.root()) {
+            self.header = Rc::clone(header);
+        }
+        let selection = &mut self.selection;
+        (selection.message, selection.request) = (None, None);
+        selection.compared.clear();
+        selection.node.take_if(|node| usize::from(*node) >= self.history.world().hosts().len());
+        self.editor.fit(self.history.world(), selection);
+        self.clear_caches();
+    }
+}

@@ -1,0 +1,83 @@
+//! The kinds of step that a user can add, and why a list of steps can't be edited.
+
+use strum::{IntoStaticStr, VariantArray};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr)]
+#[strum(serialize_all = "kebab-case")]
+pub(crate) enum Lock {
+    /// Its later cues are still a surprise.
+    Scene,
+    Traffic,
+    ManualDelivery,
+    TooLong,
+}
+
+/// In the order of their list.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr, VariantArray)]
+#[strum(serialize_all = "kebab-case")]
+pub(crate) enum Action {
+    Put,
+    Get,
+    Delete,
+    Merge,
+    Kill,
+    Restart,
+    Pause,
+    Resume,
+    Wipe,
+    Restore,
+    Clock,
+    Split,
+    CutOff,
+    Partition,
+    Heal,
+    Link,
+    Network,
+    Messages,
+    Join,
+    Leave,
+    Replace,
+    Compare,
+    CleanUp,
+    Promote,
+    Follow,
+    Place,
+    Wait,
+    Rule,
+    StoreCarts,
+    Shop,
+    AddClient,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum ActionGroup {
+    Requests,
+    Nodes,
+    Network,
+    Cluster,
+    Other,
+}
+
+impl Action {
+    pub const fn group(self) -> ActionGroup {
+        use Action as A;
+        match self {
+            A::Put | A::Get | A::Delete | A::Merge => ActionGroup::Requests,
+            A::Kill | A::Restart | A::Pause | A::Resume | A::Wipe | A::Restore | A::Clock => {
+                ActionGroup::Nodes
+            }
+            A::Split | A::CutOff | A::Partition | A::Heal | A::Link | A::Network | A::Messages => {
+                ActionGroup::Network
+            }
+            A::Join
+            | A::Leave
+            | A::Replace
+            | A::Compare
+            | A::CleanUp
+            | A::Promote
+            | A::Follow
+            | A::Place => ActionGroup::Cluster,
+            A::Wait | A::Rule | A::StoreCarts | A::Shop | A::AddClient => ActionGroup::Other,
+        }
+    }
+}

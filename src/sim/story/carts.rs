@@ -1,0 +1,66 @@
+//! A put of a cart is recorded as what it added and removed. Otherwise, a put after a read that now finds more would
+//! drop those items, and a higher R would seem to lose data.
+
+use crate::dynamo::ids::{ClientId, KeyId};
+use crate::dynamo::value::{Value, seat_number};
+use crate::limits::{ITEMS_MAX, VALUE_BYTES_MAX};
+use crate::sim::client::OpKind;
+use crate::sim::command::{ClientOp, Invocation, WriteContext};
+use crate::sim::ledger::{Ledger, OpRecord};
+use crate::sim::world::World;
+use std::rc::Rc;
+
+/// Returns the cart that a client last wrote or read, as of `world`. A read of siblings leaves the cart as it was.
+pub(crate) fn cart_of(
+    ledger: &Ledger,
+    world: &World,
+    client: ClientId,
+    key: KeyId,
+) -> Option<Vec<Rc<str>>> {
+    let cart = |request: &OpRecord| {
+        let has_ended = request.completed_event.is_some_and(|end| end < world.trace_length());
+        let value = match (request.kind, request.record.as_ref().map(|it| &it.siblings[..])) {
+            (OpKind::Put, _) => request.value.as_ref()?,
+            (OpKind::Get, Some([only])) if has_ended && request.is_acknowledged() => &only.value,
+            _ => return None,
+        };
+        if let Value::Cart(items) = value { Some(items.to_vec()) } else { None }
+    };
+    let earlier = ledger.before(world.next_op()).rev();
+    earlier.filter(|it| (it.client, it.key) == (client, key)).find_map(cart)
+}
+
+/// Returns the items that a put starts from: its client's, and those of the siblings that it replaces. Returns `None`
+/// unless it puts a cart. A seat holds one name.
+pub(super) fn before(put: &Invocation, ledger: &Ledger, world: &World) -> Option<Vec<Rc<str>>> {
+    let is_blind = match &put.operation {
+        _ if seat_number(&put.key).is_some() => return None,
+        ClientOp::Put { value: Value::Cart(_), context, .. } => *context != WriteContext::Last,
+        ClientOp::PutIf { value: Value::Cart(_), .. } => false,
+        _ => return None,
+    };
+    let Some(key) = world.names().find_key(&put.key) else { return Some(Vec::new()) };
+    let mut items = cart_of(ledger, world, put.client, key.id).unwrap_or_default();
+    let siblings = Vec::from_iter(world.clients().get(usize::from(put.client.0))?.covered(key.id));
+    if siblings.len() > 1 && !is_blind {
+        for item in siblings.iter().flat_map(|it| it.value.items()) {
+            if !items.contains(item) {
+                items.push(Rc::clone(item));
+            }
+        }
+    }
+    Some(items)
+}
+
+/// Makes the same changes to the cart `now` as `value` made to the cart `then`, unless the result is too large.
+pub(super) fn rebase(value: &mut Value, then: &[Rc<str>], now: &[Rc<str>]) {
+    let written = value.items();
+    let kept = now.iter().filter(|it| written.contains(it) || !then.contains(it));
+    let added = written.iter().filter(|it| !then.contains(it));
+    let cart = Value::cart(kept.chain(added).map(AsRef::as_ref));
+    let bytes: usize = cart.items().iter().map(|item| item.len()).sum();
+    if then != now && cart.items().len() <= ITEMS_MAX as usize && bytes <= VALUE_BYTES_MAX as usize
+    {
+        *value = cart;
+    }
+}

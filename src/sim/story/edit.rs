@@ -1,0 +1,246 @@
+//! Changes a story's steps. An edit returns `None` if it doesn't apply.
+
+use super::timing::Start;
+use super::{
+    Basis, Journey, Milestone, Origin, PlayedStory, Recorder, Step, StepId, Story, Target, Timing,
+    carts,
+};
+use crate::checked::narrow;
+use crate::dynamo::ids::{ClientId, Endpoint, NodeId};
+use crate::dynamo::value::Value;
+use crate::sim::command::{ClientOp, Command};
+use crate::sim::faults::LinkEffect;
+use crate::sim::flight::{Flight, Handling};
+use crate::sim::history::{Cursor, History};
+use crate::sim::ledger::Ledger;
+use crate::sim::world::World;
+use crate::time::{SimDuration, SimTime};
+use std::rc::Rc;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Direction {
+    Earlier,
+    Later,
+}
+
+/// A new value for one part of a step.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Revision {
+    Value(Value),
+    /// The node that a fault hits, or that a request goes through.
+    Node(Rc<str>),
+    /// The length of a wait, or of a link's delay.
+    Length(SimDuration),
+    /// A clock's offset, in microseconds.
+    Offset(i64),
+}
+
+/// What becomes of a changed message.
+#[derive(Clone, Debug)]
+pub(crate) enum Fate {
+    Dropped,
+    /// It arrives after this trace event.
+    After(u32, Milestone),
+}
+
+impl Step {
+    /// Returns a node's number in the step's own names, which learn it if it's new.
+    fn number_of(&mut self, name: &Rc<str>) -> NodeId {
+        let nodes = &mut Rc::make_mut(&mut self.origin.names).nodes;
+        let known = nodes.iter().position(|it| it == name);
+        NodeId(narrow(known.unwrap_or_else(|| {
+            nodes.push(Rc::clone(name));
+            nodes.len() - 1
+        })))
+    }
+
+    fn revise(&mut self, revision: Revision) -> Option<()> {
+        let mut command = Command::clone(&self.command);
+        match (&mut command, revision) {
+            (Command::Invoke(request), Revision::Value(new)) => match &mut request.operation {
+                ClientOp::Put { value, .. } | ClientOp::PutIf { value, .. } => *value = new,
+                _ => return None,
+            },
+            (Command::Invoke(request), Revision::Node(name)) => {
+                request.via = Some(self.number_of(&name))
+            }
+            (command, Revision::Node(name)) => *command.only_node_mut()? = self.number_of(&name),
+            (Command::Wait(length), Revision::Length(new)) => *length = new,
+            (Command::Link(rule), Revision::Length(new)) => rule.effect = LinkEffect::Delay(new),
+            (Command::Skew(_, offset_us), Revision::Offset(new)) => *offset_us = new,
+            _ => return None,
+        }
+        if command != *self.command {
+            self.origin.was_hindered &= command.request().is_some();
+            self.command = Rc::new(command);
+        }
+        Some(())
+    }
+}
+
+impl Story {
+    /// Removes a step. The steps about one message go together, or it would stay held.
+    pub fn remove(&mut self, id: StepId) -> Option<()> {
+        let removed = self.steps.remove(self.index_of(id)?);
+        if let Some(target) = removed.target() {
+            self.steps.retain(|it| it.target().is_none_or(|it| !it.is_same(target)));
+        }
+        Some(())
+    }
+
+    /// Keeps the first `count` steps.
+    pub fn truncate(&mut self, count: usize) {
+        self.steps.truncate(count);
+        self.end.start = Start::WHEN_QUIET;
+    }
+
+    pub fn shift(&mut self, id: StepId, direction: Direction) -> Option<()> {
+        let at = self.index_of(id)?;
+        let other = match direction {
+            Direction::Earlier => at.checked_sub(1)?,
+            Direction::Later => Some(at + 1).filter(|it| *it < self.steps.len())?,
+        };
+        self.steps.swap(at, other);
+        Some(())
+    }
+
+    pub fn retime(&mut self, id: StepId, timing: Timing) -> Option<()> {
+        let at = self.index_of(id)?;
+        if self.steps[at].timing()? == timing {
+            return Some(());
+        }
+        self.steps[at].start = match timing {
+            Timing::WhenQuiet => Start::WHEN_QUIET,
+            Timing::RightAfter => Start::After { overlaps: Rc::default(), gap: SimDuration::ZERO },
+            Timing::During(gap) => {
+                Start::After { overlaps: self.steps[..at].iter().map(|it| it.id).collect(), gap }
+            }
+        };
+        Some(())
+    }
+
+    fn insert(&mut self, at: usize, command: Command, origin: Origin, start: Start) {
+        let id = self.new_id();
+        self.steps.insert(at, Step { id, command: Rc::new(command), origin, start });
+    }
+
+    /// Gives a client's clock one offset from the start. `first` is the run's first world.
+    pub fn set_clock(&mut self, first: &World, client: ClientId, offset_us: i64) {
+        let name = first.names().client(client);
+        self.steps.retain(|step| {
+            !matches!(*step.command, Command::Skew(Endpoint::Client(it), _) if step.origin.names.client(it) == name)
+        });
+        if offset_us != 0 {
+            let origin = Recorder::of_script(self.preset).plain_origin(first, SimTime::ZERO);
+            self.insert(
+                0,
+                Command::Skew(Endpoint::Client(client), offset_us),
+                origin,
+                Start::WHEN_QUIET,
+            );
+        }
+    }
+}
+
+impl Target {
+    fn is_same(&self, other: &Self) -> bool {
+        let name = |it: &Self| {
+            let Flight { id, envelope, .. } = &*it.flight;
+            // The request tells a message apart in any run, but the ID only in one.
+            let id = it.request.is_none().then_some(*id);
+            (id, it.request, envelope.from, envelope.to, envelope.message.kind())
+        };
+        name(self) == name(other)
+    }
+}
+
+/// These edits depend on how the story played in `run`. They leave `self` as it is, and return the new story.
+impl PlayedStory {
+    /// Returns how many steps lie before the point at which `commands` commands are done.
+    pub fn steps_before(&self, commands: usize) -> usize {
+        let is_done = |(step, played): (&Step, &super::PlayedStep)| {
+            step.target().is_none() && played.command.is_some_and(|it| it < commands)
+        };
+        let last =
+            self.story.steps.iter().zip(&self.steps).rposition(is_done).map_or(0, |it| it + 1);
+        let messages =
+            self.steps[last..].iter().take_while(|it| it.command.is_some_and(|it| it < commands));
+        last + messages.count()
+    }
+
+    pub fn revised(&self, run: &History, id: StepId, revision: Revision) -> Option<Story> {
+        let (mut story, at) = (self.story.clone(), self.story.index_of(id)?);
+        let step = &mut story.steps[at];
+        // The user has typed the cart that this run should put.
+        if let (Revision::Value(typed), Some(command)) = (&revision, self.steps[at].command) {
+            let logged = &run.commands()[command];
+            let mut put = logged.command.request()?.clone();
+            if let ClientOp::Put { value, .. } | ClientOp::PutIf { value, .. } = &mut put.operation
+                && std::mem::replace(value, typed.clone()) == *typed
+            {
+                return Some(story);
+            }
+            let cart =
+                carts::before(&put, &Ledger::of(run.whole_trace()), &run.world_at(logged.after));
+            step.origin.basis = cart.map_or(Basis::Nothing, Basis::Cart);
+        }
+        step.revise(revision)?;
+        Some(story)
+    }
+
+    /// Inserts the last command of `past`, a copy of the run that went on differently, as the step at `at`.
+    pub fn with_last_of(&self, past: &History, at: usize) -> Option<(Story, StepId)> {
+        let (mut story, index) = (self.story.clone(), past.commands().len().checked_sub(1)?);
+        let (mut step, _) = Recorder::after(self, past, index).record(past, index, story.new_id());
+        // The idle time so far belongs to the next step.
+        if let Start::Quiet(_) = step.start {
+            step.start = Start::WHEN_QUIET;
+        }
+        let id = step.id;
+        story.steps.insert(at, step);
+        Some((story, id))
+    }
+
+    /// Drops or delays a message, in place of whatever was done to it before.
+    pub fn with_message(&self, run: &History, journey: &Journey<'_>, fate: &Fate) -> Option<Story> {
+        let (mut story, id, catch) = (self.story.clone(), journey.flight.id, journey.catch(run)?);
+        let done = |cursor: Cursor| run.commands().partition_point(|it| it.after < cursor);
+        let recorder = Recorder::after(self, run, done(catch.cursor));
+        let world = run.world_at(catch.cursor);
+        let target = recorder.target(run, world.in_hand(id)?);
+        let origin = |target| Origin {
+            basis: Basis::Message(target),
+            ..recorder.plain_origin(&world, catch.at)
+        };
+        if let Fate::After(event, milestone) = fate {
+            let then = run.world_with_events(event + 1);
+            let done = done(Cursor(then.steps()));
+            let later = Recorder::after(self, run, done);
+            let start = match milestone {
+                Milestone::Arrival(racer) => Start::Behind(later.target(run, racer)),
+                _ if then.is_manual() => Start::Scheduled {
+                    overlaps: later.overlaps(&then),
+                    distance: SimDuration::ZERO,
+                },
+                _ => Start::After { overlaps: later.overlaps(&then), gap: SimDuration::ZERO },
+            };
+            let held = origin(Target { can_catch_early: false, ..target.clone() });
+            story.insert(self.steps_before(done), Command::Deliver(id), held, start);
+        }
+        let command = match fate {
+            Fate::Dropped => Some(Command::Drop(id)),
+            // Manual delivery holds it anyway, and its files have no such step.
+            Fate::After(..) => (!world.is_manual()).then_some(Command::Handle(id, Handling::Hold)),
+        };
+        if let Some(command) = command {
+            let start = Start::Timed(recorder.since_previous(catch.at));
+            story.insert(self.steps_before(done(catch.cursor)), command, origin(target), start);
+        }
+        let is_overruled = |step: &Step| {
+            let command = self.step(step.id).and_then(|it| it.command);
+            command.is_some_and(|it| run.commands()[it].command.message() == Some(id))
+        };
+        story.steps.retain(|step| !is_overruled(step));
+        Some(story)
+    }
+}

@@ -1,0 +1,245 @@
+//! Plays a story. A step that came after a client's reply still waits for that reply, so that a slower quorum doesn't
+//! turn "then" into "meanwhile".
+
+use super::cast::Cast;
+use super::steer::Steering;
+use super::timing::{Aftermath, REPLY_WAIT, Settling, Start, WAIT_STEPS_MAX, last_reply, pending};
+use super::{Basis, Hindrance, PlayedStep, PlayedStory, Step, StepId, Story, WhatIf, carts};
+use crate::dynamo::ids::OpId;
+use crate::sim::command::{ClientOp, Command, Seed};
+use crate::sim::history::History;
+use crate::sim::ledger::Ledger;
+use crate::sim::port::Port;
+use crate::sim::world::World;
+use crate::time::{SimDuration, SimTime};
+
+/// How long a script's end waits for repairs and transfers, which a dead node can hold up for good.
+const IDLE_WAIT: SimDuration = SimDuration::from_ms(1_000);
+
+pub(super) struct Player<'a> {
+    pub story: &'a Story,
+    pub played: PlayedStory,
+    pub history: History,
+    pub port: Port,
+    pub steering: Steering,
+    /// A scene's what-ifs that have yet to apply.
+    pub waiting: Vec<WhatIf>,
+    /// It can be later than the last event.
+    pub now: SimTime,
+    /// The start of the previous step or cue.
+    pub previous: SimTime,
+    /// The latest wait.
+    wait: Option<StepId>,
+    ledger: Ledger,
+}
+
+impl Story {
+    /// Plays the story from its start, in at most `steps_max` steps of the simulator.
+    pub fn play(&self, steps_max: u64) -> (History, PlayedStory) {
+        let mut setup = self.setup.clone();
+        // An initial value that had a timestamp may now need a clock.
+        let has_seeds = self.steps.iter().any(|it| matches!(*it.command, Command::Seed(_)));
+        if has_seeds && setup.names.actors.iter().all(|it| **it != *Seed::WRITER) {
+            setup.names.actors.push(Seed::WRITER.into());
+        }
+        let mut player = Player {
+            story: self,
+            played: PlayedStory::unplayed(self.clone()),
+            history: History::new(&setup).at_most(steps_max),
+            port: Port::new(self.preset),
+            steering: Steering::of(self),
+            waiting: self.cues.what_ifs.clone(),
+            now: SimTime::ZERO,
+            previous: SimTime::ZERO,
+            wait: None,
+            ledger: Ledger::default(),
+        };
+        player.set_clocks();
+        for index in 0..self.steps.len() {
+            player.pass_cues(index);
+            player.play_step(index);
+        }
+        player.pass_cues(self.steps.len());
+        player.finish();
+        (player.history, player.played)
+    }
+}
+
+impl Player<'_> {
+    fn play_step(&mut self, index: usize) {
+        let step = &self.story.steps[index];
+        self.reach(step);
+        if step.target().is_some() {
+            return self.order(index);
+        }
+        self.previous = self.now;
+        if self.story.cues.overrules(step) {
+            return;
+        }
+        let played = match self.translate(step) {
+            Ok(command) if step.origin.was_hindered => self.act(command, None),
+            Ok(command) => self.attempt(command),
+            Err(hindrance) => PlayedStep { hindrance: Some(hindrance), ..PlayedStep::default() },
+        };
+        self.played.steps[index] = played;
+        self.port.note(step.id, self.now, played.op);
+        if matches!(*step.command, Command::Wait(_)) {
+            self.wait = Some(step.id);
+        }
+        self.note_deviation(&step.command, played.hindrance);
+        self.steer();
+        self.apply_what_ifs();
+    }
+
+    fn translate(&mut self, step: &Step) -> Result<Command, Hindrance> {
+        let command = Cast::new(step, &self.history).command(step)?;
+        let translated =
+            self.port.translate(step, command, (&self.history, self.now), &mut Vec::new());
+        let mut command = translated.map_err(Hindrance::Unfit)?;
+        if let (Command::Invoke(put), Basis::Cart(then)) = (&mut command, &step.origin.basis) {
+            self.ledger.catch_up(self.history.whole_trace());
+            if let Some(now) = carts::before(put, &self.ledger, self.history.world())
+                && let ClientOp::Put { value, .. } | ClientOp::PutIf { value, .. } =
+                    &mut put.operation
+            {
+                carts::rebase(value, then, &now);
+            }
+        }
+        Ok(command)
+    }
+
+    pub fn attempt(&mut self, command: Command) -> PlayedStep {
+        let hindrance = Hindrance::of(&command, self.history.world());
+        self.act(command, hindrance)
+    }
+
+    pub fn act(&mut self, mut command: Command, hindrance: Option<Hindrance>) -> PlayedStep {
+        let world = self.history.world();
+        let skipped = |hindrance| PlayedStep { hindrance, ..PlayedStep::default() };
+        match (&mut command, hindrance) {
+            (Command::Invoke(request), Some(Hindrance::Rerouted { to, .. })) => {
+                request.via = Some(to)
+            }
+            (_, Some(_)) => return skipped(hindrance),
+            (Command::Join(names), None) => names.retain(|it| !world.names().nodes.contains(it)),
+            (_, None) => {}
+        }
+        if !world.has_keys_for(&command) {
+            return skipped(Some(Hindrance::Full));
+        }
+        let (op, index) =
+            (command.takes_op().then(|| world.next_op()), self.history.commands().len());
+        if !self.history.act(self.now, command) {
+            return skipped(Some(Hindrance::Full));
+        }
+        PlayedStep { command: Some(index), op, hindrance }
+    }
+
+    fn reach(&mut self, step: &Step) {
+        match &step.start {
+            Start::Behind(racer) => self.await_arrival(step, racer),
+            start => self.run_to_start(start),
+        }
+    }
+
+    /// Runs to the moment at which a step or a cue starts.
+    pub fn run_to_start(&mut self, start: &Start) {
+        match start {
+            Start::Quiet(gap) => {
+                self.settle();
+                self.run_to(self.now + *gap);
+            }
+            Start::After { overlaps, gap } => {
+                let overlapped = self.await_replies(overlaps);
+                let is_awaited = |op| !overlapped.contains(&op);
+                self.run_to(last_reply(self.history.trace(), self.previous, &is_awaited) + *gap);
+            }
+            Start::Scheduled { overlaps, distance } => {
+                self.time_out_by_hand(overlaps);
+                self.run_to(self.previous + *distance);
+                self.await_replies(overlaps);
+                self.run_to(self.now);
+            }
+            Start::Timed(distance) => self.run_to(self.previous + *distance),
+            Start::Behind(_) => {}
+        }
+    }
+
+    fn requests_of(&self, steps: &[StepId]) -> Vec<OpId> {
+        steps.iter().filter_map(|id| self.port.op(*id)).collect()
+    }
+
+    /// Runs until only the `overlaps` are under way, and returns their requests.
+    fn await_replies(&mut self, overlaps: &[StepId]) -> Vec<OpId> {
+        if let Some(end) = self.history.world().wait_end()
+            && self.wait.is_some_and(|wait| !overlaps.contains(&wait))
+        {
+            self.run_to(end);
+        }
+        let overlapped = self.requests_of(overlaps);
+        let has_replies =
+            |it: &Self| pending(it.history.world()).all(|op| overlapped.contains(&op));
+        self.run_until(self.now + REPLY_WAIT, &has_replies);
+        overlapped
+    }
+
+    /// Manual delivery has no timers, so a request that lacks its message would wait forever.
+    fn time_out_by_hand(&mut self, overlaps: &[StepId]) {
+        if !self.history.world().is_manual() {
+            return;
+        }
+        self.run_to(self.now);
+        let in_time = self.requests_of(overlaps);
+        for op in Vec::from_iter(pending(self.history.world())) {
+            if !in_time.contains(&op) && pending(self.history.world()).any(|it| it == op) {
+                self.history.act(self.now, Command::TimeOut(op));
+                self.steer();
+                self.run_to(self.now);
+            }
+        }
+    }
+
+    fn settle(&mut self) {
+        let settling = Settling::after(self.history.commands());
+        while let Some(look) = settling.next_look(self.history.world(), self.now) {
+            if self.history.next_at().is_none_or(|next| next > look) {
+                self.now = look;
+            } else if !self.step() {
+                break;
+            }
+        }
+    }
+
+    /// Runs the events that are due by a time.
+    pub fn run_to(&mut self, due: SimTime) {
+        let due = due.max(self.now);
+        while self.history.next_at().is_some_and(|next| next <= due) && self.step() {}
+        self.now = due;
+    }
+
+    pub fn run_until(&mut self, last: SimTime, is_done: &dyn Fn(&Self) -> bool) {
+        for _ in 0..WAIT_STEPS_MAX {
+            let is_over = self.history.next_at().is_none_or(|next| next > last);
+            if is_done(self) || is_over || !self.step() {
+                break;
+            }
+        }
+    }
+
+    fn finish(&mut self) {
+        let end = &self.story.end;
+        self.run_to_start(&end.start);
+        match end.aftermath {
+            Aftermath::Nothing => {}
+            Aftermath::Messages => {
+                self.run_until(self.now + IDLE_WAIT, &|it| World::is_quiet(it.history.world()));
+            }
+            Aftermath::Settling => self.settle(),
+        }
+        // A saved run ends with all the events of its last instant.
+        self.run_to(self.now);
+        self.give_up_orders();
+        self.end_cues();
+        (self.played.commands, self.played.ends_at) = (self.history.commands().len(), self.now);
+    }
+}

@@ -1,0 +1,141 @@
+//! When a step starts. The recorder and the player share these rules, so an unchanged story plays exactly as it was.
+
+use super::{Step, StepId, Target};
+use crate::dynamo::ids::OpId;
+use crate::sim::history::{History, Logged};
+use crate::sim::trace::{TraceEvent, TraceKind};
+use crate::sim::world::{RECOVERY_MAX, World};
+use crate::time::{SimDuration, SimTime};
+use std::rc::Rc;
+
+/// How long a step waits for replies. Every preset's time-outs are shorter.
+pub(super) const REPLY_WAIT: SimDuration = SimDuration::from_ms(180_000);
+pub(super) const WAIT_STEPS_MAX: usize = 50_000;
+
+/// "The previous step" is never one about a message, because those follow their message. `overlaps` lists the requests
+/// and waits that the step doesn't wait for.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) enum Start {
+    /// This long after the cluster has settled.
+    Quiet(SimDuration),
+    /// This long after the previous step's start or the last reply, whichever is later.
+    After { overlaps: Rc<[StepId]>, gap: SimDuration },
+    /// This long after the previous step's start, unless replies come later. A script sets its own pace.
+    Scheduled { overlaps: Rc<[StepId]>, distance: SimDuration },
+    /// This long after the previous step's start.
+    Timed(SimDuration),
+    /// When this message has arrived.
+    Behind(Target),
+}
+
+impl Start {
+    pub const WHEN_QUIET: Self = Self::Quiet(SimDuration::ZERO);
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct End {
+    pub start: Start,
+    pub aftermath: Aftermath,
+}
+
+/// What still plays after a story's end.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Aftermath {
+    Nothing,
+    /// The messages on their way, for a moment.
+    Messages,
+    /// Everything until the cluster has settled.
+    Settling,
+}
+
+/// The starts that a user can choose from.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Timing {
+    WhenQuiet,
+    RightAfter,
+    /// Holds the delay after the previous step's start.
+    During(SimDuration),
+}
+
+impl Step {
+    /// Returns `None` if the step follows a message or a script's clock.
+    pub fn timing(&self) -> Option<Timing> {
+        match &self.start {
+            _ if self.target().is_some() => None,
+            Start::Quiet(_) => Some(Timing::WhenQuiet),
+            Start::After { overlaps, .. } if overlaps.is_empty() => Some(Timing::RightAfter),
+            Start::After { gap, .. } => Some(Timing::During(*gap)),
+            Start::Scheduled { .. } | Start::Timed(_) | Start::Behind(_) => None,
+        }
+    }
+}
+
+/// Says how long the page plays on by itself after some commands.
+pub(super) struct Settling {
+    last: SimTime,
+    outage_ended: Option<SimTime>,
+    /// The last command that wasn't a request.
+    disturbed: SimTime,
+}
+
+impl Settling {
+    pub fn after(commands: &[Logged]) -> Self {
+        let last = commands.last().map_or(SimTime::ZERO, |it| it.at);
+        let recent = || commands.iter().rev().take_while(|it| last < it.at + RECOVERY_MAX);
+        let fault = recent().find(|it| it.command.request().is_none());
+        Self {
+            last,
+            outage_ended: recent().find(|it| it.command.ends_outage()).map(|it| it.at),
+            disturbed: fault.map_or(SimTime::ZERO, |it| it.at),
+        }
+    }
+
+    /// Returns the latest time at which to look again, or `None` if the cluster has settled by `now`. A dead node can
+    /// hold up a join for good, so nothing is awaited for ever.
+    pub fn next_look(&self, world: &World, now: SimTime) -> Option<SimTime> {
+        let ahead = |limit: SimTime| Some(limit).filter(|it| now < *it);
+        let reply = || ahead(self.last + REPLY_WAIT).filter(|_| pending(world).next().is_some());
+        let recovery = || {
+            let since = self.outage_ended?;
+            let limit = ahead(since + RECOVERY_MAX)?;
+            (world.may_wait_for_recovery() && world.is_recovering(since, now))
+                .then(|| world.next_trial(now).map_or(limit, |trial| trial.min(limit)))
+        };
+        let work = || ahead(self.last + RECOVERY_MAX).filter(|_| !world.is_quiet());
+        let news = || ahead(self.disturbed + RECOVERY_MAX).filter(|_| world.is_spreading());
+        world.wait_end().or_else(reply).or_else(recovery).or_else(work).or_else(news)
+    }
+}
+
+/// Returns when the last wait or awaited request ended, or `previous` if that's later.
+pub(super) fn last_reply(
+    trace: &[TraceEvent],
+    previous: SimTime,
+    is_awaited: &dyn Fn(OpId) -> bool,
+) -> SimTime {
+    let ends = |event: &&TraceEvent| match &event.kind {
+        TraceKind::Answered(_, reply, true) => is_awaited(reply.op),
+        TraceKind::GaveUp(_, op, _) => is_awaited(*op),
+        TraceKind::Waited(_) => true,
+        _ => false,
+    };
+    trace.iter().rev().take_while(|it| it.at > previous).find(ends).map_or(previous, |it| it.at)
+}
+
+/// Lists the requests that the named clients wait for.
+pub(super) fn pending(world: &World) -> impl Iterator<Item = OpId> {
+    world.clients().iter().flat_map(|client| client.pending.keys().copied())
+}
+
+/// Continues a run past its live edge until no client waits.
+pub(crate) fn with_replies(mut run: History) -> History {
+    run.seek(run.edge());
+    let last = run.world().now() + REPLY_WAIT;
+    for _ in 0..WAIT_STEPS_MAX {
+        let is_over = run.next_at().is_none_or(|next| next > last);
+        if pending(run.world()).next().is_none() || is_over || !run.step() {
+            break;
+        }
+    }
+    run
+}

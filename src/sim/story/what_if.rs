@@ -1,0 +1,207 @@
+//! A scene's cues, and the lecturer's changes that apply before them.
+
+use super::play::Player;
+use super::timing::{Start, WAIT_STEPS_MAX};
+use super::{Hindrance, Step, Stop, Story};
+use crate::dynamo::ids::Endpoint;
+use crate::sim::command::Command;
+use crate::sim::history::{History, Logged};
+use crate::sim::world::RECOVERY_MAX;
+use std::rc::Rc;
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Cues {
+    /// The last one is the scene's end.
+    pub(super) all: Vec<Cue>,
+    pub(super) what_ifs: Vec<WhatIf>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Cue {
+    pub steps_before: usize,
+    pub start: Start,
+}
+
+/// A lecturer's command.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct WhatIf {
+    /// The index of the cue before which it's due.
+    cue: usize,
+    command: Rc<Command>,
+    /// It waits until this many nodes exist, because it may name one that joins later.
+    nodes: usize,
+}
+
+/// A scene's step or a what-if that couldn't be done as written.
+#[derive(Clone, Debug)]
+pub(crate) struct Deviation {
+    /// The index of the last stop before it.
+    pub stop: usize,
+    pub command: Rc<Command>,
+    pub hindrance: Hindrance,
+}
+
+impl WhatIf {
+    /// Returns false for requests, and for commands that belong to one moment or message.
+    pub fn can_be(command: &Command) -> bool {
+        use Command::{
+            Deliver, Drop, Finish, Handle, HoldAll, Invoke, ReleaseAll, Restore, TimeOut, Wait,
+        };
+        !matches!(
+            command,
+            Invoke(_)
+                | Deliver(_)
+                | Drop(_)
+                | Handle(..)
+                | TimeOut(_)
+                | Finish(_)
+                | Restore(_)
+                | HoldAll
+                | ReleaseAll
+                | Wait(_)
+        )
+    }
+
+    fn new(cue: usize, run: &History, logged: &Logged) -> Self {
+        let all = run.world_at(logged.after).hosts().len();
+        let nodes = match &*logged.command {
+            Command::Crash(nodes)
+            | Command::Kill(nodes)
+            | Command::Restart(nodes)
+            | Command::Pause(nodes)
+            | Command::Resume(nodes) => {
+                nodes.iter().map(|node| usize::from(node.0) + 1).max().unwrap_or(0)
+            }
+            Command::Set(policy) => all.min(policy.quorum.n.into()),
+            Command::Skew(Endpoint::Node(node), _) => usize::from(node.0) + 1,
+            Command::Network(_) | Command::Traffic(_) | Command::Skew(..) => 0,
+            _ => all,
+        };
+        Self { cue, command: Rc::clone(&logged.command), nodes }
+    }
+
+    /// Returns the clock that this sets. It holds for the whole run, because a timestamp outlives the clock that
+    /// gave it.
+    fn clock(&self) -> Option<Endpoint> {
+        if let Command::Skew(clock, _) = *self.command { Some(clock) } else { None }
+    }
+
+    /// Returns true if the other one would never take effect. A policy replaces the whole of the one before it.
+    fn overrides(&self, other: &Self) -> bool {
+        (self.cue, self.nodes) == (other.cue, other.nodes)
+            && matches!((&*self.command, &*other.command), (Command::Set(_), Command::Set(_)))
+    }
+}
+
+impl Cues {
+    pub(super) fn overrules(&self, step: &Step) -> bool {
+        matches!(*step.command, Command::Skew(clock, _) if self.what_ifs.iter().any(|it| it.clock() == Some(clock)))
+    }
+}
+
+impl Story {
+    /// Adds these commands of `run` before a cue. Earlier what-ifs hold from there too.
+    pub fn add_what_ifs(&mut self, cue: usize, run: &History, commands: &[Logged]) {
+        let all = &mut self.cues.what_ifs;
+        all.iter_mut().for_each(|it| it.cue = it.cue.min(cue));
+        for logged in commands.iter().filter(|it| WhatIf::can_be(&it.command)) {
+            let new = WhatIf::new(cue, run, logged);
+            all.pop_if(|last| new.overrides(last));
+            all.push(new);
+        }
+    }
+
+    /// Lists the clocks that what-ifs set.
+    pub fn what_if_clocks(&self) -> Vec<Endpoint> {
+        self.cues.what_ifs.iter().filter_map(WhatIf::clock).collect()
+    }
+}
+
+impl Player<'_> {
+    /// Sets the what-ifs' clocks before anything else happens, unless their node joins later.
+    pub fn set_clocks(&mut self) {
+        let nodes = self.history.world().hosts().len();
+        let is_due = |it: &mut WhatIf| it.clock().is_some() && it.nodes <= nodes;
+        for what_if in self.waiting.extract_if(.., is_due) {
+            self.history.act(self.now, Command::clone(&what_if.command));
+        }
+    }
+
+    /// Runs to each cue that comes after this many steps.
+    pub fn pass_cues(&mut self, steps: usize) {
+        for cue in self.story.cues.all.iter().filter(|it| it.steps_before == steps) {
+            self.run_to_start(&cue.start);
+            self.previous = self.now;
+            self.apply_due(self.played.stops.len());
+            self.played.stops.push(Stop { at: self.now, cursor: self.history.cursor() });
+        }
+    }
+
+    /// Applies the what-ifs that were waiting for a node to join.
+    pub fn apply_what_ifs(&mut self) {
+        if let Some(cue) = self.played.stops.len().checked_sub(1) {
+            self.apply_due(cue);
+        }
+    }
+
+    fn apply_due(&mut self, cue: usize) {
+        while self
+            .waiting
+            .first()
+            .is_some_and(|it| it.cue <= cue && it.nodes <= self.history.world().hosts().len())
+        {
+            let command = self.waiting.remove(0).command;
+            let played = match *command {
+                Command::Set(_) => self.act(Command::clone(&command), None),
+                _ => self.attempt(Command::clone(&command)),
+            };
+            match played.hindrance {
+                Some(hindrance) => {
+                    self.played.deviations.push(Deviation { stop: cue, command, hindrance })
+                }
+                None if command.ends_outage() => self.recover(),
+                None => {}
+            }
+        }
+    }
+
+    pub fn note_deviation(&mut self, command: &Rc<Command>, hindrance: Option<Hindrance>) {
+        // A setting that a what-if has made already needs no remark.
+        let is_news =
+            |it: &Hindrance| *it != Hindrance::Done || !matches!(**command, Command::Set(_));
+        if let Some((stop, hindrance)) =
+            self.played.stops.len().checked_sub(1).zip(hindrance.filter(is_news))
+        {
+            self.played.deviations.push(Deviation { stop, command: Rc::clone(command), hindrance });
+        }
+    }
+
+    /// Lets time pass until the cluster has recovered from the outage that has just ended.
+    fn recover(&mut self) {
+        let (since, limit) = (self.now, self.now + RECOVERY_MAX);
+        for _ in 0..WAIT_STEPS_MAX {
+            let world = self.history.world();
+            if !(world.may_wait_for_recovery() && world.is_recovering(since, self.now))
+                || self.now >= limit
+            {
+                break;
+            }
+            let look = world.next_trial(self.now).map_or(limit, |trial| trial.min(limit));
+            if self.history.next_at().is_none_or(|next| next > look) {
+                self.now = look;
+            } else if !self.step() {
+                break;
+            }
+        }
+        self.played.recovery = self.played.recovery + self.now.since(since);
+        self.previous = self.now;
+    }
+
+    /// Moves the last stop to the run's end.
+    pub fn end_cues(&mut self) {
+        let end = Stop::at_edge(&self.history);
+        self.played.stops.pop();
+        self.played.stops.iter_mut().for_each(|stop| *stop = end.min(*stop));
+        self.played.stops.push(end);
+    }
+}

@@ -1,0 +1,229 @@
+//! The Setup panel, and the words for what a setting changed.
+
+use super::{count_choice, knob, knob_value, network_preset, preset, quorum_count_name};
+use crate::dynamo::policy::{Knob, KnobValue, Policy, QuorumCount, QuorumMode, System, Topology};
+use crate::dynamo::quorum::level::Level;
+use crate::scene::CountRow;
+use crate::sim::ledger::Resolution;
+use crate::sim::network_preset::NetworkPreset;
+use crate::sim::setup::Setup;
+use crate::text::log;
+use crate::time::SimDuration;
+
+pub(crate) const TITLE: &str = "Setup";
+pub(crate) const FROM_START: &str = "from the start";
+pub(crate) const FROM_NOW: &str = "from now on";
+pub(crate) const REPLAYS: &str = "A change here replays your steps.";
+pub(crate) const CANNOT_REPLAY: &str =
+    "Settings hold from now on. Another system or cluster starts a new run.";
+pub(crate) const NEW_RUN: &str = "starts a new run";
+pub(crate) const EXPLAIN: &str = "Explain";
+pub(crate) const NODES: &str = "Nodes";
+pub(crate) const TOKENS: &str = "Tokens for each";
+pub(crate) const ANSWERS: &str = "W, R";
+pub(crate) const VALUES: &str = "Values";
+pub(crate) const CLOCKS: &str = "Clocks";
+pub(crate) const CORRECT_CLOCKS: &str = "all correct";
+pub(crate) const ANTI_ENTROPY: &str = "Anti-entropy";
+pub(crate) const NETWORK: &str = "Network";
+pub(crate) const NAMES: &str = "Names, racks and your own ring";
+pub(crate) const MORE_RULES: &str = "More rules";
+pub(crate) const NODES_ABOUT: &str =
+    "The machines in the cluster. A node can also join or leave as a step.";
+pub(crate) const TOKENS_ABOUT: &str =
+    "A node's places on the ring (virtual nodes). More of them spread keys more evenly.";
+pub(crate) const N_ABOUT: &str = "How many nodes store each key.";
+pub(crate) const ANSWERS_ABOUT: &str = "How many replicas must answer a put (W) and a get (R).";
+pub(crate) const VALUES_ABOUT: &str =
+    "Carts can be merged. Numbers are simpler: each put replaces the last.";
+pub(crate) const CLOCKS_ABOUT: &str = "A client with a fast clock wins, even against later writes.";
+pub(crate) const SIDE_BY_SIDE: &str = "Side by side";
+pub(crate) const FROM_THE_START: &str = "From the start";
+pub(crate) const ONLY_FROM_NOW: &str = "Only from now on";
+pub(crate) const SIDES: [&str; 2] = ["Before", "Now"];
+pub(crate) const SIDES_TITLE: &str = "Before and after your change";
+/// Begins a sentence about the run as it was.
+pub(crate) const BEFORE: &str = "Before this change";
+
+/// Labels a stepper's button, apart from the bar's.
+pub(crate) fn stepper(name: &str, is_up: bool) -> String {
+    format!("{name} in Setup: one {}", if is_up { "more" } else { "fewer" })
+}
+
+pub(crate) fn count(letter: &str, count: u8) -> String {
+    format!("{letter} = {count}")
+}
+
+pub(crate) fn fast_clock(client: &str) -> String {
+    format!("{client}'s runs fast")
+}
+
+pub(crate) fn network(own: Option<NetworkPreset>) -> String {
+    own.map_or("custom", |it| network_preset(it).0).to_ascii_lowercase()
+}
+
+/// Writes a wait as its menu does.
+pub(crate) fn length(length: SimDuration) -> String {
+    let usual = super::WAITS.iter().find(|it| it.0 == length);
+    usual.map_or_else(|| log::length(length), |it| it.1.to_owned())
+}
+
+/// Returns the named level that a number of answers stands for among `n` replicas.
+pub(crate) fn named_level(level: Level, n: u8) -> Level {
+    let named = [Level::Quorum, Level::One, Level::All].into_iter();
+    let is_number = matches!(level, Level::Count(_));
+    named.filter(|_| is_number).find(|it| it.of(n) == level.of(n)).unwrap_or(level)
+}
+
+/// Returns the places of the levels that a menu of names lists, and of the chosen one. Levels that repeat ONE, QUORUM
+/// or ALL are left out.
+pub(crate) fn listed_levels(row: &CountRow, n: u8) -> (Vec<usize>, usize) {
+    let chosen = row.level.map(|it| named_level(it, n));
+    let is_listed = |level: &Option<Level>| match *level {
+        level if level == chosen => true,
+        Some(Level::Count(_)) => false,
+        Some(it @ (Level::Two | Level::Three)) => it.of(n) < n && it.of(n) != Level::Quorum.of(n),
+        _ => true,
+    };
+    let places = || 0..row.choices.len();
+    (
+        places().filter(|it| is_listed(&row.choices[*it])).collect(),
+        places().find(|it| row.choices[*it] == chosen).unwrap_or(0),
+    )
+}
+
+fn nodes(count: usize) -> String {
+    format!("{count} node{}", if count == 1 { "" } else { "s" })
+}
+
+/// Returns the two lines above the steps.
+pub(crate) fn summary(
+    name: &str,
+    node_count: usize,
+    policy: &Policy,
+    has_levels: bool,
+) -> [String; 2] {
+    let quorum = policy.quorum;
+    let [w, r] = [quorum.w, quorum.r].map(|level| match has_levels {
+        true => count_choice(Some(named_level(level, quorum.n))).to_ascii_uppercase(),
+        false => count_choice(Some(level)).into_owned(),
+    });
+    let answers =
+        if has_levels && w == r { w } else { format!("W\u{a0}=\u{a0}{w}, R\u{a0}=\u{a0}{r}") };
+    let rule = match (Resolution::of_policy(policy), policy.effective_mode()) {
+        (Resolution::Timestamp, _) => ", last write wins",
+        (_, Some(QuorumMode::Sloppy)) => ", sloppy",
+        (_, Some(QuorumMode::Strict)) if policy.topology != Topology::SingleLeader => ", strict",
+        _ => "",
+    };
+    [
+        format!("{}, {}", preset(name).0, nodes(node_count)),
+        format!("N\u{a0}=\u{a0}{}, {answers}{rule}", quorum.n),
+    ]
+}
+
+/// Returns the value that switches off one of Setup's switches.
+pub(crate) const fn off(knob: Knob) -> KnobValue {
+    match knob {
+        Knob::ReadRepair => KnobValue::Word("none"),
+        Knob::AntiEntropy | Knob::Gossip => KnobValue::Duration(None),
+        _ => KnobValue::Flag(false),
+    }
+}
+
+fn rule(changed: Knob, before: KnobValue, now: KnobValue) -> String {
+    let name = match changed {
+        Knob::ReadRepair => "read repair",
+        Knob::HintedHandoff => "hinted handoff",
+        Knob::AntiEntropy => "anti-entropy",
+        Knob::Gossip => "gossip",
+        Knob::Versioning => return knob_value(changed, now).into_owned(),
+        Knob::QuorumMode => return format!("{} quorums", knob_value(changed, now)),
+        _ => return format!("“{}: {}”", knob(changed).0, knob_value(changed, now)),
+    };
+    match (before == off(changed), now == off(changed)) {
+        (_, true) => format!("no {name}"),
+        (true, _) => name.to_owned(),
+        _ => format!("“{}”", log::rule(changed, now)),
+    }
+}
+
+/// Names the settings of `after` that `before` doesn't have.
+pub(crate) fn changes(before: &Policy, after: &Policy) -> String {
+    let mut all = Vec::new();
+    all.extend(
+        (before.quorum.n != after.quorum.n).then(|| format!("N\u{a0}=\u{a0}{}", after.quorum.n)),
+    );
+    for count in
+        QuorumCount::ALL.into_iter().filter(|it| it.level(before.quorum) != it.level(after.quorum))
+    {
+        let level = count.level(after.quorum);
+        let text = if level.is_some() {
+            count_choice(level).to_ascii_uppercase()
+        } else {
+            count_choice(level).into_owned()
+        };
+        all.push(format!("{}\u{a0}=\u{a0}{text}", quorum_count_name(count).0));
+    }
+    let knobs = Knob::ALL.iter().filter(|it| it.value(before) != it.value(after));
+    all.extend(knobs.map(|it| rule(*it, it.value(before), it.value(after))));
+    all.extend((before.capacity != after.capacity).then(|| "another capacity".to_owned()));
+    match all.len() {
+        0 => "the same rules".to_owned(),
+        1..=4 => all.join(", "),
+        count => format!("{count} other settings"),
+    }
+}
+
+/// Names what sets a setup apart from the one before it, as in "R = 2" or "Cassandra".
+pub(crate) fn difference((old_name, old): (&str, &Setup), (name, new): (&str, &Setup)) -> String {
+    let (before, after) = (&old.names, &new.names);
+    match () {
+        () if System::named(old_name) != System::named(name) => preset(name).0.to_owned(),
+        () if before.nodes.len() != after.nodes.len() => nodes(after.nodes.len()),
+        () if old.policy.virtual_nodes != new.policy.virtual_nodes => {
+            let tokens = new.policy.virtual_nodes;
+            format!("{tokens} token{} for each node", if tokens == 1 { "" } else { "s" })
+        }
+        () if old.network != new.network => {
+            format!("the {} network", network(new.network.as_ref().and_then(NetworkPreset::of)))
+        }
+        () if old.policy != new.policy => changes(&old.policy, &new.policy),
+        () if old.seed != new.seed => format!("seed {}", new.seed),
+        () if (&before.nodes, &before.clients) != (&after.nodes, &after.clients) => {
+            "other names".to_owned()
+        }
+        () => "another ring".to_owned(),
+    }
+}
+
+/// Begins the line about a replay. A sentence about the run as it was follows.
+pub(crate) fn replayed(difference: &str) -> String {
+    format!("Replayed with {difference}. Before")
+}
+
+pub(crate) fn from_now_on(changes: &str) -> String {
+    format!("From now on: {changes}.")
+}
+
+pub(crate) fn clock_change(client: Option<&str>) -> String {
+    client.map_or_else(|| "correct clocks".to_owned(), |name| format!("{name}'s fast clock"))
+}
+
+/// Names an edit for Undo and for its branch.
+pub(crate) fn edit_of(kind: &str, step: &str) -> String {
+    format!("the {kind} of {step}")
+}
+
+pub(crate) const REMOVAL: &str = "removal";
+pub(crate) const MOVE: &str = "move";
+pub(crate) const CHANGE: &str = "change";
+pub(crate) const LATER_STEPS: &str = "the later steps";
+
+pub(crate) fn with(step: &str) -> String {
+    format!("With {step}")
+}
+
+pub(crate) fn without(step: &str) -> String {
+    format!("Without {step}")
+}

@@ -1,0 +1,209 @@
+//! The side column. It shows one panel, and every other one leads back to the steps.
+
+use crate::app::Panel;
+use crate::scene::{Action, Knob, NodeState, Scene, StageView};
+use crate::text::page;
+use crate::ui::app::App;
+use crate::ui::components::{
+    Actions, BarForm, ChangeOffers, ClockForm, CompareButton, CompareCard, Delays, DiskRestore,
+    Exit, KeysCard, KnobList, LinkRules, LoadCard, MessageInspector, NetworkPresets, NodeInspector,
+    OwnClocks, OwnHistory, OwnRing, PartitionCard, PlacesCard, RepairCard, ReplayOn, ReplicasCard,
+    RequestCard, Setup, ShopCard, Side, Steps, WaitingList, WatchButton, WhyCard,
+    own_history_button,
+};
+use crate::ui::folds::Fold;
+use strum::{IntoStaticStr, VariantArray};
+use yew::prelude::*;
+
+#[derive(Clone, Copy, PartialEq, Eq, IntoStaticStr)]
+#[strum(serialize_all = "kebab-case")]
+pub(in crate::ui::app) enum Column {
+    Steps,
+    Why,
+    Message,
+    Node,
+    Client,
+    Setup,
+    Actions,
+    Compare,
+    OwnRing,
+    OwnClocks,
+    OwnHistory,
+    Request,
+    Key,
+    Log,
+}
+
+impl App {
+    pub(in crate::ui::app) fn column(&self, scene: &Scene) -> Column {
+        match self.model.panel() {
+            _ if self.model.why().is_some() => Column::Why,
+            _ if scene.message.is_some() => Column::Message,
+            _ if scene.node.is_some() => Column::Node,
+            Panel::Client(_) => Column::Client,
+            Panel::Rules => Column::Setup,
+            Panel::Network => Column::Actions,
+            Panel::Compare => Column::Compare,
+            Panel::OwnRing => Column::OwnRing,
+            Panel::OwnClocks => Column::OwnClocks,
+            Panel::OwnHistory => Column::OwnHistory,
+            // The request's panel would give a scene's answer away.
+            Panel::Home | Panel::Cards
+                if self.unfolded.has(Fold::Request) && self.model.demo_question().is_none() =>
+            {
+                Column::Request
+            }
+            Panel::Home | Panel::Cards if self.unfolded.has(Fold::Replicas) => Column::Key,
+            Panel::Home | Panel::Cards if self.unfolded.has(Fold::Log) => Column::Log,
+            Panel::Home | Panel::Cards => Column::Steps,
+        }
+    }
+
+    pub(super) fn side(&self, scene: &Scene, column: Column) -> Html {
+        let content = match column {
+            Column::Steps => self.steps(scene),
+            Column::Why => {
+                self.model.why().map(|panel| html! { <WhyCard {panel} /> }).unwrap_or_default()
+            }
+            Column::Message => html! { <MessageInspector panel={scene.message.clone()} /> },
+            Column::Node => html! {
+                <NodeInspector panel={scene.node.clone()} prompts={scene.node.as_ref().map(|node| self.model.prompts(node.id)).unwrap_or_default()}
+                    is_partitioned={scene.stage.is_partitioned} presents={self.presents} on_close={&self.callbacks.on_node_close} />
+            },
+            Column::Client => self.client_panel(scene),
+            Column::Setup => self.setup(),
+            Column::Actions => self.actions(scene),
+            Column::Compare => html! { <CompareCard panel={self.model.compare_panel()} /> },
+            Column::OwnRing => html! { <OwnRing card={self.model.own_ring()} /> },
+            Column::OwnClocks => html! { <OwnClocks form={self.model.own_clocks().clone()} /> },
+            Column::OwnHistory => self
+                .model
+                .own_history()
+                .map(|form| html! { <OwnHistory form={form.clone()} /> })
+                .unwrap_or_default(),
+            Column::Request => html! { <RequestCard panel={scene.request.clone()} /> },
+            Column::Key => html! { <ReplicasCard panel={scene.replicas.clone()} /> },
+            Column::Log => self.event_log(scene),
+        };
+        let has_steps = !self.presents || self.unfolded.has(Fold::Details);
+        let exit = match column {
+            // These have a button of their own.
+            Column::Why | Column::Message | Column::Node | Column::OwnHistory => None,
+            Column::Steps => self.presents.then_some(Exit::Close),
+            _ => Some(if has_steps { Exit::ToSteps } else { Exit::Close }),
+        };
+        let offers = self.model.change_line().filter(|_| {
+            self.bar_form() == BarForm::Phone && matches!(column, Column::Steps | Column::Setup)
+        });
+        html! {
+            <Side name={<&str>::from(column)} {exit} on_exit={&self.callbacks.on_exit}>
+                <div class="cards">{ for offers.map(|line| html! { <ChangeOffers {line} /> }) }</div>
+                <div key={<&str>::from(column)} class="cards">{ content }</div>
+            </Side>
+        }
+    }
+
+    /// A view's own controls stand above the steps.
+    fn steps(&self, scene: &Scene) -> Html {
+        let places = &scene.stage.drawing.place_buttons;
+        let offers_own_history = scene.stage.view == StageView::History && !self.presents;
+        let callbacks = &self.callbacks;
+        html! {
+            <>
+                <div class="cards">{ for offers_own_history.then(|| own_history_button(&callbacks.link)) }</div>
+                <div class="cards">{ for Self::shows_keys(scene).then(|| self.view_card(scene)) }</div>
+                <div class="cards">{ for (!places.is_empty()).then(|| html! { <PlacesCard buttons={places.clone()} /> }) }</div>
+                <div class="cards">{ for self.shop_card(scene) }</div>
+                <div class="cards">{ for (!self.presents).then(|| html! { <WaitingList flights={scene.stage.flights.clone()} holds_all={scene.network.is_yours} /> }) }</div>
+                <Steps list={self.model.step_list()} setup={self.model.setup_panel()} on_panel={&callbacks.on_panel} on_point={&callbacks.on_point} />
+                <div class="cards">{ for self.invitation_to_change(scene) }</div>
+            </>
+        }
+    }
+
+    fn setup(&self) -> Html {
+        let panel = self.model.setup_panel();
+        // Such a run can't be edited, but it can be compared.
+        let replay =
+            panel.lock.map(|_| html! { <ReplayOn presets={self.model.other_systems()} /> });
+        html! { <Setup {panel}>{ replay.unwrap_or_default() }</Setup> }
+    }
+
+    fn actions(&self, scene: &Scene) -> Html {
+        let offers =
+            Vec::from_iter(Action::VARIANTS.iter().map(|it| (*it, self.model.offered(*it))));
+        html! {
+            <Actions {offers} open={self.action} on_open={&self.callbacks.on_action} on_panel={&self.callbacks.on_panel}>
+                { self.action.map(|it| self.action_form(it, scene)).unwrap_or_default() }
+            </Actions>
+        }
+    }
+
+    fn action_form(&self, action: Action, scene: &Scene) -> Html {
+        let callbacks = &self.callbacks;
+        match action {
+            Action::Restore => {
+                let down = scene.stage.nodes.iter().filter(|it| it.state == NodeState::Down);
+                down.map(|node| html! { <div key={node.id}><b translate="no">{ node.name.clone() }</b><DiskRestore node={node.id} /></div> }).collect()
+            }
+            Action::Clock => html! { <ClockForm clocks={self.model.clocks()} /> },
+            Action::Partition => {
+                html! { <PartitionCard panel={scene.partition.clone()} draft={self.partition_draft.clone()} on_draft={&callbacks.on_partition_draft} /> }
+            }
+            Action::Link | Action::Network if scene.network.weathers.is_empty() => {
+                html! { <p class="steps-note">{ page::labels::MANUAL_NETWORK }</p> }
+            }
+            Action::Link => {
+                html! { <LinkRules panel={scene.network.clone()} draft={self.link_draft.clone()} on_draft={&callbacks.on_link_draft} /> }
+            }
+            Action::Network => {
+                html! { <><NetworkPresets panel={scene.network.clone()} /><Delays panel={scene.network.clone()} /></> }
+            }
+            Action::Messages => Self::flight_list(scene),
+            Action::Rule => {
+                let knobs = Vec::from_iter(Knob::ALL.iter().copied().filter(|it| !it.is_fixed()));
+                html! { <><p class="steps-note">{ page::actions::FROM_NOW_ON }</p><KnobList panel={self.model.system()} {knobs} /></> }
+            }
+            _ => Html::default(),
+        }
+    }
+
+    fn invitation_to_change(&self, scene: &Scene) -> Option<Html> {
+        scene.stage.sequence.as_ref().filter(|it| !it.arrows.is_empty() && !self.presents)?;
+        self.model.change_panel()?;
+        Some(html! { <p class="change-invitation">{ page::change::INVITATION }</p> })
+    }
+
+    fn view_card(&self, scene: &Scene) -> Html {
+        let panel = self.model.keys_panel();
+        let Some(trees) = scene.stage.drawing.trees.clone() else {
+            return html! { <KeysCard {panel} /> };
+        };
+        let shape =
+            self.model.system().knobs.iter().find(|row| row.knob == Knob::MerkleTree).cloned();
+        let left = scene.stage.nodes.get(usize::from(trees.pair[0]));
+        html! {
+            <RepairCard {trees} nodes={scene.coordinators.clone()} {shape} filled={panel.filled}
+                can_compare={left.is_some_and(|node| node.state == NodeState::Up)} has_client={!scene.clients.is_empty()} />
+        }
+    }
+
+    fn shop_card(&self, scene: &Scene) -> Option<Html> {
+        if Self::shows_load(scene) {
+            return Some(html! {
+                <LoadCard panel={self.model.load_panel()}>
+                    <ReplayOn presets={self.model.other_systems()} in_shop=true />
+                    { for scene.strip.as_ref().map(|strip| html! { <WatchButton worst={strip.worst} /> }) }
+                </LoadCard>
+            });
+        }
+        let worst = scene.strip.as_ref()?.worst;
+        Some(html! {
+            <ShopCard panel={self.model.shop_panel()}>
+                <CompareButton />
+                <ReplayOn presets={self.model.other_systems()} in_shop=true />
+                <WatchButton {worst} />
+            </ShopCard>
+        })
+    }
+}

@@ -1,0 +1,114 @@
+//! The list of steps, which is the side column's default panel.
+
+mod editor;
+mod row;
+
+use super::icons::{Icon, icon};
+use crate::app::change::ChangeLine;
+use crate::app::story::StoryMsg;
+use crate::app::{FileMsg, Panel, SetupPanel, StepList, StepRow};
+use crate::scene::Lock;
+use crate::text::page::{labels, setup, steps as words};
+use crate::ui::browser;
+use crate::ui::link::use_link;
+use row::Row;
+use std::ops::Range;
+use std::rc::Rc;
+use web_sys::HtmlElement;
+use yew::prelude::*;
+
+pub(crate) const STEPS_TITLE: &str = "steps-title";
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct StepsProps {
+    pub list: StepList,
+    pub setup: Rc<SetupPanel>,
+    pub on_panel: Callback<Panel>,
+    /// Called with the trace events of the row under the pointer.
+    pub on_point: Callback<Option<Range<u32>>>,
+}
+
+#[component]
+pub(crate) fn Steps(StepsProps { list, setup, on_panel, on_point }: &StepsProps) -> Html {
+    let link = use_link();
+    let rows = use_node_ref();
+    let open = list.open.as_ref().and_then(|open| list.rows.iter().position(|it| it.id == open.id));
+    use_effect_with((rows.clone(), open.or(list.begun.checked_sub(1))), |(rows, at)| {
+        _ = keep_in_sight(rows, *at)
+    });
+    use_effect_with(on_point.clone(), |on_point| {
+        let on_point = on_point.clone();
+        move || on_point.emit(None)
+    });
+    let row = |(at, row): (usize, &Rc<StepRow>)| {
+        html! {
+            <Row key={row.id.0} row={row.clone()} is_ahead={at >= list.begun} is_current={at + 1 == list.begun}
+                is_scripted={list.lock == Some(Lock::Scene)} open={list.open.clone().filter(|it| it.id == row.id)}
+                can_edit={list.lock.is_none()} {on_point} />
+        }
+    };
+    let unlisted = |side: usize| {
+        let count = list.unlisted[side];
+        html! { <p class="steps-note" hidden={count == 0}>{ words::unlisted(count, side == 0) }</p> }
+    };
+    let has_later = list.lock.is_none() && (1..list.rows.len()).contains(&list.begun);
+    let remove_later =
+        link.sends(StoryMsg::RemoveLater).reform(|_: MouseEvent| browser::focus(STEPS_TITLE));
+    let start_over =
+        link.sends(FileMsg::StartOver).reform(|_: MouseEvent| browser::focus(STEPS_TITLE));
+    html! {
+        <section class="steps" aria-labelledby={STEPS_TITLE} data-testid="steps" data-lock={list.lock.map(<&str>::from)}>
+            <div class="panel-head">
+                <h2 id={STEPS_TITLE} tabindex="-1">{ words::TITLE }</h2>
+                <button class="plain-button is-quiet" hidden={list.rows.is_empty()} data-testid="start-over"
+                    onclick={start_over}>{ labels::START_OVER }</button>
+            </div>
+            <button id="open-rules" class="steps-setup" data-testid="open-rules" onclick={on_panel.reform(|_| Panel::Rules)}>
+                <b>{ setup.summary[0].clone() }</b>{ " " }
+                <span class="steps-setup-word">{ setup::TITLE }</span>{ " " }
+                <span>{ setup.summary[1].clone() }</span>
+            </button>
+            { unlisted(0) }
+            <ol ref={rows} class="step-rows" hidden={list.rows.is_empty()}>{ for list.rows.iter().enumerate().map(row) }</ol>
+            { unlisted(1) }
+            <p class="steps-note" hidden={list.lock.is_none()} data-testid="steps-lock">{ list.lock.map(words::lock) }</p>
+            <button id="open-network" class="button steps-add" data-testid="open-network" onclick={on_panel.reform(|_| Panel::Network)}>
+                { icon(Icon::Plus) }{ words::ADD }
+            </button>
+            <button class="plain-button" hidden={!has_later} data-testid="remove-later" onclick={remove_later}>{ words::REMOVE_LATER }</button>
+        </section>
+    }
+}
+
+/// Scrolls only the list. `scrollIntoView` would move a phone's whole page.
+fn keep_in_sight(rows: &NodeRef, at: Option<usize>) -> Option<()> {
+    let (at, list) = (u32::try_from(at?).ok()?, rows.cast::<HtmlElement>()?);
+    let row = list.query_selector(&format!(":scope > :nth-child({})", at + 1)).ok()??;
+    let (top, height) =
+        (wasm_bindgen::JsCast::dyn_ref::<HtmlElement>(&row)?.offset_top(), row.client_height());
+    let least = top + height - list.client_height();
+    list.set_scroll_top(list.scroll_top().max(least).min(top));
+    Some(())
+}
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct ChangeOffersProps {
+    pub line: ChangeLine,
+}
+
+/// Renders the buttons that go with the line about a change.
+#[component]
+pub(crate) fn ChangeOffers(props: &ChangeOffersProps) -> Html {
+    let link = use_link();
+    let button = |(label, msg): &(&'static str, StoryMsg)| {
+        let id = match msg {
+            StoryMsg::SideBySide => SIDE_BY_SIDE,
+            StoryMsg::OnlyFromNow => "only-from-now",
+            _ => "from-the-start",
+        };
+        html! { <key={id}>{ " " }<button {id} class="plain-button" data-testid={id} onclick={link.sends(msg.clone())}>{ *label }</button></> }
+    };
+    html! { <span class="change-offers">{ for props.line.offers.iter().map(button) }</span> }
+}
+
+pub(crate) const SIDE_BY_SIDE: &str = "side-by-side";
