@@ -19,11 +19,11 @@ export const isPlaying = (page) => expect(page.getByTestId('play').locator('[dat
 export const nodeIs = (page, node, state) => expect(page.locator('.nodes .node').nth(node)).toContainClass(`state-${state}`);
 
 /** Asserts that the selected request is pending, ok, stale, unknown, unavailable or not-leader. */
-export const outcomeIs = (page, outcome) =>
-  expect(page.getByTestId('request-outcome')).toHaveAttribute('data-outcome', outcome);
+export const outcomeIs = async (page, outcome) =>
+  expect(await reveal(page, 'request-outcome')).toHaveAttribute('data-outcome', outcome);
 
 /** Asserts that the selected request is a put, a get or a delete. */
-export const requestIs = (page, kind) => expect(page.getByTestId('request-outcome')).toHaveAttribute('data-kind', kind);
+export const requestIs = async (page, kind) => expect(await reveal(page, 'request-outcome')).toHaveAttribute('data-kind', kind);
 
 /** Asserts that a client is idle or waiting, or that its last request had this outcome. */
 export const clientIs = (page, client, activity) =>
@@ -42,14 +42,15 @@ export async function viewsVersions(page) {
 }
 
 export const hasLiveVersions = (page, count) => expect(page.getByTestId('versions')).toHaveAttribute('data-live', String(count));
-export const hasInFlight = (page, count) => expect(page.getByTestId('flights')).toHaveAttribute('data-in-flight', String(count));
-export const hasConverged = (page) => expect(page.getByTestId('agreement')).toHaveAttribute('data-agreement', 'converged');
+export const hasInFlight = async (page, count) => expect(await reveal(page, 'flights')).toHaveAttribute('data-in-flight', String(count));
+export const hasConverged = async (page) => expect(await reveal(page, 'agreement')).toHaveAttribute('data-agreement', 'converged');
 
 /** Finds the copies that stand-ins keep. */
 export const hintedCopies = (page) => page.locator('.replica-row[data-stands-in-for]');
 
 /** Asserts that a replica stores these carts. */
 export async function stores(page, node, carts) {
+  await reveal(page, 'replicas');
   const row = page.locator(`${PRIMARIES}[data-holder="${node}"]`);
   await expect(row).toBeVisible();
   await expect(row.locator('.sibling-items')).toHaveText(carts);

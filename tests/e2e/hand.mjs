@@ -14,7 +14,7 @@ export const WAYS = {
 };
 
 /** Maps a part name that `show` accepts to a test id inside that part. */
-const INSIDE = { inspect: 'replicas' };
+const INSIDE = { inspect: 'replicas', system: 'setup' };
 
 /** Tests a story by pointer only. Use it if another story covers the same controls by keyboard and touch. */
 export const story = (title, live) => storyBy(['pointer'], title, live);

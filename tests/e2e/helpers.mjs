@@ -16,7 +16,8 @@ const clocked = new WeakSet();
  * Opens the page and waits for the app to start.
  * `viewport` is a key of SCREENS and `theme` one of THEMES. `fragment` defaults to the workbench; `bare`
  * omits it, which shows the intro to a new visitor.
- * All cards, the timeline and a phone's sheet are unfolded, because tests read them; `calm` leaves them folded.
+ * The timeline and a phone's sheet are unfolded, because tests read them; `calm` leaves them folded.
+ * `panel` (request, replicas or log) starts with that panel in place of the steps.
  * Playback is frozen, so the run moves only by steps and jumps, however slow the machine is. To test
  * playback, use a fake clock (`ownClock`) or real time (`plays`).
  */
@@ -24,7 +25,7 @@ export async function open(page, options = {}) {
   const { theme = 'light', viewport = 'desk', reducedMotion = null, plays = false } = options;
   const fragment = options.fragment || (options.bare ? '' : 'workbench');
   if (!plays && !clocked.has(page)) await holdTime(page);
-  if (!options.calm && !options.bare) await unfold(page, options.lanes ?? !['phone', 'sideways'].includes(viewport));
+  if (!options.calm && !options.bare) await unfold(page, options.lanes ?? !['phone', 'sideways'].includes(viewport), options.panel);
   await slowDown(page);
   await page.setViewportSize(SCREENS[viewport]);
   await page.emulateMedia({ colorScheme: theme, reducedMotion });
@@ -37,15 +38,15 @@ export async function open(page, options = {}) {
   if (fragment.startsWith('lesson=')) await expect(page.getByTestId('lesson')).toBeAttached();
 }
 
-/** Starts the tab with all cards unfolded, and the timeline too if `lanes` is set. */
-export async function unfold(page, lanes = true) {
+/** Starts the tab with a phone's sheet unfolded, the timeline too if `lanes` is set, and `panel` in the side column. */
+export async function unfold(page, lanes = true, panel = '') {
   await page.addInitScript((folds) => {
     try {
       sessionStorage['quorumscope.unfolded'] ??= folds;
     } catch {
       // Blank pages and sandboxed frames have no storage.
     }
-  }, `versions sheet replicas messages log ${lanes ? 'timeline' : ''}`);
+  }, `sheet ${panel} ${lanes ? 'timeline' : ''}`);
 }
 
 /** Waits for the app to replace the loading text. */

@@ -2,8 +2,7 @@
 // each always ends in the same state.
 
 import { expect } from '@playwright/test';
-import { PRIMARIES } from './checks.mjs';
-import { reveal } from './places.mjs';
+import { panelOf, reveal } from './places.mjs';
 
 /** Presses a control, after opening its panel if needed. */
 export async function press(page, name) {
@@ -47,7 +46,13 @@ export async function midPut(page) {
 
 /** Returns the node numbers of the key's replicas, in preference order. */
 export async function primaries(page) {
-  return page.locator(PRIMARIES).evaluateAll((rows) => rows.map((row) => Number(row.dataset.holder)));
+  return page.locator('.node-button[data-node]').evaluateAll((buttons) =>
+    buttons
+      .map((button) => [Number(/, replica (\d+)/.exec(button.ariaLabel)?.[1]), Number(button.dataset.node)])
+      .filter(([place]) => place)
+      .sort(([one], [other]) => one - other)
+      .map(([, node]) => node),
+  );
 }
 
 /** Kills a node through its menu. */
@@ -79,7 +84,6 @@ export async function siblings(page) {
 export async function strictWithOneLeft(page) {
   const [first, second, third] = await primaries(page);
   await press(page, 'sloppy');
-  await reveal(page, 'replicas');
   await choose(page, 'coordinator-0', String(first));
   await kill(page, second);
   await kill(page, third);
@@ -92,11 +96,11 @@ export async function restart(page, node) {
   await page.getByTestId('node-menu').getByTestId(`restart-${node}`).click();
 }
 
-/** Captures the page's text and SVG, for comparing two moments. */
+/** Captures the page's text and SVG, for comparing two moments. Leaves the steps in the side column. */
 export async function moment(page) {
   const said = {};
-  for (const name of ['account', 'now', 'caption', 'request', 'versions', 'replicas', 'open-rules', 'flights']) {
-    said[name] = await page.getByTestId(name).allInnerTexts();
+  for (const name of ['account', 'replicas', 'flights', 'open-rules', 'now', 'caption']) {
+    said[name] = await (await reveal(page, name)).allInnerTexts();
   }
   // Compare the SVG markup, which is accurate to a tenth of a pixel.
   said.stage = await page.locator('.stage-picture').evaluate((picture) => {
@@ -110,9 +114,13 @@ export async function moment(page) {
   return said;
 }
 
-/** Returns the text of each log line. */
+/** Returns the text of each log line. If it has to open the log, it goes back to the steps. */
 export async function account(page) {
-  return page.locator('.log-text').allInnerTexts();
+  const opens = ((await panelOf(page)) ?? 'log') !== 'log';
+  if (opens) await expect(await reveal(page, 'account')).toBeVisible();
+  const lines = await page.locator('.log-text').allInnerTexts();
+  if (opens) await press(page, 'unfold-log');
+  return lines;
 }
 
 /** Opens a node's menu during a put. */
@@ -225,14 +233,21 @@ export async function threePuts(page, [first, second, third]) {
   }
 }
 
-export const showSystem = (page) => reveal(page, 'system');
+export const showSystem = (page) => reveal(page, 'setup');
 export const showNetwork = (page) => reveal(page, 'network');
+
+const SYSTEMS = { dynamo: 'Dynamo', riak: 'Riak', cassandra: 'Cassandra', dynamodb: 'DynamoDB', mysql: 'MySQL' };
+
+/** Chooses a system in Setup by its preset's name, such as `riak`. */
+export const chooseSystem = (page, preset) => choose(page, 'setup-system', { label: SYSTEMS[preset] });
+
+/** Adds a step in which a node joins. */
+export const addNode = (page) => press(page, 'action-join');
 
 /** Selects Cassandra and changes one rule. */
 export async function openSystem(page) {
-  await showSystem(page);
-  await page.getByTestId('preset-cassandra').click();
-  await page.getByTestId('choose-read_repair').selectOption({ label: 'none' });
+  await chooseSystem(page, 'cassandra');
+  await choose(page, 'choose-read_repair', { label: 'none' });
 }
 
 /** Opens the controls for healing a partition from its tag on the stage. */
@@ -243,7 +258,6 @@ export async function showPartition(page) {
 
 /** Creates a partition with the form. `counts` gives the group sizes, in node order. */
 export async function part(page, counts) {
-  await showNetwork(page);
   let node = 0;
   for (const [at, count] of counts.entries()) {
     for (let placed = 0; placed < count; placed += 1, node += 1) {
@@ -256,6 +270,5 @@ export async function part(page, counts) {
 /** Starts a put and selects the storm preset. */
 export async function openNetwork(page) {
   await press(page, 'put-0');
-  await showNetwork(page);
-  await page.getByTestId('weather-storm').click();
+  await press(page, 'weather-storm');
 }
