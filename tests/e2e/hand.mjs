@@ -112,7 +112,7 @@ export function handOf(page, way) {
       await expect(list.locator('option:checked')).toHaveText(option);
     },
 
-    /** Reveals a part of the page: client-0, client-1, system, network, inspect or account. */
+    /** Reveals a part of the page: system, inspect, or a test id such as client-0 or account. */
     async show(part) {
       await reveal(page, INSIDE[part] ?? part, hand.press);
     },
