@@ -26,8 +26,11 @@ export const outcomeIs = async (page, outcome) =>
 export const requestIs = async (page, kind) => expect(await reveal(page, 'request-outcome')).toHaveAttribute('data-kind', kind);
 
 /** Asserts that a client is idle or waiting, or that its last request had this outcome. */
-export const clientIs = (page, client, activity) =>
-  expect(page.getByTestId(`activity-${client}`)).toHaveAttribute('data-activity', activity);
+export async function clientIs(page, client, activity) {
+  const told = page.getByTestId(new RegExp(`^(activity|controls)-${client}$`)).and(page.locator('[data-activity]'));
+  if ((await told.count()) === 0) await reveal(page, `client-${client}`);
+  await expect(told.first()).toHaveAttribute('data-activity', activity);
+}
 
 /** Asserts the selected message's `MessageEnd`, and the cause if it was or will be lost. */
 export async function messageIs(page, end, loss) {
