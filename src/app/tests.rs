@@ -28,6 +28,7 @@ mod repairs;
 mod seats;
 mod shop;
 mod stored_carts;
+mod story;
 mod strip;
 mod textbook;
 mod time_moves_on;
@@ -37,17 +38,20 @@ mod waits;
 mod what_ifs;
 mod wording;
 
-use super::change::{ChangeMsg, ConflictRule, RuleChange};
+use super::change::ChangeMsg;
+use super::story::{RowEdit, StoryMsg};
 use super::{
-    BranchMsg, ClientMsg, ClusterMsg, FileMsg, MergeChoice, MessageMsg, Model, Msg, PutAnswer,
-    Speed, TimeMsg, ViewMsg, WindowMove, update,
+    BranchMsg, ClientMsg, ClusterDraft, ClusterMsg, FileMsg, MergeChoice, MessageMsg, Model, Msg,
+    PutAnswer, Speed, TimeMsg, ViewMsg, WindowMove, update,
 };
+use crate::dynamo::policy::PRESETS;
 use crate::effort;
 use crate::export::svg;
 use crate::projection::{View, scene};
 use crate::scene::{Chance, End, LinkChange, Route, Size};
 use crate::sim::latency::LatencyKind;
 use crate::sim::network_preset::NetworkPreset;
+use crate::sim::story::{Direction, StepId, Timing};
 use crate::time::SimTime;
 use proptest::prelude::*;
 use proptest::test_runner::{RngAlgorithm, TestRng, TestRunner};
@@ -252,16 +256,37 @@ pub(super) fn acting() -> impl Strategy<Value = Msg> {
 
 fn change_messages() -> impl Strategy<Value = ChangeMsg> {
     let message = || prop_oneof![8 => 0_u64..24, 1 => any::<u64>()];
-    let rules = [ConflictRule::VectorClocks, ConflictRule::LastWriteWins];
     prop_oneof![
         1 => message().prop_map(|message| ChangeMsg::Pick(message, None)),
         1 => Just(ChangeMsg::Close),
         4 => message().prop_map(ChangeMsg::Drop),
         4 => (message(), 0_u32..300).prop_map(|(message, after)| ChangeMsg::Delay { message, after }),
-        1 => prop::sample::select(rules.to_vec()).prop_map(|it| ChangeMsg::Rule(RuleChange::Choose(it))),
-        1 => (client(), any::<bool>())
-            .prop_map(|(client, is_fast)| ChangeMsg::Rule(RuleChange::FastClock { client, is_fast })),
         1 => Just(ChangeMsg::AddClient),
+    ]
+}
+
+fn story_messages() -> impl Strategy<Value = Msg> {
+    let step = || (0_usize..8).prop_map(StepId);
+    let edit = prop_oneof![
+        Just(RowEdit::Remove),
+        Just(RowEdit::Move(Direction::Earlier)),
+        Just(RowEdit::Retime(Timing::RightAfter)),
+        Just(RowEdit::ToSetup),
+        offset().prop_map(RowEdit::TypeStart),
+        item().prop_map(RowEdit::TypeValue),
+        "[A-H]".prop_map(|it| RowEdit::ChooseNode(it.into())),
+    ];
+    let nodes =
+        (1_u8..9).prop_map(|it| ClusterDraft { nodes: it.to_string(), ..ClusterDraft::default() });
+    prop_oneof![
+        4 => (step(), edit).prop_map(|(id, edit)| StoryMsg::Edit(id, edit).into()),
+        2 => step().prop_map(|id| StoryMsg::Toggle(id).into()),
+        1 => Just(StoryMsg::RemoveLater.into()),
+        1 => Just(StoryMsg::OnlyFromNow.into()),
+        1 => prop::option::of(client()).prop_map(|it| StoryMsg::FastClock(it).into()),
+        1 => (0..PRESETS.len()).prop_map(|it| Msg::File(FileMsg::ChoosePreset(PRESETS[it].name)).for_setup()),
+        1 => nodes.prop_map(|it| Msg::File(FileMsg::BuildCluster(it)).for_setup()),
+        2 => acting().prop_map(Msg::for_setup),
     ]
 }
 
@@ -278,7 +303,7 @@ fn send(model: &mut Model, mut msg: Msg) {
 /// `changes` is the weight of messages that change the run. The others weigh 34 together.
 fn messages(changes: u32) -> impl Strategy<Value = Vec<Msg>> {
     let any = prop_oneof![
-        changes => change_messages().prop_map(Msg::Change),
+        changes => prop_oneof![change_messages().prop_map(Msg::Change), story_messages()],
         12 => time_messages().prop_map(Msg::Time),
         14 => acting(),
         3 => branch_messages().prop_map(Msg::Branch),
@@ -312,7 +337,7 @@ fn undo_and_redo_restore_the_carts() {
         for msg in all {
             send(&mut model, msg);
             let before = carts(&model);
-            if !update(&mut model, BranchMsg::Undo).is_empty() {
+            if !model.has_replaced_run() && !update(&mut model, BranchMsg::Undo).is_empty() {
                 followed.set(followed.get() + u32::from(carts(&model) != before));
                 update(&mut model, BranchMsg::Redo);
                 prop_assert_eq!(carts(&model), before);
@@ -328,10 +353,14 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: effort::small_or(8, 160), ..ProptestConfig::default() })]
 
     #[test]
-    fn no_message_panics_and_cached_scenes_match_fresh_ones(all in messages(5)) {
+    fn no_message_panics_and_cached_scenes_match_fresh_ones(all in messages(8), is_page in any::<bool>()) {
         let mut model = Model::new();
+        model.steps.is_on = is_page;
         for msg in all {
             send(&mut model, msg);
+            let kept = model.step_list().rows;
+            model.steps.forget_rows();
+            prop_assert_eq!(kept, model.step_list().rows);
             let world = model.history.world();
             prop_assert!(world.now() <= model.time);
             prop_assert!(model.history.next_at().is_none_or(|next| model.time <= next));

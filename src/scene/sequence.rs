@@ -68,12 +68,11 @@ impl Sequence {
         /// A request's bar begins a little before its column.
         const OVERHANG: i32 = 80;
         let (first, last) = (self.window.left, self.window.left + self.window.width);
-        let next = self.columns.iter().find(|(event, _)| *event >= events.end);
-        let is_over = self.columns.first().is_some_and(|(event, _)| *event >= events.end);
-        let ends =
-            if is_over { first } else { next.map_or(last, |_| self.x_of(events.end) - OVERHANG) };
-        let [left, right] =
-            [self.x_of(events.start) - OVERHANG, ends].map(|x| x.clamp(first, last));
+        let x = |event: u32| match self.columns.iter().find(|it| it.0 >= event) {
+            Some((_, x)) => (x - OVERHANG).clamp(first, last),
+            None => last,
+        };
+        let (left, right) = (x(events.start), x(events.end));
         Area { left, width: right - left, ..self.window }
     }
 

@@ -126,7 +126,7 @@ impl Model {
         self.selection.blind_clients.retain(|blind| *blind != client);
         let is_sent = self.act(Command::Invoke(invocation));
         if is_sent {
-            self.editor.set_edited(client, false);
+            self.editor.note_request(client);
         }
         if is_sent && fails_over {
             self.editor.await_connection(client, op);

@@ -64,8 +64,14 @@ impl Model {
     /// Returns what the quorum card says about the real system at the current W.
     #[cfg(any(target_arch = "wasm32", test))]
     pub(crate) fn quorum_caveat(&self) -> Option<&'static str> {
-        let world = self.history.world();
-        let policy = &self.history.world().cluster().policy;
+        self.caveat_in(self.history.world())
+    }
+
+    pub(in crate::app) fn caveat_in(
+        &self,
+        world: &crate::sim::world::World,
+    ) -> Option<&'static str> {
+        let policy = &world.cluster().policy;
         let up =
             world.hosts().iter().filter(|it| it.health == crate::sim::world::Health::Up).count();
         let may_repeat =

@@ -181,7 +181,7 @@ fn misfit_cases() -> Vec<(Value, Value, &'static str, Vec<Misfit>)> {
 fn steps_that_do_not_apply_are_named() {
     for (cluster, script, preset, expected) in misfit_cases() {
         let model = replayed(&file(&cluster, &script), preset);
-        let found: Vec<_> = replay(&model).port.remarks.iter().map(|it| it.misfit).collect();
+        let found: Vec<_> = replay(&model).shadow.remarks.iter().map(|it| it.misfit).collect();
         assert_eq!(found, expected, "{cluster} {script} on {preset}");
         assert_eq!(model.system_replay().unwrap().skipped.len(), expected.len());
     }
@@ -339,7 +339,7 @@ fn an_n_above_the_number_of_nodes_is_left_out() {
     let text = std::fs::read_to_string(&path).expect("a file");
     replays_everywhere(&opened(&text), &path);
     let model = replayed(&text, "dynamo");
-    let misfit = replay(&model).port.remarks[0].misfit;
+    let misfit = replay(&model).shadow.remarks[0].misfit;
     assert_eq!(misfit, crate::sim::port::Misfit::MoreReplicasThanNodes(3));
 }
 

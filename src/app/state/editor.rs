@@ -19,6 +19,7 @@ use crate::sim::ledger::Ledger;
 use crate::sim::story::cart_of;
 use crate::sim::world::World;
 use crate::time::SimTime;
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 /// Clients take their default items from these in turn.
@@ -34,6 +35,8 @@ pub(in crate::app) struct Editor {
     connecting: Vec<Option<OpId>>,
     /// The clients whose carts the user has changed since their last request.
     edited: Vec<u16>,
+    /// The cart that each client had at its first request.
+    first_carts: BTreeMap<u16, Vec<Rc<str>>>,
     proposals: values::Proposals,
     /// Whether a new value must differ from those of the steps after the playhead too.
     pub sees_later_steps: bool,
@@ -152,6 +155,14 @@ impl Editor {
         }
     }
 
+    /// Notes that a client has sent a request, which uses up its edits.
+    pub fn note_request(&mut self, client: u16) {
+        self.set_edited(client, false);
+        if let Some(draft) = self.drafts.get(usize::from(client)) {
+            self.first_carts.entry(client).or_insert_with(|| draft.items.clone());
+        }
+    }
+
     /// Records that the world's latest operation is a read whose reply will replace the client's draft.
     pub fn await_read(&mut self, client: u16, world: &World) {
         let last = world.next_op().0.checked_sub(1);
@@ -186,8 +197,13 @@ impl Editor {
         {
             let key = world.names().find_key(&draft.key);
             let cart = key.and_then(|key| cart_of(ledger, world, ClientId(client), key.id));
-            let items = cart.unwrap_or_else(|| first_cart(client.into()));
-            if draft.items != items && seat_number(&draft.key).is_none() {
+            let items = cart
+                .or_else(|| self.first_carts.get(&client).cloned())
+                .unwrap_or_else(|| first_cart(client.into()));
+            if draft.items != items
+                && draft.values == ValueKind::Carts
+                && seat_number(&draft.key).is_none()
+            {
                 Rc::make_mut(draft).items = items;
             }
         }

@@ -37,6 +37,8 @@ pub(in crate::app) struct Description {
     name: String,
     /// Begins a sentence about the run as it was.
     earlier: String,
+    /// Whether the line begins with the name.
+    pub is_of_setup: bool,
     pub message: Option<(Rc<Flight>, Fate, Option<Ghost>)>,
     pub from_now: Option<Command>,
     /// The picture goes to the start of this step, and not to the end.
@@ -45,7 +47,18 @@ pub(in crate::app) struct Description {
 
 impl Description {
     pub fn new(name: String) -> Self {
-        Self { name, earlier: words::BEFORE.to_owned(), message: None, from_now: None, shown: None }
+        Self {
+            name,
+            earlier: words::BEFORE.to_owned(),
+            is_of_setup: false,
+            message: None,
+            from_now: None,
+            shown: None,
+        }
+    }
+
+    pub fn of_setup(difference: String) -> Self {
+        Self { is_of_setup: true, ..Self::new(difference) }
     }
 
     pub fn after(self, earlier: String) -> Self {
@@ -191,6 +204,11 @@ fn summarize(
     let comparison = match &description.message {
         Some((flight, fate, _)) => change::comparison(&contrast, &old, flight, fate),
         None => change::edit_comparison(&description.earlier, &contrast, [&old, &new], key),
+    };
+    let comparison = if description.is_of_setup {
+        words::replayed(&description.name, &comparison)
+    } else {
+        comparison
     };
     let decided = new.ledger.iter().filter_map(|it| it.completed_at);
     let last_step = run.commands().last().filter(|_| description.message.is_none()).map(|it| it.at);

@@ -136,7 +136,7 @@ impl Model {
             network: Rc::new(projection::network_panel(world, Rc::default())),
             has_levels,
             idle_sloppy: crate::app::actions::system::why_sloppy_is_idle(policy),
-            caveat: projection::caveat(preset, policy),
+            caveat: self.caveat_in(world),
             summary: words::summary(preset, world.cluster().view.members.len(), policy, has_levels),
             clocks: world
                 .names()
@@ -232,8 +232,7 @@ impl Model {
     ) -> Option<()> {
         let (old, new) = (&*self.header, &*header);
         let difference = words::difference((old.preset, &old.setup), (new.preset, &new.setup));
-        let mut description =
-            Description::new(difference.clone()).after(words::replayed(&difference));
+        let mut description = Description::of_setup(difference);
         if old.preset == new.preset && story == original.played.story {
             description.from_now = from_now(&original.run, &old.setup, &new.setup);
         }
@@ -280,7 +279,7 @@ impl Model {
         clients.for_each(|it| story.set_clock(original.run.beginning(), it, offset_us(it)));
         let name = fast.map(|it| &**world.names().endpoint(Endpoint::Client(ClientId(it))));
         let change = words::clock_change(name);
-        let description = Description::new(change.clone()).after(words::replayed(&change));
+        let description = Description::of_setup(change);
         let header = Rc::clone(&self.header);
         self.replay_story(&original, story, header, description)
     }

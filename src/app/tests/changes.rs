@@ -138,9 +138,7 @@ fn one_delay_makes_bobs_read_stale_in_a_new_workbench_and_by_hand() {
         assert!(!has_stale_read(&model));
         delay_bobs_copy(&mut model, GET);
         assert!(has_stale_read(&model), "{}", model.saved_run());
-        assert!(
-            model.change_panel().and_then(|it| it.comparison).is_some_and(|it| it.contains("Bob"))
-        );
+        assert!(model.change_line().is_some_and(|it| it.text.contains("Bob")));
         assert_link_replays(&model);
     }
 }
@@ -203,14 +201,14 @@ fn undo_and_redo_take_one_press_for_each_change() {
     // This leaves a fork that the next one discards.
     request(&mut model, BOB, ClientMsg::Get);
     update(&mut model, BranchMsg::Undo);
-    let state = |model: &Model| (model.history.fingerprint(), model.change_panel());
+    let state = |model: &Model| (model.history.fingerprint(), model.change_line());
     let mut states = vec![state(&model)];
     delay_bobs_copy(&mut model, GET);
     states.push(state(&model));
     drop_copy(&mut model, 0, 2);
     states.push(state(&model));
     assert_eq!(request(&mut model, BOB, ClientMsg::Get), Outcome::Ok);
-    assert_eq!(model.change_panel().and_then(|it| it.comparison), None);
+    assert_eq!(model.change_line(), None);
     states.push(state(&model));
     for (msg, order) in [(BranchMsg::Undo, [2, 1, 0]), (BranchMsg::Redo, [1, 2, 3])] {
         for at in order {

@@ -18,6 +18,7 @@ impl History {
     }
 
     /// Returns true if any branch has a command.
+    #[cfg(target_arch = "wasm32")]
     pub(crate) fn has_commands(&self) -> bool {
         self.branches.iter().any(|branch| !branch.commands.is_empty())
     }

@@ -11,10 +11,11 @@ use crate::dynamo::value::Value;
 use crate::sim::command::{ClientOp, Command};
 use crate::sim::faults::LinkEffect;
 use crate::sim::flight::{Flight, Handling};
-use crate::sim::history::{Cursor, History};
+use crate::sim::history::{Cursor, History, Logged};
 use crate::sim::ledger::Ledger;
 use crate::sim::world::World;
 use crate::time::{SimDuration, SimTime};
+use std::ops::RangeInclusive;
 use std::rc::Rc;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -201,6 +202,19 @@ impl PlayedStory {
         Some((story, id))
     }
 
+    /// Makes the steps in this time wait only for replies. The cluster won't be quiet until it has given up on a
+    /// changed message and repaired its loss, and by then nobody could see the effect.
+    fn keep_pace(&self, story: &mut Story, run: &History, time: RangeInclusive<SimTime>) {
+        for step in story.steps.iter_mut().filter(|it| matches!(it.start, Start::Quiet(_))) {
+            let Some(index) = self.step(step.id).and_then(|it| it.command) else { continue };
+            let Logged { after, at, .. } = run.commands()[index];
+            if at > *time.start() && at <= *time.end() {
+                step.start =
+                    Recorder::after(self, run, index).after_replies(run, &run.world_at(after), at);
+            }
+        }
+    }
+
     /// Drops or delays a message, in place of whatever was done to it before.
     pub fn with_message(&self, run: &History, journey: &Journey<'_>, fate: &Fate) -> Option<Story> {
         let (mut story, id, catch) = (self.story.clone(), journey.flight.id, journey.catch(run)?);
@@ -212,8 +226,10 @@ impl PlayedStory {
             basis: Basis::Message(target),
             ..recorder.plain_origin(&world, catch.at)
         };
+        let mut disturbed_until = catch.at + world.cluster().policy.request_timeout;
         if let Fate::After(event, milestone) = fate {
             let then = run.world_with_events(event + 1);
+            disturbed_until = disturbed_until.max(then.now());
             let done = done(Cursor(then.steps()));
             let later = Recorder::after(self, run, done);
             let start = match milestone {
@@ -236,6 +252,7 @@ impl PlayedStory {
             let start = Start::Timed(recorder.since_previous(catch.at));
             story.insert(self.steps_before(done(catch.cursor)), command, origin(target), start);
         }
+        self.keep_pace(&mut story, run, catch.at..=disturbed_until);
         let is_overruled = |step: &Step| {
             let command = self.step(step.id).and_then(|it| it.command);
             command.is_some_and(|it| run.commands()[it].command.message() == Some(id))

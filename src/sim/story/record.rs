@@ -107,6 +107,10 @@ impl Recorder {
         if let Some(settled) = settled_by(run, world, at) {
             return Start::Quiet(at.since(settled));
         }
+        self.after_replies(run, world, at)
+    }
+
+    pub(super) fn after_replies(&self, run: &History, world: &World, at: SimTime) -> Start {
         let trace = run.whole_trace();
         let trace = &trace[..place(trace, world.trace_length())];
         let gap = at.since(last_reply(trace, self.previous, &|_| true));

@@ -111,6 +111,11 @@ impl Story {
         }
     }
 
+    #[cfg(test)]
+    pub fn what_if_count(&self) -> usize {
+        self.cues.what_ifs.len()
+    }
+
     /// Lists the clocks that what-ifs set.
     pub fn what_if_clocks(&self) -> Vec<Endpoint> {
         self.cues.what_ifs.iter().filter_map(WhatIf::clock).collect()

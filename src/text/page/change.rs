@@ -21,6 +21,7 @@ pub(crate) const NOTHING_LATER: &str = "To deliver it later, first send another 
 pub(crate) const INSTANT: &str = "It arrives as soon as it's sent, so you can't change it.";
 pub(crate) const ADD_CLIENT: &str = "Add a client";
 pub(crate) const NO_MORE_CLIENTS: &str = "This run can't take another client.";
+const SAME_RESULTS: &str = "The results are the same as before.";
 pub(crate) const ALL_RESULTS: &str = "Details";
 
 /// Names the client with this index.
@@ -52,7 +53,7 @@ pub(crate) fn edit_comparison(
         (_, [only]) if before != now => format!("“{}” won", log::value(only)),
         (_, [_, _]) if before != now => "both versions were kept".to_owned(),
         (_, [_, ..]) if before != now => format!("all {} versions were kept", before.len()),
-        (Contrast::Same | Contrast::Duration { .. }, _) => "the results were the same".to_owned(),
+        (Contrast::Same | Contrast::Duration { .. }, _) => return SAME_RESULTS.to_owned(),
         (Contrast::Version { op, is_older }, _) => {
             format!(
                 "{} read {} version",

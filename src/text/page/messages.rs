@@ -17,8 +17,7 @@ pub const DELAY_TIP: &str = "A delay such as +20 ms, or an arrival time such as 
 pub const DELAY_FIRST: &str = "+20 ms";
 pub const SENT_FOR: &str = "trigger";
 pub const NEVER_HAPPENED: &str = "What if it was dropped?";
-pub const NEVER_HAPPENED_MEANING: &str =
-    "Starts a new branch that drops this message. The current one is kept.";
+pub const NEVER_HAPPENED_MEANING: &str = "Plays the run with this message dropped. Undo goes back.";
 
 pub const YOUR_NETWORK: &str = "You are the network";
 pub const YOUR_NETWORK_MEANING: &str = "every message between nodes waits until you deliver it";

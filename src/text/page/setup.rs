@@ -16,7 +16,7 @@ pub(crate) const FROM_NOW: &str = "from now on";
 pub(crate) const REPLAYS: &str = "A change here replays your steps.";
 pub(crate) const CANNOT_REPLAY: &str =
     "Settings hold from now on. Another system or cluster starts a new run.";
-pub(crate) const NEW_RUN: &str = "starts a new run";
+pub(crate) const NEW_RUN: &str = "(starts a new run)";
 pub(crate) const EXPLAIN: &str = "Explain";
 pub(crate) const NODES: &str = "Nodes";
 pub(crate) const TOKENS: &str = "Tokens for each";
@@ -43,7 +43,7 @@ pub(crate) const ONLY_FROM_NOW: &str = "Only from now on";
 pub(crate) const SIDES: [&str; 2] = ["Before", "Now"];
 pub(crate) const SIDES_TITLE: &str = "Before and after your change";
 /// Begins a sentence about the run as it was.
-pub(crate) const BEFORE: &str = "Before this change";
+pub(crate) const BEFORE: &str = "Before";
 
 /// Labels a stepper's button, apart from the bar's.
 pub(crate) fn stepper(name: &str, is_up: bool) -> String {
@@ -197,9 +197,9 @@ pub(crate) fn difference((old_name, old): (&str, &Setup), (name, new): (&str, &S
     }
 }
 
-/// Begins the line about a replay. A sentence about the run as it was follows.
-pub(crate) fn replayed(difference: &str) -> String {
-    format!("Replayed with {difference}. Before")
+/// Says what a replay changed, and how its results compare.
+pub(crate) fn replayed(difference: &str, comparison: &str) -> String {
+    format!("Replayed with {difference}. {comparison}")
 }
 
 pub(crate) fn from_now_on(changes: &str) -> String {

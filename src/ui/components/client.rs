@@ -104,10 +104,6 @@ fn handle(name: &str, client: u16) -> String {
 }
 
 fn head(panel: &ClientPanel, heading: String) -> Html {
-    let activity = match panel.activity {
-        Activity::Ended(_, outcome) => variant(outcome),
-        other => variant(other),
-    };
     let initial: String = panel.name.chars().take(1).collect();
     let offset =
         if panel.offset_us == 0 { String::new() } else { page::clock_badge(panel.offset_us) };
@@ -118,10 +114,17 @@ fn head(panel: &ClientPanel, heading: String) -> Html {
             <span class="tag tag-clock" hidden={panel.offset_us == 0}>{ offset }</span>
             <span class="spring"></span>
             <span class={classes!("tag", activity_class(panel.activity))}
-                data-testid={handle("activity", panel.id)} data-activity={activity}>
+                data-testid={handle("activity", panel.id)} data-activity={activity_name(panel.activity)}>
                 { page::activity(panel.activity) }
             </span>
         </div>
+    }
+}
+
+fn activity_name(activity: Activity) -> String {
+    match activity {
+        Activity::Ended(_, outcome) => variant(outcome),
+        other => variant(other),
     }
 }
 

@@ -72,6 +72,8 @@ pub(crate) fn FoldButtons(props: &FoldButtonsProps) -> Html {
         <div class="fold-buttons" role="group" aria-label={workbench::SHOW}>
             { button(Fold::Log, labels::LOG, props.shows_log) }
             { button(Fold::Timeline, lesson::TIMELINE, props.unfolded.has(Fold::Timeline)) }
+            // A pointer presses the key on the stage instead.
+            <span class="for-keyboard">{ button(Fold::Replicas, labels::REPLICAS, props.unfolded.has(Fold::Replicas)) }</span>
             { props.children.clone() }
         </div>
     }

@@ -14,7 +14,7 @@ use crate::ui::link::use_link;
 use row::Row;
 use std::ops::Range;
 use std::rc::Rc;
-use web_sys::HtmlElement;
+use web_sys::Element;
 use yew::prelude::*;
 
 pub(crate) const STEPS_TITLE: &str = "steps-title";
@@ -33,9 +33,10 @@ pub(crate) fn Steps(StepsProps { list, setup, on_panel, on_point }: &StepsProps)
     let link = use_link();
     let rows = use_node_ref();
     let open = list.open.as_ref().and_then(|open| list.rows.iter().position(|it| it.id == open.id));
-    use_effect_with((rows.clone(), open.or(list.begun.checked_sub(1))), |(rows, at)| {
-        _ = keep_in_sight(rows, *at)
-    });
+    use_effect_with(
+        (rows.clone(), open.or(list.begun.checked_sub(1)), open.is_some()),
+        |(rows, at, _)| _ = keep_in_sight(rows, *at),
+    );
     use_effect_with(on_point.clone(), |on_point| {
         let on_point = on_point.clone();
         move || on_point.emit(None)
@@ -80,14 +81,22 @@ pub(crate) fn Steps(StepsProps { list, setup, on_panel, on_point }: &StepsProps)
     }
 }
 
-/// Scrolls only the list. `scrollIntoView` would move a phone's whole page.
+/// Scrolls the list, and the column if that's low. `scrollIntoView` would move a phone's whole page.
 fn keep_in_sight(rows: &NodeRef, at: Option<usize>) -> Option<()> {
-    let (at, list) = (u32::try_from(at?).ok()?, rows.cast::<HtmlElement>()?);
-    let row = list.query_selector(&format!(":scope > :nth-child({})", at + 1)).ok()??;
-    let (top, height) =
-        (wasm_bindgen::JsCast::dyn_ref::<HtmlElement>(&row)?.offset_top(), row.client_height());
-    let least = top + height - list.client_height();
-    list.set_scroll_top(list.scroll_top().max(least).min(top));
+    let list = rows.cast::<Element>()?;
+    let row = list.query_selector(&format!(":scope > :nth-child({})", at? + 1)).ok()??;
+    // A view's own controls stay in sight.
+    let column = list
+        .closest(".right:not(:has(.cards > .cards > :is(.card, .button):not([hidden])))")
+        .ok()
+        .flatten();
+    for scroller in [list].into_iter().chain(column) {
+        let (own, room) = (row.get_bounding_client_rect(), scroller.get_bounding_client_rect());
+        let below = (own.bottom() - room.bottom()).max(0.0);
+        scroller.set_scroll_top(
+            scroller.scroll_top() + browser::tenths(below.min(own.top() - room.top())) / 10,
+        );
+    }
     Some(())
 }
 

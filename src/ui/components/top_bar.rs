@@ -72,7 +72,7 @@ pub(crate) fn TopBar(props: &TopBarProps) -> Html {
         <header class="top-bar">
             { brand() }
             { tabs(if bar.is_some() { Tab::Sandbox } else { Tab::Lessons }, &link) }
-            <div class="bar-group">{ for bar.map(|bar| run_buttons(bar, &link)) }</div>
+            <div class="bar-group">{ for bar.map(|bar| run_buttons(bar)) }</div>
             { title(props) }
             <span class="spring"></span>
             <div class="bar-group">{ for views.map(|views| html! { <ViewSwitch ..views.clone() /> }) }</div>
@@ -86,15 +86,13 @@ pub(crate) fn TopBar(props: &TopBarProps) -> Html {
     }
 }
 
-/// Renders the demo menu, plus Undo and Save once there is something to undo or save.
-fn run_buttons(bar: &WorkbenchBar, link: &AppLink) -> Html {
+/// Renders the demo menu, plus Undo once there is something to undo.
+fn run_buttons(bar: &WorkbenchBar) -> Html {
     html! {
         <>
             <DemoMenu shown={bar.demo} />
             <div class="bar-group" hidden={bar.is_blank && bar.branches.undo.is_none() && bar.branches.redo.is_none()}>
                 <Undo panel={bar.branches.clone()} />
-                <BarButton title={labels::SAVE} tip={labels::SAVE_TIP} name="save" picture={Icon::Save}
-                    on_press={link.sends(FileMsg::Save)} />
             </div>
         </>
     }

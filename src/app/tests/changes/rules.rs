@@ -1,17 +1,18 @@
 //! Another rule for conflicts, another client or another system, with the same run.
 
 use super::{GET, delay_bobs_copy, deliveries, opened, with_quorum};
-use crate::app::change::{ChangeMsg, ConflictRule, RuleChange};
+use crate::app::change::ChangeMsg;
+use crate::app::story::StoryMsg;
 use crate::app::tests::live::{ALICE, BOB, click, replicas, request};
 use crate::app::tests::run_forks;
 use crate::app::{
-    BranchMsg, ClientMsg, ClusterMsg, MergeChoice, Model, ReplayMsg, TimeMsg, ViewMsg, WhyMsg,
+    BranchMsg, ClientMsg, ClusterMsg, MergeChoice, Model, Msg, ReplayMsg, TimeMsg, ViewMsg, WhyMsg,
     update,
 };
 use crate::check::why::Question;
 use crate::dynamo::ids::OpId;
 use crate::dynamo::message::Outcome;
-use crate::dynamo::policy::{Knob, KnobValue};
+use crate::dynamo::policy::{Knob, KnobValue, Policy};
 use crate::export::svg;
 use crate::scenario;
 use crate::scene::{CardTone, End, Mark, Size, Stage, StageNeeds, StageView};
@@ -19,10 +20,26 @@ use crate::sim::ledger::Ledger;
 use crate::text::page::carts::in_whole_ms;
 use crate::text::page::{cast, clock_offset, ring::Errand};
 
-const CLOCKS: ChangeMsg = ChangeMsg::Rule(RuleChange::Choose(ConflictRule::VectorClocks));
-const LAST_WRITE: ChangeMsg = ChangeMsg::Rule(RuleChange::Choose(ConflictRule::LastWriteWins));
-const FAST_ALICE: ChangeMsg =
-    ChangeMsg::Rule(RuleChange::FastClock { client: ALICE, is_fast: true });
+#[derive(Clone, Copy, PartialEq)]
+enum Rule {
+    Clocks,
+    LastWrite,
+    FastAlice,
+}
+
+/// Changes the setup, in one edit for each of its rows.
+fn choose(model: &mut Model, rule: Rule) {
+    let usual = Knob::Versioning.value(&Policy::default());
+    let value = if rule == Rule::Clocks { usual } else { KnobValue::Word("last-write-wins") };
+    update(model, Msg::from(ClusterMsg::SetKnob(Knob::Versioning, value)).for_setup());
+    if rule == Rule::FastAlice {
+        update(model, StoryMsg::FastClock(Some(ALICE)));
+    }
+}
+
+fn has_clocks(model: &Model) -> bool {
+    model.history.world().cluster().policy.has_clocks()
+}
 
 fn conflict(is_split: bool) -> Model {
     let mut model = Model::new();
@@ -68,19 +85,21 @@ fn assert_reopens(model: &Model) {
 #[test]
 fn a_replay_under_last_write_wins_shows_the_loser_and_can_be_undone() {
     let cases = [
-        (LAST_WRITE, Question::LostUpdate(OpId(0)), ALICE),
-        (FAST_ALICE, Question::LostWrite(OpId(1)), BOB),
+        (Rule::LastWrite, Question::LostUpdate(OpId(0)), ALICE),
+        (Rule::FastAlice, Question::LostWrite(OpId(1)), BOB),
     ];
     for mut model in [conflict(false), healed(), scripted("", "")] {
         let before = model.saved_run();
         for (change, loss, loser) in cases {
-            update(&mut model, change);
+            choose(&mut model, change);
             assert_eq!(question(&model), Some(loss), "{before}");
             assert_eq!(model.scene().stage.clients[usize::from(loser)].tone, CardTone::Bad);
-            assert!(model.change_panel().unwrap().comparison.is_some());
-            assert!(model.conflict_panel().unwrap().is_last_write_wins);
+            assert!(model.change_line().is_some());
+            assert!(!has_clocks(&model));
             assert_reopens(&model);
-            update(&mut model, BranchMsg::Undo);
+            for _ in 0..=usize::from(change == Rule::FastAlice) {
+                update(&mut model, BranchMsg::Undo);
+            }
             assert_eq!(model.saved_run(), before);
         }
     }
@@ -89,7 +108,7 @@ fn a_replay_under_last_write_wins_shows_the_loser_and_can_be_undone() {
 #[test]
 fn conflicting_copies_show_their_timestamps() {
     let mut model = conflict(true);
-    update(&mut model, FAST_ALICE);
+    choose(&mut model, Rule::FastAlice);
     for view in [StageView::Ring, StageView::Quorum, StageView::Sequence] {
         update(&mut model, ViewMsg::ShowView(view));
         let picture = svg(&model.scene());
@@ -108,11 +127,11 @@ fn switching_back_brings_back_a_skipped_merge() {
     request(&mut model, ALICE, ClientMsg::Get);
     request(&mut model, ALICE, ClientMsg::Merge(MergeChoice::Union));
     let before = model.history.fingerprint();
-    update(&mut model, CLOCKS);
+    choose(&mut model, Rule::Clocks);
     assert_eq!(model.history.branches().count(), 1, "the rule is chosen already");
-    update(&mut model, LAST_WRITE);
+    choose(&mut model, Rule::LastWrite);
     assert_eq!(model.history.world().next_op(), OpId(3));
-    update(&mut model, CLOCKS);
+    choose(&mut model, Rule::Clocks);
     assert_eq!(model.history.fingerprint(), before);
 }
 
@@ -121,9 +140,9 @@ fn replays_of_seeds_settings_and_deliveries_by_hand_can_be_saved() {
     let seed = r#"{"seed": {"key": "x", "value": "0"}},"#;
     let seeded = ["", r#", "versioning": "last-write-wins""#].map(|it| scripted(it, seed));
     for mut model in deliveries().map(|it| with_quorum(it, 1, 2)).into_iter().chain(seeded) {
-        for change in [FAST_ALICE, CLOCKS] {
-            update(&mut model, change);
-            assert_eq!(model.conflict_panel().unwrap().has_clocks, change == CLOCKS);
+        for change in [Rule::FastAlice, Rule::Clocks] {
+            choose(&mut model, change);
+            assert_eq!(has_clocks(&model), change == Rule::Clocks);
             let ledger = Ledger::of(model.history.trace());
             assert!(ledger.iter().all(|it| it.is_acknowledged()), "{}", model.saved_run());
             assert_reopens(&model);
@@ -144,7 +163,7 @@ fn a_get_after_a_switch_in_mid_run_reports_the_lost_update() {
         update(&mut model, WhyMsg::AskAboutStage);
         run_forks(&mut model);
         assert!(!model.why().unwrap().light.causes.is_empty());
-        update(&mut model, LAST_WRITE);
+        choose(&mut model, Rule::LastWrite);
         assert_eq!(model.history.branches().count(), 2, "the rule didn't hold from the start");
     }
 }
@@ -155,7 +174,7 @@ fn a_new_client_keeps_the_events_the_drafts_and_undo() {
         let original = model.history.fingerprint();
         assert!((0..9).any(|message| model.update_change(ChangeMsg::Drop(message))));
         let state = |it: &Model| {
-            (it.history.fingerprint(), it.drafts()[..2].to_vec(), it.branches(), it.change_panel())
+            (it.history.fingerprint(), it.drafts()[..2].to_vec(), it.branches(), it.change_line())
         };
         let before = state(&model);
         update(&mut model, ChangeMsg::AddClient);
@@ -212,7 +231,7 @@ fn says(marks: &[Mark], text: &str) -> bool {
 #[test]
 fn a_presented_client_shows_its_fast_clock() {
     let mut model = conflict(false);
-    update(&mut model, FAST_ALICE);
+    choose(&mut model, Rule::FastAlice);
     let alice = &presented(&mut model).clients[0];
     assert!(says(&alice.marks, &clock_offset(alice.offset_us)));
 }

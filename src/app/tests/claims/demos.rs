@@ -91,20 +91,21 @@ fn every_demo_plays_to_its_end_with_any_quorum_or_dead_node() {
                 claims.words(model);
             });
             let (place, played) = (&claims.place, model.open_demo.as_ref().expect("a demo"));
-            let skipped = played
+            let varied = played.varied.as_ref().expect("a what-if");
+            let skipped = varied
                 .deviations
                 .iter()
                 .filter(|it| !matches!(it.hindrance, Hindrance::Rerouted { .. }))
                 .count();
             assert_eq!(
                 model.history.done().len() + skipped,
-                original.history.commands().len() + played.changes.len(),
+                original.history.commands().len() + varied.story.what_if_count(),
                 "{place}"
             );
             assert_eq!(
                 model.demo_panel().expect("a demo").remarks
                     == Vec::from_iter(played.contrast.clone()),
-                played.deviations.is_empty(),
+                varied.deviations.is_empty(),
                 "{place}"
             );
             // A demo about an unfinished put ends before its reply.
@@ -164,7 +165,8 @@ fn a_dead_node_is_not_promoted() {
     assert!(
         model
             .open_demo
-            .expect("a demo")
+            .and_then(|it| it.varied)
+            .expect("a what-if")
             .deviations
             .iter()
             .any(|it| matches!(it.hindrance, Hindrance::NotRunning(node) if node.0 == 1))

@@ -57,7 +57,7 @@ pub(crate) fn BarClient(props: &BarClientProps) -> Html {
     html! {
         <div class={classes!("bar-client", (panel.can_merge && props.has_conflict).then_some("has-conflict"))}
             role="group" aria-label={panel.name.clone()} aria-description={page::activity(panel.activity).to_string()}
-            data-values={draft.values.name()} data-testid={handle("controls", client)}>
+            data-values={draft.values.name()} data-activity={super::activity_name(panel.activity)} data-testid={handle("controls", client)}>
             <div class="bar-who">
                 <button id={id.clone()} class="button opener bar-name" aria-expanded={aria_bool(props.is_open)}
                     title={workbench::client_panel(&panel.name)} data-testid={id} onclick={props.on_panel.reform(move |_| next)}>

@@ -1,0 +1,155 @@
+//! Files and links as stories.
+
+use super::{edit, rows, set_up};
+use crate::app::state::run::played;
+use crate::app::story::RowEdit;
+use crate::app::{ClusterMsg, FileMsg, Model, TimeMsg, update};
+use crate::dynamo::policy::PRESETS;
+use crate::effort;
+use crate::export::Step;
+use crate::limits::RUN_STEPS_MAX;
+use crate::scenario;
+use crate::sim::command::Command;
+use crate::sim::story::{Direction, PlayedStory};
+use std::collections::BTreeSet;
+use std::path::{Path, PathBuf};
+
+fn files_in(folder: &Path) -> Vec<PathBuf> {
+    let paths = std::fs::read_dir(folder).into_iter().flatten().flatten().map(|it| it.path());
+    paths.filter(|it| it.extension().is_some_and(|it| it == "json")).collect()
+}
+
+/// Opens a sample of the released and the built-in scenarios, and of the tests'.
+fn opened() -> impl Iterator<Item = (PathBuf, Model)> {
+    let root = Path::new(env!("CARGO_MANIFEST_DIR"));
+    let releases = std::fs::read_dir(root.join("tests/released")).expect("the folder").flatten();
+    let own = ["runs", "tests/scenarios", "tests/released/scenarios"].map(|it| root.join(it));
+    let folders = releases.map(|it| it.path().join("scenarios")).chain(own);
+    let paths = BTreeSet::from_iter(folders.flat_map(|it| files_in(&it)));
+    Vec::from_iter(effort::thinned(paths.into_iter(), 30)).into_iter().filter_map(|path| {
+        let text = std::fs::read_to_string(&path).expect("a file");
+        let mut model = Model::new();
+        model.follow_list_rules();
+        model.replace(
+            crate::app::state::header::Header::of(scenario::parse(&text).ok()?),
+            played(&scenario::parse(&text).ok()?),
+        );
+        Some((path, model))
+    })
+}
+
+#[test]
+fn a_file_lists_its_steps_as_exports_number_them() {
+    for (path, mut model) in opened() {
+        let before = model.saved_run();
+        model.seek_to_edge();
+        let numbers = Vec::from_iter(rows(&model).iter().filter_map(|it| it.number));
+        assert_eq!(
+            numbers.last().copied().unwrap_or(0),
+            Step::all(&model.history, model.time).len(),
+            "{path:?}"
+        );
+        assert_eq!(model.saved_run(), before, "{path:?}");
+    }
+}
+
+#[test]
+fn an_unchanged_story_plays_the_same_events() {
+    let mut compared = 0;
+    for (path, model) in opened().filter(|it| it.1.history.edge_world().shop().is_none()) {
+        let run = &model.history;
+        let recorded = PlayedStory::of(model.header.preset, &model.header.setup, run, None);
+        if recorded.steps.len() > run.commands().len() {
+            continue;
+        }
+        let (mut again, _) = recorded.story.play(RUN_STEPS_MAX);
+        assert_eq!(again.commands().get(..run.commands().len()), Some(run.commands()), "{path:?}");
+        // A file may end while messages are on their way, and a replay shows them arrive.
+        again.seek(run.edge());
+        assert_eq!(again.aside().fingerprint(), run.fingerprint(), "{path:?}");
+        compared += 1;
+    }
+    assert!(compared > 5, "only {compared} files");
+}
+
+#[test]
+fn an_edited_file_is_saved_exactly() {
+    let mut edits = 0;
+    for (path, mut model) in
+        opened().filter(|it| it.1.lock().is_none() && it.1.history.commands().len() > 2)
+    {
+        let changes: [&dyn Fn(&mut Model); 5] = [
+            &|model| edit(model, 1, RowEdit::Move(Direction::Later)),
+            &|model| set_up(model, super::with_nodes("4")),
+            &|model| edit(model, 0, RowEdit::Remove),
+            &|model| {
+                set_up(
+                    model,
+                    FileMsg::ChoosePreset(
+                        PRESETS[model.history.commands().len() % PRESETS.len()].name,
+                    ),
+                )
+            },
+            &|model| set_up(model, ClusterMsg::SetQuorum { n: 2, r: 1, w: 1 }),
+        ];
+        for (at, change) in changes.into_iter().enumerate() {
+            let branch = model.history.current();
+            change(&mut model);
+            edits += usize::from(model.history.current() != branch);
+            let saved = model.saved_run();
+            let file = scenario::parse(&saved)
+                .unwrap_or_else(|it| panic!("{path:?}, edit {at}: {it}\n{saved}"));
+            assert_eq!(
+                played(&file).fingerprint(),
+                model.history.fingerprint_when_over(),
+                "{path:?}, edit {at}: {saved}"
+            );
+        }
+    }
+    assert!(edits > 10, "only {edits} edits");
+}
+
+#[test]
+fn the_first_edit_turns_a_long_gap_into_a_wait() {
+    let mut model = super::page(
+        r#"{"version": 1, "cluster": {"nodes": 3}, "clients": ["Ann"], "script": [
+        {"put": {"client": "Ann", "key": "x", "value": "1"}}, {"advance": "3600s"}, {"get": {"client": "Ann", "key": "x"}}]}"#,
+    );
+    update(&mut model, TimeMsg::JumpToEnd);
+    assert_eq!(rows(&model).len(), 2);
+    edit(&mut model, 0, RowEdit::TypeValue("2".to_owned()));
+    assert!(
+        matches!(*model.history.commands()[1].command, Command::Wait(it) if it.as_us() == 3_600_000_000)
+    );
+    assert_eq!((rows(&model).len(), super::last_reply(&model)), (3, vec!["2".to_owned()]));
+}
+
+#[test]
+fn a_released_link_opens_as_before_and_lists_its_steps() {
+    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/released");
+    let releases = std::fs::read_dir(&root).expect("the folder").flatten().map(|it| it.path());
+    let files = releases
+        .chain([root.clone()])
+        .filter_map(|it| std::fs::read_to_string(it.join("links.json")).ok());
+    let mut listed = 0;
+    for entry in
+        files.flat_map(|it| serde_json::from_str::<Vec<serde_json::Value>>(&it).expect("a list"))
+    {
+        let Some(link) = entry["link"].as_str() else { continue };
+        let [plain, page] = [false, true].map(|is_page| {
+            let mut model = Model::new();
+            model.steps.is_on = is_page;
+            update(&mut model, FileMsg::OpenText(link.to_owned()));
+            model
+        });
+        let commands = page.history.commands().iter().filter(|it| it.command.is_numbered()).count();
+        assert_eq!(rows(&page).iter().filter_map(|it| it.number).count(), commands, "{link}");
+        assert_eq!(
+            (page.saved_run(), page.position()),
+            (plain.saved_run(), plain.position()),
+            "{link}"
+        );
+        listed += commands;
+    }
+    assert!(listed > 20, "only {listed} steps");
+}
