@@ -2,14 +2,14 @@
 
 import { expect, test } from './fixtures.mjs';
 import { axe, open } from './helpers.mjs';
-import { showSystem } from './runs.mjs';
+import { reveal } from './places.mjs';
+import { press } from './runs.mjs';
 
 test('settings are compared and chosen by keyboard, with reduced motion', async ({ page }) => {
   const card = page.getByTestId('compare');
   const cell = (r, w) => page.getByTestId(`compare-cell-${r}-${w}`);
   await open(page, { fragment: 'n=2&r=2&w=2', reducedMotion: 'reduce', calm: true });
-  await showSystem(page);
-  await page.getByTestId('compare-settings').first().press('Enter');
+  await (await reveal(page, 'compare-settings')).press('Enter');
   await expect(card.getByRole('heading')).toBeFocused();
   await expect(card).toHaveAttribute('data-state', 'done');
   await expect(page.getByTestId('compare-table').getByRole('button')).toHaveCount(4);
@@ -31,10 +31,8 @@ test('two regions are compared level by level on a phone', async ({ page }) => {
   const row = (level) => page.getByTestId(`compare-cell-${level}-${level}`);
   await page.setViewportSize({ width: 390, height: 844 });
   await open(page, { fragment: 'n=3', reducedMotion: 'reduce', calm: true });
-  await showSystem(page);
-  await page.getByTestId('places-two-regions').click();
-  await showSystem(page);
-  await page.getByTestId('compare-settings').filter({ visible: true }).first().click();
+  await press(page, 'places-two-regions');
+  await press(page, 'compare-settings');
   await expect(page.getByTestId('compare')).toHaveAttribute('data-state', 'done');
   await expect(page.getByTestId('compare-finding')).toContainText('Virginia');
   await expect(row('local_quorum')).toHaveAttribute('aria-pressed', 'true');

@@ -3,7 +3,8 @@
 import { hasLiveVersions, quorumIs } from './checks.mjs';
 import { expect, test } from './fixtures.mjs';
 import { axe, nextFrame, open, targets } from './helpers.mjs';
-import { finish, press, siblings } from './runs.mjs';
+import { reveal } from './places.mjs';
+import { chooseSystem, finish, press, siblings } from './runs.mjs';
 import { says } from './sentences.mjs';
 import { MOMENTS } from './states.mjs';
 
@@ -60,7 +61,8 @@ test('the bar proposes a new item, and a switch makes every put blind', async ({
     await press(page, 'put-0');
     await finish(page);
     await hasLiveVersions(page, count);
-    if (count > 1) await expect(page.locator('.version-row').last()).toContainText(proposal);
+    if (count > 1) await expect(page.locator('.replica-row').first()).toContainText(proposal);
+    await press(page, 'open-client-0');
     await expect(page.getByTestId('replaces-0')).toHaveAttribute('data-replaces', 'nothing');
   }
 });
@@ -94,7 +96,7 @@ test('the bar offers what each system has, once', async ({ page }) => {
     ['mysql', ['fixed-N', 'stepper-W', 'stepper-R'], 'follower-reads'],
     ['cassandra', ['stepper-N', 'count-W', 'count-R', 'sloppy'], 'overlap'],
   ]) {
-    await press(page, `preset-${preset}`);
+    await chooseSystem(page, preset);
     await inSight(page, ...controls);
     await expect(bar.getByTestId(/^(stepper|fixed|count|sloppy)/)).toHaveCount(controls.length);
     await expect(page.getByTestId('guarantee')).toHaveAttribute('data-verdict', verdict);
@@ -104,22 +106,24 @@ test('the bar offers what each system has, once', async ({ page }) => {
   await page.getByTestId('count-R').selectOption({ label: 'ALL' });
   await says(page.getByTestId('guarantee'), 'system: the guarantee of ANY and ALL');
   await press(page, 'classic-1');
-  await quorumIs(page, 3, 1, 1);
+  await quorumIs(page, 3, 'ONE', 'ONE');
 });
 
-test('the side column shows the request, and the clocks only when asked', async ({ page }) => {
+test('the side column shows the steps, and the clocks only when asked', async ({ page }) => {
   await open(page, { calm, fragment: MOMENTS.siblings });
-  await expect(page.locator('.side .card:visible')).toHaveClass([/request-card/]);
-  await press(page, 'unfold-versions');
-  await inSight(page, 'versions');
+  await inSight(page, 'steps');
+  await expect(page.locator('.side .card:visible')).toHaveCount(0);
+  await page.locator('.spot[data-leads-to=key]').last().click();
+  await inSight(page, 'replicas');
+  await expect(page.getByTestId('steps')).toHaveCount(0);
 });
 
 test('the request lists a replica that it skipped', async ({ page }) => {
   await open(page, { calm });
-  await press(page, 'preset-cassandra');
-  await press(page, 'close-panel');
+  await chooseSystem(page, 'cassandra');
   await press(page, 'get-0');
   await finish(page);
+  await reveal(page, 'request');
   await expect(page.locator('.asked-row')).toHaveCount(2);
   await expect(page.locator('.skipped-row')).toHaveCount(1);
 });
@@ -179,12 +183,12 @@ test.describe('on a phone', () => {
       await fits('merge-0', 'step-back');
       await page.getByTestId('merge-0').tap();
       await finish(page);
-      await expect(page.getByTestId('client-0').locator('.chip-text')).toHaveCount(2);
       await page.getByTestId('quorum-more').tap();
       await inSight(page, 'sloppy', 'guarantee');
       await page.keyboard.press('Escape');
       await page.getByTestId('open-client-0').tap();
       await inSight(page, 'coordinator-0');
+      await expect(page.getByTestId('client-0').locator('.chip-text')).toHaveCount(2);
     });
   }
 

@@ -50,7 +50,8 @@ test('every format downloads with its media type, and the dialog keeps its size 
     endings.add(ending);
     return file;
   };
-  await typedDownload('save');
+  await page.getByTestId('more').click();
+  await typedDownload('save-file');
   await share(page, 'export');
   const [dialog, formats] = [page.getByTestId('share-dialog'), page.getByTestId('export-format')];
   const box = await dialog.boundingBox();

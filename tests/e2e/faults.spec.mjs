@@ -1,11 +1,11 @@
 // Injecting faults (wiped disks, clock skew, partitions) by pointer, keyboard and touch.
 
-import { captionText, logLines } from './checks.mjs';
+import { captionText, logLines, stores } from './checks.mjs';
 import { sample } from './effort.mjs';
 import { expect, test } from './fixtures.mjs';
 import { open, targets } from './helpers.mjs';
 import { reveal } from './places.mjs';
-import { finish, part, press, primaries, showNetwork, showPartition } from './runs.mjs';
+import { account, finish, part, press, primaries, showPartition } from './runs.mjs';
 import { notifies, says } from './sentences.mjs';
 import { IN_THREE, opened } from './states.mjs';
 
@@ -44,7 +44,8 @@ for (const viewport of sample(['projector', 'phone'], 'phone')) {
       await finish(page);
       const [first] = await primaries(page);
       await (await menuOf(page, first)).getByTestId(`wipe-${first}`).click();
-      await expect(page.locator(`.replica-row[data-holder="${first}"] .sibling-items`)).toHaveCount(0);
+      await stores(page, first, []);
+      await reveal(page, 'account');
       await says(logLines(page).last(), 'log: the first replica is wiped', 'ABCDEF'[first]);
       await says(captionText(page), 'log: the first replica is wiped');
     });
@@ -79,8 +80,7 @@ for (const viewport of sample(['projector', 'phone'], 'phone')) {
 
     test('a partition in three is made by the form, healed in part, and as a whole', async ({ page }) => {
       await open(page, { viewport });
-      await showNetwork(page);
-      await expect(page.getByTestId('partition-apply')).toBeDisabled();
+      await expect(await reveal(page, 'partition-apply')).toBeDisabled();
       await refuses(page, 'one-group');
       await part(page, [2, 2, 2]);
       await expect(standing(page)).toHaveCount(3);
@@ -90,7 +90,10 @@ for (const viewport of sample(['projector', 'phone'], 'phone')) {
       await expect(page.getByTestId('standing-2')).toContainText('C, D');
       await page.getByTestId('heal-group-2').click();
       await expect(standing(page)).toHaveCount(2);
+      await reveal(page, 'account');
       await says(logLines(page).last(), 'log: one group is healed', 'C', 'D');
+      await reveal(page, 'partition-card');
+      await expect(standing(page)).toHaveCount(2);
       await page.getByTestId('heal-all').click();
       await expect(standing(page)).toHaveCount(0);
       await expect(page.locator('.group-area')).toHaveCount(0);
@@ -99,7 +102,6 @@ for (const viewport of sample(['projector', 'phone'], 'phone')) {
 
     test('one way: the first group does not reach the second, which reaches it', async ({ page }) => {
       await open(page, { viewport });
-      await showNetwork(page);
       await press(page, 'one-way');
       await press(page, 'group-node-4-2');
       await press(page, 'group-node-5-3');
@@ -143,6 +145,8 @@ test('faults can be injected by keyboard', async ({ page }) => {
   await expect(page.getByTestId('node-menu')).toHaveCount(0);
   await tabTo(page, page.getByTestId('open-network'), 160);
   await page.keyboard.press('Enter');
+  await tabTo(page, page.getByTestId('action-partition'));
+  await page.keyboard.press('Enter');
   for (const [node, moves] of [[2, 1], [3, 1], [4, 2], [5, 2]]) {
     const group = page.getByTestId(`group-node-${node}-1`).getByRole('radio');
     await tabTo(page, group, 120);
@@ -181,10 +185,11 @@ for (const viewport of sample(['projector', 'phone'], 'projector')) {
     await notifies(page, 'warning', 'an invalid time for a disk', 'next year');
     await menu.getByTestId(`disk-${node}`).fill('0 s');
     await menu.getByTestId(`restore-disk-${node}`).click();
+    await reveal(page, 'account');
     await says(logLines(page).last(), 'log: a disk is restored', '0.000 s');
-    if (!(await page.getByTestId(`replace-${node}`).first().isVisible())) await menuOf(page, node);
-    const told = await logLines(page).count();
-    await page.getByTestId('node-menu').getByTestId(`replace-${node}`).click();
+    const told = (await account(page)).length;
+    await (await menuOf(page, node)).getByTestId(`replace-${node}`).click();
+    await reveal(page, 'account');
     await says(logLines(page).nth(told), 'log: a dead node is replaced', 'ABCDEF'[node]);
   });
 }

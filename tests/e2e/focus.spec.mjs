@@ -9,25 +9,26 @@ const STALE_READ = caseFragment('stale-reads', 'a lost copy');
 
 /** Pressing `buttons` in order moves the focus to `target`. */
 const OPENINGS = [
-  { buttons: ['open-rules'], target: '#system-title' },
+  { buttons: ['open-rules'], target: '#setup-title' },
+  { buttons: ['open-network'], target: '#action-search' },
   { buttons: ['open-client-0'], target: '#client-0' },
-  { buttons: ['open-rules', 'open-own-ring'], target: '#own-ring-title' },
-  { buttons: ['open-rules', 'open-own-clocks'], target: '#own-clocks-title' },
-  { buttons: ['open-rules', 'compare-settings'], target: '#compare-title' },
+  { buttons: ['open-rules', 'setup-names', 'open-own-ring'], target: '#own-ring-title' },
+  { buttons: ['open-rules', 'setup-names', 'open-own-clocks'], target: '#own-clocks-title' },
+  { buttons: ['open-rules', 'rare-rules', 'compare-settings'], target: '#compare-title' },
   { buttons: ['view-menu', 'view-history', 'open-own-history'], target: '#own-history-title' },
   { buttons: ['ask-why'], target: '#why-title', fragment: STALE_READ },
   { buttons: ['node-1'], target: '[data-testid=kill-1]', viewport: 'phone' },
-  { buttons: ['sheet-more'], target: '[data-testid=sheet-less]', viewport: 'phone' },
+  { buttons: ['sheet-more'], target: '[data-testid=sheet-less]', key: 'Shift+Tab', viewport: 'phone' },
 ];
 
-for (const { buttons, target, ...options } of OPENINGS) {
+for (const { buttons, target, key = 'Tab', ...options } of OPENINGS) {
   test(`${buttons.at(-1)} moves the focus before the next key, and never takes it back`, async ({ page }) => {
     await ownClock(page);
     await open(page, { calm: true, ...options });
     for (const button of buttons) await page.getByTestId(button).press('Enter');
     await expect(page.locator(target)).toBeFocused();
 
-    await page.keyboard.press('Tab');
+    await page.keyboard.press(key);
     const next = await page.locator(':focus').elementHandle();
     await page.clock.runFor(100);
     await expect(page.locator(target)).not.toBeFocused();

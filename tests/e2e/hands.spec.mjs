@@ -1,6 +1,6 @@
 // Manipulating messages and branches.
 
-import { messageIs, nodeIs, outcomeIs, putsInFlight, silentReplicas, stores } from './checks.mjs';
+import { clientIs, messageIs, nodeIs, outcomeIs, putsInFlight, silentReplicas, stores } from './checks.mjs';
 import { expect } from './fixtures.mjs';
 import { story, storyEveryWay } from './hand.mjs';
 import { axe, targets } from './helpers.mjs';
@@ -15,14 +15,18 @@ async function openCopy(hand, page) {
   await hand.open();
   await hand.press('put-0');
   await hand.press('step-forward');
-  await hand.show('inspect');
-  await hand.press(putsInFlight(page, 'B → D'));
+  await stores(page, 3, []);
+  await selectCopy(hand, page);
+}
+
+async function selectCopy(hand, page) {
+  await hand.show('flights');
+  await hand.press(putsInFlight(page, 'B → D').first());
   await expect(card(page)).toContainText('B → D');
 }
 
 storyEveryWay('touch', 'a message is held, released, delayed, duplicated, and delivered at once', async (hand, page) => {
   await openCopy(hand, page);
-  await stores(page, 3, []);
   await hand.press('hold');
   await messageIs(page, 'held');
   await hand.press('release');
@@ -30,7 +34,9 @@ storyEveryWay('touch', 'a message is held, released, delayed, duplicated, and de
   await hand.type('delay-field', '0.2 s');
   await expect(end(page)).toHaveText('0.200 s');
   await hand.press('duplicate');
+  await hand.show('flights');
   await expect(putsInFlight(page, 'B → D')).toHaveCount(2);
+  await selectCopy(hand, page);
   await axe(page);
   await targets(page, leastTarget(hand));
   await hand.press('deliver');
@@ -55,12 +61,11 @@ story('dropping a past message keeps the original branch', async (hand, page) =>
   await hand.show('account');
   // The second line says that the request has reached its coordinator.
   await hand.press(page.locator('.log-line').nth(1));
-  await hand.show('inspect');
   await expect(card(page)).toContainText('Alice → B');
   await axe(page);
   await hand.press('never-happened');
-  await messageIs(page, 'lost', 'dropped');
-  await notifies(page, 'information', 'a request never happened', 'Alice', 'B');
+  await expect(page.getByTestId('caption')).toHaveAttribute('data-compares');
+  await clientIs(page, 0, 'unknown');
   await hand.press('branches');
   await expect(page.locator('.branch-name')).toHaveCount(2);
   await says(page.locator('.branch-name'), 'branches: names without a request', 'Alice', 'B');
@@ -71,21 +76,20 @@ story('dropping a past message keeps the original branch', async (hand, page) =>
 
 storyEveryWay('touch', 'all messages are held, and a put succeeds as they are delivered one by one', async (hand, page) => {
   await hand.open({ plays: true });
-  await hand.show('inspect');
   await hand.press('hold-all');
   await hand.show('client-0');
   await hand.press('put-0');
-  await hand.show('inspect');
+  await hand.show('waiting');
   const waiting = (kind) => page.getByTestId('waiting').locator(`[data-kind=${kind}]`).getByTestId(/^deliver-/);
   const copies = waiting('replica-put');
   await expect(copies).toHaveCount(2);
-  await outcomeIs(page, 'pending');
+  await clientIs(page, 0, 'waiting');
   await axe(page);
   await targets(page, leastTarget(hand));
   await hand.press(copies.first());
   await expect(copies).toHaveCount(1);
   await hand.press(waiting('stored'));
-  await outcomeIs(page, 'ok');
+  await clientIs(page, 0, 'ok');
   await expect(copies, 'the other copy waits still').toHaveCount(1);
 });
 
@@ -136,6 +140,5 @@ story('acting in the past shows where to find the old branch', async (hand, page
   await hand.press('branch-0');
   await nodeIs(page, 3, 'up');
   await hand.finish();
-  await hand.show('inspect');
   await outcomeIs(page, 'ok');
 });

@@ -38,8 +38,10 @@ story('a dead node gets back an old disk, and another is replaced', async (hand,
   await says(captionText(page), 'log: a disk is restored', '0.000 s');
   await page.keyboard.press('Escape');
   await hand.toNode(1, 'kill');
+  await hand.show('account');
   const told = await logLines(page).count();
   await hand.toNode(1, 'replace');
+  await hand.show('account');
   await says(logLines(page).nth(told), 'log: one of two dead nodes is replaced', 'B');
   await says(captionText(page), 'log: a replacement waits for a dead node', 'D');
 });
@@ -77,7 +79,7 @@ if (THOROUGH) {
 
   storyEveryWay('keys', 'a partition in three groups is made, healed in part, and as a whole', async (hand, page) => {
     await hand.open();
-    await hand.show('network');
+    await hand.show('partition-card');
     for (const [member, number] of [[2, 2], [3, 2], [4, 3], [5, 3]]) await group(hand, page, member, number);
     await hand.press('partition-apply');
     await expect(standing(page)).toHaveCount(3);
@@ -92,7 +94,6 @@ if (THOROUGH) {
 
   story('a partition one way lets messages through the other way', async (hand, page) => {
     await hand.open();
-    await hand.show('network');
     await hand.press('one-way');
     await group(hand, page, 5, 2);
     await hand.press('partition-apply');
@@ -104,7 +105,8 @@ if (THOROUGH) {
 
 story('on all links messages are slow, some are lost, and some come twice', async (hand, page) => {
   await hand.open();
-  await hand.show('network');
+  await hand.press('get-0');
+  await hand.finish();
   await hand.press('weather-storm');
   await says(page.getByTestId('weather-about'), 'network: a storm');
   await hand.choose('law-nodes', { value: LAW.fixed });
@@ -119,13 +121,12 @@ story('on all links messages are slow, some are lost, and some come twice', asyn
   await hand.show('client-0');
   await hand.press('put-0');
   await hand.press('step-forward');
-  await hand.show('inspect');
+  await hand.show('flights');
   await expect(putsInFlight(page, 'B → D')).toHaveCount(2);
 });
 
 storyEveryWay('touch', 'on one link all messages are lost until it is cleared', async (hand, page) => {
   await hand.open();
-  await hand.show('network');
   await hand.choose('link-from', { label: 'B' });
   await hand.choose('link-to', { label: 'D' });
   await hand.choose('link-change', { value: LINK_CHANGE.drop });
@@ -136,11 +137,11 @@ storyEveryWay('touch', 'on one link all messages are lost until it is cleared', 
   await hand.show('client-0');
   await hand.press('put-0');
   await hand.finish();
-  await hand.show('inspect');
+  await hand.show('request');
   // D misses the put, and gets it later from a stand-in.
   await expect(silentReplicas(page)).toHaveText(['D']);
   await stores(page, 3, ['milk']);
-  await hand.show('network');
+  await hand.show('link-rule');
   await hand.press(rule.getByRole('button'));
   await expect(rule).toHaveCount(0);
   await hand.choose('link-change', { value: LINK_CHANGE.delay });
@@ -150,9 +151,8 @@ storyEveryWay('touch', 'on one link all messages are lost until it is cleared', 
 
 storyEveryWay('touch', 'the cluster becomes like Cassandra; a rule of it is changed, and changed back', async (hand, page) => {
   await hand.open();
-  await hand.show('system');
-  await hand.press('preset-cassandra');
-  await expect(page.getByTestId('preset-cassandra')).toHaveAttribute('aria-pressed', 'true');
+  await hand.choose('setup-system', { label: 'Cassandra' });
+  await hand.show('choose-read_repair');
   const rule = page.getByTestId('knob-read_repair');
   const usual = await page.getByTestId('choose-read_repair').inputValue();
   await hand.choose('choose-read_repair', { label: 'none' });
@@ -175,6 +175,6 @@ story('nodes and clients are named, and one more node joins', async (hand, page)
   await expect(node(page, 0)).toHaveAccessibleName(/\bSx\b/);
   await hand.type('client-names', 'Ann, Ben');
   await expect(page.locator('.client-name')).toHaveText(['Ann', 'Ben']);
-  await hand.press('add-node');
+  await hand.press('action-join');
   await expect(page.locator('.node-button')).toHaveCount(4);
 });

@@ -17,7 +17,7 @@ storyEveryWay('keys', 'the presenter view hides the header and the details, time
   await hand.open();
   await hand.press('put-0');
   await hand.finish();
-  const panels = page.locator('.top-bar, .log-card').filter({ visible: true });
+  const panels = page.locator('.top-bar, .steps').filter({ visible: true });
   await expect(panels).not.toHaveCount(0);
   const before = await page.getByTestId('now').innerText();
   await hand.press('more');

@@ -1,6 +1,6 @@
 // Everything works by keyboard, and shortcuts don't interfere with typing.
 
-import { hasLiveVersions, hintedCopies, nodeIs, outcomeIs } from './checks.mjs';
+import { clientIs, hasLiveVersions, hintedCopies, nodeIs } from './checks.mjs';
 import { expect, test } from './fixtures.mjs';
 import { open, reload } from './helpers.mjs';
 import { reveal } from './places.mjs';
@@ -29,7 +29,7 @@ test('the whole run is made without a mouse', async ({ page }) => {
   await tabTo(page, 'put-0');
   await page.keyboard.press('Enter');
   await finish(page);
-  await outcomeIs(page, 'ok');
+  await clientIs(page, 0, 'ok');
   // Kill the second replica from its menu, which returns focus to the node.
   await tabTo(page, `node-${second}`);
   await page.keyboard.press('Enter');
@@ -41,11 +41,14 @@ test('the whole run is made without a mouse', async ({ page }) => {
   await expect(page.getByTestId(`node-${second}`)).toBeFocused();
   await page.keyboard.press('u');
   await finish(page);
+  await tabTo(page, 'unfold-replicas');
+  await page.keyboard.press('Enter');
   await expect(hintedCopies(page)).toHaveCount(1);
   // Restart it by pressing its number, then X.
   await page.keyboard.press(String(second + 1));
   await page.keyboard.press('x');
   await finish(page);
+  await reveal(page, 'replicas');
   await expect(hintedCopies(page)).toHaveCount(0);
   // A conflict, a read, and a merge.
   await page.keyboard.press('Shift+U');
@@ -109,7 +112,7 @@ test('letter shortcuts are off in text fields', async ({ page }) => {
   await page.keyboard.press('ArrowRight');
   await expect(page.getByTestId('help-dialog')).toBeHidden();
   await expect(page.getByTestId('now')).toHaveText('0.000 s');
-  await expect(page.locator('.log-text')).toHaveCount(0);
+  await expect(page.getByTestId('undo')).toBeDisabled();
   await page.keyboard.press('Enter');
   await expect(page.getByTestId('client-0').locator('.chip-text')).toHaveText(['milk', 'ugu -+']);
 });
@@ -122,12 +125,12 @@ test('single keys can be switched off, and the switch is remembered', async ({ p
   await page.keyboard.press('Escape');
   await expect(page.getByTestId('help-dialog')).toBeHidden();
   await page.keyboard.press('u');
-  await expect(page.locator('.log-text')).toHaveCount(0);
+  await expect(page.getByTestId('step')).toHaveCount(0);
   await reload(page);
   await page.keyboard.press('u');
   await page.keyboard.press('?');
   await expect(page.getByTestId('help-dialog')).toBeHidden();
-  await expect(page.locator('.log-text')).toHaveCount(0);
+  await expect(page.getByTestId('step')).toHaveCount(0);
 });
 
 test('each single key can be switched off by itself, in the list that names it', async ({ page }) => {
@@ -141,13 +144,14 @@ test('each single key can be switched off by itself, in the list that names it',
   await page.keyboard.press('u');
   await page.keyboard.press('3');
   await expect(page.getByTestId('node-inspector').locator('.card-head .pip')).toHaveText('C');
-  await expect(page.locator('.log-text')).toHaveCount(0);
+  await reveal(page, 'steps');
+  await expect(page.getByTestId('step')).toHaveCount(0);
   await page.keyboard.press('?');
   await key('U').click();
   await page.keyboard.press('Escape');
   await expect(page.getByTestId('help-dialog')).toBeHidden();
   await page.keyboard.press('u');
-  await expect(page.locator('.log-text')).not.toHaveCount(0);
+  await expect(page.getByTestId('step')).not.toHaveCount(0);
 });
 
 test('the comma and the full stop step only where that was chosen', async ({ page }) => {
@@ -195,10 +199,10 @@ test('the help names every key that acts, and each of them acts', async ({ page 
   await page.keyboard.press('Escape');
   await expect(page.getByTestId('node-inspector')).toHaveCount(0);
   // The usual undo shortcut steps back.
-  const lines = () => page.locator('.log-text').count();
-  const before = await lines();
+  const steps = () => page.getByTestId('step').count();
+  const before = await steps();
   await page.keyboard.press('Control+z');
-  await expect.poll(lines).toBeLessThan(before);
+  await expect.poll(steps).toBeLessThan(before);
   // Keys act again as soon as the help has closed.
   await page.keyboard.press('?');
   await expect(page.getByTestId('help-dialog')).toBeVisible();
