@@ -26,7 +26,7 @@ const CLOSE = '#close-panel, [data-testid=close-why], [data-testid=close-own-his
 /** @typedef {string | ((page: Page, press: Press) => Promise<void>)} Way A button's test id, or a longer way. */
 
 /** Returns the side column's panel. A lesson has none. */
-export const panelOf = (page) => page.evaluate(() => document.querySelector('.page[data-panel]')?.dataset.panel);
+export const panelOf = (page) => page.locator('.page[data-panel]').evaluateAll((pages) => pages[0]?.dataset.panel);
 
 /** Presses a button if it's visible. */
 async function offer(page, press, id) {
