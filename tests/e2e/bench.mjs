@@ -8,6 +8,7 @@ import { join } from 'node:path';
 import { chromium } from '@playwright/test';
 import { launchOptions, pageAddress, VIEWPORTS } from './browser.mjs';
 import { measureChange, measureSequenceFrames } from './bench_sequence.mjs';
+import { measureEdits } from './bench_steps.mjs';
 import { judge } from './bench_verdict.mjs';
 import { unfold } from './helpers.mjs';
 import { reveal } from './places.mjs';
@@ -289,9 +290,11 @@ async function measureSixNodes(browser) {
 
 async function playing(browser, address, run) {
   const page = await browser.newPage({ viewport: VIEWPORTS.desk });
-  // Busy runs are the worst case, with every card and the timeline open.
-  if (run.messages) await unfold(page);
+  // Busy runs are the worst case, with the timeline and the list of messages open. Up to 0.6, that list was a fold.
+  if (run.messages) await unfold(page, true, 'messages');
   await page.goto(`${address}#${run.fragment}`);
+  await page.getByTestId('play').waitFor();
+  if (run.messages) await reveal(page, 'flights');
   await page.getByTestId('play').click({ timeout: 10_000 });
   await page.waitForTimeout(1_000);
   return page;
@@ -362,7 +365,7 @@ async function sweep(browser, page, name, drags) {
 /** Times a step back, and panning and pointing on the timeline, in a run of 100,000 events. */
 async function measureLongRun(browser, address) {
   const page = await browser.newPage({ viewport: VIEWPORTS.desk });
-  await unfold(page);
+  await unfold(page, true, 'log');
   await page.goto(`${address}#${LONG_RUN.fragment}`);
   await page.getByTestId('to-end').click({ timeout: 60_000 });
   await page.waitForFunction(() => document.querySelector('[data-testid=now]').textContent.startsWith('8.'));
@@ -545,9 +548,10 @@ const browser = await chromium.launch(launchOptions());
 let failed = false;
 const frames = [ofEachBuild(measureFrames), ofEachBuild(measureKeys), ofEachBuild(measureTraffic, 1), ofEachBuild(measureLoad)];
 const sequence = [measureSequenceFrames, measureChange];
-const others = process.env.QUORUMSCOPE_ONLY_LOAD === 'true' ? [] : [measureSixNodes, ...frames, ofEachBuild(measureLongRun), ofEachBuild(measureWhy), measureCompare, measureScale, ...sequence];
+const others = process.env.QUORUMSCOPE_ONLY_LOAD === 'true' ? [] : [measureSixNodes, ...frames, ofEachBuild(measureLongRun), ofEachBuild(measureWhy), measureCompare, measureScale, ...sequence, measureEdits];
 const loads = process.env.QUORUMSCOPE_ONLY_PICTURES === 'true' ? [] : [measureVisits, measureLessonLink, measureSharedLink];
-const chosen = process.env.QUORUMSCOPE_ONLY_SEQUENCE === 'true' ? sequence : [...loads, measurePictures, ...others];
+const usual = process.env.QUORUMSCOPE_ONLY_SEQUENCE === 'true' ? sequence : [...loads, measurePictures, ...others];
+const chosen = process.env.QUORUMSCOPE_ONLY_STEPS === 'true' ? [measureSixNodes, measureEdits] : usual;
 for (const measure of chosen) {
   try {
     for (const { text, fails } of judge(await measure(browser), ADDRESSES.length > 1)) {

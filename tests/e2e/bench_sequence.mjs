@@ -16,7 +16,7 @@ const REQUEST_MS = 4 * HOP_MS + 1;
 const REQUESTS_AHEAD = 40;
 
 /** Opens a run of puts and gets of one key, paused after `done` requests. */
-async function opened(browser, view, done, ahead) {
+export async function opened(browser, view, done, ahead) {
   const request = (_, place) => ({
     at: `${place * REQUEST_MS}ms`,
     ...(place % 2 ? { get: { client: 'Bob', via: 'B' } } : { put: { client: 'Alice', via: 'A', value: `v${place}` } }),
@@ -46,7 +46,7 @@ async function meanFrame(browser, page) {
   return frames.reduce((sum, time) => sum + time) / frames.length;
 }
 
-function row(what, values, budget, by = 'median') {
+export function row(what, values, budget, by = 'median') {
   const median = percentile(values, 50);
   return { what, median, worst: Math.max(...values), judged: median, by, budget };
 }

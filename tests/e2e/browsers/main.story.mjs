@@ -3,9 +3,7 @@
 import { PAUSED } from '../checks.mjs';
 import { expect, named, test } from './reader.mjs';
 
-const ok = `${named('request-outcome')}[data-outcome=ok]`;
 const converged = `${named('agreement')}[data-agreement=converged]`;
-const liveVersions = (count) => `${named('versions')}[data-live="${count}"]`;
 /** Selects the key's three replicas and any stand-ins. */
 const holders = '.replica-rows > li';
 
@@ -13,8 +11,10 @@ test('a put plays by itself until its quorum has stored it', async ({ reader }) 
   await reader.open();
   await reader.choose('speed', '6');
   await reader.click('put-0');
-  await reader.sees(ok);
+  await reader.isSaved();
+  await reader.click('unfold-log');
   await reader.sees('.is-outcome .log-text', 'Alice');
+  await reader.showKey();
   await reader.sees(converged);
   await reader.sees(PAUSED);
 });
@@ -26,10 +26,12 @@ test('a killed replica gets its copy from a stand-in once it is back', async ({ 
   await reader.toNode(second, 'kill');
   await reader.click('put-0');
   await reader.finish();
-  await reader.sees(ok);
+  await reader.isSaved();
+  await reader.showKey();
   await reader.counts(holders, 4);
   await reader.toNode(second, 'restart');
   await reader.finish();
+  await reader.showKey();
   await reader.counts(holders, 3);
   await reader.sees(converged);
 });
@@ -41,16 +43,21 @@ test('two clients conflict, and one merges both carts', async ({ reader }) => {
   await reader.finish();
   await reader.click('get-0');
   await reader.finish();
+  await reader.click('open-client-0');
   await reader.counts(`${named('siblings-0')} .sibling-cart`, 2);
-  await reader.sees(liveVersions(2));
+  await reader.hasVersions(2);
   await reader.click('merge-0');
   await reader.finish();
-  await reader.sees(liveVersions(1));
+  await reader.hasVersions(1);
 });
 
 /** Captures the page's text and stage, accurate to a tenth of a pixel. */
 async function moment(reader) {
-  const shown = await reader.texts(['account', 'now', 'request', 'versions', 'replicas'].map(named).join());
+  await reader.click('unfold-log');
+  await reader.sees(named('account'));
+  const logged = await reader.texts(named('account'));
+  await reader.showKey();
+  const shown = await reader.texts(['now', 'replicas'].map(named).join());
   const drawn = await reader.visit.read(() => {
     const picture = document.querySelector('.stage-picture').cloneNode(true);
     // A piece flies in only if the user saw it arrive. It ends in the same place either way.
@@ -60,7 +67,7 @@ async function moment(reader) {
     }
     return picture.innerHTML;
   });
-  return [...shown, drawn];
+  return [...logged, ...shown, drawn];
 }
 
 test('steps are taken back, and forward again to the same picture', async ({ reader }) => {
@@ -95,5 +102,5 @@ test('a shared link opens the same run at the same moment', async ({ reader }) =
   await reader.sees(PAUSED);
   expect(await moment(reader)).toEqual(here);
   await reader.finish();
-  await reader.sees(liveVersions(2));
+  await reader.hasVersions(2);
 });

@@ -25,10 +25,7 @@ class Reader {
     await this.visit.goTo(`${pageAddress()}#${fragment || 'workbench'}`);
     await this.sees(named('play'));
     await this.watchForFaults();
-    // Expand the cards from a script, because the tests need them before their buttons appear.
-    await this.visit.read(() => {
-      for (const fold of document.querySelectorAll('[data-testid^=unfold-]:is([aria-pressed=false], [aria-expanded=false])')) fold.click();
-    });
+    await this.visit.read(() => document.querySelector('[data-testid=unfold-timeline][aria-pressed=false]')?.click());
     await this.sees(named(awaited));
     await this.settle();
   }
@@ -119,8 +116,28 @@ class Reader {
     }).toPass();
   }
 
+  /** Waits until the last step, a put, is saved. */
+  async isSaved() {
+    if ((await this.texts(named('close-panel'))).length > 0) await this.click('close-panel');
+    await this.sees(`.step:last-child ${named('step-result')}.is-good`);
+  }
+
+  /** Lists the key's copies in the side column. A script presses the key, because a message may cover it. */
+  async showKey() {
+    await this.visit.read(() => document.querySelector('[data-leads-to=key]').dispatchEvent(new MouseEvent('click', { bubbles: true })));
+    await this.sees(named('replicas'));
+  }
+
+  /** Waits until the key has this many versions that no other has replaced. */
+  async hasVersions(count) {
+    await this.showKey();
+    const distinct = (chips) => new Set(Array.from(document.querySelectorAll(chips), (chip) => chip.className + chip.firstElementChild.textContent)).size;
+    await expect.poll(() => this.visit.read(distinct, `${named('replicas')} .version-chip:not(.is-old)`), 'live versions').toBe(count);
+  }
+
   /** Returns the key's replicas in preference order, as the page lists them. */
-  replicas() {
+  async replicas() {
+    await this.showKey();
     const holders = (rows) => [...document.querySelectorAll(rows)].map((row) => Number(row.dataset.holder));
     return this.visit.read(holders, PRIMARIES);
   }

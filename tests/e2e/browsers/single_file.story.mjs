@@ -35,10 +35,10 @@ for (const [place, open] of Object.entries(PLACES)) {
     await expect.poll(() => visit.read(() => Array.from(document.fonts, (font) => font.status))).toContain('loaded');
     await reader.click('put-0');
     await reader.finish();
-    await reader.sees(`${named('request-outcome')}[data-outcome=ok]`);
+    await reader.isSaved();
 
     await visit.read(chooseFile, named('open-field'), SAVED);
-    await reader.sees(named('client-0'), 'Carol');
+    await reader.sees(named('open-client-0'), 'Carol');
 
     await reader.click('tab-lessons');
     const pictureWidth = () => document.querySelector('.path-picture use')?.getBBox().width ?? 0;

@@ -12,8 +12,6 @@ const LAYOUTS = {
   phone: { width: 500, height: 800 },
 };
 
-const liveVersions = (count) => `${named('versions')}[data-live="${count}"]`;
-
 /**
  * Makes requests, and plays each to its end.
  * @param {object} reader
@@ -101,12 +99,28 @@ test("the README's three steps work @readme", async ({ reader }) => {
   await reader.click('power-2');
   await reader.sees('.node.state-down');
   await ask(reader, 'put-0');
-  await reader.sees(`${named('request-outcome')}[data-outcome=ok]`);
+  await reader.isSaved();
   await ask(reader, 'put-1', 'get-0');
+  await reader.click('open-client-0');
   await reader.counts(`${named('siblings-0')} .sibling-cart`, 2);
-  await reader.sees(liveVersions(2));
+  await reader.hasVersions(2);
   await ask(reader, 'merge-0');
-  await reader.sees(liveVersions(1));
+  await reader.hasVersions(1);
+});
+
+test('a removed step and a change in Setup replay the story', async ({ reader }) => {
+  await reader.open('values=numbers');
+  await ask(reader, 'put-0', 'put-0', 'get-0');
+  await reader.clickOn('.step:nth-child(2) .step-row');
+  await reader.click('step-remove');
+  await reader.counts(named('step'), 2);
+  await reader.sees(named('step-old-result'));
+  await reader.click('open-rules');
+  await reader.click('setup-r-more');
+  await reader.sees(named('side-by-side'));
+  await reader.click('close-panel');
+  await reader.sees(named('open-rules'), 'R\u00a0=\u00a03');
+  await reader.counts(named('step'), 2);
 });
 
 test("the workbench's menus open and close, in a window that takes each layout", async ({ reader }) => {
