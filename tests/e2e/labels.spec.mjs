@@ -34,11 +34,11 @@ test('clients, nodes and messages name their controls', async ({ page }) => {
   await offers(page, 'put-choice');
   await press(page, 'choose-put-keep-mine');
   await step(page, 3);
+  await offers(page, 'flights', await reveal(page, 'flights'));
   await page.keyboard.press('m');
   await offers(page, 'message-inspector');
-  await offers(page, 'flights');
   await page.getByTestId('hold').click();
-  await offers(page, 'waiting');
+  await offers(page, 'waiting', await reveal(page, 'waiting'));
   await page.getByTestId('node-3').click();
   await offers(page, 'node-menu');
   await page.getByTestId('node-menu').getByTestId('kill-3').click();
@@ -46,18 +46,23 @@ test('clients, nodes and messages name their controls', async ({ page }) => {
   await offers(page, 'node-menu of a dead node', page.getByTestId('node-menu'));
 });
 
-test('the system and the network name their controls', async ({ page }) => {
+test('Setup and Add a step name their controls', async ({ page }) => {
   await open(page);
   await showSystem(page);
-  await press(page, 'rare-rules');
-  for (const card of ['system', 'cluster', 'rules']) await offers(page, card);
+  for (const fold of ['setup-names', 'rare-rules']) await press(page, fold);
+  await offers(page, 'setup');
+  await offers(page, 'actions', await reveal(page, 'actions'));
   await part(page, [4, 2]);
-  for (const card of ['network', 'partition-card', 'delays']) await offers(page, card);
+  await offers(page, 'partition-card', await reveal(page, 'partition-card'));
+  for (const form of ['link', 'network']) {
+    await press(page, `action-${form}`);
+    await offers(page, `the form for the ${form}`, page.locator('.action-body'));
+  }
 });
 
 test('a phone names its panels', async ({ page }) => {
   await open(page, { viewport: 'phone' });
-  await offers(page, 'panel-switch', page.locator('.panel-switch'));
+  await offers(page, 'steps on a phone', page.getByTestId('steps'));
   await press(page, 'sheet-less');
   await offers(page, 'bar on a phone', page.getByTestId('bar'));
   await press(page, 'node-1');

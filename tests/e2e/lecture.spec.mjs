@@ -3,6 +3,7 @@
 // actions, on a fake clock that runs at a human pace.
 
 import { THOROUGH } from './effort.mjs';
+import { hasLiveVersions } from './checks.mjs';
 import { expect, test } from './fixtures.mjs';
 import { open, ownClock } from './helpers.mjs';
 import { reveal } from './places.mjs';
@@ -15,9 +16,9 @@ const PACE_MS = 1_500;
 /** The longest wait for an expected result. */
 const WAIT_MOST_MS = 60_000;
 
-const card = (page, client) => page.getByTestId(`client-${client}`);
-const saved = (page) => card(page, 0).locator('[data-activity=ok]');
-const failed = (page) => card(page, 0).locator('[data-activity=unavailable], [data-activity=unknown]');
+const client = (page, number, activity) => page.locator(`[data-testid=controls-${number}][data-activity=${activity}]`);
+const saved = (page) => client(page, 0, 'ok');
+const failed = (page) => client(page, 0, 'unavailable').or(client(page, 0, 'unknown'));
 
 /** Drives the page and counts the actions. */
 class Lecturer {
@@ -130,7 +131,7 @@ test('quorums: two of three, one of three and a stale read, three of three with 
       await lecturer.goTo('restart');
       await lecturer.through('get-1', replica);
       await lecturer.key('Space');
-      await lecturer.see(card(page, 1).locator('[data-activity=stale]'));
+      await lecturer.see(client(page, 1, 'stale'));
     },
   });
   await scene(lecturer, {
@@ -153,19 +154,17 @@ if (THOROUGH) {
   test('the clocks of the paper, siblings, and their merge', async ({ page }) => {
     test.slow();
     const lecturer = await Lecturer.enter(page);
-    const list = page.getByTestId('versions');
-    const holds = (entries) => lecturer.see(list, entries);
+    const stage = page.getByTestId('stage');
+    const holds = (entries) => lecturer.see(stage, entries);
     await scene(lecturer, {
       begin: async () => {
-        await lecturer.click('open-rules');
         await lecturer.fill('node-names', 'Sx, Sy, Sz');
-        await lecturer.click('close-panel');
       },
       show: async () => {
         await lecturer.through('put-0', 0);
         await lecturer.see(saved(page));
         await finish(page);
-        await holds('Sx:1');
+        await holds('milk');
         await lecturer.through('put-0', 1);
         await finish(page);
         await lecturer.click('get-1');
@@ -174,13 +173,13 @@ if (THOROUGH) {
         await finish(page);
         await lecturer.through('put-0', 0);
         await finish(page);
-        await lecturer.see(page.locator('.version-list[data-live="2"]'));
+        await hasLiveVersions(page, 2);
         for (const clock of ['Sx:2', 'Sy:1', 'Sz:1']) await holds(clock);
         await lecturer.click('get-0');
         await finish(page);
         await lecturer.click('merge-0');
         await finish(page);
-        await lecturer.see(page.locator('.version-list[data-live="1"]'));
+        await hasLiveVersions(page, 1);
       },
     });
   });
@@ -192,27 +191,25 @@ test('a clock that is fast, and a leader that is killed', async ({ page }) => {
   const lecturer = await Lecturer.enter(page, 'hall');
   await scene(lecturer, {
     begin: async () => {
-      await lecturer.click('open-rules');
-      await lecturer.click('preset-cassandra');
-      await lecturer.click('close-panel');
+      await lecturer.choose('setup-system', 'Cassandra');
     },
     show: async () => {
-      await lecturer.fill('clock-client-0', '5 s');
+      await lecturer.act(page.getByTestId('setup-clocks').selectOption({ index: 1 }));
       await lecturer.click('put-0');
       await finish(page);
       await lecturer.click('put-1');
       await finish(page);
-      await lecturer.see(page.getByTestId('lost-writes'), 'bread');
+      await lecturer.click('close-panel');
+      await lecturer.see(page.locator('.step:has([data-kind=lost-write])'), 'bread');
       await lecturer.click('get-1');
       await finish(page);
-      await expect(card(page, 1).locator('.chip-text')).toHaveText(['milk']);
+      await expect(page.getByTestId('controls-1').locator('.chip-text')).toHaveText(['milk']);
     },
   });
   await scene(lecturer, {
     begin: async () => {
-      await lecturer.click('open-rules');
-      await lecturer.click('preset-mysql');
-      await lecturer.click('close-panel');
+      await lecturer.click('start-over');
+      await lecturer.choose('setup-system', 'MySQL');
     },
     show: async () => {
       await lecturer.choose('coordinator-0', 'A');
@@ -221,7 +218,7 @@ test('a clock that is fast, and a leader that is killed', async ({ page }) => {
       await lecturer.key('1');
       await lecturer.key('x');
       await lecturer.click('put-0');
-      await lecturer.see(card(page, 0).locator('[data-activity=not-leader]'));
+      await lecturer.see(client(page, 0, 'not-leader'));
       await lecturer.click('node-1');
       await lecturer.act(page.getByTestId('node-menu').getByTestId('promote-1').click());
       await lecturer.see(page.locator('.node.state-up:has(.crown) .name'), 'B');

@@ -5,6 +5,7 @@ import { isPaused, outcomeIs, quorumIs } from './checks.mjs';
 import { sample } from './effort.mjs';
 import { expect, test } from './fixtures.mjs';
 import { open, ownClock, reload, started, unfold } from './helpers.mjs';
+import { reveal } from './places.mjs';
 import { finish, moment, openFile, press, siblings, step } from './runs.mjs';
 import { notifies, says } from './sentences.mjs';
 
@@ -13,7 +14,7 @@ const notices = (page) => page.getByTestId('notices').locator('.notice');
 test('a shared link opens the same run at the same moment, paused', async ({ page, context, browser }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await open(page);
-  await page.getByTestId('account').getByRole('checkbox').click();
+  await (await reveal(page, 'account')).getByRole('checkbox').click();
   await siblings(page);
   // A link names a time, so stop at the last event of one instant.
   for (let count = 0; count < 5; count += 1) await page.keyboard.press('ArrowLeft');
@@ -21,6 +22,7 @@ test('a shared link opens the same run at the same moment, paused', async ({ pag
   await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toContain('#');
   const link = await page.evaluate(() => navigator.clipboard.readText());
   expect(link, 'a chat must not cut the link').toMatch(/^[!-~]+$/);
+  await page.keyboard.press('Escape');
   const here = await moment(page);
 
   const other = await (await browser.newContext({ locale: 'en-GB', timezoneId: 'UTC' })).newPage();
@@ -28,7 +30,7 @@ test('a shared link opens the same run at the same moment, paused', async ({ pag
   await unfold(other);
   await other.goto(link);
   await started(other);
-  await other.getByTestId('account').getByRole('checkbox').click();
+  await (await reveal(other, 'account')).getByRole('checkbox').click();
   await isPaused(other);
   const paused = await other.getByTestId('now').innerText();
   await other.waitForTimeout(400);
@@ -66,7 +68,7 @@ test('a link that another version made says so once, and opens', async ({ page }
 });
 
 test('what is done after a link was opened is not lost by a reload', async ({ page }) => {
-  await open(page, { fragment: `at=0&run=${encodeURIComponent(JSON.stringify({ version: 1, clients: ['Carol'] }))}` });
+  await open(page, { fragment: `at=0&run=${encodeURIComponent(JSON.stringify({ version: 1, clients: ['Carol'] }))}`, panel: 'log' });
   await press(page, 'put-0');
   await finish(page);
   const lines = await page.locator('.log-text').count();
@@ -76,7 +78,7 @@ test('what is done after a link was opened is not lost by a reload', async ({ pa
   await reload(page);
   await page.keyboard.press('End');
   await expect(page.locator('.log-text')).toHaveCount(lines);
-  await expect(page.getByTestId('client-0')).toContainText('Carol');
+  await expect(page.getByTestId('controls-0')).toContainText('Carol');
 });
 
 test('a link that is followed right after a put opens, though the page stores the put meanwhile', async ({ page }) => {
@@ -87,7 +89,7 @@ test('a link that is followed right after a put opens, though the page stores th
     // Store the run and clear the URL before `hashchange` fires.
     window.dispatchEvent(new Event('pagehide'));
   }, `run=${encodeURIComponent(JSON.stringify({ version: 1, clients: ['Carol'] }))}`);
-  await expect(page.getByTestId('client-0')).toContainText('Carol');
+  await expect(page.getByTestId('controls-0')).toContainText('Carol');
 });
 
 for (const mark of sample(['#', '?'], '?')) {
@@ -95,7 +97,7 @@ for (const mark of sample(['#', '?'], '?')) {
     await open(page, { bare: true, address: `./${mark}preset=cassandra&nodes=5&n=3&r=1&w=1` });
     await expect(page.locator('.nodes .node')).toHaveCount(5);
     await expect(page.getByTestId('open-rules')).toContainText('Cassandra');
-    await quorumIs(page, 3, 1, 1);
+    await quorumIs(page, 3, 'ONE', 'ONE');
     await expect(notices(page)).toHaveCount(0);
   });
 }
@@ -146,18 +148,18 @@ test('a file opens as a link does', async ({ page }) => {
   const file = (text) => ({ name: 'run.json', mimeType: 'application/json', buffer: Buffer.from(text) });
   const carol = JSON.stringify({ version: 1, clients: ['Carol'] });
   await page.getByTestId('open-field').setInputFiles(file(carol));
-  await expect(page.getByTestId('client-0')).toContainText('Carol');
+  await expect(page.getByTestId('controls-0')).toContainText('Carol');
   await page.getByTestId('open-field').setInputFiles(file('no run at all'));
   await expect(notices(page)).toHaveCount(1);
   await notifies(page, 'error', 'opening plain text');
-  await expect(page.getByTestId('client-0')).toContainText('Carol');
+  await expect(page.getByTestId('controls-0')).toContainText('Carol');
 });
 
 test('a saved run is a file that opens to the same run', async ({ page }) => {
   await open(page);
   await siblings(page);
   const before = await moment(page);
-  const [download] = await Promise.all([page.waitForEvent('download'), page.getByTestId('save').click()]);
+  const [download] = await Promise.all([page.waitForEvent('download'), press(page, 'save-file')]);
   const path = await download.path();
   await page.keyboard.press('Home');
   await press(page, 'delete-0');

@@ -4,7 +4,8 @@ import { LINK_CHANGE, requestIs } from './checks.mjs';
 import { sample } from './effort.mjs';
 import { expect, test } from './fixtures.mjs';
 import { axe, open } from './helpers.mjs';
-import { finish, press, primaries, siblings } from './runs.mjs';
+import { reveal } from './places.mjs';
+import { choose, finish, press, primaries, siblings } from './runs.mjs';
 import { says } from './sentences.mjs';
 import { opened } from './states.mjs';
 
@@ -26,7 +27,7 @@ for (const viewport of sample(['desk', 'projector', 'phone'], 'projector')) {
     await finish(page);
     await press(page, 'delete-0');
     await finish(page);
-    await expect(page.locator(`.replica-row[data-holder="${first}"] .version-chip`)).toContainClass('is-tombstone');
+    await expect((await reveal(page, 'replicas')).locator(`[data-holder="${first}"] .version-chip`)).toContainClass('is-tombstone');
     await says(page.locator('.node').nth(first).locator('.value'), `stage: a deleted cart on a ${viewport}`);
     await expect(page.locator('.node .letter'), 'the version that replaced the siblings shows its clock').toHaveCount(3);
   });
@@ -42,22 +43,23 @@ test('tokens and nodes on cards lead to the node', async ({ page }) => {
     await page.keyboard.press('Escape');
     await expect(inspector(page)).toHaveCount(0);
   }
-  await page.getByTestId('request').locator('.pip-button').first().click();
+  await (await reveal(page, 'request')).locator('.pip-button').first().click();
   await expect(inspector(page)).toBeInViewport();
-  await page.getByTestId('replicas').locator('.pip-button').last().click();
+  await (await reveal(page, 'replicas')).locator('.pip-button').last().click();
   await expect(inspector(page)).toBeInViewport({ ratio: 0.5 });
 });
 
-test('a version, the key, a client, the title and the system lead to their cards', async ({ page }) => {
+test('a step, the key, a client and the system lead to their panels', async ({ page }) => {
   await open(page, { viewport: 'projector' });
   await siblings(page);
   await requestIs(page, 'get');
-  await page.getByTestId('versions').getByRole('button').first().click();
+  await (await reveal(page, 'step')).first().locator('.step-row').click();
+  await press(page, 'step-details');
   await requestIs(page, 'put');
   await page.locator('.spot[data-leads-to=key]').last().click();
   await expect(page.getByTestId('replicas').locator('.card-title')).toBeInViewport();
-  await page.getByTestId('open-rules').click();
-  await expect(page.getByTestId('system')).toBeVisible();
+  await press(page, 'open-rules');
+  await expect(page.getByTestId('setup')).toBeVisible();
   await page.locator('.client-name').last().click();
   await expect(page.getByTestId('client-1')).toBeInViewport({ ratio: 0.5 });
 });
@@ -109,13 +111,10 @@ test('links with rules of their own are seen in words and patterns, and lead to 
 
 test('what was chosen for a link stays while its card is hidden', async ({ page }) => {
   await open(page);
-  await expect(page.getByTestId('network')).toHaveCount(0);
-  await page.getByTestId('open-network').click();
-  await page.getByTestId('link-change').selectOption(LINK_CHANGE.drop);
+  await choose(page, 'link-change', LINK_CHANGE.drop);
   await press(page, 'group-node-3-2');
   await page.getByTestId('close-panel').click();
-  await expect(page.getByTestId('network')).toHaveCount(0);
-  await page.getByTestId('open-network').click();
-  await expect(page.getByTestId('link-change')).toHaveValue(LINK_CHANGE.drop);
-  await expect(page.getByTestId('group-node-3-2').getByRole('radio')).toBeChecked();
+  await expect(page.getByTestId('actions')).toHaveCount(0);
+  await expect(await reveal(page, 'link-change')).toHaveValue(LINK_CHANGE.drop);
+  await expect((await reveal(page, 'group-node-3-2')).getByRole('radio')).toBeChecked();
 });

@@ -1,8 +1,9 @@
 // Acting on single messages, past messages and manual delivery, by pointer, keyboard and touch.
 
-import { hasInFlight, isPaused, messageIs, outcomeIs } from './checks.mjs';
+import { hasInFlight, isPaused, logLines, messageIs, outcomeIs } from './checks.mjs';
 import { expect, test } from './fixtures.mjs';
 import { axe, open, targets } from './helpers.mjs';
+import { reveal } from './places.mjs';
 import { finish, midPut, press } from './runs.mjs';
 import { isLabeled, notifies, says } from './sentences.mjs';
 
@@ -13,7 +14,7 @@ const waiting = (page) => page.getByTestId('waiting').locator('.waiting-row');
 /** Starts a put and selects its first message between nodes. */
 async function selectOne(page) {
   await midPut(page);
-  await page.getByTestId('flights').locator('.flight-row').first().click();
+  await (await reveal(page, 'flights')).locator('.flight-row').first().click();
   await expect(card(page)).toBeVisible();
 }
 
@@ -24,7 +25,9 @@ test('a message can be held, released, delayed, duplicated and delivered', async
   await page.getByTestId('hold').click();
   await messageIs(page, 'held');
   await says(end(page), 'messages: held');
+  await reveal(page, 'waiting');
   await expect(waiting(page)).toHaveCount(1);
+  await waiting(page).locator('.flight-row').click();
   await page.getByTestId('release').click();
   await expect(end(page)).toHaveText(/^\d+\.\d{3} s$/);
   const due = Number.parseFloat(await end(page).innerText());
@@ -36,9 +39,9 @@ test('a message can be held, released, delayed, duplicated and delivered', async
   await page.getByTestId('delay-field').fill('soon');
   await page.getByTestId('delay').click();
   await notifies(page, 'warning', 'an invalid arrival time', 'soon');
-  const before = await page.getByTestId('flights').locator('.flight-row').count();
+  const before = await page.locator('.flight').count();
   await page.getByTestId('duplicate').click();
-  await expect(page.getByTestId('flights').locator('.flight-row')).toHaveCount(before + 1);
+  await expect(page.locator('.flight')).toHaveCount(before + 1);
   await axe(page);
   await page.getByTestId('deliver').click();
   await expect(end(page)).toHaveText(/^\d+\.\d{3} s$/);
@@ -56,12 +59,12 @@ test('a message links to its cause, and a past message can be dropped', async ({
   await says(page.getByTestId('message-cause'), 'messages: the cause of a request', 'Alice');
   await finish(page);
   // A log line opens the message that caused it.
-  await page.locator('.log-line').nth(1).click();
+  await (await reveal(page, 'account')).locator('.log-line').nth(1).click();
   await expect(page.getByTestId('never-happened')).toBeVisible();
   await page.getByTestId('never-happened').click();
-  await messageIs(page, 'lost', 'dropped');
-  await notifies(page, 'information', 'a request never happened', 'Alice', 'B');
-  await says(end(page), 'messages: dropped');
+  await says(logLines(page), 'log: a request is dropped afterward', 'Alice', 'B');
+  await expect(page.getByTestId('side-by-side')).toBeVisible();
+  await outcomeIs(page, 'unknown');
   await page.getByTestId('branches').click();
   await expect(page.locator('.branch-name')).toHaveCount(2);
   await says(page.locator('.branch-name'), 'branches: names without a request', 'Alice', 'B');
@@ -69,8 +72,7 @@ test('a message links to its cause, and a past message can be dropped', async ({
 
 test('you are the network: nothing arrives before you deliver it', async ({ page }) => {
   await open(page, { plays: true });
-  await page.getByTestId('open-network').click();
-  await page.getByTestId('hold-all-here').click();
+  await press(page, 'hold-all');
   await expect(page.getByTestId('deliver-next')).toBeVisible();
   await page.getByTestId('close-panel').click();
   await press(page, 'put-0');
@@ -85,7 +87,7 @@ test('you are the network: nothing arrives before you deliver it', async ({ page
   await page.getByTestId('give-back').click();
   await expect(page.getByTestId('deliver-next')).toBeHidden();
   await finish(page);
-  await outcomeIs(page, 'ok');
+  await expect(page.getByTestId('step-result')).toContainClass('is-good');
 });
 
 test('manual delivery works by keyboard', async ({ page }) => {
@@ -96,7 +98,7 @@ test('manual delivery works by keyboard', async ({ page }) => {
   await expect(waiting(page)).not.toHaveCount(0);
   await isPaused(page);
   for (let count = 0; count < 12; count += 1) {
-    if ((await page.getByTestId('request-outcome').getAttribute('data-outcome')) === 'ok') break;
+    if (await page.getByTestId('step-result').and(page.locator('.is-good')).count()) break;
     await page.keyboard.press('d');
     await isPaused(page);
   }
@@ -112,8 +114,7 @@ test('on a phone the messages that wait are a list in reach', async ({ browser }
   const context = await browser.newContext({ hasTouch: true, isMobile: true });
   const page = await context.newPage();
   await open(page, { viewport: 'phone', plays: true });
-  await page.getByTestId('panel-cards').tap();
-  await page.getByTestId('hold-all').tap();
+  for (const name of ['open-network', 'action-messages', 'hold-all', 'close-panel']) await page.getByTestId(name).tap();
   await page.getByTestId('put-0').tap();
   await isPaused(page);
   await expect(waiting(page)).not.toHaveCount(0);
@@ -138,7 +139,6 @@ test('crowded messages are drawn as dots that open on a click', async ({ page })
     ],
   };
   await open(page, { fragment: `at=20000&run=${encodeURIComponent(JSON.stringify(run))}` });
-  await hasInFlight(page, 133);
   await hasInFlight(page, 133);
   await expect(page.locator('.flight')).toHaveCount(0);
   const box = await page.getByTestId('stage').boundingBox();

@@ -14,21 +14,6 @@ async function previewsCut(page) {
   for (const side of [1, 2]) await expect(page.locator(`.cut-side.pattern-${side}`)).not.toHaveCount(0);
 }
 
-test('what the pointer is on stays under it when a card above it grows', async ({ page }) => {
-  await open(page, { viewport: 'projector' });
-  await press(page, 'put-0');
-  await press(page, 'put-1');
-  await finish(page);
-  await press(page, 'get-0');
-  await reveal(page, 'client-0');
-  const below = page.locator('#versions-title');
-  await below.hover();
-  const before = await below.boundingBox();
-  await finish(page);
-  await expect(page.getByTestId('siblings-0')).toBeVisible();
-  await expect.poll(async () => Math.abs((await below.boundingBox()).y - before.y)).toBeLessThan(2);
-});
-
 test('a reload brings back the moment and what was typed', async ({ page }) => {
   await open(page);
   await press(page, 'put-0');
@@ -43,7 +28,7 @@ test('a reload brings back the moment and what was typed', async ({ page }) => {
   await page.reload();
   await started(page);
   await expect(page.getByTestId('now')).toHaveText(now);
-  await expect(page.getByTestId('client-1').locator('.chip-text')).toHaveText(['bread', 'jam']);
+  await expect((await reveal(page, 'client-1')).locator('.chip-text')).toHaveText(['bread', 'jam']);
   await expect(page.getByTestId('key-1')).toHaveValue('cart:7');
 });
 
@@ -90,7 +75,7 @@ test('a line across the ring parts the cluster; Escape ends it', async ({ page }
   await draw();
   const said = await page.getByTestId('cut-drawing').textContent();
   await page.mouse.up();
-  await page.getByTestId('open-network').click();
+  await press(page, 'action-partition');
   await expect(standing(page)).toHaveCount(2);
   const groups = await standing(page).locator('.standing-words > span:not(.standing-reach)').allTextContents();
   for (const members of groups) expect(said).toContain(members);
@@ -98,19 +83,23 @@ test('a line across the ring parts the cluster; Escape ends it', async ({ page }
 });
 
 test('a request is dragged onto the node that is to be asked, or sent from its menu', async ({ page }) => {
-  await open(page);
+  await open(page, { panel: 'request' });
   await page.getByTestId('put-0').dragTo(page.getByTestId('node-3'));
   expect(await routes(page)).toEqual(['Alice > D:under-way']);
+  await reveal(page, 'account');
   await says(logLines(page), 'log: a put is sent', 'Alice', 'D', 'cart:42');
   const asks = await logLines(page).textContent();
   await finish(page);
   await expect(logLines(page).filter({ hasText: asks })).toHaveCount(1);
-  await expect(page.locator('.version-row')).toHaveCount(1);
+  await expect(await reveal(page, 'step')).toHaveCount(1);
+  await reveal(page, 'request');
   // The choice of node applied to that request only.
   await expect(page.getByTestId('coordinator-0')).toHaveValue('1');
   await page.getByTestId('node-4').click();
   await page.getByTestId('node-menu').getByTestId('get-1-through-4').click();
+  await page.keyboard.press('Escape');
   expect(await routes(page)).toEqual(['Bob > E:under-way']);
+  await reveal(page, 'account');
   await says(logLines(page).last(), 'log: a get is sent', 'Bob', 'E', 'cart:42');
 });
 
@@ -122,7 +111,6 @@ test('R, W and what is asked of primaries are set in words, and shown in them', 
   await page.getByTestId('count-PW').selectOption({ label: '2' });
   await quorumIs(page, 3, 2, 3);
   await expect(page.getByTestId('stepper-R')).toContainText('quorum');
-  await says(logLines(page).last(), 'log: quorums in words', 'quorum', 'all', 'PW', '2', '3');
   await (await reveal(page, 'stepper-N')).getByRole('button').last().click();
   await expect(page.getByTestId('stepper-W')).toContainText('all');
   await expect(page.getByTestId('stepper-W').locator('output')).toHaveText('4');

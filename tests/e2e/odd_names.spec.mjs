@@ -8,7 +8,7 @@ test('names of 60 letters stay inside the request card', async ({ page }) => {
   const cluster = { nodes, preference: { '*': nodes } };
   const script = [{ crash: [nodes[1]] }, { put: { via: nodes[3], value: ['tea'] } }, { advance: '400ms' }];
   const run = JSON.stringify({ version: 1, cluster, clients: ['Alice'], script });
-  await open(page, { fragment: `at=400000&run=${encodeURIComponent(run)}` });
+  await open(page, { fragment: `at=400000&run=${encodeURIComponent(run)}`, panel: 'request' });
   const card = page.getByTestId('request');
   await expect(card.locator('[data-stands-in]')).toBeVisible();
   expect(await card.evaluate((element) => element.scrollWidth - element.clientWidth)).toBe(0);

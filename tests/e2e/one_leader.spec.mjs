@@ -3,7 +3,7 @@
 import { stores } from './checks.mjs';
 import { expect, test } from './fixtures.mjs';
 import { open } from './helpers.mjs';
-import { finish, press } from './runs.mjs';
+import { chooseSystem, finish, press } from './runs.mjs';
 import { says } from './sentences.mjs';
 import { reveal } from './places.mjs';
 
@@ -14,9 +14,9 @@ test('after a promotion every server has both carts, and the old leader waits fo
     await finish(page);
   };
   await open(page);
-  for (const control of ['open-rules', 'preset-mysql', 'close-panel']) await press(page, control);
+  await chooseSystem(page, 'mysql');
   await (await reveal(page, 'key-1')).fill('cart:7');
-  for (const control of ['put-0', 'put-1', 'add-node', 'add-node']) {
+  for (const control of ['put-0', 'put-1', 'action-join', 'action-join']) {
     await press(page, control);
     await finish(page);
   }
@@ -27,6 +27,7 @@ test('after a promotion every server has both carts, and the old leader waits fo
   await says(page.locator('.node').first().locator('.status'), 'stage: a fenced leader');
   for (const [key, cart] of [['cart:42', 'milk'], ['cart:7', 'bread']]) {
     await (await reveal(page, 'key-1')).fill(key);
+    await page.getByTestId('unfold-replicas').press('Enter');
     for (let node = 0; node < 8; node += 1) await stores(page, node, [cart]);
   }
 });

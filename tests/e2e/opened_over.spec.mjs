@@ -54,7 +54,7 @@ async function fill(page) {
 const WAYS = {
   link: async (page) => {
     await page.evaluate((fragment) => window.location.replace(`#${fragment}`), link(SECOND));
-    await expect(page.getByTestId('client-0')).toContainText('Carol');
+    await expect(page.getByTestId('controls-0')).toContainText('Carol');
   },
   file: async (page) => {
     const buffer = Buffer.from(JSON.stringify(SECOND));
@@ -69,7 +69,7 @@ for (const viewport of sample(Object.keys(VIEWPORTS), 'phone')) {
       const before = await texts(page);
       for (const name of FIRST.clients) expect(before.join('\n')).toContain(name);
       await fill(page);
-      const filled = (await texts(page)).join('\n');
+      const filled = [...before, ...(await texts(page))].join('\n');
       for (const name of NAMES) expect(filled).toContain(name);
       await openSecond(page);
       if (viewport === 'phone') {

@@ -2,14 +2,13 @@
 
 import { expect, test } from './fixtures.mjs';
 import { axe, open } from './helpers.mjs';
-import { showSystem } from './runs.mjs';
+import { press } from './runs.mjs';
 
 test('typed clocks survive a mistake and show what a read returns', async ({ page }) => {
   const [text, problem] = [page.getByTestId('own-clocks-text'), page.getByTestId('own-clocks-problem')];
   await page.setViewportSize({ width: 390, height: 844 });
   await open(page);
-  await showSystem(page);
-  await page.getByTestId('open-own-clocks').click();
+  await press(page, 'open-own-clocks');
   await text.fill('a = (1,0)\nb = (2,0)\nc = (1,3');
   await page.getByTestId('compare-clocks').click();
   await expect(problem).toContainText('3');

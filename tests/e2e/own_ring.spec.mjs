@@ -3,15 +3,14 @@
 import { captionText } from './checks.mjs';
 import { expect, test } from './fixtures.mjs';
 import { axe, open } from './helpers.mjs';
-import { finish, showSystem } from './runs.mjs';
+import { finish, press } from './runs.mjs';
 
 test('a typed ring survives a mistake, places its key and lets a node join', async ({ page }) => {
   const ring = 'n1: 5, 8\nn2: 11, 15\nn3: −2, 12\nn4: −5, 20\nkey row: −1\njoin n5: −4, ';
   const [text, problem] = [page.getByTestId('own-ring-text'), page.getByTestId('own-ring-problem')];
   await page.setViewportSize({ width: 390, height: 844 });
   await open(page);
-  await showSystem(page);
-  await page.getByTestId('open-own-ring').click();
+  await press(page, 'open-own-ring');
   await text.fill(`${ring}8`);
   await page.getByTestId('use-ring').click();
   await expect(problem).toContainText('6');

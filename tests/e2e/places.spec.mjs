@@ -2,14 +2,13 @@
 
 import { expect, test } from './fixtures.mjs';
 import { axe, open, targets } from './helpers.mjs';
-import { press } from './runs.mjs';
+import { reveal } from './places.mjs';
 
 const down = (page) => page.locator('.nodes .state-down');
 
 test('the keyboard starts two regions, kills a rack and cuts the link', async ({ page }) => {
   await open(page, { fragment: 'workbench', calm: true });
-  await press(page, 'open-rules');
-  await page.getByTestId('places-two-regions').press('Enter');
+  await (await reveal(page, 'places-two-regions')).press('Enter');
   const buttons = page.locator('.stage-button');
   await expect(buttons).toHaveCount(9);
   await axe(page);

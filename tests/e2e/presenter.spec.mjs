@@ -200,7 +200,7 @@ test('the keyboard splits the network, shows a stale read and heals, and the sta
   expect(await page.getByTestId('stage').boundingBox()).toEqual(stage);
   await hand.press('heal-all');
   await expect(page.getByTestId('heal-all')).toHaveCount(0);
-  await hand.press('open-network');
+  await hand.press('menu-actions');
   await page.keyboard.press('Escape');
   await expect(page.getByTestId('more')).toBeFocused();
 });

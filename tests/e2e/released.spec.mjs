@@ -4,6 +4,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from './fixtures.mjs';
 import { open, reload } from './helpers.mjs';
+import { reveal } from './places.mjs';
 import { press } from './runs.mjs';
 
 const FIXTURES = new URL('../released/', import.meta.url);
@@ -17,7 +18,7 @@ function actions(run) {
 
 /** Saves the current run and reads the file back. */
 async function savedRun(page) {
-  const [download] = await Promise.all([page.waitForEvent('download'), page.getByTestId('save').click()]);
+  const [download] = await Promise.all([page.waitForEvent('download'), press(page, 'save-file')]);
   return JSON.parse(readFileSync(await download.path(), 'utf8'));
 }
 
@@ -50,9 +51,9 @@ for (const file of FILES) {
     }
     await expect(root).toHaveAttribute('data-theme', local['quorumscope.theme'] ?? 'system');
     await expect(root).toHaveAttribute('data-size', local['quorumscope.size'] ?? '');
-    for (const fold of session['quorumscope.unfolded']?.split(' ') ?? []) {
-      await expect(page.getByTestId(`unfold-${fold}`)).toHaveAttribute('aria-pressed', 'true');
-    }
+    // Of the cards that a release could unfold together, the replicas take the column.
+    const hasReplicas = session['quorumscope.unfolded']?.includes('replicas');
+    await expect(page.locator('.page')).toHaveAttribute('data-panel', hasReplicas ? 'key' : 'steps');
     await press(page, 'help');
     await expect(page.getByTestId('dots-step')).toBeChecked({ checked: shows.dots_step });
     await page.keyboard.press('Escape');
@@ -61,20 +62,14 @@ for (const file of FILES) {
     expect(Number.parseFloat(await page.getByTestId('now').innerText())).toBeCloseTo(shows.at_us / 1_000_000, 2);
     if (shows.view) await expect(page.getByTestId('stage')).toHaveAttribute('data-view', shows.view);
     for (const [client, [key, items]] of shows.drafts.entries()) {
-      await expect(page.getByTestId(`key-${client}`)).toHaveValue(key);
+      await expect(await reveal(page, `key-${client}`)).toHaveValue(key);
       // A key that holds text has a field instead of a cart.
       const field = page.getByTestId(`value-${client}`);
       if (await field.count()) {
         await expect(field).toHaveValue(items.join(', '));
         continue;
       }
-      const card = page.getByRole('group').filter({ has: page.getByTestId(`add-item-${client}`) }).last();
-      // A card on the stage has room for only the newest items.
-      const isOnStage = await page.getByTestId(`open-client-${client}`).isVisible();
-      if (isOnStage) await press(page, `open-client-${client}`);
-      const cart = isOnStage ? page.locator('.cart:visible') : card;
-      for (const item of items) await expect(cart).toContainText(item);
-      if (isOnStage) await press(page, 'close-panel');
+      for (const item of items) await expect(page.getByTestId(`client-${client}`).locator('.cart')).toContainText(item);
     }
     // Disabled shortcuts do nothing.
     for (const key of shows.keys_off) await page.keyboard.press(key.toLowerCase());

@@ -7,8 +7,7 @@ test('a presented comparison gives the screen to its pictures and its deciding r
   const hand = handOf(page, 'keys');
   await hand.open({ fragment: 'example=failover&present=1', calm: true });
   await page.setViewportSize({ width: 1280, height: 720 });
-  await hand.press('more');
-  await hand.press('menu-replay-cassandra');
+  await hand.press('replay-on-cassandra');
   const other = page.getByTestId('compared-run').last();
   await expect(other.getByTestId('compared-result')).toBeInViewport({ ratio: 1 });
   expect((await other.locator('.stage-room').boundingBox()).height).toBeGreaterThan(420);

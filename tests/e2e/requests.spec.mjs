@@ -5,7 +5,7 @@ import { hasInFlight, logLines, messageIs, outcomeIs, quorumCount, routes } from
 import { sample } from './effort.mjs';
 import { expect, test } from './fixtures.mjs';
 import { open } from './helpers.mjs';
-import { choose, finish, kill, press, primaries, step } from './runs.mjs';
+import { addNode, choose, finish, kill, press, primaries, step } from './runs.mjs';
 import { says } from './sentences.mjs';
 import { reveal } from './places.mjs';
 
@@ -29,7 +29,7 @@ async function toNode(page, node, what) {
 }
 
 test('a forwarded request shows its route', async ({ page }) => {
-  await open(page);
+  await open(page, { panel: 'request' });
   const [first] = await primaries(page);
   const node = await outsider(page);
   await choose(page, 'coordinator-0', String(node));
@@ -45,7 +45,7 @@ test('a forwarded request shows its route', async ({ page }) => {
 
 for (const [place, which] of sample([...['first', 'second', 'third'].entries()], 0)) {
   test(`with the ${which} replica dead a put through each of the other five is ok, and shows how it got through`, async ({ page }) => {
-    await open(page);
+    await open(page, { panel: 'request' });
     const replicas = await primaries(page);
     const dead = replicas[place];
     const [first] = replicas.filter((node) => node !== dead);
@@ -83,7 +83,7 @@ test('a client that meets a dead node tries another, and both tries are shown', 
     clients: ['Alice'],
     script: [{ crash: ['A', 'B'] }, { put: { id: 'p', client: 'Alice', key: 'k', value: ['milk'] } }, { run_until: { op: 'p' } }],
   };
-  await open(page, { fragment: `at=0&run=${encodeURIComponent(JSON.stringify(run))}` });
+  await open(page, { fragment: `at=0&run=${encodeURIComponent(JSON.stringify(run))}`, panel: 'request' });
   await page.keyboard.press('End');
   const seen = await routes(page);
   expect(seen.at(-1)).toBe('Alice > C*');
@@ -91,7 +91,7 @@ test('a client that meets a dead node tries another, and both tries are shown', 
 });
 
 test('a put that waits in a paused node says for whom, and until when', async ({ page }) => {
-  await open(page);
+  await open(page, { panel: 'request' });
   const [first] = await primaries(page);
   await toNode(page, first, 'pause');
   await choose(page, 'coordinator-0', String(first));
@@ -108,14 +108,13 @@ test('a put that waits in a paused node says for whom, and until when', async ({
   await finish(page);
   await outcomeIs(page, 'ok');
   await hasInFlight(page, 0);
-  await hasInFlight(page, 0);
 });
 
 test('a dropped message never arrives, is logged, and is no more in flight', async ({ page }) => {
   await open(page);
   await press(page, 'put-0');
   await step(page, 3);
-  const inFlight = async () => Number(await page.getByTestId('flights').getAttribute('data-in-flight'));
+  const inFlight = async () => Number(await (await reveal(page, 'flights')).getAttribute('data-in-flight'));
   const before = await inFlight();
   await page.keyboard.press('m');
   await expect(page.getByTestId('message-inspector')).toBeVisible();
@@ -123,9 +122,10 @@ test('a dropped message never arrives, is logged, and is no more in flight', asy
   await page.getByTestId('drop').click();
   await page.keyboard.press('ArrowRight');
   await messageIs(page, 'lost', 'dropped');
-  await says(logLines(page), 'log: a message is dropped');
   await expect(page.getByTestId('drop')).toBeHidden();
   await expect(page.getByTestId('deliver')).toBeHidden();
+  await reveal(page, 'account');
+  await says(logLines(page), 'log: a message is dropped');
   expect(before).toBeGreaterThan(1);
   const after = await inFlight();
   const rows = page.getByTestId('flights').locator('.flight-row:not([data-status=lost])');
@@ -142,9 +142,8 @@ test('what a partition will stop is not in flight', async ({ page }) => {
   await step(page, 1);
   const doomed = page.locator('.flight.fate-doomed');
   await expect(doomed).toHaveCount(1);
-  const row = page.getByTestId('flights').locator('[data-status=doomed]');
+  const row = (await reveal(page, 'flights')).locator('[data-status=doomed]');
   await says(row.locator('.flight-fate'), 'messages: doomed');
-  await hasInFlight(page, 1);
   await hasInFlight(page, 1);
   await row.click();
   await messageIs(page, 'doomed', 'partition');
@@ -174,7 +173,7 @@ const SLOPPY = {
 };
 
 test('a timed-out request keeps its counted and missing answers after the policy and the quorum change', async ({ page }) => {
-  await open(page, { fragment: `at=0&run=${encodeURIComponent(JSON.stringify(SLOPPY))}` });
+  await open(page, { fragment: `at=0&run=${encodeURIComponent(JSON.stringify(SLOPPY))}`, panel: 'request' });
   await page.keyboard.press('End');
   const answers = page.getByTestId('request').locator('.tag-good');
   const before = [await quorumCount(page), await answers.count(), await page.locator('.gauge-text').allInnerTexts()];
@@ -192,7 +191,7 @@ test('a timed-out request keeps its counted and missing answers after the policy
 });
 
 test('a replica keeps the place that it had when it was asked', async ({ page }) => {
-  await open(page);
+  await open(page, { panel: 'request' });
   await press(page, 'put-0');
   await finish(page);
   const places = () => page.locator('.asked-row').evaluateAll((rows) => rows.map((row) => row.dataset.place));
@@ -202,8 +201,9 @@ test('a replica keeps the place that it had when it was asked', async ({ page })
   expect(await places()).toEqual(before);
   await expect(page.locator('.asked-row[data-former]')).toHaveAttribute('data-place', '3');
   await says(page.locator('.asked-part'), 'requests: replicas after N shrinks');
-  await press(page, 'add-node');
+  await addNode(page);
   await finish(page);
+  await reveal(page, 'request');
   expect(await places()).toEqual(before);
 });
 

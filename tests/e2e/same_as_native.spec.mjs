@@ -3,6 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from './fixtures.mjs';
 import { open } from './helpers.mjs';
+import { reveal } from './places.mjs';
 
 /** @param {string} name */
 const shared = (name) => readFileSync(new URL(`../shared/${name}`, import.meta.url), 'utf8');
@@ -42,8 +43,7 @@ test('a name with an accent is the same in both of its Unicode forms', async ({ 
 test('a number in quotes may have an exponent, but no other base', async ({ page }) => {
   await open(page, { fragment: `run=${encoded({ version: 1, seed: '0.4e1', clients: ['Zed'], script: [] })}`, calm: true });
   await expect(page.getByTestId('stage')).toContainText('Zed');
-  await page.getByTestId('open-rules').click();
-  await expect(page.getByTestId('seed')).toHaveValue('4');
+  await expect(await reveal(page, 'seed')).toHaveValue('4');
   await open(page, { fragment: `run=${encoded({ version: 1, seed: '0x4', script: [] })}`, calm: true });
   await expect(page.locator('.notice.is-error')).toHaveCount(1);
 });

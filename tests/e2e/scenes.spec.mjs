@@ -1,14 +1,17 @@
 // The prepared lecture scenes and the presenter view.
 
-import { clientIs, hasLiveVersions, nodeIs } from './checks.mjs';
+import { clientIs, nodeIs } from './checks.mjs';
 import { sample } from './effort.mjs';
 import { expect, test } from './fixtures.mjs';
 import { axe, open, reload } from './helpers.mjs';
-import { finish, kill, press } from './runs.mjs';
+import { reveal } from './places.mjs';
+import { chooseSystem, finish, kill, press } from './runs.mjs';
 import { says } from './sentences.mjs';
 import { crowd, MOMENTS, opened } from './states.mjs';
 
-const clocks = (page) => page.locator('.version-row').evaluateAll((rows) => rows.map((row) => row.dataset.clock));
+/** Returns the clocks that the Versions view draws. */
+const clocks = (page) => page.locator('.stage-button').evaluateAll((all) => all.map((one) => /clock (.*),/.exec(one.ariaLabel)[1]));
+const drawnSiblings = (page) => page.locator('.stage-button[aria-label$=sibling]');
 const node = (page, number) => page.locator('.nodes .node').nth(number);
 
 /** Assertions to run after each cue of each scene. */
@@ -23,15 +26,18 @@ const POINTS = {
   'write-all': [(page) => clientIs(page, 0, 'unavailable')],
   'vector-clocks': [
     async (page) => {
-      await hasLiveVersions(page, 2);
+      await expect(drawnSiblings(page)).toHaveCount(2);
       expect(await clocks(page)).toEqual(['Sx:1', 'Sx:1 Sy:1', 'Sx:2 Sy:1', 'Sx:1 Sy:1 Sz:1']);
     },
-    (page) => hasLiveVersions(page, 1),
+    async (page) => {
+      await expect(page.locator('.stage-button')).toHaveCount(5);
+      await expect(drawnSiblings(page)).toHaveCount(0);
+    },
   ],
   'fast-clock': [
     async (page) => {
-      await expect(page.locator('.version-row.is-lost')).toContainText('bread');
-      await expect(page.locator('.version-row[data-live=true]')).toContainText('milk');
+      await expect(page.locator('.step:has([data-kind=lost-write])')).toContainText('bread');
+      await expect(page.locator('.stage-button[aria-label$=wins]')).toHaveAccessibleName(/milk/);
     },
   ],
   failover: [
@@ -50,7 +56,7 @@ const POINTS = {
       await clientIs(page, 0, 'ok');
       await clientIs(page, 1, 'ok');
     },
-    (page) => hasLiveVersions(page, 2),
+    (page) => expect(page.locator('.nodes .node.is-keeper').first().locator('.value')).toHaveCount(2),
   ],
   shop: [(page) => nodeIs(page, 1, 'down'), (page) => nodeIs(page, 2, 'down')],
   handoff: [
@@ -88,8 +94,8 @@ for (const [view, viewport, fragment] of sample([['workbench', 'projector', 'wor
       await press(page, name === 'quorum' ? 'scene-quorum' : 'next-scene');
       await expect(page).toHaveURL(new RegExp(`#example=${name}$`));
       expect(await clicks()).toBe(1);
-      // The points are read from the list of clocks, which stays open.
-      if (name === 'quorum') await press(page, fragment === 'workbench' ? 'unfold-versions' : 'open-details').then(clicks);
+      // A lost write is read from the steps, which stay open.
+      if (name === 'quorum') await reveal(page, 'steps').then(clicks);
       await says(page.locator('.caption-text'), `scenes: ${name}, what to watch`);
       for (const [cue, point] of points.entries()) {
         await press(page, 'cue');
@@ -97,7 +103,7 @@ for (const [view, viewport, fragment] of sample([['workbench', 'projector', 'wor
         await expect(page.getByTestId('scene')).toHaveAttribute('data-state', state);
         await point(page);
         await says(page.locator('.caption-text'), `scenes: ${name}, cue ${cue + 1}`);
-        if (!['join', 'shop'].includes(name)) await expect(page.locator('.version-row').last()).toBeInViewport({ ratio: 1 });
+        await expect(page.locator('.step-row[aria-current]')).toBeInViewport({ ratio: 1 });
         if (fragment === 'present=1') expect(await tooSmall(page)).toEqual([]);
       }
       expect(await clicks()).toBeLessThanOrEqual(2);
@@ -108,7 +114,7 @@ for (const [view, viewport, fragment] of sample([['workbench', 'projector', 'wor
 
 test('a clicker alone gives the lecture, and a reload stays in the scene', async ({ page }) => {
   await open(page, { fragment: 'example=quorum&present=1', viewport: 'classroom' });
-  await press(page, 'open-details');
+  await press(page, 'open-steps');
   // One press starts a cue, and a second skips to its end.
   for (const [name, points] of Object.entries(POINTS)) {
     await expect(page.getByTestId('scene')).toHaveAttribute('data-scene', name);
@@ -124,8 +130,7 @@ test('a clicker alone gives the lecture, and a reload stays in the scene', async
 
 test('the clicker goes back to the scene from a list that has the focus', async ({ page }) => {
   await open(page, { fragment: 'example=partition&present=1', viewport: 'hall', calm: true });
-  await press(page, 'open-rules');
-  await page.getByTestId('rules').getByRole('combobox').first().press('ArrowDown');
+  await (await reveal(page, 'choose-versioning')).press('ArrowDown');
   await expect(page.getByTestId('scene')).not.toHaveAttribute('data-state', 'waiting');
   await page.keyboard.press('PageUp');
   await expect(page.getByTestId('scene')).toHaveAttribute('data-state', 'waiting');
@@ -136,9 +141,8 @@ test('after a what-if, the clicker leads back to the scene', async ({ page }) =>
   const scene = page.getByTestId('scene');
   for (let presses = 0; presses < 2; presses += 1) await page.keyboard.press('PageDown');
   const cue = await page.getByTestId('cue').textContent();
-  for (const whatIf of ['get-1', 'preset-riak']) {
-    if (whatIf === 'preset-riak') await press(page, 'open-rules');
-    await press(page, whatIf);
+  for (const whatIf of [() => press(page, 'get-1'), () => chooseSystem(page, 'riak')]) {
+    await whatIf();
     await expect(scene).toHaveAttribute('data-state', 'left');
     await page.keyboard.press('PageDown');
     await expect(scene).toHaveAttribute('data-state', 'waiting');
@@ -182,7 +186,7 @@ for (const [width, height] of sample([[1280, 720], [1024, 768], [1920, 1080]], 1
       await expect.poll(() => tooSmall(page)).toEqual([]);
       await expect(page.locator('.nodes .chip').first(), 'nodes show what they store').toBeVisible();
     }
-    for (const panel of ['node-0', 'node-details', 'open-client-0', 'quorum-more', 'open-rules', 'scenes']) {
+    for (const panel of ['node-0', 'node-details', 'open-client-0', 'quorum-more', 'menu-setup', 'menu-actions', 'open-steps', 'scenes']) {
       await press(page, panel);
       expect(await tooSmall(page), panel).toEqual([]);
     }
@@ -194,8 +198,7 @@ for (const viewport of sample(['hall', 'classroom'], 'classroom')) {
     await open(page, { viewport, fragment: 'theme=dark' });
     await press(page, 'present');
     await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
-    await press(page, 'open-rules');
-    await press(page, 'preset-cassandra');
+    await chooseSystem(page, 'cassandra');
     await expect(page.getByTestId('quorum-more')).toContainText('Cassandra');
     await press(page, 'close-panel');
     await kill(page, 0);

@@ -5,7 +5,8 @@ import { singleFile } from './browser.mjs';
 import { outcomeIs } from './checks.mjs';
 import { expect, test } from './fixtures.mjs';
 import { axe, open } from './helpers.mjs';
-import { openFile, showSystem } from './runs.mjs';
+import { reveal } from './places.mjs';
+import { openFile, press } from './runs.mjs';
 
 test('the single file saves a run and shows the systems page without loading anything else', async ({ page, context }) => {
   const address = pathToFileURL(singleFile()).href;
@@ -16,10 +17,10 @@ test('the single file saves a run and shows the systems page without loading any
   await page.getByTestId('to-end').click();
   await outcomeIs(page, 'ok');
   await axe(page);
-  const [download] = await Promise.all([page.waitForEvent('download'), page.getByTestId('save').click()]);
+  const [download] = await Promise.all([page.waitForEvent('download'), press(page, 'save-file')]);
   await openFile(page, await download.path());
 
-  await showSystem(page);
+  await reveal(page, 'systems-link');
   const [systems] = await Promise.all([context.waitForEvent('page'), page.getByTestId('systems-link').click()]);
   await expect(systems.getByRole('table').first()).toBeVisible();
   expect(requests.filter((url) => !/^(blob|data):/.test(url))).toEqual([address, `${address}?read=systems`]);

@@ -6,15 +6,15 @@ import { captionText } from './checks.mjs';
 import { expect, test } from './fixtures.mjs';
 import { story } from './hand.mjs';
 import { holdAnimations, open } from './helpers.mjs';
-import { finish, press, showNetwork, showSystem } from './runs.mjs';
+import { reveal } from './places.mjs';
+import { finish, press } from './runs.mjs';
 import { says } from './sentences.mjs';
 
 test('a typed text outlives a look at another tab, a blank screen and a code', async ({ page }) => {
   await open(page);
   await page.getByTestId('add-item-0').fill('jam');
-  await showSystem(page);
-  await page.getByTestId('node-names').fill('Sx, Sy, Sz');
-  await page.getByTestId('system').getByRole('heading').focus();
+  await (await reveal(page, 'node-names')).fill('Sx, Sy, Sz');
+  await page.locator('#setup-title').focus();
   for (const [key, cover] of [['b', '.blank'], ['q', '.link-code']]) {
     await page.keyboard.press(key);
     await expect(page.locator(cover)).toBeVisible();
@@ -107,8 +107,7 @@ story('seven nodes of two tokens each are built, with chance from another seed',
 
 test('focus moves to a neighbor when a pressed button disappears', async ({ page }) => {
   await open(page);
-  await showNetwork(page);
-  await page.getByTestId('group-node-0-2').click();
+  await press(page, 'group-node-0-2');
   await page.getByTestId('partition-apply').press('Enter');
   await page.getByTestId('heal-group-1').press('Enter');
   await expect

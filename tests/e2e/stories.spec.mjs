@@ -12,7 +12,7 @@ import { hold, isLabeled, notifies, says } from './sentences.mjs';
 const outcome = (page) => page.getByTestId('request-outcome');
 
 test.beforeEach(async ({ page }) => {
-  await open(page);
+  await open(page, { panel: 'request' });
 });
 
 /** Steps to the end of the run and collects the results of `read`, skipping repeats. */
@@ -37,11 +37,12 @@ test('a put fills its quorum, answer by answer', async ({ page }) => {
   });
   expect(seen.slice(-3)).toEqual(['pending 1', 'pending 2', 'ok 2']);
   hold('requests: a quorum fills', [...words].join('\n'));
+  await reveal(page, 'account');
   await says(logOutcomes(page), 'log: a put is acknowledged', 'Alice', 'cart:42', '2');
   await hasConverged(page);
   await says(page.getByTestId('agreement'), 'cards: replicas agree');
   await clientIs(page, 0, 'ok');
-  await says(page.getByTestId('activity-0'), 'clients: a put is ok');
+  await says((await reveal(page, 'client-0')).getByTestId('activity-0'), 'clients: a put is ok');
 });
 
 test('a stand-in stores a hint for a dead replica and hands it off', async ({ page }) => {
@@ -49,6 +50,7 @@ test('a stand-in stores a hint for a dead replica and hands it off', async ({ pa
   const letter = 'ABCDEF'[second];
   await hintForDown(page);
   await outcomeIs(page, 'ok');
+  await reveal(page, 'replicas');
   await expect(hintedCopies(page)).toHaveAttribute('data-stands-in-for', letter);
   const standIn = Number(await hintedCopies(page).getAttribute('data-holder'));
   await says(page.locator('.node').nth(standIn).locator('.status'), 'stage: the status of a stand-in', letter);
@@ -58,10 +60,11 @@ test('a stand-in stores a hint for a dead replica and hands it off', async ({ pa
   await restart(page, second);
   await finish(page);
   await stores(page, second, ['milk']);
-  await says(logLines(page), 'log: a hint is kept and delivered', letter, 'cart:42');
   await isLabeled(page.getByTestId(`node-${standIn}`), 'stage: a node without its hint');
   await expect(hintedCopies(page)).toHaveCount(0);
   await hasConverged(page);
+  await reveal(page, 'account');
+  await says(logLines(page), 'log: a hint is kept and delivered', letter, 'cart:42');
 });
 
 test('a strict quorum with two of three replicas down fails, and says what that means', async ({ page }) => {
@@ -71,8 +74,8 @@ test('a strict quorum with two of three replicas down fails, and says what that 
   await outcomeIs(page, 'unknown');
   await says(outcome(page).or(page.locator('.request-meaning')), 'requests: an unknown put');
   await clientIs(page, 0, 'unknown');
-  await says(page.getByTestId('activity-0'), 'clients: a put is unknown');
-  await expect(page.getByTestId('replicas')).toContainText('milk');
+  await says((await reveal(page, 'client-0')).getByTestId('activity-0'), 'clients: a put is unknown');
+  await expect(await reveal(page, 'replicas')).toContainText('milk');
   // The coordinator now suspects both replicas, so it refuses without sending anything.
   await press(page, 'put-0');
   await finish(page);
@@ -95,15 +98,16 @@ test('two clients conflict, and one merges both carts into one', async ({ page }
   await finish(page);
   await outcomeIs(page, 'ok');
   await hasLiveVersions(page, 1);
-  await expect(page.locator('.version-row[data-live=false]', { hasText: 'bread' })).toHaveCount(1);
-  await expect(page.getByTestId('replicas').locator('.sibling-items').first()).toHaveText('milk, bread');
+  await expect((await reveal(page, 'replicas')).locator('.sibling-items').first()).toHaveText('milk, bread');
   await hasConverged(page);
+  await expect(await reveal(page, 'client-0')).toBeVisible();
   await expect(page.getByTestId('siblings-0')).toHaveCount(0);
   // The merge's context covered both siblings, so the next read returns a single cart.
   await press(page, 'get-1');
   await finish(page);
+  await reveal(page, 'account');
   await says(logOutcomes(page).last(), 'log: a merged cart is read', 'Bob', 'cart:42', 'milk, bread');
-  await expect(page.getByTestId('client-1').locator('.chip-text')).toHaveText(['milk', 'bread']);
+  await expect((await reveal(page, 'client-1')).locator('.chip-text')).toHaveText(['milk', 'bread']);
 });
 
 test('a conflict is also ended by keeping one of the carts', async ({ page }) => {
@@ -111,12 +115,12 @@ test('a conflict is also ended by keeping one of the carts', async ({ page }) =>
   await (await reveal(page, 'siblings-0')).locator('.sibling-cart', { hasText: 'Bob' }).getByRole('button').click();
   await finish(page);
   await hasLiveVersions(page, 1);
-  await expect(page.getByTestId('replicas').locator('.sibling-items').first()).toHaveText('bread');
+  await expect((await reveal(page, 'replicas')).locator('.sibling-items').first()).toHaveText('bread');
 });
 
 test('every step can be taken back, and forward again to the same picture', async ({ page }) => {
   await siblings(page);
-  await page.getByTestId('account').getByRole('checkbox').click();
+  await (await reveal(page, 'account')).getByRole('checkbox').click();
   const seen = [];
   for (let count = 0; count < 12; count += 1) {
     seen.push(await moment(page));
@@ -163,7 +167,7 @@ test('the scrubber and log lines jump to their moments', async ({ page }) => {
   await expect(page.getByTestId('now')).toHaveText('0.000 s');
   await expect(page.getByTestId('past-note')).toBeVisible();
   await page.keyboard.press('End');
-  const line = page.locator('.log-line.is-outcome').first();
+  const line = (await reveal(page, 'account')).locator('.log-line.is-outcome').first();
   const text = await line.locator('.log-text').innerText();
   await line.click();
   await expect(page.getByTestId('caption')).toContainText(text);

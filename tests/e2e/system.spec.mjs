@@ -4,76 +4,81 @@ import { clientIs, logLines, logOutcomes, quorumIs } from './checks.mjs';
 import { sample, THOROUGH } from './effort.mjs';
 import { expect, test } from './fixtures.mjs';
 import { open, ownClock, reload } from './helpers.mjs';
-import { finish, press, showSystem } from './runs.mjs';
+import { choose, chooseSystem, finish, press, showSystem } from './runs.mjs';
 import { notifies, says } from './sentences.mjs';
 import { reveal } from './places.mjs';
 
-const badge = (page) => page.getByTestId('open-rules');
 const rule = (page, name) => page.getByTestId(`knob-${name}`);
-const choose = (page, name, label) => page.getByTestId(`choose-${name}`).selectOption({ label });
 const now = (page) => page.getByTestId('now');
 
 /** Asserts the preset, its N/R/W, and how many rules differ from the preset. */
 async function systemIs(page, preset, quorum, changes = 0) {
+  await showSystem(page);
   await expect(page.getByTestId('rules')).toHaveAttribute('data-changes', String(changes));
-  await says(badge(page), `system: ${preset} ${quorum}, ${changes} changed`, preset);
-  await quorumIs(page, ...quorum.match(/\d+/g));
+  await expect(page.getByTestId('setup-system').locator('option:checked')).toHaveText(preset);
+  await quorumIs(page, ...quorum.split(' · ').map((part) => part.slice(2)));
 }
 
-test('a preset is one press, and its name stands beside the results', async ({ page }) => {
+test('a system is one choice, and its name stands above the steps', async ({ page }) => {
   await open(page);
   await showSystem(page);
   await systemIs(page, 'Dynamo', 'N 3 · R 2 · W 2');
   for (const [name, title, quorum] of [
     ['riak', 'Riak', 'N 3 · R 2 · W 2'],
-    ['cassandra', 'Cassandra', 'N 3 · R 2 · W 2'],
+    ['cassandra', 'Cassandra', 'N 3 · R QUORUM · W QUORUM'],
     ['dynamodb', 'DynamoDB', 'N 3 · R 1 · W 2'],
     ['mysql', 'MySQL', 'N 6 · R 1 · W 1'],
     ['dynamo', 'Dynamo', 'N 3 · R 2 · W 2'],
   ]) {
-    await page.getByTestId(`preset-${name}`).click();
+    await chooseSystem(page, name);
     await systemIs(page, title, quorum);
-    await expect(page.getByTestId(`preset-${name}`)).toHaveAttribute('aria-pressed', 'true');
+    await says(await reveal(page, 'open-rules'), `system: ${title} ${quorum}`, title);
     if (!THOROUGH && name !== 'mysql') continue;
-    await page.getByTestId('close-panel').click();
     // With a single leader, the other nodes refuse writes.
     await (await reveal(page, 'coordinator-0')).selectOption({ value: name === 'mysql' ? '0' : '' });
     await press(page, 'put-0');
     await finish(page);
     await clientIs(page, 0, 'ok');
-    await showSystem(page);
+    await press(page, 'start-over');
   }
 });
 
-test('a rule is changed while the cluster runs, is marked, and is taken back', async ({ page }) => {
+test('a rule is changed while the cluster runs, is marked, and is logged', async ({ page }) => {
   await open(page);
   await press(page, 'put-0');
   await finish(page);
-  await showSystem(page);
+  await press(page, 'action-rule');
   await says(rule(page, 'read_repair').locator('.knob-about'), 'system: about read repair');
-  await choose(page, 'read_repair', 'none');
-  await systemIs(page, 'Dynamo', 'N 3 · R 2 · W 2', 1);
+  await choose(page, 'choose-read_repair', { label: 'none' });
   await says(rule(page, 'read_repair').locator('.knob-usual'), 'system: a rule differs', 'Dynamo', 'async');
+  await reveal(page, 'account');
   await says(logLines(page).last(), 'log: a rule changes', 'none');
+  await systemIs(page, 'Dynamo', 'N 3 · R 2 · W 2');
+});
+
+test('the rules of Setup are counted, reset, and brought back by Undo', async ({ page }) => {
+  await open(page);
+  await press(page, 'put-0');
+  await finish(page);
+  await press(page, 'switch-read_repair');
+  await systemIs(page, 'Dynamo', 'N 3 · R 2 · W 2', 1);
   await expect(rule(page, 'tombstone_grace')).toBeHidden();
-  await page.getByTestId('rare-rules').click();
-  await choose(page, 'tombstone_grace', await rule(page, 'tombstone_grace').locator('option', { hasText: '10' }).textContent());
+  await choose(page, 'choose-tombstone_grace', { label: await rule(page, 'tombstone_grace').locator('option', { hasText: '10' }).textContent() });
   await systemIs(page, 'Dynamo', 'N 3 · R 2 · W 2', 2);
   await page.getByTestId('reset-knobs').click();
   await systemIs(page, 'Dynamo', 'N 3 · R 2 · W 2');
   await expect(page.getByTestId('reset-knobs')).toHaveCount(0);
-  await page.keyboard.press('ArrowLeft');
+  await press(page, 'undo');
   await systemIs(page, 'Dynamo', 'N 3 · R 2 · W 2', 2);
 });
 
-test('what a running cluster cannot change begins a new run, and says so', async ({ page }) => {
+test("what a running cluster cannot change begins a new run if the steps can't be replayed, and says so", async ({ page }) => {
   await open(page);
   await press(page, 'put-0');
   await finish(page);
-  await showSystem(page);
-  await page.getByTestId('rare-rules').click();
-  await says(rule(page, 'hash').getByTestId('begins-anew'), 'system: a rule needs a new run');
-  await choose(page, 'hash', 'murmur3');
+  await press(page, 'hold-all');
+  await says((await reveal(page, 'knob-hash')).getByTestId('begins-anew'), 'system: a rule needs a new run');
+  await choose(page, 'choose-hash', { label: 'murmur3' });
   await notifies(page, 'information', 'a rule starts a new run');
   await expect(now(page)).toHaveText('0.000 s');
   await systemIs(page, 'Dynamo', 'N 3 · R 2 · W 2', 1);
@@ -81,21 +86,20 @@ test('what a running cluster cannot change begins a new run, and says so', async
 
 test('nodes and clients take the names of the paper', async ({ page }) => {
   await open(page);
-  await showSystem(page);
-  await page.getByTestId('node-names').fill('Sx, Sy, Sz');
+  await (await reveal(page, 'node-names')).fill('Sx, Sy, Sz');
   await page.getByTestId('client-names').fill('Ann, Ben, Cy');
   await page.getByTestId('build-cluster').click();
   await expect(page.locator('.node-button')).toHaveCount(3);
   await expect(page.getByTestId('node-0')).toHaveAccessibleName(/\bSx\b/);
   await page.getByTestId('close-panel').click();
-  await expect(page.getByTestId('client-2')).toContainText('Cy');
+  await expect(page.getByTestId('controls-2')).toContainText('Cy');
   await press(page, 'put-2');
   await finish(page);
   await clientIs(page, 2, 'ok');
+  await reveal(page, 'account');
   await expect(logOutcomes(page).last()).toContainText('Cy');
   // Duplicate names show an error and change nothing.
-  await showSystem(page);
-  await page.getByTestId('node-names').fill('Sx, Sx');
+  await (await reveal(page, 'node-names')).fill('Sx, Sx');
   await page.getByTestId('build-cluster').click();
   await notifies(page, 'error', 'both nodes have one name', 'Sx');
   await expect(page.locator('.node-button')).toHaveCount(3);
@@ -109,7 +113,7 @@ test('R starts over, and keeps the rules and what was typed', async ({ page }) =
   await expect(now(page)).not.toHaveText('0.000 s');
   await page.keyboard.press('r');
   await expect(now(page)).toHaveText('0.000 s');
-  await says(badge(page), 'system: Dynamo 3/2/1, 1 changed', 'Dynamo');
+  await says(page.getByTestId('open-rules'), 'system: Dynamo 3/2/1', 'Dynamo');
   await quorumIs(page, 3, 2, 1);
   await expect(page.locator('.notice.is-information')).toHaveCount(1);
   await press(page, 'put-0');
@@ -122,25 +126,27 @@ test('by keyboard alone: Cassandra, and a rule of it', async ({ page }) => {
   await open(page, { viewport: 'projector' });
   await page.getByTestId('open-rules').focus();
   await page.keyboard.press('Enter');
-  await page.getByTestId('preset-cassandra').focus();
-  await page.keyboard.press('Enter');
-  await systemIs(page, 'Cassandra', 'N 3 · R 2 · W 2');
+  await expect(page.locator('#setup-title')).toBeFocused();
+  await page.keyboard.press('Tab');
+  await page.keyboard.press('C');
+  await systemIs(page, 'Cassandra', 'N 3 · R QUORUM · W QUORUM');
   await page.getByTestId('rare-rules').press('Enter');
   await page.getByTestId('choose-digest_reads').focus();
   await page.keyboard.press('ArrowDown');
-  await systemIs(page, 'Cassandra', 'N 3 · R 2 · W 2', 1);
+  await systemIs(page, 'Cassandra', 'N 3 · R QUORUM · W QUORUM', 1);
 });
 
 test.describe('on a phone', () => {
   test.use({ hasTouch: true });
 
-  test('the system is a panel, and a tap chooses it', async ({ page }) => {
+  test('the system is a panel, and a tap explains it', async ({ page }) => {
     await open(page, { viewport: 'phone' });
-    await page.getByTestId('panel-rules').tap();
-    await page.getByTestId('preset-riak').tap();
-    await expect(page.getByTestId('preset-riak')).toHaveAttribute('aria-pressed', 'true');
-    await says(page.getByTestId('preset-about'), 'system: about Riak');
-    const height = (await page.getByTestId('preset-riak').boundingBox()).height;
+    await page.getByTestId('open-rules').tap();
+    await chooseSystem(page, 'riak');
+    await systemIs(page, 'Riak', 'N 3 · R 2 · W 2');
+    await page.getByTestId('setup-explain').tap();
+    await says(page.locator('.setup-about:visible').first(), 'system: about Riak');
+    const height = (await page.getByTestId('setup-system').boundingBox()).height;
     expect(height).toBeGreaterThanOrEqual(44);
     const more = await page.getByTestId('more').boundingBox();
     expect(more.x + more.width).toBeLessThanOrEqual(390);
@@ -157,7 +163,7 @@ for (const [name, width, height] of sample([
     await page.setViewportSize({ width, height });
     const sideways = await page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth);
     expect(sideways, 'nothing is scrolled sideways').toBeLessThanOrEqual(0);
-    for (const control of ['put-0', 'get-0', 'play', 'start-over', 'help']) {
+    for (const control of ['put-0', 'get-0', 'play', 'open-rules', 'open-network', 'help']) {
       const target = await reveal(page, control);
       await target.scrollIntoViewIfNeeded();
       await expect(target).toBeInViewport({ ratio: 1 });

@@ -165,7 +165,7 @@ for (const viewport of sample(['desk', 'projector'], 'desk')) {
     const warnings = page.locator('.overview-landmark.is-warn');
     await expect(warnings, 'one of very few').not.toHaveCount(0);
     expect(await warnings.count()).toBeLessThan(4);
-    const hasSiblings = async () => Number(await page.getByTestId('versions').getAttribute('data-live')) > 1;
+    const hasSiblings = async () => (await page.locator('.nodes .node:has(.chip ~ .chip)').count()) > 0;
     for (const warning of await warnings.all()) {
       const box = await warning.boundingBox();
       await page.mouse.click(box.x + box.width / 2, box.y + box.height / 2);

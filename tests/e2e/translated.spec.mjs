@@ -3,6 +3,7 @@
 import { hasLiveVersions, nodeIs, outcomeIs } from './checks.mjs';
 import { expect, test } from './fixtures.mjs';
 import { open } from './helpers.mjs';
+import { reveal } from './places.mjs';
 import { finish, kill, press, step } from './runs.mjs';
 
 /**
@@ -101,6 +102,7 @@ test('names, keys, values and the clock stay untranslated', async ({ page }) => 
   await pressAndFinish(page, 'put-0');
   await outcomeIs(page, 'ok');
   await expect(page.getByTestId('caption')).toContainText('«');
+  await reveal(page, 'replicas');
   for (const kept of ['.now', '.pip', '.mono', '.chip-text', '.sibling-items', '.clock-entry', '.client-name', '.value']) {
     await expect(page.locator(kept).first(), kept).toBeAttached();
     await expect(page.locator(`${kept} font`), kept).toHaveCount(0);

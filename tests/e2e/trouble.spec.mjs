@@ -7,7 +7,7 @@ import { pageAddress } from './browser.mjs';
 import { hasLiveVersions, outcomeIs } from './checks.mjs';
 import { CRASH, expect, test } from './fixtures.mjs';
 import { axe, open, reload, started, targets } from './helpers.mjs';
-import { finish, openFile, overwriteMemory, press, refuseToDraw, siblings } from './runs.mjs';
+import { account, finish, openFile, overwriteMemory, press, refuseToDraw, siblings } from './runs.mjs';
 import { hold, notifies, says } from './sentences.mjs';
 
 const notices = (page) => page.getByTestId('notices').locator('.notice');
@@ -40,7 +40,7 @@ test('full storage is reported once, and the run can be saved', async ({ page })
   await isUsable(page);
   await expect.poll(refused).toBeGreaterThan(before);
   await expect(notices(page)).toHaveCount(1);
-  const [download] = await Promise.all([page.waitForEvent('download'), page.getByTestId('save').click()]);
+  const [download] = await Promise.all([page.waitForEvent('download'), press(page, 'save-file')]);
   expect(JSON.parse(readFileSync(await download.path(), 'utf8')).version).toBe(1);
 });
 
@@ -63,11 +63,11 @@ test('the page works with storage blocked', async ({ page }) => {
 test('a run that is remembered is there again after a reload', async ({ page }) => {
   await open(page);
   await isUsable(page);
-  const lines = await page.locator('.log-text').count();
+  const lines = await account(page);
   await isKept(page, '"put"');
   await reload(page);
   await page.keyboard.press('End');
-  await expect(page.locator('.log-text')).toHaveCount(lines);
+  expect(await account(page)).toEqual(lines);
 });
 
 test('the page survives corrupt storage', async ({ page }) => {
@@ -108,7 +108,7 @@ test('a frame that may only run scripts shows the page, where its host allows th
   await sandboxed(page, async (frame) => {
     await frame.getByTestId('put-0').click();
     await frame.getByTestId('to-end').click();
-    await outcomeIs(frame, 'ok');
+    await expect(frame.getByTestId('step-result')).toContainClass('is-good');
     await frame.getByTestId('share').click();
     await says(frame.locator('.notice.is-warning .notice-text'), 'notices: copying fails in a frame');
   });
@@ -147,7 +147,7 @@ for (const [what, fail] of [
     await Promise.all([page.waitForEvent('load'), banner.getByRole('button').click()]);
     await started(page);
     await page.keyboard.press('End');
-    await expect.poll(() => page.locator('.log-text').count()).toBeGreaterThan(10);
+    await expect.poll(async () => (await account(page)).length).toBeGreaterThan(10);
     // The file opens, too.
     await openFile(page, { name: 'run.json', mimeType: 'application/json', buffer: saved });
     await expect(notices(page)).toHaveCount(0);

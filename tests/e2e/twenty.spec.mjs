@@ -7,6 +7,7 @@ import { sample } from './effort.mjs';
 import { expect, test } from './fixtures.mjs';
 import { handOf, story, storyEveryWay, WAYS } from './hand.mjs';
 import { open, reload } from './helpers.mjs';
+import { reveal } from './places.mjs';
 import { finish, hintForDown } from './runs.mjs';
 import { notifies, says } from './sentences.mjs';
 import { OPERATIONS, opened, STALE } from './states.mjs';
@@ -33,31 +34,33 @@ story('two simultaneous puts have concurrent clocks', async (hand, page) => {
   await hand.choose('coordinator-0', { label: 'C' });
   await begin(hand, page, ALICE, 'put');
   await ask(hand, page, ALICE, 'put');
-  await hand.show('inspect');
   await hasLiveVersions(page, 2);
-  await expect(page.locator('.version-row[data-live=true][data-event="C:2"][data-clock="B:1"]')).toBeVisible();
+  await hand.show('inspect');
+  await expect(page.locator('.version-chip .is-dotted').first()).toHaveText(/C:2.*B:1$/);
 });
 
 storyEveryWay('touch', 'a stale read says so, and leads to the write that it missed', async (hand, page) => {
   await hand.open({ fragment: opened(STALE, 160_000) });
   await hand.finish();
-  await hand.show('client-1');
+  await hand.show('request');
   await says(page.locator('.caption.is-warning .caption-text'), 'clients: a stale read', 'Alice', 'milk, eggs', '5 ms');
   await hand.press('show-missed');
   await requestIs(page, 'put');
   await expect(request(page).getByRole('heading')).toBeInViewport();
 });
 
-story('back at the start nothing has happened, and Start over forgets everything', async (hand, page) => {
+story('back at the start nothing has happened, a put goes first, and Start over forgets everything', async (hand, page) => {
   await hand.open();
   await ask(hand, page, ALICE, 'put');
   while (await page.getByTestId('step-back').isEnabled()) await hand.press('step-back');
-  await ask(hand, page, BOB, 'put');
   await hand.show('account');
   const account = page.getByTestId('account');
-  await expect(logOutcomes(page)).toContainText(['Bob']);
-  await expect(account).not.toContainText('Alice');
+  await expect(logOutcomes(page)).toHaveCount(0);
+  await ask(hand, page, BOB, 'put');
+  await hand.show('account');
+  await expect(logOutcomes(page)).toContainText(['Bob', 'Alice']);
   await hand.press('start-over');
+  await hand.show('account');
   await expect(logLines(page)).toHaveCount(0);
   await says(account.locator('.empty:visible'), 'log: empty');
 });
@@ -71,7 +74,8 @@ storyEveryWay('pointer', 'a node shows what it holds: a cart, two siblings, or t
   await expect(held).toHaveText(['milk', 'bread']);
   await ask(hand, page, BOB, 'get');
   await ask(hand, page, BOB, 'delete');
-  await expect(page.locator('.version-row[data-live=true]')).toContainClass('is-tombstone');
+  await hand.show('inspect');
+  await expect(page.locator('.version-chip').first()).toContainClass('is-tombstone');
   await says(held, `stage: a deleted cart on a ${WAYS[hand.way].viewport}`);
 });
 
@@ -96,7 +100,7 @@ story('dropping a message or killing a node keeps the run paused', async (hand, 
   await begin(hand, page, ALICE, 'put');
   for (let steps = 0; steps < 3; steps += 1) await hand.press('step-forward');
   const time = await now(page).innerText();
-  await hand.show('inspect');
+  await hand.show('flights');
   await hand.press(page.getByTestId('flights').locator('.flight-row').first());
   await hand.press('drop');
   await messageIs(page, 'lost', 'dropped');
@@ -129,24 +133,23 @@ storyEveryWay('pointer', 'a lesson that was chosen says its title, waits for Pla
 
 story('where the last write wins, the cart that was lost is named', async (hand, page) => {
   await hand.open();
-  await hand.show('system');
-  await hand.press('preset-cassandra');
+  await hand.choose('setup-system', { label: 'Cassandra' });
   await hand.show('client-0');
   await hand.type('clock-client-0', '5 s');
   await ask(hand, page, ALICE, 'put');
   await ask(hand, page, BOB, 'put');
-  await hand.show('inspect');
-  await says(page.locator('.lost-write:visible'), 'versions: a lost write after a clock is set', 'Bob', 'bread');
+  await hand.show('steps');
+  await hand.press(page.locator('.step-row:has([data-testid=finding])'));
+  await says(page.getByTestId('finding-text'), 'versions: a lost write after a clock is set', 'Bob', 'bread');
 });
 
 story('another system, names for its nodes and a partition need no file', async (hand, page) => {
   await hand.open();
-  await hand.show('system');
-  await hand.press('preset-riak');
+  await hand.choose('setup-system', { label: 'Riak' });
   await hand.type('node-names', 'Sx, Sy, Sz');
   await expect(page.getByTestId('node-2')).toHaveAccessibleName(/\bSz\b/);
   await nodeIs(page, 2, 'up');
-  await hand.show('network');
+  await hand.show('partition-card');
   await hand.press(page.getByTestId('group-node-2-2').getByRole('radio'));
   await hand.press('partition-apply');
   await expect(page.getByTestId('standing-2')).toContainText('Sz');
@@ -163,7 +166,7 @@ for (const way of sample(['pointer', 'keys'], 'keys')) {
     const before = await width();
     await hand.press('more');
     await hand.press('present');
-    await expect(page.getByTestId('replicas')).toBeHidden();
+    await expect(page.getByTestId('steps')).toBeHidden();
     await expect.poll(width).toBeGreaterThan(before);
     await hand.press('branches');
     await expect(page.getByTestId('branch-0')).toBeVisible();
@@ -178,7 +181,7 @@ const PRESS_AGAIN = {
   keys: (page) => page.keyboard.press('Enter'),
 };
 for (const [way, pressAgain] of sample(Object.entries(PRESS_AGAIN), 'pointer')) {
-  test(`a second press hits the same Get button after the card above grows, ${WAYS[way].title}`, async ({ page }) => {
+  test(`a second press hits the same Get button after Merge appears, ${WAYS[way].title}`, async ({ page }) => {
     const hand = handOf(page, way);
     await hand.open({ viewport: 'projector' });
     await begin(hand, page, ALICE, 'put');
@@ -186,7 +189,7 @@ for (const [way, pressAgain] of sample(Object.entries(PRESS_AGAIN), 'pointer')) 
     await begin(hand, page, ALICE, 'get');
     await begin(hand, page, BOB, 'get');
     await finish(page);
-    await expect(page.getByTestId('siblings-0').locator('.sibling-cart')).toHaveCount(2);
+    await expect(page.getByTestId('merge-0')).toBeVisible();
     await pressAgain(page);
     await clientIs(page, BOB, 'waiting');
     await requestIs(page, 'get');
@@ -212,7 +215,7 @@ story('Share says that the link is copied, and a reload keeps the cart and the m
   await notifies(page, 'warning', 'a local link is copied');
   await reload(page);
   await expect(now(page)).toHaveText(time);
-  await expect(page.locator('.chip-text:visible', { hasText: 'jam' })).toBeVisible();
+  await expect(page.getByTestId('controls-0').locator('.chip-text', { hasText: 'jam' })).toBeVisible();
 });
 
 storyEveryWay('pointer', 'the card of a node that was chosen comes into sight', async (hand, page) => {
@@ -242,6 +245,7 @@ for (const viewport of sample(['projector', 'phone'], 'phone')) {
   test(`no text lies on another where a node is down and one keeps its hint, on a ${viewport}`, async ({ page }) => {
     await open(page, { viewport });
     await hintForDown(page);
+    await reveal(page, 'replicas');
     await expect(hintedCopies(page)).toHaveCount(1);
     // The stand-in's card glides out of its token.
     await page.evaluate(() => document.getAnimations().forEach((animation) => animation.cancel()));

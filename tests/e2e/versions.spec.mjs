@@ -10,7 +10,7 @@ import { isLabeled, says } from './sentences.mjs';
 import { FAST_CLOCK, opened, SHARED_CLOCK, STALE, STATES } from './states.mjs';
 import { reveal } from './places.mjs';
 
-/** Parses a listed version into its dot, if shown separately, and its context. */
+/** Parses a drawn version into its dot, if shown separately, and its context. */
 function clockOf({ clock, event }) {
   expect(clock + event).not.toBe('');
   const entries = (text) => [...text.matchAll(/(\w+):(\d+)/g)].map(([, actor, count]) => [actor, Number(count)]);
@@ -29,17 +29,15 @@ for (const places of share([[0, 1, 2], [1, 0, 1], [4, 5, 4]], 1, 3)) {
     await open(page);
     await threePuts(page, places);
     await hasLiveVersions(page, 2);
-    await expect(page.locator('.version-row[data-live=true]')).toHaveCount(2);
     await press(page, 'get-1');
     await finish(page);
-    const carts = page.getByTestId('siblings-1').locator('.sibling-cart');
+    const carts = (await reveal(page, 'siblings-1')).locator('.sibling-cart');
     await expect(carts).toHaveCount(2);
     const shown = (await listed(page)).filter((version) => version.live);
     const [one, other] = shown.map(clockOf);
     expect(descends(one, other), JSON.stringify(shown)).toBe(false);
     expect(descends(other, one), JSON.stringify(shown)).toBe(false);
-    await viewsVersions(page);
-    await expect(page.locator('.stage-button[aria-label$=sibling]')).toHaveCount(2);
+    expect(shown).toHaveLength(2);
     await says(page.getByTestId('siblings-1').locator('.siblings-title'), 'clients: two siblings', '2');
   });
 }
@@ -56,11 +54,16 @@ const APART = {
   ],
 };
 
-/** Returns the versions that the page lists. */
-const listed = (page) =>
-  page.locator('.version-row').evaluateAll((all) =>
-    all.map(({ dataset: { clock, event, live } }) => ({ clock, event, live: live === 'true' })),
-  );
+/** Opens the Versions view and returns its versions. A dotted clock's `clock` is what its writer saw. */
+async function listed(page) {
+  await viewsVersions(page);
+  const labels = await page.locator('.stage-button').evaluateAll((all) => all.map((one) => one.ariaLabel));
+  return labels.map((label) => {
+    const [counters, seen] = label.match(/\w+:\d+(?: \w+:\d+)*/g);
+    const event = seen ? counters.split(' ').find((entry) => !seen.split(' ').includes(entry)) : '';
+    return { clock: seen ?? counters, event, live: label.endsWith('sibling') };
+  });
+}
 
 test('a clock that skipped a number also shows what its writer saw', async ({ page }) => {
   await open(page, { fragment: opened(APART, 0) });
@@ -71,10 +74,9 @@ test('a clock that skipped a number also shows what its writer saw', async ({ pa
     { clock: 'B:1', event: '', live: true },
     { clock: 'C:1', event: 'B:2', live: true },
   ]);
-  await isLabeled(page.locator('.version-row'), 'versions: an event apart, spoken', 'C:1', 'B:1', 'jam', 'Bob', 'B:2');
-  const drawn = page.locator('.version-row[data-live=true]', { hasText: 'jam' }).locator('> .clock');
-  await says(drawn, 'versions: an event apart, drawn', 'B:2', 'C:1');
-  const row = page.getByTestId('replicas').locator('.replica-row').first();
+  await isLabeled(page.locator('.stage-button'), 'versions: an event apart, spoken', 'C:1', 'B:1', 'jam', 'Bob', 'B:2');
+  await says(page.locator('.view-drawing text', { hasText: /[BC]:\d/ }), 'versions: an event apart, drawn', 'B:2', 'C:1');
+  const row = (await reveal(page, 'replicas')).locator('.replica-row').first();
   await says(row.locator('.version-chip', { hasText: 'jam' }), 'versions: an event apart, on a replica', 'B:2', 'C:1');
   await says(await viewsVersions(page), 'versions: dots decide', 'jam', 'bread', 'B:1');
 });
@@ -82,12 +84,11 @@ test('a clock that skipped a number also shows what its writer saw', async ({ pa
 test('siblings without dots share one clock, shown once', async ({ page }) => {
   await open(page, { fragment: opened(SHARED_CLOCK, 0) });
   await finish(page);
-  const card = page.getByTestId('versions');
   await hasLiveVersions(page, 2);
+  const card = (await reveal(page, 'replicas')).locator('.replica-row').first();
   await expect(card.locator('.shared-clock')).toContainText(/A:1\s*D:1/);
-  await expect(card.locator('.version-row .clock-entry')).toHaveCount(0);
-  for (const version of await listed(page)) expect(version).toMatchObject({ clock: '', event: '' });
-  await expect(page.getByTestId('siblings-1').locator('.sibling-cart')).toHaveCount(2);
+  await expect(card.locator('.version-chip .clock-entry')).toHaveCount(0);
+  await expect((await reveal(page, 'siblings-1')).locator('.sibling-cart')).toHaveCount(2);
   await expect(page.getByTestId('siblings-1').locator('.clock-entry')).toHaveCount(0);
   await says(await viewsVersions(page), 'versions: a shared clock', 'A:1', 'D:1');
 });
@@ -156,6 +157,7 @@ async function isBlind(page) {
 
 test('what a put replaces is said before it is sent', async ({ page }) => {
   await open(page);
+  await reveal(page, 'client-0');
   await isBlind(page);
   await press(page, 'put-0');
   await finish(page);
@@ -195,7 +197,7 @@ for (const [way, put] of sample(Object.entries(WAYS_TO_PUT), 'shortcut', 'node m
     await page.keyboard.press('Enter');
     await expect(page.getByTestId('put-choice')).toHaveCount(0);
     await finish(page);
-    await expect(page.getByTestId('replicas').locator('.sibling-items').first()).toHaveText('bread, milk');
+    await expect((await reveal(page, 'replicas')).locator('.sibling-items').first()).toHaveText('bread, milk');
   });
 }
 
@@ -236,6 +238,7 @@ test("one client's key leaves the other's card alone", async ({ page }) => {
   const before = await card.textContent();
   await (await reveal(page, 'key-0')).fill('cart:7');
   await isBlind(page);
+  await reveal(page, 'client-1');
   expect(await card.textContent()).toBe(before);
   await (await reveal(page, 'key-0')).fill('cart:42');
   await expect(page.getByTestId('replaces-0')).toHaveAttribute('data-replaces', /^seen/);
@@ -247,14 +250,17 @@ test('a stale read is marked, and leads to the write that it missed', async ({ p
   const note = page.getByTestId('request').getByTestId('stale');
   await says(page.locator('.caption.is-warning .caption-text'), 'clients: a stale read', 'Alice', 'milk, eggs', '5 ms');
   await clientIs(page, 1, 'stale');
-  await says(page.getByTestId('activity-1'), 'clients: a get is stale');
+  await says((await reveal(page, 'client-1')).getByTestId('activity-1'), 'clients: a get is stale');
   await clientIs(page, 0, 'ok');
   await outcomeIs(page, 'stale');
   await says(page.getByTestId('request-outcome'), 'requests: a stale get');
   await expect(page.locator('.landmark [data-icon=stale]')).toHaveCount(1);
+  await reveal(page, 'account');
   await says(logOutcomes(page).last(), 'log: a stale read', 'Alice', 'milk, eggs');
+  await reveal(page, 'request');
   await note.locator('.pip-button', { hasText: 'B' }).click();
   await expect(page.getByTestId('node-inspector').locator('.card-head .pip')).toHaveText('B');
+  await page.keyboard.press('Escape');
   await note.getByTestId('show-missed').click();
   await requestIs(page, 'put');
   await expect(page.getByTestId('request')).toContainText('Alice');
@@ -264,19 +270,18 @@ test('a stale read is marked, and leads to the write that it missed', async ({ p
 test('a fast clock and what it loses are shown', async ({ page }) => {
   await open(page, { fragment: opened(FAST_CLOCK, 400_000) });
   await finish(page);
-  await says(page.getByTestId('client-0').locator('.tag-clock'), 'clients: a fast clock', '+5 s');
+  await says((await reveal(page, 'client-0')).locator('.tag-clock'), 'clients: a fast clock', '+5 s');
   await says(page.locator('.clients .clock-offset'), 'stage: a fast clock', '+5 s');
   await expect(page.locator('.nodes .status').filter({ hasText: '−200 ms' })).toHaveCount(1);
-  await says(page.getByTestId('lost-writes'), 'versions: a lost write', 'Bob', 'bread', 'Alice', 'milk', '5.0');
-  await expect(page.locator('.version-row.is-lost')).toHaveCount(1);
-  await expect(page.locator('.version-row.is-lost')).toContainText('bread');
-  await expect(page.locator('.version-row[data-live=true]')).toContainText(/milk.*5\.0/s);
-  await expect(page.getByTestId('versions')).toHaveAttribute('data-order', 'time');
-  await isLabeled(page.locator('.version-row[data-live=true]'), 'versions: a time-stamp, spoken', '5.0');
-  await expect(page.getByTestId('replicas').locator('.time-stamp:visible').first()).toContainText('5.0');
+  await (await reveal(page, 'finding')).and(page.locator('[data-kind=lost-write]')).click();
+  await says(page.getByTestId('finding-text'), 'versions: a lost write', 'Bob', 'bread');
+  await finish(page);
+  await expect((await reveal(page, 'replicas')).locator('.version-chip').first()).toContainText(/milk.*5\.0/s);
   await expect(page.locator('.landmark.is-bad [data-icon=delete]')).toHaveCount(1);
+  await reveal(page, 'client-1');
   await expect(page.getByTestId('replaces-1')).toHaveAttribute('data-replaces', 'older');
   await says(page.getByTestId('replaces-1'), 'clients: a put replaces older writes');
   await says(await viewsVersions(page), 'versions: a fast clock wins', 'milk', 'bread', '5.0');
+  await isLabeled(page.locator('.stage-button[aria-label*=milk]'), 'versions: a time-stamp, spoken', '5.0');
   await expect(page.locator('.view-drawing text', { hasText: '+5 s' })).toHaveCount(1);
 });

@@ -13,12 +13,13 @@ const run = {
 const fragment = `at=4500000&run=${encodeURIComponent(JSON.stringify(run))}`;
 
 test('a bad second leads to a failed visit and its causes, and Escape leads back', async ({ page }) => {
-  await open(page, { fragment, calm: true, plays: true });
+  await open(page, { fragment, panel: 'request', lanes: false, plays: true });
   const now = await page.getByTestId('now').textContent();
   await page.getByTestId('second-3').click();
   await expect(page.getByTestId('back-to-shop')).toBeVisible();
   await isPaused(page);
   await outcomeIs(page, 'unavailable');
+  await page.getByTestId('close-panel').click();
   await page.getByTestId('ask-why').click();
   await expect(page.getByTestId('why')).toHaveAttribute('data-question', 'reply');
   await page.keyboard.press('Escape');

@@ -53,15 +53,13 @@ test('a healthy run shows no orange or red', async ({ page }) => {
   await finish(page);
   await expect(alarms).toHaveCount(0);
   await (await reveal(page, 'stepper-W')).getByRole('button').first().click();
-  await press(page, 'open-rules');
-  await expect(page.getByTestId('verdict')).toBeVisible();
+  await expect(await reveal(page, 'verdict')).toBeVisible();
   await expect(alarms).toHaveCount(0);
 });
 
 test('the tolerated failures follow W and the sloppy switch', async ({ page }) => {
   await open(page, { calm });
-  await press(page, 'open-rules');
-  const numbers = page.getByTestId('tolerance').locator('b');
+  const numbers = (await reveal(page, 'tolerance')).locator('b');
   await expect(numbers).toHaveText(['4', '4', '1']);
   await page.getByTestId('stepper-W').getByRole('button').last().click();
   await press(page, 'sloppy');
@@ -125,12 +123,12 @@ for (const [screen, [width, height]] of sample(Object.entries(SMALL), '320 px', 
       await open(page, { calm, fragment: MOMENTS.stale });
       await page.setViewportSize({ width, height });
       const tooWide = () =>
-        page.locator('html, .top-bar, .bar, .transport, .right, .panel-switch, .caption, .menu, dialog').evaluateAll((all) =>
+        page.locator('html, .top-bar, .bar, .transport, .right, .fold-buttons, .caption, .menu, dialog').evaluateAll((all) =>
           all.filter((one) => one.scrollWidth > one.clientWidth + 1).map((one) => one.className),
         );
       await expect(page.locator('.caption-text')).toBeInViewport({ ratio: 1 });
       await kill(page, 1);
-      const controls = ['put-1', 'undo', 'redo', 'sloppy', 'add-node', 'weather-rain', 'one-way', 'panel-cards', 'unfold-log'];
+      const controls = ['put-1', 'undo', 'redo', 'sloppy', 'rare-rules', 'action-join', 'weather-rain', 'one-way', 'close-panel', 'unfold-log'];
       for (const control of [...controls, 'unfold-timeline', 'zoom-in', 'step-back', 'scenes', 'scene-fast-clock', 'cue', 'help']) {
         await press(page, control);
         expect(await tooWide(), control).toEqual([]);
@@ -150,7 +148,9 @@ test('projector size leaves Undo and the whole header in sight', async ({ page }
 test('with forced colors, axe finds nothing and the open panel is marked', async ({ page }) => {
   await page.emulateMedia({ forcedColors: 'active' });
   await open(page, { calm, fragment: MOMENTS.siblings });
+  await axe(page);
+  await press(page, 'unfold-log');
+  await expect(page.getByTestId('unfold-log')).toHaveCSS('text-decoration-line', 'underline');
   await press(page, 'open-rules');
-  await expect(page.getByTestId('open-rules')).toHaveCSS('text-decoration-line', 'underline');
   await axe(page);
 });
