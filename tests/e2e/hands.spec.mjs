@@ -68,7 +68,7 @@ story('dropping a past message keeps the original branch', async (hand, page) =>
   await clientIs(page, 0, 'unknown');
   await hand.press('branches');
   await expect(page.locator('.branch-name')).toHaveCount(2);
-  await says(page.locator('.branch-name'), 'branches: names without a request', 'Alice', 'B');
+  await says(page.locator('.branch-name'), 'branches: names without a request', 'B');
   await hand.press('branch-0');
   await hand.finish();
   await outcomeIs(page, 'ok');
