@@ -304,6 +304,10 @@ impl App {
         let goes_on = matches!(msg, Msg::Lesson(_) | Msg::FirstMinute(_)) || !had_onward;
         if let Msg::View(looks) = &msg {
             show::reveal(looks);
+            // A message's panel would hide the node's.
+            if matches!(looks, ViewMsg::SelectNode(Some(_))) && !self.model.is_in_lesson() {
+                app::update(&mut self.model, ViewMsg::SelectMessage(None));
+            }
         }
         if !matches!(
             msg,

@@ -3,6 +3,7 @@
 use super::Description;
 use crate::app::state::steps::Progress;
 use crate::app::{Model, Playback, Tone};
+use crate::dynamo::ids::Endpoint;
 use crate::dynamo::policy::Policy;
 use crate::sim::command::Command;
 use crate::sim::history::History;
@@ -17,17 +18,33 @@ fn differ_in_quorum(one: &Policy, other: &Policy) -> bool {
     *other == Policy { quorum: other.quorum, quorum_mode: other.quorum_mode, ..one.clone() }
 }
 
-/// Returns true if `command` changes the quorum again, right after the last command did.
+/// Returns true if `command` changes the quorum, a clock or the network again, right after the last command did.
 fn continues_setting(run: &History, now: SimTime, command: &Command) -> bool {
-    let (Command::Set(new), Some(last)) = (command, run.last_done()) else { return false };
-    let Command::Set(earlier) = &*last.command else { return false };
-    last.at == now
-        && differ_in_quorum(earlier, new)
-        && differ_in_quorum(&run.world_at(last.after).cluster().policy, new)
+    let Some(last) = run.last_done().filter(|it| it.at == now) else { return false };
+    match (&*last.command, command) {
+        (Command::Set(earlier), Command::Set(new)) => {
+            differ_in_quorum(earlier, new)
+                && differ_in_quorum(&run.world_at(last.after).cluster().policy, new)
+        }
+        (Command::Skew(earlier, _), Command::Skew(clock, _)) => earlier == clock,
+        (Command::Network(_), Command::Network(_)) => true,
+        _ => false,
+    }
 }
 
 fn changes_nothing(command: &Command, run: &History) -> bool {
-    matches!(command, Command::Set(policy) if **policy == run.world().cluster().policy)
+    let world = run.world();
+    match command {
+        Command::Set(policy) => **policy == world.cluster().policy,
+        Command::Network(network) => Some(&**network) == world.network(),
+        Command::Skew(Endpoint::Node(node), us) => {
+            world.node(*node).is_some_and(|it| it.skew_us() == *us)
+        }
+        Command::Skew(Endpoint::Client(client), us) => {
+            world.clients().get(usize::from(client.0)).is_some_and(|it| it.skew_us == *us)
+        }
+        _ => false,
+    }
 }
 
 impl Model {
@@ -37,6 +54,7 @@ impl Model {
         if !self.adds_steps() || matches!(command, Command::HoldAll | Command::Traffic(_)) {
             return None;
         }
+        self.selection.request = None;
         let run = &self.history;
         let replaces_last = continues_setting(run, self.time, command);
         let replayed = self.editions.latest(run).map_or(0, |it| it.played.commands);
@@ -92,7 +110,7 @@ impl Model {
             );
             self.time =
                 time.min(self.history.next_at().unwrap_or(time)).max(self.history.world().now());
-        } else if !matches!(command, Command::Set(_)) {
+        } else if !matches!(command, Command::Set(_) | Command::Skew(..) | Command::Network(_)) {
             let later = &self.history.commands()[self.history.done().len()..];
             let next = later.iter().find(|it| it.command.is_numbered()).map(Stop::before);
             self.steps.until = Some(next.unwrap_or_else(|| Stop::at_edge(&self.history)));

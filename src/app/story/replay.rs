@@ -105,6 +105,7 @@ impl Model {
             .scroll
             .and_then(|it| it.offset(&self.history))
             .filter(|_| description.message.is_some());
+        let shown_step = description.shown;
         let summary = summarize(original, (&run, &played), description, &self.selection.key);
         let last = run.commands().last().map(|it| Rc::downgrade(&it.command));
         let Some(before) = self.travel(Destination::Replay { run: Box::new(run), header, stop })
@@ -119,6 +120,13 @@ impl Model {
         self.notices.withdraw(Topic::Time);
         // A changed arrow stays in sight.
         self.scroll = scroll.and_then(|it| Scroll::after(SequenceMsg::ScrollTo(it), &self.history));
+        // The picture shows the request that the headline is about.
+        if shown_step.is_none() && !summary.has_new_loss {
+            self.selection.request = summary
+                .request
+                .filter(|op| op.0 + 1 < self.history.world().next_op().0)
+                .map(|op| op.0);
+        }
         self.name_branch(&log::branch_with(&summary.name));
         self.steps.open.take_if(|id| played.step(*id).is_none());
         self.editions.describe(&self.history, Edit { played, last, before, summary });

@@ -49,9 +49,9 @@ impl Known<'_> {
                     names: &names,
                     policy: &world.cluster().policy,
                     flight: logged.command.message().and_then(|_| message_of(run, logged)),
-                    reached: request
+                    tried: request
                         .filter(|it| it.completed_event.is_some_and(has_ended))
-                        .and_then(|it| it.asked.last().copied()),
+                        .map_or(&[], |it| &it.asked),
                     names_keys: self.names_keys,
                 };
                 let next = run.commands()[index + 1..].iter().find(|it| it.command.is_numbered());
@@ -83,7 +83,7 @@ impl Known<'_> {
             names,
             policy: &step.origin.cluster.policy,
             flight,
-            reached: None,
+            tried: &[],
             names_keys: self.names_keys,
         };
         let reason = words::skipped(hindrance, preset, names, self.run.edge_world().names());

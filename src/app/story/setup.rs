@@ -173,7 +173,9 @@ impl Model {
                 None => return false,
             },
         };
-        let Some(header) = header else {
+        // The steps may name racks, regions or their distance.
+        let has_places = |header: &Header| header.setup.names.data_centers.is_some();
+        let Some(header) = header.filter(|it| has_places(it) == has_places(&self.header)) else {
             dispatch(self, msg);
             return false;
         };
@@ -186,6 +188,13 @@ impl Model {
     fn after_setting(&mut self, msg: Msg) -> Option<Scenario> {
         let mut empty = Self::new();
         (empty.header, empty.history) = (Rc::clone(&self.header), History::new(&self.header.setup));
+        let tokens = self.header.setup.policy.virtual_nodes;
+        if matches!(&msg, Msg::File(FileMsg::BuildCluster(it)) if it.tokens.trim().parse().is_ok_and(|it: u16| it != tokens))
+        {
+            // Tokens don't change a key's hash.
+            empty.header = Rc::new(Header::of(self.header.scenario().keeping_positions()));
+        }
+        let first = Rc::clone(&empty.header);
         empty.begin_drafts();
         empty.steps.is_on = self.steps.is_on;
         dispatch(&mut empty, msg);
@@ -193,8 +202,7 @@ impl Model {
             self.notify(notice.tone, Rc::clone(&notice.text));
         }
         if empty.history.commands().is_empty() {
-            return (!Rc::ptr_eq(&empty.header, &self.header))
-                .then(|| empty.header.scenario().clone());
+            return (!Rc::ptr_eq(&empty.header, &first)).then(|| empty.header.scenario().clone());
         }
         let world = empty.history.world();
         self.starting_with(&world.cluster().policy, world.network())

@@ -230,6 +230,19 @@ fn a_step_about_a_missing_node_returns_with_its_node() {
 }
 
 #[test]
+fn more_tokens_leave_the_key_where_it_is() {
+    let mut model = merged_siblings();
+    let position = |model: &Model| model.history.world().names().position_of("cart:42");
+    let before = position(&model);
+    for tokens in [16, 2] {
+        let draft = ClusterDraft { tokens: tokens.to_string(), ..ClusterDraft::default() };
+        set_up(&mut model, FileMsg::BuildCluster(draft));
+        assert_eq!(model.history.world().cluster().view.ring.tokens().len(), 6 * tokens);
+        assert_eq!((position(&model), rows(&model).len()), (before, 4));
+    }
+}
+
+#[test]
 fn new_nodes_never_bridge_a_partition() {
     let mut model = page("workbench");
     click(&mut model, ClusterMsg::SPLIT);
@@ -264,6 +277,25 @@ fn settings_in_the_bar_make_one_row_and_can_move_to_the_setup_and_back() {
     let from_now = offer(&model);
     update(&mut model, from_now);
     assert_eq!((rows(&model).len(), w(&model)), (2, [3, 2]));
+}
+
+#[test]
+fn presses_on_one_clock_make_one_row() {
+    let mut model = merged_siblings();
+    for (offset_us, count) in [(1_000_000, 5), (2_000_000, 5), (0, 4)] {
+        click(&mut model, ClusterMsg::SetClock { of: crate::scene::End::Node(1), offset_us });
+        assert_eq!(rows(&model).len(), count);
+    }
+}
+
+#[test]
+fn the_picture_shows_the_request_whose_result_changed() {
+    let mut model = stale_read();
+    request(&mut model, ALICE, ClientMsg::Put);
+    set_up(&mut model, ClusterMsg::SetQuorum { n: 3, r: 2, w: 2 });
+    assert_eq!(model.scene().request.as_ref().map(|it| it.op), Some(2));
+    click(&mut model, ClusterMsg::Crash(5));
+    assert_eq!(model.scene().request.as_ref().map(|it| it.op), Some(3));
 }
 
 #[test]

@@ -5,11 +5,13 @@ use crate::checked::narrow;
 use crate::dynamo::clock::{Actor, Dot, VectorClock};
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::intent::Condition;
+use crate::dynamo::node::Cluster;
 use crate::dynamo::policy::{Policy, QuorumCount, Replacing, Versioning};
 use crate::dynamo::quorum::level::{Level, Required};
 use crate::dynamo::version::Record;
 use crate::sim::command::{ClientOp, Invocation, MergeRule, Seed, WriteContext};
 use crate::sim::history::History;
+use crate::sim::names::Names;
 use crate::sim::story::{Basis, Step};
 use crate::sim::world::World;
 use crate::time::SimTime;
@@ -26,6 +28,16 @@ fn has_contexts(policy: &Policy) -> bool {
 fn held<'a>(asked: &Invocation, world: &'a World) -> Option<&'a Record> {
     let client = world.clients().get(usize::from(asked.client.0))?;
     client.held.get(&world.names().find_key(&asked.key)?.id).map(Rc::as_ref)
+}
+
+/// Returns true if a get names nodes that aren't replicas, or too few.
+fn has_unfit_contact(asked: &Invocation, cluster: &Cluster, names: &Names) -> bool {
+    let ClientOp::Get { contact: Some(nodes), .. } = &asked.operation else { return false };
+    let required = Required::of_read(asked.needed, &cluster.policy);
+    let replicas =
+        cluster.view.ring.primaries(names.key_or_unused(&asked.key), cluster.policy.quorum.n);
+    nodes.len() < usize::from(required.answers.max(required.primaries))
+        || nodes.iter().any(|node| !replicas.contains(node))
 }
 
 impl Port {
@@ -66,26 +78,33 @@ impl Port {
         let world = other.world();
         let (then, policy) = (&step.origin.cluster.policy, &world.cluster().policy);
         self.follow_read(asked, step, world)?;
-        if self.has_same_rules(step, policy) {
+        let is_same = self.has_same_rules(step, policy);
+        if !is_same {
+            Self::intent(asked, policy, misfits);
+            levels(asked, self.rules(step).as_ref(), policy.quorum.n, misfits);
+        }
+        // What didn't fit even then is part of the story.
+        let was_unfit = step
+            .command
+            .request()
+            .is_some_and(|it| has_unfit_contact(it, &step.origin.cluster, &step.origin.names));
+        if has_unfit_contact(asked, world.cluster(), world.names())
+            && !(is_same && was_unfit)
+            && let ClientOp::Get { contact, .. } = &mut asked.operation
+        {
+            *contact = None;
+            misfits.push(Misfit::Contact);
+        }
+        if is_same {
             if let ClientOp::Put { context: WriteContext::Given(clock), .. } = &mut asked.operation
             {
                 self.follow_context(clock, step, other);
             }
             return Ok(());
         }
-        Self::intent(asked, policy, misfits);
-        levels(asked, self.rules(step).as_ref(), policy.quorum.n, misfits);
         let has_cells = policy.versioning == Versioning::LastWriteWins;
-        let required = Required::of_read(asked.needed, policy);
         match &mut asked.operation {
-            ClientOp::Get { contact, cells } => {
-                let key = world.names().key_or_unused(&asked.key);
-                let replicas = world.cluster().view.ring.primaries(key, policy.quorum.n);
-                let is_unfit = |nodes: &mut Vec<NodeId>| {
-                    nodes.len() < usize::from(required.answers.max(required.primaries))
-                        || nodes.iter().any(|node| !replicas.contains(node))
-                };
-                misfits.extend(contact.take_if(is_unfit).map(|_| Misfit::Contact));
+            ClientOp::Get { cells, .. } => {
                 misfits.extend(cells.take_if(|_| !has_cells).map(|_| Misfit::Cells));
                 return Ok(());
             }

@@ -54,7 +54,9 @@ pub(crate) fn guarantee(panel: &QuorumPanel) -> &'static str {
     // Under ANY or a larger DW, the sum of the numbers on screen doesn't decide.
     let exceeds_n = panel.r.saturating_add(panel.w) > panel.n;
     match panel.verdict {
-        QuorumVerdict::Overlap { .. } if exceeds_n => "R + W > N: reads overlap saved writes.",
+        QuorumVerdict::Overlap { .. } if exceeds_n => {
+            "R + W > N: reads overlap writes saved at this W."
+        }
         QuorumVerdict::Overlap { .. }
         | QuorumVerdict::LeaderOverlap { risk: LeaderRisk::Outage, .. } => {
             "Reads overlap saved writes."

@@ -116,6 +116,13 @@ pub(crate) fn summary(
         (_, Some(QuorumMode::Strict)) if policy.topology != Topology::SingleLeader => ", strict",
         _ => "",
     };
+    let usual = Policy::named(name).unwrap_or_default();
+    let mut rule = rule.to_owned();
+    for knob in [Knob::ReadRepair, Knob::HintedHandoff] {
+        if knob.value(policy) == off(knob) && knob.value(&usual) != off(knob) {
+            rule = format!("{rule}, {}", self::rule(knob, knob.value(&usual), off(knob)));
+        }
+    }
     [
         format!("{}, {}", preset(name).0, nodes(node_count)),
         format!("N\u{a0}=\u{a0}{}, {answers}{rule}", quorum.n),

@@ -36,6 +36,7 @@ pub(crate) const STARTS: &str = "Starts";
 pub(crate) const WHEN_QUIET: &str = "when all is quiet";
 pub(crate) const RIGHT_AFTER: &str = "right after the previous";
 pub(crate) const DURING: &str = "during the previous";
+pub(crate) const FORKS_KEEP_TIMES: &str = "In these tests, all other steps keep their exact times and values. If you edit Steps, the later ones adapt, so the result can differ.";
 pub(crate) const MEANWHILE: &str = "Meanwhile: ";
 pub(crate) const BEFORE: &str = "before: ";
 pub(crate) const NOW: &str = "now: ";
@@ -77,8 +78,8 @@ pub(crate) struct Setting<'a> {
     /// The policy before a change of rules.
     pub policy: &'a Policy,
     pub flight: Option<&'a Flight>,
-    /// The node that a request failed over to.
-    pub reached: Option<NodeId>,
+    /// The nodes that a request's client tried, in order.
+    pub tried: &'a [NodeId],
     pub names_keys: bool,
 }
 
@@ -119,9 +120,10 @@ impl Setting<'_> {
         };
         let key = if self.names_keys { format!("{to} {}", request.key) } else { String::new() };
         // A line never ends between "via" and its node.
-        let via = match (request.via, self.reached) {
-            (Some(first), Some(last)) if first != last => {
-                format!(" via\u{a0}{}, then\u{a0}{}", self.names.node(first), self.names.node(last))
+        let via = match (request.via, self.tried) {
+            (Some(first), [_, others @ ..]) if !others.is_empty() => {
+                let others = Vec::from_iter(others.iter().map(|it| &**self.names.node(*it)));
+                format!(" via\u{a0}{}, then\u{a0}{}", self.names.node(first), others.join(", "))
             }
             (Some(node), _) => format!(" via\u{a0}{}", self.names.node(node)),
             (None, _) => String::new(),
@@ -130,6 +132,7 @@ impl Setting<'_> {
         Phrase { before, subject, after: format!("{key}{remark}{via}") }
     }
 
+    #[allow(clippy::too_many_lines, reason = "one table, one row per command")]
     pub fn phrase(self, command: &Command) -> Phrase {
         use Command as C;
         let (node, end) =

@@ -8,7 +8,7 @@ pub(super) use column::Column;
 
 use super::App;
 use crate::app::{ClusterMsg, DemoPanel, DemoState, WhyMsg};
-use crate::scene::{Knob, MemberStatus, NodeGlyph, NodeState, Scene, StageView};
+use crate::scene::{Knob, MemberStatus, NodeGlyph, NodeState, Scene, SpotTarget, StageView};
 use crate::text::page::views::Picture;
 use crate::text::page::{self, labels};
 use crate::text::why;
@@ -72,7 +72,8 @@ impl App {
                     <div>{ for demo.map(|panel| html! { <DemoCard {panel} /> }) }</div>
                     { self.side(scene, panel) }
                     <Notices notices={self.model.notices().to_vec()} button={self.model.notice_button()} />
-                    <FoldButtons unfolded={self.unfolded} shows_log={panel == Column::Log} on_fold={&self.callbacks.on_fold}>
+                    <FoldButtons unfolded={self.unfolded} shows_log={panel == Column::Log} on_fold={&self.callbacks.on_fold}
+                        has_key_on_stage={scene.stage.drawing.spots.iter().any(|it| it.target == SpotTarget::Key)}>
                         { self.fold_button(scene).unwrap_or_default() }
                     </FoldButtons>
                 </aside>

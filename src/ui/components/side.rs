@@ -55,6 +55,8 @@ pub(crate) fn Side(props: &SideProps) -> Html {
 pub(crate) struct FoldButtonsProps {
     pub unfolded: Unfolded,
     pub shows_log: bool,
+    /// The stage shows the key, so a pointer reaches its panel there.
+    pub has_key_on_stage: bool,
     pub on_fold: Callback<Fold>,
     /// Ends the row.
     pub children: Html,
@@ -72,8 +74,7 @@ pub(crate) fn FoldButtons(props: &FoldButtonsProps) -> Html {
         <div class="fold-buttons" role="group" aria-label={workbench::SHOW}>
             { button(Fold::Log, labels::LOG, props.shows_log) }
             { button(Fold::Timeline, lesson::TIMELINE, props.unfolded.has(Fold::Timeline)) }
-            // A pointer presses the key on the stage instead.
-            <span class="for-keyboard">{ button(Fold::Replicas, labels::REPLICAS, props.unfolded.has(Fold::Replicas)) }</span>
+            <span class={classes!(props.has_key_on_stage.then_some("for-keyboard"))}>{ button(Fold::Replicas, labels::REPLICAS, props.unfolded.has(Fold::Replicas)) }</span>
             { props.children.clone() }
         </div>
     }

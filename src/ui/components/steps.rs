@@ -55,8 +55,11 @@ pub(crate) fn Steps(StepsProps { list, setup, on_panel, on_point }: &StepsProps)
     let has_later = list.lock.is_none() && (1..list.rows.len()).contains(&list.begun);
     let remove_later =
         link.sends(StoryMsg::RemoveLater).reform(|_: MouseEvent| browser::focus(STEPS_TITLE));
-    let start_over =
-        link.sends(FileMsg::StartOver).reform(|_: MouseEvent| browser::focus(STEPS_TITLE));
+    // The button that leads here is in the same place, and a double click on it must not empty the run.
+    let start_over = link.reads(|event: MouseEvent| {
+        browser::focus(STEPS_TITLE);
+        (event.detail() < 2).then(|| FileMsg::StartOver.into())
+    });
     html! {
         <section class="steps" aria-labelledby={STEPS_TITLE} data-testid="steps" data-lock={list.lock.map(<&str>::from)}>
             <div class="panel-head">
@@ -67,7 +70,7 @@ pub(crate) fn Steps(StepsProps { list, setup, on_panel, on_point }: &StepsProps)
             <button id="open-rules" class="steps-setup" data-testid="open-rules" onclick={on_panel.reform(|_| Panel::Rules)}>
                 <b>{ setup.summary[0].clone() }</b>{ " " }
                 <span class="steps-setup-word">{ setup::TITLE }</span>{ " " }
-                <span>{ setup.summary[1].clone() }</span>
+                <span hidden={list.rows.is_empty()}>{ setup.summary[1].clone() }</span>
             </button>
             { unlisted(0) }
             <ol ref={rows} class="step-rows" hidden={list.rows.is_empty()}>{ for list.rows.iter().enumerate().map(row) }</ol>

@@ -72,7 +72,7 @@ pub(crate) fn TopBar(props: &TopBarProps) -> Html {
         <header class="top-bar">
             { brand() }
             { tabs(if bar.is_some() { Tab::Sandbox } else { Tab::Lessons }, &link) }
-            <div class="bar-group">{ for bar.map(|bar| run_buttons(bar)) }</div>
+            <div class="bar-group">{ for bar.map(run_buttons) }</div>
             { title(props) }
             <span class="spring"></span>
             <div class="bar-group">{ for views.map(|views| html! { <ViewSwitch ..views.clone() /> }) }</div>

@@ -10,7 +10,7 @@ use crate::dynamo::message::Outcome;
 use crate::dynamo::policy::{Knob, KnobValue, PRESETS};
 use crate::effort;
 use crate::scenario;
-use crate::scene::ValueKind;
+use crate::scene::{ValueKind, written_in};
 use crate::sim::history::History;
 use crate::sim::random::{Stream, StreamPurpose};
 use crate::sim::story::Direction;
@@ -196,6 +196,16 @@ fn edit_both(model: &mut Model, acts: &mut Vec<Act>, dice: &mut Dice) {
         {
             let (id, act) = (rows(model)[at].id, dice.act());
             update(model, StoryMsg::AddAfter(id));
+            // Before its first request, a client shows the cart that it will put.
+            for client in 0..2 {
+                let draft = model.drafts()[usize::from(client)].clone();
+                let is_written = |item| {
+                    written_in(model.history.done(), &draft.key).any(|it| it.items().contains(item))
+                };
+                for item in Vec::from_iter(draft.items.iter().filter(|it| !is_written(it))) {
+                    update(model, Msg::Client(client, ClientMsg::RemoveItem(item.to_string())));
+                }
+            }
             let branch = model.history.current();
             enter(model, act);
             if model.history.current() != branch {

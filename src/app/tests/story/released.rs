@@ -74,7 +74,7 @@ fn an_unchanged_story_plays_the_same_events() {
 
 #[test]
 fn an_edited_file_is_saved_exactly() {
-    let mut edits = 0;
+    let (mut edits, mut faults) = (0, Vec::new());
     for (path, mut model) in
         opened().filter(|it| it.1.lock().is_none() && it.1.history.commands().len() > 2)
     {
@@ -93,19 +93,24 @@ fn an_edited_file_is_saved_exactly() {
             &|model| set_up(model, ClusterMsg::SetQuorum { n: 2, r: 1, w: 1 }),
         ];
         for (at, change) in changes.into_iter().enumerate() {
+            if model.history.commands().len() < 3 {
+                break;
+            }
             let branch = model.history.current();
             change(&mut model);
             edits += usize::from(model.history.current() != branch);
             let saved = model.saved_run();
-            let file = scenario::parse(&saved)
-                .unwrap_or_else(|it| panic!("{path:?}, edit {at}: {it}\n{saved}"));
-            assert_eq!(
-                played(&file).fingerprint(),
-                model.history.fingerprint_when_over(),
-                "{path:?}, edit {at}: {saved}"
-            );
+            let reopened = scenario::parse(&saved).map(|it| played(&it).fingerprint());
+            if reopened.as_ref().ok() != Some(&model.history.fingerprint_when_over()) {
+                faults.push(format!(
+                    "{path:?}, edit {at}: {:?}\n{saved}",
+                    reopened.map_err(|it| it.to_string())
+                ));
+                break;
+            }
         }
     }
+    assert!(faults.is_empty(), "{}", faults.join("\n"));
     assert!(edits > 10, "only {edits} edits");
 }
 

@@ -62,9 +62,11 @@ impl App {
     pub(super) fn side(&self, scene: &Scene, column: Column) -> Html {
         let content = match column {
             Column::Steps => self.steps(scene),
-            Column::Why => {
-                self.model.why().map(|panel| html! { <WhyCard {panel} /> }).unwrap_or_default()
-            }
+            Column::Why => self
+                .model
+                .why()
+                .map(|panel| html! { <WhyCard {panel} is_beside_steps=true /> })
+                .unwrap_or_default(),
             Column::Message => html! { <MessageInspector panel={scene.message.clone()} /> },
             Column::Node => html! {
                 <NodeInspector panel={scene.node.clone()} prompts={scene.node.as_ref().map(|node| self.model.prompts(node.id)).unwrap_or_default()}
@@ -114,6 +116,8 @@ impl App {
                 <div class="cards">{ for Self::shows_keys(scene).then(|| self.view_card(scene)) }</div>
                 <div class="cards">{ for (!places.is_empty()).then(|| html! { <PlacesCard buttons={places.clone()} /> }) }</div>
                 <div class="cards">{ for self.shop_card(scene) }</div>
+                // A shopper's request has no row.
+                <div class="cards">{ for self.model.watched_visit().map(|_| html! { <RequestCard panel={scene.request.clone()} /> }) }</div>
                 <div class="cards">{ for (!self.presents).then(|| html! { <WaitingList flights={scene.stage.flights.clone()} holds_all={scene.network.is_yours} /> }) }</div>
                 <Steps list={self.model.step_list()} setup={self.model.setup_panel()} on_panel={&callbacks.on_panel} on_point={&callbacks.on_point} />
                 <div class="cards">{ for self.invitation_to_change(scene) }</div>

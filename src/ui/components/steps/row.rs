@@ -93,7 +93,7 @@ fn verdict(line: &VerdictLine) -> Html {
 /// Leads from a request to its details, and to the reason for its result.
 fn request_links(row: &StepRow, link: &AppLink) -> Html {
     let Some(op) = row.request.filter(|_| row.result.is_some()) else { return Html::default() };
-    // Another step may have lost the write or answered the request, so the explanation needs the run's end.
+    // Another step may have lost the write or answered the request, so both need the run's end.
     let after_all = |msg: crate::app::Msg| {
         let link = link.clone();
         Callback::from(move |_: MouseEvent| {
@@ -116,9 +116,16 @@ fn request_links(row: &StepRow, link: &AppLink) -> Html {
         Some(line) => (after_all(WhyMsg::Ask(line.question).into()), WHY),
         None => (after_all(WhyMsg::AskAbout(op).into()), WHY),
     };
+    let details = {
+        let link = link.clone();
+        move |_| {
+            link.send(StoryMsg::ShowAllResults);
+            link.inspect(ViewMsg::SelectRequest(Some(op)));
+        }
+    };
     html! {
         <>
-            <button class="plain-button" data-testid="step-details" onclick={link.inspects(ViewMsg::SelectRequest(Some(op)))}>{ words::DETAILS }</button>
+            <button class="plain-button" data-testid="step-details" onclick={details}>{ words::DETAILS }</button>
             <button class="plain-button" data-testid="step-why" {onclick}>{ label }</button>
             if row.verdict.as_ref().is_some_and(VerdictLine::has_cure) {
                 <a class="plain-button" href={lesson::address(CURE_LESSON)} data-testid="cure">{ conditions::CURE }</a>
