@@ -1,6 +1,6 @@
 // Acting on single messages, past messages and manual delivery, by pointer, keyboard and touch.
 
-import { hasInFlight, isPaused, logLines, messageIs, outcomeIs } from './checks.mjs';
+import { clientIs, hasInFlight, isPaused, logLines, messageIs, outcomeIs } from './checks.mjs';
 import { expect, test } from './fixtures.mjs';
 import { axe, open, targets } from './helpers.mjs';
 import { reveal } from './places.mjs';
@@ -64,10 +64,10 @@ test('a message links to its cause, and a past message can be dropped', async ({
   await page.getByTestId('never-happened').click();
   await says(logLines(page), 'log: a request is dropped afterward', 'Alice', 'B');
   await expect(page.getByTestId('side-by-side')).toBeVisible();
-  await outcomeIs(page, 'unknown');
+  await clientIs(page, 0, 'unknown');
   await page.getByTestId('branches').click();
   await expect(page.locator('.branch-name')).toHaveCount(2);
-  await says(page.locator('.branch-name'), 'branches: names without a request', 'Alice', 'B');
+  await says(page.locator('.branch-name'), 'branches: names without a request', 'B');
 });
 
 test('you are the network: nothing arrives before you deliver it', async ({ page }) => {

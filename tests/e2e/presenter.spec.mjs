@@ -202,7 +202,7 @@ test('the keyboard splits the network, shows a stale read and heals, and the sta
   await expect(page.getByTestId('heal-all')).toHaveCount(0);
   await hand.press('menu-actions');
   await page.keyboard.press('Escape');
-  await expect(page.getByTestId('more')).toBeFocused();
+  await expect(page.getByTestId('open-steps')).toBeFocused();
 });
 
 // The keys that two common clickers send for back, next, start/stop and blank screen.

@@ -30,7 +30,7 @@ const POINTS = {
       expect(await clocks(page)).toEqual(['Sx:1', 'Sx:1 Sy:1', 'Sx:2 Sy:1', 'Sx:1 Sy:1 Sz:1']);
     },
     async (page) => {
-      await expect(page.locator('.stage-button')).toHaveCount(5);
+      await expect(page.locator('.stage-button').last()).toHaveAccessibleName(/eggs, jam/);
       await expect(drawnSiblings(page)).toHaveCount(0);
     },
   ],

@@ -8,7 +8,7 @@ import { choose, press } from './runs.mjs';
 const now = async (page) => Number.parseFloat(await page.getByTestId('now').innerText());
 
 test('a put plays by itself until nothing is under way', async ({ page }) => {
-  await open(page, { plays: true });
+  await open(page, { plays: true, panel: 'request' });
   await choose(page, 'speed', '6');
   await press(page, 'put-0');
   await outcomeIs(page, 'ok');

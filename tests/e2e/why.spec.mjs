@@ -14,6 +14,7 @@ storyEveryWay('touch', 'a stale read is explained, and compared with R = 2', asy
   await hand.open(STALE);
   // An explanation unfolds a phone's sheet, which takes its room from the stage.
   if (hand.way === 'touch') await hand.press('sheet-more');
+  await page.evaluate(() => scrollTo(0, 0));
   const now = await page.getByTestId('now').textContent();
   const stage = await page.getByTestId('stage').boundingBox();
   await hand.press('ask-why');
