@@ -44,14 +44,16 @@ export async function viewsVersions(page) {
   return page.getByTestId('view-description');
 }
 
-/** Asserts how many versions the key's replicas and stand-ins hold that no other has replaced. */
-export async function hasLiveVersions(page, count) {
+/** Counts the versions that the key's replicas and stand-ins hold and no other has replaced. */
+export async function countLiveVersions(page) {
   const replicas = await reveal(page, 'replicas');
   await expect(replicas).toBeVisible();
   // A version's class is its color, which tells two equal carts apart.
   const distinct = (chips) => new Set(chips.map((chip) => chip.className + chip.firstElementChild.textContent)).size;
-  await expect.poll(() => replicas.locator('.version-chip:not(.is-old)').evaluateAll(distinct), 'live versions').toBe(count);
+  return replicas.locator('.version-chip:not(.is-old)').evaluateAll(distinct);
 }
+
+export const hasLiveVersions = (page, count) => expect.poll(() => countLiveVersions(page), 'live versions').toBe(count);
 
 export const hasInFlight = async (page, count) => expect(await reveal(page, 'flights')).toHaveAttribute('data-in-flight', String(count));
 export const hasConverged = async (page) => expect(await reveal(page, 'agreement')).toHaveAttribute('data-agreement', 'converged');

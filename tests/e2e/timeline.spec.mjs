@@ -1,7 +1,7 @@
 // The timeline of long runs: zooming and panning by pointer, keyboard and touch, selecting messages, and
 // finding one event among sixty operations.
 
-import { captionText, hasLiveVersions } from './checks.mjs';
+import { captionText, countLiveVersions, hasLiveVersions } from './checks.mjs';
 import { sample } from './effort.mjs';
 import { expect, test } from './fixtures.mjs';
 import { axe, open, targets, THEMES } from './helpers.mjs';
@@ -165,7 +165,7 @@ for (const viewport of sample(['desk', 'projector'], 'desk')) {
     const warnings = page.locator('.overview-landmark.is-warn');
     await expect(warnings, 'one of very few').not.toHaveCount(0);
     expect(await warnings.count()).toBeLessThan(4);
-    const hasSiblings = async () => (await page.locator('.nodes .node:has(.chip ~ .chip)').count()) > 0;
+    const hasSiblings = async () => (await countLiveVersions(page)) > 1;
     for (const warning of await warnings.all()) {
       const box = await warning.boundingBox();
       await page.mouse.click(box.x + box.width / 2, box.y + box.height / 2);

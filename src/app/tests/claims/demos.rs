@@ -91,21 +91,22 @@ fn every_demo_plays_to_its_end_with_any_quorum_or_dead_node() {
                 claims.words(model);
             });
             let (place, played) = (&claims.place, model.open_demo.as_ref().expect("a demo"));
-            let varied = played.varied.as_ref().expect("a what-if");
-            let skipped = varied
-                .deviations
+            // The demo's own quorum makes no what-if.
+            let varied = played.varied.as_ref();
+            let deviations = varied.map_or(&[][..], |it| &it.deviations);
+            let skipped = deviations
                 .iter()
                 .filter(|it| !matches!(it.hindrance, Hindrance::Rerouted { .. }))
                 .count();
             assert_eq!(
                 model.history.done().len() + skipped,
-                original.history.commands().len() + varied.story.what_if_count(),
+                original.history.commands().len() + varied.map_or(0, |it| it.story.what_if_count()),
                 "{place}"
             );
             assert_eq!(
                 model.demo_panel().expect("a demo").remarks
                     == Vec::from_iter(played.contrast.clone()),
-                varied.deviations.is_empty(),
+                deviations.is_empty(),
                 "{place}"
             );
             // A demo about an unfinished put ends before its reply.

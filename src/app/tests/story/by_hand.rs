@@ -197,7 +197,7 @@ fn edit_both(model: &mut Model, acts: &mut Vec<Act>, dice: &mut Dice) {
             let (id, act) = (rows(model)[at].id, dice.act());
             update(model, StoryMsg::AddAfter(id));
             // Before its first request, a client shows the cart that it will put.
-            for client in 0..2 {
+            if let Act::Ask { client, request: Request::Put(_), .. } = act {
                 let draft = model.drafts()[usize::from(client)].clone();
                 let is_written = |item| {
                     written_in(model.history.done(), &draft.key).any(|it| it.items().contains(item))
