@@ -79,6 +79,7 @@ impl Model {
         let mode = if stays_paused { Playback::Paused } else { Playback::Following };
         self.playback.continue_in(mode, false);
         self.notices.withdraw(Topic::Time);
+        self.notices.withdraw(Topic::NewRun);
         if !stays_paused {
             self.await_recovery();
         }

@@ -4,6 +4,7 @@
 use crate::app::forms::cluster::{ClusterDraft, number_in};
 use crate::app::model::Model;
 use crate::app::state::header::Header;
+use crate::app::state::notices::Topic;
 use crate::app::state::run::played;
 use crate::app::{ClusterMsg, Tone};
 use crate::checked::saturate;
@@ -242,7 +243,7 @@ impl Model {
         self.replace(Header::of(scenario), history);
         self.keep_drafts(&typed);
         if is_used {
-            self.notify(Tone::Information, notice);
+            self.notices.show_about(Topic::NewRun, Tone::Information, notice.into());
         }
     }
 }

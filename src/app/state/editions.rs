@@ -39,7 +39,7 @@ pub(in crate::app) struct Summary {
     pub comparison: Option<Rc<str>>,
     /// From the replay's last result to its end.
     pub ending: RangeInclusive<SimTime>,
-    /// The request that the comparison is about.
+    /// The request that the headline is about, unless it's the usual one.
     pub request: Option<OpId>,
     /// Whether the replay loses a write that was kept before.
     pub has_new_loss: bool,

@@ -15,6 +15,8 @@ pub(in crate::app) enum Topic {
     AnswerFirst,
     /// How much time passed by itself, or why none did.
     Time,
+    /// Undo brings the replaced run back, which holds only until the next action.
+    NewRun,
 }
 
 /// A button in a notice.
@@ -31,7 +33,7 @@ pub(in crate::app) struct Notices {
     shown: Vec<Notice>,
     next_id: u32,
     /// The ID of the latest notice about each `Topic`.
-    latest: [Option<u32>; 3],
+    latest: [Option<u32>; 4],
     /// The ID of the latest notice that says how much time passed.
     passed_time: Option<u32>,
     button: Option<NoticeButton>,

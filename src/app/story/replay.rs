@@ -105,7 +105,6 @@ impl Model {
             .scroll
             .and_then(|it| it.offset(&self.history))
             .filter(|_| description.message.is_some());
-        let shown_step = description.shown;
         let summary = summarize(original, (&run, &played), description, &self.selection.key);
         let last = run.commands().last().map(|it| Rc::downgrade(&it.command));
         let Some(before) = self.travel(Destination::Replay { run: Box::new(run), header, stop })
@@ -120,13 +119,6 @@ impl Model {
         self.notices.withdraw(Topic::Time);
         // A changed arrow stays in sight.
         self.scroll = scroll.and_then(|it| Scroll::after(SequenceMsg::ScrollTo(it), &self.history));
-        // The picture shows the request that the headline is about.
-        if shown_step.is_none() && !summary.has_new_loss {
-            self.selection.request = summary
-                .request
-                .filter(|op| op.0 + 1 < self.history.world().next_op().0)
-                .map(|op| op.0);
-        }
         self.name_branch(&log::branch_with(&summary.name));
         self.steps.open.take_if(|id| played.step(*id).is_none());
         self.editions.describe(&self.history, Edit { played, last, before, summary });
@@ -205,10 +197,13 @@ fn summarize(
     let has_new_loss = description.message.is_none() && !is_lost.iter().all(is_lost_again);
     old.twins = Some(kept);
     let contrast = old.contrast(&new);
+    let last = new.ledger.iter().next_back().map(|it| it.op);
     let changed = match contrast {
         Contrast::Answer { op, .. } | Contrast::Version { op, .. } => twins.get(&op).copied(),
-        _ => description.message.as_ref().and(new.ledger.iter().next_back()).map(|it| it.op),
+        _ => description.message.as_ref().and(last),
     };
+    // The picture shows the end, where the result of an earlier step would pass for the last one's.
+    let changed = changed.filter(|op| description.message.is_some() || Some(*op) == last);
     let comparison = match &description.message {
         Some((flight, fate, _)) => change::comparison(&contrast, &old, flight, fate),
         None => change::edit_comparison(&description.earlier, &contrast, [&old, &new], key),

@@ -2,6 +2,7 @@
 
 use super::{Description, Original, StoryMsg};
 use crate::app::state::header::Header;
+use crate::app::state::notices::Topic;
 use crate::app::state::steps::{KnownSetup, SetupPanel};
 use crate::app::update::dispatch;
 use crate::app::{ClusterDraft, ClusterMsg, FileMsg, Model, Msg, Tone};
@@ -267,7 +268,7 @@ impl Model {
     pub(super) fn apply_from_now(&mut self) -> Option<()> {
         let command = self.edit_to_undo()?.summary.from_now.clone()?;
         self.undo().then_some(())?;
-        self.notices.withdraw(crate::app::state::notices::Topic::Branches);
+        self.notices.withdraw(Topic::Branches);
         self.seek_to_edge();
         self.act(command).then_some(())
     }

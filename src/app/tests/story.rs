@@ -289,13 +289,22 @@ fn presses_on_one_clock_make_one_row() {
 }
 
 #[test]
-fn the_picture_shows_the_request_whose_result_changed() {
+fn a_replay_shows_its_end_even_if_an_earlier_result_changed() {
     let mut model = stale_read();
     request(&mut model, ALICE, ClientMsg::Put);
     set_up(&mut model, ClusterMsg::SetQuorum { n: 3, r: 2, w: 2 });
-    assert_eq!(model.scene().request.as_ref().map(|it| it.op), Some(2));
-    click(&mut model, ClusterMsg::Crash(5));
     assert_eq!(model.scene().request.as_ref().map(|it| it.op), Some(3));
+    assert!(model.changed_result(&[]).is_none());
+    assert!(rows(&model).iter().any(|it| it.request == Some(2) && it.old_result.is_some()));
+}
+
+#[test]
+fn the_first_step_ends_the_notice_of_a_new_run() {
+    let mut model = merged_siblings();
+    update(&mut model, FileMsg::StartOver);
+    assert_eq!(model.notices().len(), 1);
+    request(&mut model, ALICE, ClientMsg::Put);
+    assert!(model.notices().is_empty());
 }
 
 #[test]
