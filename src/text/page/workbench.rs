@@ -19,7 +19,6 @@ pub const MESSAGES: &str = "Messages";
 pub const MERGE: &str = "Merge";
 pub const CLUSTER: &str = "Cluster";
 pub const VERSIONS: &str = "Versions and clocks";
-#[cfg(any(target_arch = "wasm32", test))]
 pub(crate) const STANDS_IN_TWICE: &str = "So few nodes are up that one can count twice. A put that is saved now survives fewer wiped disks.";
 pub(crate) const RIAK_LOWERS_DW: &str =
     "At W = 1, DW is 1 here too. Real Riak waits for a majority unless you lower DW.";

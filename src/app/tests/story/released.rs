@@ -26,7 +26,7 @@ fn opened() -> impl Iterator<Item = (PathBuf, Model)> {
     let own = ["runs", "tests/scenarios", "tests/released/scenarios"].map(|it| root.join(it));
     let folders = releases.map(|it| it.path().join("scenarios")).chain(own);
     let paths = BTreeSet::from_iter(folders.flat_map(|it| files_in(&it)));
-    Vec::from_iter(effort::thinned(paths.into_iter(), 30)).into_iter().filter_map(|path| {
+    Vec::from_iter(effort::thinned(paths, 30)).into_iter().filter_map(|path| {
         let text = std::fs::read_to_string(&path).expect("a file");
         let mut model = Model::new();
         model.follow_list_rules();
