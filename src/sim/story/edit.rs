@@ -19,6 +19,7 @@ use std::ops::RangeInclusive;
 use std::rc::Rc;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code, reason = "`ui` uses it"))]
 pub(crate) enum Direction {
     Earlier,
     Later,
