@@ -24,15 +24,14 @@ pub(crate) mod preview;
 #[doc(hidden)]
 pub mod random;
 pub mod setup;
-#[doc(hidden)]
 pub(crate) mod story;
+#[doc(hidden)]
 pub mod summary;
 #[doc(hidden)]
 pub mod thin;
 pub mod trace;
 pub mod traffic;
 pub(crate) mod usage;
-
 pub mod world;
 
 // Re-exported for backward compatibility.
