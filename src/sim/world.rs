@@ -331,7 +331,7 @@ impl World {
     }
 
     /// Returns true if the node is down or doesn't exist.
-    fn is_down(&self, node: NodeId) -> bool {
+    pub(crate) fn is_down(&self, node: NodeId) -> bool {
         self.hosts.get(usize::from(node.0)).is_none_or(|host| host.health == Health::Down)
     }
 

@@ -161,7 +161,8 @@ impl Model {
     }
 
     fn for_places(&self) -> Offered {
-        let buttons = crate::projection::place_buttons(self.history.world());
+        let world = self.history.world();
+        let buttons = crate::projection::place_buttons(world, &|node| world.is_down(node));
         Offered::Choices(
             buttons
                 .into_iter()

@@ -15,7 +15,7 @@ use crate::scene::{
     Anchor, Area, Drawing, Hue, Mark, MemberStatus, Place, PlaceAction, PlaceButton, Point, Role,
     Shape, StageAction, StageButton,
 };
-use crate::sim::world::{Health, Host, World};
+use crate::sim::world::{Host, World};
 use crate::text::page::places as words;
 use crate::text::page::view_limits::TOO_NARROW;
 use crate::text::short_names::ShortNames;
@@ -46,7 +46,7 @@ pub(super) fn draw(moment: Moment<'_>, facts: &Facts, stage: &Layout) -> Option<
     let world = moment.history.world();
     let selection = moment.selection;
     let all = world.names().data_centers.as_ref()?;
-    let state = State { world, all };
+    let state = State { world, all, is_node_down: &|node| facts.is_down(node) };
     let buttons = if selection.offers_settings { state.buttons() } else { Vec::new() };
     // Under traffic, every node has a share to show.
     let holders = if stage.has_shoppers {
@@ -75,12 +75,15 @@ pub(super) fn draw(moment: Moment<'_>, facts: &Facts, stage: &Layout) -> Option<
 }
 
 /// Lists what can be done to each rack and data center.
-pub(crate) fn place_buttons(world: &World) -> Vec<PlaceButton> {
+pub(crate) fn place_buttons(
+    world: &World,
+    is_node_down: &dyn Fn(NodeId) -> bool,
+) -> Vec<PlaceButton> {
     world
         .names()
         .data_centers
         .as_deref()
-        .map(|all| State { world, all }.buttons())
+        .map(|all| State { world, all, is_node_down }.buttons())
         .unwrap_or_default()
 }
 
@@ -88,6 +91,7 @@ pub(crate) fn place_buttons(world: &World) -> Vec<PlaceButton> {
 struct State<'a> {
     world: &'a World,
     all: &'a DataCenters,
+    is_node_down: &'a dyn Fn(NodeId) -> bool,
 }
 
 impl State<'_> {
@@ -96,7 +100,7 @@ impl State<'_> {
     }
 
     fn is_down(self, place: Place) -> bool {
-        nodes_at(self.world, self.all, place).all(|host| host.health == Health::Down)
+        nodes_at(self.world, self.all, place).all(|host| (self.is_node_down)(host.node.id()))
     }
 
     /// Returns true if none of the data center's nodes reaches a node elsewhere.
@@ -153,7 +157,7 @@ struct Painter<'a> {
 
 impl Painter<'_> {
     fn paint(&mut self) {
-        let State { world, all } = self.state;
+        let State { world, all, .. } = self.state;
         let arrangement = self.arrangement;
         let layout = &arrangement.layout;
         let mut description = String::new();
