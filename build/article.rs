@@ -58,7 +58,9 @@ impl Article {
                     figure(dest_url, &text(&block), &caption, read)?
                 }
                 [_, Event::Start(Tag::Strong), ..] if part == TERMS => term(&block),
-                [Event::Start(Tag::Table(columns)), ..] => table(&block, columns.len()),
+                [Event::Start(Tag::Table(columns)), ..] => {
+                    table(&block, columns.len(), &read("docs/guide/risks.tsv").unwrap_or_default())
+                }
                 _ => to_html(&block),
             };
         }
@@ -156,8 +158,25 @@ fn term(block: &[Event]) -> String {
     to_html(block).replacen("<p>", &start, 1)
 }
 
+/// Makes each cell a link that `runs` lists. Each of its lines has a row's heading, a column's, and a link.
+fn with_runs(html: &str, cells: &[String], columns: usize, runs: &str) -> String {
+    let mut pieces = html.split("<td>");
+    let mut linked = pieces.next().unwrap_or("").to_owned();
+    for (piece, at) in pieces.zip(columns..cells.len()) {
+        let start = format!("{}\t{}\t", cells[at - at % columns], cells[at % columns]);
+        linked += &match runs.lines().find_map(|line| line.strip_prefix(&start)) {
+            Some(run) => {
+                let address = escape(run.trim_start_matches('#'));
+                format!("<td><a href=\"./#{address}\">{}", piece.replacen("</td>", "</a></td>", 1))
+            }
+            None => format!("<td>{piece}"),
+        };
+    }
+    linked
+}
+
 /// Renders a table. If it's too wide for a phone, each cell carries its heading, so that rows can become cards.
-fn table(block: &[Event], columns: usize) -> String {
+fn table(block: &[Event], columns: usize, runs: &str) -> String {
     let cells: Vec<String> =
         block.split(|event| *event == Event::End(TagEnd::TableCell)).map(text).collect();
     let width = |column| {
@@ -165,6 +184,9 @@ fn table(block: &[Event], columns: usize) -> String {
         words.map(|word| word.chars().count() + 2).max().unwrap_or(0)
     };
     let mut html = to_html(block);
+    if runs.lines().any(|line| cells.iter().any(|cell| line.split('\t').next() == Some(cell))) {
+        html = with_runs(&html, &cells, columns, runs);
+    }
     if (0..columns).map(width).sum::<usize>() > PHONE_CHARACTERS {
         let mut pieces = html.split("<td");
         let mut cards = pieces.next().unwrap_or("").replace("<table", "<table class=\"is-wide\"");

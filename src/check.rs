@@ -26,6 +26,7 @@ pub(crate) mod merging;
 mod order;
 mod regular;
 mod returned;
+pub(crate) mod risks;
 mod rows;
 pub(crate) mod scale;
 mod search;

@@ -9,6 +9,7 @@ mod link;
 mod marks;
 mod needs;
 mod output;
+mod risks;
 mod run;
 mod scale;
 mod serve;
@@ -57,6 +58,8 @@ enum CliCommand {
     },
     #[command(about = text::why::program::ABOUT)]
     Why(why::Options),
+    #[command(about = text::page::risks::program::ABOUT)]
+    Risks(risks::Options),
     #[command(about = text::page::compare::program::ABOUT)]
     Compare(compare::Options),
     #[command(about = text::page::scale::program::ABOUT)]
@@ -121,6 +124,7 @@ pub fn main() -> ExitCode {
         CliCommand::Run { file, json, until } => run::run(&file, json, until),
         CliCommand::Check { files, json, strict, seed } => check::check(&files, json, strict, seed),
         CliCommand::Why(options) => why::why(&options),
+        CliCommand::Risks(options) => risks::risks(&options),
         CliCommand::Compare(options) => compare::compare(&options),
         CliCommand::Scale(options) => scale::scale(&options),
         CliCommand::History { file, json } => history::history(&file, json),

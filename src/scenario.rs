@@ -7,6 +7,7 @@
 // Inside `parse`, `document` decodes the bytes and repairs malformed JSON. `read` deserializes each part, using
 // `words` to match alternative spellings. `compile` resolves names to ids.
 
+mod afresh;
 mod blank;
 mod compile;
 mod compiled;

@@ -43,6 +43,8 @@ mod tree;
 mod values;
 mod why;
 
+#[cfg(target_arch = "wasm32")]
+pub(crate) use crate::check::risks::{Answer, Risk};
 pub(crate) use crate::stage_view::Chart;
 pub use branches::{BranchPanel, BranchRow};
 pub use cards::*;

@@ -1,5 +1,6 @@
 //! Application state: the run, playhead, selection and drafts. The page changes it only through `update`.
 
+use super::risks::Risks;
 use super::sequence::Scroll;
 use super::{Draft, ExportSettings, Notice, Playback, Request, Snapshot, Speed, Tone};
 use crate::app::change::Picked;
@@ -55,6 +56,7 @@ pub struct Model {
     pub(super) clocks_form: ClocksForm,
     pub(super) history_form: HistoryForm,
     pub(super) compare: Option<Box<Compare>>,
+    pub(super) risks: Risks,
     pub(super) load: LoadTools,
     pub(super) why: Option<Box<Why>>,
     pub(super) visit: Option<Box<Visit>>,
@@ -124,6 +126,7 @@ impl Model {
             clocks_form: ClocksForm::default(),
             history_form: HistoryForm::default(),
             compare: None,
+            risks: Risks::default(),
             load: LoadTools::default(),
             open_demo: None,
             bookmark: None,
@@ -280,6 +283,12 @@ impl Model {
 
     /// Switches to the start of another run. Undo restores the current one.
     pub(super) fn replace(&mut self, header: Header, history: History) {
+        let before = self.put_on_stage(header, history);
+        self.keep_replaced(before, self.history.commands().len());
+    }
+
+    /// Shows another run at its start, and returns the one that it replaces.
+    pub(super) fn put_on_stage(&mut self, header: Header, history: History) -> Box<Shelved> {
         self.leave_lesson();
         self.opening = None;
         // Errors from earlier attempts to open a run no longer apply.
@@ -289,7 +298,7 @@ impl Model {
         self.exchange(&mut before);
         self.assign_coordinators();
         self.history.seek(Cursor(0));
-        self.keep_replaced(before, self.history.commands().len());
+        before
     }
 
     /// Puts another history of the same cluster on the stage, paused.

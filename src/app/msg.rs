@@ -70,6 +70,8 @@ pub enum Msg {
     Wait(WaitMsg),
     #[expect(private_interfaces, reason = "new messages are no promise")]
     Story(super::story::StoryMsg),
+    #[expect(private_interfaces, reason = "new messages are no promise")]
+    Risk(super::risks::ShowRisk),
 }
 
 impl From<ClocksMsg> for Msg {

@@ -32,6 +32,7 @@ fn apply(model: &mut Model, msg: Msg) -> Vec<Request> {
     if matches!(msg, Msg::Compare(CompareMsg::Work)) {
         model.update_compare(CompareMsg::Work);
         model.work_on_plot();
+        model.risks.work();
         return Vec::new();
     }
     if let Msg::Time(msg) = &msg
@@ -50,6 +51,7 @@ fn apply(model: &mut Model, msg: Msg) -> Vec<Request> {
             model.turn_page(Some(before));
             model.follow_lesson();
             model.follow_first_minute();
+            model.follow_risks();
             model.changed();
         }
         return model.take_requests();
@@ -90,6 +92,7 @@ fn apply(model: &mut Model, msg: Msg) -> Vec<Request> {
         model.lessons.reset_pace();
     }
     model.follow_why();
+    model.follow_risks();
     model.follow_steps();
     model.lesson_changed();
     model.changed();
@@ -154,6 +157,7 @@ pub(super) fn dispatch(model: &mut Model, msg: Msg) -> Vec<Request> {
         Msg::Values(kind) => remember_if(model, |model| model.choose_values(kind)),
         Msg::Wait(super::WaitMsg(length)) => remember_if(model, |model| model.wait(length)),
         Msg::Story(msg) => remember_if(model, |model| model.update_story(msg)),
+        Msg::Risk(super::risks::ShowRisk(risk)) => _ = model.show_risk(risk),
         Msg::History(msg) => return model.update_history(msg),
         Msg::File(msg) => return open_or_save(model, msg),
         Msg::Lesson(msg) => {

@@ -3,6 +3,7 @@
 mod levels;
 
 use super::caveat;
+use crate::check::risks::meets_saved_puts;
 use crate::check::sweep::{Plan, Rate, Setting, Sweep, Tally};
 use crate::checked::narrow;
 use crate::dynamo::policy::{Policy, Quorum, Topology};
@@ -10,7 +11,7 @@ use crate::dynamo::quorum::level::Level;
 use crate::scene::{Measure, SettingCell, SettingsTable};
 use crate::sim::command::Command;
 use crate::text::page::compare::{self as words, Staleness};
-use crate::text::page::shop;
+use crate::text::page::{risks, shop};
 
 /// A cell's tint deepens at each of these shares of bad visits, in thousandths.
 const TINTS: [u32; 4] = [0, 10, 100, 300];
@@ -28,15 +29,20 @@ pub(crate) fn table(sweep: &Sweep, preset: &str) -> SettingsTable {
             .max_by_key(|at| severity(worst(sweep, |it| rates(it)[*at])))
             .unwrap_or(0),
         cells: settings
-            .map(|(at, it)| SettingCell {
-                is_never_stale: is_never_stale(&sweep.plan, *it),
-                ..cell(*it, sweep.tallies.get(at))
-            })
+            .map(|(at, it)| guaranteed(cell(*it, sweep.tallies.get(at)), &sweep.plan))
             .collect(),
         finding: sweep.is_done().then(|| finding(sweep)),
         notes: notes(sweep, preset),
         is_by_level: false,
     }
+}
+
+fn guaranteed(mut cell: SettingCell, plan: &Plan) -> SettingCell {
+    if let Some(reason) = never_stale(plan, cell.setting) {
+        cell.is_never_stale = true;
+        cell.description = words::guaranteed(&cell.description, &reason);
+    }
+    cell
 }
 
 /// Returns the rates in the order of [`words::MEASURES`].
@@ -57,18 +63,13 @@ fn worst(sweep: &Sweep, rate: impl Fn(&Tally) -> Rate) -> Rate {
         .unwrap_or(Rate { count: 0, of: 0 })
 }
 
-/// Returns true if every read must meet the last saved write: the quorums are strict and overlap, or the leader
-/// answers, and no fault loses data, moves it or sets a clock.
-fn is_never_stale(plan: &Plan, setting: Setting) -> bool {
+/// Says why every read must find the last saved write, unless a fault loses data, moves it or sets a clock.
+fn never_stale(plan: &Plan, setting: Setting) -> Option<String> {
     use Command::{
         Capacity, Crash, Cut, Heal, HealEnds, Kill, Link, Partition, Pause, Restart, Resume,
     };
-    let policy = &plan.end.cluster().policy;
-    let meets = if policy.has_leaders() {
-        setting.r == Level::Leader
-    } else {
-        setting.overlaps(policy.quorum) && !policy.uses_stand_ins()
-    };
+    let mut policy = plan.end.cluster().policy.clone();
+    setting.apply_to(&mut policy);
     let keeps_data = plan.faults().all(|(_, it)| {
         matches!(
             *it,
@@ -85,10 +86,10 @@ fn is_never_stale(plan: &Plan, setting: Setting) -> bool {
                 | Resume(_)
         )
     });
-    meets
-        && keeps_data
-        && !plan.changes_n()
-        && plan.end.hosts().iter().all(|host| host.node.skew_us() == 0)
+    let has_right_clocks = plan.end.hosts().iter().all(|host| host.node.skew_us() == 0);
+    meets_saved_puts(&policy, plan.end.cluster().view.members.len())
+        .filter(|_| keeps_data && has_right_clocks && !plan.changes_n())
+        .map(|safeguard| risks::safeguard(safeguard, &policy))
 }
 
 fn intro(plan: &Plan) -> String {

@@ -3,15 +3,17 @@
 use super::clocks::{clock, order, shared, time_stamp, version_clock};
 use super::live_versions::LiveVersions;
 use super::nodes::{leader_role, member_status, ring_is_old, state};
+use super::overlap::verdict;
 use super::ring::{color, has_ring};
-use super::tolerance::{tolerance_of, verdict};
 use super::trace_index::TraceIndex;
+use crate::check::risks::Margins;
 use crate::checked::{narrow, saturate};
 use crate::dynamo::ids::{Key, NodeId};
 use crate::dynamo::policy::{QuorumCount, QuorumMode, Topology};
 use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::value::Value;
 use crate::dynamo::version::{Record, Version};
+use crate::scene::Tolerance;
 use crate::scene::{
     Agreement, ClockEntry, CountRow, NodePanel, QuorumPanel, ReplicaRow, ReplicasPanel, Sibling,
     VersionClock,
@@ -73,7 +75,7 @@ pub fn quorum(world: &World) -> QuorumPanel {
         choices: count.choices(policy),
     };
     let centers = world.names().data_centers.iter();
-    let (tolerance, outages) = tolerance_of(world);
+    let Margins { puts, gets, disks, outages } = Margins::of(world);
     QuorumPanel {
         n: quorum.n,
         r: quorum.reads(),
@@ -86,7 +88,7 @@ pub fn quorum(world: &World) -> QuorumPanel {
         counts: QuorumCount::ALL.into_iter().map(count).collect(),
         sloppy,
         verdict: verdict(policy),
-        tolerance,
+        tolerance: Tolerance { writes: puts, reads: gets, data: disks - 1 },
         outages,
     }
 }

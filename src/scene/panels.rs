@@ -3,6 +3,8 @@
 mod messages;
 mod versions;
 
+pub use crate::check::risks::Outages;
+
 use super::{
     Activity, LeaderRole, MemberStatus, NodeColor, NodeState, RequestKind, RequestOutcome,
     TreePanel,
@@ -116,17 +118,6 @@ pub struct QuorumPanel {
     pub tolerance: Tolerance,
     /// For writes, and for reads.
     pub outages: [Outages; 2],
-}
-
-/// The failures of whole racks or data centers that one kind of request tolerates in the worst case.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Outages {
-    /// `None` unless there are several racks.
-    pub racks: Option<usize>,
-    /// `None` unless there are several data centers. Their own clients fail with them.
-    pub data_centers: Option<usize>,
-    /// Whether the level needs more replicas than there are nodes for.
-    pub lacks_nodes: bool,
 }
 
 /// The number of server failures tolerated in the worst case.

@@ -5,6 +5,7 @@
 
 mod carts;
 mod cast;
+mod compose;
 mod edit;
 mod hindrance;
 mod journey;
@@ -15,6 +16,7 @@ mod timing;
 mod what_if;
 
 pub(crate) use carts::cart_of;
+pub(crate) use compose::Pace;
 pub(crate) use edit::{Direction, Fate, Revision};
 pub(crate) use hindrance::Hindrance;
 pub(crate) use journey::{Journey, Milestone};

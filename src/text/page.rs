@@ -57,6 +57,7 @@ pub mod recording;
 pub(crate) mod repair;
 mod requests;
 pub(crate) mod ring;
+pub(crate) mod risks;
 pub(crate) mod scale;
 pub(crate) mod seat;
 pub(crate) mod sequence;

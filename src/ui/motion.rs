@@ -17,7 +17,7 @@ pub(crate) struct MotionProps {
     pub is_moving: bool,
     /// Whether forks need frames to run in. They get them under reduced motion too.
     pub has_forks: bool,
-    /// The same for the replays of Compare settings, and the trials of "How far does it scale?".
+    /// The same for the replays of Compare settings, the search for risks, and the trials of "How far does it scale?".
     pub is_comparing: bool,
 }
 

@@ -46,7 +46,7 @@ impl Model {
     /// Keeps a replaced run for undo if the user acted in it. `begun_with` is the new run's initial command
     /// count.
     pub(in crate::app) fn keep_replaced(&mut self, run: Box<Shelved>, begun_with: usize) {
-        // An unchanged example from the quorum card, or a used preview, must not evict the user's run.
+        // An unchanged example of a risk, or a used preview, must not evict the user's run.
         let is_only_filled = matches!(run.history.commands(), [blanks @ .., last]
             if matches!(*last.command, Command::Fill(_)) && blanks.iter().all(|it| fill::is_blank(&it.command)));
         let is_example = (is_only_filled || run.header.is_quorum_example)
@@ -71,7 +71,7 @@ impl Model {
     /// are ahead of the playhead.
     pub(in crate::app) fn has_replaced_run(&self) -> bool {
         let is_untouched = |replaced: &ReplacedRun| {
-            self.history.branches().count() == 1
+            (self.history.branches().count() == 1 || self.header.is_quorum_example)
                 && self.history.commands().len() == replaced.begun_with
         };
         let is_at_start = self.history.last_done().is_none();
@@ -81,10 +81,12 @@ impl Model {
 
     /// Swaps the current run with the one it replaced. Returns false if there isn't one.
     pub(in crate::app) fn restore_replaced_run(&mut self) -> bool {
-        let Some(ReplacedRun { mut run, .. }) = self.replaced.take() else { return false };
+        let Some(ReplacedRun { mut run, begun_with }) = self.replaced.take() else { return false };
         self.exchange(&mut run);
         // Make the next undo apply to the restored run instead of swapping back.
-        if run.has_commands() {
+        if run.has_commands()
+            && !(run.header.is_quorum_example && run.history.commands().len() == begun_with)
+        {
             self.keep_replaced(run, usize::MAX);
         }
         self.notify(Tone::Information, log::run_brought_back());

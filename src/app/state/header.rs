@@ -18,7 +18,7 @@ pub(in crate::app) struct Header {
     pub title: String,
     /// False if the title is empty, or was inherited from the default cluster.
     pub has_own_title: bool,
-    /// True if the run was opened as one of the quorum card's examples.
+    /// True if the run began as an example of what a quorum doesn't prevent.
     pub is_quorum_example: bool,
     /// True if the run came from a link, a file or storage, and not from starting anew.
     pub is_opened: bool,
@@ -92,7 +92,11 @@ impl Header {
 
     /// Returns the header for the same story with another setup.
     pub(in crate::app) fn with(&self, scenario: Scenario) -> Self {
-        let mut header = Self { is_opened: self.is_opened, ..Self::of(scenario) };
+        let mut header = Self {
+            is_opened: self.is_opened,
+            is_quorum_example: self.is_quorum_example,
+            ..Self::of(scenario)
+        };
         // The commands' clocks refer to these actors by number.
         header.setup.names.actors.clone_from(&self.setup.names.actors);
         header

@@ -20,4 +20,6 @@ pub enum Panel {
     OwnClocks,
     /// The form for typing a history, which the stage then shows instead of the run.
     OwnHistory,
+    /// What can go wrong with the settings.
+    Risks,
 }

@@ -95,8 +95,6 @@ pub(crate) struct SetupPanel {
     pub nodes: [Option<ClusterDraft>; 2],
     pub has_levels: bool,
     pub idle_sloppy: Option<&'static str>,
-    /// How the real system differs at this W.
-    pub caveat: Option<&'static str>,
     pub summary: [String; 2],
     /// Each client's name, and whether its clock is ahead. Empty unless timestamps decide conflicts.
     pub clocks: Vec<(Rc<str>, bool)>,

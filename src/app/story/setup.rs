@@ -137,7 +137,6 @@ impl Model {
             network: Rc::new(projection::network_panel(world, Rc::default())),
             has_levels,
             idle_sloppy: crate::app::actions::system::why_sloppy_is_idle(policy),
-            caveat: self.caveat_in(world),
             summary: words::summary(preset, world.cluster().view.members.len(), policy, has_levels),
             clocks: world
                 .names()

@@ -1,5 +1,7 @@
 //! Draws the figures of `docs/guide.md` and lists its terms. `UPDATE_EXPECTED=1` writes them to the docs.
 
+mod risks;
+
 use crate::dynamo::ids::OpId;
 use crate::export::svg;
 use crate::link;

@@ -113,7 +113,7 @@ impl Story {
         }
         self.steps[at].start = match timing {
             Timing::WhenQuiet => Start::WHEN_QUIET,
-            Timing::RightAfter => Start::After { overlaps: Rc::default(), gap: SimDuration::ZERO },
+            Timing::RightAfter => Start::right_after(),
             Timing::During(gap) => {
                 Start::After { overlaps: self.steps[..at].iter().map(|it| it.id).collect(), gap }
             }

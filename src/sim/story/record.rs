@@ -236,7 +236,7 @@ fn settled_by(run: &History, world: &World, at: SimTime) -> Option<SimTime> {
 }
 
 impl Story {
-    fn empty(preset: &'static str, setup: &Setup) -> Self {
+    pub(super) fn empty(preset: &'static str, setup: &Setup) -> Self {
         Self {
             preset,
             setup: setup.clone(),

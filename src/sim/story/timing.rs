@@ -30,6 +30,10 @@ pub(super) enum Start {
 
 impl Start {
     pub const WHEN_QUIET: Self = Self::Quiet(SimDuration::ZERO);
+
+    pub fn right_after() -> Self {
+        Self::After { overlaps: Rc::default(), gap: SimDuration::ZERO }
+    }
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -35,6 +35,11 @@ pub(crate) mod labels {
         "A visit fails if its cart isn't saved. Times are medians in ms.";
 }
 
+/// Adds the reason why no read can be stale to a cell's description.
+pub(crate) fn guaranteed(description: &str, reason: &str) -> String {
+    format!("{description} No read can be stale. {reason}")
+}
+
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) mod program {
     pub(crate) const ABOUT: &str =

@@ -1,6 +1,6 @@
 //! The words of the bar, a phone's sheet and a node's short menu.
 
-use crate::scene::{LeaderRisk, QuorumPanel, QuorumVerdict};
+use crate::scene::{QuorumPanel, QuorumVerdict};
 
 pub(crate) const BAR: &str = "Requests, quorums and playback";
 pub(crate) const QUORUM: &str = "Quorum settings";
@@ -49,41 +49,14 @@ pub(crate) fn copies(panel: &QuorumPanel) -> String {
     if each.is_empty() { panel.n.to_string() } else { each.join("+") }
 }
 
-/// Says in one line what a read is guaranteed to see.
-pub(crate) fn guarantee(panel: &QuorumPanel) -> &'static str {
-    // Under ANY or a larger DW, the sum of the numbers on screen doesn't decide.
-    let exceeds_n = panel.r.saturating_add(panel.w) > panel.n;
-    match panel.verdict {
-        QuorumVerdict::Overlap { .. } if exceeds_n => {
-            "R + W > N: reads overlap writes saved at this W."
-        }
-        QuorumVerdict::Overlap { .. }
-        | QuorumVerdict::LeaderOverlap { risk: LeaderRisk::Outage, .. } => {
-            "Reads overlap saved writes."
-        }
-        QuorumVerdict::SloppyOverlap { .. } if exceeds_n => {
-            "With stand-ins, R + W > N is no guarantee."
-        }
-        QuorumVerdict::SloppyOverlap { .. } => "With stand-ins, a read can miss a saved write.",
-        QuorumVerdict::Gap if !exceeds_n => "R + W ≤ N: a read can miss a saved write.",
-        QuorumVerdict::ByDataCenter { everywhere: true, .. } => {
-            "Reads overlap every data center's saved writes."
-        }
-        QuorumVerdict::ByDataCenter { locally: true, .. } => {
-            "A read can miss another data center's write."
-        }
-        QuorumVerdict::Gap | QuorumVerdict::ByDataCenter { .. } => "A read can miss a saved write.",
-        QuorumVerdict::LeaderOverlap { risk: LeaderRisk::SemiSyncTimeout, .. } => {
-            "Reads overlap writes until semi-sync times out."
-        }
-        QuorumVerdict::LeaderOverlap { risk: LeaderRisk::Failover, .. } => {
-            "Reads overlap saved writes until a failover."
-        }
-        QuorumVerdict::LeaderReads { risk: LeaderRisk::Outage } => {
-            "Reads ask the leader, which has its saved writes."
-        }
-        QuorumVerdict::LeaderReads { .. } => "Reads ask the leader. A failover can lose writes.",
-        QuorumVerdict::FollowerReads => "A read from a follower can miss a saved write.",
+/// Compares R + W with N, unless something else decides whether a get meets a put.
+pub(crate) fn arithmetic(panel: &QuorumPanel) -> Option<&'static str> {
+    // Under ANY, a hint counts as W = 1.
+    match (panel.verdict, panel.r.saturating_add(panel.w) > panel.n) {
+        (QuorumVerdict::LeaderReads { .. } | QuorumVerdict::ByDataCenter { .. }, _) => None,
+        (QuorumVerdict::Gap | QuorumVerdict::FollowerReads, true) => None,
+        (_, true) => Some("R + W > N"),
+        (_, false) => Some("R + W ≤ N"),
     }
 }
 

@@ -68,46 +68,6 @@ pub const fn tolerance(tolerance: Tolerance) -> [(usize, &'static str, &'static 
     ]
 }
 
-/// What the numbers under [`CAN_FAIL`] leave out if there are several data centers.
-#[cfg(target_arch = "wasm32")]
-pub(crate) const CENTER_LIMITS: [&str; 2] = [
-    "Before gossip notices, a write that must cross can hit a dead node and fail.",
-    "Clients of a dead data center aren't served by another.",
-];
-
-/// Returns the rows under [`CAN_FAIL`]. Each has its first words, and its figures with the words after them.
-#[cfg(target_arch = "wasm32")]
-pub(crate) fn can_fail(
-    panel: &crate::scene::QuorumPanel,
-) -> Vec<(&'static str, Vec<(usize, String)>)> {
-    const TOO_FEW: [&str; 2] =
-        ["Writes can fail already: too few nodes", "Reads can fail already: too few nodes"];
-    let mut rows = Vec::new();
-    for (at, (nodes, start, end)) in tolerance(panel.tolerance).into_iter().enumerate() {
-        let crate::scene::Outages { racks, data_centers, lacks_nodes } =
-            panel.outages.get(at).copied().unwrap_or_default();
-        let figure = |count: usize, noun: &str, next: &str| {
-            (count, format!("{noun}{}{next}", if count == 1 { "" } else { "s" }))
-        };
-        rows.push(match (racks, data_centers) {
-            _ if lacks_nodes => (TOO_FEW[at], Vec::new()),
-            (None, _) => (start, vec![(nodes, end.to_owned())]),
-            (Some(racks), None) => {
-                (start, vec![figure(nodes, "node", " or"), figure(racks, "rack", " down")])
-            }
-            (Some(racks), Some(centers)) => (
-                start,
-                vec![
-                    figure(nodes, "node", ","),
-                    figure(racks, "rack", " or"),
-                    figure(centers, "data center", " down"),
-                ],
-            ),
-        });
-    }
-    rows
-}
-
 /// Returns the title of the collapsible section on quorum guarantees.
 pub const fn promises(is_sloppy: bool) -> &'static str {
     if is_sloppy {

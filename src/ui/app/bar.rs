@@ -40,7 +40,7 @@ impl App {
             <section class="bar" aria-label={words::BAR} data-form={<&str>::from(form)} data-testid="bar">
                 <div class="bar-clients">{ for self.bar_clients(scene, form) }</div>
                 <QuorumBar panel={scene.quorum.clone()} has_levels={self.model.has_levels()} idle_sloppy={self.model.why_sloppy_is_idle()}
-                    has_other_rule={self.model.has_other_rule()} preset={self.model.system().preset} {form} />
+                    has_other_rule={self.model.has_other_rule()} preset={self.model.system().preset} {form} on_panel={&self.callbacks.on_panel} />
                 <div class="bar-time" role="group" aria-label={page::labels::TIME}>
                     <>{ for faults }</>
                     { step_buttons(position, form) }

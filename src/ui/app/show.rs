@@ -6,8 +6,8 @@ use crate::app::{LessonMsg, Msg, Panel, PracticeMsg, ViewMsg, WhyMsg};
 use crate::scene::{Action, LessonPanel, Question};
 use crate::ui::components::{
     ACTION_SEARCH, ACTIONS_TITLE, COMPARISON_TITLE, HEAL_ALL, MESSAGE_CARD, MORE_BUTTON,
-    NODE_ACTIONS, REPLAY_BUTTONS, SETUP_TITLE, SHOP_TITLE, SIDE_BY_SIDE, STEPS_TITLE, WHY_BUTTON,
-    WHY_TITLE,
+    NODE_ACTIONS, OPEN_RISKS, REPLAY_BUTTONS, RISKS_TITLE, SETUP_TITLE, SHOP_TITLE, SIDE_BY_SIDE,
+    STEPS_TITLE, WHY_BUTTON, WHY_TITLE,
 };
 use crate::ui::folds::Fold;
 use crate::ui::shown::Shown;
@@ -86,6 +86,7 @@ impl App {
     pub(super) fn open_panel(&mut self, panel: Panel, context: &Context<Self>) {
         let title = match (panel, self.model.panel()) {
             (Panel::Rules, _) => SETUP_TITLE.to_owned(),
+            (Panel::Risks, _) => RISKS_TITLE.to_owned(),
             // A finger's keyboard would cover the list.
             (Panel::Network, _) if self.has_short_menus() && !self.presents => {
                 ACTIONS_TITLE.to_owned()
@@ -94,6 +95,7 @@ impl App {
             (Panel::Client(client), _) => format!("client-{client}"),
             (_, Panel::Client(client)) => format!("open-client-{client}"),
             (_, Panel::Network) => "open-network".to_owned(),
+            (_, Panel::Risks) => OPEN_RISKS.to_owned(),
             (_, Panel::Home | Panel::Cards) => STEPS_TITLE.to_owned(),
             _ => "open-rules".to_owned(),
         };
@@ -106,7 +108,9 @@ impl App {
         match panel {
             Panel::Home | Panel::Cards => browser::after_render(move || {
                 browser::after_event(move || {
-                    [title.as_str(), "open-steps"].into_iter().for_each(browser::focus_if_lost)
+                    [title.as_str(), "open-steps", STEPS_TITLE]
+                        .into_iter()
+                        .for_each(browser::focus_if_lost)
                 });
             }),
             _ => browser::after_render(move || browser::reveal_and_focus(&title)),

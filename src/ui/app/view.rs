@@ -46,7 +46,7 @@ impl App {
                 </div>
                 <div class="covers">{ for self.model.put_choice().map(|choice| html! { <PutDialog {choice} /> }) }</div>
                 <div hidden=true>{ for self.notes_window() }</div>
-                <Motion has_forks={self.model.has_forks_to_run()} is_comparing={self.model.is_comparing() || self.model.is_measuring()}
+                <Motion has_forks={self.model.has_forks_to_run()} is_comparing={self.model.is_comparing() || self.model.is_measuring() || self.model.risk_panel().is_some_and(|it| it.is_searching)}
                     is_moving={self.model.is_moving() && !self.model.shows_list()} />
             </ContextProvider<AppLink>>
         }

@@ -15,13 +15,18 @@ const TITLE_ID: &str = "compare-title";
 /// A table with more columns leaves out the units.
 const ROOMY_COLUMNS: usize = 3;
 
-/// Opens the card and starts the replays.
-#[component]
-pub(crate) fn CompareButton() -> Html {
-    let onclick = use_link().reads(|_: MouseEvent| {
+/// Returns a callback that opens the card and starts the replays.
+#[hook]
+pub(super) fn use_compare() -> Callback<MouseEvent> {
+    use_link().reads(|_: MouseEvent| {
         browser::after_render(|| browser::reveal_and_focus(TITLE_ID));
         Some(CompareMsg::Start.into())
-    });
+    })
+}
+
+#[component]
+pub(crate) fn CompareButton() -> Html {
+    let onclick = use_compare();
     html! {
         <button class="button is-small" title={labels::TIP} data-testid="compare-settings" {onclick}>{ labels::TITLE }</button>
     }

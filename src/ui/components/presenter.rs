@@ -4,7 +4,9 @@ use super::blank::Blank;
 use super::demos::DemoMenu;
 use super::more_menu::{MORE_MENU, menu_item};
 use crate::app::{BranchMsg, ExportMsg, FileMsg, Panel};
-use crate::text::page::{actions, export, labels, link_code, notes, presenter as words, setup};
+use crate::text::page::{
+    actions, export, labels, link_code, notes, presenter as words, risks, setup,
+};
 use crate::ui::link::use_link;
 use yew::prelude::*;
 
@@ -23,6 +25,7 @@ pub(crate) fn RunItems(props: &RunItemsProps) -> Html {
             <h2 class="menu-title">{ words::RUN }</h2>
             { menu_item("menu-actions", actions::TITLE, props.on_panel.reform(|_| Panel::Network)) }
             { menu_item("menu-setup", setup::TITLE, props.on_panel.reform(|_| Panel::Rules)) }
+            { menu_item("menu-risks", risks::TITLE, props.on_panel.reform(|_| Panel::Risks)) }
             { menu_item("menu-start-over", labels::START_OVER, link.sends(FileMsg::StartOver)) }
             { item_if(props.can_redo, "redo", words::REDO, link.sends(BranchMsg::Redo)) }
             <DemoMenu shown={props.demo} />

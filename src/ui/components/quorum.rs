@@ -1,17 +1,15 @@
-//! The controls for N, R and W: a card in lessons, and a bar with a card of details in the workbench.
+//! The controls for N, R and W: a card in lessons, and a bar in the workbench.
 
 mod bar;
 
-pub(crate) use bar::QuorumBar;
+pub(crate) use bar::{OPEN_RISKS, QuorumBar};
 
-use super::CompareButton;
 use super::choice::choice_of;
 use super::icons::{Icon, icon};
 use super::switch::Switch;
-use crate::app::examples::quorum_limit;
-use crate::app::{ClusterMsg, FileMsg, MoveWord, Panel, Rule, ViewMsg};
+use crate::app::{ClusterMsg, MoveWord, Rule};
 use crate::scene::{CountRow, LeaderRisk, QuorumCount, QuorumPanel, QuorumVerdict};
-use crate::text::page::{self, controls, labels, workbench};
+use crate::text::page::{self, controls, labels};
 use crate::ui::link::{AppLink, use_link};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -59,71 +57,11 @@ pub(crate) fn QuorumCard(props: &QuorumCardProps) -> Html {
     }
 }
 
-#[derive(Properties, PartialEq)]
-pub(crate) struct QuorumDetailsProps {
-    pub panel: Rc<QuorumPanel>,
-    /// How the real system differs at this W.
-    pub caveat: Option<&'static str>,
-    /// Whether the bar already offers the named levels of W and R.
-    pub has_levels: bool,
-}
-
-/// Renders what the bar has no room for: tolerated failures, the guarantee's limits and the rarer counts.
-#[component]
-pub(crate) fn QuorumDetails(props: &QuorumDetailsProps) -> Html {
-    let link = use_link();
-    let panel = &props.panel;
-    html! {
-        <section class="card quorum-card" aria-labelledby="quorum-title" data-testid="quorum">
-            <div class="card-head">
-                <h2 id="quorum-title" class="card-title">{ labels::QUORUM }</h2>
-                <span class="spring"></span>
-                <CompareButton />
-            </div>
-            { tolerance(panel) }
-            { verdict(panel.verdict, props.caveat) }
-            { see_limit(panel.verdict, &link) }
-            if panel.n_by_center.is_empty() {
-                { counts(panel, props.has_levels, &link) }
-            }
-        </section>
-    }
-}
-
 fn add_node(link: &AppLink) -> Html {
     html! {
         <button class="button is-small" data-testid="add-node" onclick={link.sends(ClusterMsg::AddNode)}>
             { icon(Icon::Plus) }{ labels::ADD_NODE }
         </button>
-    }
-}
-
-/// Renders the button that opens an example of what the quorum doesn't guarantee.
-fn see_limit(verdict: QuorumVerdict, link: &AppLink) -> Html {
-    let link = link.clone();
-    let onclick = move |_| {
-        link.send(FileMsg::OpenText(quorum_limit(verdict).to_owned()));
-        link.send(ViewMsg::OpenPanel(Panel::Cards));
-    };
-    html! {
-        <button class="text-button see-limit" title={workbench::EXAMPLE_TIP} data-testid="see-limit"
-            {onclick}>{ workbench::see_limit(verdict) }</button>
-    }
-}
-
-fn tolerance(panel: &QuorumPanel) -> Html {
-    let figure =
-        |(count, after): (usize, String)| html! { <>{ " " }<b>{ count }</b>{ " " }{ after }</> };
-    let mut rows = workbench::can_fail(panel);
-    if panel.outages[0].data_centers.is_some() {
-        rows.extend(workbench::CENTER_LIMITS.map(|text| (text, Vec::new())));
-    }
-    let row = |(start, figures): (&'static str, Vec<_>)| html! { <li>{ start }{ for figures.into_iter().map(figure) }</li> };
-    html! {
-        <div class="tolerance" data-testid="tolerance">
-            <h3>{ workbench::CAN_FAIL }</h3>
-            <ul>{ for rows.into_iter().map(row) }</ul>
-        </div>
     }
 }
 
@@ -207,7 +145,7 @@ fn stepper(
 }
 
 /// Renders the named levels and primary counts, expanded if any are in use. A single leader needs none.
-fn counts(panel: &QuorumPanel, has_levels: bool, link: &AppLink) -> Html {
+pub(super) fn counts(panel: &QuorumPanel, has_levels: bool, link: &AppLink) -> Html {
     let rows = panel.counts.iter().filter(|row| !(has_levels && is_w_or_r(row)));
     let is_open = rows.clone().any(CountRow::is_special);
     html! {

@@ -7,7 +7,7 @@ use super::network::Delays;
 use super::own_clocks::own_clocks_button;
 use super::own_ring::own_ring_button;
 use super::places::choose_places;
-use super::quorum::{QuorumDetails, is_w_or_r, named_levels};
+use super::quorum::{counts, is_w_or_r, named_levels};
 use super::system::{KnobList, reset_button};
 use crate::app::story::StoryMsg;
 use crate::app::{ClusterDraft, ClusterMsg, FileMsg, Msg, SetupPanel};
@@ -57,7 +57,7 @@ pub(crate) fn Setup(SetupProps { panel, children }: &SetupProps) -> Html {
                 </details>
                 <details class="setup-fold" data-testid="rules" data-changes={system.changes.to_string()}>
                     <summary data-testid="rare-rules">{ words::MORE_RULES }</summary>
-                    <QuorumDetails panel={panel.quorum.clone()} caveat={panel.caveat} has_levels={panel.has_levels} />
+                    if panel.quorum.n_by_center.is_empty() { { counts(&panel.quorum, panel.has_levels, &link) } }
                     <div class="row">
                         { for (system.changes > 0).then(|| reset_button(&link)) }
                         <a class="text-button systems-link" href={address_of("systems.html")} target="_blank" rel="noopener"

@@ -8,7 +8,7 @@ use crate::ui::components::{
     Actions, BarForm, ChangeOffers, ClockForm, CompareButton, CompareCard, Delays, DiskRestore,
     Exit, KeysCard, KnobList, LinkRules, LoadCard, MessageInspector, NetworkPresets, NodeInspector,
     OwnClocks, OwnHistory, OwnRing, PartitionCard, PlacesCard, RepairCard, ReplayOn, ReplicasCard,
-    RequestCard, Setup, ShopCard, Side, Steps, WaitingList, WatchButton, WhyCard,
+    RequestCard, Risks, Setup, ShopCard, Side, Steps, WaitingList, WatchButton, WhyCard,
     own_history_button,
 };
 use crate::ui::folds::Fold;
@@ -26,6 +26,7 @@ pub(in crate::ui::app) enum Column {
     Setup,
     Actions,
     Compare,
+    Risks,
     OwnRing,
     OwnClocks,
     OwnHistory,
@@ -44,6 +45,7 @@ impl App {
             Panel::Rules => Column::Setup,
             Panel::Network => Column::Actions,
             Panel::Compare => Column::Compare,
+            Panel::Risks => Column::Risks,
             Panel::OwnRing => Column::OwnRing,
             Panel::OwnClocks => Column::OwnClocks,
             Panel::OwnHistory => Column::OwnHistory,
@@ -76,6 +78,9 @@ impl App {
             Column::Setup => self.setup(),
             Column::Actions => self.actions(scene),
             Column::Compare => html! { <CompareCard panel={self.model.compare_panel()} /> },
+            Column::Risks => {
+                html! { <Risks panel={self.model.risk_panel().cloned().unwrap_or_default()} shown={self.model.shown_risk()} /> }
+            }
             Column::OwnRing => html! { <OwnRing card={self.model.own_ring()} /> },
             Column::OwnClocks => html! { <OwnClocks form={self.model.own_clocks().clone()} /> },
             Column::OwnHistory => self

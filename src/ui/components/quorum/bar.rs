@@ -1,7 +1,7 @@
-//! The quorum's part of the bar: N, W, R, the sloppy switch and the guarantee.
+//! The quorum's part of the bar: N, W, R, the sloppy switch, their arithmetic and the way to their risks.
 
 use super::{answer_stepper, copies_stepper, is_w_or_r, named_levels, sloppy_switch};
-use crate::app::ClusterMsg;
+use crate::app::{ClusterMsg, Panel};
 use crate::scene::{CountRow, QuorumCount, QuorumPanel};
 use crate::text::page::{self, controls as words, labels};
 use crate::ui::attributes::aria_bool;
@@ -13,7 +13,7 @@ use crate::ui::menu;
 use std::rc::Rc;
 use yew::prelude::*;
 
-const GUARANTEE: &str = "guarantee";
+pub(crate) const OPEN_RISKS: &str = "open-risks";
 const MENU: &str = "quorum-menu";
 
 #[derive(Properties, PartialEq)]
@@ -27,6 +27,7 @@ pub(crate) struct QuorumBarProps {
     pub idle_sloppy: Option<&'static str>,
     pub preset: &'static str,
     pub form: BarForm,
+    pub on_panel: Callback<Panel>,
 }
 
 #[component]
@@ -46,7 +47,7 @@ pub(crate) fn QuorumBar(props: &QuorumBarProps) -> Html {
         }
     });
     html! {
-        <div class="quorum-bar" role="group" aria-label={words::QUORUM} aria-describedby={GUARANTEE} data-testid="quorum-bar">
+        <div class="quorum-bar" role="group" aria-label={words::QUORUM} data-testid="quorum-bar">
             <div class="quorum-row">
                 { copies_stepper(panel, &link) }
                 { for answers }
@@ -55,7 +56,7 @@ pub(crate) fn QuorumBar(props: &QuorumBarProps) -> Html {
                     if panel.can_be_sloppy() {
                         { sloppy_switch(words::SLOPPY, panel.sloppy, props.idle_sloppy, &link) }
                     }
-                    { guarantee(panel) }
+                    { risks(props) }
                 }
             </div>
             <div id={MENU} popover="auto" class="menu menu-quorum" data-testid={MENU} onkeydown={|event| menu::on_key(&event)}>
@@ -68,7 +69,7 @@ pub(crate) fn QuorumBar(props: &QuorumBarProps) -> Html {
                         if panel.can_be_sloppy() {
                             <div onclick={after_switch}>{ sloppy_switch(labels::SLOPPY, panel.sloppy, props.idle_sloppy, &link) }</div>
                         }
-                        { guarantee(panel) }
+                        { risks(props) }
                     }
                 </div>
             </div>
@@ -95,10 +96,13 @@ fn menu_button(props: &QuorumBarProps) -> Html {
     }
 }
 
-fn guarantee(panel: &QuorumPanel) -> Html {
+fn risks(props: &QuorumBarProps) -> Html {
+    let is_in_menu = props.form != BarForm::Desk;
     html! {
-        <p id={GUARANTEE} class="guarantee" data-testid="guarantee" data-verdict={variant(panel.verdict)}>
-            { words::guarantee(panel) }
+        <p class="quorum-risks">
+            <span translate="no" data-testid="arithmetic" data-verdict={variant(props.panel.verdict)}>{ words::arithmetic(&props.panel) }</span>
+            <button id={OPEN_RISKS} class="plain-button" popovertarget={is_in_menu.then_some(MENU)} popovertargetaction={is_in_menu.then_some("hide")}
+                data-testid={OPEN_RISKS} onclick={props.on_panel.reform(|_| Panel::Risks)}>{ page::risks::TITLE }</button>
         </p>
     }
 }

@@ -5,7 +5,17 @@ use crate::dynamo::data_centers::DataCenters;
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::policy::Policy;
 use crate::dynamo::quorum::level::Level;
-use crate::scene::Outages;
+
+/// The failures of whole racks or data centers that one kind of request tolerates in the worst case.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Outages {
+    /// `None` unless there are several racks.
+    pub racks: Option<usize>,
+    /// `None` unless there are several data centers. Their own clients fail with them.
+    pub data_centers: Option<usize>,
+    /// Whether the level needs more replicas than there are nodes for.
+    pub lacks_nodes: bool,
+}
 
 /// Returns how many of these places can fail, the largest first, without losing more than `spare` replicas.
 fn affordable(mut places: Vec<usize>, mut spare: usize) -> usize {

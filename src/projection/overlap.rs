@@ -1,12 +1,8 @@
-//! What a policy guarantees, and how many servers can fail under it. `tests/it/tolerance.rs` checks both
-//! against the engine.
+//! What a policy's arithmetic says about reads, and where the real system differs.
 
-mod places;
-
-use crate::dynamo::policy::{Policy, Repeats, System, Topology};
+use crate::dynamo::policy::{Policy, System, Topology};
 use crate::dynamo::quorum::level::Level;
-use crate::scene::{LeaderRisk, Outages, QuorumVerdict, Tolerance};
-use crate::sim::world::World;
+use crate::scene::{LeaderRisk, QuorumVerdict};
 use crate::text::page::workbench::{FOLLOWERS_CAN_LAG, RIAK_LOWERS_DW};
 
 /// Returns what a read is guaranteed to see.
@@ -49,63 +45,6 @@ fn leader_risk(policy: &Policy) -> Option<LeaderRisk> {
         Topology::LeaderPerPartition if stored > n / 2 => Some(LeaderRisk::Outage),
         Topology::SingleLeader if stored >= n => Some(LeaderRisk::Outage),
         Topology::SingleLeader | Topology::LeaderPerPartition => Some(LeaderRisk::Failover),
-    }
-}
-
-/// Returns the worst case for the current members, and for a client in any data center.
-pub(super) fn tolerance_of(world: &World) -> (Tolerance, [Outages; 2]) {
-    let cluster = world.cluster();
-    let (policy, members) = (&cluster.policy, &cluster.view.members);
-    let quorum = policy.quorum;
-    let Some(all) = &cluster.data_centers else {
-        let outages = |needed: u8| Outages {
-            lacks_nodes: members.len() < needed.min(quorum.n).into(),
-            ..Outages::default()
-        };
-        return (
-            tolerance(policy, members.len()),
-            [outages(quorum.writes()), outages(quorum.reads())],
-        );
-    };
-    let (writes, of_writes) = places::spare(all, members, policy, quorum.w);
-    let (reads, of_reads) = places::spare(all, members, policy, quorum.r);
-    let stored = quorum.centers.ids().map(|center| quorum.at(center).stored()).min().unwrap_or(0);
-    (Tolerance { writes, reads, data: stored.saturating_sub(1).into() }, [of_writes, of_reads])
-}
-
-/// Returns the worst case: the leader fails first, then the key's replicas.
-pub fn tolerance(policy: &Policy, members: usize) -> Tolerance {
-    let quorum = policy.quorum;
-    let n = usize::from(quorum.n).min(members);
-    let spare = |needed: u8, others_count: bool, primaries: Option<Level>| {
-        let needed = usize::from(needed.max(1));
-        let spare = match (others_count, policy.repeats) {
-            (false, _) => n.saturating_sub(needed),
-            (true, Repeats::Skipped) => members.saturating_sub(needed),
-            // In Riak, one server can stand in for all replicas.
-            (true, Repeats::Kept) => members.saturating_sub(1),
-        };
-        primaries.map_or(spare, |level| spare.min(n.saturating_sub(level.of(quorum.n).into())))
-    };
-    let is_sloppy = policy.uses_stand_ins();
-    let is_hint_enough = quorum.stored() == 0 && policy.hinted_handoff;
-    let writes =
-        spare(quorum.writes(), is_sloppy && policy.hints_count || is_hint_enough, quorum.pw);
-    let reads = spare(quorum.reads(), is_sloppy, quorum.pr);
-    let with_leader = match policy.topology {
-        Topology::Masterless => usize::MAX,
-        // Failover is manual.
-        Topology::SingleLeader => 0,
-        // An election needs a majority.
-        Topology::LeaderPerPartition => n.saturating_sub(1) / 2,
-    };
-    Tolerance {
-        writes: writes.min(with_leader),
-        reads: if quorum.r == Level::Leader { reads.min(with_leader) } else { reads },
-        data: match leader_risk(policy) {
-            Some(LeaderRisk::SemiSyncTimeout) => 0,
-            _ => quorum.stored().saturating_sub(1).into(),
-        },
     }
 }
 

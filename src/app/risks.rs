@@ -1,0 +1,219 @@
+//! "What can go wrong?": finds the answers between frames while its panel is open, and puts their examples on the stage.
+
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod tests;
+
+use super::state::header::Header;
+use super::state::run::ReplacedRun;
+use super::{Model, Msg, Panel};
+use crate::check::risks::{Answer, Assessment, Risk, Survey};
+use crate::dynamo::node::Cluster;
+use crate::projection::caveat;
+use crate::scenario::{Problem, Scenario};
+use crate::scene::StageView;
+use crate::sim::history::History;
+use crate::sim::world::World;
+use crate::text::page::risks as words;
+use std::rc::Rc;
+
+/// About 10 ms in a browser.
+const STEPS_IN_A_FRAME: u64 = 2_000;
+
+/// Plays a risk's example.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct ShowRisk(pub Risk);
+
+impl From<ShowRisk> for Msg {
+    fn from(msg: ShowRisk) -> Self {
+        Self::Risk(msg)
+    }
+}
+
+/// The six answers for one cluster, as far as they are known.
+#[derive(Debug)]
+pub(crate) struct RiskReport {
+    /// The empty run that the examples start from.
+    start: Scenario,
+    survey: Survey,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct RiskRow {
+    pub risk: Risk,
+    pub answer: Answer,
+    pub verdict: String,
+    pub reason: String,
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct RiskPanel {
+    /// The first few, while the search goes on.
+    pub rows: Vec<RiskRow>,
+    pub notes: Vec<String>,
+    pub is_searching: bool,
+}
+
+impl RiskReport {
+    /// Starts on the members and settings of `world`, which belongs to a run of `scenario`.
+    ///
+    /// # Errors
+    /// If no run can start with them.
+    pub fn begin(scenario: &Scenario, world: &World, key: &str) -> Result<Self, Problem> {
+        let start = scenario.afresh(world, key)?;
+        Ok(Self { survey: Survey::new(start.preset(), start.setup()), start })
+    }
+
+    pub fn assessments(&self) -> &[Assessment] {
+        &self.survey.assessments
+    }
+
+    pub fn panel(&self) -> RiskPanel {
+        let setup = self.start.setup();
+        let row = |it: &Assessment| RiskRow {
+            risk: it.risk,
+            answer: it.answer,
+            verdict: words::answer(it, setup.names.nodes.len()),
+            reason: words::reason(it, &setup.policy),
+        };
+        let mut notes = words::places(self.survey.margins());
+        notes.extend(caveat(self.start.preset(), &setup.policy).map(str::to_owned));
+        let rows = self.assessments().iter().map(row).collect();
+        RiskPanel { rows, notes, is_searching: !self.survey.is_done() }
+    }
+}
+
+#[cfg(not(target_arch = "wasm32"))]
+impl RiskReport {
+    pub fn finished(mut self) -> Self {
+        self.survey.advance(u64::MAX);
+        self
+    }
+
+    /// Saves an answer's story as a scenario file.
+    pub fn file(&self, assessment: &Assessment) -> Option<crate::scenario::format::File> {
+        let (run, _) = assessment.play()?;
+        Some(crate::scenario::saved(&self.start.titled(words::question(assessment.risk)), &run))
+    }
+}
+
+/// The report that the panel shows, and what it was made for.
+#[derive(Debug)]
+struct Known {
+    header: Rc<Header>,
+    cluster: Rc<Cluster>,
+    report: Option<RiskReport>,
+    panel: Rc<RiskPanel>,
+}
+
+/// The last example that went on the stage.
+#[derive(Debug)]
+struct Shown {
+    risk: Risk,
+    header: Rc<Header>,
+    requests: usize,
+}
+
+#[derive(Debug, Default)]
+pub(super) struct Risks {
+    known: Option<Box<Known>>,
+    shown: Option<Shown>,
+}
+
+fn requests(run: &History) -> usize {
+    run.commands().iter().filter(|it| it.command.request().is_some()).count()
+}
+
+impl Known {
+    fn new(header: &Rc<Header>, world: &World, key: &str) -> Self {
+        let report = RiskReport::begin(header.scenario(), world, key);
+        let panel = report.as_ref().map_or_else(
+            |problem| RiskPanel {
+                notes: vec![words::not_tried(&problem.to_string())],
+                ..RiskPanel::default()
+            },
+            RiskReport::panel,
+        );
+        let (header, cluster) = (Rc::clone(header), Rc::clone(world.cluster()));
+        let mut known = Self { header, cluster, report: report.ok(), panel: Rc::new(panel) };
+        known.work();
+        known
+    }
+
+    fn fits(&self, header: &Rc<Header>, cluster: &Cluster) -> bool {
+        Rc::ptr_eq(&self.header, header)
+            && self.cluster.policy == cluster.policy
+            && self.cluster.view.members == cluster.view.members
+    }
+
+    fn work(&mut self) {
+        if let Some(report) = self.report.as_mut().filter(|_| self.panel.is_searching) {
+            report.survey.advance(STEPS_IN_A_FRAME);
+            if report.assessments().len() > self.panel.rows.len() {
+                self.panel = Rc::new(report.panel());
+            }
+        }
+    }
+}
+
+impl Risks {
+    pub fn work(&mut self) {
+        self.known.iter_mut().for_each(|it| it.work());
+    }
+
+    #[cfg(any(test, target_arch = "wasm32"))]
+    pub fn panel(&self) -> Option<&Rc<RiskPanel>> {
+        self.known.as_ref().map(|it| &it.panel)
+    }
+}
+
+#[cfg(any(test, target_arch = "wasm32"))]
+impl Model {
+    /// Returns `None` while the panel is closed.
+    pub(crate) fn risk_panel(&self) -> Option<&Rc<RiskPanel>> {
+        self.risks.panel()
+    }
+
+    /// Returns the risk whose example is on the stage, with the setup and the settings that it was made for.
+    pub(crate) fn shown_risk(&self) -> Option<Risk> {
+        let policy = &self.history.world().cluster().policy;
+        let shown = self.risks.shown.as_ref().filter(|it| it.header.setup.policy == *policy)?;
+        Rc::ptr_eq(&shown.header, &self.header).then_some(shown.risk)
+    }
+}
+
+impl Model {
+    /// Keeps an open panel's answers on the settings at the playhead.
+    pub(super) fn follow_risks(&mut self) {
+        let (world, is_open) =
+            (self.history.world(), self.panel == Panel::Risks && !self.is_in_lesson());
+        let known = &mut self.risks.known;
+        known.take_if(|it| !is_open || !it.fits(&self.header, world.cluster()));
+        if is_open && known.is_none() {
+            *known = Some(Box::new(Known::new(&self.header, world, &self.selection.key)));
+        }
+    }
+
+    pub(super) fn show_risk(&mut self, risk: Risk) -> Option<()> {
+        let report = self.risks.known.as_ref()?.report.as_ref()?;
+        let (run, end) = report.assessments().iter().find(|it| it.risk == risk)?.play()?;
+        let mut header = Header::of(report.start.titled(words::question(risk)));
+        header.is_quorum_example = true;
+        // An example becomes the user's own run once it has more requests.
+        let is_on_example = self.header.is_quorum_example
+            && self.risks.shown.as_ref().is_some_and(|it| requests(&self.history) <= it.requests);
+        let own = self.replaced.take().filter(|_| is_on_example).map(|it| it.run);
+        let (begun_with, requests) = (run.commands().len(), requests(&run));
+        let before = self.put_on_stage(header, run);
+        self.replaced = Some(ReplacedRun { run: own.unwrap_or(before), begun_with });
+        self.risks.shown = Some(Shown { risk, header: Rc::clone(&self.header), requests });
+        if let Some(known) = &mut self.risks.known {
+            (known.header, known.cluster) =
+                (Rc::clone(&self.header), Rc::clone(self.history.world().cluster()));
+        }
+        self.bookmark = None;
+        self.show_view(StageView::Sequence);
+        self.play();
+        self.steps.until = Some(end);
+        Some(())
+    }
+}

@@ -1,0 +1,149 @@
+//! Answers six questions about a cluster's settings, such as "Can a get miss a saved put?".
+//!
+//! A Yes needs a run that the checkers convict. `plots` builds a few short ones from the settings, and `search` plays
+//! and simplifies them. A No needs a reason from `safeguards`. The rest is unknown, because a search proves nothing.
+
+mod margins;
+mod places;
+mod plot;
+mod plots;
+mod roles;
+mod safeguards;
+mod search;
+#[cfg(test)]
+mod tests;
+
+pub(crate) use margins::Margins;
+pub use places::Outages;
+pub(crate) use roles::{CART_KEY, NUMBER_KEY};
+pub(crate) use safeguards::{Safeguard, meets_saved_puts};
+
+use crate::sim::history::History;
+use crate::sim::setup::Setup;
+use crate::sim::story::{Stop, Story};
+use roles::Roles;
+use search::Search;
+use strum::{IntoStaticStr, VariantArray};
+
+/// An example takes a few hundred steps of the simulator, and a large cluster's gossip a few thousand more.
+const STEPS_MAX: u64 = 50_000;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr, VariantArray)]
+#[strum(serialize_all = "kebab-case")]
+pub(crate) enum Risk {
+    PutFails,
+    GetFails,
+    StaleRead,
+    BackInTime,
+    LostUpdate,
+    LostWrite,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr)]
+#[strum(serialize_all = "kebab-case")]
+pub(crate) enum Answer {
+    Yes(Fault, Cause),
+    /// It assumes fixed members and settings, no lost disk, and no deletes or expiry.
+    No(Safeguard),
+    Unknown,
+}
+
+/// The worst that an example does to the cluster.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Fault {
+    /// At most, messages are slow.
+    Mild,
+    /// They're so slow that a put is still waiting.
+    PutUnderWay,
+    NodesDown,
+    Failover,
+    WrongClock,
+    LostDisks,
+}
+
+/// Why the settings let an example happen.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Cause {
+    /// The request fails even while all nodes are up.
+    OutOfReach,
+    TooFewReplicas,
+    /// Even stand-ins can't fill the quorum.
+    TooFewNodes,
+    NoLeader,
+    NoMajority,
+    /// The put's quorum and the get's share no replica.
+    Gap,
+    StandIns,
+    OtherCenter,
+    FollowerBehind,
+    LeaderBehind,
+    /// The second get misses the replicas that have the put.
+    OtherReplicas,
+    OlderPutWins,
+    HigherTimestamp,
+    HigherCounter,
+    LaterArrival,
+    FewCopies,
+    /// Riak lets one node stand in for several replicas.
+    NodeCountsTwice,
+    /// A slow replica and its stand-in both acknowledge, and the handoff leaves one copy.
+    ReplicaCountsTwice,
+    SemiSyncTimeout,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Assessment {
+    pub risk: Risk,
+    pub answer: Answer,
+    /// The fewest nodes down or disks lost. `None` unless the example gets by with that few.
+    pub count: Option<usize>,
+    /// The example of a Yes, or the best attempt against a No.
+    pub story: Option<Story>,
+}
+
+impl Assessment {
+    /// Plays the story, and returns where it ends.
+    pub fn play(&self) -> Option<(History, Stop)> {
+        let (run, played) = self.story.as_ref()?.play(u64::MAX);
+        let end = Stop { at: played.ends_at, cursor: run.edge() };
+        Some((run, end))
+    }
+}
+
+/// The search for all six answers, which can pause between two runs.
+#[derive(Debug)]
+pub(crate) struct Survey {
+    roles: Roles,
+    search: Option<Search>,
+    /// The answers so far, in the order of the questions.
+    pub assessments: Vec<Assessment>,
+}
+
+impl Survey {
+    /// `setup` needs two clients, and a network that loses nothing.
+    pub fn new(preset: &'static str, setup: &Setup) -> Self {
+        Self { roles: Roles::new(preset, setup), search: None, assessments: Vec::new() }
+    }
+
+    pub fn is_done(&self) -> bool {
+        self.assessments.len() == Risk::VARIANTS.len()
+    }
+
+    pub fn margins(&self) -> Margins {
+        self.roles.margins
+    }
+
+    /// Plays runs until they've taken about this many steps of the simulator.
+    pub fn advance(&mut self, mut steps: u64) {
+        while let Some(&risk) = Risk::VARIANTS.get(self.assessments.len()).filter(|_| steps > 0) {
+            let search = self.search.get_or_insert_with(|| Search::new(risk, &self.roles));
+            match search.play_next(&self.roles) {
+                Some(taken) => steps = steps.saturating_sub(taken),
+                None => {
+                    self.assessments.push(search.assessment(&self.roles));
+                    self.search = None;
+                }
+            }
+        }
+    }
+}

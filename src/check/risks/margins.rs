@@ -1,0 +1,100 @@
+//! The fewest nodes down that fail a request, and the fewest lost disks that erase a saved put. These are lower
+//! bounds from counting. An answer states one only if its example reaches it.
+
+use super::places::{self, Outages};
+use crate::dynamo::policy::{Policy, Repeats, Topology};
+use crate::dynamo::quorum::level::Level;
+use crate::sim::world::World;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Margins {
+    /// How many nodes a put can do without. The leader fails first, and then the key's replicas.
+    pub puts: usize,
+    /// The same for a get.
+    pub gets: usize,
+    /// The fewest disks that hold a saved put.
+    pub disks: usize,
+    /// For puts, and for gets.
+    pub outages: [Outages; 2],
+}
+
+impl Margins {
+    /// Returns the worst case for the current members, and for a client in any data center.
+    pub fn of(world: &World) -> Self {
+        let cluster = world.cluster();
+        let (policy, members) = (&cluster.policy, &cluster.view.members);
+        let quorum = policy.quorum;
+        let Some(all) = &cluster.data_centers else {
+            let outages = [quorum.writes(), quorum.reads()].map(|needed| Outages {
+                lacks_nodes: members.len() < needed.min(quorum.n).into(),
+                ..Outages::default()
+            });
+            let [puts, gets] = spare_nodes(policy, members.len());
+            return Self { puts, gets, disks: disks(policy, members.len()), outages };
+        };
+        let (puts, of_puts) = places::spare(all, members, policy, quorum.w);
+        let (gets, of_gets) = places::spare(all, members, policy, quorum.r);
+        let stored = quorum.centers.ids().map(|center| quorum.at(center).stored()).min();
+        Self { puts, gets, disks: stored.unwrap_or(0).max(1).into(), outages: [of_puts, of_gets] }
+    }
+}
+
+/// Returns how many nodes a put and a get can do without.
+fn spare_nodes(policy: &Policy, members: usize) -> [usize; 2] {
+    let quorum = policy.quorum;
+    let n = usize::from(quorum.n).min(members);
+    let spare = |needed: u8, others_count: bool, primaries: Option<Level>| {
+        let needed = usize::from(needed.max(1));
+        let spare = match (others_count, policy.repeats) {
+            (false, _) => n.saturating_sub(needed),
+            (true, Repeats::Skipped) => members.saturating_sub(needed),
+            // In Riak, one server can stand in for all replicas.
+            (true, Repeats::Kept) => members.saturating_sub(1),
+        };
+        primaries.map_or(spare, |level| spare.min(n.saturating_sub(level.of(quorum.n).into())))
+    };
+    let is_sloppy = policy.uses_stand_ins();
+    let is_hint_enough = quorum.stored() == 0 && policy.hinted_handoff;
+    let puts = spare(quorum.writes(), is_sloppy && policy.hints_count || is_hint_enough, quorum.pw);
+    let gets = spare(quorum.reads(), is_sloppy, quorum.pr);
+    let with_leader = match policy.topology {
+        Topology::Masterless => usize::MAX,
+        // Failover is manual.
+        Topology::SingleLeader => 0,
+        // An election needs a majority.
+        Topology::LeaderPerPartition => n.saturating_sub(1) / 2,
+    };
+    [puts.min(with_leader), if quorum.r == Level::Leader { gets.min(with_leader) } else { gets }]
+}
+
+/// Returns how many of a quorum's answers can come from stand-ins.
+fn stand_ins(policy: &Policy, members: usize) -> usize {
+    match policy.stand_ins() {
+        Some(Repeats::Kept) if members > 1 => usize::MAX,
+        Some(_) => members.saturating_sub(policy.quorum.n.into()),
+        None => 0,
+    }
+}
+
+/// Returns the fewest of the key's own replicas in a put's quorum, and in a get's.
+pub(super) fn least_replicas(policy: &Policy, members: usize) -> [usize; 2] {
+    let (quorum, stand_ins) = (policy.quorum, stand_ins(policy, members));
+    let least = |needed: u8, stand_ins: usize, primaries: Option<Level>| {
+        let primaries = primaries.map_or(0, |level| level.of(quorum.n));
+        usize::from(needed).saturating_sub(stand_ins).max(primaries.into())
+    };
+    [
+        least(quorum.stored(), if policy.hints_count { stand_ins } else { 0 }, quorum.pw),
+        least(quorum.reads(), stand_ins, quorum.pr),
+    ]
+}
+
+fn disks(policy: &Policy, members: usize) -> usize {
+    if policy.topology == Topology::SingleLeader && policy.semi_sync_timeout.is_some() {
+        return 1;
+    }
+    // After handoff, a stand-in's copy may be one that counted already. Only the coordinator's own can't be.
+    let has_own = policy.stores_first() && policy.stand_ins() != Some(Repeats::Kept);
+    let distinct = if has_own { policy.quorum.stored().min(2) } else { 1 };
+    least_replicas(policy, members)[0].max(distinct.max(1).into())
+}

@@ -1,0 +1,112 @@
+//! The reasons for a No. Each assumes fixed members and settings, no lost disk, and no deletes or expiry.
+//! `tests/attack.rs` tries to beat them with random faults.
+
+use super::Risk;
+use super::margins::least_replicas;
+use super::roles::Roles;
+use crate::dynamo::policy::{ActorRule, ClientRetry, Policy, ReadRepair, Topology, Versioning};
+use crate::dynamo::quorum::level::Level;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Safeguard {
+    /// A put's quorum and a get's share a replica.
+    Overlap,
+    /// They do so even if every other node stands in.
+    FewStandIns,
+    /// A get asks a leader that has every saved put.
+    Leader,
+    EveryReplica,
+    /// A get repairs its quorum before it answers, and any two gets share a replica.
+    RepairsFirst,
+    Siblings,
+    NoPutSucceeds,
+    NoGetSucceeds,
+}
+
+/// Returns true if a rare rule can break the arguments in this file.
+fn has_rare_rule(policy: &Policy) -> bool {
+    !policy.notfound_ok
+        || policy.basic_quorum
+        || policy.clock_limit.is_some()
+        || policy.actor == ActorRule::Client
+        || policy.client_retry != ClientRetry::None
+}
+
+fn keeps_siblings(policy: &Policy) -> bool {
+    !policy.has_leaders()
+        && matches!(policy.versioning, Versioning::DottedVersionVector | Versioning::VectorClock)
+}
+
+fn goes_by_wall_clock(policy: &Policy) -> bool {
+    !policy.has_leaders() && policy.versioning == Versioning::LastWriteWins
+}
+
+/// Says why a get finds every saved put, provided that all clocks are right and nobody promotes a follower.
+pub(crate) fn meets_saved_puts(policy: &Policy, members: usize) -> Option<Safeguard> {
+    let quorum = policy.quorum;
+    let n = usize::from(quorum.n).min(members);
+    let [put, get] = least_replicas(policy, members);
+    let overlaps = if quorum.centers.has_any() { quorum.overlap() > 0 } else { put + get > n };
+    let overlap = match policy.uses_stand_ins() && members > n {
+        true => Safeguard::FewStandIns,
+        false => Safeguard::Overlap,
+    };
+    let asks_leader = (quorum.r == Level::Leader).then_some(Safeguard::Leader);
+    match policy.topology {
+        _ if has_rare_rule(policy) => None,
+        Topology::Masterless if keeps_siblings(policy) || goes_by_wall_clock(policy) => {
+            overlaps.then_some(overlap)
+        }
+        Topology::Masterless => None,
+        // Semi-sync may give up on the followers.
+        Topology::SingleLeader => asks_leader.or((get == n).then_some(overlap)),
+        // Only a majority outlasts an election.
+        Topology::LeaderPerPartition if 2 * put > n => asks_leader.or(overlaps.then_some(overlap)),
+        Topology::LeaderPerPartition => None,
+    }
+}
+
+fn reads_are_fresh(policy: &Policy, members: usize) -> Option<Safeguard> {
+    let can_fail_over = policy.topology == Topology::SingleLeader && members > 1;
+    meets_saved_puts(policy, members).filter(|_| !goes_by_wall_clock(policy) && !can_fail_over)
+}
+
+fn reads_are_monotonic(policy: &Policy, members: usize) -> Option<Safeguard> {
+    let quorum = policy.quorum;
+    let (n, [_, get]) = (usize::from(quorum.n).min(members), least_replicas(policy, members));
+    if policy.has_leaders() {
+        return reads_are_fresh(policy, members).filter(|it| *it == Safeguard::Leader || n == 1);
+    }
+    // A fast clock's saved put beats a later one, whenever a get first finds it.
+    let keeps_order = keeps_siblings(policy) || meets_saved_puts(policy, members).is_some();
+    match () {
+        () if has_rare_rule(policy) || !keeps_order => None,
+        () if quorum.r.is_local() && quorum.centers.ids().count() > 1 => None,
+        () if get >= n => Some(Safeguard::EveryReplica),
+        () if policy.read_repair == ReadRepair::Blocking && 2 * get > n => {
+            Some(Safeguard::RepairsFirst)
+        }
+        () => None,
+    }
+}
+
+impl Safeguard {
+    pub(super) fn against(risk: Risk, roles: &Roles) -> Option<Self> {
+        let (policy, members) = (roles.policy(), roles.walk.len());
+        let replicas = roles.replicas().len();
+        let is_plain = !policy.has_leaders() && !policy.quorum.centers.has_any();
+        let [no_put, no_get] = [policy.quorum.writes(), policy.quorum.reads()]
+            .map(|needed| is_plain && usize::from(needed) > replicas);
+        match risk {
+            Risk::PutFails | Risk::GetFails => None,
+            Risk::StaleRead | Risk::BackInTime if no_get => Some(Self::NoGetSucceeds),
+            _ if no_put => Some(Self::NoPutSucceeds),
+            Risk::StaleRead => reads_are_fresh(policy, members),
+            Risk::BackInTime => reads_are_monotonic(policy, members),
+            Risk::LostUpdate => {
+                (keeps_siblings(policy) && !has_rare_rule(policy)).then_some(Self::Siblings)
+            }
+            Risk::LostWrite => None,
+        }
+    }
+}

@@ -1,0 +1,104 @@
+//! Plays one risk's plots until the checkers convict one, and then makes it as simple as it can be.
+
+use super::plot::{Plot, Simplification};
+use super::roles::Roles;
+use super::{Answer, Assessment, Risk, STEPS_MAX, Safeguard, plots};
+use crate::check::durability::lost_writes;
+use crate::check::findings::{Finding, check_read};
+use crate::check::judge::initial;
+use crate::check::lost_updates::recent_lost_updates;
+use crate::check::staleness::missed_by;
+use crate::dynamo::message::Outcome;
+use crate::sim::history::History;
+use crate::sim::ledger::Ledger;
+
+/// Setting a run up costs about as much as this many steps of the simulator for each node.
+const STEPS_PER_NODE: usize = 8;
+
+#[derive(Debug)]
+pub(super) struct Search {
+    risk: Risk,
+    safeguard: Option<Safeguard>,
+    /// The next one is last.
+    plots: Vec<Plot>,
+    convicted: Option<Plot>,
+    simplifications: Vec<Simplification>,
+    /// The last plot that came to nothing.
+    acquitted: Option<Plot>,
+}
+
+impl Search {
+    /// If there's a reason for a No, only the likeliest plot is played.
+    pub fn new(risk: Risk, roles: &Roles) -> Self {
+        let safeguard = Safeguard::against(risk, roles);
+        let mut plots = plots::of(risk, roles);
+        if safeguard.is_some() {
+            plots = plots.into_iter().take(1).map(Plot::as_attempt).collect();
+        }
+        plots.reverse();
+        let (convicted, simplifications, acquitted) = Default::default();
+        Self { risk, safeguard, plots, convicted, simplifications, acquitted }
+    }
+
+    /// Plays one run, and returns its cost in steps of the simulator. Returns `None` if none is left.
+    pub fn play_next(&mut self, roles: &Roles) -> Option<u64> {
+        let mut plot = match &self.convicted {
+            Some(known) => std::iter::from_fn(|| self.simplifications.pop())
+                .find_map(|change| known.simplified(change))?,
+            None => self.plots.pop()?,
+        };
+        let story = match self.risk {
+            // A copy that is on its way may still save the put.
+            Risk::LostWrite => plot.story(roles),
+            _ => plot.story(roles).until_last_reply(),
+        };
+        let (run, _) = story.play(STEPS_MAX);
+        let ledger = Ledger::of(run.whole_trace());
+        if !run.is_full() && is_convicted(self.risk, &run, &ledger) {
+            if self.convicted.is_none() {
+                self.simplifications = plot.simplifications();
+            }
+            self.convicted = Some(plot);
+        } else if self.convicted.is_none() {
+            match plot.stop_leaks(&run, &ledger) {
+                true => self.plots.push(plot),
+                false => self.acquitted = Some(plot),
+            }
+        }
+        Some(run.edge().0 + (STEPS_PER_NODE * roles.walk.len()) as u64)
+    }
+
+    pub fn assessment(&self, roles: &Roles) -> Assessment {
+        let (answer, plot) = match (&self.convicted, self.safeguard) {
+            (Some(plot), _) => (Answer::Yes(plot.fault, plot.cause), Some(plot)),
+            (None, Some(safeguard)) => (Answer::No(safeguard), self.acquitted.as_ref()),
+            (None, None) => (Answer::Unknown, None),
+        };
+        let count = self.convicted.as_ref().and_then(|it| it.count);
+        Assessment { risk: self.risk, answer, count, story: plot.map(|it| it.story(roles)) }
+    }
+}
+
+/// Returns true if the risk has come true for the run's last request or its key.
+fn is_convicted(risk: Risk, run: &History, ledger: &Ledger) -> bool {
+    let (world, Some(last)) = (run.edge_world(), ledger.iter().next_back()) else { return false };
+    let key = world.names().key(last.key);
+    let first = initial(run.commands(), key);
+    let has_succeeded = last.outcome == Some(Outcome::Ok);
+    match risk {
+        Risk::PutFails | Risk::GetFails => last.outcome.is_some() && !has_succeeded,
+        Risk::StaleRead => has_succeeded && missed_by(ledger, last.op, first.as_ref()).is_some(),
+        Risk::BackInTime => {
+            let policy = &world.cluster().policy;
+            let finding = || check_read(ledger, (key, policy), last, first.as_ref());
+            has_succeeded && matches!(finding(), Some(Finding::BackwardRead { .. }))
+        }
+        Risk::LostUpdate => {
+            let mut lost = recent_lost_updates(ledger, last.key, 0..world.trace_length());
+            lost.any(|it| ledger.get(it.put).is_some_and(|put| put.is_acknowledged()))
+        }
+        Risk::LostWrite => {
+            !lost_writes(ledger, world, world.now(), world.names().key_or_unused(key)).is_empty()
+        }
+    }
+}

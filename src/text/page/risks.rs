@@ -1,0 +1,163 @@
+//! The words of "What can go wrong?", for the page, the program and the guide.
+
+use crate::check::risks::{Answer, Assessment, Cause, Fault, Margins, Outages, Risk, Safeguard};
+use crate::dynamo::policy::Policy;
+
+pub(crate) const TITLE: &str = "What can go wrong?";
+pub(crate) const ASSUMPTIONS: &str =
+    "“No” assumes fixed members and settings, no lost disk, and no deletes or expiry.";
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod labels {
+    pub(crate) const SHOW: &str = "Show me";
+    pub(crate) const SHOW_AGAIN: &str = "Replay";
+    pub(crate) const EXAMPLE_TIP: &str = "Plays an example. Undo returns to your run";
+    pub(crate) const ATTEMPT_TIP: &str = "Plays an attempt that fails. Undo returns to your run";
+    pub(crate) const PENDING: &str = "Trying…";
+    pub(crate) const HOW_OFTEN: &str = "How often?";
+}
+
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) mod program {
+    pub(crate) const ABOUT: &str =
+        "Say what can go wrong with a run's final settings, such as a stale read or a lost write";
+    pub(crate) const JSON: &str = "Print the answers as one JSON object, each with its scenario";
+}
+
+pub(crate) const fn question(risk: Risk) -> &'static str {
+    match risk {
+        Risk::PutFails => "Can a put fail?",
+        Risk::GetFails => "Can a get fail?",
+        Risk::StaleRead => "Can a get miss a saved put?",
+        Risk::BackInTime => "Can a get go back in time?",
+        Risk::LostUpdate => "Can one writer erase another?",
+        Risk::LostWrite => "Can a saved put vanish?",
+    }
+}
+
+fn counted(count: usize, noun: &str) -> String {
+    format!("{count} {noun}{}", if count == 1 { "" } else { "s" })
+}
+
+/// Names the fault too, unless it's only slow messages.
+pub(crate) fn answer(assessment: &Assessment, members: usize) -> String {
+    let fault = match assessment.answer {
+        Answer::Yes(fault, _) => fault,
+        Answer::No(_) => return "No".to_owned(),
+        Answer::Unknown => return "Unknown".to_owned(),
+    };
+    match (fault, assessment.count) {
+        (Fault::Mild, _) => "Yes".to_owned(),
+        (Fault::PutUnderWay, _) => "Yes, while a put is under way".to_owned(),
+        (Fault::NodesDown, Some(0)) => "Yes, with all nodes up".to_owned(),
+        (Fault::NodesDown, Some(count)) => {
+            format!("Yes, with {count} of {} down", counted(members, "node"))
+        }
+        (Fault::NodesDown, None) => "Yes, with nodes down".to_owned(),
+        (Fault::Failover, _) => "Yes, after a failover".to_owned(),
+        (Fault::WrongClock, _) => "Yes, with a wrong clock".to_owned(),
+        (Fault::LostDisks, Some(count)) => format!("Yes, with {} lost", counted(count, "disk")),
+        (Fault::LostDisks, None) => "Yes, with disks lost".to_owned(),
+    }
+}
+
+pub(crate) fn reason(assessment: &Assessment, policy: &Policy) -> String {
+    match assessment.answer {
+        Answer::Yes(_, why) => cause(assessment.risk, why, policy),
+        Answer::No(why) => safeguard(why, policy),
+        Answer::Unknown => "No example found.".to_owned(),
+    }
+}
+
+fn cause(risk: Risk, cause: Cause, policy: &Policy) -> String {
+    let quorum = policy.quorum;
+    let (letter, needed, primaries) = match risk {
+        Risk::GetFails => ("R", quorum.reads(), quorum.pr),
+        _ => ("W", quorum.writes(), quorum.pw),
+    };
+    let primaries =
+        primaries.map(|it| it.of(quorum.n)).filter(|it| *it > needed || policy.uses_stand_ins());
+    let sentence = match cause {
+        Cause::TooFewReplicas if quorum.counts_by_center() => {
+            "A data center has too few replicas left."
+        }
+        Cause::TooFewReplicas => {
+            let needed = counted(primaries.unwrap_or(needed).into(), "replica");
+            return format!("It needs {needed} of the key's {}.", quorum.n);
+        }
+        Cause::TooFewNodes if quorum.stored() == 0 && risk == Risk::PutFails => {
+            "Any node can keep a hint."
+        }
+        Cause::TooFewNodes => return format!("Until then, stand-ins make up {letter}."),
+        Cause::OutOfReach => "These settings ask for more than the nodes can give.",
+        Cause::NoLeader => "It needs the leader, and failover is manual.",
+        Cause::NoMajority => "A leader needs a majority of the replicas.",
+        Cause::Gap if quorum.stored() == 0 => "A hint is enough, and gets can't see hints.",
+        Cause::Gap => "The two quorums needn't share a replica.",
+        Cause::StandIns if policy.hints_count => "Stand-ins count, so quorums can miss.",
+        Cause::StandIns => "Stand-ins count toward R.",
+        Cause::OtherCenter => "Copies take time to cross data centers.",
+        Cause::FollowerBehind => "It can ask a follower that is behind.",
+        Cause::LeaderBehind => "The new leader may lack the put.",
+        Cause::OtherReplicas => "The next get can ask nodes that lack it.",
+        Cause::OlderPutWins => "An earlier put has the higher timestamp.",
+        Cause::HigherTimestamp => "Only the higher timestamp stays.",
+        Cause::HigherCounter => "One node's higher counter replaces its lower one.",
+        Cause::LaterArrival => "A put replaces whatever is stored.",
+        Cause::FewCopies if quorum.stored() == 0 => "A single hint is enough to save it.",
+        Cause::FewCopies => "It's saved before it has more copies.",
+        Cause::NodeCountsTwice => "One node can stand in for several replicas.",
+        Cause::ReplicaCountsTwice => "A slow replica and its stand-in can both count.",
+        Cause::SemiSyncTimeout => "After a time-out, the leader saves it alone.",
+    };
+    // Saying it the other way around would be wrong if all the replicas are needed.
+    if cause == Cause::FewCopies && quorum.stored() >= quorum.n {
+        return "Those are all of its copies.".to_owned();
+    }
+    sentence.to_owned()
+}
+
+pub(crate) fn safeguard(safeguard: Safeguard, policy: &Policy) -> String {
+    let quorum = policy.quorum;
+    let (n, r, w) = (quorum.n, quorum.reads(), quorum.writes());
+    let sentence = match safeguard {
+        Safeguard::Overlap if quorum.counts_by_center() || r + w <= n => {
+            "The two quorums always share a replica."
+        }
+        Safeguard::Overlap if w == n => "A saved put is on every replica.",
+        Safeguard::Overlap if r == n => "A get hears from every replica.",
+        Safeguard::Overlap if r == w => {
+            return format!("Any two sets of {r} out of {n} share a replica.");
+        }
+        Safeguard::Overlap => return format!("Any {w} and any {r} of {n} share a replica."),
+        Safeguard::FewStandIns => "Even with stand-ins, the quorums share a replica.",
+        Safeguard::Leader => "The leader answers, and has every saved put.",
+        Safeguard::EveryReplica => "Every get hears from every replica.",
+        Safeguard::RepairsFirst => "A get repairs its quorum before it answers.",
+        Safeguard::Siblings => "Both stay, as siblings.",
+        Safeguard::NoPutSucceeds => "No put is ever saved.",
+        Safeguard::NoGetSucceeds => "No get ever succeeds.",
+    };
+    sentence.to_owned()
+}
+
+/// Says how many racks and data centers can fail, if there are several.
+pub(crate) fn places(margins: Margins) -> Vec<String> {
+    let line = |(requests, outages): (&str, Outages)| {
+        let racks = counted(outages.racks.filter(|_| !outages.lacks_nodes)?, "rack");
+        let centers = outages.data_centers.map(|it| format!(" or {}", counted(it, "data center")));
+        Some(format!("{requests} still work with {racks}{} down.", centers.unwrap_or_default()))
+    };
+    let mut lines =
+        Vec::from_iter(["Puts", "Gets"].into_iter().zip(margins.outages).filter_map(line));
+    if margins.outages[0].data_centers.is_some() {
+        lines.push(
+            "Before gossip notices, a put that must cross can hit a dead node and fail.".to_owned(),
+        );
+        lines.push("Clients of a dead data center aren't served by another.".to_owned());
+    }
+    lines
+}
+
+pub(crate) fn not_tried(problem: &str) -> String {
+    format!("Couldn't start a run with these members and settings: {problem}")
+}
