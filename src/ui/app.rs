@@ -204,6 +204,11 @@ impl Component for App {
             PageMsg::App(msg @ Msg::Client(..)) if self.presents => {
                 self.apply_for_client(msg, context)
             }
+            PageMsg::App(msg @ Msg::Risk(_)) => {
+                self.apply(msg, context);
+                // On a phone, the list may have pushed the stage out of sight.
+                browser::after_render(browser::scroll_to_top);
+            }
             PageMsg::App(msg) => self.apply(msg, context),
             PageMsg::Inspect(msg) => self.inspect(msg, context),
             PageMsg::LeavePanel => self.leave_panel(context),

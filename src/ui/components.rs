@@ -97,7 +97,7 @@ pub(crate) use partition::{HEAL_ALL, PartitionCard};
 pub(crate) use places::PlacesCard;
 pub(crate) use presenter::{RunItems, ScreenItems};
 pub(crate) use put_choice::PutDialog;
-pub(crate) use quorum::{OPEN_RISKS, QuorumBar, QuorumCard};
+pub(crate) use quorum::{Classics, OPEN_RISKS, QuorumBar, QuorumCard};
 pub(crate) use repair::RepairCard;
 pub(crate) use replay_on::{REPLAY_BUTTONS, ReplayOn};
 pub(crate) use replicas::ReplicasCard;

@@ -23,6 +23,7 @@ fn render(markdown: &str) -> io::Result<Article> {
         Ok(match path {
             "docs/guide.md" => markdown.to_owned(),
             "docs/guide/links.tsv" => "a\texample=x&at=1\tring\tR < N\n".to_owned(),
+            "docs/guide/risks.tsv" => "Can it?\tR = 1\tz=a&at=1\n".to_owned(),
             "docs/guide/a.svg" => svg.to_owned(),
             _ => read(path),
         })
@@ -46,6 +47,12 @@ fn every_link_leads_somewhere() {
             assert!(id.is_empty() || values(target, "id").contains(&id), "{name}: {link}");
         }
     }
+}
+
+#[test]
+fn each_answer_in_the_guides_tables_opens_its_run() {
+    let (html, runs) = (page("guide"), read("docs/guide/risks.tsv"));
+    assert_eq!(html.matches("</a></td>").count(), runs.lines().count());
 }
 
 #[test]
@@ -78,6 +85,7 @@ fn markdown_becomes_its_html() {
         (&format!("{FIGURE}\n\n*Look.*"), "<figcaption><p>Look.</p>"),
         (&format!("{FIGURE}\n\nGo on."), "</figure>\n<p>Go on.</p>"),
         ("|a|b|\n|-|-:|\n|c|d|", "<td>c</td><td class=\"is-right\">d</td>"),
+        ("|a|R = 1|\n|-|-|\n|Can it?|no|", "?</td><td><a href=\"./#z=a&amp;at=1\">no</a></td>"),
         (&format!("|a|b|\n|-|-|\n|{long}|d|"), "<td data-heading=\"b\">d</td>"),
     ];
     for (markdown, expected) in cases {

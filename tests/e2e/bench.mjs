@@ -8,6 +8,7 @@ import { join } from 'node:path';
 import { chromium } from '@playwright/test';
 import { launchOptions, pageAddress, VIEWPORTS } from './browser.mjs';
 import { measureChange, measureSequenceFrames } from './bench_sequence.mjs';
+import { measureRisks } from './bench_risks.mjs';
 import { measureEdits } from './bench_steps.mjs';
 import { judge } from './bench_verdict.mjs';
 import { unfold } from './helpers.mjs';
@@ -472,7 +473,9 @@ async function measureCompare(browser) {
   const measure = async (address) => {
     const page = await browser.newPage({ viewport: VIEWPORTS.desk });
     await page.goto(`${address}#workbench`);
-    await page.locator('#open-rules').click();
+    // An older build has the button in Setup.
+    await page.locator('#open-rules').waitFor();
+    await page.locator('#open-risks, #open-rules').first().click();
     const time = await page.getByTestId('compare-settings').first().evaluate(async (button) => {
       const frame = () => new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
       const begin = performance.now();
@@ -548,10 +551,10 @@ const browser = await chromium.launch(launchOptions());
 let failed = false;
 const frames = [ofEachBuild(measureFrames), ofEachBuild(measureKeys), ofEachBuild(measureTraffic, 1), ofEachBuild(measureLoad)];
 const sequence = [measureSequenceFrames, measureChange];
-const others = process.env.QUORUMSCOPE_ONLY_LOAD === 'true' ? [] : [measureSixNodes, ...frames, ofEachBuild(measureLongRun), ofEachBuild(measureWhy), measureCompare, measureScale, ...sequence, measureEdits];
+const others = process.env.QUORUMSCOPE_ONLY_LOAD === 'true' ? [] : [measureSixNodes, ...frames, ofEachBuild(measureLongRun), ofEachBuild(measureWhy), measureCompare, measureScale, ...sequence, measureEdits, measureRisks];
 const loads = process.env.QUORUMSCOPE_ONLY_PICTURES === 'true' ? [] : [measureVisits, measureLessonLink, measureSharedLink];
 const usual = process.env.QUORUMSCOPE_ONLY_SEQUENCE === 'true' ? sequence : [...loads, measurePictures, ...others];
-const chosen = process.env.QUORUMSCOPE_ONLY_STEPS === 'true' ? [measureSixNodes, measureEdits] : usual;
+const chosen = process.env.QUORUMSCOPE_ONLY_STEPS === 'true' ? [measureSixNodes, measureEdits, measureRisks] : usual;
 for (const measure of chosen) {
   try {
     for (const { text, fails } of judge(await measure(browser), ADDRESSES.length > 1)) {

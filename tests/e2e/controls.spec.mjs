@@ -16,23 +16,23 @@ async function inSight(page, ...names) {
   for (const name of names) await expect(page.getByTestId(name)).toBeInViewport({ ratio: 0.99 });
 }
 
-test('the bar sets the quorum, says what it guarantees, and moves nothing', async ({ page }) => {
+test('the bar sets the quorum, shows its arithmetic, and moves nothing', async ({ page }) => {
   await open(page, { calm, viewport: 'projector' });
-  const guarantee = page.getByTestId('guarantee');
+  const arithmetic = page.getByTestId('arithmetic');
   const before = await stageBox(page);
-  await says(guarantee, 'system: the guarantee of a sloppy quorum');
+  await says(arithmetic, 'system: the arithmetic of a sloppy quorum');
   await page.getByTestId('sloppy').click();
   for (const [classic, r, w, verdict] of [[1, 1, 1, 'gap'], [2, 1, 3, 'overlap'], [0, 2, 2, 'overlap']]) {
     await press(page, `classic-${classic}`);
     await quorumIs(page, 3, r, w);
-    await expect(guarantee).toHaveAttribute('data-verdict', verdict);
-    await says(guarantee, `system: the guarantee of a strict ${verdict}`);
+    await expect(arithmetic).toHaveAttribute('data-verdict', verdict);
+    await says(arithmetic, `system: the arithmetic of a strict ${verdict}`);
     expect(await stageBox(page)).toEqual(before);
   }
   await press(page, 'shop-switch');
   for (const view of await page.locator('.view-switch [aria-pressed]').all()) {
     await press(page, await view.getAttribute('data-testid'));
-    await inSight(page, ...STEPPERS, 'sloppy', 'guarantee');
+    await inSight(page, ...STEPPERS, 'sloppy', 'arithmetic', 'open-risks');
   }
   await page.getByTestId('stepper-W').getByRole('button').last().click();
   await quorumIs(page, 3, 2, 3);
@@ -99,12 +99,12 @@ test('the bar offers what each system has, once', async ({ page }) => {
     await chooseSystem(page, preset);
     await inSight(page, ...controls);
     await expect(bar.getByTestId(/^(stepper|fixed|count|sloppy)/)).toHaveCount(controls.length);
-    await expect(page.getByTestId('guarantee')).toHaveAttribute('data-verdict', verdict);
+    await expect(page.getByTestId('arithmetic')).toHaveAttribute('data-verdict', verdict);
     expect(await bar.boundingBox()).toEqual(before);
   }
   await page.getByTestId('count-W').selectOption({ label: 'ANY' });
   await page.getByTestId('count-R').selectOption({ label: 'ALL' });
-  await says(page.getByTestId('guarantee'), 'system: the guarantee of ANY and ALL');
+  await expect(page.getByTestId('arithmetic'), 'a hint meets no get').toBeEmpty();
   await press(page, 'classic-1');
   await quorumIs(page, 3, 'ONE', 'ONE');
 });
@@ -184,7 +184,7 @@ test.describe('on a phone', () => {
       await page.getByTestId('merge-0').tap();
       await finish(page);
       await page.getByTestId('quorum-more').tap();
-      await inSight(page, 'sloppy', 'guarantee');
+      await inSight(page, 'sloppy', 'arithmetic', 'open-risks');
       await page.keyboard.press('Escape');
       await page.getByTestId('open-client-0').tap();
       await inSight(page, 'coordinator-0');

@@ -29,7 +29,7 @@ test('the bars and menus name their controls', async ({ page }) => {
 test('clients, nodes and messages name their controls', async ({ page }) => {
   await open(page);
   await siblings(page);
-  for (const card of ['controls-0', 'client-0', 'quorum', 'replicas']) await offers(page, card, await reveal(page, card));
+  for (const card of ['controls-0', 'client-0', 'risks', 'replicas']) await offers(page, card, await reveal(page, card));
   await press(page, 'put-0');
   await offers(page, 'put-choice');
   await press(page, 'choose-put-keep-mine');

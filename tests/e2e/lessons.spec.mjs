@@ -6,6 +6,7 @@ import { isPlaying } from './checks.mjs';
 import { sample, THOROUGH } from './effort.mjs';
 import { expect, test } from './fixtures.mjs';
 import { axe, open, targets } from './helpers.mjs';
+import { reveal } from './places.mjs';
 
 const LESSONS = readdirSync(new URL('../../lessons', import.meta.url)).flatMap((file) => file.match(/^(.*)\.json$/)?.[1] ?? []);
 /** Enough presses to finish any lesson. */
@@ -128,9 +129,9 @@ const PARTS = [
   ['desk', 'open-network'],
   ['desk', 'node-2'],
   ['phone', 'open-client-0'],
-  ['phone', 'panel-rules'],
-  ['phone', 'panel-cards'],
-  ['phone', 'panel-network'],
+  ['phone', 'open-rules'],
+  ['phone', 'open-risks'],
+  ['phone', 'open-network'],
 ];
 
 /** Needs a panel both for a step and for its puzzle, so it's tried after every tested part. The others take turns in a thorough run. */
@@ -149,7 +150,7 @@ for (const [turn, [viewport, opens]] of sample([...PARTS.entries()], 5)) {
     test.setTimeout(test.info().timeout * lessons.length);
     await open(page, { viewport });
     for (const lesson of lessons) {
-      await page.getByTestId(opens).click();
+      await (await reveal(page, opens)).click();
       await page.evaluate((name) => window.location.assign(`#lesson=${name}`), lesson);
       await expect(card(page)).toBeVisible();
       for (let press = 0, here = await part(page); press < PRESSES_MAX && here !== 'ends'; press += 1, here = await part(page)) {

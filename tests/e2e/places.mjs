@@ -2,7 +2,8 @@
 
 const SETUP = /^(setup(-[\w-]+)?|choose-versioning|switch-(read_repair|hinted_handoff|anti_entropy)|rare-rules|replay-on)$/;
 const SETUP_NAMES = /^(node-names|client-names|form-add-client|build-cluster|tokens|seed|places-(?!card)[\w-]+|open-own-(ring|clocks))$/;
-const SETUP_RULES = /^(choose-\w+|knob-\w+|switch-on-\w+|count.*|reset-knobs|quorum|tolerance|verdict|see-limit|systems-link|compare-settings)$/;
+const SETUP_RULES = /^(choose-\w+|knob-\w+|switch-on-\w+|count.*|reset-knobs|systems-link)$/;
+const RISKS = /^(risks?(-[a-z-]+)?|show-(put-fails|get-fails|stale-read|back-in-time|lost-update|lost-write)|compare-settings)$/;
 const STEPS = /^(steps(-lock)?|step|finding|start-over|remove-later|open-(rules|network|own-history)|waiting|places-card)$/;
 const OFFERS = /^(side-by-side|only-from-now|from-the-start)$/;
 /** The forms of "Add a step", and the controls in each. */
@@ -14,7 +15,7 @@ const FORMS = Object.entries({
   'action-clock': /^clock-owner$/,
 });
 const CHOICE = /^(action-[a-z-]+)-\d+$/;
-const MORE = /^(help|open|replay|present|save-file|split|present-\w+|menu-(actions|setup|start-over)|scenes)$/;
+const MORE = /^(help|open|replay|present|save-file|split|present-\w+|menu-(actions|setup|risks|start-over)|scenes)$/;
 const IN_BAR = /^(?:put|get|merge|pick|value|controls|open-client)-(\d+)$/;
 const CLIENT = /^(?:delete|add-item|key|coordinator|context|blind|siblings|client|conditional|key-type|clock(?:-faster|-slower)?-client)-(\d+)$/;
 const SHEET = /^(unfold-(log|timeline)|step-forward|to-end)$/;
@@ -58,6 +59,8 @@ const toPanel = (panel, button, item, tab) => async (page, press) => {
 const toSetup = toPanel('setup', 'open-rules', 'menu-setup', 'panel-rules');
 const toActions = toPanel('actions', 'open-network', 'menu-actions', 'panel-network');
 
+const toRisks = async (page, press) => press(await reveal(page, 'open-risks', press));
+
 /** Returns the way into a fold of Setup or a form of "Add a step". */
 const expand = (id) => async (page, press) => {
   const closed = page.locator(`details:not([open]) > [data-testid="${id}"], [data-testid="${id}"][aria-expanded=false]`);
@@ -92,6 +95,7 @@ function openers(name) {
   if (name.startsWith('replay-on-')) return [toSetup, 'replay-on'];
   if (SETUP_NAMES.test(name)) return [toSetup, expand('setup-names')];
   if (SETUP_RULES.test(name)) return [toSetup, expand('rare-rules')];
+  if (RISKS.test(name)) return [toRisks];
   if (STEPS.test(name) || OFFERS.test(name)) return [toSteps];
   if (/^request(-outcome|-path)?$/.test(name)) return [toRequest];
   if (/^(replicas|agreement)$/.test(name)) return [toKey];
@@ -99,7 +103,8 @@ function openers(name) {
   if (SHEET.test(name)) return ['sheet-more'];
   if (TIMELINE.test(name)) return ['sheet-more', 'unfold-timeline', 'more'];
   if (/^(view-(?!menu)\w+|shop-switch)$/.test(name)) return ['view-menu'];
-  if (/^(sloppy|classic-)/.test(name)) return ['quorum-more'];
+  if (name.startsWith('classic-')) return ['quorum-more', toRisks];
+  if (/^(sloppy|open-risks|arithmetic)/.test(name)) return ['quorum-more'];
   return MORE.test(name) ? ['more'] : [];
 }
 

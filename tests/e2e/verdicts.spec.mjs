@@ -1,13 +1,15 @@
-// Goes from the quorum card to an example, its verdict and its explanation.
+// Goes from a risk to its example, its verdict and its explanation.
 
 import { expect, test } from './fixtures.mjs';
 import { axe, open } from './helpers.mjs';
 import { press } from './runs.mjs';
 
-test('the quorum card opens a stale read that can be explained', async ({ page }) => {
+test('a risk's example is a stale read that can be explained', async ({ page }) => {
   await open(page, { calm: true });
   await expect(page.getByTestId('finding')).toHaveCount(0);
-  await press(page, 'see-limit');
+  await press(page, 'show-stale-read');
+  await press(page, 'to-end');
+  await page.getByTestId('close-panel').click();
   await expect(page.getByTestId('finding')).toHaveAttribute('data-kind', 'stale-read');
   await page.getByTestId('finding').click();
   await page.getByTestId('step-why').click();

@@ -53,17 +53,8 @@ test('a healthy run shows no orange or red', async ({ page }) => {
   await finish(page);
   await expect(alarms).toHaveCount(0);
   await (await reveal(page, 'stepper-W')).getByRole('button').first().click();
-  await expect(await reveal(page, 'verdict')).toBeVisible();
+  await expect(await reveal(page, 'arithmetic')).toHaveAttribute('data-verdict', 'gap');
   await expect(alarms).toHaveCount(0);
-});
-
-test('the tolerated failures follow W and the sloppy switch', async ({ page }) => {
-  await open(page, { calm });
-  const numbers = (await reveal(page, 'tolerance')).locator('b');
-  await expect(numbers).toHaveText(['4', '4', '1']);
-  await page.getByTestId('stepper-W').getByRole('button').last().click();
-  await press(page, 'sloppy');
-  await expect(numbers).toHaveText(['0', '1', '2']);
 });
 
 test('one notice shows at a time', async ({ page }) => {

@@ -16,8 +16,9 @@ use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use strum::VariantArray;
 
-/// The presenter view's stage at 1280 x 720 beside the panel, in tenths of a pixel.
-const PRESENTED: Size = Size { width: 8_730, height: 5_770 };
+/// The presenter view's stage at 1280 x 720, alone and beside the panel, in tenths of a pixel.
+const PRESENTED: [Size; 2] =
+    [Size { width: 12_800, height: 5_770 }, Size { width: 8_730, height: 5_770 }];
 
 fn page(link: &str) -> Model {
     let mut model = Model::new();
@@ -163,7 +164,6 @@ fn each_example_replays_from_its_link_and_shows_what_it_claims() {
     for cluster in effort::thinned(clusters(), 3) {
         let mut model = page(&file(&cluster, &json!([])));
         update(&mut model, ViewMsg::Enlarge(true));
-        update(&mut model, ViewMsg::ResizeStage(PRESENTED));
         for (risk, answer) in Risk::VARIANTS.iter().copied().zip(answers(&mut model)) {
             show(&mut model, risk);
             let case = format!("{risk:?} of {cluster}");
@@ -175,8 +175,11 @@ fn each_example_replays_from_its_link_and_shows_what_it_claims() {
                 "{case}"
             );
             assert!(model.step_list().rows.len() <= 10 && model.lock().is_none(), "{case}");
-            let sequence = model.scene().stage.sequence.clone().expect("the Sequence view");
-            assert_eq!((sequence.offset_max, sequence.hidden), (0, [0, 0]), "{case}");
+            let [alone, beside] = PRESENTED.map(|size| {
+                update(&mut model, ViewMsg::ResizeStage(size));
+                model.scene().stage.sequence.clone().expect("the Sequence view")
+            });
+            assert_eq!((alone.offset_max, beside.hidden), (0, [0, 0]), "{case}");
             assert_eq!(model.history.world().names().nodes[0].as_ref(), "Oslo");
         }
     }
@@ -319,4 +322,16 @@ fn every_scene_and_saved_scenario_gets_its_answers() {
             assert!(crate::scenario::parse(&example).is_ok(), "{example}");
         }
     }
+}
+
+#[test]
+fn a_headline_names_the_stand_in_that_counted() {
+    let headline =
+        |model: &Model| model.scene().headline.as_ref().expect("a headline").text.to_string();
+    let mut model = page(&file(&clusters()[0], &json!([])));
+    show(&mut model, Risk::StaleRead);
+    let ledger = crate::sim::ledger::Ledger::of(model.history.trace());
+    let put = ledger.iter().next().expect("a put");
+    let stand_in = put.told_by.iter().find(|it| it.is_stand_in()).expect("a stand-in");
+    assert!(headline(&model).contains(&**model.history.world().names().node(stand_in.holder)));
 }

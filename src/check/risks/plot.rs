@@ -3,7 +3,7 @@
 
 use super::roles::Roles;
 use super::{Cause, Fault};
-use crate::dynamo::ids::{Endpoint, NodeId};
+use crate::dynamo::ids::{Endpoint, NodeId, by_number};
 use crate::dynamo::message::{Envelope, Message, MessageKind};
 use crate::sim::command::Command;
 use crate::sim::faults::{LinkEffect, LinkRule};
@@ -79,7 +79,7 @@ impl Plot {
     }
 
     pub fn then_kill(self, nodes: &[NodeId]) -> Self {
-        if nodes.is_empty() { self } else { self.then(Command::Kill(nodes.to_vec())) }
+        if nodes.is_empty() { self } else { self.then(Command::Kill(by_number(nodes.to_vec()))) }
     }
 
     /// Keeps the first put among these nodes, until the requests so far have ended.
@@ -104,6 +104,24 @@ impl Plot {
         let first = steps.iter().position(|it| it.0.request().is_some()).unwrap_or(0);
         steps.splice(first..first, self.slow_links.iter().map(slow));
         Story::compose(roles.preset, &roles.setup, &roles.first, steps)
+    }
+
+    /// Returns false if the run tells another story than the plot's. Its put may have ended early, or a slow message
+    /// may have arrived in the middle of the last request, where it seems to matter.
+    pub fn is_faithful(&self, run: &History, ledger: &Ledger) -> bool {
+        let (Some(first), Some(last)) = (ledger.iter().next(), ledger.iter().next_back()) else {
+            return false;
+        };
+        let has_ended = first.completed_event.is_some_and(|end| end < last.invoked_event);
+        let is_slow = |Envelope { from, to, message }: &Envelope| {
+            let fits = |it: &SlowLink| it.kind.is_none_or(|kind| kind == message.kind());
+            self.slow_links.iter().any(|it| it.ends == [*from, *to] && fits(it))
+        };
+        let mut events = run.trace().iter();
+        !(self.fault == Fault::PutUnderWay && has_ended)
+            && !events.any(
+                |it| matches!(&it.kind, TraceKind::Delivered(flight) if is_slow(&flight.envelope)),
+            )
     }
 
     /// Slows the links on which a run gave the put away. Returns false if there are no new ones.

@@ -11,6 +11,7 @@ use crate::check::staleness::missed_by;
 use crate::dynamo::message::Outcome;
 use crate::sim::history::History;
 use crate::sim::ledger::Ledger;
+use crate::sim::story::Story;
 
 /// Setting a run up costs about as much as this many steps of the simulator for each node.
 const STEPS_PER_NODE: usize = 8;
@@ -47,14 +48,12 @@ impl Search {
                 .find_map(|change| known.simplified(change))?,
             None => self.plots.pop()?,
         };
-        let story = match self.risk {
-            // A copy that is on its way may still save the put.
-            Risk::LostWrite => plot.story(roles),
-            _ => plot.story(roles).until_last_reply(),
-        };
-        let (run, _) = story.play(STEPS_MAX);
+        let (run, _) = self.story(&plot, roles).play(STEPS_MAX);
         let ledger = Ledger::of(run.whole_trace());
-        if !run.is_full() && is_convicted(self.risk, &run, &ledger) {
+        if !run.is_full()
+            && (self.safeguard.is_some() || plot.is_faithful(&run, &ledger))
+            && is_convicted(self.risk, &run, &ledger)
+        {
             if self.convicted.is_none() {
                 self.simplifications = plot.simplifications();
             }
@@ -68,6 +67,15 @@ impl Search {
         Some(run.edge().0 + (STEPS_PER_NODE * roles.walk.len()) as u64)
     }
 
+    /// Ends a plot at its point, because the repairs after it would crowd the picture.
+    fn story(&self, plot: &Plot, roles: &Roles) -> Story {
+        match self.risk {
+            // A copy that is on its way may still save the put.
+            Risk::LostWrite => plot.story(roles),
+            _ => plot.story(roles).until_last_reply(),
+        }
+    }
+
     pub fn assessment(&self, roles: &Roles) -> Assessment {
         let (answer, plot) = match (&self.convicted, self.safeguard) {
             (Some(plot), _) => (Answer::Yes(plot.fault, plot.cause), Some(plot)),
@@ -75,7 +83,7 @@ impl Search {
             (None, None) => (Answer::Unknown, None),
         };
         let count = self.convicted.as_ref().and_then(|it| it.count);
-        Assessment { risk: self.risk, answer, count, story: plot.map(|it| it.story(roles)) }
+        Assessment { risk: self.risk, answer, count, story: plot.map(|it| self.story(it, roles)) }
     }
 }
 

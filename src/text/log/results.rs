@@ -91,6 +91,11 @@ pub(crate) fn stale_result(client: &str, key: &str, values: &[&Value]) -> String
     format!("Stale read of {key}: {client} gets {result}.")
 }
 
+pub(crate) fn stand_ins_counted<T: AsRef<str>>(nodes: &[T]) -> String {
+    let noun = if nodes.len() == 1 { "stand-in" } else { "stand-ins" };
+    format!("R + W > N, but the {noun} {} counted, so the quorums share no replica.", list(nodes))
+}
+
 fn time_before(before: SimDuration) -> String {
     if before == SimDuration::ZERO { "just".to_owned() } else { length(before) }
 }

@@ -81,19 +81,22 @@ fn cause(risk: Risk, cause: Cause, policy: &Policy) -> String {
             "A data center has too few replicas left."
         }
         Cause::TooFewReplicas => {
-            let needed = counted(primaries.unwrap_or(needed).into(), "replica");
-            return format!("It needs {needed} of the key's {}.", quorum.n);
+            let needed = primaries.unwrap_or(needed);
+            return format!(
+                "It needs {needed} of the key's {}.",
+                counted(quorum.n.into(), "replica")
+            );
         }
         Cause::TooFewNodes if quorum.stored() == 0 && risk == Risk::PutFails => {
             "Any node can keep a hint."
         }
-        Cause::TooFewNodes => return format!("Until then, stand-ins make up {letter}."),
+        Cause::TooFewNodes => return format!("With fewer down, stand-ins fill {letter}."),
         Cause::OutOfReach => "These settings ask for more than the nodes can give.",
         Cause::NoLeader => "It needs the leader, and failover is manual.",
         Cause::NoMajority => "A leader needs a majority of the replicas.",
         Cause::Gap if quorum.stored() == 0 => "A hint is enough, and gets can't see hints.",
         Cause::Gap => "The two quorums needn't share a replica.",
-        Cause::StandIns if policy.hints_count => "Stand-ins count, so quorums can miss.",
+        Cause::StandIns if policy.hints_count => "Stand-ins count toward R and W.",
         Cause::StandIns => "Stand-ins count toward R.",
         Cause::OtherCenter => "Copies take time to cross data centers.",
         Cause::FollowerBehind => "It can ask a follower that is behind.",
@@ -104,15 +107,15 @@ fn cause(risk: Risk, cause: Cause, policy: &Policy) -> String {
         Cause::HigherCounter => "One node's higher counter replaces its lower one.",
         Cause::LaterArrival => "A put replaces whatever is stored.",
         Cause::FewCopies if quorum.stored() == 0 => "A single hint is enough to save it.",
-        Cause::FewCopies => "It's saved before it has more copies.",
+        Cause::FewCopies => {
+            let copies =
+                if needed == 1 { "one copy is".to_owned() } else { format!("{needed} copies are") };
+            return format!("A put counts as saved once {copies} stored.");
+        }
         Cause::NodeCountsTwice => "One node can stand in for several replicas.",
         Cause::ReplicaCountsTwice => "A slow replica and its stand-in can both count.",
         Cause::SemiSyncTimeout => "After a time-out, the leader saves it alone.",
     };
-    // Saying it the other way around would be wrong if all the replicas are needed.
-    if cause == Cause::FewCopies && quorum.stored() >= quorum.n {
-        return "Those are all of its copies.".to_owned();
-    }
     sentence.to_owned()
 }
 

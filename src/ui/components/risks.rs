@@ -18,10 +18,12 @@ pub(crate) struct RisksProps {
     pub panel: Rc<RiskPanel>,
     /// The risk whose example is on the stage.
     pub shown: Option<Risk>,
+    /// Goes below the answers.
+    pub children: Html,
 }
 
 #[component]
-pub(crate) fn Risks(RisksProps { panel, shown }: &RisksProps) -> Html {
+pub(crate) fn Risks(RisksProps { panel, shown, children }: &RisksProps) -> Html {
     let (link, on_compare) = (use_link(), use_compare());
     let listed = if panel.is_searching { Risk::VARIANTS.len() } else { panel.rows.len() };
     let rows = Risk::VARIANTS[..listed].iter().enumerate();
@@ -30,6 +32,7 @@ pub(crate) fn Risks(RisksProps { panel, shown }: &RisksProps) -> Html {
             <div class="panel-head"><h2 id={RISKS_TITLE} tabindex="-1">{ words::TITLE }</h2></div>
             <ul>{ for rows.map(|(at, risk)| row(*risk, panel.rows.get(at), *shown == Some(*risk), &link)) }</ul>
             <div class="risk-notes" data-testid="risk-notes">{ for panel.notes.iter().map(|note| html! { <p class="steps-note">{ note.clone() }</p> }) }</div>
+            { children.clone() }
             <div class="setup-foot">
                 <p class="steps-note">{ words::ASSUMPTIONS }</p>
                 <button class="plain-button" title={compare::labels::TIP} data-testid="compare-settings" onclick={on_compare}>{ labels::HOW_OFTEN }</button>

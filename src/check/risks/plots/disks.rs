@@ -3,7 +3,7 @@
 use crate::check::risks::plot::Plot;
 use crate::check::risks::roles::{Roles, put};
 use crate::check::risks::{Cause, Fault};
-use crate::dynamo::ids::NodeId;
+use crate::dynamo::ids::{NodeId, by_number};
 use crate::dynamo::policy::{Repeats, Topology};
 use crate::sim::command::Command;
 use crate::sim::faults::{LinkEffect, LinkRule};
@@ -22,7 +22,7 @@ fn put_via(via: NodeId, value: u8, roles: &Roles) -> Command {
 }
 
 fn wipe(plot: Plot, disks: &[NodeId], roles: &Roles) -> Plot {
-    let plot = plot.paced(Pace::WhenQuiet, Command::Wipe(disks.to_vec(), None));
+    let plot = plot.paced(Pace::WhenQuiet, Command::Wipe(by_number(disks.to_vec()), None));
     if disks.len() == roles.margins.disks { plot.counting(disks.len()) } else { plot }
 }
 

@@ -137,17 +137,18 @@ impl Reader {
         }
     }
 
-    /// Names the nodes without a lane. The others keep theirs from now on, even if the key moves away.
+    /// Names the nodes if any lacks a lane. The others keep theirs from now on, even if the key moves away.
     fn remark_on_others(&mut self, moment: Moment<'_>, nodes: &[NodeId], note: &str) {
-        let mut others = Vec::new();
+        let mut lacks_lane = false;
         for &node in nodes {
             match self.has_lane(moment, node.into()) {
                 true => self.enter(node.into()),
-                false => others.push(Rc::clone(self.world.names().node(node))),
+                false => lacks_lane = true,
             }
         }
-        if !others.is_empty() {
-            self.remark(remarks::of_nodes(&others, note));
+        if lacks_lane {
+            let names = nodes.iter().map(|node| Rc::clone(self.world.names().node(*node)));
+            self.remark(remarks::of_nodes(&Vec::from_iter(names), note));
         }
     }
 

@@ -5,11 +5,11 @@ use crate::scene::{Action, Knob, NodeState, Scene, StageView};
 use crate::text::page;
 use crate::ui::app::App;
 use crate::ui::components::{
-    Actions, BarForm, ChangeOffers, ClockForm, CompareButton, CompareCard, Delays, DiskRestore,
-    Exit, KeysCard, KnobList, LinkRules, LoadCard, MessageInspector, NetworkPresets, NodeInspector,
-    OwnClocks, OwnHistory, OwnRing, PartitionCard, PlacesCard, RepairCard, ReplayOn, ReplicasCard,
-    RequestCard, Risks, Setup, ShopCard, Side, Steps, WaitingList, WatchButton, WhyCard,
-    own_history_button,
+    Actions, BarForm, ChangeOffers, Classics, ClockForm, CompareButton, CompareCard, Delays,
+    DiskRestore, Exit, KeysCard, KnobList, LinkRules, LoadCard, MessageInspector, NetworkPresets,
+    NodeInspector, OwnClocks, OwnHistory, OwnRing, PartitionCard, PlacesCard, RepairCard, ReplayOn,
+    ReplicasCard, RequestCard, Risks, Setup, ShopCard, Side, Steps, WaitingList, WatchButton,
+    WhyCard, own_history_button,
 };
 use crate::ui::folds::Fold;
 use strum::{IntoStaticStr, VariantArray};
@@ -78,9 +78,11 @@ impl App {
             Column::Setup => self.setup(),
             Column::Actions => self.actions(scene),
             Column::Compare => html! { <CompareCard panel={self.model.compare_panel()} /> },
-            Column::Risks => {
-                html! { <Risks panel={self.model.risk_panel().cloned().unwrap_or_default()} shown={self.model.shown_risk()} /> }
-            }
+            Column::Risks => html! {
+                <Risks panel={self.model.risk_panel().cloned().unwrap_or_default()} shown={self.model.shown_risk()}>
+                    if self.bar_form() == BarForm::Desk { <Classics panel={scene.quorum.clone()} /> }
+                </Risks>
+            },
             Column::OwnRing => html! { <OwnRing card={self.model.own_ring()} /> },
             Column::OwnClocks => html! { <OwnClocks form={self.model.own_clocks().clone()} /> },
             Column::OwnHistory => self

@@ -34,7 +34,6 @@ pub(crate) struct QuorumBarProps {
 pub(crate) fn QuorumBar(props: &QuorumBarProps) -> Html {
     let link = use_link();
     let panel = &props.panel;
-    let has_classics = panel.n_by_center.is_empty();
     let is_in_row = props.form == BarForm::Desk;
     // A button that names the rules confirms the choice, so its menu needn't cover the stage.
     let after_switch =
@@ -51,28 +50,29 @@ pub(crate) fn QuorumBar(props: &QuorumBarProps) -> Html {
             <div class="quorum-row">
                 { copies_stepper(panel, &link) }
                 { for answers }
-                { menu_button(props) }
-                if is_in_row {
+                if !is_in_row {
+                    { menu_button(props) }
+                } else {
                     if panel.can_be_sloppy() {
                         { sloppy_switch(words::SLOPPY, panel.sloppy, props.idle_sloppy, &link) }
                     }
                     { risks(props) }
                 }
             </div>
-            <div id={MENU} popover="auto" class="menu menu-quorum" data-testid={MENU} onkeydown={|event| menu::on_key(&event)}>
-                <div>
-                    if has_classics {
-                        <h2 class="menu-title">{ words::CLASSICS }</h2>
-                        { classics(panel, &link) }
-                    }
-                    if !is_in_row {
+            if !is_in_row {
+                <div id={MENU} popover="auto" class="menu menu-quorum" data-testid={MENU} onkeydown={|event| menu::on_key(&event)}>
+                    <div>
+                        if panel.n_by_center.is_empty() {
+                            <h2 class="menu-title">{ words::CLASSICS }</h2>
+                            { classics(panel, Form::Menu, &link) }
+                        }
                         if panel.can_be_sloppy() {
                             <div onclick={after_switch}>{ sloppy_switch(labels::SLOPPY, panel.sloppy, props.idle_sloppy, &link) }</div>
                         }
                         { risks(props) }
-                    }
+                    </div>
                 </div>
-            </div>
+            }
         </div>
     }
 }
@@ -88,9 +88,8 @@ fn menu_button(props: &QuorumBarProps) -> Html {
         }
         BarForm::Desk | BarForm::Phone => None,
     };
-    let is_empty = props.form == BarForm::Desk && !panel.n_by_center.is_empty();
     html! {
-        <button class={classes!("button", if rules.is_some() { "opener named-rules" } else { "quorum-more" })} hidden={is_empty}
+        <button class={classes!("button", if rules.is_some() { "opener named-rules" } else { "quorum-more" })}
             popovertarget={MENU} aria-label={rules.is_none().then_some(words::MORE_SETTINGS)} title={words::MORE_SETTINGS}
             data-testid="quorum-more">{ rules.map_or_else(|| icon(Icon::More), Html::from) }</button>
     }
@@ -114,12 +113,34 @@ fn level(row: &CountRow, n: u8, link: &AppLink) -> Html {
     }
 }
 
-fn classics(panel: &QuorumPanel, link: &AppLink) -> Html {
+#[derive(Properties, PartialEq)]
+pub(crate) struct ClassicsProps {
+    pub panel: Rc<QuorumPanel>,
+}
+
+/// Offers the classic settings on a desk, whose bar has no menu.
+#[component]
+pub(crate) fn Classics(ClassicsProps { panel }: &ClassicsProps) -> Html {
+    let link = use_link();
+    html! {
+        if panel.n_by_center.is_empty() {
+            <div class="segments classics" role="group" aria-label={words::CLASSICS}>{ classics(panel, Form::Row, &link) }</div>
+        }
+    }
+}
+
+#[derive(Clone, Copy)]
+enum Form {
+    Menu,
+    Row,
+}
+
+fn classics(panel: &QuorumPanel, form: Form, link: &AppLink) -> Html {
     let n = panel.n;
     // `SetQuorum` keeps a named level of the same number, but ANY isn't W = 1.
     let any = panel.counts.iter().find(|row| row.count == QuorumCount::W && panel.stored == 0);
     let one = any.and_then(|row| row.choices.first().copied());
-    let item = |(place, (name, w, r)): (usize, (&'static str, u8, u8))| {
+    let item = |(at, (name, w, r)): (usize, (&'static str, u8, u8))| {
         let link = link.clone();
         let onclick = move |_| {
             if let (Some(one), 1) = (one, w) {
@@ -128,9 +149,15 @@ fn classics(panel: &QuorumPanel, link: &AppLink) -> Html {
             link.send(ClusterMsg::SetQuorum { n, r, w });
         };
         let is_chosen = (panel.w, panel.r) == (w, r) && any.is_none();
-        html! {
-            <button class="menu-item" aria-pressed={aria_bool(is_chosen)} popovertarget={MENU} popovertargetaction="hide"
-                data-testid={format!("classic-{place}")} {onclick}><b>{ words::setting(w, r) }</b>{ " " }{ name }</button>
+        let (id, is_chosen) = (format!("classic-{at}"), aria_bool(is_chosen));
+        match form {
+            Form::Menu => html! {
+                <button class="menu-item" aria-pressed={is_chosen} popovertarget={MENU} popovertargetaction="hide"
+                    data-testid={id} {onclick}><b>{ words::setting(w, r) }</b>{ " " }{ name }</button>
+            },
+            Form::Row => html! {
+                <button class="segment" aria-pressed={is_chosen} title={name} data-testid={id} {onclick}>{ words::setting(w, r) }</button>
+            },
         }
     };
     words::classics(panel.answers_most).into_iter().enumerate().map(item).collect()
