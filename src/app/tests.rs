@@ -39,11 +39,13 @@ mod what_ifs;
 mod wording;
 
 use super::change::ChangeMsg;
+use super::risks::ShowRisk;
 use super::story::{RowEdit, StoryMsg};
 use super::{
     BranchMsg, ClientMsg, ClusterDraft, ClusterMsg, FileMsg, MergeChoice, MessageMsg, Model, Msg,
     PutAnswer, Speed, TimeMsg, ViewMsg, WindowMove, update,
 };
+use crate::check::risks::Risk;
 use crate::dynamo::policy::PRESETS;
 use crate::effort;
 use crate::export::svg;
@@ -290,12 +292,22 @@ fn story_messages() -> impl Strategy<Value = Msg> {
     ]
 }
 
+fn risk_messages() -> impl Strategy<Value = Msg> {
+    prop::sample::select(<Risk as strum::VariantArray>::VARIANTS).prop_map(|it| ShowRisk(it).into())
+}
+
 /// Sends a message. A delay goes to a place that its menu offers, which a random number would rarely hit.
 fn send(model: &mut Model, mut msg: Msg) {
     if let Msg::Change(ChangeMsg::Delay { message, after }) = &mut msg
         && let Some(picked) = changes::pick(model, *message).filter(|it| !it.places.is_empty())
     {
         *after = picked.places[*after as usize % picked.places.len()].0;
+    }
+    if matches!(msg, Msg::Risk(_)) {
+        update(model, ViewMsg::OpenPanel(super::Panel::Risks));
+        while model.risk_panel().is_some_and(|it| it.is_searching) {
+            update(model, super::CompareMsg::Work);
+        }
     }
     update(model, msg);
 }
@@ -309,7 +321,7 @@ fn messages(changes: u32) -> impl Strategy<Value = Vec<Msg>> {
         3 => branch_messages().prop_map(Msg::Branch),
         1 => (0_u32..9).prop_map(|branch| Msg::Branch(BranchMsg::Delete(branch))),
         3 => view_messages().prop_map(Msg::View),
-        1 => Just(Msg::File(FileMsg::Share)),
+        1 => prop_oneof![Just(Msg::File(FileMsg::Share)), risk_messages()],
     ];
     prop::collection::vec(any, 1..60)
 }

@@ -20,7 +20,6 @@ impl Reader {
     /// `before` is the world in which the command arrived.
     pub(super) fn read_command(&mut self, moment: Moment<'_>, command: &Command, before: &World) {
         let is_shown = |key: Option<&Rc<str>>| key.is_none_or(|it| *it == moment.selection.key);
-        let names = Rc::clone(self.world.names());
         let mut tell = |nodes: &[NodeId], what| self.tell(moment, nodes, Incident::Told(what));
         match command {
             // The bars, bands and arrows show these.
@@ -71,10 +70,9 @@ impl Reader {
                     self.tell(moment, &[*node], Incident::Told(Intervention::ReplacedBy(heir)));
                 }
             }
-            Command::Link(rule) => self.remark(remarks::link(&names, rule)),
+            Command::Link(rule) => self.read_link(rule.clone()),
             &Command::ClearLink(from, to) => {
-                let rule = LinkRule { from, to, kind: None, effect: LinkEffect::Usual };
-                self.remark(remarks::link(&names, &rule));
+                self.read_link(LinkRule { from, to, kind: None, effect: LinkEffect::Usual });
             }
             Command::HoldAll => self.remark(remarks::HOLDS_ALL.to_owned()),
             Command::ReleaseAll => self.remark(remarks::RELEASES_ALL.to_owned()),
@@ -87,6 +85,19 @@ impl Reader {
             Command::Set(_) => self.read_settings(before),
             Command::Wait(length) => self.begin_wait(*length),
         }
+    }
+
+    /// Links that change alike, one right after the other, name their effect once.
+    fn read_link(&mut self, rule: LinkRule) {
+        let (names, events) = (self.world.names(), self.column.events.clone());
+        let text = match self.latest_link.take() {
+            Some((next, last)) if next == events.start && last.effect == rule.effect => {
+                remarks::link_too(names, &rule)
+            }
+            _ => remarks::link(names, &rule),
+        };
+        self.remark(text);
+        self.latest_link = Some((events.end, rule));
     }
 
     fn read_settings(&mut self, before: &World) {

@@ -64,6 +64,10 @@ pub(crate) fn link(names: &Names, rule: &LinkRule) -> String {
     format!("link {} → {}: {effect}", names.endpoint(rule.from), names.endpoint(rule.to))
 }
 
+pub(crate) fn link_too(names: &Names, rule: &LinkRule) -> String {
+    format!("{} → {} too", names.endpoint(rule.from), names.endpoint(rule.to))
+}
+
 /// Names the changed settings. A quorum keeps its old value, since the caption has only the last one.
 pub(crate) fn settings(before: &Policy, after: &Policy) -> Option<String> {
     let counts = |quorum: Quorum| {
