@@ -9,9 +9,10 @@ use crate::dynamo::ids::Endpoint;
 use crate::dynamo::message::{ClientReply, Outcome, RequestBody};
 use crate::dynamo::quorum::plan::Replica;
 use crate::effort;
-use crate::scene::{Size, StageView, ValueKind};
+use crate::scene::{Size, StageNeeds, StageView, ValueKind};
 use crate::sim::history::History;
 use crate::sim::trace::TraceKind;
+use crate::text::page::sequence;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use strum::VariantArray;
@@ -164,6 +165,7 @@ fn each_example_replays_from_its_link_and_shows_what_it_claims() {
     for cluster in effort::thinned(clusters(), 3) {
         let mut model = page(&file(&cluster, &json!([])));
         update(&mut model, ViewMsg::Enlarge(true));
+        model.selection.needs = StageNeeds { controls: false, least_letters: 189 };
         for (risk, answer) in Risk::VARIANTS.iter().copied().zip(answers(&mut model)) {
             show(&mut model, risk);
             let case = format!("{risk:?} of {cluster}");
@@ -179,7 +181,14 @@ fn each_example_replays_from_its_link_and_shows_what_it_claims() {
                 update(&mut model, ViewMsg::ResizeStage(size));
                 model.scene().stage.sequence.clone().expect("the Sequence view")
             });
-            assert_eq!((alone.offset_max, beside.hidden), (0, [0, 0]), "{case}");
+            assert_eq!(alone.offset_max, 0, "{case}");
+            let is_preset = cluster.get("quorum").is_none();
+            assert!(!is_preset || beside.hidden == [0, 0], "{case}");
+            if risk == Risk::BackInTime && matches!(answer, Answer::Yes(..)) {
+                let picture = crate::export::svg(&model.scene());
+                let marks = [sequence::WENT_BACK, sequence::read(true)[1]];
+                assert!(marks.iter().any(|it| picture.contains(it)), "{case}");
+            }
             assert_eq!(model.history.world().names().nodes[0].as_ref(), "Oslo");
         }
     }

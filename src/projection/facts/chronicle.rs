@@ -17,7 +17,7 @@ use crate::sim::flight::{Flight, Loss};
 use crate::text::page::sequence::Incident;
 use crate::time::{SimDuration, SimTime};
 pub(in crate::projection) use reader::Reader;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 use std::rc::Rc;
 
@@ -39,6 +39,8 @@ pub(crate) struct Chronicle {
     pub first_comparison: Option<usize>,
     /// What the user did to the whole cluster, or to nodes without a lane.
     pub remarks: Vec<String>,
+    /// The columns whose remark includes that of the column before, and takes its place.
+    pub restating: BTreeSet<usize>,
     /// When the nodes that joined or left were members.
     pub memberships: BTreeMap<NodeId, Span>,
 }

@@ -41,6 +41,8 @@ use window::Window;
 
 /// The shares of its usual type size that the presenter view may use. They are few, so the picture rarely moves.
 const ZOOMS: [f64; 3] = [1.0, 0.86, 0.73];
+/// A clicker can't scroll, so a story of this many requests shrinks further to stay whole.
+const SHORT_STORY: usize = 4;
 
 #[derive(Debug)]
 pub(in crate::projection) struct Diagram {
@@ -77,9 +79,12 @@ enum Fit {
 impl Fit {
     fn of(labels: Labels<'_>, past: usize) -> Self {
         let layout = labels.layout;
+        let is_short =
+            || labels.chronicle.calls.get(SHORT_STORY).is_none_or(|it| it.span.start >= past);
         match (labels.excerpt, labels.moment.extras.purpose) {
             (Some(excerpt), _) => Self::Excerpt(excerpt),
             (_, Purpose::Slide | Purpose::Poster) => Self::Slide(Story::of(labels, past)),
+            _ if layout.presents && is_short() => Self::Fill(LETTERS_LEAST / TEXT),
             _ if layout.is_desk => Self::Fill(
                 (ZOOMS[ZOOMS.len() - 1] * layout.least_letters).max(LETTERS_LEAST) / TEXT,
             ),

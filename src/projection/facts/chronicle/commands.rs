@@ -16,6 +16,14 @@ use std::rc::Rc;
 /// If more nodes join at once, only those that get a copy have a lane.
 const JOINERS_MAX: usize = 2;
 
+/// The links that the latest commands gave the same effect.
+#[derive(Debug)]
+pub(super) struct ChangedLinks {
+    links: Vec<[Endpoint; 2]>,
+    effect: LinkEffect,
+    next_event: u32,
+}
+
 impl Reader {
     /// `before` is the world in which the command arrived.
     pub(super) fn read_command(&mut self, moment: Moment<'_>, command: &Command, before: &World) {
@@ -87,17 +95,22 @@ impl Reader {
         }
     }
 
-    /// Links that change alike, one right after the other, name their effect once.
+    /// Links that change alike, one right after the other, share one remark, which each restates.
     fn read_link(&mut self, rule: LinkRule) {
-        let (names, events) = (self.world.names(), self.column.events.clone());
-        let text = match self.latest_link.take() {
-            Some((next, last)) if next == events.start && last.effect == rule.effect => {
-                remarks::link_too(names, &rule)
-            }
-            _ => remarks::link(names, &rule),
-        };
-        self.remark(text);
-        self.latest_link = Some((events.end, rule));
+        let (events, ends) = (self.column.events.clone(), [rule.from, rule.to]);
+        let alike = self.changed_links.take();
+        let alike = alike.filter(|it| it.next_event == events.start && it.effect == rule.effect);
+        if alike.is_some() {
+            let now = self.now();
+            self.chronicle.restating.insert(now);
+        }
+        let mut links = alike.map(|it| it.links).unwrap_or_default();
+        if !links.contains(&ends) {
+            links.push(ends);
+        }
+        self.remark(remarks::links(self.world.names(), &links, &rule.effect));
+        self.changed_links =
+            Some(ChangedLinks { links, effect: rule.effect, next_event: events.end });
     }
 
     fn read_settings(&mut self, before: &World) {

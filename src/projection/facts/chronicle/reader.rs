@@ -13,7 +13,6 @@ use crate::projection::views::Moment;
 use crate::projection::why::end;
 use crate::scene::{Order, QuorumResult};
 use crate::sim::command::ClientOp;
-use crate::sim::faults::LinkRule;
 use crate::sim::flight::{Flight, FlightId, Loss};
 use crate::sim::trace::{TraceEvent, TraceKind, find, place};
 use crate::sim::world::World;
@@ -45,8 +44,7 @@ pub(in crate::projection) struct Reader {
     /// When the next stored tombstone expires.
     pub(super) next_expiry: Option<SimTime>,
     pub(super) gaps: Gaps,
-    /// The latest rule for a link, and the number of the event after it.
-    pub(super) latest_link: Option<(u32, LinkRule)>,
+    pub(super) changed_links: Option<super::commands::ChangedLinks>,
     /// The last node to take the lead of the key.
     leader: Option<NodeId>,
     /// The number of the next event.
@@ -88,7 +86,7 @@ impl Reader {
             world: Rc::clone(beginning),
             next_expiry: None,
             gaps: Gaps::default(),
-            latest_link: None,
+            changed_links: None,
             leader: None,
             next: 0,
         };

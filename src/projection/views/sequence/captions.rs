@@ -5,6 +5,7 @@ use super::lanes::OUTSIDE;
 use super::painter::{LINE, Painter};
 use super::spacing::OVERHANG;
 use super::window::overlaps;
+use crate::check::findings::Finding;
 use crate::dynamo::ids::{Endpoint, OpId};
 use crate::dynamo::message::RequestBody;
 use crate::dynamo::precedence::replaces;
@@ -34,6 +35,12 @@ impl<'a> Labels<'a> {
 
     /// Returns true if a get found an older version than the get before it. A lesson compares only one client's.
     pub fn went_back(self, call: &Call) -> bool {
+        // Clocks alone can't always tell, because a seeded version may have none.
+        let verdict =
+            self.moment.index.odd_read(call.request.op).filter(|_| self.excerpt.is_none());
+        if matches!(verdict, Some(Finding::BackwardRead { .. })) {
+            return true;
+        }
         let mut earlier = self.chronicle.calls.iter().rev().filter(|it| {
             (self.excerpt.is_none() || it.request.client == call.request.client)
                 && it.span.end.is_some_and(|end| end < call.span.start)

@@ -56,7 +56,9 @@ impl Painter<'_> {
                 let style = SMALL.hued(Hue::Accent);
                 self.heading(&text, style, right - (BREAK + width(style, &text)) / 2.0);
             }
-            if let Some(text) = self.labels.remark(column) {
+            let is_restated = self.visible.contains(&(at + 1))
+                && self.labels.chronicle.restating.contains(&(at + 1));
+            if let Some(text) = self.labels.remark(column).filter(|_| !is_restated) {
                 let x = self.window.x(at);
                 self.ground.line(
                     &[(x, ends[0] - LINE), (x, ends[1])],

@@ -143,9 +143,12 @@ impl Spacing {
         let reach = fixed.map(|(_, from)| *from).fold(last.reach.max(x + labels.slant()), f64::max);
         let reach = reach.max(self.room_for_partition(labels));
         let horizon = last.horizon.max(reach).max(if has_call { x + REQUEST_WIDTH } else { x });
-        let begins_request = has_call && self.waiting == 0;
         let is_calm = self.follow_activity(labels, column);
-        let settled = if is_calm || begins_request { self.columns.len() } else { last.settled };
+        // A run can end at a reply while another request still waits.
+        let outgrows_plan = column.entries.iter().any(|it| matches!(it, Entry::Returns(_)))
+            && self.columns.get(last.settled).is_some_and(|planned| reach > planned.horizon);
+        let settles = is_calm || has_call || outgrows_plan;
+        let settled = if settles { self.columns.len() } else { last.settled };
         self.columns.push(Place { x, gap: x, reach, horizon, break_end, settled, is_calm });
     }
 
@@ -263,6 +266,7 @@ impl Spacing {
                 let label = ended.map_or(0.0, |it| width(SMALL, &labels.partition(it)));
                 (last + PAUSE).max(self.free_from(Track::Crosses) + label)
             }
+            Entry::Remark(_) if chronicle.restating.contains(&self.columns.len()) => last,
             Entry::Remark(_) if labels.excerpt.is_none() => {
                 (last + PAUSE).max(self.free_from(Track::Remarks))
             }

@@ -1,7 +1,8 @@
 //! What the Sequence view says above its lanes: waits, partitions, and changes that belong to no lane.
 
+use crate::dynamo::ids::Endpoint;
 use crate::dynamo::policy::{Knob, Policy, Quorum};
-use crate::sim::faults::{LinkEffect, LinkRule};
+use crate::sim::faults::LinkEffect;
 use crate::sim::names::Names;
 use crate::text::{log, page};
 use crate::time::SimDuration;
@@ -53,19 +54,26 @@ pub(crate) const fn shop(is_open: bool) -> &'static str {
     if is_open { "shop open" } else { "shop closed" }
 }
 
-pub(crate) fn link(names: &Names, rule: &LinkRule) -> String {
-    let effect = match &rule.effect {
-        LinkEffect::Delay(more) => format!("{} slower", log::length(*more)),
-        LinkEffect::Drop => "drops messages".to_owned(),
-        LinkEffect::Hold => "holds messages".to_owned(),
-        LinkEffect::Travel(_) => "changed".to_owned(),
-        LinkEffect::Usual => "as usual".to_owned(),
+/// Names one link, or several from the same sender. Others are counted.
+pub(crate) fn links(names: &Names, links: &[[Endpoint; 2]], effect: &LinkEffect) -> String {
+    let effect = match (effect, links.len()) {
+        (LinkEffect::Delay(more), _) => format!("{} slower", log::length(*more)),
+        (LinkEffect::Drop, 1) => "drops messages".to_owned(),
+        (LinkEffect::Drop, _) => "drop messages".to_owned(),
+        (LinkEffect::Hold, 1) => "holds messages".to_owned(),
+        (LinkEffect::Hold, _) => "hold messages".to_owned(),
+        (LinkEffect::Travel(_), _) => "changed".to_owned(),
+        (LinkEffect::Usual, _) => "as usual".to_owned(),
     };
-    format!("link {} → {}: {effect}", names.endpoint(rule.from), names.endpoint(rule.to))
-}
-
-pub(crate) fn link_too(names: &Names, rule: &LinkRule) -> String {
-    format!("{} → {} too", names.endpoint(rule.from), names.endpoint(rule.to))
+    match links {
+        [[from, _], others @ ..] if others.iter().all(|[other, _]| other == from) => {
+            let noun = if others.is_empty() { "link" } else { "links" };
+            let receivers = links.iter().map(|[_, to]| Rc::clone(names.endpoint(*to)));
+            let receivers = some(&Vec::from_iter(receivers));
+            format!("{noun} {} → {receivers}: {effect}", names.endpoint(*from))
+        }
+        _ => format!("{} links: {effect}", links.len()),
+    }
 }
 
 /// Names the changed settings. A quorum keeps its old value, since the caption has only the last one.
