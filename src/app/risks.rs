@@ -75,7 +75,14 @@ impl RiskReport {
             verdict: words::answer(it, setup.names.nodes.len()),
             reason: words::reason(it, &setup.policy),
         };
-        let mut notes = words::places(self.survey.margins());
+        let reads_old = |it: &Assessment| {
+            matches!((it.risk, it.answer), (Risk::StaleRead | Risk::BackInTime, Answer::Yes(..)))
+        };
+        let misleads = !setup.policy.has_leaders()
+            && setup.policy.quorum.overlap() > 0
+            && self.assessments().iter().any(reads_old);
+        let mut notes = Vec::from_iter(misleads.then(|| words::NOT_STRONG.to_owned()));
+        notes.extend(words::places(self.survey.margins()));
         notes.extend(caveat(self.start.preset(), &setup.policy).map(str::to_owned));
         let rows = self.assessments().iter().map(row).collect();
         RiskPanel { rows, notes, is_searching: !self.survey.is_done() }

@@ -49,8 +49,8 @@ use crate::check::risks::Risk;
 use crate::dynamo::policy::PRESETS;
 use crate::effort;
 use crate::export::svg;
-use crate::projection::{View, scene};
-use crate::scene::{Chance, End, LinkChange, Route, Size};
+use crate::projection::{SceneCache, View};
+use crate::scene::{Chance, End, Extras, LinkChange, Route, Size};
 use crate::sim::latency::LatencyKind;
 use crate::sim::network_preset::NetworkPreset;
 use crate::sim::story::{Direction, StepId, Timing};
@@ -328,7 +328,9 @@ fn messages(changes: u32) -> impl Strategy<Value = Vec<Msg>> {
 
 fn fresh(model: &Model) -> crate::scene::Scene {
     let (history, selection) = (&model.history, &model.selection);
-    let mut scene = scene(&View { history, time: model.time, selection });
+    let mut cache = SceneCache::default();
+    cache.show(Extras { values: model.values(), ..model.extras() });
+    let mut scene = cache.scene(&View { history, time: model.time, selection });
     // A change brings its own headline.
     scene.headline = model.changed_result(&scene.versions.lost).or(scene.headline);
     scene

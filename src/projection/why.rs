@@ -164,17 +164,18 @@ fn spotlight(ends: impl IntoIterator<Item = End>) -> Spotlight {
     light
 }
 
-/// Lists the question's answer in both runs, after the last requests that lead up to it.
+/// Lists the question's answer in both runs, after the last requests that lead up to it. `played` has the run and
+/// its fork at the same moment, so that a request isn't still waiting in only one of them.
 pub fn outcomes(
     inquiry: &Inquiry,
     trial: &Trial,
-    fork: &World,
-    ledger: &Ledger,
+    played: [(&World, &Ledger); 2],
 ) -> Vec<OutcomeRow> {
-    let (question, run) = (inquiry.question(), inquiry.world());
-    let words = Wording { names: run.names(), ledger: inquiry.ledger() };
+    let question = inquiry.question();
+    let words = Wording { names: inquiry.world().names(), ledger: inquiry.ledger() };
+    let [(run, run_ledger), (fork, fork_ledger)] = played;
     let row = |op: OpId| {
-        let answers = [(op, words.ledger, run), (*trial.ops.get(&op)?, ledger, fork)];
+        let answers = [(op, run_ledger, run), (*trial.ops.get(&op)?, fork_ledger, fork)];
         let values = answers.map(|(op, ledger, _)| ledger.get(op).and_then(|it| it.value.as_ref()));
         let is_same = values[0] == values[1];
         let answers = answers.map(|(op, ledger, world)| {

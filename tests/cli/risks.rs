@@ -49,6 +49,6 @@ fn it_reads_a_link_and_refuses_a_broken_file() {
     let ended = quorumscope(&["risks", "preset=cassandra&nodes=4", "--json"]);
     let report: Value = serde_json::from_str(&ended.output).expect("JSON");
     assert_eq!(report["risks"][4]["answer"], "yes");
-    let ended = piped(&["risks", "-"], r#"{"version": 1, "cluster": {"nodes": "many"}}"#);
+    let ended = piped(&["risks", "-"], r#"{"version": 1, "cluster": {"nodes": 0}}"#);
     assert_eq!((ended.code, &*ended.output), (2, ""));
 }

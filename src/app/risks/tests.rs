@@ -1,8 +1,9 @@
 use super::ShowRisk;
 use crate::app::story::StoryMsg;
+use crate::app::tests::run_forks;
 use crate::app::{
     BranchMsg, ClientMsg, ClusterMsg, CompareMsg, FileMsg, Model, Msg, Panel, TimeMsg, ViewMsg,
-    update,
+    WhyMsg, update,
 };
 use crate::check::risks::{Answer, Fault, Risk};
 use crate::dynamo::ids::Endpoint;
@@ -12,7 +13,7 @@ use crate::effort;
 use crate::scene::{Size, StageNeeds, StageView, ValueKind};
 use crate::sim::history::History;
 use crate::sim::trace::TraceKind;
-use crate::text::page::sequence;
+use crate::text::page::{risks, sequence};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use strum::VariantArray;
@@ -343,4 +344,20 @@ fn a_headline_names_the_stand_in_that_counted() {
     let put = ledger.iter().next().expect("a put");
     let stand_in = put.told_by.iter().find(|it| it.is_stand_in()).expect("a stand-in");
     assert!(headline(&model).contains(&**model.history.world().names().node(stand_in.holder)));
+}
+
+#[test]
+fn a_what_if_lists_an_unfinished_put_as_both_pictures_end() {
+    let cluster = json!({"nodes": 6, "quorum_mode": "strict"});
+    let mut model = page(&file(&cluster, &json!([])));
+    show(&mut model, Risk::BackInTime);
+    assert_eq!(model.risk_panel().expect("an open panel").notes, [risks::NOT_STRONG]);
+    update(&mut model, WhyMsg::AskAboutStage);
+    run_forks(&mut model);
+    update(&mut model, WhyMsg::Compare(0));
+    run_forks(&mut model);
+    let outcomes = &model.comparison().expect("two runs").outcomes;
+    let [put, _, last] = &outcomes[..] else { panic!("{outcomes:?}") };
+    assert_eq!(put.answers[0], put.answers[1]);
+    assert_ne!(last.answers[0], last.answers[1]);
 }

@@ -46,14 +46,16 @@ impl Comparison {
     pub fn build(&mut self, inquiry: &Inquiry, steps: u32) {
         let SideBySide { runs, end, summary, .. } = &mut self.sides;
         if runs.each_mut().map(|run| run.build(*end, steps)) == [true; 2] {
-            let [run, Replay { history: fork, cache, .. }] = runs;
-            let mut difference = why::first_difference(&run.history, fork);
+            let mut difference = why::first_difference(&runs[0].history, &runs[1].history);
             if let Some(it) = difference.as_mut().filter(|_| self.trial.delay > SimDuration::ZERO) {
                 it.text = text::why::with_delay(&it.text, self.trial.delay).into();
             }
+            let played = runs
+                .each_mut()
+                .map(|Replay { history, cache, .. }| (&**history.world(), cache.ledger(history)));
             *summary = Some(Summary {
                 change: Rc::clone(&self.change),
-                outcomes: why::outcomes(inquiry, &self.trial, fork.world(), cache.ledger(fork)),
+                outcomes: why::outcomes(inquiry, &self.trial, played),
                 difference,
             });
             self.sides.draw();

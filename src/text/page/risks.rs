@@ -23,6 +23,10 @@ pub(crate) mod program {
     pub(crate) const JSON: &str = "Print the answers as one JSON object, each with its scenario";
 }
 
+/// Stands under the answers if R + W > N, and yet a get can be stale or go back in time.
+pub(crate) const NOT_STRONG: &str =
+    "R + W > N isn't strong consistency here: a get can return an older value.";
+
 pub(crate) const fn question(risk: Risk) -> &'static str {
     match risk {
         Risk::PutFails => "Can a put fail?",

@@ -2,6 +2,7 @@
 
 use super::{Entry, Reader, Span};
 use crate::dynamo::ids::{Endpoint, NodeId};
+use crate::dynamo::message::MessageKind;
 use crate::projection::clocks::order;
 use crate::projection::facts::stored;
 use crate::projection::views::Moment;
@@ -20,6 +21,10 @@ const JOINERS_MAX: usize = 2;
 #[derive(Debug)]
 pub(super) struct ChangedLinks {
     links: Vec<[Endpoint; 2]>,
+    /// Set if all of their rules are for this kind of message only.
+    kind: Option<MessageKind>,
+    /// Whether any of their rules leaves out some kinds.
+    is_partial: bool,
     effect: LinkEffect,
     next_event: u32,
 }
@@ -104,13 +109,24 @@ impl Reader {
             let now = self.now();
             self.chronicle.restating.insert(now);
         }
+        let kind = rule.kind.filter(|kind| alike.as_ref().is_none_or(|it| it.kind == Some(*kind)));
+        let is_partial = rule.kind.is_some() || alike.as_ref().is_some_and(|it| it.is_partial);
         let mut links = alike.map(|it| it.links).unwrap_or_default();
         if !links.contains(&ends) {
             links.push(ends);
         }
-        self.remark(remarks::links(self.world.names(), &links, &rule.effect));
-        self.changed_links =
-            Some(ChangedLinks { links, effect: rule.effect, next_event: events.end });
+        let mut remark = remarks::links(self.world.names(), &links, &rule.effect);
+        if is_partial {
+            remark += &remarks::only_for(kind);
+        }
+        self.remark(remark);
+        self.changed_links = Some(ChangedLinks {
+            links,
+            kind,
+            is_partial,
+            effect: rule.effect,
+            next_event: events.end,
+        });
     }
 
     fn read_settings(&mut self, before: &World) {
@@ -161,18 +177,16 @@ impl Reader {
         }
     }
 
-    /// Names the nodes if any lacks a lane. The others keep theirs from now on, even if the key moves away.
+    /// Names the nodes if any lacks a lane, beginning with those. The others keep theirs from now on, even if the key
+    /// moves away.
     fn remark_on_others(&mut self, moment: Moment<'_>, nodes: &[NodeId], note: &str) {
-        let mut lacks_lane = false;
-        for &node in nodes {
-            match self.has_lane(moment, node.into()) {
-                true => self.enter(node.into()),
-                false => lacks_lane = true,
-            }
-        }
-        if lacks_lane {
-            let names = nodes.iter().map(|node| Rc::clone(self.world.names().node(*node)));
-            self.remark(remarks::of_nodes(&Vec::from_iter(names), note));
+        let (shown, others): (Vec<NodeId>, Vec<NodeId>) =
+            nodes.iter().partition(|&&node| self.has_lane(moment, node.into()));
+        shown.iter().for_each(|&node| self.enter(node.into()));
+        if !others.is_empty() {
+            let name = |node: &NodeId| Rc::clone(self.world.names().node(*node));
+            let names = Vec::from_iter(others.iter().chain(&shown).map(name));
+            self.remark(remarks::of_nodes(&names, note));
         }
     }
 

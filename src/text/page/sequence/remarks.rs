@@ -1,6 +1,7 @@
 //! What the Sequence view says above its lanes: waits, partitions, and changes that belong to no lane.
 
 use crate::dynamo::ids::Endpoint;
+use crate::dynamo::message::MessageKind;
 use crate::dynamo::policy::{Knob, Policy, Quorum};
 use crate::sim::faults::LinkEffect;
 use crate::sim::names::Names;
@@ -74,6 +75,11 @@ pub(crate) fn links(names: &Names, links: &[[Endpoint; 2]], effect: &LinkEffect)
         }
         _ => format!("{} links: {effect}", links.len()),
     }
+}
+
+/// Ends a remark on links whose rules leave out some kinds of message. `None` stands for several kinds.
+pub(crate) fn only_for(kind: Option<MessageKind>) -> String {
+    kind.map_or_else(|| " (some messages)".to_owned(), |it| format!(" ({} only)", log::message(it)))
 }
 
 /// Names the changed settings. A quorum keeps its old value, since the caption has only the last one.
