@@ -3,7 +3,7 @@
 mod commands;
 mod conditions;
 mod drafts;
-mod faults;
+pub(super) mod faults;
 pub(super) mod keys;
 mod messages;
 mod network;

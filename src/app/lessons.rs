@@ -407,6 +407,19 @@ impl Model {
         self.system().mode.filter(|_| knows_mode && (has_r || has_w))
     }
 
+    /// Lists the rules that the lesson has switched off. Strict quorums are left out once [`Self::lesson_mode`]
+    /// names them.
+    #[cfg(any(target_arch = "wasm32", test))]
+    pub(crate) fn rules_switched_off(&self) -> Vec<crate::dynamo::policy::Knob> {
+        let open = self.shown_lesson().filter(|open| open.exercise.is_none());
+        let policy = &self.history.world().cluster().policy;
+        let mut rules = open.map(|open| open.lesson.switched_off(policy)).unwrap_or_default();
+        if self.lesson_mode().is_some() {
+            rules.retain(|it| *it != crate::dynamo::policy::Knob::QuorumMode);
+        }
+        rules
+    }
+
     pub(crate) fn lesson_table(&self) -> Option<Rc<[Vec<String>]>> {
         self.lessons.table()
     }

@@ -2,7 +2,7 @@
 
 #[cfg(any(test, target_arch = "wasm32"))]
 mod actions;
-mod insert;
+pub(super) mod insert;
 mod open_step;
 mod replay;
 mod rows;
@@ -15,7 +15,6 @@ pub(in crate::app) use replay::{Description, Original};
 use super::{Model, Msg, Panel, Tone};
 use crate::dynamo::value::Value;
 use crate::limits::{ITEMS_MAX, RUN_US_MAX, VALUE_BYTES_MAX};
-use crate::scenario;
 use crate::scene::Lock;
 use crate::sim::command::{ClientOp, Command};
 use crate::sim::story::{Direction, Revision, Step, StepId, Timing};
@@ -182,8 +181,8 @@ impl Model {
             RowEdit::ChooseLength(length) => Revision::Length(length),
             RowEdit::TypeLength(text) => Revision::Length(self.read_delay(&text)?),
             RowEdit::TypeOffset(text) => {
-                let offset_us =
-                    scenario::read_signed_us(&text).filter(|it| it.unsigned_abs() <= RUN_US_MAX);
+                let offset_us = super::actions::faults::read_offset_us(&text)
+                    .filter(|it| it.unsigned_abs() <= RUN_US_MAX);
                 if offset_us.is_none() {
                     self.notify(Tone::Warning, log::no_offset(&text));
                 }

@@ -55,16 +55,25 @@ const REVISIONS: &[Revision] = &[
 /// The MD5 digests of released files that have since changed, but kept their steps, answers and puzzle.
 const REWORDED: &[(&str, &str)] = &[
     ("any-node", "6200fd2bfe6bb9c1ac7920ba454ba303"),
+    ("any-node", "811113fd1cf399f3845832758becc3ca"),
     ("cap", "8f44efbac12f87d6a5f1a644744a065c"),
     ("clock-skew", "c22c1690ca7ac973006ab7ee458fd41c"),
+    ("clock-skew", "faf2188019da329efd26dd3feef14703"),
+    ("deleted-item", "4a110fe873e1bf7ed30a8795137784fa"),
     ("gossip", "db7db64dd70b64439230643e6101a7e3"),
     ("hinted-handoff", "47e6260d9d462f0e63e0c33d501fa776"),
+    ("how-consistent", "61ad6038bf4a5f48d89f206ce3f54288"),
+    ("merkle", "4f5b245d8b1911d8d566ba576f0a0c6a"),
     ("one-leader", "07e38c38bf396db8f9e182f9e8fb21f7"),
     ("quorum", "d0725af297f3180acf45792ca14bf3c6"),
+    ("quorum", "e01aecd678e2b3df7616b45269379a51"),
     ("ring", "d7bee68168d50626150cc782ef40eca6"),
+    ("ring", "dd1cdfc7a60081750d8e1f08543802c4"),
     ("siblings", "3a63ada565fca4af1ffe15294bad716f"),
     ("stale-read", "1e0a748fd95e0242e6637b4a9a2b38f8"),
+    ("stale-read", "62c854632fe9bdfa4525353e97b8dc1f"),
     ("strong-consistency", "4a586017bf25516a46fd442b3bf65f40"),
+    ("tour", "f76f0854d0bcc377bb70f966ffa3ea4e"),
     ("vector-clocks", "04682fa42a99b03a9ce7292258ee3fc3"),
 ];
 

@@ -3,7 +3,7 @@
 use super::run::LessonRun;
 use super::{Lesson, Puzzle};
 use crate::dynamo::crdt::Update;
-use crate::dynamo::policy::Knob;
+use crate::dynamo::policy::{Knob, Policy};
 use crate::dynamo::value::Value;
 use crate::scenario::Claims;
 use crate::scenario::format::{Amount, Bounds, MoveWord};
@@ -52,6 +52,17 @@ pub(crate) enum Rule {
 impl Rule {
     pub(crate) fn all() -> impl Iterator<Item = Self> {
         [Self::N, Self::R, Self::W].into_iter().chain(Knob::ALL.iter().copied().map(Self::Knob))
+    }
+
+    /// Returns the setting whose control leads from one policy to the other. N comes first, because it can lower R
+    /// and W too.
+    pub(crate) fn changed(before: &Policy, after: &Policy) -> Option<Self> {
+        Self::all().find(|rule| match rule {
+            Self::N => before.quorum.n != after.quorum.n,
+            Self::R => before.quorum.r != after.quorum.r,
+            Self::W => before.quorum.w != after.quorum.w,
+            Self::Knob(knob) => knob.value(before) != knob.value(after),
+        })
     }
 
     pub(crate) const fn name(self) -> &'static str {

@@ -1,7 +1,10 @@
-//! Decides what a lesson has introduced so far.
+//! Decides what a lesson has introduced so far, and what it has switched off.
 
 use super::{Act, Lesson, Question, Task, Text};
+use crate::dynamo::policy::{Knob, Policy};
+use crate::scenario::Script;
 use crate::scenario::format::ShowWord;
+use crate::sim::command::Command;
 
 impl Lesson {
     /// Returns true if the lesson lists what it shows. Its prose then has no effect on the picture.
@@ -44,6 +47,23 @@ impl Lesson {
             ShowWord::Condition => "condition",
         };
         !is_in_catalog || self.has_said(term, part)
+    }
+
+    /// Lists the mechanisms that the lesson's system has, and `policy` does without.
+    pub(crate) fn switched_off(&self, policy: &Policy) -> Vec<Knob> {
+        let usual = Policy::named(self.scenario().preset()).unwrap_or_default();
+        Knob::ALL.iter().copied().filter(|it| it.is_off(policy) && !it.is_off(&usual)).collect()
+    }
+
+    /// Returns true if any step or the puzzle does without a mechanism of the lesson's system.
+    pub(crate) fn switches_any_off(&self) -> bool {
+        let of_steps = self.steps.iter().flat_map(|step| step.setup.iter().chain(step.script()));
+        let scripts = of_steps.chain(self.puzzle.iter().map(|it| &it.board));
+        let lacks_any = |policy: &Policy| !self.switched_off(policy).is_empty();
+        lacks_any(&self.scenario().setup().policy)
+            || scripts
+                .flat_map(Script::commands)
+                .any(|it| matches!(it, Command::Set(policy) if lacks_any(&policy)))
     }
 
     /// Returns true if a step up to index `part` uses `word`.

@@ -231,6 +231,10 @@ impl ClientCards<'_> {
             .map(|it| it.missed.write)
             .filter(|it| self.lost.contains(it));
         if let Some(write) = lost.and_then(|it| self.index.ledger.get(it)) {
+            // What a lost delete has let back in says more than the loss.
+            if write.is_delete() {
+                return CardText { tone: CardTone::Warning, ..self.found(client, ended) };
+            }
             let result = match write.client == client.id {
                 true => page::client_result(&ClientResult::Lost(request_kind(write.kind)), ""),
                 false => page::cast::lacks_lost_write(self.world.names().client(write.client)),

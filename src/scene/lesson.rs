@@ -286,6 +286,7 @@ pub enum LessonPart {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Onward {
     Next,
+    /// Plays the step's script, or the puzzle's test.
     Play,
     /// Jumps to the end of the playback.
     SkipAhead,
@@ -381,7 +382,7 @@ pub struct PuzzleCard {
     pub allowed: Rc<str>,
     /// With a pad, the page explains only the moves that its buttons don't.
     pub(crate) in_menu: Option<Rc<str>>,
-    /// Whether in-flight messages could still change the result.
+    /// Whether the result still depends on messages in flight, or on a test.
     pub is_checking: bool,
     /// Unmet goals. Empty when solved or while checking.
     pub still: Vec<Rc<str>>,

@@ -262,16 +262,7 @@ impl Component for App {
                 self.speak(context);
             }
             PageMsg::LinkFollowed(_) if std::mem::take(&mut self.goes_back) => return false,
-            PageMsg::LinkFollowed(address) => {
-                match browser::fragment_of(&address) {
-                    Some(text) => self.open(text, context),
-                    // The user navigated back from the lessons.
-                    None if self.model.tab() == Tab::Lessons => {
-                        self.apply(LessonMsg::ShowTab(Tab::Sandbox), context);
-                    }
-                    None => {}
-                }
-            }
+            PageMsg::LinkFollowed(address) => self.follow_link(&address, context),
         }
         true
     }
@@ -288,6 +279,17 @@ impl Component for App {
 }
 
 impl App {
+    fn follow_link(&mut self, address: &str, context: &Context<Self>) {
+        match browser::fragment_of(address) {
+            Some(text) => self.open(text, context),
+            // The user navigated back from the lessons.
+            None if self.model.tab() == Tab::Lessons => {
+                self.apply(LessonMsg::ShowTab(Tab::Sandbox), context);
+            }
+            None => {}
+        }
+    }
+
     /// Updates the model and performs its requests.
     fn apply(&mut self, msg: impl Into<Msg>, context: &Context<Self>) {
         let msg = msg.into();

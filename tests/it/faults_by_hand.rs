@@ -63,10 +63,12 @@ fn a_clock_is_set_by_buttons_and_by_text() {
     update(&mut model, typed(of, " -200 ms "));
     assert_eq!(node(&model.scene(), 2).offset_us, -200_000);
     let alice = End::Client(0);
+    update(&mut model, typed(alice, "-4000"));
+    assert_eq!(model.scene().clients[0].offset_us, -4_000_000_000);
     update(&mut model, typed(alice, "+5 s"));
     assert_eq!(model.scene().clients[0].offset_us, 5_000_000);
     assert_eq!(model.scene().stage.clients[0].offset_us, 5_000_000);
-    for text in ["soon", "", "5"] {
+    for text in ["soon", "", "-", "1h 5"] {
         update(&mut model, typed(alice, text));
         assert_eq!(model.scene().clients[0].offset_us, 5_000_000, "{text}");
         let notice = model.notices().last().expect("a notice");

@@ -29,6 +29,9 @@ impl Model {
             self.notify(Tone::Warning, log::too_many_keys(KEYS_MAX as usize));
             return false;
         }
+        if !self.prepare_move(&command) {
+            return true;
+        }
         if let Some(has_changed) = self.add_step(&command) {
             return has_changed;
         }

@@ -13,6 +13,15 @@ use crate::text::log;
 use crate::time::SimTime;
 use std::rc::Rc;
 
+/// Parses a typed clock offset. A bare number means seconds, which the field's buttons count in.
+pub(in crate::app) fn read_offset_us(text: &str) -> Option<i64> {
+    scenario::read_signed_us(text).or_else(|| {
+        let is_bare =
+            text.trim().chars().all(|it| it.is_ascii_digit() || "+-\u{2212}.".contains(it));
+        scenario::read_signed_us(&format!("{text}s")).filter(|_| is_bare)
+    })
+}
+
 impl Model {
     pub(in crate::app) fn wipe(&mut self, node: u16) -> bool {
         self.exists(End::Node(node)) && self.act(Command::Wipe(vec![NodeId(node)], None))
@@ -87,7 +96,7 @@ impl Model {
 
     /// Parses and sets a wall clock's offset. Returns false if `text` isn't a duration.
     pub(in crate::app) fn type_clock(&mut self, of: End, text: &str) -> bool {
-        match scenario::read_signed_us(text) {
+        match read_offset_us(text) {
             Some(offset_us) => self.set_clock(of, offset_us),
             None => {
                 self.notify(Tone::Warning, log::no_offset(text));

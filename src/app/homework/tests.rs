@@ -7,7 +7,7 @@ use super::{HomeworkMsg, HomeworkView, PaperQuestion, Submission, Task, Teaching
 use crate::app::{ClusterMsg, FileMsg, LessonFile, LessonMsg, Model, Msg, Request, Tab, update};
 use crate::link;
 use crate::scene::{AnswerForm, LessonPart, PracticeKind};
-use crate::text::page::paper::{SYSTEMS, TERMS};
+use crate::text::page::paper::{MERGE, SYSTEMS, TERMS};
 use serde_json::{Value, json};
 
 /// A teacher's own lesson. The right answer is 1.
@@ -341,6 +341,40 @@ fn the_revision_sheet_has_every_point_and_agrees_with_the_manual() {
         let facts = format!("| {} | {} |", SYSTEMS[1][at], SYSTEMS[2][at]);
         assert!(row.is_some_and(|row| row.ends_with(&facts)), "{preset}");
     }
+}
+
+#[test]
+fn the_revision_sheets_merge_is_what_the_engine_does() {
+    let [base, eggs, jam, merged] = MERGE.map(|[_, cart, clock]| {
+        let counters = clock.split(' ').filter_map(|it| it.split_once(':'));
+        let counters =
+            counters.map(|(node, count)| (node, count.parse::<u8>().expect("a counter")));
+        (Vec::from_iter(cart.split(", ")), serde_json::Value::from_iter(counters))
+    });
+    let put = |id: &str, client: &str, via: &str, cart: &[&str]| json!({"put": {"id": id, "client": client, "key": "cart", "value": cart, "via": via}});
+    let get = |client: &str| json!({"get": {"client": client, "key": "cart"}});
+    let has_clock = |id: &str, clock| json!({"expect": {"written": {"op": id, "clock": clock}}});
+    let steps = [
+        put("first", "Alice", "Sx", &["tea"]),
+        put("base", "Alice", "Sx", &base.0),
+        get("Bob"),
+        put("eggs", "Alice", "Sy", &eggs.0),
+        put("jam", "Bob", "Sz", &jam.0),
+        get("Alice"),
+        json!({"merge": {"id": "merged", "client": "Alice", "key": "cart", "rule": "union", "via": "Sx"}}),
+        json!({"expect": {"node": "Sy", "key": "cart", "values": [merged.0]}}),
+        has_clock("base", base.1),
+        has_clock("eggs", eggs.1),
+        has_clock("jam", jam.1),
+        has_clock("merged", merged.1),
+    ];
+    let script =
+        Vec::from_iter(steps.into_iter().flat_map(|it| [it, json!({"run_until": "idle"})]));
+    let cluster = json!({"nodes": ["Sx", "Sy", "Sz"]});
+    let file =
+        json!({"version": 1, "cluster": cluster, "clients": ["Alice", "Bob"], "script": script});
+    let played = crate::scenario::play(&crate::scenario::parse(&file.to_string()).expect("a run"));
+    assert!(played.checked.len() == 5 && played.held(), "{:?}", played.checked);
 }
 
 #[test]

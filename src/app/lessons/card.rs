@@ -48,7 +48,7 @@ impl OpenLesson {
         let light = model
             .why()
             .map_or_else(|| self.spotlight(&part, history, *time), |why| why.light.clone());
-        let outdated = words::outdated(&self.outdated).map(Rc::from);
+        let outdated = words::outdated(&self.prompts.outdated).map(Rc::from);
         let step = self.lesson.steps().get(self.at);
         let held = self.held_text().map(fill);
         let card = LessonCard {
@@ -70,7 +70,7 @@ impl OpenLesson {
             part,
             onward: self.onward(),
             is_ready: self.is_ready(),
-            is_nudged: self.is_nudged && !self.is_ready(),
+            is_nudged: self.prompts.is_nudged && !self.is_ready(),
             practice: self.exercise.map(|exercise| lessons.sitting.card(exercise)),
         };
         // Reviewing a receipt is read-only.
@@ -107,11 +107,11 @@ impl OpenLesson {
                 },
                 Act::Ask(_) => self.question_part(step, moment, model.why.is_some()),
                 Act::You(task) => {
-                    let hint = if self.hints > 0 { task.hint.as_ref() } else { None };
+                    let hint = if self.prompts.hints > 0 { task.hint.as_ref() } else { None };
                     let after = if self.is_over() { step.after.as_ref() } else { None };
                     LessonPart::Acts(TaskCard {
                         hint: hint.map(|hint| hint.fill(moment).into()),
-                        has_hint: task.hint.is_some() && self.hints == 0 && !self.is_over(),
+                        has_hint: task.hint.is_some() && self.prompts.hints == 0 && !self.is_over(),
                         after: after.map(|after| after.fill(moment).into()),
                         is_done: self.is_over(),
                         is_shown: self.phase.is_shown(),
@@ -129,7 +129,7 @@ impl OpenLesson {
                 };
                 let moves = self.moves_made(&model.history);
                 let can_go_on = !puzzle.has_tests() && moves < usize::from(puzzle.moves);
-                let hints = puzzle.hints.iter().take(self.hints);
+                let hints = puzzle.hints.iter().take(self.prompts.hints);
                 LessonPart::Puzzles(PuzzleCard {
                     moves: narrow(moves),
                     moves_most: puzzle.moves.into(),
@@ -145,8 +145,8 @@ impl OpenLesson {
                         .first()
                         .filter(|next| can_go_on && !next.is_mistake)
                         .map_or(0, |next| next.index),
-                    fresh_hint: if self.is_hint_fresh {
-                        (self.hints - 1).checked_rem(puzzle.hints.len())
+                    fresh_hint: if self.prompts.is_hint_fresh {
+                        (self.prompts.hints - 1).checked_rem(puzzle.hints.len())
                     } else {
                         None
                     },
@@ -155,7 +155,7 @@ impl OpenLesson {
                     is_solved: board.is_some_and(|board| board.is_solved()),
                     after: puzzle.after.as_ref().map(|after| after.fill(moment).into()),
                     hints: hints.map(|hint| hint.fill(moment).into()).collect(),
-                    has_more_hints: self.hints < puzzle.hints.len(),
+                    has_more_hints: self.prompts.hints < puzzle.hints.len(),
                 })
             }
             Part::End => LessonPart::Ends(model.lessons.ending(self)),

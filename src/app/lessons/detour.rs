@@ -9,8 +9,13 @@ impl Lessons {
     /// Notes that the learner made a move.
     pub(in crate::app) fn note_move(&mut self) {
         if let Some(open) = self.open_mut() {
-            open.is_hint_fresh = false;
-            open.is_nudged = false;
+            open.prompts.is_hint_fresh = false;
+            open.prompts.is_nudged = false;
+            // A move that replaces the last one has the same place in the run.
+            open.judged = None;
+            if let Some(board) = open.phase.board_mut() {
+                (board.foreseen, board.tested) = (None, None);
+            }
         }
         if self.shown().is_some()
             && let Some(open) = self.open_mut()

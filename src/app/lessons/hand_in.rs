@@ -44,7 +44,7 @@ impl OpenLesson {
                 outdated.push(answer.clone());
             }
         }
-        self.outdated = outdated;
+        self.prompts.outdated = outdated;
     }
 
     /// Returns the receipt's puzzle solution, rewound to just before the first move.

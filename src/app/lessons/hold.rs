@@ -2,14 +2,14 @@
 
 use super::state::open::{OpenLesson, Part, ScriptState};
 use crate::app::Model;
-use crate::dynamo::message::Message;
+use crate::dynamo::message::{Message, Purpose};
 use crate::sim::history::History;
 use crate::sim::trace::{TraceKind, place};
 use crate::time::SimTime;
 
 impl OpenLesson {
     /// Returns true while the learner's own moves are on the stage, and haven't solved the puzzle.
-    fn is_being_solved(&self) -> bool {
+    pub(super) fn is_being_solved(&self) -> bool {
         let is_open =
             self.phase.board().is_some_and(|board| !board.is_solved() && board.test.is_none());
         is_open && self.phase.review().is_none() && matches!(self.script_state, ScriptState::Ready)
@@ -37,6 +37,11 @@ impl OpenLesson {
     }
 }
 
+/// A read repair doesn't count: it's what the learner's get was for, so they should see it land.
+fn is_copy(message: &Message) -> bool {
+    matches!(message, Message::ReplicaPut { purpose, .. } if *purpose != Purpose::Repair)
+}
+
 /// Returns true if a puzzle should pause: a client has got its reply since `first_event`, and copies are still in
 /// flight. If the solution needs a move in mid-flight, that's whenever messages have arrived and others are on their way.
 pub(super) fn is_due(model: &Model, first_event: u32) -> bool {
@@ -60,6 +65,6 @@ pub(super) fn is_due(model: &Model, first_event: u32) -> bool {
             let TraceKind::Delivered(flight) = &event.kind else { return false };
             matches!(flight.envelope.message, Message::Reply(_))
         });
-        has_reply && flying.any(|it| matches!(it.envelope.message, Message::ReplicaPut { .. }))
+        has_reply && flying.any(|it| is_copy(&it.envelope.message))
     }
 }

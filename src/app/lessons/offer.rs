@@ -48,7 +48,7 @@ impl OpenLesson {
         }
     }
 
-    /// Returns true if any step has N, R or W above its stage. The others then keep that line free.
+    /// Returns true if any step has N, R, W or a rule above its stage. The others then keep that line free.
     pub(super) fn has_counts(&self) -> bool {
         let lesson = &self.lesson;
         let has_any = |part| {
@@ -58,7 +58,7 @@ impl OpenLesson {
             (is_listed || lesson.view(part) == StageView::Quorum)
                 && lesson.chart(part).is_none_or(|it| it == Chart::Load)
         };
-        lesson.lists_shown() && (0..self.parts()).any(has_any)
+        lesson.lists_shown() && (self.switches_rules_off || (0..self.parts()).any(has_any))
     }
 
     /// Returns the settings that the open puzzle names.
@@ -84,6 +84,8 @@ impl OpenLesson {
             knows_mode: self.shows(ShowWord::Sloppy) || self.shows(ShowWord::Strict),
             has_conditions: self.shows(ShowWord::Condition),
             features_serial_get: self.shows(ShowWord::Serial),
+            // No built-in lesson explains fencing.
+            has_unfenced: self.name.is_empty(),
         };
         if self.offer.rules != 0 {
             self.offer.has_sloppy_switch = self.offer.names(Rule::Knob(Knob::QuorumMode));

@@ -21,7 +21,7 @@ const CAPTION_MIN: SimDuration = SimDuration::from_ms(100);
 /// The number of stretches between speed doublings, once `SPEED_UP_AFTER` is reached.
 const TWICE_AS_FAST_EVERY: u32 = 5;
 const SPEED_UP_AFTER: u32 = 12;
-/// A puzzle's test repeats what the steps have shown slowly, and plays after every move.
+/// A puzzle's test repeats what the steps have shown slowly.
 const TEST_PACE: u64 = 3;
 /// The look-ahead limit, in simulation steps.
 const LOOK_AHEAD_MAX: u32 = 50_000;

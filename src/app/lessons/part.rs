@@ -2,7 +2,7 @@
 
 use super::state::Lessons;
 use super::state::hold::Hold;
-use super::state::open::{OpenLesson, Part, ScriptState};
+use super::state::open::{OpenLesson, Part, Prompts, ScriptState};
 use super::state::phase::{Phase, Quiz};
 use crate::app::{LessonMsg, Request};
 use crate::checked::narrow;
@@ -37,10 +37,7 @@ impl OpenLesson {
         self.script_state = ScriptState::Ready;
         self.detour.iter_mut().for_each(|detour| detour.changes_result = false);
         self.hold = Hold::default();
-        self.is_hint_fresh = false;
-        self.outdated = Vec::new();
-        self.is_nudged = false;
-        self.hints = 0;
+        self.prompts = Prompts::default();
         self.judged = None;
         self.choose_offer();
         self.choose_omissions();
@@ -118,8 +115,8 @@ impl OpenLesson {
             }
             LessonMsg::ShowDiagram(is_shown) => self.has_diagram = is_shown,
             LessonMsg::Hint => {
-                self.hints += 1;
-                self.is_hint_fresh = true;
+                self.prompts.hints += 1;
+                self.prompts.is_hint_fresh = true;
             }
             other => {
                 if let Phase::Question(quiz) = &mut self.phase {

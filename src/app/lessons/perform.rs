@@ -5,6 +5,7 @@ use super::state::Stretch;
 use super::state::board::Board;
 use super::state::open::{OpenLesson, Part, ScriptState};
 use super::state::puzzle_test::PuzzleTest;
+use crate::app::story::insert::changes_nothing;
 use crate::app::time_travel::play::JUMP_MAX;
 use crate::app::{Model, Playback, Tone};
 use crate::lesson::{Act, LessonRun, Step};
@@ -132,8 +133,12 @@ impl Model {
                 open.judge_task(&self.history, self.time, &mut self.selection)
             }
             Part::Puzzle(puzzle) if puzzle.has_tests() => {
-                if open.submit_moves(&self.history, is_quiet) {
-                    self.begin_test();
+                let is_review = open.phase.review().is_some();
+                if open.judge_by_tests(&self.history, self.time, is_quiet) {
+                    self.keep_solution();
+                }
+                if is_review {
+                    self.begin_offered_test();
                 }
             }
             Part::Puzzle(_) => {
@@ -187,6 +192,23 @@ impl Model {
         false
     }
 
+    /// Readies a puzzle's run for a move. Returns false if the move only takes back the last one, and is done.
+    pub(in crate::app) fn prepare_move(&mut self, command: &Command) -> bool {
+        let Some(open) = self.shown_lesson().filter(|open| open.phase.board().is_some()) else {
+            return true;
+        };
+        if open.adjusts_last_move(command, &self.history) && self.history.retract() {
+            self.time = self.history.world().now();
+            self.lessons.note_move();
+            if changes_nothing(command, &self.history) {
+                self.playback.continue_in(Playback::Following, false);
+                return false;
+            }
+        }
+        self.finish_recovery();
+        true
+    }
+
     /// Returns false if undo would remove part of a puzzle's setup, or of a practice question.
     pub(in crate::app) fn may_undo(&self) -> bool {
         let open = self.shown_lesson();
@@ -205,6 +227,16 @@ impl Model {
         self.show_step();
     }
 
+    /// Plays the test that the learner's moves are ready for. Returns false if there is none.
+    pub(super) fn begin_offered_test(&mut self) -> bool {
+        let is_offered = self.lessons.open().is_some_and(OpenLesson::offers_test);
+        if is_offered {
+            self.return_to_step_end();
+            self.begin_test();
+        }
+        is_offered
+    }
+
     fn begin_test(&mut self) {
         let Some(open) = self.lessons.open() else { return };
         let Part::Puzzle(puzzle) = open.part() else { return };
@@ -214,10 +246,6 @@ impl Model {
         let judgment = puzzle.judge(&moment);
         let cases = puzzle.test_cases(&moment);
         drop(moment);
-        // Leaving while the test plays mustn't cost the mark.
-        if judgment.is_solved && !open.phase.is_shown() {
-            self.keep_solution();
-        }
         let copy = self.history.aside();
         let moves = LessonRun {
             history: std::mem::replace(&mut self.history, copy),
@@ -225,6 +253,7 @@ impl Model {
             operations,
         };
         if let Some(board) = self.lessons.open_mut().and_then(|open| open.phase.board_mut()) {
+            board.offers_test = false;
             board.test = Some(Box::new(PuzzleTest::new(moves, judgment, cases)));
         }
         self.play_case();
@@ -278,7 +307,7 @@ impl Model {
         }
     }
 
-    /// Puts the learner's moves back on the stage. Unless they are known to fail, they are tested again.
+    /// Puts the learner's moves back on the stage. Unless they are known to fail, the test is offered again.
     pub(in crate::app) fn return_to_moves(&mut self) {
         if self.is_in_lesson()
             && let Some(moves) = self.lessons.open_mut().and_then(OpenLesson::leave_test)

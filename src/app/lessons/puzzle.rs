@@ -5,7 +5,8 @@ use super::state::board::PuzzleStatus;
 use super::state::open::{OpenLesson, Part};
 use crate::app::state::editor::Editor;
 use crate::dynamo::value::Value;
-use crate::lesson::{Judgment, move_of};
+use crate::lesson::{Judgment, Rule, move_of};
+use crate::scenario::format::ShowWord;
 use crate::sim::command::{ClientOp, Command};
 use crate::sim::history::History;
 use crate::text::page::lesson as words;
@@ -33,6 +34,18 @@ impl Lessons {
     pub(in crate::app) fn is_in_puzzle(&self) -> bool {
         self.shown().is_some_and(|open| open.phase.board().is_some())
     }
+
+    /// Returns true if the learner's own moves wait for the cluster to recover from an outage. They don't where the
+    /// delay is the subject: the solution is timed, or the lesson is about suspicions or hints. A teacher's own
+    /// puzzle may depend on the delay in other ways.
+    pub(in crate::app) fn waits_for_recovery(&self) -> bool {
+        let Some(open) = self.shown().filter(|open| open.is_being_solved()) else { return false };
+        let Part::Puzzle(puzzle) = open.part() else { return false };
+        !open.name.is_empty()
+            && !puzzle.solution.has_timed_move()
+            && !open.shows(ShowWord::Suspicion)
+            && !open.shows(ShowWord::Handoff)
+    }
 }
 
 impl OpenLesson {
@@ -41,6 +54,21 @@ impl OpenLesson {
             let moves = board.test.as_ref().map_or(history, |test| &test.moves.history);
             moves.done().len().saturating_sub(board.before)
         })
+    }
+
+    /// Returns true if the command adjusts the same setting or clock as the last move, and so takes its place.
+    pub(super) fn adjusts_last_move(&self, command: &Command, history: &History) -> bool {
+        let is_own_last =
+            self.moves_made(history) > 0 && history.done().len() == history.commands().len();
+        let Some(last) = history.last_done().filter(|_| is_own_last) else { return false };
+        match (&*last.command, command) {
+            (Command::Set(earlier), Command::Set(new)) => {
+                let before = history.world_at(last.after);
+                Rule::changed(&before.cluster().policy, earlier) == Rule::changed(earlier, new)
+            }
+            (Command::Skew(earlier, _), Command::Skew(clock, _)) => earlier == clock,
+            _ => false,
+        }
     }
 
     /// Says why the command isn't allowed. Tasks can limit the kind of move, and puzzles also limit their number.
@@ -54,6 +82,7 @@ impl OpenLesson {
         } else if history.done().len() < before {
             words::BOARD_STAYS.to_owned()
         } else if matches!(self.part(), Part::Puzzle(puzzle) if self.moves_made(history) >= usize::from(puzzle.moves))
+            && !self.adjusts_last_move(command, history)
         {
             words::NO_MOVE_LEFT.to_owned()
         } else {

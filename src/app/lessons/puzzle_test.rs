@@ -1,12 +1,13 @@
-//! Follows a puzzle's tests. The learner's moves wait aside, and the verdict comes at the end.
+//! Follows a puzzle's tests. One plays only when the learner asks, and their moves wait aside meanwhile.
 
 use super::state::Lessons;
 use super::state::board::PuzzleStatus;
-use super::state::open::{OpenLesson, ScriptState};
+use super::state::open::{OpenLesson, Part, ScriptState};
 use super::state::phase::Phase;
 use super::state::puzzle_test::{PuzzleTest, TestPhase};
 use crate::lesson::LessonRun;
 use crate::sim::history::History;
+use crate::time::SimTime;
 
 /// How long one case's result stays on the stage before the next begins, in real time.
 pub(super) const REST_US: u64 = 1_500_000;
@@ -22,19 +23,36 @@ impl Lessons {
 }
 
 impl OpenLesson {
-    /// Returns true if new moves are to be tested now, which is as soon as the cluster is idle.
-    pub(super) fn submit_moves(&mut self, history: &History, is_quiet: bool) -> bool {
+    /// Judges new moves once the cluster is idle, and offers their test. Right moves count at once, and wrong ones
+    /// get their verdict only from the test. Returns true if new moves solve the puzzle.
+    pub(super) fn judge_by_tests(
+        &mut self,
+        history: &History,
+        time: SimTime,
+        is_quiet: bool,
+    ) -> bool {
         let moves = self.moves_made(history);
         let after = (history.current(), history.done().len());
-        let Some(board) = self.phase.board_mut() else {
+        let (Part::Puzzle(puzzle), Some(board)) = (self.part(), self.phase.board()) else {
             return false;
         };
         if board.test.is_some() || board.tested == Some(after) {
             return false;
         }
-        board.verdict = if moves > 0 { Some(PuzzleStatus::Checking) } else { None };
-        board.tested = (moves > 0 && is_quiet).then_some(after);
-        board.tested.is_some()
+        let is_ready = moves > 0 && is_quiet;
+        let judgment = is_ready.then(|| puzzle.judge(&self.moment(history, time)));
+        let Some(board) = self.phase.board_mut() else { return false };
+        board.verdict = match judgment.filter(|it| it.is_solved) {
+            Some(solved) => Some(PuzzleStatus::Known(solved)),
+            None => (moves > 0).then_some(PuzzleStatus::Checking),
+        };
+        board.tested = is_ready.then_some(after);
+        board.offers_test = is_ready;
+        board.is_solved()
+    }
+
+    pub(super) fn offers_test(&self) -> bool {
+        self.phase.board().is_some_and(|board| board.offers_test)
     }
 
     /// Goes from a case to the rest after it, or to the verdict. Returns false if no test has begun.
@@ -58,9 +76,7 @@ impl OpenLesson {
     pub(super) fn leave_test(&mut self) -> Option<LessonRun> {
         let Phase::Puzzle { board, is_shown: false, .. } = &mut self.phase else { return None };
         let test = board.test.take()?;
-        if !test.has_failed() {
-            board.tested = None;
-        }
+        board.offers_test = !test.has_failed();
         self.script_state = ScriptState::Ready;
         self.judged = None;
         Some(test.moves)

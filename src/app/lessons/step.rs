@@ -74,14 +74,18 @@ impl Model {
     /// Performs the main button's action. If the learner hasn't tried yet, the first press only prompts them.
     fn onward(&mut self) {
         let Some(open) = self.lessons.open_mut() else { return };
-        if !open.is_ready() && !open.is_nudged {
-            open.is_nudged = true;
+        if !open.is_ready() && !open.prompts.is_nudged {
+            open.prompts.is_nudged = true;
             return;
         }
         match open.onward() {
             Onward::SkipAhead => self.skip_ahead(),
             Onward::PlayOn => self.play(),
-            Onward::Play | Onward::Reveal => self.perform(),
+            Onward::Play | Onward::Reveal => {
+                if !self.begin_offered_test() {
+                    self.perform();
+                }
+            }
             Onward::ShowMe => self.show_solution(),
             Onward::Next => self.enter_next_part(),
             Onward::ToList => match self.lessons.next().map(|next| Rc::clone(&next.name)) {
@@ -315,6 +319,7 @@ impl Model {
             self.load_run(run);
             self.jump_to_end();
             self.follow_lesson();
+            self.begin_offered_test();
             self.skip_test();
         }
     }
@@ -329,7 +334,7 @@ impl Model {
         }
         self.enter(at);
         let Some(open) = self.lessons.open_mut() else { return };
-        open.outdated = outdated;
+        open.prompts.outdated = outdated;
         open.phase.show_review(review);
         if !self.history.is_at_edge() {
             self.play();

@@ -32,7 +32,7 @@ fn continues_setting(run: &History, now: SimTime, command: &Command) -> bool {
     }
 }
 
-fn changes_nothing(command: &Command, run: &History) -> bool {
+pub(in crate::app) fn changes_nothing(command: &Command, run: &History) -> bool {
     let world = run.world();
     match command {
         Command::Set(policy) => **policy == world.cluster().policy,

@@ -345,3 +345,45 @@ fn an_answer_in_an_old_tab_keeps_the_other_tabs_solution() {
     third.recall_answers(&super::focus::played(old).stored_answers());
     assert!(puzzle(&open_in(third, "ring", 7, &file("ring"))).is_solved);
 }
+
+#[test]
+fn the_stage_names_each_rule_that_a_lesson_has_switched_off() {
+    use crate::dynamo::policy::Knob::{HintedHandoff, QuorumMode, ReadRepair};
+    for (name, step, rules) in [
+        ("stale-read", 4, &[][..]),
+        ("stale-read", 5, &[ReadRepair]),
+        ("deleted-item", 1, &[QuorumMode, HintedHandoff]),
+        ("clock-skew", 1, &[]),
+    ] {
+        let model = open(name, step);
+        assert_eq!(model.rules_switched_off(), rules, "{name}, step {step}");
+        assert!(rules.is_empty() || model.lesson().expect("a lesson").has_counts, "{name}");
+    }
+}
+
+#[test]
+fn the_core_lessons_name_the_papers_terms() {
+    let core =
+        ["ring", "any-node", "quorum", "stale-read", "clock-skew", "vector-clocks", "siblings"];
+    let steps = core.map(|name| file(name)["lesson"]["steps"].as_array().expect("steps").clone());
+    let texts =
+        steps.iter().flatten().flat_map(|it| ["say", "after"].map(|field| it[field].to_string()));
+    let said = String::from_iter(texts).to_lowercase();
+    for term in [
+        "consistent hashing",
+        "virtual node",
+        "preference list",
+        "coordinator",
+        "sloppy quorum",
+        "hinted handoff",
+        "read repair",
+        "anti-entropy",
+        "merkle tree",
+        "gossip",
+        "eventual consistency",
+        "vector clock",
+        "sibling",
+    ] {
+        assert!(said.contains(term), "{term}");
+    }
+}

@@ -1,6 +1,7 @@
 //! Plays each puzzle through the page's controls, with right and wrong moves, and checks the card in every
 //! frame.
 
+mod fairness;
 mod on_stage;
 mod slow;
 
@@ -122,7 +123,7 @@ impl Learner {
     }
 
     fn act(&mut self, msg: impl Into<Msg>) {
-        let before = puzzle(&self.model).moves;
+        let before = self.model.history.done().last().map(|it| Rc::clone(&it.command));
         update(&mut self.model, msg);
         if let Some(choice) = self.model.put_choice() {
             update(
@@ -130,8 +131,9 @@ impl Learner {
                 Msg::Client(choice.client, ClientMsg::AnswerPut(PutAnswer::KeepMine)),
             );
         }
-        let card = puzzle(&self.model);
-        assert_eq!(card.moves, before + 1, "{}: {:?}", self.place, self.model.notices());
+        let last = self.model.history.done().last().map(|it| &it.command);
+        let is_new = last.is_some_and(|last| before.is_none_or(|it| !Rc::ptr_eq(&it, last)));
+        assert!(is_new, "{}: {:?}", self.place, self.model.notices());
         self.said.clear();
         self.look();
     }
@@ -251,6 +253,10 @@ impl Learner {
             self.take(step);
         }
         self.play(|_| true);
+        if card(&self.model).onward == crate::scene::Onward::Play {
+            update(&mut self.model, LessonMsg::Onward);
+            self.play(|_| true);
+        }
         let end = self.said.last().copied();
         assert!(
             matches!(end, Some(Verdict::Solved | Verdict::NotYet)),

@@ -1,6 +1,7 @@
 //! Keeps the clock running where a real cluster's would: after an outage, and until the next repair. The time that
 //! passes is ordinary time in the run.
 
+use super::play::JUMP_MAX;
 use crate::app::model::Model;
 use crate::app::state::hurry::{Goal, Hurry};
 use crate::app::state::notices::Topic;
@@ -20,10 +21,10 @@ use crate::time::{SimDuration, SimTime};
 pub(super) const PACE: u64 = 2_000;
 
 impl Model {
-    /// Returns true in the workbench at the live edge. A lesson and the first minute keep their own timing.
+    /// Returns true at the live edge of the workbench and of most puzzles. Scripts keep their own timing.
     fn may_hurry(&self) -> bool {
         self.history.is_at_edge()
-            && !self.is_in_lesson()
+            && (!self.is_in_lesson() || self.lessons.waits_for_recovery())
             && !self.is_in_first_minute()
             && !self.has_cue_ahead()
             && self.history.world().may_wait_for_recovery()
@@ -47,10 +48,17 @@ impl Model {
         }
     }
 
+    /// Skips what is left of a recovery, so that the next command doesn't depend on how soon it comes.
+    pub(in crate::app) fn finish_recovery(&mut self) {
+        self.await_recovery();
+        self.hurry_on(RECOVERY_MAX, JUMP_MAX);
+    }
+
     /// Makes playback go on to the next repair, or else says why none will come.
     pub(super) fn await_repair(&mut self) {
         let world = self.history.world();
-        let coming = if self.may_hurry() { forecast(world) } else { Forecast::NoData };
+        let may_wait = self.may_hurry() && !self.is_in_lesson();
+        let coming = if may_wait { forecast(world) } else { Forecast::NoData };
         if let Forecast::Within(length) = coming {
             let goal = Goal::Repair { unread: world.trace_length() };
             self.playback.hurry = Some(Hurry { goal, since: self.time, limit: self.time + length });

@@ -88,7 +88,7 @@ impl Plot {
         Self { insiders: insiders.to_vec(), secret_for, ..self }
     }
 
-    pub fn as_attempt(self) -> Self {
+    pub fn into_attempt(self) -> Self {
         Self { slows_only_writes: true, delay: Some(ATTEMPT_DELAY), ..self }
     }
 
@@ -117,11 +117,10 @@ impl Plot {
             let fits = |it: &SlowLink| it.kind.is_none_or(|kind| kind == message.kind());
             self.slow_links.iter().any(|it| it.ends == [*from, *to] && fits(it))
         };
-        let mut events = run.trace().iter();
-        !(self.fault == Fault::PutUnderWay && has_ended)
-            && !events.any(
-                |it| matches!(&it.kind, TraceKind::Delivered(flight) if is_slow(&flight.envelope)),
-            )
+        let is_slow_arrival =
+            |kind: &TraceKind| matches!(kind, TraceKind::Delivered(it) if is_slow(&it.envelope));
+        let ends_early = self.fault == Fault::PutUnderWay && has_ended;
+        !ends_early && !run.trace().iter().any(|it| is_slow_arrival(&it.kind))
     }
 
     /// Slows the links on which a run gave the put away. Returns false if there are no new ones.

@@ -34,7 +34,7 @@ impl Search {
         let safeguard = Safeguard::against(risk, roles);
         let mut plots = plots::of(risk, roles);
         if safeguard.is_some() {
-            plots = plots.into_iter().take(1).map(Plot::as_attempt).collect();
+            plots = plots.into_iter().take(1).map(Plot::into_attempt).collect();
         }
         plots.reverse();
         let (convicted, simplifications, acquitted) = Default::default();

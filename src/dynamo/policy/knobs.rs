@@ -125,6 +125,16 @@ impl Knob {
         }
     }
 
+    /// Returns true if the knob switches a mechanism of the protocol, and the policy does without it.
+    pub(crate) fn is_off(self, policy: &Policy) -> bool {
+        match self {
+            Self::QuorumMode => policy.quorum_mode == QuorumMode::Strict,
+            Self::ReadRepair => policy.read_repair == ReadRepair::None,
+            Self::AntiEntropy | Self::Gossip => self.value(policy) == KnobValue::Duration(None),
+            _ => self.value(policy) == KnobValue::Flag(false),
+        }
+    }
+
     /// Returns true if the knob can't change in a running cluster, because keys or leadership would have to
     /// move.
     pub const fn is_fixed(self) -> bool {

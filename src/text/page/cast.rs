@@ -169,7 +169,7 @@ pub(crate) fn errand(errand: Errand) -> Texts {
         Errand::Handoff => ["by hinted handoff", "by handoff"],
         Errand::ReadRepair => ["by read repair", "read repair"],
         Errand::AntiEntropy => ["by anti-entropy", "anti-entropy"],
-        Errand::Purge => ["tombstone purged", "purged"],
+        Errand::Purge => ["tombstone purged", "no tombstone"],
         Errand::Answer => ["answered this", ANSWERED],
         Errand::LateArrival => ["message came late", "got it late"],
         Errand::LateReply => ["its reply came late", "late reply"],

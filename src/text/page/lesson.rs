@@ -73,6 +73,8 @@ pub(crate) const SKIP_TWIST: &str = "Skip it";
 pub(crate) const STEP: &str = "Step";
 pub(crate) const TIME_STOPPED: &str = "Time has stopped.";
 pub(crate) const MOVE_OR_PLAY: &str = "Make your next move, or play on.";
+pub(crate) const MOVE_OR_TEST: &str = "Make your next move, or test what you have.";
+pub(crate) const READY_FOR_TEST: &str = "Test what you have, or undo a move.";
 pub(crate) const CUT: &str = "Split";
 pub(crate) const CUT_NODES: &str = "The nodes on one side of the split";
 pub const PUZZLE: &str = "puzzle";
@@ -202,6 +204,10 @@ pub fn onward(onward: Onward) -> &'static str {
         Onward::ShowMe => "Show me",
         Onward::ToList => "All lessons",
     }
+}
+
+pub(crate) const fn start_test(is_solved: bool) -> &'static str {
+    if is_solved { "Watch the test" } else { "Test it" }
 }
 
 /// Labels the button that sends a step's request.

@@ -1,5 +1,7 @@
 //! The words of the worksheet, its key and the revision sheet.
 
+use crate::sort::Sorted;
+
 pub(crate) const PRINT: &str = "Print";
 pub(crate) const ABOUT: &str = "Version B has other practice questions, and the lessons' options in reverse. Puzzles are left out. A lesson's later pictures can show earlier answers, so set practice questions for a test.";
 pub(crate) const SHEETS: &str = "Sheet";
@@ -28,9 +30,59 @@ pub(crate) fn option(place: usize, text: &str) -> String {
 
 pub(crate) const REVISION: &str = "Revision sheet";
 pub(crate) const REVISION_TITLE: &str = "Dynamo-style stores: revision sheet";
-pub(crate) const POINTS: &str = "What to remember";
+pub(crate) const RULES_TITLE: &str = "Rules";
+pub(crate) const FORMULAS_TITLE: &str = "Formulas";
+pub(crate) const MERGE_TITLE: &str = "A merge, worked out";
+pub(crate) const POINTS: &str = "What each lesson shows";
 pub(crate) const TERMS_TITLE: &str = "Terms";
 pub(crate) const SYSTEMS_TITLE: &str = "Five systems";
+
+pub(crate) const RULES: [(&str, &str); 6] = [
+    (
+        "Placement",
+        "Hash the key, and walk the ring clockwise. The first N distinct nodes are its replicas.",
+    ),
+    ("A put's clock", "Take the client's context, and give the coordinator its next counter."),
+    (
+        "Order",
+        "A version replaces another if no counter is lower. If each is ahead somewhere, they're siblings.",
+    ),
+    ("Merge", "Take the maximum of each counter. Then raise the coordinator's."),
+    (
+        "Last write wins",
+        "Only the highest timestamp stays. One of two concurrent writes is lost, even with perfect clocks.",
+    ),
+    (
+        "Repair",
+        "Hinted handoff covers short outages, read repair fixes what's read, and anti-entropy finds the rest.",
+    ),
+];
+
+pub(crate) const FORMULAS: [(&str, &str); 4] = [
+    (
+        "R + W > N",
+        "every get meets the last saved put. That isn't linearizability, and a sloppy quorum breaks it.",
+    ),
+    ("N − W", "replicas can be down, and strict puts still work."),
+    ("N − R", "replicas can be down, and strict gets still work."),
+    ("1 / n", "of the keys move, on average, when an nth node joins the ring."),
+];
+
+/// Figure 3 of the Dynamo paper: what happens, the cart and its clock. A test plays it.
+pub(crate) const MERGE: [[&str; 3]; 4] = [
+    ["After two puts through Sx, Alice and Bob read", "milk", "Sx:2"],
+    ["Alice adds eggs through Sy", "milk, eggs", "Sx:2 Sy:1"],
+    ["Bob adds jam through Sz, and makes a sibling", "milk, jam", "Sx:2 Sz:1"],
+    ["Alice reads both, and merges through Sx", "milk, eggs, jam", "Sx:3 Sy:1 Sz:1"],
+];
+pub(crate) const MERGE_HEADINGS: [&str; 3] = ["Step", "Cart", "Clock"];
+
+/// Returns [`TERMS`] in alphabetical order.
+pub(crate) fn sorted_terms() -> Vec<(&'static str, &'static str)> {
+    let mut terms = TERMS.to_vec();
+    terms.order_by_key(|(term, _)| term.to_ascii_lowercase());
+    terms
+}
 
 /// A test compares these with `docs/reference/terms.md`.
 pub(crate) const TERMS: [(&str, &str); 44] = [

@@ -143,7 +143,7 @@ pub(crate) fn counted_times(times: usize) -> Vec<String> {
 }
 
 pub(crate) fn in_both() -> Vec<String> {
-    owned(["in both groups", "in both", "both"])
+    owned(["is in both groups", "is in both", "both"])
 }
 
 pub(crate) fn must_overlap(wrote: usize, read: usize, n: usize) -> Vec<String> {

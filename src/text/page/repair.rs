@@ -104,6 +104,21 @@ pub(crate) fn as_compared() -> Vec<String> {
     texts.map(str::to_owned).into()
 }
 
+/// Names a cart under the trees. It says "now" if their hashes are older.
+pub(crate) fn cart_heading(key: &str, has_earlier_hashes: bool) -> Vec<String> {
+    let dated = has_earlier_hashes.then(|| format!("{key}, as it is now"));
+    dated.into_iter().chain([key.to_owned()]).collect()
+}
+
+/// Names a tree whose top hash in the picture isn't its root.
+pub(crate) fn part_of_tree(node: &str, level: u8) -> [String; 3] {
+    [
+        format!("{node}'s tree, {level} levels down"),
+        format!("{node}, level {level}"),
+        format!("level {level}"),
+    ]
+}
+
 /// Says which part of a deep tree is shown.
 pub(crate) fn levels(shown: &Range<u8>, shape: Shape) -> Vec<String> {
     let (part, depth) = (format!("{} to {}", shown.start, shown.end - 1), shape.levels() - 1);

@@ -1,4 +1,4 @@
-//! Rules that the real system runs, and that its preset leaves off.
+//! Rules that the real system runs, and that its preset or a lesson leaves off.
 
 use super::preset;
 
@@ -9,6 +9,20 @@ pub(crate) const SWITCH_GOSSIP_ON: &str = "Switch gossip on";
 #[cfg(target_arch = "wasm32")]
 pub(crate) fn note(preset_name: &str) -> String {
     format!("We switched it off. The real {} runs it.", preset(preset_name).0)
+}
+
+/// Names the rules that a lesson has switched off, as in "no stand-ins, no read repair".
+#[cfg(target_arch = "wasm32")]
+pub(crate) fn list(rules: &[crate::dynamo::policy::Knob], follows_counts: bool) -> Option<String> {
+    use crate::dynamo::policy::Knob;
+    let name = |rule: &Knob| match rule {
+        Knob::QuorumMode => "stand-ins",
+        Knob::HintedHandoff => "hints",
+        other => super::knob(*other).0,
+    };
+    let names = Vec::from_iter(rules.iter().map(name));
+    let before = if follows_counts { " · " } else { "" };
+    (!names.is_empty()).then(|| format!("{before}no {}", names.join(", no ").to_lowercase()))
 }
 
 pub(crate) fn no_repair(preset_name: &str) -> String {

@@ -4,7 +4,7 @@
 use super::App;
 use crate::app::{ClusterMsg, LessonMsg, MoveWord};
 use crate::scene::{LessonPanel, LessonPart, LessonScene, NodeState, Pad, Scene};
-use crate::text::page::{labels, lesson as words, with_mode};
+use crate::text::page::{labels, lesson as words, switched_off, with_mode};
 use crate::ui::attributes::aria_bool;
 use crate::ui::components::{
     ClientCard, ClientPad, CutRow, HoldAllBar, LessonCard, LessonNav, MessageInspector, Notices,
@@ -22,6 +22,8 @@ impl App {
         let is_question = matches!(lesson.card.part, LessonPart::Asks(_) | LessonPart::Reveals(_));
         let (offer, task) = (self.model.offer(), self.model.task_status());
         let counts = words::counts(self.model.system().quorum, offer.counts);
+        let counts = with_mode(counts, self.model.lesson_mode());
+        let rules_off = switched_off::list(&self.model.rules_switched_off(), !counts.is_empty());
         let overflow = match self.model.lesson_table() {
             None => overflow_style(&scene.stage),
             Some(_) => String::new(),
@@ -49,7 +51,12 @@ impl App {
                 <LessonNav card={lesson.card.clone()} is_playing={self.model.is_moving()} {task} onward={self.model.onward_in_lecture()}>{ self.speaker_tool(&lesson.card) }</LessonNav>
                 <main class="lesson-stage" aria-label={labels::STAGE}>
                     <div class={classes!("lesson-toolbar", lesson.has_counts.then_some("has-counts"))} hidden={has_table && !self.presents}>
-                        <p key="quorum" class="lesson-quorum" data-testid="lesson-quorum">{ (!has_table).then(|| with_mode(counts, self.model.lesson_mode())) }</p>
+                        <p key="quorum" class="lesson-quorum" data-testid="lesson-quorum">
+                            if !has_table {
+                                { for (!counts.is_empty()).then_some(counts) }
+                                { for rules_off.map(|text| html! { <span data-testid="lesson-rules-off">{ text }</span> }) }
+                            }
+                        </p>
                         { for (scene.stage.is_partitioned && may_heal).then(|| self.heal_all()) }
                         <HoldAllBar key="hand" flights={scene.stage.flights.clone()} holds_all={scene.network.is_yours} />
                         { for self.presents.then(|| self.presenter_buttons()) }

@@ -157,13 +157,19 @@ pub(crate) fn LessonNav(props: &LessonNavProps) -> Html {
         let has_more = has_more.clone();
         move |_| has_more.set(!*has_more)
     });
-    let onward = if has_next { words::NEXT_LESSON } else { onward };
+    let onward = match &card.part {
+        LessonPart::Puzzles(state) if card.onward == Onward::Play => {
+            words::start_test(state.is_solved)
+        }
+        _ if has_next => words::NEXT_LESSON,
+        _ => onward,
+    };
     let is_last = props.task.is_some_and(|task| task.is_last);
     let onward = if is_last { homework::TO_CHECKLIST } else { props.onward.unwrap_or(onward) };
     let onward = card.invitation.as_ref().map_or(onward, |it| &it.button);
     // In a puzzle, the next move matters more than playing on.
     let is_primary = card.is_ready
-        && (card.onward == Onward::Next || !matches!(card.part, LessonPart::Puzzles(_)));
+        && !matches!(&card.part, LessonPart::Puzzles(state) if card.onward != Onward::Next && !state.is_solved);
     let nudge = props.task.and_then(|task| task.warning).unwrap_or(nudge);
     html! {
         <nav class={classes!("lesson-nav", has_more.then_some("has-more"))} aria-label={words::CARD}>
@@ -218,7 +224,7 @@ fn part(card: &Card, is_homework: bool, link: &AppLink) -> Html {
         }
         LessonPart::Reveals(told) => reveal(told, card.practice.is_some(), link),
         LessonPart::Acts(card) => task(card, link),
-        LessonPart::Puzzles(state) => puzzle(state, card.onward == Onward::PlayOn, link),
+        LessonPart::Puzzles(state) => puzzle(state, card.onward, link),
         // Its checklist takes the place of the next lesson and the receipt.
         LessonPart::Ends(_) if is_homework => Html::default(),
         LessonPart::Ends(end) => ending(end, link),

@@ -67,7 +67,7 @@ pub(crate) fn node_actions(
         .chain(is_gone.then(|| replace(target.id)))
         .chain([network_action(target.id, is_partitioned), wipe(target.id)])
         .chain(target.can_clean_up.then(|| clean_up(target.id)))
-        .chain(leader_actions(target))
+        .chain(leader_actions(target, link.offer.has_unfenced))
         .chain(target.member_status.may_leave().then(|| leave(target.id)));
     let actions: Vec<NodeAction> = actions.filter(|action| offers(action.word)).collect();
     let has_clock = link.offers(MoveWord::Skew);
@@ -200,7 +200,7 @@ fn leave(id: u16) -> NodeAction {
     }
 }
 
-fn leader_actions(target: &Target<'_>) -> impl Iterator<Item = NodeAction> {
+fn leader_actions(target: &Target<'_>, has_unfenced: bool) -> impl Iterator<Item = NodeAction> {
     let (id, role) = (target.id, target.role);
     let promote = role.may_lead.then_some(NodeAction {
         name: "promote",
@@ -210,7 +210,7 @@ fn leader_actions(target: &Target<'_>) -> impl Iterator<Item = NodeAction> {
         word: MoveWord::Promote,
         msg: ClusterMsg::Promote { node: id, fence: true },
     });
-    let promote_unfenced = role.may_lead.then_some(NodeAction {
+    let promote_unfenced = (role.may_lead && has_unfenced).then_some(NodeAction {
         name: "promote-unfenced",
         title: labels::PROMOTE_UNFENCED.into(),
         tip: labels::PROMOTE_UNFENCED_TIP,

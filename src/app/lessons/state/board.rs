@@ -11,8 +11,10 @@ pub(in crate::app) struct Board {
     pub verdict: Option<PuzzleStatus>,
     /// The predicted result if no more moves are made, cached by branch and command count.
     pub foreseen: Option<((BranchId, usize), Judgment)>,
-    /// The branch and command count of the moves whose test has begun.
+    /// The branch and command count of the moves that the tests have judged.
     pub tested: Option<(BranchId, usize)>,
+    /// Whether the main button plays the test of those moves.
+    pub offers_test: bool,
     /// The test that has taken the moves' place on the stage.
     pub test: Option<Box<super::puzzle_test::PuzzleTest>>,
 }

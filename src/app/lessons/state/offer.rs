@@ -20,6 +20,8 @@ pub struct Offer {
     pub(crate) has_conditions: bool,
     /// Whether a serial get is in sight even while the client's puts have no condition.
     pub(crate) features_serial_get: bool,
+    /// Whether a node can be promoted without fencing the old leader.
+    pub(crate) has_unfenced: bool,
 }
 
 impl Default for Offer {
@@ -33,6 +35,7 @@ impl Default for Offer {
             knows_mode: true,
             has_conditions: true,
             features_serial_get: false,
+            has_unfenced: true,
         }
     }
 }

@@ -49,14 +49,14 @@ pub(in crate::app) struct OpenLesson {
     pub pad: Option<Rc<Pad>>,
     /// The nodes that hold a copy in any step.
     pub holders: Vec<NodeId>,
+    /// Whether any part does without a rule of the lesson's system.
+    pub switches_rules_off: bool,
     /// The answered questions, by step index.
     pub answers: BTreeMap<usize, Answered>,
     /// The saved run in which the learner solved the puzzle.
     pub solution: Option<String>,
     /// The receipt under review, if any.
     pub receipt: Option<Receipt>,
-    /// Receipt answers that no longer match this part. They are shown but not graded.
-    pub outdated: Vec<Answer>,
     pub is_speaking: bool,
     pub offer: Offer,
     /// What the stage leaves out for the whole of this part.
@@ -66,14 +66,22 @@ pub(in crate::app) struct OpenLesson {
     pub panel: Option<LessonPanel>,
     /// Whether the timeline is expanded.
     pub has_diagram: bool,
+    pub prompts: Prompts,
+    /// The run's position at the last evaluation, and whether it was idle.
+    pub judged: Option<((BranchId, Cursor), bool)>,
+}
+
+/// What the card says in one part, besides the lesson's own words. Each part begins without any.
+#[derive(Debug, Default)]
+pub(in crate::app) struct Prompts {
     /// Whether the learner was asked to try first.
     pub is_nudged: bool,
-    /// The number of hints requested in this part.
+    /// The number of hints requested.
     pub hints: usize,
     /// Whether the learner has asked for a hint since their last move.
     pub is_hint_fresh: bool,
-    /// The run's position at the last evaluation, and whether it was idle.
-    pub judged: Option<((BranchId, Cursor), bool)>,
+    /// Receipt answers that no longer match this part. They are shown but not graded.
+    pub outdated: Vec<Answer>,
 }
 
 /// Moves that no step asked for.
@@ -119,10 +127,10 @@ impl OpenLesson {
             name: name.into(),
             text: scenario::as_json(text)?.into(),
             holders: lesson.holders(),
+            switches_rules_off: lesson.switches_any_off(),
             lesson,
             hold: Hold::default(),
             pad: None,
-            is_hint_fresh: false,
             exercise: None,
             task: None,
             at: 0,
@@ -137,15 +145,13 @@ impl OpenLesson {
             answers: BTreeMap::new(),
             solution: None,
             receipt: None,
-            outdated: Vec::new(),
             is_speaking: false,
             offer: Offer::default(),
             omitted_in_part: Omissions::default(),
             panels: Vec::new(),
             panel: None,
             has_diagram: false,
-            is_nudged: false,
-            hints: 0,
+            prompts: Prompts::default(),
             judged: None,
         };
         Ok((open, run))
@@ -223,6 +229,7 @@ impl OpenLesson {
             _ if self.hold.is_on => Onward::PlayOn,
             (ScriptState::Plays(..), _) => Onward::SkipAhead,
             _ if self.test().is_some_and(|test| !test.is_over()) => Onward::SkipAhead,
+            _ if self.phase.board().is_some_and(|board| board.offers_test) => Onward::Play,
             _ if self.phase.board().is_some_and(Board::is_checking) => Onward::SkipAhead,
             (ScriptState::Ready, Part::Puzzle(_)) if !is_solved => Onward::ShowMe,
             (ScriptState::Ready, Part::Step(step)) => match step.act {

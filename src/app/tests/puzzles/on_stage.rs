@@ -66,19 +66,25 @@ fn a_test_can_be_skipped_left_and_interrupted() {
     };
     let model = &mut Learner::at("quorum", 8).model;
     update(model, ClusterMsg::SetQuorum { n: 4, r: 2, w: 3 });
+    assert!(puzzle(model).test.is_none() && card(model).onward == Onward::Play);
+    update(model, LessonMsg::Onward);
     assert!(puzzle(model).still.is_empty() && card(model).onward == Onward::SkipAhead);
     update(model, LessonMsg::Onward);
     assert_eq!((&*down(model), puzzle(model).still.len(), puzzle(model).moves), ("BC", 1, 1));
     update(model, LessonMsg::Back);
     assert_eq!((&*down(model), card(model).step, puzzle(model).moves), ("", 8, 1));
     assert!(!model.is_moving());
+    let test = |model: &mut Model| {
+        update(model, LessonMsg::Onward);
+        update(model, LessonMsg::Onward);
+        (down(model), puzzle(model).is_solved, puzzle(model).moves)
+    };
     update(model, ClusterMsg::SetQuorum { n: 4, r: 3, w: 3 });
+    update(model, LessonMsg::Onward);
     update(model, ClusterMsg::SetQuorum { n: 4, r: 3, w: 2 });
-    update(model, LessonMsg::Onward);
-    assert_eq!((&*down(model), puzzle(model).is_solved, puzzle(model).moves), ("AB", true, 3));
+    assert_eq!(test(model), ("AB".to_owned(), true, 3));
     update(model, BranchMsg::Undo);
-    update(model, LessonMsg::Onward);
-    assert_eq!((&*down(model), puzzle(model).is_solved, puzzle(model).moves), ("BC", false, 2));
+    assert_eq!(test(model), ("BC".to_owned(), false, 2));
 }
 
 #[test]

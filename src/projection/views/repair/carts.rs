@@ -65,9 +65,10 @@ fn chips(
     let [key] = *keys else { return None };
     let gap = layout.units(GAP_SMALL);
     let mut room = area.grown(-gap);
+    let names = words::cart_heading(pair.key_name(key), pair.shows_earlier_hashes());
     let name = text(
         layout.font(LETTERS, 500),
-        &[pair.key_name(key)],
+        &names,
         take_top(&mut room, layout.units(LINE)),
         Anchor::Middle,
         Role::Muted,

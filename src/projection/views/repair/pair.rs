@@ -85,6 +85,11 @@ impl<'a> Pair<'a> {
         self.world.names().key(key.id)
     }
 
+    /// Returns true if the trees are from before a repair that has been sent since.
+    pub(super) fn shows_earlier_hashes(&self) -> bool {
+        self.comparison.is_some_and(|it| it.state.keys_sent > 0)
+    }
+
     /// Returns what a replica stores now, which may be newer than its snapshot.
     pub(super) fn copy(&self, side: usize, key: Key) -> Option<&'a Rc<Record>> {
         stored::own_copy(self.world, self.nodes[side], key.id)

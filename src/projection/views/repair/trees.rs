@@ -266,6 +266,7 @@ impl Tree<'_> {
         let (values, name) = (self.pair.values, self.pair.name(self.side));
         let texts = match self.pair.refills[self.side] {
             Some((has, due)) => words::refilled(values, name, has, due),
+            None if !self.window.is_whole() => words::part_of_tree(name, self.window.levels.start),
             None => words::heading(values, name, carts),
         };
         let text = self.layout.fitted(font, &texts, root.left - gap - self.room.left);

@@ -3,7 +3,8 @@
 use super::{Working, head};
 use crate::app::Listed;
 use crate::app::homework::{Assignment, HomeworkMsg, Paper, PaperQuestion, Sheet};
-use crate::text::page::{homework, lesson::unbroken, paper as words};
+use crate::text::page::lesson::unbroken;
+use crate::text::page::{homework, lesson, paper as words};
 use crate::ui::attributes::aria_bool;
 use crate::ui::browser;
 use crate::ui::link::AppLink;
@@ -120,20 +121,40 @@ pub(super) fn revision(points: &[(&Listed, &str)]) -> Html {
             </section>
         }
     };
-    let term = |(term, meaning): (&str, &str)| html! { <p><b>{ term }</b>{ ": " }{ meaning }</p> };
+    let term = |(term, meaning): (&str, &str)| html! { <p><b>{ term }</b>{ ": " }{ unbroken(meaning) }</p> };
+    let merge_step = |[step, cart, clock]: [&str; 3]| {
+        html! { <tr><td>{ step }</td><td>{ cart }</td><th scope="row">{ clock }</th></tr> }
+    };
     let [systems, facts @ ..] = words::SYSTEMS;
     let fact = |[name, cells @ ..]: [&str; 6]| {
-        html! { <tr><th scope="row">{ name }</th>{ for cells.map(|cell| html! { <td>{ cell }</td> }) }</tr> }
+        let cell = |(cell, system): (&str, &&'static str)| html! { <td data-heading={*system}>{ cell }</td> };
+        html! { <tr><th scope="row">{ name }</th>{ for cells.into_iter().zip(&systems[1..]).map(cell) }</tr> }
     };
     html! {
         <>
-            <div class="homework-bar"><h2 class="lessons-title">{ words::REVISION }</h2>{ print_button() }</div>
+            <div class="homework-bar">
+                <h2 class="lessons-title">{ words::REVISION }</h2>
+                <a class="text-button" href={format!("#{}", crate::link::LESSONS)} data-testid="to-lessons">{ lesson::LESSONS }</a>
+                { print_button() }
+            </div>
             <article class="paper is-dense" data-testid="paper">
                 <header><h3>{ words::REVISION_TITLE }</h3></header>
+                <h4>{ words::RULES_TITLE }</h4>
+                <div class="paper-columns">{ for words::RULES.map(term) }</div>
+                <div class="paper-columns">
+                    <section><h4>{ words::FORMULAS_TITLE }</h4>{ for words::FORMULAS.map(term) }</section>
+                    <section>
+                        <h4>{ words::MERGE_TITLE }</h4>
+                        <table>
+                            <thead><tr>{ for words::MERGE_HEADINGS.map(|name| html! { <th scope="col">{ name }</th> }) }</tr></thead>
+                            <tbody>{ for words::MERGE.map(merge_step) }</tbody>
+                        </table>
+                    </section>
+                </div>
                 <h4>{ words::POINTS }</h4>
                 <div class="paper-columns">{ for points.chunk_by(|_, next| next.0.chapter.is_none()).map(chapter) }</div>
                 <h4>{ words::TERMS_TITLE }</h4>
-                <div class="paper-columns">{ for words::TERMS.map(term) }</div>
+                <div class="paper-columns">{ for words::sorted_terms().into_iter().map(term) }</div>
                 <h4>{ words::SYSTEMS_TITLE }</h4>
                 <div class="paper-table" role="region" tabindex="0" aria-label={words::SYSTEMS_TITLE}>
                     <table>

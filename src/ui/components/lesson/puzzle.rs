@@ -2,7 +2,7 @@
 
 use super::LessonTool;
 use crate::app::{BranchMsg, LessonMsg, TimeMsg};
-use crate::scene::PuzzleCard;
+use crate::scene::{Onward, PuzzleCard};
 use crate::text::page::{labels, lesson as words};
 use crate::ui::components::icons::{Icon, icon};
 use crate::ui::link::AppLink;
@@ -25,7 +25,14 @@ pub(super) fn tools(card: &PuzzleCard, is_playing: bool, link: &AppLink) -> Html
     }
 }
 
-pub(super) fn puzzle(card: &PuzzleCard, is_stopped: bool, link: &AppLink) -> Html {
+pub(super) fn puzzle(card: &PuzzleCard, onward: Onward, link: &AppLink) -> Html {
+    let is_stopped = onward == Onward::PlayOn;
+    let status = match onward {
+        Onward::PlayOn => words::MOVE_OR_PLAY,
+        Onward::Play if card.moves < card.moves_most => words::MOVE_OR_TEST,
+        Onward::Play => words::READY_FOR_TEST,
+        _ => words::CHECKING,
+    };
     let line = |(key, text): (usize, &Rc<str>)| html! { <li {key} class={(card.fresh_hint == Some(key)).then_some("is-fresh")}>{ text.clone() }</li> };
     html! {
         <>
@@ -40,7 +47,7 @@ pub(super) fn puzzle(card: &PuzzleCard, is_stopped: bool, link: &AppLink) -> Htm
                 <p class="puzzle-test" hidden={card.test.is_none()} data-testid="puzzle-test">{ card.test.as_deref().map(words::unbroken) }</p>
                 <p class="puzzle-solved" hidden={!card.is_solved} data-testid="puzzle-solved">{ words::solved(card.after.as_deref()) }</p>
                 <p class="puzzle-still" hidden={!card.is_shown} data-testid="puzzle-shown">{ words::SOLUTION_SHOWN }</p>
-                <p class="puzzle-still" hidden={!card.is_checking || card.test.is_some()} data-testid="puzzle-checking">{ if is_stopped { words::MOVE_OR_PLAY } else { words::CHECKING } }</p>
+                <p class="puzzle-still" hidden={!card.is_checking || card.test.is_some()} data-testid="puzzle-checking">{ status }</p>
                 <div class="puzzle-still" hidden={card.still.is_empty()} data-testid="puzzle-still">
                     <b class="puzzle-met" hidden={card.met == 0 || card.goals == 0} data-testid="puzzle-met">
                         { icon(Icon::Check) }{ words::met(card.met, card.goals) }{ " " }
