@@ -38,6 +38,8 @@ mod setting;
 mod settings;
 mod shoppers;
 mod step;
+#[cfg(test)]
+mod tests;
 mod versions;
 mod waits;
 

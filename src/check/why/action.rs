@@ -20,6 +20,8 @@ pub(crate) struct Action {
     /// Never empty.
     pub places: Vec<Endpoint>,
     pub kind: ActionKind,
+    /// For a request before a refused one: each coordinator, and a node that it found silent.
+    pub silences: Vec<(NodeId, NodeId)>,
 }
 
 #[derive(Debug, PartialEq, Eq)]
@@ -81,37 +83,7 @@ impl Action {
     }
 
     pub(crate) fn role(&self) -> Role {
-        let Some(scripted) = self.scripted() else { return Role::Setting };
-        match *scripted.command {
-            Command::Invoke(_) | Command::Seed(_) | Command::Fill(_) | Command::Traffic(_) => {
-                Role::Work
-            }
-            Command::Restart(_)
-            | Command::Resume(_)
-            | Command::Heal
-            | Command::HealEnds(_)
-            | Command::ClearLink(..)
-            | Command::ReleaseAll
-            | Command::Trust(..)
-            | Command::Capacity(_, None)
-            | Command::Deliver(_) => Role::Recovery,
-            Command::Crash(_)
-            | Command::Kill(_)
-            | Command::Pause(_)
-            | Command::Wipe(..)
-            | Command::Restore(_)
-            | Command::Partition(_)
-            | Command::Cut(..)
-            | Command::Link(_)
-            | Command::HoldAll
-            | Command::Network(_)
-            | Command::Suspect(..)
-            | Command::Skew(..)
-            | Command::Drop(_)
-            | Command::Capacity(_, Some(_))
-            | Command::Handle(..) => Role::Fault,
-            _ => Role::Operation,
-        }
+        self.scripted().map_or(Role::Setting, |it| Role::of(&it.command))
     }
 
     /// Returns true if people may want to see the run without this action, and no other what-if shows that.
@@ -229,6 +201,41 @@ pub(crate) enum Role {
     Work,
     /// The end of a fault.
     Recovery,
+}
+
+impl Role {
+    pub(super) const fn of(command: &Command) -> Self {
+        match command {
+            Command::Invoke(_) | Command::Seed(_) | Command::Fill(_) | Command::Traffic(_) => {
+                Self::Work
+            }
+            Command::Restart(_)
+            | Command::Resume(_)
+            | Command::Heal
+            | Command::HealEnds(_)
+            | Command::ClearLink(..)
+            | Command::ReleaseAll
+            | Command::Trust(..)
+            | Command::Capacity(_, None)
+            | Command::Deliver(_) => Self::Recovery,
+            Command::Crash(_)
+            | Command::Kill(_)
+            | Command::Pause(_)
+            | Command::Wipe(..)
+            | Command::Restore(_)
+            | Command::Partition(_)
+            | Command::Cut(..)
+            | Command::Link(_)
+            | Command::HoldAll
+            | Command::Network(_)
+            | Command::Suspect(..)
+            | Command::Skew(..)
+            | Command::Drop(_)
+            | Command::Capacity(_, Some(_))
+            | Command::Handle(..) => Self::Fault,
+            _ => Self::Operation,
+        }
+    }
 }
 
 /// Returns the nodes or the client that a command acts on, unless it acts on the whole cluster.

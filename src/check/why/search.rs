@@ -126,7 +126,14 @@ impl Candidates<'_> {
         let before = matches!(*one.command, Command::Network(_))
             .then(|| self.history.world_with_events(one.event));
         let network = before.and_then(|world| world.network().cloned());
-        self.action(one.event, one.at, places, ActionKind::Command(one.clone(), network))
+        let action =
+            self.action(one.event, one.at, places, ActionKind::Command(one.clone(), network));
+        let silences = self.notes(one.event..self.end).filter_map(|(_, by, note)| match note {
+            Note::Silent { op, replica } if Some(*op) == one.op => Some((by, replica.holder)),
+            _ => None,
+        });
+        let is_refused = self.request().is_some_and(|it| it.outcome == Some(Outcome::Unavailable));
+        Action { silences: if is_refused { silences.collect() } else { Vec::new() }, ..action }
     }
 
     fn added_by(&self, one: &Scripted) -> impl Iterator<Item = u16> {
@@ -146,17 +153,31 @@ impl Candidates<'_> {
             let last = self.list.iter().max_by_key(|it| it.step.event);
             places.push(last.map_or(NodeId(0).into(), |it| it.step.places[0]));
         }
-        Action { event, at, places, kind }
+        Action { event, at, places, kind, silences: Vec::new() }
     }
 
     fn setting_actions(&self) -> Vec<Action> {
-        let start = self.history.beginning().cluster();
+        let is_work = |one: &&Scripted| Role::of(&one.command) == Role::Work;
+        let first_work = self.run.script.iter().find(is_work).map(|one| one.event);
+        let setup_end = first_work.unwrap_or(u32::MAX).min(self.end);
+        let mut start = Rc::clone(self.history.beginning());
+        let mut changes = Vec::new();
+        for one in &self.run.script {
+            match &*one.command {
+                // Nothing ran under the earlier values, so these are the setup.
+                Command::Set(_) if one.event < setup_end => {
+                    start = self.history.world_with_events(one.event + 1);
+                }
+                Command::Set(policy) => {
+                    changes.push((one.event, one.at, Rc::new((**policy).clone())))
+                }
+                _ => {}
+            }
+        }
+        let start = start.cluster();
         let (system, usual) = nearest_preset(&start.policy, start.view.members.len());
         let mut policies = vec![(0, SimTime::ZERO, Rc::new(start.policy.clone()))];
-        policies.extend(self.run.script.iter().filter_map(|one| match &*one.command {
-            Command::Set(policy) => Some((one.event, one.at, Rc::new((**policy).clone()))),
-            _ => None,
-        }));
+        policies.extend(changes);
         let (mut before, mut all) = (Rc::new(usual), Vec::new());
         for (index, (event, at, after)) in policies.iter().enumerate() {
             let origin = if index == 0 { Origin::Setup } else { Origin::Command };

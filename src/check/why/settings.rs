@@ -19,7 +19,7 @@ pub(crate) enum Parameter {
 /// Where a setting's value came from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Origin {
-    /// The run started with it, and the preset has another.
+    /// It was set before the first request, and the preset has another.
     Setup,
     Command,
     /// Nobody changed it, but it decided something in the request.
@@ -100,7 +100,9 @@ impl Adjustment {
                 | Fact::Confirmed { .. }
                 | Fact::Internal(super::Finding::HintCounted),
             )
-            | (Parameter::Count(R | W), Fact::NoOverlap { .. }) => self.origin == Origin::Setup,
+            | (Parameter::N | Parameter::Count(R | W), Fact::NoOverlap { .. }) => {
+                self.origin == Origin::Setup
+            }
             (
                 Parameter::Count(count @ (R | W)),
                 Fact::TooFew { needed, .. } | Fact::TooFewStandIns { needed, .. },

@@ -6,7 +6,7 @@ use crate::check::why::{
     Action, ActionKind, Adjustment, Answer, ForkResult, Origin, Parameter, Question, Scripted,
     Step, Undo,
 };
-use crate::dynamo::ids::NodeId;
+use crate::dynamo::ids::{NodeId, by_number};
 use crate::dynamo::message::Outcome;
 use crate::dynamo::policy::{Knob, KnobValue, Policy};
 use crate::dynamo::quorum::level::Level;
@@ -45,6 +45,14 @@ impl Wording<'_> {
             },
             ActionKind::Setting(adjustment) => adjusted(who, adjustment),
         }
+    }
+
+    /// Says which nodes a request found silent, with a space after it. It's empty if there were none.
+    pub(super) fn silences(self, action: &Action) -> String {
+        let Some(&(by, _)) = action.silences.first() else { return String::new() };
+        let silent = action.silences.iter().filter(|it| it.0 == by).map(|it| it.1);
+        let silent = self.nodes(&by_number(silent.collect()));
+        format!("{} got no answer from {silent} then, and stopped asking. ", self.names.node(by))
     }
 
     pub(super) fn fork_result(self, fork_result: &ForkResult) -> String {

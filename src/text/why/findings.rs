@@ -52,8 +52,9 @@ impl Wording<'_> {
                 let is_request = action.scripted().is_some_and(|it| it.op.is_some());
                 let without = if is_request { "Without that request" } else { "Otherwise" };
                 format!(
-                    "{}. {without}, {}.",
+                    "{}. {}{without}, {}.",
                     self.action(who, action),
+                    self.silences(action),
                     self.fork_result(fork_result)
                 )
             }
