@@ -1,7 +1,6 @@
 //! Renders the guide and the systems page from `docs/` as web pages. Tested in `tests/docs`.
 
 use pulldown_cmark::{Event, HeadingLevel, Options, Parser, Tag, TagEnd, html};
-use std::collections::BTreeSet;
 use std::path::Path;
 use std::{fs, io};
 
@@ -71,7 +70,7 @@ impl Article {
             .replace("{name}", name)
             .replace("{title}", &escape(&title))
             .replace("<!-- body -->", &body.replacen("<h2 ", &contents, 1));
-        let styles = read("www/article.css")? + &color_rules(&body, &read("www/tokens.css")?);
+        let styles = read("www/article.css")? + &read("docs/guide/colors.css")?;
         Ok(Self { html, styles, script: read("www/article.js")? })
     }
 
@@ -200,52 +199,6 @@ fn table(block: &[Event], columns: usize, runs: &str) -> String {
         html.replace(" style=\"text-align: ", " class=\"is-").replace("<th></th>", "<td></td>");
     // With large text a table may still scroll sideways, and keyboard users need to focus it for that.
     format!("<div class=\"table\" tabindex=\"0\">{html}</div>\n")
-}
-
-/// Returns the rules that make the figures follow the theme. The exporter mixes each color from a token and white.
-fn color_rules(body: &str, tokens: &str) -> String {
-    let light = tokens.split(":root").nth(1).unwrap_or("");
-    let hues: Vec<(&str, [u32; 3])> = light
-        .lines()
-        .filter_map(|line| line.trim().strip_prefix("--")?.split_once(": #"))
-        .filter(|(name, _)| is_exported(name))
-        .filter_map(|(name, value)| Some((name, channels(value)?)))
-        .collect();
-    let mut rules = String::new();
-    for property in ["fill", "stroke"] {
-        let start = format!(" {property}=\"#");
-        let used: BTreeSet<&str> =
-            body.split(&start).skip(1).filter_map(|it| it.get(..6)).collect();
-        rules.extend(used.into_iter().filter_map(|color| {
-            let value = nearest_mix(channels(color)?, &hues)?;
-            Some(format!("[{property}=\"#{color}\"] {{ {property}: {value}; }}\n"))
-        }));
-    }
-    rules
-}
-
-/// Returns true if `src/export/palette.rs` has this token.
-fn is_exported(token: &str) -> bool {
-    let roles = ["ink", "ink-3", "accent", "good", "warn", "warn-line", "bad", "role-repair"];
-    roles.contains(&token) || token.starts_with("node-") || token.starts_with("version-")
-}
-
-fn nearest_mix(color: [u32; 3], hues: &[(&str, [u32; 3])]) -> Option<String> {
-    let mixes = hues.iter().flat_map(|hue| (0..=100).map(move |percent| (hue, percent)));
-    let ((name, _), percent) = mixes.min_by_key(|((_, hue), percent)| {
-        let mixed = hue.map(|channel| (channel * percent + 255 * (100 - percent)) / 100);
-        color.into_iter().zip(mixed).map(|(one, other)| one.abs_diff(other)).sum::<u32>()
-    })?;
-    Some(match percent {
-        0 => "var(--panel)".to_owned(),
-        100 => format!("var(--{name})"),
-        _ => format!("color-mix(in srgb, var(--{name}) {percent}%, var(--panel))"),
-    })
-}
-
-fn channels(hex: &str) -> Option<[u32; 3]> {
-    let color = u32::from_str_radix(hex.get(..6)?, 16).ok()?;
-    Some([16, 8, 0].map(|shift| (color >> shift) & 0xff))
 }
 
 /// Returns the anchor that GitHub gives a heading.

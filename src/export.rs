@@ -19,7 +19,7 @@ pub(crate) use csv::cell as csv_cell;
 pub use palette::{Color, Look};
 pub use picture::{Figure, Paint, Picture};
 pub use qr::{QrPicture, qr};
-pub(crate) use series::{Rasterizer, Recording, Refusal, Series, SeriesKind};
+pub(crate) use series::{Encoded, Rasterizer, Recording, Refusal, Series, SeriesKind};
 pub(crate) use stage::{Part, SlideStyle};
 pub use svg::embed_code;
 pub(crate) use zip::CRC;
@@ -113,7 +113,11 @@ pub enum Content {
 
 /// Renders the scene's stage as an SVG document, at the scene's size and on white.
 pub fn svg(scene: &Scene) -> String {
-    stage::draw(scene, Look::White).svg()
+    on_white(scene).svg()
+}
+
+pub(crate) fn on_white(scene: &Scene) -> Picture {
+    stage::draw(scene, Look::White)
 }
 
 /// Draws the scene's stage at the scene's size, without a background.

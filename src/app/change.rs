@@ -9,7 +9,7 @@ use crate::projection::Headlines;
 use crate::scene::{Ghost, Headline, LostWrite, Point, StageView};
 use crate::sim::command::Command;
 use crate::sim::flight::FlightId;
-use crate::sim::story::{Fate, Journey, Milestone, PlayedStory};
+use crate::sim::story::{Fate, FinishedFlight, Milestone, PlayedStory};
 use crate::text::page::change as words;
 use crate::text::page::setup;
 use crate::text::why::Wording;
@@ -155,7 +155,7 @@ impl Model {
     }
 
     fn pick(&self, message: u64, menu: Option<Point>) -> Option<Picked> {
-        let journey = Journey::of(&self.history, FlightId(message))?;
+        let finished = FinishedFlight::of(&self.history, FlightId(message))?;
         let mut cache = self.cache.borrow_mut();
         let (names, ledger) = (self.history.world().names(), cache.ledger(&self.history));
         let key = names.key_or_unused(&self.selection.key).id;
@@ -163,9 +163,9 @@ impl Model {
             Milestone::Reply(op) => ledger.get(*op).is_some_and(|it| it.key == key),
             Milestone::Fault(_) | Milestone::Arrival(_) => true,
         };
-        let can_change = journey.catch(&self.history).is_some();
+        let can_change = finished.catch(&self.history).is_some();
         let wording = Wording { names, ledger };
-        let places: Vec<_> = journey
+        let places: Vec<_> = finished
             .milestones()
             .filter(|(_, it)| can_change && is_shown(it))
             .take(PLACES_MAX)
@@ -174,8 +174,8 @@ impl Model {
         let note = if can_change { words::NOTHING_LATER } else { words::INSTANT };
         Some(Picked {
             message,
-            name: words::title(wording, journey.flight).into(),
-            can_drop: can_change && !journey.is_lost(),
+            name: words::title(wording, finished.flight).into(),
+            can_drop: can_change && !finished.is_lost(),
             note: places.is_empty().then_some(note),
             places,
             menu,
@@ -184,18 +184,20 @@ impl Model {
 
     /// Drops a message, or delivers it after a trace event.
     pub(super) fn vary_message(&mut self, message: u64, after: Option<u32>) -> Option<()> {
-        let journey = Journey::of(&self.history, FlightId(message))?;
+        let finished = FinishedFlight::of(&self.history, FlightId(message))?;
         let fate = match after {
-            Some(event) => Fate::After(event, journey.milestones().find(|(it, _)| *it == event)?.1),
-            None if journey.is_lost() => return None,
+            Some(event) => {
+                Fate::After(event, finished.milestones().find(|(it, _)| *it == event)?.1)
+            }
+            None if finished.is_lost() => return None,
             None => Fate::Dropped,
         };
         let original = self.original()?;
-        let story = original.played.with_message(&original.run, &journey, &fate)?;
-        let ghost = (!journey.is_lost()).then_some(Ghost { message, arrived: journey.end.at });
+        let story = original.played.with_message(&original.run, &finished, &fate)?;
+        let ghost = (!finished.is_lost()).then_some(Ghost { message, arrived: finished.end.at });
         let mut description =
-            Description::new(words::action(original.run.world().names(), journey.flight, &fate));
-        description.message = Some((Rc::clone(journey.flight), fate, ghost));
+            Description::new(words::action(original.run.world().names(), finished.flight, &fate));
+        description.message = Some((Rc::clone(finished.flight), fate, ghost));
         self.replay_story(&original, story, Rc::clone(&self.header), description)
     }
 }

@@ -196,12 +196,13 @@ fn record(series: Series) -> Result<Vec<u8>, Box<dyn Error>> {
             eprint!("{progress:5}\r");
         }
     };
+    let explain = |cause: Box<dyn Error>| program::not_drawn(&cause.to_string());
     while !recording.is_done() {
         show(&format!("{}%", recording.percent()));
-        recording.advance(&rasterizer).ok_or(program::NOT_DRAWN)?;
+        recording.advance(&rasterizer).map_err(explain)?;
     }
     show("");
-    Ok(recording.file().ok_or(program::NOT_DRAWN)?)
+    Ok(recording.file().map_err(explain)?)
 }
 
 fn write(bytes: &[u8], file: Option<&OutputFile<'_>>) -> Result<(), Box<dyn Error>> {

@@ -1,6 +1,6 @@
 //! Builds an animated GIF. Each frame holds only the pixels that changed, with a palette of its own.
 
-use super::{Figure, Picture, Rasterizer};
+use super::{Encoded, Figure, Picture, Rasterizer};
 use crate::checked::{narrow, saturate};
 use crate::sort::Sorted;
 use gif::{DisposalMethod, Encoder, Frame, Repeat};
@@ -30,7 +30,7 @@ impl Animation {
         picture: Picture,
         delay: u16,
         rasterizer: &impl Rasterizer,
-    ) -> Option<()> {
+    ) -> Encoded<()> {
         if picture.figures != self.last_figures {
             let width = saturate::<u16>(picture.size.width / 10).clamp(WIDTHS.0, WIDTHS.1);
             self.size = [width, width / 16 * 9];
@@ -42,17 +42,19 @@ impl Animation {
             ));
             (self.last_figures, self.last_pixels) = (picture.figures, pixels);
         }
-        self.frames.last_mut()?.delay += delay;
-        Some(())
+        if let Some(frame) = self.frames.last_mut() {
+            frame.delay += delay;
+        }
+        Ok(())
     }
 
-    pub fn file(&self) -> Option<Vec<u8>> {
-        let mut encoder = Encoder::new(Vec::new(), self.size[0], self.size[1], &[]).ok()?;
-        encoder.set_repeat(Repeat::Infinite).ok()?;
+    pub fn file(&self) -> Encoded {
+        let mut encoder = Encoder::new(Vec::new(), self.size[0], self.size[1], &[])?;
+        encoder.set_repeat(Repeat::Infinite)?;
         for frame in &self.frames {
-            encoder.write_lzw_pre_encoded_frame(frame).ok()?;
+            encoder.write_lzw_pre_encoded_frame(frame)?;
         }
-        encoder.into_inner().ok()
+        Ok(encoder.into_inner()?)
     }
 }
 

@@ -29,11 +29,20 @@ impl Look {
 
 /// An opaque sRGB color, displayed as `#rrggbb`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Color(u32);
+pub struct Color {
+    rgb: u32,
+    /// The palette's color that this is a tint of, and its share.
+    hue: u32,
+    percent: u32,
+}
+
+const fn pure(rgb: u32) -> Color {
+    Color { rgb, hue: rgb, percent: 100 }
+}
 
 impl fmt::Display for Color {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(formatter, "#{:06x}", self.0)
+        write!(formatter, "#{:06x}", self.rgb)
     }
 }
 
@@ -52,54 +61,54 @@ pub(super) struct Palette {
 }
 
 const WHITE: Palette = Palette {
-    ground: Color(0xffffff),
-    ink: Color(0x1a2130),
-    muted: Color(0x626c7d),
-    accent: Color(0x2457d6),
-    good: Color(0x00694f),
-    warn: Color(0x8a4f00),
-    warn_line: Color(0xc27a14),
-    bad: Color(0xb3261e),
-    repair: Color(0x8540a8),
+    ground: pure(0xffffff),
+    ink: pure(0x1a2130),
+    muted: pure(0x626c7d),
+    accent: pure(0x2457d6),
+    good: pure(0x00694f),
+    warn: pure(0x8a4f00),
+    warn_line: pure(0xc27a14),
+    bad: pure(0xb3261e),
+    repair: pure(0x8540a8),
     nodes: [0x0072b2, 0xbf5700, 0x00755a, 0xa8487f, 0x806600, 0x3f4a5c, 0x5b3fc4, 0x8f5a1e],
     versions: [0x007c89, 0x7a3cd6, 0x5f7d00, 0xb8288d],
 };
 
 const BLACK: Palette = Palette {
-    ground: Color(0),
-    ink: Color(0xeaeef6),
-    muted: Color(0x98a2b4),
-    accent: Color(0x8aabff),
-    good: Color(0x55d6aa),
-    warn: Color(0xf2bd60),
-    warn_line: Color(0xd9a040),
-    bad: Color(0xff8f85),
-    repair: Color(0xcf9bea),
+    ground: pure(0),
+    ink: pure(0xeaeef6),
+    muted: pure(0x98a2b4),
+    accent: pure(0x8aabff),
+    good: pure(0x55d6aa),
+    warn: pure(0xf2bd60),
+    warn_line: pure(0xd9a040),
+    bad: pure(0xff8f85),
+    repair: pure(0xcf9bea),
     nodes: [0x5ab2ee, 0xf2954a, 0x41cf9f, 0xe391c0, 0xe2c443, 0xc3cbda, 0xa996ff, 0xd9b07c],
     versions: [0x52d0de, 0xb79bff, 0xb5d552, 0xff8fd0],
 };
 
 const PRINT: Palette = Palette {
-    ground: Color(0xffffff),
-    ink: Color(0),
-    muted: Color(0x555555),
-    accent: Color(0),
-    good: Color(0),
-    warn: Color(0),
-    warn_line: Color(0x555555),
-    bad: Color(0),
-    repair: Color(0),
+    ground: pure(0xffffff),
+    ink: pure(0),
+    muted: pure(0x555555),
+    accent: pure(0),
+    good: pure(0),
+    warn: pure(0),
+    warn_line: pure(0x555555),
+    bad: pure(0),
+    repair: pure(0),
     nodes: [0x333333; 8],
     versions: [0; 4],
 };
 
 impl Palette {
     pub fn node(&self, color: NodeColor) -> Color {
-        Color(self.nodes[usize::from(color.0) % self.nodes.len()])
+        pure(self.nodes[usize::from(color.0) % self.nodes.len()])
     }
 
     pub fn version(&self, index: usize) -> Color {
-        Color(self.versions[index % self.versions.len()])
+        pure(self.versions[index % self.versions.len()])
     }
 
     /// Returns the hue of a partition's side.
@@ -123,10 +132,47 @@ impl Palette {
     /// Mixes `percent` of a color into the background.
     pub fn tint(&self, color: Color, percent: u32) -> Color {
         let channel = |shift: u32| {
-            let (over, under) = ((color.0 >> shift) & 0xff, (self.ground.0 >> shift) & 0xff);
+            let (over, under) = ((color.rgb >> shift) & 0xff, (self.ground.rgb >> shift) & 0xff);
             ((over * percent + under * (100 - percent)) / 100) << shift
         };
-        Color(channel(16) | channel(8) | channel(0))
+        let rgb = channel(16) | channel(8) | channel(0);
+        Color { rgb, hue: color.hue, percent: color.percent * percent / 100 }
+    }
+}
+
+#[cfg(test)]
+impl Palette {
+    /// Lists the colors by their names in `www/tokens.css`.
+    fn tokens(&self) -> Vec<(String, u32)> {
+        let roles = [
+            ("ink", self.ink),
+            ("ink-3", self.muted),
+            ("accent", self.accent),
+            ("good", self.good),
+            ("warn", self.warn),
+            ("warn-line", self.warn_line),
+            ("bad", self.bad),
+            ("role-repair", self.repair),
+        ];
+        let nodes = (0..).zip(self.nodes).map(|(at, hue)| (format!("node-{at}"), hue));
+        let versions = ('a'..).zip(self.versions).map(|(at, hue)| (format!("version-{at}"), hue));
+        let roles = roles.map(|(name, color)| (name.to_owned(), color.rgb));
+        nodes.chain(versions).chain(roles).collect()
+    }
+}
+
+#[cfg(test)]
+impl Color {
+    /// Writes a color of [`Look::White`] with the page's tokens, so that it follows the theme.
+    pub(crate) fn themed(self) -> String {
+        if self.hue == WHITE.ground.rgb {
+            return "var(--panel)".to_owned();
+        }
+        let (name, _) = WHITE.tokens().into_iter().find(|it| it.1 == self.hue).expect("a token");
+        match self.percent {
+            100 => format!("var(--{name})"),
+            percent => format!("color-mix(in srgb, var(--{name}) {percent}%, var(--panel))"),
+        }
     }
 }
 
@@ -146,22 +192,8 @@ mod tests {
         // The dark theme has two blocks: one for the system's choice, and one for the user's.
         for palette in [WHITE, BLACK, BLACK] {
             let css = blocks.next().expect("a theme");
-            let roles = [
-                ("ink", palette.ink),
-                ("ink-3", palette.muted),
-                ("accent", palette.accent),
-                ("good", palette.good),
-                ("warn", palette.warn),
-                ("warn-line", palette.warn_line),
-                ("bad", palette.bad),
-                ("role-repair", palette.repair),
-            ];
-            let nodes = (0..).zip(palette.nodes).map(|(at, hue)| (format!("node-{at}"), hue));
-            let versions =
-                ('a'..).zip(palette.versions).map(|(at, hue)| (format!("version-{at}"), hue));
-            let roles = roles.map(|(name, color)| (name.to_owned(), color.0));
-            for (name, color) in nodes.chain(versions).chain(roles) {
-                assert_eq!(Color(color).to_string(), token(css, &name), "{name}");
+            for (name, color) in palette.tokens() {
+                assert_eq!(pure(color).to_string(), token(css, &name), "{name}");
             }
         }
     }

@@ -2,7 +2,7 @@
 
 mod runs;
 
-use super::{Picture, Rasterizer};
+use super::{Encoded, Picture, Rasterizer};
 use resvg::tiny_skia::{Pixmap, Transform};
 use resvg::usvg::fontdb::{Database, FaceInfo, ID, Language, Source, Stretch, Style, Weight};
 use resvg::usvg::{FontdbResolver, Options, Resolvers, Tree};
@@ -50,12 +50,12 @@ impl Resvg {
 }
 
 impl Rasterizer for Resvg {
-    fn png(&self, picture: &Picture) -> Option<Vec<u8>> {
-        self.paint(picture, picture.png_size()).ok()?.encode_png().ok()
+    fn png(&self, picture: &Picture) -> Encoded {
+        Ok(self.paint(picture, picture.png_size())?.encode_png()?)
     }
 
-    fn rgba(&self, picture: &Picture, size: [u16; 2]) -> Option<Vec<u8>> {
-        self.paint(picture, size.map(u32::from)).ok().map(Pixmap::take)
+    fn rgba(&self, picture: &Picture, size: [u16; 2]) -> Encoded {
+        Ok(self.paint(picture, size.map(u32::from))?.take())
     }
 }
 

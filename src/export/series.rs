@@ -47,9 +47,12 @@ pub(crate) enum Refusal {
 
 /// Turns pictures into pixels: with a canvas on the page, and with resvg in the program.
 pub(crate) trait Rasterizer {
-    fn png(&self, picture: &Picture) -> Option<Vec<u8>>;
-    fn rgba(&self, picture: &Picture, size: [u16; 2]) -> Option<Vec<u8>>;
+    fn png(&self, picture: &Picture) -> Encoded;
+    fn rgba(&self, picture: &Picture, size: [u16; 2]) -> Encoded;
 }
+
+/// A file or pixels, or else the error of whichever library failed to make them.
+pub(crate) type Encoded<T = Vec<u8>> = Result<T, Box<dyn std::error::Error>>;
 
 /// The moments to export.
 #[derive(Debug)]
@@ -202,28 +205,28 @@ impl Recording {
         self.drawn == self.series.shots.len()
     }
 
-    /// Measures or draws the next picture. Returns `None` if that fails.
-    pub fn advance(&mut self, rasterizer: &impl Rasterizer) -> Option<()> {
+    /// Measures or draws the next picture, if one is left.
+    pub fn advance(&mut self, rasterizer: &impl Rasterizer) -> Encoded<()> {
         let Series { shots, skipped, .. } = &*self.series;
         if let Some(shot) = shots.get(self.measured) {
             self.slide.make_room(&shot.view(&mut self.run, &mut self.selection));
             self.measured += 1;
-            return Some(());
+            return Ok(());
         }
-        let shot = shots.get(self.drawn)?;
+        let Some(shot) = shots.get(self.drawn) else { return Ok(()) };
         let picture = self.slide.draw(&shot.view(&mut self.run, &mut self.selection), shot.step);
         self.drawn += 1;
         match &mut self.output {
             Output::Files(files) => {
                 let name = words::step_file(skipped + self.drawn, skipped + shots.len());
                 files.push((name, rasterizer.png(&picture)?));
-                Some(())
+                Ok(())
             }
             Output::Gif(animation) => animation.add(picture, shot.delay, rasterizer),
         }
     }
 
-    pub fn file(&self) -> Option<Vec<u8>> {
+    pub fn file(&self) -> Encoded {
         match &self.output {
             Output::Files(files) => zip::pack(files),
             Output::Gif(animation) => animation.file(),

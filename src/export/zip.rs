@@ -1,5 +1,6 @@
 //! Writes a zip in memory.
 
+use super::Encoded;
 use crc::{CRC_32_ISO_HDLC, Crc};
 use miniz_oxide::deflate::compress_to_vec;
 use rawzip::time::UtcDateTime;
@@ -10,14 +11,14 @@ pub(crate) static CRC: Crc<u32> = Crc::<u32>::new(&CRC_32_ISO_HDLC);
 /// 1 January 2000. A fixed date keeps exports reproducible, and the default has a month 0.
 const MODIFIED: i64 = 946_684_800;
 
-pub(super) fn pack(files: &[(String, Vec<u8>)]) -> Option<Vec<u8>> {
+pub(super) fn pack(files: &[(String, Vec<u8>)]) -> Encoded {
     let mut zip = ZipArchiveWriter::new(Vec::new());
     for (name, bytes) in files {
         // rawzip writes a file's size after its data, which streaming readers accept only if that is deflated.
         let file = zip.new_file(name.as_str()).compression_method(CompressionMethod::DEFLATE);
-        let (mut entry, _) = file.last_modified(UtcDateTime::from_unix(MODIFIED)).start().ok()?;
-        entry.write_all(&compress_to_vec(bytes, 1)).ok()?;
-        entry.finish(DataDescriptorOutput::new(CRC.checksum(bytes), bytes.len() as u64)).ok()?;
+        let (mut entry, _) = file.last_modified(UtcDateTime::from_unix(MODIFIED)).start()?;
+        entry.write_all(&compress_to_vec(bytes, 1))?;
+        entry.finish(DataDescriptorOutput::new(CRC.checksum(bytes), bytes.len() as u64))?;
     }
-    zip.finish().ok()
+    Ok(zip.finish()?)
 }

@@ -48,7 +48,8 @@ pub fn stroke_at(strokes: &[Stroke], point: Point, reach: i32) -> Option<(usize,
         return Some((place, part));
     }
     let lines = strokes.iter().enumerate();
-    let lines = lines.map(|(place, stroke)| (distance(closest_point(stroke, point), point), place));
+    let lines =
+        lines.map(|(place, stroke)| (point.squared_distance_to([stroke.from, stroke.to]), place));
     let nearest = lines.min_by_key(|(far, _)| *far).filter(|(far, _)| *far <= within(reach));
     nearest.map(|(_, place)| (place, StrokePart::Way))
 }
@@ -59,9 +60,14 @@ fn distance(one: Point, other: Point) -> i64 {
     x * x + y * y
 }
 
-/// Returns the point on the stroke closest to `point`.
-fn closest_point(stroke: &Stroke, point: Point) -> Point {
-    let (from, to) = (stroke.from, stroke.to);
+impl Point {
+    /// Returns the square of the distance to the nearest point of a segment.
+    pub(crate) fn squared_distance_to(self, segment: [Self; 2]) -> i64 {
+        distance(closest_point(segment, self), self)
+    }
+}
+
+fn closest_point([from, to]: [Point; 2], point: Point) -> Point {
     let along = |x: i32, y: i32| {
         let (wide, high) =
             (i64::from(to.x) - i64::from(from.x), i64::from(to.y) - i64::from(from.y));

@@ -41,7 +41,6 @@ pub(crate) const NO_REQUEST: &str = "there's no request to export; try --to run.
 pub(crate) const LONG_REQUEST: &str = "the GIF would last over a minute; end it earlier with --at";
 pub(crate) const LONG_RUN: &str =
     "the GIF would last over a minute; pick a part with --steps or --at";
-pub(crate) const NOT_DRAWN: &str = "a picture couldn't be drawn";
 pub const SCHEMA: &str = "Print the JSON Schema of scenario files, for editors";
 
 pub const NO_RUN_BUT_A_LESSON: &str = "this link opens a lesson in the browser; pass the lesson's \
@@ -132,4 +131,8 @@ pub(crate) fn too_many_steps(most: usize) -> String {
 /// Reports a failure to write the output, for example because the disk is full.
 pub fn unwritten(reason: &str) -> String {
     format!("couldn't write the output: {reason}")
+}
+
+pub(crate) fn not_drawn(cause: &str) -> String {
+    format!("a picture couldn't be drawn: {cause}")
 }

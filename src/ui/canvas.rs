@@ -1,8 +1,9 @@
 //! Paints exported pictures on a canvas. Unlike an SVG image, a canvas can use the page's font and loads
 //! nothing, so no content security policy blocks it.
 
-use crate::export::{Figure, Paint, Picture, Rasterizer};
+use crate::export::{Encoded, Figure, Paint, Picture, Rasterizer};
 use crate::scene::{Anchor, px};
+use crate::text::page::export;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use js_sys::{Array, Object, Reflect};
@@ -37,16 +38,25 @@ pub(crate) fn paint(canvas: &HtmlCanvasElement, picture: &Picture) -> Result<(),
 }
 
 impl Rasterizer for HtmlCanvasElement {
-    fn png(&self, picture: &Picture) -> Option<Vec<u8>> {
-        paint(self, picture).ok()?;
-        STANDARD.decode(self.to_data_url().ok()?.strip_prefix("data:image/png;base64,")?).ok()
+    fn png(&self, picture: &Picture) -> Encoded {
+        let address = paint(self, picture).and_then(|()| self.to_data_url()).map_err(message)?;
+        let data = address.strip_prefix("data:image/png;base64,").ok_or(export::NO_PNG)?;
+        Ok(STANDARD.decode(data).map_err(|error| error.to_string())?)
     }
 
-    fn rgba(&self, picture: &Picture, size: [u16; 2]) -> Option<Vec<u8>> {
-        paint_sized(self, picture, size.map(u32::from)).ok()?;
+    fn rgba(&self, picture: &Picture, size: [u16; 2]) -> Encoded {
+        paint_sized(self, picture, size.map(u32::from)).map_err(message)?;
         let [width, height] = size.map(f64::from);
-        Some(context(self).ok()?.get_image_data(0.0, 0.0, width, height).ok()?.data().0)
+        let pixels = context(self).and_then(|it| it.get_image_data(0.0, 0.0, width, height));
+        Ok(pixels.map_err(message)?.data().0)
     }
+}
+
+/// Returns what the browser says about an exception.
+fn message(error: JsValue) -> String {
+    error
+        .dyn_into::<js_sys::Error>()
+        .map_or_else(|_| export::NO_CANVAS.to_owned(), |it| it.message().into())
 }
 
 fn context(canvas: &HtmlCanvasElement) -> Result<CanvasRenderingContext2d, JsValue> {

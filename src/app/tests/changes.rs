@@ -18,7 +18,7 @@ use crate::scene::CardTone;
 use crate::sim::flight::FlightId;
 use crate::sim::ledger::{Ledger, OpRecord};
 use crate::sim::random::{Stream, StreamPurpose};
-use crate::sim::story::Journey;
+use crate::sim::story::FinishedFlight;
 use crate::sim::trace::TraceEvent;
 use std::rc::Rc;
 
@@ -79,8 +79,8 @@ fn copy(model: &Model, op: u32, replica: usize) -> u64 {
     found.expect("the copy").id.0
 }
 
-fn journey(model: &Model, message: u64) -> Journey<'_> {
-    Journey::of(&model.history, FlightId(message)).expect("a finished message")
+fn finished(model: &Model, message: u64) -> FinishedFlight<'_> {
+    FinishedFlight::of(&model.history, FlightId(message)).expect("a finished message")
 }
 
 pub(super) fn pick(model: &mut Model, message: u64) -> Option<Rc<Picked>> {
@@ -93,7 +93,7 @@ fn delay_bobs_copy(model: &mut Model, until: u32) {
     let after = record(model, until).completed_event.expect("a reply");
     assert!(pick(model, message).expect("a menu").places.iter().any(|it| it.0 == after));
     update(model, ChangeMsg::Delay { message, after });
-    assert!(Some(journey(model, message).end.number) > record(model, until).completed_event);
+    assert!(Some(finished(model, message).end.number) > record(model, until).completed_event);
 }
 
 fn drop_copy(model: &mut Model, op: u32, replica: usize) {
@@ -184,7 +184,7 @@ fn a_change_survives_an_earlier_drop() {
         delay_bobs_copy(&mut model, GET);
         for replica in 1..3 {
             drop_copy(&mut model, 0, replica);
-            assert!(journey(&model, copy(&model, 0, replica)).is_lost());
+            assert!(finished(&model, copy(&model, 0, replica)).is_lost());
             let ledger = Ledger::of(model.history.trace());
             assert_eq!(ledger.iter().count(), 3);
             if replica == 1 {

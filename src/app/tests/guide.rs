@@ -3,14 +3,15 @@
 mod risks;
 
 use crate::dynamo::ids::OpId;
-use crate::export::svg;
+use crate::export::{Figure, Picture, on_white};
 use crate::link;
 use crate::projection::{SceneCache, Selection, View};
 use crate::scenario;
 use crate::scene::{Extras, Focus, Omit, Size, StageNeeds};
-use crate::text::page::paper::{TERMS, anchor};
+use crate::text::page::paper::{anchor, sorted_terms};
 use serde::Deserialize;
 use serde_json::Value;
+use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -41,7 +42,7 @@ impl GuideFigure {
         serde_json::from_str(&read("docs/guide/figures.json")).unwrap()
     }
 
-    fn draw(&self, played: &scenario::Played, scenario: &scenario::Scenario) -> String {
+    fn draw(&self, played: &scenario::Played, scenario: &scenario::Scenario) -> Picture {
         let history = &played.history;
         let key = history.world().first_key().cloned().unwrap();
         let selection = Selection {
@@ -63,7 +64,7 @@ impl GuideFigure {
         cache.show(Extras { focus, purpose: crate::scene::Purpose::Figure, ..Extras::default() });
         let scene = cache.scene(&View { history, time: played.ended_at, selection: &selection });
         assert_eq!(scene.stage.size.width, WIDTH, "{} is too wide for a phone", self.name);
-        svg(&scene)
+        on_white(&scene)
     }
 
     fn lesson_title(&self) -> String {
@@ -91,21 +92,35 @@ fn assert_current(name: &str, text: &str) {
     fs::write(path(name), text).unwrap();
 }
 
+/// Returns the rules that make a figure's colors follow the theme.
+fn color_rules(figure: &Figure) -> impl Iterator<Item = String> {
+    let (fill, stroke) = match figure {
+        Figure::Path(_, paint) => (paint.fill, paint.stroke.map(|it| it.0)),
+        Figure::Text(_, color) => (Some(*color), None),
+    };
+    [("fill", fill), ("stroke", stroke)].into_iter().filter_map(|(property, color)| {
+        color.map(|it| format!("[{property}=\"{it}\"] {{ {property}: {}; }}\n", it.themed()))
+    })
+}
+
 /// A run's expectations are what its caption claims.
 #[test]
 fn the_figures_and_their_links_are_current() {
-    let mut links = String::new();
+    let (mut links, mut rules) = (String::new(), BTreeSet::new());
     for figure in GuideFigure::all() {
         let name = &figure.name;
         let run = read(&format!("docs/guide/runs/{name}.json"));
         let scenario = scenario::parse(&run).expect(name);
         let played = scenario::play(&scenario);
         assert!(!played.checked.is_empty() && played.held(), "{name}: {:?}", played.checked);
-        assert_current(&format!("docs/guide/{name}.svg"), &figure.draw(&played, &scenario));
+        let picture = figure.draw(&played, &scenario);
+        assert_current(&format!("docs/guide/{name}.svg"), &picture.svg());
+        rules.extend(picture.figures.iter().flat_map(color_rules));
         let live = link::write_shortest(&run, played.ended_at);
         links += &format!("{name}\t{live}\t{}\t{}\n", figure.lesson, figure.lesson_title());
     }
     assert_current("docs/guide/links.tsv", &links);
+    assert_current("docs/guide/colors.css", &String::from_iter(rules));
 }
 
 #[test]
@@ -116,12 +131,13 @@ fn the_guide_shows_only_those_figures_and_ends_with_the_revision_sheets_terms() 
     assert_eq!(Vec::from_iter(shown), Vec::from_iter(drawn));
 
     let (story, _) = guide.split_once(TERMS_HEADING).unwrap();
-    let mut terms = TERMS;
-    terms.sort_by_key(|(term, _)| term.to_lowercase());
-    let entries = terms.map(|(term, meaning)| {
+    let entries = sorted_terms().into_iter().map(|(term, meaning)| {
         format!("\n**{term}**: {meaning}.{}\n", link_to_part(story, term).unwrap_or_default())
     });
-    assert_current("docs/guide.md", &format!("{story}{TERMS_HEADING}{}", entries.concat()));
+    assert_current(
+        "docs/guide.md",
+        &format!("{story}{TERMS_HEADING}{}", String::from_iter(entries)),
+    );
 }
 
 /// Links to the section that introduces the term, in bold.

@@ -61,7 +61,7 @@ impl Step {
 
     pub(super) fn result(&self, history: &History) -> Shot {
         let step = Some(self.event(history));
-        Shot { step, key: self.key, ..Shot::new(Place::Cursor(self.end), self.ends_at, REST) }
+        Shot { step, key: self.key, ..Shot::new(Position::Cursor(self.end), self.ends_at, REST) }
     }
 }
 
@@ -75,7 +75,7 @@ pub(super) fn last_request<'a>(view: &View<'_>, steps: &'a [Step]) -> Option<&'a
 
 /// Tells apart the moments that share a time.
 #[derive(Clone, Copy, Debug)]
-enum Place {
+enum Position {
     Cursor(Cursor),
     Event(u32),
     Latest,
@@ -84,7 +84,7 @@ enum Place {
 /// One picture's moment, and how long an animation shows it.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Shot {
-    place: Place,
+    place: Position,
     pub time: SimTime,
     pub delay: u16,
     /// The trace event of a step's command, if this is its result.
@@ -94,7 +94,7 @@ pub(super) struct Shot {
 }
 
 impl Shot {
-    const fn new(place: Place, time: SimTime, delay: u16) -> Self {
+    const fn new(place: Position, time: SimTime, delay: u16) -> Self {
         Self { place, time, delay, step: None, key: None }
     }
 
@@ -105,9 +105,9 @@ impl Shot {
             selection.client_keys.fill(Rc::clone(&selection.key));
         }
         match self.place {
-            Place::Cursor(cursor) => run.seek(cursor),
-            Place::Event(event) => run.seek_event(event),
-            Place::Latest => run.seek_time(self.time),
+            Position::Cursor(cursor) => run.seek(cursor),
+            Position::Event(event) => run.seek_event(event),
+            Position::Latest => run.seek_time(self.time),
         }
         View { history: run, time: self.time, selection }
     }
@@ -123,7 +123,7 @@ pub(super) fn animate(view: &View<'_>, steps: &[Step]) -> Option<Vec<Shot>> {
             view.selection.view == StageView::Gossip || first.shop().is_some_and(Shop::is_busy);
         let earlier = film.shots.len();
         let mut delay = INSTANT;
-        let mut place = Place::Cursor(step.start);
+        let mut place = Position::Cursor(step.start);
         let mut time = first.now();
         let own = first.trace_length()..last.trace_length();
         for event in events.iter().filter(|it| own.contains(&it.number)) {
@@ -134,7 +134,7 @@ pub(super) fn animate(view: &View<'_>, steps: &[Step]) -> Option<Vec<Shot>> {
                 (time, delay) = (event.at, next_delay);
             }
             if event.at == time {
-                place = Place::Event(event.number);
+                place = Position::Event(event.number);
             }
         }
         film.add(Shot::new(place, time, delay))?;
@@ -177,7 +177,7 @@ impl Film {
         let frames = (gap / FRAME_US).min(GAP_FRAMES_MAX).max(least);
         (1..frames).try_for_each(|frame| {
             let time = from + SimDuration::from_us(gap / frames * frame);
-            self.add(Shot::new(Place::Latest, time, FRAME))
+            self.add(Shot::new(Position::Latest, time, FRAME))
         })
     }
 }

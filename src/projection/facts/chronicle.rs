@@ -27,7 +27,7 @@ pub(crate) struct Chronicle {
     pub columns: Vec<Column>,
     pub holdings: Vec<Holding>,
     pub calls: Vec<Call>,
-    pub passages: Vec<Passage>,
+    pub flights: Vec<ToldFlight>,
     pub partitions: Vec<Partition>,
     /// Each write's color. Unlike on the ring, it differs from the one that it replaces, which stands beside it.
     pub colors: BTreeMap<OpId, VersionLetter>,
@@ -129,9 +129,9 @@ pub(crate) struct Call {
     is_decided: bool,
 }
 
-/// A message's way.
+/// A message, and what the diagram tells of it.
 #[derive(Debug)]
-pub(crate) struct Passage {
+pub(crate) struct ToldFlight {
     pub flight: Rc<Flight>,
     /// It starts in the last column that isn't after its sending.
     pub span: Span,

@@ -5,6 +5,7 @@ mod arrows;
 mod bands;
 mod bars;
 mod captions;
+mod context;
 mod excerpt;
 mod heads;
 mod in_flight;
@@ -29,9 +30,9 @@ use crate::scene::{Purpose, Sequence};
 use crate::sim::history::BranchId;
 use crate::sim::traffic::Sample;
 use crate::text::page::{export, sequence as words};
+use context::DiagramContext;
 use excerpt::Excerpt;
 use heads::Heads;
-use labels::Labels;
 use lanes::Lanes;
 use painter::Painter;
 use slides::Story;
@@ -58,7 +59,7 @@ struct Source {
     visit: Option<Sample>,
 }
 
-/// The places of the columns, with all labels and arrows and without the dispensable ones.
+/// The places of the columns, with all context and arrows and without the dispensable ones.
 #[derive(Debug, Default)]
 struct Spacings {
     full: Spacing,
@@ -77,13 +78,13 @@ enum Fit {
 }
 
 impl Fit {
-    fn of(labels: Labels<'_>, past: usize) -> Self {
-        let layout = labels.layout;
+    fn of(context: DiagramContext<'_>, past: usize) -> Self {
+        let layout = context.layout;
         let is_short =
-            || labels.chronicle.calls.get(SHORT_STORY).is_none_or(|it| it.span.start >= past);
-        match (labels.excerpt, labels.moment.extras.purpose) {
+            || context.chronicle.calls.get(SHORT_STORY).is_none_or(|it| it.span.start >= past);
+        match (context.excerpt, context.moment.extras.purpose) {
             (Some(excerpt), _) => Self::Excerpt(excerpt),
-            (_, Purpose::Slide | Purpose::Poster) => Self::Slide(Story::of(labels, past)),
+            (_, Purpose::Slide | Purpose::Poster) => Self::Slide(Story::of(context, past)),
             _ if layout.presents && is_short() => Self::Fill(LETTERS_LEAST / TEXT),
             _ if layout.is_desk => Self::Fill(
                 (ZOOMS[ZOOMS.len() - 1] * layout.least_letters).max(LETTERS_LEAST) / TEXT,
@@ -97,14 +98,14 @@ impl Spacings {
     /// Returns the full spacing if the story fits the stage that way, beside heads of the width `left`.
     fn choose<'a>(
         &mut self,
-        labels: Labels<'a>,
+        context: DiagramContext<'a>,
         layout: &Layout,
         (fit, past): (Fit, usize),
         left: f64,
-    ) -> (Labels<'a>, &Spacing) {
+    ) -> (DiagramContext<'a>, &Spacing) {
         let room = |scale: f64| f64::from(layout.size.width) / 10.0 / scale - MARGIN - left;
         let page = room(Window::usual_scale(layout));
-        self.full.catch_up(labels, if matches!(fit, Fit::Fill(_)) { page } else { f64::MAX });
+        self.full.catch_up(context, if matches!(fit, Fit::Fill(_)) { page } else { f64::MAX });
         let fits = match fit {
             Fit::Scroll | Fit::Excerpt(_) => true,
             Fit::Fill(_) => {
@@ -113,15 +114,15 @@ impl Spacings {
                 is_on_page && self.full.planned(past).reach <= page
             }
             Fit::Slide(story) => {
-                story.width(labels, &self.full) <= room((layout.least_letters / TEXT).max(1.0))
+                story.width(context, &self.full) <= room((layout.least_letters / TEXT).max(1.0))
             }
         };
         if fits {
-            return (labels, &self.full);
+            return (context, &self.full);
         }
-        let labels = Labels { is_thin: true, ..labels };
-        self.thin.catch_up(labels, f64::MAX);
-        (labels, &self.thin)
+        let context = DiagramContext { is_thin: true, ..context };
+        self.thin.catch_up(context, f64::MAX);
+        (context, &self.thin)
     }
 }
 
@@ -153,33 +154,33 @@ impl SequenceCache {
             return Rc::new(Picture::of(notice::draw(stage, text), facts));
         }
         let excerpt = Excerpt::of(moment, chronicle, past);
-        let labels = Labels { moment, chronicle, layout: stage, excerpt, is_thin: false };
-        let (fit, heads) = (Fit::of(labels, past), Heads::of(moment, stage));
+        let context = DiagramContext { moment, chronicle, layout: stage, excerpt, is_thin: false };
+        let (fit, heads) = (Fit::of(context, past), Heads::of(moment, stage));
         let mut layout = stage.clone();
-        let mut lanes = Lanes::of(labels, facts, past, None);
+        let mut lanes = Lanes::of(context, facts, past, None);
         if layout.presents && !extras.purpose.is_export() {
             fit_lanes(&mut layout, &heads, &lanes);
         }
-        let (labels, spacing) = spacings.choose(labels, &layout, (fit, past), heads.width);
+        let (context, spacing) = spacings.choose(context, &layout, (fit, past), heads.width);
         let (left, offset) = (heads.width, extras.sequence.offset);
         let window = match fit {
             Fit::Scroll => Window::scrolled(&mut layout, spacing, past, left, offset),
             Fit::Fill(least) => Window::fitted(&mut layout, spacing, past, (left, least), offset),
             Fit::Excerpt(Excerpt { first, .. }) => {
-                Window::of_excerpt(&mut layout, labels, spacing, first..past, left)
+                Window::of_excerpt(&mut layout, context, spacing, first..past, left)
             }
             Fit::Slide(story) => {
                 if extras.sequence.series_start.is_none() {
                     // The columns in view don't depend on the lanes.
-                    let trial = story.window(&mut layout.clone(), labels, spacing, (left, 1.0));
-                    lanes = Lanes::of(labels, facts, past, Some(trial.visible().start..past));
+                    let trial = story.window(&mut layout.clone(), context, spacing, (left, 1.0));
+                    lanes = Lanes::of(context, facts, past, Some(trial.visible().start..past));
                 }
-                story.window(&mut layout, labels, spacing, (left, lanes.least_height()))
+                story.window(&mut layout, context, spacing, (left, lanes.least_height()))
             }
         };
         heads.place(&mut layout, &mut lanes);
         let mut painter =
-            Painter::new(Labels { layout: &layout, ..labels }, facts, &lanes, &window);
+            Painter::new(DiagramContext { layout: &layout, ..context }, facts, &lanes, &window);
         let split = painter.draw_sides();
         let bands = painter.draw_bands();
         let (arrows, in_flight) = painter.draw_arrows();

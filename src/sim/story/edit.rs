@@ -2,8 +2,8 @@
 
 use super::timing::Start;
 use super::{
-    Basis, Journey, Milestone, Origin, PlayedStory, Recorder, Step, StepId, Story, Target, Timing,
-    carts,
+    Basis, FinishedFlight, Milestone, Origin, PlayedStory, Recorder, Step, StepId, Story, Target,
+    Timing, carts,
 };
 use crate::checked::narrow;
 use crate::dynamo::ids::{ClientId, Endpoint, NodeId};
@@ -217,8 +217,13 @@ impl PlayedStory {
     }
 
     /// Drops or delays a message, in place of whatever was done to it before.
-    pub fn with_message(&self, run: &History, journey: &Journey<'_>, fate: &Fate) -> Option<Story> {
-        let (mut story, id, catch) = (self.story.clone(), journey.flight.id, journey.catch(run)?);
+    pub fn with_message(
+        &self,
+        run: &History,
+        finished: &FinishedFlight<'_>,
+        fate: &Fate,
+    ) -> Option<Story> {
+        let (mut story, id, catch) = (self.story.clone(), finished.flight.id, finished.catch(run)?);
         let done = |cursor: Cursor| run.commands().partition_point(|it| it.after < cursor);
         let recorder = Recorder::after(self, run, done(catch.cursor));
         let world = run.world_at(catch.cursor);

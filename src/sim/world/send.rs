@@ -13,7 +13,7 @@ use crate::time::SimDuration;
 use std::rc::Rc;
 
 /// What the network does with a message.
-enum Passage {
+enum Dispatch {
     /// The delay until it arrives or is lost, the reason for any loss, and the delay of any duplicate.
     Flies(SimDuration, Option<Loss>, Option<SimDuration>),
     Waits,
@@ -21,9 +21,9 @@ enum Passage {
 
 impl World {
     pub(super) fn send(&mut self, envelope: Envelope, cause: u32, trace: &mut Trace) {
-        match self.passage(&envelope) {
-            Passage::Waits => self.launch(envelope, None, None, cause, trace),
-            Passage::Flies(after, drop_reason, again) => {
+        match self.dispatch(&envelope) {
+            Dispatch::Waits => self.launch(envelope, None, None, cause, trace),
+            Dispatch::Flies(after, drop_reason, again) => {
                 let copy = again.map(|after| (envelope.clone(), after));
                 self.launch(envelope, Some(after), drop_reason, cause, trace);
                 if let Some((envelope, after)) = copy {
@@ -68,7 +68,7 @@ impl World {
         let waiting = self.held.values().filter(|flight| flight.due_at.is_none());
         let waiting: Vec<Rc<Flight>> = waiting.cloned().collect();
         for flight in waiting {
-            if let Passage::Flies(after, drop_reason, again) = self.passage(&flight.envelope) {
+            if let Dispatch::Flies(after, drop_reason, again) = self.dispatch(&flight.envelope) {
                 let flight = Flight { drop_reason, ..(*flight).clone() };
                 let ends_at = Some(self.now + after);
                 self.reschedule(&flight, (ends_at, None), Handling::Release, cause, trace);
@@ -79,19 +79,19 @@ impl World {
         }
     }
 
-    fn passage(&mut self, envelope: &Envelope) -> Passage {
+    fn dispatch(&mut self, envelope: &Envelope) -> Dispatch {
         let kind = envelope.message.kind();
         let (from, to) = (envelope.from, envelope.to);
         let Some(network) = self.network.as_deref() else {
-            let now = Passage::Flies(SimDuration::ZERO, None, None);
-            return if kind.is_immediate_if_manual() { now } else { Passage::Waits };
+            let now = Dispatch::Flies(SimDuration::ZERO, None, None);
+            return if kind.is_immediate_if_manual() { now } else { Dispatch::Waits };
         };
         let effect = self.faults.effect(from, to, kind);
         if self.faults.holds_with(from, to, effect) {
-            return Passage::Waits;
+            return Dispatch::Waits;
         }
         if from == to {
-            return Passage::Flies(SimDuration::ZERO, None, None);
+            return Dispatch::Flies(SimDuration::ZERO, None, None);
         }
         let blocked = self.faults.blocks(from, to);
         let (longer, drops) = match effect {
@@ -125,7 +125,7 @@ impl World {
         // A lost message disappears halfway, so the user can see it happen.
         let until =
             if drop_reason.is_some() { SimDuration::from_us(after.as_us() / 2) } else { after };
-        Passage::Flies(until, drop_reason, again)
+        Dispatch::Flies(until, drop_reason, again)
     }
 }
 

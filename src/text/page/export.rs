@@ -106,3 +106,13 @@ pub(crate) fn other_key(headline: &str, shown: &str) -> String {
 
 /// Separates the quorum from its mode on one line.
 pub(crate) const BETWEEN_RULES: &str = " · ";
+
+#[cfg(target_arch = "wasm32")]
+pub(crate) const NO_CANVAS: &str = "the browser has no canvas to draw on";
+#[cfg(target_arch = "wasm32")]
+pub(crate) const NO_PNG: &str = "the browser made no PNG";
+
+#[cfg(target_arch = "wasm32")]
+pub(crate) fn not_drawn(cause: &str) -> String {
+    format!("Couldn't make the file: {cause}")
+}

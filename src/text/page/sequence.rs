@@ -5,6 +5,7 @@ pub(crate) mod remarks;
 use super::{cast, merging};
 use crate::dynamo::crdt::Update;
 use crate::dynamo::ids::NodeId;
+use crate::dynamo::message::Envelope;
 use crate::dynamo::quorum::level::Level;
 use crate::scene::{NodeState, QuorumResult};
 use crate::sim::flight::Loss;
@@ -86,6 +87,14 @@ impl Incident {
     pub const fn is_cause(self) -> bool {
         matches!(self, Self::GivesUpOn(_) | Self::CannotReach(_) | Self::Clock(_) | Self::Wiped)
     }
+
+    /// Returns the node that its note ends with, if a lane can have several such notes at once.
+    const fn peer(self) -> Option<NodeId> {
+        match self {
+            Self::GivesUpOn(node) | Self::CannotReach(node) => Some(node),
+            _ => None,
+        }
+    }
 }
 
 pub(crate) fn incident(incident: Incident, names: &Names) -> String {
@@ -131,12 +140,16 @@ fn intervention(what: Intervention, names: &Names) -> String {
     }
 }
 
-/// Joins two notes. Those that differ only in their last word become a list, as in "gives up on B, D".
-pub(crate) fn joined(first: &str, second: &str) -> String {
-    match second.rsplit_once(' ') {
-        Some((start, name)) if first.starts_with(start) => format!("{first}, {name}"),
-        _ => [first, second].join(cast::BETWEEN_NOTES),
-    }
+/// Writes one lane's incidents as a note. Those of one kind share their verb, as in "gives up on B, D".
+pub(crate) fn incidents(all: &[Incident], names: &Names) -> String {
+    let is_alike = |one: &Incident, other: &Incident| {
+        one.peer().is_some() && std::mem::discriminant(one) == std::mem::discriminant(other)
+    };
+    let notes = all.chunk_by(is_alike).map(|alike| {
+        let others = alike[1..].iter().filter_map(|it| it.peer());
+        others.fold(incident(alike[0], names), |note, node| format!("{note}, {}", names.node(node)))
+    });
+    Vec::from_iter(notes).join(cast::BETWEEN_NOTES)
 }
 
 pub(crate) const fn state(state: NodeState) -> &'static str {
@@ -211,7 +224,24 @@ pub(crate) const fn read(is_stale: bool) -> [&'static str; 2] {
 }
 
 pub(crate) fn result(result: QuorumResult) -> String {
-    cast::result(result, 0, 0).swap_remove(0).to_lowercase()
+    let words = match result {
+        QuorumResult::Waiting => "waiting",
+        QuorumResult::Met => "enough",
+        QuorumResult::Saved => "saved",
+        QuorumResult::OnlyHinted => "saved as a hint",
+        QuorumResult::Deleted => "deleted",
+        QuorumResult::Found(0) => "not found",
+        QuorumResult::Found(1) => "found",
+        QuorumResult::Found(count) => return format!("{count} siblings"),
+        QuorumResult::Stale => "stale read",
+        QuorumResult::ConditionFailed => "condition failed",
+        QuorumResult::TimedOut => "timed out",
+        QuorumResult::NoReply => "no reply",
+        QuorumResult::Refused => "refused",
+        QuorumResult::NotLeader => "not the leader",
+        QuorumResult::NoConnection => "no connection",
+    };
+    words.to_owned()
 }
 
 pub(crate) fn more_versions(count: usize) -> String {
@@ -244,15 +274,20 @@ pub(crate) fn holds(node: &str, now: NodeState, versions: &[String]) -> String {
     }
 }
 
-/// `message` begins with "the".
-pub(crate) fn ends(message: &str, loss: Option<Loss>, has_counted: bool) -> String {
+pub(crate) fn ends(
+    names: &Names,
+    envelope: &Envelope,
+    loss: Option<Loss>,
+    has_counted: bool,
+) -> String {
     let fate = match loss {
         None if has_counted => "counts",
         None => "arrives",
         Some(Loss::Partition) => "is lost in the partition",
         Some(_) => "is lost",
     };
-    format!("{} {fate}.", message.replacen('t', "T", 1))
+    let (from, to) = (names.endpoint(envelope.from), names.endpoint(envelope.to));
+    format!("The {} from {from} to {to} {fate}.", log::message(envelope.message.kind()))
 }
 
 pub(crate) fn splits(sides: &[Vec<Rc<str>>]) -> String {

@@ -49,7 +49,7 @@ pub(crate) struct ShareDialogProps {
 }
 
 /// Shows whether a download or a copy worked.
-type Status = UseStateSetter<Option<&'static str>>;
+type Status = UseStateSetter<Option<AttrValue>>;
 
 /// Renders the dialog and opens it on mount.
 #[component]
@@ -77,8 +77,11 @@ pub(crate) fn ShareDialog(props: &ShareDialogProps) -> Html {
     }
 }
 
-fn embedding(code: String, status: &UseStateHandle<Option<&'static str>>) -> Html {
-    let note = status.or(browser::is_localhost().then_some(export::ONLY_HERE)).unwrap_or_default();
+fn embedding(code: String, status: &UseStateHandle<Option<AttrValue>>) -> Html {
+    let note = status
+        .as_deref()
+        .or(browser::is_localhost().then_some(export::ONLY_HERE))
+        .unwrap_or_default();
     let (preview, status) = (text_preview(code.clone(), "is-code"), status.setter());
     let copy = Callback::from(move |_| {
         report_copy(browser::copy(&code), export::NOT_COPIED, status.clone())
@@ -114,9 +117,9 @@ fn text_preview(text: String, class: &'static str) -> Html {
 }
 
 fn report_copy(copying: Option<Promise>, failure: &'static str, status: Status) {
-    let Some(promise) = copying else { return status.set(Some(failure)) };
+    let Some(promise) = copying else { return status.set(Some(failure.into())) };
     spawn_local(async move {
         let is_copied = JsFuture::from(promise).await.is_ok();
-        status.set(Some(if is_copied { link_code::COPIED } else { failure }));
+        status.set(Some(if is_copied { link_code::COPIED } else { failure }.into()));
     });
 }

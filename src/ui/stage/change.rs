@@ -27,55 +27,49 @@ pub(super) enum Arrows {
     Sequence(Rc<Sequence>),
 }
 
-/// A message, and at least one point of its way, from tail to head.
-struct Way {
+/// A message, and at least one point of its arrow, from tail to head.
+struct ArrowPath {
     message: u64,
     points: Rc<[Point]>,
 }
 
-impl Way {
+impl ArrowPath {
     fn head(&self) -> Point {
         self.points[self.points.len() - 1]
     }
 
     /// Returns the square of the distance.
     fn distance(&self, to: Point) -> i64 {
-        let of_segment = |ends: &[Point]| {
-            let [(x, y), (along_x, along_y)] =
-                [to, ends[1]].map(|it| (i64::from(it.x - ends[0].x), i64::from(it.y - ends[0].y)));
-            let whole = (along_x.pow(2) + along_y.pow(2)).max(1);
-            let part = (x * along_x + y * along_y).clamp(0, whole);
-            (x - along_x * part / whole).pow(2) + (y - along_y * part / whole).pow(2)
-        };
+        let of_segment = |ends: &[Point]| to.squared_distance_to([ends[0], ends[1]]);
         self.points.windows(2).map(of_segment).min().unwrap_or(i64::MAX)
     }
 }
 
 impl Arrows {
-    fn ways(&self) -> Vec<Way> {
+    fn paths(&self) -> Vec<ArrowPath> {
         let of_piece = |piece: &Piece| match &piece.subject {
             Subject::Arrow { message, points, .. } if !points.is_empty() => {
-                Some(Way { message: (*message)?, points: Rc::clone(points) })
+                Some(ArrowPath { message: (*message)?, points: Rc::clone(points) })
             }
             _ => None,
         };
         match self {
             Self::Ring(pieces) => pieces.iter().filter_map(of_piece).collect(),
             Self::Sequence(sequence) => (sequence.arrows.iter())
-                .map(|it| Way { message: it.message, points: Rc::new([it.tail, it.head]) })
+                .map(|it| ArrowPath { message: it.message, points: Rc::new([it.tail, it.head]) })
                 .collect(),
         }
     }
 
     fn nearest(&self, to: Point) -> Option<u64> {
-        self.ways().iter().min_by_key(|it| it.distance(to)).map(|it| it.message)
+        self.paths().iter().min_by_key(|it| it.distance(to)).map(|it| it.message)
     }
 
     /// Draws the pointer's target, and marks the picked arrow.
-    fn paths(&self, picked: Option<u64>) -> Html {
-        let ways = self.ways();
-        let all: String = ways.iter().map(|it| polyline(&it.points)).collect();
-        let picked = ways.iter().find(|it| Some(it.message) == picked);
+    fn view(&self, picked: Option<u64>) -> Html {
+        let paths = self.paths();
+        let all: String = paths.iter().map(|it| polyline(&it.points)).collect();
+        let picked = paths.iter().find(|it| Some(it.message) == picked);
         html! {
             <>
                 <path class="change-picked" d={picked.map(|it| polyline(&it.points))} />
@@ -85,23 +79,23 @@ impl Arrows {
     }
 
     /// Returns the arrow after or before `from`. Without one, it starts at the newest.
-    fn neighbor(&self, from: Option<u64>, is_later: bool) -> Option<Way> {
-        let ways = self.ways().into_iter();
+    fn neighbor(&self, from: Option<u64>, is_later: bool) -> Option<ArrowPath> {
+        let paths = self.paths().into_iter();
         match from {
             Some(from) if is_later => {
-                ways.filter(|it| it.message > from).min_by_key(|it| it.message)
+                paths.filter(|it| it.message > from).min_by_key(|it| it.message)
             }
-            _ => ways
+            _ => paths
                 .filter(|it| from.is_none_or(|from| it.message < from))
                 .max_by_key(|it| it.message),
         }
     }
 
     /// Scrolls toward an arrow, or toward the next one if there's none in sight.
-    fn reveal(&self, way: Option<&Way>, is_later: bool) -> Option<SequenceMsg> {
+    fn reveal(&self, path: Option<&ArrowPath>, is_later: bool) -> Option<SequenceMsg> {
         let Self::Sequence(sequence) = self else { return None };
         let window = sequence.window;
-        let by = match way.map(|it| it.points[0].x) {
+        let by = match path.map(|it| it.points[0].x) {
             Some(x) => x - x.min(window.right() - 2 * MARGIN).max(window.left + MARGIN),
             None if is_later => window.width / 2,
             None => -window.width / 2,
@@ -140,7 +134,7 @@ pub(super) fn RingTargets(props: &ChangeProps) -> Html {
         let place = place_on_stage(&event)?;
         Some(ChangeMsg::Pick(arrows.nearest(place)?, Some(place)).into())
     });
-    html! { <g {onclick}>{ props.arrows.paths(props.picked()) }</g> }
+    html! { <g {onclick}>{ props.arrows.view(props.picked()) }</g> }
 }
 
 /// The tab stop and the menu.
@@ -158,27 +152,29 @@ pub(super) fn ChangeControls(props: &ChangeProps) -> Html {
                 _ => return,
             };
             event.prevent_default();
-            let way = arrows.neighbor(message, is_later);
-            if let Some(scroll) = arrows.reveal(way.as_ref(), is_later) {
+            let path = arrows.neighbor(message, is_later);
+            if let Some(scroll) = arrows.reveal(path.as_ref(), is_later) {
                 link.send(scroll);
             }
-            if let Some(way) = way {
-                link.send(ChangeMsg::Pick(way.message, None));
+            if let Some(path) = path {
+                link.send(ChangeMsg::Pick(path.message, None));
             }
         }
     };
     let arrows = props.arrows.clone();
     let onclick = link.reads(move |_: MouseEvent| {
-        let way =
-            arrows.ways().into_iter().max_by_key(|it| (Some(it.message) == message, it.message))?;
-        Some(ChangeMsg::Pick(way.message, Some(way.head())).into())
+        let path = arrows
+            .paths()
+            .into_iter()
+            .max_by_key(|it| (Some(it.message) == message, it.message))?;
+        Some(ChangeMsg::Pick(path.message, Some(path.head())).into())
     });
     let is_choosing = picked.is_some() && menu.is_none();
     let onblur = link.reads(move |_: FocusEvent| is_choosing.then(|| ChangeMsg::Close.into()));
     let name = picked.map(|it| Rc::clone(&it.name));
     html! {
         <>
-            <button id={CHOOSER} class="change-label change-chooser" hidden={props.arrows.ways().is_empty()}
+            <button id={CHOOSER} class="change-label change-chooser" hidden={props.arrows.paths().is_empty()}
                 aria-expanded={aria_bool(menu.is_some())} data-testid={CHOOSER} {onkeydown} {onclick} {onblur}>
                 { name.clone().unwrap_or_else(|| words::CHOOSE.into()) }
             </button>

@@ -11,6 +11,7 @@ use crate::scene::NodeState;
 use crate::sim::command::Command;
 use crate::sim::faults::{LinkEffect, LinkRule};
 use crate::sim::world::World;
+use crate::text::page::cast::BETWEEN_NOTES;
 use crate::text::page::sequence::{self as words, Incident, Intervention, remarks};
 use std::rc::Rc;
 
@@ -195,7 +196,7 @@ impl Reader {
         let remarks = &mut self.chronicle.remarks;
         match remarks.last_mut() {
             Some(last) if self.column.entries.iter().any(|it| matches!(it, Entry::Remark(_))) => {
-                *last = words::joined(last, &text);
+                *last = [&**last, BETWEEN_NOTES, &text].concat();
             }
             _ => {
                 self.column.entries.push(Entry::Remark(remarks.len()));

@@ -2,7 +2,7 @@
 
 use super::gaps::Gaps;
 use super::holdings::needs_world;
-use super::{Call, Chronicle, Column, Custody, Entry, Passage, Span};
+use super::{Call, Chronicle, Column, Custody, Entry, Span, ToldFlight};
 use crate::dynamo::ids::{Endpoint, KeyId, NodeId, OpId};
 use crate::dynamo::message::{ClientRequest, MessageKind, RequestBody};
 use crate::dynamo::note::{DecisionStep, HintFate, Note};
@@ -31,7 +31,7 @@ pub(in crate::projection) struct Reader {
     /// Each node's latest holding.
     pub(super) current: BTreeMap<NodeId, usize>,
     pub(super) latest_write: Option<OpId>,
-    passages: BTreeMap<FlightId, usize>,
+    flights: BTreeMap<FlightId, usize>,
     pending_calls: Vec<usize>,
     /// The event that began the newest request that has ended.
     latest_ended: Option<u32>,
@@ -78,7 +78,7 @@ impl Reader {
             column: Column::default(),
             current: BTreeMap::new(),
             latest_write: None,
-            passages: BTreeMap::new(),
+            flights: BTreeMap::new(),
             pending_calls: Vec::new(),
             latest_ended: None,
             has_counted: false,
@@ -176,8 +176,8 @@ impl Reader {
                 if *loss == Loss::Dropped && is_by_hand && self.is_about_key(flight) {
                     self.show(flight);
                 }
-                if let Some(passage) = self.finish(flight) {
-                    passage.loss = Some(*loss);
+                if let Some(told) = self.finish(flight) {
+                    told.loss = Some(*loss);
                 }
             }
             TraceKind::Noted(node, note) => self.read_note(moment, *node, note),
@@ -332,20 +332,20 @@ impl Reader {
 
     fn show(&mut self, flight: &Rc<Flight>) {
         let (from, to) = (flight.envelope.from, flight.envelope.to);
-        if from == to || self.passages.contains_key(&flight.id) {
+        if from == to || self.flights.contains_key(&flight.id) {
             return;
         }
         self.enter(from);
         self.enter(to);
-        let (at, appears) = (self.chronicle.passages.len(), self.now());
+        let (at, appears) = (self.chronicle.flights.len(), self.now());
         let start = if self.column.events.contains(&flight.event) {
             appears
         } else {
             self.chronicle.columns.partition_point(|it| it.events.start <= flight.event) - 1
         };
-        self.passages.insert(flight.id, at);
+        self.flights.insert(flight.id, at);
         self.column.entries.push(Entry::Appears(at));
-        self.chronicle.passages.push(Passage {
+        self.chronicle.flights.push(ToldFlight {
             flight: Rc::clone(flight),
             span: Span::open(start),
             appears,
@@ -356,12 +356,12 @@ impl Reader {
         });
     }
 
-    fn finish(&mut self, flight: &Flight) -> Option<&mut Passage> {
-        let (at, now) = (*self.passages.get(&flight.id)?, self.now());
+    fn finish(&mut self, flight: &Flight) -> Option<&mut ToldFlight> {
+        let (at, now) = (*self.flights.get(&flight.id)?, self.now());
         self.column.entries.push(Entry::Ends(at));
-        let passage = &mut self.chronicle.passages[at];
-        passage.span.end = Some(now);
-        Some(passage)
+        let told = &mut self.chronicle.flights[at];
+        told.span.end = Some(now);
+        Some(told)
     }
 
     /// Ends a message, once its effects have been read.
@@ -378,19 +378,19 @@ impl Reader {
         if let Some(incident) = self.incident(flight, has_changed_copy || is_handoff) {
             self.report(flight.envelope.to, incident);
         }
-        let Some(passage) = self.finish(flight) else { return };
-        passage.has_counted = has_counted;
-        passage.has_changed_copy = has_changed_copy;
+        let Some(told) = self.finish(flight) else { return };
+        told.has_counted = has_counted;
+        told.has_changed_copy = has_changed_copy;
         let trace = moment.history.trace();
         let question =
             find(trace, flight.event).and_then(|sent| find(trace, sent.cause?)?.flight());
         let ends_hint =
             has_changed_copy && flight.envelope.message.kind() == MessageKind::HandoffAck;
         if (has_counted || ends_hint)
-            && let Some(at) = question.and_then(|it| self.passages.get(&it.id))
+            && let Some(at) = question.and_then(|it| self.flights.get(&it.id))
         {
             let now = self.now();
-            self.chronicle.passages[*at].answered.get_or_insert(now);
+            self.chronicle.flights[*at].answered.get_or_insert(now);
         }
     }
 

@@ -1,15 +1,16 @@
 //! Draws the messages. An arrow has the color of the one version that it carries, and no words.
 
+use super::context::DiagramContext;
 use super::in_flight::{InFlight, halo};
-use super::labels::Labels;
 use super::lanes::BAR;
 use super::painter::Painter;
 use super::spacing::STEP;
 use super::window::overlaps;
+use crate::checked::saturate;
 use crate::dynamo::ids::Endpoint;
 use crate::dynamo::message::Message;
 use crate::projection::cast::arrow::{CROSS, cross};
-use crate::projection::facts::chronicle::Passage;
+use crate::projection::facts::chronicle::ToldFlight;
 use crate::projection::layout::{Layout, PointF};
 use crate::projection::route::Route;
 use crate::projection::views::sheet::{Slot, add_dot};
@@ -36,7 +37,7 @@ pub(super) enum Weight {
 
 /// An arrow on the stage, in CSS pixels.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Stroke {
+pub(super) struct Arrow {
     pub tail: PointF,
     pub tip: PointF,
     pub has_head: bool,
@@ -45,9 +46,9 @@ pub(super) struct Stroke {
 }
 
 /// Draws what lies between two edges. Arrows that look alike share their paths, which keeps the page's frames cheap.
-pub(super) fn shapes(layout: &Layout, [left, right]: [f64; 2], strokes: &[Stroke]) -> Vec<Shape> {
+pub(super) fn shapes(layout: &Layout, [left, right]: [f64; 2], strokes: &[Arrow]) -> Vec<Shape> {
     let mut kinds: Vec<(Weight, Hue, String, String)> = Vec::new();
-    for &Stroke { tail, tip, has_head, weight, hue } in strokes {
+    for &Arrow { tail, tip, has_head, weight, hue } in strokes {
         if tip.x <= left || tail.x >= right || tip.x <= tail.x {
             continue;
         }
@@ -82,64 +83,63 @@ pub(super) fn shapes(layout: &Layout, [left, right]: [f64; 2], strokes: &[Stroke
     kinds.into_iter().map(shape).collect()
 }
 
-impl Stroke {
+impl Arrow {
     fn distance(&self, to: PointF) -> f64 {
-        let (x, y) = (self.tip.x - self.tail.x, self.tip.y - self.tail.y);
-        let part = ((to.x - self.tail.x) * x + (to.y - self.tail.y) * y) / (x * x + y * y);
-        self.tail.towards(self.tip, part.clamp(0.0, 1.0)).distance(to)
+        let squared = to.point().squared_distance_to([self.tail.point(), self.tip.point()]);
+        f64::from(saturate::<u32>(squared)).sqrt() / 10.0
     }
 }
 
-impl Labels<'_> {
+impl DiagramContext<'_> {
     /// Returns true if a message has counted or changed something, after `past` columns.
-    pub fn has_mattered(self, passage: &Passage, past: usize) -> bool {
+    pub fn has_mattered(self, told: &ToldFlight, past: usize) -> bool {
         let ghost = self.moment.extras.sequence.ghost;
-        passage.has_counted
-            || passage.has_changed_copy
-            || passage.loss.is_some()
-            || passage.answered.is_some_and(|column| column < past)
-            || matches!(passage.flight.envelope.message, Message::Request(_) | Message::Reply(_))
-            || ghost.is_some_and(|it| it.message == passage.flight.id.0)
+        told.has_counted
+            || told.has_changed_copy
+            || told.loss.is_some()
+            || told.answered.is_some_and(|column| column < past)
+            || matches!(told.flight.envelope.message, Message::Request(_) | Message::Reply(_))
+            || ghost.is_some_and(|it| it.message == told.flight.id.0)
     }
 }
 
 impl Painter<'_> {
     pub fn draw_arrows(&mut self) -> (Vec<SequenceArrow>, Vec<InFlight>) {
-        let (layout, window) = (self.labels.layout, self.window);
+        let (layout, window) = (self.context.layout, self.window);
         let (mut arrows, mut in_flight, mut strokes) = (Vec::new(), Vec::new(), Vec::new());
-        let deciding = self.labels.moment.extras.focus.deciding;
-        let passages = self.labels.chronicle.passages.iter().enumerate().filter(|(_, it)| {
+        let deciding = self.context.moment.extras.focus.deciding;
+        let flights = self.context.chronicle.flights.iter().enumerate().filter(|(_, it)| {
             overlaps(it.span, &self.visible)
                 && it.appears < window.columns.end
                 && !self.omits(it)
-                && (deciding == Some(it.flight.id.0) || !self.labels.hides(it, window.columns.end))
+                && (deciding == Some(it.flight.id.0) || !self.context.hides(it, window.columns.end))
         });
-        let all = Vec::from_iter(passages.filter_map(|(at, it)| Some((it, self.stroke(at, it)?))));
-        for &(passage, mut stroke) in &all {
-            strokes.extend(self.ghost(passage, stroke));
-            let Some(column) = window.end_of(passage.span) else {
-                in_flight.push(self.in_flight(passage, stroke));
+        let all = Vec::from_iter(flights.filter_map(|(at, it)| Some((it, self.stroke(at, it)?))));
+        for &(told, mut stroke) in &all {
+            strokes.extend(self.ghost(told, stroke));
+            let Some(column) = window.end_of(told.span) else {
+                in_flight.push(self.in_flight(told, stroke));
                 continue;
             };
-            if let Some(loss) = passage.loss {
-                let others = all.iter().filter(|(it, _)| it.flight.id != passage.flight.id);
+            if let Some(loss) = told.loss {
+                let others = all.iter().filter(|(it, _)| it.flight.id != told.flight.id);
                 stroke =
                     self.cross_out(stroke, loss, column, &Vec::from_iter(others.map(|it| it.1)));
                 // The red end tells whose cross it is.
                 let tail = stroke.tail.towards(stroke.tip, 0.4);
-                strokes.push(Stroke { tail, weight: Weight::Lost, hue: Hue::Bad, ..stroke });
-                if deciding == Some(passage.flight.id.0) {
+                strokes.push(Arrow { tail, weight: Weight::Lost, hue: Hue::Bad, ..stroke });
+                if deciding == Some(told.flight.id.0) {
                     self.ground.cast(halo(layout, stroke.tip).marks);
                 }
             }
             strokes.push(stroke);
             arrows.push(SequenceArrow {
-                message: passage.flight.id.0,
-                from: end(passage.flight.envelope.from),
-                to: end(passage.flight.envelope.to),
+                message: told.flight.id.0,
+                from: end(told.flight.envelope.from),
+                to: end(told.flight.envelope.to),
                 tail: stroke.tail.point(),
                 head: stroke.tip.point(),
-                is_lost: passage.loss.is_some(),
+                is_lost: told.loss.is_some(),
                 is_faint: stroke.weight == Weight::Faint,
             });
         }
@@ -149,68 +149,72 @@ impl Painter<'_> {
     }
 
     /// Returns the arrow from lane to lane, as if the message arrived.
-    fn stroke(&self, at: usize, passage: &Passage) -> Option<Stroke> {
-        let (envelope, window) = (&passage.flight.envelope, self.window);
+    fn stroke(&self, at: usize, told: &ToldFlight) -> Option<Arrow> {
+        let (envelope, window) = (&told.flight.envelope, self.window);
         let downward =
             (self.lanes.get(envelope.to)?.middle - self.lanes.get(envelope.from)?.middle).signum();
-        let (start, ended) = (window.tail(at, passage.span), window.end_of(passage.span));
-        let next = (start + self.labels.slant() * window.stretch).max(window.now() + STEP);
+        let (start, ended) = (window.tail(at, told.span), window.end_of(told.span));
+        let next = (start + self.context.slant() * window.stretch).max(window.now() + STEP);
         let end = match ended {
             Some(column) => window.x(column),
-            None if self.labels.is_slow(passage) => next.max(window.right - 1.0),
+            None if self.context.is_slow(told) => next.max(window.right - 1.0),
             None => next,
         };
-        let tail = self.edge(passage, envelope.from, passage.span.start, downward)?;
+        let tail = self.edge(told, envelope.from, told.span.start, downward)?;
         let tip =
-            self.edge(passage, envelope.to, ended.unwrap_or(window.columns.end - 1), -downward)?;
+            self.edge(told, envelope.to, ended.unwrap_or(window.columns.end - 1), -downward)?;
         let [tail, tip] = [(start, tail), (end, tip)].map(|it| PointF::from(self.top.point(it)));
         let hue = self.hue(&envelope.message);
-        Some(Stroke { tail, tip, has_head: true, weight: self.weight(passage, hue), hue })
+        Some(Arrow { tail, tip, has_head: true, weight: self.weight(told, hue), hue })
     }
 
     /// Returns the height at which an arrow touches a band or a bar. `side` is 1 for its bottom, and -1 for its top.
-    fn edge(&self, passage: &Passage, owner: Endpoint, column: usize, side: f64) -> Option<f64> {
-        let (lane, chronicle) = (self.lanes.get(owner)?, self.labels.chronicle);
+    fn edge(&self, told: &ToldFlight, owner: Endpoint, column: usize, side: f64) -> Option<f64> {
+        let (lane, chronicle) = (self.lanes.get(owner)?, self.context.chronicle);
         if let Endpoint::Node(node) = owner {
             let [before, after] =
                 [column.saturating_sub(1), column].map(|it| self.band_height(node, it));
             return Some(lane.middle + side * before.max(after) / 2.0);
         }
-        let call = passage.flight.envelope.message.op().and_then(|op| chronicle.call_of(op));
+        let call = told.flight.envelope.message.op().and_then(|op| chronicle.call_of(op));
         Some(lane.middle_of_bar(call.map_or(0, |at| chronicle.calls[at].row)) + side * BAR / 2.0)
     }
 
     fn hue(&self, message: &Message) -> Hue {
         let is_write =
-            message.op().is_some_and(|op| self.labels.chronicle.colors.contains_key(&op));
+            message.op().is_some_and(|op| self.context.chronicle.colors.contains_key(&op));
         match (message, message.record().map(|it| &it.siblings[..])) {
-            (Message::Request(request), _) => self.labels.hue(request.op),
+            (Message::Request(request), _) => self.context.hue(request.op),
             // A put's reply is only an acknowledgment, whichever copy it has.
             (Message::Reply(_), _) if is_write => Hue::Neutral,
-            (_, Some([only])) => self.labels.hue(only.origin),
+            (_, Some([only])) => self.context.hue(only.origin),
             _ => Hue::Neutral,
         }
     }
 
-    pub fn has_mattered(&self, passage: &Passage) -> bool {
-        self.labels.has_mattered(passage, self.window.columns.end)
+    pub fn has_mattered(&self, told: &ToldFlight) -> bool {
+        self.context.has_mattered(told, self.window.columns.end)
     }
 
     /// Returns true if a thin diagram leaves out a question whose answer came too late.
-    fn omits(&self, passage: &Passage) -> bool {
-        let chronicle = self.labels.chronicle;
-        let call = passage.flight.envelope.message.op().and_then(|op| chronicle.call_of(op));
-        self.labels.is_thin
-            && self.window.end_of(passage.span).is_some()
+    fn omits(&self, told: &ToldFlight) -> bool {
+        let chronicle = self.context.chronicle;
+        let call = told.flight.envelope.message.op().and_then(|op| chronicle.call_of(op));
+        self.context.is_thin
+            && self.window.end_of(told.span).is_some()
             && call.is_some_and(|at| self.window.end_of(chronicle.calls[at].span).is_some())
-            && !self.has_mattered(passage)
+            && !self.has_mattered(told)
     }
 
-    fn weight(&self, passage: &Passage, hue: Hue) -> Weight {
-        if !self.has_mattered(passage) {
+    fn weight(&self, told: &ToldFlight, hue: Hue) -> Weight {
+        if !self.has_mattered(told) {
             // Until quorums are taught, nothing explains why one answer is paler.
-            if self.labels.moment.omitted.has(Omit::Quorum) { Weight::Plain } else { Weight::Faint }
-        } else if passage.has_counted || matches!(hue, Hue::Version(_)) {
+            if self.context.moment.omitted.has(Omit::Quorum) {
+                Weight::Plain
+            } else {
+                Weight::Faint
+            }
+        } else if told.has_counted || matches!(hue, Hue::Version(_)) {
             Weight::Strong
         } else {
             Weight::Plain
@@ -219,16 +223,10 @@ impl Painter<'_> {
 
     /// Ends an arrow on the first line of the partition that stopped it, or else in the gap before its receiver,
     /// as clear of the other arrows as it can.
-    fn cross_out(
-        &mut self,
-        stroke: Stroke,
-        loss: Loss,
-        column: usize,
-        others: &[Stroke],
-    ) -> Stroke {
-        let (layout, x) = (self.labels.layout, self.window.x(column));
+    fn cross_out(&mut self, stroke: Arrow, loss: Loss, column: usize, others: &[Arrow]) -> Arrow {
+        let (layout, x) = (self.context.layout, self.window.x(column));
         let [from, to] = [stroke.tail.y, stroke.tip.y].map(|y| y / layout.scale);
-        let partitions = self.labels.chronicle.partitions.iter();
+        let partitions = self.context.chronicle.partitions.iter();
         let standing =
             partitions.filter(|it| loss == Loss::Partition && overlaps(it.span, &(column..column)));
         let mut lines = standing
@@ -251,23 +249,23 @@ impl Painter<'_> {
             self.top.cast(cross(layout, tip).into());
             self.taken.push(Slot::around((x, y), 2.0 * CROSS, 2.0 * CROSS));
         }
-        Stroke { tip: tip.into(), has_head: false, ..stroke }
+        Arrow { tip: tip.into(), has_head: false, ..stroke }
     }
 
     /// Returns a changed message's old arrow, which ends among the events of its old time.
-    fn ghost(&self, passage: &Passage, stroke: Stroke) -> Option<Stroke> {
+    fn ghost(&self, told: &ToldFlight, stroke: Arrow) -> Option<Arrow> {
         let ghost = self
-            .labels
+            .context
             .moment
             .extras
             .sequence
             .ghost
-            .filter(|it| it.message == passage.flight.id.0)?;
-        let columns = &self.labels.chronicle.columns[..self.window.columns.end];
+            .filter(|it| it.message == told.flight.id.0)?;
+        let columns = &self.context.chronicle.columns[..self.window.columns.end];
         let before = columns.partition_point(|it| it.at < ghost.arrived).saturating_sub(1);
-        let scale = self.labels.layout.scale;
-        let x = (stroke.tail.x + self.labels.slant() * scale)
+        let scale = self.context.layout.scale;
+        let x = (stroke.tail.x + self.context.slant() * scale)
             .max((self.window.x(before) + STEP) * scale);
-        Some(Stroke { tip: PointF { x, ..stroke.tip }, weight: Weight::Dashed, ..stroke })
+        Some(Arrow { tip: PointF { x, ..stroke.tip }, weight: Weight::Dashed, ..stroke })
     }
 }

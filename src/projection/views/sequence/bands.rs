@@ -16,7 +16,7 @@ impl Painter<'_> {
     pub fn draw_bands(&mut self) -> Vec<SequenceBand> {
         for lane in &self.lanes.all {
             let membership = match lane.owner {
-                End::Node(node) => self.labels.chronicle.memberships.get(&NodeId(node)),
+                End::Node(node) => self.context.chronicle.memberships.get(&NodeId(node)),
                 End::Client(_) => None,
             };
             let (left, right) = match membership {
@@ -30,7 +30,7 @@ impl Painter<'_> {
                 self.ground.line(&ends, Role::FaintLine, Hue::Neutral);
             }
         }
-        let (holdings, visible) = (&self.labels.chronicle.holdings, self.visible.clone());
+        let (holdings, visible) = (&self.context.chronicle.holdings, self.visible.clone());
         holdings
             .iter()
             .filter(|it| overlaps(it.span, &visible))
@@ -41,7 +41,7 @@ impl Painter<'_> {
     fn band(&mut self, holding: &Holding) -> Option<SequenceBand> {
         let lane = self.lanes.get(holding.node.into())?;
         let (left, right) = self.window.clipped(holding.span);
-        let rows = self.labels.rows(holding);
+        let rows = self.context.rows(holding);
         let mut top = lane.middle - BAND * rows.len() as f64 / 2.0;
         let is_up = holding.state == NodeState::Up;
         for (row, (label, hue)) in rows.into_iter().enumerate().filter(|_| right - left > CORNER) {
@@ -56,13 +56,13 @@ impl Painter<'_> {
             self.ground.boxed(slot, CORNER, fill, hue);
             self.ground.boxed(slot, CORNER, outline, hue);
             let is_needed =
-                holding.span.start < self.visible.start || !self.labels.omits_label(holding, row);
+                holding.span.start < self.visible.start || !self.context.omits_label(holding, row);
             if is_needed || label.width() <= slot.width {
                 self.write(&label, slot, style, Some(fill));
             }
             top += BAND;
         }
-        let after = |column: usize| self.labels.chronicle.columns[column].events.end;
+        let after = |column: usize| self.context.chronicle.columns[column].events.end;
         let copy = |held: &Held| {
             let replica = match held.custody {
                 Custody::Own => holding.node,
@@ -81,7 +81,7 @@ impl Painter<'_> {
 
     /// Returns the height of a node's bands just after a column.
     pub fn band_height(&self, node: NodeId, column: usize) -> f64 {
-        let holdings = &self.labels.chronicle.holdings;
+        let holdings = &self.context.chronicle.holdings;
         let so_far = &holdings[..holdings.partition_point(|it| it.span.start <= column)];
         match so_far.iter().rfind(|it| it.node == node) {
             Some(holding) if holding.state != NodeState::Up => BAND,

@@ -1,6 +1,7 @@
 //! Draws each request on its client's lane: what was asked, the quorum's slots, and the result.
 
-use super::labels::{LARGE, Label, Labels, PADDING, SLOT};
+use super::context::DiagramContext;
+use super::labels::{LARGE, Label, PADDING, SLOT};
 use super::lanes::BAR;
 use super::painter::Painter;
 use super::spacing::OVERHANG;
@@ -18,7 +19,7 @@ use crate::text::page::sequence as words;
 
 const CORNER: f64 = 7.0;
 
-impl Labels<'_> {
+impl DiagramContext<'_> {
     pub fn result_hue(self, call: &Call, result: QuorumResult, is_lost: bool) -> Hue {
         match slots::tone(result) {
             _ if is_lost => Hue::Bad,
@@ -34,7 +35,7 @@ impl Labels<'_> {
 
 impl Painter<'_> {
     pub fn draw_bars(&mut self) {
-        let calls = &self.labels.chronicle.calls;
+        let calls = &self.context.chronicle.calls;
         let calls = &calls[..calls.partition_point(|it| it.span.start < self.visible.end)];
         let track = |call: &Call| (end(Endpoint::Client(call.request.client)), call.row);
         for (at, call) in calls.iter().enumerate() {
@@ -45,14 +46,14 @@ impl Painter<'_> {
                 self.bar(call, limit);
             }
         }
-        if self.labels.excerpt.is_some() {
+        if self.context.excerpt.is_some() {
             self.draw_captions();
         }
     }
 
     /// The result may reach as far as `limit`.
     fn bar(&mut self, call: &Call, limit: f64) -> Option<()> {
-        let (Moment { index, history, .. }, window) = (self.labels.moment, self.window);
+        let (Moment { index, history, .. }, window) = (self.context.moment, self.window);
         let (op, ended) = (call.request.op, window.end_of(call.span));
         let quorum = match ended {
             Some(_) => call.quorum.clone()?,
@@ -60,12 +61,14 @@ impl Painter<'_> {
                 RequestView::of(index, history.trace(), Some(op.0))?.quorum(index, history.world())
             }
         };
-        let (mut asked, slots) =
-            (self.labels.on_bar(call, window.columns.end), self.labels.slots_width(quorum.needed));
+        let (mut asked, slots) = (
+            self.context.on_bar(call, window.columns.end),
+            self.context.slots_width(quorum.needed),
+        );
         let start = window.x(call.span.start) - OVERHANG;
         let end = match ended {
             Some(column) => window.x(column) + OVERHANG,
-            None => (window.now() + self.labels.slant())
+            None => (window.now() + self.context.slant())
                 .max(start.max(window.left) + asked.width() + slots),
         };
         let lane = self.lanes.get(Endpoint::Client(call.request.client))?;
@@ -80,16 +83,16 @@ impl Painter<'_> {
             }
             .inset(0.0, 1.0)
         };
-        let is_lost = self.labels.is_lost(op);
+        let is_lost = self.context.is_lost(op);
         let hue =
-            ended.map_or(Hue::Accent, |_| self.labels.result_hue(call, quorum.result, is_lost));
+            ended.map_or(Hue::Accent, |_| self.context.result_hue(call, quorum.result, is_lost));
         let frame = between(start, end);
         // Where bars stack, one's arrows pass over the other.
         let is_stacked = lane.height > BAR;
         let sheet = if is_stacked { &mut self.ground } else { &mut self.top };
         sheet.boxed(frame, CORNER, Role::Frame, hue);
         // At the window's edge, what was asked matters more than who counted.
-        let mut text = self.labels.on_bar(call, 0).width() - PADDING;
+        let mut text = self.context.on_bar(call, 0).width() - PADDING;
         if text > frame.width {
             asked = Label::plain(log::verb(quorum.kind));
             text = asked.width() - PADDING;
@@ -99,20 +102,20 @@ impl Painter<'_> {
         self.write(
             &asked,
             between(start, text_end),
-            Style { hue: self.labels.hue(op), ..LARGE },
+            Style { hue: self.context.hue(op), ..LARGE },
             is_stacked.then_some(Role::Backing),
         );
         if has_slots && slots > 0.0 {
             self.slots(&quorum, between(text_end, end).inset(0.0, (frame.height - SLOT) / 2.0));
         }
-        ended.filter(|_| self.labels.excerpt.is_none())?;
+        ended.filter(|_| self.context.excerpt.is_none())?;
         let room = between(end, limit);
         let loss = words::LOST
             .map(Label::plain)
             .into_iter()
             .find(|it| is_lost && it.width() <= room.width);
         self.write(
-            &loss.unwrap_or_else(|| self.labels.result(call)),
+            &loss.unwrap_or_else(|| self.context.result(call)),
             room,
             LARGE.hued(hue),
             Some(Role::Backing),
@@ -127,7 +130,7 @@ impl Painter<'_> {
         if quorum.needed > 0 {
             let mut slots = Slots::default();
             let line = self.top.area(room.column(0.0, room.width - 3.0));
-            slots.add_row(self.labels.layout, self.facts, &condition, line, Tally::of(quorum, 0));
+            slots.add_row(self.context.layout, self.facts, &condition, line, Tally::of(quorum, 0));
             let marks = slots.pieces.into_iter().flat_map(|it| it.marks);
             self.top.cast(marks.chain(slots.labels.into_iter().map(Mark::Text)).collect());
         }

@@ -1,6 +1,7 @@
 //! In an excerpt, a request's value and result stand outside its lane, so that they don't widen the diagram.
 
-use super::labels::{LARGE, Label, Labels, PADDING};
+use super::context::DiagramContext;
+use super::labels::{LARGE, Label, PADDING};
 use super::lanes::OUTSIDE;
 use super::painter::{LINE, Painter};
 use super::spacing::OVERHANG;
@@ -21,7 +22,7 @@ pub(super) fn caption_width(parts: &[(Label, Style)]) -> f64 {
     parts.iter().map(|(label, _)| label.width() - PADDING).sum()
 }
 
-impl<'a> Labels<'a> {
+impl<'a> DiagramContext<'a> {
     /// Returns the one version that a get found.
     fn found(self, call: &Call) -> Option<&'a Version> {
         let record = self.moment.index.ledger.get(call.request.op)?.record.as_ref()?;
@@ -94,17 +95,17 @@ impl<'a> Labels<'a> {
 impl Painter<'_> {
     /// A caption begins with its bar, unless the next one or the window's edge pushes it left.
     pub fn draw_captions(&mut self) {
-        let (labels, window, visible) = (self.labels, self.window, self.visible.clone());
+        let (context, window, visible) = (self.context, self.window, self.visible.clone());
         for (at, lane) in self.lanes.all.iter().enumerate() {
             let top = if at == 0 { lane.top() - OUTSIDE } else { lane.bottom() + OUTSIDE - LINE };
             let mut limit = window.right + PADDING;
-            let calls = labels.chronicle.calls.iter().rev().filter(|it| {
+            let calls = context.chronicle.calls.iter().rev().filter(|it| {
                 end(Endpoint::Client(it.request.client)) == lane.owner
                     && overlaps(it.span, &visible)
             });
             for call in calls {
                 let mut parts =
-                    labels.caption(call, window.columns.end, labels.is_lost(call.request.op));
+                    context.caption(call, window.columns.end, context.is_lost(call.request.op));
                 while !parts.is_empty() && caption_width(&parts) > limit - window.left {
                     parts.pop();
                 }

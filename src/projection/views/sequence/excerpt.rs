@@ -1,9 +1,9 @@
 //! A lesson's diagram. It begins with the first request that the step speaks of, and is drawn tightly enough for a
 //! phone to show a put and two gets.
 
-use super::labels::Labels;
+use super::context::DiagramContext;
 use crate::dynamo::message::{Message, MessageRole, RequestBody};
-use crate::projection::facts::chronicle::{Chronicle, Passage};
+use crate::projection::facts::chronicle::{Chronicle, ToldFlight};
 use crate::projection::views::Moment;
 use crate::scene::{Omissions, Omit};
 use crate::text::page::sequence::Incident;
@@ -32,19 +32,19 @@ impl Excerpt {
     }
 }
 
-impl Labels<'_> {
+impl DiagramContext<'_> {
     /// Returns true if a message isn't drawn after `past` columns: it's yet to be taught, too late for its get, or
     /// a faint answer in a thin diagram.
-    pub fn hides(self, passage: &Passage, past: usize) -> bool {
-        let message = &passage.flight.envelope.message;
+    pub fn hides(self, told: &ToldFlight, past: usize) -> bool {
+        let message = &told.flight.envelope.message;
         if message.kind().is_read_repair() {
             return self.moment.omitted.has(Omit::RepairMessages);
         }
         if self.is_thin {
-            let has_arrived = passage.span.end.is_some_and(|it| it < past);
+            let has_arrived = told.span.end.is_some_and(|it| it < past);
             return has_arrived
                 && message.kind().role() == MessageRole::Reply
-                && !self.has_mattered(passage, past);
+                && !self.has_mattered(told, past);
         }
         if self.excerpt.is_none() || matches!(message, Message::Reply(_)) {
             return false;
@@ -54,9 +54,9 @@ impl Labels<'_> {
             .map(|at| &self.chronicle.calls[at])
             .filter(|it| matches!(it.request.ask, RequestBody::Get { .. }))
             .and_then(|it| it.span.end);
-        let end = passage.span.end.filter(|it| *it < past);
+        let end = told.span.end.filter(|it| *it < past);
         returned.is_some_and(|it| it < end.unwrap_or(past))
-            && !(end.is_some() && passage.has_changed_copy && self.tells(Incident::ReadRepair))
+            && !(end.is_some() && told.has_changed_copy && self.tells(Incident::ReadRepair))
     }
 
     pub const fn tells(self, incident: Incident) -> bool {

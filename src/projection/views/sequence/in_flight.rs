@@ -1,11 +1,12 @@
 //! Draws the messages that haven't arrived. A lesson often stops while they fly, so its excerpt shows where they go.
 
 use super::Diagram;
-use super::arrows::{Stroke, Weight, shapes};
-use super::labels::{Labels, PADDING, SMALL, width};
+use super::arrows::{Arrow, Weight, shapes};
+use super::context::DiagramContext;
+use super::labels::{PADDING, SMALL, width};
 use super::painter::{LINE, Painter};
 use crate::projection::cast::disc::circle;
-use crate::projection::facts::chronicle::Passage;
+use crate::projection::facts::chronicle::ToldFlight;
 use crate::projection::layout::{Layout, PointF};
 use crate::scene::{Area, Hue, Role, Shape};
 use crate::sim::flight::Flight;
@@ -23,7 +24,7 @@ const HELD_GAP: f64 = 11.0;
 pub(super) struct InFlight {
     flight: Rc<Flight>,
     /// Its arrow if it arrived next.
-    whole: Stroke,
+    whole: Arrow,
     /// How far its tip may lag behind the events that overtake it. Without a limit, it follows a dashed way.
     lag: Option<f64>,
     is_slow: bool,
@@ -48,10 +49,10 @@ impl Diagram {
         {
             let part = f64::from(flight.gone_at(now)) / f64::from(Flight::WHOLE_WAY);
             let part = stop.unwrap_or(if *eases_in { part * part } else { part });
-            let mut grown = Stroke { tip: whole.tail.towards(whole.tip, part), ..*whole };
+            let mut grown = Arrow { tip: whole.tail.towards(whole.tip, part), ..*whole };
             match lag {
                 Some(lag) => grown.tip.x = whole.tip.x - (1.0 - part) * lag * layout.scale,
-                None => strokes.push(Stroke { weight: Weight::Dashed, ..*whole }),
+                None => strokes.push(Arrow { weight: Weight::Dashed, ..*whole }),
             }
             grown.has_head = !is_slow || *is_deciding;
             if *is_deciding {
@@ -66,38 +67,38 @@ impl Diagram {
     }
 }
 
-impl Labels<'_> {
-    pub fn is_slow(self, passage: &Passage) -> bool {
-        let flight = &passage.flight;
+impl DiagramContext<'_> {
+    pub fn is_slow(self, told: &ToldFlight) -> bool {
+        let flight = &told.flight;
         self.excerpt.is_some() && flight.ends_at.is_none_or(|it| it.since(flight.sent_at) >= SLOW)
     }
 }
 
 impl Painter<'_> {
-    pub fn in_flight(&self, passage: &Passage, stroke: Stroke) -> InFlight {
-        let moment = self.labels.moment;
-        let flight = moment.history.world().in_hand(passage.flight.id);
+    pub fn in_flight(&self, told: &ToldFlight, stroke: Arrow) -> InFlight {
+        let moment = self.context.moment;
+        let flight = moment.history.world().in_hand(told.flight.id);
         // Without one, it waits at a paused node or in a queue.
         let is_moving = flight.is_some_and(|it| it.ends_at.is_some());
         let weight = if is_moving { Weight::Plain } else { Weight::Dashed };
-        let halfway = stroke.tail.y.midpoint(stroke.tip.y) / self.labels.layout.scale;
-        let way = (stroke.tip.y - stroke.tail.y).abs() / self.labels.layout.scale;
-        let is_held = flight.is_some() && !is_moving && self.labels.excerpt.is_none();
+        let halfway = stroke.tail.y.midpoint(stroke.tip.y) / self.context.layout.scale;
+        let way = (stroke.tip.y - stroke.tail.y).abs() / self.context.layout.scale;
+        let is_held = flight.is_some() && !is_moving && self.context.excerpt.is_none();
         InFlight {
             stop: is_held.then(|| 1.0 - (HELD_GAP / way).min(0.5)),
-            eases_in: self.labels.excerpt.is_some()
+            eases_in: self.context.excerpt.is_some()
                 && self.lanes.all.iter().any(|it| (it.top()..it.bottom()).contains(&halfway)),
-            flight: Rc::clone(flight.unwrap_or(&passage.flight)),
-            whole: Stroke { weight, ..stroke },
-            lag: self.labels.excerpt.is_none().then(|| self.labels.slant()),
-            is_slow: is_moving && self.labels.is_slow(passage),
-            is_deciding: moment.extras.focus.deciding == Some(passage.flight.id.0),
+            flight: Rc::clone(flight.unwrap_or(&told.flight)),
+            whole: Arrow { weight, ..stroke },
+            lag: self.context.excerpt.is_none().then(|| self.context.slant()),
+            is_slow: is_moving && self.context.is_slow(told),
+            is_deciding: moment.extras.focus.deciding == Some(told.flight.id.0),
         }
     }
 
     /// Names the receiver of each held message that has passed another lane.
     pub fn label_held(&mut self, in_flight: &[InFlight]) {
-        let layout = self.labels.layout;
+        let layout = self.context.layout;
         for InFlight { flight, whole, stop, .. } in in_flight {
             let Some(part) = stop else { continue };
             let [from, to] = [whole.tail.y, whole.tip.y].map(|y| y / layout.scale);
@@ -109,7 +110,7 @@ impl Painter<'_> {
             {
                 continue;
             }
-            let receiver = self.labels.moment.history.world().names().endpoint(flight.envelope.to);
+            let receiver = self.context.moment.history.world().names().endpoint(flight.envelope.to);
             let text = layout.with_short_names(&words::held_for(receiver));
             let (x, y) = (whole.tip.x / layout.scale, [from + part * (to - from)]);
             let style = SMALL.hued(whole.hue);
@@ -121,12 +122,12 @@ impl Painter<'_> {
 
     /// Says once what the long dashed arrows mean.
     pub fn label_slow_copies(&mut self, in_flight: &[InFlight]) {
-        let Some(Stroke { tail, tip, hue, .. }) =
+        let Some(Arrow { tail, tip, hue, .. }) =
             in_flight.iter().find(|it| it.is_slow).map(|it| it.whole)
         else {
             return;
         };
-        let y = tail.y / self.labels.layout.scale + (tip.y - tail.y).signum() * (LINE / 2.0 + 0.5);
+        let y = tail.y / self.context.layout.scale + (tip.y - tail.y).signum() * (LINE / 2.0 + 0.5);
         let left = self.window.right - LINE - width(SMALL, words::ON_THE_WAY);
         self.note(words::ON_THE_WAY, SMALL.hued(hue), left, &[y]);
     }

@@ -1,14 +1,13 @@
 //! What bands and bars say, and how much room that takes. A label's room never depends on what comes later.
 
-use super::excerpt::Excerpt;
+use super::context::DiagramContext;
 use crate::dynamo::ids::{Endpoint, OpId};
 use crate::dynamo::message::RequestBody;
 use crate::dynamo::value::Value;
 use crate::dynamo::version::Version;
 use crate::projection::cast::{TEXT, TEXT_LARGE};
 use crate::projection::clocks;
-use crate::projection::facts::chronicle::{Call, Chronicle, Column, Custody, Entry, Held, Holding};
-use crate::projection::layout::Layout;
+use crate::projection::facts::chronicle::{Call, Column, Custody, Entry, Held, Holding};
 use crate::projection::live_versions::LiveVersions;
 use crate::projection::trace_index::Subject;
 use crate::projection::typeset::Font;
@@ -103,17 +102,7 @@ impl Note {
     }
 }
 
-#[derive(Clone, Copy)]
-pub(super) struct Labels<'a> {
-    pub moment: Moment<'a>,
-    pub chronicle: &'a Chronicle,
-    pub layout: &'a Layout,
-    pub excerpt: Option<Excerpt>,
-    /// Whether repeated labels and faint arrows are left out, to save room.
-    pub is_thin: bool,
-}
-
-impl Labels<'_> {
+impl DiagramContext<'_> {
     pub fn hue(self, write: OpId) -> Hue {
         self.chronicle.colors.get(&write).map_or(Hue::Neutral, |it| Hue::Version(*it))
     }
@@ -173,7 +162,7 @@ impl Labels<'_> {
         }
     }
 
-    /// Labels each of a node's versions.
+    /// DiagramContext each of a node's versions.
     pub fn versions(self, holding: &Holding) -> Vec<(Label, Hue)> {
         let name = |node| [Rc::clone(self.moment.history.world().names().node(node))];
         let has_clocks = !self.is_merging()
@@ -306,23 +295,28 @@ impl Labels<'_> {
 
     /// Returns one note for each lane that has incidents in this column.
     pub fn notes(self, column: &Column) -> Vec<Note> {
-        let mut notes: Vec<Note> = Vec::new();
+        let mut lanes: Vec<(Endpoint, Vec<Incident>)> = Vec::new();
         for entry in &column.entries {
             let Entry::Incident(place, incident) = *entry else { continue };
             if !self.tells(incident) || self.is_on_band(incident) {
                 continue;
             }
-            let takes_room = self.excerpt.is_none()
-                || !matches!(incident, Incident::Leads | Incident::Rebuilt(_));
-            let text = self
-                .layout
-                .with_short_names(&words::incident(incident, self.moment.history.world().names()));
-            match notes.iter_mut().find(|it| it.place == place) {
-                Some(note) => note.text = words::joined(&note.text, &text),
-                None => notes.push(Note { place, text, is_cause: incident.is_cause(), takes_room }),
+            match lanes.iter_mut().find(|it| it.0 == place) {
+                Some((_, incidents)) => incidents.push(incident),
+                None => lanes.push((place, vec![incident])),
             }
         }
-        notes
+        let note = |(place, incidents): (Endpoint, Vec<Incident>)| {
+            let (first, names) = (incidents[0], self.moment.history.world().names());
+            Note {
+                place,
+                text: self.layout.with_short_names(&words::incidents(&incidents, names)),
+                is_cause: first.is_cause(),
+                takes_room: self.excerpt.is_none()
+                    || !matches!(first, Incident::Leads | Incident::Rebuilt(_)),
+            }
+        };
+        lanes.into_iter().map(note).collect()
     }
 }
 

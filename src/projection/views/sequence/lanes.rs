@@ -1,6 +1,7 @@
 //! Which nodes and clients have a lane, and how high each lies.
 
-use super::labels::{Labels, ROWS_MAX};
+use super::context::DiagramContext;
+use super::labels::ROWS_MAX;
 use super::window::overlaps;
 use crate::dynamo::ids::Endpoint;
 use crate::projection::facts::chronicle::{Chronicle, Entry};
@@ -58,12 +59,12 @@ pub(super) struct Lanes {
 /// Returns true if a node holds a copy, sends or receives in these columns.
 fn takes_part(chronicle: &Chronicle, node: End, columns: &Range<usize>) -> bool {
     let mut holdings = chronicle.holdings.iter().filter(|it| overlaps(it.span, columns));
-    let mut passages = chronicle
-        .passages
+    let mut flights = chronicle
+        .flights
         .iter()
         .filter(|it| overlaps(it.span, columns) && it.appears < columns.end);
     holdings.any(|it| End::Node(it.node.0) == node && !it.versions.is_empty())
-        || passages
+        || flights
             .any(|it| [it.flight.envelope.from, it.flight.envelope.to].map(end).contains(&node))
 }
 
@@ -82,8 +83,13 @@ fn is_busy(chronicle: &Chronicle, owner: End, columns: &Range<usize>) -> bool {
 
 impl Lanes {
     /// `still` has the columns of a single slide, which omits idle lanes.
-    pub fn of(labels: Labels<'_>, facts: &Facts, past: usize, still: Option<Range<usize>>) -> Self {
-        let Labels { moment, chronicle, excerpt, .. } = labels;
+    pub fn of(
+        context: DiagramContext<'_>,
+        facts: &Facts,
+        past: usize,
+        still: Option<Range<usize>>,
+    ) -> Self {
+        let DiagramContext { moment, chronicle, excerpt, .. } = context;
         let (past, mut replicas, nodes) = if moment.extras.sequence.series_start.is_some() {
             let edge = moment.history.edge_world();
             let key = edge.names().key_or_unused(&moment.selection.key);

@@ -1,7 +1,8 @@
 //! What all parts of the diagram share while they're drawn. Texts come last, each on a fill of its own, so that no
 //! arrow crosses one.
 
-use super::labels::{LARGE, Label, Labels, PADDING, SMALL, WORD_GAP, width};
+use super::context::DiagramContext;
+use super::labels::{LARGE, Label, PADDING, SMALL, WORD_GAP, width};
 use super::lanes::Lanes;
 use super::window::{Window, overlaps};
 use crate::projection::cast::listing::clarified;
@@ -17,7 +18,7 @@ use std::rc::Rc;
 pub(super) const LINE: f64 = 15.0;
 
 pub(super) struct Painter<'a> {
-    pub labels: Labels<'a>,
+    pub context: DiagramContext<'a>,
     pub facts: &'a Facts,
     pub lanes: &'a Lanes,
     pub window: &'a Window<'a>,
@@ -36,12 +37,12 @@ pub(super) struct Painter<'a> {
 
 impl<'a> Painter<'a> {
     pub fn new(
-        labels: Labels<'a>,
+        context: DiagramContext<'a>,
         facts: &'a Facts,
         lanes: &'a Lanes,
         window: &'a Window<'a>,
     ) -> Self {
-        let Labels { moment, chronicle, layout, .. } = labels;
+        let DiagramContext { moment, chronicle, layout, .. } = context;
         let visible = window.visible();
         // A series shortens a value alike on every slide.
         let is_series = moment.extras.sequence.series_start.is_some();
@@ -65,11 +66,11 @@ impl<'a> Painter<'a> {
             let skip = moment.index.ledger.get(call.request.op).and_then(|it| it.skipped);
             skip.is_some_and(|it| it.event < moment.history.world().trace_length())
         });
-        let has_compared = labels.excerpt.is_none()
+        let has_compared = context.excerpt.is_none()
             && chronicle.first_comparison.is_some_and(|it| it < window.columns.end);
         let sheet = || Sheet::new(layout, layout.stage());
         Self {
-            labels,
+            context,
             facts,
             lanes,
             window,
@@ -90,7 +91,7 @@ impl<'a> Painter<'a> {
         if width(LARGE, &whole) <= room {
             return whole.into_owned();
         }
-        let layout = self.labels.layout;
+        let layout = self.context.layout;
         let (font, room) = (layout.font(LARGE.size, LARGE.weight), layout.units(room));
         let mut value = value.clone();
         let peers = self
@@ -160,7 +161,7 @@ impl<'a> Painter<'a> {
     pub fn draw_notes(&mut self) {
         self.label_partitions();
         for at in self.visible.clone() {
-            for note in self.labels.notes(&self.labels.chronicle.columns[at]) {
+            for note in self.context.notes(&self.context.chronicle.columns[at]) {
                 let Some(lane) = self.lanes.get(note.place) else { continue };
                 let apart = LINE / 2.0 + 2.0;
                 let heights = [lane.top() - apart, lane.bottom() + apart];
@@ -171,7 +172,7 @@ impl<'a> Painter<'a> {
                 self.note(&note.text, SMALL, left, &heights);
             }
         }
-        let first_call = self.labels.chronicle.calls.first();
+        let first_call = self.context.chronicle.calls.first();
         if let [first, second, ..] = self.lanes.all[..]
             && first_call.is_none_or(|it| it.span.start >= self.window.columns.end)
         {
@@ -182,11 +183,11 @@ impl<'a> Painter<'a> {
 
     /// Returns where the window, the lanes and the columns are.
     pub fn frame(&self) -> Sequence {
-        let (layout, window) = (self.labels.layout, self.window);
+        let (layout, window) = (self.context.layout, self.window);
         let columns =
             self.visible.start.saturating_sub(1)..window.columns.end.min(self.visible.end + 1);
         let column = |at: usize| {
-            (self.labels.chronicle.columns[at].events.start, layout.units(window.x(at)))
+            (self.context.chronicle.columns[at].events.start, layout.units(window.x(at)))
         };
         Sequence {
             window: Area {
@@ -206,7 +207,7 @@ impl<'a> Painter<'a> {
     }
 
     pub fn finish(self, parts: &Sequence) -> Drawing {
-        let moment = self.labels.moment;
+        let moment = self.context.moment;
         let mut description = words::description(&moment.selection.key, &self.lane_names());
         if moment.extras.purpose.is_export() {
             description.extend(parts.story.iter().flat_map(|(_, text)| [" ", text]));

@@ -1,6 +1,7 @@
 //! Draws what concerns all lanes: breaks in time, changed settings, and how many requests are out of sight.
 
-use super::labels::{Labels, PADDING, SMALL, width};
+use super::context::DiagramContext;
+use super::labels::{PADDING, SMALL, width};
 use super::painter::{LINE, Painter};
 use crate::projection::facts::chronicle::{Column, Entry};
 use crate::projection::views::sheet::{Slot, Style};
@@ -11,7 +12,7 @@ use crate::text::page::sequence::{self as words, remarks};
 pub(super) const BREAK: f64 = 22.0;
 const TOOTH: f64 = 11.0;
 
-impl Labels<'_> {
+impl DiagramContext<'_> {
     /// Says how much time passes before a column, if it has a break.
     pub fn gap(self, column: &Column) -> Option<String> {
         column.entries.iter().find_map(|entry| match entry {
@@ -32,7 +33,7 @@ impl Labels<'_> {
 impl Painter<'_> {
     /// Counts the requests that lie wholly left of the window, and right of it.
     pub fn hidden_requests(&self) -> [usize; 2] {
-        let calls = &self.labels.chronicle.calls;
+        let calls = &self.context.chronicle.calls;
         let begun = |column: usize| calls.partition_point(|it| it.span.start < column);
         let before = calls[..begun(self.visible.start)].iter();
         let earlier = before.filter(|it| it.span.end.is_some_and(|end| end < self.visible.start));
@@ -44,12 +45,12 @@ impl Painter<'_> {
             return;
         };
         let ends = [first.top(), last.bottom()];
-        if self.labels.excerpt.is_none() {
+        if self.context.excerpt.is_none() {
             self.mark_edges();
         }
         for at in self.visible.clone() {
-            let column = &self.labels.chronicle.columns[at];
-            if let Some((text, right)) = self.labels.gap(column).zip(self.window.break_end(at))
+            let column = &self.context.chronicle.columns[at];
+            if let Some((text, right)) = self.context.gap(column).zip(self.window.break_end(at))
                 && right - BREAK >= self.window.left
             {
                 self.draw_break(right, ends);
@@ -57,8 +58,8 @@ impl Painter<'_> {
                 self.heading(&text, style, right - (BREAK + width(style, &text)) / 2.0);
             }
             let is_restated = self.visible.contains(&(at + 1))
-                && self.labels.chronicle.restating.contains(&(at + 1));
-            if let Some(text) = self.labels.remark(column).filter(|_| !is_restated) {
+                && self.context.chronicle.restating.contains(&(at + 1));
+            if let Some(text) = self.context.remark(column).filter(|_| !is_restated) {
                 let x = self.window.x(at);
                 self.ground.line(
                     &[(x, ends[0] - LINE), (x, ends[1])],

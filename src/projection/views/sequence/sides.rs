@@ -1,6 +1,7 @@
 //! Draws partitions: each lane has its side's tint, and a line runs between neighbors of different sides.
 
-use super::labels::{Labels, PADDING, SMALL, width};
+use super::context::DiagramContext;
+use super::labels::{PADDING, SMALL, width};
 use super::lanes::Lane;
 use super::painter::Painter;
 use super::window::overlaps;
@@ -19,7 +20,7 @@ struct Stripe {
 
 impl<'a> Painter<'a> {
     fn partitions(&self) -> Vec<&'a Partition> {
-        self.labels
+        self.context
             .chronicle
             .partitions
             .iter()
@@ -74,7 +75,7 @@ impl<'a> Painter<'a> {
     pub fn label_partitions(&mut self) {
         for partition in self.partitions() {
             let (left, right) = self.window.clipped(partition.span);
-            let text = self.labels.partition(partition);
+            let text = self.context.partition(partition);
             let (width, lines) = (width(SMALL, &text), self.lines(partition));
             // Lost messages have their crosses on the line, so it takes the last free place.
             let mut start = right - PADDING - width;
@@ -85,7 +86,7 @@ impl<'a> Painter<'a> {
     }
 }
 
-impl Labels<'_> {
+impl DiagramContext<'_> {
     pub fn partition(self, partition: &Partition) -> String {
         self.layout.with_short_names(&partition.label)
     }

@@ -1,7 +1,7 @@
 //! Fits the story on a slide. A still shows all of it, and asks for more width if it must. A series has one scale,
 //! and turns the page when the type would get too small.
 
-use super::labels::Labels;
+use super::context::DiagramContext;
 use super::remarks::BREAK;
 use super::spacing::Spacing;
 use super::window::{SCALE_MAX, Window};
@@ -26,8 +26,8 @@ pub(super) struct Story {
 }
 
 impl Story {
-    pub fn of(labels: Labels<'_>, past: usize) -> Self {
-        let (chronicle, focus) = (labels.chronicle, labels.moment.extras.sequence);
+    pub fn of(context: DiagramContext<'_>, past: usize) -> Self {
+        let (chronicle, focus) = (context.chronicle, context.moment.extras.sequence);
         let chosen = chronicle.columns.partition_point(|it| it.events.end <= focus.first_event);
         let first = if focus.first_event == 0 { 0 } else { chosen.min(past - 1) };
         if focus.series_start.is_some() {
@@ -40,22 +40,22 @@ impl Story {
     }
 
     /// Returns how wide all of it is.
-    pub fn width(self, labels: Labels<'_>, spacing: &Spacing) -> f64 {
-        spacing.columns[self.end - 1].reach - offset_of(self.first..self.end, labels, spacing)
+    pub fn width(self, context: DiagramContext<'_>, spacing: &Spacing) -> f64 {
+        spacing.columns[self.end - 1].reach - offset_of(self.first..self.end, context, spacing)
     }
 
     /// `left` is the width of the lanes' heads, and `height` the lanes' least.
     pub fn window<'a>(
         self,
         layout: &mut Layout,
-        labels: Labels<'_>,
+        context: DiagramContext<'_>,
         spacing: &'a Spacing,
         (left, height): (f64, f64),
     ) -> Window<'a> {
         let least = layout.least_letters.max(LETTERS_LEAST) / TEXT;
         let stage = [layout.size.width, layout.size.height].map(|it| f64::from(it) / 10.0);
         let most = stage[0] / least - MARGIN - left;
-        let (shown, width) = self.page(labels, spacing, most);
+        let (shown, width) = self.page(context, spacing, most);
         // A request that is wider than the slide scrolls.
         let least_offset = spacing.columns[self.past - 1].reach - most;
         let (first, offset) = match shown.offset < least_offset {
@@ -67,8 +67,8 @@ impl Story {
             (stage[0] / (left + width + MARGIN)).min(by_height).min(SCALE_MAX).max(least);
         let right = layout.unscaled(layout.size.width) - MARGIN;
         let stretch = ((right - left) / width).clamp(1.0, STRETCH_MAX);
-        let is_still = labels.moment.extras.sequence.series_start.is_none();
-        let lacking = self.width(labels, spacing) - most;
+        let is_still = context.moment.extras.sequence.series_start.is_none();
+        let lacking = self.width(context, spacing) - most;
         Window {
             offset,
             offset_max: offset,
@@ -79,12 +79,12 @@ impl Story {
     }
 
     /// Returns the page that has the playhead, and the width of the widest page.
-    fn page(self, labels: Labels<'_>, spacing: &Spacing, room: f64) -> (Page, f64) {
-        let earliest = match labels.moment.extras.sequence.series_start {
-            Some(start) => labels.chronicle.columns.partition_point(|it| it.events.end <= start),
+    fn page(self, context: DiagramContext<'_>, spacing: &Spacing, room: f64) -> (Page, f64) {
+        let earliest = match context.moment.extras.sequence.series_start {
+            Some(start) => context.chronicle.columns.partition_point(|it| it.events.end <= start),
             None => self.past,
         };
-        let ending_at = |end| Page::within(self.first..end, labels, spacing, room);
+        let ending_at = |end| Page::within(self.first..end, context, spacing, room);
         let mut page = ending_at(self.end);
         let (mut shown, mut width) = (page, page.width);
         while page.first >= earliest.max(self.first + 1) {
@@ -109,30 +109,35 @@ struct Page {
 
 impl Page {
     /// Takes as many whole requests from the end of these columns as fit, and at least one.
-    fn within(columns: Range<usize>, labels: Labels<'_>, spacing: &Spacing, room: f64) -> Self {
+    fn within(
+        columns: Range<usize>,
+        context: DiagramContext<'_>,
+        spacing: &Spacing,
+        room: f64,
+    ) -> Self {
         let reach = spacing.columns[columns.end - 1].reach;
-        let offset_from = |first: usize| offset_of(first..columns.end, labels, spacing);
+        let offset_from = |first: usize| offset_of(first..columns.end, context, spacing);
         let fits = |first: usize| {
             spacing.columns[first].x >= reach - room && offset_from(first) >= reach - room
         };
-        let cuts = cuts(labels.chronicle, columns.start, columns.end);
+        let cuts = cuts(context.chronicle, columns.start, columns.end);
         let first = cuts.iter().find(|it| fits(**it)).or(cuts.last()).map_or(0, |it| *it);
         let offset = offset_from(first);
         Self { first, offset, width: room.min(reach - offset) }
     }
 }
 
-/// Returns where a picture of these columns begins. The bands that come in from the left need room for their labels.
-fn offset_of(columns: Range<usize>, labels: Labels<'_>, spacing: &Spacing) -> f64 {
+/// Returns where a picture of these columns begins. The bands that come in from the left need room for their context.
+fn offset_of(columns: Range<usize>, context: DiagramContext<'_>, spacing: &Spacing) -> f64 {
     let Range { start: first, end } = columns;
-    let holdings = labels.chronicle.holdings.iter();
+    let holdings = context.chronicle.holdings.iter();
     let entering =
         holdings.filter(|it| it.span.start < first && it.span.end.is_none_or(|last| last >= first));
     let right = |last: Option<usize>| match last.filter(|it| *it < end) {
         Some(last) => spacing.columns[last].x,
         None => spacing.columns[end - 1].reach,
     };
-    let whole = Labels { is_thin: false, ..labels };
+    let whole = DiagramContext { is_thin: false, ..context };
     let starts = entering.map(|it| right(it.span.end) - whole.band_width(it));
     let place = spacing.columns[first];
     let own = place.break_end.map_or(place.x, |it| it - BREAK) - 2.0 * MARGIN;

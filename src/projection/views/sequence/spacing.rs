@@ -1,14 +1,15 @@
-//! Gives each column the smallest x that keeps the order of events, slants its arrow, and leaves room for the labels
+//! Gives each column the smallest x that keeps the order of events, slants its arrow, and leaves room for the context
 //! that end there. It's one pass from left to right, so a later event never moves an earlier one.
 
 use super::captions::caption_width;
+use super::context::DiagramContext;
 use super::excerpt::Excerpt;
-use super::labels::{Label, Labels, Note, PADDING, SMALL, width};
+use super::labels::{Label, Note, PADDING, SMALL, width};
 use super::remarks::BREAK;
 use crate::dynamo::ids::Endpoint;
 use crate::projection::cast::arrow::CROSS;
 use crate::projection::clocks::order_under;
-use crate::projection::facts::chronicle::{Call, Column, Entry, Passage};
+use crate::projection::facts::chronicle::{Call, Column, Entry, ToldFlight};
 use crate::projection::why::end;
 use crate::scene::{End, Ghost, Order};
 use crate::sim::flight::Loss;
@@ -48,11 +49,11 @@ enum Track {
 }
 
 #[derive(Clone, Copy, Debug, Default)]
-pub(super) struct Place {
+pub(super) struct ColumnPosition {
     pub x: f64,
     /// Where messages begin that were sent between this column and the next.
     gap: f64,
-    /// Where everything so far ends, labels included.
+    /// Where everything so far ends, context included.
     pub reach: f64,
     /// The same, with room for the latest request to go on.
     pub horizon: f64,
@@ -66,7 +67,7 @@ pub(super) struct Place {
 
 #[derive(Debug, Default)]
 pub(super) struct Spacing {
-    pub columns: Vec<Place>,
+    pub columns: Vec<ColumnPosition>,
     /// Where each passage begins.
     pub tails: Vec<f64>,
     /// The x from which each track is free.
@@ -78,7 +79,7 @@ pub(super) struct Spacing {
     made_for: (Option<Excerpt>, Option<Ghost>),
 }
 
-impl Labels<'_> {
+impl DiagramContext<'_> {
     pub const fn slant(self) -> f64 {
         if self.excerpt.is_some() { EXCERPT_SLANT } else { SLANT }
     }
@@ -94,79 +95,88 @@ fn bars(call: &Call) -> Track {
 
 impl Spacing {
     /// Places the new columns, but stops once they reach beyond `limit`.
-    pub fn catch_up(&mut self, labels: Labels<'_>, limit: f64) {
-        let ghost = labels.moment.extras.sequence.ghost.filter(|_| labels.is_thin);
-        if self.made_for != (labels.excerpt, ghost) {
-            *self = Self { made_for: (labels.excerpt, ghost), ..Self::default() };
-            let first = labels.excerpt.map_or(0, |it| it.first);
-            self.columns.resize(first, Place::default());
+    pub fn catch_up(&mut self, context: DiagramContext<'_>, limit: f64) {
+        let ghost = context.moment.extras.sequence.ghost.filter(|_| context.is_thin);
+        if self.made_for != (context.excerpt, ghost) {
+            *self = Self { made_for: (context.excerpt, ghost), ..Self::default() };
+            let first = context.excerpt.map_or(0, |it| it.first);
+            self.columns.resize(first, ColumnPosition::default());
             self.tails
-                .resize(labels.chronicle.passages.partition_point(|it| it.appears < first), 0.0);
+                .resize(context.chronicle.flights.partition_point(|it| it.appears < first), 0.0);
         }
-        for column in &labels.chronicle.columns[self.columns.len()..] {
+        for column in &context.chronicle.columns[self.columns.len()..] {
             let last = self.columns.last().copied().unwrap_or_default();
             if last.reach > limit {
                 return;
             }
-            self.add(labels, column, last);
+            self.add(context, column, last);
         }
     }
 
     /// Returns the place up to which the scale is planned, after `past` columns. A new request gets its room at once.
-    pub fn planned(&self, past: usize) -> Place {
+    pub fn planned(&self, past: usize) -> ColumnPosition {
         let place = self.columns[self.columns[past - 1].settled];
         if place.is_calm {
             place
         } else {
-            Place { x: place.horizon, reach: place.horizon, ..place }
+            ColumnPosition { x: place.horizon, reach: place.horizon, ..place }
         }
     }
 
-    fn add(&mut self, labels: Labels<'_>, column: &Column, mut last: Place) {
+    fn add(&mut self, context: DiagramContext<'_>, column: &Column, mut last: ColumnPosition) {
         let has_call = column.entries.iter().any(|it| matches!(it, Entry::Calls(_)));
-        let is_first = labels.excerpt.is_some_and(|it| it.first == self.columns.len());
+        let is_first = context.excerpt.is_some_and(|it| it.first == self.columns.len());
         if is_first {
             last.x = LEAD_IN[usize::from(!has_call)];
         }
-        let gap = labels.gap(column).filter(|_| !is_first);
-        let break_end = gap.map(|text| self.add_break(labels, &text, last));
+        let gap = context.gap(column).filter(|_| !is_first);
+        let break_end = gap.map(|text| self.add_break(context, &text, last));
         last.x = break_end.unwrap_or(last.x);
         let x = column
             .entries
             .iter()
-            .map(|it| self.least_x(labels, *it, last.x))
+            .map(|it| self.least_x(context, *it, last.x))
             .fold(last.x, f64::max);
-        let x = labels.notes(column).iter().map(|it| self.least_x_of_note(it)).fold(x, f64::max);
-        self.occupy(labels, column, x);
+        let x = context.notes(column).iter().map(|it| self.least_x_of_note(it)).fold(x, f64::max);
+        self.occupy(context, column, x);
         // The last caption moves left instead.
         let fixed = self.free.iter().filter(|(it, _)| !matches!(it, Track::Captions(_)));
-        let reach = fixed.map(|(_, from)| *from).fold(last.reach.max(x + labels.slant()), f64::max);
-        let reach = reach.max(self.room_for_partition(labels));
+        let reach =
+            fixed.map(|(_, from)| *from).fold(last.reach.max(x + context.slant()), f64::max);
+        let reach = reach.max(self.room_for_partition(context));
         let horizon = last.horizon.max(reach).max(if has_call { x + REQUEST_WIDTH } else { x });
-        let is_calm = self.follow_activity(labels, column);
+        let is_calm = self.follow_activity(context, column);
         // A run can end at a reply while another request still waits.
         let outgrows_plan = column.entries.iter().any(|it| matches!(it, Entry::Returns(_)))
             && self.columns.get(last.settled).is_some_and(|planned| reach > planned.horizon);
         let settles = is_calm || has_call || outgrows_plan;
         let settled = if settles { self.columns.len() } else { last.settled };
-        self.columns.push(Place { x, gap: x, reach, horizon, break_end, settled, is_calm });
+        self.columns.push(ColumnPosition {
+            x,
+            gap: x,
+            reach,
+            horizon,
+            break_end,
+            settled,
+            is_calm,
+        });
     }
 
     /// Returns where the label of a standing partition ends, after the last cross on its line.
-    fn room_for_partition(&self, labels: Labels<'_>) -> f64 {
-        let (now, mut partitions) = (self.columns.len(), labels.chronicle.partitions.iter());
+    fn room_for_partition(&self, context: DiagramContext<'_>) -> f64 {
+        let (now, mut partitions) = (self.columns.len(), context.chronicle.partitions.iter());
         let standing = partitions
             .rfind(|it| it.span.start <= now)
-            .filter(|it| labels.excerpt.is_none() && it.span.end.is_none_or(|end| end > now));
+            .filter(|it| context.excerpt.is_none() && it.span.end.is_none_or(|end| end > now));
         standing.map_or(0.0, |it| {
-            self.free_from(Track::Crosses) + width(SMALL, &labels.partition(it)) + PADDING
+            self.free_from(Track::Crosses) + width(SMALL, &context.partition(it)) + PADDING
         })
     }
 
-    /// Makes room for a break after all labels so far, and returns where it ends.
-    fn add_break(&mut self, labels: Labels<'_>, text: &str, last: Place) -> f64 {
+    /// Makes room for a break after all context so far, and returns where it ends.
+    fn add_break(&mut self, context: DiagramContext<'_>, text: &str, last: ColumnPosition) -> f64 {
         let overhang = (width(SMALL, text) - BREAK) / 2.0 + PADDING;
-        if labels.excerpt.is_some() {
+        if context.excerpt.is_some() {
             return last.reach + BREAK;
         }
         let end = last.reach.max(self.free_from(Track::Remarks) + overhang) + BREAK;
@@ -175,7 +185,7 @@ impl Spacing {
     }
 
     /// Returns true if the column leaves no client waiting, and no message that is about to arrive.
-    fn follow_activity(&mut self, labels: Labels<'_>, column: &Column) -> bool {
+    fn follow_activity(&mut self, context: DiagramContext<'_>, column: &Column) -> bool {
         for entry in &column.entries {
             match *entry {
                 Entry::Calls(_) => self.waiting += 1,
@@ -186,14 +196,14 @@ impl Spacing {
             }
         }
         let is_near = |at: &usize| {
-            let due = labels.chronicle.passages[*at].flight.ends_at;
+            let due = context.chronicle.flights[*at].flight.ends_at;
             due.is_some_and(|due| due >= column.at && due.since(column.at) < SOON)
         };
         self.waiting == 0 && !self.flying.iter().any(is_near)
     }
 
-    fn skips(&self, labels: Labels<'_>, passage: usize) -> bool {
-        labels.hides(&labels.chronicle.passages[passage], self.columns.len() + 1)
+    fn skips(&self, context: DiagramContext<'_>, told: usize) -> bool {
+        context.hides(&context.chronicle.flights[told], self.columns.len() + 1)
     }
 
     fn free_from(&self, track: Track) -> f64 {
@@ -206,8 +216,8 @@ impl Spacing {
     }
 
     /// `last` is the previous column's x.
-    fn least_x(&self, labels: Labels<'_>, entry: Entry, last: f64) -> f64 {
-        let chronicle = labels.chronicle;
+    fn least_x(&self, context: DiagramContext<'_>, entry: Entry, last: f64) -> f64 {
+        let chronicle = context.chronicle;
         match entry {
             Entry::Holds(at) => {
                 let holding = &chronicle.holdings[at];
@@ -228,32 +238,32 @@ impl Spacing {
             Entry::Returns(at) => {
                 let call = &chronicle.calls[at];
                 let start = self.columns.get(call.span.start).map_or(last, |it| it.x);
-                let slots = labels.slots_width(call.quorum.as_ref().map_or(0, |it| it.needed));
+                let slots = context.slots_width(call.quorum.as_ref().map_or(0, |it| it.needed));
                 (last + STEP)
-                    .max(start + labels.on_bar(call, usize::MAX).width() + slots - 2.0 * OVERHANG)
+                    .max(start + context.on_bar(call, usize::MAX).width() + slots - 2.0 * OVERHANG)
             }
-            Entry::Appears(at) | Entry::Ends(at) if self.skips(labels, at) => last,
+            Entry::Appears(at) | Entry::Ends(at) if self.skips(context, at) => last,
             Entry::Appears(at) => {
-                let is_later = chronicle.passages[at].flight.sent_at
+                let is_later = chronicle.flights[at].flight.sent_at
                     > chronicle.columns[self.columns.len() - 1].at;
                 if is_later { last + STEP } else { last }
             }
             Entry::Ends(at) => {
-                let passage = &chronicle.passages[at];
-                let lane = end(passage.flight.envelope.to);
+                let told = &chronicle.flights[at];
+                let lane = end(told.flight.envelope.to);
                 let tail = self
                     .tails
                     .get(at)
                     .copied()
-                    .unwrap_or_else(|| self.columns[passage.span.start].gap + STEP);
-                let x = (tail + labels.slant())
+                    .unwrap_or_else(|| self.columns[told.span.start].gap + STEP);
+                let x = (tail + context.slant())
                     .max(last + STEP)
                     .max(self.free_from(Track::Arrowheads(lane)));
-                match passage.loss {
+                match told.loss {
                     Some(_) => x
-                        .max(self.least_x_of_cross(labels, passage, tail))
+                        .max(self.least_x_of_cross(context, told, tail))
                         .max(self.free_from(Track::Notes(lane)) + CROSS),
-                    None if labels.is_slow(passage) => {
+                    None if context.is_slow(told) => {
                         x.max(tail + SLOW_SLANT).max(self.free_from(Track::Notes(lane)))
                     }
                     None => x.max(self.free_from(Track::Notes(lane))),
@@ -263,11 +273,11 @@ impl Spacing {
             Entry::Heals => {
                 let ended =
                     chronicle.partitions.iter().rfind(|it| it.span.end == Some(self.columns.len()));
-                let label = ended.map_or(0.0, |it| width(SMALL, &labels.partition(it)));
+                let label = ended.map_or(0.0, |it| width(SMALL, &context.partition(it)));
                 (last + PAUSE).max(self.free_from(Track::Crosses) + label)
             }
             Entry::Remark(_) if chronicle.restating.contains(&self.columns.len()) => last,
-            Entry::Remark(_) if labels.excerpt.is_none() => {
+            Entry::Remark(_) if context.excerpt.is_none() => {
                 (last + PAUSE).max(self.free_from(Track::Remarks))
             }
             Entry::Incident(..) | Entry::Remark(_) | Entry::Gap(_) => last,
@@ -276,17 +286,16 @@ impl Spacing {
 
     /// Messages that are lost together end almost above each other. Further apart, the longer arrow would run through
     /// the shorter one's cross.
-    fn least_x_of_cross(&self, labels: Labels<'_>, passage: &Passage, tail: f64) -> f64 {
-        let (chronicle, last) = (labels.chronicle, self.columns.len() - 1);
-        let is_in_fan = |other: &Passage| {
-            let [one, two] = [passage, other].map(|it| &it.flight.envelope);
-            (other.span.start, other.loss, two.from) == (passage.span.start, passage.loss, one.from)
+    fn least_x_of_cross(&self, context: DiagramContext<'_>, told: &ToldFlight, tail: f64) -> f64 {
+        let (chronicle, last) = (context.chronicle, self.columns.len() - 1);
+        let is_in_fan = |other: &ToldFlight| {
+            let [one, two] = [told, other].map(|it| &it.flight.envelope);
+            (other.span.start, other.loss, two.from) == (told.span.start, told.loss, one.from)
                 && one.to != two.to
         };
         let mut entries = chronicle.columns[last].entries.iter();
-        if passage.loss != Some(Loss::Partition)
-            && entries
-                .any(|it| matches!(it, Entry::Ends(at) if is_in_fan(&chronicle.passages[*at])))
+        if told.loss != Some(Loss::Partition)
+            && entries.any(|it| matches!(it, Entry::Ends(at) if is_in_fan(&chronicle.flights[*at])))
         {
             return 0.0;
         }
@@ -301,43 +310,43 @@ impl Spacing {
     }
 
     /// A message that appears late, at `x`, was sent in an earlier column or in the gap after one.
-    fn add_tail(&mut self, labels: Labels<'_>, passage: &Passage, x: f64) {
-        let start = passage.span.start;
-        let is_in_gap = passage.flight.event >= labels.chronicle.columns[start].events.end;
+    fn add_tail(&mut self, context: DiagramContext<'_>, told: &ToldFlight, x: f64) {
+        let start = told.span.start;
+        let is_in_gap = told.flight.event >= context.chronicle.columns[start].events.end;
         self.tails.push(match &mut self.columns[start..] {
             [] => x,
             [first, ..] if !is_in_gap => first.x,
             [last] => {
-                last.gap = last.x.max(x - labels.slant());
+                last.gap = last.x.max(x - context.slant());
                 last.gap
             }
             [first, ..] => first.gap,
         });
     }
 
-    fn occupy(&mut self, labels: Labels<'_>, column: &Column, x: f64) {
-        let chronicle = labels.chronicle;
+    fn occupy(&mut self, context: DiagramContext<'_>, column: &Column, x: f64) {
+        let chronicle = context.chronicle;
         for entry in &column.entries {
             match *entry {
                 Entry::Holds(at) => {
                     let holding = &chronicle.holdings[at];
                     self.take(
                         Track::Band(End::Node(holding.node.0)),
-                        x + labels.band_width(holding),
+                        x + context.band_width(holding),
                     );
                 }
                 Entry::Calls(at) => {
                     let call = &chronicle.calls[at];
                     self.take(
                         bars(call),
-                        x + labels.on_bar(call, 0).width()
-                            + labels.slots_width(if labels.excerpt.is_some() { 1 } else { 3 }),
+                        x + context.on_bar(call, 0).width()
+                            + context.slots_width(if context.excerpt.is_some() { 1 } else { 3 }),
                     );
                 }
-                Entry::Returns(at) if labels.excerpt.is_some() => {
+                Entry::Returns(at) if context.excerpt.is_some() => {
                     let call = &chronicle.calls[at];
                     let start = self.columns.get(call.span.start).map_or(x, |it| it.x);
-                    let caption = labels.caption(call, usize::MAX, false);
+                    let caption = context.caption(call, usize::MAX, false);
                     self.take(captions(call), start + caption_width(&caption) + PADDING);
                     self.take(bars(call), x + OVERHANG);
                 }
@@ -351,32 +360,32 @@ impl Spacing {
                     let loss = if may_be_lost { Label::plain(words::LOST[0]).width() } else { 0.0 };
                     self.take(
                         bars(call),
-                        x + OVERHANG + labels.result(call).width().max(loss + 1.0),
+                        x + OVERHANG + context.result(call).width().max(loss + 1.0),
                     );
                 }
-                Entry::Appears(at) => self.add_tail(labels, &chronicle.passages[at], x),
-                Entry::Ends(at) if self.skips(labels, at) => {}
+                Entry::Appears(at) => self.add_tail(context, &chronicle.flights[at], x),
+                Entry::Ends(at) if self.skips(context, at) => {}
                 Entry::Ends(at) => {
-                    let passage = &chronicle.passages[at];
-                    self.take(Track::Arrowheads(end(passage.flight.envelope.to)), x + PAUSE);
-                    if passage.loss == Some(Loss::Partition) {
+                    let told = &chronicle.flights[at];
+                    self.take(Track::Arrowheads(end(told.flight.envelope.to)), x + PAUSE);
+                    if told.loss == Some(Loss::Partition) {
                         // Its cross is on a line, which may run beside the sender.
-                        let notes = Track::Notes(end(passage.flight.envelope.from));
+                        let notes = Track::Notes(end(told.flight.envelope.from));
                         self.take(notes, self.free_from(notes).max(x + CROSS + 2.0));
                     }
-                    if passage.loss.is_some() {
+                    if told.loss.is_some() {
                         self.take(Track::Crosses, x + 2.0 * CROSS + 2.0);
-                        self.take(Track::Notes(end(passage.flight.envelope.to)), x + CROSS + 2.0);
+                        self.take(Track::Notes(end(told.flight.envelope.to)), x + CROSS + 2.0);
                     }
                 }
                 Entry::Splits(_) => self.take(Track::Crosses, x + 2.0 * CROSS),
                 Entry::Heals | Entry::Incident(..) | Entry::Remark(_) | Entry::Gap(_) => {}
             }
         }
-        if let Some(text) = labels.remark(column) {
+        if let Some(text) = context.remark(column) {
             self.take(Track::Remarks, x + width(SMALL, &text) + 2.0 * PADDING);
         }
-        for note in labels.notes(column).iter().filter(|it| it.takes_room) {
+        for note in context.notes(column).iter().filter(|it| it.takes_room) {
             self.take(Track::Notes(end(note.place)), x + note.extent().1 + PADDING);
         }
     }

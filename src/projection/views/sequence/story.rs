@@ -7,8 +7,8 @@ use super::window::overlaps;
 use crate::dynamo::ids::{Endpoint, NodeId};
 use crate::projection::facts::chronicle::Entry;
 use crate::scene::End;
+use crate::text::page;
 use crate::text::page::{cast, sequence as words};
-use crate::text::{log, page};
 use std::rc::Rc;
 
 impl Painter<'_> {
@@ -24,7 +24,7 @@ impl Painter<'_> {
 
     /// Begins with what the nodes hold at the window's left edge.
     pub fn story(&self) -> Vec<(u32, Rc<str>)> {
-        let (chronicle, first) = (self.labels.chronicle, self.visible.start.max(1));
+        let (chronicle, first) = (self.context.chronicle, self.visible.start.max(1));
         let holdings = chronicle.holdings.iter().enumerate();
         let entering = holdings.filter(|(_, it)| overlaps(it.span, &(first..first)));
         let mut items = vec![(0, Vec::from_iter(entering.map(|(at, _)| Entry::Holds(at))))];
@@ -48,13 +48,13 @@ impl Painter<'_> {
     }
 
     fn sentence(&self, entry: Entry) -> Option<String> {
-        let (labels, chronicle) = (self.labels, self.labels.chronicle);
-        let names = labels.moment.history.world().names();
+        let (context, chronicle) = (self.context, self.context.chronicle);
+        let names = context.moment.history.world().names();
         Some(match entry {
             Entry::Holds(at) => {
                 let holding = &chronicle.holdings[at];
                 let versions = Vec::from_iter(
-                    labels.versions(holding).iter().map(|(label, _)| self.spoken(label)),
+                    context.versions(holding).iter().map(|(label, _)| self.spoken(label)),
                 );
                 words::holds(names.node(holding.node), holding.state, &versions)
             }
@@ -62,30 +62,26 @@ impl Painter<'_> {
                 let call = &chronicle.calls[at];
                 words::calls(
                     names.client(call.request.client),
-                    &self.spoken(&labels.asked(call, self.window.columns.end)),
+                    &self.spoken(&context.asked(call, self.window.columns.end)),
                 )
             }
             Entry::Returns(at) => {
                 let call = &chronicle.calls[at];
                 let quorum = call.quorum.as_ref()?;
                 let counted = Vec::from_iter(quorum.counted.iter().map(|it| it.holder));
-                let is_lost = labels.is_lost(quorum.op);
+                let is_lost = context.is_lost(quorum.op);
                 let result =
-                    if is_lost { Label::plain(words::LOST[0]) } else { labels.result(call) };
+                    if is_lost { Label::plain(words::LOST[0]) } else { context.result(call) };
                 let request = cast::request(names.client(quorum.client), quorum.kind);
                 words::returns(&request, &self.spoken(&result), &self.facts.names(&counted))
             }
-            Entry::Ends(at) if labels.hides(&chronicle.passages[at], self.window.columns.end) => {
+            Entry::Ends(at) if context.hides(&chronicle.flights[at], self.window.columns.end) => {
                 return None;
             }
-            Entry::Incident(_, incident) if !labels.tells(incident) => return None,
-            Entry::Ends(at) if self.has_mattered(&chronicle.passages[at]) => {
-                let passage = &chronicle.passages[at];
-                words::ends(
-                    &log::the_message(names, &passage.flight),
-                    passage.loss,
-                    passage.has_counted,
-                )
+            Entry::Incident(_, incident) if !context.tells(incident) => return None,
+            Entry::Ends(at) if self.has_mattered(&chronicle.flights[at]) => {
+                let told = &chronicle.flights[at];
+                words::ends(names, &told.flight.envelope, told.loss, told.has_counted)
             }
             Entry::Appears(_) | Entry::Ends(_) => return None,
             Entry::Splits(at) => {
@@ -96,7 +92,7 @@ impl Painter<'_> {
             }
             Entry::Heals => words::HEALS.to_owned(),
             Entry::Gap(passed) => words::remarks::later(passed) + ".",
-            Entry::Remark(_) if labels.excerpt.is_some() => return None,
+            Entry::Remark(_) if context.excerpt.is_some() => return None,
             Entry::Remark(at) => chronicle.remarks[at].clone() + ".",
             Entry::Incident(place, incident) => {
                 words::noted(names.endpoint(place), &words::incident(incident, names))

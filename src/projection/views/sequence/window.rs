@@ -1,6 +1,6 @@
 //! Picks the scale, and the part of the diagram that is in view.
 
-use super::labels::Labels;
+use super::context::DiagramContext;
 use super::spacing::Spacing;
 use crate::projection::cast::TEXT;
 use crate::projection::facts::chronicle::Span;
@@ -62,7 +62,7 @@ impl<'a> Window<'a> {
         layout.scale = filling.min(Self::usual_scale(layout)).max(least);
         layout.least_letters = layout.least_letters.min(layout.scale * TEXT);
         let room = layout.unscaled(layout.size.width) - MARGIN - left;
-        // Labels keep their width.
+        // DiagramContext keep their width.
         let stretch =
             ((room - planned.reach + planned.x) / planned.x.max(1.0)).clamp(1.0, STRETCH_MAX);
         let window = Self { stretch, ..Self::new(spacing, 0..past, [left, left + room]) };
@@ -96,7 +96,7 @@ impl<'a> Window<'a> {
     /// Spreads a step's requests over the stage. It counts those to come, so that the picture rarely has to shrink.
     pub fn of_excerpt(
         layout: &mut Layout,
-        labels: Labels<'_>,
+        context: DiagramContext<'_>,
         spacing: &'a Spacing,
         columns: Range<usize>,
         left: f64,
@@ -104,11 +104,11 @@ impl<'a> Window<'a> {
         let least = layout.least_letters.max(LETTERS_LEAST) / TEXT;
         layout.scale = growth(layout, EXCERPT_STAGE).min(SCALE_MAX).max(least);
         let right = layout.unscaled(layout.size.width) - MARGIN;
-        let (room, extras) = (right - left, labels.moment.extras);
-        let calls = labels.chronicle.calls.iter().filter(|it| columns.contains(&it.span.start));
+        let (room, extras) = (right - left, context.moment.extras);
+        let calls = context.chronicle.calls.iter().filter(|it| columns.contains(&it.span.start));
         let requests = (calls.count() + extras.focus.upcoming_requests().count()).max(1);
         let planned = room / (PLANNED.0 + PLANNED.1 * requests as f64);
-        // Labels keep their width.
+        // DiagramContext keep their width.
         let fitting =
             spacing.columns[columns.clone()].iter().map(|it| (room - it.reach + it.x) / it.x);
         let stretch = fitting.fold(planned, f64::min).clamp(1.0, EXCERPT_STRETCH_MAX);
@@ -138,8 +138,8 @@ impl<'a> Window<'a> {
         self.x(self.columns.end - 1)
     }
 
-    pub fn tail(&self, passage: usize, span: Span) -> f64 {
-        if span.start < self.columns.start { 0.0 } else { self.placed(self.spacing.tails[passage]) }
+    pub fn tail(&self, told: usize, span: Span) -> f64 {
+        if span.start < self.columns.start { 0.0 } else { self.placed(self.spacing.tails[told]) }
     }
 
     /// Returns the column in which something ended, if that has happened.

@@ -25,13 +25,13 @@ pub(super) struct ExportFormProps {
 #[component]
 pub(super) fn ExportForm(props: &ExportFormProps) -> Html {
     let (link, canvas) = (use_link(), use_node_ref());
-    let (status, is_recording) = (use_state(|| None), use_state(|| false));
+    let (status, is_recording) = (use_state(|| None::<AttrValue>), use_state(|| false));
     let (painted, report, record) = (canvas.clone(), status.setter(), is_recording.setter());
     use_effect_with(Rc::clone(&props.preview), move |preview| {
         record.set(false);
         report.set(match (&preview.file.content, painted.cast()) {
             (Content::Svg(picture) | Content::Png(picture), Some(canvas)) => {
-                canvas::paint(&canvas, picture).err().map(|_| export::NOT_SAVED)
+                canvas::paint(&canvas, picture).err().map(|_| export::NOT_SAVED.into())
             }
             _ => None,
         });
@@ -41,13 +41,13 @@ pub(super) fn ExportForm(props: &ExportFormProps) -> Html {
     let body = preview(&file.content, &canvas);
     let footer = match &props.preview.series {
         None => {
-            let note = status.or((file.at == SimTime::ZERO).then_some(export::AT_START));
+            let note = status.as_deref().or((file.at == SimTime::ZERO).then_some(export::AT_START));
             let copy = copy_button(Rc::clone(&file), canvas.clone(), report.clone());
             let save = Callback::from(move |_| {
                 if matches!(file.content, Content::Png(_)) && canvas::is_scrambled() {
-                    return report.set(Some(export::SCRAMBLED));
+                    return report.set(Some(export::SCRAMBLED.into()));
                 }
-                report.set((!download(&file, &canvas)).then_some(export::NOT_SAVED))
+                report.set((!download(&file, &canvas)).then_some(export::NOT_SAVED.into()))
             });
             footer(note.unwrap_or_default(), copy, export::DOWNLOAD, Some(save))
         }
@@ -60,7 +60,7 @@ pub(super) fn ExportForm(props: &ExportFormProps) -> Html {
             let cancel = Callback::from(move |event: MouseEvent| {
                 // The second click of a double-click on Download lands here.
                 if event.detail() < 2 {
-                    report.set(Some(export::CANCELED));
+                    report.set(Some(export::CANCELED.into()));
                     record.set(false);
                 }
             });
@@ -69,11 +69,11 @@ pub(super) fn ExportForm(props: &ExportFormProps) -> Html {
         Some(Ok(series)) => {
             let start = Callback::from(move |_| {
                 if canvas::is_scrambled() {
-                    return report.set(Some(export::SCRAMBLED));
+                    return report.set(Some(export::SCRAMBLED.into()));
                 }
                 record.set(true);
             });
-            let note = status.map_or_else(|| series.summary(), str::to_owned);
+            let note = status.as_deref().map_or_else(|| series.summary(), str::to_owned);
             footer(&note, Html::default(), export::DOWNLOAD, Some(start))
         }
     };
@@ -149,9 +149,9 @@ fn copy_button(file: Rc<ExportedFile>, canvas: NodeRef, status: Status) -> Html 
     let onclick = move |_| {
         let Content::Png(picture) = &file.content else { return };
         if canvas::is_scrambled() {
-            return status.set(Some(export::SCRAMBLED));
+            return status.set(Some(export::SCRAMBLED.into()));
         }
-        let png = canvas.cast::<HtmlCanvasElement>().and_then(|it| it.png(picture));
+        let png = canvas.cast::<HtmlCanvasElement>().and_then(|it| it.png(picture).ok());
         report_copy(
             png.and_then(|it| browser::copy_png(&it)),
             export::PICTURE_NOT_COPIED,

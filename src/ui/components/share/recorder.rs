@@ -1,7 +1,7 @@
 //! Makes a zip or a GIF between the page's events, and shows the progress.
 
 use super::Status;
-use crate::export::{Recording, Series};
+use crate::export::{Encoded, Recording, Series};
 use crate::text::page::export;
 use crate::ui::{browser, canvas};
 use gloo_timers::callback::Interval;
@@ -29,13 +29,17 @@ pub(super) fn Recorder(props: &RecorderProps) -> Html {
     use_effect_with((), move |()| {
         let (mut recording, canvas) = (Recording::new(Rc::clone(&props.series)), canvas::create());
         let work = Interval::new(0, move || {
-            let has_worked = canvas.as_ref().and_then(|it| record_slice(&mut recording, it));
-            if has_worked.is_some() && !recording.is_done() {
+            let slice = record_slice(&mut recording, canvas.as_ref());
+            if slice.is_ok() && !recording.is_done() {
                 return progress.set(recording.percent());
             }
-            let file = has_worked.and_then(|()| recording.file());
-            let is_saved = file.is_some_and(|file| browser::save_file(&props.name, file));
-            props.status.set(Some(if is_saved { export::SAVED } else { export::NOT_SAVED }));
+            props.status.set(Some(match slice.and_then(|()| recording.file()) {
+                Ok(file) => {
+                    let is_saved = browser::save_file(&props.name, file);
+                    if is_saved { export::SAVED } else { export::NOT_SAVED }.into()
+                }
+                Err(cause) => export::not_drawn(&cause.to_string()).into(),
+            }));
             props.is_recording.set(false);
         });
         move || drop(work)
@@ -43,10 +47,11 @@ pub(super) fn Recorder(props: &RecorderProps) -> Html {
     html! { <progress max="100" value={percent.to_string()} aria-label={export::DRAWING}></progress> }
 }
 
-fn record_slice(recording: &mut Recording, canvas: &HtmlCanvasElement) -> Option<()> {
+fn record_slice(recording: &mut Recording, canvas: Option<&HtmlCanvasElement>) -> Encoded<()> {
+    let canvas = canvas.ok_or(export::NO_CANVAS)?;
     let until = Date::now() + SLICE_MS;
     while !recording.is_done() && Date::now() < until {
         recording.advance(canvas)?;
     }
-    Some(())
+    Ok(())
 }

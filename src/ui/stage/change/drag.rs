@@ -180,7 +180,7 @@ pub(in crate::ui::stage) fn DragLayer(props: &DragProps) -> Html {
     html! {
         <div class="change-layer" aria-hidden="true" onpointerdown={on_press(props.clone(), drag.clone())}
             {onpointermove} {onpointerup} onpointercancel={cancel.reform(|_| ())} {onclick}>
-            <svg><g transform={shift.clone()}>{ Arrows::Sequence(Rc::clone(&props.sequence)).paths(picked) }</g></svg>
+            <svg><g transform={shift.clone()}>{ Arrows::Sequence(Rc::clone(&props.sequence)).view(picked) }</g></svg>
             <svg class="change-grips">
                 <g transform={shift}><path class="change-heads" d={props.heads()} /><g>{ arrow }</g></g>
             </svg>

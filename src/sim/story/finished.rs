@@ -20,7 +20,7 @@ pub(crate) enum Milestone {
 }
 
 /// A message that has arrived or is lost.
-pub(crate) struct Journey<'a> {
+pub(crate) struct FinishedFlight<'a> {
     pub flight: &'a Rc<Flight>,
     pub end: &'a TraceEvent,
     /// From its sending up to the cursor.
@@ -29,7 +29,7 @@ pub(crate) struct Journey<'a> {
     stopped: u32,
 }
 
-impl<'a> Journey<'a> {
+impl<'a> FinishedFlight<'a> {
     pub fn of(run: &'a History, id: FlightId) -> Option<Self> {
         let is_own = |event: &&TraceEvent| event.flight().is_some_and(|it| it.id == id);
         let trace = run.trace();
