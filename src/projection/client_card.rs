@@ -349,7 +349,9 @@ impl CardText {
     /// Puts a single value into the result, for a card with no line for it.
     pub fn in_one_line(&self) -> Self {
         let mut result = self.result.clone();
-        if let ([only], CardTone::Good) = (&self.carts[..], self.tone) {
+        if let [only] = &self.carts[..]
+            && (self.tone == CardTone::Good || self.needs_value)
+        {
             if self.needs_value {
                 // The last wording may be cut, so it's never the value.
                 if only.items.len() > 1 {

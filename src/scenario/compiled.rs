@@ -204,8 +204,8 @@ pub(super) enum Task {
     UntilHolds(Rc<Expected>),
     Expect {
         claim: Box<Expected>,
-        /// The original expectation, for reports.
-        written: Box<format::Expect>,
+        /// The original expectation, for reports. `None` for a step that isn't an `expect`.
+        written: Option<Box<format::Expect>>,
     },
     Deliver {
         op: OpIndex,

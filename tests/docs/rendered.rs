@@ -96,13 +96,16 @@ fn markdown_becomes_its_html() {
 }
 
 #[test]
-fn a_figures_colors_become_tokens() {
-    let styles = render(FIGURE).unwrap().styles;
-    for rule in [
-        "[fill=\"#ffffff\"] { fill: var(--panel)",
-        "[stroke=\"#2457d6\"] { stroke: var(--accent)",
-        "[fill=\"#e9eefa\"] { fill: color-mix(in srgb, var(--accent) 10%",
-    ] {
-        assert!(styles.contains(rule), "{rule}");
+fn every_color_of_the_figures_follows_the_theme() {
+    let guide = Article::read(Path::new(ROOT), "guide").unwrap();
+    let html = guide.page("");
+    for property in ["fill", "stroke"] {
+        let colors = values(&html, property).into_iter().filter(|it| it.starts_with('#'));
+        let colors = Vec::from_iter(colors);
+        assert!(!colors.is_empty());
+        for color in colors {
+            let rule = format!("[{property}=\"{color}\"] {{ {property}: ");
+            assert!(guide.styles.contains(&rule), "{rule}");
+        }
     }
 }

@@ -82,5 +82,11 @@ export const TASKS = {
     await press(page, 'ask-why');
     await expect(page.getByTestId('alternative').last()).toBeEnabled();
   },
+  async risks(page) {
+    await visit(page, 'nodes=6&sloppy=off');
+    await press(page, 'open-risks');
+    await page.getByTestId('risk-back-in-time').getByRole('button').click();
+    await finish(page);
+  },
   shop: (page) => visit(page, 'example=shop&at=12000000', 760),
 };

@@ -67,7 +67,7 @@ pub fn write_schema(command: &Expression) -> Result<()> {
     fs::write(&file, schema + "\n").with_context(|| format!("cannot write {}", file.display()))
 }
 
-/// Installs missing tools and builds the page, split in two if possible.
+/// Installs missing tools and builds the page, split in three if possible.
 ///
 /// # Errors
 /// A tool cannot be installed, or the build fails.

@@ -8,7 +8,7 @@ use crate::time::SimDuration;
 /// Passes the table of fields to the macro `$generate`. A row has these parts:
 ///
 /// - `name: Type = default`. The default is the value in the `dynamo` preset.
-/// - `trace(position)`. Fingerprints depend on this order, so a new field takes the next number.
+/// - `trace(position)`. Fingerprints depend on this order.
 /// - `knob(Name = position, kind choices)` is its row on the page. The kind is `word`, `flag`,
 ///   `length` (milliseconds), `bound` (milliseconds or never) or `limit` (a number or no limit).
 ///   Its label and help text go in `text/page/knobs.rs`.
@@ -17,8 +17,9 @@ use crate::time::SimDuration;
 /// - `check(position, function)` is for durations with limits. The function is in
 ///   `scenario/compile/cluster.rs`, and errors are reported in the order of the positions.
 ///
-/// A new field belongs under `rules`. The fields under `layout` have no `file` part: they depend on
-/// each other and on the number of nodes, so `scenario` reads and writes them explicitly.
+/// `Policy` is released, so it gains no field: see "Settings" in `docs/contributing/extending.md`.
+/// The fields under `layout` have no `file` part: they depend on each other
+/// and on the number of nodes, so `scenario` reads and writes them explicitly.
 macro_rules! policy_fields {
     ($generate:ident) => {
         $generate! {

@@ -116,7 +116,7 @@ fn task(scope: &mut Scope<'_>, action: &Action, place: &Place<'_>) -> Option<Tas
         Action::RunUntil(RunUntil::Until(until)) => return run_until(scope, until, place),
         Action::Expect(expect) => {
             let claim = Box::new(expect::claim(scope, expect, place)?);
-            return Some(Task::Expect { claim, written: expect.clone() });
+            return Some(Task::Expect { claim, written: Some(expect.clone()) });
         }
         Action::Deliver(deliver) => return manual::deliver(scope, deliver, place),
         Action::Reply(reply) => return manual::reply(scope, reply, place),

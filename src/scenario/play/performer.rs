@@ -129,7 +129,7 @@ impl Performer {
         let step = self.step;
         if let Some(finding) = finding {
             let expected = match task {
-                Some(Task::Expect { written, .. }) => Some((**written).clone()),
+                Some(Task::Expect { written, .. }) => written.as_deref().cloned(),
                 _ => None,
             };
             self.checked.push(CheckedExpectation { step, expected, finding });

@@ -26,8 +26,9 @@ pub(crate) mod labels {
     pub(crate) const DONE_BY_LEVEL: &str = "Click a row to use its level.";
     pub(crate) const OUTDATED: &str = "Out of date: the run has changed.";
     pub(crate) const MEASURE: &str = "The large number in each cell";
-    pub(crate) const NEVER_STALE: &str = "by guarantee";
-    pub(crate) const NONE_SEEN: &str = "seen, but possible";
+    /// Each has a shorter form for a narrow cell.
+    pub(crate) const NEVER_STALE: [&str; 2] = ["by guarantee", "proven"];
+    pub(crate) const NONE_SEEN: [&str; 2] = ["seen, but possible", "so far"];
     pub(crate) const PENDING: &str = "…";
     pub(crate) const REQUESTS: [&str; 2] = ["put", "get"];
     pub(crate) const MS: &str = " ms";

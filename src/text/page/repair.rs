@@ -111,11 +111,12 @@ pub(crate) fn cart_heading(key: &str, has_earlier_hashes: bool) -> Vec<String> {
 }
 
 /// Names a tree whose top hash in the picture isn't its root.
-pub(crate) fn part_of_tree(node: &str, level: u8) -> [String; 3] {
-    [
+pub(crate) fn part_of_tree(node: &str, level: u8) -> Vec<String> {
+    vec![
         format!("{node}'s tree, {level} levels down"),
         format!("{node}, level {level}"),
         format!("level {level}"),
+        node.to_owned(),
     ]
 }
 

@@ -107,7 +107,7 @@ fn Results(ResultsProps { table, current }: &ResultsProps) -> Html {
         html! {
             <tr>
                 <th scope="row" class={classes!((cells[0].r.len() > 2).then_some("is-word"))}>{ format!("R = {}", cells[0].r) }</th>
-                { for buttons.map(|(it, index)| html! { <td>{ button(it, index, *current == Some(index), &link, cell(it, lead)) }</td> }) }
+                { for buttons.map(|(it, index)| html! { <td>{ button(it, index, *current == Some(index), &link, cell(it, lead, columns > ROOMY_COLUMNS)) }</td> }) }
             </tr>
         }
     });
@@ -138,12 +138,12 @@ fn Results(ResultsProps { table, current }: &ResultsProps) -> Html {
 
 /// Shows the measure at `lead` in large type, and the others unless they're zero.
 /// Also returns the cell's tint, which mustn't contradict the large number.
-fn cell(cell: &SettingCell, lead: usize) -> (Html, u8) {
+fn cell(cell: &SettingCell, lead: usize, is_dense: bool) -> (Html, u8) {
     let is_zero = cell.measures.get(lead).is_some_and(|it| it.is_zero && it.has_data);
     let promise = (is_zero && lead == STALE).then_some(if cell.is_never_stale {
-        labels::NEVER_STALE
+        labels::NEVER_STALE[usize::from(is_dense)]
     } else {
-        labels::NONE_SEEN
+        labels::NONE_SEEN[usize::from(is_dense)]
     });
     let latency = |(request, ms): (&'static str, &String)| {
         html! { <span class="compare-latency">{ request }{ " " }<b>{ ms.clone() }</b><span class="compare-unit">{ labels::MS }</span></span> }

@@ -265,9 +265,9 @@ impl Tree<'_> {
         let carts = self.pair.own_keys(self.side, TreePlace::default()).count();
         let (values, name) = (self.pair.values, self.pair.name(self.side));
         let texts = match self.pair.refills[self.side] {
-            Some((has, due)) => words::refilled(values, name, has, due),
+            Some((has, due)) => words::refilled(values, name, has, due).into(),
             None if !self.window.is_whole() => words::part_of_tree(name, self.window.levels.start),
-            None => words::heading(values, name, carts),
+            None => words::heading(values, name, carts).into(),
         };
         let text = self.layout.fitted(font, &texts, root.left - gap - self.room.left);
         let label = font.label(&text, Point { x, ..root.middle() }, anchor, Role::Ink);
