@@ -13,3 +13,5 @@ pub mod swarm;
 mod traffic_tests;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod truth_tests;
+#[cfg(test)]
+mod why_tests;

@@ -38,8 +38,6 @@ mod setting;
 mod settings;
 mod shoppers;
 mod step;
-#[cfg(test)]
-mod tests;
 mod versions;
 mod waits;
 

@@ -70,6 +70,7 @@ const REWORDED: &[(&str, &str)] = &[
     ("ring", "d7bee68168d50626150cc782ef40eca6"),
     ("ring", "dd1cdfc7a60081750d8e1f08543802c4"),
     ("siblings", "3a63ada565fca4af1ffe15294bad716f"),
+    ("slow-node", "c89ce66296b7a782faa777e4f15bc442"),
     ("stale-read", "1e0a748fd95e0242e6637b4a9a2b38f8"),
     ("stale-read", "62c854632fe9bdfa4525353e97b8dc1f"),
     ("strong-consistency", "4a586017bf25516a46fd442b3bf65f40"),

@@ -202,7 +202,7 @@ mod tests {
 
     fn compared(preset: &str, script: &str) -> (Sweep, SettingsTable) {
         let file = format!(
-            r#"{{"version": 1, "cluster": {{"preset": "{preset}", "nodes": 2, "quorum": {{"n": 2, "r": 1, "w": 1}}}},
+            r#"{{"version": 1, "cluster": {{"preset": "{preset}", "nodes": 4, "quorum": {{"n": 2, "r": 1, "w": 1}}}},
             "network": {{"latency": {{"uniform": ["5ms", "25ms"]}}, "client_latency": {{"fixed": "1ms"}}}},
             "script": [{script}]}}"#
         );

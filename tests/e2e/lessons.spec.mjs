@@ -340,10 +340,13 @@ test('a puzzle shows only the controls of its moves', async ({ page }) => {
   await page.mouse.up();
 });
 
-test('a puzzle offers its own rules, plays its test, and leads out of a dead end', async ({ page }) => {
+test('a puzzle offers its own rules, plays its test when asked, and leads out of a dead end', async ({ page }) => {
   await open(page, { viewport: 'phone', fragment: 'lesson=slow-node&step=5', plays: true });
   await expect(page.getByTestId('lesson-panel').locator('.stepper, .knob')).toHaveCount(2);
   await page.getByTestId('stepper-R').getByRole('button').last().click();
+  await expect(page.getByTestId('lesson-onward')).toHaveAttribute('data-does', 'play');
+  await expect(page.getByTestId('puzzle-test')).toBeHidden();
+  await page.getByTestId('lesson-onward').click();
   await expect(page.getByTestId('puzzle-still')).toBeVisible();
   await axe(page);
   await page.getByTestId('puzzle-back').press('Enter');
@@ -351,7 +354,9 @@ test('a puzzle offers its own rules, plays its test, and leads out of a dead end
   await page.getByTestId('puzzle-again').click();
   await page.getByTestId('choose-read_contacts').selectOption({ label: 'all' });
   await expect(page.getByTestId('puzzle-solved')).toBeVisible();
-  await expect(page.getByTestId('puzzle-test')).toBeVisible();
+  await page.getByTestId('lesson-onward').click();
+  await expect(page.getByTestId('lesson-onward')).toHaveAttribute('data-does', 'next');
+  await expect(page.getByTestId('puzzle-solved')).toBeInViewport({ ratio: 1 });
 });
 
 test('a node without an allowed move says so, and its menu closes', async ({ page }) => {

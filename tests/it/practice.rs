@@ -247,7 +247,7 @@ fn a_quorum_question_hides_its_unknown_and_then_plays_at_the_limit() {
         let down = scene.stage.nodes.iter().filter(|node| node.state == NodeState::Down).count();
         assert_eq!(scene.request.as_ref().map(|it| it.outcome), Some(RequestOutcome::Ok), "{seed}");
         let notes = scene.stage.nodes.iter().flat_map(|node| texts(&node.marks));
-        let is_note = |text: &&str| ["in both groups", "in both", "both"].contains(text);
+        let is_note = |text: &&str| ["is in both groups", "is in both", "both"].contains(text);
         let shared = notes.map(|it| &*it.text).filter(is_note).count();
         match ask.contains("smallest") {
             true => assert_eq!(shared, 1, "{seed}"),

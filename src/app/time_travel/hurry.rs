@@ -149,7 +149,10 @@ impl Model {
         if self.time >= limit {
             self.playback.hold();
         }
-        self.notices.show_passed_time(text.into());
+        // A lesson's stage is small, and the notice would cover the node for the next move.
+        if !self.is_in_lesson() {
+            self.notices.show_passed_time(text.into());
+        }
     }
 
     fn has_repaired_since(&self, event: u32) -> bool {

@@ -7,6 +7,7 @@ use crate::text::page::{self, labels};
 use crate::ui::browser;
 use crate::ui::link::use_link;
 use std::rc::Rc;
+use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 const STEP_US: i64 = 1_000_000;
@@ -38,6 +39,7 @@ pub(crate) fn ClockOffset(props: &ClockOffsetProps) -> Html {
         Some(ClusterMsg::TypeClock { of, text: browser::value_of(&event) }.into())
     });
     let onclick = Callback::from(|event: MouseEvent| event.stop_propagation());
+    let onfocus = |event: FocusEvent| event.target_unchecked_into::<HtmlInputElement>().select();
     html! {
         <div class={classes!("offset", (offset_us != 0).then_some("is-off"))} role="group"
             aria-label={page::clock_of(name)} title={labels::CLOCK_OFFSET_TIP} {onclick}>
@@ -48,7 +50,7 @@ pub(crate) fn ClockOffset(props: &ClockOffsetProps) -> Html {
             </button>
             <input class="field offset-field" aria-label={labels::CLOCK_OFFSET} maxlength="24"
                 autocomplete="off" autocapitalize="off" spellcheck="false" enterkeyhint="done"
-                data-testid={end_handle("clock", of)} value={page::clock_field(offset_us)} {onchange} />
+                data-testid={end_handle("clock", of)} value={page::clock_field(offset_us)} {onchange} {onfocus} />
             <button class="stepper-button" aria-label={labels::CLOCK_FASTER}
                 data-testid={end_handle("clock-faster", of)} onclick={by(STEP_US)}>
                 { icon(Icon::Plus) }

@@ -45,7 +45,7 @@ pub(crate) fn homework(view: &HomeworkView<'_>, link: &AppLink) -> Html {
         HomeworkView::Print(assignment, sheets) => {
             ("print", paper::sheets(assignment, sheets, link))
         }
-        HomeworkView::Revision(points) => ("revision", paper::revision(points)),
+        HomeworkView::Revision(points) => ("revision", paper::revision(points, link)),
     };
     // The key resets the scroll position.
     html! {

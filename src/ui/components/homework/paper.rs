@@ -1,8 +1,8 @@
 //! The sheets to print: a worksheet, its key, and the revision sheet.
 
-use super::{Working, head};
-use crate::app::Listed;
+use super::{Working, button, head};
 use crate::app::homework::{Assignment, HomeworkMsg, Paper, PaperQuestion, Sheet};
+use crate::app::{LessonMsg, Listed, Tab};
 use crate::text::page::lesson::unbroken;
 use crate::text::page::{homework, lesson, paper as words};
 use crate::ui::attributes::aria_bool;
@@ -108,7 +108,7 @@ fn answer(question: &PaperQuestion, number: usize) -> Html {
     }
 }
 
-pub(super) fn revision(points: &[(&Listed, &str)]) -> Html {
+pub(super) fn revision(points: &[(&Listed, &str)], link: &AppLink) -> Html {
     let point = |(lesson, point): &(&Listed, &str)| {
         html! { <li><i hidden={lesson.terms.is_empty()}>{ lesson.terms.join(", ") }{ ": " }</i>{ unbroken(point) }</li> }
     };
@@ -134,7 +134,7 @@ pub(super) fn revision(points: &[(&Listed, &str)]) -> Html {
         <>
             <div class="homework-bar">
                 <h2 class="lessons-title">{ words::REVISION }</h2>
-                <a class="text-button" href={format!("#{}", crate::link::LESSONS)} data-testid="to-lessons">{ lesson::LESSONS }</a>
+                { button("to-lessons", lesson::LESSONS, LessonMsg::ShowTab(Tab::Lessons).into(), link) }
                 { print_button() }
             </div>
             <article class="paper is-dense" data-testid="paper">

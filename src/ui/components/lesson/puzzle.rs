@@ -27,6 +27,8 @@ pub(super) fn tools(card: &PuzzleCard, is_playing: bool, link: &AppLink) -> Html
 
 pub(super) fn puzzle(card: &PuzzleCard, onward: Onward, link: &AppLink) -> Html {
     let is_stopped = onward == Onward::PlayOn;
+    // On a phone, the praise needs the title's room.
+    let names_test = card.test.is_some() && !(card.is_solved && onward == Onward::Next);
     let status = match onward {
         Onward::PlayOn => words::MOVE_OR_PLAY,
         Onward::Play if card.moves < card.moves_most => words::MOVE_OR_TEST,
@@ -44,7 +46,7 @@ pub(super) fn puzzle(card: &PuzzleCard, onward: Onward, link: &AppLink) -> Html 
             </div>
             <div class={classes!("puzzle-state", card.fresh_hint.map(|_| "is-under-hint"))}>
                 <p class="puzzle-allowed" hidden={card.is_solved || card.test.is_some()} data-testid="puzzle-allowed">{ card.in_menu.as_ref().unwrap_or(&card.allowed).clone() }</p>
-                <p class="puzzle-test" hidden={card.test.is_none()} data-testid="puzzle-test">{ card.test.as_deref().map(words::unbroken) }</p>
+                <p class="puzzle-test" hidden={!names_test} data-testid="puzzle-test">{ card.test.as_deref().map(words::unbroken) }</p>
                 <p class="puzzle-solved" hidden={!card.is_solved} data-testid="puzzle-solved">{ words::solved(card.after.as_deref()) }</p>
                 <p class="puzzle-still" hidden={!card.is_shown} data-testid="puzzle-shown">{ words::SOLUTION_SHOWN }</p>
                 <p class="puzzle-still" hidden={!card.is_checking || card.test.is_some()} data-testid="puzzle-checking">{ status }</p>

@@ -1,4 +1,6 @@
-use super::{Fact, Finding, Inquiry, Question};
+//! Checks what **Why?** leaves out, and what it adds, in runs built by hand.
+
+use crate::check::why::{Fact, Finding, Inquiry, Question};
 use crate::dynamo::ids::{NodeId, OpId};
 use crate::scenario;
 use serde_json::{Value, json};
