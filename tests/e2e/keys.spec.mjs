@@ -55,6 +55,8 @@ for (const viewport of sample(['phone', 'sideways'], 'sideways')) {
     }
     await expect(page.getByTestId('keys-nodes')).toHaveText('7');
     await targets(page);
+    // axe takes a button that has scrolled halfway under the bar for a small one.
+    await page.evaluate(() => scrollTo(0, document.documentElement.scrollHeight));
     await axe(page);
   });
 }

@@ -42,12 +42,15 @@ test("a keyboard plays an example to its point, and Undo returns to the user's r
 });
 
 for (const [viewport, theme, fragment] of [['phone', 'light', ''], ['projector', 'dark', 'preset=cassandra'], ['hall', 'light', 'workbench&present=1']]) {
-  test(`the answers and an example pass axe at the size "${viewport}"`, async ({ page }) => {
-    await open(page, { calm: true, plays: true, reducedMotion: 'reduce', viewport, theme, fragment });
-    await expect(await reveal(page, 'risks')).toHaveAttribute('aria-busy', 'false');
-    await press(page, 'show-lost-update');
-    await expect(page.getByTestId('stage')).toBeInViewport({ ratio: 0.99 });
-    if (viewport === 'phone') await targets(page, 44);
-    await axe(page);
+  test.describe(() => {
+    test.use({ hasTouch: viewport === 'phone' });
+    test(`the answers and an example pass axe at the size "${viewport}"`, async ({ page }) => {
+      await open(page, { calm: true, plays: true, reducedMotion: 'reduce', viewport, theme, fragment });
+      await expect(await reveal(page, 'risks')).toHaveAttribute('aria-busy', 'false');
+      await press(page, 'show-lost-update');
+      await expect(page.getByTestId('stage')).toBeInViewport({ ratio: 0.99 });
+      if (viewport === 'phone') await targets(page, 44);
+      await axe(page);
+    });
   });
 }

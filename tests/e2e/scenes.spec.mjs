@@ -103,7 +103,10 @@ for (const [view, viewport, fragment] of sample([['workbench', 'projector', 'wor
         await expect(page.getByTestId('scene')).toHaveAttribute('data-state', state);
         await point(page);
         await says(page.locator('.caption-text'), `scenes: ${name}, cue ${cue + 1}`);
-        await expect(page.locator('.step-row[aria-current]')).toBeInViewport({ ratio: 1 });
+        // A view's own controls come first in the column, and stay in sight instead.
+        const ownControls = page.locator('.right .cards > .cards > :is(.card, .button):not([hidden])');
+        if (await ownControls.count()) await expect(ownControls.first()).toBeInViewport();
+        else await expect(page.locator('.step-row[aria-current]')).toBeInViewport({ ratio: 1 });
         if (fragment === 'present=1') expect(await tooSmall(page)).toEqual([]);
       }
       expect(await clicks()).toBeLessThanOrEqual(2);

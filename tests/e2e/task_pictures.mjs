@@ -83,10 +83,11 @@ export const TASKS = {
     await expect(page.getByTestId('alternative').last()).toBeEnabled();
   },
   async risks(page) {
-    await visit(page, 'nodes=6&sloppy=off');
+    await visit(page, 'nodes=6&sloppy=off', 790);
     await press(page, 'open-risks');
-    await page.getByTestId('risk-back-in-time').getByRole('button').click();
-    await finish(page);
+    await press(page, 'show-back-in-time');
+    await page.getByTestId('to-end').click();
+    await expect(page.getByTestId('caption')).toContainClass('is-warning');
   },
   shop: (page) => visit(page, 'example=shop&at=12000000', 760),
 };

@@ -4,7 +4,7 @@ import { expect, test } from './fixtures.mjs';
 import { axe, open } from './helpers.mjs';
 import { press } from './runs.mjs';
 
-test('a risk's example is a stale read that can be explained', async ({ page }) => {
+test("a risk's example is a stale read that can be explained", async ({ page }) => {
   await open(page, { calm: true });
   await expect(page.getByTestId('finding')).toHaveCount(0);
   await press(page, 'show-stale-read');

@@ -195,7 +195,7 @@ impl App {
             true => self.menu,
             false => self.model.scene().node.as_ref().map(|node| node.id),
         };
-        self.menu = node;
+        self.menu = node.filter(|_| is_in_lesson);
         if node.is_some() || !is_in_lesson {
             self.apply(ViewMsg::SelectNode(node), context);
         }

@@ -96,9 +96,9 @@ fn keep_in_sight(rows: &NodeRef, at: Option<usize>) -> Option<()> {
     for scroller in [list].into_iter().chain(column) {
         let (own, room) = (row.get_bounding_client_rect(), scroller.get_bounding_client_rect());
         let below = (own.bottom() - room.bottom()).max(0.0);
-        scroller.set_scroll_top(
-            scroller.scroll_top() + browser::tenths(below.min(own.top() - room.top())) / 10,
-        );
+        let tenths = browser::tenths(below.min(own.top() - room.top()));
+        // Rounds away from zero, or a fraction of the row would stay hidden.
+        scroller.set_scroll_top(scroller.scroll_top() + (tenths + 9 * tenths.signum()) / 10);
     }
     Some(())
 }

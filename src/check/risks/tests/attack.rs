@@ -89,7 +89,7 @@ impl<'a> Attack<'a> {
     }
 
     fn pass(&mut self, ms: u64, mut watch: impl FnMut(&World)) {
-        self.now = self.now + SimDuration::from_ms(ms);
+        self.now += SimDuration::from_ms(ms);
         while self.run.next_at().is_some_and(|next| next <= self.now) && self.run.step() {
             watch(self.run.world());
         }
