@@ -7,7 +7,7 @@ use crate::projection::block::Block;
 const LETTERS: f64 = 12.0;
 
 /// Places everything at the level of detail with this index, and returns whether they fit.
-type Place<'a> = dyn FnMut(&mut Layout, usize) -> bool + 'a;
+type Placer<'a> = dyn FnMut(&mut Layout, usize) -> bool + 'a;
 
 impl Layout {
     /// Returns the first of `details` that `place` finds room for. Only the first `roomy` get larger text. If
@@ -27,7 +27,7 @@ impl Layout {
     }
 
     /// The last call of `place` is for the layout that it returns.
-    fn search(&self, count: usize, roomy: usize, place: &mut Place<'_>) -> Option<Self> {
+    fn search(&self, count: usize, roomy: usize, place: &mut Placer<'_>) -> Option<Self> {
         let mut attempt = |scale, at, may_grow| {
             let mut layout = Self { scale, may_grow, ..self.clone() };
             layout.region = layout.stage().grown(-layout.units(MARGIN));

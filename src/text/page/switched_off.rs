@@ -18,6 +18,8 @@ pub(crate) fn list(rules: &[crate::dynamo::policy::Knob], follows_counts: bool) 
     let name = |rule: &Knob| match rule {
         Knob::QuorumMode => "stand-ins",
         Knob::HintedHandoff => "hints",
+        Knob::AntiEntropy => "anti-entropy",
+        Knob::Gossip => "gossip",
         other => super::knob(*other).0,
     };
     let names = Vec::from_iter(rules.iter().map(name));

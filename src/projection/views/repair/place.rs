@@ -33,7 +33,7 @@ pub(super) struct Parts {
 }
 
 pub(super) fn place(stage: &Layout, pair: [NodeId; 2], levels: usize) -> Option<(Layout, Parts)> {
-    stage.fit(&[true, false], 1, |layout, has_note| {
+    stage.fit(&[(true, 3), (false, 3), (false, 2)], 1, |layout, (has_note, list_lines)| {
         layout.place_clients(ClientStyle::Line)?;
         let [title, line, gap, disc, lane, list] =
             [TITLE, LINE, GAP, DISC, LANE, LIST].map(|it| layout.units(it));
@@ -55,8 +55,10 @@ pub(super) fn place(stage: &Layout, pair: [NodeId; 2], levels: usize) -> Option<
         let beside =
             Some((room - replicas.least_width()) / 2 - apart).filter(|it| *it >= list * 4 / 5);
         let width = list.min(beside.unwrap_or(room / 2 - gap));
-        let [left, right] =
-            parts.lists.each_mut().map(|it| Block::fixed(width, 3 * line + 2 * gap).at(it));
+        let [left, right] = parts
+            .lists
+            .each_mut()
+            .map(|it| Block::fixed(width, list_lines * line + 2 * gap).at(it));
         let replicas = match beside.is_some() {
             true => Block::row(apart, vec![left, replicas, right]),
             false => Block::column(gap / 2, vec![replicas, Block::row(2 * gap, vec![left, right])]),
