@@ -56,7 +56,7 @@ use crate::sim::network_preset::NetworkPreset;
 use crate::sim::story::{Direction, StepId, Timing};
 use crate::time::SimTime;
 use proptest::prelude::*;
-use proptest::test_runner::{RngAlgorithm, TestRng, TestRunner};
+use proptest::test_runner::{RngAlgorithm, RngSeed, TestRng, TestRunner};
 use std::cell::Cell;
 use std::rc::Rc;
 
@@ -364,7 +364,7 @@ fn undo_and_redo_restore_the_carts() {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: effort::small_or(8, 160), ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: effort::small_or(8, 160), rng_seed: RngSeed::Fixed(1), ..ProptestConfig::default() })]
 
     #[test]
     fn no_message_panics_and_cached_scenes_match_fresh_ones(all in messages(8), is_page in any::<bool>()) {

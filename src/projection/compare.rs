@@ -201,8 +201,10 @@ mod tests {
     use crate::scenario;
 
     fn compared(preset: &str, script: &str) -> (Sweep, SettingsTable) {
+        // Dynamo gets nodes that can stand in.
+        let nodes = if preset == "dynamo" { 4 } else { 2 };
         let file = format!(
-            r#"{{"version": 1, "cluster": {{"preset": "{preset}", "nodes": 4, "quorum": {{"n": 2, "r": 1, "w": 1}}}},
+            r#"{{"version": 1, "cluster": {{"preset": "{preset}", "nodes": {nodes}, "quorum": {{"n": 2, "r": 1, "w": 1}}}},
             "network": {{"latency": {{"uniform": ["5ms", "25ms"]}}, "client_latency": {{"fixed": "1ms"}}}},
             "script": [{script}]}}"#
         );

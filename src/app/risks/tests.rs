@@ -8,6 +8,7 @@ use crate::app::{
 use crate::check::risks::{Answer, Fault, Risk};
 use crate::dynamo::ids::Endpoint;
 use crate::dynamo::message::{ClientReply, Outcome, RequestBody};
+use crate::dynamo::quorum::level::Level;
 use crate::dynamo::quorum::plan::Replica;
 use crate::effort;
 use crate::scene::{Size, StageNeeds, StageView, ValueKind};
@@ -321,6 +322,12 @@ fn every_scene_and_saved_scenario_gets_its_answers() {
         let scenario = crate::scenario::parse(&text).expect("a scenario");
         let run = crate::scenario::play(&scenario).history;
         let report = super::RiskReport::begin(&scenario, run.edge_world(), "x");
+        // MySQL keeps its W when followers leave, but no run can start like that.
+        let quorum = run.edge_world().cluster().policy.quorum;
+        if matches!(quorum.w, Level::Count(w) if w > quorum.n) {
+            assert!(report.is_err(), "{text}");
+            continue;
+        }
         let report = report.unwrap_or_else(|problem| panic!("{problem}: {text}")).finished();
         assert_eq!(
             report.start.setup().policy.quorum,

@@ -6,16 +6,21 @@ use crate::app::ClusterDraft;
 use crate::app::verdicts::VerdictLine;
 use crate::check::findings::Verdicts;
 use crate::dynamo::node::Cluster;
+use crate::dynamo::note::Note;
 use crate::dynamo::policy::{Knob, KnobValue};
 use crate::scene::{CardTone, Lock, NetworkPanel, QuorumPanel, SystemPanel};
 use crate::sim::history::{BranchId, Cursor, History};
 use crate::sim::story::{StepId, Stop, Timing};
+use crate::sim::trace::{TraceKind, place};
 use crate::sim::world::World;
 use crate::text::page::steps::Phrase;
 use crate::time::SimDuration;
 use std::cell::RefCell;
 use std::ops::Range;
 use std::rc::Rc;
+
+/// More trace events than a frame adds, unless playback hurries.
+const RECENT_EVENTS: usize = 256;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct StepList {
@@ -109,13 +114,22 @@ pub(in crate::app) struct Progress {
     commands: usize,
     pending: usize,
     is_quiet: bool,
+    /// The event that stored a copy just now. It can lose a write, or bring one back.
+    store: Option<u32>,
 }
 
 impl Progress {
     pub fn of(run: &History, world: &World, commands: usize) -> Self {
         let pending = world.clients().iter().map(|it| it.pending.len()).sum();
         let is_quiet = pending == 0 && world.wait_end().is_none() && world.is_quiet();
-        Self { branch: run.current(), commands, pending, is_quiet }
+        let trace = run.whole_trace();
+        let mut latest =
+            trace[..place(trace, world.trace_length())].iter().rev().take(RECENT_EVENTS);
+        let store = latest
+            .find(|it| matches!(it.kind, TraceKind::Noted(_, Note::Stored { .. })))
+            .filter(|_| !is_quiet && world.shop().is_none())
+            .map(|it| it.number);
+        Self { branch: run.current(), commands, pending, is_quiet, store }
     }
 }
 

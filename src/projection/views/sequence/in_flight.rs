@@ -113,6 +113,12 @@ impl Painter<'_> {
             let receiver = self.context.moment.history.world().names().endpoint(flight.envelope.to);
             let text = layout.with_short_names(&words::held_for(receiver));
             let (x, y) = (whole.tip.x / layout.scale, [from + part * (to - from)]);
+            // Between close lanes, it would cover a band's words.
+            let reach = LINE / 2.0 - 1.0;
+            if self.lanes.all.iter().any(|it| it.top() < y[0] + reach && y[0] - reach < it.bottom())
+            {
+                continue;
+            }
             let style = SMALL.hued(whole.hue);
             if !self.note(&text, style, x + PADDING / 2.0, &y) {
                 self.note(&text, style, x - 4.0 * PADDING - width(style, &text), &y);
