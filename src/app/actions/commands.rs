@@ -77,6 +77,8 @@ impl Model {
             return false;
         }
         self.undone.clear();
+        // That stop belongs to the future that this command has left.
+        self.steps.until = None;
         self.lessons.note_move();
         self.time = self.time.max(self.history.world().now());
         let mode = if stays_paused { Playback::Paused } else { Playback::Following };

@@ -27,7 +27,7 @@ pub(super) const WORD_GAP: f64 = 5.0;
 pub(super) const SLOT: f64 = 20.0;
 const VALUE_WIDTH_MAX: f64 = 140.0;
 /// A row needs room for its cells' names too.
-const ROW_WIDTH_MAX: f64 = 280.0;
+const ROW_WIDTH_MAX: f64 = 320.0;
 /// An excerpt leaves the writer's context out of a wider clock.
 const EXCERPT_CLOCK_WIDTH_MAX: f64 = 130.0;
 /// A band with more rows counts the rest in its last.
