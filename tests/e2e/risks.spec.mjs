@@ -50,6 +50,8 @@ for (const [viewport, theme, fragment] of [['phone', 'light', ''], ['projector',
       await press(page, 'show-lost-update');
       await expect(page.getByTestId('stage')).toBeInViewport({ ratio: 0.99 });
       if (viewport === 'phone') await targets(page, 44);
+      // axe takes a button that has scrolled halfway under the bar for a small one.
+      await page.evaluate(() => scrollTo(0, document.documentElement.scrollHeight));
       await axe(page);
     });
   });

@@ -63,9 +63,10 @@ async function openMenus(reader, opened, parent = null) {
 /**
  * Resizes through each layout and back, and opens each menu in the first layout that offers it.
  * @param {object} reader
+ * @param {Set<string>} opened the menus that the test has opened before
  */
-async function tourLayouts(reader) {
-  const [opened, present] = [new Set(), new Set()];
+async function tourLayouts(reader, opened = new Set()) {
+  const present = new Set();
   for (const [layout, size] of [...Object.entries(LAYOUTS), ['desk again', LAYOUTS.desk]]) {
     await test.step(layout, async () => {
       await reader.resize(size);
@@ -125,8 +126,16 @@ test('a removed step and a change in Setup replay the story', async ({ reader })
 
 test("the workbench's menus open and close, in a window that takes each layout", async ({ reader }) => {
   await reader.open('values=numbers');
+  // Only a phone's bar has the quorum's menu, and there the open timeline takes that row's place.
+  await reader.click('unfold-timeline');
+  await reader.resize(LAYOUTS.phone);
+  await reader.sees(named('quorum-more'));
+  const onPhone = new Set();
+  await openMenus(reader, onPhone);
+  await reader.resize(LAYOUTS.desk);
+  await reader.click('unfold-timeline');
   await branchAndConflict(reader);
-  await tourLayouts(reader);
+  await tourLayouts(reader, onPhone.has('quorum-menu') ? new Set(['quorum-menu']) : new Set());
 });
 
 test("the presenter view's menus open and close, in a window that takes each layout", async ({ reader }) => {
