@@ -227,7 +227,7 @@ impl Model {
         self.show_step();
     }
 
-    /// Plays the test that the learner's moves are ready for. Returns false if there is none.
+    /// Tests the learner's moves. Returns false if the card doesn't offer a test.
     pub(super) fn begin_offered_test(&mut self) -> bool {
         let is_offered = self.lessons.open().is_some_and(OpenLesson::offers_test);
         if is_offered {
