@@ -59,7 +59,7 @@ struct Source {
     visit: Option<Sample>,
 }
 
-/// The places of the columns, with all context and arrows and without the dispensable ones.
+/// The places of the columns, with all labels and arrows and without the dispensable ones.
 #[derive(Debug, Default)]
 struct Spacings {
     full: Spacing,

@@ -11,6 +11,6 @@ pub(super) struct DiagramContext<'a> {
     pub chronicle: &'a Chronicle,
     pub layout: &'a Layout,
     pub excerpt: Option<Excerpt>,
-    /// Whether repeated context and faint arrows are left out, to save room.
+    /// Whether repeated labels and faint arrows are left out, to save room.
     pub is_thin: bool,
 }

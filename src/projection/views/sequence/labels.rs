@@ -28,6 +28,8 @@ pub(super) const SLOT: f64 = 20.0;
 const VALUE_WIDTH_MAX: f64 = 140.0;
 /// A row needs room for its cells' names too.
 const ROW_WIDTH_MAX: f64 = 320.0;
+/// A longer row is cut anyway, and needs room only for what sets it apart.
+const CUT_ROW_WIDTH: f64 = 200.0;
 /// An excerpt leaves the writer's context out of a wider clock.
 const EXCERPT_CLOCK_WIDTH_MAX: f64 = 130.0;
 /// A band with more rows counts the rest in its last.
@@ -62,13 +64,13 @@ impl Label {
     }
 
     pub fn value_width(&self) -> f64 {
-        self.value.as_ref().map_or(0.0, |it| {
-            width(LARGE, &page::held(it)).min(if it.is_row {
-                ROW_WIDTH_MAX
-            } else {
-                VALUE_WIDTH_MAX
-            })
-        })
+        let Some(value) = &self.value else { return 0.0 };
+        let whole = width(LARGE, &page::held(value));
+        match value.is_row {
+            true if whole <= ROW_WIDTH_MAX => whole,
+            true => CUT_ROW_WIDTH,
+            false => whole.min(VALUE_WIDTH_MAX),
+        }
     }
 
     /// Includes the padding.
@@ -162,7 +164,7 @@ impl DiagramContext<'_> {
         }
     }
 
-    /// DiagramContext each of a node's versions.
+    /// Labels each of a node's versions.
     pub fn versions(self, holding: &Holding) -> Vec<(Label, Hue)> {
         let name = |node| [Rc::clone(self.moment.history.world().names().node(node))];
         let has_clocks = !self.is_merging()

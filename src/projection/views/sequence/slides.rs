@@ -127,7 +127,7 @@ impl Page {
     }
 }
 
-/// Returns where a picture of these columns begins. The bands that come in from the left need room for their context.
+/// Returns where a picture of these columns begins. The bands that come in from the left need room for their labels.
 fn offset_of(columns: Range<usize>, context: DiagramContext<'_>, spacing: &Spacing) -> f64 {
     let Range { start: first, end } = columns;
     let holdings = context.chronicle.holdings.iter();

@@ -1,4 +1,4 @@
-//! Gives each column the smallest x that keeps the order of events, slants its arrow, and leaves room for the context
+//! Gives each column the smallest x that keeps the order of events, slants its arrow, and leaves room for the labels
 //! that end there. It's one pass from left to right, so a later event never moves an earlier one.
 
 use super::captions::caption_width;
@@ -53,7 +53,7 @@ pub(super) struct ColumnPosition {
     pub x: f64,
     /// Where messages begin that were sent between this column and the next.
     gap: f64,
-    /// Where everything so far ends, context included.
+    /// Where everything so far ends, labels included.
     pub reach: f64,
     /// The same, with room for the latest request to go on.
     pub horizon: f64,
@@ -173,7 +173,7 @@ impl Spacing {
         })
     }
 
-    /// Makes room for a break after all context so far, and returns where it ends.
+    /// Makes room for a break after all labels so far, and returns where it ends.
     fn add_break(&mut self, context: DiagramContext<'_>, text: &str, last: ColumnPosition) -> f64 {
         let overhang = (width(SMALL, text) - BREAK) / 2.0 + PADDING;
         if context.excerpt.is_some() {

@@ -62,7 +62,7 @@ impl<'a> Window<'a> {
         layout.scale = filling.min(Self::usual_scale(layout)).max(least);
         layout.least_letters = layout.least_letters.min(layout.scale * TEXT);
         let room = layout.unscaled(layout.size.width) - MARGIN - left;
-        // DiagramContext keep their width.
+        // Labels keep their width.
         let stretch =
             ((room - planned.reach + planned.x) / planned.x.max(1.0)).clamp(1.0, STRETCH_MAX);
         let window = Self { stretch, ..Self::new(spacing, 0..past, [left, left + room]) };
@@ -108,7 +108,7 @@ impl<'a> Window<'a> {
         let calls = context.chronicle.calls.iter().filter(|it| columns.contains(&it.span.start));
         let requests = (calls.count() + extras.focus.upcoming_requests().count()).max(1);
         let planned = room / (PLANNED.0 + PLANNED.1 * requests as f64);
-        // DiagramContext keep their width.
+        // Labels keep their width.
         let fitting =
             spacing.columns[columns.clone()].iter().map(|it| (room - it.reach + it.x) / it.x);
         let stretch = fitting.fold(planned, f64::min).clamp(1.0, EXCERPT_STRETCH_MAX);
