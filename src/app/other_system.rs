@@ -8,7 +8,7 @@ use crate::app::state::header::Header;
 use crate::app::state::other_system::OtherSystem;
 use crate::app::{ReplayMsg, Tone};
 use crate::dynamo::policy::PRESETS;
-use crate::projection::{Selection, systems};
+use crate::projection::systems;
 use crate::scene::SystemReplay;
 use crate::text::log;
 use crate::text::page::other_system as words;
@@ -58,13 +58,7 @@ impl Model {
         self.return_from_visit();
         self.pause();
         self.why = None;
-        let selection = Selection {
-            request: None,
-            node: None,
-            message: None,
-            compared: Vec::new(),
-            ..self.selection.clone()
-        };
+        let selection = self.selection.without_picks();
         match OtherSystem::new(&self.header, &self.history, self.time, preset, selection) {
             Ok(replay) => self.other_system.insert(Box::new(replay)).build(&self.history),
             Err(_) if self.header.setup.names.data_centers.is_some() => {

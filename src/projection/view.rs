@@ -68,6 +68,11 @@ impl Selection {
         Self { key, view, client_keys, ..Self::default() }
     }
 
+    /// Leaves out what the user picked in one run, which another run may not have.
+    pub(crate) fn without_picks(&self) -> Self {
+        Self { request: None, node: None, message: None, compared: Vec::new(), ..self.clone() }
+    }
+
     /// Adds a version to the compared pair, or removes it. A third pick replaces the first.
     pub(crate) fn compare(&mut self, version: u32) {
         match self.compared.iter().position(|picked| *picked == version) {

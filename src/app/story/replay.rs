@@ -12,7 +12,7 @@ use crate::check::contrast::{Contrast, Ending};
 use crate::check::findings::lost_requests;
 use crate::dynamo::ids::OpId;
 use crate::limits::BRANCHES_MAX;
-use crate::projection::{Selection, systems};
+use crate::projection::systems;
 use crate::scene::Ghost;
 use crate::sim::command::Command;
 use crate::sim::flight::Flight;
@@ -134,13 +134,7 @@ impl Model {
             self.header.preset,
         ];
         let end = old.world().now().max(new.world().now());
-        let selection = Selection {
-            request: None,
-            node: None,
-            message: None,
-            compared: Vec::new(),
-            ..self.selection.clone()
-        };
+        let selection = self.selection.without_picks();
         let mut sides =
             SideBySide::new([old, new].map(|it| Replay::new(it, VecDeque::new())), end, selection);
         let runs = sides.runs.each_mut().map(|Replay { history, cache, .. }| systems::Side {

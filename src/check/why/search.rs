@@ -160,20 +160,16 @@ impl Candidates<'_> {
         let is_work = |one: &&Scripted| Role::of(&one.command) == Role::Work;
         let first_work = self.run.script.iter().find(is_work).map(|one| one.event);
         let setup_end = first_work.unwrap_or(u32::MAX).min(self.end);
-        let mut start = Rc::clone(self.history.beginning());
-        let mut changes = Vec::new();
-        for one in &self.run.script {
-            match &*one.command {
-                // Nothing ran under the earlier values, so these are the setup.
-                Command::Set(_) if one.event < setup_end => {
-                    start = self.history.world_with_events(one.event + 1);
-                }
-                Command::Set(policy) => {
-                    changes.push((one.event, one.at, Rc::new((**policy).clone())))
-                }
-                _ => {}
-            }
-        }
+        let settings = self.run.script.iter().filter_map(|one| match &*one.command {
+            Command::Set(policy) => Some((one.event, one.at, Rc::new((**policy).clone()))),
+            _ => None,
+        });
+        // Nothing ran under the earlier values, so these are the setup.
+        let (setup, changes): (Vec<_>, Vec<_>) = settings.partition(|it| it.0 < setup_end);
+        let start = match setup.last() {
+            Some((event, ..)) => self.history.world_with_events(event + 1),
+            None => Rc::clone(self.history.beginning()),
+        };
         let start = start.cluster();
         let (system, usual) = nearest_preset(&start.policy, start.view.members.len());
         let mut policies = vec![(0, SimTime::ZERO, Rc::new(start.policy.clone()))];
