@@ -164,6 +164,23 @@ fn every_shape_has_room_at_every_step() {
     }
 }
 
+#[test]
+fn a_mended_cart_says_what_the_trees_still_stand_for() {
+    let phone = Size { width: 3_900, height: 3_000 };
+    // B's carts are wiped.
+    for damage in [&[(3, 1)][..], &[(3, 1), (4, 1)]] {
+        let history = compared("binary-8", 8, damage, None);
+        for size in [phone, WIDE] {
+            let selection = Selection { stage: size, ..Selection::default() };
+            let stage = stage(&history, selection, &mut SceneCache::default());
+            let labels = stage.drawing.above.iter().flat_map(|shape| texts(&shape.marks));
+            let missing = Vec::from_iter(labels.filter(|it| it.text.contains("missing")));
+            assert_eq!(missing.len(), damage.len(), "{size:?}");
+            assert!(missing.iter().all(|it| it.place.x > size.width / 2), "only B lacked them");
+        }
+    }
+}
+
 /// Returns the default cluster with 100 carts, in the Repair view.
 fn with_carts() -> Model {
     let mut model = Model::new();

@@ -104,10 +104,18 @@ pub(crate) fn as_compared() -> Vec<String> {
     texts.map(str::to_owned).into()
 }
 
-/// Names a cart under the trees. It says "now" if their hashes are older.
-pub(crate) fn cart_heading(key: &str, has_earlier_hashes: bool) -> Vec<String> {
-    let dated = has_earlier_hashes.then(|| format!("{key}, as it is now"));
-    dated.into_iter().chain([key.to_owned()]).collect()
+/// Names a cart above its items. `earlier` has those that the trees' hashes stand for, if they're different.
+pub(crate) fn cart_heading(key: &str, earlier: Option<&str>) -> Vec<String> {
+    let dated = earlier.map(|items| [format!("{key} was {items}. Now:"), format!("{key}, now:")]);
+    dated.into_iter().flatten().chain([key.to_owned()]).collect()
+}
+
+/// Replaces [`cart_heading`] where the items follow on the same line.
+pub(crate) fn cart_start(key: &str, earlier: Option<&str>) -> Vec<String> {
+    match earlier {
+        Some(items) => vec![format!("{key} {items} → "), format!("{key} now ")],
+        None => vec![format!("{key} ")],
+    }
 }
 
 /// Names a tree whose top hash in the picture isn't its root.

@@ -1,4 +1,5 @@
-//! Lists the carts that matter beside each replica's disc, as that replica stores them now.
+//! Lists the carts that matter beside each replica's disc, as that replica stores them now. A cart that is
+//! newer than the trees also says what it was.
 
 use super::pair::Pair;
 use super::place::{LETTERS, LINE, Parts};
@@ -65,7 +66,7 @@ fn chips(
     let [key] = *keys else { return None };
     let gap = layout.units(GAP_SMALL);
     let mut room = area.grown(-gap);
-    let names = words::cart_heading(pair.key_name(key), pair.shows_earlier_hashes());
+    let names = words::cart_heading(pair.key_name(key), pair.earlier_items(side, key).as_deref());
     let name = text(
         layout.font(LETTERS, 500),
         &names,
@@ -149,11 +150,16 @@ fn lines(
         let (name, items) =
             (pair.key_name(*key), words::items(pair.copy(side, *key).map(AsRef::as_ref)));
         let free = most - rows.len() - usize::from(left > 0);
-        let spaced = format!("{name} ");
-        if free > 0 && keys.len() > 1 && plain.width(&spaced) + bold.width(&items) <= room {
-            rows.push((spaced, items));
+        let earlier = pair.earlier_items(side, *key);
+        let fitting =
+            |texts: Vec<String>, room| texts.into_iter().find(|it| plain.width(it) <= room);
+        let start = fitting(words::cart_start(name, earlier.as_deref()), room - bold.width(&items));
+        if let Some(start) = start.filter(|_| free > 0 && keys.len() > 1) {
+            rows.push((start, items));
         } else if free > 1 {
-            rows.push((plain.shortened_among(name, &names, room), String::new()));
+            let heading = fitting(words::cart_heading(name, earlier.as_deref()), room)
+                .unwrap_or_else(|| plain.shortened_among(name, &names, room));
+            rows.push((heading, String::new()));
             let lines = value_lines(moment, pair, (side, *key), bold, room, free - 1);
             rows.extend(lines.into_iter().map(|line| (String::new(), line)));
         } else {

@@ -12,9 +12,10 @@ use crate::scene::{Omit, TreeFound, TreePlace, ValueKind};
 use crate::sim::command::Command;
 use crate::sim::trace::TraceKind;
 use crate::sim::world::World;
+use crate::text::page::repair as words;
 use std::borrow::Cow;
 use std::cmp::Reverse;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 /// Two replicas and their trees. Arrays hold the left replica first.
@@ -28,6 +29,8 @@ pub(super) struct Pair<'a> {
     pub comparison: Option<Shown<'a>>,
     /// The shared keys whose copies have changed since the last command. Empty during a comparison.
     pub changed: [Vec<Key>; 2],
+    /// The copies that were replaced since `comparison` began, and that its trees still stand for.
+    replaced: [BTreeMap<KeyId, Option<&'a Record>>; 2],
     /// How many keys a wiped replica has, and how many it should have. A lesson counts only the trees' keys.
     pub refills: [Option<(usize, usize)>; 2],
     /// Whether to mark what differs before the nodes have compared it. A lesson asks about that.
@@ -69,6 +72,7 @@ impl<'a> Pair<'a> {
             trees,
             comparison,
             changed,
+            replaced: comparison.map(|it| replaced(moment, ids, it.side)).unwrap_or_default(),
             marks_differences,
         })
     }
@@ -93,6 +97,11 @@ impl<'a> Pair<'a> {
     /// Returns what a replica stores now, which may be newer than its snapshot.
     pub(super) fn copy(&self, side: usize, key: Key) -> Option<&'a Rc<Record>> {
         stored::own_copy(self.world, self.nodes[side], key.id)
+    }
+
+    /// Spells what a replica stored when the comparison began, if its copy has changed since.
+    pub(super) fn earlier_items(&self, side: usize, key: Key) -> Option<String> {
+        self.replaced[side].get(&key.id).map(|copy| words::items(*copy))
     }
 
     /// Returns a replica's hash. A hash that the peer has sent stays, even if the peer then loses its snapshot.
@@ -169,6 +178,27 @@ fn tree<'a>(
         || Cow::Owned(own.tree_with(world.now(), world.cluster(), other.id())),
         Cow::Borrowed,
     )
+}
+
+/// Returns each side's copies from before its first change in the initiator's latest comparison.
+fn replaced(
+    moment: Moment<'_>,
+    nodes: [NodeId; 2],
+    initiator: usize,
+) -> [BTreeMap<KeyId, Option<&Record>>; 2] {
+    let mut copies = [BTreeMap::new(), BTreeMap::new()];
+    for event in moment.history.trace().iter().rev() {
+        let TraceKind::Noted(node, note) = &event.kind else { continue };
+        let Some(side) = nodes.iter().position(|it| it == node) else { continue };
+        match note {
+            Note::Compares(_) if side == initiator => break,
+            Note::Stored { key, replica, before, .. } if !replica.is_stand_in() => {
+                copies[side].insert(*key, before.as_deref());
+            }
+            _ => {}
+        }
+    }
+    copies
 }
 
 /// Prefers what the user did last. Routine rounds take the stage only until the user picks a pair.
