@@ -74,7 +74,9 @@ pub(super) fn serve(fragment: &str, options: &Options) -> CommandOutput {
 fn forwarding_page(fragment: &str) -> String {
     // The fragment is percent-encoded, so `&` is its only special character.
     let fragment = fragment.replace('&', "&amp;");
-    format!("<!doctype html><meta http-equiv=\"refresh\" content=\"0; url=/{fragment}\">")
+    // Without an icon, browsers ask for /favicon.ico and log an error.
+    let icon = r#"<link rel="icon" href="data:,">"#;
+    format!("<!doctype html>{icon}<meta http-equiv=\"refresh\" content=\"0; url=/{fragment}\">")
 }
 
 fn failure(sentence: &str) -> CommandOutput {

@@ -38,7 +38,7 @@ test('serve shows the page on this machine, and a put succeeds', async ({ page, 
 test('open shows a scenario file', async ({ page, start }) => {
   writeFileSync(join(folder(), 'mine.json'), JSON.stringify({ version: 1, clients: ['Zoë'] }));
   await page.goto((await start('open', 'mine.json')).href);
-  await expect(page.getByTestId('client-0')).toContainText('Zoë');
+  await expect(page.getByTestId('open-client-0')).toContainText('Zoë');
 });
 
 test('open gives a short address for a scenario that is too long for a command line', async ({ page, start }) => {
@@ -47,7 +47,7 @@ test('open gives a short address for a scenario that is too long for a command l
   const { href } = await start('open', 'long.json');
   expect(href.length).toBeLessThan(100);
   await page.goto(href, { waitUntil: 'commit' });
-  await expect(page.getByTestId('client-0')).toContainText('Zoë', { timeout: 30_000 });
+  await expect(page.getByTestId('open-client-0')).toContainText('Zoë', { timeout: 30_000 });
 });
 
 test('the page includes the license notices', async ({ start }) => {
