@@ -122,15 +122,18 @@ impl Progress {
     pub fn of(run: &History, world: &World, commands: usize) -> Self {
         let pending = world.clients().iter().map(|it| it.pending.len()).sum();
         let is_quiet = pending == 0 && world.wait_end().is_none() && world.is_quiet();
-        let trace = run.whole_trace();
-        let mut latest =
-            trace[..place(trace, world.trace_length())].iter().rev().take(RECENT_EVENTS);
-        let store = latest
-            .find(|it| matches!(it.kind, TraceKind::Noted(_, Note::Stored { .. })))
-            .filter(|_| !is_quiet && world.shop().is_none())
-            .map(|it| it.number);
+        let store =
+            if is_quiet || world.shop().is_some() { None } else { recent_store(run, world) };
         Self { branch: run.current(), commands, pending, is_quiet, store }
     }
+}
+
+fn recent_store(run: &History, world: &World) -> Option<u32> {
+    let trace = run.whole_trace();
+    let mut latest = trace[..place(trace, world.trace_length())].iter().rev().take(RECENT_EVENTS);
+    latest
+        .find(|it| matches!(it.kind, TraceKind::Noted(_, Note::Stored { .. })))
+        .map(|it| it.number)
 }
 
 #[derive(Debug)]
