@@ -181,6 +181,19 @@ fn a_mended_cart_says_what_the_trees_still_stand_for() {
     }
 }
 
+#[test]
+fn a_list_with_no_room_for_a_cart_counts_them_all() {
+    let cart = ["apples", "bananas", "butter", "cheese", "coffee", "flour"];
+    let script = ["cart:1", "cart:2"].map(|key| json!({"seed": {"key": key, "value": cart}}));
+    let file = json!({"version": 1, "cluster": {"nodes": 3, "merkle_tree": "binary-8"}, "clients": ["Alice"], "script": script});
+    let history = scenario::play(&scenario::parse(&file.to_string()).unwrap()).history;
+    let selection =
+        Selection { stage: Size { width: 3_900, height: 3_000 }, ..Selection::default() };
+    let stage = stage(&history, selection, &mut SceneCache::default());
+    let labels = stage.drawing.above.iter().flat_map(|shape| texts(&shape.marks));
+    assert_eq!(labels.filter(|it| &*it.text == "2 carts").count(), 2);
+}
+
 /// Returns the default cluster with 100 carts, in the Repair view.
 fn with_carts() -> Model {
     let mut model = Model::new();

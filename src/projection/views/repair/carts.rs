@@ -163,7 +163,9 @@ fn lines(
             let lines = value_lines(moment, pair, (side, *key), bold, room, free - 1);
             rows.extend(lines.into_iter().map(|line| (String::new(), line)));
         } else {
-            rows.push((words::more(left + 1), String::new()));
+            let rest =
+                if rows.is_empty() { pair.values.keys(left + 1) } else { words::more(left + 1) };
+            rows.push((rest, String::new()));
             break;
         }
     }
