@@ -23,6 +23,7 @@ mod live;
 mod load;
 mod merging;
 mod messages;
+mod overwrites;
 mod puzzles;
 mod repairs;
 mod seats;

@@ -4,11 +4,14 @@
 //!
 //! The check walks a key's writes in the store's order and tracks the acknowledged items. A put drops an item
 //! once a node that had the item, or had confirmed it, stores that put. Until then both carts still exist.
-//! Under last write wins, a plain value is one item. Siblings from before a switch to that rule count once a get
-//! has chosen among them.
+//! Siblings from before a switch to last write wins count once a get has chosen among them.
+//!
+//! A plain value is one item. Replacing it is what a put is for, so that loses an update only in a race: the puts
+//! overlapped, or the client acted on an older value.
 
 use crate::dynamo::ids::{KeyId, OpId};
 use crate::dynamo::value::Value;
+use crate::sim::client::OpKind;
 use crate::sim::ledger::{Ledger, OpRecord, Resolution, Skip};
 use crate::sort::Sorted;
 use std::ops::Range;
@@ -136,9 +139,8 @@ fn went_by_time(op: &OpRecord, until: u32) -> bool {
 
 /// Returns what `put` can keep or drop of a value.
 fn items<'a>(put: &OpRecord, value: &'a Value) -> &'a [Rc<str>] {
-    let is_stamped = matches!(put.resolution, Some(Resolution::Timestamp | Resolution::Siblings));
     match value {
-        Value::Text(text) if is_stamped && put.update().is_none() => std::slice::from_ref(text),
+        Value::Text(text) if put.update().is_none() => std::slice::from_ref(text),
         _ => value.items(),
     }
 }
@@ -147,11 +149,27 @@ fn unseen(
     ledger: &Ledger,
     (put, mut dropped): (&OpRecord, Vec<Dropped<'_>>),
 ) -> Option<LostUpdate> {
-    dropped.retain(|it| !had_seen(ledger, put, it.item));
+    let is_overwritten = |write| ledger.get(write).is_some_and(|it| overwrites(ledger, put, it));
+    dropped.retain(|it| !is_overwritten(it.write) && !had_seen(ledger, put, it.item));
     let Dropped { write, event, .. } = *dropped.iter().rev().min_by_key(|it| it.event)?;
     let items =
         dropped.iter().filter(|it| it.write == write).map(|it| Rc::clone(it.item)).collect();
     Some(LostUpdate { put: put.op, write, items, event })
+}
+
+/// Returns true if `put` replaces the plain value of `write` in the ordinary way, without a race.
+fn overwrites(ledger: &Ledger, put: &OpRecord, write: &OpRecord) -> bool {
+    let is_last_get = |op: &&OpRecord| {
+        (op.client, op.key, op.kind) == (put.client, put.key, OpKind::Get)
+            && acknowledged_at(op).is_some_and(|end| end < put.invoked_event)
+    };
+    let is_current = |get: &OpRecord| {
+        let read = get.record.iter().flat_map(|it| &it.siblings);
+        read.filter_map(|it| ledger.get(it.origin)).any(|it| rank(it) >= rank(write))
+    };
+    matches!(write.value, Some(Value::Text(_)))
+        && acknowledged_at(write).is_some_and(|end| end < put.invoked_event)
+        && ledger.before(put.op).rfind(is_last_get).is_none_or(is_current)
 }
 
 /// Orders writes as the store does. Of equal timestamps, a tombstone wins, and then the larger value.
