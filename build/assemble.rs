@@ -88,9 +88,14 @@ fn assets(root: &Path) -> Result<String> {
     let pictures = read(&root.join("www/lesson-pictures.svg"))?.replace(" id='", " id='picture-");
     html += &link("lesson-pictures.svg#", "#picture-");
     html += &format!("<div hidden>{pictures}</div>\n");
+    Ok(html + &blob("licenses.html", "text/html", &with_icon(root, &licenses(root)?)?))
+}
+
+/// Returns the license notices as a page. A text file can't name an icon, so a browser would ask the host for one.
+pub fn licenses(root: &Path) -> Result<String> {
     let font = read(&root.join("www/fonts/inter-license.txt"))?;
-    let licenses = format!("{}\n{font}", read(&root.join("www/licenses.txt"))?);
-    Ok(html + &blob("licenses.txt", "text/plain", &licenses))
+    let notices = escape(&format!("{}\n{font}", read(&root.join("www/licenses.txt"))?));
+    Ok(read(&root.join("www/licenses.html"))?.replacen("<!-- notices -->", &notices, 1))
 }
 
 /// Embeds the guide and the systems page, with the script that shows one of them in place of the app.

@@ -1,11 +1,10 @@
 //! `cargo xtask dist`: builds the folder that a static host serves.
 
-use crate::article::{self, Article};
 use crate::process::joined;
 use crate::progress::Progress;
 use crate::split::{self, Splitter};
 use crate::tools::{self, Tool};
-use crate::{assemble, hashed, node, process, rust, sources, styles, workspace};
+use crate::{assemble, node, process, rust, sources, workspace};
 use anyhow::{Context, Result};
 use clap::Args;
 use duct::{Expression, cmd};
@@ -162,23 +161,8 @@ fn run_trunk(build: &Build, folder: &Path) -> Result<()> {
         // Trunk 0.21 exits with a usage error if NO_COLOR is 1.
         .env_remove("NO_COLOR")
         .run()?;
-    styles::join(folder).context("cannot join the style sheets")?;
-    for name in article::NAMES {
-        write_article(folder, name).with_context(|| format!("cannot render {name}.md"))?;
-    }
     println!("Built {} in {:.1} s.", folder.display(), start.elapsed().as_secs_f64());
     Ok(())
-}
-
-fn write_article(folder: &Path, name: &str) -> Result<()> {
-    let article = Article::read(&workspace::root(), name)?;
-    let styles = fs::read_to_string(workspace::root().join("www/tokens.css"))? + &article.styles;
-    let styles = hashed::write(folder, name, ".css", styles.as_bytes())?;
-    let script = hashed::write(folder, name, ".js", article.script.as_bytes())?;
-    let head = format!(
-        "<script src=\"{script}\" async></script><link rel=\"stylesheet\" href=\"{styles}\">"
-    );
-    Ok(fs::write(folder.join(format!("{name}.html")), article.page(&head))?)
 }
 
 /// Compiles the tools and the release ahead of time, hiding the page's compiler output.

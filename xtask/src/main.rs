@@ -13,6 +13,7 @@ mod cache;
 mod conda;
 mod dist;
 mod e2e;
+mod finish;
 mod hashed;
 mod installed;
 mod javascript;
@@ -84,6 +85,8 @@ enum Command {
     Monkey(monkey::Options),
     /// Build the folder dist/, ready for any static host
     Dist(dist::Options),
+    /// Add the guide and the license notices to Trunk's output; Trunk.toml runs this
+    Finish,
     /// Measure the engine natively and as wasm, and the page in a browser
     Bench(bench::Options),
     /// Simulate random clusters and stop at the first invariant violation
@@ -120,6 +123,7 @@ fn run(command: Command) -> anyhow::Result<bool> {
         Command::Installed(options) => installed::run(&options)?,
         Command::Monkey(options) => monkey::run(&options)?,
         Command::Dist(options) => dist::run(&options)?,
+        Command::Finish => finish::run()?,
         Command::Bench(options) => bench::run(&options)?,
         Command::Swarm(options) => swarm::run(&options)?,
         Command::Mutants(options) => mutants::run(&options)?,

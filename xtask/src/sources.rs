@@ -9,7 +9,7 @@ use std::time::SystemTime;
 use walkdir::WalkDir;
 
 /// Everything that ends up in `dist/`, or decides how it's built.
-const INPUTS: [&str; 25] = [
+const INPUTS: [&str; 26] = [
     ".cargo",
     "Cargo.lock",
     "Cargo.toml",
@@ -30,6 +30,7 @@ const INPUTS: [&str; 25] = [
     "tests/e2e/rehearsal_page.mjs",
     "www",
     "xtask/src/dist.rs",
+    "xtask/src/finish.rs",
     "xtask/src/hashed.rs",
     "xtask/src/pins.rs",
     "xtask/src/split",

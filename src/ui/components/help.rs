@@ -46,7 +46,7 @@ pub(crate) fn Help(props: &HelpProps) -> Html {
                 { super::guide::link("button", "help-guide", lesson_list::READ_GUIDE) }
             </div>
             <div class="help-columns">{ for props.is_wanted.then(|| columns(props)) }</div>
-            <a class="text-button help-licenses" href={browser::address_of("licenses.txt")} target="_blank"
+            <a class="text-button help-licenses" href={browser::address_of("licenses.html")} target="_blank"
                 rel="noopener" data-testid="licenses-link">{ help::LICENSES }</a>
         </dialog>
     }
