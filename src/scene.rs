@@ -9,6 +9,7 @@ mod badges;
 mod branches;
 mod cards;
 mod cast;
+mod classic;
 mod compare;
 pub(crate) mod conditions;
 mod css;
@@ -51,6 +52,7 @@ pub use cards::*;
 pub(crate) use cast::{
     Cast, NodeLook, OTHER_REQUESTS_ROW, Piece, PowerButton, QuorumResult, Subject, Unheard,
 };
+pub(crate) use classic::Classic;
 pub(crate) use compare::{Measure, SettingCell, SettingsTable};
 pub(crate) use css::{curved_line, polyline};
 pub use css::{point_attr, push_point, px};

@@ -2,6 +2,7 @@
 
 use super::model::Model;
 use super::sequence::Scroll;
+use super::state::notices::Topic;
 use super::{
     BranchMsg, ClientMsg, ClocksMsg, ClusterMsg, CompareMsg, FileMsg, IntentMsg, LessonMsg, Msg,
     NodeMsg, Request, Snapshot, TimeMsg, Tone, ViewMsg,
@@ -131,6 +132,9 @@ fn close_outdated(model: &mut Model, msg: &Msg) {
     }
     if !matches!(msg, Msg::Why(_) | Msg::View(_) | Msg::Time(_)) {
         model.steps.sides = None;
+    }
+    if matches!(msg, Msg::Cluster(_) | Msg::Story(_) | Msg::Branch(_) | Msg::File(_)) {
+        model.notices.withdraw(Topic::Sloppy);
     }
     if outdates_choice(msg) {
         model.editor.waiting_put = None;
@@ -299,6 +303,7 @@ fn change_cluster(model: &mut Model, msg: ClusterMsg) -> bool {
         ClusterMsg::HoldAll(holds) => model.hold_all(holds),
         ClusterMsg::DeliverNext => model.deliver_next(),
         ClusterMsg::SetQuorum { n, r, w } => model.set_quorum(n, r, w),
+        ClusterMsg::Classic(classic) => model.choose_classic(classic),
         ClusterMsg::SetCount(count, level) => {
             model.set_policy(|policy| count.set(&mut policy.quorum, level))
         }

@@ -21,7 +21,6 @@ test('the bar sets the quorum, shows its arithmetic, and moves nothing', async (
   const arithmetic = page.getByTestId('arithmetic');
   const before = await stageBox(page);
   await says(arithmetic, 'system: the arithmetic of a sloppy quorum');
-  await page.getByTestId('sloppy').click();
   for (const [classic, r, w, verdict] of [[1, 1, 1, 'gap'], [2, 1, 3, 'overlap'], [0, 2, 2, 'overlap']]) {
     await press(page, `classic-${classic}`);
     await quorumIs(page, 3, r, w);

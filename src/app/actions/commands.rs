@@ -404,45 +404,48 @@ impl Model {
     }
 
     pub(in crate::app) fn set_quorum(&mut self, n: u8, r: u8, w: u8) -> bool {
+        let quorum = self.quorum_with(n, r, w);
+        self.set_policy(|policy| policy.quorum = quorum)
+    }
+
+    /// Returns the current quorum with these numbers, as far as the cluster allows them.
+    pub(super) fn quorum_with(&self, n: u8, r: u8, w: u8) -> Quorum {
         let nodes = saturate::<u8>(self.history.world().hosts().len());
-        let now = &self.history.world().cluster().policy;
-        let n = match now.topology {
+        let policy = &self.history.world().cluster().policy;
+        let now = policy.quorum;
+        let n = match policy.topology {
             // Every node stores every key.
-            Topology::SingleLeader => now.quorum.n,
+            Topology::SingleLeader => now.n,
             // Cassandra's N may exceed the number of nodes.
-            _ => n.clamp(1, nodes.max(now.quorum.n).clamp(1, REPLICAS_MAX)),
+            _ => n.clamp(1, nodes.max(now.n).clamp(1, REPLICAS_MAX)),
         };
-        let names_levels = self.steps.is_on && self.has_levels() && n != now.quorum.n;
-        self.set_policy(|policy| {
-            let now = policy.quorum;
-            // Keep a named level such as "quorum" unless the user changed it, so that it scales with N.
-            let level = |level: Level, number: u8| {
-                let level =
-                    if names_levels { page::setup::named_level(level, now.n) } else { level };
-                let is_unchanged = now.count(level).min(n) == number;
-                if level.word().is_some() && level.of(n) <= n && is_unchanged {
-                    level
-                } else {
-                    Level::Count(number.clamp(1, n.min(REPLICAS_MAX)))
-                }
-            };
-            // No count may exceed the new N.
-            let among = |level: Option<Level>| {
-                level.map(|level| match level {
-                    Level::Count(count) => Level::Count(count.min(n)),
-                    word => word,
-                })
-            };
-            policy.quorum = Quorum {
-                n,
-                r: level(now.r, r),
-                w: level(now.w, w),
-                pr: among(now.pr),
-                pw: among(now.pw),
-                dw: among(now.dw),
-                centers: now.centers,
-            };
-        })
+        let names_levels = self.steps.is_on && self.has_levels() && n != now.n;
+        // Keep a named level such as "quorum" unless the user changed it, so that it scales with N.
+        let level = |level: Level, number: u8| {
+            let level = if names_levels { page::setup::named_level(level, now.n) } else { level };
+            let is_unchanged = now.count(level).min(n) == number;
+            if level.word().is_some() && level.of(n) <= n && is_unchanged {
+                level
+            } else {
+                Level::Count(number.clamp(1, n.min(REPLICAS_MAX)))
+            }
+        };
+        // No count may exceed the new N.
+        let among = |level: Option<Level>| {
+            level.map(|level| match level {
+                Level::Count(count) => Level::Count(count.min(n)),
+                word => word,
+            })
+        };
+        Quorum {
+            n,
+            r: level(now.r, r),
+            w: level(now.w, w),
+            pr: among(now.pr),
+            pw: among(now.pw),
+            dw: among(now.dw),
+            centers: now.centers,
+        }
     }
 
     pub(in crate::app) fn set_sloppy(&mut self, sloppy: bool) -> bool {

@@ -2,7 +2,7 @@
 
 use crate::dynamo::policy::{Knob, KnobValue, QuorumCount};
 use crate::dynamo::quorum::level::Level;
-use crate::scene::{Chance, End, LinkChange, Route};
+use crate::scene::{Chance, Classic, End, LinkChange, Route};
 use crate::sim::latency::LatencyKind;
 use crate::sim::network_preset::NetworkPreset;
 
@@ -116,6 +116,8 @@ pub enum ClusterMsg {
         /// Acknowledgments a put waits for.
         w: u8,
     },
+    #[expect(private_interfaces, reason = "new messages are no promise")]
+    Classic(Classic),
     /// Sets one quorum count. `None` removes the requirement.
     SetCount(QuorumCount, Option<Level>),
     /// Sets whether stand-ins count toward a quorum.

@@ -3,12 +3,13 @@
 use crate::app::{Msg, Notice, Tone, ViewMsg};
 use crate::sim::names::contained;
 use std::rc::Rc;
+use strum::EnumCount;
 
 /// The maximum number of notices shown at once.
 const NOTICES_MAX: usize = 5;
 
 /// A subject with at most one notice, which can be withdrawn without knowing its text.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Debug, EnumCount)]
 pub(in crate::app) enum Topic {
     Branches,
     /// A practice question must be answered first.
@@ -17,6 +18,8 @@ pub(in crate::app) enum Topic {
     Time,
     /// Undo brings the replaced run back, which holds only until the next action.
     NewRun,
+    /// A classic setting has turned Sloppy off.
+    Sloppy,
 }
 
 /// A button in a notice.
@@ -33,7 +36,7 @@ pub(in crate::app) struct Notices {
     shown: Vec<Notice>,
     next_id: u32,
     /// The ID of the latest notice about each `Topic`.
-    latest: [Option<u32>; 4],
+    latest: [Option<u32>; Topic::COUNT],
     /// The ID of the latest notice that says how much time passed.
     passed_time: Option<u32>,
     button: Option<NoticeButton>,
@@ -43,6 +46,10 @@ impl Notices {
     /// Returns the notices, oldest first.
     pub fn all(&self) -> &[Notice] {
         &self.shown
+    }
+
+    pub fn about(&self, topic: Topic) -> Option<&Notice> {
+        self.shown.iter().find(|notice| Some(notice.id) == self.latest[topic as usize])
     }
 
     pub fn has_error(&self) -> bool {

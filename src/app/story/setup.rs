@@ -60,6 +60,7 @@ impl ClusterMsg {
         matches!(
             self,
             Self::SetQuorum { .. }
+                | Self::Classic(_)
                 | Self::SetCount(..)
                 | Self::SetSloppy(_)
                 | Self::SetKnob(..)
@@ -200,6 +201,9 @@ impl Model {
         dispatch(&mut empty, msg);
         for notice in empty.notices().iter().filter(|it| it.tone != Tone::Information) {
             self.notify(notice.tone, Rc::clone(&notice.text));
+        }
+        if let Some(notice) = empty.notices.about(Topic::Sloppy) {
+            self.notices.show_about(Topic::Sloppy, notice.tone, Rc::clone(&notice.text));
         }
         if empty.history.commands().is_empty() {
             return (!Rc::ptr_eq(&empty.header, &first)).then(|| empty.header.scenario().clone());

@@ -1,13 +1,15 @@
 //! What the bar proposes, and what its switches do.
 
+use crate::app::state::notices::Topic;
 use crate::app::{
-    ClientMsg, ClusterMsg, FileMsg, IntentMsg, MergeChoice, Model, Msg, Panel, TimeMsg, ViewMsg,
-    update,
+    BranchMsg, ClientMsg, ClusterMsg, FileMsg, IntentMsg, MergeChoice, Model, Msg, Panel, TimeMsg,
+    ViewMsg, update,
 };
-use crate::scene::{QuorumVerdict, Replaces, RequestKind, StageView, written_in};
+use crate::scene::{Classic, QuorumVerdict, Replaces, RequestKind, StageView, written_in};
 use crate::text::log::{self, ConflictCause, RequestSubject};
 use serde_json::json;
 use std::collections::BTreeSet;
+use strum::VariantArray;
 
 fn opened(link: &str) -> Model {
     let mut model = Model::new();
@@ -119,4 +121,39 @@ fn a_view_with_controls_closes_the_panel_that_would_cover_them() {
         update(&mut model, ViewMsg::ShowView(StageView::Keys));
         assert_eq!(model.panel(), Panel::Home);
     }
+}
+
+#[test]
+fn a_classic_setting_is_strict_and_one_undo() {
+    let chosen = |model: &Model| {
+        let panel = &model.scene().quorum;
+        Vec::from_iter(Classic::VARIANTS.iter().copied().filter(|it| it.is_chosen(panel)))
+    };
+    for link in ["workbench", "preset=riak"] {
+        for (classic, puts) in Classic::VARIANTS.iter().flat_map(|it| [(*it, 0), (*it, 1)]) {
+            let mut model = opened(link);
+            model.follow_list_rules();
+            (0..puts).for_each(|_| ask(&mut model, 0, ClientMsg::Put));
+            let before = model.history.world().cluster().policy.clone();
+            assert_eq!(chosen(&model), []);
+            update(&mut model, ClusterMsg::Classic(classic));
+            assert_eq!(chosen(&model), [classic]);
+            assert!(!model.history.world().cluster().policy.uses_stand_ins());
+            assert!(model.notices.about(Topic::Sloppy).is_some());
+            update(&mut model, BranchMsg::Undo);
+            assert_eq!(model.history.world().cluster().policy, before);
+            assert!(model.notices.about(Topic::Sloppy).is_none());
+        }
+    }
+}
+
+#[test]
+fn write_all_fails_with_one_replica_down() {
+    let mut model = opened("workbench");
+    update(&mut model, ClusterMsg::Classic(Classic::WriteAll));
+    let replica = super::live::replicas(&model)[1];
+    update(&mut model, ClusterMsg::Crash(replica));
+    ask(&mut model, 0, ClientMsg::Put);
+    let ended = model.history.world().clients()[0].ended.unwrap();
+    assert_ne!(ended.outcome, crate::dynamo::message::Outcome::Ok);
 }

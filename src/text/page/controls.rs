@@ -1,6 +1,6 @@
 //! The words of the bar, a phone's sheet and a node's short menu.
 
-use crate::scene::{QuorumPanel, QuorumVerdict};
+use crate::scene::{Classic, QuorumPanel, QuorumVerdict};
 
 pub(crate) const BAR: &str = "Requests, quorums and playback";
 pub(crate) const QUORUM: &str = "Quorum settings";
@@ -15,15 +15,18 @@ pub(crate) const NO_CONTEXT_MEANING: &str = "Makes Put and Delete blind, but not
 pub(crate) const IGNORES_CONTEXTS: &str = "No effect: this rule for conflicts uses no context.";
 pub(crate) const MORE_SETTINGS: &str = "More quorum settings";
 pub(crate) const CLASSICS: &str = "Classic settings";
+pub(crate) const SLOPPY_IS_OFF: &str = "Turned Sloppy off: the classic settings are strict.";
 pub(crate) const RARE_COUNTS: &str = "PW, PR, DW";
 pub(crate) const SLOPPY: &str = "Sloppy";
 pub(crate) const NOT_ASKED: &str = "not asked";
 pub(crate) const LESS: &str = "Fewer controls";
 
-/// Returns the name, W and R of each classic setting for `n` copies.
-pub(crate) const fn classics(n: u8) -> [(&'static str, u8, u8); 3] {
-    let majority = n / 2 + 1;
-    [("Majorities", majority, majority), ("Fastest", 1, 1), ("Write all, read one", n, 1)]
+pub(crate) const fn classic(classic: Classic) -> &'static str {
+    match classic {
+        Classic::Majorities => "Majorities",
+        Classic::Fastest => "Fastest",
+        Classic::WriteAll => "Write all, read one",
+    }
 }
 
 pub(crate) fn turn_to(client: &str) -> String {

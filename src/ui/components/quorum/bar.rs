@@ -2,7 +2,7 @@
 
 use super::{answer_stepper, copies_stepper, is_w_or_r, named_levels, sloppy_switch};
 use crate::app::{ClusterMsg, Panel};
-use crate::scene::{CountRow, QuorumCount, QuorumPanel};
+use crate::scene::{Classic, CountRow, QuorumPanel};
 use crate::text::page::{self, controls as words, labels};
 use crate::ui::attributes::aria_bool;
 use crate::ui::components::BarForm;
@@ -11,6 +11,7 @@ use crate::ui::components::icons::{Icon, icon};
 use crate::ui::link::{AppLink, use_link};
 use crate::ui::menu;
 use std::rc::Rc;
+use strum::VariantArray;
 use yew::prelude::*;
 
 pub(crate) const OPEN_RISKS: &str = "open-risks";
@@ -136,20 +137,10 @@ enum Form {
 }
 
 fn classics(panel: &QuorumPanel, form: Form, link: &AppLink) -> Html {
-    let n = panel.n;
-    // `SetQuorum` keeps a named level of the same number, but ANY isn't W = 1.
-    let any = panel.counts.iter().find(|row| row.count == QuorumCount::W && panel.stored == 0);
-    let one = any.and_then(|row| row.choices.first().copied());
-    let item = |(at, (name, w, r)): (usize, (&'static str, u8, u8))| {
-        let link = link.clone();
-        let onclick = move |_| {
-            if let (Some(one), 1) = (one, w) {
-                link.send(ClusterMsg::SetCount(QuorumCount::W, one));
-            }
-            link.send(ClusterMsg::SetQuorum { n, r, w });
-        };
-        let is_chosen = (panel.w, panel.r) == (w, r) && any.is_none();
-        let (id, is_chosen) = (format!("classic-{at}"), aria_bool(is_chosen));
+    let item = |(at, &classic): (usize, &Classic)| {
+        let (name, (w, r)) = (words::classic(classic), classic.counts(panel.answers_most));
+        let (id, is_chosen) = (format!("classic-{at}"), aria_bool(classic.is_chosen(panel)));
+        let onclick = link.sends(ClusterMsg::Classic(classic));
         match form {
             Form::Menu => html! {
                 <button class="menu-item" aria-pressed={is_chosen} popovertarget={MENU} popovertargetaction="hide"
@@ -160,5 +151,5 @@ fn classics(panel: &QuorumPanel, form: Form, link: &AppLink) -> Html {
             },
         }
     };
-    words::classics(panel.answers_most).into_iter().enumerate().map(item).collect()
+    Classic::VARIANTS.iter().enumerate().map(item).collect()
 }
