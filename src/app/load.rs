@@ -101,7 +101,8 @@ impl Model {
         } else if self.selection.view == StageView::Sequence {
             let offset = self.scroll.and_then(|it| it.offset(&self.history));
             let ghost = self.editions.latest(&self.history).and_then(|it| it.summary.ghost);
-            let sequence = SequenceFocus { offset, ghost, ..SequenceFocus::default() };
+            let is_example = self.is_on_risk_example();
+            let sequence = SequenceFocus { offset, ghost, is_example, ..SequenceFocus::default() };
             return Extras { focus, sequence, ..Extras::default() };
         } else if self.selection.view != StageView::Load {
             return Extras { focus, ..Extras::default() };

@@ -75,13 +75,9 @@ impl RiskReport {
             verdict: words::answer(it, setup.names.nodes.len()),
             reason: words::reason(it, &setup.policy),
         };
-        let reads_old = |it: &Assessment| {
-            matches!((it.risk, it.answer), (Risk::StaleRead | Risk::BackInTime, Answer::Yes(..)))
-        };
-        let misleads = !setup.policy.has_leaders()
-            && setup.policy.quorum.overlap() > 0
-            && self.assessments().iter().any(reads_old);
-        let mut notes = Vec::from_iter(misleads.then(|| words::NOT_STRONG.to_owned()));
+        let seems_strong = !setup.policy.has_leaders() && setup.policy.quorum.overlap() > 0;
+        let flaw = self.assessments().iter().find_map(words::not_strong);
+        let mut notes = Vec::from_iter(flaw.filter(|_| seems_strong));
         notes.extend(words::places(self.survey.margins()));
         notes.extend(caveat(self.start.preset(), &setup.policy).map(str::to_owned));
         let rows = self.assessments().iter().map(row).collect();
@@ -200,14 +196,18 @@ impl Model {
         }
     }
 
+    /// An example becomes the user's own run once it has more requests.
+    pub(super) fn is_on_risk_example(&self) -> bool {
+        self.header.is_quorum_example
+            && self.risks.shown.as_ref().is_some_and(|it| requests(&self.history) <= it.requests)
+    }
+
     pub(super) fn show_risk(&mut self, risk: Risk) -> Option<()> {
         let report = self.risks.known.as_ref()?.report.as_ref()?;
         let (run, end) = report.assessments().iter().find(|it| it.risk == risk)?.play()?;
         let mut header = Header::of(report.start.titled(words::question(risk)));
         header.is_quorum_example = true;
-        // An example becomes the user's own run once it has more requests.
-        let is_on_example = self.header.is_quorum_example
-            && self.risks.shown.as_ref().is_some_and(|it| requests(&self.history) <= it.requests);
+        let is_on_example = self.is_on_risk_example();
         let own = self.replaced.take().filter(|_| is_on_example).map(|it| it.run);
         let (begun_with, requests) = (run.commands().len(), requests(&run));
         let before = self.put_on_stage(header, run);

@@ -8,6 +8,7 @@ mod places;
 mod plot;
 mod plots;
 mod roles;
+mod rules;
 mod safeguards;
 mod search;
 #[cfg(test)]
@@ -61,18 +62,46 @@ pub(crate) enum Fault {
     LostDisks,
 }
 
-/// Why the settings let an example happen.
+/// Why the settings let an example happen. Its numbers are those that the example was built from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Cause {
     /// The request fails even while all nodes are up.
     OutOfReach,
-    TooFewReplicas,
-    /// Even stand-ins can't fill the quorum.
-    TooFewNodes,
+    /// `needed` of the key's `of` replicas must answer.
+    TooFewReplicas {
+        needed: usize,
+        of: usize,
+    },
+    /// The same, for PR or PW, although stand-ins could fill R or W.
+    TooFewPrimaries {
+        needed: usize,
+        of: usize,
+    },
+    /// The same, within one data center.
+    TooFewInCenter {
+        needed: usize,
+        of: usize,
+    },
+    /// Stand-ins count, so any `needed` of the cluster's `of` nodes will do.
+    TooFewNodes {
+        needed: usize,
+        of: usize,
+    },
+    /// Any node can keep a hint, until the key's replicas have been down for longer than the hint window.
+    NoHintHolder {
+        replicas: usize,
+    },
+    OnlyNode,
     NoLeader,
     NoMajority,
     /// The put's quorum and the get's share no replica.
     Gap,
+    /// They share one, but the rule for conflicts lets the older copy win.
+    OlderCopyWins,
+    /// A put is saved as a hint, on no replica.
+    OnlyHint,
+    /// Answers of "not found" end a get before it hears from a replica that has the put.
+    EarlyNotFound,
     StandIns,
     OtherCenter,
     FollowerBehind,
@@ -83,7 +112,7 @@ pub(crate) enum Cause {
     HigherTimestamp,
     HigherCounter,
     LaterArrival,
-    FewCopies,
+    FewCopies(usize),
     /// Riak lets one node stand in for several replicas.
     NodeCountsTwice,
     /// A slow replica and its stand-in both acknowledge, and the handoff leaves one copy.

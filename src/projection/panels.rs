@@ -75,7 +75,7 @@ pub fn quorum(world: &World) -> QuorumPanel {
         choices: count.choices(policy),
     };
     let centers = world.names().data_centers.iter();
-    let Margins { puts, gets, disks, outages } = Margins::of(world);
+    let Margins { puts, gets, disks, outages, .. } = Margins::of(world);
     QuorumPanel {
         n: quorum.n,
         r: quorum.reads(),

@@ -92,6 +92,8 @@ pub(crate) struct SequenceFocus {
     pub series_start: Option<u32>,
     /// An export leaves out what came before this trace event.
     pub first_event: u32,
+    /// Whether the run is a risk's example, which must fit a phone as a whole.
+    pub is_example: bool,
 }
 
 /// A changed message, as it was before the change.

@@ -1,3 +1,5 @@
+mod settings;
+
 use super::ShowRisk;
 use crate::app::story::StoryMsg;
 use crate::app::tests::run_forks;
@@ -14,7 +16,7 @@ use crate::effort;
 use crate::scene::{Size, StageNeeds, StageView, ValueKind};
 use crate::sim::history::History;
 use crate::sim::trace::TraceKind;
-use crate::text::page::{risks, sequence};
+use crate::text::page::sequence;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use strum::VariantArray;
@@ -22,6 +24,9 @@ use strum::VariantArray;
 /// The presenter view's stage at 1280 x 720, alone and beside the panel, in tenths of a pixel.
 const PRESENTED: [Size; 2] =
     [Size { width: 12_800, height: 5_770 }, Size { width: 8_730, height: 5_770 }];
+
+/// The stage at 390 x 664, above the panel.
+const PHONE: Size = Size { width: 3_900, height: 3_560 };
 
 fn page(link: &str) -> Model {
     let mut model = Model::new();
@@ -139,8 +144,7 @@ fn has_happened(risk: Risk, run: &History) -> bool {
             has_two_writers && saved().any(|it| stored(run).iter().all(|cart| !cart.contains(it)))
         }
         Risk::LostWrite => {
-            saved().next_back().is_some_and(|it| !stored(run).contains(it))
-                && run.edge_world().flights().all(|it| it.envelope.message.op().is_none())
+            saved().next_back().is_some_and(|it| !stored(run).contains(it) && misses(it))
         }
     }
 }
@@ -192,6 +196,20 @@ fn each_example_replays_from_its_link_and_shows_what_it_claims() {
                 assert!(marks.iter().any(|it| picture.contains(it)), "{case}");
             }
             assert_eq!(model.history.world().names().nodes[0].as_ref(), "Oslo");
+        }
+    }
+}
+
+#[test]
+fn a_phone_shows_the_whole_of_each_example() {
+    for mode in ["sloppy", "strict"] {
+        let cluster = json!({"nodes": 6, "quorum_mode": mode});
+        let mut model = page(&json!({"version": 1, "cluster": cluster}).to_string());
+        update(&mut model, ViewMsg::ResizeStage(PHONE));
+        for &risk in Risk::VARIANTS {
+            show(&mut model, risk);
+            let diagram = model.scene().stage.sequence.clone().expect("the Sequence view");
+            assert_eq!((diagram.offset_max, diagram.hidden), (0, [0, 0]), "{risk:?}, {mode}");
         }
     }
 }
@@ -358,7 +376,6 @@ fn a_what_if_lists_an_unfinished_put_as_both_pictures_end() {
     let cluster = json!({"nodes": 6, "quorum_mode": "strict"});
     let mut model = page(&file(&cluster, &json!([])));
     show(&mut model, Risk::BackInTime);
-    assert_eq!(model.risk_panel().expect("an open panel").notes, [risks::NOT_STRONG]);
     update(&mut model, WhyMsg::AskAboutStage);
     run_forks(&mut model);
     update(&mut model, WhyMsg::Compare(0));

@@ -1,6 +1,7 @@
 //! The fewest nodes down that fail a request, and the fewest lost disks that erase a saved put. These are lower
 //! bounds from counting. An answer states one only if its example reaches it.
 
+use super::Cause;
 use super::places::{self, Outages};
 use crate::dynamo::policy::{Policy, Repeats, Topology};
 use crate::dynamo::quorum::level::Level;
@@ -16,6 +17,16 @@ pub(crate) struct Margins {
     pub disks: usize,
     /// For puts, and for gets.
     pub outages: [Outages; 2],
+    /// The rules that `puts` and `gets` come from.
+    pub causes: [Cause; 2],
+}
+
+/// How many nodes a request can do without, and the rule that fails it with one more down.
+pub(super) type Spare = (usize, Cause);
+
+/// Returns true if a put succeeds once any node has a hint for it.
+pub(super) fn is_hint_enough(policy: &Policy) -> bool {
+    policy.quorum.stored() == 0 && policy.quorum.pw.is_none() && policy.keeps_hints()
 }
 
 impl Margins {
@@ -29,42 +40,61 @@ impl Margins {
                 lacks_nodes: members.len() < needed.min(quorum.n).into(),
                 ..Outages::default()
             });
-            let [puts, gets] = spare_nodes(policy, members.len());
-            return Self { puts, gets, disks: disks(policy, members.len()), outages };
+            let spare = spare_nodes(policy, members.len());
+            return Self::new(spare, disks(policy, members.len()), outages);
         };
         let (puts, of_puts) = places::spare(all, members, policy, quorum.w);
         let (gets, of_gets) = places::spare(all, members, policy, quorum.r);
         let stored = quorum.centers.ids().map(|center| quorum.at(center).stored()).min();
-        Self { puts, gets, disks: stored.unwrap_or(0).max(1).into(), outages: [of_puts, of_gets] }
+        Self::new([puts, gets], stored.unwrap_or(0).max(1).into(), [of_puts, of_gets])
+    }
+
+    const fn new([puts, gets]: [Spare; 2], disks: usize, outages: [Outages; 2]) -> Self {
+        Self { puts: puts.0, gets: gets.0, disks, outages, causes: [puts.1, gets.1] }
     }
 }
 
+/// Returns the rule that fails a request sooner, or the first of two equal ones.
+fn tighter(first: Spare, second: Option<Spare>) -> Spare {
+    second.filter(|it| it.0 < first.0).unwrap_or(first)
+}
+
 /// Returns how many nodes a put and a get can do without.
-fn spare_nodes(policy: &Policy, members: usize) -> [usize; 2] {
+fn spare_nodes(policy: &Policy, members: usize) -> [Spare; 2] {
+    if members <= 1 {
+        return [(0, Cause::OnlyNode); 2];
+    }
     let quorum = policy.quorum;
     let n = usize::from(quorum.n).min(members);
     let spare = |needed: u8, others_count: bool, primaries: Option<Level>| {
         let needed = usize::from(needed.max(1));
-        let spare = match (others_count, policy.repeats) {
-            (false, _) => n.saturating_sub(needed),
-            (true, Repeats::Skipped) => members.saturating_sub(needed),
+        let answers = match policy.repeats {
             // In Riak, one server can stand in for all replicas.
-            (true, Repeats::Kept) => members.saturating_sub(1),
+            Repeats::Kept if others_count && needed > 1 => (members - 1, Cause::NodeCountsTwice),
+            _ if others_count && members > n => {
+                (members.saturating_sub(needed), Cause::TooFewNodes { needed, of: members })
+            }
+            _ => (n.saturating_sub(needed), Cause::TooFewReplicas { needed, of: n }),
         };
-        primaries.map_or(spare, |level| spare.min(n.saturating_sub(level.of(quorum.n).into())))
+        let primaries = primaries.map(|level| usize::from(level.of(quorum.n)));
+        let own = |needed| (n.saturating_sub(needed), Cause::TooFewPrimaries { needed, of: n });
+        tighter(answers, primaries.filter(|it| *it > 0).map(own))
     };
     let is_sloppy = policy.uses_stand_ins();
-    let is_hint_enough = quorum.stored() == 0 && policy.hinted_handoff;
-    let puts = spare(quorum.writes(), is_sloppy && policy.hints_count || is_hint_enough, quorum.pw);
-    let gets = spare(quorum.reads(), is_sloppy, quorum.pr);
-    let with_leader = match policy.topology {
-        Topology::Masterless => usize::MAX,
-        // Failover is manual.
-        Topology::SingleLeader => 0,
-        // An election needs a majority.
-        Topology::LeaderPerPartition => n.saturating_sub(1) / 2,
+    let puts = match is_hint_enough(policy) && members > n {
+        true => (members - 1, Cause::NoHintHolder { replicas: n }),
+        false => spare(quorum.writes(), is_sloppy && policy.hints_count, quorum.pw),
     };
-    [puts.min(with_leader), if quorum.r == Level::Leader { gets.min(with_leader) } else { gets }]
+    let gets = spare(quorum.reads(), is_sloppy, quorum.pr);
+    let leader = match policy.topology {
+        Topology::Masterless => return [puts, gets],
+        // Failover is manual.
+        Topology::SingleLeader => (0, Cause::NoLeader),
+        // An election needs a majority.
+        Topology::LeaderPerPartition => (n.saturating_sub(1) / 2, Cause::NoMajority),
+    };
+    let gets = if quorum.r == Level::Leader { tighter(leader, Some(gets)) } else { gets };
+    [tighter(leader, Some(puts)), gets]
 }
 
 /// Returns how many of a quorum's answers can come from stand-ins.

@@ -1,6 +1,8 @@
 //! How many nodes, racks and data centers can fail in a cluster that has them. The numbers hold for any ring
 //! that NetworkTopologyStrategy can fill, and for clients in any data center that is still up.
 
+use super::Cause;
+use super::margins::{Spare, is_hint_enough};
 use crate::dynamo::data_centers::DataCenters;
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::policy::Policy;
@@ -9,7 +11,7 @@ use crate::dynamo::quorum::level::Level;
 /// The failures of whole racks or data centers that one kind of request tolerates in the worst case.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Outages {
-    /// `None` unless there are several racks.
+    /// `None` unless a data center has several racks.
     pub racks: Option<usize>,
     /// `None` unless there are several data centers. Their own clients fail with them.
     pub data_centers: Option<usize>,
@@ -49,40 +51,52 @@ pub(super) fn spare(
     members: &[NodeId],
     policy: &Policy,
     level: Level,
-) -> (usize, Outages) {
+) -> (Spare, Outages) {
     // Any node can store a hint.
-    let is_hint_enough = level == Level::Any && policy.hinted_handoff;
-    let (mut centers, mut racks, mut rack_count) = (Vec::new(), Vec::new(), 0);
-    let (mut least_nodes, mut least_racks, mut is_enough) = (usize::MAX, usize::MAX, true);
+    let is_hint_enough = level == Level::Any && is_hint_enough(policy);
+    let (mut centers, mut racks, mut has_racks) = (Vec::new(), Vec::new(), false);
+    let (mut least_nodes, mut least_racks) = ((usize::MAX, Cause::OutOfReach), usize::MAX);
+    let (mut is_enough, mut own) = (true, 0);
     for (id, center) in (0..).zip(&all.centers) {
         let mut sizes = vec![0; all.racks.len()];
         for node in members.iter().filter(|node| all.center_of(**node) == id) {
             sizes[all.rack_of(*node)] += 1;
         }
         sizes.retain(|size| *size > 0);
-        rack_count += sizes.len();
-        let nodes: usize = sizes.iter().sum();
+        let (nodes, is_one_rack) = (sizes.iter().sum::<usize>(), sizes.len() <= 1);
+        has_racks |= !is_one_rack;
+        own += nodes.min(center.n.into());
         let replicas = if is_hint_enough { nodes } else { nodes.min(center.n.into()) };
         let (spread, needed) = (worst_spread(sizes, replicas), level.of(center.n).into());
         is_enough &= replicas >= needed;
-        least_nodes = least_nodes.min(replicas.saturating_sub(needed));
-        least_racks = least_racks.min(affordable(spread.clone(), replicas.saturating_sub(needed)));
+        let spare = replicas.saturating_sub(needed);
+        if spare < least_nodes.0 {
+            least_nodes = (spare, Cause::TooFewInCenter { needed, of: replicas });
+        }
+        // A data center's only rack takes its clients with it.
+        if !(is_one_rack && level.is_local()) {
+            least_racks = least_racks.min(affordable(spread.clone(), spare));
+        }
         centers.push(replicas);
         racks.extend(spread);
     }
     let (nodes, racks, centers) = match level {
         // Some client's request needs each data center, so the one with the least to spare decides.
-        Level::EachQuorum => (least_nodes, least_racks, 0),
-        Level::LocalOne | Level::LocalQuorum => (least_nodes, least_racks, centers.len() - 1),
+        Level::EachQuorum if centers.len() > 1 => (least_nodes, least_racks, 0),
+        _ if level.is_local() && centers.len() > 1 => (least_nodes, least_racks, centers.len() - 1),
         _ => {
-            let (replicas, needed) = (centers.iter().sum::<usize>(), level.of(policy.quorum.n));
-            is_enough = replicas >= needed.into();
-            let spare = replicas.saturating_sub(needed.into());
-            (spare, affordable(racks, spare), affordable(centers, spare))
+            let (of, needed) = (centers.iter().sum::<usize>(), level.of(policy.quorum.n).into());
+            is_enough = of >= needed;
+            let spare = of.saturating_sub(needed);
+            let cause = match of > own {
+                true => Cause::NoHintHolder { replicas: own },
+                false => Cause::TooFewReplicas { needed, of },
+            };
+            ((spare, cause), affordable(racks, spare), affordable(centers, spare))
         }
     };
     let outages = Outages {
-        racks: (rack_count > 1).then_some(racks),
+        racks: has_racks.then_some(racks),
         data_centers: (all.centers.len() > 1).then_some(centers),
         lacks_nodes: !is_enough,
     };

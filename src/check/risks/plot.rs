@@ -88,6 +88,10 @@ impl Plot {
         Self { insiders: insiders.to_vec(), secret_for, ..self }
     }
 
+    pub fn ends_with_request(&self) -> bool {
+        self.steps.last().is_some_and(|it| it.0.request().is_some())
+    }
+
     pub fn into_attempt(self) -> Self {
         Self { slows_only_writes: true, delay: Some(ATTEMPT_DELAY), ..self }
     }

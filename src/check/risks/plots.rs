@@ -7,8 +7,7 @@ use super::plot::Plot;
 use super::roles::{CART_KEY, NUMBER_KEY, Roles, get, put, put_cart, seed};
 use super::{Cause, Fault, Risk};
 use crate::dynamo::ids::NodeId;
-use crate::dynamo::policy::{Topology, Versioning};
-use crate::dynamo::quorum::level::Level;
+use crate::dynamo::policy::Versioning;
 use crate::sim::story::Pace;
 
 pub(super) fn of(risk: Risk, roles: &Roles) -> Vec<Plot> {
@@ -25,18 +24,9 @@ pub(super) fn of(risk: Risk, roles: &Roles) -> Vec<Plot> {
 /// Sends a request with all nodes up, and then with `count` nodes down.
 fn failures(risk: Risk, count: usize, roles: &Roles) -> Vec<Plot> {
     let policy = roles.policy();
-    let needs_leader = risk == Risk::PutFails || policy.quorum.r == Level::Leader;
-    let cause = match policy.topology {
-        Topology::SingleLeader if needs_leader => Cause::NoLeader,
-        Topology::LeaderPerPartition if needs_leader && 2 * count >= roles.replicas().len() => {
-            Cause::NoMajority
-        }
-        _ if count > roles.replicas().len()
-            || policy.uses_stand_ins() && count == roles.walk.len() =>
-        {
-            Cause::TooFewNodes
-        }
-        _ => Cause::TooFewReplicas,
+    let (level, cause) = match risk {
+        Risk::PutFails => (policy.quorum.w, roles.margins.causes[0]),
+        _ => (policy.quorum.r, roles.margins.causes[1]),
     };
     let request = |cause, down: &[NodeId], via: NodeId| {
         let plot = Plot::new(Fault::NodesDown, cause).counting(down.len());
@@ -59,11 +49,10 @@ fn failures(risk: Risk, count: usize, roles: &Roles) -> Vec<Plot> {
         }
         let down = &order[..count.min(order.len())];
         let is_far = |it: &NodeId| names.are_apart(first.into(), (*it).into());
-        plots.push(request(
-            cause,
-            down,
-            roles.all_but(down).into_iter().min_by_key(is_far).unwrap_or(first),
-        ));
+        // Another data center doesn't serve a local request, so its client can only try a dead node.
+        let can_serve = |it: &NodeId| !(level.is_local() && is_far(it));
+        let via = roles.all_but(down).into_iter().filter(can_serve).min_by_key(is_far);
+        plots.push(request(cause, down, via.unwrap_or(first)));
     }
     plots
 }

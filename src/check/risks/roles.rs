@@ -3,7 +3,7 @@
 use super::Margins;
 use crate::dynamo::ids::{ClientId, Endpoint, NodeId};
 use crate::dynamo::policy::{Policy, ReadContacts, Topology};
-use crate::dynamo::quorum::level::Needed;
+use crate::dynamo::quorum::level::{Level, Needed};
 use crate::dynamo::value::Value;
 use crate::sim::command::{ClientOp, Command, Invocation, Seed, WriteContext};
 use crate::sim::fill;
@@ -78,6 +78,26 @@ impl Roles {
             [near, far].concat()
         };
         policy.quorum.centers.ids().map(starting_in).collect()
+    }
+
+    /// Lists the same orders with the replicas that save a put first, and how many those are.
+    pub fn write_orders(&self) -> Vec<(Vec<NodeId>, usize)> {
+        let quorum = self.policy().quorum;
+        let all = self.first.cluster().data_centers.as_ref();
+        let saving = |mut order: Vec<NodeId>| {
+            let center = all.map_or(0, |it| it.center_of(order[0]));
+            if let Some(all) = all.filter(|_| quorum.w == Level::EachQuorum) {
+                let mut open = Vec::from_iter(all.centers.iter().map(|it| quorum.w.of(it.n)));
+                let (first, rest): (Vec<NodeId>, _) = order.iter().partition(|it| {
+                    let open = &mut open[usize::from(all.center_of(**it))];
+                    std::mem::replace(open, open.saturating_sub(1)) > 0
+                });
+                order = [first, rest].concat();
+            }
+            let primaries = quorum.pw.map_or(0, |it| it.of(quorum.n));
+            (order, quorum.at(center).writes().max(primaries).into())
+        };
+        self.replica_orders().into_iter().map(saving).collect()
     }
 
     /// Returns two different clients, each in its node's data center if possible.

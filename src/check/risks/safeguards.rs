@@ -4,7 +4,8 @@
 use super::Risk;
 use super::margins::least_replicas;
 use super::roles::Roles;
-use crate::dynamo::policy::{ActorRule, ClientRetry, Policy, ReadRepair, Topology, Versioning};
+use super::rules::{Conflicts, Rules};
+use crate::dynamo::policy::{Policy, Topology};
 use crate::dynamo::quorum::level::Level;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -23,24 +24,6 @@ pub(crate) enum Safeguard {
     NoGetSucceeds,
 }
 
-/// Returns true if a rare rule can break the arguments in this file.
-fn has_rare_rule(policy: &Policy) -> bool {
-    !policy.notfound_ok
-        || policy.basic_quorum
-        || policy.clock_limit.is_some()
-        || policy.actor == ActorRule::Client
-        || policy.client_retry != ClientRetry::None
-}
-
-fn keeps_siblings(policy: &Policy) -> bool {
-    !policy.has_leaders()
-        && matches!(policy.versioning, Versioning::DottedVersionVector | Versioning::VectorClock)
-}
-
-fn goes_by_wall_clock(policy: &Policy) -> bool {
-    !policy.has_leaders() && policy.versioning == Versioning::LastWriteWins
-}
-
 /// Says why a get finds every saved put, provided that all clocks are right and nobody promotes a follower.
 pub(crate) fn meets_saved_puts(policy: &Policy, members: usize) -> Option<Safeguard> {
     let quorum = policy.quorum;
@@ -53,11 +36,8 @@ pub(crate) fn meets_saved_puts(policy: &Policy, members: usize) -> Option<Safegu
     };
     let asks_leader = (quorum.r == Level::Leader).then_some(Safeguard::Leader);
     match policy.topology {
-        _ if has_rare_rule(policy) => None,
-        Topology::Masterless if keeps_siblings(policy) || goes_by_wall_clock(policy) => {
-            overlaps.then_some(overlap)
-        }
-        Topology::Masterless => None,
+        _ if !Rules::of(policy).reads_latest() => None,
+        Topology::Masterless => overlaps.then_some(overlap),
         // Semi-sync may give up on the followers.
         Topology::SingleLeader => asks_leader.or((get == n).then_some(overlap)),
         // Only a majority outlasts an election.
@@ -68,7 +48,8 @@ pub(crate) fn meets_saved_puts(policy: &Policy, members: usize) -> Option<Safegu
 
 fn reads_are_fresh(policy: &Policy, members: usize) -> Option<Safeguard> {
     let can_fail_over = policy.topology == Topology::SingleLeader && members > 1;
-    meets_saved_puts(policy, members).filter(|_| !goes_by_wall_clock(policy) && !can_fail_over)
+    let trusts_clocks = Rules::of(policy).conflicts == Conflicts::WallClock;
+    meets_saved_puts(policy, members).filter(|_| !trusts_clocks && !can_fail_over)
 }
 
 fn reads_are_monotonic(policy: &Policy, members: usize) -> Option<Safeguard> {
@@ -78,14 +59,13 @@ fn reads_are_monotonic(policy: &Policy, members: usize) -> Option<Safeguard> {
         return reads_are_fresh(policy, members).filter(|it| *it == Safeguard::Leader || n == 1);
     }
     // A fast clock's saved put beats a later one, whenever a get first finds it.
-    let keeps_order = keeps_siblings(policy) || meets_saved_puts(policy, members).is_some();
+    let rules = Rules::of(policy);
+    let keeps_order = rules.keeps_every_put() || meets_saved_puts(policy, members).is_some();
     match () {
-        () if has_rare_rule(policy) || !keeps_order => None,
+        () if !rules.reads_latest() || !keeps_order => None,
         () if quorum.r.is_local() && quorum.centers.ids().count() > 1 => None,
         () if get >= n => Some(Safeguard::EveryReplica),
-        () if policy.read_repair == ReadRepair::Blocking && 2 * get > n => {
-            Some(Safeguard::RepairsFirst)
-        }
+        () if rules.repairs_first && 2 * get > n => Some(Safeguard::RepairsFirst),
         () => None,
     }
 }
@@ -103,9 +83,7 @@ impl Safeguard {
             _ if no_put => Some(Self::NoPutSucceeds),
             Risk::StaleRead => reads_are_fresh(policy, members),
             Risk::BackInTime => reads_are_monotonic(policy, members),
-            Risk::LostUpdate => {
-                (keeps_siblings(policy) && !has_rare_rule(policy)).then_some(Self::Siblings)
-            }
+            Risk::LostUpdate => Rules::of(policy).keeps_every_put().then_some(Self::Siblings),
             Risk::LostWrite => None,
         }
     }

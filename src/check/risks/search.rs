@@ -48,7 +48,10 @@ impl Search {
                 .find_map(|change| known.simplified(change))?,
             None => self.plots.pop()?,
         };
-        let (run, _) = self.story(&plot, roles).play(STEPS_MAX);
+        // A copy that is still on its way may save a put that seems lost.
+        let story =
+            if self.risk == Risk::LostWrite { plot.story(roles) } else { shown(&plot, roles) };
+        let (run, _) = story.play(STEPS_MAX);
         let ledger = Ledger::of(run.whole_trace());
         if !run.is_full()
             && (self.safeguard.is_some() || plot.is_faithful(&run, &ledger))
@@ -67,15 +70,6 @@ impl Search {
         Some(run.edge().0 + (STEPS_PER_NODE * roles.walk.len()) as u64)
     }
 
-    /// Ends a plot at its point, because the repairs after it would crowd the picture.
-    fn story(&self, plot: &Plot, roles: &Roles) -> Story {
-        match self.risk {
-            // A copy that is on its way may still save the put.
-            Risk::LostWrite => plot.story(roles),
-            _ => plot.story(roles).until_last_reply(),
-        }
-    }
-
     pub fn assessment(&self, roles: &Roles) -> Assessment {
         let (answer, plot) = match (&self.convicted, self.safeguard) {
             (Some(plot), _) => (Answer::Yes(plot.fault, plot.cause), Some(plot)),
@@ -83,8 +77,14 @@ impl Search {
             (None, None) => (Answer::Unknown, None),
         };
         let count = self.convicted.as_ref().and_then(|it| it.count);
-        Assessment { risk: self.risk, answer, count, story: plot.map(|it| self.story(it, roles)) }
+        Assessment { risk: self.risk, answer, count, story: plot.map(|it| shown(it, roles)) }
     }
+}
+
+/// Ends a plot at its point, because the repairs after it would crowd the picture.
+fn shown(plot: &Plot, roles: &Roles) -> Story {
+    let story = plot.story(roles);
+    if plot.ends_with_request() { story.until_last_reply() } else { story }
 }
 
 /// Returns true if the risk has come true for the run's last request or its key.
@@ -106,7 +106,9 @@ fn is_convicted(risk: Risk, run: &History, ledger: &Ledger) -> bool {
             lost.any(|it| ledger.get(it.put).is_some_and(|put| put.is_acknowledged()))
         }
         Risk::LostWrite => {
-            !lost_writes(ledger, world, world.now(), world.names().key_or_unused(key)).is_empty()
+            let lost = lost_writes(ledger, world, world.now(), world.names().key_or_unused(key));
+            let is_missed = || missed_by(ledger, last.op, first.as_ref()).is_some();
+            !lost.is_empty() && (last.is_write() || has_succeeded && is_missed())
         }
     }
 }

@@ -130,12 +130,11 @@ fn everyday_settings_leave_nothing_unknown() {
 #[test]
 fn a_rare_rule_that_might_matter_never_gets_a_no() {
     let strict = dynamo(QuorumMode::Strict, 3, 3, 2);
-    for policy in
-        [Policy { clock_limit: Some(2), ..strict.clone() }, Policy { notfound_ok: false, ..strict }]
-    {
-        let found = answers("dynamo", &setup(policy, 6, 1));
-        assert!(found.iter().all(|it| it != "no"), "{found:?}");
-    }
+    let found = |policy| answers("dynamo", &setup(policy, 6, 1));
+    let truncated = found(Policy { clock_limit: Some(2), ..strict.clone() });
+    assert!(truncated.iter().all(|it| it != "no"), "{truncated:?}");
+    // One "not found" ends this get, but siblings don't depend on gets.
+    assert_eq!(found(Policy { notfound_ok: false, ..strict })[2..5], ["yes", "unknown", "no"]);
 }
 
 #[test]

@@ -107,7 +107,8 @@ impl Spacings {
         let page = room(Window::usual_scale(layout));
         self.full.catch_up(context, if matches!(fit, Fit::Fill(_)) { page } else { f64::MAX });
         let fits = match fit {
-            Fit::Scroll | Fit::Excerpt(_) => true,
+            Fit::Scroll => true,
+            Fit::Excerpt(excerpt) => !excerpt.is_example,
             Fit::Fill(_) => {
                 // A wider stage may have placed columns beyond the page.
                 let is_on_page = self.full.columns.get(past - 1).is_some_and(|it| it.reach <= page);
@@ -153,7 +154,7 @@ impl SequenceCache {
                 if extras.purpose.is_export() { export::NO_TRAFFIC } else { words::NEEDS_A_VISIT };
             return Rc::new(Picture::of(notice::draw(stage, text), facts));
         }
-        let excerpt = Excerpt::of(moment, chronicle, past);
+        let excerpt = Excerpt::of(moment, chronicle, past, stage);
         let context = DiagramContext { moment, chronicle, layout: stage, excerpt, is_thin: false };
         let (fit, heads) = (Fit::of(context, past), Heads::of(moment, stage));
         let mut layout = stage.clone();

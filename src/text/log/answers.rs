@@ -73,7 +73,7 @@ pub fn ended(ask: RequestSubject<'_>, outcome: RequestOutcome, tally: Tally) -> 
         (RequestOutcome::Ok, _) => {
             format!("Saved as soon as {nodes} had it ({letter} = {needed}). {of} is acknowledged.")
         }
-        (RequestOutcome::Unknown, _) => too_few_answers(ask, tally, "nodes"),
+        (RequestOutcome::Unknown, _) => too_few_answers(ask, tally, ""),
         (RequestOutcome::Unavailable, _) => {
             format!("Refused: too few nodes seem up. {of} changed nothing.")
         }
@@ -85,14 +85,24 @@ pub fn ended(ask: RequestSubject<'_>, outcome: RequestOutcome, tally: Tally) -> 
     }
 }
 
-pub(super) fn too_few_answers(ask: RequestSubject<'_>, tally: Tally, nodes: &str) -> String {
-    let Tally { filled, needed, mends, reads_first } = tally;
-    let (start, of) = (format!("Timed out: {filled} of {needed} {nodes}"), ask.of());
+/// Says how many nodes did something. "2 of 3" would read as two of three replicas. `place` follows "nodes".
+pub(super) fn tally_at_time_out(
+    Tally { filled, needed, .. }: Tally,
+    place: &str,
+    did: &str,
+) -> String {
+    format!("Timed out: {}{place} {did}, {needed} needed.", counted(filled, "node", "nodes"))
+}
+
+pub(super) fn too_few_answers(ask: RequestSubject<'_>, tally: Tally, place: &str) -> String {
+    let (start, of) = (tally_at_time_out(tally, place, "answered"), ask.of());
     match ask.kind {
-        RequestKind::Get if mends => format!("{start} were repaired in time. {of} failed."),
-        RequestKind::Get => format!("{start} answered. {of} failed."),
-        _ if reads_first => format!("{start} answered. {of} had to read first, and wrote nothing."),
-        _ => format!("{start} answered. Nodes that stored {of} keep it."),
+        RequestKind::Get if tally.mends => {
+            format!("{} {of} failed.", tally_at_time_out(tally, place, "repaired in time"))
+        }
+        RequestKind::Get => format!("{start} {of} failed."),
+        _ if tally.reads_first => format!("{start} {of} had to read first, and wrote nothing."),
+        _ => format!("{start} Nodes that stored {of} keep it."),
     }
 }
 
@@ -109,8 +119,7 @@ pub(crate) fn values_missing(node: &str, ask: RequestSubject<'_>, tally: Tally) 
 }
 
 pub(crate) fn ended_without_values(ask: RequestSubject<'_>, tally: Tally) -> String {
-    let Tally { filled, needed, .. } = tally;
-    format!("Timed out: {filled} of {needed} nodes sent a value. {} failed.", ask.of())
+    format!("{} {} failed.", tally_at_time_out(tally, "", "sent a value"), ask.of())
 }
 
 pub fn gave_up(ask: RequestSubject<'_>, node: &str, after: SimDuration) -> String {

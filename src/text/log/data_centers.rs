@@ -106,7 +106,7 @@ pub(crate) fn saved_without(local: &str, down: &[&str]) -> String {
 
 /// Reports a time-out. The tally is that of one data center.
 pub(crate) fn timed_out_in_center(ask: RequestSubject<'_>, tally: Tally, center: &str) -> String {
-    too_few_answers(ask, tally, &format!("nodes in {center}"))
+    too_few_answers(ask, tally, &format!(" in {center}"))
 }
 
 pub(crate) fn refused_for_center(ask: RequestSubject<'_>, center: &str) -> String {

@@ -162,11 +162,9 @@ pub(crate) fn saved_without_followers(ask: RequestSubject<'_>, leader: &str) -> 
     )
 }
 
-pub(crate) fn uncommitted(ask: RequestSubject<'_>, Tally { filled, needed, .. }: Tally) -> String {
-    format!(
-        "Timed out: {filled} of {needed} nodes answered. {} may still commit, or never.",
-        ask.of()
-    )
+pub(crate) fn uncommitted(ask: RequestSubject<'_>, tally: Tally) -> String {
+    let start = super::answers::tally_at_time_out(tally, "", "answered");
+    format!("{start} {} may still commit, or never.", ask.of())
 }
 
 /// Explains a time-out although enough nodes were within reach.

@@ -2,6 +2,7 @@
 
 use crate::check::risks::{Answer, Assessment, Cause, Fault, Margins, Outages, Risk, Safeguard};
 use crate::dynamo::policy::Policy;
+use crate::text::log;
 
 pub(crate) const TITLE: &str = "What can go wrong?";
 pub(crate) const ASSUMPTIONS: &str =
@@ -23,9 +24,18 @@ pub(crate) mod program {
     pub(crate) const JSON: &str = "Print the answers as one JSON object, each with its scenario";
 }
 
-/// Stands under the answers if R + W > N, and yet a get can be stale or go back in time.
-pub(crate) const NOT_STRONG: &str =
-    "R + W > N isn't strong consistency here: a get can return an older value.";
+/// Stands under the answers if R + W > N, and yet this one is a Yes.
+pub(crate) fn not_strong(assessment: &Assessment) -> Option<String> {
+    let flaw = match (assessment.risk, assessment.answer) {
+        (Risk::StaleRead, Answer::Yes(Fault::WrongClock, _)) => {
+            "a wrong clock can hide a saved put"
+        }
+        (Risk::StaleRead, Answer::Yes(..)) => "a get can miss a saved put",
+        (Risk::BackInTime, Answer::Yes(..)) => "a get can go back in time",
+        _ => return None,
+    };
+    Some(format!("R + W > N isn't strong consistency here: {flaw}."))
+}
 
 pub(crate) const fn question(risk: Risk) -> &'static str {
     match risk {
@@ -74,32 +84,36 @@ pub(crate) fn reason(assessment: &Assessment, policy: &Policy) -> String {
 
 fn cause(risk: Risk, cause: Cause, policy: &Policy) -> String {
     let quorum = policy.quorum;
-    let (letter, needed, primaries) = match risk {
-        Risk::GetFails => ("R", quorum.reads(), quorum.pr),
-        _ => ("W", quorum.writes(), quorum.pw),
-    };
-    let primaries =
-        primaries.map(|it| it.of(quorum.n)).filter(|it| *it > needed || policy.uses_stand_ins());
+    let letter = if risk == Risk::GetFails { "R" } else { "W" };
+    let replicas =
+        |needed, of| format!("It needs {needed} of the key's {}", counted(of, "replica"));
     let sentence = match cause {
-        Cause::TooFewReplicas if quorum.counts_by_center() => {
-            "A data center has too few replicas left."
+        Cause::TooFewReplicas { needed, of } => return format!("{}.", replicas(needed, of)),
+        Cause::TooFewPrimaries { needed, of } => {
+            return format!("{} (P{letter} = {needed}).", replicas(needed, of));
         }
-        Cause::TooFewReplicas => {
-            let needed = primaries.unwrap_or(needed);
-            return format!(
-                "It needs {needed} of the key's {}.",
-                counted(quorum.n.into(), "replica")
-            );
+        Cause::TooFewInCenter { needed, of } => {
+            return format!("{} in one data center.", replicas(needed, of));
         }
-        Cause::TooFewNodes if quorum.stored() == 0 && risk == Risk::PutFails => {
-            "Any node can keep a hint."
+        Cause::TooFewNodes { needed, of } => {
+            return format!("It needs any {needed} of {of} nodes: stand-ins fill {letter}.");
         }
-        Cause::TooFewNodes => return format!("With fewer down, stand-ins fill {letter}."),
+        Cause::NoHintHolder { replicas } => match policy.hint_window().map(log::length) {
+            Some(window) => {
+                return format!(
+                    "Any node can keep a hint. After the hint window of {window}, {replicas} down can fail it."
+                );
+            }
+            None => "Any node can keep a hint.",
+        },
+        Cause::OnlyNode => "The cluster has no other node.",
         Cause::OutOfReach => "These settings ask for more than the nodes can give.",
         Cause::NoLeader => "It needs the leader, and failover is manual.",
         Cause::NoMajority => "A leader needs a majority of the replicas.",
-        Cause::Gap if quorum.stored() == 0 => "A hint is enough, and gets can't see hints.",
+        Cause::OnlyHint => "A hint is enough, and gets can't see hints.",
         Cause::Gap => "The two quorums needn't share a replica.",
+        Cause::OlderCopyWins => "The quorums share a replica, but the older copy can win.",
+        Cause::EarlyNotFound => "Answers of “not found” can end a get early.",
         Cause::StandIns if policy.hints_count => "Stand-ins count toward R and W.",
         Cause::StandIns => "Stand-ins count toward R.",
         Cause::OtherCenter => "Copies take time to cross data centers.",
@@ -110,11 +124,18 @@ fn cause(risk: Risk, cause: Cause, policy: &Policy) -> String {
         Cause::HigherTimestamp => "Only the higher timestamp stays.",
         Cause::HigherCounter => "One node's higher counter replaces its lower one.",
         Cause::LaterArrival => "A put replaces whatever is stored.",
-        Cause::FewCopies if quorum.stored() == 0 => "A single hint is enough to save it.",
-        Cause::FewCopies => {
+        Cause::FewCopies(_) if quorum.stored() == 0 && policy.keeps_hints() => {
+            "A put counts as saved once one copy or hint is stored."
+        }
+        Cause::FewCopies(count) => {
             let copies =
-                if needed == 1 { "one copy is".to_owned() } else { format!("{needed} copies are") };
-            return format!("A put counts as saved once {copies} stored.");
+                if count == 1 { "one copy is".to_owned() } else { format!("{count} copies are") };
+            let needs_more = |center| usize::from(quorum.at(center).stored()) > count;
+            let put = match quorum.centers.ids().any(needs_more) {
+                true => "In the data center with the fewest replicas, a put",
+                false => "A put",
+            };
+            return format!("{put} counts as saved once {copies} stored.");
         }
         Cause::NodeCountsTwice => "One node can stand in for several replicas.",
         Cause::ReplicaCountsTwice => "A slow replica and its stand-in can both count.",
@@ -149,13 +170,22 @@ pub(crate) fn safeguard(safeguard: Safeguard, policy: &Policy) -> String {
 
 /// Says how many racks and data centers can fail, if there are several.
 pub(crate) fn places(margins: Margins) -> Vec<String> {
-    let line = |(requests, outages): (&str, Outages)| {
-        let racks = counted(outages.racks.filter(|_| !outages.lacks_nodes)?, "rack");
-        let centers = outages.data_centers.map(|it| format!(" or {}", counted(it, "data center")));
-        Some(format!("{requests} still work with {racks}{} down.", centers.unwrap_or_default()))
-    };
-    let mut lines =
-        Vec::from_iter(["Puts", "Gets"].into_iter().zip(margins.outages).filter_map(line));
+    let mut lines = Vec::new();
+    for (requests, outages) in ["Puts", "Gets"].into_iter().zip(margins.outages) {
+        let Outages { racks, data_centers, lacks_nodes: false } = outages else { continue };
+        let places = [(racks, "rack"), (data_centers, "data center")];
+        let spare = places.map(|(count, noun)| Some(counted(count.filter(|it| *it > 0)?, noun)));
+        let spare = Vec::from_iter(spare.into_iter().flatten()).join(" or ");
+        let works =
+            (!spare.is_empty()).then(|| format!("{requests} still work with {spare} down."));
+        let fails = places.into_iter().find(|it| it.0 == Some(0)).map(|(_, noun)| match works {
+            Some(_) if noun == "rack" => "One rack in the client's own can fail them.".to_owned(),
+            Some(_) => format!("One {noun} down can fail them."),
+            None => format!("{requests} can fail with one {noun} down."),
+        });
+        let line = Vec::from_iter(works.into_iter().chain(fails)).join(" ");
+        lines.extend((!line.is_empty()).then_some(line));
+    }
     if margins.outages[0].data_centers.is_some() {
         lines.push(
             "Before gossip notices, a put that must cross can hit a dead node and fail.".to_owned(),

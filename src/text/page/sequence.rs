@@ -21,6 +21,7 @@ pub(crate) const OTHER_NODES: &str = "other nodes";
 pub(crate) const NEEDS_A_VISIT: &str =
     "This view follows one cart. Watch one visit to see its messages.";
 pub(crate) const EMPTY: &str = "Events appear from left to right.";
+pub(crate) const NO_COPY: &str = "empty";
 pub(crate) const MERGE: &str = "merge";
 pub(crate) const LOST: [&str; 2] = ["saved, but lost", "lost"];
 pub(crate) const WAITING: &str = "waiting";

@@ -1,17 +1,37 @@
-//! Plots that save a put on as few disks as possible, and wipe those.
+//! Plots that save a put on as few disks as possible, wipe those, and end with a get that finds nothing.
 
 use crate::check::risks::plot::Plot;
-use crate::check::risks::roles::{Roles, put};
+use crate::check::risks::roles::{NUMBER_KEY, Roles, get, put};
 use crate::check::risks::{Cause, Fault};
 use crate::dynamo::ids::{NodeId, by_number};
+use crate::dynamo::message::MessageKind;
 use crate::dynamo::policy::{Repeats, Topology};
 use crate::sim::command::Command;
 use crate::sim::faults::{LinkEffect, LinkRule};
 use crate::sim::story::Pace;
+use crate::sort::Sorted;
 use crate::time::SimDuration;
 
 /// Each suspicion is a step, so a larger cluster does without them.
 const SUSPICIONS_MAX: usize = 32;
+/// Each lost copy is a step too. For more, it's shorter to take their nodes down.
+const LOST_COPIES_MAX: usize = 2;
+
+/// A plot up to its saved put.
+struct Saved {
+    plot: Plot,
+    holders: Vec<NodeId>,
+    down: Vec<NodeId>,
+}
+
+/// When the disks are lost.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Loss {
+    AtOnce,
+    /// The nodes go down with them. Otherwise a coordinator can make another copy from its memory.
+    WithOutage,
+    WhenQuiet,
+}
 
 fn start(cause: Cause, down: &[NodeId]) -> Plot {
     Plot::new(Fault::LostDisks, cause).then_kill(down)
@@ -21,66 +41,110 @@ fn put_via(via: NodeId, value: u8, roles: &Roles) -> Command {
     put(roles.clients([via, via])[0], via, value)
 }
 
-fn wipe(plot: Plot, disks: &[NodeId], roles: &Roles) -> Plot {
-    let plot = plot.paced(Pace::WhenQuiet, Command::Wipe(by_number(disks.to_vec()), None));
-    if disks.len() == roles.margins.disks { plot.counting(disks.len()) } else { plot }
+impl Saved {
+    fn wiped(&self, loss: Loss, roles: &Roles) -> Plot {
+        let (plot, disks) = (self.plot.clone(), by_number(self.holders.clone()));
+        let plot =
+            if disks.len() == roles.margins.disks { plot.counting(disks.len()) } else { plot };
+        let wipe = Command::Wipe(disks.clone(), None);
+        match loss {
+            Loss::AtOnce => plot.then(wipe),
+            Loss::WithOutage => plot.then(wipe).then_kill(&disks).then(Command::Restart(disks)),
+            Loss::WhenQuiet => plot.paced(Pace::WhenQuiet, wipe),
+        }
+    }
+
+    /// Lists the endings with a get. It may need the nodes that were down.
+    fn read(&self, loss: Loss, roles: &Roles) -> Vec<Plot> {
+        let (plot, via) = (self.wiped(loss, roles), self.holders[0]);
+        let get = get(roles.clients([via, via])[1], via, NUMBER_KEY);
+        let mut plots = vec![plot.clone().then(get.clone())];
+        if !self.down.is_empty() {
+            let restart = Command::Restart(by_number(self.down.clone()));
+            plots.push(plot.then(restart).paced(Pace::WhenQuiet, get));
+        }
+        plots
+    }
 }
 
 pub(super) fn lost(roles: &Roles) -> Vec<Plot> {
     let (policy, fewest) = (roles.policy(), roles.margins.disks);
-    let cause = match policy.topology {
-        _ if fewest >= policy.quorum.stored().into() || policy.quorum.centers.has_any() => {
-            Cause::FewCopies
+    let shortcut = match policy.topology {
+        _ if fewest >= policy.quorum.stored().into() || policy.quorum.centers.has_any() => None,
+        Topology::SingleLeader => Some(Cause::SemiSyncTimeout),
+        _ if policy.repeats == Repeats::Kept => Some(Cause::NodeCountsTwice),
+        _ => Some(Cause::ReplicaCountsTwice),
+    };
+    let mut orders = roles.write_orders();
+    orders.order_by_key(|it| it.1);
+    let mut all = match shortcut {
+        Some(Cause::ReplicaCountsTwice) => Vec::from_iter(counted_twice(roles)),
+        Some(cause) => with_others_down(cause, (&orders[0].0, fewest), roles),
+        None => Vec::new(),
+    };
+    let (order, count) = (&orders[0].0, orders[0].1.max(1));
+    all.extend(with_copies_lost((order, count), roles));
+    all.extend(with_others_down(Cause::FewCopies(count), (order, count), roles));
+    let mut plots = Vec::new();
+    for saved in &all {
+        for loss in [Loss::AtOnce, Loss::WithOutage, Loss::WhenQuiet] {
+            plots.extend(saved.read(loss, roles));
         }
-        Topology::SingleLeader => Cause::SemiSyncTimeout,
-        _ if policy.repeats == Repeats::Kept => Cause::NodeCountsTwice,
-        _ => Cause::ReplicaCountsTwice,
-    };
-    let mut plots = match cause {
-        Cause::ReplicaCountsTwice => Vec::from_iter(counted_twice(roles)),
-        _ => with_others_down(cause, fewest, roles),
-    };
-    if cause != Cause::FewCopies {
-        plots.extend(with_others_down(Cause::FewCopies, policy.quorum.writes().into(), roles));
     }
+    // Some settings let no get succeed.
+    plots.extend(all.iter().map(|it| it.wiped(Loss::WhenQuiet, roles)));
     plots
 }
 
-/// Leaves only `count` nodes up that could take a copy.
-fn with_others_down(cause: Cause, count: usize, roles: &Roles) -> Vec<Plot> {
-    let mut plots = Vec::new();
-    for order in roles.replica_orders() {
-        let (holders, others) = order.split_at(count.min(order.len()));
-        // A put that all replicas store needs no stand-in.
-        let stand_ins = if others.is_empty() { &[] } else { roles.stand_ins() };
-        let (down, via) = ([others, stand_ins].concat(), holders[0]);
-        if count < roles.voters() {
-            let plot = start(cause, &[]).then(put_via(via, 1, roles)).then_kill(&down);
-            plots.push(wipe(plot.then(put_via(via, 2, roles)), holders, roles));
-        }
+/// Loses the copies for all but the first `count` replicas.
+fn with_copies_lost((order, count): (&[NodeId], usize), roles: &Roles) -> Option<Saved> {
+    let (holders, others) = order.split_at(count.min(order.len()));
+    let (via, kind) = (holders[0], Some(MessageKind::Put));
+    let drop = |to: &NodeId| {
+        let (from, to) = (via.into(), (*to).into());
+        Command::Link(LinkRule { from, to, kind, effect: LinkEffect::Drop })
+    };
+    (1..=LOST_COPIES_MAX).contains(&others.len()).then(|| {
+        let plot = others.iter().map(drop).fold(start(Cause::FewCopies(count), &[]), Plot::then);
+        let plot = plot.then(put_via(via, 1, roles));
+        Saved { plot, holders: holders.to_vec(), down: Vec::new() }
+    })
+}
+
+/// Takes all but the first `count` replicas down, and then their stand-ins too.
+fn with_others_down(cause: Cause, (order, count): (&[NodeId], usize), roles: &Roles) -> Vec<Saved> {
+    let (holders, others) = order.split_at(count.min(order.len()));
+    let (via, policy) = (holders[0], roles.policy());
+    let mut outages = vec![others.to_vec()];
+    if !others.is_empty() && !roles.stand_ins().is_empty() {
+        outages.push([others, roles.stand_ins()].concat());
+    }
+    let mut all = Vec::new();
+    for down in outages {
+        let mut add =
+            |plot| all.push(Saved { plot, holders: holders.to_vec(), down: down.clone() });
         let first_put = |plot: Plot| plot.then(put_via(via, 1, roles));
-        plots.push(wipe(first_put(start(cause, &down)), holders, roles));
-        // The coordinator may need longer than the client waits to give up on all the others.
-        if let Some(timeout) =
-            roles.policy().semi_sync_timeout.filter(|_| cause == Cause::SemiSyncTimeout)
+        if count < roles.voters() {
+            add(first_put(start(cause, &[])).then_kill(&down).then(put_via(via, 2, roles)));
+        }
+        add(first_put(start(cause, &down)));
+        // The coordinator may need longer than the client waits to give up on all the others. It may also
+        // send another data center's copies through a dead node.
+        if let Some(timeout) = policy.semi_sync_timeout.filter(|_| cause == Cause::SemiSyncTimeout)
         {
             let plot = first_put(start(cause, &down)).then(Command::Wait(timeout));
-            plots.push(wipe(plot.then(put_via(via, 2, roles)), holders, roles));
-        } else if cause == Cause::NodeCountsTwice && down.len() <= SUSPICIONS_MAX {
+            add(plot.then(put_via(via, 2, roles)));
+        } else if (1..=SUSPICIONS_MAX).contains(&down.len()) {
             let suspicions = down.iter().map(|peer| Command::Suspect(via, *peer));
-            plots.push(wipe(
-                first_put(suspicions.fold(start(cause, &down), Plot::then)),
-                holders,
-                roles,
-            ));
+            add(first_put(suspicions.fold(start(cause, &down), Plot::then)));
         }
     }
-    plots
+    all
 }
 
 /// Makes one replica so slow that a stand-in takes its place, and that stand-in so slow that another does. They all
 /// acknowledge in the end, and hand their copies to the same replica.
-fn counted_twice(roles: &Roles) -> Option<Plot> {
+fn counted_twice(roles: &Roles) -> Option<Saved> {
     let (policy, fewest) = (roles.policy(), roles.margins.disks);
     let holders = roles.replicas().get(..fewest)?;
     let stand_ins = roles.stand_ins().get(..usize::from(policy.quorum.writes()) - fewest)?;
@@ -88,7 +152,8 @@ fn counted_twice(roles: &Roles) -> Option<Plot> {
     // A coordinator that needn't be a replica is the last stand-in, so that it keeps no copy of its own.
     let via = if fewest > 1 { holders[0] } else { last };
     let timeout_us = policy.replica_timeout.as_us();
-    let mut plot = start(Cause::ReplicaCountsTwice, &roles.all_but(&[holders, stand_ins].concat()));
+    let down = roles.all_but(&[holders, stand_ins].concat());
+    let mut plot = start(Cause::ReplicaCountsTwice, &down);
     for to in [slow].iter().chain(waiting) {
         let effect = LinkEffect::Delay(policy.replica_timeout);
         plot = plot.then(Command::Link(LinkRule {
@@ -106,5 +171,5 @@ fn counted_twice(roles: &Roles) -> Option<Plot> {
         let gap = SimDuration::from_us(if turn == 0 { timeout_us * 3 / 2 } else { timeout_us });
         plot = plot.paced(Pace::DuringPut(gap), Command::Trust(via, *peer));
     }
-    Some(wipe(plot, holders, roles))
+    Some(Saved { plot, holders: holders.to_vec(), down })
 }

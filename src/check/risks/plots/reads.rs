@@ -1,5 +1,6 @@
 //! Plots in which a put reaches only some nodes, and a get asks the others.
 
+use crate::check::risks::margins::is_hint_enough;
 use crate::check::risks::plot::Plot;
 use crate::check::risks::roles::{NUMBER_KEY, Roles, get, put, seed};
 use crate::check::risks::{Cause, Fault};
@@ -52,15 +53,19 @@ fn write_quorums(roles: &Roles) -> Vec<(Sides, Cause)> {
     let (quorum, replicas) = (policy.quorum, roles.replicas());
     let cause = match () {
         () if policy.has_leaders() => Cause::FollowerBehind,
-        () if quorum.counts_by_center() && names.several_centers().is_some() => Cause::OtherCenter,
-        () if policy.uses_stand_ins() && quorum.overlap() > 0 => Cause::StandIns,
-        () => Cause::Gap,
+        () if quorum.overlap() == 0 => Cause::Gap,
+        () if policy.uses_stand_ins() => Cause::StandIns,
+        () => Cause::OlderCopyWins,
     };
     let mut all = Vec::new();
-    for order in roles.replica_orders() {
-        let center = names.data_centers.as_ref().map_or(0, |it| it.center_of(order[0]));
-        let count = usize::from(quorum.at(center).writes()).max(roles.voters());
-        all.push((Sides::new(&order, count, roles), cause));
+    for (order, count) in roles.write_orders() {
+        let sides = Sides::new(&order, count.max(roles.voters()), roles);
+        let is_far = |it: &NodeId| names.are_apart((*it).into(), sides.outside.into());
+        let crosses = quorum.counts_by_center() && sides.insiders.iter().all(is_far);
+        all.push((sides, if crosses { Cause::OtherCenter } else { cause }));
+    }
+    if let Some(&other) = roles.all_but(replicas).first().filter(|_| is_hint_enough(policy)) {
+        all.push((Sides::new(&[&[other], replicas].concat(), 1, roles), Cause::OnlyHint));
     }
     if !policy.uses_stand_ins() {
         return all;
@@ -98,11 +103,19 @@ fn with_fast_clock(sides: &Sides) -> Plot {
 fn with_nodes_down(sides: &Sides, cause: Cause, between: Option<Command>, roles: &Roles) -> Plot {
     let others = roles.all_but(&sides.insiders);
     let fails_over = roles.policy().topology == Topology::SingleLeader;
-    let plot = match fails_over {
-        true => Plot::new(Fault::Failover, Cause::LeaderBehind),
-        false => Plot::new(Fault::NodesDown, cause),
+    let plot = match cause {
+        Cause::SemiSyncTimeout => Plot::new(Fault::Failover, cause),
+        _ if fails_over => Plot::new(Fault::Failover, Cause::LeaderBehind),
+        _ => Plot::new(Fault::NodesDown, cause),
     };
-    let plot = plot.then(seed()).then_kill(&others).then(sides.put(2));
+    let mut plot = plot.then(seed()).then_kill(&others).then(sides.put(2));
+    // The client gives up before the leader does, and tries again.
+    let policy = roles.policy();
+    if let Some(timeout) = policy.semi_sync_timeout.filter(|it| *it >= policy.request_timeout)
+        && cause == Cause::SemiSyncTimeout
+    {
+        plot = plot.then(Command::Wait(timeout)).then(sides.put(2));
+    }
     let plot = between.into_iter().fold(plot, Plot::then);
     let mut plot = plot.then_kill(&sides.insiders).then(Command::Restart(others));
     if fails_over {
@@ -114,8 +127,8 @@ fn with_nodes_down(sides: &Sides, cause: Cause, between: Option<Command>, roles:
 /// Lists the outages to try. A single leader can save a put alone, once semi-sync has timed out.
 fn outages(roles: &Roles, between: impl Fn(&Sides) -> Option<Command>) -> Vec<Plot> {
     let mut all = write_quorums(roles);
-    if roles.policy().topology == Topology::SingleLeader {
-        all.push((Sides::new(roles.replicas(), 1, roles), Cause::LeaderBehind));
+    if roles.policy().topology == Topology::SingleLeader && roles.policy().quorum.writes() > 1 {
+        all.push((Sides::new(roles.replicas(), 1, roles), Cause::SemiSyncTimeout));
     }
     all.retain(|(sides, _)| !sides.insiders.contains(&sides.outside));
     all.iter().map(|(sides, cause)| with_nodes_down(sides, *cause, between(sides), roles)).collect()
@@ -125,6 +138,10 @@ pub(super) fn stale(roles: &Roles) -> Vec<Plot> {
     let mut plots = Vec::new();
     for (sides, cause) in write_quorums(roles) {
         let plot = Plot::new(Fault::Mild, cause).then(seed()).then(sides.put(2));
+        plots.push(plot.then(sides.get(sides.outside)).kept_among(&sides.insiders));
+    }
+    for (sides, _) in write_quorums(roles).iter().filter(|_| !roles.policy().notfound_ok) {
+        let plot = Plot::new(Fault::Mild, Cause::EarlyNotFound).then(sides.put(2));
         plots.push(plot.then(sides.get(sides.outside)).kept_among(&sides.insiders));
     }
     if roles.policy().versioning == Versioning::ClockPerVersion {

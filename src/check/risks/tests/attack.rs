@@ -1,8 +1,9 @@
-//! Attacks every No and every number with random faults, under random choices of Setup's rows. The judge here knows only
+//! Attacks every No and every number with random faults, under random rules and data centers. The judge here knows only
 //! the clients' replies and the nodes' stores. `RISK_SEEDS=5000` tries more.
 
 use super::{assess, setup};
 use crate::check::risks::{Answer, Assessment, Risk};
+use crate::dynamo::data_centers::{DataCenter, DataCenters, Rack};
 use crate::dynamo::ids::{ClientId, Endpoint, NodeId, OpId};
 use crate::dynamo::policy::{Knob, PRESETS, Policy, Quorum, QuorumMode, Versioning};
 use crate::dynamo::quorum::level::{Level, Needed};
@@ -45,13 +46,46 @@ impl Dice {
     }
 }
 
+/// Returns Cassandra in two or three data centers of uneven sizes.
+fn random_centers(dice: &mut Dice, seed: u64) -> Setup {
+    use Level::{All, Any, EachQuorum, LocalOne, LocalQuorum, One};
+    let sizes = Vec::from_iter((0..2 + dice.below(2)).map(|_| 1 + dice.below(3)));
+    let nodes = sizes.iter().sum::<usize>() as u8;
+    let mut setup = setup(Policy::of_new_cluster("cassandra"), nodes, seed);
+    let (mut names, mut centers, mut racks) = (setup.names.nodes.iter(), Vec::new(), Vec::new());
+    for (center, size) in (0..).zip(sizes) {
+        let (name, n) = (Rc::from(format!("dc{center}")), (size - dice.below(size.min(2))) as u8);
+        let listed = names.by_ref().take(size).cloned().collect();
+        racks.push(Rack { name: Rc::clone(&name), center, listed });
+        centers.push(DataCenter { name, n });
+    }
+    let n = centers.iter().map(|it| it.n).sum();
+    let mut all = DataCenters::new(centers, racks, vec![0, 1, 0]);
+    setup.names.nodes.iter().for_each(|it| all.add_node(it));
+    let r = dice.pick(&[One, LocalOne, LocalQuorum, Level::Quorum, EachQuorum, All]);
+    let w = dice.pick(&[Any, LocalOne, LocalQuorum, Level::Quorum, EachQuorum, All]);
+    setup.policy.quorum = Quorum { r, w, centers: all.copies(), ..Quorum::of(n, 1, 1) };
+    setup.names.data_centers = Some(Rc::new(all));
+    setup
+}
+
 fn random_setup(dice: &mut Dice, seed: u64) -> (&'static str, Setup) {
+    if dice.below(5) == 0 {
+        return ("cassandra", random_centers(dice, seed));
+    }
     let preset = PRESETS[dice.pick(&[0, 0, 0, 1, 2, 2, 3, 3, 4])].name;
     let (mut policy, nodes) = (Policy::of_new_cluster(preset), 1 + dice.below(7));
     let n = if preset == "mysql" { nodes } else { 1 + dice.below(nodes.min(5)) };
     // A No needs large quorums.
     let mut count = || 1 + dice.below(n).max(dice.below(n)) as u8;
     policy.quorum = Quorum::of(n as u8, count(), count());
+    let (pr, pw) = (Level::Count(count()), Level::Count(count()));
+    if matches!(preset, "dynamo" | "riak") {
+        (policy.quorum.pr, policy.quorum.pw) =
+            (dice.pick(&[None, Some(pr)]), dice.pick(&[None, Some(pw)]));
+        policy.notfound_ok = dice.below(5) > 0;
+        policy.basic_quorum = dice.below(3) == 0;
+    }
     if policy.has_leaders() && dice.below(2) == 0 {
         policy.quorum.r = Level::Leader;
     }
@@ -124,7 +158,7 @@ impl<'a> Attack<'a> {
             Command::Link(LinkRule { from: one.into(), to: other.into(), kind: None, effect })
         };
         let offset_us = self.dice.pick(&[-5_000_000, 100_000, 5_000_000]);
-        let command = match self.dice.below(14) {
+        let command = match self.dice.below(17) {
             0 => Command::Kill(vec![one]),
             1 => Command::Crash(vec![one]),
             2 | 3 => Command::Restart((0..self.nodes as u16).map(NodeId).collect()),
@@ -133,6 +167,8 @@ impl<'a> Attack<'a> {
             7..=9 => link(delay),
             10 => link(LinkEffect::Drop),
             11 => Command::Network(Box::new(self.dice.pick(&NetworkPreset::ALL).network())),
+            14 => Command::Pause(vec![one]),
+            15 | 16 => Command::Resume((0..self.nodes as u16).map(NodeId).collect()),
             12 => Command::Skew(one.into(), offset_us),
             _ => Command::Skew(
                 Endpoint::Client(ClientId(self.dice.below(CLIENTS) as u16)),
@@ -292,10 +328,10 @@ fn random_faults_beat_no_answer() {
         for (claim, attacks) in assess(preset, &setup).iter().zip(&mut attacked) {
             *attacks += u64::from(claim.count.is_some() || matches!(claim.answer, Answer::No(_)));
             if (0..3).any(|_| is_beaten(claim, &setup, &mut dice)) {
-                let Policy { quorum: Quorum { n, r, w, .. }, versioning, .. } = setup.policy;
+                let Policy { quorum, versioning, .. } = setup.policy;
                 let (nodes, is_sloppy) = (setup.names.nodes.len(), setup.policy.uses_stand_ins());
                 beaten.push(format!(
-                    "seed {seed}: {:?} {:?} {:?} on {preset}, {nodes} nodes, {n} {r:?} {w:?} {versioning:?} sloppy={is_sloppy}",
+                    "seed {seed}: {:?} {:?} {:?} on {preset}, {nodes} nodes, {quorum:?} {versioning:?} sloppy={is_sloppy}",
                     claim.risk, claim.answer, claim.count
                 ));
             }

@@ -62,6 +62,12 @@ impl Painter<'_> {
             }
             top += BAND;
         }
+        if let Some(label) = self.context.emptiness(holding).filter(|it| it.width() <= right - left)
+        {
+            let slot =
+                Slot { left, top: lane.middle - BAND / 2.0, width: right - left, height: BAND };
+            self.write(&label, slot, LARGE.hued(Hue::Bad), Some(Role::Backing));
+        }
         let after = |column: usize| self.context.chronicle.columns[column].events.end;
         let copy = |held: &Held| {
             let replica = match held.custody {

@@ -37,8 +37,8 @@ impl<'a> DiagramContext<'a> {
     /// Returns true if a get found an older version than the get before it. A lesson compares only one client's.
     pub fn went_back(self, call: &Call) -> bool {
         // Clocks alone can't always tell, because a seeded version may have none.
-        let verdict =
-            self.moment.index.odd_read(call.request.op).filter(|_| self.excerpt.is_none());
+        let is_lesson = self.excerpt.is_some_and(|it| !it.is_example);
+        let verdict = self.moment.index.odd_read(call.request.op).filter(|_| !is_lesson);
         if matches!(verdict, Some(Finding::BackwardRead { .. })) {
             return true;
         }

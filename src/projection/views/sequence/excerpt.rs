@@ -1,12 +1,14 @@
 //! A lesson's diagram. It begins with the first request that the step speaks of, and is drawn tightly enough for a
-//! phone to show a put and two gets.
+//! phone to show a put and two gets. So on a phone, a risk's example is drawn this way too.
 
 use super::context::DiagramContext;
+use super::labels::Label;
 use crate::dynamo::message::{Message, MessageRole, RequestBody};
-use crate::projection::facts::chronicle::{Chronicle, ToldFlight};
+use crate::projection::facts::chronicle::{Chronicle, Holding, ToldFlight};
+use crate::projection::layout::Layout;
 use crate::projection::views::Moment;
-use crate::scene::{Omissions, Omit};
-use crate::text::page::sequence::Incident;
+use crate::scene::{Extras, NodeState, Omissions, Omit, Purpose};
+use crate::text::page::sequence::{Incident, NO_COPY};
 
 /// Everything of a step that the spacing depends on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -15,19 +17,35 @@ pub(super) struct Excerpt {
     pub first: usize,
     omitted: Omissions,
     pub shows_waits: bool,
+    /// Whether it's a risk's example, which has no words beside it.
+    pub is_example: bool,
 }
 
 impl Excerpt {
-    pub fn of(moment: Moment<'_>, chronicle: &Chronicle, past: usize) -> Option<Self> {
+    pub fn of(
+        moment: Moment<'_>,
+        chronicle: &Chronicle,
+        past: usize,
+        stage: &Layout,
+    ) -> Option<Self> {
         let (focus, omitted) = (&moment.extras.focus, moment.omitted);
-        moment.extras.purpose.has_excerpt().then(|| {
+        let Extras { purpose, sequence, .. } = moment.extras;
+        if *purpose == Purpose::Workbench
+            && sequence.is_example
+            && !stage.is_desk
+            && !stage.presents
+        {
+            let first = chronicle.calls.first().map_or(past, |it| it.span.start).clamp(1, past);
+            return Some(Self { first, omitted, shows_waits: false, is_example: true });
+        }
+        purpose.has_excerpt().then(|| {
             let own =
                 chronicle.columns.partition_point(|it| Some(it.events.start) < focus.first_event);
             let call = focus
                 .first_request
                 .and_then(|op| chronicle.calls.iter().find(|it| it.request.op >= op));
             let first = call.map_or(own, |it| own.min(it.span.start)).clamp(1, past);
-            Self { first, omitted, shows_waits: focus.shows_waits }
+            Self { first, omitted, shows_waits: focus.shows_waits, is_example: false }
         })
     }
 }
@@ -40,11 +58,12 @@ impl DiagramContext<'_> {
         if message.kind().is_read_repair() {
             return self.moment.omitted.has(Omit::RepairMessages);
         }
-        if self.is_thin {
-            let has_arrived = told.span.end.is_some_and(|it| it < past);
-            return has_arrived
-                && message.kind().role() == MessageRole::Reply
-                && !self.has_mattered(told, past);
+        if self.is_thin
+            && told.span.end.is_some_and(|it| it < past)
+            && message.kind().role() == MessageRole::Reply
+            && !self.has_mattered(told, past)
+        {
+            return true;
         }
         if self.excerpt.is_none() || matches!(message, Message::Reply(_)) {
             return false;
@@ -57,6 +76,13 @@ impl DiagramContext<'_> {
         let end = told.span.end.filter(|it| *it < past);
         returned.is_some_and(|it| it < end.unwrap_or(past))
             && !(end.is_some() && told.has_changed_copy && self.tells(Incident::ReadRepair))
+    }
+
+    /// Returns the word for a lane whose node has just lost its copy, or is back without one. Only an example has it.
+    pub fn emptiness(self, holding: &Holding) -> Option<Label> {
+        let is_new = self.excerpt.is_some_and(|it| it.is_example && it.first < holding.span.start);
+        let is_empty = holding.state == NodeState::Up && holding.versions.is_empty();
+        (is_new && is_empty).then(|| Label::plain(NO_COPY))
     }
 
     pub const fn tells(self, incident: Incident) -> bool {

@@ -334,6 +334,9 @@ impl Spacing {
                         Track::Band(End::Node(holding.node.0)),
                         x + context.band_width(holding),
                     );
+                    if let Some(label) = context.emptiness(holding) {
+                        self.take(Track::Arrowheads(End::Node(holding.node.0)), x + label.width());
+                    }
                 }
                 Entry::Calls(at) => {
                     let call = &chronicle.calls[at];
