@@ -19,13 +19,14 @@ const CORRECTED: &[(&str, &[usize])] = &[
     ("any-is-not-met-by-a-hint-that-comes-with-the-time-out.json", &[3]),
 ];
 
-const FOLDERS: [&str; 6] = [
+const FOLDERS: [&str; 7] = [
     "scenarios",
     "479f356a/scenarios",
     "7db9626f/scenarios",
     "5fffe91d/scenarios",
     "dab2db23/scenarios",
     "cc616a0b/scenarios",
+    "1465efb2/scenarios",
 ];
 
 #[test]
@@ -66,6 +67,7 @@ fn the_schema_takes_every_file() {
         "5fffe91d/lessons",
         "dab2db23/lessons",
         "cc616a0b/lessons",
+        "1465efb2/lessons",
     ];
     for name in effort::thinned(FOLDERS.into_iter().chain(others).flat_map(files_of), 60) {
         let text = read_json(&name);

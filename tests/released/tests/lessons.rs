@@ -29,6 +29,7 @@ fn a_lesson_has_no_fault_and_asks_for_the_same_answers() {
     check_lessons("5fffe91d/");
     check_lessons("dab2db23/");
     check_lessons("cc616a0b/");
+    check_lessons("1465efb2/");
 }
 
 fn check_lessons(release: &str) {

@@ -1,6 +1,6 @@
-//! Tests compatibility with the releases, commits 6fadd13, 006572b, 479f356a, 7db9626f, 5fffe91d, dab2db23 and
-//! cc616a0b: their scenario files, lessons, lectures, histories, links, receipts, marks, stored runs, CLI and
-//! library API.
+//! Tests compatibility with the releases, commits 6fadd13, 006572b, 479f356a, 7db9626f, 5fffe91d, dab2db23,
+//! cc616a0b and 1465efb2: their scenario files, lessons, lectures, histories, links, receipts, marks, stored runs,
+//! CLI and library API.
 //!
 //! The fixtures in this package were written by or for those commits and must not change. Those of the later
 //! releases have the commit in their path. Later versions may add fields and reword sentences, but must keep
@@ -49,8 +49,16 @@ fn read_json(name: &str) -> Value {
 
 /// Returns the entries in every release's version of a list.
 fn entries_of(name: &str) -> Vec<Value> {
-    let releases =
-        ["", "006572b/", "479f356a/", "7db9626f/", "5fffe91d/", "dab2db23/", "cc616a0b/"];
+    let releases = [
+        "",
+        "006572b/",
+        "479f356a/",
+        "7db9626f/",
+        "5fffe91d/",
+        "dab2db23/",
+        "cc616a0b/",
+        "1465efb2/",
+    ];
     releases.iter().flat_map(|at| entries(&format!("{at}{name}"))).collect()
 }
 

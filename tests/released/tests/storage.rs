@@ -58,8 +58,14 @@ fn restored(recorded: &Value) -> Value {
 
 #[test]
 fn what_a_browser_stored_is_all_there() {
-    let folders =
-        ["storage", "479f356a/storage", "7db9626f/storage", "dab2db23/storage", "cc616a0b/storage"];
+    let folders = [
+        "storage",
+        "479f356a/storage",
+        "7db9626f/storage",
+        "dab2db23/storage",
+        "cc616a0b/storage",
+        "1465efb2/storage",
+    ];
     for name in folders.into_iter().flat_map(files_of) {
         let recorded = read_json(&name);
         hold(&name, &recorded["shows"], &restored(&recorded));
