@@ -108,11 +108,32 @@ fn replace(path: &Path, bytes: &[u8]) -> io::Result<()> {
         Ok(new) => new,
         Err(error) => return or_overwrite(error),
     };
-    if old.as_ref().is_some_and(|old| !take_over(new.as_file(), old)) {
+    let can_rename = |old: &Metadata| {
+        lacks_access_list(path) && lacks_access_list(new.path()) && take_over(new.as_file(), old)
+    };
+    if !old.as_ref().is_none_or(can_rename) {
         return overwrite(path, bytes);
     }
     fill(new.as_file_mut(), bytes)?;
     new.persist(path).map(drop).or_else(|failed| or_overwrite(failed.error))
+}
+
+/// Returns true if the mode says everything about who may use the file. A new file may inherit a list from its folder.
+#[cfg(target_os = "linux")]
+fn lacks_access_list(path: &Path) -> bool {
+    // Linux allows 64 KiB of names.
+    let mut names = vec![0_u8; 1 << 16];
+    match rustix::fs::listxattr(path, &mut names[..]) {
+        // POSIX, NFS and SMB lists are all attributes of this class.
+        Ok(end) => !names[..end].split(|it| *it == 0).any(|it| it.starts_with(b"system.")),
+        Err(error) => error == rustix::io::Errno::NOTSUP,
+    }
+}
+
+/// Every file on Windows has one, and macOS doesn't list it among the attributes.
+#[cfg(not(target_os = "linux"))]
+const fn lacks_access_list(_: &Path) -> bool {
+    false
 }
 
 /// Copies the owner and the permissions. Returns false if that fails, or if the old file has other hard links.

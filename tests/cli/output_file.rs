@@ -213,6 +213,31 @@ mod unix {
         }
     }
 
+    #[cfg(target_os = "linux")]
+    #[test]
+    fn a_file_neither_loses_nor_inherits_an_access_list() {
+        use rustix::fs::{XattrFlags, getxattr, setxattr};
+        const ACCESS: &str = "system.posix_acl_access";
+        // Version 2, then tags and rights: the owner, user 4242, the group, the mask and others (posix_acl_xattr.h).
+        let mut list = 2_u32.to_le_bytes().to_vec();
+        for (tag, rights) in [(1_u16, 6_u16), (2, 6), (4, 0), (16, 6), (32, 0)] {
+            list.extend([tag, rights].into_iter().flat_map(u16::to_le_bytes));
+            list.extend(if tag == 2 { 4242 } else { u32::MAX }.to_le_bytes());
+        }
+        for (holder, kind) in [("book.csv", ACCESS), (".", "system.posix_acl_default")] {
+            let desk = Desk::new(kind);
+            setxattr(desk.0.join(holder), kind, &list, XattrFlags::empty()).expect("a list");
+            let rights = || {
+                let mut bytes = [0_u8; 64];
+                let length = getxattr(desk.0.join("book.csv"), ACCESS, &mut bytes[..]).ok();
+                (length, bytes, desk.about("book.csv").mode())
+            };
+            let (old, before) = (desk.read("book.csv"), rights());
+            desk.succeeds(&format!("{FILL} -o book.csv"));
+            assert!(desk.read("book.csv") != old && rights() == before, "{kind}");
+        }
+    }
+
     #[test]
     fn a_file_is_replaced_at_once_and_keeps_its_permissions() {
         let desk = Desk::new("permissions");
@@ -221,7 +246,8 @@ mod unix {
         let mut reader = fs::File::open(desk.0.join("book.csv")).expect("a file");
         desk.succeeds(&format!("{FILL} -o book.csv"));
         reader.read_to_string(&mut seen).expect("a text");
-        assert!(seen == old && desk.read("book.csv") != old);
+        assert!(desk.read("book.csv") != old);
+        assert_eq!(seen == old, cfg!(target_os = "linux"), "others write in place");
         assert_eq!(desk.about("book.csv").mode() & 0o777, 0o640);
         desk.shell(&format!("umask 002; \"$0\" {LOG} -o new.txt"));
         assert_eq!(desk.about("new.txt").mode() & 0o777, 0o664);
