@@ -59,6 +59,7 @@ pub use save::{save, saved, try_save, try_written_for_people, written_for_people
 #[cfg(not(target_arch = "wasm32"))]
 pub use schema::schema;
 pub(crate) use setting::Setting;
+pub(crate) use words::spelled_number;
 pub(crate) use written::EmbeddedFile;
 
 use document::WrittenText;

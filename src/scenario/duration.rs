@@ -116,7 +116,7 @@ pub fn read_share(text: &str) -> Option<Probability> {
 }
 
 /// Alternative spellings of units.
-const SPELLINGS: [(&str, &str); 13] = [
+const SPELLINGS: [(&str, &str); 18] = [
     ("", "ms"),
     ("\u{b5}s", "us"),
     ("\u{3bc}s", "us"),
@@ -130,23 +130,49 @@ const SPELLINGS: [(&str, &str); 13] = [
     ("hour", "h"),
     ("hours", "h"),
     ("days", "d"),
+    ("day", "d"),
+    ("hr", "h"),
+    ("hrs", "h"),
+    ("mins", "m"),
+    ("secs", "s"),
 ];
 
-/// Suggests a valid duration for input with a missing unit, a fraction or another spelling.
+const WEEKS: [&str; 4] = ["w", "wk", "week", "weeks"];
+
+/// Suggests a valid duration for input with a missing unit, a fraction, another spelling or several units.
 pub(super) fn suggest_duration(text: &str, may_be_negative: bool) -> Option<String> {
     let text: String = text.chars().filter(|letter| !letter.is_whitespace()).collect();
     let (sign, text) = match text.strip_prefix('-') {
         Some(rest) => (may_be_negative.then_some("-")?, rest.to_lowercase()),
         None => ("", text.to_lowercase()),
     };
-    let unit = text.find(|letter: char| !letter.is_ascii_digit() && letter != '.');
-    let (number, unit) = text.split_at(unit.unwrap_or(text.len()));
-    let spelling = SPELLINGS.iter().find(|(spelling, _)| *spelling == unit);
-    let unit = spelling.map_or(unit, |(_, unit)| unit);
-    let (whole, fraction) = number.split_once('.').unwrap_or((number, ""));
-    let parts = 10_u64.checked_pow(u32::try_from(fraction.len()).ok()?)?;
-    let us = parse_us(&format!("{whole}{fraction}{unit}"))?;
-    us.is_multiple_of(parts).then(|| format!("{sign}{}", write_us(us / parts)))
+    let is_of_number = |letter: char| letter.is_ascii_digit() || letter == '.';
+    let (mut rest, mut sum, mut last_unit_us) = (text.as_str(), 0_u64, None);
+    loop {
+        let (number, after) =
+            rest.split_at(rest.find(|it| !is_of_number(it)).unwrap_or(rest.len()));
+        let (unit, after) = after.split_at(after.find(is_of_number).unwrap_or(after.len()));
+        // As in "1h30m", each further part needs a smaller unit. "1h30" could mean anything.
+        let is_next = |us: &u64| last_unit_us.is_none_or(|last| *us < last && !unit.is_empty());
+        let unit_us = unit_us(unit).filter(is_next)?;
+        let (whole, fraction) = number.split_once('.').unwrap_or((number, ""));
+        let parts = 10_u64.checked_pow(u32::try_from(fraction.len()).ok()?)?;
+        let us = format!("{whole}{fraction}").parse::<u64>().ok()?.checked_mul(unit_us)?;
+        sum = sum.checked_add(us.is_multiple_of(parts).then_some(us / parts)?)?;
+        if after.is_empty() {
+            return Some(format!("{sign}{}", write_us(sum)));
+        }
+        (rest, last_unit_us) = (after, Some(unit_us));
+    }
+}
+
+/// Returns the length of a unit in any of its spellings.
+fn unit_us(written: &str) -> Option<u64> {
+    if WEEKS.contains(&written) {
+        return parse_us("7d");
+    }
+    let unit = SPELLINGS.iter().find(|it| it.0 == written).map_or(written, |it| it.1);
+    UNITS.iter().find(|it| it.0 == unit).map(|it| it.1)
 }
 
 /// Converts a decimal or a percentage to the `a/b` form.
@@ -286,6 +312,23 @@ mod tests {
         }
         for text in ["", "s", "250", "five s", "5 y", "- ", "--5 s"] {
             assert_eq!(read_signed_us(text), None, "{text}");
+        }
+    }
+
+    #[test]
+    fn weeks_and_several_units_add_up() {
+        for (text, same) in [
+            ("1h30m", "90m"),
+            ("1w", "7d"),
+            ("2 weeks 1 day", "15d"),
+            ("1 min 0.5 s", "60500ms"),
+            ("1d2h3m4s", "93784s"),
+        ] {
+            assert_eq!(read_us(text), parse_us(same), "{text}");
+        }
+        assert_eq!(read_signed_us("-1m30s"), Some(-90_000_000));
+        for text in ["1h30", "1m1m", "30m1h", "1h-5m", "hm", "1h.m", "1e3ms", "99999999w1d"] {
+            assert_eq!(suggest_duration(text, true), None, "{text}");
         }
     }
 

@@ -6,6 +6,7 @@ use super::error::{Problem, ProblemKind, Problems};
 use super::format::{Cluster, File, Lesson, LessonStep, Network, Puzzle, Step};
 use super::place::{Place, Segment};
 use super::wording;
+use super::words::{is_one_name, spelled_number};
 use super::written::{ReadError, Reason, WrittenValue};
 use crate::limits::SCRIPT_STEPS_MAX;
 use serde::de::{DeserializeOwned, IgnoredAny};
@@ -50,6 +51,12 @@ pub(super) fn read<'a>(document: Document<'a>, problems: &mut Problems) -> Parts
     let cluster = reader.field::<Cluster>("cluster");
     let network = reader.field::<Network>("network");
     let clients = reader.field::<Vec<String>>("clients");
+    reader.check_spelled_count(&Place::Root.field("cluster").field("nodes"), |count| {
+        format!("for a number of nodes, write {count}")
+    });
+    reader.check_spelled_count(&Place::Root.field("clients"), |_| {
+        "for several clients, list their names, such as [\"Alice\", \"Bob\"]".to_owned()
+    });
     let steps = reader.steps(document.field("script"), &Place::Root.field("script"));
     let lesson = document.field("lesson").map(|text| reader.lesson(text));
     let is_there = |name| document.field(name).is_some();
@@ -123,6 +130,15 @@ impl<'a> FileReader<'a, '_> {
         };
         let sentence = format!("unknown version {version}; this program reads version 1");
         self.problems.error(&Place::Root.field("version"), sentence);
+    }
+
+    /// Warns of a word such as `"six"` in place of a list of names, because it's read as the only name.
+    fn check_spelled_count(&mut self, place: &Place<'_>, advice: fn(u16) -> String) {
+        let written = self.document.find(&place.path());
+        let word = written.strip_prefix('"').and_then(|it| it.strip_suffix('"'));
+        if let Some(count) = word.filter(|it| is_one_name(it)).and_then(spelled_number) {
+            self.problems.warn(place, format!("{written} is read as one name; {}", advice(count)));
+        }
     }
 
     /// Reads each step separately. An unreadable step is kept as raw JSON.

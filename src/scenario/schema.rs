@@ -17,7 +17,10 @@ pub fn schema() -> Value {
         schema.insert("definitions".to_owned(), generator.take_definitions(true).into());
     }
     RecursiveTransform(remove_implicit_nulls).transform(&mut schema);
-    schema.to_value()
+    let mut schema = schema.to_value();
+    // A `set` has the same fields, but may leave these out.
+    schema["properties"]["cluster"]["properties"]["quorum"]["required"] = json!(["r", "w"]);
+    schema
 }
 
 /// Removes null from optional fields to match the reader. `Nullable` is unaffected because it uses `const`.

@@ -112,6 +112,23 @@ pub(super) fn truth(word: &str) -> Option<bool> {
     }
 }
 
+/// Parses an English number below a hundred, such as `six` or `Twenty-one`.
+pub(crate) fn spelled_number(text: &str) -> Option<u16> {
+    const ONES: &str = "zero one two three four five six seven eight nine ten eleven twelve thirteen \
+        fourteen fifteen sixteen seventeen eighteen nineteen";
+    const TENS: &str = "twenty thirty forty fifty sixty seventy eighty ninety";
+    let text = text.trim().to_ascii_lowercase();
+    let small = |word: &str| ONES.split(' ').zip(0..).find(|it| it.0 == word).map(|it| it.1);
+    small(&text).or_else(|| {
+        let (word, tens) = TENS.split(' ').zip(2_u16..).find(|it| text.starts_with(it.0))?;
+        let ones: u16 = match text[word.len()..].trim_start_matches(['-', ' ']) {
+            "" => 0,
+            rest => small(rest).filter(|it| (1..10).contains(it))?,
+        };
+        Some(10 * tens + ones)
+    })
+}
+
 /// A normalized number: `6`, `"6"`, `6.0` and `6e0` are all `Whole(6)`.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) enum Number {

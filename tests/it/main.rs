@@ -56,6 +56,7 @@ mod mistakes_of_expectations;
 mod mistakes_of_habit;
 mod mistakes_of_lessons;
 mod network;
+mod omissions;
 mod one_of_each;
 mod own_ring;
 mod page_truths;

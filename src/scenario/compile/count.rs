@@ -21,6 +21,10 @@ pub(super) fn quorum(
     problems: &mut Problems,
 ) {
     let format::Quorum { mut n, r, w, pr, pw, dw } = given;
+    if r.is_omitted() || w.is_omitted() {
+        let name = if r.is_omitted() { "r" } else { "w" };
+        return problems.error(place, format!("the field \"{name}\" is missing"));
+    }
     let members = saturate::<u8>(nodes);
     let (centers, sum) = (policy.quorum.centers, policy.quorum.n);
     let may_exceed = may_exceed && !policy.has_leaders() || centers.has_any();

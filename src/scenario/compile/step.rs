@@ -7,12 +7,12 @@ use super::{capacity, expect, fault, manual, message, request, traffic, update};
 use crate::checked::saturate;
 use crate::dynamo::crdt::Update;
 use crate::dynamo::ids::NodeId;
-use crate::dynamo::policy::Policy;
+use crate::dynamo::policy::{Policy, Topology};
 use crate::limits::RUN_US_MAX;
 use crate::scenario::compiled::{PlannedStep, Task, When};
 use crate::scenario::duration::write_us;
 use crate::scenario::error::Problems;
-use crate::scenario::format::{Action, Cluster, RunUntil, Step, Until};
+use crate::scenario::format::{Action, Cluster, Quorum, RunUntil, Step, Until};
 use crate::scenario::kinds::FromJson;
 use crate::scenario::place::Place;
 use crate::sim::command::Command;
@@ -187,11 +187,22 @@ fn set(scope: &mut Scope<'_>, cluster: &Cluster, place: &Place<'_>) -> Task {
     }
     let nodes = saturate::<u16>(scope.members());
     let n = scope.policy.quorum.n;
-    cluster::rules(cluster, &mut scope.policy, (nodes, scope.is_keyspace), place, scope.problems);
+    let whole = with_whole_quorum(cluster, &scope.policy, nodes);
+    cluster::rules(&whole, &mut scope.policy, (nodes, scope.is_keyspace), place, scope.problems);
     if scope.policy.quorum.n != n {
         cluster::warn_of_few_nodes(&scope.policy, nodes, place, scope.problems);
     }
     Task::Set { rules: Box::new(cluster.clone()), policy: Box::new(scope.policy.clone()) }
+}
+
+/// Fills in the parts of the quorum that a `set` doesn't name.
+fn with_whole_quorum(rules: &Cluster, policy: &Policy, nodes: u16) -> Cluster {
+    let mut old = Quorum::of(policy.quorum);
+    if policy.topology == Topology::SingleLeader {
+        // N follows the members.
+        old.n = saturate(nodes);
+    }
+    Cluster { quorum: rules.quorum.map(|given| given.or(old)), ..rules.clone() }
 }
 
 /// Returns `policy` with `rules` applied, or `None` if they conflict.
@@ -202,7 +213,8 @@ pub(in crate::scenario) fn changed_policy(
 ) -> Option<Policy> {
     let (mut policy, mut problems) = (policy.clone(), Problems::default());
     let exceeds = u16::from(policy.quorum.n) > nodes;
-    cluster::rules(rules, &mut policy, (nodes, exceeds), &Place::Root, &mut problems);
+    let whole = with_whole_quorum(rules, &policy, nodes);
+    cluster::rules(&whole, &mut policy, (nodes, exceeds), &Place::Root, &mut problems);
     (!problems.has_errors()).then_some(policy)
 }
 

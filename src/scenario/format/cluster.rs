@@ -247,18 +247,20 @@ pub enum PlacementWord {
     BalancedTokens,
 }
 
-/// N, R and W, plus Riak's PR, PW and DW.
+/// N, R and W, plus Riak's PR, PW and DW. A `set` that leaves out N, R or W keeps all that it doesn't name.
 #[serde_with::apply(Option => #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")])]
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, expecting = "an object such as {\"n\": 3, \"r\": 2, \"w\": 2}")]
 pub struct Quorum {
-    /// The number of replicas per key. Required without `data_centers`. With them, it's their sum.
+    /// The number of replicas per key. Required in `cluster` without `data_centers`. With them, it's their sum.
     #[schemars(range(min = 1))]
     #[serde(default, deserialize_with = "replicas", skip_serializing_if = "is_omitted")]
     pub n: u8,
-    /// How many replies a get waits for.
+    /// How many replies a get waits for. A `set` may omit it.
+    #[serde(default = "ReadCount::omitted", skip_serializing_if = "ReadCount::is_omitted")]
     pub r: ReadCount,
-    /// How many acknowledgments a put waits for.
+    /// How many acknowledgments a put waits for. A `set` may omit it.
+    #[serde(default = "WriteCount::omitted", skip_serializing_if = "WriteCount::is_omitted")]
     pub w: WriteCount,
     /// How many of a get's replies must come from primaries rather than stand-ins.
     pub pr: Option<AmongCount>,
@@ -286,6 +288,21 @@ impl Quorum {
         let among = |level: Option<Level>| level.map(AmongCount::of);
         let (pr, pw, dw) = (among(pr), among(pw), among(dw));
         Self { n, r: ReadCount::of(r), w: WriteCount::of(w), pr, pw, dw }
+    }
+
+    /// Takes what isn't named from `old`. With all of N, R and W it replaces `old`, which is how PR, PW and DW end.
+    pub(in crate::scenario) fn or(self, old: Self) -> Self {
+        if !(is_omitted(&self.n) || self.r.is_omitted() || self.w.is_omitted()) {
+            return self;
+        }
+        Self {
+            n: if is_omitted(&self.n) { old.n } else { self.n },
+            r: if self.r.is_omitted() { old.r } else { self.r },
+            w: if self.w.is_omitted() { old.w } else { self.w },
+            pr: self.pr.or(old.pr),
+            pw: self.pw.or(old.pw),
+            dw: self.dw.or(old.dw),
+        }
     }
 }
 

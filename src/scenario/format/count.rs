@@ -79,6 +79,8 @@ impl CountWords for Among {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Count<K> {
     pub level: Level,
+    /// True for an R or W that the file doesn't name. Its level means nothing.
+    is_omitted: bool,
     kind: PhantomData<K>,
 }
 
@@ -93,7 +95,15 @@ pub type AmongCount = Count<Among>;
 
 impl<K> Count<K> {
     pub const fn of(level: Level) -> Self {
-        Self { level, kind: PhantomData }
+        Self { level, is_omitted: false, kind: PhantomData }
+    }
+
+    pub(super) const fn omitted() -> Self {
+        Self { level: Level::Quorum, is_omitted: true, kind: PhantomData }
+    }
+
+    pub(in crate::scenario) const fn is_omitted(&self) -> bool {
+        self.is_omitted
     }
 }
 
