@@ -43,3 +43,13 @@ pub(crate) fn close(id: &str) {
         let _ = menu.unchecked_into::<HtmlElement>().hide_popover();
     }
 }
+
+/// Returns the style of the button that opens the menu `id`. Before Chrome 133, it isn't the menu's anchor by itself.
+pub(crate) fn anchor(id: &str) -> String {
+    format!("anchor-name:--{id}")
+}
+
+/// Returns the style that places the menu `id` at its [`anchor`].
+pub(crate) fn anchored(id: &str) -> String {
+    format!("position-anchor:--{id}")
+}

@@ -5,8 +5,8 @@ use crate::app::BranchMsg;
 use crate::scene::{BranchPanel, BranchRow};
 use crate::text::page;
 use crate::ui::attributes::aria_bool;
-use crate::ui::browser;
 use crate::ui::link::use_link;
+use crate::ui::{browser, menu};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -26,7 +26,7 @@ pub(crate) fn Branches(props: &BranchesProps) -> Html {
     let title = page::branches(name, count);
     html! {
         <div class="branches" hidden={count < 2}>
-            <button class="button branches-button" popovertarget={BRANCHES_MENU} aria-label={title.clone()}
+            <button class="button branches-button" ~style={menu::anchor(BRANCHES_MENU)} popovertarget={BRANCHES_MENU} aria-label={title.clone()}
                 {title} data-testid="branches">
                 { icon(Icon::Fork) }<span class="branches-name">{ name }</span>{ " " }
                 <span class="tag tag-idle">{ count }</span>
@@ -52,7 +52,7 @@ fn BranchMenu(props: &BranchesProps) -> Html {
         html! { <BranchName key={shown.id} id={shown.id} name={shown.name.clone()} /> }
     };
     html! {
-        <div id={BRANCHES_MENU} popover="auto" class="menu menu-branches" data-testid="branches-menu">
+        <div id={BRANCHES_MENU} popover="auto" ~style={menu::anchored(BRANCHES_MENU)} class="menu menu-branches" data-testid="branches-menu">
             <h2 class="menu-title">{ page::BRANCHES }</h2>
             <ul class="branch-rows">{ for props.panel.branches.iter().map(row) }</ul>
             <div>{ for props.panel.shown().map(shown) }</div>

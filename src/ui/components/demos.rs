@@ -46,8 +46,8 @@ pub(crate) fn DemoMenu(props: &DemoMenuProps) -> Html {
     };
     html! {
         <>
-            <button class="button opener" popovertarget={MENU} data-testid="scenes">{ words::SCENES }</button>
-            <div id={MENU} popover="auto" class="menu menu-scenes" data-testid={MENU} onkeydown={|event| menu::on_key(&event)}>
+            <button class="button opener" ~style={menu::anchor(MENU)} popovertarget={MENU} data-testid="scenes">{ words::SCENES }</button>
+            <div id={MENU} popover="auto" ~style={menu::anchored(MENU)} class="menu menu-scenes" data-testid={MENU} onkeydown={|event| menu::on_key(&event)}>
                 <h2 class="menu-title">{ words::MENU_TITLE }</h2>
                 <div class="demo-list">{ for (0..LECTURE.len()).map(item) }</div>
                 <p class="menu-note">{ words::MENU_NOTE }</p>

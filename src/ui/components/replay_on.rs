@@ -33,8 +33,8 @@ pub(crate) fn ReplayOn(props: &ReplayOnProps) -> Html {
     html! {
         <>
             <button {id} class="button is-small opener replay-on" disabled={props.presets.is_empty()}
-                popovertarget={&list} data-testid={id}>{ words::REPLAY_ON }</button>
-            <div id={&list} popover="auto" class="menu menu-replay" role="group" aria-label={words::MENU_TITLE}
+                ~style={menu::anchor(&list)} popovertarget={&list} data-testid={id}>{ words::REPLAY_ON }</button>
+            <div id={&list} popover="auto" ~style={menu::anchored(&list)} class="menu menu-replay" role="group" aria-label={words::MENU_TITLE}
                 onkeydown={|event| menu::on_key(&event)}>
                 <p class="menu-title">{ words::MENU_TITLE }</p>
                 <div>{ for props.presets.iter().map(item) }</div>

@@ -62,7 +62,7 @@ pub(crate) fn ViewSwitch(props: &ViewSwitchProps) -> Html {
         <div class="view-switch" role="group" aria-label={views::SWITCH}>
             <>{ for in_row.iter().map(button) }</>
             { opener(props, !in_row.contains(&props.shown)) }
-            <div id={MENU} popover="auto" class="menu menu-views" onkeydown={|event| menu::on_key(&event)}>
+            <div id={MENU} popover="auto" ~style={menu::anchored(MENU)} class="menu menu-views" onkeydown={|event| menu::on_key(&event)}>
                 <>{ for others.map(item) }</>
                 <button class="menu-item shop-switch" popovertarget={MENU} popovertargetaction="hide"
                     title={(!props.shop.is_open).then_some(OPEN_TIP)} data-testid="shop-switch"
@@ -77,14 +77,14 @@ fn opener(props: &ViewSwitchProps, has_shown: bool) -> Html {
     let name = if has_shown { views::name(props.shown, props.picture).0 } else { views::OTHERS };
     match props.place {
         ViewsPlace::Header => html! {
-            <button class="button bar-button" popovertarget={MENU} title={views::SWITCH} aria-label={views::SWITCH}
+            <button class="button bar-button" ~style={menu::anchor(MENU)} popovertarget={MENU} title={views::SWITCH} aria-label={views::SWITCH}
                 data-testid={MENU}>{ icon(Icon::View) }<span class="bar-word">{ views::SWITCH }</span></button>
         },
         ViewsPlace::Menu => html! {
-            <button class="button opener named-view" popovertarget={MENU} title={views::SWITCH} data-testid={MENU}>{ name }</button>
+            <button class="button opener named-view" ~style={menu::anchor(MENU)} popovertarget={MENU} title={views::SWITCH} data-testid={MENU}>{ name }</button>
         },
         ViewsPlace::Row => html! {
-            <button class="panel-tab opener" aria-current={aria_bool(has_shown)} popovertarget={MENU} title={views::OTHERS_TIP}
+            <button class="panel-tab opener" aria-current={aria_bool(has_shown)} ~style={menu::anchor(MENU)} popovertarget={MENU} title={views::OTHERS_TIP}
                 data-testid={MENU}>{ name }</button>
         },
     }

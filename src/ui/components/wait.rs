@@ -14,9 +14,9 @@ const MENU: &str = "wait-menu";
 pub(crate) fn WaitMenu() -> Html {
     html! {
         <>
-            <button class="button opener wait-opener" popovertarget={MENU} title={labels::WAIT_ABOUT}
+            <button class="button opener wait-opener" ~style={menu::anchor(MENU)} popovertarget={MENU} title={labels::WAIT_ABOUT}
                 data-testid="wait">{ labels::WAIT }</button>
-            <div id={MENU} popover="auto" class="menu menu-wait" data-testid={MENU} onkeydown={|event| menu::on_key(&event)}>
+            <div id={MENU} popover="auto" ~style={menu::anchored(MENU)} class="menu menu-wait" data-testid={MENU} onkeydown={|event| menu::on_key(&event)}>
                 <WaitButtons menu_id={MENU} item_class="menu-item" />
             </div>
         </>

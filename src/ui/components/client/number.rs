@@ -5,9 +5,9 @@ use crate::app::{ClientMsg, Draft, MergeChoice, MoveWord, Msg, UpdateMsg};
 use crate::scene::{ClientPanel, Sibling};
 use crate::text::page::{self, labels};
 use crate::text::values::controls as words;
-use crate::ui::browser;
 use crate::ui::components::clock::sibling_text;
 use crate::ui::link::AppLink;
+use crate::ui::{browser, menu};
 use yew::prelude::*;
 
 /// Renders the field for the next put's value. While empty, it offers the next number. Enter puts.
@@ -32,7 +32,7 @@ pub(super) fn field(client: u16, name: &str, draft: &Draft, link: &AppLink) -> H
 /// Renders a button whose menu resolves siblings, by keeping one or putting a new value.
 pub(super) fn pick(panel: &ClientPanel, draft: &Draft, link: &AppLink) -> Html {
     let client = panel.id;
-    let menu = handle("pick-menu", client);
+    let id = handle("pick-menu", client);
     let keep = |sibling: &Sibling| {
         html! {
             <button class="menu-item" data-testid={handle("keep", client)}
@@ -43,10 +43,10 @@ pub(super) fn pick(panel: &ClientPanel, draft: &Draft, link: &AppLink) -> Html {
     };
     html! {
         <>
-            <button class="button is-primary is-wide" popovertarget={menu.clone()} title={words::PICK_TIP}
+            <button class="button is-primary is-wide" ~style={menu::anchor(&id)} popovertarget={id.clone()} title={words::PICK_TIP}
                 disabled={!panel.can_merge} data-testid={handle("pick", client)}>{ words::PICK }</button>
             if panel.can_merge {
-                <div id={menu} popover="auto" class="menu menu-pick" role="group" aria-label={words::PICK_TIP}>
+                <div id={id.clone()} popover="auto" ~style={menu::anchored(&id)} class="menu menu-pick" role="group" aria-label={words::PICK_TIP}>
                     { for panel.siblings.iter().map(keep) }
                     <div class="row" hidden={!link.offers(MoveWord::Put)}>
                         { field(client, "pick-value", draft, link) }

@@ -15,6 +15,8 @@ use strum::VariantArray;
 use yew::prelude::*;
 
 pub(crate) const OPEN_RISKS: &str = "open-risks";
+/// A longer name, such as `LOCAL_QUORUM`, doesn't fit a phone's bar in a field's type.
+const LEVEL_LETTERS_MAX: usize = 6;
 const MENU: &str = "quorum-menu";
 
 #[derive(Properties, PartialEq)]
@@ -61,7 +63,7 @@ pub(crate) fn QuorumBar(props: &QuorumBarProps) -> Html {
                 }
             </div>
             if !is_in_row {
-                <div id={MENU} popover="auto" class="menu menu-quorum" data-testid={MENU} onkeydown={|event| menu::on_key(&event)}>
+                <div id={MENU} popover="auto" ~style={menu::anchored(MENU)} class="menu menu-quorum" data-testid={MENU} onkeydown={|event| menu::on_key(&event)}>
                     <div>
                         if panel.n_by_center.is_empty() {
                             <h2 class="menu-title">{ words::CLASSICS }</h2>
@@ -91,7 +93,7 @@ fn menu_button(props: &QuorumBarProps) -> Html {
     };
     html! {
         <button class={classes!("button", if rules.is_some() { "opener named-rules" } else { "quorum-more" })}
-            popovertarget={MENU} aria-label={rules.is_none().then_some(words::MORE_SETTINGS)} title={words::MORE_SETTINGS}
+            ~style={menu::anchor(MENU)} popovertarget={MENU} aria-label={rules.is_none().then_some(words::MORE_SETTINGS)} title={words::MORE_SETTINGS}
             data-testid="quorum-more">{ rules.map_or_else(|| icon(Icon::More), Html::from) }</button>
     }
 }
@@ -109,8 +111,14 @@ fn risks(props: &QuorumBarProps) -> Html {
 
 fn level(row: &CountRow, n: u8, link: &AppLink) -> Html {
     let letter = page::quorum_count_name(row.count).0;
+    let name = page::count_choice(row.level).to_ascii_uppercase();
+    let long_name = (name.len() > LEVEL_LETTERS_MAX).then(|| {
+        html! { <span class="level-name" aria-hidden="true">{ name }</span> }
+    });
     html! {
-        <label class="level"><b>{ letter }</b>{ named_levels(row, n, &format!("count-{letter}"), link) }</label>
+        <label class={classes!("level", long_name.is_some().then_some("is-long"))}>
+            <b>{ letter }</b>{ named_levels(row, n, &format!("count-{letter}"), link) }{ for long_name }
+        </label>
     }
 }
 
