@@ -7,7 +7,7 @@ mod stage;
 
 use super::facts::Facts;
 use super::flights::{Prepared, Preparing, is_crowd, make_room};
-use super::headline::Headlines;
+use super::headline::{Headlines, wait_under_way};
 use super::layout::Layout;
 use super::live_versions::{LiveVersions, Source};
 use super::partition::Groups;
@@ -122,7 +122,7 @@ impl SceneCache {
             let has_own =
                 view.selection.keys.is_preview() || view.selection.view == StageView::History;
             if shop::on_stage(view.history).is_some() && !has_own {
-                scene.headline = headline;
+                scene.headline = wait_under_way(view.history).or(headline);
             }
         }
         scene

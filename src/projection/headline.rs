@@ -10,7 +10,7 @@ mod repairs;
 mod visit;
 mod wait;
 
-pub(crate) use wait::lapses_of_wait;
+pub(crate) use wait::{lapses_of_wait, wait_under_way};
 
 use super::trace_index::{Pin, Subject, TraceIndex};
 use crate::check::why::Question;

@@ -94,7 +94,8 @@ impl Model {
         }
         let (run, played) = story.play(2 * EVENTS_MAX.max(original.run.edge().0));
         if run.is_full() {
-            self.notify(Tone::Error, steps::TOO_LONG);
+            let wait = run.edge_world().wait_progress().map(|it| steps::wait_too_long(it.1));
+            self.notify(Tone::Error, wait.as_deref().unwrap_or(steps::TOO_LONG));
             return None;
         }
         let shown =

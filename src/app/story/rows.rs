@@ -57,6 +57,14 @@ impl Known<'_> {
                 let next = run.commands()[index + 1..].iter().find(|it| it.command.is_numbered());
                 let event =
                     |it| event_of(run, it).map_or(u32::MAX, |at| run.whole_trace()[at].number);
+                // Any command ends a wait.
+                let passed = run.commands().get(index + 1).map(|it| it.at.since(logged.at));
+                let phrase = match (&*logged.command, passed) {
+                    (Command::Wait(length), Some(passed)) if passed < *length => {
+                        words::shortened_wait(passed, *length)
+                    }
+                    (command, _) => setting.phrase(command),
+                };
                 rows.push(StepRow {
                     number: logged.command.is_numbered().then_some(number),
                     is_during: logged.at < busy_until,
@@ -64,7 +72,7 @@ impl Known<'_> {
                     events: event(logged)..next.map_or(u32::MAX, event),
                     after: Some(logged.after),
                     end: next.map(Stop::before),
-                    ..StepRow::new(StepId(index), setting.phrase(&logged.command))
+                    ..StepRow::new(StepId(index), phrase)
                 });
             }
             if let Some(request) = request {

@@ -47,13 +47,23 @@ pub(crate) fn lapses_of_wait(history: &History, start: usize) -> Option<Lapses> 
     Some(lapses(history, &history.world_with_events(end.number + 1), &events[..length], end))
 }
 
+/// Says how far a wait has come that is still being simulated, once the requests before it have had time to end.
+pub(crate) fn wait_under_way(history: &History) -> Option<Headline> {
+    let world = history.world();
+    let (passed, length) = world.wait_progress().filter(|_| history.is_at_edge())?;
+    (passed > world.cluster().policy.request_timeout).then(|| {
+        let text = log::waiting(passed, length).into();
+        Headline { has_cure: false, text, tone: CardTone::Idle, question: None }
+    })
+}
+
 impl Headlines<'_> {
-    /// Sums up the last command if it's a wait that has ended. A problem, or any news since, comes first.
+    /// Sums up the last command if it's a wait. Once it has ended, a problem or any news since comes first.
     pub(super) fn of_wait(self) -> Option<Headline> {
         let Command::Wait(_) = self.history.last_command()? else { return None };
         let (trace, world) = (self.history.trace(), self.history.world());
         if world.wait_end().is_some() {
-            return None;
+            return wait_under_way(self.history);
         }
         let (end, passed) = trace.iter().rev().find_map(|event| match event.kind {
             TraceKind::Waited(passed) => Some((event, passed)),

@@ -85,6 +85,11 @@ impl World {
         self.wait.as_ref().map(|wait| wait.until)
     }
 
+    /// Returns how much of the wait under way has passed, and its whole length.
+    pub(crate) fn wait_progress(&self) -> Option<(SimDuration, SimDuration)> {
+        self.wait.as_ref().map(|wait| (self.now.since(wait.since), wait.until.since(wait.since)))
+    }
+
     /// Returns the time from which the node's reads ignore this version, if it's a tombstone that expires.
     pub(crate) fn tombstone_expiry(&self, node: NodeId, version: &Version) -> Option<SimTime> {
         let policy = &self.cluster.policy;

@@ -21,6 +21,14 @@ pub(crate) fn wait_begins(wait: SimDuration) -> String {
     format!("A wait of {} begins.", length(wait))
 }
 
+pub(crate) fn waiting(passed: SimDuration, wait: SimDuration) -> String {
+    format!(
+        "Waiting: {} of {}. You can pause, and any action ends the wait early.",
+        length(passed),
+        length(wait)
+    )
+}
+
 pub(crate) fn wait_ended(passed: SimDuration) -> String {
     format!("{} passed.", rounded(passed))
 }

@@ -16,6 +16,7 @@ use crate::sim::story::Hindrance;
 use crate::sim::world::World;
 use crate::text::why::Wording;
 use crate::text::{log, page};
+use crate::time::SimDuration;
 
 pub(crate) const TITLE: &str = "Steps";
 pub(crate) const BACK: &str = "Back to Steps";
@@ -212,6 +213,18 @@ impl Setting<'_> {
             C::Wait(length) => phrase("Wait ", setup::length(*length), ""),
         }
     }
+}
+
+/// Words a wait that the next step has ended early.
+pub(crate) fn shortened_wait(passed: SimDuration, length: SimDuration) -> Phrase {
+    phrase("Wait ", log::length(passed), &format!(" (cut short from {})", setup::length(length)))
+}
+
+pub(crate) fn wait_too_long(length: SimDuration) -> String {
+    format!(
+        "Can't replay that: the wait of {} would take too long. Shorten or remove the wait first.",
+        setup::length(length)
+    )
 }
 
 /// Says how a request has ended in `world`.

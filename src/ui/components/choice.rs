@@ -20,8 +20,8 @@ pub(crate) struct ChoiceProps {
     pub on_choose: Callback<String>,
 }
 
-/// Resets the element to `chosen` after every render. Otherwise the browser would keep showing a selection
-/// that the model rejected.
+/// Resets the element to `chosen` after every render and every choice. Otherwise the browser would keep showing
+/// a selection that the model rejected.
 #[component]
 pub(crate) fn Choice(props: &ChoiceProps) -> Html {
     let list = use_node_ref();
@@ -31,7 +31,12 @@ pub(crate) fn Choice(props: &ChoiceProps) -> Html {
             list.set_value(&chosen);
         }
     });
-    let onchange = props.on_choose.reform(|event: Event| browser::value_of(&event));
+    let (on_choose, render) = (props.on_choose.clone(), use_force_update());
+    let onchange = move |event: Event| {
+        on_choose.emit(browser::value_of(&event));
+        // A refusal changes no props.
+        render.force_update();
+    };
     let option = |option: &SelectOption| {
         html! {
             <option key={&*option.value} value={&option.value}>{ &option.text }</option>
