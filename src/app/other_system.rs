@@ -3,6 +3,7 @@
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 
+use crate::app::forms::cluster::refusal;
 use crate::app::model::Model;
 use crate::app::state::header::Header;
 use crate::app::state::other_system::OtherSystem;
@@ -64,7 +65,7 @@ impl Model {
             Err(_) if self.header.setup.names.data_centers.is_some() => {
                 self.notify(Tone::Warning, log::CENTERS_NEED_CASSANDRA);
             }
-            Err(problem) => self.notify(Tone::Error, log::not_begun(&problem.to_string())),
+            Err(problem) => self.notify(Tone::Error, refusal(&problem)),
         }
     }
 

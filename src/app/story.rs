@@ -12,6 +12,7 @@ mod setup;
 pub(crate) use actions::Offered;
 pub(in crate::app) use replay::{Description, Original};
 
+use super::forms::list;
 use super::{Model, Msg, Panel, Tone};
 use crate::dynamo::value::Value;
 use crate::limits::{ITEMS_MAX, RUN_US_MAX, VALUE_BYTES_MAX};
@@ -202,9 +203,7 @@ impl Model {
         let typed = match value {
             // An item of a file may have a comma of its own.
             Value::Cart(items) if items.join(", ") == text => value.clone(),
-            Value::Cart(_) => {
-                Value::cart(text.split(',').map(str::trim).filter(|it| !it.is_empty()))
-            }
+            Value::Cart(items) => Value::cart(list::items(text, items)),
             _ => Value::Text(text.into()),
         };
         let problem = match () {

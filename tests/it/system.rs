@@ -118,7 +118,7 @@ fn back_to_the_preset_is_one_step_and_can_be_taken_back() {
 fn nodes_and_clients_take_the_names_that_are_typed() {
     let mut model = Model::new();
     put(&mut model);
-    let names = named("Sx, Sy,Sz", "Ann  Ben, Cy");
+    let names = named("Sx, Sy,Sz", "Ann  Ben Cy");
     update(&mut model, names);
     let system = model.system();
     assert_eq!(system.nodes.join(" "), "Sx Sy Sz");

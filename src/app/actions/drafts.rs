@@ -1,5 +1,6 @@
 //! Connects the clients' drafts (`state/editor.rs`) to the run, the selection and the notices.
 
+use crate::app::forms::list;
 use crate::app::model::Model;
 use crate::app::{Draft, Playback, Tone};
 use crate::limits::{NAME_BYTES_MAX, VALUE_BYTES_MAX};
@@ -33,8 +34,9 @@ impl Model {
         self.selection.key = key;
     }
 
+    /// Adds the items in `text`, which commas separate as in a step's value.
     pub(in crate::app) fn add_item(&mut self, client: u16, text: &str) {
-        if !self.editor.add_item(client, text) {
+        if !list::items(text, &[]).into_iter().all(|item| self.editor.add_item(client, item)) {
             self.notify(Tone::Warning, log::too_long(VALUE_BYTES_MAX));
         }
     }

@@ -1,7 +1,7 @@
 //! Changes the preset, policy and cluster. Changes that a running cluster supports are ordinary commands. The
 //! others start a new run and notify the user.
 
-use crate::app::forms::cluster::{ClusterDraft, number_in};
+use crate::app::forms::cluster::{ClusterDraft, number_in, refusal};
 use crate::app::model::Model;
 use crate::app::state::header::Header;
 use crate::app::state::notices::Topic;
@@ -10,6 +10,7 @@ use crate::app::{ClusterMsg, Tone};
 use crate::checked::saturate;
 use crate::dynamo::policy::{HintHolder, Knob, KnobValue, Policy, QuorumMode, System};
 use crate::projection;
+use crate::scenario::format::Nodes;
 use crate::scenario::{self, Changes, Scenario};
 use crate::scene::SystemPanel;
 use crate::sim::history::History;
@@ -146,17 +147,21 @@ impl Model {
 
     /// Starts a new run with the form's cluster and the current policy.
     pub(in crate::app) fn build_cluster(&mut self, draft: &ClusterDraft) -> bool {
+        let names = Rc::clone(self.history.edge_world().names());
         let (Ok(nodes), Ok(tokens), Ok(seed)) =
-            (draft.nodes(), number_in(&draft.tokens), number_in(&draft.seed))
+            (draft.nodes(&names.nodes), number_in(&draft.tokens), number_in(&draft.seed))
         else {
             self.notify(Tone::Error, log::not_begun(log::no_whole_number()));
             return false;
         };
         let policy = self.history.world().cluster().policy.clone();
+        let first = self.header.setup.names.nodes.iter().map(ToString::to_string).collect();
+        let unchanged = Nodes::Names(first);
         let changes = Changes {
             policy: Some(&policy),
-            nodes,
-            clients: draft.clients(),
+            // Other nodes would cost the file's preference lists and leader.
+            nodes: nodes.filter(|nodes| *nodes != unchanged),
+            clients: draft.clients(&names.clients),
             // Keep the file's partition count unless the user changed the number of tokens.
             virtual_nodes: tokens.filter(|tokens| *tokens != policy.virtual_nodes),
             seed,
@@ -216,7 +221,7 @@ impl Model {
         let changes = Changes { clients: changes.clients.or(usual), ..changes };
         match scenario::anew(source, changes) {
             Err(problem) => {
-                self.notify(Tone::Error, log::not_begun(&problem.to_string()));
+                self.notify(Tone::Error, refusal(&problem));
                 false
             }
             Ok(scenario) => {

@@ -1,6 +1,7 @@
 //! The setup: what its panel shows, and how a change to it replays the story.
 
 use super::{Description, Original, StoryMsg};
+use crate::app::forms::cluster::refusal;
 use crate::app::state::header::Header;
 use crate::app::state::notices::Topic;
 use crate::app::state::steps::{KnownSetup, SetupPanel};
@@ -21,7 +22,6 @@ use crate::sim::port::{Rules, carry_changes};
 use crate::sim::setup::{Network, Setup};
 use crate::sim::story::{Step, Story};
 use crate::sim::world::World;
-use crate::text::log;
 use crate::text::page::setup as words;
 use std::rc::Rc;
 
@@ -214,7 +214,7 @@ impl Model {
 
     fn starting_with(&mut self, policy: &Policy, network: Option<&Network>) -> Option<Scenario> {
         let scenario = self.header.scenario().starting_with(policy, network);
-        scenario.map_err(|it| self.notify(Tone::Error, log::not_begun(&it.to_string()))).ok()
+        scenario.map_err(|it| self.notify(Tone::Error, refusal(&it))).ok()
     }
 
     /// Returns the same ring under another system, unless only a new run can have it. Going from system to system starts

@@ -3,6 +3,8 @@
 mod by_hand;
 mod past;
 mod released;
+mod slow_waits;
+mod typed;
 
 use super::live::{ALICE, BOB, click, replicas, request, workbench};
 use crate::app::state::steps::StepRow;

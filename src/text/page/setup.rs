@@ -68,6 +68,11 @@ pub(crate) fn length(length: SimDuration) -> String {
     usual.map_or_else(|| log::length(length), |it| it.1.to_owned())
 }
 
+/// Says what is wrong, and in which of the form's fields.
+pub(crate) fn in_field(field: Option<&str>, problem: &str) -> String {
+    field.map_or_else(|| problem.to_owned(), |field| format!("in {field}, {problem}"))
+}
+
 /// Returns the named level that a number of answers stands for among `n` replicas.
 pub(crate) fn named_level(level: Level, n: u8) -> Level {
     let named = [Level::Quorum, Level::One, Level::All].into_iter();

@@ -1,0 +1,36 @@
+//! Waits under random loss, whose rounds can't be skipped.
+
+use super::{ALICE, DAY, click, page, request, rows, set_up};
+use crate::app::{ClientMsg, ClusterMsg, Msg, TimeMsg, WaitMsg, update};
+use crate::sim::network_preset::NetworkPreset;
+use crate::text::log;
+use crate::text::page::steps;
+
+#[test]
+fn a_slow_wait_shows_its_progress_and_then_its_real_length() {
+    let mut model = page("preset=cassandra&nodes=3");
+    set_up(&mut model, ClusterMsg::ChooseWeather(NetworkPreset::Rain));
+    request(&mut model, ALICE, ClientMsg::Put);
+    let start = model.time;
+    update(&mut model, Msg::Wait(WaitMsg(DAY)));
+    for msg in [TimeMsg::Frame(16_000), TimeMsg::Frame(16_000), TimeMsg::Pause] {
+        update(&mut model, msg);
+        let headline = model.scene().headline.clone().expect("a headline");
+        assert_eq!(*headline.text, log::waiting(model.time.since(start), DAY));
+    }
+    let passed = model.time.since(start);
+    request(&mut model, ALICE, ClientMsg::Get);
+    assert_eq!(rows(&model)[1].phrase.subject, log::length(passed));
+    assert!(passed < DAY);
+}
+
+#[test]
+#[ignore = "slow: `cargo xtask test --native` runs it"]
+fn a_refused_change_names_the_wait() {
+    let mut model = page("preset=cassandra&nodes=3");
+    click(&mut model, Msg::Wait(WaitMsg(DAY)));
+    let before = model.saved_run();
+    set_up(&mut model, ClusterMsg::ChooseWeather(NetworkPreset::Rain));
+    assert_eq!(*model.notices().last().expect("a notice").text, steps::wait_too_long(DAY));
+    assert_eq!(model.saved_run(), before);
+}
