@@ -69,6 +69,8 @@ pub enum Msg {
     #[expect(private_interfaces, reason = "new messages are no promise")]
     Wait(WaitMsg),
     #[expect(private_interfaces, reason = "new messages are no promise")]
+    Loading(super::runs::open::StopLoading),
+    #[expect(private_interfaces, reason = "new messages are no promise")]
     Story(super::story::StoryMsg),
     #[expect(private_interfaces, reason = "new messages are no promise")]
     Risk(super::risks::ShowRisk),

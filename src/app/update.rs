@@ -160,6 +160,7 @@ pub(super) fn dispatch(model: &mut Model, msg: Msg) -> Vec<Request> {
         Msg::Change(msg) => remember_if(model, |model| model.update_change(msg)),
         Msg::Values(kind) => remember_if(model, |model| model.choose_values(kind)),
         Msg::Wait(super::WaitMsg(length)) => remember_if(model, |model| model.wait(length)),
+        Msg::Loading(_) => remember_if(model, Model::stop_opening),
         Msg::Story(msg) => remember_if(model, |model| model.update_story(msg)),
         Msg::Risk(super::risks::ShowRisk(risk)) => _ = model.show_risk(risk),
         Msg::History(msg) => return model.update_history(msg),

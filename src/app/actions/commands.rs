@@ -61,7 +61,7 @@ impl Model {
     /// Applies a command at the playhead and clears the redo stack. Returns false if a limit was reached.
     pub(in crate::app) fn apply_at_playhead(&mut self, command: Command) -> bool {
         // Acting on the current run cancels loading another.
-        if self.opening.take().is_some() {
+        if self.stop_opening() {
             self.notify(Tone::Information, log::not_opened_after_all());
         }
         // Stay paused if the user paused mid-request. Resume if the run was idle, waiting for held messages

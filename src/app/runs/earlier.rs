@@ -20,10 +20,22 @@ pub(crate) struct EarlierRun {
 /// The run that this tab last stored, or read from storage.
 #[derive(Debug)]
 struct OwnRun {
-    header: Rc<Header>,
+    /// `None` for a run that was only read. It may still be loading, or have failed to load.
+    header: Option<Rc<Header>>,
     text: Rc<str>,
     /// A demo can be opened again, so its what-ifs don't crowd out the user's runs.
     is_demo: bool,
+}
+
+impl OwnRun {
+    /// Returns true if `run` is a later state of this one, and may take its place.
+    fn goes_on_as(&self, run: &Snapshot) -> bool {
+        match (&self.header, &run.header.loaded_from) {
+            (Some(header), _) => Rc::ptr_eq(header, &run.header),
+            (None, Some(file)) => file_in(&self.text).is_some_and(|own| *own == **file),
+            (None, None) => false,
+        }
+    }
 }
 
 #[derive(Debug, Default)]
@@ -31,6 +43,8 @@ pub(crate) struct EarlierRuns {
     /// The newest first.
     runs: Vec<EarlierRun>,
     own: Option<OwnRun>,
+    /// How many of the newest runs are being displaced, and have no other copy.
+    displaced: usize,
 }
 
 impl EarlierRuns {
@@ -49,43 +63,70 @@ impl EarlierRuns {
         self.runs = serde_json::from_str(stored).unwrap_or_default();
     }
 
-    /// Records that `text` in storage is this run.
-    pub(crate) fn adopt(&mut self, run: &Snapshot, text: &str) {
-        let header = Rc::clone(&run.header);
-        self.own = Some(OwnRun { header, text: text.into(), is_demo: run.is_demo });
+    /// Records that this tab is opening the stored `text`.
+    pub(crate) fn adopt(&mut self, text: &str) {
+        self.own = Some(OwnRun { header: None, text: text.into(), is_demo: false });
     }
 
-    /// Prepares to store `run` as `text` in the place of `stored`, and keeps that unless it's the same run's earlier
-    /// state. Returns true if a link or a file has just displaced it, which the user doesn't expect.
-    pub(crate) fn make_room(&mut self, run: &Snapshot, text: &str, stored: Option<&str>) -> bool {
-        let own = self.own.take();
-        let is_same_run = own.as_ref().is_some_and(|own| Rc::ptr_eq(&own.header, &run.header));
-        let outdated = own.filter(|own| is_same_run || own.is_demo).map(|own| own.text);
-        let is_other = |other: &str| other != text && Some(other) != outdated.as_deref();
-        let displaced = stored.filter(|stored| is_other(stored)).and_then(EarlierRun::of);
-        self.runs.retain(|it| is_other(&it.text) && Some(&*it.text) != stored);
-        let is_news = displaced.is_some() && !is_same_run && run.header.is_opened;
+    /// Prepares to store `text` in the place of `stored` and of this tab's own run, and keeps those unless they're
+    /// earlier states of `run`. Without `run`, the text is one that is being opened. Returns true if the user may not
+    /// expect a run to be displaced.
+    pub(crate) fn make_room(
+        &mut self,
+        run: Option<&Snapshot>,
+        text: &str,
+        stored: Option<&str>,
+    ) -> bool {
+        let own = self.own.replace(OwnRun {
+            header: run.map(|run| Rc::clone(&run.header)),
+            text: text.into(),
+            is_demo: run.is_some_and(|run| run.is_demo),
+        });
+        let is_same_run = own.as_ref().zip(run).is_some_and(|(own, run)| own.goes_on_as(run));
+        let was_only_read = own.as_ref().is_some_and(|own| own.header.is_none());
+        let (outdated, left) = match own {
+            Some(own) if is_same_run || own.is_demo => (Some(own.text), None),
+            own => (None, own.map(|own| own.text)),
+        };
+        let is_other = |other: &&str| *other != text && Some(*other) != outdated.as_deref();
+        let left = left.as_deref().filter(|left| Some(*left) != stored);
+        let displaced = [stored, left].into_iter().flatten().filter(is_other);
+        let displaced = Vec::from_iter(displaced.filter_map(EarlierRun::of));
+        let is_displaced = |text: &str| displaced.iter().any(|it| *it.text == *text);
+        self.runs.retain(|it| is_other(&&*it.text) && !is_displaced(&it.text));
+        self.displaced = displaced.len();
         self.runs.splice(..0, displaced);
         self.runs.truncate(RUNS_MAX);
-        self.adopt(run, text);
-        is_news
+        let is_opened = run.is_none_or(|run| run.header.is_opened);
+        self.displaced > 0 && !is_same_run && (is_opened || was_only_read)
     }
 
-    /// Gives up the oldest run, for lack of space. Returns false if there's none.
+    /// Gives up the oldest run, for lack of space. Returns false if only those are left that are being displaced.
     pub(crate) fn drop_oldest(&mut self) -> bool {
-        self.runs.pop().is_some()
+        self.runs.len() > self.displaced && self.runs.pop().is_some()
     }
 }
 
+/// Returns the scenario file in a stored text.
+fn file_in(text: &str) -> Option<String> {
+    let Opens::Run(file) = link::read(text).ok()?.opens else { return None };
+    Some(file)
+}
+
 impl EarlierRun {
-    /// Returns `None` unless the text is a run in which something happened.
+    /// Returns `None` for a run in which nothing happened. One that can't be read stays, for a version that can.
     fn of(text: &str) -> Option<Self> {
-        let Opens::Run(file) = link::read(text).ok()?.opens else { return None };
-        let run = scenario::parse(&file).ok().filter(|run| !run.is_blank())?;
-        let header = Header::of(run);
-        let title = header.has_own_title.then_some(header.title.as_str());
-        let nodes = header.setup.names.nodes.len();
-        let label = words::earlier_run(title, header.preset, nodes, header.scenario().actions());
+        let label = match file_in(text).and_then(|file| scenario::parse(&file).ok()) {
+            Some(run) if run.is_blank() => return None,
+            Some(run) => {
+                let header = Header::of(run);
+                let title = header.has_own_title.then_some(header.title.as_str());
+                let nodes = header.setup.names.nodes.len();
+                words::earlier_run(title, header.preset, nodes, header.scenario().actions())
+            }
+            None if text.trim().is_empty() => return None,
+            None => words::UNREADABLE_RUN.to_owned(),
+        };
         Some(Self { label: label.into(), text: text.into() })
     }
 }

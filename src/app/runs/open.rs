@@ -6,8 +6,9 @@ use crate::app::lectures::plan::LecturePlan;
 use crate::app::lectures::state::Slot;
 use crate::app::model::Model;
 use crate::app::state::header::Header;
+use crate::app::state::notices::Topic;
 use crate::app::state::run::{Opening, played};
-use crate::app::{BrowserFailure, Panel, Request, Snapshot, Tone};
+use crate::app::{BrowserFailure, Msg, Panel, Request, Snapshot, Tone};
 use crate::lesson;
 use crate::limits::{RUN_BYTES_MAX, RUN_STEPS_MAX};
 use crate::link::{self, Opens, PageLink, TeachingLink, TeachingPage};
@@ -18,6 +19,10 @@ use std::rc::Rc;
 
 /// The maximum number of steps to simulate while blocking the page.
 const STEPS_AT_ONCE: u64 = 100_000;
+
+/// Gives up the run that is loading.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct StopLoading;
 
 /// Returns true if opening this link leaves the workbench run unchanged.
 pub fn keeps_workbench(text: &str) -> bool {
@@ -157,25 +162,36 @@ impl Model {
             Err(error) => self.notify(Tone::Error, log::not_opened(&error.to_string())),
             Ok(scenario) => {
                 let player = Player::new(&scenario, (RUN_BYTES_MAX, RUN_STEPS_MAX), None);
-                let opening = Box::new(Opening { scenario, player, link: link.clone(), slot });
-                if !self.continue_opening(opening, STEPS_AT_ONCE) {
-                    self.notify(Tone::Information, log::opening());
-                }
+                let opening = Opening { scenario, player, link: link.clone(), slot, place: None };
+                self.continue_opening(Box::new(opening), STEPS_AT_ONCE);
+                self.follow_opening();
             }
         }
     }
 
-    /// Advances the loading run by up to `steps`. If it finishes, shows it and returns true.
-    pub(in crate::app) fn continue_opening(
-        &mut self,
-        mut opening: Box<Opening>,
-        steps: u64,
-    ) -> bool {
+    /// Shows a notice for as long as a run is loading.
+    pub(in crate::app) fn follow_opening(&mut self) {
+        self.notices.withdraw(Topic::Loading);
+        if self.is_opening() {
+            self.notices.show_about(Topic::Loading, Tone::Warning, log::opening().into());
+            let stop = vec![Msg::Loading(StopLoading)];
+            self.notices.add_button(text::page::workbench::STOP_LOADING, stop);
+        }
+    }
+
+    /// Returns false if no run was loading.
+    pub(in crate::app) fn stop_opening(&mut self) -> bool {
+        self.notices.withdraw(Topic::Loading);
+        self.opening.take().is_some()
+    }
+
+    /// Advances the loading run by up to `steps`. If it finishes, shows it.
+    pub(in crate::app) fn continue_opening(&mut self, mut opening: Box<Opening>, steps: u64) {
         if !opening.player.go_on(&opening.scenario, steps) {
             self.opening = Some(opening);
-            return false;
+            return;
         }
-        let Opening { scenario, player, link, slot } = *opening;
+        let Opening { scenario, player, link, slot, place } = *opening;
         let history = player.played(&scenario).history;
         let replays_differently =
             link.fingerprint.is_some_and(|made| made != history.fingerprint());
@@ -184,6 +200,9 @@ impl Model {
         let mut header = Header::of(scenario);
         header.is_quorum_example = is_quorum_example;
         header.is_opened = true;
+        if let (Opens::Run(file), false) = (&link.opens, history.is_full()) {
+            header.loaded_from = Some(file.as_str().into());
+        }
         self.replace(header, history);
         self.bookmark = None;
         if let Some(slot) = slot {
@@ -204,7 +223,9 @@ impl Model {
         if replays_differently {
             self.notify(Tone::Warning, log::made_by_another_version());
         }
-        true
+        if let Some(place) = place {
+            self.return_to(&place);
+        }
     }
 
     /// Returns a link to the run and playhead. The fingerprint describes the run as the link will open it,

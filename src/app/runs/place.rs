@@ -18,13 +18,20 @@ struct Place {
 impl Model {
     /// Serializes the playhead, drafts and view.
     pub fn place(&self) -> String {
+        if let Some(place) = self.opening.as_ref().and_then(|it| it.place.clone()) {
+            return place;
+        }
         let view = Some(self.selection.view);
         let place = Place { at_us: self.time.as_us(), drafts: self.editor.drafts().to_vec(), view };
         json::or_panic(json::compact(&place))
     }
 
-    /// Restores the playhead, drafts and view. Ignores invalid text.
+    /// Restores the playhead, drafts and view. A run that is loading gets them afterward. Ignores invalid text.
     pub(in crate::app) fn return_to(&mut self, text: &str) {
+        if let Some(opening) = &mut self.opening {
+            opening.place = Some(text.to_owned());
+            return;
+        }
         let Ok(mut place) = serde_json::from_str::<Place>(text) else { return };
         self.show_view(place.view.unwrap_or(self.selection.view));
         self.run_on_to(SimTime(place.at_us));

@@ -35,6 +35,7 @@ impl Model {
         self.selection.show_background = left.show_background;
         self.notices.withdraw(Topic::Branches);
         self.notices.withdraw(Topic::Time);
+        self.follow_opening();
         self.playback.reset();
         self.name_first_branch();
         self.clear_caches();

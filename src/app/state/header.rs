@@ -22,6 +22,8 @@ pub(in crate::app) struct Header {
     pub is_quorum_example: bool,
     /// True if the run came from a link, a file or storage, and not from starting anew.
     pub is_opened: bool,
+    /// The file in the link or the stored text that the run came from, if all of it was played.
+    pub loaded_from: Option<Rc<str>>,
     pub preset: &'static str,
     pub setup: Setup,
     /// True if the run was opened with a script.
@@ -40,6 +42,7 @@ impl Header {
             has_own_title: !scenario.title().is_empty() && !is_default,
             is_quorum_example: false,
             is_opened: false,
+            loaded_from: None,
             preset: scenario.preset(),
             setup: scenario.setup().clone(),
             has_script: !scenario.is_blank(),
@@ -82,6 +85,7 @@ impl Header {
             has_own_title: false,
             is_quorum_example: false,
             is_opened: false,
+            loaded_from: None,
             preset: System::default().name(),
             setup,
             has_script: false,

@@ -20,6 +20,8 @@ pub(in crate::app) enum Topic {
     NewRun,
     /// A classic setting has turned Sloppy off.
     Sloppy,
+    /// A long run is loading.
+    Loading,
 }
 
 /// A button in a notice.

@@ -87,6 +87,8 @@ pub(in crate::app) struct Opening {
     pub link: PageLink,
     /// Set if the run is a demo.
     pub slot: Option<Rc<Slot>>,
+    /// Where the user was in it before a reload.
+    pub place: Option<String>,
 }
 
 /// Plays a scenario to its end or to the page's memory limit.

@@ -197,6 +197,8 @@ pub const fn see_limit(verdict: QuorumVerdict) -> &'static str {
 }
 
 pub(crate) const EARLIER_RUNS: &str = "Earlier runs";
+pub(crate) const UNREADABLE_RUN: &str = "A run that didn't open";
+pub(crate) const STOP_LOADING: &str = "Stop loading";
 pub(crate) const RUN_KEPT: &str =
     "Your last run is kept: find it under “Earlier runs” in the top right menu.";
 pub(crate) const RESTART_ALL: &str = "Restart all";

@@ -15,8 +15,8 @@ impl App {
         }
     }
 
-    /// Returns false if the run couldn't be stored. The oldest runs give way to it.
-    pub(super) fn store_beside_earlier_runs(&mut self, run: &Snapshot, text: &str) -> bool {
+    /// Returns false if the run couldn't be stored. The oldest runs give way to it, but never the one that it displaces.
+    pub(super) fn store_beside_earlier_runs(&mut self, run: Option<&Snapshot>, text: &str) -> bool {
         self.recall_earlier_runs();
         let before = self.earlier_runs.write();
         let is_news = self.earlier_runs.make_room(run, text, browser::stored(RUN).as_deref());
@@ -39,14 +39,14 @@ impl App {
 
     /// Opens the run that this tab or the last one had stored.
     pub(super) fn open_stored_run(&mut self, text: String, context: &Context<Self>) {
-        self.open(text.clone(), context);
-        self.earlier_runs.adopt(&self.model.snapshot(), &text);
+        self.earlier_runs.adopt(&text);
+        self.open(text, context);
     }
 
     /// Makes an earlier run the workbench's again.
     pub(super) fn reopen(&mut self, text: &str, context: &Context<Self>) {
         self.remember(context);
         self.apply(FileMsg::OpenText(text.to_owned()), context);
-        self.store(&self.model.snapshot(), text, context);
+        self.store(None, text, context);
     }
 }

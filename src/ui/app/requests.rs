@@ -116,7 +116,7 @@ impl App {
             }
             // Don't store a theme that came from a link, since the user didn't choose it.
             Request::ShowTheme(theme) => self.show_settings(Settings { theme, ..self.settings }),
-            Request::Remember(text) => self.store(&self.model.snapshot(), &text, context),
+            Request::Remember(text) => self.store(Some(&self.model.snapshot()), &text, context),
             Request::Fetch(file) => fetch(file, context),
             Request::ShowAddress(fragment) => self.show_address(&fragment),
             // If storage is blocked, progress lasts only until the page closes.
@@ -211,12 +211,13 @@ impl App {
     /// Stores the pending run, if any.
     pub(super) fn remember(&mut self, context: &Context<Self>) {
         if let Some((run, _)) = self.unsaved.take() {
-            self.store(&run, &run.text(), context);
+            self.store(Some(&run), &run.text(), context);
         }
     }
 
-    /// Writes a run to storage, and warns once if that fails. A frame stores no run.
-    pub(super) fn store(&mut self, run: &Snapshot, text: &str, context: &Context<Self>) {
+    /// Writes a run to storage, and warns once if that fails. A frame stores no run. `run` is `None` for a text that
+    /// is being opened.
+    pub(super) fn store(&mut self, run: Option<&Snapshot>, text: &str, context: &Context<Self>) {
         crash::keep_run(text);
         if browser::is_framed() {
             return;

@@ -52,7 +52,7 @@ fn OneNotice(props: &OneNoticeProps) -> Html {
     let notice = &props.notice;
     let leaves = match notice.tone {
         Tone::Information => props.button.is_none(),
-        Tone::Warning => !browser::is_framed(),
+        Tone::Warning => props.button.is_none() && !browser::is_framed(),
         Tone::Error => false,
     };
     let sender = link.clone();

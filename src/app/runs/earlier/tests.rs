@@ -1,5 +1,7 @@
 use super::{EarlierRuns, RUNS_MAX};
-use crate::app::{ClientMsg, ClusterMsg, FileMsg, Model, Msg, update};
+use crate::app::story::StoryMsg;
+use crate::app::{ClientMsg, ClusterMsg, FileMsg, Model, Msg, TimeMsg, update};
+use crate::scene::StageView;
 
 /// What all tabs share.
 #[derive(Default)]
@@ -21,12 +23,27 @@ impl Tab {
         tab
     }
 
+    fn reloaded(storage: &Storage) -> Self {
+        let text = storage.run.as_deref().expect("a stored run");
+        let mut tab = Self::at(text);
+        tab.earlier.adopt(text);
+        tab
+    }
+
+    fn finish_loading(&mut self) {
+        while self.model.is_opening() {
+            assert!(self.model.notice_button().is_some(), "a notice with a button stays");
+            update(&mut self.model, TimeMsg::Tick);
+        }
+        assert_eq!(self.model.notices(), []);
+    }
+
     /// Acts and stores the run as the page does. Returns its text, and whether the user is told of another.
     fn act(&mut self, msg: impl Into<Msg>, storage: &mut Storage) -> (String, bool) {
         update(&mut self.model, msg);
         let run = self.model.snapshot();
         self.earlier.recall(&storage.earlier);
-        let is_news = self.earlier.make_room(&run, &run.text(), storage.run.as_deref());
+        let is_news = self.earlier.make_room(Some(&run), &run.text(), storage.run.as_deref());
         *storage = Storage { run: Some(run.text()), earlier: self.earlier.write() };
         (run.text(), is_news)
     }
@@ -75,4 +92,82 @@ fn a_lecture_full_of_what_ifs_crowds_out_no_run() {
         tab.act(ClusterMsg::Wipe(0), storage);
     }
     assert_eq!(offered_after_reload(storage), [own]);
+}
+
+/// Takes more steps than the page simulates at once.
+const LONG: &str = r#"at=0&run={"version": 1, "cluster": {"preset": "cassandra", "nodes": 3}, "network": {"loss": "1/50"},
+    "clients": ["Ida"], "script": [{"put": {"key": "k", "value": "7"}}, {"wait": "150m"}]}"#;
+
+fn holding(text: &str) -> Storage {
+    Storage { run: Some(text.to_owned()), ..Storage::default() }
+}
+
+#[test]
+fn no_press_replaces_a_run_that_is_loading_or_failed_to() {
+    let presses = [
+        PUT,
+        ClusterMsg::Crash(1).into(),
+        FileMsg::StartOver.into(),
+        StoryMsg::FromStart(Box::new(FileMsg::ChoosePreset("riak").into())).into(),
+    ];
+    for text in [LONG, r#"at=0&run={"version": 2}"#, "at=0&run={"] {
+        for press in &presses {
+            let storage = &mut holding(text);
+            let mut tab = Tab::reloaded(storage);
+            assert_eq!(tab.model.is_opening(), text == LONG);
+            assert!(tab.act(press.clone(), storage).1, "{press:?}");
+            assert_eq!(offered_after_reload(storage), [text], "{press:?}");
+            assert_eq!(tab.model.notice_button(), None);
+        }
+    }
+}
+
+#[test]
+fn a_run_that_has_loaded_goes_on_where_it_was() {
+    let storage = &mut holding(LONG);
+    let mut tab = Tab::reloaded(storage);
+    let place = r#"{"at_us":5000,"drafts":[],"view":"sequence"}"#;
+    update(&mut tab.model, FileMsg::ReturnTo(place.to_owned()));
+    assert_eq!(tab.model.place(), place, "a second reload finds the same place");
+    tab.finish_loading();
+    assert_eq!((tab.model.time.as_us(), tab.model.page_view()), (5_000, StageView::Sequence));
+    assert!(!tab.act(PUT, storage).1);
+    assert_eq!(offered_after_reload(storage), [""; 0]);
+}
+
+#[test]
+fn reopening_a_long_run_and_giving_up_keeps_both_runs() {
+    let (storage, mut tab) = (&mut Storage::default(), Tab::default());
+    let (own, _) = tab.act(PUT, storage);
+    update(&mut tab.model, FileMsg::OpenText(LONG.to_owned()));
+    tab.earlier.make_room(None, LONG, storage.run.as_deref());
+    *storage = Storage { run: Some(LONG.to_owned()), earlier: tab.earlier.write() };
+    assert_eq!(offered_after_reload(storage), [own]);
+    let stop = tab.model.notice_button().expect("a button").messages.pop().expect("a message");
+    tab.act(stop, storage);
+    assert!(!tab.model.is_opening());
+    assert!(offered_after_reload(storage).contains(&LONG.to_owned()));
+}
+
+#[test]
+fn a_run_that_only_this_tab_has_stored_is_kept() {
+    let mut tab = Tab::default();
+    let (own, _) = tab.act(PUT, &mut Storage::default());
+    let storage = &mut Storage::default();
+    tab.act(FileMsg::StartOver, storage);
+    assert_eq!(offered_after_reload(storage), [own]);
+}
+
+#[test]
+fn full_storage_never_costs_the_run_that_is_being_displaced() {
+    let storage = &mut Storage::default();
+    let mut last = Tab::default();
+    for link in ["preset=riak", "preset=mysql", "preset=cassandra"] {
+        last = Tab::at(link);
+        last.act(PUT, storage);
+    }
+    let offered = offered_after_reload(storage);
+    while last.earlier.drop_oldest() {}
+    storage.earlier = last.earlier.write();
+    assert_eq!((offered.len(), &offered_after_reload(storage)[..]), (2, &offered[..1]));
 }
