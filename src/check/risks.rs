@@ -91,6 +91,8 @@ pub(crate) enum Cause {
     NoHintHolder {
         replicas: usize,
     },
+    /// Without `notfound_ok`, a get of a missing key needs this many answers, which is more than R.
+    TooFewNotFound(usize),
     OnlyNode,
     NoLeader,
     NoMajority,

@@ -59,6 +59,15 @@ fn tighter(first: Spare, second: Option<Spare>) -> Spare {
     second.filter(|it| it.0 < first.0).unwrap_or(first)
 }
 
+/// Returns how many answers of "not found" end a get, if they don't count toward R.
+fn not_found_limit(policy: &Policy) -> Option<u8> {
+    let quorum = policy.quorum;
+    let needed = quorum.reads().max(quorum.pr.map_or(0, |it| it.of(quorum.n)));
+    let limit = quorum.n.saturating_sub(needed).saturating_add(1);
+    let most = if policy.basic_quorum { Level::Quorum.of(quorum.n) } else { quorum.n };
+    (!policy.notfound_ok).then_some(limit.min(most))
+}
+
 /// Returns how many nodes a put and a get can do without.
 fn spare_nodes(policy: &Policy, members: usize) -> [Spare; 2] {
     if members <= 1 {
@@ -87,7 +96,12 @@ fn spare_nodes(policy: &Policy, members: usize) -> [Spare; 2] {
     };
     let gets = spare(quorum.reads(), is_sloppy, quorum.pr);
     let leader = match policy.topology {
-        Topology::Masterless => return [puts, gets],
+        Topology::Masterless => {
+            let missing = not_found_limit(policy).map(|needed| {
+                (spare(needed, is_sloppy, None).0, Cause::TooFewNotFound(needed.into()))
+            });
+            return [puts, tighter(gets, missing)];
+        }
         // Failover is manual.
         Topology::SingleLeader => (0, Cause::NoLeader),
         // An election needs a majority.

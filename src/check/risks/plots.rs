@@ -33,6 +33,9 @@ fn failures(risk: Risk, count: usize, roles: &Roles) -> Vec<Plot> {
         let [client, _] = roles.clients([via, via]);
         match risk {
             Risk::PutFails => plot.then_kill(down).then(put(client, via, 1)),
+            _ if matches!(cause, Cause::TooFewNotFound(_)) => {
+                plot.then_kill(down).then(get(client, via, NUMBER_KEY))
+            }
             _ => plot.then(seed()).then_kill(down).then(get(client, via, NUMBER_KEY)),
         }
     };

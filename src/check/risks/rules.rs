@@ -46,7 +46,6 @@ impl Rules {
             hinted_handoff: _,
             hints_count: _,
             semi_sync_timeout: _,
-            // It matters only without `notfound_ok`.
             basic_quorum: _,
             // These choose the nodes to ask, but not how many must answer.
             placement: _,

@@ -138,6 +138,14 @@ fn a_rare_rule_that_might_matter_never_gets_a_no() {
 }
 
 #[test]
+fn a_get_of_a_missing_key_fails_sooner_if_not_found_does_not_count() {
+    let policy = Policy { notfound_ok: false, ..dynamo(QuorumMode::Strict, 3, 1, 2) };
+    let with_basic = Policy { basic_quorum: true, ..policy.clone() };
+    let down = [policy, with_basic].map(|it| answers("dynamo", &setup(it, 6, 1)).swap_remove(1));
+    assert_eq!(down, ["1", "2"]);
+}
+
+#[test]
 fn a_search_in_slices_finds_the_same() {
     let setup = setup(Policy::default(), 6, 7);
     let (mut survey, mut slices) = (Survey::new("dynamo", &setup), 0);

@@ -106,6 +106,9 @@ fn cause(risk: Risk, cause: Cause, policy: &Policy) -> String {
             }
             None => "Any node can keep a hint.",
         },
+        Cause::TooFewNotFound(needed) => {
+            return format!("For a missing key, it needs {needed} answers of “not found”.");
+        }
         Cause::OnlyNode => "The cluster has no other node.",
         Cause::OutOfReach => "These settings ask for more than the nodes can give.",
         Cause::NoLeader => "It needs the leader, and failover is manual.",

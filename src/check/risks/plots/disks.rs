@@ -28,7 +28,7 @@ struct Saved {
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Loss {
     AtOnce,
-    /// The nodes go down with them. Otherwise a coordinator can make another copy from its memory.
+    /// The nodes go down with them. Otherwise the coordinator sends a stand-in another copy, from its memory.
     WithOutage,
     WhenQuiet,
 }
@@ -85,10 +85,14 @@ pub(super) fn lost(roles: &Roles) -> Vec<Plot> {
     let (order, count) = (&orders[0].0, orders[0].1.max(1));
     all.extend(with_copies_lost((order, count), roles));
     all.extend(with_others_down(Cause::FewCopies(count), (order, count), roles));
+    let losses: &[Loss] = match policy.uses_stand_ins() {
+        true => &[Loss::AtOnce, Loss::WithOutage, Loss::WhenQuiet],
+        false => &[Loss::AtOnce, Loss::WhenQuiet],
+    };
     let mut plots = Vec::new();
     for saved in &all {
-        for loss in [Loss::AtOnce, Loss::WithOutage, Loss::WhenQuiet] {
-            plots.extend(saved.read(loss, roles));
+        for loss in losses {
+            plots.extend(saved.read(*loss, roles));
         }
     }
     // Some settings let no get succeed.
