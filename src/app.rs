@@ -26,6 +26,7 @@ pub(crate) mod own_clocks;
 pub(crate) mod own_history;
 mod own_ring;
 pub mod playback;
+pub(crate) mod repair_offer;
 pub(crate) mod risks;
 mod runs;
 pub(crate) mod sequence;

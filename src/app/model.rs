@@ -175,7 +175,7 @@ impl Model {
             }
             if let Some(text) = self.demo_headline_in_cue() {
                 scene.headline = Some(Headline {
-                    has_cure: false,
+                    cure: None,
                     text: text.into(),
                     tone: CardTone::Idle,
                     question: None,

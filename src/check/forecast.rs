@@ -7,6 +7,9 @@ use crate::dynamo::quorum::plan::Replica;
 use crate::sim::world::World;
 use crate::time::SimDuration;
 
+/// Anti-entropy would need about this long, so its absence explains no shorter delay.
+pub(crate) const REPAIR_TIME: SimDuration = SimDuration::from_s(60);
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Forecast {
     NoData,
@@ -41,6 +44,28 @@ pub(crate) fn forecast(world: &World) -> Forecast {
         }
     }
     if differs { Forecast::OutOfReach } else { Forecast::Agreed }
+}
+
+/// Returns true if anti-entropy is off, and two replicas of the key differ although they reach each other and no hint
+/// waits for either.
+pub(crate) fn awaits_anti_entropy(world: &World, key: Key) -> bool {
+    let cluster = world.cluster();
+    if cluster.policy.anti_entropy.is_some() || cluster.policy.has_leaders() || world.is_manual() {
+        return false;
+    }
+    let has_hint = |node: NodeId| {
+        let mut holders = world.hosts().iter().filter(|it| world.can_reach(it.node.id(), node));
+        holders.any(|host| host.node.store().hint_targets().any(|target| target == node))
+    };
+    let mut replicas = cluster.view.ring.primaries(key, cluster.policy.quorum.n);
+    replicas.retain(|node| !has_hint(*node));
+    replicas.iter().any(|&one| {
+        replicas.iter().any(|&other| {
+            !agree(world, key, [one, other])
+                && world.can_reach(one, other)
+                && world.can_reach(other, one)
+        })
+    })
 }
 
 fn agree(world: &World, key: Key, nodes: [NodeId; 2]) -> bool {

@@ -29,6 +29,7 @@ use crate::scene::{
 use crate::sim::command::Command;
 use crate::sim::trace::{TraceKind, place};
 use crate::text::page::ring::Errand;
+use crate::time::SimDuration;
 use std::rc::Rc;
 
 #[derive(Clone, Debug, PartialEq)]
@@ -63,6 +64,8 @@ pub(super) struct NodeRow {
     pub keeps_for: Vec<NodeId>,
     /// The replicas for which it has a coordinator's hint of the key.
     pub hints_for: Vec<NodeId>,
+    /// The hint window, if it lacks a write of the key because it was away for longer.
+    pub missed_window: Option<SimDuration>,
     /// The replicas in whose place the shown request asked it.
     pub asked_for: Vec<NodeId>,
     pub coordinates: bool,
@@ -159,6 +162,9 @@ impl Facts {
         facts.omit(moment.omitted, selection.view);
         if !is_blank && !facts.avoids_terms {
             facts.add_answers(moment);
+            for row in &mut facts.nodes {
+                row.missed_window = index.missed_window(world, key.id, NodeId(row.glyph.id));
+            }
         }
         // The Versions view's own picture has the clocks.
         if selection.view == StageView::Versions {

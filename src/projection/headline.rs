@@ -4,6 +4,7 @@
 mod captions;
 mod causes;
 mod data_centers;
+mod loss;
 mod pending;
 mod question;
 mod repairs;
@@ -35,6 +36,10 @@ pub(crate) struct Headlines<'a> {
 
 impl<'a> Headlines<'a> {
     pub fn current(self) -> Option<Headline> {
+        self.latest().map(|headline| self.with_loss(headline))
+    }
+
+    fn latest(self) -> Option<Headline> {
         if let Some((fate, sample)) = self.history.watched_visit() {
             if let Some(headline) = self.of_visit(fate, sample) {
                 return Some(headline);
@@ -70,13 +75,13 @@ impl<'a> Headlines<'a> {
         let question = self.index.pins.subject_at(line.event).and_then(|it| self.question(it));
         match self.crashed_leader(line.event) {
             Some(leader) => Headline {
-                has_cure: false,
+                cure: None,
                 text: log::leader_crashed(leader).into(),
                 tone: CardTone::Warning,
                 question,
             },
             None => Headline {
-                has_cure: false,
+                cure: None,
                 text: self
                     .failed_connections(line.event)
                     .map_or_else(|| line.text.clone(), Into::into),
@@ -108,7 +113,7 @@ impl<'a> Headlines<'a> {
     fn of_pin(self, pin: &Pin) -> Headline {
         if let Some((write, text)) = self.lost_by_rank(pin.subject) {
             return Headline {
-                has_cure: false,
+                cure: None,
                 text: text.into(),
                 tone: if pin.subject == Subject::Request(write) { CardTone::Bad } else { pin.tone },
                 question: Some(Question::LostWrite(write)),
@@ -128,9 +133,9 @@ impl<'a> Headlines<'a> {
                 page::odd_reads::headline(finding, client, &text).into(),
                 self.question(pin.subject),
             );
-            return Headline { has_cure: false, text, tone: CardTone::Warning, question };
+            return Headline { cure: None, text, tone: CardTone::Warning, question };
         }
-        Headline { has_cure: false, text, tone: pin.tone, question: self.question(pin.subject) }
+        Headline { cure: None, text, tone: pin.tone, question: self.question(pin.subject) }
     }
 
     /// Returns the lost write behind a line, and its headline, if a later timestamp or a higher number beat it.

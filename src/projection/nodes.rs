@@ -160,6 +160,7 @@ impl NodeReader<'_> {
         let glyph = self.glyph(host, view, groups, holds(&carts));
         let has_load = self.shows_load && glyph.state == NodeState::Up;
         NodeRow {
+            missed_window: None,
             glyph,
             carts,
             answered: None,

@@ -1,8 +1,25 @@
 //! The system panel, which compares the current policy with its preset.
 
-use crate::dynamo::policy::{Knob, KnobValue, PRESETS, Policy};
-use crate::scene::{KnobRow, Places, SystemPanel};
+use crate::checked::narrow;
+use crate::dynamo::policy::{Knob, KnobValue, PRESETS, Placement, Policy};
+use crate::limits::VIRTUAL_NODES_MAX;
+use crate::scene::{KnobRow, Places, RingSizes, SystemPanel};
 use crate::sim::setup::Setup;
+
+fn ring_sizes(policy: &Policy, setup: &Setup) -> Option<RingSizes> {
+    let Placement::Claim { partitions: current } = policy.placement else { return None };
+    let mut choices = vec![(current, policy.virtual_nodes)];
+    // The present number of tokens would change nothing.
+    for tokens in (1..=VIRTUAL_NODES_MAX).filter(|it| *it != policy.virtual_nodes) {
+        let all = narrow::<u32>(setup.names.nodes.len()) * u32::from(tokens);
+        if let Placement::Claim { partitions } = Placement::claim(all)
+            && let Err(at) = choices.binary_search_by_key(&partitions, |it| it.0)
+        {
+            choices.insert(at, (partitions, tokens));
+        }
+    }
+    setup.names.given_ring.is_none().then_some(RingSizes { choices })
+}
 
 /// Builds the system panel. A setting counts as unchanged if it matches the preset or the page's default for
 /// a new cluster of that preset.
@@ -44,6 +61,7 @@ pub fn system(preset: &'static str, policy: &Policy, setup: &Setup) -> SystemPan
         nodes: setup.names.nodes.clone(),
         clients: setup.names.clients.clone(),
         virtual_nodes: policy.virtual_nodes,
+        partitions: ring_sizes(policy, setup),
         seed: setup.seed,
         places: match setup.names.data_centers.as_ref() {
             None => Some(Places::OneDataCenter),

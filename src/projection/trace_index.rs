@@ -10,6 +10,7 @@ mod deletes;
 mod exchanges;
 mod faults;
 mod handovers;
+mod hints;
 mod leaders;
 mod letters;
 mod lines;
@@ -48,6 +49,7 @@ use crate::sim::ledger::Ledger;
 use crate::sim::names::Names;
 use crate::sim::trace::{TraceEvent, TraceKind, find, place};
 use crate::sim::traffic::Watch;
+use crate::text::log;
 use crate::time::SimTime;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -91,6 +93,10 @@ pub struct TraceIndex {
     /// The blank carts since the last fill. The next one reports them as its own.
     blank_carts: usize,
     pub stale: BTreeMap<OpId, Stale>,
+    /// The stale reads whose verdict is that a deleted value came back.
+    pub(crate) revivals: BTreeSet<OpId>,
+    /// The hints that coordinators skipped, for each key and replica, in order.
+    skipped_hints: BTreeMap<(KeyId, NodeId), Vec<hints::SkippedHint>>,
     /// The verdicts on the other reads.
     odd_reads: BTreeMap<OpId, Finding>,
     /// Whether the stage leaves those out, because a lesson or a question may ask for them.
@@ -171,6 +177,8 @@ impl TraceIndex {
             blank_carts: 0,
             stale: BTreeMap::new(),
             odd_reads: BTreeMap::new(),
+            revivals: BTreeSet::new(),
+            skipped_hints: BTreeMap::new(),
             withholds_verdicts: false,
             tracks: Vec::new(),
             members: members::MemberChanges::default(),
@@ -264,7 +272,7 @@ impl TraceIndex {
 
     fn push_line(&mut self, context: &EventContext<'_>, importance: Importance, text: String) {
         let EventContext { event, at, .. } = *context;
-        let line = LogLine { event, at, text: Rc::from(text), importance };
+        let line = LogLine { event, at, text: log::without_pronoun(text).into(), importance };
         if importance > Importance::Detail {
             self.steps.push(line.clone());
         }

@@ -12,8 +12,15 @@ pub struct Headline {
     pub tone: CardTone,
     /// What **Why?** asks. `None` if the headline needs no explanation, such as a crash that the user caused.
     pub question: Option<Question>,
-    /// Whether it names conditional writes as the cure, so that the page links their lesson.
-    pub(crate) has_cure: bool,
+    pub(crate) cure: Option<Cure>,
+}
+
+/// A remedy that a headline names, and that the page offers with it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Cure {
+    /// The page links the lesson on conditional writes.
+    Conditions,
+    AntiEntropy,
 }
 
 /// The presenter's position in the prepared lecture.

@@ -26,10 +26,19 @@ pub struct SystemPanel {
     pub clients: Vec<Rc<str>>,
     /// Tokens per node.
     pub virtual_nodes: u16,
+    /// Set if the nodes claim partitions, which makes `virtual_nodes` meaningless.
+    pub(crate) partitions: Option<RingSizes>,
     /// The random seed.
     pub seed: u64,
     /// `None` if a file gave other racks and data centers than the panel offers.
     pub places: Option<super::Places>,
+}
+
+/// The possible numbers of partitions in Riak's ring.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct RingSizes {
+    /// Each size, with the tokens per node that ask for it. The present size has the present tokens.
+    pub choices: Vec<(u16, u16)>,
 }
 
 /// One policy setting.

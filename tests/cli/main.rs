@@ -22,6 +22,7 @@ mod output;
 mod output_file;
 mod pictures;
 mod posters;
+mod prevented;
 mod risks;
 mod scale;
 #[path = "../shared/scenarios.rs"]

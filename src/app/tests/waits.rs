@@ -1,9 +1,13 @@
 //! Waiting as a step of the workbench.
 
-use crate::app::{BranchMsg, ClientMsg, ClusterMsg, FileMsg, Model, Msg, TimeMsg, WaitMsg, update};
+use crate::app::{
+    BranchMsg, ClientMsg, ClusterDraft, ClusterMsg, FileMsg, Model, Msg, TimeMsg, WaitMsg, update,
+};
+use crate::check::why::{Change, Fact, Inquiry, Question, Rule};
 use crate::dynamo::ids::NodeId;
-use crate::scene::{CardTone, Headline, Mark};
+use crate::scene::{CardTone, Cure, Headline, Mark};
 use crate::text::log::{self, Lapses};
+use crate::text::page::cast::no_hint;
 use crate::time::SimDuration;
 
 const MINUTE: SimDuration = SimDuration::from_s(60);
@@ -114,5 +118,80 @@ fn a_stale_reads_headline_leads_with_its_value_and_the_card_shows_it() {
         let scene = model.scene();
         let has_value = |mark: &Mark| matches!(mark, Mark::Text(it) if it.text.ends_with('1'));
         assert!(scene.stage.clients[1].marks.iter().any(has_value), "{text}");
+    }
+}
+
+fn after_wipe_and_wait(link: &str) -> (Model, NodeId) {
+    let mut model = Model::new();
+    update(&mut model, FileMsg::OpenText(link.to_owned()));
+    act(&mut model, Msg::Client(0, ClientMsg::Put));
+    let holder = model.scene().stage.nodes.iter().find(|it| !it.holds.is_empty()).map(|it| it.id);
+    let holder = holder.expect("a replica");
+    act(&mut model, ClusterMsg::Wipe(holder));
+    wait(&mut model, TEN_DAYS);
+    (model, NodeId(holder))
+}
+
+#[test]
+fn a_wait_without_repair_offers_the_anti_entropy_that_we_switched_off() {
+    let (mut model, wiped) = after_wipe_and_wait("");
+    let question = headline(&model).question.expect("a question");
+    assert!(matches!(question, Question::Missing { node, .. } if node == wiped));
+    let mut inquiry = Inquiry::new(&model.history, model.time, question).expect("an inquiry");
+    while !inquiry.is_done() {
+        inquiry.advance(&model.history, u32::MAX);
+    }
+    let mut steps = inquiry.steps().expect("steps").iter();
+    assert!(steps.any(|it| matches!(it.fact, Fact::Without(Rule::AntiEntropy(_)))));
+    let first = inquiry.alternatives().next().map(|it| it.0);
+    assert!(matches!(first, Some(Change::Rule(Rule::AntiEntropy(_)))), "{first:?}");
+
+    let [switch, play] = model.repair_offer().expect("an offer").messages;
+    update(&mut model, switch);
+    super::live::click(&mut model, play);
+    assert!(!model.scene().stage.nodes[usize::from(wiped.0)].holds.is_empty());
+    assert!(model.repair_offer().is_none());
+}
+
+#[test]
+fn a_system_that_runs_no_anti_entropy_names_it_but_gets_no_offer() {
+    let (model, _) = after_wipe_and_wait("preset=cassandra");
+    assert_eq!(headline(&model).cure, Some(Cure::AntiEntropy));
+    assert!(model.repair_offer().is_none());
+}
+
+#[test]
+fn a_replica_says_that_it_got_no_hint_until_it_has_the_write() {
+    let says_so = |model: &Model| {
+        let scene = model.scene();
+        let mut marks = scene.stage.nodes[2].marks.iter();
+        let notes = [true, false].map(|is_down| no_hint(SimDuration::from_s(3 * 3_600), is_down));
+        marks.any(|mark| {
+            matches!(mark, Mark::Text(it) if notes.iter().flatten().any(|note| it.text.contains(note)))
+        })
+    };
+    let mut model = after_missed_delete();
+    assert!(!says_so(&model));
+    wait(&mut model, SimDuration::from_s(86_400));
+    act(&mut model, Msg::Client(0, ClientMsg::Put));
+    assert!(says_so(&model));
+    act(&mut model, ClusterMsg::Restart(2));
+    wait(&mut model, MINUTE);
+    assert!(says_so(&model));
+    act(&mut model, Msg::Client(1, ClientMsg::AskOnce(2, Box::new(ClientMsg::Get))));
+    assert!(!says_so(&model));
+}
+
+#[test]
+fn setup_offers_riak_the_partitions_that_its_ring_gets() {
+    let mut model = Model::new();
+    update(&mut model, FileMsg::OpenText("preset=riak".to_owned()));
+    let tokens_on_ring = |model: &Model| model.history.world().cluster().view.ring.tokens().len();
+    for size in [64, 128, 16, 64] {
+        let choices = model.system().partitions.clone().expect("sizes").choices;
+        let (_, tokens) = choices.iter().find(|it| it.0 == size).expect("a choice");
+        let draft = ClusterDraft { tokens: tokens.to_string(), ..ClusterDraft::default() };
+        update(&mut model, FileMsg::BuildCluster(draft));
+        assert_eq!(tokens_on_ring(&model), usize::from(size));
     }
 }

@@ -2,6 +2,8 @@
 
 use super::candidates::{Candidate, Candidates};
 use super::{Change, Fact, Finding, Question, Rule, Step, Trial, Undo};
+use crate::check::forecast::REPAIR_TIME;
+use crate::dynamo::note::HintFate;
 use crate::dynamo::policy::{Knob, Policy, ReadRepair, Repeats, Topology};
 use crate::dynamo::value::seat_number;
 use crate::sim::command::Command;
@@ -13,8 +15,11 @@ use crate::time::SimDuration;
 const TRIED_MAX: usize = 8;
 /// More than this wouldn't fit a projector.
 const LISTED_MAX: usize = 4;
-/// Anti-entropy runs about this often in a fork, however long the run is.
+/// Anti-entropy runs about this often in a fork, or more often if only the run's end is free of faults.
 const ROUNDS: u64 = 20;
+const ROUNDS_MAX: u64 = 200;
+/// The intervals to try in a long run, so that their labels are round.
+const ROUND_LENGTHS_S: [u64; 11] = [1, 5, 15, 60, 300, 900, 3_600, 10_800, 43_200, 86_400, 604_800];
 const SHORTEST_ROUND_MS: u64 = 200;
 
 #[derive(Debug)]
@@ -22,11 +27,13 @@ pub(super) struct Suggestion {
     pub change: Change,
     pub listing: Listing,
     pub needs_luck: bool,
+    /// Whether it changes the rule that prevented what the user expected.
+    is_cure: bool,
 }
 
 impl Suggestion {
     pub fn new(change: Change, listing: Listing) -> Self {
-        Self { change, listing, needs_luck: false }
+        Self { change, listing, needs_luck: false, is_cure: false }
     }
 
     /// Returns the what-ifs for a step that names the user's actions.
@@ -57,7 +64,7 @@ pub(super) enum Listing {
     Always,
 }
 
-/// Returns the trials to show, those that change the answer first.
+/// Returns the trials to show, those that change the answer first, and among those the cures.
 pub(super) fn listed<'a>(suggestions: &[Suggestion], trials: &'a [Trial]) -> Vec<&'a Trial> {
     let tried =
         |it: &Suggestion| Some((trials.iter().find(|t| t.change == it.change)?, it.listing));
@@ -88,18 +95,54 @@ pub(super) fn listed<'a>(suggestions: &[Suggestion], trials: &'a [Trial]) -> Vec
             trial.differs || trial.slower_by.max(trial.faster_by) > SimDuration::ZERO
         }
     });
-    shown.order_by_key(|(trial, _)| !trial.differs);
+    let is_cure =
+        |trial: &Trial| suggestions.iter().any(|it| it.is_cure && it.change == trial.change);
+    shown.order_by_key(|(trial, _)| (!trial.differs, !is_cure(trial)));
     let fits =
         |(place, it): &(usize, (&Trial, Listing))| *place < LISTED_MAX || it.1 == Listing::Always;
     shown.into_iter().enumerate().filter(fits).map(|(_, (trial, _))| trial).collect()
 }
 
+/// Returns true if a fact names the rule that kept a hint, a repair or a replacement from happening.
+fn is_prevention(fact: &Fact) -> bool {
+    matches!(
+        fact,
+        Fact::Without(Rule::AntiEntropy(_))
+            | Fact::HintDropped { fate: HintFate::Refused, .. }
+            | Fact::Internal(Finding::Unmerged { .. } | Finding::GraceOver { .. })
+    )
+}
+
 impl Candidates<'_> {
+    /// Returns the anti-entropy to try. After a long outage, it's frequent enough to run in the time since.
+    pub fn anti_entropy(&self) -> Rule {
+        let ms = |length: SimDuration| length.as_us() / 1_000;
+        let whole = self.run.now.as_us() / 1_000;
+        let mut commands = self.run.commands_until(self.end);
+        let last = commands.find(|it| it.op.is_none() && !matches!(*it.command, Command::Wait(_)));
+        let quiet = last.map_or(whole, |it| ms(self.run.now.since(self.time_of(it.event))));
+        let every = match whole < ms(REPAIR_TIME) {
+            true => (whole / ROUNDS).max(SHORTEST_ROUND_MS),
+            false => {
+                let longest = (quiet / ROUNDS).max(whole / ROUNDS_MAX);
+                ROUND_LENGTHS_S
+                    .map(|it| it * 1_000)
+                    .into_iter()
+                    .rfind(|it| *it <= longest)
+                    .unwrap_or(1_000)
+            }
+        };
+        Rule::AntiEntropy(SimDuration::from_ms(every))
+    }
+
     pub fn suggestions(&self) -> Vec<Suggestion> {
         let causes = self.list.iter().flat_map(|candidate| self.remedies(candidate));
         let mut all: Vec<Suggestion> = Vec::new();
         let others = causes.chain(self.rules()).map(|change| (change, Listing::IfItDiffers));
-        for (change, listing) in self.quorums().into_iter().chain(others) {
+        let cures = self.list.iter().filter(|it| is_prevention(&it.step.fact));
+        let cures = Vec::from_iter(cures.flat_map(|it| self.remedies(it)));
+        let first = cures.iter().map(|change| (change.clone(), Listing::IfItDiffers));
+        for (change, listing) in first.chain(self.quorums()).chain(others) {
             // DynamoDB always commits on a majority, and has no setting for that.
             if self.policy.topology == Topology::LeaderPerPartition
                 && matches!(change, Change::Quorum(..))
@@ -111,7 +154,8 @@ impl Candidates<'_> {
                 && !self.merges_rivals(&change)
                 && all.iter().all(|known| known.change != change)
             {
-                all.push(Suggestion { needs_luck: self.leaves_gap(&change), change, listing });
+                let (needs_luck, is_cure) = (self.leaves_gap(&change), cures.contains(&change));
+                all.push(Suggestion { change, listing, needs_luck, is_cure });
             }
         }
         all
@@ -244,10 +288,9 @@ impl Candidates<'_> {
             && !self.depends_on_luck()
             && self.has(|fact| matches!(fact, Fact::Unreached { .. } | Fact::Purged))
         {
-            let every_ms = (self.run.now.as_us() / 1_000 / ROUNDS).max(SHORTEST_ROUND_MS);
             let reread = self.request().filter(|read| self.was_read_before(read));
             rules.extend(reread.map(|_| Rule::BlockingRepair));
-            rules.extend([Rule::Strict, Rule::AntiEntropy(SimDuration::from_ms(every_ms))]);
+            rules.extend([Rule::Strict, self.anti_entropy()]);
         }
         rules.retain(|rule| self.could_switch_on(*rule));
         rules.into_iter().map(Change::Rule).collect()

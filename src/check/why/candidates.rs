@@ -323,6 +323,7 @@ impl<'a> Candidates<'a> {
         Some(match request.needed.is_raised_by_dw(request.counts_by(&self.policy)) {
             _ if self.fallback(write).is_some() => Counted::LeaderAlone,
             _ if more > 0 && self.is_moving(self.decided_at(write)) => Counted::Pending(more),
+            _ if request.required(&self.policy).hint_is_enough => Counted::Any,
             true => Counted::Dw,
             false => Counted::W,
         })

@@ -5,8 +5,10 @@ use super::evidence::{basis, removed_items, returned_items};
 use super::versions::WRITERS_MAX;
 use super::{Change, Fact, Finding, Question, Rule};
 use crate::dynamo::clock::VectorClock;
-use crate::dynamo::ids::Endpoint;
+use crate::dynamo::ids::{Endpoint, NodeId};
+use crate::dynamo::message::RequestBody;
 use crate::dynamo::note::Note;
+use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::value::Value;
 use crate::dynamo::version::{Record, Version};
 use crate::sim::ledger::OpRecord;
@@ -113,6 +115,31 @@ impl Candidates<'_> {
         other.into_iter().for_each(|other| self.add_separation(write, other));
     }
 
+    /// Adds the siblings on `node` that a put wouldn't have replaced, when the sibling limit refused it.
+    pub fn add_unmerged(&mut self, put: &OpRecord, node: NodeId, event: u32) -> Option<()> {
+        let RequestBody::Put { context, value, .. } = &self.sent(put)?.ask else { return None };
+        let world = self.history.world_with_events(event);
+        let store = world.node(node)?.store();
+        let mut kept = store.hinted().filter(|(_, key, _)| *key == put.key).map(|(.., copy)| copy);
+        let copy = store.get(put.key, Replica::own(node)).or_else(|| kept.next())?;
+        let is_left = |it: &&Rc<Version>| it.dot.is_some_and(|dot| !context.contains(dot));
+        let left = Vec::from_iter(copy.siblings.iter().filter(is_left));
+        let (other, mut merged) = (left.last()?.origin, context.clone());
+        merged.merge(&copy.clock);
+        let value = match value {
+            Value::Cart(own) => {
+                let all = left.iter().flat_map(|it| it.value.items()).chain(own.iter());
+                Value::cart(all.map(AsRef::as_ref))
+            }
+            plain => plain.clone(),
+        };
+        let test = Change::ReadFirst { write: put.op, other, context: merged, value };
+        let (siblings, has_context) = (left.len(), !context.is_empty());
+        let fact = Finding::Unmerged { put: put.op, siblings, has_context };
+        self.add(put.invoked_event, Endpoint::Client(put.client), fact.into(), [test]);
+        Some(())
+    }
+
     /// Lists the versions that a write's client had written or read before it.
     fn known_versions(&self, write: &OpRecord) -> impl Iterator<Item = &Rc<Version>> {
         let own = self.ledger.before(write.op).filter(|op| {
@@ -128,8 +155,10 @@ impl Candidates<'_> {
 
     /// Returns the change in which a writer has seen `earlier`, and applies its edit to that.
     pub fn read_first(&self, write: &OpRecord, earlier: &Version, context: VectorClock) -> Change {
+        // A client knows its own earlier write, so only the context changes.
+        let is_own = self.ledger.get(earlier.origin).is_some_and(|it| it.client == write.client);
         let value = match &write.value {
-            Some(Value::Cart(own)) => {
+            Some(Value::Cart(own)) if !is_own => {
                 let writes = self.ledger.get(earlier.origin).into_iter().chain([write]);
                 let removed: Vec<_> =
                     writes.flat_map(|it| removed_items(self.ledger, it)).collect();

@@ -53,6 +53,9 @@ impl Candidates<'_> {
             decision,
             Some((.., Fact::TooFew { shortfall: Shortfall::Siblings { .. }, .. }))
         );
+        if let Some((event, node, _)) = decision.as_ref().filter(|_| is_own_refusal) {
+            self.add_unmerged(request, *node, *event);
+        }
         let last = decision.map(|(_, node, _)| node).or(request.coordinator);
         if let Some(node) = last.or(request.asked.last().copied().filter(|_| self.list.len() == 1))
             && !is_own_refusal
@@ -66,6 +69,9 @@ impl Candidates<'_> {
         }
         let is_any = |note: &Note| matches!(note, Note::Coordinates { request: of, .. } if of.op == request.op && of.required(&self.policy).hint_is_enough);
         let coordinates = self.notes(request.invoked_event..until).find(|(.., note)| is_any(note));
+        if let Some((_, node, _)) = coordinates {
+            self.add_missing_hints(request, node, until);
+        }
         let is_hint = |note: &Note| matches!(*note, Note::Hint { op, fate: HintFate::Kept, .. } if op == Some(request.op));
         let mut later = self.notes(request.invoked_event..self.run.world.trace_length());
         if let Some((event, node, _)) = coordinates.and_then(|_| later.find(|it| is_hint(it.2))) {

@@ -34,6 +34,10 @@ pub(crate) enum Finding {
     ExpiredButKept(OpId),
     /// The place answered a read with `older`, which lost to a write that had expired.
     HiddenByExpired { older: OpId, expired: OpId },
+    /// This write had expired on the places, and its grace period was over too, so it hid nothing.
+    GraceOver { write: OpId, is_purged: bool },
+    /// A refused put's context didn't cover this many siblings.
+    Unmerged { put: OpId, siblings: usize, has_context: bool },
     /// A row shows only the `kept` cells of `write`. In the `lost` ones, `winner` has a later timestamp.
     CellsOutranked { write: OpId, winner: OpId, lost: Vec<Rc<str>>, kept: Vec<Rc<str>> },
     /// The places answered "not found", which didn't count, and the read ended short of R.

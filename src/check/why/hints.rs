@@ -95,13 +95,41 @@ impl Candidates<'_> {
         notes.find_map(|(event, by, note)| Some((event, by, fate(note)?)))
     }
 
+    /// All the hints that a write's coordinator skipped share one step.
+    fn add_skipped_hint(&mut self, event: u32, holder: NodeId, target: NodeId) {
+        let (write, places) = (self.followed, [holder.into()]);
+        let steps = self.list.iter_mut().map(|it| &mut it.step);
+        let mut own = steps.filter(|it| it.write == write && it.places == places);
+        if let Some((_, all)) = own.find_map(|it| it.unhinted.as_mut()) {
+            *all = by_number([&all[..], &[target]].concat());
+            all.dedup();
+            return;
+        }
+        let window = self.history.world_with_events(event).cluster().policy.hint_window();
+        let fact = Fact::HintDropped { target, fate: HintFate::Refused };
+        let added = self.add(event, holder, fact, [Change::Rule(Rule::NoHintWindow)]);
+        added.step.unhinted = window.map(|window| (window, vec![target]));
+    }
+
+    /// Adds why a failed write at level ANY left no hint, which would have saved it.
+    pub fn add_missing_hints(&mut self, write: &OpRecord, coordinator: NodeId, until: u32) {
+        self.followed = Some(write.op);
+        for node in self.replicas(until) {
+            self.add_missing_rule(Rule::Hints, until - 1, node);
+            if self
+                .hint_for(node, write, self.end)
+                .is_some_and(|it| (it.1, it.2) == (coordinator, HintFate::Refused))
+            {
+                self.add_hint(node, write, self.end);
+            }
+        }
+    }
+
     pub fn add_hint(&mut self, node: NodeId, write: &OpRecord, until: u32) {
         let Some((event, holder, fate)) = self.hint_for(node, write, until) else { return };
         self.followed = Some(write.op);
         if fate == HintFate::Refused {
-            let test = Change::Rule(Rule::NoHintWindow);
-            self.add(event, holder, Fact::HintDropped { target: node, fate }, [test]);
-            return;
+            return self.add_skipped_hint(event, holder, node);
         }
         // All hints of a write share one step.
         let mut all = vec![node];

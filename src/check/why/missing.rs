@@ -2,7 +2,8 @@
 
 use super::candidates::Candidates;
 use super::evidence::includes;
-use super::{Cargo, Change, Fact, Rule};
+use super::{Cargo, Change, Fact, Finding, Rule};
+use crate::check::forecast::REPAIR_TIME;
 use crate::dynamo::ids::{NodeId, OpId, by_number};
 use crate::dynamo::message::MessageKind;
 use crate::dynamo::note::Note;
@@ -79,6 +80,36 @@ impl<'a> Candidates<'a> {
         if has_read_between {
             self.add_missing_rule(Rule::ReadRepair, until - 1, node);
         }
+        if self.has_idled(write, until) {
+            self.add_missing_rule(self.anti_entropy(), until - 1, node);
+        }
+    }
+
+    /// Returns true if anti-entropy would have had time to spread a write before event `until`.
+    fn has_idled(&self, write: &OpRecord, until: u32) -> bool {
+        let end =
+            if until < self.run.world.trace_length() { self.time_of(until) } else { self.run.now };
+        !self.depends_on_luck() && end.since(write.invoked_at) >= REPAIR_TIME
+    }
+
+    /// Adds that a write which expired on a node at event `since` no longer hid the older value that a read got.
+    fn add_end_of_grace(&mut self, node: NodeId, write: &OpRecord, since: u32, until: u32) {
+        let result = self.request().filter(|it| !it.is_write()).and_then(|it| it.record.as_ref());
+        if result.is_none_or(|copy| copy.is_deleted())
+            || !self.could_switch_on(Rule::KeepTombstones)
+        {
+            return;
+        }
+        let purge = self.notes(since..until).find(|(_, by, note)| {
+            *by == node
+                && matches!(note, Note::Purged { key } | Note::Reaped { key, .. } if *key == write.key)
+        });
+        let fact = Finding::GraceOver { write: write.op, is_purged: purge.is_some() };
+        let event = purge.map_or(until - 1, |(event, ..)| event);
+        let added = self.add(event, node, fact.into(), [Change::Rule(Rule::KeepTombstones)]);
+        if purge.is_none() {
+            added.mark_as_guess();
+        }
     }
 
     /// Adds the nodes that purged a delete's tombstone, and so can't spread the delete anymore.
@@ -143,7 +174,10 @@ impl<'a> Candidates<'a> {
                 }
                 self.add_return(node, at..until);
             }
-            TraceKind::Noted(_, Note::Expired { record, .. }) => self.add_expiry(write, record),
+            TraceKind::Noted(_, Note::Expired { record, .. }) => {
+                self.add_expiry(write, record);
+                self.add_end_of_grace(node, write, at, until);
+            }
             TraceKind::Noted(_, Note::Stored { record, .. }) => {
                 self.add_outranking(node, write, record, at);
             }

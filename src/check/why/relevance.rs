@@ -118,6 +118,8 @@ impl Finding {
             | Self::HiddenByExpired { .. }
             | Self::CellsOutranked { .. }
             | Self::NotAsked
+            | Self::GraceOver { .. }
+            | Self::Unmerged { .. }
             | Self::Detached(_)
             | Self::ExpiredByClock(_)
             | Self::ExpiredButKept(_)

@@ -40,12 +40,16 @@ pub struct Step {
     pub(crate) links: Vec<(Endpoint, Endpoint)>,
     /// The write whose copy or hint the fact is about.
     pub(crate) write: Option<OpId>,
+    /// The hint window, and every replica that got no hint because of it.
+    pub(crate) unhinted: Option<(SimDuration, Vec<NodeId>)>,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) enum Counted {
     #[default]
     W,
+    /// A hint would do.
+    Any,
     /// DW is larger than W.
     Dw,
     /// Semi-synchronous replication had timed out.
@@ -82,6 +86,7 @@ impl Step {
             until: at,
             links: Vec::new(),
             write: None,
+            unhinted: None,
         }
     }
 
@@ -187,6 +192,7 @@ impl Fact {
             | Self::Internal(
                 Finding::ExpiredByClock(op)
                 | Finding::ElectedWithout(op)
+                | Finding::GraceOver { write: op, .. }
                 | Finding::RepairedStandIn { read: op, .. }
                 | Finding::Decided(super::Deciding::FinishedBy { by: op, .. }),
             )

@@ -74,7 +74,7 @@ impl<'a> Candidates<'a> {
             if let Some(request) = self.ledger.get(*op).filter(|it| it.is_acknowledged()) {
                 self.add_longest_wait(request);
             }
-            self.has(Fact::is_wait)
+            self.has(|fact| fact.is_wait() || matches!(fact, Fact::Distant { .. }))
         });
         self.list = told;
         slow
@@ -144,7 +144,13 @@ impl<'a> Candidates<'a> {
                 }
                 _ => None,
             });
-        self.add(event, node, vote.unwrap_or(Fact::Distant { op: request.op, one_way }), []);
+        // Distance explains a delay, but no result.
+        let is_background = vote.is_none() && !self.run.is_about_delay;
+        let added =
+            self.add(event, node, vote.unwrap_or(Fact::Distant { op: request.op, one_way }), []);
+        if is_background {
+            added.mark_as_background();
+        }
         Some(())
     }
 

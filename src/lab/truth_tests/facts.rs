@@ -357,6 +357,7 @@ impl<'a> Witness<'a> {
             Rule::Sloppy => !policy.uses_stand_ins(),
             Rule::Hints => !policy.hinted_handoff,
             Rule::ReadRepair => policy.read_repair == ReadRepair::None,
+            Rule::AntiEntropy(_) => policy.anti_entropy.is_none(),
             Rule::KeepTombstones => policy.tombstone_grace.is_some(),
             _ => false,
         }

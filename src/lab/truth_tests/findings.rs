@@ -61,6 +61,24 @@ impl<'a> Witness<'a> {
                     && answer.message.record()?.to_row().standing().contains(&older)
                     && run.result(self.asked()?)?.to_row().standing().contains(&expired)
             }
+            Finding::GraceOver { write, is_purged } => {
+                let RequestBody::Put { ttl, .. } = run.request(write)?.ask else { return None };
+                let grace = self.world().cluster().policy.tombstone_grace?;
+                let has_purged =
+                    matches!(self.note(), Some(Note::Purged { .. } | Note::Reaped { .. }));
+                let written = self.at(run.requests[&write].0).record()?.at;
+                written + ttl?.max(grace) <= self.step.at && (has_purged || !is_purged)
+            }
+            Finding::Unmerged { put, siblings, has_context } => {
+                let RequestBody::Put { context, .. } = &run.request(put)?.ask else { return None };
+                let is_left = |dot: Option<Dot>| dot.is_some_and(|it| !context.contains(it));
+                let mut copies = self.at(u32::MAX).stored_anywhere();
+                context.is_empty() != has_context
+                    && run.outcome(put)? != Outcome::Ok
+                    && copies.any(|copy| {
+                        copy.siblings.iter().filter(|it| is_left(it.dot)).count() == siblings
+                    })
+            }
             Finding::CellsOutranked { write, winner, ref lost, ref kept } => {
                 let row = run.result(self.asked()?)?.to_row();
                 let own = run.versions(write).next()?.timestamp_us;

@@ -2,7 +2,7 @@
 
 use crate::projection::facts::{Facts, NodeRow, StoredCart};
 use crate::projection::typeset::Font;
-use crate::scene::{NodeStatus, Role};
+use crate::scene::{NodeState, NodeStatus, Role};
 use crate::text::page::{self, Texts, cast as words};
 
 /// One thing to say about a node or a copy.
@@ -62,6 +62,10 @@ pub(in crate::projection) fn remarks(facts: &Facts, row: &NodeRow) -> Vec<Remark
         );
     }
     remarks.extend(duty(facts, row).map(|texts| Remark::essential(texts, Role::StatusWarning)));
+    if let Some(window) = row.missed_window {
+        let texts = words::no_hint(window, node.state == NodeState::Down);
+        remarks.push(Remark::essential(texts.into(), Role::StatusWarning));
+    }
     if node.offset_us != 0 {
         remarks.push(Remark::optional(vec![page::clock_badge(node.offset_us)], Role::ClockOffset));
     }

@@ -3,7 +3,7 @@
 
 use super::Headlines;
 use crate::dynamo::ids::{Endpoint, NodeId, OpId, by_number};
-use crate::dynamo::message::Outcome;
+use crate::dynamo::message::{Outcome, RequestBody};
 use crate::dynamo::note::{Note, Reason};
 use crate::dynamo::policy::{HintHolder, ReadContacts};
 use crate::dynamo::quorum::level::Shortfall;
@@ -223,14 +223,12 @@ impl<'a> Headlines<'a> {
 
     fn cause_of_refusal(self, operation: &RequestRecord) -> Option<String> {
         let (from, needed) = match (operation.shortfall, operation.coordinator) {
-            (
-                Some(
-                    Shortfall::MoreThanN { .. }
-                    | Shortfall::Siblings { .. }
-                    | Shortfall::PendingReplicas,
-                ),
-                _,
-            ) => return None,
+            (Some(Shortfall::Siblings { .. }), _) => {
+                let is_blind = matches!(&operation.request.ask,
+                    RequestBody::Put { context, .. } if context.is_empty());
+                return is_blind.then(|| log::NO_CONTEXT.to_owned());
+            }
+            (Some(Shortfall::MoreThanN { .. } | Shortfall::PendingReplicas), _) => return None,
             (Some(_), Some(node)) => (Endpoint::Node(node), self.short_among(operation).0),
             _ => (Endpoint::Client(operation.request.client), operation.asked.clone()),
         };

@@ -50,11 +50,6 @@ impl Headlines<'_> {
                 (words::lost_item(&words.written(op)), copy.unwrap_or(Question::Reply(op)))
             }
         };
-        Headline {
-            has_cure: false,
-            text: text.into(),
-            tone: CardTone::Bad,
-            question: Some(question),
-        }
+        Headline { cure: None, text: text.into(), tone: CardTone::Bad, question: Some(question) }
     }
 }

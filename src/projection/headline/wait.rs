@@ -1,9 +1,11 @@
 //! Headlines about time that passed: what a wait changed, and the read that an expired tombstone let through.
 
 use super::Headlines;
+use crate::check::forecast::{REPAIR_TIME, awaits_anti_entropy};
 use crate::dynamo::ids::{NodeId, OpId, by_number};
 use crate::dynamo::note::{HintFate, Note};
-use crate::scene::{CardTone, Headline};
+use crate::projection::trace_index::Subject;
+use crate::scene::{CardTone, Cure, Headline};
 use crate::sim::command::Command;
 use crate::sim::history::History;
 use crate::sim::trace::{TraceEvent, TraceKind, place};
@@ -53,7 +55,7 @@ pub(crate) fn wait_under_way(history: &History) -> Option<Headline> {
     let (passed, length) = world.wait_progress().filter(|_| history.is_at_edge())?;
     (passed > world.cluster().policy.request_timeout).then(|| {
         let text = log::waiting(passed, length).into();
-        Headline { has_cure: false, text, tone: CardTone::Idle, question: None }
+        Headline { cure: None, text, tone: CardTone::Idle, question: None }
     })
 }
 
@@ -80,17 +82,35 @@ impl Headlines<'_> {
             log::lapsed(lapses(self.history, world, events, end)).map(|it| format!("{later} {it}"));
         let repairs = Vec::from_iter(self.index.pins.repairs_during(start..end.number));
         let repaired = self.with_latest_repair(lapsed.as_ref().unwrap_or(&later), &repairs);
-        let text = repaired.or(lapsed).unwrap_or_else(|| {
-            let pinned = pin.map(|pin| self.of_pin(pin).text);
-            let news = match pinned.as_deref() {
-                Some(text) => text,
-                None if events.iter().any(changes_copy) => log::COPIES_CHANGED,
-                None => log::NOTHING_LAPSED,
-            };
-            format!("{later} {news}")
+        let news = repaired.or(lapsed).or_else(|| match pin {
+            Some(pin) if matches!(pin.subject, Subject::Request(_) | Subject::Merge(_)) => {
+                Some(log::then_passed(&self.of_pin(pin).text, passed))
+            }
+            Some(pin) => Some(format!("{later} {}", self.of_pin(pin).text)),
+            None => {
+                events.iter().any(changes_copy).then(|| format!("{later} {}", log::COPIES_CHANGED))
+            }
         });
         let question = pin.and_then(|pin| self.question(pin.subject));
-        Some(Headline { has_cure: false, text: text.into(), tone: CardTone::Idle, question })
+        if passed < REPAIR_TIME || !awaits_anti_entropy(world, self.key) {
+            let text = news.unwrap_or_else(|| format!("{later} {}", log::NOTHING_LAPSED));
+            return Some(Headline {
+                cure: None,
+                text: text.into(),
+                tone: CardTone::Idle,
+                question,
+            });
+        }
+        let differ = log::STILL_DIFFER[usize::from(news.is_some())];
+        let cluster = world.cluster();
+        let mut replicas =
+            cluster.view.ring.primaries(self.key, cluster.policy.quorum.n).into_iter();
+        Some(Headline {
+            cure: Some(Cure::AntiEntropy),
+            text: format!("{} {differ} {}", news.unwrap_or(later), log::ANTI_ENTROPY_OFF).into(),
+            tone: CardTone::Idle,
+            question: replicas.find_map(|node| self.question(Subject::Standing(node))).or(question),
+        })
     }
 
     /// Explains a read that missed a delete because the nodes that had it ignored their expired tombstones.

@@ -10,7 +10,7 @@ use crate::dynamo::policy::Versioning;
 use crate::dynamo::quorum::level::Level;
 use crate::projection::load::load;
 use crate::projection::nodes::member_status;
-use crate::scene::{CardTone, Headline, MemberStatus};
+use crate::scene::{CardTone, Cure, Headline, MemberStatus};
 use crate::sim::command::Command;
 use crate::sim::history::History;
 use crate::sim::latency::Latency;
@@ -46,19 +46,19 @@ impl Story<'_> {
             Effect::Lost { .. } => CardTone::Bad,
             Effect::Waiting | Effect::Fail { .. } | Effect::Stale { .. } => CardTone::Warning,
         };
-        let mut has_cure = false;
+        let mut cure = None;
         let (text, tone) = match (self.shop.closed(), self.totals) {
             (Some((_, Closing::Command)), Some(totals)) => (words::closed(totals), CardTone::Idle),
             (Some((_, Closing::Command)), None) => (log::traffic_set(None), CardTone::Idle),
             (Some((_, limit)), _) => (log::shop_closed(limit), CardTone::Warning),
             (None, _) => self.bottleneck(effect, tone).unwrap_or_else(|| {
                 let reason = self.reason(effect);
-                has_cure = matches!(reason, Some(Reason::Overwrites));
+                cure = matches!(reason, Some(Reason::Overwrites)).then_some(Cure::Conditions);
                 let state = Some(self.state(reason)).filter(|it| self.explains(it, effect, reason));
                 (words::headline(state.as_ref(), effect, reason), tone)
             }),
         };
-        Headline { text: text.into(), tone, question: None, has_cure }
+        Headline { text: text.into(), tone, question: None, cure }
     }
 
     /// Names the bottleneck, and then the effect. Outside the Load view, it does so only if visits suffer from it.

@@ -235,6 +235,9 @@ impl TraceIndex {
         let Note::Hint { op, key, target, fate } = note else { return };
         if let Some(op) = op {
             self.attach_event(context, *op);
+            if *fate == HintFate::Refused {
+                self.skip_hint(context.event, *op, *key, *target);
+            }
         }
         let subject = Subject::CatchUp(*target, *key);
         let (node, target) = (context.node(node), context.node(*target));

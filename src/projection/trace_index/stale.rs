@@ -1,6 +1,7 @@
 //! Detects and logs stale reads as they complete.
 
 use super::{EventContext, TraceIndex};
+use crate::check::findings::{Finding, check_read};
 use crate::check::staleness::{Missed, missed_by};
 use crate::dynamo::ids::{OpId, by_number};
 use crate::scene::{Importance, LandmarkKind, RequestKind};
@@ -52,7 +53,17 @@ impl TraceIndex {
         let versions = read.record.iter().filter(|it| !it.is_deleted()).flat_map(|it| &it.siblings);
         let values = Vec::from_iter(versions.map(|version| &version.value));
         let (client, key) = (context.names.client(read.client), context.names.key(read.key));
-        let text = format!("{} {cause}", log::stale_result(client, key, &values));
+        let is_deleted = self.ledger.before(op).any(|it| it.key == read.key && it.is_delete());
+        let verdict = (is_deleted && !values.is_empty() && !read.is_partial)
+            .then(|| check_read(&self.ledger, (key, &self.policy), read, initial));
+        let result = match verdict.flatten() {
+            Some(Finding::ReturnedKey { .. }) => {
+                self.revivals.insert(op);
+                log::revived(client, &values)
+            }
+            _ => log::stale_result(client, key, &values),
+        };
+        let text = format!("{result} {cause}");
         self.stale.insert(op, Stale { event: context.event, missed });
         self.push_landmark(context, Importance::Outcome, LandmarkKind::StaleRead, text);
     }

@@ -134,7 +134,7 @@ impl Subject {
             _ => None,
         };
         let tone = if self.has_failed() { CardTone::Warning } else { CardTone::Idle };
-        Some(Headline { text: proof.sentence.as_str().into(), tone, question, has_cure: false })
+        Some(Headline { text: proof.sentence.as_str().into(), tone, question, cure: None })
     }
 
     fn description(&self) -> String {

@@ -127,3 +127,11 @@ pub(crate) fn drops_joiner(node: &str, joiner: &str) -> String {
 pub(crate) fn settled_without(joiner: &str) -> String {
     format!("The cluster continues without {joiner}, which can join again when it's back.")
 }
+
+/// Keeps a line that begins with the node I from reading as a pronoun.
+pub(crate) fn without_pronoun(line: String) -> String {
+    match line.starts_with("I ") && !line.starts_with("I and ") {
+        true => format!("Node {line}"),
+        false => line,
+    }
+}

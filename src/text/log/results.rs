@@ -177,3 +177,16 @@ pub(crate) const COUNTS_TWICE: &str = "counted more than once";
 pub(crate) fn counts_twice(node: &str) -> String {
     format!("{node} {COUNTS_TWICE}, as a stand-in.")
 }
+
+/// Puts a lost write in front of the latest news.
+pub(crate) fn last_copy_gone(write: &str, news: &str) -> String {
+    format!("{write} is lost: no node has it. {news}")
+}
+
+/// Reports a get of a deleted value that had been gone.
+pub(crate) fn revived(client: &str, values: &[&Value]) -> String {
+    let values = Vec::from_iter(values.iter().map(|value| quoted(value)));
+    format!("Deleted, but back: {client} reads {}.", list(&values))
+}
+
+pub(crate) const NO_CONTEXT: &str = "A put without a context only adds one.";

@@ -16,6 +16,13 @@ pub(crate) struct Lapses {
 
 pub(crate) const NOTHING_LAPSED: &str = "nothing expired, and nothing was repaired.";
 pub(crate) const COPIES_CHANGED: &str = "some copies were updated.";
+pub(crate) const STILL_DIFFER: [&str; 2] = ["replicas still differ.", "Replicas still differ."];
+pub(crate) const ANTI_ENTROPY_OFF: &str = "Anti-entropy is off.";
+
+/// Follows the result of a request that began before a wait.
+pub(crate) fn then_passed(result: &str, passed: SimDuration) -> String {
+    format!("{result} Then {}", wait_ended(passed))
+}
 
 pub(crate) fn wait_begins(wait: SimDuration) -> String {
     format!("A wait of {} begins.", length(wait))

@@ -5,7 +5,10 @@ use super::ring::Errand;
 use crate::dynamo::paxos::Phase;
 use crate::scene::{NodeState, QuorumResult, RequestKind};
 use crate::text::log;
+use crate::time::SimDuration;
 use std::rc::Rc;
+
+const HOUR_US: u64 = 3_600_000_000;
 
 pub(crate) const COORDINATES: &str = "coordinates";
 pub(crate) const OLD: &str = "old";
@@ -179,6 +182,16 @@ pub(crate) fn errand(errand: Errand) -> Texts {
         Errand::Release => ["gave up its copy", "gave it up"],
     };
     texts.map(str::to_owned).into()
+}
+
+/// Says why a replica got no hint, longest first. One that isn't down was paused or cut off, or is back.
+pub(crate) fn no_hint(window: SimDuration, is_down: bool) -> [String; 2] {
+    let state = if is_down { "down" } else { "away" };
+    let window = match window.as_us() {
+        us @ 1.. if us.is_multiple_of(HOUR_US) => format!("{} h", us / HOUR_US),
+        _ => log::length(window),
+    };
+    [format!("no hint: {state} over {window}"), "no hint".to_owned()]
 }
 
 pub(crate) fn context(clock: &str) -> String {

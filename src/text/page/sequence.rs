@@ -27,6 +27,7 @@ pub(crate) const LOST: [&str; 2] = ["saved, but lost", "lost"];
 pub(crate) const WAITING: &str = "waiting";
 pub(crate) const STALE: &str = "stale";
 pub(crate) const WENT_BACK: &str = ": back in time";
+pub(crate) const CAME_BACK: &str = ": deleted, but back";
 pub(crate) const EXPIRED: &str = "expired";
 pub(crate) const TOMBSTONE_EXPIRED: &str = "tombstone expired";
 pub(crate) const OLDER: &str = "older";
@@ -55,6 +56,11 @@ pub(crate) enum Incident {
     /// A copy with the same timestamp as the node's own has lost to it.
     LostTie,
     HintExpired,
+    /// A coordinator keeps no hint for the node, which has been away longer than the hint window.
+    NoHint {
+        window: SimDuration,
+        is_down: bool,
+    },
     DigestsDiffer,
     /// A get waits for a repair that the node's own copy outranks.
     RepairIgnored,
@@ -115,6 +121,10 @@ pub(crate) fn incident(incident: Incident, names: &Names) -> String {
         Incident::Purged => "tombstone purged".to_owned(),
         Incident::LostTie => "loses the tie".to_owned(),
         Incident::HintExpired => "hint expired".to_owned(),
+        Incident::NoHint { window, is_down } => {
+            let [whole, _] = cast::no_hint(window, is_down);
+            whole
+        }
         Incident::DigestsDiffer => "digests differ".to_owned(),
         Incident::RepairIgnored => "repair changes nothing".to_owned(),
         Incident::Released => "no longer a replica".to_owned(),

@@ -32,6 +32,9 @@ pub(crate) const NODES_ABOUT: &str =
     "The machines in the cluster. A node can also join or leave as a step.";
 pub(crate) const TOKENS_ABOUT: &str =
     "A node's places on the ring (virtual nodes). More of them spread keys more evenly.";
+pub(crate) const PARTITIONS: &str = "Ring partitions";
+pub(crate) const PARTITIONS_ABOUT: &str =
+    "The ring has this many equal parts, and the nodes take turns to claim them.";
 pub(crate) const N_ABOUT: &str = "How many nodes store each key.";
 pub(crate) const ANSWERS_ABOUT: &str = "How many replicas must answer a put (W) and a get (R).";
 pub(crate) const VALUES_ABOUT: &str =

@@ -48,6 +48,11 @@ pub fn node_status(status: &NodeStatus) -> Texts {
             };
             texts([member_status(*change), member_status(short)])
         }
+        NodeStatus::Refused { needed, up: Some(0) } => texts([
+            format!("needs {needed}, sees none up"),
+            "sees none up".to_owned(),
+            "sees 0".to_owned(),
+        ]),
         NodeStatus::Refused { needed, up: Some(up) } => texts([
             format!("needs {needed}, sees only {up} up"),
             format!("needs {needed}, sees {up} up"),

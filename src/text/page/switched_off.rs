@@ -11,7 +11,7 @@ pub(crate) fn note(preset_name: &str) -> String {
     format!("We switched it off. The real {} runs it.", preset(preset_name).0)
 }
 
-/// Names the rules that a lesson has switched off, as in "no stand-ins, no read repair".
+/// Names the rules that a lesson has switched off, as in "R = 1 · no hints". Alone, that would read as a title.
 #[cfg(target_arch = "wasm32")]
 pub(crate) fn list(rules: &[crate::dynamo::policy::Knob], follows_counts: bool) -> Option<String> {
     use crate::dynamo::policy::Knob;
@@ -23,8 +23,10 @@ pub(crate) fn list(rules: &[crate::dynamo::policy::Knob], follows_counts: bool) 
         other => super::knob(*other).0,
     };
     let names = Vec::from_iter(rules.iter().map(name));
-    let before = if follows_counts { " · " } else { "" };
-    (!names.is_empty()).then(|| format!("{before}no {}", names.join(", no ").to_lowercase()))
+    (!names.is_empty()).then(|| match follows_counts {
+        true => format!(" · no {}", names.join(", no ").to_lowercase()),
+        false => format!("{} switched off", names.join(", ").to_lowercase()),
+    })
 }
 
 pub(crate) fn no_repair(preset_name: &str) -> String {
@@ -32,4 +34,10 @@ pub(crate) fn no_repair(preset_name: &str) -> String {
     format!(
         "No repair will come by itself: we switched anti-entropy off. The real {system} runs it."
     )
+}
+
+/// Rewords a headline that ends by saying that anti-entropy is off.
+pub(crate) fn by_us(headline: &str) -> String {
+    let rest = headline.trim_end_matches(crate::text::log::ANTI_ENTROPY_OFF);
+    format!("{rest}We switched anti-entropy off.")
 }

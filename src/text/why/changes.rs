@@ -3,7 +3,7 @@
 use super::{UNDECIDED, Wording};
 use crate::check::why::{Answer, Cargo, Change, Inquiry, Question, Rule, Trial};
 use crate::dynamo::ids::{NodeId, OpId, by_number};
-use crate::dynamo::message::{MessageKind, MessageRole};
+use crate::dynamo::message::{MessageKind, MessageRole, Outcome};
 use crate::dynamo::value::Value;
 use crate::sim::command::Command;
 use crate::sim::flight::Flight;
@@ -110,12 +110,16 @@ impl Wording<'_> {
     }
 
     fn read_first(self, write: OpId, other: OpId, value: &Value) -> String {
+        if self.ledger.get(write).is_some_and(|it| it.outcome == Some(Outcome::Unavailable)) {
+            let client = self.client(write);
+            return format!("{client} gets and merges first, and puts {}", log::quoted(value));
+        }
         let sees = match self.client(write) == self.client(other) {
             true => format!("{} carries the context", self.detailed(write)),
             false => format!("{} sees {} first", self.client(write), self.written(other)),
         };
         let is_same = self.ledger.get(write).is_none_or(|it| it.value.as_ref() == Some(value));
-        match is_same || self.client(write) == self.client(other) {
+        match is_same {
             true => sees,
             false => format!("{sees}, and puts {}", log::quoted(value)),
         }

@@ -142,19 +142,20 @@ impl Wording<'_> {
             recorded => format!("{who} got its copy with the {} from {from}", recorded.noun()),
         }
     }
-}
 
-/// Says what became of a hint, without a full stop.
-pub(super) fn hint_dropped(who: &str, target: &str, fate: HintFate) -> String {
-    match fate {
-        HintFate::Refused => {
-            format!("{target} had been silent for so long that {who} kept no hint for it")
-        }
-        HintFate::Expired | HintFate::TooLate => {
-            format!("The hint expired before it reached {target}")
-        }
-        HintFate::Kept | HintFate::Delivered | HintFate::Readdressed | HintFate::Entrusted => {
-            format!("The hint for {target} was {fate}")
+    /// Says what became of a hint, without a full stop.
+    pub(super) fn hint_dropped(self, step: &Step, target: NodeId, fate: HintFate) -> String {
+        let (who, name) = (self.ends(&step.places), self.names.node(target));
+        match (fate, &step.unhinted) {
+            (HintFate::Refused, Some((window, targets))) => format!(
+                "{who} kept no hint for {} after more than {} of silence",
+                self.nodes(targets),
+                log::length(*window)
+            ),
+            (HintFate::Expired | HintFate::TooLate, _) => {
+                format!("The hint expired before it reached {name}")
+            }
+            _ => format!("The hint for {name} was {fate}"),
         }
     }
 }

@@ -98,6 +98,22 @@ impl Wording<'_> {
                 self.written(*older),
                 self.written(*expired)
             ),
+            Finding::GraceOver { write, is_purged } => format!(
+                "Once expired, {} hid older values only for the grace period. After that, {who} {} it.",
+                self.written(*write),
+                if *is_purged { "purged" } else { "ignored" }
+            ),
+            Finding::Unmerged { put, siblings, has_context } => {
+                let left = match siblings {
+                    1 => "the stored version".to_owned(),
+                    count => format!("the {count} siblings"),
+                };
+                let context = if *has_context { "an old" } else { "no" };
+                format!(
+                    "{} had {context} context, so it couldn't replace {left}.",
+                    self.request(*put)
+                )
+            }
             Finding::CellsOutranked { write, winner, lost, kept } => format!(
                 "Each cell keeps its latest timestamp. {} has the later one for {}, so {} set only {}.",
                 self.written(*winner),

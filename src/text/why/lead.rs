@@ -1,13 +1,12 @@
 //! The sentence that answers the question before the steps do. It joins the gist of at most two steps: where the
 //! result began, and what decided it. It adds no claim of its own.
 
-use super::copies::hint_dropped;
 use super::quorums::write_quorum;
 use super::steps::outage;
 use super::{Wording, agree, value_or_none};
 use crate::check::why::{
     Adjustment, Answer, Cargo, Counted, Deciding, Fact, Finding, ForkResult, Inquiry, MergingFact,
-    Parameter, Question, Role, Step, returned_items,
+    Parameter, Question, Role, Rule, Step, returned_items,
 };
 use crate::dynamo::message::Outcome;
 use crate::dynamo::note::{Goal, Reason, RollCall};
@@ -165,7 +164,11 @@ impl Wording<'_> {
                 agree(step, "stand-in", "stand-ins"),
                 self.cargo(step)
             ),
-            Fact::HintDropped { target, fate } => hint_dropped(&who, node(*target), *fate),
+            Fact::HintDropped { target, fate } => self.hint_dropped(step, *target, *fate),
+            Fact::Internal(Finding::Unmerged { put, has_context, .. }) => {
+                let context = if *has_context { "an old" } else { "no" };
+                format!("{} had {context} context", self.request(*put))
+            }
             Fact::Unseen { put, write, items } => {
                 let place =
                     if inquiry.were_separated([*put, *write]) { " behind a partition" } else { "" };
@@ -231,6 +234,14 @@ impl Wording<'_> {
             }
             Fact::TooFew { shortfall: Shortfall::Siblings { most }, .. } => {
                 format!("the put would have left more than {most} siblings on {who}")
+            }
+            Fact::TooFew { op, shortfall: Shortfall::Answers, .. }
+                if question == Question::Reply(op) && step.counted == Counted::Any =>
+            {
+                "no replica answered".to_owned()
+            }
+            Fact::Without(Rule::AntiEntropy(_)) if !matches!(question, Question::Reply(_)) => {
+                "anti-entropy was off".to_owned()
             }
             Fact::TooFew { op, filled, needed, shortfall } if question == Question::Reply(op) => {
                 match step.reason() {
@@ -355,6 +366,9 @@ impl Wording<'_> {
                 "the TTL of {} ran out, and it still hides older data on {who}",
                 self.written(*expired)
             ),
+            Finding::GraceOver { write, .. } => {
+                format!("both the TTL and the grace period of {} ran out", self.written(*write))
+            }
             Finding::CellsOutranked { winner, lost, .. } => {
                 format!("{} has the later timestamp for {}", self.written(*winner), log::list(lost))
             }

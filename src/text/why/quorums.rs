@@ -118,7 +118,7 @@ impl Wording<'_> {
         match shortfall {
             Shortfall::Siblings { most } => {
                 format!(
-                    "The put would have left more than {most} siblings on {who}. A put replaces only the versions that its client has read or written."
+                    "The put would have left more than {most} siblings on {who}. A put replaces only the versions that its context covers."
                 )
             }
             Shortfall::MoreThanN { n, asked } => {
@@ -164,6 +164,9 @@ impl Wording<'_> {
             Shortfall::Answers if filled >= needed => format!(
                 "{who} had enough digests, but the full copy that it had asked for didn't arrive in time."
             ),
+            Shortfall::Answers if step.counted == Counted::Any && goal != Some(Goal::Read) => {
+                format!("ANY needs one replica or one hint, and {who} got neither in time.")
+            }
             Shortfall::Answers => match step.counting.filter(|it| it.level.word().is_some()) {
                 Some(it) => format!(
                     "{} needed {needed} of the replicas, but {}.",
@@ -214,6 +217,7 @@ pub(super) fn count(step: &Step, needed: u8) -> String {
 pub(super) fn write_quorum(counted: Counted, needed: u8) -> String {
     match counted {
         Counted::W | Counted::LeaderAlone => format!("W = {needed}"),
+        Counted::Any => "W = ANY".to_owned(),
         Counted::Dw => format!("DW = {needed}"),
         Counted::Pending(more) => {
             format!("W = {} (plus {more} while members change)", needed.saturating_sub(more))

@@ -1,7 +1,6 @@
 //! One text for each kind of fact. It states only what the step carries: its fields, its recorded event and the
 //! requests that it names.
 
-use super::copies::hint_dropped;
 use super::quorums::{count, no_overlap, write_quorum};
 use super::{Wording, agree};
 use crate::check::why::{Counted, Fact, Obstacle, Rule, Step};
@@ -129,7 +128,10 @@ impl Wording<'_> {
             Fact::PassedOn => format!("{who} passed {cargo} on, and dropped that copy."),
             Fact::Ignored => format!("{who} received {cargo}, but didn't keep it."),
             Fact::Hinted { ref targets } => self.hinted(who, step, targets),
-            Fact::HintDropped { target, fate } => hint_dropped(who, node(target), fate) + ".",
+            Fact::HintDropped { target, fate } if step.unhinted.is_some() => {
+                self.hint_dropped(step, target, fate) + ". That's the hint window."
+            }
+            Fact::HintDropped { target, fate } => self.hint_dropped(step, target, fate) + ".",
             Fact::HintWaits { target } => {
                 format!("{who} hadn't delivered the {} to {} yet.", terms.backlog, node(target))
             }
@@ -241,7 +243,9 @@ fn without(who: &str, rule: Rule) -> String {
         Rule::Strict => "The quorum was sloppy.".to_owned(),
         Rule::BlockingRepair => "Reads didn't wait for their repairs.".to_owned(),
         Rule::NoHintWindow => "Hints were kept only for short outages.".to_owned(),
-        Rule::AntiEntropy(_) => "Anti-entropy was off.".to_owned(),
+        Rule::AntiEntropy(_) => {
+            format!("Anti-entropy was off, so nothing repaired {who} in the background.")
+        }
         Rule::VectorClocks => "The store had no dotted vector clocks.".to_owned(),
     }
 }

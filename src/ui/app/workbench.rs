@@ -7,6 +7,7 @@ mod sheet;
 pub(super) use column::Column;
 
 use super::App;
+use crate::app::repair_offer::RepairOffer;
 use crate::app::{ClusterMsg, DemoPanel, DemoState, WhyMsg};
 use crate::scene::{Knob, MemberStatus, NodeGlyph, NodeState, Scene, SpotTarget, StageView};
 use crate::text::page::views::Picture;
@@ -93,9 +94,14 @@ impl App {
             && demo.is_none_or(|card| {
                 !matches!(card.state, DemoState::Waiting(_) | DemoState::Playing)
             });
+        let has_offers = self.bar_form() != BarForm::Phone;
+        let line = self.model.change_line().filter(|_| has_run);
+        let offer = self.model.repair_offer();
+        let on_switch = offer.as_ref().filter(|_| has_offers && watch.is_none() && line.is_none());
+        let on_switch = on_switch.map(|it| self.accept(it));
+        let headline = offer.map(|it| it.headline).or_else(|| scene.headline.clone());
         html! {
-            <Caption key="caption" headline={scene.headline.clone()} {watch} {in_past}
-                line={self.model.change_line().filter(|_| has_run)} has_offers={self.bar_form() != BarForm::Phone} />
+            <Caption key="caption" {headline} {watch} {in_past} {line} {has_offers} {on_switch} />
         }
     }
 
@@ -108,6 +114,7 @@ impl App {
                 { self.restart_all(scene) }
                 { for has_heal.then(|| self.heal_all()) }
                 { for self.gossip_switch(scene) }
+                { for self.repair_switch() }
                 <HoldAllBar key="hand" flights={scene.stage.flights.clone()} holds_all={scene.network.is_yours} />
             </>
         }
@@ -120,6 +127,20 @@ impl App {
             <button key="gossip" class="button restart-all" data-testid="switch-gossip-on"
                 onclick={self.callbacks.link.sends(switch)}>{ page::switched_off::SWITCH_GOSSIP_ON }</button>
         })
+    }
+
+    /// Elsewhere the headline has it.
+    fn repair_switch(&self) -> Option<Html> {
+        let offer = self.model.repair_offer().filter(|_| self.bar_form() == BarForm::Phone)?;
+        Some(html! {
+            <button key="repair" class="button restart-all" data-testid="switch-repair-on"
+                onclick={self.accept(&offer)}>{ page::switched_off::SWITCH_ON }</button>
+        })
+    }
+
+    fn accept(&self, offer: &RepairOffer) -> Callback<MouseEvent> {
+        let (link, messages) = (self.callbacks.link.clone(), offer.messages.clone());
+        Callback::from(move |_| messages.iter().for_each(|msg| link.send(msg.clone())))
     }
 
     fn why_button(&self, scene: &Scene) -> Html {

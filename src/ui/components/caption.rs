@@ -3,8 +3,8 @@
 use super::ChangeOffers;
 use crate::app::change::ChangeLine;
 use crate::app::verdicts::CURE_LESSON;
-use crate::scene::Headline;
-use crate::text::page::{conditions, labels, lesson, workbench};
+use crate::scene::{Cure, Headline};
+use crate::text::page::{conditions, labels, lesson, switched_off, workbench};
 use crate::ui::link::use_link;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -24,6 +24,9 @@ pub(crate) struct CaptionProps {
     /// A phone has no room here for the line's buttons.
     #[prop_or_default]
     pub has_offers: bool,
+    /// Switches on the rule that the headline names.
+    #[prop_or_default]
+    pub on_switch: Option<Callback<MouseEvent>>,
 }
 
 #[component]
@@ -49,7 +52,7 @@ pub(crate) fn Caption(props: &CaptionProps) -> Html {
     };
     let has_cure = comparison.is_none()
         && props.watch.is_none()
-        && props.headline.as_ref().is_some_and(|it| it.has_cure);
+        && props.headline.as_ref().is_some_and(|it| it.cure == Some(Cure::Conditions));
     let rest = match has_cure {
         true => {
             html! { <a href={lesson::address(CURE_LESSON)} title={conditions::CURE} data-testid="caption-cure">{ detail }</a> }
@@ -61,10 +64,13 @@ pub(crate) fn Caption(props: &CaptionProps) -> Html {
         .clone()
         .filter(|_| props.has_offers)
         .map(|line| html! { <ChangeOffers {line} /> });
+    let switch = props.on_switch.clone().map(|onclick| html! {
+        <span class="change-offers">{ " " }<button class="plain-button" data-testid="switch-repair-on" {onclick}>{ switched_off::SWITCH_ON }</button></span>
+    });
     let [reason, cause] = [reason, if has_cure { "" } else { cause }].map(lesson::unbroken);
     html! {
         <p class={classes!("caption", tone, is_long.then_some("is-long"))} data-testid="caption" data-compares={comparison.is_some().then_some("")}>
-            <span class="caption-text" dir={props.watch.is_some().then_some("auto")}><b class="caption-reason">{ reason }</b><span class="caption-cause">{ cause }</span>{ rest }{ for offers }</span>
+            <span class="caption-text" dir={props.watch.is_some().then_some("auto")}><b class="caption-reason">{ reason }</b><span class="caption-cause">{ cause }</span>{ rest }{ for offers }{ for switch }</span>
             <span class="past-note" hidden={!props.in_past} title={labels::IN_PAST} data-testid="past-note">
                 { labels::IN_PAST_SHORT }
             </span>

@@ -143,8 +143,12 @@ fn cluster_rows(panel: &SetupPanel, link: &AppLink) -> Html {
         tokens
             .insert(tokens.partition_point(|it| *it < system.virtual_nodes), system.virtual_nodes);
     }
-    let tokens = tokens.into_iter().map(|it| (it.to_string(), it)).collect();
-    let tokens = menu(words::TOKENS, "setup-tokens", tokens, &system.virtual_nodes, link, |it| {
+    let (label, about, tokens) = match &system.partitions {
+        Some(sizes) => (words::PARTITIONS, words::PARTITIONS_ABOUT, sizes.choices.clone()),
+        None => (words::TOKENS, words::TOKENS_ABOUT, tokens.iter().map(|it| (*it, *it)).collect()),
+    };
+    let tokens = tokens.into_iter().map(|(shown, tokens)| (shown.to_string(), tokens)).collect();
+    let tokens = menu(label, "setup-tokens", tokens, &system.virtual_nodes, link, |it| {
         FileMsg::BuildCluster(ClusterDraft { tokens: it.to_string(), ..ClusterDraft::default() })
             .into()
     });
@@ -152,7 +156,7 @@ fn cluster_rows(panel: &SetupPanel, link: &AppLink) -> Html {
         <>
             { row(labels::SYSTEM, page::preset(system.preset).1, presets) }
             { row(words::NODES, words::NODES_ABOUT, stepper(words::NODES, system.nodes.len().to_string(), nodes, link)) }
-            if !panel.quorum.is_n_fixed { { row(words::TOKENS, words::TOKENS_ABOUT, tokens) } }
+            if !panel.quorum.is_n_fixed { { row(label, about, tokens) } }
         </>
     }
 }

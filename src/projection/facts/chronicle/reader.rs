@@ -15,7 +15,7 @@ use crate::scene::{Order, QuorumResult};
 use crate::sim::command::ClientOp;
 use crate::sim::flight::{Flight, FlightId, Loss};
 use crate::sim::trace::{TraceEvent, TraceKind, find, place};
-use crate::sim::world::World;
+use crate::sim::world::{Health, World};
 use crate::text::page::sequence::Incident;
 use crate::time::SimTime;
 use std::cmp::Ordering;
@@ -235,6 +235,12 @@ impl Reader {
             }
             Note::Hint { key, fate: HintFate::Expired, .. } if *key == self.key => {
                 self.report(node.into(), Incident::HintExpired);
+            }
+            Note::Hint { key, target, fate: HintFate::Refused, .. } if *key == self.key => {
+                let is_down = self.world.hosts()[usize::from(target.0)].health == Health::Down;
+                if let Some(window) = self.world.cluster().policy.hint_window() {
+                    self.report((*target).into(), Incident::NoHint { window, is_down });
+                }
             }
             Note::DigestsDiffer { op } if self.is_undecided(*op) => {
                 self.report(node.into(), Incident::DigestsDiffer);

@@ -150,7 +150,7 @@ impl<'a> Story<'a> {
         Moment { history, selection, extras, .. }: Moment<'_>,
     ) -> Option<Headline> {
         let line = |text: String, tone| {
-            Some(Headline { has_cure: false, text: text.into(), tone, question: None })
+            Some(Headline { cure: None, text: text.into(), tone, question: None })
         };
         let last = history.last_command();
         let is_preview = self.placed.choice.is_preview();

@@ -90,5 +90,5 @@ pub(super) fn headline(pair: &Pair<'_>) -> Option<Headline> {
         Progress::Done => (words::repaired(pair.values, node, peer, carts, hashes), CardTone::Idle),
         Progress::GivenUp => (words::given_up(node, peer), CardTone::Warning),
     };
-    Some(Headline { has_cure: false, text: text.into(), tone, question: None })
+    Some(Headline { cure: None, text: text.into(), tone, question: None })
 }

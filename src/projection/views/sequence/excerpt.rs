@@ -92,6 +92,7 @@ impl DiagramContext<'_> {
             Incident::GivesUpOn(_) | Incident::CannotReach(_) => Omit::Suspicion,
             Incident::Late => Omit::Sentences,
             Incident::HintExpired
+            | Incident::NoHint { .. }
             | Incident::DigestsDiffer
             | Incident::RepairIgnored
             | Incident::Released

@@ -1,7 +1,8 @@
 //! The lanes' heads. On the page, the nodes without a lane stand below the diagram, so that they can be killed too.
 
 use super::labels::{LARGE, SMALL, WORD_GAP, width};
-use super::lanes::Lanes;
+use super::lanes::{Lanes, center_of};
+use super::painter::LINE;
 use crate::projection::cast::{client, disc};
 use crate::projection::facts::{ClientRow, Facts, NodeRow};
 use crate::projection::layout::{Layout, MARGIN};
@@ -15,6 +16,7 @@ use crate::scene::{
 };
 use crate::sim::traffic::FIRST_SHOPPER;
 use crate::text::page::{sequence as words, shop};
+use crate::text::short_names::ShortNames;
 use std::rc::Rc;
 
 const DISC: f64 = 32.0;
@@ -32,6 +34,9 @@ pub(super) struct Heads {
     pub width: f64,
     /// Whether the nodes' names are too long for their discs.
     has_names: bool,
+    /// Each node's data center. Empty unless there are several.
+    centers: Vec<Rc<str>>,
+    center_names: ShortNames,
     is_export: bool,
 }
 
@@ -47,13 +52,24 @@ impl Heads {
         let node = widest(SMALL, &names.nodes);
         let has_names = node > 0.8 * DISC;
         let disc = disc_start(stage) + DISC;
-        let nodes = if has_names { disc + WORD_GAP + node } else { disc };
+        let all = (0..).take(names.nodes.len().max(moment.history.edge_world().hosts().len()));
+        let centers = Vec::from_iter(all.filter_map(|it| center_of(names, End::Node(it)).cloned()));
+        let words = widest(SMALL, &centers).max(if has_names { node } else { 0.0 });
+        let nodes = if words > 0.0 { disc + WORD_GAP + words } else { disc };
         let shoppers = if stage.has_shoppers { width(CLIENT, shop::SHOPPERS) } else { 0.0 };
         let clients = MARGIN + PERSON + widest(CLIENT, &names.clients).max(shoppers);
         let most = (SHARE_MAX * stage.unscaled(stage.size.width)).max(disc);
         Self {
             width: nodes.max(clients).min(most) + MARGIN,
             has_names,
+            centers,
+            center_names: ShortNames::of(
+                names
+                    .several_centers()
+                    .iter()
+                    .flat_map(|all| &all.centers)
+                    .map(|it| Rc::clone(&it.name)),
+            ),
             is_export: moment.extras.purpose.is_export(),
         }
     }
@@ -81,8 +97,9 @@ impl Heads {
             let [x, y] = [at % per_row, at / per_row].map(|it| pitch * (it as f64 + 0.5));
             discs.push((node, start + x, top + y, 0.88 * pitch));
         }
-        let x = DISC / 2.0
-            + if self.has_names { disc_start(layout) } else { self.width - MARGIN - DISC };
+        let has_words = self.has_names || !self.centers.is_empty();
+        let x =
+            DISC / 2.0 + if has_words { disc_start(layout) } else { self.width - MARGIN - DISC };
         for lane in &lanes.all {
             if let End::Node(node) = lane.owner {
                 discs.push((node, x, lane.middle, DISC));
@@ -110,9 +127,9 @@ impl Heads {
             if area.width > 0 {
                 // The diagram has many requests, so no disc is marked as the coordinator.
                 pieces.extend(disc::pieces(&layout, area, row).into_iter().take(1));
-                pieces.extend(
-                    (has_lane(node) && self.has_names).then(|| self.name(&layout, row, area)),
-                );
+                if has_lane(node) {
+                    pieces.extend(self.words(&layout, row, area));
+                }
                 pieces.extend((first_other == Some(node)).then(|| caption(&layout, area)));
             }
             if has_lane(node) && layout.is_desk {
@@ -136,16 +153,22 @@ impl Heads {
         }
     }
 
-    fn name(&self, layout: &Layout, row: &NodeRow, disc: Area) -> Piece {
+    /// Writes a node's long name and its data center beside its disc, one above the other.
+    fn words(&self, layout: &Layout, row: &NodeRow, disc: Area) -> Vec<Piece> {
         let font = layout.font(SMALL.size, SMALL.weight);
-        let start = Point { x: disc.right() + layout.units(WORD_GAP), ..disc.middle() };
-        let name = font.name_among(
-            &row.glyph.name,
-            &layout.node_names,
-            layout.units(self.width - WORD_GAP) - start.x,
-        );
-        let label = font.label(&name, start, Anchor::Start, Role::Ink);
-        Piece::new(Subject::Note, label.area, vec![Mark::Text(label)])
+        let x = disc.right() + layout.units(WORD_GAP);
+        let room = layout.units(self.width - WORD_GAP) - x;
+        let name =
+            self.has_names.then(|| font.name_among(&row.glyph.name, &layout.node_names, room));
+        let center = self.centers.get(usize::from(row.glyph.id));
+        let center = center.map(|it| font.name_among(it, &self.center_names, room));
+        let shift = if name.is_some() && center.is_some() { layout.units(LINE / 2.0) } else { 0 };
+        let lines = [(name, -shift, Role::Ink), (center, shift, Role::Why)].into_iter();
+        Vec::from_iter(lines.filter_map(|(text, shift, role)| {
+            let start = Point { x, y: disc.middle().y + shift };
+            let label = font.label(&text?, start, Anchor::Start, role);
+            Some(Piece::new(Subject::Note, label.area, vec![Mark::Text(label)]))
+        }))
     }
 
     fn client(&self, layout: &Layout, row: &ClientRow, lanes: &Lanes) -> Rc<ClientGlyph> {

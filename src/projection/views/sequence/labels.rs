@@ -256,6 +256,8 @@ impl DiagramContext<'_> {
         let [before, mut after] = words::read(result == QuorumResult::Stale);
         if result != QuorumResult::Stale && self.went_back(call) {
             after = words::WENT_BACK;
+        } else if self.moment.index.revivals.contains(&call.request.op) {
+            after = words::CAME_BACK;
         }
         match (result, versions) {
             (QuorumResult::Found(_) | QuorumResult::Stale, [only]) => {

@@ -3,14 +3,16 @@
 use super::context::DiagramContext;
 use super::labels::ROWS_MAX;
 use super::window::overlaps;
-use crate::dynamo::ids::Endpoint;
+use crate::dynamo::ids::{ClientId, Endpoint, NodeId};
 use crate::projection::facts::chronicle::{Chronicle, Entry};
 use crate::projection::facts::{Facts, stored};
 use crate::projection::layout::MARGIN;
 use crate::projection::why::end;
 use crate::scene::End;
+use crate::sim::names::Names;
 use crate::sort::Sorted;
 use std::ops::Range;
+use std::rc::Rc;
 
 /// The heights of a row of bands and of a row of bars.
 pub(super) const BAND: f64 = 21.0;
@@ -54,6 +56,16 @@ pub(super) struct Lanes {
     least_gap: f64,
     /// The room below the last.
     bottom: f64,
+}
+
+/// Returns a lane's data center, if there are several.
+pub(super) fn center_of(names: &Names, owner: End) -> Option<&Rc<str>> {
+    let all = names.several_centers()?;
+    let center = match owner {
+        End::Node(node) => all.center_of(NodeId(node)),
+        End::Client(client) => all.center_of(Endpoint::Client(ClientId(client))),
+    };
+    Some(&all.centers[usize::from(center)].name)
 }
 
 /// Returns true if a node holds a copy, sends or receives in these columns.
@@ -125,6 +137,10 @@ impl Lanes {
                 owners.push(node);
             }
         }
+        // A data center's nodes lie together, and those of the top lane's come first.
+        let names = moment.history.edge_world().names();
+        let home = owners.first().and_then(|it| center_of(names, *it));
+        owners.order_by_key(|it| center_of(names, *it).filter(|own| Some(*own) != home));
         owners.extend(clients);
         let lane = |owner| {
             let height = if matches!(owner, End::Node(_)) { BAND } else { BAR };

@@ -1,0 +1,26 @@
+//! Offers the anti-entropy that we switched off, once a wait has ended without a repair.
+
+use super::{Model, Msg, TimeMsg};
+use crate::dynamo::policy::Knob;
+use crate::scene::{Cure, Headline};
+use crate::text::page::switched_off;
+
+pub(crate) struct RepairOffer {
+    /// The scene's headline, saying that we switched the rule off.
+    pub headline: Headline,
+    /// Switch the rule on, and play to the first repair.
+    pub messages: [Msg; 2],
+}
+
+impl Model {
+    pub(crate) fn repair_offer(&self) -> Option<RepairOffer> {
+        let scene = self.scene();
+        let headline = scene.headline.as_ref().filter(|it| it.cure == Some(Cure::AntiEntropy))?;
+        let switch = self.switch_on(Knob::AntiEntropy)?;
+        let text = switched_off::by_us(&headline.text).into();
+        Some(RepairOffer {
+            headline: Headline { text, ..headline.clone() },
+            messages: [switch.into(), TimeMsg::Play.into()],
+        })
+    }
+}

@@ -1,0 +1,46 @@
+//! Puts a lost write first in the headline, if a fault or an operator has just removed its last copy.
+
+use super::Headlines;
+use crate::check::durability::lost_writes;
+use crate::check::why::Question;
+use crate::dynamo::ids::OpId;
+use crate::scene::{CardTone, Headline};
+use crate::sim::command::Command;
+use crate::sim::trace::TraceKind;
+use crate::text::log;
+use crate::text::why::Wording;
+
+impl Headlines<'_> {
+    pub(super) fn with_loss(self, headline: Headline) -> Headline {
+        let Some(write) = self.just_lost().filter(|_| headline.tone != CardTone::Bad) else {
+            return headline;
+        };
+        let words = Wording { names: self.history.world().names(), ledger: &self.index.ledger };
+        Headline {
+            cure: None,
+            text: log::last_copy_gone(&words.written(write), &headline.text).into(),
+            tone: CardTone::Bad,
+            question: Some(Question::LostWrite(write)),
+        }
+    }
+
+    /// Returns a write that was lost since the last command, unless that was a request. Waits and recoveries
+    /// don't count as commands here, so the loss outlasts them.
+    fn just_lost(self) -> Option<OpId> {
+        let newest = OpId(self.lost.last().filter(|_| !self.index.withholds_verdicts)?.op);
+        let (event, command) = self.history.trace().iter().rev().find_map(|event| {
+            let TraceKind::Commanded(command) = &event.kind else { return None };
+            let is_passive = matches!(
+                **command,
+                Command::Wait(_) | Command::Restart(_) | Command::Resume(_) | Command::Heal
+            );
+            (!is_passive).then_some((event, command))
+        })?;
+        if command.request().is_some() || self.history.world().shop().is_some() {
+            return None;
+        }
+        let before = self.history.world_with_events(event.number);
+        let known = lost_writes(&self.index.ledger, &before, event.at, self.key);
+        (!known.contains(&newest)).then_some(newest)
+    }
+}
