@@ -85,8 +85,10 @@ pub(crate) fn reason(assessment: &Assessment, policy: &Policy) -> String {
 fn cause(risk: Risk, cause: Cause, policy: &Policy) -> String {
     let quorum = policy.quorum;
     let letter = if risk == Risk::GetFails { "R" } else { "W" };
-    let replicas =
-        |needed, of| format!("It needs {needed} of the key's {}", counted(of, "replica"));
+    let replicas = |needed: usize, of: usize| match of {
+        1 => "It needs the key's only replica".to_owned(),
+        _ => format!("It needs {needed} of the key's {of} replicas"),
+    };
     let sentence = match cause {
         Cause::TooFewReplicas { needed, of } => return format!("{}.", replicas(needed, of)),
         Cause::TooFewPrimaries { needed, of } => {

@@ -96,8 +96,9 @@ fn a_put_at_any_needs_no_wrong_clock_to_be_missed_and_fails_after_the_hint_windo
     let cluster = json!({"preset": "cassandra", "nodes": 4, "quorum": quorum,
         "preference": {"x": ["A", "B"]}});
     let report = report(&cluster);
-    let [put, _, stale, ..] = report.assessments() else { panic!("six answers") };
+    let [put, _, stale, back, ..] = report.assessments() else { panic!("six answers") };
     assert_eq!(stale.answer, Answer::Yes(Fault::Mild, Cause::OnlyHint));
+    assert!(has_happened(Risk::BackInTime, &back.play().expect("an example").0));
     assert_eq!(put.answer, Answer::Yes(Fault::NodesDown, Cause::NoHintHolder { replicas: 2 }));
     for (wait, fails) in [("2h", false), ("4h", true)] {
         let put = json!({"put": {"client": "Zoë", "key": "x", "value": "1", "via": "D"}});

@@ -185,5 +185,21 @@ pub(super) fn backward(roles: &Roles) -> Vec<Plot> {
         let plot = plot.then(sides.get(sides.outside)).kept_among(&sides.insiders);
         plots.push(plot.then(sides.get(sides.inside)));
     }
+    let hinted = quorums.iter().filter(|it| it.1 == Cause::OnlyHint && has_timestamps(roles));
+    plots.extend(hinted.map(|(sides, _)| with_late_hint(sides, roles)));
     plots
+}
+
+/// Saves a fast clock's put as a hint, which reaches the replicas only after a later put has been read.
+fn with_late_hint(sides: &Sides, roles: &Roles) -> Plot {
+    Plot::new(Fault::WrongClock, Cause::OlderPutWins)
+        .then(Command::Skew(Endpoint::Client(sides.writer), LEAD_US))
+        .then_kill(roles.replicas())
+        .then(sides.put(1))
+        .then_kill(&sides.insiders)
+        .then(Command::Restart(roles.replicas().to_vec()))
+        .paced(Pace::WhenQuiet, put(sides.reader, sides.outside, 2))
+        .then(sides.get(sides.outside))
+        .then(Command::Restart(sides.insiders.clone()))
+        .paced(Pace::WhenQuiet, sides.get(sides.outside))
 }
