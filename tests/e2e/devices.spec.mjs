@@ -65,7 +65,8 @@ test.describe('under a coarse pointer', () => {
 
 for (const opener of ['quorum-more', 'wait', 'view-menu', 'scenes']) {
   test(`the menu of ${opener} finds its place without an implicit anchor`, async ({ page }) => {
-    await open(page);
+    // A desk's bar has no menu for the quorum.
+    await open(page, { viewport: opener === 'quorum-more' ? 'phone' : 'desk' });
     await (await reveal(page, opener)).filter({ visible: true }).first().click();
     const boxes = await page.locator(':popover-open').evaluate((menu) => {
       if (!(menu instanceof HTMLElement)) throw new Error('a menu is an HTML element');
