@@ -27,6 +27,7 @@ pub(crate) mod scale;
 #[cfg(not(target_arch = "wasm32"))]
 mod schema;
 mod setting;
+mod story;
 mod wording;
 mod words;
 mod written;
@@ -43,6 +44,7 @@ pub use duration::{SignedDuration, parse_time, read_share, read_signed_us, read_
 pub use error::{Problem, ProblemKind, unknown};
 pub(crate) use error::{did_you_mean, nearest_names};
 pub use expect::{Finding, Observed, OpIndex};
+pub(crate) use format::story::LecturePart;
 pub use place::Place;
 pub(crate) use play::LiveScript;
 pub use play::{
@@ -59,6 +61,7 @@ pub use save::{save, saved, try_save, try_written_for_people, written_for_people
 #[cfg(not(target_arch = "wasm32"))]
 pub use schema::schema;
 pub(crate) use setting::Setting;
+pub(crate) use story::{MoreNodes, StoryToSave};
 pub(crate) use words::spelled_number;
 pub(crate) use written::EmbeddedFile;
 

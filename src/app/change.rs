@@ -9,7 +9,7 @@ use crate::projection::Headlines;
 use crate::scene::{Ghost, Headline, LostWrite, Point, StageView};
 use crate::sim::command::Command;
 use crate::sim::flight::FlightId;
-use crate::sim::story::{Fate, FinishedFlight, Milestone, PlayedStory};
+use crate::sim::story::{Fate, FinishedFlight, Milestone};
 use crate::text::page::change as words;
 use crate::text::page::setup;
 use crate::text::why::Wording;
@@ -56,6 +56,8 @@ pub(crate) struct Picked {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct ChangeLine {
     pub text: Rc<str>,
+    /// Whether it takes the place of the whole headline, which would say the same.
+    pub is_headline: bool,
     /// Each button's label and message.
     pub offers: Vec<(&'static str, StoryMsg)>,
 }
@@ -85,7 +87,7 @@ impl Model {
         use StageView::{Quorum, Ring, Sequence, Versions};
         let edit =
             self.editions.last_action(&self.history).filter(|_| self.steps.until.is_none())?;
-        let has_played = self.history.done().len() == edit.played.commands
+        let has_played = self.history.done().len() == edit.story.played.commands
             && edit.summary.ending.contains(&self.time);
         (has_played && matches!(self.selection.view, Ring | Sequence | Quorum | Versions))
             .then_some(edit)
@@ -99,6 +101,7 @@ impl Model {
         let offers = [(setup::SIDE_BY_SIDE, StoryMsg::SideBySide)].into_iter().chain(from_now);
         Some(ChangeLine {
             text: edit.summary.comparison.clone()?,
+            is_headline: false,
             offers: offers.filter(|_| can_return).collect(),
         })
     }
@@ -109,13 +112,12 @@ impl Model {
         let last = run.last_done().filter(|it| it.at == self.time)?;
         let Command::Set(policy) = &*last.command else { return None };
         self.adds_steps().then_some(())?;
-        let kept = self.editions.latest(run).map(|it| &it.played);
-        let replayed = kept.and_then(|it| it.iter().find(|it| it.1.command == Some(index)));
-        let id = replayed.map_or_else(|| PlayedStory::id_of_later(kept, index), |it| it.0.id);
+        let id = self.story().step_of_command(index)?.id;
         let text =
             setup::from_now_on(&setup::changes(&run.world_at(last.after).cluster().policy, policy));
         Some(ChangeLine {
             text: text.into(),
+            is_headline: true,
             offers: vec![(setup::FROM_THE_START, StoryMsg::Edit(id, RowEdit::ToSetup))],
         })
     }

@@ -9,6 +9,7 @@ pub(crate) mod plan;
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) mod poster;
 pub(super) mod state;
+mod what_if;
 
 use crate::app::examples::meant_example;
 use crate::app::lessons::state::open::Part;

@@ -14,7 +14,7 @@ use crate::app::own_ring::RingForm;
 use crate::app::state::editions::Editions;
 use crate::app::state::editor::Editor;
 use crate::app::state::first_minute::FirstMinute;
-use crate::app::state::header::Header;
+use crate::app::state::header::{Header, Reader};
 use crate::app::state::load::LoadTools;
 use crate::app::state::notices::Notices;
 use crate::app::state::other_system::OtherSystem;
@@ -29,7 +29,6 @@ use crate::app::visit::Visit;
 use crate::check::findings::Findings;
 use crate::dynamo::policy::Policy;
 use crate::projection::{SceneCache, Selection, View};
-use crate::scenario;
 use crate::scene::{CardTone, Headline, Scene, SystemPanel};
 use crate::sim::history::{Cursor, History, TakenBack};
 use crate::text::{log, page};
@@ -120,7 +119,7 @@ impl Model {
             scroll: None,
             picked: None,
             editions: Editions::default(),
-            steps: Steps::default(),
+            steps: Steps::new(),
             panel: Panel::default(),
             ring_form: RingForm::default(),
             clocks_form: ClocksForm::default(),
@@ -250,7 +249,7 @@ impl Model {
 
     /// Serializes the current branch as a scenario.
     pub fn saved_run(&self) -> String {
-        scenario::save(self.header.scenario(), &self.history)
+        self.snapshot().run(Reader::Anyone)
     }
 
     pub fn title(&self) -> &str {
@@ -296,6 +295,7 @@ impl Model {
         let mut before = Box::new(Shelved::with_header(header, history, SimTime::ZERO));
         before.selection.view = self.selection.view;
         self.exchange(&mut before);
+        self.note_script();
         self.assign_coordinators();
         self.history.seek(Cursor(0));
         before
@@ -305,6 +305,7 @@ impl Model {
     pub(super) fn load_history(&mut self, history: History) {
         self.history = history;
         self.editions = Editions::default();
+        self.note_script();
         self.steps.reset();
         self.playback.reset();
         self.undone.clear();

@@ -202,6 +202,11 @@ impl Model {
             && self.risks.shown.as_ref().is_some_and(|it| requests(&self.history) <= it.requests)
     }
 
+    /// Returns true if an example has taken the place of a run in which the user had done something.
+    pub(crate) fn has_run_behind_example(&self) -> bool {
+        self.is_on_risk_example() && self.replaced.as_ref().is_some_and(|it| it.run.has_commands())
+    }
+
     pub(super) fn show_risk(&mut self, risk: Risk) -> Option<()> {
         let report = self.risks.known.as_ref()?.report.as_ref()?;
         let (run, end) = report.assessments().iter().find(|it| it.risk == risk)?.play()?;

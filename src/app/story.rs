@@ -2,15 +2,19 @@
 
 #[cfg(any(test, target_arch = "wasm32"))]
 mod actions;
+mod document;
 pub(super) mod insert;
+mod nodes;
 mod open_step;
 mod replay;
 mod rows;
 mod setup;
+mod sides;
 
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) use actions::Offered;
 pub(in crate::app) use replay::{Description, Original};
+pub(in crate::app) use setup::overriding_step;
 
 use super::forms::list;
 use super::{Model, Msg, Panel, Tone};
@@ -18,15 +22,13 @@ use crate::dynamo::value::Value;
 use crate::limits::{ITEMS_MAX, RUN_US_MAX, VALUE_BYTES_MAX};
 use crate::scene::Lock;
 use crate::sim::command::{ClientOp, Command};
-use crate::sim::story::{Direction, Revision, Step, StepId, Timing};
+use crate::sim::story::{Direction, Revision, STEPS_MAX, Step, StepId, Timing};
 use crate::text::log;
 use crate::text::page::{setup as words, steps};
 use crate::time::SimDuration;
 use std::rc::Rc;
 
-/// A longer run can't be edited, because its replay would take noticeable time.
-const STEPS_MAX: usize = 200;
-/// The same for the simulator's steps.
+/// A run with more of the simulator's steps can't be edited, because its replay would take noticeable time.
 const EVENTS_MAX: u64 = 200_000;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -45,6 +47,8 @@ pub(crate) enum StoryMsg {
     /// Makes this client's clock run fast from the start, and the others' correct.
     FastClock(Option<u16>),
     SideBySide,
+    /// Leaves a risk's example for the run that it replaced.
+    BackToOwnRun,
     /// Goes to the run's end, unless a scene hasn't played that far.
     ShowAllResults,
 }
@@ -61,6 +65,8 @@ pub(crate) enum RowEdit {
     ChooseLength(SimDuration),
     TypeLength(String),
     TypeOffset(String),
+    /// Moves a node or a client to a partition's next side.
+    MoveAcross(Rc<str>),
     /// Moves a setting into the setup.
     ToSetup,
 }
@@ -73,9 +79,17 @@ impl From<StoryMsg> for Msg {
 
 impl Model {
     /// Makes the bar and the stage add steps. Without this, acting in the past only branches, as released.
-    #[cfg(any(test, target_arch = "wasm32"))]
+    #[cfg(target_arch = "wasm32")]
     pub(crate) fn follow_list_rules(&mut self) {
         self.steps.is_on = true;
+    }
+
+    /// Returns a workbench as other programs get it, without the list's rules.
+    #[cfg(test)]
+    pub(crate) fn as_released() -> Self {
+        let mut model = Self::new();
+        model.steps.is_on = false;
+        model
     }
 
     /// Returns true if nothing has happened in this run, on any branch.
@@ -87,11 +101,19 @@ impl Model {
 
     /// Says why the steps can't be edited, if they can't.
     pub(crate) fn lock(&self) -> Option<Lock> {
+        match self.lock_of_run() {
+            Some(Lock::Traffic) => Some(Lock::Traffic),
+            _ if self.has_unplayed_cue() => Some(Lock::Scene),
+            lock => lock,
+        }
+    }
+
+    /// Says why the run can't be replayed, if it can't.
+    fn lock_of_run(&self) -> Option<Lock> {
         let (run, world) = (&self.history, self.history.edge_world());
         let holds_all = || run.commands().iter().any(|it| *it.command == Command::HoldAll);
         match () {
             () if world.shop().is_some() => Some(Lock::Traffic),
-            () if self.has_unplayed_cue() => Some(Lock::Scene),
             () if run.commands().len() > STEPS_MAX || run.edge().0 > EVENTS_MAX => {
                 Some(Lock::TooLong)
             }
@@ -126,6 +148,9 @@ impl Model {
                 self.panel = self.seek_to_row(id).map_or(self.panel, |()| Panel::Network)
             }
             StoryMsg::SideBySide => _ = self.compare_with_last_edition(),
+            StoryMsg::BackToOwnRun => {
+                return self.has_run_behind_example() && self.restore_replaced_run();
+            }
             StoryMsg::ShowAllResults if self.has_unplayed_cue() => {}
             StoryMsg::ShowAllResults => self.seek_to_edge(),
             StoryMsg::FastClock(client) => return self.set_fast_clock(client).is_some(),
@@ -141,18 +166,13 @@ impl Model {
         let original = self.original()?;
         let mut story = original.played.story.clone();
         let step = story.steps()[story.index_of(id)?].clone();
-        let name = log::command_name(
-            &step.origin.names,
-            &step.command,
-            step.target().map(|it| &*it.flight),
-        );
+        let name = log::step_name(&step.origin.names, &step.command, step.message());
         let mut description = Description::new(words::edit_of(words::CHANGE, &name));
         match edit {
             RowEdit::ToSetup => return self.move_to_setup(original, &step),
             RowEdit::Remove => {
                 story.remove(id)?;
-                description = Description::new(words::edit_of(words::REMOVAL, &name))
-                    .after(words::with(&name));
+                description = Description::new(words::edit_of(words::REMOVAL, &name));
             }
             RowEdit::Move(direction) => {
                 story.shift(id, direction)?;
@@ -163,11 +183,11 @@ impl Model {
                 story.retime(id, Timing::During(self.read_delay(&text)?))?
             }
             edit => {
-                let revision = self.revision(&step, edit)?;
+                let revision = match edit {
+                    RowEdit::MoveAcross(name) => self.moved_across(&original, id, &name)?,
+                    edit => self.revision(&step, edit)?,
+                };
                 story = original.played.revised(&original.run, id, revision)?;
-                if matches!(*step.command, Command::Wait(_)) {
-                    description = description.after(words::with(&name));
-                }
             }
         }
         let header = Rc::clone(&self.header);

@@ -1,18 +1,20 @@
 //! Handles the messages of the Teach page and of its two forms.
 
 pub(crate) mod desk;
+mod part;
 pub(super) mod record;
 
 use crate::app::lectures::plan::{LecturePlan, PlanPart, Source};
 use crate::app::msg::{HomeworkMsg, TeachMsg};
-use crate::app::state::run::played;
+use crate::app::state::header::Reader;
 use crate::app::time_travel::naming::command_name;
 use crate::app::{FileMsg, LessonFile, LessonMsg, Model, Msg, RecordMsg, Request, Tone};
 use crate::lesson;
 use crate::link::{self, Opens, TeachingLink, TeachingPage};
+use crate::scenario::CommandLog;
 use crate::scenario::{self, format::File, json};
 use crate::sim::history::History;
-use crate::sim::story;
+use crate::sim::story::{PlayedStory, with_replies};
 use crate::text;
 use crate::text::page::{self, recording, teach as words};
 use desk::{Desk, DraftKind, Form};
@@ -77,6 +79,8 @@ impl Model {
             TeachMsg::EditPart(at, edit) => {
                 desk.lecture().into_iter().for_each(|plan| plan.edit(at, edit.clone()))
             }
+            TeachMsg::EditSteps(at) => _ = self.edit_steps_of(at),
+            TeachMsg::SaveToPart => _ = self.save_to_part(),
             TeachMsg::AddDemo(name) => self.add_part(Source::Demo(name), ""),
             TeachMsg::AddLesson { name, title } => self.add_part(Source::Lesson(name), &title),
             TeachMsg::AddShown => self.add_shown(),
@@ -146,10 +150,16 @@ impl Model {
     }
 
     /// Returns a run as a file that opens in the current view.
-    fn file_of(&self, run: &History) -> File {
+    fn file_of(&self, run: &History, story: Option<&PlayedStory>) -> File {
         let view = Some(self.selection.view).filter(|view| *view != Default::default());
-        let file = scenario::saved(self.header.scenario(), run);
+        let file = self.header.file(&CommandLog::of(run), story, Reader::Anyone);
         File { view, about: None, lesson: None, ..file }
+    }
+
+    /// Returns the run with its story. The teacher may not have waited for the last reply.
+    fn whole_file(&self) -> Option<File> {
+        let run = with_replies(self.history.copy_of(self.history.position())?);
+        Some(self.file_of(&run, self.story_to_save(&self.history).as_deref()))
     }
 
     fn recorded(&mut self) -> Option<Box<Recording>> {
@@ -157,7 +167,7 @@ impl Model {
             if self.header.has_own_title { self.title() } else { recording::HEADING }.to_owned(),
         );
         let (lesson, left_out) =
-            Recording::of(File { title, ..self.file_of(&self.history) }, &self.history)?;
+            Recording::of(File { title, ..self.file_of(&self.history, None) }, &self.history)?;
         if left_out > 0 {
             self.notify(Tone::Warning, recording::left_out(left_out));
         }
@@ -255,10 +265,7 @@ impl Model {
                 let run = &self.history;
                 let actions = Vec::from_iter(run.commands().iter().map(|it| command_name(run, it)));
                 let title = if title.is_empty() { words::own_run(&actions) } else { title };
-                // The teacher may not have waited for the last reply.
-                let whole = scenario::parse(&self.saved_run()).ok();
-                let file = whole.map(|it| self.file_of(&story::with_replies(played(&it))));
-                self.add_file(Source::Run, file, &title)
+                self.add_file(Source::Run, self.whole_file(), &title)
             }
         }
     }

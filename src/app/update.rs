@@ -1,5 +1,6 @@
 //! The single entry point for changing the model.
 
+use super::forms::partition::Sides;
 use super::model::Model;
 use super::sequence::Scroll;
 use super::state::notices::Topic;
@@ -79,6 +80,9 @@ fn apply(model: &mut Model, msg: Msg) -> Vec<Request> {
     let is_setup =
         matches!(&msg, Msg::Cluster(it) if it.is_setting()) && model.is_before_first_step();
     let mut requests = dispatch(model, if is_setup { msg.for_setup() } else { msg });
+    if is_action {
+        model.follow_demo_rule();
+    }
     if ends_preview {
         model.end_preview();
     }
@@ -288,7 +292,12 @@ fn change_cluster(model: &mut Model, msg: ClusterMsg) -> bool {
         ClusterMsg::AtPlace(action) => model.act_at_place(action),
         ClusterMsg::CutOff(nodes) => model.cut_off(&nodes),
         ClusterMsg::Compare { node, peer } => model.compare(node, peer),
-        ClusterMsg::Partition { groups, one_way } => model.partition(&groups, one_way),
+        ClusterMsg::Partition { groups, one_way } => {
+            model.partition(&groups, one_way).is_some_and(|it| model.act(it))
+        }
+        ClusterMsg::Sides(Sides { groups, is_one_way }) => {
+            model.partition(&groups, is_one_way).is_some_and(|it| model.replace_partitions(it))
+        }
         ClusterMsg::HealPartitions => model.heal(),
         ClusterMsg::HealEnds(ends) => model.heal_ends(&ends),
         ClusterMsg::ChooseWeather(preset) => model.choose_network_preset(preset),

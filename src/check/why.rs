@@ -58,6 +58,7 @@ use crate::dynamo::ids::{Key, OpId};
 use crate::dynamo::version::Record;
 use crate::sim::history::History;
 use crate::sim::ledger::Ledger;
+use crate::sim::story::PlayedStory;
 use crate::sim::world::World;
 use crate::time::{SimDuration, SimTime};
 use alternatives::{Listing, Suggestion};
@@ -188,6 +189,15 @@ impl Inquiry {
     /// Returns true once the steps and the alternatives are both complete.
     pub fn is_done(&self) -> bool {
         self.steps.is_some() && self.untried_suggestion().is_none()
+    }
+
+    /// Makes the forks treat each put as its step does. Otherwise they guess, as for a file.
+    pub(crate) fn follow_story(&mut self, story: &PlayedStory) {
+        for (step, played) in story.iter() {
+            if let Some(scripted) = played.command.and_then(|it| self.evidence.script.get_mut(it)) {
+                scripted.cart_change = step.cart_change().cloned();
+            }
+        }
     }
 
     /// Adds a change to the alternatives.

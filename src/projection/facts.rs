@@ -166,15 +166,17 @@ impl Facts {
                 row.missed_window = index.missed_window(world, key.id, NodeId(row.glyph.id));
             }
         }
-        // The Versions view's own picture has the clocks.
         if selection.view == StageView::Versions {
-            facts
-                .nodes
-                .iter_mut()
-                .flat_map(|row| &mut row.carts)
-                .for_each(|cart| cart.value.clock = None);
+            facts.hide_clocks();
         }
         facts
+    }
+
+    /// The Versions view's own picture has the clocks.
+    fn hide_clocks(&mut self) {
+        for cart in self.nodes.iter_mut().flat_map(|row| &mut row.carts) {
+            cart.value.clock = None;
+        }
     }
 
     fn add_keys_due(&mut self, moment: Moment<'_>) {

@@ -91,7 +91,7 @@ pub struct TraceIndex {
     /// What each key held before its first operation.
     seeds: BTreeMap<KeyId, Seed>,
     /// The blank carts since the last fill. The next one reports them as its own.
-    blank_carts: usize,
+    own_carts: usize,
     pub stale: BTreeMap<OpId, Stale>,
     /// The stale reads whose verdict is that a deleted value came back.
     pub(crate) revivals: BTreeSet<OpId>,
@@ -174,7 +174,7 @@ impl TraceIndex {
             operations: BTreeMap::new(),
             ledger: Ledger::default(),
             seeds: BTreeMap::new(),
-            blank_carts: 0,
+            own_carts: 0,
             stale: BTreeMap::new(),
             odd_reads: BTreeMap::new(),
             revivals: BTreeSet::new(),

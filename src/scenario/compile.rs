@@ -20,6 +20,7 @@ mod ring;
 mod scope;
 mod so_far;
 mod step;
+mod story;
 mod timestamp;
 mod traffic;
 mod update;
@@ -45,7 +46,8 @@ pub(super) fn compile<T>(
     problems: &mut Problems,
     compile_lesson: impl FnOnce(&mut Scope<'_>, LessonParts<'_>) -> T,
 ) -> (Scenario, Option<T>) {
-    let Parts { head, steps, unread, lesson } = parts;
+    let Parts { head, mut steps, unread, lesson } = parts;
+    let story = story::take(&head, &mut steps, problems);
     let before = problems.len();
     let mut setup = cluster::setup(&head, problems);
     let has_sound_setup = problems.len() == before;
@@ -78,7 +80,7 @@ pub(super) fn compile<T>(
     }
     let Scope { names, op_names, watched, .. } = scope;
     setup.names.actors = names.actors;
-    let scenario =
-        Scenario { head, op_names, setup, steps: planned, so_far, watched, warnings: Vec::new() };
+    let (steps, warnings) = (planned, Vec::new());
+    let scenario = Scenario { head, op_names, setup, steps, so_far, watched, warnings, story };
     (scenario, lesson)
 }

@@ -26,6 +26,8 @@ pub struct Scenario {
     /// The expectations that are tracked over the whole run.
     pub(super) watched: Vec<Rc<Watched>>,
     pub(super) warnings: Vec<Problem>,
+    /// The script's `story` step, and whether the setup and the script are still those that it was saved with.
+    pub(super) story: Option<(Rc<format::Story>, bool)>,
 }
 
 impl Scenario {

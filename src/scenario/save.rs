@@ -4,13 +4,15 @@
 pub(super) mod network;
 mod operations;
 mod step;
+mod story;
 mod update;
 
 use super::compiled::Scenario;
 use super::error::Problem;
-use super::format::Action;
-use super::format::{File, RunUntil, Step, Until};
+use super::format::story::digest;
+use super::format::{Action, File, RunUntil, Step, Story, Until};
 use super::json;
+use super::story::StoryToSave;
 use crate::sim::command::Command;
 use crate::sim::history::{History, Logged, NamedContexts};
 use crate::sim::names::Names;
@@ -56,9 +58,25 @@ pub fn written_for_people(file: &File) -> String {
     json::or_panic(try_written_for_people(file))
 }
 
-/// Converts the run's current branch, up to its live edge, to a scenario file.
+/// Converts the run's current branch, up to its live edge, to a scenario file. An unchanged run keeps its story.
 pub fn saved(scenario: &Scenario, history: &History) -> File {
-    CommandLog::of(history).file(scenario)
+    let file = CommandLog::of(history).file(scenario);
+    match &scenario.story {
+        Some((story, true)) if story.digest == digest_of(&file) => {
+            with_story(file, Story::clone(story))
+        }
+        _ => file,
+    }
+}
+
+fn digest_of(file: &File) -> String {
+    digest(file, file.script.iter().flatten())
+}
+
+fn with_story(mut file: File, story: Story) -> File {
+    let action = Action::Story(Box::new(Story { digest: digest_of(&file), ..story }));
+    file.script.get_or_insert_default().push(Step { comment: None, at: None, after: None, action });
+    file
 }
 
 /// The part of a run that gets saved.
@@ -92,6 +110,15 @@ impl CommandLog {
         json::or_panic(json::compact(&self.file(scenario)))
     }
 
+    /// Returns `scenario` with these commands as its script, and with their story if they alone don't give it.
+    pub(crate) fn file_with(&self, scenario: &Scenario, story: Option<StoryToSave<'_>>) -> File {
+        let file = self.file(scenario);
+        match story.and_then(|it| story::story(scenario, it)) {
+            Some(story) => with_story(file, story),
+            None => file,
+        }
+    }
+
     fn file(&self, scenario: &Scenario) -> File {
         let step_at = |at: u64, action| {
             let at = Some(SimDuration::from_us(at));
@@ -106,13 +133,9 @@ impl CommandLog {
         let mut script = Vec::new();
         let mut has_clocks = scenario.setup.policy.has_clocks();
         for logged in &self.commands {
-            let mut action = step::action(&names, &logged.command);
+            let mut action = step::action_under(&names, &logged.command, has_clocks);
             if let Command::Set(policy) = &*logged.command {
                 has_clocks = policy.has_clocks();
-            }
-            if let (Action::Seed(seed), true) = (&mut action, has_clocks) {
-                // A seed without this field would get the default clock, and not an empty one.
-                seed.clock.get_or_insert_default();
             }
             operations.name(&logged.command, &mut action);
             script.push(step_at(logged.at.as_us(), action));

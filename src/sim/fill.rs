@@ -48,15 +48,21 @@ pub(crate) fn seed(cart: u16, has_clocks: bool) -> Seed {
     }
 }
 
-/// Returns an empty cart with an empty clock, which any put replaces. A later fill leaves it alone.
+/// Returns an empty cart with an empty clock, which any put replaces.
 pub(crate) fn blank(key: Rc<str>) -> Seed {
     let (value, clock) = (Value::cart([""; 0]), VectorClock::new());
     Seed { key, value, on: None, clock, dot: None, timestamp_us: Seed::OLDEST_US }
 }
 
-/// Returns true if the command stores a [`blank`] cart that a fill could have stored.
-pub(crate) fn is_blank(command: &Command) -> bool {
-    matches!(command, Command::Seed(seed) if number(&seed.key).is_some() && *seed == blank(Rc::clone(&seed.key)))
+/// Returns a client's own cart: a fill's, but with an empty clock, so that the client's first put makes no sibling.
+pub(crate) fn own_cart(cart: u16) -> Seed {
+    seed(cart, false)
+}
+
+/// Returns true if the command stores an [`own_cart`]. Stored runs may have a [`blank`] in its place.
+pub(crate) fn is_own_cart(command: &Command) -> bool {
+    let Command::Seed(seed) = command else { return false };
+    number(&seed.key).is_some_and(|it| *seed == own_cart(it) || *seed == blank(name(it)))
 }
 
 /// The carts that a run's fills have stored so far.
@@ -66,8 +72,8 @@ pub(crate) struct Filled {
     pub count: u16,
     /// The carts that were written or seeded before a fill reached them.
     taken: Rc<BTreeSet<u16>>,
-    /// Those of them that started [`blank`].
-    blanks: Rc<BTreeSet<u16>>,
+    /// Those of them that started as an [`own_cart`].
+    own: Rc<BTreeSet<u16>>,
 }
 
 impl Filled {
@@ -90,8 +96,8 @@ impl Filled {
         if let Some(cart) = written.filter(|cart| *cart > self.count && !self.taken.contains(cart))
         {
             Rc::make_mut(&mut self.taken).insert(cart);
-            if is_blank(command) {
-                Rc::make_mut(&mut self.blanks).insert(cart);
+            if is_own_cart(command) {
+                Rc::make_mut(&mut self.own).insert(cart);
             }
         }
     }
@@ -107,10 +113,10 @@ impl Filled {
         self.count > 0
     }
 
-    /// Returns true if a fill stored this key, or left it blank for its client.
+    /// Returns true if a fill stored this key, or left it to its client.
     pub(crate) fn covers(&self, key: &str) -> bool {
         self.has(key)
-            || number(key).is_some_and(|cart| cart <= self.count && self.blanks.contains(&cart))
+            || number(key).is_some_and(|cart| cart <= self.count && self.own.contains(&cart))
     }
 
     /// Returns true if a fill stored this key.

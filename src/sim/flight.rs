@@ -1,7 +1,9 @@
 //! A flight is a message in the network. Its send and arrival times determine its position on screen.
 
 use crate::checked::narrow;
+use crate::dynamo::ids::Endpoint;
 use crate::dynamo::message::Envelope;
+use crate::dynamo::message::MessageKind;
 use crate::time::SimTime;
 use std::fmt;
 
@@ -77,7 +79,20 @@ pub struct Flight {
     pub event: u32,
 }
 
+/// What people call a message. It still means something in another run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct MessageName {
+    pub from: Endpoint,
+    pub to: Endpoint,
+    pub kind: MessageKind,
+}
+
 impl Flight {
+    pub(crate) fn name(&self) -> MessageName {
+        let envelope = &self.envelope;
+        MessageName { from: envelope.from, to: envelope.to, kind: envelope.message.kind() }
+    }
+
     /// Returns true unless delivery is instant. An instant message can't be lost in transit.
     pub fn takes_time(&self) -> bool {
         self.ends_at.is_none_or(|ends| ends > self.sent_at)

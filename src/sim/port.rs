@@ -5,11 +5,12 @@ mod requests;
 mod rules;
 mod shadow;
 
-pub(crate) use rules::{Rules, carry_changes};
+pub(in crate::sim) use requests::has_unfit_contact;
+pub(crate) use rules::{Rules, carry_changes, carry_network};
 pub(crate) use shadow::{Remark, Shadow};
 
 use super::command::{Command, Restoration};
-use super::flight::Flight;
+use super::flight::{Flight, MessageName};
 use super::history::History;
 use super::ledger::Ledger;
 use super::story::{Basis, Step, StepId, Target};
@@ -84,8 +85,8 @@ impl Port {
         (step.origin.preset != self.preset).then(|| Rules::new(step.origin.preset, self.preset))
     }
 
-    fn has_same_rules(&self, step: &Step, now: &Policy) -> bool {
-        let then = &step.origin.cluster.policy;
+    pub fn has_same_rules(&self, step: &Step, now: &Policy) -> bool {
+        let then = &*step.origin.policy;
         let shape = |it: &Policy| (it.versioning, it.topology, it.quorum.n);
         step.origin.preset == self.preset && shape(then) == shape(now)
     }
@@ -107,6 +108,11 @@ impl Port {
                 misfits.extend(requests::seed(seed, step, world));
             }
             Command::Set(after) => **after = self.settings(step, after, world, misfits)?,
+            Command::Network(after) => {
+                if let (Basis::Network(before), Some(now)) = (&step.origin.basis, world.network()) {
+                    **after = carry_network(before, after, now);
+                }
+            }
             Command::Promote(..) | Command::Follow(..)
                 if policy.topology != Topology::SingleLeader =>
             {
@@ -158,11 +164,11 @@ impl Port {
         world: &World,
         misfits: &mut Vec<Misfit>,
     ) -> Result<Policy, Misfit> {
-        let (before, now) = (&step.origin.cluster.policy, &world.cluster().policy);
+        let (before, now) = (&*step.origin.policy, &world.cluster().policy);
         let (nodes, known) = (world.cluster().view.members.len(), misfits.len());
         let policy = match self.rules(step) {
             Some(rules) => rules.carry(before, after, (now.clone(), nodes), misfits),
-            None => carry_changes(&step.origin.cluster, after, world.cluster()),
+            None => carry_changes((before, step.origin.members), after, world.cluster()),
         };
         match misfits.get(known) {
             Some(misfit) if policy == *now => Err(*misfit),
@@ -177,15 +183,14 @@ impl Port {
 
     /// Finds the message with the same ends and request. Its kind may differ, as a digest does from a copy.
     fn message<'a>(&self, target: &Target, world: &'a World) -> Option<&'a Rc<Flight>> {
-        let envelope = &target.flight.envelope;
-        let kind = envelope.message.kind();
-        let op = match envelope.message.op() {
+        let MessageName { from, to, kind } = target.name;
+        let op = match target.op {
             Some(op) => Some(self.request_of(op, target.request)?),
             None => None,
         };
         let mut found = world.held().chain(world.flights()).filter(|flight| {
             let it = &flight.envelope;
-            (it.from, it.to, it.message.op()) == (envelope.from, envelope.to, op)
+            (it.from, it.to, it.message.op()) == (from, to, op)
         });
         let mut similar = None;
         let same = found.find(|flight| {

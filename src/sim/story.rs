@@ -1,39 +1,45 @@
 //! A run as a story: a setup, and steps that don't depend on the run they were recorded in. A step names the requests
 //! that it builds on, and says what it waits for, so it still means the same after the steps before it have changed.
 //!
-//! [`PlayedStory::of`] records a run, the methods in `edit` change its story, and [`Story::play`] makes a new run.
+//! [`PlayedStory::record`] records a run, the methods in `edit` change its story, and [`Story::play`] makes a new run.
 
 mod carts;
 mod cast;
 mod compose;
 mod edit;
 mod finished;
+mod follow;
 mod hindrance;
 mod play;
+mod press;
 mod record;
 mod steer;
 mod timing;
 mod what_if;
 
-pub(crate) use carts::cart_of;
+pub(crate) use carts::{CartChange, cart_of};
 pub(crate) use compose::Pace;
 pub(crate) use edit::{Direction, Fate, Revision};
 pub(crate) use finished::{FinishedFlight, Milestone};
 pub(crate) use hindrance::Hindrance;
-pub(crate) use record::Recorder;
-pub(crate) use timing::{Timing, with_replies};
+pub(crate) use press::{commands_of_step, step_from};
+pub(crate) use record::{Author, Recorder};
+pub(crate) use timing::{Start, Timing, with_replies};
 pub(crate) use what_if::{Cues, Deviation, WhatIf};
 
 use super::command::{Command, Seed};
-use super::flight::Flight;
+use super::flight::{FlightId, MessageName};
 use super::history::{Cursor, History, Logged};
 use super::names::Names;
-use super::setup::Setup;
+use super::setup::{Network, Setup};
 use crate::dynamo::ids::OpId;
-use crate::dynamo::node::Cluster;
+use crate::dynamo::policy::Policy;
 use crate::time::{SimDuration, SimTime};
 use std::rc::Rc;
-use timing::{End, Start};
+use timing::End;
+
+/// A run with more commands isn't treated as a story, because recording and replaying it would take noticeable time.
+pub(crate) const STEPS_MAX: usize = 200;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Story {
@@ -56,7 +62,7 @@ pub(crate) struct Step {
     /// Its nodes and clients are numbered as in the origin's names.
     pub command: Rc<Command>,
     pub origin: Origin,
-    start: Start,
+    pub start: Start,
 }
 
 /// The circumstances in which a step was recorded.
@@ -65,7 +71,9 @@ pub(crate) struct Origin {
     pub at: SimTime,
     pub preset: &'static str,
     pub names: Rc<Names>,
-    pub cluster: Rc<Cluster>,
+    pub policy: Rc<Policy>,
+    /// How many nodes the ring had.
+    pub members: usize,
     /// The step that gave this one its context, its sibling, its request or its backup.
     pub source: Option<StepId>,
     pub basis: Basis,
@@ -75,12 +83,18 @@ pub(crate) struct Origin {
     pub was_hindered: bool,
 }
 
-/// What a step built on.
+/// What a step holds besides its command, which is only what it came to in one run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Basis {
     Nothing,
-    /// The cart that a put changed.
-    Cart(Vec<Rc<str>>),
+    /// Playing decides the whole cart. A put without this holds exactly its value.
+    Cart(CartChange),
+    /// The clients' own carts, which a fill stores first unless they exist by then.
+    OwnCarts(Vec<Seed>),
+    /// The network before the step. The step holds only the fields that it changed.
+    Network(Box<Network>),
+    /// A get named nodes that couldn't serve it even then.
+    UnfitContact,
     /// How many versions a merge's client held.
     Versions(usize),
     /// All initial values of the key.
@@ -93,7 +107,9 @@ pub(crate) enum Basis {
 /// A message of the run that a step was recorded in.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Target {
-    pub flight: Rc<Flight>,
+    pub id: FlightId,
+    pub name: MessageName,
+    pub op: Option<OpId>,
     /// The step whose request it belongs to.
     pub request: Option<StepId>,
     /// Whether it travels by itself, and no earlier message could be mistaken for it.
@@ -123,6 +139,8 @@ pub(crate) struct PlayedStep {
     pub command: Option<usize>,
     pub op: Option<OpId>,
     pub hindrance: Option<Hindrance>,
+    /// Whether a file's command alone gives this step again. False where in doubt.
+    pub is_guessable: bool,
 }
 
 /// A position in a run. Many steps can share a time, and time passes between steps.
@@ -143,6 +161,16 @@ impl Stop {
 }
 
 impl Story {
+    /// `next_id` must be above every ID that the steps have or name.
+    pub fn of_steps(
+        preset: &'static str,
+        setup: &Setup,
+        steps: Vec<Step>,
+        next_id: StepId,
+    ) -> Self {
+        Self { steps, next_id, ..Self::empty(preset, setup) }
+    }
+
     pub fn steps(&self) -> &[Step] {
         &self.steps
     }
@@ -162,13 +190,30 @@ impl Step {
     pub fn target(&self) -> Option<&Target> {
         if let Basis::Message(target) = &self.origin.basis { Some(target) } else { None }
     }
+
+    pub fn message(&self) -> Option<MessageName> {
+        self.target().map(|it| it.name)
+    }
+
+    pub fn cart_change(&self) -> Option<&CartChange> {
+        if let Basis::Cart(change) = &self.origin.basis { Some(change) } else { None }
+    }
 }
 
 impl PlayedStory {
-    /// Returns the ID that recording gives to a command which the user added after the story was played.
-    pub fn id_of_later(played: Option<&Self>, command: usize) -> StepId {
-        let (first, known) = played.map_or((0, 0), |it| (it.story.next_id.0, it.commands));
-        StepId(first + command - known)
+    /// Returns true if a file's script alone gives this story again.
+    pub fn is_guessable(&self) -> bool {
+        self.steps.iter().all(|it| it.is_guessable)
+    }
+
+    /// Returns an ID for a command that the story doesn't cover.
+    pub fn id_of_later(&self, command: usize) -> StepId {
+        StepId(self.story.next_id.0 + command - self.commands)
+    }
+
+    /// Returns the step that became the run's command at `index`.
+    pub fn step_of_command(&self, index: usize) -> Option<&Step> {
+        self.iter().find(|it| it.1.command == Some(index)).map(|it| it.0)
     }
 
     pub fn step(&self, id: StepId) -> Option<PlayedStep> {

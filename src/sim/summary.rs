@@ -13,6 +13,14 @@ pub fn fingerprint(events: &[TraceEvent]) -> u64 {
     hash.0
 }
 
+/// Returns the 64-bit FNV-1a hash of a text.
+pub(crate) fn hash_of(text: &str) -> u64 {
+    let mut hash = Fnv::default();
+    // Writing to a hash cannot fail.
+    let _ = hash.write_str(text);
+    hash.0
+}
+
 /// An incremental FNV-1a hash.
 #[derive(Clone, Copy, Debug)]
 struct Fnv(u64);

@@ -293,3 +293,38 @@ for (const viewport of ['desk', 'phone']) {
     });
   });
 }
+
+test('a struck-out row survives a reload, and returns with its system', async ({ page }) => {
+  await open(page, { calm: true });
+  await act(page, 'put-0', 'put-1', 'get-0', 'merge-0');
+  await choose(page, 'setup-system', { label: 'Cassandra' });
+  await page.reload();
+  await started(page);
+  await reveal(page, 'steps');
+  await expect(page.getByTestId('step-skipped')).toHaveCount(1);
+  await choose(page, 'setup-system', { label: 'Dynamo' });
+  await reveal(page, 'steps');
+  await expect(page.getByTestId('step-result')).toHaveCount(4);
+});
+
+test("a split's row moves a node across, and keeps the focus on it", async ({ page }) => {
+  await open(page, { calm: true, fragment: 'nodes=5' });
+  await act(page, 'put-0', 'split');
+  await rowOf(page, 2).locator('.step-row').click();
+  const [near, far] = [0, 1].map((side) => page.getByTestId('step-side').nth(side).getByRole('button'));
+  const name = await far.first().textContent();
+  await far.first().press('Enter');
+  await expect(near.filter({ hasText: new RegExp(`^${name}$`) })).toBeFocused();
+  await expect(page.getByTestId('step')).toHaveCount(2);
+  await axe(page);
+});
+
+test('a phone offers to use a new R from the start', async ({ page }) => {
+  await open(page, { viewport: 'phone', calm: true });
+  await act(page, 'put-0');
+  await page.getByTestId('stepper-R').getByRole('button').first().click();
+  await expect(page.getByTestId('from-the-start')).toBeInViewport();
+  await page.getByTestId('from-the-start').click();
+  await reveal(page, 'steps');
+  await expect(page.getByTestId('step')).toHaveCount(1);
+});

@@ -52,6 +52,26 @@ test('a lecture of two scenes and a run survives a reload, and a clicker plays i
   await expect(page.getByTestId('part-question').nth(1)).toHaveValue(MARKUP);
 });
 
+test("a part's steps are edited in the workbench, and saved back after a reload", async ({ page }) => {
+  await open(page, { calm: true });
+  await press(page, 'put-0');
+  await finish(page);
+  await press(page, 'share');
+  await page.getByTestId('add-to-lecture').click();
+  await page.getByTestId('part-question').fill('When?');
+  await page.getByTestId('part-steps').click();
+  await page.locator('.step-row').click();
+  await page.getByTestId('step-value').fill('figs');
+  await page.keyboard.press('Enter');
+  await reload(page);
+  await expect(page.getByTestId('edited-part')).toBeVisible();
+  await axe(page);
+  await page.getByTestId('save-to-part').click();
+  await expect(page.getByTestId('part-question')).toHaveValue('When?');
+  await page.getByTestId('part-steps').click();
+  await expect(page.getByTestId('step-words')).toContainText('figs');
+});
+
 for (const [fault, code] of [['damaged', pack('{"version": 1, "lecture": []}').slice(0, 12)], ['too large', pack(' '.repeat(2_000_000))]]) {
   test(`a lecture's link that is ${fault} says so`, async ({ page }) => {
     await open(page, { fragment: `lecture=${code}` });
@@ -63,7 +83,8 @@ test('the clicker plays a scene with R = 3, and goes back to the original', asyn
   await open(page, { fragment: 'example=stale-read&present=1', viewport: 'hall', calm: true });
   await click(page, 2);
   for (let r = 1; r < 3; r += 1) await page.getByTestId('stepper-R').getByRole('button').last().click();
-  await expect(page.getByTestId('scene')).toHaveAttribute('data-state', 'changed');
+  await expect(page.getByTestId('scene')).toHaveAttribute('data-state', 'waiting');
+  await expect(page.locator('.caption-text')).toHaveText(/R\s=\s3\?$/);
   await click(page, 2);
   await clientIs(page, 1, 'ok');
   await axe(page);

@@ -39,7 +39,8 @@ impl Model {
         let parent = Rc::clone(self.history.branch_name());
         let leaves_script = self.is_on_cue();
         let next_message = self.history.world().next_flight().0;
-        if !self.apply_at_playhead(command) {
+        let mut commands = self.own_carts(&command).into_iter().chain([command]);
+        if !commands.all(|it| self.apply_at_playhead(it)) {
             return false;
         }
         if self.history.current() != before {
@@ -119,6 +120,7 @@ impl Model {
         let fails_over =
             via.is_some() && self.editor.coordinator_override.is_none() && !self.is_in_lesson();
         let op = self.history.world().next_op();
+        let is_delete = matches!(operation, ClientOp::Put { value: Value::Tombstone, .. });
         let invocation = Invocation {
             client: ClientId(client),
             key,
@@ -133,6 +135,9 @@ impl Model {
         let is_sent = self.act(Command::Invoke(invocation));
         if is_sent {
             self.editor.note_request(client);
+        }
+        if is_sent && is_delete && !self.is_in_lesson() {
+            self.editor.empty_cart(client);
         }
         if is_sent && fails_over {
             self.editor.await_connection(client, op);

@@ -45,6 +45,9 @@ impl Model {
     pub(in crate::app) fn apply_completed_reads(&mut self) {
         if self.playback.mode != Playback::Playing {
             self.editor.apply_completed_reads(self.history.world());
+            if self.editor.drop_overtaken_reads(self.history.world()) && self.adds_steps() {
+                self.follow_carts();
+            }
         }
     }
 

@@ -105,9 +105,9 @@ impl Model {
         }
     }
 
-    /// Partitions the network, ignoring unknown endpoints. Returns false if fewer than two groups remain, or
-    /// if a one-way partition has more than two.
-    pub(in crate::app) fn partition(&mut self, groups: &[Vec<End>], one_way: bool) -> bool {
+    /// Returns a partition without the unknown endpoints. Returns `None` if fewer than two groups remain, or if a
+    /// one-way partition has more than two.
+    pub(in crate::app) fn partition(&self, groups: &[Vec<End>], one_way: bool) -> Option<Command> {
         let mut seen: Vec<End> = Vec::new();
         let mut take = |end: &End| {
             let is_new = self.exists(*end) && !seen.contains(end);
@@ -120,11 +120,11 @@ impl Model {
         let mut groups: Vec<Vec<Endpoint>> = groups.collect();
         groups.retain(|group| !group.is_empty());
         match (groups.as_slice(), one_way) {
-            ([from, to], true) => self.act(Command::Cut(from.clone(), to.clone())),
+            ([from, to], true) => Some(Command::Cut(from.clone(), to.clone())),
             ([_, _, ..], false) if groups.len() <= GROUPS_MAX as usize => {
-                self.act(Command::Partition(groups))
+                Some(Command::Partition(groups))
             }
-            _ => false,
+            _ => None,
         }
     }
 

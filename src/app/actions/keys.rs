@@ -102,20 +102,19 @@ impl Model {
         }
     }
 
-    /// Stores `count` carts. The clients' own start blank, or their first put would conflict with a stranger's.
     pub(in crate::app) fn store_carts(&mut self, count: u16) -> bool {
-        let (world, command) = (self.history.world(), Command::Fill(count));
-        let mut own = Vec::new();
-        if world.cluster().policy.has_clocks()
-            && world.has_keys_for(&command)
-            && !self.is_in_lesson()
-        {
-            let is_own = |key: &Rc<str>| self.editor.drafts().iter().any(|draft| draft.key == *key);
-            own.extend(world.filled().missing(count).map(fill::name).filter(is_own));
-        }
-        self.fits_types(&command)
-            && own.into_iter().all(|key| self.act(Command::Seed(fill::blank(key))))
-            && self.act(command)
+        self.act(Command::Fill(count))
+    }
+
+    /// Lists the commands that go before a fill. They store the clients' own carts, or a client's first put would
+    /// conflict with a stranger's. Every system gets them, because the story may be replayed on any.
+    pub(in crate::app) fn own_carts(&self, command: &Command) -> Vec<Command> {
+        let (Command::Fill(count), false) = (command, self.is_in_lesson()) else {
+            return Vec::new();
+        };
+        let is_own = |cart: &u16| self.editor.drafts().iter().any(|it| it.key == fill::name(*cart));
+        let own = self.history.world().filled().missing(*count).filter(is_own);
+        own.map(|cart| Command::Seed(fill::own_cart(cart))).collect()
     }
 
     pub(in crate::app) fn select_key(&mut self, key: Rc<str>) {

@@ -33,10 +33,11 @@ impl Model {
         self.other_system.is_some() || self.comparison().is_some()
     }
 
-    /// Returns true if the side-by-side view shows the run before and after an edit.
-    #[cfg(target_arch = "wasm32")]
-    pub(crate) fn compares_editions(&self) -> bool {
-        self.steps.sides.is_some()
+    /// Returns the titles of the side-by-side view, if it shows the run before and after an edit.
+    #[cfg(any(test, target_arch = "wasm32"))]
+    pub(crate) fn compared_editions(&self) -> Option<[Rc<str>; 2]> {
+        self.steps.sides.as_ref()?;
+        Some(self.editions.last_action(&self.history)?.summary.sides.clone())
     }
 
     fn sides(&self) -> Option<&SideBySide> {
@@ -87,10 +88,15 @@ impl Model {
 
     pub(in crate::app) fn ask_why(&mut self, question: Option<Question>) {
         self.pause();
-        let Some(inquiry) = question.and_then(|it| Inquiry::new(&self.history, self.time, it))
+        let Some(mut inquiry) = question.and_then(|it| Inquiry::new(&self.history, self.time, it))
         else {
             return self.notify(Tone::Information, words::NOT_NOW);
         };
+        if let Some(story) =
+            self.story_to_save(&self.history).filter(|_| self.history.world().shop().is_none())
+        {
+            inquiry.follow_story(&story);
+        }
         self.selection.node = None;
         self.selection.message = None;
         let panel = Rc::new(why::panel(&inquiry, &self.history));

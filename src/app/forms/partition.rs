@@ -12,6 +12,12 @@ pub struct PartitionDraft {
     pub is_one_way: bool,
 }
 
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Sides {
+    pub groups: Vec<Vec<End>>,
+    pub is_one_way: bool,
+}
+
 impl PartitionDraft {
     pub const GROUPS: [u8; 3] = [1, 2, 3];
 
@@ -91,7 +97,23 @@ impl PartitionDraft {
         }
     }
 
-    /// Returns the message that applies the form.
+    /// Works like [`Self::problem`] for a form that replaces the partitions. It may also join sides.
+    pub(crate) fn problem_of_sides(&self, panel: &PartitionPanel) -> Option<PartitionProblem> {
+        let is_standing = || {
+            let (standing, own) = (Self::standing(panel), self.groups(panel));
+            standing.is_one_way == self.is_one_way
+                && panel.groups.len() <= Self::GROUPS.len()
+                && standing.groups(panel).iter().all(|it| own.contains(it))
+        };
+        self.problem(panel).filter(|it| *it != PartitionProblem::ApartAlready || is_standing())
+    }
+
+    /// Returns the message that replaces the partitions with the form's.
+    pub(crate) fn sides(&self, panel: &PartitionPanel) -> ClusterMsg {
+        ClusterMsg::Sides(Sides { groups: self.groups(panel), is_one_way: self.is_one_way })
+    }
+
+    /// Returns the message that adds the form's partition.
     pub fn msg(&self, panel: &PartitionPanel) -> ClusterMsg {
         ClusterMsg::Partition { groups: self.groups(panel), one_way: self.is_one_way }
     }

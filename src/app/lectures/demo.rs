@@ -3,29 +3,14 @@
 use super::cues::own_cues;
 use crate::app::lectures::state::{Bookmark, DemoPanel, DemoState, OpenDemo, Slot};
 use crate::app::model::Model;
-use crate::app::state::header::Header;
-use crate::app::state::run::played;
-use crate::check::contrast::Ending;
-use crate::dynamo::ids::Endpoint;
-use crate::limits::RUN_STEPS_MAX;
 use crate::scene::{Focus, LectureCard, Omit, StageView};
 use crate::sim::command::Command;
-use crate::sim::history::{Cursor, History};
-use crate::sim::story::{Stop, Story, WhatIf};
+use crate::sim::history::Cursor;
+use crate::sim::story::{Stop, WhatIf};
 use crate::text::log;
-use crate::text::page::{contrast, lecture as words};
+use crate::text::page::lecture as words;
 use crate::time::{SimDuration, SimTime};
 use std::rc::Rc;
-
-/// Returns the moment before the first write that one of these clocks may have stamped.
-fn first_stamped(run: &History, ending: &Ending<'_>, clocks: &[Endpoint]) -> Option<Stop> {
-    let write = ending.ledger.iter().filter(|it| it.is_write()).find(|write| {
-        clocks.contains(&Endpoint::Client(write.client))
-            || write.coordinator.is_some_and(|node| clocks.contains(&node.into()))
-    })?;
-    let requests = run.commands().iter().filter(|it| it.command.request().is_some());
-    requests.map(Stop::before).find(|stop| stop.at >= write.invoked_at)
-}
 
 impl Model {
     /// Turns the run that has just opened into a demo, and seeks to its first cue.
@@ -57,17 +42,19 @@ impl Model {
             slot,
             labels,
             script: run.commands().to_vec(),
+            written: Rc::clone(&self.header),
             written_stops: stops.clone(),
             stops,
             varied: None,
             has_ended: false,
             contrast: None,
+            new_rule: None,
             until: None,
         };
         self.show_demo(demo, 0);
     }
 
-    fn show_demo(&mut self, demo: OpenDemo, stop: usize) {
+    pub(super) fn show_demo(&mut self, demo: OpenDemo, stop: usize) {
         self.seek_to_stop(demo.stops[stop]);
         self.open_demo = Some(demo);
         self.close_panels();
@@ -75,55 +62,7 @@ impl Model {
         self.follow_clients();
     }
 
-    /// Plays the script with the lecturer's changes, from the cue in which they were made. It starts at the first
-    /// cue if the last is over, or if a rule or a clock changed: results under the old one would pass for the new
-    /// one's. A clock's change also replays the first write that it stamped.
-    /// Returns false if there's no such change.
-    pub(in crate::app) fn vary_demo(&mut self) -> bool {
-        self.return_from_visit();
-        let is_changed = self.demo_panel().is_some_and(|it| it.state == DemoState::Changed);
-        if !is_changed {
-            return false;
-        }
-        let Some(demo) = self.open_demo.take() else { return false };
-        let own = demo.own_commands(&self.history);
-        let has_new_rule =
-            own.iter().any(|it| matches!(*it.command, Command::Set(_) | Command::Skew(..)));
-        let cue = if has_new_rule { 0 } else { demo.cue_at(Stop::before(&own[0])).unwrap_or(0) };
-        let (original, Header { preset, setup, .. }) =
-            (played(self.header.scenario()), &*self.header);
-        let mut story = match &demo.varied {
-            Some(varied) => varied.story.clone(),
-            None => Story::of_scene(preset, setup, &original, &demo.written_stops),
-        };
-        story.add_what_ifs(cue, &self.history, own);
-        let (history, varied) = story.play(RUN_STEPS_MAX);
-        let before = Ending::of(&original);
-        let after = Ending::of(&history);
-        let contrast = contrast::line(&before.contrast(&after), &before);
-        let stamped = first_stamped(&history, &after, &story.what_if_clocks());
-        let earlier_start = stamped.filter(|write| cue == 0 && *write < varied.stops[0]);
-        let demo = OpenDemo {
-            script: history.commands().to_vec(),
-            stops: varied.stops.clone(),
-            varied: Some(varied),
-            has_ended: false,
-            contrast: Some(contrast),
-            until: None,
-            ..demo
-        };
-        self.load_history(history);
-        self.show_demo(demo, cue);
-        if let Some(start) = earlier_start {
-            self.seek_to_stop(start);
-        }
-        if !self.history.is_at_edge() {
-            self.play();
-        }
-        true
-    }
-
-    fn here(&self) -> Stop {
+    pub(super) fn here(&self) -> Stop {
         Stop { at: self.time, cursor: self.history.cursor() }
     }
 
@@ -154,11 +93,13 @@ impl Model {
 
     /// Returns the demo's question until its first cue plays.
     pub(crate) fn demo_question(&self) -> Option<Rc<str>> {
-        self.asking_demo().map(|demo| Rc::clone(&demo.question))
+        let demo = self.asking_demo()?;
+        Some(Rc::clone(demo.new_rule.as_ref().map_or(&demo.question, |it| &it.question)))
     }
 
     fn asking_demo(&self) -> Option<&OpenDemo> {
-        self.written_demo().filter(|demo| demo.stops[0] == self.here())
+        let has_question = |demo: &&OpenDemo| demo.varied.is_none() || demo.new_rule.is_some();
+        self.scripted_demo().filter(|demo| demo.stops[0] == self.here()).filter(has_question)
     }
 
     /// While the question is open, the stage shows the requests that it asks about, and not those of the setup.
@@ -211,7 +152,8 @@ impl Model {
     pub(crate) fn demo_panel(&self) -> Option<DemoPanel> {
         let way_back = self.way_back();
         let question = self.demo_question();
-        let mut remarks = Vec::new();
+        let is_unsaved = way_back.as_ref().is_some_and(|it| it.slot.is_in_lecture);
+        let mut remarks = Vec::from_iter(is_unsaved.then(|| words::NOT_SAVED.to_owned()));
         let Some(demo) = &self.open_demo else {
             let slot = Rc::clone(&way_back.as_ref()?.slot);
             return Some(DemoPanel {
@@ -244,6 +186,10 @@ impl Model {
         };
         let begun = cue.map_or(usize::MAX, |cue| cue + usize::from(state == DemoState::Playing));
         if let Some(varied) = demo.varied.as_ref().filter(|_| demo.is_on_script(&self.history)) {
+            if let Some(rule) = &demo.new_rule {
+                remarks.extend(rule.overridden.clone());
+                remarks.extend(rule.earlier_change.clone().filter(|_| state != DemoState::Over));
+            }
             for deviation in varied.deviations.iter().filter(|it| it.stop < begun) {
                 let remark = words::deviation(self.history.edge_world().names(), deviation);
                 if !remarks.contains(&remark) {
@@ -361,7 +307,7 @@ impl Model {
                 }
                 self.seek_to_stop(until);
             }
-            None if self.vary_demo() => self.remember(),
+            None if self.play_what_if() => self.remember(),
             None => {
                 self.close_panels();
                 self.play();

@@ -133,6 +133,22 @@ impl PlanPart {
         }
     }
 
+    /// Plays another run. The question stays before the same cue, as far as the labels tell.
+    pub fn replace_run(&mut self, file: Box<RawValue>) {
+        let old = self.cue_labels().to_vec();
+        (self.plays, self.cues) = (Source::Run(file), OnceCell::new());
+        let Some(asked) = self.question_after.map(|it| it.min(old.len().saturating_sub(1))) else {
+            return;
+        };
+        let alike = |all: &[Rc<str>]| {
+            Vec::from_iter((0..all.len()).filter(|it| all.get(*it) == old.get(asked)))
+        };
+        let (before, now) = (alike(&old), alike(self.cue_labels()));
+        let same = before.iter().position(|it| *it == asked).filter(|_| before.len() == now.len());
+        let nearest = now.iter().copied().min_by_key(|it| it.abs_diff(asked));
+        self.question_after = same.map(|it| now[it]).or(nearest).or(Some(asked));
+    }
+
     /// Returns the labels of a run's cues. Other parts have none.
     pub fn cue_labels(&self) -> &[Rc<str>] {
         &self.cues.get_or_init(|| Cues::of(&self.plays).unwrap_or_default()).labels

@@ -1,6 +1,7 @@
 //! The demo on the stage, and its place in a lecture.
 
 use crate::app::examples::{LECTURE, LectureScene};
+use crate::app::state::header::Header;
 use crate::sim::history::{History, Logged};
 use crate::sim::story::{PlayedStory, Stop};
 use crate::text::page::lecture as words;
@@ -68,7 +69,8 @@ pub(in crate::app) struct OpenDemo {
     pub script: Vec<Logged>,
     /// Where playback stops: right before each cue, and at the end.
     pub stops: Vec<Stop>,
-    /// The same without the lecturer's changes.
+    /// The header and the stops without the lecturer's changes.
+    pub written: Rc<Header>,
     pub written_stops: Vec<Stop>,
     /// The story that `script` is from, once the lecturer has changed it.
     pub varied: Option<PlayedStory>,
@@ -76,8 +78,19 @@ pub(in crate::app) struct OpenDemo {
     pub has_ended: bool,
     /// Says how `script` ends differently from the demo as written.
     pub contrast: Option<String>,
+    pub new_rule: Option<NewRule>,
     /// The end of the current cue.
     pub until: Option<Stop>,
+}
+
+/// What a demo says while the lecturer's rules replace its own.
+#[derive(Debug)]
+pub(in crate::app) struct NewRule {
+    pub question: Rc<str>,
+    /// Names a result before the question that the rule changed.
+    pub earlier_change: Option<String>,
+    /// Names a step that sets the rule again.
+    pub overridden: Option<String>,
 }
 
 impl OpenDemo {

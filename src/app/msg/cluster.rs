@@ -1,5 +1,6 @@
 //! Messages that change the nodes, the network or the policy.
 
+use crate::app::forms::partition::Sides;
 use crate::dynamo::policy::{Knob, KnobValue, QuorumCount};
 use crate::dynamo::quorum::level::Level;
 use crate::scene::{Chance, Classic, End, LinkChange, Route};
@@ -60,6 +61,9 @@ pub enum ClusterMsg {
         /// Whether to cut only traffic from the first group to the second.
         one_way: bool,
     },
+    /// Replaces all partitions with this one.
+    #[expect(private_interfaces, reason = "new messages are no promise")]
+    Sides(Sides),
     HealPartitions,
     /// Reconnects these endpoints and leaves other partitions in place.
     HealEnds(Vec<End>),

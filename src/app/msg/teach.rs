@@ -16,6 +16,10 @@ pub(crate) enum TeachMsg {
     Restore,
     TypeTitle(String),
     EditPart(usize, PartEdit),
+    /// Opens a part's run in the workbench.
+    EditSteps(usize),
+    /// Puts the run on the stage into the part that it was opened from.
+    SaveToPart,
     AddDemo(String),
     AddLesson {
         name: String,

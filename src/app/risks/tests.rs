@@ -30,7 +30,6 @@ const PHONE: Size = Size { width: 3_900, height: 3_560 };
 
 fn page(link: &str) -> Model {
     let mut model = Model::new();
-    model.follow_list_rules();
     update(&mut model, FileMsg::OpenText(link.to_owned()));
     update(&mut model, TimeMsg::JumpToEnd);
     assert!(!model.notices.has_error(), "{link}: {:?}", model.notices());
@@ -235,7 +234,6 @@ fn a_count_is_what_its_example_takes_away() {
 #[test]
 fn the_answers_follow_the_settings_and_a_closed_panel_keeps_none() {
     let mut model = Model::new();
-    model.follow_list_rules();
     assert!(model.risks.known.is_none());
     assert!(matches!(answers(&mut model)[2], Answer::Yes(Fault::Mild, _)));
     update(&mut model, ClusterMsg::SetSloppy(false));
@@ -254,7 +252,6 @@ fn the_answers_follow_the_settings_and_a_closed_panel_keeps_none() {
 fn undo_returns_to_the_users_run_after_any_examples_and_edits() {
     for has_put in [false, true] {
         let mut model = Model::new();
-        model.follow_list_rules();
         update(&mut model, ClusterMsg::SetSloppy(false));
         update(&mut model, ClusterMsg::SetQuorum { n: 3, r: 1, w: 2 });
         if has_put {
@@ -384,4 +381,18 @@ fn a_what_if_lists_an_unfinished_put_as_both_pictures_end() {
     let [put, _, last] = &outcomes[..] else { panic!("{outcomes:?}") };
     assert_eq!(put.answers[0], put.answers[1]);
     assert_ne!(last.answers[0], last.answers[1]);
+}
+
+#[test]
+fn an_example_offers_the_way_back_even_after_an_edit() {
+    use crate::app::story::{RowEdit, StoryMsg};
+    let mut model = page(&file(&json!({}), &json!([{"put": {"value": "7"}}])));
+    let own = model.saved_run();
+    show(&mut model, Risk::PutFails);
+    assert_eq!(model.branches().undo.as_deref(), Some(crate::text::log::new_run()));
+    let first = model.step_list().rows[0].id;
+    update(&mut model, StoryMsg::Edit(first, RowEdit::Remove));
+    assert!(model.has_run_behind_example());
+    update(&mut model, StoryMsg::BackToOwnRun);
+    assert_eq!((model.saved_run(), model.has_run_behind_example()), (own, false));
 }

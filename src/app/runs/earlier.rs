@@ -31,7 +31,7 @@ impl OwnRun {
     /// Returns true if `run` is a later state of this one, and may take its place.
     fn goes_on_as(&self, run: &Snapshot) -> bool {
         match (&self.header, &run.header.loaded_from) {
-            (Some(header), _) => Rc::ptr_eq(header, &run.header),
+            (Some(header), _) => header.is_of_same_run(&run.header),
             (None, Some(file)) => file_in(&self.text).is_some_and(|own| *own == **file),
             (None, None) => false,
         }

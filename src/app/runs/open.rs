@@ -162,7 +162,8 @@ impl Model {
             Err(error) => self.notify(Tone::Error, log::not_opened(&error.to_string())),
             Ok(scenario) => {
                 let player = Player::new(&scenario, (RUN_BYTES_MAX, RUN_STEPS_MAX), None);
-                let opening = Opening { scenario, player, link: link.clone(), slot, place: None };
+                let opening =
+                    Opening { scenario, player, link: link.clone(), slot, place: None, part: None };
                 self.continue_opening(Box::new(opening), STEPS_AT_ONCE);
                 self.follow_opening();
             }
@@ -191,7 +192,7 @@ impl Model {
             self.opening = Some(opening);
             return;
         }
-        let Opening { scenario, player, link, slot, place } = *opening;
+        let Opening { scenario, player, link, slot, place, part } = *opening;
         let history = player.played(&scenario).history;
         let replays_differently =
             link.fingerprint.is_some_and(|made| made != history.fingerprint());
@@ -207,6 +208,10 @@ impl Model {
         self.bookmark = None;
         if let Some(slot) = slot {
             self.begin_demo(slot);
+        }
+        self.read_saved_story();
+        if let Some(part) = part {
+            self.begin_editing(part);
         }
         self.show_view(link.view.unwrap_or(self.opening_view()));
         self.selection.is_figure = link.embeds;
@@ -300,7 +305,8 @@ impl Model {
     pub fn snapshot(&self) -> Snapshot {
         let header = Rc::clone(&self.header);
         let log = CommandLog::of(&self.history);
-        Snapshot { header, log, time: self.time, is_demo: self.is_in_demo() }
+        let story = self.story_to_save(&self.history);
+        Snapshot { header, log, story, time: self.time, is_demo: self.is_in_demo() }
     }
 
     /// Tells the user where the run is that storing this one has displaced.

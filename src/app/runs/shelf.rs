@@ -7,7 +7,7 @@ use crate::app::state::header::Header;
 use crate::app::state::notices::Topic;
 use crate::app::state::run::{ReplacedRun, Shelved};
 use crate::sim::command::Command;
-use crate::sim::fill;
+use crate::sim::story::step_from;
 use crate::text::log;
 use std::mem::swap;
 
@@ -48,8 +48,10 @@ impl Model {
     /// count.
     pub(in crate::app) fn keep_replaced(&mut self, run: Box<Shelved>, begun_with: usize) {
         // An unchanged example of a risk, or a used preview, must not evict the user's run.
-        let is_only_filled = matches!(run.history.commands(), [blanks @ .., last]
-            if matches!(*last.command, Command::Fill(_)) && blanks.iter().all(|it| fill::is_blank(&it.command)));
+        let commands = run.history.commands();
+        let is_only_filled =
+            commands.last().is_some_and(|it| matches!(*it.command, Command::Fill(_)))
+                && *step_from(commands, 0).end() + 1 == commands.len();
         let is_example = (is_only_filled || run.header.is_quorum_example)
             && run.history.branches().count() == 1
             && self

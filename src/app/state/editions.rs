@@ -5,12 +5,12 @@ use crate::app::Draft;
 use crate::dynamo::ids::OpId;
 use crate::scene::Ghost;
 use crate::sim::command::Command;
-use crate::sim::history::{BranchId, History, TakenBack};
+use crate::sim::history::{BranchId, History, Logged, TakenBack};
 use crate::sim::story::{PlayedStory, StepId};
 use crate::time::SimTime;
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
-use std::rc::{Rc, Weak};
+use std::rc::Rc;
 
 /// Where Undo or Redo leads.
 #[derive(Clone, Debug)]
@@ -21,12 +21,30 @@ pub(in crate::app) struct Return {
     pub drafts: Vec<(Rc<Draft>, Rc<Draft>)>,
 }
 
+/// A story, and the commands of the run that it describes. A run that lacks some of them has only the story's start.
+#[derive(Clone, Debug)]
+pub(in crate::app) struct KeptStory {
+    pub played: Rc<PlayedStory>,
+    /// A file may have more than its story covers.
+    commands: Vec<Rc<Command>>,
+}
+
+impl KeptStory {
+    pub fn new(played: Rc<PlayedStory>, commands: &[Logged]) -> Self {
+        Self { played, commands: commands.iter().map(|it| Rc::clone(&it.command)).collect() }
+    }
+
+    /// Counts the first commands of `run` that are these very ones.
+    pub fn shared_with(&self, run: &History) -> usize {
+        let both = self.commands.iter().zip(run.commands());
+        both.take_while(|(own, other)| Rc::ptr_eq(own, &other.command)).count()
+    }
+}
+
 /// An edit, and the story that it made.
 #[derive(Debug)]
 pub(in crate::app) struct Edit {
-    pub played: PlayedStory,
-    /// The replay's last command. A fork from before it has another story.
-    pub last: Option<Weak<Command>>,
+    pub story: KeptStory,
     pub before: Return,
     pub summary: Summary,
 }
@@ -35,6 +53,8 @@ pub(in crate::app) struct Edit {
 #[derive(Debug)]
 pub(in crate::app) struct Summary {
     pub name: Rc<str>,
+    /// The titles of the run before the edit and after it.
+    pub sides: [Rc<str>; 2],
     /// `None` if neither story has a step.
     pub comparison: Option<Rc<str>>,
     /// From the replay's last result to its end.
@@ -58,13 +78,17 @@ struct Edition {
     edit: Option<Rc<Edit>>,
 }
 
-/// Empty until the first edit.
 #[derive(Debug, Default)]
-pub(in crate::app) struct Editions(Vec<Edition>);
+pub(in crate::app) struct Editions {
+    /// Empty until the first edit.
+    all: Vec<Edition>,
+    /// What the run had when it came on the stage.
+    pub opened: Option<KeptStory>,
+}
 
 impl Editions {
     fn of(&self, root: BranchId) -> Option<&Edition> {
-        self.0.iter().find(|it| it.root == root)
+        self.all.iter().find(|it| it.root == root)
     }
 
     pub fn header(&self, root: BranchId) -> Option<&Rc<Header>> {
@@ -72,34 +96,42 @@ impl Editions {
     }
 
     pub fn headers_mut(&mut self) -> impl Iterator<Item = &mut Rc<Header>> {
-        self.0.iter_mut().map(|it| &mut it.header)
+        self.all.iter_mut().map(|it| &mut it.header)
     }
 
     /// Notes a root's header, unless it's known.
     pub fn add(&mut self, root: BranchId, header: &Rc<Header>) {
         if self.of(root).is_none() {
-            self.0.push(Edition { root, header: Rc::clone(header), edit: None });
+            self.all.push(Edition { root, header: Rc::clone(header), edit: None });
         }
     }
 
     /// Notes the edit that made the current branch, and forgets the editions whose branches are gone.
     pub fn describe(&mut self, run: &History, edit: Edit) {
-        self.0.retain(|it| run.has_root(it.root));
-        if let Some(edition) = self.0.iter_mut().find(|it| it.root == run.root()) {
+        self.all.retain(|it| run.has_root(it.root));
+        if let Some(edition) = self.all.iter_mut().find(|it| it.root == run.root()) {
             edition.edit = Some(Rc::new(edit));
+        }
+    }
+
+    /// Returns the story that the current branch's edition began with.
+    pub fn first_story(&self, run: &History) -> Option<&KeptStory> {
+        match self.of(run.root()).and_then(|it| it.edit.as_ref()) {
+            Some(edit) => Some(&edit.story),
+            None => self.opened.as_ref(),
         }
     }
 
     /// Returns the edit whose replay the current branch begins with.
     pub fn latest(&self, run: &History) -> Option<&Rc<Edit>> {
         let edit = self.of(run.root())?.edit.as_ref()?;
-        let Some(last) = &edit.last else { return Some(edit) };
-        let own = run.commands().get(edit.played.commands - 1)?;
-        (Rc::as_ptr(&own.command) == last.as_ptr()).then_some(edit)
+        let Some(last) = edit.story.commands.last() else { return Some(edit) };
+        let own = run.commands().get(edit.story.commands.len() - 1)?;
+        Rc::ptr_eq(&own.command, last).then_some(edit)
     }
 
     /// Returns that edit, unless the playhead is past a later action.
     pub fn last_action(&self, run: &History) -> Option<&Rc<Edit>> {
-        self.latest(run).filter(|it| run.done().len() <= it.played.commands)
+        self.latest(run).filter(|it| run.done().len() <= it.story.played.commands)
     }
 }

@@ -155,6 +155,13 @@ impl Editor {
         }
     }
 
+    /// A seat keeps its client's name.
+    pub fn empty_cart(&mut self, client: u16) {
+        if let Some(draft) = self.draft_mut(client).filter(|it| seat_number(&it.key).is_none()) {
+            draft.items.clear();
+        }
+    }
+
     /// Notes that a client has sent a request, which uses up its edits.
     pub fn note_request(&mut self, client: u16) {
         self.set_edited(client, false);
@@ -181,7 +188,8 @@ impl Editor {
             let Some(reading) = &self.readings[client] else { continue };
             let Some(state) = world.clients().get(client) else { continue };
             let Some(ended) = state.ended.filter(|ended| ended.op == reading.op) else { continue };
-            let is_unchanged = Rc::ptr_eq(&reading.draft, &self.drafts[client]);
+            let (then, now) = (&reading.draft, &self.drafts[client]);
+            let is_unchanged = (&then.key, &then.items) == (&now.key, &now.items);
             let items = one_cart(state, ended.key).filter(|_| ended.outcome == Outcome::Ok);
             self.readings[client] = None;
             if let Some(items) = items.filter(|_| is_unchanged) {
@@ -189,6 +197,16 @@ impl Editor {
                 self.fill_in_names(world);
             }
         }
+    }
+
+    /// Forgets the reads whose replies were followed by another before the drafts saw them. Returns true if any was.
+    pub fn drop_overtaken_reads(&mut self, world: &World) -> bool {
+        let mut has_dropped = false;
+        for (reading, client) in self.readings.iter_mut().zip(world.clients()) {
+            let is_over = |op: OpId| op < world.next_op() && !client.pending.contains_key(&op);
+            has_dropped |= reading.take_if(|it| is_over(it.op)).is_some();
+        }
+        has_dropped
     }
 
     /// Gives each client the cart that it has in `world`, unless the user has edited it.
@@ -239,6 +257,7 @@ impl Editor {
             let items = match operation {
                 ClientOp::Put { value: Value::Cart(items), .. }
                 | ClientOp::PutIf { value: Value::Cart(items), .. } => Some(items.to_vec()),
+                ClientOp::Put { value: Value::Tombstone, .. } => Some(Vec::new()),
                 ClientOp::Get { .. } | ClientOp::SerialGet { .. } => {
                     let held = world.clients().get(place).zip(world.names().find_key(key));
                     held.and_then(|(client, key)| one_cart(client, key.id))

@@ -4,10 +4,14 @@
 use crate::app::examples::WORKBENCH;
 use crate::dynamo::policy::{Policy, System, TreeShape};
 use crate::dynamo::ring::given::GivenRing;
-use crate::scenario::{self, Scenario, letter_name};
+use crate::scenario::format::File;
+use crate::scenario::{
+    self, CommandLog, LecturePart, MoreNodes, Scenario, StoryToSave, letter_name,
+};
 use crate::sim::latency::Latency;
 use crate::sim::names::Names;
 use crate::sim::setup::{Network, Probability, Setup};
+use crate::sim::story::PlayedStory;
 use crate::time::SimDuration;
 use std::cell::OnceCell;
 use std::rc::Rc;
@@ -15,6 +19,8 @@ use std::rc::Rc;
 /// A run's title and initial cluster configuration.
 #[derive(Clone, Debug)]
 pub(in crate::app) struct Header {
+    /// Shared by all headers of one run, however its setup changes.
+    identity: Rc<()>,
     pub title: String,
     /// False if the title is empty, or was inherited from the default cluster.
     pub has_own_title: bool,
@@ -30,14 +36,25 @@ pub(in crate::app) struct Header {
     pub has_script: bool,
     /// The header that this one is on another system, if nothing else has changed since.
     pub first_system: Option<Rc<Self>>,
+    pub more_nodes: Option<MoreNodes>,
+    /// Set while the user edits the steps of a lecture's part.
+    pub part: Option<Rc<LecturePart>>,
     /// Initialized lazily for the default cluster, and eagerly for all others.
     source: OnceCell<Scenario>,
+}
+
+/// Who will open a saved run. Only this browser has the drafts of its lectures.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(in crate::app) enum Reader {
+    ThisBrowser,
+    Anyone,
 }
 
 impl Header {
     pub(in crate::app) fn of(scenario: Scenario) -> Self {
         let is_default = scenario.descends_from(&default_scenario());
         Self {
+            identity: Rc::default(),
             title: scenario.title().to_owned(),
             has_own_title: !scenario.title().is_empty() && !is_default,
             is_quorum_example: false,
@@ -47,6 +64,8 @@ impl Header {
             setup: scenario.setup().clone(),
             has_script: !scenario.is_blank(),
             first_system: None,
+            more_nodes: None,
+            part: None,
             source: scenario.into(),
         }
     }
@@ -81,6 +100,7 @@ impl Header {
             }),
         };
         Self {
+            identity: Rc::default(),
             title: "Sandbox".to_owned(),
             has_own_title: false,
             is_quorum_example: false,
@@ -90,6 +110,8 @@ impl Header {
             setup,
             has_script: false,
             first_system: None,
+            more_nodes: None,
+            part: None,
             source: OnceCell::new(),
         }
     }
@@ -97,13 +119,25 @@ impl Header {
     /// Returns the header for the same story with another setup.
     pub(in crate::app) fn with(&self, scenario: Scenario) -> Self {
         let mut header = Self {
+            identity: Rc::clone(&self.identity),
             is_opened: self.is_opened,
+            loaded_from: self.loaded_from.clone(),
             is_quorum_example: self.is_quorum_example,
+            more_nodes: self.more_nodes.clone(),
+            part: self.part.clone(),
             ..Self::of(scenario)
         };
         // The commands' clocks refer to these actors by number.
         header.setup.names.actors.clone_from(&self.setup.names.actors);
         header
+    }
+
+    pub(in crate::app) fn for_new_run(self) -> Self {
+        Self { identity: Rc::default(), ..self }
+    }
+
+    pub(in crate::app) fn is_of_same_run(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.identity, &other.identity)
     }
 
     pub(in crate::app) fn add_client(&mut self, name: &Rc<str>) {
@@ -117,6 +151,22 @@ impl Header {
         scenario.add_client(name);
         self.setup.names.clients.push(Rc::clone(name));
         self.source = scenario.into();
+    }
+
+    /// Returns the file of a run that began with this header.
+    pub(in crate::app) fn file(
+        &self,
+        log: &CommandLog,
+        story: Option<&PlayedStory>,
+        reader: Reader,
+    ) -> File {
+        let story = story.map(|played| StoryToSave {
+            played,
+            first_system: self.first_system.as_deref().map(Self::scenario),
+            more_nodes: self.more_nodes.as_ref(),
+            part: self.part.as_deref().filter(|_| reader == Reader::ThisBrowser),
+        });
+        log.file_with(self.scenario(), story)
     }
 
     /// Returns the whole scenario, for saving, replaying and starting over.

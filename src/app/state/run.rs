@@ -7,7 +7,7 @@ use crate::app::state::header::Header;
 use crate::limits::RUN_BYTES_MAX;
 use crate::link::PageLink;
 use crate::projection::Selection;
-use crate::scenario::{self, Player, Scenario};
+use crate::scenario::{self, LecturePart, Player, Scenario};
 use crate::sim::history::History;
 use crate::time::SimTime;
 use std::rc::Rc;
@@ -48,7 +48,7 @@ impl Shelved {
     }
 
     pub(in crate::app) fn with_header(header: Header, history: History, time: SimTime) -> Self {
-        let header = Rc::new(header);
+        let header = Rc::new(header.for_new_run());
         let (editor, selection, undone, editions, opening) = Default::default();
         Self {
             header,
@@ -89,6 +89,8 @@ pub(in crate::app) struct Opening {
     pub slot: Option<Rc<Slot>>,
     /// Where the user was in it before a reload.
     pub place: Option<String>,
+    /// Set if the run is a lecture's part that the user wants to edit.
+    pub part: Option<Rc<LecturePart>>,
 }
 
 /// Plays a scenario to its end or to the page's memory limit.

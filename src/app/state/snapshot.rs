@@ -1,8 +1,9 @@
 //! Snapshots of a run for deferred storage. Taking one only copies pointers. It is serialized when the
 //! browser stores it, or after a panic.
 
-use crate::app::state::header::Header;
-use crate::scenario::CommandLog;
+use crate::app::state::header::{Header, Reader};
+use crate::scenario::{CommandLog, json};
+use crate::sim::story::PlayedStory;
 use crate::time::SimTime;
 use std::rc::Rc;
 
@@ -11,6 +12,7 @@ use std::rc::Rc;
 pub struct Snapshot {
     pub(in crate::app) header: Rc<Header>,
     pub(in crate::app) log: CommandLog,
+    pub(in crate::app) story: Option<Rc<PlayedStory>>,
     pub(in crate::app) time: SimTime,
     pub(in crate::app) is_demo: bool,
 }
@@ -18,7 +20,12 @@ pub struct Snapshot {
 impl Snapshot {
     /// Serializes the run and playhead in the format that `FileMsg::OpenText` accepts.
     pub fn text(&self) -> String {
-        format!("at={}&run={}", self.time.as_us(), self.log.text(self.header.scenario()))
+        format!("at={}&run={}", self.time.as_us(), self.run(Reader::ThisBrowser))
+    }
+
+    /// Serializes the run as a scenario.
+    pub(in crate::app) fn run(&self, reader: Reader) -> String {
+        json::or_panic(json::compact(&self.header.file(&self.log, self.story.as_deref(), reader)))
     }
 }
 

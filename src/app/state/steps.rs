@@ -1,5 +1,6 @@
 //! The list of steps: its rows, and what the user is doing with it.
 
+use super::editions::KeptStory;
 use super::header::Header;
 use super::side_by_side::SideBySide;
 use crate::app::ClusterDraft;
@@ -39,6 +40,8 @@ pub(crate) struct StepRow {
     /// As `export --steps` counts.
     pub number: Option<usize>,
     pub phrase: Phrase,
+    /// The whole cart of a put whose phrase names only a change.
+    pub cart: Option<String>,
     pub result: Option<(Rc<str>, CardTone)>,
     /// The result before the last edit, if it was another.
     pub old_result: Option<Rc<str>>,
@@ -79,6 +82,8 @@ pub(crate) enum StepField {
     Delay(SimDuration),
     /// In microseconds.
     Offset(i64),
+    /// Each side's nodes and clients.
+    Sides(Vec<Vec<Rc<str>>>),
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -165,12 +170,19 @@ pub(in crate::app) struct Steps {
     pub followed: Option<(Progress, bool)>,
     /// The run before the last edit, next to the run after it.
     pub sides: Option<Box<SideBySide>>,
+    /// The story as it was last asked for, and the root of its edition.
+    pub story: RefCell<Option<(BranchId, KeptStory)>>,
     pub rows: RefCell<Option<Rows>>,
     pub setup: RefCell<Option<KnownSetup>>,
     pub verdicts: RefCell<Verdicts>,
 }
 
 impl Steps {
+    /// The page turns the list's rules on, and this crate's tests start with them. Other programs get the released rules.
+    pub fn new() -> Self {
+        Self { is_on: cfg!(test), ..Self::default() }
+    }
+
     /// Clears what was built from the trace.
     pub fn forget_rows(&mut self) {
         (self.sides, self.rows, self.verdicts) = Default::default();

@@ -9,9 +9,16 @@ use crate::sim::command::Command;
 use crate::sim::history::History;
 use crate::sim::story::{PlayedStory, Stop};
 use crate::text::log;
-use crate::text::page::setup as words;
 use crate::time::SimTime;
 use std::rc::Rc;
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Place {
+    AtPlayhead,
+    InsteadOfLast,
+    /// At the playhead, with a heal right before it.
+    AfterHeal,
+}
 
 /// Returns true if two policies differ only in what the bar sets.
 fn differ_in_quorum(one: &Policy, other: &Policy) -> bool {
@@ -57,10 +64,14 @@ impl Model {
         self.selection.request = None;
         let run = &self.history;
         let replaces_last = continues_setting(run, self.time, command);
-        let replayed = self.editions.latest(run).map_or(0, |it| it.played.commands);
+        let replayed = self
+            .editions
+            .first_story(run)
+            .map_or(0, |it| it.played.commands.min(it.shared_with(run)));
         if run.done().len() < run.commands().len() || replaces_last && run.done().len() <= replayed
         {
-            return Some(self.insert_step(command, replaces_last).is_some());
+            let place = if replaces_last { Place::InsteadOfLast } else { Place::AtPlayhead };
+            return Some(self.insert_step(command, place).is_some());
         }
         self.steps.open = None;
         if replaces_last && self.history.retract() && changes_nothing(command, &self.history) {
@@ -79,17 +90,22 @@ impl Model {
         open.filter(is_skipped).map_or(done, |last| last + 1)
     }
 
-    fn insert_step(&mut self, command: &Command, replaces_last: bool) -> Option<()> {
+    pub(super) fn insert_step(&mut self, command: &Command, place: Place) -> Option<()> {
         let (original, mut past) = (self.original()?, self.history.aside());
         let at = self.steps_before_playhead(&original.played);
-        let last = past.commands().len().checked_sub(1).filter(|_| replaces_last && past.retract());
+        let last = past
+            .commands()
+            .len()
+            .checked_sub(1)
+            .filter(|_| place == Place::InsteadOfLast && past.retract());
         let replaced = original
             .played
             .iter()
             .find(|it| last.is_some() && it.1.command == last)
             .map(|it| it.0.id);
         let is_undone = changes_nothing(command, &past);
-        if !past.act(self.time, command.clone()) {
+        let mut commands = self.own_carts(command).into_iter().chain([command.clone()]);
+        if !commands.all(|it| past.act(self.time, it)) {
             self.notify(Tone::Error, log::full());
             return None;
         }
@@ -97,9 +113,12 @@ impl Model {
         for id in replaced.into_iter().chain(is_undone.then_some(id)) {
             story.remove(id);
         }
-        let flight = story.index_of(id).and_then(|at| story.steps()[at].target());
-        let name = log::command_name(past.world().names(), command, flight.map(|it| &*it.flight));
-        let mut description = Description::new(name.clone()).after(words::without(&name));
+        if place == Place::AfterHeal {
+            story.heal_before(id)?;
+        }
+        let message = story.index_of(id).and_then(|at| story.steps()[at].message());
+        let name = log::step_name(past.world().names(), command, message);
+        let mut description = Description::new(name);
         description.shown = Some(id);
         let (header, time) = (Rc::clone(&self.header), self.time);
         self.steps.open = None;

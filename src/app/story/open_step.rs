@@ -38,6 +38,11 @@ fn fields(command: &Command, own: &Names, nodes: &[Rc<str>]) -> Vec<StepField> {
         Command::Link(LinkRule { effect: LinkEffect::Delay(delay), .. }) => {
             fields.push(StepField::Delay(*delay))
         }
+        Command::Partition(sides) => {
+            let names =
+                |side: &Vec<_>| side.iter().map(|it| Rc::clone(own.endpoint(*it))).collect();
+            fields.push(StepField::Sides(sides.iter().map(names).collect()));
+        }
         Command::Skew(_, offset_us) => fields.push(StepField::Offset(*offset_us)),
         _ => {}
     }

@@ -1,8 +1,8 @@
 //! Replays an edited story as a new branch, and compares it with the run as it was.
 
-use super::EVENTS_MAX;
+use super::{EVENTS_MAX, overriding_step};
 use crate::app::sequence::{Scroll, SequenceMsg};
-use crate::app::state::editions::{Edit, Summary};
+use crate::app::state::editions::{Edit, KeptStory, Summary};
 use crate::app::state::header::Header;
 use crate::app::state::notices::Topic;
 use crate::app::state::side_by_side::{self, Replay, SideBySide};
@@ -11,13 +11,14 @@ use crate::app::{Model, Tone};
 use crate::check::contrast::{Contrast, Ending};
 use crate::check::findings::lost_requests;
 use crate::dynamo::ids::OpId;
+use crate::dynamo::policy::Policy;
 use crate::limits::BRANCHES_MAX;
 use crate::projection::systems;
 use crate::scene::Ghost;
 use crate::sim::command::Command;
 use crate::sim::flight::Flight;
-use crate::sim::history::{Cursor, History};
-use crate::sim::story::{Fate, PlayedStory, StepId, Stop, Story, with_replies};
+use crate::sim::history::{Cursor, History, Logged};
+use crate::sim::story::{Author, Fate, PlayedStory, StepId, Stop, Story, with_replies};
 use crate::text::log;
 use crate::text::page::{change, setup as words, steps};
 use crate::text::why::Wording;
@@ -35,8 +36,10 @@ pub(in crate::app) struct Original {
 pub(in crate::app) struct Description {
     /// For Undo and for its branch.
     name: String,
-    /// Begins a sentence about the run as it was.
-    earlier: String,
+    /// Names what the setup had instead.
+    pub was: Option<String>,
+    /// The setup's rules before the edit, if the system stays.
+    pub old_rules: Option<Policy>,
     /// Whether the line begins with the name.
     pub is_of_setup: bool,
     pub message: Option<(Rc<Flight>, Fate, Option<Ghost>)>,
@@ -49,7 +52,8 @@ impl Description {
     pub fn new(name: String) -> Self {
         Self {
             name,
-            earlier: words::BEFORE.to_owned(),
+            was: None,
+            old_rules: None,
             is_of_setup: false,
             message: None,
             from_now: None,
@@ -59,10 +63,6 @@ impl Description {
 
     pub fn of_setup(difference: String) -> Self {
         Self { is_of_setup: true, ..Self::new(difference) }
-    }
-
-    pub fn after(self, earlier: String) -> Self {
-        Self { earlier, ..self }
     }
 }
 
@@ -75,8 +75,12 @@ impl Model {
         };
         let is_by_hand = run.world().held().next().is_some();
         let run = if is_by_hand { run } else { with_replies(run) };
-        let kept = self.editions.latest(&self.history).map(|it| &it.played);
-        let played = PlayedStory::of(self.header.preset, &self.header.setup, &run, kept);
+        let mut story = self.story_of(&run);
+        // A message can be changed in a run whose steps can't.
+        if story.commands < run.commands().len() {
+            Rc::make_mut(&mut story).record(&run, run.commands().len(), Author::File);
+        }
+        let played = story.until_end_of(&run, &self.header.setup);
         Some(Original { run, played })
     }
 
@@ -106,8 +110,8 @@ impl Model {
             .scroll
             .and_then(|it| it.offset(&self.history))
             .filter(|_| description.message.is_some());
-        let summary = summarize(original, (&run, &played), description, &self.selection.key);
-        let last = run.commands().last().map(|it| Rc::downgrade(&it.command));
+        let summary = summarize(original, (&run, &played), description);
+        let story = KeptStory::new(Rc::new(played), run.commands());
         let Some(before) = self.travel(Destination::Replay { run: Box::new(run), header, stop })
         else {
             self.notify(Tone::Warning, log::no_more_branches(BRANCHES_MAX));
@@ -121,14 +125,18 @@ impl Model {
         // A changed arrow stays in sight.
         self.scroll = scroll.and_then(|it| Scroll::after(SequenceMsg::ScrollTo(it), &self.history));
         self.name_branch(&log::branch_with(&summary.name));
-        self.steps.open.take_if(|id| played.step(*id).is_none());
-        self.editions.describe(&self.history, Edit { played, last, before, summary });
+        self.steps.open.take_if(|id| story.played.step(*id).is_none());
+        self.editions.describe(&self.history, Edit { story, before, summary });
+        self.steps.story.take();
         Some(())
     }
 
     pub(super) fn compare_with_last_edition(&mut self) -> Option<()> {
         let edit = Rc::clone(self.editions.last_action(&self.history)?);
-        let old = with_replies(self.history.copy_of(edit.before.position)?);
+        let mut old = with_replies(self.history.copy_of(edit.before.position)?);
+        // A setting after the last request affected nothing, and its headline would misname the run.
+        let is_setting = |it: &Logged| matches!(*it.command, Command::Set(_) | Command::Network(_));
+        while old.commands().last().is_some_and(is_setting) && old.retract() {}
         let new = self.history.copy_of(self.history.position())?;
         let presets = [
             self.editions.header(self.history.root_of(edit.before.position)?)?.preset,
@@ -166,25 +174,63 @@ fn lost_in(ending: &Ending<'_>) -> BTreeSet<OpId> {
     lost
 }
 
+fn result(ending: &Ending<'_>, op: OpId, lost: &BTreeSet<OpId>) -> String {
+    let words = Wording { names: ending.world.names(), ledger: &ending.ledger };
+    steps::result(words, op, ending.world, lost.contains(&op)).0
+}
+
+/// One of the two runs of an edit.
+struct Side<'a> {
+    played: &'a PlayedStory,
+    ending: &'a Ending<'a>,
+    lost: &'a BTreeSet<OpId>,
+}
+
+impl Side<'_> {
+    /// Returns the result in a request's row, unless the story lacks the step.
+    fn result_of(&self, id: StepId) -> Option<String> {
+        Some(
+            self.played
+                .step(id)?
+                .op
+                .map_or_else(|| steps::SKIPPED.to_owned(), |op| result(self.ending, op, self.lost)),
+        )
+    }
+}
+
+/// Names the first request whose row reads differently in `run`.
+fn first_change([old, new]: [Side<'_>; 2], run: &History) -> Option<String> {
+    let mut requests = new.played.iter().filter(|it| it.0.command.request().is_some());
+    requests.find_map(|(step, played)| {
+        let results = [old.result_of(step.id)?, new.result_of(step.id)?];
+        let numbered = |index| {
+            run.commands().iter().take(index + 1).filter(|it| it.command.is_numbered()).count()
+        };
+        let (command, names) = played.command.map_or((&step.command, &step.origin.names), |it| {
+            (&run.commands()[it].command, run.edge_world().names())
+        });
+        let name = log::command_name(names, command, None);
+        (results[0] != results[1])
+            .then(|| change::changed_result(&name, played.command.map(numbered), &results))
+    })
+}
+
 fn summarize(
     original: &Original,
     (run, played): (&History, &PlayedStory),
     description: Description,
-    key: &str,
 ) -> Summary {
     let (mut old, new) = (Ending::of(&original.run), Ending::of(run));
     let (mut twins, mut old_results, mut kept) =
         (BTreeMap::new(), BTreeMap::new(), BTreeMap::new());
     let (was_lost, is_lost) = (lost_in(&old), lost_in(&new));
-    let words = Wording { names: old.world.names(), ledger: &old.ledger };
     for (step, before) in original.played.iter() {
         let (Some(op), Some(now)) =
             (before.op.filter(|it| old.ledger.get(*it).is_some()), played.step(step.id))
         else {
             continue;
         };
-        old_results
-            .insert(step.id, steps::result(words, op, old.world, was_lost.contains(&op)).0.into());
+        old_results.insert(step.id, result(&old, op, &was_lost).into());
         twins.extend(now.op.map(|twin| (op, twin)));
         kept.insert(op, now.op);
     }
@@ -201,8 +247,16 @@ fn summarize(
     let changed = changed.filter(|op| description.message.is_some() || Some(*op) == last);
     let comparison = match &description.message {
         Some((flight, fate, _)) => change::comparison(&contrast, &old, flight, fate),
-        None => change::edit_comparison(&description.earlier, &contrast, [&old, &new], key),
+        None => {
+            let sides = [
+                Side { played: &original.played, ending: &old, lost: &was_lost },
+                Side { played, ending: &new, lost: &is_lost },
+            ];
+            first_change(sides, run).unwrap_or_else(|| change::SAME_RESULTS.to_owned())
+        }
     };
+    let overridden = description.old_rules.as_ref().and_then(|it| overriding_step(it, run));
+    let comparison = Vec::from_iter(overridden.into_iter().chain([comparison])).join(" ");
     let comparison = if description.is_of_setup {
         words::replayed(&description.name, &comparison)
     } else {
@@ -212,6 +266,8 @@ fn summarize(
     let last_step = run.commands().last().filter(|_| description.message.is_none()).map(|it| it.at);
     let has_steps = !original.played.steps.is_empty() && !played.steps.is_empty();
     Summary {
+        sides: words::sides(description.was.as_deref(), &description.name, description.is_of_setup)
+            .map(Into::into),
         name: description.name.into(),
         comparison: has_steps.then(|| comparison.into()),
         ending: decided.chain(last_step).fold(SimTime::ZERO, Ord::max)..=played.ends_at,

@@ -1,4 +1,4 @@
-//! Makes the list of steps from the run's commands, and from the skipped steps that its last edit kept.
+//! Makes the list of steps from the run's story, and from the commands that the story doesn't cover.
 
 use super::STEPS_MAX;
 use crate::app::state::steps::{Progress, Rows, StepList, StepRow};
@@ -8,11 +8,11 @@ use crate::check::findings::Judged;
 use crate::dynamo::ids::OpId;
 use crate::scene::{CardTone, Lock};
 use crate::sim::command::Command;
-use crate::sim::fill;
+use crate::sim::flight::Flight;
 use crate::sim::history::History;
 use crate::sim::ledger::Ledger;
 use crate::sim::names::Names;
-use crate::sim::story::{Hindrance, PlayedStory, Step, StepId, Stop};
+use crate::sim::story::{Hindrance, PlayedStory, Step, StepId, Stop, step_from};
 use crate::sim::world::World;
 use crate::text::page::steps::{self as words, Setting};
 use crate::text::why::Wording;
@@ -26,6 +26,7 @@ const PAGE: usize = 20;
 /// A run, as far as its results may be shown.
 struct Known<'a> {
     run: &'a History,
+    story: &'a PlayedStory,
     ledger: &'a Ledger,
     world: &'a World,
     names_keys: bool,
@@ -48,7 +49,12 @@ impl Known<'_> {
                 let setting = Setting {
                     names: &names,
                     policy: &world.cluster().policy,
-                    flight: logged.command.message().and_then(|_| message_of(run, logged)),
+                    message: logged
+                        .command
+                        .message()
+                        .and_then(|_| message_of(run, logged))
+                        .map(Flight::name),
+                    change: self.story.step_of_command(index).and_then(Step::cart_change),
                     tried: request
                         .filter(|it| it.completed_event.is_some_and(has_ended))
                         .map_or(&[], |it| &it.asked),
@@ -69,6 +75,7 @@ impl Known<'_> {
                     number: logged.command.is_numbered().then_some(number),
                     is_during: logged.at < busy_until,
                     request: request.map(|it| it.op.0),
+                    cart: setting.cart(&logged.command),
                     events: event(logged)..next.map_or(u32::MAX, event),
                     after: Some(logged.after),
                     end: next.map(Stop::before),
@@ -84,13 +91,14 @@ impl Known<'_> {
         rows
     }
 
-    fn skipped_row(&self, step: &Step, hindrance: Hindrance, preset: &str) -> StepRow {
+    fn skipped_row(&self, step: &Step, hindrance: Hindrance) -> StepRow {
         let names = &step.origin.names;
-        let flight = step.target().map(|it| &*it.flight);
+        let preset = self.story.story.preset;
         let setting = Setting {
             names,
-            policy: &step.origin.cluster.policy,
-            flight,
+            policy: &step.origin.policy,
+            message: step.message(),
+            change: step.cart_change(),
             tried: &[],
             names_keys: self.names_keys,
         };
@@ -98,25 +106,23 @@ impl Known<'_> {
         StepRow { skipped: Some(reason), ..StepRow::new(step.id, setting.phrase(&step.command)) }
     }
 
-    /// Puts the rows of a replay in its story's order, with its skipped steps. The user's later commands follow.
-    fn in_story_order(&self, mut rows: Vec<StepRow>, kept: Option<&PlayedStory>) -> Vec<StepRow> {
+    /// Puts the rows in their story's order, with its skipped steps. The commands that it doesn't cover follow.
+    fn in_story_order(&self, mut rows: Vec<StepRow>) -> Vec<StepRow> {
         let mut all: Vec<StepRow> = Vec::new();
-        for (step, played) in kept.into_iter().flat_map(PlayedStory::iter) {
+        for (step, played) in self.story.iter() {
             match (played.command, played.hindrance) {
                 (Some(index), _) => all.push(StepRow { id: step.id, ..rows[index].clone() }),
                 (None, Some(hindrance)) => {
                     let first = self.run.commands().first().map(Stop::before);
                     let (after, end) = all.last().map_or((None, first), |it| (it.after, it.end));
-                    let preset = kept.map_or("", |it| it.story.preset);
-                    all.push(StepRow { after, end, ..self.skipped_row(step, hindrance, preset) });
+                    all.push(StepRow { after, end, ..self.skipped_row(step, hindrance) });
                 }
                 (None, None) => {}
             }
         }
-        let later = rows.drain(kept.map_or(0, |it| it.commands)..);
-        all.extend(
-            later.map(|row| StepRow { id: PlayedStory::id_of_later(kept, row.id.0), ..row }),
-        );
+        let is_step = |row: &StepRow| *step_from(self.run.commands(), row.id.0).end() == row.id.0;
+        let later = rows.drain(self.story.commands..).filter(is_step);
+        all.extend(later.map(|row| StepRow { id: self.story.id_of_later(row.id.0), ..row }));
         all
     }
 
@@ -142,6 +148,7 @@ impl StepRow {
             id,
             number: None,
             phrase,
+            cart: None,
             result: None,
             old_result: None,
             verdict: None,
@@ -200,17 +207,14 @@ impl Model {
         let mut keys =
             run.commands().iter().filter_map(|it| it.command.request()).map(|it| &it.key);
         let names_keys = keys.next().is_some_and(|first| keys.any(|it| it != first));
-        let known = Known { run, ledger: cache.ledger(run), world, names_keys };
-        let edit = self.editions.latest(run).filter(|_| listed.len() == run.commands().len());
-        let mut rows = known.in_story_order(known.rows(listed), edit.map(|it| &it.played));
-        // One press stored the clients' blank carts and the rest.
-        let blanks = Vec::from_iter(
-            run.commands().iter().filter(|it| fill::is_blank(&it.command)).map(|it| Some(it.after)),
-        );
-        rows.retain(|row| row.skipped.is_some() || !blanks.contains(&row.after));
+        let is_whole = listed.len() == run.commands().len();
+        let story = if is_whole { self.story() } else { self.empty_story() };
+        let known = Known { run, story: &story, ledger: cache.ledger(run), world, names_keys };
+        let edit = self.editions.latest(run).filter(|_| is_whole);
+        let mut rows = known.in_story_order(known.rows(listed));
         let requests = Vec::from_iter(rows.iter().filter_map(|it| it.request.map(OpId)));
         let judged = self.steps.verdicts.borrow_mut().judge(run, known.ledger, world, &requests);
-        let compared = edit.filter(|it| it.played.commands == run.commands().len());
+        let compared = edit.filter(|it| it.story.played.commands == run.commands().len());
         for row in &mut rows {
             known.add_result(row, &judged);
             let old = compared.and_then(|it| it.summary.old_results.get(&row.id));
@@ -226,7 +230,8 @@ impl Model {
         let at = list.rows.iter().position(|it| it.id == id)?;
         let edge = Stop::at_edge(&self.history);
         let end = list.rows[at].end.unwrap_or_else(|| {
-            let replayed = self.editions.last_action(&self.history).map(|it| it.played.ends_at);
+            let replayed =
+                self.editions.last_action(&self.history).map(|it| it.story.played.ends_at);
             let rests_at = Some(self.time).filter(|_| self.history.is_at_edge()).or(replayed);
             let latest = self.history.edge_world().next_event_at().unwrap_or(SimTime(u64::MAX));
             Stop { at: rests_at.unwrap_or(edge.at).clamp(edge.at, latest.max(edge.at)), ..edge }

@@ -6,19 +6,17 @@ use crate::app::state::header::Header;
 use crate::app::state::notices::Topic;
 use crate::app::state::steps::{KnownSetup, SetupPanel};
 use crate::app::update::dispatch;
-use crate::app::{ClusterDraft, ClusterMsg, FileMsg, Model, Msg, Tone};
+use crate::app::{ClusterMsg, FileMsg, Model, Msg, Tone};
 use crate::checked::saturate;
 use crate::dynamo::ids::{ClientId, Endpoint};
 use crate::dynamo::policy::{Knob, KnobValue, Policy, System};
-use crate::limits::NODES_MAX;
 use crate::projection;
 use crate::scenario::{self, Scenario};
 use crate::scene::End;
 use crate::sim::command::Command;
-use crate::sim::history::History;
+use crate::sim::history::{Cursor, History};
 use crate::sim::ledger::Resolution;
-use crate::sim::names::Names;
-use crate::sim::port::{Rules, carry_changes};
+use crate::sim::port::{Rules, carry_changes, carry_network};
 use crate::sim::setup::{Network, Setup};
 use crate::sim::story::{Step, Story};
 use crate::sim::world::World;
@@ -37,21 +35,6 @@ fn switch(knob: Knob, preset: &str, policy: &Policy) -> Option<(Knob, bool, Knob
     let on = usual.into_iter().find(|it| *it != off).filter(|_| !policy.has_leaders())?;
     let is_on = knob.value(policy) != off;
     Some((knob, is_on, if is_on { off } else { on }))
-}
-
-/// Returns the form for one node more or fewer. The others keep their names, and racks fix the number.
-fn resized(names: &Names, change: isize) -> Option<ClusterDraft> {
-    let count = names
-        .nodes
-        .len()
-        .checked_add_signed(change)
-        .filter(|it| (1..=NODES_MAX.into()).contains(it))?;
-    let nodes =
-        Vec::from_iter(names.nodes.iter().cloned().chain(names.free_node_names()).take(count));
-    names
-        .data_centers
-        .is_none()
-        .then(|| ClusterDraft { nodes: nodes.join(", "), ..ClusterDraft::default() })
 }
 
 impl ClusterMsg {
@@ -95,10 +78,24 @@ fn from_now(run: &History, old: &Setup, new: &Setup) -> Option<Command> {
             .any(|it| it.is_fixed() && it.value(&old.policy) != it.value(&new.policy));
     if *new == only_rules && !moves_keys {
         let (first, last) = (run.beginning().cluster(), run.edge_world().cluster());
-        let policy = carry_changes(first, &new.policy, last);
+        let policy = carry_changes((&first.policy, first.view.members.len()), &new.policy, last);
         return (policy != last.policy).then(|| Command::Set(Box::new(policy)));
     }
-    new.network.clone().filter(|_| *new == only_network).map(|it| Command::Network(Box::new(it)))
+    let now = run.edge_world().network().filter(|_| *new == only_network)?;
+    let network = carry_network(old.network.as_ref()?, new.network.as_ref()?, now);
+    (network != *now).then(|| Command::Network(Box::new(network)))
+}
+
+/// Names the first step of `run` that sets one of the rules again in which its setup differs from `old`.
+pub(in crate::app) fn overriding_step(old: &Policy, run: &History) -> Option<String> {
+    let first = run.beginning().cluster();
+    let numbered = run.commands().iter().filter(|it| it.command.is_numbered());
+    numbered.zip(1..).find_map(|(logged, number)| {
+        let Command::Set(policy) = &*logged.command else { return None };
+        let after = run.world_at(Cursor(logged.after.0 + 1));
+        let kept = carry_changes((old, first.view.members.len()), &first.policy, after.cluster());
+        (kept != **policy).then(|| words::overridden(number, &words::changes(&kept, policy)))
+    })
 }
 
 impl Model {
@@ -133,7 +130,7 @@ impl Model {
         SetupPanel {
             system: Rc::new(system),
             switches: SWITCHES.iter().filter_map(|knob| switch(*knob, preset, policy)).collect(),
-            nodes: [-1, 1].map(|change| resized(&setup.names, change)),
+            nodes: [-1, 1].map(|change| self.header.resized(change)),
             quorum: Rc::new(projection::quorum_panel(world)),
             network: Rc::new(projection::network_panel(world, Rc::default())),
             has_levels,
@@ -153,7 +150,7 @@ impl Model {
     }
 
     fn has_steps(&self) -> bool {
-        let kept = self.editions.latest(&self.history);
+        let kept = self.editions.first_story(&self.history);
         !self.history.commands().is_empty() || kept.is_some_and(|it| !it.played.steps.is_empty())
     }
 
@@ -170,7 +167,7 @@ impl Model {
             Msg::File(FileMsg::ChoosePreset(_)) if !self.has_steps() => None,
             Msg::File(FileMsg::ChoosePreset(preset)) => self.on_system(preset),
             _ => match self.after_setting(msg.clone()) {
-                Some(scenario) => Some(Rc::new(self.header.with(scenario))),
+                Some(scenario) => Some(Rc::new(self.header.with_nodes_of(scenario))),
                 None => return false,
             },
         };
@@ -245,23 +242,39 @@ impl Model {
         let (old, new) = (&*self.header, &*header);
         let difference = words::difference((old.preset, &old.setup), (new.preset, &new.setup));
         let mut description = Description::of_setup(difference);
+        description.was =
+            Some(words::difference((new.preset, &new.setup), (old.preset, &old.setup)));
+        description.old_rules = (old.preset == new.preset).then(|| old.setup.policy.clone());
         if old.preset == new.preset && story == original.played.story {
             description.from_now = from_now(&original.run, &old.setup, &new.setup);
         }
         self.replay_story(original, story, header, description)
     }
 
+    /// Returns the setup with the fields that a setting changed in the world `then`.
+    pub(in crate::app) fn setup_with_change(
+        &mut self,
+        then: &World,
+        setting: &Command,
+    ) -> Option<Scenario> {
+        let first = Rc::clone(self.history.beginning());
+        match setting {
+            Command::Set(policy) => {
+                let before = (&then.cluster().policy, then.cluster().view.members.len());
+                self.starting_with(&carry_changes(before, policy, first.cluster()), first.network())
+            }
+            Command::Network(network) => {
+                let network = carry_network(then.network()?, network, first.network()?);
+                self.starting_with(&first.cluster().policy, Some(&network))
+            }
+            _ => None,
+        }
+    }
+
     pub(super) fn move_to_setup(&mut self, original: Original, step: &Step) -> Option<()> {
         let logged = &original.run.commands()[original.played.step(step.id)?.command?];
-        let (first, then) = (original.run.beginning(), original.run.world_at(logged.after));
-        let scenario = match &*logged.command {
-            Command::Set(policy) => self.starting_with(
-                &carry_changes(then.cluster(), policy, first.cluster()),
-                first.network(),
-            ),
-            Command::Network(network) => self.starting_with(&first.cluster().policy, Some(network)),
-            _ => None,
-        }?;
+        let scenario =
+            self.setup_with_change(&original.run.world_at(logged.after), &logged.command)?;
         let mut story = original.played.story.clone();
         story.remove(step.id)?;
         let header = Rc::new(self.header.with(scenario));

@@ -132,7 +132,6 @@ fn a_classic_setting_is_strict_and_one_undo() {
     for link in ["workbench", "preset=riak"] {
         for (classic, puts) in Classic::VARIANTS.iter().flat_map(|it| [(*it, 0), (*it, 1)]) {
             let mut model = opened(link);
-            model.follow_list_rules();
             (0..puts).for_each(|_| ask(&mut model, 0, ClientMsg::Put));
             let before = model.history.world().cluster().policy.clone();
             assert_eq!(chosen(&model), []);

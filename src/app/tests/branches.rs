@@ -69,6 +69,29 @@ proptest! {
         for msg in all {
             update(&mut model, msg);
         }
+        model.seek_to_edge();
+        update(&mut model, TimeMsg::Pause);
+        let mut states = Vec::new();
+        for _ in 0..times {
+            let here = model.saved_run();
+            if update(&mut model, BranchMsg::Undo).is_empty() {
+                prop_assert_eq!(model.saved_run(), here);
+                break;
+            }
+            states.push(here);
+        }
+        while let Some(there) = states.pop() {
+            prop_assert!(!update(&mut model, BranchMsg::Redo).is_empty());
+            prop_assert_eq!(model.saved_run(), there);
+        }
+    }
+
+    #[test]
+    fn as_released_redo_returns_to_the_playhead(all in acts(), times in 1_usize..7) {
+        let mut model = Model::as_released();
+        for msg in all {
+            update(&mut model, msg);
+        }
         update(&mut model, TimeMsg::Pause);
         let (before, count) = (position(&model), model.history.branches().count());
         let mut positions = Vec::new();
@@ -95,8 +118,8 @@ proptest! {
     }
 
     #[test]
-    fn no_future_is_lost_unless_its_branch_is_deleted(all in acts()) {
-        let mut model = Model::new();
+    fn as_released_no_future_is_lost_unless_its_branch_is_deleted(all in acts()) {
+        let mut model = Model::as_released();
         let mut seen = Vec::new();
         for msg in all {
             update(&mut model, msg);
@@ -151,8 +174,9 @@ fn undoing_a_crash_keeps_the_node_up_on_a_new_branch() {
 }
 
 #[test]
-fn undo_removes_the_last_command_before_the_playhead() {
+fn as_released_undo_removes_the_last_command_before_the_playhead() {
     let mut model = killed();
+    model.steps.is_on = false;
     let kill = model.history.commands()[1].clone();
     assert!(matches!(*kill.command, Command::Kill(_)));
     update(&mut model, TimeMsg::SeekTo(kill.at));

@@ -75,8 +75,8 @@ fn ending_manual_delivery_releases_held_messages() {
 }
 
 #[test]
-fn dropping_a_past_message_creates_a_branch() {
-    let mut model = Model::new();
+fn as_released_dropping_a_past_message_creates_a_branch() {
+    let mut model = Model::as_released();
     update(&mut model, Msg::Client(0, ClientMsg::Put));
     frames(&mut model);
     let (end, events) = (model.time, model.history.whole_trace().len());

@@ -1,8 +1,12 @@
 //! Editing a run's steps and its setup.
 
+mod acts;
 mod by_hand;
+mod line;
+mod meaning;
 mod past;
 mod released;
+mod saved;
 mod slow_waits;
 mod typed;
 
@@ -26,12 +30,6 @@ use std::rc::Rc;
 use strum::VariantArray;
 
 const DAY: SimDuration = SimDuration::from_s(86_400);
-
-fn page(link: &str) -> Model {
-    let mut model = workbench(link);
-    model.follow_list_rules();
-    model
-}
 
 fn rows(model: &Model) -> Rc<[Rc<StepRow>]> {
     model.step_list().rows
@@ -87,7 +85,7 @@ fn via(node: u16, msg: ClientMsg) -> ClientMsg {
 }
 
 fn merged_siblings() -> Model {
-    let mut model = page("workbench");
+    let mut model = workbench("workbench");
     request(&mut model, ALICE, ClientMsg::Put);
     request(&mut model, BOB, ClientMsg::Put);
     request(&mut model, ALICE, ClientMsg::Get);
@@ -97,7 +95,7 @@ fn merged_siblings() -> Model {
 
 /// With R = 1, Bob asks the node that was down for Alice's second cart.
 fn stale_read() -> Model {
-    let mut model = page("workbench");
+    let mut model = workbench("workbench");
     click(&mut model, ClusterMsg::SetSloppy(false));
     click(&mut model, ClusterMsg::SetQuorum { n: 3, r: 1, w: 2 });
     set_up(&mut model, ClusterMsg::SetKnob(Knob::HintedHandoff, KnobValue::Flag(false)));
@@ -113,7 +111,7 @@ fn stale_read() -> Model {
 
 #[test]
 fn a_longer_wait_brings_the_deleted_value_back() {
-    let mut model = page("preset=cassandra&values=numbers&nodes=3");
+    let mut model = workbench("preset=cassandra&values=numbers&nodes=3");
     request(&mut model, ALICE, via(0, ClientMsg::Put));
     click(&mut model, ClusterMsg::Crash(2));
     request(&mut model, ALICE, via(0, ClientMsg::Delete));
@@ -181,7 +179,7 @@ fn the_merge_is_back_after_a_rule_a_clock_and_an_undo() {
 
 #[test]
 fn removing_a_kill_saves_the_put_and_strikes_out_the_restart() {
-    let mut model = page("workbench");
+    let mut model = workbench("workbench");
     click(&mut model, ClusterMsg::SetSloppy(false));
     click(&mut model, ClusterMsg::SetQuorum { n: 3, r: 1, w: 3 });
     let node = replicas(&model)[2];
@@ -214,7 +212,7 @@ fn two_puts_can_overlap_and_part_again() {
 
 #[test]
 fn a_step_about_a_missing_node_returns_with_its_node() {
-    let mut model = page("workbench");
+    let mut model = workbench("workbench");
     click(&mut model, ClusterMsg::Crash(5));
     click(&mut model, ClusterMsg::AddNode);
     click(&mut model, ClusterMsg::Wipe(6));
@@ -246,7 +244,7 @@ fn more_tokens_leave_the_key_where_it_is() {
 
 #[test]
 fn new_nodes_never_bridge_a_partition() {
-    let mut model = page("workbench");
+    let mut model = workbench("workbench");
     click(&mut model, ClusterMsg::SPLIT);
     set_up(&mut model, with_nodes("8"));
     let world = model.history.world();
@@ -258,7 +256,7 @@ fn new_nodes_never_bridge_a_partition() {
 
 #[test]
 fn settings_in_the_bar_make_one_row_and_can_move_to_the_setup_and_back() {
-    let mut model = page("workbench");
+    let mut model = workbench("workbench");
     let w = |model: &Model| {
         [model.history.beginning(), model.history.edge_world()]
             .map(|it| it.cluster().policy.quorum.writes())
@@ -349,7 +347,7 @@ fn edits_never_run_out_of_branches() {
 
 #[test]
 fn bad_input_is_refused_and_changes_nothing() {
-    let mut model = page("preset=dynamo&values=numbers");
+    let mut model = workbench("preset=dynamo&values=numbers");
     request(&mut model, ALICE, ClientMsg::Put);
     request(&mut model, BOB, ClientMsg::Get);
     let before = model.saved_run();
@@ -382,7 +380,7 @@ fn a_run_that_cannot_be_replayed_takes_settings_from_now_on() {
 
 #[test]
 fn a_long_run_lists_the_steps_around_the_playhead() {
-    let mut model = page("workbench");
+    let mut model = workbench("workbench");
     for round in 0..101 {
         update(&mut model, ClusterMsg::PauseNode(0));
         assert_eq!(model.step_list().lock.is_some(), round == 100);
@@ -398,7 +396,7 @@ fn a_long_run_lists_the_steps_around_the_playhead() {
 #[test]
 fn every_choice_of_every_action_adds_a_step() {
     let eventful = |link| {
-        let mut model = page(link);
+        let mut model = workbench(link);
         for (client, msg) in
             [(ALICE, ClientMsg::Put), (BOB, ClientMsg::Put), (ALICE, ClientMsg::Get)]
         {

@@ -83,7 +83,7 @@ fn a_wait_in_the_past_starts_there() {
     let past = model.time;
     wait(&mut model, MINUTE);
     assert_eq!(model.time, past + MINUTE);
-    assert_eq!(model.history.commands().len(), commands + 1, "the restart stays on the old branch");
+    assert_eq!(model.history.commands().len(), commands + 2, "the restart stays as a later step");
     assert!(headline(&model).text.ends_with(log::NOTHING_LAPSED), "{}", headline(&model).text);
 }
 

@@ -1,5 +1,7 @@
 //! A demo's what-if ends with what it changed.
 
+mod rules;
+
 use super::lecture::{after_cues, demo_named};
 use super::live::click;
 use crate::app::examples::LECTURE;
@@ -26,7 +28,7 @@ fn ending(mut model: Model) -> Contrast {
     while model.demo_panel().expect("a demo").state != DemoState::Over {
         update(&mut model, TimeMsg::Cue);
     }
-    let original = played(model.header.scenario());
+    let original = played(model.open_demo.as_ref().expect("a demo").written.scenario());
     let original = Ending::of(&original);
     let contrast = original.contrast(&Ending::of(&model.history));
     assert_eq!(

@@ -31,8 +31,8 @@ impl Model {
             undo: self
                 .edit_to_undo()
                 .map(|change| Rc::clone(&change.summary.name))
-                .or_else(|| last.map(|last| command_name(&self.history, last).into()))
-                .or_else(|| self.has_replaced_run().then(|| log::new_run().into())),
+                .or_else(|| self.has_replaced_run().then(|| log::new_run().into()))
+                .or_else(|| last.map(|last| command_name(&self.history, last).into())),
             redo: self.undone.last().map(|undone| Rc::clone(&undone.action)),
         }
     }
@@ -40,7 +40,8 @@ impl Model {
     /// Returns the edit that Undo would take back.
     pub(in crate::app) fn edit_to_undo(&self) -> Option<&Rc<Edit>> {
         let edit = self.editions.last_action(&self.history)?;
-        let is_newest = !self.adds_steps() || self.history.commands().len() == edit.played.commands;
+        let is_newest =
+            !self.adds_steps() || self.history.commands().len() == edit.story.played.commands;
         self.history.name_of(edit.before.position.branch()).filter(|_| is_newest).map(|_| edit)
     }
 

@@ -5,9 +5,8 @@ use crate::app::model::Model;
 use crate::app::state::editions::Return;
 use crate::app::state::header::Header;
 use crate::sim::command::Command;
-use crate::sim::fill;
 use crate::sim::history::{BranchId, History};
-use crate::sim::story::Stop;
+use crate::sim::story::{Stop, commands_of_step};
 use std::rc::Rc;
 
 pub(in crate::app) enum Destination<'a> {
@@ -76,14 +75,10 @@ impl Model {
                 history.delete(history.current()).then(|| history.world().now())?
             }
             Destination::BeforeLastCommand => {
-                let last = history.last_done()?;
-                let (at, is_fill) = (last.at, matches!(*last.command, Command::Fill(_)));
-                history.take_back()?;
-                // One press stored the clients' blank carts and the rest.
-                while is_fill
-                    && history.last_command().is_some_and(fill::is_blank)
-                    && history.take_back().is_some()
-                {}
+                let (at, done) = (history.last_done()?.at, history.done());
+                for _ in commands_of_step(done, done.len() - 1) {
+                    history.take_back()?;
+                }
                 at
             }
         };

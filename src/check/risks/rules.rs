@@ -18,6 +18,21 @@ pub(super) enum Conflicts {
     Arbitrary,
 }
 
+impl Conflicts {
+    fn of(topology: Topology, versioning: Versioning) -> Self {
+        match (topology, versioning) {
+            (Topology::SingleLeader | Topology::LeaderPerPartition, _) => Self::Leader,
+            (Topology::Masterless, Versioning::VectorClock | Versioning::DottedVersionVector) => {
+                Self::Siblings
+            }
+            (Topology::Masterless, Versioning::LastWriteWins) => Self::WallClock,
+            (Topology::Masterless, Versioning::LastArrivalWins | Versioning::ClockPerVersion) => {
+                Self::Arbitrary
+            }
+        }
+    }
+}
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Rules {
     pub conflicts: Conflicts,
@@ -26,6 +41,21 @@ pub(super) struct Rules {
     /// Whether every get that succeeds has heard from R nodes.
     pub waits_for_r: bool,
     pub repairs_first: bool,
+}
+
+/// `margins.rs` and `places.rs` know how each of these counts.
+fn name_levels(level: Level) {
+    let (Level::Count(_)
+    | Level::One
+    | Level::Two
+    | Level::Three
+    | Level::Quorum
+    | Level::All
+    | Level::Any
+    | Level::Leader
+    | Level::LocalOne
+    | Level::LocalQuorum
+    | Level::EachQuorum) = level;
 }
 
 impl Rules {
@@ -82,16 +112,7 @@ impl Rules {
             offers: _,
             serial_consistency: _,
         } = policy;
-        let conflicts = match (topology, versioning) {
-            (Topology::SingleLeader | Topology::LeaderPerPartition, _) => Conflicts::Leader,
-            (Topology::Masterless, Versioning::VectorClock | Versioning::DottedVersionVector) => {
-                Conflicts::Siblings
-            }
-            (Topology::Masterless, Versioning::LastWriteWins) => Conflicts::WallClock,
-            (Topology::Masterless, Versioning::LastArrivalWins | Versioning::ClockPerVersion) => {
-                Conflicts::Arbitrary
-            }
-        };
+        let conflicts = Conflicts::of(*topology, *versioning);
         let has_own_counter = match actor {
             ActorRule::Node | ActorRule::NodeEpoch => true,
             ActorRule::Client => false,
@@ -104,20 +125,7 @@ impl Rules {
             ReadRepair::Blocking => true,
             ReadRepair::Async | ReadRepair::None => false,
         };
-        // `margins.rs` and `places.rs` know how each of these counts.
-        for level in [r, w] {
-            let (Level::Count(_)
-            | Level::One
-            | Level::Two
-            | Level::Three
-            | Level::Quorum
-            | Level::All
-            | Level::Any
-            | Level::Leader
-            | Level::LocalOne
-            | Level::LocalQuorum
-            | Level::EachQuorum) = level;
-        }
+        [*r, *w].into_iter().for_each(name_levels);
         let has_exact_versions = has_own_counter && is_sent_once && clock_limit.is_none();
         Self { conflicts, has_exact_versions, waits_for_r: *notfound_ok, repairs_first }
     }

@@ -136,6 +136,11 @@ impl Change {
         if let Self::Internal(undo) = self { Some(undo) } else { None }
     }
 
+    /// Returns false for the test of a cause. If carts adapted there, every earlier put would be a cause of its items.
+    pub(super) fn adapts_carts(&self) -> bool {
+        !matches!(self, Self::Skip(_)) && self.undo().is_none_or(|it| !it.keeps_draws)
+    }
+
     /// Returns the request that commands wait for, because the change makes it slower.
     pub(super) fn slowed_request(&self) -> Option<OpId> {
         if let Self::Quorum(op, _) | Self::Level(op, _) | Self::AskLeader(op, _) = self {

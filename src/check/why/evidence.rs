@@ -10,6 +10,7 @@ use crate::sim::command::Command;
 use crate::sim::flight::Flight;
 use crate::sim::history::{History, Logged};
 use crate::sim::ledger::{Ledger, OpRecord, Resolution};
+use crate::sim::story::{CartChange, STEPS_MAX};
 use crate::sim::trace::TraceKind;
 use crate::sim::world::World;
 use crate::sort::Gather;
@@ -48,6 +49,8 @@ pub(crate) struct Scripted {
     pub after: Option<OpId>,
     /// The request that it named as its context.
     pub context_source: Option<OpId>,
+    /// What it added to its client's cart and removed, unless it puts its whole value.
+    pub cart_change: Option<CartChange>,
 }
 
 impl Evidence {
@@ -155,6 +158,7 @@ fn script(history: &History, ledger: &Ledger) -> Vec<Scripted> {
         .iter()
         .filter_map(|it| Some(((it.completed_at?, it.completed_event?), it.op)))
         .gather();
+    let is_story = history.done().len() <= STEPS_MAX && history.world().shop().is_none();
     let mut ops = (0..).map(OpId);
     let mut script = Vec::new();
     let events = history.trace().iter().filter(|it| matches!(it.kind, TraceKind::Commanded(_)));
@@ -167,13 +171,25 @@ fn script(history: &History, ledger: &Ledger) -> Vec<Scripted> {
             }
             _ => (None, None),
         };
+        let put = command.request().filter(|it| is_story && !it.operation.is_read());
+        let cart_change =
+            put.and_then(|it| CartChange::guess(it, ledger, &history.world_at(*after)));
         let (command, at, event) = (Rc::clone(command), event.at, event.number);
         let after = replies.range((at, 0)..(at, event)).next_back().map(|(_, op)| *op);
         let context_source = match (op, &*command) {
             (Some(op), Command::Invoke(write)) => history.named_contexts().source(op, write),
             _ => None,
         };
-        script.push(Scripted { event, at, command, op, flight, after, context_source });
+        script.push(Scripted {
+            event,
+            at,
+            command,
+            op,
+            flight,
+            after,
+            context_source,
+            cart_change,
+        });
     }
     script
 }

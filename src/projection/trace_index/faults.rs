@@ -59,8 +59,8 @@ impl TraceIndex {
             Command::Invoke(_) => return,
             Command::Seed(seed) => {
                 self.on_seed(context, seed);
-                if self.policy.has_clocks() && fill::is_blank(command) {
-                    self.blank_carts += 1;
+                if fill::is_own_cart(command) {
+                    self.own_carts += 1;
                     return;
                 }
                 (log::seeded(&seed.key, &log::value(&seed.value)), None)
@@ -262,7 +262,7 @@ impl TraceIndex {
             self.on_version(context, key.id, None, &version);
             self.seeds.insert(key.id, seed);
         }
-        let new = (carts.len() + std::mem::take(&mut self.blank_carts)).min(count.into());
+        let new = (carts.len() + std::mem::take(&mut self.own_carts)).min(count.into());
         self.push_line(context, Importance::Outcome, log::filled(count, new));
     }
 

@@ -63,7 +63,7 @@ pub(super) fn within_a_run(
     length
 }
 
-fn task(scope: &mut Scope<'_>, action: &Action, place: &Place<'_>) -> Option<Task> {
+pub(super) fn task(scope: &mut Scope<'_>, action: &Action, place: &Place<'_>) -> Option<Task> {
     let command = match action {
         Action::Put(put) => return Some(request::put(scope, put, place)),
         Action::Delete(put) => return Some(request::delete(scope, put, place)),
@@ -106,6 +106,7 @@ fn task(scope: &mut Scope<'_>, action: &Action, place: &Place<'_>) -> Option<Tas
         }
         Action::Set(cluster) => return Some(set(scope, cluster, place)),
         Action::Wait(length) => Command::Wait(within_a_run(scope, *length, place)),
+        Action::Story(_) => return Some(Task::Advance(SimDuration::ZERO)),
         Action::Advance(length) => {
             return Some(Task::Advance(within_a_run(scope, *length, place)));
         }

@@ -12,6 +12,7 @@ use super::manual::{
 };
 use super::network::Conditions;
 use super::request::{Get, Merge, Put, Seed};
+use super::story::Story;
 use super::traffic::Shop;
 use super::update::{Increment, ItemUpdate};
 use crate::checked::ExpectOrDefault;
@@ -154,6 +155,8 @@ pub enum Action {
     Capacity(NodeCapacity),
     /// Lets this much time pass as a step of its own, and skips the background rounds that can change nothing.
     Wait(SimDuration),
+    /// Holds the rows of **Steps** where the script alone doesn't give them. The page writes it, and it plays nothing.
+    Story(Box<Story>),
 }
 
 /// When to stop running.

@@ -19,7 +19,17 @@ use crate::sim::traffic::Traffic;
 use crate::time::SimDuration;
 use std::rc::Rc;
 
-pub(super) fn action(names: &Names, command: &Command) -> Action {
+/// `has_clocks` says whether the cluster has vector clocks when the command runs.
+pub(super) fn action_under(names: &Names, command: &Command, has_clocks: bool) -> Action {
+    let mut action = action(names, command);
+    if let (Action::Seed(seed), true) = (&mut action, has_clocks) {
+        // A seed without this field would get the default clock, and not an empty one.
+        seed.clock.get_or_insert_default();
+    }
+    action
+}
+
+fn action(names: &Names, command: &Command) -> Action {
     let write = Writer(names);
     match command {
         Command::Invoke(invocation) => write.invoke(invocation),

@@ -5,13 +5,11 @@ use crate::checked::narrow;
 use crate::dynamo::clock::{Actor, Dot, VectorClock};
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::intent::Condition;
-use crate::dynamo::node::Cluster;
 use crate::dynamo::policy::{Policy, QuorumCount, Replacing, Versioning};
 use crate::dynamo::quorum::level::{Level, Required};
 use crate::dynamo::version::Record;
 use crate::sim::command::{ClientOp, Invocation, MergeRule, Seed, WriteContext};
 use crate::sim::history::History;
-use crate::sim::names::Names;
 use crate::sim::story::{Basis, Step};
 use crate::sim::world::World;
 use crate::time::SimTime;
@@ -31,7 +29,8 @@ fn held<'a>(asked: &Invocation, world: &'a World) -> Option<&'a Record> {
 }
 
 /// Returns true if a get names nodes that aren't replicas, or too few.
-fn has_unfit_contact(asked: &Invocation, cluster: &Cluster, names: &Names) -> bool {
+pub(in crate::sim) fn has_unfit_contact(asked: &Invocation, world: &World) -> bool {
+    let (cluster, names) = (world.cluster(), world.names());
     let ClientOp::Get { contact: Some(nodes), .. } = &asked.operation else { return false };
     let required = Required::of_read(asked.needed, &cluster.policy);
     let replicas =
@@ -76,7 +75,7 @@ impl Port {
         misfits: &mut Vec<Misfit>,
     ) -> Result<(), Misfit> {
         let world = other.world();
-        let (then, policy) = (&step.origin.cluster.policy, &world.cluster().policy);
+        let (then, policy) = (&*step.origin.policy, &world.cluster().policy);
         self.follow_read(asked, step, world)?;
         let is_same = self.has_same_rules(step, policy);
         if !is_same {
@@ -84,12 +83,8 @@ impl Port {
             levels(asked, self.rules(step).as_ref(), policy.quorum.n, misfits);
         }
         // What didn't fit even then is part of the story.
-        let was_unfit = step
-            .command
-            .request()
-            .is_some_and(|it| has_unfit_contact(it, &step.origin.cluster, &step.origin.names));
-        if has_unfit_contact(asked, world.cluster(), world.names())
-            && !(is_same && was_unfit)
+        if has_unfit_contact(asked, world)
+            && !(is_same && step.origin.basis == Basis::UnfitContact)
             && let ClientOp::Get { contact, .. } = &mut asked.operation
         {
             *contact = None;

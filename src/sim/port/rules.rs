@@ -6,6 +6,7 @@ use crate::checked::saturate;
 use crate::dynamo::node::Cluster;
 use crate::dynamo::policy::{Knob, KnobValue, Policy, QuorumCount, ReadRepair, System, Topology};
 use crate::dynamo::quorum::level::Level;
+use crate::sim::setup::Network;
 
 #[derive(Debug)]
 pub(crate) struct Rules {
@@ -148,10 +149,29 @@ impl Rules {
     }
 }
 
-/// Applies what `after` changed in the cluster `then` to the policy of the cluster `other`, of the same system.
-pub(crate) fn carry_changes(then: &Cluster, after: &Policy, other: &Cluster) -> Policy {
-    let (before, now, nodes) = (&then.policy, &other.policy, other.view.members.len());
-    let has_other_size = nodes != then.view.members.len();
+/// Applies the fields that `after` changed in the network `before` to the network `now`.
+pub(crate) fn carry_network(before: &Network, after: &Network, now: &Network) -> Network {
+    fn field<T: Clone + PartialEq>(before: &T, after: &T, now: &T) -> T {
+        if before == after { now.clone() } else { after.clone() }
+    }
+    let Network { latency, client_latency, remote_latency, loss, duplicate } = after;
+    Network {
+        latency: field(&before.latency, latency, &now.latency),
+        client_latency: field(&before.client_latency, client_latency, &now.client_latency),
+        remote_latency: field(&before.remote_latency, remote_latency, &now.remote_latency),
+        loss: field(&before.loss, loss, &now.loss),
+        duplicate: field(&before.duplicate, duplicate, &now.duplicate),
+    }
+}
+
+/// Applies what `after` changed in the policy `before`, of a ring of `members`, to another cluster of the same system.
+pub(crate) fn carry_changes(
+    (before, members): (&Policy, usize),
+    after: &Policy,
+    other: &Cluster,
+) -> Policy {
+    let (now, nodes) = (&other.policy, other.view.members.len());
+    let has_other_size = nodes != members;
     let mut policy = after.clone();
     if before != now {
         policy = now.clone();

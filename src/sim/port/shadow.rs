@@ -4,7 +4,7 @@ use super::{Misfit, Port};
 use crate::dynamo::ids::OpId;
 use crate::sim::command::Command;
 use crate::sim::history::History;
-use crate::sim::story::{Recorder, Step, StepId};
+use crate::sim::story::{PlayedStep, Recorder, Step, StepId};
 use crate::time::SimTime;
 use std::collections::BTreeMap;
 
@@ -48,7 +48,7 @@ impl Shadow {
     /// that are due by the command's time.
     pub fn translate(&mut self, run: &History, other: &History) -> Option<Command> {
         let at = self.next_at(run)?;
-        let (step, op) = self.recorder.record(run, self.done, StepId(self.done));
+        let (step, PlayedStep { op, .. }) = self.recorder.record(run, self.done, StepId(self.done));
         self.done += 1;
         let mut misfits = Vec::new();
         let command =

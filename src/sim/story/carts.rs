@@ -1,5 +1,5 @@
-//! A put of a cart is recorded as what it added and removed. Otherwise, a put after a read that now finds more would
-//! drop those items, and a higher R would seem to lose data.
+//! The bar's put of a cart is recorded as what it added and removed. Otherwise, a put after a read that now finds more
+//! would drop those items, and a higher R would seem to lose data.
 
 use crate::dynamo::ids::{ClientId, KeyId};
 use crate::dynamo::value::{Value, seat_number};
@@ -10,7 +10,8 @@ use crate::sim::ledger::{Ledger, OpRecord};
 use crate::sim::world::World;
 use std::rc::Rc;
 
-/// Returns the cart that a client last wrote or read, as of `world`. A read of siblings leaves the cart as it was.
+/// Returns the cart that a client last wrote or read, as of `world`. A read of siblings leaves the cart as it was, and
+/// a delete empties it.
 pub(crate) fn cart_of(
     ledger: &Ledger,
     world: &World,
@@ -20,6 +21,7 @@ pub(crate) fn cart_of(
     let cart = |request: &OpRecord| {
         let has_ended = request.completed_event.is_some_and(|end| end < world.trace_length());
         let value = match (request.kind, request.record.as_ref().map(|it| &it.siblings[..])) {
+            (OpKind::Delete, _) => return Some(Vec::new()),
             (OpKind::Put, _) => request.value.as_ref()?,
             (OpKind::Get, Some([only])) if has_ended && request.is_acknowledged() => &only.value,
             _ => return None,
@@ -32,7 +34,7 @@ pub(crate) fn cart_of(
 
 /// Returns the items that a put starts from: its client's, and those of the siblings that it replaces. Returns `None`
 /// unless it puts a cart. A seat holds one name.
-pub(super) fn before(put: &Invocation, ledger: &Ledger, world: &World) -> Option<Vec<Rc<str>>> {
+fn before(put: &Invocation, ledger: &Ledger, world: &World) -> Option<Vec<Rc<str>>> {
     let is_blind = match &put.operation {
         _ if seat_number(&put.key).is_some() => return None,
         ClientOp::Put { value: Value::Cart(_), context, .. } => *context != WriteContext::Last,
@@ -52,15 +54,51 @@ pub(super) fn before(put: &Invocation, ledger: &Ledger, world: &World) -> Option
     Some(items)
 }
 
-/// Makes the same changes to the cart `now` as `value` made to the cart `then`, unless the result is too large.
-pub(super) fn rebase(value: &mut Value, then: &[Rc<str>], now: &[Rc<str>]) {
-    let written = value.items();
-    let kept = now.iter().filter(|it| written.contains(it) || !then.contains(it));
-    let added = written.iter().filter(|it| !then.contains(it));
-    let cart = Value::cart(kept.chain(added).map(AsRef::as_ref));
-    let bytes: usize = cart.items().iter().map(|item| item.len()).sum();
-    if then != now && cart.items().len() <= ITEMS_MAX as usize && bytes <= VALUE_BYTES_MAX as usize
-    {
-        *value = cart;
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct CartChange {
+    pub added: Vec<Rc<str>>,
+    pub removed: Vec<Rc<str>>,
+}
+
+fn without(items: &[Rc<str>], others: &[Rc<str>]) -> Vec<Rc<str>> {
+    items.iter().filter(|it| !others.contains(it)).cloned().collect()
+}
+
+impl CartChange {
+    /// Returns what a put of a cart changes in its client's cart. `world` is the one before the put.
+    pub fn of(put: &Invocation, ledger: &Ledger, world: &World) -> Option<Self> {
+        let (cart, written) = (before(put, ledger, world)?, written(put)?.items());
+        Some(Self { added: without(written, &cart), removed: without(&cart, written) })
+    }
+
+    /// Works like [`Self::of`] for a file's put. One that replaces every item is meant as a whole value.
+    pub fn guess(put: &Invocation, ledger: &Ledger, world: &World) -> Option<Self> {
+        let count = written(put)?.items().len();
+        Self::of(put, ledger, world).filter(|it| it.removed.is_empty() || it.added.len() < count)
+    }
+
+    /// Makes `put` write its client's cart with this change, unless the result is too large.
+    pub fn apply(&self, put: &mut Invocation, ledger: &Ledger, world: &World) {
+        let Some(cart) = before(put, ledger, world) else { return };
+        let (ClientOp::Put { value, .. } | ClientOp::PutIf { value, .. }) = &mut put.operation
+        else {
+            return;
+        };
+        let kept = without(&cart, &self.removed);
+        let changed = Value::cart(kept.iter().chain(&self.added).map(AsRef::as_ref));
+        let (old, new) = (value.items(), changed.items());
+        let bytes: usize = new.iter().map(|item| item.len()).sum();
+        // The same items keep their order.
+        let is_same = old.len() == new.len() && without(new, old).is_empty();
+        if !is_same && new.len() <= ITEMS_MAX as usize && bytes <= VALUE_BYTES_MAX as usize {
+            *value = changed;
+        }
+    }
+}
+
+fn written(put: &Invocation) -> Option<&Value> {
+    match &put.operation {
+        ClientOp::Put { value, .. } | ClientOp::PutIf { value, .. } => Some(value),
+        _ => None,
     }
 }

@@ -3,16 +3,16 @@
 use super::timing::Start;
 use super::{
     Basis, FinishedFlight, Milestone, Origin, PlayedStory, Recorder, Step, StepId, Story, Target,
-    Timing, carts,
+    Timing, commands_of_step,
 };
 use crate::checked::narrow;
 use crate::dynamo::ids::{ClientId, Endpoint, NodeId};
 use crate::dynamo::value::Value;
 use crate::sim::command::{ClientOp, Command};
 use crate::sim::faults::LinkEffect;
-use crate::sim::flight::{Flight, Handling};
+use crate::sim::flight::Handling;
 use crate::sim::history::{Cursor, History, Logged};
-use crate::sim::ledger::Ledger;
+use crate::sim::names::Names;
 use crate::sim::world::World;
 use crate::time::{SimDuration, SimTime};
 use std::ops::RangeInclusive;
@@ -35,6 +35,8 @@ pub(crate) enum Revision {
     Length(SimDuration),
     /// A clock's offset, in microseconds.
     Offset(i64),
+    /// A partition's sides, numbered as in the run that the user sees.
+    Sides(Vec<Vec<Endpoint>>),
 }
 
 /// What becomes of a changed message.
@@ -56,13 +58,18 @@ impl Step {
         })))
     }
 
-    fn revise(&mut self, revision: Revision) -> Option<()> {
+    /// `now` are the names of the run in which the user made the revision.
+    fn revise(&mut self, revision: Revision, now: &Rc<Names>) -> Option<()> {
         let mut command = Command::clone(&self.command);
         match (&mut command, revision) {
             (Command::Invoke(request), Revision::Value(new)) => match &mut request.operation {
                 ClientOp::Put { value, .. } | ClientOp::PutIf { value, .. } => *value = new,
                 _ => return None,
             },
+            (Command::Partition(sides), Revision::Sides(new)) => {
+                self.origin.names = Rc::clone(now);
+                *sides = new;
+            }
             (Command::Invoke(request), Revision::Node(name)) => {
                 request.via = Some(self.number_of(&name))
             }
@@ -114,10 +121,22 @@ impl Story {
         self.steps[at].start = match timing {
             Timing::WhenQuiet => Start::WHEN_QUIET,
             Timing::RightAfter => Start::right_after(),
-            Timing::During(gap) => {
-                Start::After { overlaps: self.steps[..at].iter().map(|it| it.id).collect(), gap }
-            }
+            Timing::During(delay) => Start::Timed(delay),
         };
+        Some(())
+    }
+
+    /// Heals the network right before a step.
+    pub fn heal_before(&mut self, id: StepId) -> Option<()> {
+        let at = self.index_of(id)?;
+        let step = &mut self.steps[at];
+        let origin = Origin { was_hindered: false, ..step.origin.clone() };
+        let at_once = match step.start {
+            Start::Quiet(_) => Start::right_after(),
+            _ => Start::Timed(SimDuration::ZERO),
+        };
+        let start = std::mem::replace(&mut step.start, at_once);
+        self.insert(at, Command::Heal, origin, start);
         Some(())
     }
 
@@ -146,12 +165,8 @@ impl Story {
 
 impl Target {
     fn is_same(&self, other: &Self) -> bool {
-        let name = |it: &Self| {
-            let Flight { id, envelope, .. } = &*it.flight;
-            // The request tells a message apart in any run, but the ID only in one.
-            let id = it.request.is_none().then_some(*id);
-            (id, it.request, envelope.from, envelope.to, envelope.message.kind())
-        };
+        // The request tells a message apart in any run, but the ID only in one.
+        let name = |it: &Self| (it.request.is_none().then_some(it.id), it.request, it.name);
         name(self) == name(other)
     }
 }
@@ -173,27 +188,20 @@ impl PlayedStory {
     pub fn revised(&self, run: &History, id: StepId, revision: Revision) -> Option<Story> {
         let (mut story, at) = (self.story.clone(), self.story.index_of(id)?);
         let step = &mut story.steps[at];
-        // The user has typed the cart that this run should put.
-        if let (Revision::Value(typed), Some(command)) = (&revision, self.steps[at].command) {
-            let logged = &run.commands()[command];
-            let mut put = logged.command.request()?.clone();
-            if let ClientOp::Put { value, .. } | ClientOp::PutIf { value, .. } = &mut put.operation
-                && std::mem::replace(value, typed.clone()) == *typed
-            {
-                return Some(story);
-            }
-            let cart =
-                carts::before(&put, &Ledger::of(run.whole_trace()), &run.world_at(logged.after));
-            step.origin.basis = cart.map_or(Basis::Nothing, Basis::Cart);
+        let logged = self.steps[at].command.map(|it| &run.commands()[it]);
+        if let Revision::Value(_) = revision {
+            step.origin.basis = Basis::Nothing;
         }
-        step.revise(revision)?;
+        let world = logged.map_or_else(|| Rc::clone(run.edge_world()), |it| run.world_at(it.after));
+        step.revise(revision, world.names())?;
         Some(story)
     }
 
-    /// Inserts the last command of `past`, a copy of the run that went on differently, as the step at `at`.
+    /// Inserts the last step of `past`, a copy of the run that went on differently, as the step at `at`.
     pub fn with_last_of(&self, past: &History, at: usize) -> Option<(Story, StepId)> {
         let (mut story, index) = (self.story.clone(), past.commands().len().checked_sub(1)?);
-        let (mut step, _) = Recorder::after(self, past, index).record(past, index, story.new_id());
+        let first = *commands_of_step(past.commands(), index).start();
+        let (mut step, _) = Recorder::after(self, past, first).record(past, index, story.new_id());
         // The idle time so far belongs to the next step.
         if let Start::Quiet(_) = step.start {
             step.start = Start::WHEN_QUIET;

@@ -4,9 +4,10 @@
 use super::cast::Cast;
 use super::steer::Steering;
 use super::timing::{Aftermath, REPLY_WAIT, Settling, Start, WAIT_STEPS_MAX, last_reply, pending};
-use super::{Basis, Hindrance, PlayedStep, PlayedStory, Step, StepId, Story, WhatIf, carts};
+use super::{Basis, CartChange, Hindrance, PlayedStep, PlayedStory, Step, StepId, Story, WhatIf};
 use crate::dynamo::ids::OpId;
-use crate::sim::command::{ClientOp, Command, Seed};
+use crate::sim::command::{Command, Seed};
+use crate::sim::fill;
 use crate::sim::history::History;
 use crate::sim::ledger::Ledger;
 use crate::sim::port::Port;
@@ -56,10 +57,8 @@ impl Story {
         };
         player.set_clocks();
         for index in 0..self.steps.len() {
-            player.pass_cues(index);
             player.play_step(index);
         }
-        player.pass_cues(self.steps.len());
         player.finish();
         (player.history, player.played)
     }
@@ -69,6 +68,7 @@ impl Player<'_> {
     fn play_step(&mut self, index: usize) {
         let step = &self.story.steps[index];
         self.reach(step);
+        self.pass_cues(step.id);
         if step.target().is_some() {
             return self.order(index);
         }
@@ -77,8 +77,7 @@ impl Player<'_> {
             return;
         }
         let played = match self.translate(step) {
-            Ok(command) if step.origin.was_hindered => self.act(command, None),
-            Ok(command) => self.attempt(command),
+            Ok(command) => self.perform(step, command),
             Err(hindrance) => PlayedStep { hindrance: Some(hindrance), ..PlayedStep::default() },
         };
         self.played.steps[index] = played;
@@ -96,16 +95,50 @@ impl Player<'_> {
         let translated =
             self.port.translate(step, command, (&self.history, self.now), &mut Vec::new());
         let mut command = translated.map_err(Hindrance::Unfit)?;
-        if let (Command::Invoke(put), Basis::Cart(then)) = (&mut command, &step.origin.basis) {
+        if let (Command::Invoke(put), Some(change)) = (&mut command, step.cart_change()) {
             self.ledger.catch_up(self.history.whole_trace());
-            if let Some(now) = carts::before(put, &self.ledger, self.history.world())
-                && let ClientOp::Put { value, .. } | ClientOp::PutIf { value, .. } =
-                    &mut put.operation
-            {
-                carts::rebase(value, then, &now);
-            }
+            change.apply(put, &self.ledger, self.history.world());
         }
         Ok(command)
+    }
+
+    fn perform(&mut self, step: &Step, command: Command) -> PlayedStep {
+        let is_guessable = self.is_guessable(step, &command);
+        if let (Command::Fill(count), Basis::OwnCarts(carts)) = (&command, &step.origin.basis)
+            && self.history.world().has_keys_for(&command)
+        {
+            let missing = Vec::from_iter(self.history.world().filled().missing(*count));
+            let is_missing =
+                |it: &&Seed| fill::number(&it.key).is_some_and(|it| missing.contains(&it));
+            for cart in carts.iter().filter(is_missing) {
+                self.act(Command::Seed(cart.clone()), None);
+            }
+        }
+        let played =
+            if step.origin.was_hindered { self.act(command, None) } else { self.attempt(command) };
+        PlayedStep { is_guessable: is_guessable && played.hindrance.is_none(), ..played }
+    }
+
+    /// Returns true if recording `command` here would give a step that every edit treats like `step`.
+    fn is_guessable(&mut self, step: &Step, command: &Command) -> bool {
+        self.ledger.catch_up(self.history.whole_trace());
+        let (world, origin) = (self.history.world(), &step.origin);
+        let (names, policy) = (world.names(), &world.cluster().policy);
+        let guess = command.request().and_then(|it| CartChange::guess(it, &self.ledger, world));
+        let has_same_basis = match (&origin.basis, command) {
+            (Basis::Nothing, Command::Set(_)) => *origin.policy == *policy,
+            (Basis::Nothing | Basis::Cart(_), _) => guess.as_ref() == step.cart_change(),
+            (Basis::Network(before), _) => Some(&**before) == world.network(),
+            (Basis::Versions(count), _) => *count > 1,
+            _ => false,
+        };
+        has_same_basis
+            && matches!(step.start, Start::Quiet(_))
+            && (*command == *step.command || step.cart_change().is_some())
+            && (&origin.names.nodes, &origin.names.clients) == (&names.nodes, &names.clients)
+            && self.port.has_same_rules(step, policy)
+            && origin.source.is_none()
+            && !origin.was_hindered
     }
 
     pub fn attempt(&mut self, command: Command) -> PlayedStep {
@@ -132,7 +165,7 @@ impl Player<'_> {
         if !self.history.act(self.now, command) {
             return skipped(Some(Hindrance::Full));
         }
-        PlayedStep { command: Some(index), op, hindrance }
+        PlayedStep { command: Some(index), op, hindrance, is_guessable: false }
     }
 
     fn reach(&mut self, step: &Step) {
@@ -227,6 +260,9 @@ impl Player<'_> {
     }
 
     fn finish(&mut self) {
+        if self.story.cues.all.is_empty() {
+            self.apply_due(0);
+        }
         let end = &self.story.end;
         self.run_to_start(&end.start);
         match end.aftermath {

@@ -1,18 +1,19 @@
 //! Turns a run's commands into steps.
 
 use super::timing::{Aftermath, End, Settling, Start, last_reply, pending};
-use super::what_if::Cue;
 use super::{
-    Basis, Cues, Hindrance, Origin, PlayedStep, PlayedStory, Step, StepId, Stop, Story, Target,
-    carts,
+    Basis, CartChange, Cues, Hindrance, Origin, PlayedStep, PlayedStory, Step, StepId, Story,
+    Target, commands_of_step,
 };
 use crate::dynamo::ids::OpId;
 use crate::dynamo::intent::Condition;
 use crate::dynamo::value::seat_number;
-use crate::sim::command::{ClientOp, Command, Invocation, MergeRule, WriteContext};
+use crate::sim::command::{ClientOp, Command, Invocation, MergeRule, Seed, WriteContext};
+use crate::sim::fill;
 use crate::sim::flight::Flight;
 use crate::sim::history::{Cursor, History, Logged};
 use crate::sim::ledger::Ledger;
+use crate::sim::port::has_unfit_contact;
 use crate::sim::setup::Setup;
 use crate::sim::trace::{Trace, TraceEvent, place};
 use crate::sim::traffic::Shop;
@@ -21,15 +22,22 @@ use crate::time::{SimDuration, SimTime};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// An idle gap of this length becomes a wait, which has a row and skips the background rounds.
-const LONG_GAP: SimDuration = SimDuration::from_s(60);
+/// Where a command came from, which decides what it is taken to mean.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Author {
+    /// It keeps its pace and its values, whatever its clients read.
+    Script,
+    /// A file that doesn't hold its story, so the story is a guess.
+    File,
+    /// The user, in the bar or on the stage.
+    User,
+}
 
 /// Records one run's commands, in order.
 #[derive(Debug)]
 pub(crate) struct Recorder {
     preset: &'static str,
-    /// A script keeps its pace and its values, whatever its clients read.
-    is_script: bool,
+    pub(super) author: Author,
     ledger: Ledger,
     requests: BTreeMap<OpId, StepId>,
     /// When each step so far began, except those about messages.
@@ -41,12 +49,12 @@ pub(crate) struct Recorder {
 impl Recorder {
     pub fn of_script(preset: &'static str) -> Self {
         let (ledger, requests, starts) = Default::default();
-        Self { preset, is_script: true, ledger, requests, starts, previous: SimTime::ZERO }
+        Self { preset, author: Author::Script, ledger, requests, starts, previous: SimTime::ZERO }
     }
 
     /// Goes on after the first `commands` of a run that `played` describes.
     pub(super) fn after(played: &PlayedStory, run: &History, commands: usize) -> Self {
-        let mut recorder = Self { is_script: false, ..Self::of_script(played.story.preset) };
+        let mut recorder = Self { author: Author::User, ..Self::of_script(played.story.preset) };
         for (step, played) in played.iter().filter(|(step, _)| step.target().is_none()) {
             if let Some(command) = played.command.filter(|it| *it < commands) {
                 recorder.note(step.id, run.commands()[command].at, played.op);
@@ -61,17 +69,26 @@ impl Recorder {
         self.previous = at;
     }
 
-    /// Records the run's command at `index`. Also returns its request.
-    pub fn record(&mut self, run: &History, index: usize, id: StepId) -> (Step, Option<OpId>) {
+    /// Records the step that the run's command at `index` stands for.
+    pub fn record(&mut self, run: &History, index: usize, id: StepId) -> (Step, PlayedStep) {
         self.ledger.catch_up(run.whole_trace());
         let logged = &run.commands()[index];
         let world = run.world_at(logged.after);
-        let origin = self.origin(run, logged, &world);
+        let mut origin = self.origin(run, logged, &world);
+        let first = *commands_of_step(run.commands(), index).start();
+        if matches!(*logged.command, Command::Fill(_)) && self.author != Author::Script {
+            origin.basis = Basis::OwnCarts(own_carts(&run.commands()[..index], first));
+        }
         let start = match &origin.basis {
             // A message that was held on its own stays behind the replies that it followed. Any other may be just
             // what a request now needs.
-            Basis::Message(it) if it.flight.due_at.is_some() => self.scheduled(&world, logged.at),
+            Basis::Message(it) if world.in_hand(it.id).is_some_and(|it| it.due_at.is_some()) => {
+                self.scheduled(&world, logged.at)
+            }
             Basis::Message(_) => Start::Timed(logged.at.since(self.previous)),
+            Basis::OwnCarts(_) => {
+                self.start(run, &run.world_at(run.commands()[first].after), logged.at)
+            }
             _ => self.start(run, &world, logged.at),
         };
         let op = logged.command.takes_op().then(|| world.next_op());
@@ -79,7 +96,10 @@ impl Recorder {
         if step.target().is_none() {
             self.note(id, logged.at, op);
         }
-        (step, op)
+        let guess =
+            logged.command.request().and_then(|it| CartChange::guess(it, &self.ledger, &world));
+        let is_guessable = guess.as_ref() == step.cart_change();
+        (step, PlayedStep { command: Some(index), op, hindrance: None, is_guessable })
     }
 
     /// Lists the steps that are under way.
@@ -97,11 +117,11 @@ impl Recorder {
     }
 
     /// Describes the moment `at`, whose world is `world`.
-    fn start(&self, run: &History, world: &World, at: SimTime) -> Start {
+    pub(super) fn start(&self, run: &History, world: &World, at: SimTime) -> Start {
         let sets_own_pace = world.is_manual()
             || world.faults().holds_all
             || world.shop().is_some_and(Shop::is_busy);
-        if self.is_script || sets_own_pace {
+        if self.author == Author::Script || sets_own_pace {
             return self.scheduled(world, at);
         }
         if let Some(settled) = settled_by(run, world, at) {
@@ -113,19 +133,23 @@ impl Recorder {
     pub(super) fn after_replies(&self, run: &History, world: &World, at: SimTime) -> Start {
         let trace = run.whole_trace();
         let trace = &trace[..place(trace, world.trace_length())];
-        let gap = at.since(last_reply(trace, self.previous, &|_| true));
-        Start::After { overlaps: self.overlaps(world), gap }
+        let (reply, overlaps) = (last_reply(trace, self.previous, &|_| true), self.overlaps(world));
+        match reply == self.previous && !overlaps.is_empty() {
+            true => Start::Timed(at.since(reply)),
+            false => Start::After { overlaps, gap: at.since(reply) },
+        }
     }
 
     pub(super) fn target(&self, run: &History, flight: &Rc<Flight>) -> Target {
-        let name = |Flight { envelope: it, .. }: &Flight| {
-            (it.from, it.to, it.message.op(), it.message.kind())
-        };
+        let name = |it: &Flight| (it.name(), it.envelope.message.op());
         let trace = run.whole_trace();
         let mut earlier = trace[..place(trace, flight.event)].iter().filter_map(TraceEvent::flight);
+        let op = flight.envelope.message.op();
         Target {
-            flight: Rc::clone(flight),
-            request: flight.envelope.message.op().and_then(|op| self.requests.get(&op).copied()),
+            id: flight.id,
+            name: flight.name(),
+            op,
+            request: op.and_then(|op| self.requests.get(&op).copied()),
             can_catch_early: flight.ends_at.is_some()
                 && !earlier.any(|it| name(it) == name(flight)),
         }
@@ -137,7 +161,8 @@ impl Recorder {
             at,
             preset: self.preset,
             names: Rc::clone(world.names()),
-            cluster: Rc::clone(world.cluster()),
+            policy: Rc::new(world.cluster().policy.clone()),
+            members: world.cluster().view.members.len(),
             source: None,
             basis: Basis::Nothing,
             expects_last_seen: false,
@@ -157,10 +182,14 @@ impl Recorder {
                 });
                 origin.basis = Basis::Seeds(seeds.collect());
             }
+            Command::Network(_) => {
+                let before = world.network().cloned().map(Box::new);
+                origin.basis = before.map_or(Basis::Nothing, Basis::Network);
+            }
             Command::TimeOut(op) | Command::Finish(op) => {
                 origin.source = self.requests.get(op).copied();
             }
-            Command::Restore(backup) if !self.is_script => {
+            Command::Restore(backup) if self.author != Author::Script => {
                 if let Some((at, id)) = self.starts.iter().rfind(|it| it.0 <= backup.as_of) {
                     (origin.source, origin.basis) =
                         (Some(*id), Basis::Backup(backup.as_of.since(*at)));
@@ -195,7 +224,7 @@ impl Recorder {
                     replies.rfind(|it| it.record.as_ref().is_some_and(|it| it.clock == *clock));
                 run.named_contexts().source(op, request).or(same.map(|it| it.op))
             }
-            ClientOp::Merge(MergeRule::Keep(kept)) if !self.is_script => {
+            ClientOp::Merge(MergeRule::Keep(kept)) if self.author != Author::Script => {
                 siblings.iter().find(|it| it.value == *kept).map(|it| it.origin)
             }
             _ => None,
@@ -204,15 +233,37 @@ impl Recorder {
         if let ClientOp::Merge(_) = request.operation {
             origin.basis = Basis::Versions(siblings.len());
         }
-        if self.is_script {
-            return;
+        if has_unfit_contact(request, world) {
+            origin.basis = Basis::UnfitContact;
         }
-        if let Some(cart) = carts::before(request, &self.ledger, world) {
-            origin.basis = Basis::Cart(cart);
+        let change = match self.author {
+            Author::Script => return,
+            Author::File => CartChange::guess(request, &self.ledger, world),
+            Author::User => CartChange::of(request, &self.ledger, world),
+        };
+        if let Some(change) = change {
+            origin.basis = Basis::Cart(change);
         }
         origin.expects_last_seen = seat_number(&request.key).is_none()
             && matches!(&request.operation, ClientOp::PutIf { condition, .. } if *condition == Condition::of(held));
     }
+}
+
+/// Lists the carts that are the clients' own at a fill: those that it stored from `first` on, and those that a
+/// client had written before.
+fn own_carts(earlier: &[Logged], first: usize) -> Vec<Seed> {
+    let mut carts: Vec<Seed> = Vec::new();
+    for (index, logged) in earlier.iter().enumerate() {
+        let cart = match &*logged.command {
+            Command::Seed(seed) if index >= first => Some(seed.clone()),
+            Command::Invoke(it) if !it.operation.is_read() => {
+                fill::number(&it.key).map(fill::own_cart)
+            }
+            _ => None,
+        };
+        carts.extend(cart.filter(|new| carts.iter().all(|it| it.key != new.key)));
+    }
+    carts
 }
 
 /// Returns when the cluster settled after the last command before `world`, unless that's later than `at`.
@@ -244,81 +295,6 @@ impl Story {
             end: End { start: Start::WHEN_QUIET, aftermath: Aftermath::Settling },
             cues: Cues::default(),
             next_id: StepId(0),
-        }
-    }
-
-    /// Records a scene, which stops before each cue. The last of `stops` is the run's end.
-    pub fn of_scene(preset: &'static str, setup: &Setup, run: &History, stops: &[Stop]) -> Self {
-        let (mut story, mut recorder) = (Self::empty(preset, setup), Recorder::of_script(preset));
-        for stop in stops {
-            while run.commands().get(story.steps.len()).is_some_and(|it| it.after < stop.cursor) {
-                let id = story.new_id();
-                story.steps.push(recorder.record(run, story.steps.len(), id).0);
-            }
-            let start = recorder.scheduled(&run.world_at(stop.cursor), stop.at);
-            story.cues.all.push(Cue { steps_before: story.steps.len(), start });
-            recorder.previous = stop.at;
-        }
-        let is_quiet = run.edge_world().is_quiet();
-        let aftermath = if is_quiet { Aftermath::Messages } else { Aftermath::Nothing };
-        story.end = End { start: Start::Timed(SimDuration::ZERO), aftermath };
-        story
-    }
-}
-
-impl PlayedStory {
-    /// Records a run's current branch. If it began as a replay, `kept` has the story so far, with its skipped steps.
-    pub fn of(preset: &'static str, setup: &Setup, run: &History, kept: Option<&Self>) -> Self {
-        let mut played =
-            kept.cloned().unwrap_or_else(|| Self::unplayed(Story::empty(preset, setup)));
-        played.story.setup = setup.clone();
-        let mut recorder = Recorder::after(&played, run, played.commands);
-        for index in played.commands..run.commands().len() {
-            let (step, op) = recorder.record(run, index, played.story.new_id());
-            played.story.steps.push(step);
-            played.steps.push(PlayedStep { command: Some(index), op, hindrance: None });
-        }
-        let world = run.edge_world();
-        let start = recorder.start(run, world, world.now());
-        let aftermath = match start {
-            Start::Scheduled { .. } if world.faults().holds_all && !world.is_quiet() => {
-                Aftermath::Nothing
-            }
-            Start::Scheduled { .. } => Aftermath::Messages,
-            _ => Aftermath::Settling,
-        };
-        played.story.end = End { start, aftermath };
-        (played.commands, played.ends_at) = (run.commands().len(), world.now());
-        played.turn_gaps_into_waits(&recorder.plain_origin(world, world.now()));
-        played
-    }
-
-    pub(super) fn unplayed(story: Story) -> Self {
-        Self {
-            steps: vec![PlayedStep::default(); story.steps.len()],
-            story,
-            commands: 0,
-            ends_at: SimTime::ZERO,
-            stops: Vec::new(),
-            deviations: Vec::new(),
-            recovery: SimDuration::ZERO,
-        }
-    }
-
-    fn turn_gaps_into_waits(&mut self, origin: &Origin) {
-        for at in (0..=self.steps.len()).rev() {
-            let story = &mut self.story;
-            let start = story.steps.get_mut(at).map_or(&mut story.end.start, |it| &mut it.start);
-            let Start::Quiet(gap) = *start else { continue };
-            if gap >= LONG_GAP {
-                *start = Start::WHEN_QUIET;
-                // The gap lacks the moment in which the cluster settled.
-                let seconds = gap.as_us().div_ceil(1_000_000);
-                let command = Rc::new(Command::Wait(SimDuration::from_s(seconds)));
-                let (id, origin) = (story.new_id(), origin.clone());
-                story.steps.insert(at, Step { id, command, origin, start: Start::WHEN_QUIET });
-                self.steps.insert(at, PlayedStep::default());
-            }
         }
     }
 }

@@ -97,23 +97,22 @@ impl Player<'_> {
             let moving = world.flights().filter(|it| it.ends_at > Some(world.now()));
             let twins = world.held().chain(moving).filter(|it| self.is_twin(step, target, it));
             // Of several alike, it's the very same one if the run hasn't changed so far.
-            let own = twins.min_by_key(|it| it.id != target.flight.id).filter(|it| fits(it))?;
+            let own = twins.min_by_key(|it| it.id != target.id).filter(|it| fits(it))?;
             Some((at, own.id))
         })
     }
 
     fn is_twin(&self, step: &Step, target: &Target, own: &Flight) -> bool {
-        let (then, now, cast) =
-            (&target.flight.envelope, &own.envelope, Cast::new(step, &self.history));
-        let is_same_request = match then.message.op() {
-            Some(op) if visit_of(op).is_none() && target.request.is_some() => target
-                .request
-                .and_then(|it| self.port.op(it))
-                .is_some_and(|it| now.message.op() == Some(it)),
-            op => now.message.op() == op,
+        let (then, now, cast) = (target.name, own.name(), Cast::new(step, &self.history));
+        let own_op = own.envelope.message.op();
+        let is_same_request = match target.op {
+            Some(op) if visit_of(op).is_none() && target.request.is_some() => {
+                target.request.and_then(|it| self.port.op(it)).is_some_and(|it| own_op == Some(it))
+            }
+            op => own_op == op,
         };
         is_same_request
-            && then.message.kind() == now.message.kind()
+            && then.kind == now.kind
             && [then.from, then.to].map(|end| cast.end(end).unwrap_or(end)) == [now.from, now.to]
     }
 }

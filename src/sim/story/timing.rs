@@ -15,14 +15,14 @@ pub(super) const WAIT_STEPS_MAX: usize = 50_000;
 /// "The previous step" is never one about a message, because those follow their message. `overlaps` lists the requests
 /// and waits that the step doesn't wait for.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Start {
+pub(crate) enum Start {
     /// This long after the cluster has settled.
     Quiet(SimDuration),
     /// This long after the previous step's start or the last reply, whichever is later.
     After { overlaps: Rc<[StepId]>, gap: SimDuration },
     /// This long after the previous step's start, unless replies come later. A script sets its own pace.
     Scheduled { overlaps: Rc<[StepId]>, distance: SimDuration },
-    /// This long after the previous step's start.
+    /// This long after the start of whichever step is the previous one, whatever is under way.
     Timed(SimDuration),
     /// When this message has arrived.
     Behind(Target),
@@ -67,9 +67,9 @@ impl Step {
         match &self.start {
             _ if self.target().is_some() => None,
             Start::Quiet(_) => Some(Timing::WhenQuiet),
-            Start::After { overlaps, .. } if overlaps.is_empty() => Some(Timing::RightAfter),
-            Start::After { gap, .. } => Some(Timing::During(*gap)),
-            Start::Scheduled { .. } | Start::Timed(_) | Start::Behind(_) => None,
+            Start::After { .. } => Some(Timing::RightAfter),
+            Start::Timed(delay) => Some(Timing::During(*delay)),
+            Start::Scheduled { .. } | Start::Behind(_) => None,
         }
     }
 }

@@ -1,8 +1,8 @@
 //! A scene's cues, and the lecturer's changes that apply before them.
 
 use super::play::Player;
-use super::timing::{Start, WAIT_STEPS_MAX};
-use super::{Hindrance, Step, Stop, Story};
+use super::timing::WAIT_STEPS_MAX;
+use super::{Hindrance, PlayedStory, Step, StepId, Stop, Story};
 use crate::dynamo::ids::Endpoint;
 use crate::sim::command::Command;
 use crate::sim::history::{History, Logged};
@@ -11,15 +11,9 @@ use std::rc::Rc;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Cues {
-    /// The last one is the scene's end.
-    pub(super) all: Vec<Cue>,
+    /// Each cue's first step.
+    pub(super) all: Vec<StepId>,
     pub(super) what_ifs: Vec<WhatIf>,
-}
-
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Cue {
-    pub steps_before: usize,
-    pub start: Start,
 }
 
 /// A lecturer's command.
@@ -99,6 +93,19 @@ impl Cues {
     }
 }
 
+impl PlayedStory {
+    /// Returns the story of a scene that waits at each of `stops`, except at the last, which is the run's end.
+    pub fn with_cues(&self, run: &History, stops: &[Stop]) -> Story {
+        let first_step = |stop: &Stop| {
+            let done = run.commands().partition_point(|it| it.after < stop.cursor);
+            self.iter().find(|it| it.1.command.is_some_and(|index| index >= done)).map(|it| it.0.id)
+        };
+        let mut story = self.story.clone();
+        story.cues.all = stops.iter().rev().skip(1).rev().filter_map(first_step).collect();
+        story
+    }
+}
+
 impl Story {
     /// Adds these commands of `run` before a cue. Earlier what-ifs hold from there too.
     pub fn add_what_ifs(&mut self, cue: usize, run: &History, commands: &[Logged]) {
@@ -111,7 +118,6 @@ impl Story {
         }
     }
 
-    #[cfg(test)]
     pub fn what_if_count(&self) -> usize {
         self.cues.what_ifs.len()
     }
@@ -132,11 +138,9 @@ impl Player<'_> {
         }
     }
 
-    /// Runs to each cue that comes after this many steps.
-    pub fn pass_cues(&mut self, steps: usize) {
-        for cue in self.story.cues.all.iter().filter(|it| it.steps_before == steps) {
-            self.run_to_start(&cue.start);
-            self.previous = self.now;
+    /// Stops before a step that begins a cue, and applies the what-ifs that are due there.
+    pub fn pass_cues(&mut self, step: StepId) {
+        for _ in self.story.cues.all.iter().filter(|it| **it == step) {
             self.apply_due(self.played.stops.len());
             self.played.stops.push(Stop { at: self.now, cursor: self.history.cursor() });
         }
@@ -149,7 +153,7 @@ impl Player<'_> {
         }
     }
 
-    fn apply_due(&mut self, cue: usize) {
+    pub fn apply_due(&mut self, cue: usize) {
         while self
             .waiting
             .first()
@@ -202,10 +206,9 @@ impl Player<'_> {
         self.previous = self.now;
     }
 
-    /// Moves the last stop to the run's end.
+    /// Adds the run's end as the last stop.
     pub fn end_cues(&mut self) {
         let end = Stop::at_edge(&self.history);
-        self.played.stops.pop();
         self.played.stops.iter_mut().for_each(|stop| *stop = end.min(*stop));
         self.played.stops.push(end);
     }

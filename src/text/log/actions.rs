@@ -3,15 +3,19 @@
 use super::{list, message};
 use crate::dynamo::ids::{Endpoint, NodeId};
 use crate::sim::command::{ClientOp, Command, Invocation};
-use crate::sim::flight::{Flight, Handling};
+use crate::sim::flight::{Flight, Handling, MessageName};
 use crate::sim::names::Names;
 
 /// Names a command with a noun phrase, such as "B's crash". `flight` is the message it acts on, if any.
 pub fn command_name(names: &Names, command: &Command, flight: Option<&Flight>) -> String {
+    step_name(names, command, flight.map(Flight::name))
+}
+
+pub(crate) fn step_name(names: &Names, command: &Command, message: Option<MessageName>) -> String {
     let name = |end: Endpoint| names.endpoint(end);
     let node = |node: NodeId| names.node(node);
     let nodes = |nodes: &[NodeId]| list(&nodes.iter().map(|one| node(*one)).collect::<Vec<_>>());
-    let which = flight.map_or_else(|| "a message".to_owned(), |flight| the_message(names, flight));
+    let which = which_message(names, message);
     match command {
         Command::Invoke(invocation) => request(names, invocation),
         Command::Seed(seed) => format!("the initial value of {}", seed.key),
@@ -68,9 +72,15 @@ pub fn the_message(names: &Names, flight: &Flight) -> String {
 }
 
 pub(crate) fn the_named_message(names: &Names, flight: &Flight, noun: &str) -> String {
-    let envelope = &flight.envelope;
-    let (from, to) = (names.endpoint(envelope.from), names.endpoint(envelope.to));
-    format!("the {noun} from {from} to {to}")
+    between_ends(names, flight.name(), noun)
+}
+
+pub(crate) fn which_message(names: &Names, name: Option<MessageName>) -> String {
+    name.map_or_else(|| "a message".to_owned(), |it| between_ends(names, it, message(it.kind)))
+}
+
+fn between_ends(names: &Names, name: MessageName, noun: &str) -> String {
+    format!("the {noun} from {} to {}", names.endpoint(name.from), names.endpoint(name.to))
 }
 
 fn request(names: &Names, invocation: &Invocation) -> String {

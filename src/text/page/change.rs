@@ -2,7 +2,6 @@
 
 use super::contrast;
 use crate::check::contrast::{Contrast, Ending};
-use crate::check::judge::whole;
 use crate::check::why::{Answer, Question};
 use crate::dynamo::ids::OpId;
 use crate::dynamo::message::{MessageKind, MessageRole, Outcome};
@@ -21,7 +20,7 @@ pub(crate) const NOTHING_LATER: &str = "To deliver it later, first send another 
 pub(crate) const INSTANT: &str = "It arrives as soon as it's sent, so you can't change it.";
 pub(crate) const ADD_CLIENT: &str = "Add a client";
 pub(crate) const NO_MORE_CLIENTS: &str = "This run can't take another client.";
-const SAME_RESULTS: &str = "The results are the same as before.";
+pub(crate) const SAME_RESULTS: &str = "No step's result changed.";
 pub(crate) const ALL_RESULTS: &str = "Details";
 
 /// Names the client with this index.
@@ -34,39 +33,14 @@ pub(crate) fn reaches_all(client: &str) -> String {
     format!("{client} isn't cut off, and can reach every side.")
 }
 
-/// Says how the original run ended differently: for a client, or else in what the replicas keep of `key`.
-pub(crate) fn edit_comparison(
-    earlier: &str,
-    contrast: &Contrast,
-    runs @ [original, _]: [&Ending<'_>; 2],
-    key: &str,
+/// `number` is the step's, unless it's skipped now.
+pub(crate) fn changed_result(
+    request: &str,
+    number: Option<usize>,
+    [before, now]: &[String; 2],
 ) -> String {
-    let words = Wording { names: original.world.names(), ledger: &original.ledger };
-    let copies = runs.map(|it| whole(it.world, it.world.names().key_or_unused(key)));
-    let [before, now] =
-        copies.each_ref().map(|copy| Vec::from_iter(copy.iter().flat_map(|it| it.values())));
-    let news = match (contrast, &before[..]) {
-        (Contrast::Answer { op, answers }, _) => {
-            format!("{} {}", request(words, *op), result(words, *op, &answers[0]))
-        }
-        (_, [only]) if before != now && only.is_tombstone() => "the delete won".to_owned(),
-        (_, [only]) if before != now => format!("“{}” won", log::value(only)),
-        (_, [_, _]) if before != now => "both versions were kept".to_owned(),
-        (_, [_, ..]) if before != now => format!("all {} versions were kept", before.len()),
-        (Contrast::Same | Contrast::Duration { .. }, _) => return SAME_RESULTS.to_owned(),
-        (Contrast::Version { op, is_older }, _) => {
-            format!(
-                "{} read {} version",
-                request(words, *op),
-                if *is_older { "a newer" } else { "an older" }
-            )
-        }
-        (Contrast::Loss { op, is_lost }, _) => {
-            format!("{} was {}", request(words, *op), if *is_lost { "kept" } else { "lost" })
-        }
-        _ => return contrast::line(contrast, original),
-    };
-    format!("{earlier}, {news}.")
+    let step = number.map(|it| format!(" (step\u{a0}{it})")).unwrap_or_default();
+    format!("{request}{step} was “{before}”, now “{now}”.")
 }
 
 pub(crate) fn title(words: Wording<'_>, flight: &Flight) -> String {

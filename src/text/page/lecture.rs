@@ -1,6 +1,8 @@
 //! Titles and buttons for the lecture scenes. Each scene's question is the `about` field of its file in
 //! `runs/`.
 
+use super::setup;
+use crate::dynamo::policy::Policy;
 use crate::sim::names::{Names, balanced};
 use crate::sim::port::Misfit;
 use crate::sim::story::{Deviation, Hindrance};
@@ -88,7 +90,7 @@ pub(crate) const GROW: DemoWords = (
 pub(crate) const NEW_THEN_OLD: DemoWords = (
     "New, then old",
     &["Carol gets"],
-    "Yes. A quorum only has to meet a write that has finished. Ask: what if R were 3?",
+    "Yes. A quorum only has to meet a write that has finished. Ask: what if read repair were blocking? Setup has that rule.",
 );
 pub(crate) const FIGURE_3: DemoWords = (
     "The paper's figure 3",
@@ -158,6 +160,22 @@ pub(crate) const OWN_QUESTION: &str = "What will happen?";
 /// Takes the place of a title, which could give the answer away. `number` is zero-based.
 pub(crate) fn untitled(number: usize, of: usize, is_in_lecture: bool) -> String {
     format!("{} {} of {of}", if is_in_lecture { "Part" } else { "Scene" }, number + 1)
+}
+
+pub(crate) const NOT_SAVED: &str = "This change isn't saved to your lecture.";
+
+pub(crate) fn what_if(written: &Policy, new: &Policy) -> String {
+    let is_of_quorum = *new == Policy { quorum: new.quorum, ..written.clone() };
+    format!(
+        "What if {}{}?",
+        if is_of_quorum { "" } else { "we had " },
+        setup::changes(written, new)
+    )
+}
+
+/// `contrast` is about a request before the question.
+pub(crate) fn already_changed(contrast: &str) -> String {
+    format!("An earlier result changed. {contrast}")
 }
 
 pub(crate) fn varied(untitled: &str) -> String {

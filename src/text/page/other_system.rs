@@ -104,8 +104,7 @@ pub(crate) fn step_at(step: &str, at: SimTime) -> String {
 
 pub(crate) fn step(names: &Names, remark: &Remark) -> String {
     let Some(step) = &remark.step else { return "Your settings".to_owned() };
-    let flight = step.target().map(|it| &*it.flight);
-    let text = step_at(&log::command_name(names, &step.command, flight), step.origin.at);
+    let text = step_at(&log::step_name(names, &step.command, step.message()), step.origin.at);
     text.strip_prefix("the ").map_or_else(|| text.clone(), |rest| format!("The {rest}"))
 }
 

@@ -4,6 +4,7 @@ use crate::check::risks::{Answer, Assessment, Cause, Fault, Margins, Outages, Ri
 use crate::dynamo::policy::Policy;
 use crate::text::log;
 
+pub(crate) const BACK_TO_MY_RUN: &str = "Back to my run";
 pub(crate) const TITLE: &str = "What can go wrong?";
 pub(crate) const ASSUMPTIONS: &str =
     "“No” assumes fixed members and settings, no lost disk, and no deletes or expiry.";

@@ -45,8 +45,6 @@ pub(crate) const FROM_THE_START: &str = "From the start";
 pub(crate) const ONLY_FROM_NOW: &str = "Only from now on";
 pub(crate) const SIDES: [&str; 2] = ["Before", "Now"];
 pub(crate) const SIDES_TITLE: &str = "Before and after your change";
-/// Begins a sentence about the run as it was.
-pub(crate) const BEFORE: &str = "Before";
 
 /// Labels a stepper's button, apart from the bar's.
 pub(crate) fn stepper(name: &str, is_up: bool) -> String {
@@ -195,7 +193,15 @@ pub(crate) fn difference((old_name, old): (&str, &Setup), (name, new): (&str, &S
     let (before, after) = (&old.names, &new.names);
     match () {
         () if System::named(old_name) != System::named(name) => preset(name).0.to_owned(),
-        () if before.nodes.len() != after.nodes.len() => nodes(after.nodes.len()),
+        () if before.nodes.len() != after.nodes.len() => {
+            let quorum = Policy { quorum: new.policy.quorum, ..old.policy.clone() };
+            let count = nodes(after.nodes.len());
+            if quorum == old.policy {
+                count
+            } else {
+                format!("{count}, {}", changes(&old.policy, &quorum))
+            }
+        }
         () if old.policy.virtual_nodes != new.policy.virtual_nodes => {
             let tokens = new.policy.virtual_nodes;
             format!("{tokens} token{} for each node", if tokens == 1 { "" } else { "s" })
@@ -217,6 +223,19 @@ pub(crate) fn replayed(difference: &str, comparison: &str) -> String {
     format!("Replayed with {difference}. {comparison}")
 }
 
+pub(crate) fn overridden(step: usize, changes: &str) -> String {
+    format!("But step {step} changes that to {changes}.")
+}
+
+/// Titles the two runs of an edit. `was` names the old setup, if the edit changed that.
+pub(crate) fn sides(was: Option<&str>, edit: &str, is_of_setup: bool) -> [String; 2] {
+    match (was, is_of_setup) {
+        (Some(was), _) if was != edit => [format!("Before: {was}"), format!("Now: {edit}")],
+        (_, true) => ["Before".to_owned(), format!("Now: {edit}")],
+        _ => [format!("Before {edit}"), format!("After {edit}")],
+    }
+}
+
 pub(crate) fn from_now_on(changes: &str) -> String {
     format!("From now on: {changes}.")
 }
@@ -234,11 +253,3 @@ pub(crate) const REMOVAL: &str = "removal";
 pub(crate) const MOVE: &str = "move";
 pub(crate) const CHANGE: &str = "change";
 pub(crate) const LATER_STEPS: &str = "the later steps";
-
-pub(crate) fn with(step: &str) -> String {
-    format!("With {step}")
-}
-
-pub(crate) fn without(step: &str) -> String {
-    format!("Without {step}")
-}

@@ -6,13 +6,14 @@ use crate::dynamo::crdt::Update;
 use crate::dynamo::ids::{Endpoint, NodeId, OpId};
 use crate::dynamo::message::Outcome;
 use crate::dynamo::policy::Policy;
+use crate::dynamo::value::Value;
 use crate::scene::{CardTone, Lock};
 use crate::sim::command::{ClientOp, Command, Invocation, MergeRule, WriteContext};
-use crate::sim::flight::{Flight, Handling};
+use crate::sim::flight::{Handling, MessageName};
 use crate::sim::names::Names;
 use crate::sim::network_preset::NetworkPreset;
 use crate::sim::port::Misfit;
-use crate::sim::story::Hindrance;
+use crate::sim::story::{CartChange, Hindrance};
 use crate::sim::world::World;
 use crate::text::why::Wording;
 use crate::text::{log, page};
@@ -37,13 +38,25 @@ pub(crate) const STARTS: &str = "Starts";
 pub(crate) const WHEN_QUIET: &str = "when all is quiet";
 pub(crate) const RIGHT_AFTER: &str = "right after the previous";
 pub(crate) const DURING: &str = "during the previous";
-pub(crate) const FORKS_KEEP_TIMES: &str = "In these tests, all other steps keep their exact times and values. If you edit Steps, the later ones adapt, so the result can differ.";
+pub(crate) const SKIPPED: &str = "skipped";
 pub(crate) const MEANWHILE: &str = "Meanwhile: ";
 pub(crate) const BEFORE: &str = "before: ";
 pub(crate) const NOW: &str = "now: ";
 pub(crate) const NO_VALUE: &str = "Type a value to put, such as 1. To drop the step, press Remove.";
 pub(crate) const TOO_LONG: &str =
     "That story would take too long to replay, so your run stays as it is.";
+
+pub(crate) const STORY_IS_OUTDATED: &str = "This file was edited by hand, so Steps follows its script. Struck-out steps and chosen timings are left out.";
+pub(crate) const SIDES: &str = "Sides";
+pub(crate) const SIDES_HOW: &str = "Press a name to move it across.";
+
+pub(crate) fn move_across(name: &str) -> String {
+    format!("Move {name} across")
+}
+
+pub(crate) fn last_on_its_side(name: &str) -> String {
+    format!("{name} is the last on its side. To end the split, press Remove.")
+}
 
 pub(crate) const fn lock(lock: Lock) -> &'static str {
     match lock {
@@ -78,7 +91,9 @@ pub(crate) struct Setting<'a> {
     pub names: &'a Names,
     /// The policy before a change of rules.
     pub policy: &'a Policy,
-    pub flight: Option<&'a Flight>,
+    pub message: Option<MessageName>,
+    /// What a put adds and removes, unless it holds its whole value.
+    pub change: Option<&'a CartChange>,
     /// The nodes that a request's client tried, in order.
     pub tried: &'a [NodeId],
     pub names_keys: bool,
@@ -94,30 +109,60 @@ impl Setting<'_> {
     }
 
     fn message(self) -> String {
-        self.flight.map_or_else(|| "a message".to_owned(), |it| log::the_message(self.names, it))
+        log::which_message(self.names, self.message)
+    }
+
+    /// Returns the whole cart of a put whose row names only a change, unless that change is all of it.
+    pub fn cart(self, command: &Command) -> Option<String> {
+        let (ClientOp::Put { value, .. } | ClientOp::PutIf { value, .. }) =
+            &command.request()?.operation
+        else {
+            return None;
+        };
+        (self.change?.added != value.items() || value.items().is_empty()).then(|| log::value(value))
+    }
+
+    /// Returns a put's verb, its subject, what follows them, and the word that leads to its key.
+    fn put(self, value: &Value) -> (&'static str, String, String, &'static str) {
+        let Some(CartChange { added, removed }) = self.change else {
+            return ("puts ", log::value(value), String::new(), " in");
+        };
+        match (added.join(", "), removed.join(", ")) {
+            _ if added.is_empty() && removed.is_empty() => {
+                ("puts the cart again", String::new(), String::new(), " in")
+            }
+            (items, _) if removed.is_empty() => ("adds ", items, String::new(), " to"),
+            (_, items) if added.is_empty() => ("removes ", items, String::new(), " from"),
+            (items, others) => ("adds ", items, format!(" and removes {others}"), " in"),
+        }
     }
 
     fn request(self, request: &Invocation) -> Phrase {
-        let (verb, subject, remark, to) = match &request.operation {
-            ClientOp::Get { .. } => ("gets", String::new(), "", ""),
-            ClientOp::SerialGet { .. } => ("gets", String::new(), " through Paxos", ""),
-            ClientOp::Put { value, .. } if value.is_tombstone() => {
-                ("deletes", String::new(), "", "")
-            }
-            ClientOp::Put { value, context: WriteContext::Given(clock), .. }
-                if clock.is_empty() =>
-            {
-                ("puts ", log::value(value), " without a context", " in")
-            }
-            ClientOp::Put { value, .. } => ("puts ", log::value(value), "", " in"),
-            ClientOp::PutIf { value, .. } => ("puts ", log::value(value), " on condition", " in"),
-            ClientOp::Merge(MergeRule::Union) => ("merges", String::new(), "", ""),
+        let plain = |verb| (verb, String::new(), String::new(), "");
+        let of_set = |verb, item: &str, to| (verb, item.to_owned(), format!("{to} the set"), "");
+        let (verb, subject, rest, to) = match &request.operation {
+            ClientOp::Get { .. } | ClientOp::SerialGet { .. } => plain("gets"),
+            ClientOp::Put { value, .. } if value.is_tombstone() => plain("deletes"),
+            ClientOp::Put { value, .. } | ClientOp::PutIf { value, .. } => self.put(value),
+            ClientOp::Merge(MergeRule::Union) => plain("merges"),
             ClientOp::Merge(MergeRule::Keep(value)) => {
-                ("keeps only ", log::value(value), "", " in")
+                ("keeps only ", log::value(value), String::new(), " in")
             }
-            ClientOp::Update(Update::Add(item)) => ("adds ", item.to_string(), "", " to"),
-            ClientOp::Update(Update::Remove(item)) => ("removes ", item.to_string(), "", " from"),
-            ClientOp::Update(Update::Increment(by)) => ("counts ", format!("{by:+}"), "", " in"),
+            ClientOp::Update(Update::Add(item)) => of_set("adds ", item, " to"),
+            ClientOp::Update(Update::Remove(item)) => of_set("removes ", item, " from"),
+            ClientOp::Update(Update::Increment(by)) => {
+                ("counts ", format!("{by:+}"), String::new(), " in")
+            }
+        };
+        let remark = match &request.operation {
+            ClientOp::SerialGet { .. } => " through Paxos",
+            ClientOp::Put { value, context: WriteContext::Given(clock), .. }
+                if clock.is_empty() && !value.is_tombstone() =>
+            {
+                " without a context"
+            }
+            ClientOp::PutIf { .. } => " on condition",
+            _ => "",
         };
         let key = if self.names_keys { format!("{to} {}", request.key) } else { String::new() };
         // A line never ends between "via" and its node.
@@ -130,7 +175,7 @@ impl Setting<'_> {
             (None, _) => String::new(),
         };
         let before = format!("{} {verb}", self.names.client(request.client));
-        Phrase { before, subject, after: format!("{key}{remark}{via}") }
+        Phrase { before, subject, after: format!("{rest}{key}{remark}{via}") }
     }
 
     #[allow(clippy::too_many_lines, reason = "one table, one row per command")]

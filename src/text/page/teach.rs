@@ -98,3 +98,13 @@ pub(crate) fn own_run(actions: &[String]) -> String {
 pub(crate) fn is_default_title(title: &str) -> bool {
     title.strip_prefix(OWN_RUN).is_some_and(|rest| rest.is_empty() || rest.starts_with(": "))
 }
+
+pub(crate) const EDIT_STEPS: &str = "Edit the steps";
+pub(crate) const SAVE_TO_PART: &str = "Save to this part";
+pub(crate) const EDITED_PART: &str = "From your lecture: ";
+pub(crate) const PART_IS_GONE: &str =
+    "That part was removed or changed meanwhile, so your run is now the last part.";
+
+pub(crate) fn saved_to_part(number: usize) -> String {
+    format!("Saved the steps to part {number}. The lecture has a new link.")
+}

@@ -19,7 +19,7 @@ impl App {
     /// Returns the element that should have the focus at this stage of asking why, and the question.
     /// A comparison of systems or of editions has no question.
     pub(super) fn why_focus(&self) -> Option<(&'static str, Option<Question>)> {
-        if self.model.shows_other_system() || self.model.compares_editions() {
+        if self.model.shows_other_system() || self.model.compared_editions().is_some() {
             return Some((COMPARISON_TITLE, None));
         }
         let title = if self.model.comparison().is_some() { COMPARISON_TITLE } else { WHY_TITLE };

@@ -28,7 +28,7 @@ impl App {
             self.list_page(html! { <Lessons {list} needs_reload={self.model.needs_reload()} /> })
         } else if self.model.shares_clock() {
             let (comparison, replay) = (self.model.comparison(), self.model.system_replay());
-            html! { <ComparisonView key="comparison" {comparison} {replay} is_of_edit={self.model.compares_editions()} presents={self.presents} /> }
+            html! { <ComparisonView key="comparison" {comparison} {replay} editions={self.model.compared_editions()} presents={self.presents} /> }
         } else if let Some(lesson) = self.model.lesson() {
             self.lesson_page(&lesson)
         } else {

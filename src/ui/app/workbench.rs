@@ -8,6 +8,7 @@ pub(super) use column::Column;
 
 use super::App;
 use crate::app::repair_offer::RepairOffer;
+use crate::app::story::StoryMsg;
 use crate::app::{ClusterMsg, DemoPanel, DemoState, WhyMsg};
 use crate::scene::{Knob, MemberStatus, NodeGlyph, NodeState, Scene, SpotTarget, StageView};
 use crate::text::page::views::Picture;
@@ -115,6 +116,8 @@ impl App {
                 { for has_heal.then(|| self.heal_all()) }
                 { for self.gossip_switch(scene) }
                 { for self.repair_switch() }
+                { for self.offer_of_setting() }
+                { for self.way_back_from_example().filter(|_| self.bar_form() != BarForm::Phone) }
                 <HoldAllBar key="hand" flights={scene.stage.flights.clone()} holds_all={scene.network.is_yours} />
             </>
         }
@@ -135,6 +138,27 @@ impl App {
         Some(html! {
             <button key="repair" class="button restart-all" data-testid="switch-repair-on"
                 onclick={self.accept(&offer)}>{ page::switched_off::SWITCH_ON }</button>
+        })
+    }
+
+    /// Elsewhere the headline has it.
+    fn offer_of_setting(&self) -> Option<Html> {
+        let line = self
+            .model
+            .change_line()
+            .filter(|it| it.is_headline && self.bar_form() == BarForm::Phone)?;
+        let (label, msg) = line.offers.first()?;
+        Some(html! {
+            <button key="setting" class="button restart-all" data-testid="from-the-start"
+                onclick={self.callbacks.link.sends(msg.clone())}>{ *label }</button>
+        })
+    }
+
+    /// On a phone it's beside the question, because the headline needs its whole row.
+    fn way_back_from_example(&self) -> Option<Html> {
+        self.model.has_run_behind_example().then(|| html! {
+            <button key="own-run" class="button restart-all" data-testid="back-to-my-run"
+                onclick={self.callbacks.link.sends(StoryMsg::BackToOwnRun)}>{ page::risks::BACK_TO_MY_RUN }</button>
         })
     }
 
@@ -159,7 +183,9 @@ impl App {
         };
         // A demo as written keeps the room for its headline.
         let is_scripted = self.model.is_in_demo() && self.model.way_back().is_none();
-        let is_offered = scene.stage.nodes.iter().any(is_down) && !is_scripted;
+        let is_offered = scene.stage.nodes.iter().any(is_down)
+            && !is_scripted
+            && !self.model.has_run_behind_example();
         let label = page::workbench::RESTART_ALL;
         html! {
             <button key="restart" class="button restart-all" hidden={!is_offered} aria-label={label}

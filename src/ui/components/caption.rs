@@ -3,7 +3,7 @@
 use super::ChangeOffers;
 use crate::app::change::ChangeLine;
 use crate::app::verdicts::CURE_LESSON;
-use crate::scene::{Cure, Headline};
+use crate::scene::{CardTone, Cure, Headline};
 use crate::text::page::{conditions, labels, lesson, switched_off, workbench};
 use crate::ui::link::use_link;
 use std::rc::Rc;
@@ -32,7 +32,11 @@ pub(crate) struct CaptionProps {
 #[component]
 pub(crate) fn Caption(props: &CaptionProps) -> Html {
     let first_step = use_link().values.about_value(workbench::FIRST_STEP);
+    let own_headline = props.line.as_ref().filter(|line| line.is_headline);
     let (text, tone) = match (&props.watch, &props.headline) {
+        (None, _) if own_headline.is_some() => {
+            (own_headline.map_or("", |line| &line.text), CardTone::Idle.class())
+        }
         (Some(watch), _) => (&**watch, "is-prompt"),
         (None, Some(headline)) => (&*headline.text, headline.tone.class()),
         (None, None) if props.in_past => (labels::RUN_AHEAD, "is-prompt"),
@@ -41,7 +45,10 @@ pub(crate) fn Caption(props: &CaptionProps) -> Html {
     // A question matters as much as the sentence that sets it up.
     let is_question = props.watch.is_some() && text.ends_with('?');
     let (reason, detail) = if is_question { (text, "") } else { workbench::split(text) };
-    let comparison = props.line.as_ref().map(|line| format!(" {}", line.text));
+    let comparison = props
+        .line
+        .as_ref()
+        .map(|line| if line.is_headline { String::new() } else { format!(" {}", line.text) });
     let detail = comparison.as_deref().unwrap_or(detail);
     let is_long = reason.len() > LONG && (is_question || !detail.is_empty())
         || reason.len() + detail.len() > 2 * LONG;

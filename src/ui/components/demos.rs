@@ -79,8 +79,10 @@ pub(crate) fn DemoCard(props: &DemoCardProps) -> Html {
     };
     let is_over = *state == DemoState::Over;
     // A teacher's question may be about the last cue, so it stays in view.
-    let asked =
-        slot.question.as_deref().filter(|_| question.is_none() && way_back.is_none() && !is_over);
+    let asked = slot.question.as_deref().filter(|it| {
+        question.as_deref() != Some(it)
+            && matches!(state, DemoState::Waiting(_) | DemoState::Playing)
+    });
     let end = (is_over && slot.is_in_lecture && slot.next.is_none()).then_some(words::END);
     let lines = remarks.iter().map(String::as_str).chain(end);
     html! {

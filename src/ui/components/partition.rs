@@ -89,7 +89,7 @@ fn one_way(draft: &PartitionDraft, on_draft: &Callback<PartitionDraft>) -> Html 
 
 /// Renders the submit button with a summary or a validation error.
 fn apply(draft: &PartitionDraft, panel: &PartitionPanel, link: &AppLink) -> Html {
-    let problem = draft.problem(panel);
+    let problem = draft.problem_of_sides(panel);
     let said = match problem {
         Some(problem) => AttrValue::from(page::partition_problem(problem)),
         None => page::partition_meaning(&draft.used(panel), draft.is_one_way).into(),
@@ -98,7 +98,7 @@ fn apply(draft: &PartitionDraft, panel: &PartitionPanel, link: &AppLink) -> Html
         <>
             <button class="button is-primary is-wide" hidden={!link.offers(MoveWord::Partition)} disabled={problem.is_some()}
                 aria-describedby="partition-said" data-testid="partition-apply"
-                onclick={link.sends(draft.msg(panel))}>
+                onclick={link.sends(draft.sides(panel))}>
                 { icon(Icon::CutOff) }{ labels::PARTITION_APPLY }
             </button>
             <p id="partition-said" class="partition-said" data-testid="partition-said"

@@ -18,19 +18,21 @@ pub(crate) struct RisksProps {
     pub panel: Rc<RiskPanel>,
     /// The risk whose example is on the stage.
     pub shown: Option<Risk>,
+    /// Goes into the row of that risk.
+    pub way_back: Option<Html>,
     /// Goes below the answers.
     pub children: Html,
 }
 
 #[component]
-pub(crate) fn Risks(RisksProps { panel, shown, children }: &RisksProps) -> Html {
+pub(crate) fn Risks(RisksProps { panel, shown, way_back, children }: &RisksProps) -> Html {
     let (link, on_compare) = (use_link(), use_compare());
     let listed = if panel.is_searching { Risk::VARIANTS.len() } else { panel.rows.len() };
     let rows = Risk::VARIANTS[..listed].iter().enumerate();
     html! {
         <section class="risks" aria-labelledby={RISKS_TITLE} aria-busy={aria_bool(panel.is_searching)} data-testid="risks">
             <div class="panel-head"><h2 id={RISKS_TITLE} tabindex="-1">{ words::TITLE }</h2></div>
-            <ul>{ for rows.map(|(at, risk)| row(*risk, panel.rows.get(at), *shown == Some(*risk), &link)) }</ul>
+            <ul>{ for rows.map(|(at, risk)| row(*risk, panel.rows.get(at), *shown == Some(*risk), way_back.as_ref(), &link)) }</ul>
             <div class="risk-notes" data-testid="risk-notes">{ for panel.notes.iter().map(|note| html! { <p class="steps-note">{ note.clone() }</p> }) }</div>
             { children.clone() }
             <div class="setup-foot">
@@ -41,7 +43,13 @@ pub(crate) fn Risks(RisksProps { panel, shown, children }: &RisksProps) -> Html 
     }
 }
 
-fn row(risk: Risk, row: Option<&RiskRow>, is_shown: bool, link: &AppLink) -> Html {
+fn row(
+    risk: Risk,
+    row: Option<&RiskRow>,
+    is_shown: bool,
+    way_back: Option<&Html>,
+    link: &AppLink,
+) -> Html {
     let (id, answer) = (<&str>::from(risk), row.map(|it| it.answer));
     let tip = match answer {
         Some(Answer::Yes(..)) => Some(labels::EXAMPLE_TIP),
@@ -56,6 +64,7 @@ fn row(risk: Risk, row: Option<&RiskRow>, is_shown: bool, link: &AppLink) -> Htm
             <p class="risk-reason">{ row.map(|it| it.reason.clone()) }</p>
             <button class="plain-button" title={tip} disabled={tip.is_none()} aria-describedby={question} data-testid={format!("show-{id}")}
                 onclick={link.sends(ShowRisk(risk))}>{ if is_shown { labels::SHOW_AGAIN } else { labels::SHOW } }</button>
+            { for way_back.filter(|_| is_shown).cloned() }
         </li>
     }
 }

@@ -6,9 +6,9 @@ mod row;
 use super::icons::{Icon, icon};
 use crate::app::change::ChangeLine;
 use crate::app::story::StoryMsg;
-use crate::app::{FileMsg, Panel, SetupPanel, StepList, StepRow};
+use crate::app::{FileMsg, Panel, SetupPanel, StepList, StepRow, TeachMsg};
 use crate::scene::Lock;
-use crate::text::page::{labels, setup, steps as words};
+use crate::text::page::{labels, setup, steps as words, teach};
 use crate::ui::browser;
 use crate::ui::link::use_link;
 use row::Row;
@@ -101,6 +101,23 @@ fn keep_in_sight(rows: &NodeRef, at: Option<usize>) -> Option<()> {
         scroller.set_scroll_top(scroller.scroll_top() + (tenths + 9 * tenths.signum()) / 10);
     }
     Some(())
+}
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct EditedPartProps {
+    pub title: Rc<str>,
+}
+
+/// Leads from a lecture's run back to its part.
+#[component]
+pub(crate) fn EditedPart(EditedPartProps { title }: &EditedPartProps) -> Html {
+    let onclick = use_link().sends(TeachMsg::SaveToPart);
+    html! {
+        <div class="edited-part" data-testid="edited-part">
+            <p class="steps-note">{ teach::EDITED_PART }<b dir="auto">{ title.clone() }</b></p>
+            <button class="button is-primary" data-testid="save-to-part" {onclick}>{ teach::SAVE_TO_PART }</button>
+        </div>
+    }
 }
 
 #[derive(Properties, PartialEq)]

@@ -20,9 +20,6 @@ pub(crate) const WHY_BUTTON: &str = "ask-why";
 #[derive(Properties, PartialEq)]
 pub(crate) struct WhyCardProps {
     pub panel: Rc<WhyPanel>,
-    /// Removing a step there moves the later ones, and a fork doesn't.
-    #[prop_or_default]
-    pub is_beside_steps: bool,
 }
 
 #[component]
@@ -42,7 +39,6 @@ pub(crate) fn WhyCard(props: &WhyCardProps) -> Html {
             <p class="why-setting" data-testid="why-setting" hidden={panel.setting.is_none()}>{ panel.setting.clone() }</p>
             <ol data-testid="causes">{ for causes.iter().map(|one| cause(one, &link)) }</ol>
             <p class="muted why-legend" hidden={causes.iter().all(|one| !one.is_background)}>{ words::BACKGROUND_TIP }</p>
-            <p class="muted why-legend" hidden={causes.is_empty() || !props.is_beside_steps}>{ crate::text::page::steps::FORKS_KEEP_TIMES }</p>
             <div class="what-if" hidden={causes.is_empty() || panel.alternatives.is_empty() && !panel.is_trying}>
                 <h3>{ words::WHAT_IF }</h3>
                 <p class="muted">{ if panel.is_trying { words::TRYING } else { words::WHAT_IF_HELP } }</p>

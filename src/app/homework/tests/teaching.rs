@@ -20,7 +20,7 @@ impl Browser {
         }
     }
 
-    fn with_a_run() -> Self {
+    pub(super) fn with_a_run() -> Self {
         let mut teacher = Self::at("preset=cassandra&nodes=5&n=3&r=1&w=2");
         teacher.act([
             Msg::Client(0, ClientMsg::Put),
@@ -30,7 +30,7 @@ impl Browser {
         teacher
     }
 
-    fn hall(&mut self) -> Self {
+    pub(super) fn hall(&mut self) -> Self {
         Self::at(&self.model.desk.lecture().unwrap().link().unwrap())
     }
 

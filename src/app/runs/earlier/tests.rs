@@ -71,6 +71,25 @@ fn acting_in_a_link_keeps_the_stored_run_and_says_so_once() {
 }
 
 #[test]
+fn changing_the_setup_goes_on_with_the_same_run() {
+    let from_start = |msg: Msg| Msg::from(StoryMsg::FromStart(Box::new(msg)));
+    let changes = ["riak", "cassandra", "dynamo"].map(|it| FileMsg::ChoosePreset(it).into());
+    for is_reloaded in [false, true] {
+        let (storage, mut tab) = (&mut Storage::default(), Tab::default());
+        tab.act(PUT, storage);
+        for change in changes.clone().map(from_start) {
+            if is_reloaded {
+                tab = Tab::reloaded(storage);
+            }
+            let before = storage.run.clone();
+            assert!(!tab.act(change, storage).1);
+            assert_ne!(storage.run, before);
+            assert_eq!(offered_after_reload(storage), [""; 0]);
+        }
+    }
+}
+
+#[test]
 fn two_tabs_keep_the_latest_state_of_each_run() {
     let storage = &mut Storage::default();
     let (mut one, mut other) = (Tab::default(), Tab::at("preset=riak"));

@@ -61,10 +61,19 @@ fn healed() -> Model {
 }
 
 fn scripted(cluster: &str, first: &str) -> Model {
+    putting([r#""1""#, r#""two""#], cluster, first)
+}
+
+/// The second put drops an item that its client never saw.
+fn scripted_carts() -> Model {
+    putting([r#"["1"]"#, r#"["two"]"#], "", "")
+}
+
+fn putting([one, other]: [&str; 2], cluster: &str, first: &str) -> Model {
     let mut model = opened(format!(
         r#"{{"version": 1, "cluster": {{"nodes": 3 {cluster}}}, "clients": ["Ann", "Carol"], "script": [{first}
-        {{"at": "1ms", "put": {{"client": "Ann", "key": "x", "value": "1", "via": "A"}}}},
-        {{"at": "200ms", "put": {{"client": "Carol", "key": "x", "value": "two", "via": "B"}}}},
+        {{"at": "1ms", "put": {{"client": "Ann", "key": "x", "value": {one}, "via": "A"}}}},
+        {{"at": "200ms", "put": {{"client": "Carol", "key": "x", "value": {other}, "via": "B"}}}},
         {{"run_until": {{"time": "400ms"}}}}]}}"#
     ));
     update(&mut model, TimeMsg::JumpToEnd);
@@ -88,7 +97,7 @@ fn a_replay_under_last_write_wins_shows_the_loser_and_can_be_undone() {
         (Rule::LastWrite, Question::LostUpdate(OpId(0)), ALICE),
         (Rule::FastAlice, Question::LostWrite(OpId(1)), BOB),
     ];
-    for mut model in [conflict(false), healed(), scripted("", "")] {
+    for mut model in [conflict(false), healed(), scripted_carts()] {
         let before = model.saved_run();
         for (change, loss, loser) in cases {
             choose(&mut model, change);
@@ -152,7 +161,7 @@ fn replays_of_seeds_settings_and_deliveries_by_hand_can_be_saved() {
 
 #[test]
 fn a_get_after_a_switch_in_mid_run_reports_the_lost_update() {
-    for mut model in [healed(), scripted("", "")] {
+    for mut model in [healed(), scripted_carts()] {
         click(
             &mut model,
             ClusterMsg::SetKnob(Knob::Versioning, KnobValue::Word("last-write-wins")),

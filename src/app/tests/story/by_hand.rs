@@ -1,282 +1,232 @@
-//! Random edits, checked against the same steps entered in a new workbench.
+//! Random edits, checked against the same steps entered in a new workbench, and against the saved story.
 
-use super::{carts, edit, page, requests, rows, set_up, with_nodes};
+use super::acts::{Act, Dice, NAMES, Request, by_hand, empty, enter, has_via, replies};
+use super::saved::{listed, reopened};
+use super::{carts, edit, rows, set_up, with_nodes, workbench};
 use crate::app::story::{RowEdit, StoryMsg};
-use crate::app::{
-    BranchMsg, ClientMsg, ClusterMsg, FileMsg, MergeChoice, Model, Msg, PutAnswer, TimeMsg,
-    UpdateMsg, WaitMsg, update,
-};
-use crate::dynamo::message::Outcome;
+use crate::app::{BranchMsg, ClientMsg, ClusterMsg, FileMsg, Model, Msg, TimeMsg, update};
 use crate::dynamo::policy::{Knob, KnobValue, PRESETS};
 use crate::effort;
-use crate::scenario;
-use crate::scene::{ValueKind, written_in};
-use crate::sim::history::History;
+use crate::scene::{Route, ValueKind, written_in};
 use crate::sim::random::{Stream, StreamPurpose};
-use crate::sim::story::Direction;
+use crate::sim::story::{Direction, Timing};
 use crate::time::SimDuration;
+use std::collections::BTreeSet;
+use strum::VariantArray;
 
-const NODES: u16 = 5;
-const NAMES: [&str; 5] = ["A", "B", "C", "D", "E"];
+type Acts = Vec<(Act, Timing)>;
 
-#[derive(Clone, Copy, Debug, PartialEq)]
-enum Request {
-    /// Holds the number to put, or of the item to add.
-    Put(u32),
-    Get,
-    Delete,
-    Merge,
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, VariantArray)]
+enum Kind {
+    Removal,
+    Move,
+    Node,
+    Value,
+    Length,
+    Timing,
+    Sides,
+    Insertion,
+    StoredCarts,
+    System,
+    Rule,
+    Network,
+    Nodes,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq)]
-enum Act {
-    Ask { client: u16, via: u16, request: Request },
-    Kill(u16),
-    Restart(u16),
-    Wipe(u16),
-    CutOff(u16),
-    Heal,
-    Wait(u64),
-}
-
-struct Dice(Stream);
-
-impl Dice {
-    fn below(&mut self, count: usize) -> usize {
-        self.0.below(count as u64) as usize
-    }
-
-    fn node(&mut self) -> u16 {
-        self.below(NODES.into()) as u16
-    }
-
-    fn act(&mut self) -> Act {
-        let (client, via) = (self.below(2) as u16, self.node());
-        let request = match self.below(20) {
-            0..6 => Request::Put(self.0.next_u32()),
-            6..11 => Request::Get,
-            11 => Request::Delete,
-            12 => Request::Merge,
-            13 | 14 => return Act::Kill(via),
-            15 => return Act::Restart(via),
-            16 => return Act::Wipe(via),
-            17 => return Act::CutOff(via),
-            18 => return Act::Heal,
-            _ => return Act::Wait([1, 60][self.below(2)]),
-        };
-        Act::Ask { client, via, request }
-    }
-}
-
-/// A single leader's clients pick their nodes themselves.
-fn has_via(model: &Model) -> bool {
-    model.header.preset != "mysql"
-}
-
-fn ask(model: &mut Model, client: u16, via: u16, request: Request) {
-    let via = Some(via).filter(|_| has_via(model));
-    let has_siblings = model.scene().clients[usize::from(client)].siblings.len() > 1;
-    let typed = |number: u32| match model.values() {
-        ValueKind::Numbers => UpdateMsg::TypeItem(number.to_string()).into(),
-        ValueKind::Carts => ClientMsg::AddItem(number.to_string()),
-    };
-    let messages = match request {
-        Request::Put(number) => {
-            vec![typed(number), ClientMsg::PutOrAsk, ClientMsg::AnswerPut(PutAnswer::Merge)]
+fn change_setup(model: &mut Model, kind: Kind, dice: &mut Dice) {
+    let msg: Msg = match (kind, dice.below(4)) {
+        (Kind::System, _) if model.system().has_log => return,
+        (Kind::System, at) => FileMsg::ChoosePreset(["dynamo", "riak", "cassandra"][at % 3]).into(),
+        (Kind::Nodes, more) => with_nodes(&(NAMES.len() + more % 3).to_string()).into(),
+        (Kind::Network, longest) => {
+            let text = format!("{} ms", 20 + longest);
+            ClusterMsg::TypeLatency { route: Route::Nodes, place: 1, text }.into()
         }
-        Request::Get => vec![ClientMsg::Get],
-        Request::Delete => vec![ClientMsg::Delete],
-        Request::Merge => {
-            Vec::from_iter(has_siblings.then_some(ClientMsg::Merge(MergeChoice::Union)))
+        (_, 0) => ClusterMsg::SetSloppy(dice.below(2) == 0).into(),
+        (_, 1) => {
+            ClusterMsg::SetKnob(Knob::HintedHandoff, KnobValue::Flag(dice.below(2) == 0)).into()
         }
-    };
-    for msg in [ClientMsg::ChooseCoordinator(via)].into_iter().chain(messages) {
-        update(model, Msg::Client(client, msg));
-    }
-}
-
-/// Returns true if the act was possible.
-fn enter(model: &mut Model, act: Act) -> bool {
-    let before = model.history.commands().len();
-    match act {
-        Act::Ask { client, via, request } => ask(model, client, via, request),
-        Act::Kill(node) => _ = update(model, ClusterMsg::Crash(node)),
-        Act::Restart(node) => _ = update(model, ClusterMsg::Restart(node)),
-        Act::Wipe(node) => _ = update(model, ClusterMsg::Wipe(node)),
-        Act::CutOff(node) => _ = update(model, ClusterMsg::CutOff(vec![node])),
-        Act::Heal => _ = update(model, ClusterMsg::HealPartitions),
-        Act::Wait(seconds) => _ = update(model, Msg::Wait(WaitMsg(SimDuration::from_s(seconds)))),
-    }
-    let was_possible = model.history.commands().len() > before;
-    if was_possible {
-        update(model, TimeMsg::JumpToEnd);
-    }
-    was_possible
-}
-
-/// Opens a workbench whose clients have empty carts.
-fn empty(link: &str) -> Model {
-    let mut model = page(link);
-    for (client, item) in [(0, "milk"), (1, "bread")] {
-        update(&mut model, Msg::Client(client, ClientMsg::RemoveItem(item.to_owned())));
-    }
-    model
-}
-
-type Reply = (u16, Option<Outcome>, Vec<Vec<String>>);
-
-fn replies(model: &Model) -> Vec<Reply> {
-    let reply = |it: crate::sim::ledger::OpRecord| {
-        let items = |value| {
-            let mut items =
-                Vec::from_iter(crate::text::log::value(value).split(", ").map(str::to_owned));
-            items.sort();
-            items
-        };
-        let mut values = Vec::from_iter(it.record.iter().flat_map(|it| it.values()).map(items));
-        values.sort();
-        (it.client.0, it.outcome, values)
-    };
-    requests(model).into_iter().map(reply).collect()
-}
-
-fn by_hand(edited: &Model, acts: &[Act]) -> Vec<Reply> {
-    let blank = scenario::save(edited.header.scenario(), &History::new(&edited.header.setup));
-    let mut model = empty(&blank);
-    model.begin_with_values(edited.values());
-    acts.iter().for_each(|act| _ = enter(&mut model, *act));
-    replies(&model)
-}
-
-fn change_setup(model: &mut Model, dice: &mut Dice) {
-    let msg: Msg = match dice.below(5) {
-        0 if model.system().has_log => with_nodes("5").into(),
-        0 => FileMsg::ChoosePreset(["dynamo", "riak", "cassandra"][dice.below(3)]).into(),
-        1 => ClusterMsg::SetSloppy(dice.below(2) == 0).into(),
-        2 => ClusterMsg::SetKnob(Knob::HintedHandoff, KnobValue::Flag(dice.below(2) == 0)).into(),
         _ => ClusterMsg::SetQuorum { n: 3, r: 1 + dice.below(3) as u8, w: 1 + dice.below(3) as u8 }
             .into(),
     };
     set_up(model, msg);
 }
 
-/// Makes the same edit on the page and in the list of acts.
-fn edit_both(model: &mut Model, acts: &mut Vec<Act>, dice: &mut Dice) {
-    let (at, node) = (dice.below(acts.len()), dice.node());
-    let choice = RowEdit::ChooseNode(NAMES[usize::from(node)].into());
-    match (dice.below(6), &mut acts[at]) {
-        (0, _) => {
-            acts.remove(at);
-            edit(model, at, RowEdit::Remove);
+fn insert(model: &mut Model, acts: &mut Acts, at: usize, act: Act) {
+    update(model, StoryMsg::AddAfter(rows(model)[at].id));
+    // Before its first request, a client shows the cart that it will put.
+    if let Act::Ask { client, request: Request::Put(_), .. } = act {
+        let draft = model.drafts()[usize::from(client)].clone();
+        let is_written =
+            |item| written_in(model.history.done(), &draft.key).any(|it| it.items().contains(item));
+        for item in Vec::from_iter(draft.items.iter().filter(|it| !is_written(it))) {
+            update(model, Msg::Client(client, ClientMsg::RemoveItem(item.to_string())));
         }
-        (1, _) if at > 0 => {
-            acts.swap(at - 1, at);
-            edit(model, at, RowEdit::Move(Direction::Earlier));
-        }
-        (2, Act::Kill(own) | Act::Restart(own) | Act::Wipe(own)) => {
-            *own = node;
-            edit(model, at, choice);
-        }
-        (2, Act::Ask { via, .. }) if has_via(model) => {
-            *via = node;
-            edit(model, at, choice);
-        }
-        (2 | 3, Act::Wait(seconds)) => {
-            *seconds += 30;
-            edit(model, at, RowEdit::ChooseLength(SimDuration::from_s(*seconds)));
-        }
-        (3, Act::Ask { request: Request::Put(number), .. })
-            if model.values() == ValueKind::Numbers =>
-        {
-            *number = dice.0.next_u32();
-            edit(model, at, RowEdit::TypeValue(number.to_string()));
-        }
-        (3 | 4, _)
-            if at + 1 < model.history.commands().len() && super::skipped(model).is_empty() =>
-        {
-            let (id, act) = (rows(model)[at].id, dice.act());
-            update(model, StoryMsg::AddAfter(id));
-            // Before its first request, a client shows the cart that it will put.
-            if let Act::Ask { client, request: Request::Put(_), .. } = act {
-                let draft = model.drafts()[usize::from(client)].clone();
-                let is_written = |item| {
-                    written_in(model.history.done(), &draft.key).any(|it| it.items().contains(item))
-                };
-                for item in Vec::from_iter(draft.items.iter().filter(|it| !is_written(it))) {
-                    update(model, Msg::Client(client, ClientMsg::RemoveItem(item.to_string())));
-                }
-            }
-            let branch = model.history.current();
-            enter(model, act);
-            if model.history.current() != branch {
-                acts.insert(at + 1, act);
-            }
-        }
-        _ => change_setup(model, dice),
+    }
+    let branch = model.history.current();
+    enter(model, act);
+    if model.history.current() != branch {
+        acts.insert(at + 1, (act, Timing::WhenQuiet));
     }
 }
 
-/// Returns how many edits changed the run, or else the first whose results differ from those by hand.
-fn check(preset: &str, seed: u64, skips_a_step: bool) -> Result<usize, String> {
-    let mut dice = Dice(Stream::new(seed, StreamPurpose::Link(0, 0)));
+/// Makes the same edit of the step `at` on the page and in the list of acts. Returns `None` if it doesn't fit.
+fn edit_step(
+    model: &mut Model,
+    acts: &mut Acts,
+    (kind, at): (Kind, usize),
+    dice: &mut Dice,
+) -> Option<()> {
+    let node = dice.node();
+    let name = NAMES[usize::from(node)];
+    let is_plain =
+        acts.iter().all(|it| it.1 == Timing::WhenQuiet) && super::skipped(model).is_empty();
+    let can_insert = is_plain && at + 1 < acts.len();
+    let (act, timing) = &mut acts[at];
+    let row_edit = match (kind, act) {
+        (Kind::Removal, _) => {
+            acts.remove(at);
+            RowEdit::Remove
+        }
+        (Kind::Move, _) if at > 0 => {
+            acts.swap(at - 1, at);
+            RowEdit::Move(Direction::Earlier)
+        }
+        (Kind::Node, Act::Kill(own) | Act::Restart(own) | Act::Wipe(own)) => {
+            *own = node;
+            RowEdit::ChooseNode(name.into())
+        }
+        (Kind::Node, Act::Ask { via, .. }) if has_via(model) => {
+            *via = node;
+            RowEdit::ChooseNode(name.into())
+        }
+        (Kind::Length, Act::Wait(seconds)) => {
+            *seconds += 30;
+            RowEdit::ChooseLength(SimDuration::from_s(*seconds))
+        }
+        (Kind::Value, Act::Ask { request: Request::Put(number), .. })
+            if model.values() == ValueKind::Numbers =>
+        {
+            *number = dice.0.next_u32();
+            RowEdit::TypeValue(number.to_string())
+        }
+        (Kind::Timing, Act::Ask { .. } | Act::Kill(_)) if at > 0 => {
+            let delay = SimDuration::from_ms(1 + dice.below(30) as u64);
+            *timing = [Timing::RightAfter, Timing::During(delay)][dice.below(2)];
+            RowEdit::Retime(*timing)
+        }
+        (Kind::Sides, Act::Split(far)) if (1..=2).contains(&(*far ^ 1 << node).count_ones()) => {
+            *far ^= 1 << node;
+            RowEdit::MoveAcross(name.into())
+        }
+        (Kind::Insertion | Kind::StoredCarts, previous) if can_insert => {
+            let act = if kind == Kind::Insertion {
+                dice.act_after(Some(*previous))
+            } else {
+                Act::StoreCarts
+            };
+            insert(model, acts, at, act);
+            return Some(());
+        }
+        _ => return None,
+    };
+    edit(model, at, row_edit);
+    Some(())
+}
+
+/// Makes an edit of this kind, in the first step from a random one on that it fits.
+fn edit_both(model: &mut Model, acts: &mut Acts, kind: Kind, dice: &mut Dice) {
+    if kind >= Kind::System {
+        return change_setup(model, kind, dice);
+    }
+    let (first, count) = (dice.below(acts.len()), acts.len());
+    (0..count).find_map(|offset| edit_step(model, acts, (kind, (first + offset) % count), dice));
+}
+
+fn random_story(preset: &str, dice: &mut Dice) -> (Model, Acts) {
     let values = ["carts", "numbers"][dice.below(2)];
-    let mut model = empty(&format!("preset={preset}&nodes={NODES}&values={values}"));
-    let (mut acts, mut changes) = (Vec::new(), 0);
+    let mut model = empty(&format!("preset={preset}&nodes={}&values={values}", NAMES.len()));
+    let mut acts = Acts::new();
     while acts.len() < 9 {
-        acts.extend(Some(dice.act()).filter(|act| enter(&mut model, *act)));
+        let act = dice.act_after(acts.last().map(|it| it.0));
+        acts.extend(enter(&mut model, act).then_some((act, Timing::WhenQuiet)));
     }
-    if skips_a_step
-        && let Some(at) = acts
-            .iter()
-            .position(|it| matches!(it, Act::Kill(_) | Act::Ask { request: Request::Put(_), .. }))
-    {
-        edit(&mut model, at, RowEdit::Remove);
-        return Some(0)
-            .filter(|_| replies(&model) == by_hand(&model, &acts))
-            .ok_or_else(String::new);
-    }
-    for round in 0..4 {
+    (model, acts)
+}
+
+/// Returns the kinds of the edits that changed the run.
+fn check(preset: &str, seed: u64) -> Vec<Kind> {
+    let mut dice = Dice(Stream::new(seed, StreamPurpose::Link(0, 0)));
+    let (mut model, mut acts) = random_story(preset, &mut dice);
+    let (saved_at, mut copies, mut reached) = (dice.below(ROUNDS), Vec::new(), Vec::new());
+    for round in 0..ROUNDS {
         update(&mut model, TimeMsg::JumpToEnd);
+        let place = format!("{preset}, seed {seed}, edit {round}: {acts:?}");
+        if round == saved_at {
+            copies = reopened(&model).into();
+        }
         let state = |it: &Model| (it.history.fingerprint_when_over(), carts(it), it.header.preset);
         let (branch, before) = (model.history.current(), state(&model));
+        let kind = Kind::VARIANTS[dice.below(Kind::VARIANTS.len())];
+        for copy in &mut copies {
+            update(copy, TimeMsg::JumpToEnd);
+            assert_eq!(listed(copy), listed(&model), "{place}\n{}", model.saved_run());
+            edit_both(copy, &mut acts.clone(), kind, &mut dice.clone());
+        }
         let mut edited = acts.clone();
-        edit_both(&mut model, &mut edited, &mut dice);
-        let place = format!("{preset}, seed {seed}, edit {round}: {acts:?} to {edited:?}");
+        edit_both(&mut model, &mut edited, kind, &mut dice);
+        let place = format!("{place}, {kind:?} to {edited:?}");
         if model.history.current() == branch {
             continue;
         }
-        (acts, changes) = (edited, changes + 1);
+        reached.push(kind);
+        acts = edited;
         model.seek_to_edge();
         model.follow_story();
-        let (own, other) = (replies(&model), by_hand(&model, &acts));
-        if own != other {
-            return Err(format!("{place}\n{own:?}\n{other:?}\n{}", model.saved_run()));
-        }
+        assert_eq!(replies(&model), by_hand(&model, &acts), "{place}\n{}", model.saved_run());
         let after = state(&model);
-        assert_eq!(page(&model.link()).history.fingerprint(), after.0, "{place}");
+        for copy in &copies {
+            assert_eq!(replies(copy), replies(&model), "{place}");
+        }
+        assert_eq!(workbench(&model.link()).history.fingerprint(), after.0, "{place}");
         update(&mut model, BranchMsg::Undo);
         update(&mut model, TimeMsg::JumpToEnd);
         assert_eq!(state(&model), before, "{place}");
         update(&mut model, BranchMsg::Redo);
         assert_eq!(state(&model), after, "{place}");
     }
-    Ok(changes)
+    reached
 }
 
+const ROUNDS: usize = 6;
+
 #[test]
-fn an_edited_story_ends_as_its_steps_do_by_hand() {
-    let seeds = effort::small_or(4, 40);
-    for preset in &PRESETS {
-        let checked = (0..seeds)
-            .map(|seed| check(preset.name, seed, false).unwrap_or_else(|it| panic!("{it}")));
-        let changes: usize = checked.sum();
-        assert!(changes as u64 >= 2 * seeds, "{}: only {changes} edits", preset.name);
+fn an_edited_story_ends_as_its_steps_do_by_hand_and_after_reopening() {
+    let (seeds, mut kinds) = (effort::small_or(4, 40), BTreeSet::new());
+    for (preset, first) in PRESETS.iter().zip((0..).step_by(1_000)) {
+        let reached =
+            Vec::from_iter((first..first + seeds).flat_map(|seed| check(preset.name, seed)));
+        assert!(reached.len() as u64 >= 2 * seeds, "{}: only {reached:?}", preset.name);
+        kinds.extend(reached);
     }
+    assert_eq!(Vec::from_iter(kinds), Kind::VARIANTS);
 }
 
 #[test]
 fn the_check_fails_for_a_skipped_step() {
     for preset in &PRESETS {
-        assert!((0..3).any(|seed| check(preset.name, seed, true).is_err()), "{}", preset.name);
+        let differs = |seed| {
+            let mut dice = Dice(Stream::new(seed, StreamPurpose::Link(0, 0)));
+            let (mut model, acts) = random_story(preset.name, &mut dice);
+            assert_eq!(replies(&model), by_hand(&model, &acts));
+            let matters = |it: &(Act, Timing)| {
+                matches!(it.0, Act::Kill(_) | Act::Ask { request: Request::Put(_), .. })
+            };
+            acts.iter().position(matters).is_some_and(|at| {
+                edit(&mut model, at, RowEdit::Remove);
+                replies(&model) != by_hand(&model, &acts)
+            })
+        };
+        assert!((0..3).any(differs), "{}", preset.name);
     }
 }

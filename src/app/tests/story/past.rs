@@ -2,8 +2,8 @@
 
 use super::super::lecture::{after_cues, demo_named};
 use super::{
-    ALICE, BOB, add_and_put, carts, click, edit, last_reply, merged_siblings, page, request,
-    requests, rows, set_up,
+    ALICE, BOB, add_and_put, carts, click, edit, last_reply, merged_siblings, request, requests,
+    rows, set_up, workbench,
 };
 use crate::app::examples::LECTURE;
 use crate::app::story::{RowEdit, StoryMsg};
@@ -44,7 +44,7 @@ fn an_action_in_the_past_plays_alone_and_keeps_the_later_steps() {
 
 #[test]
 fn a_put_in_the_past_starts_from_the_cart_of_its_time() {
-    let mut model = page("workbench");
+    let mut model = workbench("workbench");
     request(&mut model, ALICE, ClientMsg::Put);
     add_and_put(&mut model, ALICE, "eggs");
     press(&mut model, 0);
@@ -60,7 +60,7 @@ fn a_put_in_the_past_starts_from_the_cart_of_its_time() {
 
 #[test]
 fn a_number_in_the_past_differs_from_the_later_ones() {
-    let mut model = page("preset=dynamo&values=numbers");
+    let mut model = workbench("preset=dynamo&values=numbers");
     (0..2).for_each(|_| _ = request(&mut model, ALICE, ClientMsg::Put));
     press(&mut model, 0);
     click(&mut model, Msg::Client(ALICE, ClientMsg::Put));
@@ -96,7 +96,6 @@ fn a_scene_shows_no_result_early_and_can_be_edited_at_its_end() {
     for (number, scene) in LECTURE.iter().enumerate() {
         for cues in 0..scene.labels.len() {
             let mut model = after_cues(number, cues);
-            model.follow_list_rules();
             let (list, before) = (model.step_list(), model.position());
             assert!(
                 list.lock.is_some() && list.begun < list.rows.len()
@@ -112,7 +111,6 @@ fn a_scene_shows_no_result_early_and_can_be_edited_at_its_end() {
     }
     let number = demo_named("quorum");
     let mut model = after_cues(number, LECTURE[number].labels.len());
-    model.follow_list_rules();
     press(&mut model, 0);
     assert_eq!(model.step_list().lock, None);
     set_up(&mut model, ClusterMsg::SetQuorum { n: 3, r: 1, w: 3 });

@@ -1,5 +1,6 @@
 //! Files and links as stories.
 
+use super::saved::listed;
 use super::{edit, rows, set_up};
 use crate::app::state::run::played;
 use crate::app::story::RowEdit;
@@ -10,7 +11,7 @@ use crate::export::Step;
 use crate::limits::RUN_STEPS_MAX;
 use crate::scenario;
 use crate::sim::command::Command;
-use crate::sim::story::{Direction, PlayedStory};
+use crate::sim::story::{Author, Direction, PlayedStory};
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
@@ -29,7 +30,6 @@ fn opened() -> impl Iterator<Item = (PathBuf, Model)> {
     Vec::from_iter(effort::thinned(paths, 30)).into_iter().filter_map(|path| {
         let text = std::fs::read_to_string(&path).expect("a file");
         let mut model = Model::new();
-        model.follow_list_rules();
         model.replace(
             crate::app::state::header::Header::of(scenario::parse(&text).ok()?),
             played(&scenario::parse(&text).ok()?),
@@ -58,8 +58,11 @@ fn an_unchanged_story_plays_the_same_events() {
     let mut compared = 0;
     for (path, model) in opened().filter(|it| it.1.history.edge_world().shop().is_none()) {
         let run = &model.history;
-        let recorded = PlayedStory::of(model.header.preset, &model.header.setup, run, None);
-        if recorded.steps.len() > run.commands().len() {
+        let mut recorded = PlayedStory::empty(model.header.preset, &model.header.setup);
+        recorded.record(run, run.commands().len(), Author::File);
+        let steps = recorded.steps.len();
+        let recorded = recorded.until_end_of(run, &model.header.setup);
+        if recorded.steps.len() > steps {
             continue;
         }
         let (mut again, _) = recorded.story.play(RUN_STEPS_MAX);
@@ -108,6 +111,12 @@ fn an_edited_file_is_saved_exactly() {
                 ));
                 break;
             }
+            let mut copy = Model::new();
+            update(&mut copy, FileMsg::OpenText(saved.clone()));
+            if !copy.notices().is_empty() || listed(&copy) != listed(&model) {
+                faults.push(format!("{path:?}, edit {at}: the story differs in {saved}"));
+                break;
+            }
         }
     }
     assert!(faults.is_empty(), "{}", faults.join("\n"));
@@ -116,7 +125,7 @@ fn an_edited_file_is_saved_exactly() {
 
 #[test]
 fn the_first_edit_turns_a_long_gap_into_a_wait() {
-    let mut model = super::page(
+    let mut model = super::workbench(
         r#"{"version": 1, "cluster": {"nodes": 3}, "clients": ["Ann"], "script": [
         {"put": {"client": "Ann", "key": "x", "value": "1"}}, {"advance": "3600s"}, {"get": {"client": "Ann", "key": "x"}}]}"#,
     );
@@ -136,7 +145,7 @@ fn a_released_link_opens_as_before_and_lists_its_steps() {
     let files = releases
         .chain([root.clone()])
         .filter_map(|it| std::fs::read_to_string(it.join("links.json")).ok());
-    let mut listed = 0;
+    let mut steps = 0;
     for entry in
         files.flat_map(|it| serde_json::from_str::<Vec<serde_json::Value>>(&it).expect("a list"))
     {
@@ -154,7 +163,7 @@ fn a_released_link_opens_as_before_and_lists_its_steps() {
             (plain.saved_run(), plain.position()),
             "{link}"
         );
-        listed += commands;
+        steps += commands;
     }
-    assert!(listed > 20, "only {listed} steps");
+    assert!(steps > 20, "only {steps} steps");
 }

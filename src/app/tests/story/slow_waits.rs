@@ -1,6 +1,6 @@
 //! Waits under random loss, whose rounds can't be skipped.
 
-use super::{ALICE, DAY, click, page, request, rows, set_up};
+use super::{ALICE, DAY, click, request, rows, set_up, workbench};
 use crate::app::{ClientMsg, ClusterMsg, Msg, TimeMsg, WaitMsg, update};
 use crate::sim::network_preset::NetworkPreset;
 use crate::text::log;
@@ -8,7 +8,7 @@ use crate::text::page::steps;
 
 #[test]
 fn a_slow_wait_shows_its_progress_and_then_its_real_length() {
-    let mut model = page("preset=cassandra&nodes=3");
+    let mut model = workbench("preset=cassandra&nodes=3");
     set_up(&mut model, ClusterMsg::ChooseWeather(NetworkPreset::Rain));
     request(&mut model, ALICE, ClientMsg::Put);
     let start = model.time;
@@ -27,7 +27,7 @@ fn a_slow_wait_shows_its_progress_and_then_its_real_length() {
 #[test]
 #[ignore = "slow: `cargo xtask test --native` runs it"]
 fn a_refused_change_names_the_wait() {
-    let mut model = page("preset=cassandra&nodes=3");
+    let mut model = workbench("preset=cassandra&nodes=3");
     click(&mut model, Msg::Wait(WaitMsg(DAY)));
     let before = model.saved_run();
     set_up(&mut model, ClusterMsg::ChooseWeather(NetworkPreset::Rain));

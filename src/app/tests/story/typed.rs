@@ -1,13 +1,13 @@
 //! Names and items that the user types as a list.
 
-use super::{ALICE, add_and_put, edit, page, requests, set_up, with_nodes};
+use super::{ALICE, add_and_put, edit, requests, set_up, with_nodes, workbench};
 use crate::app::story::RowEdit;
 use crate::app::{ClusterDraft, FileMsg, Model};
 use crate::text::page::labels;
 use serde_json::{Value, json};
 
 fn opened(file: &Value) -> Model {
-    page(&format!("run={file}"))
+    workbench(&format!("run={file}"))
 }
 
 fn names(model: &Model) -> Value {
@@ -43,7 +43,7 @@ fn spaces_separate_names_only_without_commas() {
         (" Old box ,, P; Q,", json!(["Old box", "P", "Q"])),
         ("three", json!(["A", "B", "C"])),
     ] {
-        let mut model = page("workbench");
+        let mut model = workbench("workbench");
         set_up(&mut model, with_nodes(typed));
         assert_eq!(names(&model)[0], nodes);
     }
@@ -57,7 +57,7 @@ fn a_refusal_names_the_field_and_no_place_in_a_file() {
         (labels::CLIENT_NAMES, ClusterDraft { clients: "Jo Jo".to_owned(), ..draft() }),
         (labels::TOKENS, ClusterDraft { tokens: "0".to_owned(), ..draft() }),
     ] {
-        let mut model = page("workbench");
+        let mut model = workbench("workbench");
         set_up(&mut model, FileMsg::BuildCluster(draft));
         let text = &model.notices().last().expect("a notice").text;
         assert!(text.contains(field) && !text.contains("column") && !text.contains('['), "{text}");
@@ -70,7 +70,7 @@ fn first_cart(model: &Model) -> Value {
 
 #[test]
 fn commas_separate_items_in_the_bar_as_in_a_step() {
-    let mut model = page("workbench");
+    let mut model = workbench("workbench");
     add_and_put(&mut model, ALICE, "oil, rice");
     assert_eq!(first_cart(&model), json!(["milk", "oil", "rice"]));
 }

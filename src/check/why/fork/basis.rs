@@ -23,9 +23,15 @@ impl Fork {
         }
     }
 
-    /// Gives a named context the clock that its request got in the fork. Without that reply, the write is blind.
+    /// Gives a put the cart that its change makes in the fork, and a named context the clock that its request got there.
+    /// Without that reply, the write is blind.
     pub(super) fn with_context(&self, scripted: &Scripted) -> Command {
         let mut command = Command::clone(&scripted.command);
+        if let (Command::Invoke(put), Some(change)) = (&mut command, &scripted.cart_change)
+            && self.change.adapts_carts()
+        {
+            change.apply(put, &self.ledger, &self.world);
+        }
         if let Some(source) = scripted.context_source
             && let Command::Invoke(write) = &mut command
             && let ClientOp::Put { context, .. } = &mut write.operation

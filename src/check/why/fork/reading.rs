@@ -28,7 +28,10 @@ impl Reading {
         }
         let open = (run.ledger.iter())
             .filter(|it| it.op == asked || it.completed_event.is_none_or(|end| end >= shared));
-        let since = open.map(|it| it.invoked_event).fold(shared, u32::min);
+        // A cart depends on all that its client has read and written.
+        let has_carts = run.script.iter().any(|it| it.event >= shared && it.cart_change.is_some());
+        let since =
+            open.map(|it| it.invoked_event).fold(if has_carts { 0 } else { shared }, u32::min);
         let earlier = run.ledger.iter().filter(|it| it.invoked_event < since);
         Self::Replies {
             since,

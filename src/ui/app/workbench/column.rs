@@ -6,10 +6,10 @@ use crate::text::page;
 use crate::ui::app::App;
 use crate::ui::components::{
     Actions, BarForm, ChangeOffers, Classics, ClockForm, CompareButton, CompareCard, Delays,
-    DiskRestore, Exit, KeysCard, KnobList, LinkRules, LoadCard, MessageInspector, NetworkPresets,
-    NodeInspector, OwnClocks, OwnHistory, OwnRing, PartitionCard, PlacesCard, RepairCard, ReplayOn,
-    ReplicasCard, RequestCard, Risks, Setup, ShopCard, Side, Steps, WaitingList, WatchButton,
-    WhyCard, own_history_button,
+    DiskRestore, EditedPart, Exit, KeysCard, KnobList, LinkRules, LoadCard, MessageInspector,
+    NetworkPresets, NodeInspector, OwnClocks, OwnHistory, OwnRing, PartitionCard, PlacesCard,
+    RepairCard, ReplayOn, ReplicasCard, RequestCard, Risks, Setup, ShopCard, Side, Steps,
+    WaitingList, WatchButton, WhyCard, own_history_button,
 };
 use crate::ui::folds::Fold;
 use strum::{IntoStaticStr, VariantArray};
@@ -64,11 +64,9 @@ impl App {
     pub(super) fn side(&self, scene: &Scene, column: Column) -> Html {
         let content = match column {
             Column::Steps => self.steps(scene),
-            Column::Why => self
-                .model
-                .why()
-                .map(|panel| html! { <WhyCard {panel} is_beside_steps=true /> })
-                .unwrap_or_default(),
+            Column::Why => {
+                self.model.why().map(|panel| html! { <WhyCard {panel} /> }).unwrap_or_default()
+            }
             Column::Message => html! { <MessageInspector panel={scene.message.clone()} /> },
             Column::Node => html! {
                 <NodeInspector panel={scene.node.clone()} prompts={scene.node.as_ref().map(|node| self.model.prompts(node.id)).unwrap_or_default()}
@@ -79,7 +77,8 @@ impl App {
             Column::Actions => self.actions(scene),
             Column::Compare => html! { <CompareCard panel={self.model.compare_panel()} /> },
             Column::Risks => html! {
-                <Risks panel={self.model.risk_panel().cloned().unwrap_or_default()} shown={self.model.shown_risk()}>
+                <Risks panel={self.model.risk_panel().cloned().unwrap_or_default()} shown={self.model.shown_risk()}
+                    way_back={self.way_back_from_example().filter(|_| self.bar_form() == BarForm::Phone)}>
                     if self.bar_form() == BarForm::Desk { <Classics panel={scene.quorum.clone()} /> }
                 </Risks>
             },
@@ -101,8 +100,10 @@ impl App {
             Column::Steps => self.presents.then_some(Exit::Close),
             _ => Some(if has_steps { Exit::ToSteps } else { Exit::Close }),
         };
-        let offers = self.model.change_line().filter(|_| {
-            self.bar_form() == BarForm::Phone && matches!(column, Column::Steps | Column::Setup)
+        let offers = self.model.change_line().filter(|line| {
+            self.bar_form() == BarForm::Phone
+                && !line.is_headline
+                && matches!(column, Column::Steps | Column::Setup)
         });
         html! {
             <Side name={<&str>::from(column)} {exit} on_exit={&self.callbacks.on_exit}>
@@ -126,6 +127,7 @@ impl App {
                 // A shopper's request has no row.
                 <div class="cards">{ for self.model.watched_visit().map(|_| html! { <RequestCard panel={scene.request.clone()} /> }) }</div>
                 <div class="cards">{ for (!self.presents).then(|| html! { <WaitingList flights={scene.stage.flights.clone()} holds_all={scene.network.is_yours} /> }) }</div>
+                <div class="cards">{ for self.model.edited_part().map(|title| html! { <EditedPart {title} /> }) }</div>
                 <Steps list={self.model.step_list()} setup={self.model.setup_panel()} on_panel={&callbacks.on_panel} on_point={&callbacks.on_point} />
                 <div class="cards">{ for self.invitation_to_change(scene) }</div>
             </>

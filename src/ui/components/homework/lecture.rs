@@ -67,6 +67,7 @@ fn part(at: usize, part: &PlanPart, count: usize, link: &AppLink) -> Html {
             <div class="homework-bar">
                 <h3 dir="auto">{ lecture::numbered(at, part.title()) }</h3>
                 <div class="row">
+                    { part.is_own_run().then(|| button("part-steps", words::EDIT_STEPS, TeachMsg::EditSteps(at).into(), link)) }
                     { swap("part-up", words::UP, at.checked_sub(1)) }
                     { swap("part-down", words::DOWN, Some(at).filter(|at| at + 1 < count)) }
                     { button("part-remove", words::REMOVE, TeachMsg::RemovePart(at).into(), link) }

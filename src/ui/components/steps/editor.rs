@@ -142,12 +142,39 @@ fn field(field: &StepField, on_edit: &Callback<RowEdit>) -> Html {
             page::delay_field(*delay),
             &on_edit.reform(RowEdit::TypeLength),
         ),
+        StepField::Sides(all) => sides(all, on_edit),
         StepField::Offset(us) => typed(
             words::OFFSET,
             "step-offset",
             page::clock_field(*us),
             &on_edit.reform(RowEdit::TypeOffset),
         ),
+    }
+}
+
+fn sides(all: &[Vec<Rc<str>>], on_edit: &Callback<RowEdit>) -> Html {
+    let button = |name: &Rc<str>| {
+        let (id, name) = (format!("step-side-{}", name.replace(' ', "_")), Rc::clone(name));
+        let (moved, own) = (Rc::clone(&name), id.clone());
+        // The button is made anew on its other side.
+        let onclick = on_edit.reform(move |_| {
+            let own = own.clone();
+            browser::after_render(move || browser::focus(&own));
+            RowEdit::MoveAcross(Rc::clone(&moved))
+        });
+        html! {
+            <button key={&*name} {id} class="button is-small" translate="no" aria-label={words::move_across(&name)}
+                data-testid="step-side-member" {onclick}>{ name.clone() }</button>
+        }
+    };
+    let side = |(at, names): (usize, &Vec<Rc<str>>)| {
+        html! { <div key={at} class="step-side" data-testid="step-side">{ for names.iter().map(button) }</div> }
+    };
+    html! {
+        <div class="step-sides" role="group" aria-label={words::SIDES}>
+            <>{ for all.iter().enumerate().map(side) }</>
+            <p class="steps-note">{ words::SIDES_HOW }</p>
+        </div>
     }
 }
 

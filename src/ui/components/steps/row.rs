@@ -81,8 +81,11 @@ fn result(row: &StepRow) -> Option<Html> {
             </>
         }
     });
+    let cart = row.cart.clone().map(|cart| {
+        html! { <><span class="step-cart" translate="no" data-testid="step-cart">{ cart }</span>{ " " }</> }
+    });
     Some(html! {
-        <span class="step-result">{ for old }<b class={tone.class()} data-testid="step-result">{ text }</b></span>
+        <span class="step-result">{ for cart }{ for old }<b class={tone.class()} data-testid="step-result">{ text }</b></span>
     })
 }
 

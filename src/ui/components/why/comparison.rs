@@ -21,7 +21,7 @@ pub(crate) struct ComparisonViewProps {
     /// `None` if the second run is a fork.
     pub replay: Option<SystemReplay>,
     /// Whether the runs are those before and after an edit.
-    pub is_of_edit: bool,
+    pub editions: Option<[Rc<str>; 2]>,
     pub presents: bool,
 }
 
@@ -30,7 +30,7 @@ pub(crate) fn ComparisonView(props: &ComparisonViewProps) -> Html {
     let (link, it, replay) = (use_link(), props.comparison.as_deref(), props.replay.as_ref());
     let (title, close) = match replay {
         Some(replay) => (other_system::title(replay.presets[1]), other_system::CLOSE),
-        None if props.is_of_edit => (setup::SIDES_TITLE.to_owned(), other_system::CLOSE),
+        None if props.editions.is_some() => (setup::SIDES_TITLE.to_owned(), other_system::CLOSE),
         None => (it.map(|it| words::what_if(&it.change)).unwrap_or_default(), words::BACK),
     };
     let onward = replay.map(|replay| {
@@ -48,13 +48,15 @@ pub(crate) fn ComparisonView(props: &ComparisonViewProps) -> Html {
                 onclick={move |_| has_details.set(is_brief)}>{ change::ALL_RESULTS }</button>
         }
     });
-    let names = if props.is_of_edit { setup::SIDES } else { [words::THIS_RUN, words::THE_FORK] };
+    let names =
+        if props.editions.is_some() { setup::SIDES } else { [words::THIS_RUN, words::THE_FORK] };
+    let [first, second] = props.editions.clone().unwrap_or_else(|| names.map(Rc::from));
     let body = match it {
         Some(it) => html! {
             <key="runs">
-                { run(it, replay, (0, names[0])) }
-                { run(it, replay, (1, names[1])) }
-                { clock(it, replay, props.is_of_edit, &link) }
+                { run(it, replay, (0, first)) }
+                { run(it, replay, (1, second)) }
+                { clock(it, replay, props.editions.is_some(), &link) }
                 { replay.map_or_else(|| table(names, &[], it), |replay| details(it, replay)) }
             </>
         },
@@ -80,11 +82,7 @@ pub(crate) fn ComparisonView(props: &ComparisonViewProps) -> Html {
     }
 }
 
-fn run(
-    it: &Comparison,
-    replay: Option<&SystemReplay>,
-    (side, name): (usize, &'static str),
-) -> Html {
+fn run(it: &Comparison, replay: Option<&SystemReplay>, (side, name): (usize, Rc<str>)) -> Html {
     let light = it.difference.as_ref().filter(|first| first.at == it.now);
     let light = light.map(|first| first.light.clone()).unwrap_or_default();
     let deciding = it.deciding_row(replay);

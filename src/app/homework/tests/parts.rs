@@ -1,0 +1,94 @@
+//! Revises the runs of a lecture.
+
+use super::Browser;
+use crate::app::lectures::plan::{LecturePlan, PartEdit, Source};
+use crate::app::story::{RowEdit, StoryMsg};
+use crate::app::{ClusterMsg, FileMsg, LessonMsg, Tab, TeachMsg, TimeMsg, Tone};
+
+/// Has the same run twice, with a scene between.
+fn with_a_lecture() -> Browser {
+    let mut teacher = Browser::with_a_run();
+    teacher.send(TeachMsg::AddShown);
+    teacher.send(TeachMsg::AddDemo("quorum".to_owned()));
+    teacher.send(LessonMsg::ShowTab(Tab::Sandbox));
+    teacher.send(TeachMsg::AddShown);
+    let texts =
+        [PartEdit::Title, PartEdit::Question, PartEdit::Note].map(|it| it("mine".to_owned()));
+    for edit in texts.into_iter().chain([PartEdit::QuestionAfter(2)]) {
+        teacher.send(TeachMsg::EditPart(2, edit));
+    }
+    teacher
+}
+
+fn plan(teacher: &mut Browser) -> LecturePlan {
+    teacher.model.desk.lecture().unwrap().clone()
+}
+
+fn file(plan: &LecturePlan, at: usize) -> &str {
+    let Source::Run(file) = &plan.parts[at].plays else { panic!("no run") };
+    file.get()
+}
+
+#[test]
+fn a_part_keeps_its_texts_and_its_place_through_an_edit_and_a_reload() {
+    let mut teacher = with_a_lecture();
+    let before = plan(&mut teacher);
+    teacher.send(TeachMsg::EditSteps(2));
+    assert_eq!(teacher.model.edited_part().as_deref(), Some("mine"));
+    let first = teacher.model.step_list().rows[0].id;
+    teacher.send(StoryMsg::Edit(first, RowEdit::TypeValue("figs".to_owned())));
+    teacher.send(StoryMsg::AddAfter(first));
+    teacher.send(ClusterMsg::Crash(4));
+    assert!(!teacher.model.saved_run().contains("mine"), "a link doesn't lead to the draft");
+
+    let (run, drafts) = (teacher.model.snapshot().text(), teacher.model.desk.write());
+    let mut teacher = Browser::at(&run);
+    teacher.model.recall_drafts(drafts);
+    teacher.send(TeachMsg::SaveToPart);
+    let after = plan(&mut teacher);
+    let part = &after.parts[2];
+    assert_eq!([&part.title, &part.question, &part.note], ["mine"; 3]);
+    assert_eq!(part.cue_labels()[part.question_after.unwrap()], before.parts[2].cue_labels()[2]);
+    assert_eq!((after.parts.len(), file(&after, 0)), (3, file(&before, 0)));
+    assert!(file(&after, 2).contains("figs") && teacher.model.edited_part().is_none());
+
+    teacher.send(TeachMsg::EditSteps(2));
+    assert!(
+        teacher.model.story().story.steps()[0].cart_change().is_none(),
+        "the value is still typed"
+    );
+}
+
+#[test]
+fn an_unchanged_part_plays_the_same() {
+    let mut teacher = with_a_lecture();
+    let played = |teacher: &mut Browser| teacher.hall().model.history.fingerprint();
+    let before = played(&mut teacher);
+    teacher.send(TeachMsg::EditSteps(0));
+    teacher.send(TeachMsg::SaveToPart);
+    assert_eq!(played(&mut teacher), before);
+}
+
+#[test]
+fn a_run_whose_part_is_gone_becomes_a_new_one() {
+    let mut teacher = with_a_lecture();
+    teacher.send(TeachMsg::EditSteps(2));
+    teacher.send(TeachMsg::RemovePart(2));
+    teacher.send(TeachMsg::SaveToPart);
+    assert_eq!(plan(&mut teacher).parts[2].title, "mine");
+    assert!(teacher.model.notices().iter().any(|it| it.tone == Tone::Warning));
+}
+
+#[test]
+fn a_change_in_class_says_that_it_is_not_saved() {
+    let link = with_a_lecture().model.desk.lecture().unwrap().link().unwrap();
+    let mut hall = Browser::at(&link);
+    let says_so = |hall: &Browser| !hall.model.demo_panel().unwrap().remarks.is_empty();
+    hall.send(TimeMsg::JumpToEnd);
+    assert!(!says_so(&hall));
+    let first = hall.model.step_list().rows[0].id;
+    hall.send(StoryMsg::Edit(first, RowEdit::Remove));
+    assert!(says_so(&hall));
+    hall.send(FileMsg::StartOver);
+    assert!(says_so(&hall));
+}

@@ -1,0 +1,144 @@
+//! Plays a demo's story with the lecturer's changes. A rule goes into the setup, and a fault stays at its cue.
+
+use super::state::{DemoState, NewRule, OpenDemo};
+use crate::app::model::Model;
+use crate::app::state::header::Header;
+use crate::app::state::run::played;
+use crate::app::story::overriding_step;
+use crate::check::contrast::{Contrast, Ending};
+use crate::dynamo::ids::Endpoint;
+use crate::limits::RUN_STEPS_MAX;
+use crate::sim::command::Command;
+use crate::sim::history::{History, Logged};
+use crate::sim::story::{PlayedStory, Stop};
+use crate::sort::Gather;
+use crate::text::page::{contrast, lecture as words};
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+/// Returns the moment before the first write that one of these clocks may have stamped.
+fn first_stamped(run: &History, ending: &Ending<'_>, clocks: &[Endpoint]) -> Option<Stop> {
+    let write = ending.ledger.iter().filter(|it| it.is_write()).find(|write| {
+        clocks.contains(&Endpoint::Client(write.client))
+            || write.coordinator.is_some_and(|node| clocks.contains(&node.into()))
+    })?;
+    let requests = run.commands().iter().filter(|it| it.command.request().is_some());
+    requests.map(Stop::before).find(|stop| stop.at >= write.invoked_at)
+}
+
+fn is_rule(logged: &Logged) -> bool {
+    matches!(*logged.command, Command::Set(_))
+}
+
+/// Returns true if `contrast` is about a request that `varied` sends before its first stop.
+fn precedes_question(
+    contrast: &Contrast,
+    before: &Ending<'_>,
+    run: &History,
+    varied: &PlayedStory,
+) -> bool {
+    let Contrast::Answer { op, .. } = contrast else { return false };
+    let twin = before.twins.as_ref().and_then(|all| *all.get(op)?);
+    twin.is_some_and(|it| it < run.world_at(varied.stops[0].cursor).next_op())
+}
+
+impl Model {
+    /// Replays the demo as soon as a rule changes, unless the lecturer has sent requests that it would drop.
+    pub(in crate::app) fn follow_demo_rule(&mut self) {
+        let own = self.open_demo.as_ref().map_or(&[][..], |it| it.own_commands(&self.history));
+        let is_due =
+            own.last().is_some_and(is_rule) && own.iter().all(|it| it.command.request().is_none());
+        if is_due && self.steps.is_on && self.vary_demo() {
+            self.remember();
+        }
+    }
+
+    /// Plays the demo with the lecturer's changes. Returns false if there are none.
+    pub(super) fn play_what_if(&mut self) -> bool {
+        let has_changed = self.vary_demo();
+        if has_changed && !self.history.is_at_edge() {
+            self.play();
+        }
+        has_changed
+    }
+
+    /// Returns the header whose setup has the lecturer's new rules. A rule that only undoes one of the demo's own steps
+    /// changes nothing there.
+    fn header_with_rules(&mut self, own: &[Logged]) -> Option<Rc<Header>> {
+        let (first, last) =
+            (own.iter().find(|it| is_rule(it))?, own.iter().rfind(|it| is_rule(it))?);
+        let before = self.history.world_at(first.after);
+        let scenario = self.setup_with_change(&before, &last.command)?;
+        Some(Rc::new(self.header.with(scenario))).filter(|it| it.setup != self.header.setup)
+    }
+
+    /// Replays the story with the lecturer's changes, and goes to the cue in which they were made. It goes to the
+    /// question if the last cue is over, or if a rule or a clock changed: results under the old one would pass for the
+    /// new one's. A clock's change also replays the first write that it stamped. Returns false if there's no change.
+    fn vary_demo(&mut self) -> bool {
+        self.return_from_visit();
+        let is_changed = self.demo_panel().is_some_and(|it| it.state == DemoState::Changed);
+        let Some(demo) = self.open_demo.take_if(|_| is_changed) else { return false };
+        let mut own = demo.own_commands(&self.history).to_vec();
+        let is_anew =
+            own.iter().any(|it| matches!(*it.command, Command::Set(_) | Command::Skew(..)));
+        let mut cue = demo.cue_at(Stop::before(&own[0])).unwrap_or(0);
+        if let Some(header) = self.header_with_rules(&own) {
+            self.header = header;
+            own.retain(|it| !is_rule(it));
+        }
+        if own.iter().any(is_rule) {
+            cue = 0;
+        }
+        let original = played(demo.written.scenario());
+        let written = Self::story_of_file(&demo.written, &original);
+        let mut story = match &demo.varied {
+            Some(varied) => varied.story.clone(),
+            None => written.with_cues(&original, &demo.written_stops),
+        };
+        story.setup = self.header.setup.clone();
+        if !own.is_empty() {
+            story.add_what_ifs(cue, &self.history, &own);
+        }
+        if story.setup == demo.written.setup && story.what_if_count() == 0 {
+            self.header = Rc::clone(&demo.written);
+            self.load_history(original);
+            self.begin_demo(demo.slot);
+            self.read_saved_story();
+            return true;
+        }
+        let (history, varied) = story.play(RUN_STEPS_MAX);
+        let (mut before, after) = (Ending::of(&original), Ending::of(&history));
+        let twins =
+            written.iter().filter_map(|(step, it)| Some((it.op?, varied.step(step.id)?.op)));
+        before.twins = Some(twins.gather()).filter(|it: &BTreeMap<_, _>| !it.is_empty());
+        let contrast = before.contrast(&after);
+        let line = contrast::line(&contrast, &before);
+        let [old, new] = [&demo.written.setup.policy, &story.setup.policy];
+        let new_rule = (old != new).then(|| NewRule {
+            question: words::what_if(old, new).into(),
+            earlier_change: precedes_question(&contrast, &before, &history, &varied)
+                .then(|| words::already_changed(&line)),
+            overridden: overriding_step(old, &history),
+        });
+        let stamped = first_stamped(&history, &after, &story.what_if_clocks());
+        let first = if is_anew { 0 } else { cue };
+        let earlier_start = stamped.filter(|write| first == 0 && *write < varied.stops[0]);
+        let demo = OpenDemo {
+            script: history.commands().to_vec(),
+            stops: varied.stops.clone(),
+            varied: Some(varied),
+            has_ended: false,
+            contrast: Some(line),
+            new_rule,
+            until: None,
+            ..demo
+        };
+        self.load_history(history);
+        self.show_demo(demo, first);
+        if let Some(start) = earlier_start {
+            self.seek_to_stop(start);
+        }
+        true
+    }
+}

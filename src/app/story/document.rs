@@ -1,0 +1,97 @@
+//! The story of the run on the stage. It begins as a file or an edit left it, and gains a step with each action.
+
+use super::EVENTS_MAX;
+use crate::app::state::editions::KeptStory;
+use crate::app::state::header::Header;
+use crate::app::{Model, Tone};
+use crate::sim::history::History;
+use crate::sim::story::{Author, PlayedStory};
+use crate::text::page::steps as words;
+use std::rc::Rc;
+
+impl Model {
+    pub(in crate::app) fn story(&self) -> Rc<PlayedStory> {
+        self.story_of(&self.history)
+    }
+
+    /// Returns the story of the current branch, or of a copy of it. It ends where the run can't be replayed anymore.
+    pub(in crate::app) fn story_of(&self, run: &History) -> Rc<PlayedStory> {
+        let (root, first) = (self.history.root(), self.editions.first_story(&self.history));
+        let given = first.map_or(0, |it| it.shared_with(run));
+        let covered = first.map_or(0, |it| it.played.commands.min(given));
+        let mut known = self.steps.story.borrow_mut();
+        let latest = known.take().filter(|(of, it)| *of == root && it.shared_with(run) >= covered);
+        let (mut played, shared) = match latest.map(|it| it.1).or_else(|| first.cloned()) {
+            Some(kept) => {
+                let shared = kept.shared_with(run);
+                (kept.played, shared)
+            }
+            None => (self.empty_story(), 0),
+        };
+        if shared < played.commands {
+            Rc::make_mut(&mut played).keep_commands(shared);
+        }
+        if played.commands < run.commands().len() && self.lock_of_run().is_none() {
+            let played = Rc::make_mut(&mut played);
+            played.record(run, given, Author::File);
+            played.record(run, run.commands().len(), Author::User);
+        }
+        let kept = KeptStory::new(Rc::clone(&played), &run.commands()[..played.commands]);
+        *known = Some((root, kept));
+        played
+    }
+
+    pub(super) fn empty_story(&self) -> Rc<PlayedStory> {
+        Rc::new(PlayedStory::empty(self.header.preset, &self.header.setup))
+    }
+
+    /// Returns the story to save with `run`. A script that delivers messages by hand is its own story.
+    pub(in crate::app) fn story_to_save(&self, run: &History) -> Option<Rc<PlayedStory>> {
+        let first = self.editions.first_story(&self.history);
+        let has_steps = first.is_some_and(|it| !it.played.steps.is_empty())
+            || self.steps.is_on && !run.commands().is_empty()
+            || self.header.part.is_some();
+        let is_scripted =
+            self.is_in_lesson() || self.is_in_first_minute() || run.beginning().is_manual();
+        (has_steps && !is_scripted).then(|| self.story_of(run))
+    }
+
+    /// Returns the whole story of the file that `header` is from, which played as `run`.
+    pub(in crate::app) fn story_of_file(header: &Header, run: &History) -> PlayedStory {
+        let read = header.scenario().read_story();
+        let saved =
+            read.and_then(|it| PlayedStory::of_saved(it.story, &it.commands, run, 2 * EVENTS_MAX));
+        let mut played = saved.unwrap_or_else(|| PlayedStory::empty(header.preset, &header.setup));
+        let author = if run.edge_world().shop().is_some() { Author::Script } else { Author::File };
+        played.record(run, run.commands().len(), author);
+        played.until_end_of(run, &header.setup)
+    }
+
+    /// Notes that the run's commands so far aren't the user's.
+    pub(in crate::app) fn note_script(&mut self) {
+        let commands = self.history.commands();
+        self.editions.opened =
+            (!commands.is_empty()).then(|| KeptStory::new(self.empty_story(), commands));
+    }
+
+    /// Takes over the story that the opened file holds, or says that it doesn't fit the file anymore.
+    pub(in crate::app) fn read_saved_story(&mut self) {
+        if self.header.scenario().has_story() && self.restore_story().is_none() {
+            self.notify(Tone::Warning, words::STORY_IS_OUTDATED);
+        }
+    }
+
+    fn restore_story(&mut self) -> Option<()> {
+        let read = self.header.scenario().read_story()?;
+        let played =
+            PlayedStory::of_saved(read.story, &read.commands, &self.history, 2 * EVENTS_MAX)?;
+        let mut header = Header::clone(&self.header);
+        (header.more_nodes, header.part) = (read.more_nodes, read.part.map(Rc::new));
+        header.setup.names.actors.clone_from(&played.story.setup.names.actors);
+        header.first_system = read.first_system.map(|it| Rc::new(header.with(it)));
+        self.header = Rc::new(header);
+        self.editions.opened = Some(KeptStory::new(Rc::new(played), self.history.commands()));
+        self.steps.reset();
+        Some(())
+    }
+}

@@ -1,0 +1,102 @@
+//! What the page says about an edit.
+
+use super::{ALICE, BOB, click, edit, merged_siblings, request, set_up, stale_read, workbench};
+use crate::app::story::{RowEdit, StoryMsg};
+use crate::app::{ClientMsg, ClusterMsg, Model, update};
+use crate::check::why::{Answer, Change, Question};
+use crate::dynamo::ids::OpId;
+use crate::dynamo::value::Value;
+use crate::sim::command::ClientOp;
+use crate::text::page::change::SAME_RESULTS;
+
+fn line(model: &Model) -> String {
+    model.change_line().expect("a line").text.to_string()
+}
+
+#[test]
+fn the_line_names_the_first_changed_step_with_both_results() {
+    let mut model = stale_read();
+    set_up(&mut model, ClusterMsg::SetQuorum { n: 3, r: 1, w: 3 });
+    let rows = super::rows(&model);
+    let row = rows.iter().find(|it| it.old_result.is_some()).expect("a change");
+    let [old, new] = [row.old_result.clone().unwrap(), row.result.clone().unwrap().0];
+    for part in [&row.number.unwrap().to_string(), &*old, &*new] {
+        assert!(line(&model).contains(part), "{}", line(&model));
+    }
+}
+
+#[test]
+fn the_line_is_silent_about_results_that_read_alike() {
+    let mut model = merged_siblings();
+    edit(&mut model, 0, RowEdit::TypeValue("oats".to_owned()));
+    assert_eq!(line(&model), SAME_RESULTS);
+    let mut model = stale_read();
+    edit(&mut model, 2, RowEdit::TypeValue("figs".to_owned()));
+    assert_eq!(line(&model), SAME_RESULTS);
+}
+
+#[test]
+fn the_line_names_a_step_that_overrides_the_setup() {
+    let mut model = workbench("sloppy=off");
+    request(&mut model, ALICE, ClientMsg::Put);
+    click(&mut model, ClusterMsg::SetQuorum { n: 3, r: 2, w: 3 });
+    request(&mut model, BOB, ClientMsg::Put);
+    set_up(&mut model, ClusterMsg::SetQuorum { n: 3, r: 1, w: 2 });
+    assert!(!line(&model).contains("step 2"), "{}", line(&model));
+    set_up(&mut model, ClusterMsg::SetQuorum { n: 3, r: 1, w: 1 });
+    assert!(line(&model).contains("step 2"), "{}", line(&model));
+}
+
+#[test]
+fn side_by_side_names_each_runs_rule() {
+    let mut model = merged_siblings();
+    click(&mut model, ClusterMsg::SetSloppy(false));
+    let from_start = model.change_line().unwrap().offers.remove(0).1;
+    update(&mut model, from_start);
+    update(&mut model, StoryMsg::SideBySide);
+    let [before, now] = model.compared_editions().expect("two runs");
+    assert!(before.contains("sloppy") && now.contains("strict"), "{before}, {now}");
+    let old = &model.steps.sides.as_ref().unwrap().runs[0].history;
+    assert!(old.edge_world().cluster().policy.uses_stand_ins());
+}
+
+/// Returns what Bob puts in a what-if in which his stale get had R = 2.
+fn put_after_fresh_get(model: &mut Model) -> Option<Value> {
+    model.ask_why(Some(Question::Reply(OpId(4))));
+    let (change, inquiry) = (Change::Quorum(OpId(2), 2), &mut model.why.as_mut()?.inquiry);
+    inquiry.suggest(change.clone());
+    while !inquiry.is_done() {
+        inquiry.advance(&model.history, u32::MAX);
+    }
+    inquiry.trial(&change)?.commands.iter().rev().find_map(|it| match &it.1.request()?.operation {
+        ClientOp::Put { value, .. } => Some(value.clone()),
+        _ => None,
+    })
+}
+
+#[test]
+fn why_adapts_a_cart_as_its_step_does() {
+    let mut model = stale_read();
+    super::add_and_put(&mut model, BOB, "jam");
+    request(&mut model, ALICE, ClientMsg::Get);
+    assert_eq!(put_after_fresh_get(&mut model), Some(Value::cart(["milk", "eggs", "jam"])));
+    edit(&mut model, 5, RowEdit::TypeValue("milk, tea".to_owned()));
+    assert_eq!(put_after_fresh_get(&mut model), Some(Value::cart(["milk", "tea"])));
+}
+
+#[test]
+fn a_put_that_carries_its_context_keeps_its_value() {
+    let mut model = workbench("preset=riak");
+    request(&mut model, ALICE, ClientMsg::Put);
+    update(&mut model, crate::app::Msg::Client(ALICE, ClientMsg::ForgetContext));
+    super::add_and_put(&mut model, ALICE, "eggs");
+    request(&mut model, ALICE, ClientMsg::Get);
+    let inquiry =
+        crate::check::why::Inquiry::explain(&model.history, model.time, Question::Reply(OpId(2)))
+            .unwrap();
+    let (_, trial) = inquiry
+        .alternatives()
+        .find(|it| matches!(it.0, Change::ReadFirst { .. }))
+        .expect("a what-if");
+    assert_eq!(trial.unwrap().answer, Some(Answer::Values(vec![Value::cart(["milk", "eggs"])])));
+}

@@ -1,0 +1,261 @@
+//! Reads the story that a saved run holds besides its script.
+
+use super::scope::Scope;
+use super::{cluster, network, step};
+use crate::checked::saturate;
+use crate::dynamo::ids::OpId;
+use crate::dynamo::message::MessageKind;
+use crate::dynamo::policy::System;
+use crate::limits::{CLIENTS_MAX, NODES_MAX, RUN_US_MAX};
+use crate::scenario::compiled::{ContextSource, Scenario, Task};
+use crate::scenario::error::Problems;
+use crate::scenario::format::story::{self as saved, digest};
+use crate::scenario::format::{self, Action, File};
+use crate::scenario::place::Place;
+use crate::scenario::read::Unread;
+use crate::scenario::story::{MoreNodes, ReadStory, usual_policy};
+use crate::scenario::{json, parse};
+use crate::sim::command::{Command, Restoration, Seed};
+use crate::sim::flight::{FlightId, MessageName};
+use crate::sim::setup::Setup;
+use crate::sim::story::{Basis, CartChange, Origin, Start, Step, StepId, Story, Target};
+use crate::time::{SimDuration, SimTime};
+use std::rc::Rc;
+
+const PLACE: &Place<'static> = &Place::Root;
+
+/// Returns the script's story, and whether it's current. Removes it if it's the last step.
+pub(super) fn take<E>(
+    head: &File,
+    steps: &mut Vec<Result<format::Step, E>>,
+    problems: &mut Problems,
+) -> Option<(Rc<format::Story>, bool)> {
+    let (at, story) = steps.iter().enumerate().rev().find_map(|(at, step)| match step {
+        Ok(format::Step { action: Action::Story(story), .. }) => {
+            Some((at, Rc::new((**story).clone())))
+        }
+        _ => None,
+    })?;
+    let is_last = at + 1 == steps.len();
+    if is_last {
+        steps.pop();
+    }
+    let is_current = is_last && story.digest == digest(head, steps.iter().flatten());
+    if !is_current {
+        let sentence = "the file was edited after this story was saved, so the page ignores it; remove this step";
+        problems.warn(&Place::Root.field("script").item(at), sentence);
+    }
+    Some((story, is_current))
+}
+
+/// An origin, compiled.
+struct Cluster {
+    preset: &'static str,
+    setup: Setup,
+    members: usize,
+}
+
+fn shared(names: &[String]) -> Vec<Rc<str>> {
+    names.iter().map(|it| Rc::from(it.as_str())).collect()
+}
+
+fn id(index: u32) -> StepId {
+    StepId(index as usize)
+}
+
+impl Scenario {
+    pub(crate) fn has_story(&self) -> bool {
+        self.story.is_some()
+    }
+
+    /// Returns `None` if the file has no story, or one that doesn't fit it.
+    pub(crate) fn read_story(&self) -> Option<ReadStory> {
+        let (story, _) = self.story.as_ref().filter(|it| it.1)?;
+        let origins = story.origins.iter().map(|it| self.origin(it));
+        let origins = origins.collect::<Option<Vec<_>>>()?;
+        let mut reader = Reader { setup: self.setup.clone(), problems: Problems::default() };
+        let step = |(at, saved): (usize, &saved::StoryStep)| {
+            reader.step(StepId(at), saved, origins.get(saved.origin.unwrap_or(0) as usize)?)
+        };
+        let steps = story.steps.iter().enumerate().map(step).collect::<Option<Vec<_>>>()?;
+        let first_system = match &story.first_system {
+            Some(cluster) => Some(self.with_cluster(cluster)?),
+            None => None,
+        };
+        let more_nodes = story.more_nodes.and_then(|it| origins.get(it as usize)).map(|it| {
+            MoreNodes { names: it.setup.names.nodes.clone(), quorum: it.setup.policy.quorum }
+        });
+        let next_id = StepId(steps.len() + 1);
+        (!reader.problems.has_errors()).then(|| ReadStory {
+            story: Story::of_steps(self.preset(), &reader.setup, steps, next_id),
+            commands: story.steps.iter().map(|it| it.played.map(|it| it as usize)).collect(),
+            first_system,
+            more_nodes,
+            part: story.part.clone(),
+        })
+    }
+
+    fn with_cluster(&self, cluster: &format::Cluster) -> Option<Self> {
+        let file = File { cluster: Some(cluster.clone()), script: None, ..self.head.clone() };
+        parse(&json::compact(&file).ok()?).ok()
+    }
+
+    fn origin(&self, saved: &saved::Origin) -> Option<Cluster> {
+        let preset = match &saved.preset {
+            Some(name) => System::named(name)?.name(),
+            None => self.preset(),
+        };
+        let mut setup = Setup { policy: usual_policy(self, preset), ..self.setup.clone() };
+        let names = &mut setup.names;
+        if let Some(nodes) = saved.nodes.as_deref().map(shared) {
+            // Every node of a cluster with racks needs one.
+            if names.data_centers.is_some() {
+                names.follow(&Command::Join(nodes.get(names.nodes.len()..)?.to_vec()));
+            }
+            names.nodes = nodes;
+        }
+        if let Some(clients) = &saved.clients {
+            names.clients = shared(clients);
+        }
+        let fits = (1..=NODES_MAX.into()).contains(&names.nodes.len())
+            && names.clients.len() <= CLIENTS_MAX.into();
+        let members = saved.members.map_or(names.nodes.len(), |it| it as usize);
+        let mut problems = Problems::default();
+        if let Some(rules) = &saved.rules {
+            let policy = &mut setup.policy;
+            policy.topology = rules.topology.unwrap_or(policy.topology);
+            let nodes = saturate(rules.quorum.map_or(members, |it| it.n.into()));
+            cluster::rules(rules, policy, (nodes, true), PLACE, &mut problems);
+        }
+        (fits && !problems.has_errors()).then_some(Cluster { preset, setup, members })
+    }
+}
+
+struct Reader {
+    /// The file's. It gains the actors that only struck-out steps name.
+    setup: Setup,
+    problems: Problems,
+}
+
+impl Reader {
+    /// Runs `compile` in the scope of a step's origin.
+    fn within<T>(
+        &mut self,
+        cluster: &Cluster,
+        steps: &[&format::Step],
+        compile: impl FnOnce(&mut Scope<'_>) -> T,
+    ) -> T {
+        let mut scope =
+            Scope::new(steps, true, Unread::default(), &cluster.setup, false, &mut self.problems);
+        scope.names.actors.clone_from(&self.setup.names.actors);
+        (scope.is_keyspace, scope.has_first_ring, scope.fills) = (true, false, true);
+        let compiled = compile(&mut scope);
+        self.setup.names.actors = scope.names.actors;
+        compiled
+    }
+
+    fn command(&mut self, saved: &format::Step, cluster: &Cluster) -> Option<Command> {
+        let task = self.within(cluster, &[saved], |scope| step::task(scope, &saved.action, PLACE));
+        Some(match task? {
+            Task::Command(command) => command,
+            Task::Invoke { invocation, context: ContextSource::Command } => {
+                Command::Invoke(*invocation)
+            }
+            Task::Set { policy, .. } => Command::Set(policy),
+            // Playing reads the disks.
+            Task::Restore { nodes, as_of, key } => {
+                let disks = nodes.into_iter().map(|node| (node, None)).collect();
+                Command::Restore(Restoration { disks, as_of, key })
+            }
+            _ => return None,
+        })
+    }
+
+    fn seeds(&mut self, saved: &[format::Step], cluster: &Cluster) -> Option<Vec<Seed>> {
+        let seed = |it| match self.command(it, cluster)? {
+            Command::Seed(seed) => Some(seed),
+            _ => None,
+        };
+        saved.iter().map(seed).collect()
+    }
+
+    fn target(&mut self, saved: &saved::Message, cluster: &Cluster) -> Option<Target> {
+        let [from, to] = [&saved.from, &saved.to]
+            .map(|name| self.within(cluster, &[], |scope| scope.endpoint(name, PLACE)));
+        let kind = MessageKind::ALL.into_iter().find(|it| it.name() == saved.kind)?;
+        Some(Target {
+            id: FlightId(saved.number),
+            name: MessageName { from, to, kind },
+            op: saved.op.map(OpId),
+            request: saved.request.map(id),
+            can_catch_early: saved.can_catch_early,
+        })
+    }
+
+    fn basis(&mut self, saved: &saved::StoryStep, cluster: &Cluster) -> Option<Basis> {
+        Some(if let Some(cart) = &saved.cart {
+            Basis::Cart(CartChange { added: shared(&cart.adds), removed: shared(&cart.removes) })
+        } else if let Some(carts) = &saved.own_carts {
+            Basis::OwnCarts(self.seeds(carts, cluster)?)
+        } else if let Some(before) = &saved.network_before {
+            match self.within(cluster, &[], |scope| network::change(scope, before, PLACE))? {
+                Command::Network(before) => Basis::Network(before),
+                _ => return None,
+            }
+        } else if saved.unfit_contact == Some(true) {
+            Basis::UnfitContact
+        } else if let Some(count) = saved.versions {
+            Basis::Versions(count as usize)
+        } else if let Some(seeds) = &saved.seeds {
+            Basis::Seeds(self.seeds(seeds, cluster)?)
+        } else if let Some(later) = saved.backup {
+            Basis::Backup(within_a_run(later)?)
+        } else if let Some(message) = &saved.message {
+            Basis::Message(self.target(message, cluster)?)
+        } else {
+            Basis::Nothing
+        })
+    }
+
+    fn start(&mut self, saved: &saved::Start, cluster: &Cluster) -> Option<Start> {
+        let overlaps = saved.overlaps.iter().flatten().copied().map(id).collect();
+        Some(if let Some(gap) = saved.quiet {
+            Start::Quiet(within_a_run(gap)?)
+        } else if let Some(gap) = saved.after {
+            Start::After { overlaps, gap: within_a_run(gap)? }
+        } else if let Some(distance) = saved.scheduled {
+            Start::Scheduled { overlaps, distance: within_a_run(distance)? }
+        } else if let Some(delay) = saved.during {
+            Start::Timed(within_a_run(delay)?)
+        } else {
+            Start::Behind(self.target(saved.behind.as_ref()?, cluster)?)
+        })
+    }
+
+    fn step(&mut self, own: StepId, saved: &saved::StoryStep, cluster: &Cluster) -> Option<Step> {
+        let command = Rc::new(self.command(&saved.step, cluster)?);
+        let basis = self.basis(saved, cluster)?;
+        let mut names = cluster.setup.names.clone();
+        names.actors.clone_from(&self.setup.names.actors);
+        let origin = Origin {
+            at: SimTime(within_a_run(saved.step.at.unwrap_or_default())?.as_us()),
+            preset: cluster.preset,
+            basis,
+            names: Rc::new(names),
+            policy: Rc::new(cluster.setup.policy.clone()),
+            members: cluster.members,
+            source: saved.source.map(id),
+            expects_last_seen: saved.expects_last_seen == Some(true),
+            was_hindered: saved.was_hindered == Some(true),
+        };
+        let start = match &saved.start {
+            Some(start) => self.start(start, cluster)?,
+            None => Start::WHEN_QUIET,
+        };
+        Some(Step { id: own, command, origin, start })
+    }
+}
+
+fn within_a_run(length: SimDuration) -> Option<SimDuration> {
+    Some(length).filter(|it| it.as_us() <= RUN_US_MAX)
+}

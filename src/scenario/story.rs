@@ -1,0 +1,39 @@
+//! A story as a file holds it. The script alone decides how the file plays, and the story how edits treat it.
+
+use super::{LecturePart, Scenario};
+use crate::dynamo::policy::{Policy, Quorum};
+use crate::sim::story::{PlayedStory, Story};
+use std::rc::Rc;
+
+/// The setup from before the user took nodes away, so that adding them again restores it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct MoreNodes {
+    pub names: Vec<Rc<str>>,
+    pub quorum: Quorum,
+}
+
+#[derive(Clone, Copy)]
+pub(crate) struct StoryToSave<'a> {
+    pub played: &'a PlayedStory,
+    /// The setup from before the user chose another system.
+    pub first_system: Option<&'a Scenario>,
+    pub more_nodes: Option<&'a MoreNodes>,
+    pub part: Option<&'a LecturePart>,
+}
+
+pub(crate) struct ReadStory {
+    pub story: Story,
+    /// The index of each step's command, unless it's struck out.
+    pub commands: Vec<Option<usize>>,
+    pub first_system: Option<Scenario>,
+    pub more_nodes: Option<MoreNodes>,
+    pub part: Option<LecturePart>,
+}
+
+/// Returns the policy that a saved origin lists its differences from.
+pub(super) fn usual_policy(scenario: &Scenario, preset: &str) -> Policy {
+    match preset == scenario.preset() {
+        true => scenario.setup.policy.clone(),
+        false => Policy::named(preset).unwrap_or_default(),
+    }
+}
