@@ -22,6 +22,9 @@ use std::rc::Rc;
 const READY_MADE: [&str; 7] =
     ["failover", "quorum", "stale-read", "write-all", "partition", "vector-clocks", "fast-clock"];
 
+/// How many cues away a question's cue is looked for after an edit. Each candidate costs quadratic time.
+const MOVE_MAX: usize = 32;
+
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, expecting = "an object")]
 pub(crate) struct LecturePlan {
@@ -53,6 +56,8 @@ struct Cues {
     labels: Vec<Rc<str>>,
     /// The first cue that follows a write.
     first_with_data: Option<usize>,
+    /// Whether a cue has several requests, which leaves no place between them.
+    has_overlap: bool,
 }
 
 impl Cues {
@@ -70,7 +75,10 @@ impl Cues {
                 _ => None,
             }
         });
-        Some(Self { labels, first_with_data })
+        let requests = run.commands().iter().filter(|it| it.command.request().is_some());
+        let cue_of = |logged| stops.partition_point(|it| *it <= Stop::before(logged));
+        let has_overlap = !requests.map(cue_of).is_sorted_by(|one, next| one < next);
+        Some(Self { labels, first_with_data, has_overlap })
     }
 }
 
@@ -133,25 +141,42 @@ impl PlanPart {
         }
     }
 
-    /// Plays another run. The question stays before the same cue, as far as the labels tell.
+    /// Plays another run. The question goes before the cue with the same label whose neighbors changed least.
     pub fn replace_run(&mut self, file: Box<RawValue>) {
-        let old = self.cue_labels().to_vec();
+        let (old, asked) = (self.cue_labels().to_vec(), self.asked_cue());
         (self.plays, self.cues) = (Source::Run(file), OnceCell::new());
-        let Some(asked) = self.question_after.map(|it| it.min(old.len().saturating_sub(1))) else {
-            return;
+        let Some(asked) = asked.filter(|_| self.question_after.is_some()) else { return };
+        let new = self.cue_labels();
+        let edits = |one: &[Rc<str>], other: &[Rc<str>]| {
+            strsim::generic_levenshtein(&one.to_vec(), &other.to_vec())
         };
-        let alike = |all: &[Rc<str>]| {
-            Vec::from_iter((0..all.len()).filter(|it| all.get(*it) == old.get(asked)))
+        let mismatch = |at: &usize| {
+            let around =
+                edits(&old[..asked], &new[..*at]) + edits(&old[asked + 1..], &new[at + 1..]);
+            (old[asked] != new[*at], around, at.abs_diff(asked))
         };
-        let (before, now) = (alike(&old), alike(self.cue_labels()));
-        let same = before.iter().position(|it| *it == asked).filter(|_| before.len() == now.len());
-        let nearest = now.iter().copied().min_by_key(|it| it.abs_diff(asked));
-        self.question_after = same.map(|it| now[it]).or(nearest).or(Some(asked));
+        let near = asked.saturating_sub(MOVE_MAX).min(new.len().saturating_sub(1))
+            ..new.len().min(asked + MOVE_MAX);
+        self.question_after = near.min_by_key(mismatch);
+    }
+
+    /// Returns the cue that a run's question comes before.
+    pub fn asked_cue(&self) -> Option<usize> {
+        let last = self.cue_labels().len().checked_sub(1)?;
+        Some(self.question_after.unwrap_or(0).min(last))
     }
 
     /// Returns the labels of a run's cues. Other parts have none.
     pub fn cue_labels(&self) -> &[Rc<str>] {
-        &self.cues.get_or_init(|| Cues::of(&self.plays).unwrap_or_default()).labels
+        &self.cues().labels
+    }
+
+    pub fn has_overlapping_requests(&self) -> bool {
+        self.cues().has_overlap
+    }
+
+    fn cues(&self) -> &Cues {
+        self.cues.get_or_init(|| Cues::of(&self.plays).unwrap_or_default())
     }
 
     /// Returns the index of the built-in demo.

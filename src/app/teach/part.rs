@@ -6,7 +6,7 @@ use crate::checked::narrow;
 use crate::link::{Opens, PageLink, TeachingPage};
 use crate::scenario::{LecturePart, json};
 use crate::sim::summary::hash_of;
-use crate::text::page::{recording, teach as words};
+use crate::text::page::{lecture, recording, teach as words};
 use serde_json::value::RawValue;
 use std::rc::Rc;
 
@@ -75,10 +75,12 @@ impl Model {
         let plan = self.desk.resume(part.draft).then(|| self.desk.lecture()).flatten();
         let notice = match plan.and_then(|plan| Some((plan.find_part(&part)?, plan))) {
             Some((at, plan)) => {
-                plan.parts[at].replace_run(file);
+                let part = &mut plan.parts[at];
+                part.replace_run(file);
+                let cue = part.asked_cue().map(|it| lecture::numbered(it, &part.cue_labels()[it]));
                 self.notices.clear();
                 self.show_page(TeachingPage::Draft);
-                (Tone::Information, words::saved_to_part(at + 1))
+                (Tone::Information, words::saved_to_part(at + 1, cue.as_deref()))
             }
             None => {
                 self.add_part(Source::Run(file), &part.title);

@@ -37,6 +37,8 @@ pub(crate) const OWN_RUN: &str = "Your run";
 pub(crate) const OWN_LESSON: &str = "Your lesson";
 pub(crate) const QUESTION: &str = "Question for the class";
 pub(crate) const QUESTION_PLACE: &str = "Open and ask before";
+pub(crate) const OVERLAP: &str = "Requests that overlap play together. To ask between two, press Edit the steps, open the later one, \
+    and let it start “when all is quiet”.";
 pub(crate) const NOTE: &str = "Speaker note";
 pub(crate) const UP: &str = "Up";
 pub(crate) const DOWN: &str = "Down";
@@ -105,6 +107,7 @@ pub(crate) const EDITED_PART: &str = "From your lecture: ";
 pub(crate) const PART_IS_GONE: &str =
     "That part was removed or changed meanwhile, so your run is now the last part.";
 
-pub(crate) fn saved_to_part(number: usize) -> String {
-    format!("Saved the steps to part {number}. The lecture has a new link.")
+pub(crate) fn saved_to_part(number: usize, cue: Option<&str>) -> String {
+    let place = cue.map(|it| format!(" It asks before “{it}”.")).unwrap_or_default();
+    format!("Saved the steps to part {number}.{place} The lecture has a new link.")
 }

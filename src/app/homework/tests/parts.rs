@@ -3,7 +3,8 @@
 use super::Browser;
 use crate::app::lectures::plan::{LecturePlan, PartEdit, Source};
 use crate::app::story::{RowEdit, StoryMsg};
-use crate::app::{ClusterMsg, FileMsg, LessonMsg, Tab, TeachMsg, TimeMsg, Tone};
+use crate::app::{ClientMsg, ClusterMsg, FileMsg, LessonMsg, Msg, Tab, TeachMsg, TimeMsg, Tone};
+use crate::sim::story::Timing;
 
 /// Has the same run twice, with a scene between.
 fn with_a_lecture() -> Browser {
@@ -91,4 +92,44 @@ fn a_change_in_class_says_that_it_is_not_saved() {
     assert!(says_so(&hall));
     hall.send(FileMsg::StartOver);
     assert!(says_so(&hall));
+}
+
+/// Makes a part of these requests. One that is `true` is sent once the earlier ones are over.
+fn with_requests(requests: &[(ClientMsg, bool)]) -> Browser {
+    let mut teacher = Browser::at("preset=dynamo");
+    for (request, waits) in requests {
+        if *waits {
+            teacher.send(TimeMsg::JumpToEnd);
+        }
+        teacher.send(Msg::Client(u16::from(!waits), request.clone()));
+    }
+    teacher.send(TeachMsg::AddShown);
+    teacher
+}
+
+#[test]
+fn a_question_stays_before_its_step_when_a_like_one_is_added() {
+    use ClientMsg::{Get, Put};
+    let mut teacher = with_requests(&[(Put, true), (Put, true), (Get, true)]);
+    teacher.send(TeachMsg::EditPart(0, PartEdit::QuestionAfter(2)));
+    teacher.send(TeachMsg::EditSteps(0));
+    let first = teacher.model.step_list().rows[0].id;
+    teacher.send(StoryMsg::AddAfter(first));
+    teacher.send(Msg::Client(0, Get));
+    teacher.send(TeachMsg::SaveToPart);
+    let part = plan(&mut teacher).parts.remove(0);
+    assert_eq!(part.cue_labels()[1], part.cue_labels()[3]);
+    assert_eq!((part.question_after, part.has_overlapping_requests()), (Some(3), false));
+}
+
+#[test]
+fn overlapping_requests_are_pointed_out_until_they_are_apart() {
+    let mut teacher = with_requests(&[(ClientMsg::Put, true), (ClientMsg::Get, false)]);
+    assert!(plan(&mut teacher).parts[0].has_overlapping_requests());
+    teacher.send(TeachMsg::EditSteps(0));
+    let second = teacher.model.step_list().rows[1].id;
+    teacher.send(StoryMsg::Edit(second, RowEdit::Retime(Timing::WhenQuiet)));
+    teacher.send(TeachMsg::SaveToPart);
+    let part = plan(&mut teacher).parts.remove(0);
+    assert_eq!((part.cue_labels().len(), part.has_overlapping_requests()), (2, false));
 }

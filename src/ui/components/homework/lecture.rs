@@ -76,6 +76,7 @@ fn part(at: usize, part: &PlanPart, count: usize, link: &AppLink) -> Html {
             { part.is_own_run().then(|| field(homework::TITLE, "part-title", &part.title, part.title(), PartEdit::Title)) }
             { field(words::QUESTION, "part-question", &part.question, &question, PartEdit::Question) }
             { question_place(at, part, link) }
+            if part.has_overlapping_requests() { <p class="muted" data-testid="part-overlap">{ words::OVERLAP }</p> }
             { field(words::NOTE, "part-note", &part.note, note, PartEdit::Note) }
         </section>
     }
@@ -90,7 +91,7 @@ fn question_place(at: usize, part: &PlanPart, link: &AppLink) -> Html {
         value: cue.to_string().into(),
         text: lecture::numbered(cue, label).into(),
     }));
-    let chosen = part.question_after.unwrap_or(0).min(labels.len() - 1).to_string();
+    let chosen = part.asked_cue().unwrap_or(0).to_string();
     let on_choose = link.reads(move |cue: String| {
         Some(TeachMsg::EditPart(at, PartEdit::QuestionAfter(cue.parse().ok()?)).into())
     });
