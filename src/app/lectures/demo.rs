@@ -153,7 +153,7 @@ impl Model {
         let way_back = self.way_back();
         let question = self.demo_question();
         let is_unsaved = way_back.as_ref().is_some_and(|it| it.slot.is_in_lecture);
-        let mut remarks = Vec::from_iter(is_unsaved.then(|| words::NOT_SAVED.to_owned()));
+        let unsaved = is_unsaved.then(|| words::NOT_SAVED.to_owned());
         let Some(demo) = &self.open_demo else {
             let slot = Rc::clone(&way_back.as_ref()?.slot);
             return Some(DemoPanel {
@@ -161,10 +161,11 @@ impl Model {
                 slot,
                 state: DemoState::Left,
                 question,
-                remarks,
+                remarks: Vec::from_iter(unsaved),
                 way_back,
             });
         };
+        let mut remarks = Vec::new();
         let here = self.place_before_visit().unwrap_or_else(|| self.here());
         let slot = Rc::clone(&demo.slot);
         let cue = demo.cue_at(here);
@@ -204,6 +205,7 @@ impl Model {
         if state == DemoState::Over {
             remarks.extend(demo.contrast.clone());
         }
+        remarks.extend(unsaved);
         let title = match state {
             _ if demo.varied.is_some() => words::varied(&slot.untitled),
             DemoState::Over => slot.title.clone(),

@@ -34,7 +34,7 @@ pub(crate) const VECTOR_CLOCKS: DemoWords = (
 pub(crate) const FAST_CLOCK: DemoWords = (
     "A fast clock loses a write",
     &["Bob puts bread, jam"],
-    "Still milk. Bob hears “Saved”, but his put has the lower timestamp. Ask: would W = 3 help?",
+    "Still milk. Bob hears “Saved”, but his put has the lower timestamp. Ask: would W = ALL help?",
 );
 pub(crate) const FAILOVER: DemoWords = (
     "The leader dies",

@@ -31,7 +31,8 @@ impl App {
             }
             is_unchanged = false;
         }
-        if is_news {
+        // The class shouldn't read about the lecturer's storage.
+        if is_news && !self.presents {
             self.model.note_kept_run();
         }
         true
