@@ -6,6 +6,7 @@ use crate::checked::saturate;
 use crate::dynamo::ids::OpId;
 use crate::dynamo::message::MessageKind;
 use crate::dynamo::policy::System;
+use crate::dynamo::quorum::level::Level;
 use crate::limits::{CLIENTS_MAX, NODES_MAX, RUN_US_MAX};
 use crate::scenario::compiled::{ContextSource, Scenario, Task};
 use crate::scenario::error::Problems;
@@ -124,6 +125,12 @@ impl Scenario {
         if let Some(rules) = &saved.rules {
             let policy = &mut setup.policy;
             policy.topology = rules.topology.unwrap_or(policy.topology);
+            // Under a leader, R and W outlast the servers that have left, but only as the levels in force.
+            if let Some(quorum) = rules.quorum {
+                let kept = |level: Level| Some(level).filter(|it| *it != Level::Count(0));
+                policy.quorum.r = kept(quorum.r.level)?;
+                policy.quorum.w = kept(quorum.w.level)?;
+            }
             let nodes = saturate(rules.quorum.map_or(members, |it| it.n.into()));
             cluster::rules(rules, policy, (nodes, true), PLACE, &mut problems);
         }
