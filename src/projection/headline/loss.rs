@@ -12,9 +12,10 @@ use crate::text::why::Wording;
 
 impl Headlines<'_> {
     pub(super) fn with_loss(self, headline: Headline) -> Headline {
-        let Some(write) = self.just_lost().filter(|_| headline.tone != CardTone::Bad) else {
+        let Some((write, fault)) = self.just_lost() else { return headline };
+        if headline.tone == CardTone::Bad || self.is_problem_since(&headline, fault) {
             return headline;
-        };
+        }
         let words = Wording { names: self.history.world().names(), ledger: &self.index.ledger };
         Headline {
             cure: None,
@@ -24,9 +25,16 @@ impl Headlines<'_> {
         }
     }
 
-    /// Returns a write that was lost since the last command, unless that was a request. Waits and recoveries
-    /// don't count as commands here, so the loss outlasts them.
-    fn just_lost(self) -> Option<OpId> {
+    /// Returns true if the headline warns of a reply that arrived after this event.
+    fn is_problem_since(self, headline: &Headline, event: u32) -> bool {
+        let Some(Question::Reply(op)) = headline.question else { return false };
+        let replied = self.index.ledger.get(op).and_then(|it| it.completed_event);
+        headline.tone == CardTone::Warning && replied > Some(event)
+    }
+
+    /// Returns a write that was lost since the last command, and that command's event, unless it was a request. Waits
+    /// and recoveries don't count as commands here, so the loss outlasts them.
+    fn just_lost(self) -> Option<(OpId, u32)> {
         let newest = OpId(self.lost.last().filter(|_| !self.index.withholds_verdicts)?.op);
         let (event, command) = self.history.trace().iter().rev().find_map(|event| {
             let TraceKind::Commanded(command) = &event.kind else { return None };
@@ -41,6 +49,6 @@ impl Headlines<'_> {
         }
         let before = self.history.world_with_events(event.number);
         let known = lost_writes(&self.index.ledger, &before, event.at, self.key);
-        (!known.contains(&newest)).then_some(newest)
+        (!known.contains(&newest)).then_some((newest, event.number))
     }
 }
