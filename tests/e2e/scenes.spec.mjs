@@ -134,8 +134,9 @@ test('a clicker alone gives the lecture, and a reload stays in the scene', async
 test('the clicker goes back to the scene from a list that has the focus', async ({ page }) => {
   await open(page, { fragment: 'example=partition&present=1', viewport: 'hall', calm: true });
   await (await reveal(page, 'choose-versioning')).press('ArrowDown');
-  await expect(page.getByTestId('scene')).not.toHaveAttribute('data-state', 'waiting');
+  await expect(page.getByTestId('scene-back')).toBeVisible();
   await page.keyboard.press('PageUp');
+  await expect(page.getByTestId('scene-back')).toHaveCount(0);
   await expect(page.getByTestId('scene')).toHaveAttribute('data-state', 'waiting');
 });
 

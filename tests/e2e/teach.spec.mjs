@@ -63,6 +63,8 @@ test("a part's steps are edited in the workbench, and saved back after a reload"
   await page.locator('.step-row').click();
   await page.getByTestId('step-value').fill('figs');
   await page.keyboard.press('Enter');
+  // Share left a link in the address, which a reload would open. It goes once the run is stored.
+  await expect(page).not.toHaveURL(/#./);
   await reload(page);
   await expect(page.getByTestId('edited-part')).toBeVisible();
   await axe(page);
