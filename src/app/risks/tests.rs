@@ -373,6 +373,10 @@ fn a_what_if_lists_an_unfinished_put_as_both_pictures_end() {
     let cluster = json!({"nodes": 6, "quorum_mode": "strict"});
     let mut model = page(&file(&cluster, &json!([])));
     show(&mut model, Risk::BackInTime);
+    let report = model.risks.known.as_ref().and_then(|it| it.report.as_ref()).expect("a report");
+    let backward = report.assessments().iter().find(|it| it.risk == Risk::BackInTime);
+    let note = backward.and_then(super::words::not_strong).expect("a note");
+    assert_eq!(model.risk_panel().expect("an open panel").notes, [note]);
     update(&mut model, WhyMsg::AskAboutStage);
     run_forks(&mut model);
     update(&mut model, WhyMsg::Compare(0));
