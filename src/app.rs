@@ -176,4 +176,5 @@ pub(crate) use {
     load::LoadPanel,
     shop::ShopPanel,
     state::steps::{NodeChoice, OpenStep, SetupPanel, StepField, StepList, StepRow},
+    state::story_text::{TextLine, TextPanel, TypedSteps},
 };

@@ -14,6 +14,7 @@ mod run;
 mod scale;
 mod serve;
 mod source;
+mod story;
 mod why;
 
 use crate::app::lectures::poster::Poster;
@@ -55,6 +56,11 @@ enum CliCommand {
         json: bool,
         #[arg(long, value_name = "T", value_parser = parse_time, help = program::UNTIL)]
         until: Option<SimTime>,
+    },
+    #[command(about = program::story::ABOUT)]
+    Story {
+        #[arg(help = program::FILE)]
+        file: String,
     },
     #[command(about = text::why::program::ABOUT)]
     Why(why::Options),
@@ -123,6 +129,7 @@ pub fn main() -> ExitCode {
         CliCommand::Open { file, options } => serve::open(&file, &options),
         CliCommand::Run { file, json, until } => run::run(&file, json, until),
         CliCommand::Check { files, json, strict, seed } => check::check(&files, json, strict, seed),
+        CliCommand::Story { file } => story::story(&file),
         CliCommand::Why(options) => why::why(&options),
         CliCommand::Risks(options) => risks::risks(&options),
         CliCommand::Compare(options) => compare::compare(&options),

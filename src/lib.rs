@@ -105,6 +105,7 @@ pub mod lab;
 pub mod lesson;
 pub mod limits;
 pub mod link;
+mod notation;
 #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code, unused_imports, reason = "`ui` uses it"))]
 #[doc(hidden)]
 pub mod projection;

@@ -17,8 +17,8 @@
 //! - `workbench`: the workbench as it was left.
 //!
 //! The options are `at=` (microseconds), `view=`, `preview=`, `theme=`, `present=1` (for a projector), `embed=1` (for a
-//! figure in another page) and `fp=` (the run's fingerprint). `app` reads `values=`, and the cluster settings of
-//! hand-written links, such as `preset=riak&r=1`.
+//! figure in another page) and `fp=` (the run's fingerprint). `app` reads `values=`, `story=` (a story's
+//! text, as the last part), and the cluster settings of hand-written links, such as `preset=riak&r=1`.
 
 mod teaching;
 
@@ -217,9 +217,10 @@ pub fn read(text: &str) -> Result<PageLink, LinkFault> {
 }
 
 /// The names of the parts of a link.
-pub(crate) const PARTS: [&str; 20] = [
+pub(crate) const PARTS: [&str; 21] = [
     "clocks", "history", "run", "z", "example", "scene", "lesson", "lessons", "receipt", "step",
-    "at", "theme", "present", "fp", "view", "embed", "practice", "preview", "values", WORKBENCH,
+    "at", "theme", "present", "fp", "view", "embed", "practice", "preview", "values", "story",
+    WORKBENCH,
 ];
 
 /// Returns true if `text` is a URL fragment rather than a scenario.

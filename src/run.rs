@@ -5,6 +5,7 @@ mod reply;
 
 pub use reply::{Reply, Sibling};
 
+use crate::notation;
 use crate::scenario::{self, LiveScript, Problem, unknown};
 use crate::sim::names::composed;
 use serde_json::{Value as Json, json};
@@ -58,6 +59,25 @@ impl Run {
     /// ```
     pub fn from_json(text: &str) -> Result<Self, Problem> {
         let script = LiveScript::start(scenario::parse(text)?)?;
+        Ok(Self { script, connections: BTreeMap::new() })
+    }
+
+    /// Plays a story, written as under **Text** in the page. Fails at its first bad line.
+    ///
+    /// ```
+    /// # use quorumscope::Run;
+    /// let mut run = Run::from_story(
+    ///     "3 nodes, W = 3, R = 1, strict
+    ///      Alice puts milk, eggs via A
+    ///      Kill C",
+    /// )?;
+    /// assert!(!run.put("Alice", "cart:42", &["jam"])?.is_ok());
+    /// assert_eq!(Run::from_story("Heal\nKill Z").unwrap_err().line(), 2);
+    /// # Ok::<(), quorumscope::scenario::Problem>(())
+    /// ```
+    pub fn from_story(text: &str) -> Result<Self, Problem> {
+        let (file, warnings) = notation::to_file(text).map_err(|mut errors| errors.remove(0))?;
+        let script = LiveScript::start(scenario::parse(&file)?.with_warnings(warnings))?;
         Ok(Self { script, connections: BTreeMap::new() })
     }
 }

@@ -36,8 +36,8 @@ mod written;
 pub use blank::blank_from as anew;
 pub use blank::{Changes, blank_from};
 pub(crate) use blank::{blank_on_ring, blank_on_system};
-pub(crate) use compile::allow_for_distance;
 pub use compile::{Scope, letter_name};
+pub(crate) use compile::{StepCompiler, allow_for_distance, read_step};
 pub use compiled::{Claims, Scenario, Script};
 pub use document::{decode, text_of};
 pub use duration::{SignedDuration, parse_time, read_share, read_signed_us, read_us, write_us};
@@ -56,13 +56,14 @@ pub(crate) use read::read_as;
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) use report::traffic::LatencyReport;
 pub use report::{Report, report};
-pub(crate) use save::CommandLog;
+pub(crate) use save::{CommandLog, action_under};
 pub use save::{save, saved, try_save, try_written_for_people, written_for_people};
 #[cfg(not(target_arch = "wasm32"))]
 pub use schema::schema;
 pub(crate) use setting::Setting;
 pub(crate) use story::{MoreNodes, StoryToSave};
-pub(crate) use words::spelled_number;
+pub(crate) use wording::other_systems::other_names;
+pub(crate) use words::{seen, spelled_number};
 pub(crate) use written::EmbeddedFile;
 
 use document::WrittenText;
@@ -72,6 +73,9 @@ use serde::Deserialize;
 use serde::de::DeserializeOwned;
 use std::borrow::Cow;
 use written::WrittenValue;
+
+/// The cluster that the workbench opens with.
+pub(crate) const WORKBENCH: &str = include_str!("../runs/sandbox.json");
 
 /// Parses and validates a scenario.
 ///

@@ -2,9 +2,11 @@
 //! `docs/reference/terms.md` lists the terms to use.
 
 pub(crate) mod excerpt;
+pub(crate) mod forms;
 pub(crate) mod history;
 pub(crate) mod link;
 pub mod log;
+pub(crate) mod notation;
 pub mod page;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod program;

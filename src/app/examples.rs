@@ -13,7 +13,7 @@ pub struct Example {
 }
 
 /// The empty scenario that the page starts with.
-pub(crate) const WORKBENCH: &str = include_str!("../../runs/sandbox.json");
+pub(crate) const WORKBENCH: &str = crate::scenario::WORKBENCH;
 /// The released name of the workbench's scenario.
 #[doc(hidden)]
 pub const SANDBOX: &str = WORKBENCH;

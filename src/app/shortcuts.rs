@@ -60,6 +60,7 @@ pub const SHORTCUTS: &[Shortcut] = &[
     row(ShortcutAction::NextMessage, &[key("M", &["m"])]),
     row(ShortcutAction::BeNetwork, &[key("N", &["n"])]),
     row(ShortcutAction::DeliverNext, &[key("D", &["d"])]),
+    row(ShortcutAction::AddStep, &[key("/", &["/"])]),
     row(ShortcutAction::Undo, &[key("Ctrl Z", &["Ctrl z"])]),
     row(
         ShortcutAction::Redo,

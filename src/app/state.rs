@@ -16,5 +16,6 @@ pub(super) mod run;
 pub(super) mod side_by_side;
 pub(super) mod snapshot;
 pub(super) mod steps;
+pub(super) mod story_text;
 pub(super) mod timeline;
 pub(super) mod why;

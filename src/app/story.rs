@@ -8,13 +8,18 @@ mod nodes;
 mod open_step;
 mod replay;
 mod rows;
+mod search;
 mod setup;
 mod sides;
+mod text;
+mod typed;
 
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) use actions::Offered;
 pub(in crate::app) use replay::{Description, Original};
+pub(crate) use search::find;
 pub(in crate::app) use setup::overriding_step;
+pub(crate) use text::TextMsg;
 
 use super::forms::list;
 use super::{Model, Msg, Panel, Tone};
@@ -22,14 +27,11 @@ use crate::dynamo::value::Value;
 use crate::limits::{ITEMS_MAX, RUN_US_MAX, VALUE_BYTES_MAX};
 use crate::scene::Lock;
 use crate::sim::command::{ClientOp, Command};
-use crate::sim::story::{Direction, Revision, STEPS_MAX, Step, StepId, Timing};
+use crate::sim::story::{Direction, EVENTS_MAX, Revision, STEPS_MAX, Step, StepId, Timing};
 use crate::text::log;
 use crate::text::page::{setup as words, steps};
 use crate::time::SimDuration;
 use std::rc::Rc;
-
-/// A run with more of the simulator's steps can't be edited, because its replay would take noticeable time.
-const EVENTS_MAX: u64 = 200_000;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum StoryMsg {
@@ -51,6 +53,7 @@ pub(crate) enum StoryMsg {
     BackToOwnRun,
     /// Goes to the run's end, unless a scene hasn't played that far.
     ShowAllResults,
+    Text(TextMsg),
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -74,6 +77,12 @@ pub(crate) enum RowEdit {
 impl From<StoryMsg> for Msg {
     fn from(msg: StoryMsg) -> Self {
         Self::Story(msg)
+    }
+}
+
+impl From<TextMsg> for Msg {
+    fn from(msg: TextMsg) -> Self {
+        StoryMsg::Text(msg).into()
     }
 }
 
@@ -147,6 +156,7 @@ impl Model {
             StoryMsg::AddAfter(id) => {
                 self.panel = self.seek_to_row(id).map_or(self.panel, |()| Panel::Network)
             }
+            StoryMsg::Text(msg) => return self.update_text(msg),
             StoryMsg::SideBySide => _ = self.compare_with_last_edition(),
             StoryMsg::BackToOwnRun => {
                 return self.has_run_behind_example() && self.restore_replaced_run();

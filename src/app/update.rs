@@ -4,6 +4,7 @@ use super::forms::partition::Sides;
 use super::model::Model;
 use super::sequence::Scroll;
 use super::state::notices::Topic;
+use super::story::{StoryMsg, TextMsg};
 use super::{
     BranchMsg, ClientMsg, ClocksMsg, ClusterMsg, CompareMsg, FileMsg, IntentMsg, LessonMsg, Msg,
     NodeMsg, Request, Snapshot, TimeMsg, Tone, ViewMsg,
@@ -37,6 +38,11 @@ fn apply(model: &mut Model, msg: Msg) -> Vec<Request> {
         model.risks.work();
         return Vec::new();
     }
+    // Fast path: the picture follows only when typing pauses.
+    if let Msg::Story(StoryMsg::Text(TextMsg::Type(text))) = msg {
+        model.type_text(text);
+        return Vec::new();
+    }
     if let Msg::Time(msg) = &msg
         && model.shares_clock()
     {
@@ -61,15 +67,11 @@ fn apply(model: &mut Model, msg: Msg) -> Vec<Request> {
     let time_before = model.time;
     let mode_before = model.playback.mode;
     // Actions happen at the playhead, so the timeline should show it afterward.
-    let is_action = matches!(
-        msg,
-        Msg::Client(..)
-            | Msg::Cluster(_)
-            | Msg::Wait(_)
-            | Msg::Story(_)
-            | Msg::Shop(_)
-            | Msg::Compare(CompareMsg::Use(_))
-    );
+    let is_action = match &msg {
+        Msg::Story(StoryMsg::Text(msg)) => matches!(msg, TextMsg::Pause | TextMsg::AddSteps),
+        Msg::Client(..) | Msg::Cluster(_) | Msg::Wait(_) | Msg::Story(_) | Msg::Shop(_) => true,
+        msg => matches!(msg, Msg::Compare(CompareMsg::Use(_))),
+    };
     if is_action {
         model.timeline.span = None;
     }
@@ -99,6 +101,7 @@ fn apply(model: &mut Model, msg: Msg) -> Vec<Request> {
     model.follow_why();
     model.follow_risks();
     model.follow_steps();
+    model.follow_text();
     model.lesson_changed();
     model.changed();
     requests.extend(model.take_requests());

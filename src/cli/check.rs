@@ -53,7 +53,7 @@ pub(super) fn check(
 }
 
 fn check_one(argument: &str, seed: Option<u64>) -> FileReport {
-    match Source::read(argument) {
+    match Source::read_quietly(argument) {
         Ok(source) => {
             let problems = source.problems(seed);
             let left_out = source.link.into_iter().flat_map(|read| read.link.left_out);

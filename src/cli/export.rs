@@ -105,7 +105,7 @@ fn output_file<'a>(
     } else {
         // A pipe doesn't tell where its text came from.
         let name = path.to_str().filter(|name| *name != "-" && path.is_file());
-        name.is_some_and(|name| Source::read(name).is_ok_and(|old| old.text == source.text))
+        name.is_some_and(|name| Source::read_quietly(name).is_ok_and(|old| old.text == source.text))
     };
     if is_scenario {
         return Err(program::output::the_scenario(path, options.to.name()).into());

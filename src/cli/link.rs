@@ -49,6 +49,8 @@ fn to_run(source: &Source, at: Option<SimTime>) -> Result<String, LoadError> {
     let history = scenario::play_within(&scenario, RUN_BYTES_MAX).history;
     let fingerprint = history.fingerprint();
     let json = scenario::as_json(&source.text).unwrap_or_else(|_| source.text.as_str().into());
+    // A story is a picture of its end.
+    let at = at.or(source.story.as_ref().map(|_| history.edge_world().now()));
     Ok(link::write(&without_spaces(&json), at, Some(fingerprint)))
 }
 

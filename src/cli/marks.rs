@@ -147,7 +147,7 @@ fn refusal(name: &str, sentence: String) -> LoadError {
 fn assignment(argument: &str) -> Result<Assignment, LoadError> {
     let refuse = |sentence| refusal("--assignment", sentence);
     let text = match Path::new(argument).is_file() {
-        true => Source::read(argument)?.text,
+        true => Source::read_text(argument)?.text,
         false => argument.to_owned(),
     };
     let fragment = text.split_once('#').map_or(&*text, |(_, fragment)| fragment);

@@ -1,4 +1,4 @@
-//! Loads a scenario or a lecture from a file, standard input or a link.
+//! Loads a scenario, a story or a lecture from a file, standard input or a link.
 
 use super::needs;
 use crate::app::examples::meant_example;
@@ -7,12 +7,14 @@ use crate::app::{ReadLink, read_link};
 use crate::lesson;
 use crate::limits::{FILE_BYTES_MAX, SCENARIO_BYTES_MAX};
 use crate::link::{LinkFault, Opens, TeachingLink, TeachingPage};
+use crate::notation;
 use crate::scenario::{self, Problem, ProblemKind, Scenario};
+use crate::sim::names::contained;
 use crate::text::program;
 use percent_encoding::percent_decode_str;
 use std::fmt;
 use std::fs::File;
-use std::io::{self, ErrorKind, Read, stdin};
+use std::io::{self, ErrorKind, Read, Write, stdin};
 use std::path::Path;
 
 /// Input text that hasn't been parsed yet.
@@ -22,6 +24,8 @@ pub(super) struct Source {
     pub text: String,
     /// The link that contained the text, if any.
     pub link: Option<ReadLink>,
+    /// Set if `text` is the scenario of a story. Holds that story's warnings.
+    pub story: Option<Vec<Problem>>,
 }
 
 /// A failure to load a scenario.
@@ -50,8 +54,31 @@ impl fmt::Display for LoadError {
 }
 
 impl Source {
-    /// Reads a file, a link, or standard input for `-`. An existing file takes precedence over a link.
+    /// Works like [`Self::read_quietly`], and prints a story's warnings.
     pub fn read(argument: &str) -> Result<Self, LoadError> {
+        let source = Self::read_quietly(argument)?;
+        for warning in source.story.iter().flatten() {
+            let line = format!("{}: {}", source.name, program::warning(&warning.to_string()));
+            // There is nowhere left to report an error.
+            let _ = writeln!(io::stderr(), "{}", contained(&line));
+        }
+        Ok(source)
+    }
+
+    /// Works like [`Self::read_text`], and plays a story to make its scenario.
+    pub fn read_quietly(argument: &str) -> Result<Self, LoadError> {
+        let source = Self::read_text(argument)?;
+        if source.link.is_some() || !notation::is_meant(&source.text) {
+            return Ok(source);
+        }
+        match notation::to_file(&source.text) {
+            Ok((text, warnings)) => Ok(Self { text, story: Some(warnings), ..source }),
+            Err(errors) => Err(LoadError { name: source.name, why: Why::Faults(errors) }),
+        }
+    }
+
+    /// Reads a file, a link, or standard input for `-`. An existing file takes precedence over a link.
+    pub fn read_text(argument: &str) -> Result<Self, LoadError> {
         if argument == "-" {
             return Self::of_bytes(program::STANDARD_INPUT, limited(stdin()));
         }
@@ -68,7 +95,11 @@ impl Source {
 
     /// Parses the scenario, or returns all its errors.
     pub fn scenario(&self) -> Result<Scenario, LoadError> {
-        scenario::parse(&self.text).map_err(|_| {
+        let parsed = scenario::parse(&self.text);
+        // The file's own warnings would point into a text that the user never saw.
+        let parsed =
+            parsed.map(|it| if self.story.is_some() { it.with_warnings(Vec::new()) } else { it });
+        parsed.map_err(|_| {
             if self.is_lecture() {
                 return self.refusal(program::NO_RUN_BUT_A_LECTURE.to_owned());
             }
@@ -105,6 +136,9 @@ impl Source {
 
     /// Returns all problems in line order. Also plays a lesson, using `seed` if given.
     pub fn problems(&self, seed: Option<u64>) -> Vec<Problem> {
+        if let Some(warnings) = &self.story {
+            return warnings.clone();
+        }
         if self.is_lecture() {
             return in_order(LecturePlan::check(&self.text, needs::LISTED, seed));
         }
@@ -125,17 +159,27 @@ impl Source {
         if text.len() > SCENARIO_BYTES_MAX as usize {
             return Err(too_large());
         }
-        Ok(Self { name: name.to_owned(), text, link: None })
+        Ok(Self { name: name.to_owned(), text, link: None, story: None })
     }
 
     fn of_link(argument: &str) -> Result<Self, LoadError> {
         let name = program::THE_LINK;
         let refuse = |sentence| LoadError { name: name.to_owned(), why: Why::Unread(sentence) };
-        let fragment = argument.split_once('#').map_or(argument, |(_, fragment)| fragment);
+        // A story's comments begin with # too.
+        let address = argument.split_once('#').filter(|_| !argument.starts_with("story="));
+        let fragment = address.map_or(argument, |(_, fragment)| fragment);
         // Treat invalid percent-encoding as plain text, as the page does.
         let plain = percent_decode_str(fragment).decode_utf8();
         let plain = plain.unwrap_or(fragment.into());
         let read = read_link(&plain).map_err(refuse)?;
+        let remarks = read.story.as_ref().map(|it| &it.1);
+        if let Some(remarks) = remarks.filter(|it| it.first_error().is_some()) {
+            return Err(LoadError {
+                name: name.to_owned(),
+                why: Why::Faults(remarks.errors().cloned().collect()),
+            });
+        }
+        let story = remarks.map(|it| it.0.clone());
         let text = match &read.link.opens {
             Opens::Run(run) => run.clone(),
             Opens::Example(name) => meant_example(name).map_err(refuse)?.text.to_owned(),
@@ -152,13 +196,15 @@ impl Source {
                 return Err(refuse(LinkFault::NoRun.to_string()));
             }
         };
-        Ok(Self { name: name.to_owned(), text, link: Some(read) })
+        Ok(Self { name: name.to_owned(), text, link: Some(read), story })
     }
 }
 
 /// Returns true if the argument looks like a link.
 fn is_link(argument: &str) -> bool {
-    let names = ["run=", "z=", "example=", "lecture=", "at=", "fp=", "theme=", "preset=", "nodes="];
+    let names = [
+        "run=", "z=", "example=", "lecture=", "at=", "fp=", "theme=", "preset=", "nodes=", "story=",
+    ];
     argument.contains('#') || names.iter().any(|name| argument.starts_with(name))
 }
 

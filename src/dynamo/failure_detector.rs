@@ -71,7 +71,13 @@ impl Beliefs {
 
     /// Returns when the next suspicion expires.
     pub fn next_trial(&self, now: SimTime) -> Option<SimTime> {
-        self.suspicions.values().filter_map(|one| one.until).filter(|until| *until > now).min()
+        self.trials(now).map(|it| it.1).min()
+    }
+
+    /// Lists the suspected peers that will be retried, and when.
+    pub(crate) fn trials(&self, now: SimTime) -> impl Iterator<Item = (NodeId, SimTime)> + '_ {
+        let due = self.suspicions.iter().filter_map(|(peer, one)| Some((*peer, one.until?)));
+        due.filter(move |it| it.1 > now)
     }
 
     /// Counts the stored suspicions, including expired ones.

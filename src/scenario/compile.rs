@@ -20,6 +20,7 @@ mod ring;
 mod scope;
 mod so_far;
 mod step;
+mod stepwise;
 mod story;
 mod timestamp;
 mod traffic;
@@ -31,6 +32,7 @@ pub(crate) use data_centers::allow_for_distance;
 pub use scope::Scope;
 pub(super) use so_far::SoFar;
 pub(super) use step::changed_policy;
+pub(crate) use stepwise::{StepCompiler, read_step};
 
 use super::compiled::Scenario;
 use super::error::Problems;

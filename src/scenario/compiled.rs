@@ -6,7 +6,7 @@ use super::expect::{Expected, OpIndex, Subject, Trial, Watched};
 use super::format;
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::policy::Policy;
-use crate::sim::command::{Command, Invocation};
+use crate::sim::command::{Command, Invocation, Restoration};
 use crate::sim::setup::Setup;
 use crate::stage_view::StageView;
 use crate::time::{SimDuration, SimTime};
@@ -55,6 +55,11 @@ impl Scenario {
         self.head.seed = Some(seed);
         self.setup.seed = seed;
         self
+    }
+
+    /// Replaces the warnings, for a file that was written from a story's text.
+    pub(crate) fn with_warnings(self, warnings: Vec<Problem>) -> Self {
+        Self { warnings, ..self }
     }
 
     /// Returns the warnings found while compiling.
@@ -236,4 +241,23 @@ pub(super) enum Task {
         reaps: Option<bool>,
         nothing: bool,
     },
+}
+
+impl Task {
+    /// Returns the command as a story holds it, unless the task is one that only a script has.
+    pub fn into_command(self) -> Option<Command> {
+        Some(match self {
+            Self::Command(command) => command,
+            Self::Invoke { invocation, context: ContextSource::Command } => {
+                Command::Invoke(*invocation)
+            }
+            Self::Set { policy, .. } => Command::Set(policy),
+            // Playing reads the disks.
+            Self::Restore { nodes, as_of, key } => {
+                let disks = nodes.into_iter().map(|node| (node, None)).collect();
+                Command::Restore(Restoration { disks, as_of, key })
+            }
+            _ => return None,
+        })
+    }
 }

@@ -44,6 +44,11 @@ impl Problem {
         Self::new(ProblemKind::Error, Place::Root.path(), sentence)
     }
 
+    /// Creates a problem with a whole line of a story's text.
+    pub(crate) fn on_line(kind: ProblemKind, line: usize, sentence: impl Into<String>) -> Self {
+        Self::new(kind, Place::Root.path(), sentence).at((line, 0))
+    }
+
     pub(super) fn about_name(mut self) -> Self {
         self.is_about_name = true;
         self
@@ -100,6 +105,7 @@ impl fmt::Display for Problem {
         let Self { path, sentence, line, column, .. } = self;
         match (path.0.is_empty(), line) {
             (true, 0) => formatter.write_str(sentence),
+            (true, _) if *column == 0 => write!(formatter, "line {line}: {sentence}"),
             (true, _) => write!(formatter, "line {line}, column {column}: {sentence}"),
             (false, 0) => write!(formatter, "{path}: {sentence}"),
             (false, _) => write!(formatter, "{path}: {sentence} (line {line}, column {column})"),

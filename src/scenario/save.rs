@@ -7,6 +7,8 @@ mod step;
 mod story;
 mod update;
 
+pub(crate) use step::action_under;
+
 use super::compiled::Scenario;
 use super::error::Problem;
 use super::format::story::digest;

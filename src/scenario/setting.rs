@@ -1,7 +1,7 @@
 //! Changes one setting of a blank scenario, given as text: `r` and `1`, or `preset` and `Cassandra`.
 
 use super::error::{did_you_mean, unknown};
-use super::format::{Nodes, Quorum};
+use super::format::{File, Nodes, Quorum};
 use super::{Changes, Scenario, blank_from, json, parse};
 use crate::dynamo::policy::{Knob, PRESETS, Policy, Topology};
 use crate::limits::NODES_MAX;
@@ -126,6 +126,14 @@ impl<'a> Setting<'a> {
             }
             parse(&file.to_string()).map_err(|problem| problem.sentence().to_owned())
         };
+        self.first_accepted(with)
+    }
+
+    /// Tries the JSON values that the text can stand for, as "off" does for `false` and `null`.
+    pub(crate) fn first_accepted<T>(
+        &self,
+        mut accept: impl FnMut(Value) -> Result<T, String>,
+    ) -> Result<T, String> {
         let text = self.value.to_ascii_lowercase();
         let literal = match self.name.as_str() {
             "gossip" | "anti_entropy" => Value::from_iter([("every", text.as_str())]),
@@ -136,7 +144,7 @@ impl<'a> Setting<'a> {
             Some(false) => vec![false.into(), Value::Null, "none".into()],
             None => Vec::new(),
         };
-        with(literal).or_else(|why| others.into_iter().find_map(|it| with(it).ok()).ok_or(why))
+        accept(literal).or_else(|why| others.into_iter().find_map(|it| accept(it).ok()).ok_or(why))
     }
 
     fn nodes(&self) -> Result<Nodes, String> {
@@ -185,6 +193,11 @@ fn changed(scenario: &Scenario, changes: Changes<'_>) -> Result<Scenario, String
 }
 
 impl Scenario {
+    /// Returns the file's fields, without the script.
+    pub(crate) fn head(&self) -> &File {
+        &self.head
+    }
+
     /// Returns the file of a blank scenario.
     pub(crate) fn blank_text(&self) -> String {
         json::or_panic(json::compact(&self.head))

@@ -2,7 +2,8 @@
 
 use super::{LecturePart, Scenario};
 use crate::dynamo::policy::{Policy, Quorum};
-use crate::sim::story::{PlayedStory, Story};
+use crate::sim::history::History;
+use crate::sim::story::{Author, EVENTS_MAX, PlayedStory, Story};
 use std::rc::Rc;
 
 /// The setup from before the user took nodes away, so that adding them again restores it.
@@ -28,6 +29,19 @@ pub(crate) struct ReadStory {
     pub first_system: Option<Scenario>,
     pub more_nodes: Option<MoreNodes>,
     pub part: Option<LecturePart>,
+}
+
+impl Scenario {
+    /// Returns the story of the run that this file played: the saved one if that fits, and a guess for the rest.
+    pub(crate) fn story_of(&self, run: &History) -> PlayedStory {
+        let saved = self
+            .read_story()
+            .and_then(|it| PlayedStory::of_saved(it.story, &it.commands, run, 2 * EVENTS_MAX));
+        let mut played = saved.unwrap_or_else(|| PlayedStory::empty(self.preset(), self.setup()));
+        let author = if run.edge_world().shop().is_some() { Author::Script } else { Author::File };
+        played.record(run, run.commands().len(), author);
+        played
+    }
 }
 
 /// Returns the policy that a saved origin lists its differences from.

@@ -1,7 +1,7 @@
 //! Turns serde errors into messages for file authors, without Rust type names.
 
 mod not_simulated;
-mod other_systems;
+pub(super) mod other_systems;
 mod place_of_field;
 mod shapes;
 

@@ -27,7 +27,7 @@ pub(super) fn is_blank(letter: char) -> bool {
 }
 
 /// Removes invisible characters and converts full-width ones to ASCII.
-pub(super) fn seen(text: &str) -> String {
+pub(crate) fn seen(text: &str) -> String {
     text.chars().filter(|letter| !is_invisible(*letter)).map(narrow).collect()
 }
 

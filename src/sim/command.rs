@@ -77,6 +77,14 @@ impl ClientOp {
         matches!(self, Self::Get { .. } | Self::SerialGet { .. })
     }
 
+    /// Returns the value of a put or a delete.
+    pub(crate) const fn written(&self) -> Option<&Value> {
+        match self {
+            Self::Put { value, .. } | Self::PutIf { value, .. } => Some(value),
+            _ => None,
+        }
+    }
+
     /// Returns what the request asks for beyond a plain put or get.
     pub(crate) fn intent(&self) -> Option<Intent> {
         match self {

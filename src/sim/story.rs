@@ -18,9 +18,10 @@ mod timing;
 mod what_if;
 
 pub(crate) use carts::{CartChange, cart_of};
-pub(crate) use compose::Pace;
+pub(crate) use compose::{Pace, cut_off_sides};
 pub(crate) use edit::{Direction, Fate, Revision};
 pub(crate) use finished::{FinishedFlight, Milestone};
+pub(crate) use follow::LONG_GAP;
 pub(crate) use hindrance::Hindrance;
 pub(crate) use press::{commands_of_step, step_from};
 pub(crate) use record::{Author, Recorder};
@@ -40,6 +41,8 @@ use timing::End;
 
 /// A run with more commands isn't treated as a story, because recording and replaying it would take noticeable time.
 pub(crate) const STEPS_MAX: usize = 200;
+/// Nor is a run with more of the simulator's steps.
+pub(crate) const EVENTS_MAX: u64 = 200_000;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Story {
@@ -114,6 +117,16 @@ pub(crate) struct Target {
     pub request: Option<StepId>,
     /// Whether it travels by itself, and no earlier message could be mistaken for it.
     pub can_catch_early: bool,
+    /// Set if the step was typed, and so means any message that fits its words.
+    pub typed: Option<NamedEnds>,
+}
+
+/// The ends of a message that its typed step names. The other end of its [`MessageName`] means nothing.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum NamedEnds {
+    Sender,
+    Receiver,
+    Both,
 }
 
 /// A story, and what became of its steps in one run.
@@ -173,6 +186,11 @@ impl Story {
 
     pub fn steps(&self) -> &[Step] {
         &self.steps
+    }
+
+    /// Returns the ID that the next new step gets.
+    pub fn next_id(&self) -> StepId {
+        self.next_id
     }
 
     pub fn index_of(&self, id: StepId) -> Option<usize> {

@@ -3,6 +3,8 @@
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) mod output;
 #[cfg(not(target_arch = "wasm32"))]
+pub(crate) mod story;
+#[cfg(not(target_arch = "wasm32"))]
 pub(crate) mod traffic;
 
 pub const ABOUT: &str = "Run, check and share scenarios for a simulated Dynamo-style cluster";
@@ -11,12 +13,12 @@ Exit codes: 0 success; 1 an expectation failed, or check --strict found a warnin
 2 invalid input or an I/O error.\n\
 In a terminal, quorumscope without a command opens the simulator in your browser.";
 pub const RUN: &str = "Run a scenario and report its events and failed expectations";
-pub const FILE: &str = "A scenario file, a link to a run, or - for standard input";
+pub const FILE: &str = "A scenario file, a story, a link to a run, or - for standard input";
 pub const RUN_JSON: &str = "Print the full results as one JSON object";
 pub const UNTIL: &str = "Stop at this simulated time, such as 250ms";
 pub const CHECK: &str =
     "Report every error in scenario files, and play lessons through to test them";
-pub const FILES: &str = "Scenario files, links to runs, or - for standard input";
+pub const FILES: &str = "Scenario files, stories, links to runs, or - for standard input";
 pub const CHECK_JSON: &str = "Print the problems as a JSON list, with one object per file";
 pub const STRICT: &str = "Exit with code 1 if there are warnings but no errors";
 pub const SEED: &str = "Play lessons with this random seed instead of their own";

@@ -11,6 +11,7 @@ use super::screen::Screen;
 use super::settings::{Settings, store_keys, stored_keys};
 use super::shown::Shown;
 use super::{browser, crash};
+use crate::app::story::TextMsg;
 use crate::app::{
     self, CompareMsg, EarlierRuns, FileMsg, FirstMinuteMsg, KeyChoice, LessonMsg, LinkDraft, Model,
     Msg, Panel, PartitionDraft, PracticeMsg, Snapshot, Tab, TimeMsg, ViewMsg,
@@ -44,6 +45,8 @@ mod workbench;
 
 /// The storage key for the run.
 const RUN: &str = "quorumscope.run";
+/// The storage key for the story's text while it's being typed.
+const TEXT: &str = "quorumscope.text";
 
 pub(crate) enum PageMsg {
     App(Msg),
@@ -254,6 +257,7 @@ impl Component for App {
                 self.remember(context);
                 if !self.model.is_in_first_minute() && self.figure.is_none() {
                     requests::keep_place(&self.model.place());
+                    browser::keep_in_tab(TEXT, self.model.text_to_keep().unwrap_or_default());
                 }
                 present::keep(self.presents);
             }
@@ -427,6 +431,11 @@ impl App {
             && self.model.own_history().is_none();
         if let Some(place) = requests::place_before_reload().filter(|_| shows_run) {
             self.apply(FileMsg::ReturnTo(place), context);
+            if let Some(text) = browser::kept_in_tab(TEXT).filter(|it| !it.is_empty()) {
+                for msg in [TextMsg::Open, TextMsg::Type(text.into()), TextMsg::Pause] {
+                    self.apply(msg, context);
+                }
+            }
         }
     }
 

@@ -268,7 +268,33 @@ pub(crate) fn focus_first(element: &Element) {
 
 /// Scrolls the card containing this element into view. Only its column scrolls, never the page.
 pub(crate) fn reveal(id: &str) {
-    let found = element(id).and_then(|element| {
+    reveal_element(element(id));
+}
+
+/// Works like [`reveal`] for the event's target.
+pub(crate) fn reveal_target(event: &Event) {
+    reveal_element(event.target().and_then(|it| it.dyn_into().ok()));
+}
+
+/// Returns true unless the focus is in the contents of the fold that the event is about.
+pub(crate) fn is_focus_outside(event: &Event) -> bool {
+    let fold = event.target().and_then(|it| it.dyn_into::<Element>().ok());
+    fold.is_some_and(|it| it.query_selector(":focus:not(summary)").is_ok_and(|it| it.is_none()))
+}
+
+/// Unfolds what hides the first element that matches, scrolls to it, and focuses it.
+pub(crate) fn unfold_and_focus(selector: &str) -> Option<()> {
+    let found: HtmlElement = document()?.query_selector(selector).ok()??.dyn_into().ok()?;
+    if let Some(fold) = found.closest("details").ok()? {
+        fold.set_attribute("open", "").ok()?;
+    }
+    reveal_element(found.closest("li, .setup-row").ok()?);
+    take_focus(&found);
+    Some(())
+}
+
+fn reveal_element(element: Option<Element>) {
+    let found = element.and_then(|element| {
         let card = element.closest(".card").ok().flatten().unwrap_or(element);
         let column = card.closest(".left, .right, .lesson-side").ok().flatten()?;
         Some((card, column))

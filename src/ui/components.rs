@@ -107,7 +107,7 @@ pub(crate) use setup::{SETUP_TITLE, Setup};
 pub(crate) use share::{ShareDialog, Shared};
 pub(crate) use shop::{SHOP_TITLE, ShopCard};
 pub(crate) use side::{Exit, FoldButtons, Side};
-pub(crate) use steps::{ChangeOffers, EditedPart, SIDE_BY_SIDE, STEPS_TITLE, Steps};
+pub(crate) use steps::{ChangeOffers, EditedPart, SIDE_BY_SIDE, STEPS_TITLE, Steps, StoryText};
 pub(crate) use strip::{TrafficStrip, WatchButton};
 pub(crate) use system::{KnobList, PuzzleRules, RulesCard};
 pub(crate) use top_bar::{Editable, SHARE_BUTTON, TopBar, WorkbenchBar, brand};

@@ -29,6 +29,7 @@ mod scale;
 mod scenarios;
 #[path = "../shared/snapshot.rs"]
 mod snapshot;
+mod stories;
 mod true_labels;
 mod typed_text;
 mod usage;

@@ -1,4 +1,4 @@
-// The part of `cargo xtask bench --page` that edits a step.
+// The part of `cargo xtask bench --page` that edits a step, and types a story.
 
 import { opened, row } from './bench_sequence.mjs';
 
@@ -35,18 +35,48 @@ async function timeEdit(browser, requests) {
 }
 
 /**
+ * Types a story, and returns the milliseconds from the pause until a frame shows its results.
+ * @param {import('@playwright/test').Browser} browser
+ * @param {number} lines
+ * @returns {Promise<number>}
+ */
+async function timeText(browser, lines) {
+  const page = await opened(browser, 'sequence', 2, 0);
+  await page.getByTestId('open-text').click();
+  const text = Array.from({ length: lines }, (_, at) => (at % 2 ? 'Alice gets' : `Alice puts ${at}`)).join('\n');
+  const time = await page.getByTestId('story-text').evaluate(async (area, [value, count]) => {
+    area.value = value;
+    area.dispatchEvent(new InputEvent('input', { bubbles: true }));
+    const begin = performance.now();
+    // Leaving the text counts as a pause.
+    area.blur();
+    do {
+      await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
+      if (performance.now() - begin > 30_000) throw new Error('the typed story showed no results');
+    } while (document.querySelectorAll('[data-testid=text-result]').length !== count);
+    return performance.now() - begin;
+  }, [text, lines]);
+  await page.close();
+  return time;
+}
+
+/**
  * Times an edit in a short story, and compares a long story with it. The two take turns.
  * @param {import('@playwright/test').Browser} browser
  */
 export async function measureEdits(browser) {
-  const [times, ratios] = [[], []];
+  const [times, ratios, typed, typedRatios] = [[], [], [], []];
   for (let round = 0; round < ROUNDS; round += 1) {
     const short = await timeEdit(browser, SHORT);
     times.push(short);
     ratios.push((await timeEdit(browser, LONG)) / short);
+    typed.push(await timeText(browser, SHORT));
+    typedRatios.push((await timeText(browser, LONG)) / typed.at(-1));
   }
   return [
     row(`an edited step's result in a run of ${SHORT} requests, ms`, times, EDIT_BUDGET_MS),
     row(`an edit in ${LONG} steps over one in ${SHORT}`, ratios, LENGTH_RATIO_MAX, 'ratio'),
+    row(`a typed story of ${SHORT} lines after the pause, ms`, typed, EDIT_BUDGET_MS),
+    row(`a typed story of ${LONG} lines over one of ${SHORT}`, typedRatios, LENGTH_RATIO_MAX, 'ratio'),
   ];
 }

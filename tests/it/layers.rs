@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 const SHARED: [&str; 3] = ["checked", "effort", "sort"];
 
 /// Each top-level module, with the other modules that it may use.
-const LAYERS: [(&str, &[&str]); 22] = [
+const LAYERS: [(&str, &[&str]); 23] = [
     ("checked", &[]),
     ("sort", &[]),
     ("time", &[]),
@@ -22,9 +22,23 @@ const LAYERS: [(&str, &[&str]); 22] = [
     ("lesson", &["time", "limits", "stage_view", "dynamo", "sim", "check", "scenario"]),
     ("scene", &["time", "limits", "stage_view", "dynamo", "sim", "check"]),
     ("text", &["time", "limits", "dynamo", "sim", "check", "scene"]),
+    ("notation", &["time", "limits", "dynamo", "sim", "check", "scenario", "scene", "text"]),
     ("projection", &["time", "limits", "dynamo", "sim", "check", "scene", "text"]),
     ("export", &["time", "dynamo", "sim", "scene", "text", "projection"]),
-    ("run", &["stage_view", "dynamo", "sim", "check", "scenario", "text", "projection", "export"]),
+    (
+        "run",
+        &[
+            "stage_view",
+            "dynamo",
+            "sim",
+            "check",
+            "scenario",
+            "text",
+            "notation",
+            "projection",
+            "export",
+        ],
+    ),
     (
         "homework",
         &[
@@ -55,6 +69,7 @@ const LAYERS: [(&str, &[&str]); 22] = [
             "scene",
             "text",
             "projection",
+            "notation",
             "export",
             "homework",
         ],
@@ -73,6 +88,7 @@ const LAYERS: [(&str, &[&str]); 22] = [
             "scene",
             "text",
             "projection",
+            "notation",
             "export",
             "homework",
             "app",

@@ -16,7 +16,7 @@ const LITERALS: &str = "tests/released/literals.txt";
 /// The number of paths in hidden modules. They were released, so they stay, but page internals get no more,
 /// except for a released enum's plain variant, or a variant of a library enum that they re-export. This also
 /// catches any other path that was listed by hand.
-const HIDDEN: usize = 3562;
+const HIDDEN: usize = 3563;
 
 const KEEP_PRIVATE: &str = "see \"Page internals\" in docs/contributing/extending.md";
 

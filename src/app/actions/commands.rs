@@ -14,6 +14,7 @@ use crate::dynamo::value::Value;
 use crate::limits::{BRANCHES_MAX, KEYS_MAX, NODES_MAX, REPLICAS_MAX};
 use crate::scene::StageView;
 use crate::sim::command::{self, ClientOp, Command, Invocation, WriteContext};
+use crate::sim::story::cut_off_sides;
 use crate::sim::world::{Health, Host};
 use crate::text::{log, page};
 use std::rc::Rc;
@@ -365,17 +366,9 @@ impl Model {
 
     pub(in crate::app) fn cut_off(&mut self, nodes: &[u16]) -> bool {
         let world = self.history.world();
-        let end = |node: u16| Endpoint::Node(NodeId(node));
-        let count = narrow::<u16>(world.hosts().len());
-        let inside: Vec<Endpoint> =
-            (0..count).filter(|node| nodes.contains(node)).map(end).collect();
-        let clients = world.clients().iter().map(|client| Endpoint::Client(client.id));
-        let outside: Vec<Endpoint> =
-            (0..count).filter(|node| !nodes.contains(node)).map(end).chain(clients).collect();
-        if inside.is_empty() || outside.is_empty() {
-            return false;
-        }
-        self.act(Command::Partition(vec![inside, outside]))
+        let ends = Vec::from_iter(nodes.iter().map(|it| Endpoint::Node(NodeId(*it))));
+        let sides = cut_off_sides(world.names(), &ends);
+        sides.iter().all(|it| !it.is_empty()) && self.act(Command::Partition(sides))
     }
 
     /// Starts anti-entropy between a running node and a peer, and shows it unless a lesson chooses the view.

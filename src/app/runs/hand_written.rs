@@ -3,6 +3,7 @@
 use crate::app::examples::WORKBENCH;
 use crate::limits::LINK_SETTINGS_MAX;
 use crate::link::{self, LinkFault, Opens, PageLink};
+use crate::notation::{self, Remarks};
 use crate::scenario::{self, Scenario, Setting};
 use crate::scene::{PracticeKind, ValueKind};
 use crate::sim::names::without_overrides;
@@ -14,6 +15,33 @@ pub(crate) struct ReadLink {
     pub link: PageLink,
     pub advice: String,
     pub values: Option<ValueKind>,
+    /// Set if the link's run is a story's, up to its first bad line.
+    pub story: Option<(String, Remarks)>,
+}
+
+/// Splits a link that ends in `story=` into its options and that text.
+fn split_story(text: &str) -> Option<(&str, &str)> {
+    let text = text.trim().trim_start_matches('#');
+    let starts = [0].into_iter().chain(text.match_indices('&').map(|it| it.0 + 1));
+    let mut parts = starts.map(|at| (&text[..at], text[at..].trim_start_matches("amp;")));
+    let is_named = |part: &str, name: &str| {
+        part.get(..name.len()).is_some_and(|it| it.eq_ignore_ascii_case(name))
+    };
+    // A scenario may contain anything.
+    let (options, part) =
+        parts.find(|it| ["story=", "run=", "{"].iter().any(|name| is_named(it.1, name)))?;
+    is_named(part, "story=").then(|| (options, &part["story=".len()..]))
+}
+
+/// Returns a link that opens a story's text at its end. `options` is empty, or ends in `&`.
+pub(in crate::app) fn read_story(options: &str, text: String) -> Result<ReadLink, String> {
+    let mut reading = notation::read(&text);
+    let (file, end) = reading.file();
+    let mut link = link::read(&format!("{options}run={file}")).map_err(|it| it.to_string())?;
+    link.at.get_or_insert(end);
+    let read = with_advice(link, Vec::new());
+    let values = read.values.or(Some(reading.values).filter(|_| reading.story.steps().is_empty()));
+    Ok(ReadLink { values, story: Some((text, reading.remarks)), ..read })
 }
 
 /// Parses any link. One without a run of its own applies its settings to the default cluster.
@@ -21,6 +49,9 @@ pub(crate) struct ReadLink {
 /// # Errors
 /// Returns the reason if there is nothing to open.
 pub(crate) fn read_link(text: &str) -> Result<ReadLink, String> {
+    if let Some((options, story)) = split_story(text) {
+        return read_story(options, notation::from_link(story));
+    }
     let text = &without_overrides_around_run(text);
     match link::read(text) {
         Ok(link) if link.opens != Opens::Nothing => Ok(with_advice(link, Vec::new())),
@@ -136,7 +167,7 @@ fn with_advice(mut link: PageLink, reasons: Vec<String>) -> ReadLink {
         }
     };
     let advice = sentences(link.left_out.iter().map(advise).chain(reasons).collect());
-    ReadLink { link, advice, values }
+    ReadLink { link, advice, values, story: None }
 }
 
 /// Joins the first few different sentences.

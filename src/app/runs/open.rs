@@ -1,6 +1,6 @@
 //! Loads runs from links, files and browser storage, and creates links to them.
 
-use super::hand_written::{ReadLink, read_link, with_values};
+use super::hand_written::{ReadLink, read_link, read_story, with_values};
 use crate::app::examples::{LECTURE, QUORUM_LIMITS, meant_example};
 use crate::app::lectures::plan::LecturePlan;
 use crate::app::lectures::state::Slot;
@@ -12,6 +12,7 @@ use crate::app::{BrowserFailure, Msg, Panel, Request, Snapshot, Tone};
 use crate::lesson;
 use crate::limits::{RUN_BYTES_MAX, RUN_STEPS_MAX};
 use crate::link::{self, Opens, PageLink, TeachingLink, TeachingPage};
+use crate::notation;
 use crate::scenario::{self, CommandLog, Player};
 use crate::scene::{KeysChoice, StageView, ValueKind};
 use crate::text::{self, log};
@@ -26,10 +27,11 @@ pub(crate) struct StopLoading;
 
 /// Returns true if opening this link leaves the workbench run unchanged.
 pub fn keeps_workbench(text: &str) -> bool {
-    read_link(text).is_ok_and(|read| {
-        matches!(read.link.opens, Opens::Nothing | Opens::Clocks(_) | Opens::History(_))
-            || is_lesson(&read.link.opens)
-    })
+    read_link(text).is_ok_and(|read| is_beside_workbench(&read.link.opens))
+}
+
+fn is_beside_workbench(opens: &Opens) -> bool {
+    matches!(opens, Opens::Nothing | Opens::Clocks(_) | Opens::History(_)) || is_lesson(opens)
 }
 
 /// Returns true if a link opens a lesson, a practice question, a receipt or the list of lessons.
@@ -49,11 +51,14 @@ pub(super) fn is_lesson(opens: &Opens) -> bool {
 impl Model {
     /// Opens a link or a saved run, paused. Keeps the current run if the text is invalid.
     pub(in crate::app) fn open_text(&mut self, text: &str) -> Vec<Request> {
-        let read = read_link(text);
+        self.open_link(read_link(text))
+    }
+
+    fn open_link(&mut self, read: Result<ReadLink, String>) -> Vec<Request> {
         if !read.as_ref().is_ok_and(|read| read.link.opens == Opens::Nothing) {
             self.notices.dismiss_errors();
         }
-        let ReadLink { mut link, mut advice, values } = match read {
+        let ReadLink { mut link, mut advice, values, story } = match read {
             Ok(read) => read,
             Err(why) => {
                 self.notify(Tone::Error, log::not_opened(&why));
@@ -67,7 +72,7 @@ impl Model {
         self.open(&link);
         let has_failed = link.opens != Opens::Nothing && self.notices.has_error();
         if let Some(kind) = values.filter(|_| !has_failed) {
-            let has_run = !keeps_workbench(text) && !self.is_opening();
+            let has_run = !is_beside_workbench(&link.opens) && !self.is_opening();
             if has_run && ValueKind::of_key(&self.history, &self.selection.key).is_none() {
                 self.begin_with_values(kind);
             } else if !has_run || kind != self.values() {
@@ -82,15 +87,21 @@ impl Model {
         if link.view.is_some() && is_lesson(&link.opens) && !has_failed {
             self.notify(Tone::Warning, text::link::VIEW_IN_LESSON);
         }
+        if let Some((text, remarks)) = story.filter(|_| !has_failed) {
+            self.keep_opened_text(text, &remarks);
+        }
         let presents = link.presents.then_some(Request::Present);
         link.theme.map(Request::ShowTheme).into_iter().chain(presents).collect()
     }
 
-    /// Opens a file containing a run, a lesson or a URL fragment.
+    /// Opens a file containing a run, a story, a lesson or a URL fragment.
     pub(in crate::app) fn open_file(&mut self, bytes: &[u8]) -> Vec<Request> {
         self.notices.dismiss_errors();
         match scenario::text_of(bytes) {
             Ok(text) if link::is_meant(&text) => return self.open_text(&text),
+            Ok(text) if notation::is_meant(&text) => {
+                return self.open_link(read_story("", text.into_owned()));
+            }
             Ok(text) => self.open_run(&text, &PageLink::to(Opens::Run(String::new()))),
             Err(problem) => self.notify(Tone::Error, log::not_opened(&problem.to_string())),
         }
@@ -217,8 +228,9 @@ impl Model {
         self.selection.is_figure = link.embeds;
         if let Some(at) = link.at {
             self.seek_to(at);
-            // The end of a recovery leaves no event in the file.
-            if self.time < at && self.outage_ended(at).is_some() {
+            // The end of a recovery or of a suspicion leaves no event in the file.
+            let lapses = self.history.world().next_lapse(self.time).is_some_and(|it| it <= at);
+            if self.time < at && (lapses || self.outage_ended(at).is_some()) {
                 self.run_on_to(at);
             }
             self.seek_to_cue();

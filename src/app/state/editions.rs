@@ -7,6 +7,7 @@ use crate::scene::Ghost;
 use crate::sim::command::Command;
 use crate::sim::history::{BranchId, History, Logged, TakenBack};
 use crate::sim::story::{PlayedStory, StepId};
+use crate::text::page::setup;
 use crate::time::SimTime;
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
@@ -69,6 +70,24 @@ pub(in crate::app) struct Summary {
     pub twins: BTreeMap<OpId, OpId>,
     /// Makes the same change to the setup at the old run's end instead.
     pub from_now: Option<Command>,
+}
+
+impl Summary {
+    /// Returns the summary of an edit that the page doesn't compare with the run before it.
+    pub fn unspoken(name: Rc<str>, ends_at: SimTime) -> Self {
+        Self {
+            sides: setup::sides(None, &name, false).map(Into::into),
+            name,
+            comparison: None,
+            ending: ends_at..=ends_at,
+            request: None,
+            has_new_loss: false,
+            ghost: None,
+            old_results: BTreeMap::new(),
+            twins: BTreeMap::new(),
+            from_now: None,
+        }
+    }
 }
 
 #[derive(Debug)]

@@ -15,6 +15,8 @@ pub(in crate::app) struct Hurry {
 pub(in crate::app) enum Goal {
     /// The nodes have noticed that an outage is over, and the hints are home.
     Recovery,
+    /// No node suspects a peer that is within reach.
+    Trust,
     /// A replica's copy has changed. The trace events before this one had no such change.
     Repair { unread: u32 },
 }

@@ -3,6 +3,7 @@
 use super::editions::KeptStory;
 use super::header::Header;
 use super::side_by_side::SideBySide;
+use super::story_text::{StoryText, TypedSteps};
 use crate::app::ClusterDraft;
 use crate::app::verdicts::VerdictLine;
 use crate::check::findings::Verdicts;
@@ -14,7 +15,7 @@ use crate::sim::history::{BranchId, Cursor, History};
 use crate::sim::story::{StepId, Stop, Timing};
 use crate::sim::trace::{TraceKind, place};
 use crate::sim::world::World;
-use crate::text::page::steps::Phrase;
+use crate::text::forms::Phrase;
 use crate::time::SimDuration;
 use std::cell::RefCell;
 use std::ops::Range;
@@ -175,6 +176,9 @@ pub(in crate::app) struct Steps {
     pub rows: RefCell<Option<Rows>>,
     pub setup: RefCell<Option<KnownSetup>>,
     pub verdicts: RefCell<Verdicts>,
+    /// It stays while the list shows, so that nothing typed is lost.
+    pub text: Option<Box<StoryText>>,
+    pub typed: TypedSteps,
 }
 
 impl Steps {

@@ -58,13 +58,7 @@ impl Model {
 
     /// Returns the whole story of the file that `header` is from, which played as `run`.
     pub(in crate::app) fn story_of_file(header: &Header, run: &History) -> PlayedStory {
-        let read = header.scenario().read_story();
-        let saved =
-            read.and_then(|it| PlayedStory::of_saved(it.story, &it.commands, run, 2 * EVENTS_MAX));
-        let mut played = saved.unwrap_or_else(|| PlayedStory::empty(header.preset, &header.setup));
-        let author = if run.edge_world().shop().is_some() { Author::Script } else { Author::File };
-        played.record(run, run.commands().len(), author);
-        played.until_end_of(run, &header.setup)
+        header.scenario().story_of(run).until_end_of(run, &header.setup)
     }
 
     /// Notes that the run's commands so far aren't the user's.

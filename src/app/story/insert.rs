@@ -130,12 +130,19 @@ impl Model {
             self.time =
                 time.min(self.history.next_at().unwrap_or(time)).max(self.history.world().now());
         } else if !matches!(command, Command::Set(_) | Command::Skew(..) | Command::Network(_)) {
-            let later = &self.history.commands()[self.history.done().len()..];
-            let next = later.iter().find(|it| it.command.is_numbered()).map(Stop::before);
-            self.steps.until = Some(next.unwrap_or_else(|| Stop::at_edge(&self.history)));
-            self.playback.continue_in(Playback::Playing, false);
+            let mut later = self.history.done().len()..self.history.commands().len();
+            self.play_until_command(
+                later.find(|it| self.history.commands()[*it].command.is_numbered()),
+            );
         }
         Some(())
+    }
+
+    /// Plays up to the command at this index, or else to the run's end.
+    pub(super) fn play_until_command(&mut self, index: Option<usize>) {
+        let next = index.map(|it| Stop::before(&self.history.commands()[it]));
+        self.steps.until = Some(next.unwrap_or_else(|| Stop::at_edge(&self.history)));
+        self.playback.continue_in(Playback::Playing, false);
     }
 
     pub(in crate::app) fn has_finished_step(&self) -> bool {

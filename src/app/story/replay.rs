@@ -46,6 +46,17 @@ pub(in crate::app) struct Description {
     pub from_now: Option<Command>,
     /// The picture goes to the start of this step, and not to the end.
     pub shown: Option<StepId>,
+    /// Set if there's nothing to compare, as for a step at the end.
+    pub is_unspoken: bool,
+}
+
+/// A story's new run, and how to show it.
+pub(super) struct Replayed {
+    pub run: History,
+    pub played: PlayedStory,
+    pub header: Rc<Header>,
+    pub stop: Stop,
+    pub summary: Summary,
 }
 
 impl Description {
@@ -58,6 +69,7 @@ impl Description {
             message: None,
             from_now: None,
             shown: None,
+            is_unspoken: false,
         }
     }
 
@@ -110,7 +122,19 @@ impl Model {
             .scroll
             .and_then(|it| it.offset(&self.history))
             .filter(|_| description.message.is_some());
-        let summary = summarize(original, (&run, &played), description);
+        let summary = match description.is_unspoken {
+            true => Summary::unspoken(description.name.into(), played.ends_at),
+            false => summarize(original, (&run, &played), description),
+        };
+        self.show_replay(Replayed { run, played, header, stop, summary })?;
+        // A changed arrow stays in sight.
+        self.scroll = scroll.and_then(|it| Scroll::after(SequenceMsg::ScrollTo(it), &self.history));
+        Some(())
+    }
+
+    /// Makes the run a new branch, which Undo leads back from.
+    pub(super) fn show_replay(&mut self, replayed: Replayed) -> Option<()> {
+        let Replayed { run, played, header, stop, summary } = replayed;
         let story = KeptStory::new(Rc::new(played), run.commands());
         let Some(before) = self.travel(Destination::Replay { run: Box::new(run), header, stop })
         else {
@@ -122,8 +146,7 @@ impl Model {
         self.undone.clear();
         self.notices.withdraw(Topic::Branches);
         self.notices.withdraw(Topic::Time);
-        // A changed arrow stays in sight.
-        self.scroll = scroll.and_then(|it| Scroll::after(SequenceMsg::ScrollTo(it), &self.history));
+        self.scroll = None;
         self.name_branch(&log::branch_with(&summary.name));
         self.steps.open.take_if(|id| story.played.step(*id).is_none());
         self.editions.describe(&self.history, Edit { story, before, summary });

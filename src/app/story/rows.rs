@@ -5,16 +5,17 @@ use crate::app::state::steps::{Progress, Rows, StepList, StepRow};
 use crate::app::time_travel::naming::{event_of, message_of};
 use crate::app::{Model, verdicts};
 use crate::check::findings::Judged;
-use crate::dynamo::ids::OpId;
+use crate::dynamo::ids::{NodeId, OpId};
 use crate::scene::{CardTone, Lock};
 use crate::sim::command::Command;
 use crate::sim::flight::Flight;
-use crate::sim::history::History;
+use crate::sim::history::{History, Logged};
 use crate::sim::ledger::Ledger;
 use crate::sim::names::Names;
 use crate::sim::story::{Hindrance, PlayedStory, Step, StepId, Stop, step_from};
 use crate::sim::world::World;
-use crate::text::page::steps::{self as words, Setting};
+use crate::text::forms::{Context, Phrase, Style};
+use crate::text::page::steps as words;
 use crate::text::why::Wording;
 use crate::time::SimTime;
 use std::ops::Range;
@@ -42,24 +43,9 @@ impl Known<'_> {
                 self.ledger.get(OpId(next_op)).filter(|_| logged.command.request().is_some());
             number += usize::from(logged.command.is_numbered());
             if index >= listed.start {
-                let is_set = matches!(*logged.command, Command::Set(_));
-                let world =
-                    if is_set { run.world_at(logged.after) } else { Rc::clone(run.beginning()) };
                 let has_ended = |end: u32| end < self.world.trace_length();
-                let setting = Setting {
-                    names: &names,
-                    policy: &world.cluster().policy,
-                    message: logged
-                        .command
-                        .message()
-                        .and_then(|_| message_of(run, logged))
-                        .map(Flight::name),
-                    change: self.story.step_of_command(index).and_then(Step::cart_change),
-                    tried: request
-                        .filter(|it| it.completed_event.is_some_and(has_ended))
-                        .map_or(&[], |it| &it.asked),
-                    names_keys: self.names_keys,
-                };
+                let tried = request.filter(|it| it.completed_event.is_some_and(has_ended));
+                let step = self.story.step_of_command(index);
                 let next = run.commands()[index + 1..].iter().find(|it| it.command.is_numbered());
                 let event =
                     |it| event_of(run, it).map_or(u32::MAX, |at| run.whole_trace()[at].number);
@@ -69,13 +55,13 @@ impl Known<'_> {
                     (Command::Wait(length), Some(passed)) if passed < *length => {
                         words::shortened_wait(passed, *length)
                     }
-                    (command, _) => setting.phrase(command),
+                    _ => self.phrase(logged, &names, step, tried.map_or(&[], |it| &it.asked)),
                 };
                 rows.push(StepRow {
                     number: logged.command.is_numbered().then_some(number),
                     is_during: logged.at < busy_until,
                     request: request.map(|it| it.op.0),
-                    cart: setting.cart(&logged.command),
+                    cart: words::cart(step.and_then(Step::cart_change), &logged.command),
                     events: event(logged)..next.map_or(u32::MAX, event),
                     after: Some(logged.after),
                     end: next.map(Stop::before),
@@ -91,19 +77,37 @@ impl Known<'_> {
         rows
     }
 
-    fn skipped_row(&self, step: &Step, hindrance: Hindrance) -> StepRow {
-        let names = &step.origin.names;
-        let preset = self.story.story.preset;
-        let setting = Setting {
-            names,
-            policy: &step.origin.policy,
-            message: step.message(),
-            change: step.cart_change(),
-            tried: &[],
-            names_keys: self.names_keys,
+    fn phrase(
+        &self,
+        logged: &Logged,
+        names: &Names,
+        step: Option<&Step>,
+        tried: &[NodeId],
+    ) -> Phrase {
+        let command = &*logged.command;
+        let needs_world =
+            matches!(command, Command::Set(_) | Command::Network(_) | Command::Handle(..));
+        let world = needs_world.then(|| self.run.world_at(logged.after));
+        let mut context = Context::new(names, Style::Exact);
+        context = match &world {
+            Some(world) => context.within(world, command),
+            None => context.about(
+                command.message().and_then(|_| message_of(self.run, logged)).map(Flight::name),
+            ),
         };
+        context.names_keys = self.names_keys;
+        let context = step.into_iter().fold(context, Context::of_step);
+        words::row(&context, command, tried)
+    }
+
+    fn skipped_row(&self, step: &Step, hindrance: Hindrance) -> StepRow {
+        let (names, preset) = (&step.origin.names, self.story.story.preset);
+        let context = Context { names_keys: self.names_keys, ..Context::of_origin(step) };
         let reason = words::skipped(hindrance, preset, names, self.run.edge_world().names());
-        StepRow { skipped: Some(reason), ..StepRow::new(step.id, setting.phrase(&step.command)) }
+        StepRow {
+            skipped: Some(reason),
+            ..StepRow::new(step.id, words::row(&context, &step.command, &[]))
+        }
     }
 
     /// Puts the rows in their story's order, with its skipped steps. The commands that it doesn't cover follow.
@@ -143,7 +147,7 @@ impl Known<'_> {
 }
 
 impl StepRow {
-    fn new(id: StepId, phrase: words::Phrase) -> Self {
+    fn new(id: StepId, phrase: Phrase) -> Self {
         Self {
             id,
             number: None,

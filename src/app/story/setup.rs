@@ -149,7 +149,7 @@ impl Model {
         }
     }
 
-    fn has_steps(&self) -> bool {
+    pub(super) fn has_steps(&self) -> bool {
         let kept = self.editions.first_story(&self.history);
         !self.history.commands().is_empty() || kept.is_some_and(|it| !it.played.steps.is_empty())
     }

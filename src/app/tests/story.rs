@@ -8,6 +8,7 @@ mod past;
 mod released;
 mod saved;
 mod slow_waits;
+mod text;
 mod typed;
 
 use super::live::{ALICE, BOB, click, replicas, request, workbench};

@@ -48,6 +48,23 @@ impl Model {
         }
     }
 
+    /// Makes playback go on while a suspicion lapses, as a story's next step would wait for that.
+    fn await_trust(&mut self) {
+        let world = self.history.world();
+        let Some(since) = self.history.done().last().map(|it| it.at) else { return };
+        let limit = since + RECOVERY_MAX;
+        if self.steps.is_on
+            && self.time < limit
+            && world.next_lapse(self.time).is_some()
+            && world.is_quiet()
+            && !self.is_in_lesson()
+            && !self.is_scene_as_opened()
+            && self.may_hurry()
+        {
+            self.playback.hurry = Some(Hurry { goal: Goal::Trust, since, limit });
+        }
+    }
+
     /// Skips what is left of a recovery, so that the next command doesn't depend on how soon it comes.
     pub(in crate::app) fn finish_recovery(&mut self) {
         self.await_recovery();
@@ -125,7 +142,9 @@ impl Model {
 
     /// Ends the hurry at its goal or its limit, and says how much time has passed.
     pub(super) fn follow_hurry(&mut self) {
-        let Some(Hurry { goal, since, limit }) = self.playback.hurry else { return };
+        let Some(Hurry { goal, since, limit }) = self.playback.hurry else {
+            return self.await_trust();
+        };
         let world = self.history.world();
         let passed = self.time.since(since);
         let text = match goal {
@@ -134,6 +153,11 @@ impl Model {
             }
             Goal::Recovery if self.time >= limit => log::not_recovered_after(passed),
             Goal::Recovery => return,
+            Goal::Trust => {
+                let is_over = self.time >= limit || world.next_lapse(self.time).is_none();
+                self.playback.hurry.take_if(|_| is_over);
+                return;
+            }
             Goal::Repair { unread } if self.has_repaired_since(unread) => {
                 self.playback.hold();
                 log::repaired_after(passed)

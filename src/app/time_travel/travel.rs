@@ -4,6 +4,7 @@
 use crate::app::model::Model;
 use crate::app::state::editions::Return;
 use crate::app::state::header::Header;
+use crate::scene::ValueKind;
 use crate::sim::command::Command;
 use crate::sim::history::{BranchId, History};
 use crate::sim::story::{Stop, commands_of_step};
@@ -35,11 +36,13 @@ impl Model {
             || matches!(to, Destination::BeforeLastCommand)
                 && self.history.last_command().is_some_and(is_write);
         let known = if let Destination::Return(known) = &to { &known.drafts[..] } else { &[] };
+        let first_key = self.history.edge_world().first_key().cloned();
         self.move_history(to)?;
         self.pause();
         self.steps.until = None;
         if self.history.root() != root {
             self.enter_edition();
+            self.follow_first_key(first_key);
         }
         if !keeps_carts {
             self.follow_carts();
@@ -83,6 +86,21 @@ impl Model {
             }
         };
         Some(())
+    }
+
+    /// A typed story brings its own key, so the stage leaves one that the new edition lacks.
+    fn follow_first_key(&mut self, before: Option<Rc<str>>) {
+        let world = self.history.edge_world();
+        let is_gone = world.names().find_key(&self.selection.key).is_none();
+        if let Some(key) =
+            world.first_key().filter(|it| is_gone && Some(*it) != before.as_ref()).cloned()
+        {
+            let usual = ValueKind::ALL.into_iter().find(|it| *it.usual_key() == *key);
+            self.use_key(
+                ValueKind::of_key(&self.history, &key).or(usual).unwrap_or_default(),
+                &key,
+            );
+        }
     }
 
     /// Another edition may have another cluster, and numbers its requests and messages anew.

@@ -8,7 +8,7 @@ use crate::dynamo::message::MessageKind;
 use crate::dynamo::policy::System;
 use crate::dynamo::quorum::level::Level;
 use crate::limits::{CLIENTS_MAX, NODES_MAX, RUN_US_MAX};
-use crate::scenario::compiled::{ContextSource, Scenario, Task};
+use crate::scenario::compiled::Scenario;
 use crate::scenario::error::Problems;
 use crate::scenario::format::story::{self as saved, digest};
 use crate::scenario::format::{self, Action, File};
@@ -16,10 +16,10 @@ use crate::scenario::place::Place;
 use crate::scenario::read::Unread;
 use crate::scenario::story::{MoreNodes, ReadStory, usual_policy};
 use crate::scenario::{json, parse};
-use crate::sim::command::{Command, Restoration, Seed};
+use crate::sim::command::{Command, Seed};
 use crate::sim::flight::{FlightId, MessageName};
 use crate::sim::setup::Setup;
-use crate::sim::story::{Basis, CartChange, Origin, Start, Step, StepId, Story, Target};
+use crate::sim::story::{Basis, CartChange, NamedEnds, Origin, Start, Step, StepId, Story, Target};
 use crate::time::{SimDuration, SimTime};
 use std::rc::Rc;
 
@@ -163,19 +163,7 @@ impl Reader {
 
     fn command(&mut self, saved: &format::Step, cluster: &Cluster) -> Option<Command> {
         let task = self.within(cluster, &[saved], |scope| step::task(scope, &saved.action, PLACE));
-        Some(match task? {
-            Task::Command(command) => command,
-            Task::Invoke { invocation, context: ContextSource::Command } => {
-                Command::Invoke(*invocation)
-            }
-            Task::Set { policy, .. } => Command::Set(policy),
-            // Playing reads the disks.
-            Task::Restore { nodes, as_of, key } => {
-                let disks = nodes.into_iter().map(|node| (node, None)).collect();
-                Command::Restore(Restoration { disks, as_of, key })
-            }
-            _ => return None,
-        })
+        task?.into_command()
     }
 
     fn seeds(&mut self, saved: &[format::Step], cluster: &Cluster) -> Option<Vec<Seed>> {
@@ -196,6 +184,11 @@ impl Reader {
             op: saved.op.map(OpId),
             request: saved.request.map(id),
             can_catch_early: saved.can_catch_early,
+            typed: saved.typed.map(|it| match it {
+                saved::NamedEnds::Sender => NamedEnds::Sender,
+                saved::NamedEnds::Receiver => NamedEnds::Receiver,
+                saved::NamedEnds::Both => NamedEnds::Both,
+            }),
         })
     }
 
@@ -234,6 +227,8 @@ impl Reader {
             Start::Scheduled { overlaps, distance: within_a_run(distance)? }
         } else if let Some(delay) = saved.during {
             Start::Timed(within_a_run(delay)?)
+        } else if saved.midway == Some(true) {
+            Start::Midway
         } else {
             Start::Behind(self.target(saved.behind.as_ref()?, cluster)?)
         })

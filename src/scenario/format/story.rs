@@ -97,6 +97,7 @@ pub(crate) struct Start {
     pub scheduled: Option<SimDuration>,
     pub during: Option<SimDuration>,
     pub behind: Option<Message>,
+    pub midway: Option<bool>,
     pub overlaps: Option<Vec<u32>>,
 }
 
@@ -112,6 +113,15 @@ pub(crate) struct Message {
     /// The step whose request it belongs to.
     pub request: Option<u32>,
     pub can_catch_early: bool,
+    pub typed: Option<NamedEnds>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub(crate) enum NamedEnds {
+    Sender,
+    Receiver,
+    Both,
 }
 
 /// Returns the digest of a file's setup and of `script`. Titles, comments and the view don't count.

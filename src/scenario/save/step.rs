@@ -20,7 +20,7 @@ use crate::time::SimDuration;
 use std::rc::Rc;
 
 /// `has_clocks` says whether the cluster has vector clocks when the command runs.
-pub(super) fn action_under(names: &Names, command: &Command, has_clocks: bool) -> Action {
+pub(crate) fn action_under(names: &Names, command: &Command, has_clocks: bool) -> Action {
     let mut action = action(names, command);
     if let (Action::Seed(seed), true) = (&mut action, has_clocks) {
         // A seed without this field would get the default clock, and not an empty one.

@@ -10,7 +10,7 @@ use crate::scenario::story::{StoryToSave, usual_policy};
 use crate::sim::command::{Command, Seed};
 use crate::sim::flight::Handling;
 use crate::sim::names::Names;
-use crate::sim::story::{Basis, Origin, PlayedStep, Start, Step, StepId, Story, Target};
+use crate::sim::story::{Basis, NamedEnds, Origin, PlayedStep, Start, Step, StepId, Story, Target};
 use crate::time::SimDuration;
 use std::rc::Rc;
 
@@ -84,6 +84,11 @@ impl Writer<'_> {
             op: target.op.map(|it| it.0),
             request: target.request.map(|it| self.index(it)),
             can_catch_early: target.can_catch_early,
+            typed: target.typed.map(|it| match it {
+                NamedEnds::Sender => saved::NamedEnds::Sender,
+                NamedEnds::Receiver => saved::NamedEnds::Receiver,
+                NamedEnds::Both => saved::NamedEnds::Both,
+            }),
         }
     }
 
@@ -102,6 +107,7 @@ impl Writer<'_> {
             }
             Start::Timed(delay) => saved.during = Some(*delay),
             Start::Behind(racer) => saved.behind = Some(self.message(racer, &step.origin.names)),
+            Start::Midway => saved.midway = Some(true),
         }
         saved
     }

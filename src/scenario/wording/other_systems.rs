@@ -123,6 +123,11 @@ pub(super) fn suggest_field(name: &str, given: Option<&str>, known: &[&str]) -> 
     })
 }
 
+/// Lists what other systems call one of our fields.
+pub(crate) fn other_names(field: &str) -> impl Iterator<Item = &'static str> {
+    FIELDS.iter().filter(move |it| it.1 == field).flat_map(|it| it.0.iter().copied())
+}
+
 /// Suggests an allowed keyword for another system's keyword.
 pub(super) fn suggest_word(word: &str, is_allowed: impl Fn(&str) -> bool) -> Option<&'static str> {
     let word = plain(word);

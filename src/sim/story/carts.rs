@@ -67,13 +67,13 @@ fn without(items: &[Rc<str>], others: &[Rc<str>]) -> Vec<Rc<str>> {
 impl CartChange {
     /// Returns what a put of a cart changes in its client's cart. `world` is the one before the put.
     pub fn of(put: &Invocation, ledger: &Ledger, world: &World) -> Option<Self> {
-        let (cart, written) = (before(put, ledger, world)?, written(put)?.items());
+        let (cart, written) = (before(put, ledger, world)?, put.operation.written()?.items());
         Some(Self { added: without(written, &cart), removed: without(&cart, written) })
     }
 
     /// Works like [`Self::of`] for a file's put. One that replaces every item is meant as a whole value.
     pub fn guess(put: &Invocation, ledger: &Ledger, world: &World) -> Option<Self> {
-        let count = written(put)?.items().len();
+        let count = put.operation.written()?.items().len();
         Self::of(put, ledger, world).filter(|it| it.removed.is_empty() || it.added.len() < count)
     }
 
@@ -93,12 +93,5 @@ impl CartChange {
         if !is_same && new.len() <= ITEMS_MAX as usize && bytes <= VALUE_BYTES_MAX as usize {
             *value = changed;
         }
-    }
-}
-
-fn written(put: &Invocation) -> Option<&Value> {
-    match &put.operation {
-        ClientOp::Put { value, .. } | ClientOp::PutIf { value, .. } => Some(value),
-        _ => None,
     }
 }

@@ -1,8 +1,11 @@
 //! Writes a story that no run has played yet.
 
 use super::timing::{Aftermath, End, Start};
-use super::{Recorder, Step, StepId, Story};
+use super::{Basis, Recorder, Step, StepId, Story};
+use crate::checked::narrow;
+use crate::dynamo::ids::{ClientId, Endpoint, NodeId};
 use crate::sim::command::Command;
+use crate::sim::names::Names;
 use crate::sim::setup::Setup;
 use crate::sim::world::World;
 use crate::time::{SimDuration, SimTime};
@@ -15,6 +18,14 @@ pub(crate) enum Pace {
     RightAfter,
     /// It waits for every reply except the latest put's, and then this long.
     DuringPut(SimDuration),
+}
+
+/// Returns the sides of a partition that parts `ends` from all other nodes and clients.
+pub(crate) fn cut_off_sides(names: &Names, ends: &[Endpoint]) -> Vec<Vec<Endpoint>> {
+    let nodes = (0..narrow(names.nodes.len())).map(|it| Endpoint::Node(NodeId(it)));
+    let clients = (0..narrow(names.clients.len())).map(|it| Endpoint::Client(ClientId(it)));
+    let (inside, outside) = nodes.chain(clients).partition(|it| ends.contains(it));
+    vec![inside, outside]
 }
 
 impl Story {
@@ -42,11 +53,32 @@ impl Story {
         story
     }
 
+    /// Inserts steps that were made for this story, and returns their new IDs.
+    pub fn insert_all(&mut self, at: usize, mut steps: Vec<Step>) -> Vec<StepId> {
+        let old = Vec::from_iter(steps.iter().map(|it| it.id));
+        let new = Vec::from_iter(steps.iter().map(|_| self.new_id()));
+        let renumber =
+            |id: &mut StepId| *id = old.iter().position(|it| it == id).map_or(*id, |at| new[at]);
+        for step in &mut steps {
+            renumber(&mut step.id);
+            step.origin.source.iter_mut().for_each(renumber);
+            if let Basis::Message(target) = &mut step.origin.basis {
+                target.request.iter_mut().for_each(renumber);
+            }
+        }
+        self.steps.splice(at..at, steps);
+        new
+    }
+
+    /// Ends the story at this moment, whatever is under way.
+    pub fn end_at(&mut self, start: Start) {
+        self.end = End { start, aftermath: Aftermath::Nothing };
+    }
+
     /// Ends the story with the reply to its last request, before the cluster has settled.
     pub fn until_last_reply(mut self) -> Self {
         let overlaps = self.steps.iter().rev().skip(1).map(|it| it.id).collect();
-        let start = Start::After { overlaps, gap: SimDuration::ZERO };
-        self.end = End { start, aftermath: Aftermath::Nothing };
+        self.end_at(Start::After { overlaps, gap: SimDuration::ZERO });
         self
     }
 }

@@ -10,7 +10,7 @@ use crate::time::{SimDuration, SimTime};
 use std::rc::Rc;
 
 /// An idle gap of this length becomes a wait, which has a row and skips the background rounds.
-const LONG_GAP: SimDuration = SimDuration::from_s(60);
+pub(crate) const LONG_GAP: SimDuration = SimDuration::from_s(60);
 
 impl PlayedStory {
     pub fn empty(preset: &'static str, setup: &Setup) -> Self {

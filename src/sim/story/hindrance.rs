@@ -45,7 +45,7 @@ fn reroute(request: &Invocation, world: &World) -> Option<Hindrance> {
 }
 
 impl Hindrance {
-    pub(super) fn of(command: &Command, world: &World) -> Option<Self> {
+    pub fn of(command: &Command, world: &World) -> Option<Self> {
         let members = &world.cluster().view.members;
         let not_down = |node| (!is(world, node, Health::Down)).then_some(Self::NotDown(node));
         let none_is = |nodes: &[NodeId], health| !nodes.iter().any(|it| is(world, *it, health));

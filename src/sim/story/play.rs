@@ -194,7 +194,7 @@ impl Player<'_> {
                 self.run_to(self.now);
             }
             Start::Timed(distance) => self.run_to(self.previous + *distance),
-            Start::Behind(_) => {}
+            Start::Behind(_) | Start::Midway => {}
         }
     }
 

@@ -152,6 +152,7 @@ impl Recorder {
             request: op.and_then(|op| self.requests.get(&op).copied()),
             can_catch_early: flight.ends_at.is_some()
                 && !earlier.any(|it| name(it) == name(flight)),
+            typed: None,
         }
     }
 

@@ -3,13 +3,15 @@
 
 use super::cast::Cast;
 use super::play::Player;
-use super::timing::REPLY_WAIT;
-use super::{Hindrance, Step, Story, Target};
+use super::timing::{REPLY_WAIT, Start};
+use super::{Hindrance, NamedEnds, Step, Story, Target};
+use crate::dynamo::message::MessageKind;
 use crate::sim::command::Command;
 use crate::sim::flight::{Flight, FlightId, Handling};
 use crate::sim::port::Misfit;
 use crate::sim::trace::{TraceEvent, TraceKind};
 use crate::sim::traffic::visit_of;
+use crate::time::SimTime;
 
 /// The steps about messages that have yet to apply, by their index.
 pub(super) struct Steering {
@@ -17,19 +19,24 @@ pub(super) struct Steering {
     ahead: Vec<usize>,
     /// Their time has come. They wait for their message to be sent.
     due: Vec<usize>,
+    /// They wait for their message to be halfway.
+    midway: Vec<usize>,
 }
 
 impl Steering {
     pub fn of(story: &Story) -> Self {
         let is_early = |at: &usize| story.steps[*at].target().is_some_and(|it| it.can_catch_early);
-        Self { ahead: (0..story.steps.len()).filter(is_early).collect(), due: Vec::new() }
+        let ahead = (0..story.steps.len()).filter(is_early).collect();
+        Self { ahead, due: Vec::new(), midway: Vec::new() }
     }
 }
 
 impl Player<'_> {
     /// Makes a step about a message due, unless it applied early.
     pub fn order(&mut self, index: usize) {
-        if self.played.steps[index].command.is_none() {
+        if self.story.steps[index].start == Start::Midway {
+            self.steering.midway.push(index);
+        } else if self.played.steps[index].command.is_none() {
             self.steering.ahead.retain(|it| *it != index);
             self.steering.due.push(index);
             self.steer();
@@ -44,10 +51,27 @@ impl Player<'_> {
             self.apply(index, id);
             return true;
         }
+        if let Some((time, at, id)) = self.first_midway().filter(|it| Some(it.0) < next) {
+            let index = self.steering.midway.remove(at);
+            self.now = self.now.max(time);
+            self.apply(index, id);
+            return true;
+        }
         let has_stepped = self.history.step();
         self.now = self.now.max(self.history.world().now());
         self.steer();
         has_stepped
+    }
+
+    /// Returns when the next awaited message is halfway, its step's place among those that wait, and that message.
+    fn first_midway(&self) -> Option<(SimTime, usize, FlightId)> {
+        let halfway = |(at, index): (usize, &usize)| {
+            let (_, id) = self.find(&[*index], &|_| true)?;
+            let flight = self.history.world().in_hand(id)?;
+            let end = flight.ends_at.unwrap_or(flight.sent_at);
+            Some((SimTime(flight.sent_at.as_us().midpoint(end.as_us())), at, id))
+        };
+        self.steering.midway.iter().enumerate().filter_map(halfway).min_by_key(|it| it.0)
     }
 
     /// Applies the due steps whose message exists.
@@ -59,7 +83,7 @@ impl Player<'_> {
     }
 
     pub fn give_up_orders(&mut self) {
-        for index in std::mem::take(&mut self.steering.due) {
+        for index in self.steering.due.drain(..).chain(self.steering.midway.drain(..)) {
             self.played.steps[index].hindrance = Some(Hindrance::Unfit(Misfit::NoMessage));
         }
     }
@@ -79,7 +103,11 @@ impl Player<'_> {
         let step = &self.story.steps[index];
         let command = match *step.command {
             Command::Handle(_, Handling::Delay(until)) => {
-                Command::Handle(id, Handling::Delay(self.now + until.since(step.origin.at)))
+                // A typed delay adds to the message's own.
+                let own = self.history.world().in_hand(id).and_then(|it| it.ends_at);
+                let from = own.filter(|_| step.target().is_some_and(|it| it.typed.is_some()));
+                let until = from.unwrap_or(self.now) + until.since(step.origin.at);
+                Command::Handle(id, Handling::Delay(until))
             }
             Command::Handle(_, handling) => Command::Handle(id, handling),
             Command::Drop(_) => Command::Drop(id),
@@ -105,14 +133,22 @@ impl Player<'_> {
     fn is_twin(&self, step: &Step, target: &Target, own: &Flight) -> bool {
         let (then, now, cast) = (target.name, own.name(), Cast::new(step, &self.history));
         let own_op = own.envelope.message.op();
+        let [from, to] = [then.from, then.to].map(|end| cast.end(end).unwrap_or(end));
+        if let Some(named) = target.typed {
+            let request = target.request.and_then(|it| self.port.op(it));
+            // Whether a replica is asked for its copy or for a digest is the coordinator's choice.
+            let is_read = then.kind == MessageKind::Get && now.kind == MessageKind::Digest;
+            return (own_op.is_none() || own_op == request)
+                && (then.kind == now.kind || is_read && named != NamedEnds::Both)
+                && (named == NamedEnds::Receiver || from == now.from)
+                && (named == NamedEnds::Sender || to == now.to);
+        }
         let is_same_request = match target.op {
             Some(op) if visit_of(op).is_none() && target.request.is_some() => {
                 target.request.and_then(|it| self.port.op(it)).is_some_and(|it| own_op == Some(it))
             }
             op => own_op == op,
         };
-        is_same_request
-            && then.kind == now.kind
-            && [then.from, then.to].map(|end| cast.end(end).unwrap_or(end)) == [now.from, now.to]
+        is_same_request && then.kind == now.kind && (from, to) == (now.from, now.to)
     }
 }

@@ -26,6 +26,8 @@ pub(crate) enum Start {
     Timed(SimDuration),
     /// When this message has arrived.
     Behind(Target),
+    /// When the step's own message is halfway.
+    Midway,
 }
 
 impl Start {
@@ -69,7 +71,7 @@ impl Step {
             Start::Quiet(_) => Some(Timing::WhenQuiet),
             Start::After { .. } => Some(Timing::RightAfter),
             Start::Timed(delay) => Some(Timing::During(*delay)),
-            Start::Scheduled { .. } | Start::Behind(_) => None,
+            Start::Scheduled { .. } | Start::Behind(_) | Start::Midway => None,
         }
     }
 }
@@ -107,7 +109,11 @@ impl Settling {
         };
         let work = || ahead(self.last + RECOVERY_MAX).filter(|_| !world.is_quiet());
         let news = || ahead(self.disturbed + RECOVERY_MAX).filter(|_| world.is_spreading());
-        world.wait_end().or_else(reply).or_else(recovery).or_else(work).or_else(news)
+        let lapse = || {
+            let limit = ahead(self.last + RECOVERY_MAX)?;
+            world.next_lapse(now).map(|lapse| lapse.min(limit))
+        };
+        world.wait_end().or_else(reply).or_else(recovery).or_else(work).or_else(news).or_else(lapse)
     }
 }
 

@@ -80,6 +80,19 @@ impl World {
         self.hosts.iter().filter_map(|host| host.node.failure_detector().next_trial(now)).min()
     }
 
+    /// Returns when the next suspicion of a running, reachable node runs out. Until then, one lost message would get
+    /// the next request refused. A node that a hint waits for is left to the handoff.
+    pub(crate) fn next_lapse(&self, now: SimTime) -> Option<SimTime> {
+        let has_hint =
+            |peer| self.hosts.iter().any(|it| it.node.store().hint_targets().any(|to| to == peer));
+        let running = self.hosts.iter().filter(|it| it.health == Health::Up && !it.node.has_left());
+        let lapses = running.flat_map(|host| {
+            let own = host.node.failure_detector().trials(now);
+            own.filter(|(peer, _)| self.can_reach(host.node.id(), *peer) && !has_hint(*peer))
+        });
+        lapses.map(|it| it.1).min().filter(|_| self.may_wait_for_recovery())
+    }
+
     /// Returns true if the node has something to send that a reachable peer would accept: a hint, a
     /// leadership announcement, a request to follow, or hints to pass on after leaving.
     fn can_hand_off(&self, node: &Node) -> bool {

@@ -1,13 +1,12 @@
 //! The list of actions under "Add a step", and the everyday words that find them.
 
+use crate::dynamo::policy::Knob;
 use crate::scene::{Action, ActionGroup};
-use strum::VariantArray;
 
 pub(crate) const TITLE: &str = "Add a step";
-pub(crate) const SEARCH: &str = "Find an action";
-pub(crate) const EXAMPLES: &str = "crash, split, slow, clock…";
-pub(crate) const NOTHING_FOUND: &str =
-    "No action matches. Try “crash”, “split”, “slow” or “clock”.";
+pub(crate) const SEARCH: &str = "Type a step, or find an action or a rule";
+pub(crate) const EXAMPLES: &str = "kill B, Bob puts 5, clock…";
+pub(crate) const IN_SETUP: &str = "In Setup";
 pub(crate) const WHOSE_CLOCK: &str = "Whose clock";
 pub(crate) const FROM_NOW_ON: &str = "A change here holds from now on.";
 
@@ -22,7 +21,7 @@ pub(crate) const fn group(group: ActionGroup) -> &'static str {
 }
 
 /// Returns an action's title, and the other words that find it.
-const fn entry(action: Action) -> (&'static str, &'static str) {
+pub(crate) const fn entry(action: Action) -> (&'static str, &'static str) {
     match action {
         Action::Put => ("Put", "write save set store update insert"),
         Action::Get => ("Get", "read fetch load query select"),
@@ -97,58 +96,49 @@ pub(crate) fn pair(one: &str, other: &str) -> String {
     format!("{one} with {other}")
 }
 
-/// Lists the actions that match the most words of `query`. An empty query finds all.
-pub(crate) fn search(query: &str) -> Vec<Action> {
-    let words = |text: &str| -> Vec<String> {
-        let parts = text.split(|it: char| !it.is_alphanumeric()).filter(|it| !it.is_empty());
-        parts.map(str::to_ascii_lowercase).collect()
-    };
-    let mut typed = words(query);
-    // Beside other words, a short one is an article or a node's name.
-    if typed.iter().any(|it| it.len() > 2) {
-        typed.retain(|it| it.len() > 2);
-    }
-    let score = |action: &Action| {
-        let (title, others) = entry(*action);
-        let own = [words(title), words(others)].concat();
-        // "Crashes" finds "crash", as "cra" does.
-        let fits =
-            |word: &str, it: &str| it.starts_with(word) || it.len() > 3 && word.starts_with(it);
-        typed.iter().filter(|word| own.iter().any(|it| fits(word, it))).count()
-    };
-    let best = Action::VARIANTS.iter().map(score).max().unwrap_or(0);
-    let is_found = |it: &&Action| query.trim().is_empty() || best > 0 && score(it) == best;
-    Action::VARIANTS.iter().filter(is_found).copied().collect()
+/// A control in Setup.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Rule {
+    System,
+    Tokens,
+    Copies,
+    Answers,
+    Places,
+    Knob(Knob),
 }
 
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn everyday_words_find_a_few_actions() {
-        for (query, action) in [
-            ("crash", Action::Kill),
-            ("C crashes", Action::Kill),
-            ("split", Action::Split),
-            ("slow", Action::Link),
-            ("slow one link", Action::Link),
-            ("NTP", Action::Clock),
-            ("wipe a disk", Action::Wipe),
-            ("let a node leave", Action::Leave),
-            ("wait an hour", Action::Wait),
-        ] {
-            let found = search(query);
-            assert!(found.contains(&action) && found.len() <= 3, "{query}: {found:?}");
-        }
-        assert_eq!(search("xyzzy"), []);
-        assert_eq!(search(" "), Action::VARIANTS);
+impl Rule {
+    pub fn all() -> impl Iterator<Item = Self> {
+        let own = [Self::System, Self::Tokens, Self::Copies, Self::Answers, Self::Places];
+        own.into_iter().chain(Knob::ALL.iter().copied().map(Self::Knob))
     }
 
-    #[test]
-    fn every_title_finds_its_action() {
-        for action in Action::VARIANTS {
-            assert!(search(title(*action)).contains(action), "{action:?}");
+    /// Returns its title, and the other words that find it.
+    pub const fn entry(self) -> (&'static str, &'static str) {
+        match self {
+            Self::System => ("System", "preset dynamo riak cassandra dynamodb mysql"),
+            Self::Tokens => {
+                ("Tokens for each node", "virtual nodes vnodes num_tokens ring_size partitions")
+            }
+            Self::Copies => ("N, the number of replicas", "replication factor rf n_val copies"),
+            Self::Answers => ("W and R", "consistency level cl quorum acks answers"),
+            Self::Places => (super::setup::NAMES, "data center datacenter region seed rename"),
+            Self::Knob(knob @ Knob::Versioning) => (
+                super::knob(knob).0,
+                "vector clocks siblings concurrent last write wins lww allow_mult",
+            ),
+            Self::Knob(knob @ Knob::QuorumMode) => (super::knob(knob).0, "sloppy strict"),
+            Self::Knob(knob @ Knob::Detector) => {
+                (super::knob(knob).0, "phi accrual failure heartbeats net_ticktime")
+            }
+            Self::Knob(knob @ Knob::Topology) => {
+                (super::knob(knob).0, "leaderless masterless single leader")
+            }
+            Self::Knob(knob) => (super::knob(knob).0, ""),
         }
+    }
+
+    pub const fn title(self) -> &'static str {
+        self.entry().0
     }
 }

@@ -174,6 +174,7 @@ pub enum ShortcutAction {
     ShowCode,
     Help,
     Escape,
+    AddStep,
 }
 
 /// Labels the button that turns a shortcut on or off.
@@ -210,6 +211,7 @@ pub fn act(act: ShortcutAction) -> &'static str {
         ShortcutAction::Whiten => "White screen",
         ShortcutAction::Present => "Presenter view: a large stage, for a projector",
         ShortcutAction::ShowCode => "Show the link as a QR code",
+        ShortcutAction::AddStep => "Type a step",
         ShortcutAction::Help => "This help",
         ShortcutAction::Escape => "Close or deselect",
     }

@@ -98,7 +98,7 @@ pub(crate) fn listed_levels(row: &CountRow, n: u8) -> (Vec<usize>, usize) {
     )
 }
 
-fn nodes(count: usize) -> String {
+pub(crate) fn nodes(count: usize) -> String {
     format!("{count} node{}", if count == 1 { "" } else { "s" })
 }
 

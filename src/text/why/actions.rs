@@ -12,10 +12,11 @@ use crate::dynamo::policy::{Knob, KnobValue, Policy};
 use crate::dynamo::quorum::level::Level;
 use crate::sim::command::Command;
 use crate::sim::faults::{LinkConditions, LinkEffect, LinkRule};
-use crate::sim::flight::{Flight, Handling};
+use crate::sim::flight::Flight;
 use crate::sim::latency::Latency;
 use crate::sim::ledger::OpRecord;
 use crate::sim::setup::{Network, Probability};
+use crate::text::forms::{Context, Slot, Style};
 use crate::text::{log, page};
 use crate::time::SimDuration;
 use std::rc::Rc;
@@ -125,85 +126,20 @@ impl Wording<'_> {
     }
 
     /// Says what a command did, without a full stop.
-    #[expect(clippy::too_many_lines, reason = "a table with one arm for each kind")]
     pub(super) fn happened(self, command: &Command, flight: Option<&Flight>) -> String {
-        let (node, end) = (|node: &NodeId| self.names.node(*node), |end| self.names.endpoint(end));
-        let message = flight.map_or_else(
-            || "The message".to_owned(),
-            |Flight { envelope, .. }| {
-                format!(
-                    "The {} from {} to {}",
-                    self.terms().message(envelope.message.kind()),
-                    end(envelope.from),
-                    end(envelope.to)
-                )
-            },
-        );
-        match command {
-            Command::Seed(seed) => format!("{} started out as {}", seed.key, quoted(&seed.value)),
-            Command::Crash(nodes) | Command::Kill(nodes) => {
-                format!("{} crashed", self.nodes(nodes))
+        let line = Context::new(self.names, Style::Prose(NAMES_MAX)).line(command);
+        let line = match (command, flight) {
+            (Command::Link(rule), _) => return self.link(rule),
+            (Command::Restore(disks), _) => line.with(Slot::Remark, moment(disks.as_of)),
+            (Command::Seed(seed), _) => line.with(Slot::Remark, quoted(&seed.value)),
+            (_, Some(Flight { envelope, .. })) => {
+                let [from, to] = [envelope.from, envelope.to].map(|it| self.names.endpoint(it));
+                let noun = self.terms().message(envelope.message.kind());
+                line.with(Slot::Message, format!("The {noun} from {from} to {to}"))
             }
-            Command::Restart(nodes) => format!("{} restarted", self.nodes(nodes)),
-            Command::Pause(nodes) => format!("{} paused", self.nodes(nodes)),
-            Command::Resume(nodes) => format!("{} resumed", self.nodes(nodes)),
-            Command::Wipe(nodes, _) => format!("The data on {} was wiped", self.nodes(nodes)),
-            Command::Restore(disks) => format!(
-                "The data on {} was restored from a backup taken at {}",
-                self.nodes(&disks.nodes()),
-                moment(disks.as_of)
-            ),
-            Command::Partition(groups) => {
-                let sides: Vec<_> = groups.iter().map(|group| self.ends(group)).collect();
-                format!("The network was partitioned ({})", sides.join(" | "))
-            }
-            Command::Cut(from, to) => format!(
-                "The network was partitioned one way, from {} to {}",
-                self.ends(from),
-                self.ends(to)
-            ),
-            Command::Heal | Command::HealEnds(_) => "The partition healed".to_owned(),
-            Command::Link(rule) => self.link(rule),
-            Command::ClearLink(from, to) => {
-                format!("The link from {} to {} was reset", end(*from), end(*to))
-            }
-            Command::HoldAll => "The network began to hold all messages between nodes".to_owned(),
-            Command::ReleaseAll => "The held messages were released".to_owned(),
-            Command::Suspect(of, peer) => {
-                format!("{} was told that {} is down", node(of), node(peer))
-            }
-            Command::Trust(of, peer) => format!("{} was told that {} is up", node(of), node(peer)),
-            Command::Skew(of, us) => skewed(end(*of), *us),
-            Command::Join(names) => format!("{} began joining the cluster", log::list(names)),
-            Command::Leave(nodes) => format!("{} began leaving the cluster", self.nodes(nodes)),
-            Command::Replace(old, _) => format!("{} was replaced by an empty node", node(old)),
-            Command::Deliver(_) => format!("{message} was delivered"),
-            Command::Drop(_) => format!("{message} was dropped"),
-            Command::Handle(_, handling) => format!("{message} was {}", handled(*handling)),
-            Command::Promote(leader, _) => format!("{} was promoted", node(leader)),
-            Command::Follow(of, leader) => {
-                format!("{} was rebuilt from {}", node(of), node(leader))
-            }
-            Command::Cleanup(nodes) => format!("{} ran cleanup", self.nodes(nodes)),
-            Command::Compact(nodes) => format!("{} ran compaction", self.nodes(nodes)),
-            Command::Capacity(of, Some(jobs)) => {
-                format!("{} was limited to {}", node(of), log::jobs_a_second(*jobs))
-            }
-            Command::Capacity(of, None) => format!("{} got its usual capacity back", node(of)),
-            Command::Wait(length) => format!("{} passed", log::length(*length)),
-            Command::Fill(_) => "The carts were stored".to_owned(),
-            Command::Traffic(Some(_)) => "The shop opened".to_owned(),
-            Command::Traffic(None) => "The shop closed".to_owned(),
-            Command::AntiEntropy(a, b) => format!("{} ran anti-entropy with {}", node(a), node(b)),
-            Command::Invoke(_)
-            | Command::Network(_)
-            | Command::Set(_)
-            | Command::TimeOut(_)
-            | Command::Finish(_)
-            | Command::HandOff(..) => {
-                format!("The run included {}", log::command_name(self.names, command, None))
-            }
-        }
+            (_, None) => line.with(Slot::Message, "The message"),
+        };
+        line.past().unwrap_or_else(|| format!("The run included {}", line.name()))
     }
 
     fn requested(self, request: &OpRecord) -> String {
@@ -296,24 +232,6 @@ fn network_changed(old: &Network, new: &Network) -> String {
     ];
     let parts: Vec<_> = parts.into_iter().flatten().collect();
     format!("The network changed, which {}", log::list(&parts))
-}
-
-fn skewed(whose: &str, us: i64) -> String {
-    let by = log::length(SimDuration::from_us(us.unsigned_abs()));
-    match us {
-        0 => format!("{whose}'s clock was corrected"),
-        ..0 => format!("{whose}'s clock was set {by} behind"),
-        1.. => format!("{whose}'s clock was set {by} ahead"),
-    }
-}
-
-const fn handled(handling: Handling) -> &'static str {
-    match handling {
-        Handling::Hold => "held",
-        Handling::Release => "released",
-        Handling::Duplicate => "duplicated",
-        Handling::Delay(_) => "delayed",
-    }
 }
 
 /// Says how a setting got its value, without a full stop.

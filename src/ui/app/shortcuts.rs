@@ -7,7 +7,8 @@ use crate::app::{
 };
 use crate::scene::NodeState;
 use crate::text::page::help::ShortcutAction;
-use crate::ui::components::{Blank, open_demo, previous_demo, resume_demo};
+use crate::ui::browser;
+use crate::ui::components::{ACTION_SEARCH, Blank, open_demo, previous_demo, resume_demo};
 use yew::Context;
 
 impl App {
@@ -66,6 +67,12 @@ impl App {
                 Some(ClusterMsg::HoldAll(!holds_all).into())
             }
             ShortcutAction::DeliverNext => Some(ClusterMsg::DeliverNext.into()),
+            ShortcutAction::AddStep if self.model.is_in_lesson() => None,
+            ShortcutAction::AddStep => {
+                self.open_panel(Panel::Network, context);
+                browser::after_event(|| browser::focus(ACTION_SEARCH));
+                None
+            }
             ShortcutAction::Undo => Some(BranchMsg::Undo.into()),
             ShortcutAction::Redo => Some(BranchMsg::Redo.into()),
             ShortcutAction::FitTimeline => Some(ViewMsg::MoveWindow(WindowMove::Fit).into()),

@@ -2,6 +2,7 @@
 
 use super::App;
 use super::workbench::Column;
+use crate::app::story::TextMsg;
 use crate::app::{LessonMsg, Msg, Panel, PracticeMsg, ViewMsg, WhyMsg};
 use crate::scene::{Action, LessonPanel, Question};
 use crate::ui::components::{
@@ -102,6 +103,9 @@ impl App {
         if let Panel::Client(client) = panel {
             self.phone_client = client;
         }
+        if panel == Panel::Network {
+            self.apply(TextMsg::ClearSteps, context);
+        }
         self.action = None;
         self.clear_column(context);
         self.apply(ViewMsg::OpenPanel(panel), context);
@@ -129,8 +133,10 @@ impl App {
 
     /// Leads back to the steps, or from there closes the presenter view's column.
     pub(super) fn leave_panel(&mut self, context: &Context<Self>) {
-        if self.column(&self.model.scene()) == Column::Steps {
-            self.unfolded.set(Fold::Details, false);
+        match self.column(&self.model.scene()) {
+            Column::Steps => self.unfolded.set(Fold::Details, false),
+            Column::Text => self.apply(TextMsg::Close, context),
+            _ => {}
         }
         self.open_panel(Panel::Home, context);
     }

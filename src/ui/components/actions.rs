@@ -1,11 +1,13 @@
-//! "Add a step": every action, and a field that narrows the list.
+//! "Add a step": a field that takes a whole line, or else narrows the list of actions and finds Setup's rules.
 
 use super::choice::choice_of;
 use super::clock_offset::ClockOffset;
-use crate::app::story::Offered;
-use crate::app::{Msg, Panel};
-use crate::scene::{Action, End};
-use crate::text::page::actions as words;
+use super::steps::help;
+use crate::app::story::{Offered, TextMsg, find};
+use crate::app::{Msg, Panel, TypedSteps};
+use crate::scene::{Action, End, Knob};
+use crate::text::page::actions::{self as words, Rule};
+use crate::text::page::story_text;
 use crate::ui::attributes::aria_bool;
 use crate::ui::browser;
 use crate::ui::link::use_link;
@@ -14,10 +16,14 @@ use yew::prelude::*;
 
 pub(crate) const ACTIONS_TITLE: &str = "actions-title";
 pub(crate) const ACTION_SEARCH: &str = "action-search";
+const READING: &str = "step-reading";
+const OPEN_ACTION: &str = "open-action";
+const ROWS_MAX: usize = 8;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct ActionsProps {
     pub offers: Vec<(Action, Offered)>,
+    pub typed: TypedSteps,
     /// The action whose choices or form show.
     pub open: Option<Action>,
     pub on_open: Callback<Option<Action>>,
@@ -28,16 +34,26 @@ pub(crate) struct ActionsProps {
 
 #[component]
 pub(crate) fn Actions(props: &ActionsProps) -> Html {
-    let link = use_link();
-    let query = use_state(String::new);
-    let found = words::search(&query);
-    let oninput = {
-        let (query, on_open) = (query.setter(), props.on_open.clone());
-        move |event: InputEvent| {
-            let text = browser::value_of(&event);
-            on_open.emit(Some(words::search(&text)).filter(|it| it.len() == 1).map(|it| it[0]));
-            query.set(text);
+    let (link, typed) = (use_link(), &props.typed);
+    // A line that can be read needs no search, and one that is refused needs its reason.
+    let is_line = !typed.rows.is_empty() || typed.is_refused && typed.error.is_some();
+    let (found, rules) = if is_line { Default::default() } else { find(&typed.text) };
+    let only = Some(&found).filter(|it| it.len() == 1 && rules.is_empty()).map(|it| it[0]);
+    use_effect_with((typed.text.clone(), only, props.on_open.clone()), |(text, only, on_open)| {
+        if !text.is_empty() {
+            on_open.emit(*only);
         }
+    });
+    use_effect_with(props.open.filter(|_| typed.text.is_empty() || only.is_none()), |open| {
+        open.iter().for_each(|_| browser::reveal(OPEN_ACTION));
+    });
+    let rule = |rule: &Rule| {
+        let (on_panel, rule) = (props.on_panel.clone(), *rule);
+        let onclick = move |_| {
+            on_panel.emit(Panel::Rules);
+            browser::after_event(move || browser::after_event(move || reveal_rule(rule)));
+        };
+        html! { <li class="action"><button class="action-title" data-testid="found-rule" {onclick}>{ rule.title() }</button></li> }
     };
     let on_panel = props.on_panel.clone();
     let on_act = Callback::from(move |msg: Msg| {
@@ -57,11 +73,85 @@ pub(crate) fn Actions(props: &ActionsProps) -> Html {
     html! {
         <section class="actions" aria-labelledby={ACTIONS_TITLE} data-testid="actions">
             <div class="panel-head"><h2 id={ACTIONS_TITLE} tabindex="-1">{ words::TITLE }</h2></div>
-            <input id={ACTION_SEARCH} class="field" type="search" aria-label={words::SEARCH} placeholder={words::EXAMPLES}
-                autocomplete="off" autocapitalize="off" spellcheck="false" data-testid={ACTION_SEARCH} {oninput} />
-            <p class="steps-note" role="status">{ listed.is_empty().then_some(words::NOTHING_FOUND) }</p>
+            <StepField typed={typed.clone()} shows_error={is_line || found.is_empty() && rules.is_empty() || typed.is_nearly_read} />
+            <div class="action-group" hidden={rules.is_empty()}>
+                <h3>{ words::IN_SETUP }</h3>
+                <ul>{ for rules.iter().map(rule) }</ul>
+            </div>
             <div>{ for listed.chunk_by(|one, next| one.0.group() == next.0.group()).map(group) }</div>
         </section>
+    }
+}
+
+fn reveal_rule(rule: Rule) {
+    let controls = match rule {
+        Rule::Knob(Knob::QuorumMode) => {
+            vec!["setup-sloppy".to_owned(), "choose-quorum_mode".to_owned()]
+        }
+        Rule::Knob(knob) => {
+            vec![format!("switch-{}", knob.name()), format!("choose-{}", knob.name())]
+        }
+        Rule::System => vec!["setup-system".to_owned()],
+        Rule::Tokens => vec!["setup-tokens".to_owned()],
+        Rule::Copies => vec!["setup-n-more".to_owned(), "setup-n-fewer".to_owned()],
+        Rule::Answers => {
+            ["setup-w-more", "setup-w-fewer", "setup-count-W"].map(str::to_owned).into()
+        }
+        Rule::Places => vec!["setup-names".to_owned()],
+    };
+    controls.iter().find_map(|it| {
+        browser::unfold_and_focus(&format!(".setup [data-testid='{it}']:not(:disabled)"))
+    });
+}
+
+#[derive(Properties, PartialEq)]
+struct StepFieldProps {
+    typed: TypedSteps,
+    /// False while the text may be a search.
+    shows_error: bool,
+}
+
+/// It's a text area, because an input would join pasted lines.
+#[component]
+fn StepField(StepFieldProps { typed, shows_error }: &StepFieldProps) -> Html {
+    let link = use_link();
+    let oninput = {
+        let link = link.clone();
+        move |event: InputEvent| {
+            let text = browser::value_of(&event);
+            let is_list = event.input_type() == "insertFromPaste" && text.trim().contains('\n');
+            link.send(TextMsg::TypeSteps(text.into()));
+            if is_list {
+                link.send(TextMsg::AddSteps);
+            }
+        }
+    };
+    let onkeydown = link.reads(|event: KeyboardEvent| {
+        let adds = event.key() == "Enter" && !event.shift_key() && !event.is_composing();
+        adds.then(|| event.prevent_default()).map(|()| TextMsg::AddSteps.into())
+    });
+    let add = link.sends(TextMsg::AddSteps).reform(|_: MouseEvent| browser::focus(ACTION_SEARCH));
+    let (label, rows) = match typed.rows.is_empty() {
+        true => (story_text::ADDED, &typed.added),
+        false => (story_text::ENTER_ADDS, &typed.rows),
+    };
+    html! {
+        <>
+            <div class="step-entry">
+                <textarea id={ACTION_SEARCH} class="field" rows={typed.text.split('\n').count().min(ROWS_MAX).to_string()} aria-label={words::SEARCH}
+                    aria-describedby={READING} placeholder={words::EXAMPLES} enterkeyhint="enter" autocomplete="off" autocapitalize="off" autocorrect="off"
+                    spellcheck="false" data-testid={ACTION_SEARCH} value={typed.text.clone()} {oninput} {onkeydown} />
+                <button class="button" disabled={typed.rows.is_empty()} data-testid="add-typed" onclick={add}>{ story_text::ADD }</button>
+            </div>
+            <div id={READING} class="step-reading" role="status" data-testid={READING}>
+                if !rows.is_empty() {
+                    <p><span>{ label }</span>{ for rows.iter().map(|row| html! { <>{ " " }<b translate="no">{ row.clone() }</b></> }) }</p>
+                }
+                { for typed.error.clone().filter(|_| *shows_error).map(|error| html! { <p class="is-bad" data-testid="step-error">{ error }</p> }) }
+                <>{ for typed.warnings.iter().map(|warning| html! { <p>{ warning.clone() }</p> }) }</>
+            </div>
+            { help() }
+        </>
     }
 }
 
@@ -93,7 +183,7 @@ fn item(action: Action, offered: &Offered, props: &ActionsProps, on_act: &Callba
         Offered::Form => Some(props.children.clone()),
     };
     html! {
-        <li key={name} class={classes!("action", body.as_ref().map(|_| "is-open"), (!is_possible).then_some("is-idle"))}>
+        <li key={name} id={is_open.then_some(OPEN_ACTION)} class={classes!("action", body.as_ref().map(|_| "is-open"), (!is_possible).then_some("is-idle"))}>
             <button class="action-title" aria-expanded={expands} data-testid={format!("action-{name}")} {onclick}>{ words::title(action) }</button>
             { for body.map(|body| html! { <div class="action-body" role="group" aria-label={words::title(action)}>{ body }</div> }) }
         </li>

@@ -14,7 +14,7 @@ use crate::app::{ClusterDraft, ClusterMsg, FileMsg, Msg, SetupPanel};
 use crate::scene::{CountRow, Knob, QuorumCount, QuorumPanel, ValueKind};
 use crate::text::page::{self, controls, labels, setup as words};
 use crate::ui::attributes::aria_bool;
-use crate::ui::browser::address_of;
+use crate::ui::browser::{self, address_of};
 use crate::ui::link::{AppLink, use_link};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -49,13 +49,13 @@ pub(crate) fn Setup(SetupProps { panel, children }: &SetupProps) -> Html {
                     <h2 id={SETUP_TITLE} tabindex="-1">{ words::TITLE }{ " " }<span>{ if is_locked { words::FROM_NOW } else { words::FROM_START } }</span></h2>
                 </div>
                 <div>{ cluster_rows(panel, &link) }{ quorum_rows(panel, &link) }{ rule_rows(panel, &link) }</div>
-                <details class="setup-fold">
+                <details class="setup-fold" ontoggle={reveal_opened}>
                     <summary data-testid="setup-names">{ words::NAMES }</summary>
                     <ClusterForm nodes={system.nodes.join(", ")} clients={system.clients.join(", ")} tokens={system.virtual_nodes} seed={system.seed} />
                     { choose_places(system.places, &link) }
                     <div class="row">{ own_ring_button(&link) }{ own_clocks_button(&link) }</div>
                 </details>
-                <details class="setup-fold" data-testid="rules" data-changes={system.changes.to_string()}>
+                <details class="setup-fold" ontoggle={reveal_opened} data-testid="rules" data-changes={system.changes.to_string()}>
                     <summary data-testid="rare-rules">{ words::MORE_RULES }</summary>
                     if panel.quorum.n_by_center.is_empty() { { counts(&panel.quorum, panel.has_levels, &link) } }
                     <div class="row">
@@ -73,6 +73,13 @@ pub(crate) fn Setup(SetupProps { panel, children }: &SetupProps) -> Html {
                 { children.clone() }
             </section>
         </ContextProvider<AppLink>>
+    }
+}
+
+/// A fold at the column's foot would open out of sight. One that a search has opened shows its rule instead.
+fn reveal_opened(event: Event) {
+    if browser::is_focus_outside(&event) {
+        browser::reveal_target(&event);
     }
 }
 

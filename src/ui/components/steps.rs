@@ -2,13 +2,16 @@
 
 mod editor;
 mod row;
+mod text;
+
+pub(crate) use text::{StoryText, help};
 
 use super::icons::{Icon, icon};
 use crate::app::change::ChangeLine;
-use crate::app::story::StoryMsg;
+use crate::app::story::{StoryMsg, TextMsg};
 use crate::app::{FileMsg, Panel, SetupPanel, StepList, StepRow, TeachMsg};
 use crate::scene::Lock;
-use crate::text::page::{labels, setup, steps as words, teach};
+use crate::text::page::{labels, setup, steps as words, story_text, teach};
 use crate::ui::browser;
 use crate::ui::link::use_link;
 use row::Row;
@@ -60,12 +63,16 @@ pub(crate) fn Steps(StepsProps { list, setup, on_panel, on_point }: &StepsProps)
         browser::focus(STEPS_TITLE);
         (event.detail() < 2).then(|| FileMsg::StartOver.into())
     });
+    let open_text =
+        link.sends(TextMsg::Open).reform(|_: MouseEvent| browser::after_event(text::focus_end));
     html! {
         <section class="steps" aria-labelledby={STEPS_TITLE} data-testid="steps" data-lock={list.lock.map(<&str>::from)}>
             <div class="panel-head">
                 <h2 id={STEPS_TITLE} tabindex="-1">{ words::TITLE }</h2>
                 <button class="plain-button is-quiet" hidden={list.rows.is_empty()} data-testid="start-over"
                     onclick={start_over}>{ labels::START_OVER }</button>
+                <button id={text::TEXT_BUTTON} class="plain-button" hidden={list.lock == Some(Lock::TooLong)} data-testid={text::TEXT_BUTTON}
+                    onclick={open_text}>{ story_text::OPEN }</button>
             </div>
             <button id="open-rules" class="steps-setup" data-testid="open-rules" onclick={on_panel.reform(|_| Panel::Rules)}>
                 <b>{ setup.summary[0].clone() }</b>{ " " }

@@ -7,6 +7,7 @@ use crate::app::story::{RowEdit, StoryMsg};
 use crate::app::{BranchMsg, ClientMsg, ClusterMsg, FileMsg, Model, Msg, TimeMsg, update};
 use crate::dynamo::policy::{Knob, KnobValue, PRESETS};
 use crate::effort;
+use crate::notation::{self, Ending};
 use crate::scene::{Route, ValueKind, written_in};
 use crate::sim::random::{Stream, StreamPurpose};
 use crate::sim::story::{Direction, Timing};
@@ -210,6 +211,47 @@ fn an_edited_story_ends_as_its_steps_do_by_hand_and_after_reopening() {
         kinds.extend(reached);
     }
     assert_eq!(Vec::from_iter(kinds), Kind::VARIANTS);
+}
+
+/// Prints the story, and checks that its text gives the same run and the same text again.
+fn printed(model: &mut Model) -> String {
+    update(model, TimeMsg::JumpToEnd);
+    update(model, TimeMsg::JumpToEnd);
+    let run = model.original().expect("a run").run;
+    let own =
+        notation::print(model.header.scenario(), &run, &model.story_of(&run), Ending::AsPlayed);
+    let mut reading = notation::read(&own.text);
+    assert_eq!(reading.remarks.first_error(), None, "{}", own.text);
+    let (again, played) = reading.play();
+    assert_eq!(
+        again.fingerprint(),
+        run.fingerprint_when_over(),
+        "{}\n{}",
+        own.text,
+        model.saved_run()
+    );
+    assert_eq!(
+        notation::print(&reading.scenario, &again, &played, Ending::AsPlayed).text,
+        own.text
+    );
+    own.text
+}
+
+#[test]
+fn an_edited_story_reads_back_from_its_text() {
+    for (preset, first) in PRESETS.iter().zip((0..).step_by(1_000)) {
+        for seed in first..first + effort::small_or(3, 15) {
+            let mut dice = Dice(Stream::new(seed, StreamPurpose::Link(0, 1)));
+            let (mut model, mut acts) = random_story(preset.name, &mut dice);
+            let text = printed(&mut model);
+            assert!(!text.contains('{') && !text.contains("Meanwhile, "), "{text}");
+            for _ in 0..ROUNDS {
+                let kind = Kind::VARIANTS[dice.below(Kind::VARIANTS.len())];
+                edit_both(&mut model, &mut acts, kind, &mut dice);
+                printed(&mut model);
+            }
+        }
+    }
 }
 
 #[test]

@@ -9,7 +9,7 @@ use crate::ui::components::{
     DiskRestore, EditedPart, Exit, KeysCard, KnobList, LinkRules, LoadCard, MessageInspector,
     NetworkPresets, NodeInspector, OwnClocks, OwnHistory, OwnRing, PartitionCard, PlacesCard,
     RepairCard, ReplayOn, ReplicasCard, RequestCard, Risks, Setup, ShopCard, Side, Steps,
-    WaitingList, WatchButton, WhyCard, own_history_button,
+    StoryText, WaitingList, WatchButton, WhyCard, own_history_button,
 };
 use crate::ui::folds::Fold;
 use strum::{IntoStaticStr, VariantArray};
@@ -19,6 +19,7 @@ use yew::prelude::*;
 #[strum(serialize_all = "kebab-case")]
 pub(in crate::ui::app) enum Column {
     Steps,
+    Text,
     Why,
     Message,
     Node,
@@ -57,6 +58,7 @@ impl App {
             }
             Panel::Home | Panel::Cards if self.unfolded.has(Fold::Replicas) => Column::Key,
             Panel::Home | Panel::Cards if self.unfolded.has(Fold::Log) => Column::Log,
+            Panel::Home | Panel::Cards if self.model.shows_text() => Column::Text,
             Panel::Home | Panel::Cards => Column::Steps,
         }
     }
@@ -64,6 +66,11 @@ impl App {
     pub(super) fn side(&self, scene: &Scene, column: Column) -> Html {
         let content = match column {
             Column::Steps => self.steps(scene),
+            Column::Text => self
+                .model
+                .text_panel()
+                .map(|panel| html! { <StoryText {panel} /> })
+                .unwrap_or_default(),
             Column::Why => {
                 self.model.why().map(|panel| html! { <WhyCard {panel} /> }).unwrap_or_default()
             }
@@ -96,7 +103,9 @@ impl App {
         let has_steps = !self.presents || self.unfolded.has(Fold::Details);
         let exit = match column {
             // These have a button of their own.
-            Column::Why | Column::Message | Column::Node | Column::OwnHistory => None,
+            Column::Why | Column::Message | Column::Node | Column::OwnHistory | Column::Text => {
+                None
+            }
             Column::Steps => self.presents.then_some(Exit::Close),
             _ => Some(if has_steps { Exit::ToSteps } else { Exit::Close }),
         };
@@ -146,7 +155,7 @@ impl App {
         let offers =
             Vec::from_iter(Action::VARIANTS.iter().map(|it| (*it, self.model.offered(*it))));
         html! {
-            <Actions {offers} open={self.action} on_open={&self.callbacks.on_action} on_panel={&self.callbacks.on_panel}>
+            <Actions {offers} typed={self.model.typed_steps().clone()} open={self.action} on_open={&self.callbacks.on_action} on_panel={&self.callbacks.on_panel}>
                 { self.action.map(|it| self.action_form(it, scene)).unwrap_or_default() }
             </Actions>
         }

@@ -68,7 +68,8 @@ impl App {
 
     /// A client's card floats in the client's corner. Any other panel takes a column, so that it covers nothing.
     fn presenter_panel(&self, scene: &Scene, panel: Column) -> Html {
-        let hidden = panel == Column::Steps && !self.unfolded.has(Fold::Details);
+        let hidden =
+            matches!(panel, Column::Steps | Column::Text) && !self.unfolded.has(Fold::Details);
         let floats = panel == Column::Client && !self.unfolded.has(Fold::Details);
         let client = scene
             .stage

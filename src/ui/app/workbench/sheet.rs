@@ -1,6 +1,7 @@
 //! A phone's bottom sheet, which has all that a desk's side column has. Folded, it leaves the screen to the stage and
 //! the bar.
 
+use crate::app::story::TextMsg;
 use crate::app::{Panel, ViewMsg};
 use crate::scene::Scene;
 use crate::text::page::{controls as words, steps};
@@ -56,6 +57,7 @@ impl App {
             self.unfolded.set(Fold::Timeline, false);
             self.apply(ViewMsg::SelectNode(None), context);
             self.apply(ViewMsg::SelectMessage(None), context);
+            self.apply(TextMsg::Close, context);
             self.unfolded.close_panel();
             self.apply(ViewMsg::OpenPanel(Panel::Home), context);
         }

@@ -1,0 +1,252 @@
+//! A story as text: a few settings, and then one step on each line (docs/using/stories.md).
+//!
+//! `tokens` cuts the text into statements, `parse` matches them against the table in `text::forms`, and `steps` has
+//! the compiler of scenario files check them. `print` goes the other way.
+
+mod known;
+mod parse;
+mod print;
+mod results;
+mod settings;
+mod setup;
+mod steps;
+mod suggest;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod tests;
+mod tokens;
+
+pub(crate) use print::{Ending, line_of, print};
+pub(crate) use results::{StepResult, results};
+
+use crate::limits::{LINK_SETTINGS_MAX, SCENARIO_BYTES_MAX};
+use crate::scenario::{self, CommandLog, Problem, ProblemKind, Scenario, StoryToSave, json};
+use crate::scene::ValueKind;
+use crate::sim::history::History;
+use crate::sim::story::{EVENTS_MAX, PlayedStory, STEPS_MAX, Step, StepId, Story};
+use crate::sim::world::World;
+use crate::sort::Sorted;
+use crate::text::forms::Form;
+use crate::text::notation as words;
+use crate::time::SimTime;
+use known::Known;
+use parse::Parsed;
+use setup::Preamble;
+use std::rc::Rc;
+use steps::Composer;
+use tokens::Statement;
+
+/// The errors and warnings of a text, each with its line.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Remarks(pub Vec<Problem>);
+
+impl Remarks {
+    fn error(&mut self, line: usize, sentence: impl Into<String>) {
+        self.0.push(Problem::on_line(ProblemKind::Error, line, sentence));
+    }
+
+    fn warn(&mut self, line: usize, sentence: impl Into<String>) {
+        self.0.push(Self::warning(line, sentence));
+    }
+
+    fn warning(line: usize, sentence: impl Into<String>) -> Problem {
+        Problem::on_line(ProblemKind::Warning, line, sentence)
+    }
+
+    pub fn errors(&self) -> impl Iterator<Item = &Problem> {
+        self.0.iter().filter(|it| it.kind() == ProblemKind::Error)
+    }
+
+    pub fn first_error(&self) -> Option<&Problem> {
+        self.errors().min_by_key(|it| it.line())
+    }
+}
+
+/// What a text says, up to its first bad line.
+#[derive(Clone, Debug)]
+pub(crate) struct Reading {
+    /// It has no script.
+    pub scenario: Scenario,
+    pub story: Story,
+    /// The line of each step, from 1.
+    pub lines: Vec<usize>,
+    /// The key of the steps that name none.
+    pub key: Rc<str>,
+    pub values: ValueKind,
+    pub remarks: Remarks,
+}
+
+/// A place in a run, where typed steps go on from.
+pub(crate) struct Sequel<'a> {
+    pub scenario: &'a Scenario,
+    pub world: &'a World,
+    /// The steps before that place.
+    pub earlier: &'a [Step],
+    pub next_id: StepId,
+    pub key: &'a str,
+    pub values: ValueKind,
+    /// Whether the typed steps may decide between carts and plain values.
+    pub is_unwritten: bool,
+}
+
+/// Cuts a text into statements, unless it exceeds a limit.
+fn statements(text: &str, remarks: &mut Remarks) -> Vec<Statement> {
+    if text.len() > SCENARIO_BYTES_MAX as usize {
+        remarks.error(1, words::too_large(SCENARIO_BYTES_MAX));
+        return Vec::new();
+    }
+    let most = STEPS_MAX + LINK_SETTINGS_MAX;
+    let mut all = tokens::statements(text, most + 1, remarks);
+    if let Some(last) = all.get(most) {
+        remarks.error(last.line, words::too_many_steps(STEPS_MAX));
+        all.truncate(most);
+    }
+    all
+}
+
+/// Reads a whole story.
+pub(crate) fn read(text: &str) -> Reading {
+    let mut remarks = Remarks::default();
+    let all = statements(text, &mut remarks);
+    let (preamble, rest) = Preamble::take(all, &mut remarks);
+    let cluster = preamble.cluster(&mut remarks);
+    let mut known = Known::of(&cluster.setup().names.nodes, &preamble.clients());
+    let parsed = parse::steps(&rest, &mut known, false, &mut remarks);
+    let values = preamble.values().or_else(|| values_of(&parsed)).unwrap_or(ValueKind::Numbers);
+    let (first_key, key) = keys_of(&parsed, preamble.first_placed(), values);
+    let scenario = preamble.finish(&cluster, known.clients(), &first_key, &mut remarks);
+    let composer = Composer::new(scenario, None, &key, values);
+    composer.compose(&parsed, remarks)
+}
+
+/// Reads steps to add to a run. A setting holds from then on.
+pub(crate) fn read_sequel(text: &str, sequel: &Sequel<'_>) -> Reading {
+    let mut remarks = Remarks::default();
+    let all = statements(text, &mut remarks);
+    let (names, mut scenario) = (sequel.world.names(), sequel.scenario.clone());
+    let mut known = Known::of(&names.nodes, &names.clients);
+    names.keys().for_each(|(key, _)| known.add_key(key));
+    let parsed = parse::steps(&all, &mut known, true, &mut remarks);
+    for client in &known.clients()[names.clients.len()..] {
+        scenario.add_client(&Rc::from(client.as_str()));
+    }
+    let values = values_of(&parsed).filter(|_| sequel.is_unwritten).unwrap_or(sequel.values);
+    let (old, new) = (sequel.values.usual_key(), values.usual_key());
+    let key = if sequel.key == old { new } else { sequel.key };
+    if key != sequel.key {
+        let moved = scenario.with_position_of(old, new);
+        scenario = scenario::parse(&moved.blank_text()).unwrap_or(scenario);
+    }
+    Composer::new(scenario, Some(sequel), key, values).compose(&parsed, remarks)
+}
+
+/// Returns true if the text begins with what only a setup can say, such as a system or a title.
+pub(crate) fn has_setup(text: &str) -> bool {
+    let remarks = &mut Remarks::default();
+    Preamble::take(statements(text, remarks), remarks).0.is_only_for_start()
+}
+
+/// Tells a story from a scenario file, even from a broken one in JSON or YAML.
+pub(crate) fn is_meant(text: &str) -> bool {
+    const FIELDS: [&str; 5] = ["version", "cluster", "script", "lesson", "parts"];
+    let is_of_file = |line: &str| {
+        let (name, rest) = line.split_once([':', '=']).unwrap_or_default();
+        let name = name.trim_matches(|it: char| !it.is_alphanumeric());
+        FIELDS.iter().any(|it| it.eq_ignore_ascii_case(name))
+            && (name.eq_ignore_ascii_case("version") || rest.trim().is_empty())
+    };
+    let start = text.trim_start_matches(|it: char| it.is_whitespace() || it == '\u{feff}');
+    if start.starts_with(['{', '[', '<'])
+        || text.contains("\"version\"")
+        || text.lines().any(is_of_file)
+    {
+        return false;
+    }
+    let all = tokens::statements(text, STEPS_MAX, &mut Remarks::default());
+    let is_setting = |it: &Statement| settings::read(&it.tokens).is_some_and(|it| it.is_ok());
+    all.iter().any(|it| it.title.is_some() || is_setting(it) || parse::is_worded(it))
+}
+
+/// Returns true if a line has a step's form, whatever its names.
+pub(crate) fn has_step(text: &str) -> bool {
+    tokens::statements(text, STEPS_MAX, &mut Remarks::default()).iter().any(parse::is_worded)
+}
+
+/// A story in which a client adds, removes, merges or lists items has carts. Returns `None` without a write.
+fn values_of(steps: &[Parsed]) -> Option<ValueKind> {
+    let has_fill = steps.iter().any(|it| it.form == Some(Form::Fill));
+    let kinds = Vec::from_iter(steps.iter().filter_map(Parsed::values));
+    kinds
+        .iter()
+        .copied()
+        .find(|it| *it == ValueKind::Carts)
+        .or(kinds.first().copied())
+        .or(has_fill.then_some(ValueKind::Carts))
+}
+
+/// Returns the first key, and the key of the steps that name none. That is the first too, unless a step names x or a cart.
+fn keys_of(steps: &[Parsed], placed: Option<&str>, values: ValueKind) -> (String, String) {
+    let named = || steps.iter().filter_map(|it| it.key.as_deref());
+    let usual = named().find(|it| {
+        it.eq_ignore_ascii_case("x")
+            || values == ValueKind::Carts && it.eq_ignore_ascii_case("cart")
+    });
+    let first = placed.or(steps.iter().find(|it| it.has_key()).and_then(|it| it.key.as_deref()));
+    let key = usual.or(first).unwrap_or(values.usual_key());
+    (first.unwrap_or(key).to_owned(), key.to_owned())
+}
+
+impl Reading {
+    /// A step that takes too long to play is a bad line too, so the story ends before it.
+    pub fn play(&mut self) -> (History, PlayedStory) {
+        let (run, played) = self.story.play(2 * EVENTS_MAX);
+        let last = played.steps.iter().rposition(|it| it.command.is_some());
+        let Some(line) = last.filter(|_| run.is_full()).map(|it| self.lines[it]) else {
+            return (run, played);
+        };
+        self.remarks.error(line, words::TOO_LONG);
+        self.lines.truncate(self.lines.partition_point(|it| *it < line));
+        self.story.truncate(self.lines.len());
+        self.story.play(2 * EVENTS_MAX)
+    }
+
+    /// Plays the story, and returns it as a scenario file, with its end. Steps that don't apply get a warning.
+    pub fn file(&mut self) -> (String, SimTime) {
+        let (run, played) = self.play();
+        for (line, result) in self.lines.iter().zip(results(&run, &played)) {
+            if let Some(reason) = result.and_then(|it| it.skipped) {
+                self.remarks.warn(*line, words::skipped(&reason));
+            }
+        }
+        self.remarks.0.order_by_key(Problem::line);
+        let story =
+            StoryToSave { played: &played, first_system: None, more_nodes: None, part: None };
+        let file =
+            CommandLog::of(&run).until(played.ends_at).file_with(&self.scenario, Some(story));
+        (json::or_panic(json::compact(&file)), played.ends_at)
+    }
+}
+
+/// Returns a story's scenario file with its warnings, or else all its errors.
+pub(crate) fn to_file(text: &str) -> Result<(String, Vec<Problem>), Vec<Problem>> {
+    let mut reading = read(text);
+    let file = reading.remarks.first_error().is_none().then(|| reading.file().0);
+    match file.filter(|_| reading.remarks.first_error().is_none()) {
+        Some(file) => Ok((file, reading.remarks.0)),
+        None => Err(reading.remarks.errors().cloned().collect()),
+    }
+}
+
+/// Returns the text in a link's `story=`. An address can't hold line breaks or spaces unless they're escaped, so
+/// semicolons and plus signs may stand for them.
+pub(crate) fn from_link(value: &str) -> String {
+    let text = if value.contains(' ') { value.to_owned() } else { value.replace('+', " ") };
+    if text.contains('\n') {
+        return text;
+    }
+    let mut is_quoted = false;
+    let pieces = text.split(|it| {
+        is_quoted ^= matches!(it, '"' | '“' | '”');
+        it == ';' && !is_quoted
+    });
+    Vec::from_iter(pieces.map(str::trim)).join("\n")
+}

@@ -1,0 +1,118 @@
+//! The names that a text has so far, and the words that its forms have.
+
+use crate::sim::letters::letter_name;
+use crate::sort::Gather;
+use crate::text::forms::{Form, Part};
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::LazyLock;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Role {
+    Node,
+    Client,
+}
+
+#[derive(Clone, Debug, Default)]
+pub(super) struct Known {
+    nodes: Vec<String>,
+    clients: Vec<String>,
+    /// How many of the clients the setup lists.
+    listed: usize,
+    /// Each name's role and place, under the name itself and in lower case.
+    places: BTreeMap<String, (Role, usize)>,
+    /// By their lower case.
+    keys: BTreeMap<String, String>,
+}
+
+impl Known {
+    pub fn of(nodes: &[impl AsRef<str>], clients: &[impl AsRef<str>]) -> Self {
+        let mut known = Self { listed: clients.len(), ..Self::default() };
+        nodes.iter().for_each(|it| known.add(Role::Node, it.as_ref()));
+        clients.iter().for_each(|it| known.add(Role::Client, it.as_ref()));
+        known
+    }
+
+    pub fn add(&mut self, role: Role, name: &str) {
+        let all = if role == Role::Node { &mut self.nodes } else { &mut self.clients };
+        self.places.insert(name.to_owned(), (role, all.len()));
+        self.places.entry(name.to_lowercase()).or_insert((role, all.len()));
+        all.push(name.to_owned());
+    }
+
+    /// Finds a name in any letter case, and returns its own spelling.
+    pub fn find(&self, name: &str) -> Option<(Role, &str)> {
+        let (role, at) =
+            *self.places.get(name).or_else(|| self.places.get(&name.to_lowercase()))?;
+        Some((role, if role == Role::Node { &self.nodes[at] } else { &self.clients[at] }))
+    }
+
+    pub fn nodes(&self) -> &[String] {
+        &self.nodes
+    }
+
+    pub fn clients(&self) -> &[String] {
+        &self.clients
+    }
+
+    pub fn is_listed(&self, client: &str) -> bool {
+        self.clients[..self.listed].iter().any(|it| it == client)
+    }
+
+    pub fn add_key(&mut self, key: &str) {
+        self.keys.entry(key.to_lowercase()).or_insert_with(|| key.to_owned());
+    }
+
+    pub fn key(&self, key: &str) -> Option<&str> {
+        self.keys.get(&key.to_lowercase()).map(String::as_str)
+    }
+
+    pub fn next_letter(&self) -> String {
+        (0..=u16::MAX).map(letter_name).find(|it| self.find(it).is_none()).unwrap_or_default()
+    }
+
+    /// Returns true if a new name looks like those that the nodes have.
+    pub fn is_like_nodes(&self, name: &str) -> bool {
+        let start = |name: &str| name.to_lowercase().chars().take(2).collect::<String>();
+        name.chars().count() == 1
+            || name.contains(char::is_numeric)
+            || self.nodes.iter().any(|it| start(it) == start(name))
+    }
+
+    /// Writes a new node's name in the letter case of the others.
+    pub fn like_nodes(&self, name: &str) -> String {
+        let is_short = name.chars().filter(|it| it.is_alphabetic()).count() == 1;
+        let are_capitals = self.nodes.iter().all(|it| !it.contains(char::is_lowercase));
+        if is_short && are_capitals { name.to_uppercase() } else { name.to_owned() }
+    }
+}
+
+/// Splits a pattern into its words, slots and signs.
+pub(super) fn elements(pattern: &str) -> impl Iterator<Item = &str> {
+    let words = pattern.split([' ', ',', ':']).flat_map(|it| it.split_inclusive('}'));
+    words.filter(|it| !it.is_empty())
+}
+
+fn words_of(element: &str) -> impl Iterator<Item = String> {
+    let words = element.trim_matches(['[', ']']).split('/');
+    words
+        .filter(|it| it.len() > 1 && it.starts_with(char::is_alphabetic))
+        .map(str::to_ascii_lowercase)
+}
+
+fn words_at(parts: &[Part], pick: fn(usize) -> bool) -> BTreeSet<String> {
+    let patterns = parts.iter().flat_map(|it| Form::patterns(*it));
+    let picked = patterns.flat_map(|it| elements(it.1).enumerate().filter(|it| pick(it.0)));
+    picked.flat_map(|it| words_of(it.1)).gather()
+}
+
+/// Every word of every form, in lower case.
+pub(super) static KEYWORDS: LazyLock<BTreeSet<String>> =
+    LazyLock::new(|| words_at(&[Part::Start, Part::Request, Part::Detail, Part::Step], |_| true));
+
+/// The words that follow a client's name.
+pub(super) static VERBS: LazyLock<BTreeSet<String>> =
+    LazyLock::new(|| words_at(&[Part::Request], |at| at == 1));
+
+/// The words that begin a line without a client.
+pub(super) static OPENERS: LazyLock<BTreeSet<String>> =
+    LazyLock::new(|| words_at(&[Part::Start, Part::Step], |at| at == 0));

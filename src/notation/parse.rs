@@ -1,0 +1,341 @@
+//! Matches a statement against the forms. Every word must find its place.
+
+mod message;
+mod names;
+mod values;
+
+pub(super) use message::{Message, Noun};
+pub(super) use names::Who;
+pub(super) use values::length_in;
+
+use super::known::{Known, Role, elements};
+use super::settings::{self, Given};
+use super::tokens::{Kind, Statement, Token, joined};
+use super::{Remarks, suggest};
+use crate::limits::CLIENTS_MAX;
+use crate::scenario::{self, format::Action};
+use crate::scene::ValueKind;
+use crate::text::forms::{Form, Part, Slot};
+use crate::text::notation as words;
+use crate::time::SimDuration;
+
+/// Only the first few bad lines get a suggestion, because finding one takes many tries.
+const SUGGESTIONS_MAX: usize = 20;
+
+/// A step's forms, and what stands in their slots.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Parsed {
+    pub line: usize,
+    pub start: Option<Form>,
+    pub later: SimDuration,
+    /// `None` for a step in JSON.
+    pub form: Option<Form>,
+    pub json: Option<Box<scenario::format::Step>>,
+    pub details: Vec<Form>,
+    pub client: Option<String>,
+    pub key: Option<String>,
+    pub items: Vec<String>,
+    /// Whether the items stand in brackets.
+    pub is_list: bool,
+    pub removed: Vec<String>,
+    pub expected: Vec<String>,
+    pub via: Option<Who>,
+    /// The nodes and clients of each slot or side, in order.
+    pub names: Vec<Vec<Who>>,
+    /// A count, or a length in microseconds.
+    pub number: Option<i64>,
+    /// A request's own quorum. A level without a letter is its R or W.
+    pub counts: Vec<(Option<String>, String)>,
+    pub settings: Vec<Given>,
+    pub message: Option<Message>,
+}
+
+impl Parsed {
+    pub fn is_request(&self) -> bool {
+        self.form.is_some_and(|it| it.words().part == Part::Request)
+    }
+
+    pub fn is_seed(&self) -> bool {
+        matches!(self.form, Some(Form::Seed | Form::ShortSeed))
+    }
+
+    pub fn has_key(&self) -> bool {
+        self.is_request() || self.is_seed() || self.key.is_some()
+    }
+
+    /// Returns the kind of value that the step's words speak of.
+    pub fn values(&self) -> Option<ValueKind> {
+        use Form as F;
+        match self.form? {
+            F::PutAgain | F::PutEmpty | F::AddAndRemove | F::Add | F::Remove | F::Merge => {
+                Some(ValueKind::Carts)
+            }
+            F::AddToSet | F::RemoveFromSet => Some(ValueKind::Carts),
+            _ if self.is_list || self.items.len() > 1 => Some(ValueKind::Carts),
+            _ => (!self.items.is_empty()).then_some(ValueKind::Numbers),
+        }
+    }
+
+    fn new_nodes(&self) -> Vec<String> {
+        match (self.form, self.json.as_deref().map(|it| &it.action)) {
+            (Some(Form::Join | Form::JoinNext | Form::ReplaceWith), _) => {
+                self.names.last().into_iter().flatten().filter_map(Who::name).collect()
+            }
+            (_, Some(Action::Join(names))) => names.clone(),
+            (_, Some(Action::Replace(it))) => it.by.iter().cloned().collect(),
+            _ => Vec::new(),
+        }
+    }
+}
+
+/// A statement that is partly matched. Each try works on a copy.
+#[derive(Clone)]
+struct Parser<'a> {
+    rest: &'a [Token],
+    known: &'a Known,
+    parsed: Parsed,
+    /// What is wrong with a slot. It counts only if the rest of the form fits.
+    problem: Option<String>,
+}
+
+impl<'a> Parser<'a> {
+    fn next_is(&self, words: &str) -> bool {
+        self.rest.first().is_some_and(|it| it.is(words))
+    }
+
+    fn skip(&mut self, count: usize) {
+        self.rest = &self.rest[count.min(self.rest.len())..];
+    }
+
+    /// Skips the next token if it's one of these words.
+    fn take(&mut self, words: &str) -> bool {
+        let is_there = self.next_is(words);
+        self.skip(is_there.into());
+        is_there
+    }
+
+    fn skip_all(&mut self, words: &str) {
+        while self.take(words) {}
+    }
+
+    fn complain(&mut self, sentence: String) {
+        self.problem.get_or_insert(sentence);
+    }
+
+    fn matching(&self, pattern: &str) -> Option<Self> {
+        let mut parser = self.clone();
+        for element in elements(pattern) {
+            parser.skip_all(",/:");
+            if let Some(slot) = element.strip_prefix('{') {
+                parser.slot(slot.trim_end_matches('}').parse().ok()?)?;
+            } else if !parser.take(element.trim_matches(['[', ']'])) && !element.starts_with('[') {
+                return None;
+            }
+        }
+        parser.skip_all(",/:");
+        Some(parser)
+    }
+
+    fn slot(&mut self, slot: Slot) -> Option<()> {
+        match slot {
+            Slot::Client => self.client(),
+            Slot::Key | Slot::AnyKey | Slot::KeyNotNode => self.key(slot),
+            Slot::Items | Slot::Removed | Slot::Expected => self.items(slot),
+            Slot::Node | Slot::Peer | Slot::Nodes | Slot::Via => self.names(slot, Some(Role::Node)),
+            Slot::End | Slot::OtherEnd | Slot::Ends | Slot::OtherEnds => self.names(slot, None),
+            Slot::NewNodes => self.new_nodes(),
+            Slot::Sides => self.sides(),
+            Slot::Number => self.number(),
+            Slot::Length | Slot::Behind | Slot::Offset | Slot::Later => self.length(slot),
+            Slot::Counts => self.counts(),
+            Slot::Level => self.level(),
+            Slot::Settings => self.settings(settings::read(self.rest)?),
+            Slot::Network => self.settings(Ok(vec![settings::network(self.rest)?])),
+            Slot::Message => self.message(),
+            Slot::Remark => None,
+        }
+    }
+
+    fn settings(&mut self, given: Result<Vec<Given>, String>) -> Option<()> {
+        match given {
+            Ok(given) => self.parsed.settings = given,
+            Err(sentence) => self.complain(sentence),
+        }
+        self.rest = &[];
+        Some(())
+    }
+
+    /// Tries each form of a part, and then `go_on`. The first without a problem wins.
+    fn best(&self, part: Part, go_on: &dyn Fn(Self, Form) -> Option<Self>) -> Option<Self> {
+        let mut flawed = None;
+        for (form, pattern) in Form::patterns(part) {
+            let Some(done) = self.matching(pattern).and_then(|it| go_on(it, form)) else {
+                continue;
+            };
+            if done.problem == self.problem {
+                return Some(done);
+            }
+            flawed.get_or_insert(done);
+        }
+        flawed
+    }
+
+    fn details(mut self) -> Option<Self> {
+        self.skip_all("(/)/,/and");
+        if self.rest.is_empty() {
+            return Some(self);
+        }
+        self.best(Part::Detail, &|mut parser, form| {
+            let is_repeated = parser.parsed.details.contains(&form);
+            parser.parsed.details.push(form);
+            if is_repeated { None } else { parser.details() }
+        })
+    }
+
+    fn step(mut self) -> Option<Self> {
+        if let [Token { kind: Kind::Json, text }] = self.rest {
+            match scenario::read_step(text) {
+                Ok(step) => self.json(step),
+                Err(problem) => self.complain(problem.sentence().to_owned()),
+            }
+            return Some(self);
+        }
+        let other = self.best(Part::Step, &|mut parser, form| {
+            parser.parsed.form = Some(form);
+            if form == Form::JoinNext {
+                parser.parsed.names = vec![vec![Who::Named(parser.known.next_letter())]];
+            }
+            parser.rest.is_empty().then_some(parser)
+        });
+        if other.as_ref().is_some_and(|it| it.problem.is_none()) {
+            return other;
+        }
+        let request = self.best(Part::Request, &|mut parser, form| {
+            parser.parsed.form = Some(form);
+            parser.details()
+        });
+        request.or(other)
+    }
+
+    fn json(&mut self, step: scenario::format::Step) {
+        let whole = serde_json::to_value(&step.action).unwrap_or_default();
+        let fields = whole.as_object().and_then(|it| it.values().next());
+        let field = |name| Some(fields?.get(name)?.as_str()?.to_owned());
+        (self.parsed.client, self.parsed.key) = (field("client"), field("key"));
+        self.parsed.json = Some(Box::new(step));
+    }
+
+    fn line(self) -> Option<Self> {
+        let started = self.best(Part::Start, &|mut parser, form| {
+            let earlier = parser.parsed.start.replace(form);
+            match earlier {
+                None => parser.line(),
+                Some(Form::Then) if form != Form::Then => parser.step(),
+                Some(_) => None,
+            }
+        });
+        started.or_else(|| self.step())
+    }
+}
+
+/// Returns `None` if no form fits, and an error if one fits with a bad name or value.
+pub(super) fn step(tokens: &[Token], known: &Known) -> Option<Result<Parsed, String>> {
+    let done = start(tokens, known).line()?;
+    Some(done.problem.map_or(Ok(done.parsed), Err))
+}
+
+fn start<'a>(tokens: &'a [Token], known: &'a Known) -> Parser<'a> {
+    Parser { rest: tokens, known, parsed: Parsed::default(), problem: None }
+}
+
+/// Returns true for a step in words, whatever its names.
+pub(super) fn is_worded(statement: &Statement) -> bool {
+    let (tokens, known) = (&statement.tokens, Known::default());
+    let is_step = |it: Parser<'_>| it.parsed.form.is_some_and(|it| it != Form::ShortSeed);
+    start(tokens, &known).line().is_some_and(is_step)
+}
+
+/// Splits off a remark in parentheses that ends a statement.
+pub(super) fn without_aside(tokens: &[Token]) -> Option<(&[Token], String)> {
+    let at = tokens
+        .iter()
+        .position(|it| it.is("("))
+        .filter(|_| tokens.last().is_some_and(|it| it.is(")")))?;
+    Some((&tokens[..at], words::aside(&joined(&tokens[at..]))))
+}
+
+/// Adds the clients, who may be named in a split before their first request.
+fn find_clients(statements: &[Statement], known: &mut Known, remarks: &mut Remarks) {
+    for Statement { line, tokens, .. } in
+        statements.iter().filter(|it| settings::read(&it.tokens).is_none())
+    {
+        let shorter = || start(without_aside(tokens)?.0, known).line();
+        let found = start(tokens, known).line().or_else(shorter).and_then(|it| it.parsed.client);
+        let Some(client) = found.filter(|it| known.find(it).is_none()) else { continue };
+        if known.clients().len() >= CLIENTS_MAX.into() {
+            return remarks.error(*line, words::too_many_clients(CLIENTS_MAX));
+        }
+        if let Some(other) = known.clients().iter().find(|it| names::are_alike(it, &client)) {
+            remarks.warn(*line, words::alike_clients(&client, other));
+        }
+        known.add(Role::Client, &client);
+    }
+}
+
+/// Parses the statements that follow the setup. `takes_settings` lets a setting do without "From now on".
+pub(super) fn steps(
+    statements: &[Statement],
+    known: &mut Known,
+    takes_settings: bool,
+    remarks: &mut Remarks,
+) -> Vec<Parsed> {
+    find_clients(statements, known, remarks);
+    let mut all: Vec<Parsed> = Vec::new();
+    for Statement { line, tokens, title } in statements {
+        let goes_on = all.last().is_some_and(|it| it.line == *line && it.form == Some(Form::Set));
+        let setting =
+            settings::read(tokens).filter(|_| !tokens.first().is_some_and(|it| it.is("network")));
+        let result = match setting {
+            _ if title.is_some() => Err(words::LATE_TITLE.to_owned()),
+            Some(Ok(none)) if none.is_empty() => continue,
+            Some(Ok(settings)) if takes_settings || goes_on => {
+                Ok(Parsed { form: Some(Form::Set), settings, ..Parsed::default() })
+            }
+            Some(Ok(given)) if given.iter().all(Given::can_change) => {
+                Err(words::late_setting(&joined(tokens)))
+            }
+            Some(Ok(_)) => Err(words::ONLY_AT_START.to_owned()),
+            Some(Err(sentence)) => step(tokens, known).unwrap_or(Err(sentence)),
+            None => match (step(tokens, known), without_aside(tokens)) {
+                (Some(result), _) => result,
+                (None, Some(([], warning))) => {
+                    remarks.warn(*line, warning);
+                    continue;
+                }
+                (None, aside) => {
+                    let shorter =
+                        aside.and_then(|(own, warning)| Some((step(own, known)?, warning)));
+                    remarks.0.extend(shorter.as_ref().map(|it| Remarks::warning(*line, &it.1)));
+                    let has_time = remarks.errors().count() < SUGGESTIONS_MAX;
+                    shorter.map_or_else(|| Err(suggest::unread(tokens, known, has_time)), |it| it.0)
+                }
+            },
+        };
+        match result {
+            Ok(parsed) => {
+                for name in parsed
+                    .new_nodes()
+                    .iter()
+                    .filter(|it| known.find(it).is_none())
+                    .collect::<Vec<_>>()
+                {
+                    known.add(Role::Node, name);
+                }
+                parsed.key.iter().for_each(|it| known.add_key(it));
+                all.push(Parsed { line: *line, ..parsed });
+            }
+            Err(sentence) => remarks.error(*line, sentence),
+        }
+    }
+    all
+}

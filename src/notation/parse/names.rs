@@ -1,0 +1,225 @@
+//! Fills the slots for nodes and clients.
+
+use super::Parser;
+use crate::limits::NAME_BYTES_MAX;
+use crate::notation::known::{KEYWORDS, OPENERS, Role, VERBS};
+use crate::notation::tokens::{Kind, Token, joined};
+use crate::text::forms::{Slot, is_bare_client, is_reserved};
+use crate::text::notation as words;
+
+/// The most words in a name without quotes.
+const WORDS_MAX: usize = 4;
+const NODE: &str = "node/nodes/server/servers/replica/replicas";
+/// These can stand before a verb, but name no client.
+const NO_CLIENTS: &str = "he/she/they/it/we/i/you/who/nobody/everyone/everybody/someone/both/each/no/not/never/\
+    also/node/nodes/server/replica/cluster/leader/coordinator";
+
+/// A node or a client. Only playing tells who leads.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(in crate::notation) enum Who {
+    Named(String),
+    Leader,
+    /// Of the request above.
+    Coordinator,
+}
+
+impl Who {
+    pub fn name(&self) -> Option<String> {
+        if let Self::Named(name) = self { Some(name.clone()) } else { None }
+    }
+}
+
+/// Returns true for names that are one typo apart, unless they differ in a number or a letter of their own.
+pub(super) fn are_alike(one: &str, other: &str) -> bool {
+    let stem = |name: &str| {
+        let words = name.split(' ').filter(|it| it.chars().count() > 1);
+        words.flat_map(str::chars).filter(|it| !it.is_numeric()).collect::<String>().to_lowercase()
+    };
+    let (one, other) = (stem(one), stem(other));
+    one.len().max(other.len()) <= NAME_BYTES_MAX as usize && strsim::osa_distance(&one, &other) == 1
+}
+
+fn is_keyword(token: &Token) -> bool {
+    token.kind == Kind::Word
+        && (KEYWORDS.contains(&token.text.to_ascii_lowercase()) || is_reserved(&token.text))
+}
+
+impl Parser<'_> {
+    /// Takes the longest name that is known.
+    pub(super) fn known_name(&mut self) -> Option<(Role, String)> {
+        let words = self.rest.iter().take(WORDS_MAX).take_while(|it| it.kind == Kind::Word).count();
+        let quoted =
+            self.rest.first().filter(|it| it.kind == Kind::Quoted).map(|it| (1, it.text.clone()));
+        let mut tries =
+            (1..=words).rev().map(|count| (count, joined(&self.rest[..count]))).chain(quoted);
+        let (count, (role, name)) =
+            tries.find_map(|(count, name)| Some((count, self.known.find(&name)?)))?;
+        self.skip(count);
+        Some((role, name.to_owned()))
+    }
+
+    /// Takes the words before a request's verb.
+    pub(super) fn client(&mut self) -> Option<()> {
+        self.take("the");
+        let is_verb =
+            |it: &Token| it.kind == Kind::Word && VERBS.contains(&it.text.to_ascii_lowercase());
+        let count = 1 + self
+            .rest
+            .iter()
+            .skip(1)
+            .take(WORDS_MAX)
+            .position(|it| is_verb(it) || it.is(":"))?;
+        let own = &self.rest[..count];
+        let name = match own {
+            [Token { kind: Kind::Quoted, text }] => text.clone(),
+            _ => joined(own),
+        };
+        let is_plain = || {
+            let is_opener =
+                own[0].kind == Kind::Word && OPENERS.contains(&own[0].text.to_ascii_lowercase());
+            let name_alone = own[0].kind == Kind::Quoted && count == 1;
+            name_alone || is_bare_client(&name) && !is_opener && !own[0].is(NO_CLIENTS)
+        };
+        let found = self.known.find(&name);
+        let is_listed = found.is_some_and(|it| it.0 == Role::Client && self.known.is_listed(it.1));
+        // In "Suddenly Bob gets", the first word is no part of a name.
+        let has_other = own.len() > 1
+            && own.iter().any(|it| {
+                !it.is("client/user")
+                    && self.known.find(&it.text).is_some_and(|it| it.0 == Role::Client)
+            });
+        match found {
+            Some((Role::Node, node)) => self.complain(words::node_as_client(node)),
+            _ if !is_listed && (has_other || found.is_none() && !is_plain()) => return None,
+            _ if name.is_empty() || name.len() > NAME_BYTES_MAX as usize => {
+                self.complain(words::bad_name(NAME_BYTES_MAX))
+            }
+            _ => self.parsed.client = Some(found.map_or(name.as_str(), |it| it.1).to_owned()),
+        }
+        self.skip(count);
+        Some(())
+    }
+
+    /// Takes one name. An unknown word counts as a wrong name if `is_expected`.
+    fn who(&mut self, wanted: Option<Role>, is_expected: bool) -> Option<Who> {
+        let mut own = self.clone();
+        let mut found = own.known_name();
+        if found.is_none()
+            && (own.take("the") | own.take(NODE) | (wanted.is_none() && own.take("client")))
+        {
+            found = own.known_name();
+        }
+        let who = match found {
+            Some((role, name)) => {
+                if wanted.is_some_and(|it| it != role) {
+                    own.complain(words::client_as_node(&name, self.known.nodes()));
+                }
+                Who::Named(name)
+            }
+            None if own.take("leader/primary/master") => Who::Leader,
+            None if own.take("coordinator") => Who::Coordinator,
+            None => {
+                let word =
+                    own.rest.first().filter(|it| is_expected && it.is_name() && !is_keyword(it))?;
+                let clients = wanted.is_none().then(|| self.known.clients());
+                own.complain(words::unknown_name(&word.text, self.known.nodes(), clients));
+                own.skip(1);
+                Who::Named(word.text.clone())
+            }
+        };
+        *self = own;
+        Some(who)
+    }
+
+    pub(super) fn list(&mut self, wanted: Option<Role>) -> Option<Vec<Who>> {
+        self.take("both");
+        if self.known.find("all").is_none() && self.take("all") {
+            self.take("the");
+            self.take(NODE);
+            return Some(self.known.nodes().iter().cloned().map(Who::Named).collect());
+        }
+        let mut all = vec![self.who(wanted, true)?];
+        loop {
+            let before = self.rest;
+            let is_expected = self.take(",") | self.take("and/&/+");
+            match self.who(wanted, is_expected) {
+                Some(who) => all.push(who),
+                None => {
+                    self.rest = before;
+                    return Some(all);
+                }
+            }
+        }
+    }
+
+    pub(super) fn names(&mut self, slot: Slot, wanted: Option<Role>) -> Option<()> {
+        let names = match slot {
+            Slot::Nodes | Slot::Ends | Slot::OtherEnds => self.list(wanted)?,
+            _ => vec![self.who(wanted, true)?],
+        };
+        match slot {
+            Slot::Via if self.parsed.via.is_some() => return None,
+            Slot::Via => self.parsed.via = names.into_iter().next(),
+            _ => self.parsed.names.push(names),
+        }
+        Some(())
+    }
+
+    pub(super) fn new_nodes(&mut self) -> Option<()> {
+        if self.rest.len() > 2 && self.rest[1].is(&format!("new/{NODE}")) {
+            self.take("a");
+        }
+        self.take("new");
+        let is_called_node = self.take(NODE);
+        let mut all = Vec::new();
+        while let Some(token) = self.rest.first().filter(|it| it.is_name() && !is_keyword(it)) {
+            let name = match token.kind {
+                Kind::Quoted => token.text.clone(),
+                _ => self.known.like_nodes(&token.text),
+            };
+            // "Add milk" lacks its client.
+            let is_meant = is_called_node
+                || token.kind == Kind::Quoted
+                || name.starts_with(char::is_uppercase);
+            (is_meant || self.known.is_like_nodes(&name)).then_some(())?;
+            all.push(Who::Named(self.known.find(&name).map_or(name.clone(), |it| it.1.to_owned())));
+            self.skip(1);
+            if !(self.take(",") | self.take("and/&")) {
+                break;
+            }
+        }
+        (!all.is_empty()).then(|| self.parsed.names.push(all))
+    }
+
+    pub(super) fn sides(&mut self) -> Option<()> {
+        while !self.rest.is_empty() {
+            let is_enclosed = self.take("[/(");
+            let mut side = self.list(None)?;
+            // Without commas, a wrong name ends a list early.
+            while let Some(wrong) =
+                self.who(None, self.rest.first().is_some_and(|it| it.text != "/"))
+            {
+                side.push(wrong);
+                side.extend(self.list(None).into_iter().flatten());
+            }
+            let listed = self.parsed.names.iter().flatten();
+            if let Some(twice) =
+                listed.filter_map(Who::name).find(|it| side.contains(&Who::Named(it.clone())))
+            {
+                self.complain(words::on_both_sides(&twice));
+            }
+            self.parsed.names.push(side);
+            let is_closed = is_enclosed && self.take("]/)");
+            let is_slash = self.rest.first().is_some_and(|it| it.text == "/");
+            self.skip(is_slash.into());
+            let has_sign = self.take("|/vs/versus/from") || is_closed && self.take(",/and");
+            if !(has_sign || is_slash || is_closed) {
+                break;
+            }
+        }
+        if self.parsed.names.len() < 2 {
+            self.complain(words::ONE_SIDE.to_owned());
+        }
+        Some(())
+    }
+}

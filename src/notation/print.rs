@@ -1,0 +1,404 @@
+//! Writes a run as text. It begins with each step's row, reads that back, and spells out only what then plays
+//! differently: first a step's exact start, and as a last resort the step in JSON.
+
+mod head;
+
+use super::steps::is_for_story;
+use super::{Reading, read, results};
+use crate::scenario::{Scenario, action_under, format, json};
+use crate::scene::ValueKind;
+use crate::sim::command::Command;
+use crate::sim::history::{History, Logged};
+use crate::sim::story::{
+    EVENTS_MAX, LONG_GAP, PlayedStory, STEPS_MAX, Start, Step, commands_of_step,
+};
+use crate::sort::Sorted;
+use crate::text::forms::{self, Context, Form, Line, Slot, Style};
+use crate::text::notation as words;
+use crate::time::{SimDuration, SimTime};
+use head::Detail;
+
+/// After this many replays, all further steps are spelled out at once.
+const REPLAYS_MAX: usize = 16;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Ending {
+    /// The text plays until all is quiet, and has no comments.
+    ForEditing,
+    /// The text ends when the run does, and has each result as a comment.
+    #[cfg_attr(target_arch = "wasm32", expect(dead_code, reason = "the program uses it"))]
+    AsPlayed,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Printed {
+    pub text: String,
+    /// The rows of the steps that the text can't hold.
+    pub omitted: Vec<String>,
+    /// Whether the text gives the same commands at the same times.
+    pub is_faithful: bool,
+}
+
+struct Entry<'a> {
+    step: &'a Step,
+    /// The index of its last command, unless it was skipped.
+    command: Option<usize>,
+    /// Whether a put lists its whole cart, and not the change.
+    is_whole: bool,
+    is_json: bool,
+    has_exact_start: bool,
+    is_omitted: bool,
+}
+
+struct Printer<'a> {
+    scenario: &'a Scenario,
+    run: &'a History,
+    entries: Vec<Entry<'a>>,
+    detail: Detail,
+    lists_clients: bool,
+    names_values: bool,
+    names_keys: bool,
+}
+
+/// Lines, each with the index of its entry if it has one.
+type Lines = Vec<(String, Option<usize>)>;
+
+fn text_of(lines: &Lines) -> String {
+    lines.iter().map(|it| format!("{}\n", it.0)).collect()
+}
+
+fn started(start: &Start, line: &str) -> String {
+    let (plain, later, gap) = match start {
+        Start::Quiet(gap) => (None, Form::Later, *gap),
+        Start::After { gap, .. } => (Some(Form::RightAfter), Form::RightAfterBy, *gap),
+        Start::Timed(gap) => (Some(Form::Meanwhile), Form::MeanwhileBy, *gap),
+        _ => return format!("  {line}"),
+    };
+    match if gap == SimDuration::ZERO { plain } else { Some(later) } {
+        Some(form) => {
+            format!("{} {line}", Line::new(form).with(Slot::Later, forms::length(gap)).text())
+        }
+        None => line.to_owned(),
+    }
+}
+
+/// Writes a typed step as it was understood.
+pub(crate) fn line_of(step: &Step, names_keys: bool) -> String {
+    let line = Context { names_keys, ..Context::of_origin(step) }.line(&step.command);
+    started(&step.start, &line.text()).trim_start().to_owned()
+}
+
+/// Writes the story that `run` plays. `scenario` has its setup.
+pub(crate) fn print(
+    scenario: &Scenario,
+    run: &History,
+    played: &PlayedStory,
+    ending: Ending,
+) -> Printed {
+    let mut printer = Printer::new(scenario, run, played);
+    let mut replays = 0;
+    let (mut lines, mut reading, is_faithful) = loop {
+        let lines = printer.lines();
+        let reading = read(&text_of(&lines));
+        if printer.mend_head(&reading, &lines) || printer.mend_errors(&reading, &lines) {
+            continue;
+        }
+        replays += 1;
+        let (again, steps) = reading.story.play(2 * EVENTS_MAX);
+        let Some(index) = printer.first_difference(&again) else { break (lines, reading, true) };
+        let culprit = steps.steps.iter().position(|it| it.command == Some(index));
+        let culprit = culprit.and_then(|at| lines[reading.lines[at] - 1].1);
+        if !printer.mend_step(index, &again, culprit, replays >= REPLAYS_MAX) {
+            break (lines, reading, false);
+        }
+    };
+    // The first step will choose the key, so the workbench's cart needs no place.
+    if ending == Ending::ForEditing
+        && printer.entries.is_empty()
+        && printer.detail == Detail::WithPlaces
+    {
+        printer.detail = Detail::Words;
+        lines = printer.lines();
+    }
+    let mut is_faithful = is_faithful && head::is_same(scenario.setup(), reading.scenario.setup());
+    if ending == Ending::AsPlayed {
+        if is_faithful && reading.story.play(2 * EVENTS_MAX).0.fingerprint() != run.fingerprint() {
+            let start = Start::Timed(
+                run.edge_world().now().since(printer.previous_start(printer.entries.len())),
+            );
+            lines.push((started(&start, &Line::new(Form::End).text()), None));
+            reading = read(&text_of(&lines));
+        }
+        let (again, steps) = reading.story.play(2 * EVENTS_MAX);
+        is_faithful &= again.fingerprint() == run.fingerprint();
+        for (line, result) in reading.lines.iter().zip(results(&again, &steps)) {
+            lines[line - 1]
+                .0
+                .extend(result.map(|it| words::comment(&it.text, it.skipped.as_deref())));
+        }
+    }
+    let omitted = printer.entries.iter().filter(|it| it.is_omitted);
+    let omitted =
+        omitted.map(|it| Context::of_origin(it.step).line(&it.step.command).text()).collect();
+    Printed { text: text_of(&lines), omitted, is_faithful }
+}
+
+impl<'a> Printer<'a> {
+    fn new(scenario: &'a Scenario, run: &'a History, played: &'a PlayedStory) -> Self {
+        let (mut entries, mut place) = (Vec::new(), 0);
+        for (at, (step, own)) in played.iter().enumerate() {
+            let is_readable = match step.target() {
+                Some(_) => !run.beginning().is_manual(),
+                None => is_for_story(&step.command),
+            };
+            // A message may have been caught before its step's turn.
+            place = own.command.filter(|_| step.start != Start::Midway).unwrap_or(place);
+            let is_omitted = !is_readable || at >= STEPS_MAX;
+            entries.push((
+                place,
+                Entry {
+                    step,
+                    command: own.command,
+                    is_whole: false,
+                    is_json: false,
+                    has_exact_start: false,
+                    is_omitted,
+                },
+            ));
+        }
+        entries.order_by_key(|it| it.0);
+        let asks = |client: usize| {
+            let mut requests = played.story.steps().iter().filter_map(|it| it.command.request());
+            requests.any(|it| usize::from(it.client.0) == client)
+        };
+        let lists_clients =
+            !entries.is_empty() && !(0..scenario.setup().names.clients.len()).all(asks);
+        let mut keys =
+            played.story.steps().iter().filter_map(|it| it.command.request()).map(|it| &it.key);
+        Self {
+            scenario,
+            run,
+            entries: entries.into_iter().map(|it| it.1).collect(),
+            detail: Detail::Words,
+            lists_clients,
+            names_values: false,
+            names_keys: keys.next().is_some_and(|first| keys.any(|it| it != first)),
+        }
+    }
+
+    fn logged(&self, entry: &Entry<'_>) -> Option<&'a Logged> {
+        entry.command.map(|it| &self.run.commands()[it])
+    }
+
+    /// Returns when the last step before this entry began, not counting those about messages.
+    fn previous_start(&self, at: usize) -> SimTime {
+        let earlier = self.entries[..at]
+            .iter()
+            .rev()
+            .filter(|it| !it.is_omitted && it.step.target().is_none());
+        earlier.filter_map(|it| self.logged(it)).next().map_or(SimTime::ZERO, |it| it.at)
+    }
+
+    fn start(&self, at: usize) -> Start {
+        let (entry, own) = (&self.entries[at], &self.entries[at].step.start);
+        let is_plain = match own {
+            _ if entry.step.target().is_some_and(|it| it.typed.is_none()) => false,
+            Start::Quiet(gap) => *gap < LONG_GAP,
+            Start::After { overlaps, .. } => overlaps.is_empty(),
+            Start::Timed(_) | Start::Midway => true,
+            Start::Scheduled { .. } | Start::Behind(_) => false,
+        };
+        match self.logged(entry) {
+            _ if self.run.beginning().is_manual() => Start::WHEN_QUIET,
+            _ if is_plain && !entry.has_exact_start => own.clone(),
+            Some(logged) => Start::Timed(logged.at.since(self.previous_start(at))),
+            None if entry.step.target().is_some() => Start::Midway,
+            None => Start::right_after(),
+        }
+    }
+
+    /// Returns the number of a message's request, unless that's the one above.
+    fn other_request(&self, at: usize) -> Option<usize> {
+        let own = self.entries[at].step.target()?.request?;
+        let is_request = |it: &&Entry<'_>| !it.is_omitted && it.step.command.request().is_some();
+        let earlier =
+            Vec::from_iter(self.entries[..at].iter().filter(is_request).map(|it| it.step.id));
+        let number = earlier.iter().position(|it| *it == own)? + 1;
+        (number < earlier.len()).then_some(number)
+    }
+
+    fn words(&self, at: usize) -> Vec<String> {
+        let entry = &self.entries[at];
+        let world = self.logged(entry).map(|it| self.run.world_at(it.after));
+        if let (true, Some(last), Some(world)) = (entry.is_json, entry.command, &world) {
+            let has_clocks = world.cluster().policy.has_clocks();
+            let step = |it: &Logged| {
+                json::or_panic(json::compact(&action_under(world.names(), &it.command, has_clocks)))
+            };
+            return self.run.commands()[commands_of_step(self.run.commands(), last)]
+                .iter()
+                .map(step)
+                .collect();
+        }
+        let command = self.logged(entry).map_or(&entry.step.command, |it| &it.command);
+        let mut context = match &world {
+            Some(world) => {
+                Context::new(world.names(), Style::Exact).within(world, command).of_step(entry.step)
+            }
+            None => Context::of_origin(entry.step),
+        };
+        context.names_keys = self.names_keys;
+        context.change.take_if(|_| entry.is_whole);
+        context.message.iter_mut().for_each(|it| it.request = self.other_request(at));
+        vec![context.line(command).text()]
+    }
+
+    fn lines(&self) -> Lines {
+        let mut head = head::lines(self.scenario, self.detail);
+        head.extend(self.values().filter(|_| self.names_values).map(words::values));
+        head.extend(
+            self.lists_clients.then(|| words::clients(&self.scenario.setup().names.clients)),
+        );
+        let mut lines =
+            Vec::from_iter(head.into_iter().chain([String::new()]).map(|it| (it, None)));
+        let mut is_first = true;
+        for (at, entry) in self.entries.iter().enumerate().filter(|it| !it.1.is_omitted) {
+            let mut start = self.start(at);
+            for line in self.words(at) {
+                let mut line = started(&start, &line);
+                if start == Start::Timed(SimDuration::ZERO) && entry.step.target().is_some() {
+                    // "Meanwhile" alone would wait until the message is halfway.
+                    line = format!(
+                        "{} {}",
+                        Line::new(Form::MeanwhileBy).with(Slot::Later, "0 ms").text(),
+                        self.words(at).concat()
+                    );
+                } else if is_first
+                    && start == Start::WHEN_QUIET
+                    && matches!(*entry.step.command, Command::Network(_))
+                {
+                    // It would belong to the setup.
+                    line = format!("{} {line}", Line::new(Form::Then).text());
+                }
+                lines.push((line, Some(at)));
+                start = Start::Timed(SimDuration::ZERO);
+            }
+            is_first &= matches!(*entry.step.command, Command::Seed(_));
+        }
+        lines
+    }
+
+    /// Says how a single value must be read. A list is a cart in any story.
+    fn values(&self) -> Option<ValueKind> {
+        let keys = self.entries.iter().filter_map(|it| it.step.command.request()).map(|it| &it.key);
+        let kinds = Vec::from_iter(keys.filter_map(|key| ValueKind::of_key(self.run, key)));
+        kinds.iter().copied().find(|it| *it == ValueKind::Numbers).or(kinds.first().copied())
+    }
+
+    /// Spells out more of the setup if it was read as another. Returns true if it did.
+    fn mend_head(&mut self, reading: &Reading, lines: &Lines) -> bool {
+        let (own, read) = (self.scenario.setup(), reading.scenario.setup());
+        let has_error = reading.remarks.errors().any(|it| lines[it.line() - 1].1.is_none());
+        let other_key =
+            |it: &Entry<'_>| it.step.command.request().is_some_and(|it| it.key != reading.key);
+        if !self.lists_clients
+            && !own.names.clients.is_empty()
+            && own.names.clients != read.names.clients
+        {
+            self.lists_clients = true;
+        } else if !self.names_values && self.values().is_some_and(|it| it != reading.values) {
+            self.names_values = true;
+        } else if self.detail < Detail::Json && (has_error || !head::is_same(own, read)) {
+            self.detail = match self.detail {
+                Detail::Words => Detail::WithPlaces,
+                Detail::WithPlaces => Detail::WithRing,
+                Detail::WithRing | Detail::Json => Detail::Json,
+            };
+        } else if !self.names_keys && self.entries.iter().any(other_key) {
+            self.names_keys = true;
+        } else {
+            return false;
+        }
+        true
+    }
+
+    /// Writes the steps that can't be read in JSON, or else omits them. Returns true if there were any.
+    fn mend_errors(&mut self, reading: &Reading, lines: &Lines) -> bool {
+        let mut bad =
+            Vec::from_iter(reading.remarks.errors().filter_map(|it| lines[it.line() - 1].1));
+        bad.dedup();
+        for (order, at) in bad.iter().enumerate() {
+            let entry = &mut self.entries[*at];
+            let has_json = entry.command.is_some() && entry.step.target().is_none();
+            // A later error in JSON may only follow from the first.
+            entry.is_omitted = !has_json || entry.is_json && order == 0;
+            entry.is_json = has_json;
+        }
+        !bad.is_empty()
+    }
+
+    fn action(run: &History, index: usize) -> Option<(SimTime, format::Action)> {
+        let logged = run.commands().get(index)?;
+        Some((logged.at, action_under(run.edge_world().names(), &logged.command, true)))
+    }
+
+    fn first_difference(&self, again: &History) -> Option<usize> {
+        let count = self.run.commands().len().max(again.commands().len());
+        // Commands that differ in a cart's order are equal, but give other fingerprints.
+        (0..count).find(|it| Self::action(self.run, *it) != Self::action(again, *it))
+    }
+
+    /// Spells out the step whose command differs in `again`, where `culprit` took its place. Returns false if
+    /// nothing is left to try.
+    fn mend_step(
+        &mut self,
+        index: usize,
+        again: &History,
+        culprit: Option<usize>,
+        is_last_try: bool,
+    ) -> bool {
+        if let Some(entry) =
+            culprit.map(|at| &mut self.entries[at]).filter(|it| it.command.is_none())
+        {
+            entry.is_omitted = true;
+            return true;
+        }
+        let owner = self
+            .entries
+            .iter()
+            .enumerate()
+            .filter(|it| it.1.command >= Some(index))
+            .min_by_key(|it| it.1.command);
+        let Some(at) =
+            owner.filter(|it| !it.1.is_omitted && !self.run.beginning().is_manual()).map(|it| it.0)
+        else {
+            return false;
+        };
+        let [own, other] = [self.run, again].map(|it| Self::action(it, index).map(|it| it.1));
+        let skipped =
+            self.entries[..at].iter().rposition(|it| it.command.is_none() && !it.is_omitted);
+        let last = if is_last_try { self.entries.len() } else { at + 1 };
+        let (entry, is_message) = (&self.entries[at], self.entries[at].step.target().is_some());
+        let (needs_json, needs_start) =
+            (own != other && !entry.is_json && !is_message, !entry.has_exact_start);
+        match skipped {
+            _ if needs_json
+                && !entry.is_whole
+                && entry.step.cart_change().is_some()
+                && !is_last_try =>
+            {
+                self.entries[at].is_whole = true;
+            }
+            _ if needs_json || needs_start => {
+                for entry in self.entries[at..last].iter_mut().filter(|it| it.command.is_some()) {
+                    entry.is_json |= (needs_json || is_last_try) && entry.step.target().is_none();
+                    entry.has_exact_start |= !needs_json || is_last_try;
+                }
+            }
+            // Even a skipped step takes its turn.
+            Some(skipped) => self.entries[skipped].is_omitted = true,
+            None => return false,
+        }
+        true
+    }
+}

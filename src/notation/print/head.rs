@@ -1,0 +1,86 @@
+//! Writes the lines before the first step.
+
+use crate::dynamo::policy::Topology;
+use crate::dynamo::quorum::level::Level;
+use crate::scenario::{self, Changes, Scenario, WORKBENCH, format, json, letter_name};
+use crate::sim::setup::Setup;
+use crate::text::forms::{self, quoted, settings};
+use crate::text::notation as words;
+use crate::text::page::{self, setup};
+
+/// How much the lines must spell out to give the same cluster.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Detail {
+    Words,
+    WithPlaces,
+    WithRing,
+    Json,
+}
+
+/// Clocks name their actors, so the order of those doesn't count. A text has no manual delivery.
+pub(super) fn is_same(own: &Setup, read: &Setup) -> bool {
+    let mut own = own.clone();
+    own.names.actors.clone_from(&read.names.actors);
+    own.network = own.network.or_else(|| read.network.clone());
+    if own.names.clients.is_empty() {
+        own.names.clients.clone_from(&read.names.clients);
+    }
+    own == *read
+}
+
+fn field(name: &str, value: &impl serde::Serialize) -> String {
+    format!("{{\"{name}\": {}}}", json::or_panic(json::compact(value)))
+}
+
+pub(super) fn lines(scenario: &Scenario, detail: Detail) -> Vec<String> {
+    let (own, head) = (scenario.setup(), scenario.head());
+    // Reading rewrites a cluster as its differences from the preset.
+    let changes = Changes { policy: Some(&own.policy), ..Changes::default() };
+    let rewritten =
+        scenario::blank_from(scenario, changes).ok().filter(|it| is_same(own, it.setup()));
+    let cluster = rewritten.as_ref().unwrap_or(scenario).head().cluster.clone().unwrap_or_default();
+    let nodes = &own.names.nodes;
+    let has_letters = nodes.iter().zip(0..).all(|(name, at)| **name == letter_name(at));
+    let mut first = vec![page::preset(scenario.preset()).0.to_owned()];
+    first.push(match has_letters || detail == Detail::Json {
+        true => setup::nodes(nodes.len()),
+        false => words::named_nodes(nodes),
+    });
+    let usual = crate::notation::read(&first.join(", ")).scenario;
+    let (mut policy, mut others) = (usual.setup().policy.clone(), Vec::new());
+    if detail == Detail::Json {
+        others.push(field(
+            "cluster",
+            &format::Cluster { preset: Some(scenario.preset().to_owned()), ..cluster },
+        ));
+    } else {
+        // N, W and R are always there to change.
+        (policy.quorum.w, policy.quorum.r) = (Level::Count(0), Level::Count(0));
+        policy.quorum.n =
+            if own.policy.topology == Topology::SingleLeader { own.policy.quorum.n } else { 0 };
+        if own.names.given_ring.is_some() {
+            policy.placement = own.policy.placement;
+        } else if own.policy.virtual_nodes != policy.virtual_nodes {
+            first.push(words::tokens(own.policy.virtual_nodes));
+        }
+        first.extend(settings(&policy, &own.policy));
+        others.extend(cluster.leader.as_deref().map(words::leader));
+        let places = cluster.positions.iter().flatten().filter(|_| detail >= Detail::WithPlaces);
+        others.extend(places.map(|(key, position)| words::position(&quoted(key), *position)));
+        let format::Cluster { ring, tokens, preference, .. } = cluster;
+        let ring = format::Cluster { ring, tokens, preference, ..format::Cluster::default() };
+        others.extend((detail == Detail::WithRing).then(|| field("cluster", &ring)));
+    }
+    others.extend((own.seed != usual.setup().seed).then(|| words::seed(own.seed)));
+    if let (Some(network), Some(given)) = (&own.network, &head.network) {
+        let in_words = forms::network(usual.setup().network.as_ref(), network);
+        match in_words.filter(|_| network.remote_latency.is_none()) {
+            _ if own.network == usual.setup().network => {}
+            Some(changes) => others.push(words::network(&changes)),
+            None => others.push(field("network", given)),
+        }
+    }
+    let is_usual = scenario::parse(WORKBENCH).is_ok_and(|it| it.title() == scenario.title());
+    let title = Some(scenario.title()).filter(|it| !it.trim().is_empty() && !is_usual);
+    title.map(words::title).into_iter().chain([first.join(", ")]).chain(others).collect()
+}

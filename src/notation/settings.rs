@@ -1,0 +1,371 @@
+//! Reads a list of settings, such as "Cassandra, 5 nodes, W = quorum". They have the names of a hand-written link's.
+
+use super::known::KEYWORDS;
+use super::parse::length_in;
+use super::tokens::{Kind, Token, joined};
+use crate::dynamo::policy::{Knob, KnobValue, Policy};
+use crate::dynamo::quorum::level::Level;
+use crate::scenario::{Setting, action_under, other_names, read_share, spelled_number, write_us};
+use crate::scene::ValueKind;
+use crate::sim::command::Command;
+use crate::sim::names::Names;
+use crate::sim::network_preset::NetworkPreset;
+use crate::text::notation as words;
+use crate::text::page::setup;
+use serde_json::{Value, json};
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) enum Given {
+    /// A name and a value, as in a link.
+    Rule(String, String),
+    Nodes(Vec<String>),
+    Clients(Vec<String>),
+    ClientCount(usize),
+    Position(String, i64),
+    Values(ValueKind),
+    Leader(String),
+    /// Fields of a file's `network`.
+    Network(Value),
+}
+
+impl Given {
+    /// Returns true if a step can set this.
+    pub fn can_change(&self) -> bool {
+        let Self::Rule(name, _) = self else { return false };
+        let is_fixed = knob(name).is_some_and(Knob::is_fixed);
+        !is_fixed && !["preset", "nodes", "seed", "virtual_nodes"].contains(&name.as_str())
+    }
+}
+
+/// Words that hold a list together, and set nothing.
+const GLUE: &str = ",/:/(/)/-/and/with/on/using/cluster/setup/settings/steps/story";
+/// Settings that are said without a value.
+const PHRASES: [(&str, &str, &str); 12] = [
+    ("last write/writer wins", "versioning", "last-write-wins"),
+    ("last-write-wins/lww", "versioning", "last-write-wins"),
+    ("vector clocks", "versioning", "dotted-version-vector"),
+    ("strict quorum/quorums", "quorum_mode", "strict"),
+    ("strict", "quorum_mode", "strict"),
+    ("sloppy quorum/quorums", "quorum_mode", "sloppy"),
+    ("sloppy", "quorum_mode", "sloppy"),
+    ("blocking read repair", "read_repair", "blocking"),
+    ("async read repair", "read_repair", "async"),
+    ("carts", "values", "carts"),
+    ("numbers", "values", "numbers"),
+    ("plain values", "values", "numbers"),
+];
+/// Beside those that other systems have for a file's fields.
+const OTHER_NAMES: [(&str, &str); 6] = [
+    ("n", "n_val"),
+    ("w", "write_quorum/write_consistency/write_cl"),
+    ("r", "read_quorum/read_consistency/read_cl"),
+    ("cl", "cl/consistency/consistency_level"),
+    ("hinted_handoff", "hints/handoff/hinted_hand_off"),
+    ("quorum_mode", "sloppy_quorum"),
+];
+/// Switching these on gives them Dynamo's usual value, unless they're on already.
+const SWITCHES: [(Knob, &str); 3] =
+    [(Knob::ReadRepair, "async"), (Knob::Gossip, "1s"), (Knob::AntiEntropy, "15s")];
+
+fn knob(name: &str) -> Option<Knob> {
+    Knob::ALL.iter().copied().find(|it| it.name() == name)
+}
+
+/// Returns a rule as a link would have it, or `None` if it leaves `policy` as it is.
+pub(super) fn setting<'a>(name: &str, value: &'a str, policy: &Policy) -> Option<Setting<'a>> {
+    let switch =
+        SWITCHES.iter().find(|it| it.0.name() == name && ["on", "yes", "true"].contains(&value));
+    let value = match switch {
+        Some((knob, _)) if knob.value(policy) != setup::off(*knob) => return None,
+        Some((_, usual)) => usual,
+        None => value,
+    };
+    Some(Setting { name: name.to_owned(), value })
+}
+
+/// Returns `None` unless the tokens begin with a setting.
+pub(super) fn read(tokens: &[Token]) -> Option<Result<Vec<Given>, String>> {
+    let (mut all, mut rest) = (Vec::new(), tokens);
+    while let Some((first, others)) = rest.split_first() {
+        match one(rest) {
+            Some((given, count)) => {
+                all.extend(given);
+                rest = &rest[count..];
+            }
+            None if first.is(GLUE) => rest = others,
+            None if all.is_empty() => return None,
+            None => {
+                let own =
+                    joined(&rest[..rest.iter().position(|it| it.is(",")).unwrap_or(rest.len())]);
+                let name = own.split('=').next().unwrap_or_default().trim().replace(' ', "_");
+                return Some(Err(words::unknown_setting(
+                    &own,
+                    &Setting::read(&name).suggestion(&[]),
+                )));
+            }
+        }
+    }
+    (!all.is_empty() || tokens.first()?.is("setup/settings/steps/story")).then_some(Ok(all))
+}
+
+/// Counts the words of `phrase` if the tokens begin with it.
+fn begins_with(tokens: &[Token], phrase: &str) -> Option<usize> {
+    let fits = |(at, word)| tokens.get(at).is_some_and(|it: &Token| it.is(word));
+    phrase.split(' ').enumerate().all(fits).then(|| phrase.split(' ').count())
+}
+
+fn count(token: &Token) -> Option<usize> {
+    token.text.parse().ok().or_else(|| spelled_number(&token.text).map(usize::from))
+}
+
+fn rule(name: &str, value: &str) -> Vec<Given> {
+    let kind = ValueKind::ALL.into_iter().find(|it| name == "values" && it.name() == value);
+    match name {
+        "cl" => [rule("w", value), rule("r", value)].concat(),
+        _ => {
+            vec![kind.map_or_else(|| Given::Rule(name.to_owned(), value.to_owned()), Given::Values)]
+        }
+    }
+}
+
+/// Looks only a few tokens ahead, because a list's reader asks this of each name.
+fn begins_setting(tokens: &[Token]) -> bool {
+    one(&tokens[..tokens.len().min(5)]).is_some()
+}
+
+/// Reads the first setting, and counts its tokens.
+fn one(tokens: &[Token]) -> Option<(Vec<Given>, usize)> {
+    let phrase = || {
+        PHRASES.iter().find_map(|(phrase, name, value)| {
+            let count = begins_with(tokens, phrase)?;
+            let has_value = tokens.get(count).is_some_and(|it| it.is("=/on/off"));
+            (!has_value).then(|| (rule(name, value), count))
+        })
+    };
+    let system = || {
+        (1..=tokens.len().min(2)).find_map(|count| {
+            let name = joined(&tokens[..count]);
+            let is_system = !name.contains('=') && Setting::read(&name).value == name;
+            is_system.then(|| (rule("preset", &name), count))
+        })
+    };
+    let of_network = || {
+        let start = 1 + usize::from(tokens.get(1)?.is(":/="));
+        let (fields, count) =
+            network_fields(if tokens[0].is("network") { &tokens[start..] } else { tokens })?;
+        let is_alone = !tokens[0].is("network") && count == 1;
+        (!is_alone).then(|| {
+            (vec![Given::Network(fields)], count + if tokens[0].is("network") { start } else { 0 })
+        })
+    };
+    let other = || match tokens {
+        [key, at, position, ..] if key.is_name() && at.is("at") => {
+            Some((vec![Given::Position(key.text.clone(), position.text.parse().ok()?)], 3))
+        }
+        [word, sign, name, ..] if word.is("leader") && sign.is("=/:/is") => {
+            Some((vec![Given::Leader(name.text.clone())], 3))
+        }
+        _ => None,
+    };
+    counted(tokens)
+        .or_else(|| listed(tokens))
+        .or_else(phrase)
+        .or_else(system)
+        .or_else(|| named(tokens))
+        .or_else(of_network)
+        .or_else(other)
+}
+
+/// Reads "5 nodes" or "3 nodes (Sx, Sy, Sz)".
+fn counted(tokens: &[Token]) -> Option<(Vec<Given>, usize)> {
+    if let Some(number) =
+        tokens[0].text.strip_suffix("-node").filter(|it| it.parse::<u16>().is_ok())
+    {
+        return Some((rule("nodes", number), 1));
+    }
+    let (number, rest) = (count(&tokens[0])?, &tokens[1..]);
+    let names = [
+        ("virtual nodes", "virtual_nodes"),
+        ("vnodes/tokens", "virtual_nodes"),
+        ("replicas/copies", "n"),
+        ("node/nodes/servers", "nodes"),
+        ("client/clients", "clients"),
+    ];
+    let (words, name) = names.iter().find_map(|it| Some((begins_with(rest, it.0)?, it.1)))?;
+    let has_names = |it: &(Vec<Given>, usize)| matches!(&it.0[..], [Given::Nodes(all) | Given::Clients(all)] if all.len() == number);
+    Some(match listed(rest).filter(has_names) {
+        Some((given, count)) => (given, 1 + count),
+        None if name == "clients" => (vec![Given::ClientCount(number)], 2),
+        None => (rule(name, &number.to_string()), 1 + words),
+    })
+}
+
+/// Reads "nodes Sx, Sy, Sz" or "Clients: Alice, Bob".
+fn listed(tokens: &[Token]) -> Option<(Vec<Given>, usize)> {
+    let is_of_nodes = tokens[0].is("nodes/servers");
+    let has_sign = tokens.get(1)?.is(":/=/(");
+    (is_of_nodes || tokens[0].is("clients") || tokens[0].is("client") && has_sign).then_some(())?;
+    let (mut all, mut at, mut end) = (Vec::<String>::new(), 1 + usize::from(has_sign), 0);
+    let has_commas = tokens.iter().any(|it| it.is(","));
+    let mut follows_name = false;
+    while let Some(token) = tokens.get(at) {
+        let is_list = token.is("nodes/servers/clients/client")
+            && tokens.get(at + 1).is_some_and(|it| it.is(":/="));
+        let is_other = is_list
+            || token.is("nodes/servers/clients")
+            || !token.is("client") && begins_setting(&tokens[at..]);
+        let has_value = tokens.get(at + 1).is_some_and(|it| it.is("="));
+        if token.is(",/and/&") {
+            follows_name = false;
+        } else if !token.is_name() || is_other || has_value || token.is("with") {
+            break;
+        } else if follows_name
+            && token.kind == Kind::Word
+            && KEYWORDS.contains(&token.text.to_ascii_lowercase())
+            && !token.is("node")
+        {
+            // "Nodes B and C go down" is a step.
+            return None;
+        } else {
+            let has_title = tokens[at - 1].is("node/server/replica/client/user");
+            match all
+                .last_mut()
+                .filter(|_| follows_name && (has_title || has_commas && !is_of_nodes))
+            {
+                Some(name) => *name = format!("{name} {}", token.text),
+                None => all.push(token.text.clone()),
+            }
+            (follows_name, end) = (true, at + 1);
+        }
+        at += 1;
+    }
+    let given = match (&all[..], is_of_nodes) {
+        ([], _) => return None,
+        ([only], _) if count(&Token::word(only)).is_some() => {
+            let number = count(&Token::word(only))?;
+            if is_of_nodes {
+                rule("nodes", &number.to_string())
+            } else {
+                vec![Given::ClientCount(number)]
+            }
+        }
+        (_, true) => vec![Given::Nodes(all)],
+        (_, false) => vec![Given::Clients(all)],
+    };
+    Some((given, end))
+}
+
+/// Finds the setting that the tokens begin to name. Returns its own name, the typed one, and that one's tokens.
+fn name_in(tokens: &[Token]) -> Option<(String, String, usize)> {
+    let words = tokens.iter().take(4).take_while(|it| it.kind == Kind::Word).count();
+    (1..=words).rev().find_map(|count| {
+        let typed = joined(&tokens[..count]).to_ascii_lowercase().replace([' ', '-'], "_");
+        let of_link = Setting::read(&format!("{typed}=?")).name;
+        let is_own = Setting::read(&format!("{of_link}=?")).is_known() || of_link == "values";
+        let fields =
+            Knob::ALL.iter().filter(|it| ![Knob::Versioning, Knob::QuorumMode].contains(it));
+        let mut fields = fields.map(|it| it.name()).chain(["virtual_nodes"]);
+        let other = OTHER_NAMES.iter().find(|it| Token::word(&typed).is(it.1)).map(|it| it.0);
+        let other = other.or_else(|| fields.find(|it| other_names(it).any(|it| it == typed)));
+        let name = other.map(str::to_owned).or(is_own.then_some(of_link))?;
+        (name != "clients").then_some((name, typed, count))
+    })
+}
+
+/// Reads "W = 2", "read repair off" or "no hints".
+fn named(tokens: &[Token]) -> Option<(Vec<Given>, usize)> {
+    if tokens[0].is("no/without") {
+        let (name, _, count) = name_in(&tokens[1..])?;
+        return Some((
+            rule(&name, if name == "quorum_mode" { "strict" } else { "off" }),
+            1 + count,
+        ));
+    }
+    let (name, typed, mut at) = name_in(tokens)?;
+    let has_sign = tokens.get(at).is_some_and(|it| it.is("=/:/is/to/of/every"));
+    at += usize::from(has_sign);
+    let usual = knob(&name).map(|it| it.value(&Policy::default()));
+    if let (Some(KnobValue::Duration(_)), Some((us @ 0.., count))) =
+        (usual, length_in(&tokens[at..]))
+    {
+        return Some((rule(&name, &write_us(us.unsigned_abs())), at + count));
+    }
+    if let Some((_, _, value)) =
+        PHRASES.iter().find(|it| it.1 == name && begins_with(&tokens[at..], it.0) > Some(1))
+    {
+        return Some((rule(&name, value), at + one(&tokens[at..])?.1));
+    }
+    let word = tokens.get(at).filter(|it| it.is_name()).map(|it| it.text.to_lowercase());
+    let is_value = |word: &String| {
+        let is_choice = |it: Knob| {
+            it.choices(&Policy::default())
+                .iter()
+                .any(|it| matches!(it, KnobValue::Word(it) if it == word))
+        };
+        let is_number = word.parse::<u64>().is_ok() || Level::named(word).is_some();
+        has_sign
+            || is_number
+            || tokens[at].is("on/off/enabled/disabled")
+            || knob(&name).is_some_and(is_choice)
+    };
+    let Some(word) = word.filter(is_value) else {
+        let is_switch = matches!(usual, Some(KnobValue::Flag(_)))
+            || SWITCHES.iter().any(|it| it.0.name() == name);
+        // "Anti-entropy: A and B" is a step.
+        let is_alone =
+            tokens.get(at).is_none_or(|it| it.is(",/and/)") || begins_setting(&tokens[at..]));
+        return (is_switch && is_alone && !has_sign).then(|| (rule(&name, "on"), at));
+    };
+    let value = match word.as_str() {
+        _ if name == "anti_entropy" && tokens[at - 1].is(":") && !tokens[at].is("on/off") => {
+            return None;
+        }
+        "enabled" | "on" | "true" | "yes" if name == "quorum_mode" => "sloppy".to_owned(),
+        "disabled" | "off" | "false" | "no" if name == "quorum_mode" => "strict".to_owned(),
+        "enabled" => "on".to_owned(),
+        "disabled" | "never" | "forever" => "off".to_owned(),
+        "majority" => "quorum".to_owned(),
+        "lww" => "last-write-wins".to_owned(),
+        _ if typed.ends_with("_seconds") => format!("{word}s"),
+        _ if typed.ends_with("_in_ms") => format!("{word}ms"),
+        _ => word,
+    };
+    Some((rule(&name, &value), at + 1))
+}
+
+/// Reads all the tokens as a network's preset or fields.
+pub(super) fn network(tokens: &[Token]) -> Option<Given> {
+    network_fields(tokens).filter(|it| it.1 == tokens.len()).map(|it| Given::Network(it.0))
+}
+
+/// Reads "rain" or "loss = 10%, latency = 5 ms".
+fn network_fields(tokens: &[Token]) -> Option<(Value, usize)> {
+    let first = tokens.first()?;
+    if let Some(preset) =
+        NetworkPreset::ALL.into_iter().find(|it| first.is(&setup::network(Some(*it))))
+    {
+        let step =
+            action_under(&Names::default(), &Command::Network(Box::new(preset.network())), false);
+        return Some((serde_json::to_value(step).ok()?["network"].take(), 1));
+    }
+    let (mut fields, mut at, mut end) = (json!({}), 0, 0);
+    while let [name, sign, value, rest @ ..] = &tokens[at..]
+        && name.is("loss/duplicates/duplicate/latency")
+        && sign.is("=")
+    {
+        if name.is("latency") {
+            let (us, count) = length_in(&tokens[at + 2..]).filter(|it| it.0 >= 0)?;
+            fields["latency"] = json!({"fixed": write_us(us.unsigned_abs())});
+            end = at + 2 + count;
+        } else {
+            let has_sign = rest.first().is_some_and(|it| it.is("%"));
+            // Without either sign, 0.1 could be a tenth or a thousandth.
+            (has_sign || value.text.contains(['%', '/']) || value.text == "0").then_some(())?;
+            fields[if name.is("loss") { "loss" } else { "duplicate" }] =
+                json!(read_share(&value.text)?);
+            end = at + 3 + usize::from(has_sign);
+        }
+        at = end + usize::from(tokens.get(end).is_some_and(|it| it.is(",")));
+    }
+    (end > 0).then_some((fields, end))
+}

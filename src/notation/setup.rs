@@ -1,0 +1,380 @@
+//! Makes a blank scenario from the lines before the first step.
+
+use super::Remarks;
+use super::known::Known;
+use super::parse::{self, without_aside};
+use super::settings::{self, Given};
+use super::tokens::{Kind, Statement, Token};
+use crate::dynamo::policy::{Placement, Topology};
+use crate::limits::LINK_SETTINGS_MAX;
+use crate::scenario::{self, Changes, Scenario, Setting, WORKBENCH, format::Nodes};
+use crate::scene::ValueKind;
+use crate::sort::{Gather, Sorted};
+use crate::text::notation as words;
+use serde_json::value::{RawValue, to_raw_value};
+use serde_json::{Value, json};
+use std::collections::BTreeMap;
+
+/// The workbench's ring, in degrees.
+const DEGREES: usize = 360;
+const NODES: u8 = 3;
+const FIELDS: [&str; 7] = ["cluster", "network", "clients", "seed", "title", "about", "view"];
+
+/// An object whose values stay as written, because the order of data centers counts.
+type Fields = BTreeMap<String, Box<RawValue>>;
+
+fn raw(value: &impl serde::Serialize) -> Box<RawValue> {
+    to_raw_value(value).unwrap_or_default()
+}
+
+fn fields(object: &str) -> Fields {
+    serde_json::from_str(object).unwrap_or_default()
+}
+
+/// Returns the scenario after a change to its file's fields and its cluster's.
+fn edited(
+    scenario: &Scenario,
+    edit: &dyn Fn(&mut Fields, &mut Fields),
+) -> Result<Scenario, String> {
+    let mut file = fields(&scenario.blank_text());
+    let mut cluster = file.get("cluster").map(|it| fields(it.get())).unwrap_or_default();
+    edit(&mut file, &mut cluster);
+    file.insert("cluster".to_owned(), raw(&cluster));
+    scenario::parse(raw(&file).get()).map_err(|it| it.sentence().to_owned())
+}
+
+/// Returns the fields of a line of JSON that belongs to the setup.
+fn setup_fields(tokens: &[Token]) -> Option<Fields> {
+    let [Token { kind: Kind::Json, text }] = tokens else { return None };
+    let all = fields(text);
+    // A first value is a `seed` too.
+    let is_step = all.get("seed").is_some_and(|it| it.get().starts_with('{'));
+    (!is_step && all.keys().any(|it| FIELDS.contains(&it.as_str()))).then_some(all)
+}
+
+/// What a text says before its first step, with the lines.
+#[derive(Default)]
+pub(super) struct Preamble {
+    title: Option<String>,
+    given: Vec<(usize, Given)>,
+    json: Vec<(usize, Fields)>,
+}
+
+impl Preamble {
+    /// Returns the other statements too. First values may stand among the settings.
+    pub fn take(all: Vec<Statement>, remarks: &mut Remarks) -> (Self, Vec<Statement>) {
+        let (mut preamble, mut steps, mut all) = (Self::default(), Vec::new(), all.into_iter());
+        for statement in all.by_ref() {
+            let Statement { line, tokens, title } = &statement;
+            let mut given = settings::read(tokens);
+            if let (Some(Err(_)), Some((own, warning))) = (&given, without_aside(tokens))
+                && let shorter @ Some(Ok(_)) = settings::read(own)
+            {
+                remarks.warn(*line, warning);
+                given = shorter;
+            }
+            match (title, given, setup_fields(tokens)) {
+                (Some(_), ..) if preamble.title.is_some() => {
+                    remarks.error(*line, words::LATE_TITLE)
+                }
+                (Some(title), ..) => preamble.title = Some(title.clone()),
+                (_, Some(Ok(given)), _) => {
+                    given.into_iter().for_each(|it| preamble.add(*line, it, remarks))
+                }
+                (_, Some(Err(sentence)), _) => remarks.error(*line, sentence),
+                (_, _, Some(fields)) => preamble.json.push((*line, fields)),
+                (None, None, None) => {
+                    let is_seed = parse::step(tokens, &Known::default())
+                        .is_some_and(|it| it.is_ok_and(|it| it.is_seed()));
+                    let is_aside = without_aside(tokens).is_some_and(|it| it.0.is_empty());
+                    steps.push(statement);
+                    if !is_seed && !is_aside {
+                        break;
+                    }
+                }
+            }
+        }
+        steps.extend(all);
+        (preamble, steps)
+    }
+
+    fn add(&mut self, line: usize, new: Given, remarks: &mut Remarks) {
+        let name = |it: &Given| match it {
+            Given::Rule(name, _) => name.clone(),
+            Given::Nodes(_) => "nodes".to_owned(),
+            Given::Values(_) => "values".to_owned(),
+            Given::Leader(_) => "leader".to_owned(),
+            Given::Position(key, _) => format!("the position of {key}"),
+            Given::Clients(_) | Given::ClientCount(_) | Given::Network(_) => String::new(),
+        };
+        let earlier =
+            self.given.iter().position(|it| name(&it.1) == name(&new) && !name(&new).is_empty());
+        let is_full = self.given.len() >= LINK_SETTINGS_MAX;
+        match (earlier.map(|at| &mut self.given[at].1), new) {
+            (Some(old), new) if *old == new => {}
+            (Some(old), Given::Nodes(all))
+                if *old == Given::Rule("nodes".to_owned(), all.len().to_string()) =>
+            {
+                *old = Given::Nodes(all);
+            }
+            (Some(old), _) => remarks.error(line, words::set_twice(&name(old))),
+            (None, _) if is_full => {
+                remarks.error(line, words::too_many_settings(LINK_SETTINGS_MAX));
+            }
+            (None, new) => self.given.push((line, new)),
+        }
+    }
+
+    /// Returns true if a step couldn't say all of this.
+    pub fn is_only_for_start(&self) -> bool {
+        let can_change = |it: &Given| it.can_change() || matches!(it, Given::Network(_));
+        self.title.is_some() || self.given.iter().any(|it| !can_change(&it.1))
+    }
+
+    fn all(&self) -> impl Iterator<Item = &Given> {
+        self.given.iter().map(|it| &it.1)
+    }
+
+    pub fn clients(&self) -> Vec<String> {
+        let listed =
+            self.json.iter().filter_map(|it| serde_json::from_str(it.1.get("clients")?.get()).ok());
+        let named = self
+            .all()
+            .filter_map(|it| if let Given::Clients(all) = it { Some(all.clone()) } else { None });
+        let mut all: Vec<String> = listed.chain(named).flatten().collect();
+        for client in self.json.iter().flat_map(|it| placed_clients(&it.1)) {
+            if !all.contains(&client) {
+                all.push(client);
+            }
+        }
+        all
+    }
+
+    pub fn values(&self) -> Option<ValueKind> {
+        self.all().find_map(|it| if let Given::Values(kind) = it { Some(*kind) } else { None })
+    }
+
+    fn positions(&self) -> impl Iterator<Item = (usize, &str, i64)> {
+        self.given.iter().filter_map(|(line, given)| match given {
+            Given::Position(key, position) => Some((*line, key.as_str(), *position)),
+            _ => None,
+        })
+    }
+
+    pub fn first_placed(&self) -> Option<&str> {
+        self.positions().next().map(|it| it.1)
+    }
+
+    fn has_rule(&self, wanted: &str) -> bool {
+        self.all().any(|it| matches!(it, Given::Rule(name, _) if name == wanted))
+    }
+
+    /// Returns true if a line of JSON gives one of these fields of the cluster.
+    fn has_field(&self, names: &[&str]) -> bool {
+        let clusters = self.json.iter().filter_map(|it| it.1.get("cluster"));
+        clusters
+            .map(|it| fields(it.get()))
+            .any(|it| names.iter().any(|name| it.contains_key(*name)))
+    }
+
+    /// Returns the cluster, without its clients and its keys' places. A bad setting is left out.
+    pub fn cluster(&self, remarks: &mut Remarks) -> Scenario {
+        let Ok(mut scenario) = scenario::parse(WORKBENCH) else {
+            unreachable!("a test reads the default cluster")
+        };
+        let mut change =
+            |line, new: &dyn Fn(&Scenario) -> Result<Scenario, String>| match new(&scenario) {
+                Ok(new) => scenario = new,
+                Err(sentence) => remarks.error(line, sentence),
+            };
+        change(1, &|it| {
+            edited(it, &|file, cluster| _ = (file.remove("clients"), cluster.remove("positions")))
+        });
+        let mut given = Vec::from_iter(&self.given);
+        given.order_by_key(|it| rank(&it.1));
+        let (shape, rules) = given
+            .split_at(given.partition_point(|it| rank(&it.1) <= Setting::read("nodes=").rank()));
+        // A cluster in JSON that names its system is whole, as in a file. Any other changes the words' cluster.
+        let is_whole = self.has_field(&["preset"]);
+        for (line, fields) in self.json.iter().filter(|_| is_whole) {
+            change(*line, &|it| with_fields(it, fields));
+        }
+        for (line, given) in shape {
+            change(*line, &|it| self.applied(given, it));
+        }
+        if !is_whole
+            && !self.has_rule("nodes")
+            && !self.all().any(|it| matches!(it, Given::Nodes(_)))
+        {
+            change(1, &|it| {
+                let count = if self.has_rule("n") { it.setup().policy.quorum.n } else { NODES };
+                let is_n_fixed = it.setup().policy.topology == Topology::SingleLeader;
+                with_nodes(it, Nodes::Count(count.max(if is_n_fixed { 1 } else { NODES }).into()))
+            });
+        }
+        for (line, fields) in self.json.iter().filter(|_| !is_whole) {
+            change(*line, &|it| with_fields(it, fields));
+        }
+        for (line, given) in rules {
+            change(*line, &|it| self.applied(given, it));
+        }
+        scenario
+    }
+
+    fn applied(&self, given: &Given, scenario: &Scenario) -> Result<Scenario, String> {
+        let setup = scenario.setup();
+        match given {
+            Given::Rule(name, value) => {
+                let is_so = match name.as_str() {
+                    "preset" => value.eq_ignore_ascii_case(scenario.preset()),
+                    "nodes" => value.parse() == Ok(setup.names.nodes.len()),
+                    _ => false,
+                };
+                match settings::setting(name, value, &setup.policy).filter(|_| !is_so) {
+                    Some(setting) => setting.apply(scenario, self.has_rule("n")),
+                    None => Ok(scenario.clone()),
+                }
+            }
+            Given::Nodes(names)
+                if self.has_rule("n") && names.len() < setup.policy.quorum.n.into() =>
+            {
+                Err(words::too_few_nodes(setup.policy.quorum.n))
+            }
+            Given::Nodes(names) => with_nodes(scenario, Nodes::Names(names.clone())),
+            Given::Leader(name) => {
+                let known = Known::of(&setup.names.nodes, &setup.names.clients);
+                let name = known.find(name).map_or(name.as_str(), |it| it.1);
+                edited(scenario, &|_, cluster| _ = cluster.insert("leader".to_owned(), raw(&name)))
+            }
+            Given::Network(new) => edited(scenario, &|file, _| {
+                let mut network =
+                    file.get("network").map(|it| fields(it.get())).unwrap_or_default();
+                network.extend(fields(&new.to_string()));
+                file.insert("network".to_owned(), raw(&network));
+            }),
+            Given::Clients(_) | Given::ClientCount(_) | Given::Position(..) | Given::Values(_) => {
+                Ok(scenario.clone())
+            }
+        }
+    }
+
+    /// Adds the title, the clients and the keys' places.
+    pub fn finish(
+        &self,
+        cluster: &Scenario,
+        clients: &[String],
+        first_key: &str,
+        remarks: &mut Remarks,
+    ) -> Scenario {
+        for (line, given) in &self.given {
+            if matches!(given, Given::ClientCount(count) if *count != clients.len()) {
+                remarks.warn(*line, words::CLIENTS_BY_NAME);
+            }
+        }
+        let has_own = |field: &str| self.json.iter().any(|it| it.1.contains_key(field));
+        let named = edited(cluster, &|file, _| {
+            file.insert(
+                "clients".to_owned(),
+                if clients.is_empty() { raw(&["Alice", "Bob"]) } else { raw(&clients) },
+            );
+            file.entry("view".to_owned()).or_insert_with(|| raw(&"sequence"));
+            match &self.title {
+                Some(title) => _ = file.insert("title".to_owned(), raw(title)),
+                None => file.retain(|name, _| name != "title" || has_own("title")),
+            }
+        });
+        let named = named.unwrap_or_else(|sentence| {
+            let listed = self.given.iter().find(|it| matches!(it.1, Given::Clients(_)));
+            remarks.error(listed.map_or(1, |it| it.0), sentence);
+            cluster.clone()
+        });
+        self.with_places(&named, first_key).unwrap_or_else(|sentence| {
+            remarks.error(self.positions().next().map_or(1, |it| it.0), sentence);
+            named
+        })
+    }
+
+    fn with_places(&self, scenario: &Scenario, first_key: &str) -> Result<Scenario, String> {
+        let (policy, nodes) = (&scenario.setup().policy, scenario.setup().names.nodes.len());
+        let mut places: BTreeMap<&str, Value> =
+            self.positions().map(|it| (it.1, json!(it.2))).gather();
+        let has_own_ring = self.has_field(&[
+            "preset",
+            "ring",
+            "tokens",
+            "positions",
+            "preference",
+            "data_centers",
+        ]);
+        let has_one_token =
+            policy.virtual_nodes == 1 && !matches!(policy.placement, Placement::Claim { .. });
+        let is_chosen =
+            self.has_rule("placement") || self.has_rule("virtual_nodes") && !has_one_token;
+        if places.is_empty() {
+            if has_own_ring || is_chosen || !has_one_token || nodes > DEGREES / 2 {
+                return Ok(scenario.clone());
+            }
+            // Halfway between the last node and the first.
+            places.insert(first_key, json!(DEGREES - DEGREES / 2 / nodes));
+        }
+        edited(scenario, &|_, cluster| {
+            cluster.insert("positions".to_owned(), raw(&places));
+            if has_own_ring {
+                return;
+            }
+            cluster.insert("ring".to_owned(), raw(&json!({"from": 0, "to": DEGREES - 1})));
+            match is_chosen {
+                true => _ = cluster.insert("tokens".to_owned(), raw(&json!({}))),
+                false => cluster.retain(|name, _| {
+                    !["placement", "partitions", "virtual_nodes"].contains(&name.as_str())
+                }),
+            }
+        })
+    }
+}
+
+/// Each setting limits those of a higher rank.
+fn rank(given: &Given) -> usize {
+    match given {
+        Given::Rule(name, _) => Setting { name: name.clone(), value: "" }.rank(),
+        Given::Nodes(_) => Setting::read("nodes=").rank(),
+        _ => usize::MAX,
+    }
+}
+
+fn with_nodes(scenario: &Scenario, nodes: Nodes) -> Result<Scenario, String> {
+    let changes = Changes {
+        policy: Some(&scenario.setup().policy),
+        nodes: Some(nodes),
+        ..Changes::default()
+    };
+    scenario::blank_from(scenario, changes).map_err(|it| it.sentence().to_owned())
+}
+
+/// Lists the clients that a line of JSON puts in data centers.
+fn placed_clients(given: &Fields) -> Vec<String> {
+    let cluster: Value =
+        given.get("cluster").and_then(|it| serde_json::from_str(it.get()).ok()).unwrap_or_default();
+    let centers = cluster["data_centers"].as_object().into_iter().flat_map(|it| it.values());
+    let clients = centers.filter_map(|it| it["clients"].as_array()).flatten();
+    clients.filter_map(|it| Some(it.as_str()?.to_owned())).collect()
+}
+
+fn with_fields(scenario: &Scenario, given: &Fields) -> Result<Scenario, String> {
+    if let Some(other) = given.keys().find(|it| !FIELDS.contains(&it.as_str())) {
+        return Err(words::no_setup_field(other, &FIELDS));
+    }
+    let own = given.get("cluster").map(|it| serde_json::from_str::<Fields>(it.get())).transpose();
+    let own = own.map_err(|_| words::CLUSTER_IS_OBJECT)?.unwrap_or_default();
+    let new = edited(scenario, &|file, cluster| {
+        file.entry("clients".to_owned()).or_insert_with(|| raw(&placed_clients(given)));
+        file.extend(given.clone());
+        if own.contains_key("preset") {
+            cluster.clear();
+        } else if own.contains_key("data_centers") {
+            cluster.retain(|name, _| !["nodes", "ring", "quorum"].contains(&name.as_str()));
+        }
+        cluster.extend(own.clone());
+    })?;
+    if new.setup().network.is_none() { Err(words::NEEDS_FILE.to_owned()) } else { Ok(new) }
+}

@@ -1,0 +1,262 @@
+//! Cuts a text into statements and words. Typography, list markers and comments end here.
+
+use super::Remarks;
+use crate::limits::NODES_MAX;
+use crate::scenario::seen;
+use crate::sim::names::composed;
+use crate::text::forms::quoted;
+use crate::text::notation as words;
+
+/// Enough for a partition that lists every node and client.
+const TOKENS_MAX: usize = 3 * NODES_MAX as usize;
+/// A colon ends these words even without a space, unlike in `cart:42`.
+const HEADINGS: [&str; 14] = [
+    "split",
+    "partition",
+    "meanwhile",
+    "after",
+    "later",
+    "on",
+    "nodes",
+    "clients",
+    "setup",
+    "network",
+    "then",
+    "n",
+    "r",
+    "w",
+];
+/// The last two are Word's bullets, in a symbol font.
+const BULLETS: &str = ">-*+–—−•◦▪▫‣·●○■□➢➤►✓\u{f0b7}\u{f0a7}";
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Kind {
+    Word,
+    Quoted,
+    Sign,
+    Json,
+}
+
+#[derive(Clone, Debug)]
+pub(super) struct Token {
+    pub kind: Kind,
+    pub text: String,
+}
+
+impl Token {
+    pub fn word(text: &str) -> Self {
+        Self { kind: Kind::Word, text: text.to_owned() }
+    }
+
+    /// Returns true for a word or a sign among these, which are separated by slashes. Letter case doesn't count.
+    pub fn is(&self, words: &str) -> bool {
+        matches!(self.kind, Kind::Word | Kind::Sign)
+            && words.split('/').any(|it| it.eq_ignore_ascii_case(&self.text))
+    }
+
+    pub fn is_name(&self) -> bool {
+        matches!(self.kind, Kind::Word | Kind::Quoted)
+    }
+}
+
+/// Writes tokens as a person would.
+pub(super) fn joined(tokens: &[Token]) -> String {
+    let mut text = String::new();
+    for token in tokens {
+        if !text.is_empty() && !token.is(",/:/'s/)/]") && !text.ends_with(['(', '[']) {
+            text.push(' ');
+        }
+        text += &if token.kind == Kind::Quoted { quoted(&token.text) } else { token.text.clone() };
+    }
+    text
+}
+
+/// A line, or a part of one up to a semicolon or a full stop.
+#[derive(Clone, Debug)]
+pub(super) struct Statement {
+    pub line: usize,
+    pub tokens: Vec<Token>,
+    pub title: Option<String>,
+}
+
+/// Stops soon after `most` statements.
+pub(super) fn statements(text: &str, most: usize, remarks: &mut Remarks) -> Vec<Statement> {
+    let mut all = Vec::new();
+    let lines = text.split('\n').flat_map(|it| it.strip_suffix('\r').unwrap_or(it).split('\r'));
+    for (line, text) in (1..).zip(lines) {
+        if all.len() >= most || remarks.0.len() >= most {
+            break;
+        }
+        let text = composed(text);
+        let text = without_markers(&text);
+        if let Some(title) = title_in(text) {
+            all.push(Statement { line, tokens: Vec::new(), title: Some(title.to_owned()) });
+            continue;
+        }
+        match tokens(text) {
+            Ok(tokens) => {
+                all.extend(cut(tokens).map(|tokens| Statement { line, tokens, title: None }))
+            }
+            Err(sentence) => remarks.error(line, sentence),
+        }
+    }
+    all
+}
+
+fn is_blank(letter: char) -> bool {
+    plain(letter).is_none_or(|it| it.is_whitespace() || it.is_control())
+}
+
+/// Returns the letter that a keyboard has for this one, or `None` if it's invisible.
+fn plain(letter: char) -> Option<char> {
+    match letter {
+        _ if letter.is_ascii() => Some(letter),
+        '\u{2010}'..='\u{2014}' | '\u{2212}' => Some('-'),
+        '’' | '‘' | '‚' => Some('\''),
+        '“' | '”' | '„' | '«' | '»' => Some('"'),
+        '。' => Some('.'),
+        _ => seen(letter.encode_utf8(&mut [0; 4])).chars().next(),
+    }
+}
+
+fn without_markers(mut text: &str) -> &str {
+    loop {
+        text = text.trim_start_matches(|it| is_blank(it) || BULLETS.contains(it));
+        match after_number(text) {
+            Some(rest) => text = rest,
+            None if text.starts_with("```") => return "",
+            None => return text,
+        }
+    }
+}
+
+/// Skips `1.`, `a)`, `(iv)` or `Step 1:`.
+fn after_number(text: &str) -> Option<&str> {
+    let has_word = text.get(..4).is_some_and(|it| it.eq_ignore_ascii_case("step"));
+    let text = if has_word { text[4..].trim_start() } else { text.trim_start_matches('(') };
+    let (label, rest) = text.split_at(text.find(|it: char| !it.is_ascii_alphanumeric())?);
+    let is_number = (1..=3).contains(&label.len()) && label.bytes().all(|it| it.is_ascii_digit());
+    let is_letter =
+        label.len() == 1 || !label.is_empty() && label.bytes().all(|it| b"ivx".contains(&it));
+    let after =
+        |signs: &[char]| rest.strip_prefix(signs).filter(|it| !it.starts_with(char::is_numeric));
+    let is_cell = || rest.starts_with('\t') && !rest.trim_start().starts_with("node");
+    match () {
+        () if is_number && has_word => after(&['.', ')', ':']).or(Some(rest)),
+        () if is_number && (is_cell() || rest.starts_with(" - ") || rest.starts_with(" – ")) => {
+            Some(rest)
+        }
+        () if is_number => after(&['.', ')', ':']),
+        () if is_letter && !has_word => after(&['.', ')']),
+        () => None,
+    }
+}
+
+fn title_in(text: &str) -> Option<&str> {
+    let (name, title) = text.split_once([':', '：'])?;
+    name.trim().eq_ignore_ascii_case("title").then(|| title.trim_matches(is_blank))
+}
+
+/// Cuts at each semicolon outside parentheses.
+fn cut(tokens: Vec<Token>) -> impl Iterator<Item = Vec<Token>> {
+    let (mut all, mut depth) = (vec![Vec::new()], 0_usize);
+    for token in tokens {
+        depth = (depth + usize::from(token.is("("))).saturating_sub(usize::from(token.is(")")));
+        match all.last_mut() {
+            Some(last) if depth > 0 || !token.is(";") => last.push(token),
+            _ => all.push(Vec::new()),
+        }
+    }
+    all.into_iter().filter(|it| !it.is_empty())
+}
+
+fn tokens(text: &str) -> Result<Vec<Token>, String> {
+    let (mut all, mut rest) = (Vec::new(), text.trim_start_matches(is_blank));
+    while let Some(first) = rest.chars().next().and_then(plain) {
+        if first == '#' || rest.starts_with("//") {
+            break;
+        }
+        if all.len() >= TOKENS_MAX {
+            return Err(words::LINE_TOO_LONG.to_owned());
+        }
+        let follows_word = all.last().is_some_and(Token::is_name)
+            && !text[..text.len() - rest.len()].ends_with(is_blank);
+        let (token, after) = token(rest, first, follows_word)?;
+        all.push(token);
+        rest = after.trim_start_matches(is_blank);
+    }
+    Ok(all)
+}
+
+/// Splits the first token off a text that begins with `first`.
+fn token(text: &str, first: char, follows_word: bool) -> Result<(Token, &str), String> {
+    let rest = text.char_indices().nth(1).map_or("", |it| &text[it.0..]);
+    let sign = |sign: &str, rest| Ok((Token { kind: Kind::Sign, text: sign.to_owned() }, rest));
+    match first {
+        '\'' if follows_word => {
+            Ok((Token::word("'s"), rest.strip_prefix(['s', 'S']).unwrap_or(rest)))
+        }
+        '"' | '\'' => {
+            // Curly quotes may hold straight ones.
+            let is_curly = text.starts_with('“') && rest.contains('”');
+            let closes = |it: char| if is_curly { it == '”' } else { plain(it) == Some(first) };
+            let (inside, rest) = rest.split_once(closes).ok_or(words::OPEN_QUOTE)?;
+            Ok((Token { kind: Kind::Quoted, text: inside.to_owned() }, rest))
+        }
+        '{' if rest.split('}').next().is_some_and(|it| it.contains(':')) => {
+            let (json, rest) = text.split_at(json_length(text));
+            Ok((Token { kind: Kind::Json, text: json.to_owned() }, rest))
+        }
+        '-' | '=' if rest.starts_with('>') => sign("→", &rest[1..]),
+        '{' | '[' => sign("[", rest),
+        '}' | ']' => sign("]", rest),
+        '.' | '!' if ends_word(rest) => sign(";", rest),
+        ',' | ';' | ':' | '=' | '|' | '(' | ')' | '&' | '→' => sign(&first.to_string(), rest),
+        _ => Ok(word(text)),
+    }
+}
+
+fn ends_word(rest: &str) -> bool {
+    rest.chars().next().and_then(plain).is_none_or(|it| is_blank(it) || ".!\")#".contains(it))
+}
+
+fn word(text: &str) -> (Token, &str) {
+    let mut word = String::new();
+    for (at, letter) in text.char_indices() {
+        let rest = &text[at + letter.len_utf8()..];
+        let Some(letter) = plain(letter) else { continue };
+        let ends = match letter {
+            '.' if word.eq_ignore_ascii_case("vs") => continue,
+            '.' | '!' => ends_word(rest),
+            // "1,5" is one number, and the reader refuses it.
+            ',' => !(word.ends_with(char::is_numeric) && rest.starts_with(char::is_numeric)),
+            ':' => ends_word(rest) || HEADINGS.iter().any(|it| it.eq_ignore_ascii_case(&word)),
+            '\'' => {
+                !rest.strip_prefix(['s', 'S']).unwrap_or(rest).starts_with(char::is_alphanumeric)
+            }
+            '-' => rest.starts_with('>'),
+            _ => is_blank(letter) || ";=|()[]{}&→\"".contains(letter),
+        };
+        if ends && !word.is_empty() {
+            return (Token::word(&word), &text[at..]);
+        }
+        word.push(letter);
+    }
+    (Token::word(&word), "")
+}
+
+/// Returns the length of the object that `text` begins with, or of the whole text if that never ends.
+fn json_length(text: &str) -> usize {
+    let (mut depth, mut is_text, mut is_escaped) = (0_usize, false, false);
+    for (at, byte) in text.bytes().enumerate() {
+        match byte {
+            b'"' if !is_escaped => is_text = !is_text,
+            b'{' if !is_text => depth += 1,
+            b'}' if !is_text && depth <= 1 => return at + 1,
+            b'}' if !is_text => depth -= 1,
+            _ => {}
+        }
+        is_escaped = byte == b'\\' && !is_escaped;
+    }
+    text.len()
+}

@@ -1,0 +1,110 @@
+//! Compiles a story's steps one at a time, with the checks and the suggestions that a file's script gets.
+
+use super::data_centers::is_keyspace;
+use super::scope::Scope;
+use super::so_far::SoFar;
+use super::step;
+use crate::checked::narrow;
+use crate::dynamo::clock::VectorClock;
+use crate::dynamo::ids::NodeId;
+use crate::dynamo::policy::Policy;
+use crate::scenario::compiled::{ContextSource, Scenario, Task};
+use crate::scenario::document::WrittenText;
+use crate::scenario::error::{Problem, ProblemKind, Problems};
+use crate::scenario::format::Step;
+use crate::scenario::place::Place;
+use crate::scenario::read::{self, Unread};
+use crate::sim::command::{ClientOp, Command, WriteContext};
+use crate::sim::names::Names;
+use crate::sim::setup::{Network, Setup};
+use crate::sim::world::World;
+use std::rc::Rc;
+
+pub(crate) struct StepCompiler {
+    /// Has the cluster as it is before the next step.
+    setup: Setup,
+    members: usize,
+    so_far: SoFar,
+}
+
+pub(crate) struct CompiledStep {
+    /// `None` for what only a script can hold, such as an expectation.
+    pub command: Option<Command>,
+    /// The index of the request whose reply gives a put its context.
+    pub source: Option<usize>,
+    pub warnings: Vec<Problem>,
+}
+
+/// Reads one step, written as in a file.
+pub(crate) fn read_step(text: &str) -> Result<Step, Problem> {
+    let mut problems = Problems::default();
+    let step = read::read_step(WrittenText::read(text)?.document(), &mut problems);
+    step.ok_or_else(|| problems.into_vec().swap_remove(0))
+}
+
+impl StepCompiler {
+    /// Begins at the start of the scenario, or else at `world`.
+    pub fn new(scenario: &Scenario, world: Option<&World>) -> Self {
+        let mut setup = scenario.setup.clone();
+        let mut left = Vec::new();
+        if let Some(world) = world {
+            setup.names = Names::clone(world.names());
+            setup.names.clients.clone_from(&scenario.setup.names.clients);
+            (setup.policy, setup.network) =
+                (world.cluster().policy.clone(), world.network().cloned());
+            let all = (0..narrow(world.hosts().len())).map(NodeId);
+            left.extend(all.filter(|it| world.node(*it).is_some_and(|it| it.has_left())));
+        }
+        let problems = &mut Problems::default();
+        let mut scope = Scope::new(&[], true, Unread::default(), &setup, true, problems);
+        scope.is_keyspace = scenario.head.cluster.as_ref().is_some_and(is_keyspace);
+        (scope.left, scope.has_first_ring) = (left, world.is_none());
+        let (members, so_far) = (scope.members(), scope.so_far());
+        Self { setup, members, so_far }
+    }
+
+    pub fn names(&self) -> &Names {
+        &self.setup.names
+    }
+
+    pub fn policy(&self) -> &Policy {
+        &self.setup.policy
+    }
+
+    pub fn network(&self) -> Option<&Network> {
+        self.setup.network.as_ref()
+    }
+
+    pub fn members(&self) -> usize {
+        self.members
+    }
+
+    /// A step that names no key gets `key`. One with an error changes nothing.
+    pub fn compile(&mut self, given: &Step, key: &str) -> Result<CompiledStep, Problem> {
+        let mut problems = Problems::default();
+        let mut scope =
+            Scope::new(&[given], false, Unread::default(), &self.setup, false, &mut problems);
+        scope.go_on_from(self.so_far.clone());
+        scope.default_key = Some(Rc::from(key));
+        let task = step::step(&mut scope, given, &Place::Root).map(|it| it.task);
+        let (members, so_far) = (scope.members(), scope.so_far());
+        let Scope { names, policy, network, .. } = scope;
+        let mut warnings = problems.into_vec();
+        if let Some(first) = warnings.iter().position(|it| it.kind() == ProblemKind::Error) {
+            return Err(warnings.swap_remove(first));
+        }
+        (self.setup.names, self.setup.policy, self.setup.network) = (names, policy, network);
+        (self.members, self.so_far) = (members, so_far);
+        let (command, source) = match task {
+            Some(Task::Invoke { mut invocation, context: ContextSource::Operation(op) }) => {
+                if let ClientOp::Put { context, .. } = &mut invocation.operation {
+                    // Playing fills it in.
+                    *context = WriteContext::Given(VectorClock::new());
+                }
+                (Some(Command::Invoke(*invocation)), Some(op as usize))
+            }
+            task => (task.and_then(Task::into_command), None),
+        };
+        Ok(CompiledStep { command, source, warnings })
+    }
+}

@@ -1,0 +1,269 @@
+//! The words for each kind of step, in one table. A step's `line` is its row in Steps, and `notation` reads it back.
+//!
+//! In a pattern, `{nodes}` is a [`Slot`], `a/b` is either word, and `[a]` may be left out. A reader also does without
+//! commas and colons, and ignores letter case.
+
+mod line;
+mod values;
+
+pub(crate) use line::{Context, Line, Phrase};
+pub(crate) use values::{
+    MessageWords, Style, is_bare_client, is_reserved, length, network, quoted, settings,
+};
+
+use strum::{EnumString, VariantArray};
+
+/// A gap in a pattern.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, EnumString)]
+#[strum(serialize_all = "snake_case")]
+pub(crate) enum Slot {
+    Client,
+    Key,
+    /// A key that may be left out.
+    AnyKey,
+    /// A key after "to" or "from", where a node could stand too.
+    KeyNotNode,
+    /// A value, or a cart's items.
+    Items,
+    Removed,
+    Expected,
+    Node,
+    Peer,
+    Nodes,
+    NewNodes,
+    Via,
+    /// A node or a client.
+    End,
+    OtherEnd,
+    Ends,
+    OtherEnds,
+    Sides,
+    Number,
+    Length,
+    /// A length that counts as negative.
+    Behind,
+    Offset,
+    /// How long after its usual start a step begins.
+    Later,
+    Counts,
+    Level,
+    Settings,
+    Network,
+    Message,
+    /// Words that are only printed.
+    Remark,
+}
+
+/// Where a form stands in a line.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Part {
+    /// Before a step.
+    Start,
+    Request,
+    /// After a request.
+    Detail,
+    /// Any step but a request.
+    Step,
+    /// A step that only a row shows. In a text it's JSON, or has no place.
+    Row,
+}
+
+pub(crate) struct Words {
+    pub part: Part,
+    pub line: &'static str,
+    /// The other ways to write the line.
+    pub also: &'static [&'static str],
+    /// The step as a noun, for Undo, branches and Why?.
+    pub name: &'static str,
+    /// What happened, for Why?. It's empty where that needs the run.
+    pub past: &'static str,
+}
+
+macro_rules! forms {
+    ($($part:ident { $(
+        $form:ident: $line:literal $(, name $name:literal)? $(, past $past:literal)? $(, also $also:tt)?;
+    )+ })+) => {
+        /// A reader tries the forms of a part in this order.
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, VariantArray)]
+        pub(crate) enum Form { $($($form,)+)+ }
+
+        impl Form {
+            pub const fn words(self) -> &'static Words {
+                match self { $($(Self::$form => &Words {
+                    part: Part::$part,
+                    line: $line,
+                    also: forms!(@list $($also)?),
+                    name: concat!("" $(, $name)?),
+                    past: concat!("" $(, $past)?),
+                },)+)+ }
+            }
+        }
+    };
+    (@list) => { &[] };
+    (@list $all:tt) => { &$all };
+}
+
+forms! {
+    Start {
+        RightAfterBy: "Right after, {later} later:";
+        RightAfter: "Right after:", also ["right/immediately after/afterwards that", "immediately [after]", "right away"];
+        MeanwhileBy: "Meanwhile, {later} later:";
+        Meanwhile: "Meanwhile:", also ["at the same time/moment", "concurrently/simultaneously"];
+        Later: "{later} later:", also ["after {later}"];
+        Then: "Then:", also ["and then", "first/next/now/later/afterwards/finally", "after that"];
+    }
+    Request {
+        PutAgain: "{client} puts the cart again", name "{client}'s put",
+            also ["{client} put/puts/write/writes [the/her/his/their] cart again"];
+        PutEmpty: "{client} puts an empty cart", name "{client}'s put";
+        PutKey: "{client} puts {key} = {items}", name "{client}'s put", also [
+            "{client} put/write/writes/set/sets/store/stores/save/saves/update/updates {key} = {items}",
+            "{client} set/sets/update/updates/change/changes {key} to {items}",
+        ];
+        Put: "{client} puts {items}", name "{client}'s put",
+            also ["{client} put/puts/write/writes/store/stores/save/saves [the] [value] {items}"];
+        AddToSet: "{client} adds {items} to the set", name "{client}'s add of “{items}”";
+        RemoveFromSet: "{client} removes {items} from the set", name "{client}'s remove of “{items}”";
+        AddAndRemove: "{client} adds {items} and removes {removed}", name "{client}'s put",
+            also ["{client} removes {removed} and adds {items}"];
+        Add: "{client} adds {items}", name "{client}'s put", also ["{client} add {items}"];
+        Remove: "{client} removes {removed}", name "{client}'s put", also ["{client} remove {removed}"];
+        Get: "{client} gets {any_key}", name "{client}'s get", also ["{client} get/read/reads/fetch/fetches {any_key}"];
+        Delete: "{client} deletes {any_key}", name "{client}'s delete", also ["{client} delete {any_key}"];
+        Merge: "{client} merges {any_key}", name "{client}'s merge", also [
+            "{client} merge/merges/reconciles/resolves [the/both] siblings/versions/carts/conflict/them",
+            "{client} merge/reconciles {any_key}",
+        ];
+        Keep: "{client} keeps only {items}", name "{client}'s merge", also ["{client} keep/keeps {items}"];
+        Count: "{client} counts {number}", name "{client}'s {remark}",
+            also ["{client} increments {any_key} by {number}", "{client} increments {any_key}"];
+    }
+    Detail {
+        InKey: "in {key}", also ["into/under {key}"];
+        Paxos: "through Paxos", name "{client}'s serial get";
+        Blind: "without a context", also ["without [any] context", "with no context", "blindly"];
+        OnCondition: "on condition", name "{client}'s conditional put", also ["conditionally"];
+        IfAbsent: "if absent", name "{client}'s conditional put", also ["if not exists"];
+        IfEquals: "if it is {expected}", name "{client}'s conditional put";
+        With: "with {counts}", also ["[at/using] {counts}"];
+        AtLevel: "at {level}", also ["with/using {level}", "[at/with/using] cl/consistency [level] [=] {level}"];
+        OnlyVia: "only via {via}", also ["via {via} only", "only to/from/through {via}"];
+        Via: "via {via}", also ["to/from/through/at/on {via}"];
+        ToKey: "to {key_not_node}";
+        FromKey: "from {key_not_node}";
+        Again: "again";
+    }
+    Step {
+        Crash: "Kill {nodes}, losing its messages", name "{nodes}'s crash", past "{nodes} crashed",
+            also ["kill/crash/stop {nodes} losing [its/their] messages"];
+        Kill: "Kill {nodes}", name "the kill of {nodes}", past "{nodes} crashed", also [
+            "crash/stop/fail/shutdown {nodes}", "shut/take/bring down {nodes}", "shut/take/bring {nodes} down/offline",
+            "{nodes} go/goes/is/are down/offline", "{nodes} crash/crashes/die/dies/fail/fails/stop/stops",
+            "{nodes} is/are killed/dead/stopped",
+        ];
+        Restart: "Restart {nodes}", name "{nodes}'s restart", past "{nodes} restarted", also [
+            "start/revive/recover {nodes} [again]", "bring back/up {nodes}", "bring {nodes} back/up [up/online]",
+            "{nodes} come/comes/is/are back/up/online [up/online] [again]", "{nodes} is/are restarted",
+            "{nodes} restart/restarts/recover/recovers/return/returns",
+        ];
+        Pause: "Pause {nodes}", name "{nodes}'s pause", past "{nodes} paused",
+            also ["freeze/suspend {nodes}", "{nodes} pauses/freezes/hangs", "{nodes} is/are paused"];
+        Resume: "Resume {nodes}", name "{nodes} resuming", past "{nodes} resumed",
+            also ["unpause/unfreeze {nodes}", "{nodes} resume/resumes", "{nodes} wake/wakes up"];
+        Wipe: "Wipe {nodes}", name "{nodes}'s wipe", past "The data on {nodes} was wiped", also [
+            "wipe/erase {nodes} 's disk/data", "wipe/erase [the] disk/data of/on {nodes}",
+            "{nodes} lose/loses [its/their] disk/disks/data", "{nodes} ['s] [disk] is/are wiped",
+        ];
+        WipeKey: "Wipe {key} from {nodes}", name "{nodes}'s wipe", past "The data on {nodes} was wiped";
+        CutOff: "Cut off {ends}", name "the partition", past "The network was partitioned ({sides})",
+            also ["isolate/disconnect {ends}", "cut {ends} off", "{ends} is/are cut off", "{ends} is/are isolated"];
+        Split: "Split: {sides}", name "the partition", past "The network was partitioned ({sides})", also [
+            "split/partition [the] [network] [into] {sides}",
+            "[the] network split/splits/partition/partitions [into] {sides}",
+        ];
+        Block: "Block {ends} → {other_ends}", name "the one-way partition",
+            past "The network was partitioned one way, from {ends} to {other_ends}";
+        Heal: "Heal the network", name "the heal", past "The partition healed",
+            also ["heal [the] [network] [partition/split]", "[the] network/partition/split [is] heals/healed"];
+        Reconnect: "Reconnect {ends}", name "the heal", past "The partition healed";
+        SlowLink: "Link {end} → {other_end}: delayed {length}", name "the link change from {end} to {other_end}",
+            also ["slow/delay [down] [the] link [from] {end} →/to {other_end} by {length}"];
+        DropLink: "Link {end} → {other_end}: dropped", name "the link change from {end} to {other_end}",
+            also ["break/cut [the] link [from] {end} →/to {other_end}"];
+        ResetLink: "Reset the link {end} → {other_end}", name "the link reset from {end} to {other_end}",
+            past "The link from {end} to {other_end} was reset", also ["reset [the] link [from] {end} →/to {other_end}"];
+        Network: "Network: {network}", name "the network change";
+        Suspect: "{node} suspects {peer}", name "the change in {node}'s view of {peer}",
+            past "{node} was told that {peer} is down";
+        Trust: "{node} trusts {peer}", name "the change in {node}'s view of {peer}",
+            past "{node} was told that {peer} is up";
+        CorrectClock: "Correct {end}'s clock", name "{end}'s clock change", past "{end}'s clock was corrected",
+            also ["fix/reset/sync {end} 's clock"];
+        SetClock: "Set {end}'s clock to {offset}", name "{end}'s clock change", past "{end}'s clock was set {remark}", also [
+            "[set] {end} 's clock [is/runs] {length} ahead/fast/forward",
+            "[set] {end} 's clock [is/runs] {behind} behind/slow/back",
+            "[set] {end} 's clock [is/runs] ahead/forward [by] {length}",
+            "[set] {end} 's clock [is/runs] behind/back [by] {behind}",
+            "set {end} clock to {offset}",
+        ];
+        JoinNext: "Add a node", also ["add a/another/one [new] node", "a/another [new] node joins [the] [ring/cluster]"];
+        Join: "Add {new_nodes}", name "{new_nodes} joining", past "{new_nodes} began joining the cluster", also [
+            "add {new_nodes} to [the] ring/cluster", "join {new_nodes}", "let {new_nodes} join",
+            "{new_nodes} join/joins [the] [ring/cluster]",
+        ];
+        Leave: "Let {nodes} leave", name "{nodes} leaving", past "{nodes} began leaving the cluster",
+            also ["remove/decommission {nodes} [from] [the] [ring/cluster]", "{nodes} leave/leaves [the] [ring/cluster]"];
+        Replace: "Replace {node}", name "the replacement of {node}", past "{node} was replaced by an empty node";
+        ReplaceWith: "Replace {node} with {new_nodes}", name "the replacement of {node}",
+            past "{node} was replaced by an empty node", also ["replace {node} by {new_nodes}"];
+        Set: "From now on: {settings}", name "the rule change", also ["from now {settings}", "set/change {settings}"];
+        Drop: "Drop {message}", name "the loss of {message}", past "{message} was dropped",
+            also ["lose {message}", "{message} is/are/gets/get lost/dropped"];
+        Delay: "Delay {message} by {length}", name "the delay of {message}", past "{message} was delayed",
+            also ["{message} is/are delayed [by] {length}"];
+        Hold: "Hold {message}", name "the hold of {message}", past "{message} was held";
+        Release: "Release {message}", name "the release of {message}", past "{message} was released";
+        Deliver: "Deliver {message}", name "the delivery of {message}", past "{message} was delivered";
+        Duplicate: "Duplicate {message}", name "the duplicate of {message}", past "{message} was duplicated";
+        HandOff: "Hand off {node} → {peer}", name "the handoff from {node}";
+        Promote: "Promote {node}", name "{node}'s promotion", past "{node} was promoted",
+            also ["promote {node} to [be] [the] leader/primary", "{node} becomes [the] [new] leader/primary", "{node} is promoted"];
+        PromoteUnfenced: "Promote {node} without fencing", name "{node}'s promotion", past "{node} was promoted";
+        Follow: "Rebuild {node} from {peer}", name "the rebuild of {node} from {peer}", past "{node} was rebuilt from {peer}";
+        AntiEntropy: "Anti-entropy: {node} and {peer}", name "anti-entropy between {node} and {peer}",
+            past "{node} ran anti-entropy with {peer}", also ["[run] anti-entropy [between] {node} [and] {peer}"];
+        Compact: "Compact {nodes}", name "the compaction of {nodes}", past "{nodes} ran compaction";
+        Cleanup: "Clean up {nodes}", name "the cleanup of {nodes}", past "{nodes} ran cleanup", also ["cleanup {nodes}"];
+        Wait: "Wait {length}", name "the wait of {length}", past "{length} passed",
+            also ["wait/sleep [for] {length}", "{length} pass/passes/later"];
+        Fill: "Store {number} carts", name "storing the carts", past "The carts were stored";
+        Seed: "{key} starts as {items}", name "the initial value of {key}", past "{key} started out as {remark}",
+            also ["{key} starts [out] as/at {items}", "initially {key} =/is {items}", "{key} is initially {items}"];
+        ShortSeed: "{key} = {items}", also ["{key} = {items} initially"];
+        End: "The end";
+    }
+    Row {
+        Restore: "Restore {nodes} from a backup", name "the restore of {nodes}",
+            past "The data on {nodes} was restored from a backup taken at {remark}";
+        Link: "Link {end} → {other_end}: {remark}", name "the link change from {end} to {other_end}";
+        HoldAll: "Hold all messages", name "the switch to manual delivery",
+            past "The network began to hold all messages between nodes";
+        ReleaseAll: "Release all messages", name "the switch to automatic delivery", past "The held messages were released";
+        TimeOut: "Time a request out", name "the forced end of a request";
+        Finish: "Stop waiting for late replies", name "the forced end of a request";
+        OpenShop: "Set the shop's traffic", name "the shop's traffic", past "The shop opened";
+        CloseShop: "Close the shop", name "closing the shop", past "The shop closed";
+        Capacity: "Change {node}'s capacity", name "the change in {node}'s capacity", past "{node} {remark}";
+    }
+}
+
+impl Form {
+    /// Lists every way to write the forms of one part.
+    pub fn patterns(part: Part) -> impl Iterator<Item = (Self, &'static str)> {
+        let own = Self::VARIANTS.iter().filter(move |it| it.words().part == part);
+        own.flat_map(|form| {
+            let Words { line, also, .. } = form.words();
+            [line].into_iter().chain(*also).map(|pattern| (*form, *pattern))
+        })
+    }
+}

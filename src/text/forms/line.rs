@@ -1,0 +1,421 @@
+//! Chooses a command's form, and fills its slots.
+
+use super::values::{self, MessageWords, Style};
+use super::{Form, Slot};
+use crate::dynamo::crdt::Update;
+use crate::dynamo::ids::{Endpoint, NodeId};
+use crate::dynamo::intent::Condition;
+use crate::dynamo::policy::Policy;
+use crate::dynamo::value::Value;
+use crate::sim::command::{ClientOp, Command, Invocation, MergeRule, WriteContext};
+use crate::sim::faults::{LinkEffect, LinkRule};
+use crate::sim::flight::{Handling, MessageName};
+use crate::sim::names::Names;
+use crate::sim::setup::Network;
+use crate::sim::story::{Basis, CartChange, NamedEnds, Step, cut_off_sides};
+use crate::sim::world::World;
+use crate::text::{log, page};
+use crate::time::SimDuration;
+use std::rc::Rc;
+
+/// A line, with its subject apart. The subject is what the user chose: a value, a node or a length.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Phrase {
+    pub before: String,
+    pub subject: String,
+    pub after: String,
+}
+
+/// A form with its slots filled, and a request's details.
+#[derive(Clone, Debug)]
+pub(crate) struct Line {
+    form: Form,
+    slots: Vec<(Slot, String)>,
+    details: Vec<Form>,
+}
+
+impl Line {
+    pub fn new(form: Form) -> Self {
+        Self { form, slots: Vec::new(), details: Vec::new() }
+    }
+
+    /// Fills a slot, in place of what it had.
+    pub fn with(mut self, slot: Slot, text: impl Into<String>) -> Self {
+        self.slots.retain(|it| it.0 != slot);
+        self.slots.push((slot, text.into()));
+        self
+    }
+
+    fn and(mut self, detail: Form) -> Self {
+        self.details.push(detail);
+        self
+    }
+
+    fn fill(&self, pattern: &str) -> Phrase {
+        let mut phrase = Phrase::default();
+        for (at, piece) in pattern.split(['{', '}']).enumerate() {
+            let slot = piece.parse::<Slot>().ok().filter(|_| at % 2 == 1);
+            let given = |slot| self.slots.iter().find(|it| it.0 == slot).map_or("", |it| &it.1);
+            let is_subject = slot.is_some_and(|it| {
+                !matches!(
+                    it,
+                    Slot::Client | Slot::Key | Slot::AnyKey | Slot::KeyNotNode | Slot::Via
+                )
+            });
+            let part = match () {
+                () if !phrase.subject.is_empty() => &mut phrase.after,
+                () if is_subject => &mut phrase.subject,
+                () => &mut phrase.before,
+            };
+            part.push_str(slot.map_or(piece, given));
+        }
+        phrase
+    }
+
+    fn filled(&self, pattern: &str) -> String {
+        let Phrase { before, subject, after } = self.fill(pattern);
+        [before, subject, after].concat()
+    }
+
+    pub fn phrase(&self) -> Phrase {
+        let mut phrase = self.fill(self.form.words().line);
+        if phrase.subject.is_empty() {
+            phrase.before.truncate(phrase.before.trim_end().len());
+        }
+        for detail in &self.details {
+            phrase.after = format!("{} {}", phrase.after, self.filled(detail.words().line));
+        }
+        phrase
+    }
+
+    pub fn text(&self) -> String {
+        let Phrase { before, subject, after } = self.phrase();
+        [before, subject, after].concat()
+    }
+
+    /// Returns a noun phrase, such as "B's restart".
+    pub fn name(&self) -> String {
+        let own = self.details.iter().map(|it| it.words().name).find(|it| !it.is_empty());
+        self.filled(own.unwrap_or(self.form.words().name))
+    }
+
+    /// Says what happened, without a full stop. Returns `None` where that needs the run.
+    pub fn past(&self) -> Option<String> {
+        Some(self.filled(self.form.words().past)).filter(|it| !it.is_empty())
+    }
+}
+
+/// What a command's words depend on.
+#[derive(Clone)]
+pub(crate) struct Context<'a> {
+    pub names: &'a Names,
+    pub style: Style,
+    /// The policy before a change of rules.
+    pub policy: Option<&'a Policy>,
+    /// The network before a change of it.
+    pub network: Option<&'a Network>,
+    pub message: Option<MessageWords>,
+    /// How much later a delayed message arrives.
+    pub delay: SimDuration,
+    /// What a put adds and removes, unless it holds its whole value.
+    pub change: Option<&'a CartChange>,
+    pub expects_last_seen: bool,
+    pub names_keys: bool,
+}
+
+impl<'a> Context<'a> {
+    pub fn new(names: &'a Names, style: Style) -> Self {
+        Self {
+            names,
+            style,
+            policy: None,
+            network: None,
+            message: None,
+            delay: SimDuration::ZERO,
+            change: None,
+            expects_last_seen: false,
+            names_keys: false,
+        }
+    }
+
+    pub fn about(mut self, message: Option<MessageName>) -> Self {
+        let name = |end| Some(Rc::clone(self.names.endpoint(end)));
+        self.message = message.map(|it| MessageWords {
+            noun: it.kind.noun(),
+            from: name(it.from),
+            to: name(it.to),
+            request: None,
+        });
+        self
+    }
+
+    /// Adds what the world before `command` says about it.
+    pub fn within(mut self, world: &'a World, command: &Command) -> Self {
+        (self.policy, self.network) = (Some(&world.cluster().policy), world.network());
+        let flight = command.message().and_then(|it| world.in_hand(it));
+        if let (Command::Handle(_, Handling::Delay(until)), Some(flight)) = (command, flight) {
+            self.delay = until.since(flight.ends_at.unwrap_or(*until).min(*until));
+        }
+        self.about(flight.map(|it| it.name()))
+    }
+
+    /// Returns the context of a step that no run has played.
+    pub fn of_origin(step: &'a Step) -> Self {
+        let context = Self::new(&step.origin.names, Style::Exact);
+        Self { policy: Some(&step.origin.policy), ..context }.of_step(step)
+    }
+
+    /// Adds what a step holds besides its command. A typed message keeps the words that it was typed in.
+    pub fn of_step(mut self, step: &'a Step) -> Self {
+        (self.change, self.expects_last_seen) = (step.cart_change(), step.origin.expects_last_seen);
+        if let Basis::Network(before) = &step.origin.basis {
+            self.network.get_or_insert(before);
+        }
+        let Some(target) = step.target().filter(|it| it.typed.is_some() || self.message.is_none())
+        else {
+            return self;
+        };
+        self.message = Context::new(&step.origin.names, self.style).about(step.message()).message;
+        if let Some(message) = &mut self.message {
+            message.from.take_if(|_| target.typed == Some(NamedEnds::Receiver));
+            message.to.take_if(|_| target.typed == Some(NamedEnds::Sender));
+        }
+        if let Command::Handle(_, Handling::Delay(until)) = *step.command {
+            self.delay = until.since(step.origin.at);
+        }
+        self
+    }
+
+    fn node(&self, node: NodeId) -> String {
+        self.style.word(self.names.node(node))
+    }
+
+    fn end(&self, end: Endpoint) -> String {
+        match end {
+            Endpoint::Node(node) => self.node(node),
+            Endpoint::Client(client) => self.style.client(self.names.client(client)),
+        }
+    }
+
+    fn side(&self, ends: &[Endpoint]) -> String {
+        let names = Vec::from_iter(ends.iter().map(|it| self.end(*it)));
+        if self.style == Style::Exact { names.join(", ") } else { self.style.list(names) }
+    }
+
+    fn items(&self, items: &[Rc<str>]) -> String {
+        Vec::from_iter(items.iter().map(|it| self.style.word(it))).join(", ")
+    }
+
+    fn value(&self, value: &Value) -> String {
+        match value {
+            Value::Cart(items) if !items.is_empty() => self.items(items),
+            Value::Text(text) => self.style.word(text),
+            _ => log::value(value),
+        }
+    }
+
+    /// Returns a put's line, and the detail that would name its key.
+    fn put(&self, value: &Value) -> (Line, Option<Form>) {
+        let Some(CartChange { added, removed }) = self.change else {
+            let (form, key) = match value {
+                Value::Cart(items) if items.is_empty() => (Form::PutEmpty, Some(Form::InKey)),
+                _ => (if self.names_keys { Form::PutKey } else { Form::Put }, None),
+            };
+            return (Line::new(form).with(Slot::Items, self.value(value)), key);
+        };
+        let (form, key) = match (added.is_empty(), removed.is_empty()) {
+            (true, true) => (Form::PutAgain, Form::InKey),
+            (false, true) => (Form::Add, Form::ToKey),
+            (true, false) => (Form::Remove, Form::FromKey),
+            (false, false) => (Form::AddAndRemove, Form::InKey),
+        };
+        let line = Line::new(form).with(Slot::Items, self.items(added));
+        (line.with(Slot::Removed, self.items(removed)), Some(key))
+    }
+
+    fn operation(&self, operation: &ClientOp) -> (Line, Option<Form>) {
+        let of = |form, slot, text: String| (Line::new(form).with(slot, text), Some(Form::InKey));
+        match operation {
+            ClientOp::Get { .. } | ClientOp::SerialGet { .. } => (Line::new(Form::Get), None),
+            ClientOp::Put { value, .. } if value.is_tombstone() => (Line::new(Form::Delete), None),
+            ClientOp::Put { value, .. } | ClientOp::PutIf { value, .. } => self.put(value),
+            ClientOp::Merge(MergeRule::Union) => (Line::new(Form::Merge), None),
+            ClientOp::Merge(MergeRule::Keep(kept)) => of(Form::Keep, Slot::Items, self.value(kept)),
+            ClientOp::Update(Update::Add(item)) => {
+                of(Form::AddToSet, Slot::Items, self.style.word(item))
+            }
+            ClientOp::Update(Update::Remove(item)) => {
+                of(Form::RemoveFromSet, Slot::Items, self.style.word(item))
+            }
+            ClientOp::Update(Update::Increment(by)) => {
+                let (line, key) = of(Form::Count, Slot::Number, format!("{by:+}"));
+                (line.with(Slot::Remark, page::merging::signed(*by)), key)
+            }
+        }
+    }
+
+    fn request(&self, request: &Invocation) -> Line {
+        let (mut line, key) = self.operation(&request.operation);
+        line = line.with(Slot::Client, self.end(Endpoint::Client(request.client)));
+        if self.names_keys {
+            for slot in [Slot::Key, Slot::AnyKey, Slot::KeyNotNode] {
+                line = line.with(slot, self.style.word(&request.key));
+            }
+            line.details.extend(key);
+        }
+        line = match &request.operation {
+            ClientOp::SerialGet { .. } => line.and(Form::Paxos),
+            ClientOp::Put { context: WriteContext::Given(clock), .. } if clock.is_empty() => {
+                line.and(Form::Blind)
+            }
+            ClientOp::PutIf { .. } if self.expects_last_seen => line.and(Form::OnCondition),
+            ClientOp::PutIf { condition: Condition::Absent, .. } => line.and(Form::IfAbsent),
+            ClientOp::PutIf { condition: Condition::Equals(value), .. } => {
+                line.and(Form::IfEquals).with(Slot::Expected, self.value(value))
+            }
+            _ => line,
+        };
+        if let Some(via) = request.via {
+            let form = if request.fails_over { Form::Via } else { Form::OnlyVia };
+            line = line.and(form).with(Slot::Via, self.node(via));
+        }
+        let letters =
+            if request.operation.is_read() { ["R", "PR", "DW"] } else { ["W", "PW", "DW"] };
+        let levels = [request.needed.answers, request.needed.primaries, request.needed.stored];
+        let count = |(letter, level): (&str, Option<_>)| {
+            Some(format!("{letter} = {}", page::level(level?).to_ascii_uppercase()))
+        };
+        let counts = Vec::from_iter(letters.into_iter().zip(levels).filter_map(count));
+        if counts.is_empty() {
+            line
+        } else {
+            line.and(Form::With).with(Slot::Counts, counts.join(", "))
+        }
+    }
+
+    fn partition(&self, sides: &[Vec<Endpoint>]) -> Line {
+        let alone =
+            sides.first().filter(|it| it.len() == 1 && cut_off_sides(self.names, it) == sides);
+        let all = Vec::from_iter(sides.iter().map(|it| self.side(it))).join(" | ");
+        match alone {
+            Some(alone) => Line::new(Form::CutOff).with(Slot::Ends, self.side(alone)),
+            None => Line::new(Form::Split),
+        }
+        .with(Slot::Sides, all)
+    }
+
+    fn between(&self, form: Form, from: Endpoint, to: Endpoint) -> Line {
+        Line::new(form).with(Slot::End, self.end(from)).with(Slot::OtherEnd, self.end(to))
+    }
+
+    fn link(&self, rule: &LinkRule) -> Line {
+        let line = |form| self.between(form, rule.from, rule.to);
+        match (&rule.effect, rule.kind) {
+            (LinkEffect::Delay(by), None) => {
+                line(Form::SlowLink).with(Slot::Length, self.style.length(*by))
+            }
+            (LinkEffect::Drop, None) => line(Form::DropLink),
+            _ => line(Form::Link).with(Slot::Remark, page::link_effect(rule)),
+        }
+    }
+
+    fn clock(&self, of: Endpoint, us: i64) -> Line {
+        let by = self.style.length(SimDuration::from_us(us.unsigned_abs()));
+        let (sign, way) = if us < 0 { ('\u{2212}', "behind") } else { ('+', "ahead") };
+        Line::new(if us == 0 { Form::CorrectClock } else { Form::SetClock })
+            .with(Slot::End, self.end(of))
+            .with(Slot::Offset, format!("{sign}{by}"))
+            .with(Slot::Remark, format!("{by} {way}"))
+    }
+
+    fn rules(&self, after: &Policy) -> Line {
+        let mut all = self.policy.map(|it| values::settings(it, after)).unwrap_or_default();
+        if all.is_empty() {
+            all.push(format!("N = {}", after.quorum.n));
+        }
+        Line::new(Form::Set).with(Slot::Settings, all.join(", "))
+    }
+
+    #[expect(clippy::too_many_lines, reason = "one table, one row per command")]
+    pub fn line(&self, command: &Command) -> Line {
+        use Command as C;
+        let list = |names: Vec<String>| self.style.list(names);
+        let nodes = |form, all: &[NodeId]| {
+            Line::new(form).with(Slot::Nodes, list(all.iter().map(|it| self.node(*it)).collect()))
+        };
+        let node = |form, one: &NodeId| Line::new(form).with(Slot::Node, self.node(*one));
+        let pair = |form, one, peer: &NodeId| node(form, one).with(Slot::Peer, self.node(*peer));
+        let message = |form| {
+            let words = self.message.as_ref().map(|it| it.text(self.style));
+            Line::new(form).with(Slot::Message, words.as_deref().unwrap_or("a message"))
+        };
+        match command {
+            C::Invoke(request) => self.request(request),
+            C::Seed(seed) => Line::new(Form::Seed)
+                .with(Slot::Key, self.style.word(&seed.key))
+                .with(Slot::Items, self.value(&seed.value))
+                .with(Slot::Remark, log::quoted(&seed.value)),
+            C::Fill(count) => Line::new(Form::Fill).with(Slot::Number, count.to_string()),
+            C::Kill(all) => nodes(Form::Kill, all),
+            C::Crash(all) => nodes(Form::Crash, all),
+            C::Restart(all) => nodes(Form::Restart, all),
+            C::Pause(all) => nodes(Form::Pause, all),
+            C::Resume(all) => nodes(Form::Resume, all),
+            C::Wipe(all, None) => nodes(Form::Wipe, all),
+            C::Wipe(all, Some(key)) => {
+                nodes(Form::WipeKey, all).with(Slot::Key, self.style.word(key))
+            }
+            C::Restore(backup) => nodes(Form::Restore, &backup.nodes()),
+            C::Partition(sides) => self.partition(sides),
+            C::Cut(from, to) => Line::new(Form::Block)
+                .with(Slot::Ends, self.side(from))
+                .with(Slot::OtherEnds, self.side(to)),
+            C::Heal => Line::new(Form::Heal),
+            C::HealEnds(ends) => Line::new(Form::Reconnect).with(Slot::Ends, self.side(ends)),
+            C::Link(rule) => self.link(rule),
+            C::ClearLink(from, to) => self.between(Form::ResetLink, *from, *to),
+            C::HoldAll => Line::new(Form::HoldAll),
+            C::ReleaseAll => Line::new(Form::ReleaseAll),
+            C::Network(after) => Line::new(Form::Network).with(
+                Slot::Network,
+                values::network(self.network, after).unwrap_or_else(|| page::setup::network(None)),
+            ),
+            C::Suspect(one, peer) => pair(Form::Suspect, one, peer),
+            C::Trust(one, peer) => pair(Form::Trust, one, peer),
+            C::Skew(of, us) => self.clock(*of, *us),
+            C::Join(names) => Line::new(Form::Join)
+                .with(Slot::NewNodes, list(names.iter().map(|it| self.style.word(it)).collect())),
+            C::Leave(all) => nodes(Form::Leave, all),
+            C::Replace(old, name) if self.names.node(*old) == name => node(Form::Replace, old),
+            C::Replace(old, name) => {
+                node(Form::ReplaceWith, old).with(Slot::NewNodes, self.style.word(name))
+            }
+            C::Set(policy) => self.rules(policy),
+            C::Deliver(_) => message(Form::Deliver),
+            C::Drop(_) => message(Form::Drop),
+            C::Handle(_, Handling::Hold) => message(Form::Hold),
+            C::Handle(_, Handling::Release) => message(Form::Release),
+            C::Handle(_, Handling::Duplicate) => message(Form::Duplicate),
+            C::Handle(_, Handling::Delay(_)) => {
+                message(Form::Delay).with(Slot::Length, self.style.length(self.delay))
+            }
+            C::TimeOut(_) => Line::new(Form::TimeOut),
+            C::Finish(_) => Line::new(Form::Finish),
+            C::HandOff(from, to) => pair(Form::HandOff, from, to),
+            C::Promote(leader, true) => node(Form::Promote, leader),
+            C::Promote(leader, false) => node(Form::PromoteUnfenced, leader),
+            C::Follow(one, leader) => pair(Form::Follow, one, leader),
+            C::AntiEntropy(one, other) => pair(Form::AntiEntropy, one, other),
+            C::Compact(all) => nodes(Form::Compact, all),
+            C::Cleanup(all) => nodes(Form::Cleanup, all),
+            C::Traffic(Some(_)) => Line::new(Form::OpenShop),
+            C::Traffic(None) => Line::new(Form::CloseShop),
+            C::Capacity(of, Some(jobs)) => node(Form::Capacity, of)
+                .with(Slot::Remark, format!("was limited to {}", log::jobs_a_second(*jobs))),
+            C::Capacity(of, None) => {
+                node(Form::Capacity, of).with(Slot::Remark, "got its usual capacity back")
+            }
+            C::Wait(length) => Line::new(Form::Wait).with(Slot::Length, self.style.length(*length)),
+        }
+    }
+}

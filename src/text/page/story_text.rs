@@ -1,0 +1,129 @@
+//! Steps as text, the lines under "Add a step", and the help that both have.
+
+pub(crate) const OPEN: &str = "Text";
+pub(crate) const TITLE: &str = "Steps as text";
+pub(crate) const LIST: &str = "List";
+pub(crate) const BACK: &str = "Back to the list";
+pub(crate) const COPY: &str = "Copy";
+pub(crate) const COPIED: &str = "Copied";
+pub(crate) const RESULTS: &str = "Results";
+pub(crate) const SEE_BELOW: &str = "see below";
+pub(crate) const HELP_TITLE: &str = "What can I type?";
+pub(crate) const HINT: &str =
+    "Type one step on each line, such as “Alice puts 1 via A”, “Kill B” or “Bob gets”.";
+pub(crate) const MORE_HELP: &str =
+    "Begin a comment with #. Put quotes around a value with a space.";
+/// Names the edit for Undo and for its branch.
+pub(crate) const TYPING: &str = "the typed story";
+pub(crate) const NEW_SETUP: &str = "A new setup";
+pub(crate) const ENTER_ADDS: &str = "Enter adds:";
+pub(crate) const ADDED: &str = "Added:";
+pub(crate) const ADD: &str = "Add";
+
+/// Each topic, with lines that work. `docs/using/stories.md` has the same table.
+pub(crate) const HELP: [(&str, &[&str]); 9] = [
+    (
+        "Setup, before the first step",
+        &[
+            "3 nodes, N = 3, W = 2, R = 1, strict",
+            "Cassandra, 5 nodes, W = quorum, R = one",
+            "nodes Sx, Sy, Sz",
+            "last write wins, read repair off",
+            "x starts as 0",
+            "Title: A stale read",
+        ],
+    ),
+    (
+        "Values",
+        &["Alice puts 1 via A", "Alice puts y = 2", "Bob gets via C", "Bob gets y", "Bob deletes"],
+    ),
+    ("Carts", &["Alice puts milk, eggs", "Alice adds jam", "Bob removes milk", "Bob merges"]),
+    (
+        "A request's details",
+        &["Bob gets with R = 3", "Bob gets only via B", "Bob puts 2 without a context"],
+    ),
+    (
+        "A message, below its request",
+        &[
+            "Drop the write to C",
+            "Drop the read to A",
+            "Drop the ack from B",
+            "Delay the write to C by 50 ms",
+        ],
+    ),
+    (
+        "Nodes",
+        &[
+            "Kill B and C",
+            "Kill A, losing its messages",
+            "Restart C",
+            "Pause C",
+            "Resume C",
+            "Wipe C",
+            "Add G",
+            "Let C leave",
+        ],
+    ),
+    ("The network", &["Split: A, B, Alice | C, Bob", "Cut off C", "Heal", "Network: rain"]),
+    ("Time and rules", &["Wait 11 days", "Set Alice's clock to +5 s", "From now on: W = 3"]),
+    (
+        "Without waiting until all is quiet",
+        &["Right after: Bob gets", "Meanwhile: Bob puts 2", "Meanwhile, 15 ms later: Kill A"],
+    ),
+];
+
+/// Gives a reader's message a capital and a full stop.
+pub(crate) fn sentence(message: &str) -> String {
+    let mut letters = message.chars();
+    let first = letters.next().map(|it| it.to_ascii_uppercase());
+    ended(&first.into_iter().chain(letters).collect::<String>())
+}
+
+fn ended(message: &str) -> String {
+    if message.ends_with(['.', '?']) { message.to_owned() } else { format!("{message}.") }
+}
+
+pub(crate) fn on_line(line: usize, message: &str) -> String {
+    format!("Line {line}: {}", ended(message))
+}
+
+/// Returns what is wrong with a line, and what to do about it.
+pub(crate) fn error(line: usize, message: &str) -> [String; 2] {
+    let (what, advice) = message
+        .rsplit_once("; ")
+        .map_or((message, String::new()), |it| (it.0, sentence(it.1) + " "));
+    let shown = match line {
+        0 | 1 => "The picture shows no line yet.".to_owned(),
+        2 => "The picture shows line 1.".to_owned(),
+        _ => format!("The picture shows lines 1 to {}.", line - 1),
+    };
+    [on_line(line, what), advice + &shown]
+}
+
+pub(crate) fn skipped(line: usize, reason: &str) -> String {
+    format!("Line {line} is skipped. {reason}")
+}
+
+pub(crate) fn step_skipped(reason: &str) -> String {
+    format!("That step is skipped. {reason}")
+}
+
+pub(crate) fn omitted(rows: &[String]) -> String {
+    let more = if rows.len() > 1 { format!(" and {} more", rows.len() - 1) } else { String::new() };
+    format!(
+        "The text leaves out “{}”{more}, which it can't play here.",
+        rows.first().map_or("", String::as_str)
+    )
+}
+
+pub(crate) fn result(line: usize, result: &str) -> String {
+    format!("Line {line}: {result}")
+}
+
+/// Names added lines for Undo and for their branch.
+pub(crate) fn addition(rows: &str) -> String {
+    match rows.split_once("; ") {
+        Some((first, _)) => format!("“{first}” and what follows"),
+        None => format!("“{rows}”"),
+    }
+}
