@@ -26,7 +26,6 @@ pub(crate) enum Ending {
     /// The text plays until all is quiet, and has no comments.
     ForEditing,
     /// The text ends when the run does, and has each result as a comment.
-    #[cfg_attr(target_arch = "wasm32", expect(dead_code, reason = "the program uses it"))]
     AsPlayed,
 }
 

@@ -27,7 +27,8 @@ const HEADINGS: [&str; 14] = [
     "w",
 ];
 /// The last two are Word's bullets, in a symbol font.
-const BULLETS: &str = ">-*+–—−•◦▪▫‣·●○■□➢➤►✓\u{f0b7}\u{f0a7}";
+const BULLETS: &str = ">-*+–—−•·●✓\
+    \u{25e6}\u{25aa}\u{25ab}\u{2023}\u{25cb}\u{25a0}\u{25a1}\u{27a2}\u{27a4}\u{25ba}\u{f0b7}\u{f0a7}";
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Kind {
@@ -112,9 +113,9 @@ fn plain(letter: char) -> Option<char> {
     match letter {
         _ if letter.is_ascii() => Some(letter),
         '\u{2010}'..='\u{2014}' | '\u{2212}' => Some('-'),
-        '’' | '‘' | '‚' => Some('\''),
-        '“' | '”' | '„' | '«' | '»' => Some('"'),
-        '。' => Some('.'),
+        '’' | '‘' | '\u{201a}' => Some('\''),
+        '“' | '”' | '\u{201e}' | '«' | '»' => Some('"'),
+        '\u{3002}' => Some('.'),
         _ => seen(letter.encode_utf8(&mut [0; 4])).chars().next(),
     }
 }
@@ -153,7 +154,7 @@ fn after_number(text: &str) -> Option<&str> {
 }
 
 fn title_in(text: &str) -> Option<&str> {
-    let (name, title) = text.split_once([':', '：'])?;
+    let (name, title) = text.split_once([':', '\u{ff1a}'])?;
     name.trim().eq_ignore_ascii_case("title").then(|| title.trim_matches(is_blank))
 }
 

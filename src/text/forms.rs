@@ -7,9 +7,7 @@ mod line;
 mod values;
 
 pub(crate) use line::{Context, Line, Phrase};
-pub(crate) use values::{
-    MessageWords, Style, is_bare_client, is_reserved, length, network, quoted, settings,
-};
+pub(crate) use values::{Style, is_bare_client, is_reserved, length, network, quoted, settings};
 
 use strum::{EnumString, VariantArray};
 

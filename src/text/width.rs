@@ -215,7 +215,7 @@ mod tests {
 
     /// Collects the characters under `path` that the font lacks, skipping test modules.
     fn collect_unknown(path: &Path, unknown: &mut Vec<(PathBuf, char)>) {
-        if path.ends_with("tests.rs") {
+        if path.ends_with("tests.rs") || path.ends_with("tests") {
             return;
         }
         if path.is_dir() {

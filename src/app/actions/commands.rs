@@ -4,7 +4,7 @@
 use crate::app::model::Model;
 use crate::app::state::notices::Topic;
 use crate::app::{MergeChoice, Playback, Tone};
-use crate::checked::{narrow, saturate};
+use crate::checked::saturate;
 use crate::dynamo::clock::VectorClock;
 use crate::dynamo::ids::{ClientId, Endpoint, NodeId};
 use crate::dynamo::policy::{Policy, Quorum, QuorumMode, Topology};

@@ -6,7 +6,7 @@ use crate::check::why::{
     Action, ActionKind, Adjustment, Answer, ForkResult, Origin, Parameter, Question, Scripted,
     Step, Undo,
 };
-use crate::dynamo::ids::{NodeId, by_number};
+use crate::dynamo::ids::by_number;
 use crate::dynamo::message::Outcome;
 use crate::dynamo::policy::{Knob, KnobValue, Policy};
 use crate::dynamo::quorum::level::Level;
@@ -18,7 +18,6 @@ use crate::sim::ledger::OpRecord;
 use crate::sim::setup::{Network, Probability};
 use crate::text::forms::{Context, Slot, Style};
 use crate::text::{log, page};
-use crate::time::SimDuration;
 use std::rc::Rc;
 
 impl Wording<'_> {

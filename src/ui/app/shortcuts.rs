@@ -11,18 +11,16 @@ use crate::ui::browser;
 use crate::ui::components::{ACTION_SEARCH, Blank, open_demo, previous_demo, resume_demo};
 use yew::Context;
 
+fn is_about_screen(act: ShortcutAction) -> bool {
+    use ShortcutAction::{Darken, Help, Present, Whiten};
+    matches!(act, Present | Darken | Whiten | Help)
+}
+
 impl App {
     /// Runs a shortcut's action. Does nothing if the action has no target.
     pub(super) fn act(&mut self, act: ShortcutAction, key: &str, context: &Context<Self>) {
         let get = |client| Msg::Client(client, ClientMsg::Get);
         let put = |client| Msg::Client(client, ClientMsg::PUT_PROPOSED);
-        let is_about_screen = matches!(
-            act,
-            ShortcutAction::Present
-                | ShortcutAction::Darken
-                | ShortcutAction::Whiten
-                | ShortcutAction::Help
-        );
         let msg = match act {
             ShortcutAction::StepForward | ShortcutAction::TogglePlay
                 if self.model.is_in_first_minute() =>
@@ -30,7 +28,7 @@ impl App {
                 Some(FirstMinuteMsg::Onward.into())
             }
             // Any other change to the run would contradict the first minute's narration.
-            _ if self.model.is_in_first_minute() && !is_about_screen => None,
+            _ if self.model.is_in_first_minute() && !is_about_screen(act) => None,
             ShortcutAction::StepForward if key == "PageDown" => self.onward(),
             ShortcutAction::StepBack if key == "PageUp" => self.backward(),
             ShortcutAction::TogglePlay => Some(TimeMsg::TogglePlay.into()),
